@@ -83,8 +83,8 @@ export function isValidEcdsaSignature(signature: Uint8Array): boolean {
 
 /** Compares the 32 bytes at `at` with `other` as numbers. Runs for every transaction, so it creates no bigint. */
 function compareAt(bytes: Uint8Array, at: number, other: Uint8Array): number {
-  for (const [i, value] of other.entries()) {
-    const difference = (bytes[at + i] ?? 0) - value
+  for (let i = 0; i < other.length; i++) {
+    const difference = (bytes[at + i] ?? 0) - (other[i] ?? 0)
     if (difference !== 0) return difference
   }
   return 0

@@ -11,14 +11,13 @@ import {
   type SignedBatch,
 } from '../src/index.ts'
 import { createNodeSuites } from '../src/node/index.ts'
+import { x64Ecdsa } from '../src/node/x64-ecdsa.ts'
 import { SECP256K1_ORDER as N } from '../src/secp256k1.ts'
-import { SECP256K1_WASM } from '../src/wasm/binaries/secp256k1.ts'
 import { createWasmSuites, wasmEcdsa } from '../src/wasm/index.ts'
-import { wasmSource } from '../src/wasm/load.ts'
 
 const node = (await createNodeSuites()).standard
 const wasm = (await createWasmSuites()).standard
-const engine = wasmEcdsa()!
+const ENGINES = [wasmEcdsa()!, x64Ecdsa()].filter((one) => one !== undefined)
 
 const mod = (value: bigint): bigint => ((value % N) + N) % N
 const word = (value: bigint): Uint8Array => bigIntToBytes(value, 32)
@@ -76,7 +75,7 @@ function isGood({ digest, signature, publicKey }: Item): boolean {
 }
 
 /** Whether a batch of at most 256 is taken for good; nothing of these is bad at first sight. */
-function areTogether(items: readonly Item[]): boolean {
+function areTogether(engine: EcdsaBatchVerifier, items: readonly Item[]): boolean {
   const valid = new Uint8Array(items.length)
   const areGood = engine.verifyTogether(packed(items), valid)
   expect(valid).toEqual(new Uint8Array(items.length).fill(1))
@@ -205,13 +204,15 @@ describe.each([
     const { malformed } = kinds()
     const valid = new Uint8Array(100 + malformed.length)
     const items = [...strangers.slice(0, 50), ...malformed, ...regulars.slice(0, 50)]
-    expect(engine.verifyTogether(packed(items), valid)).toBe(true)
-    expect([...valid]).toEqual(items.map((item) => (isGood(item) ? 1 : 0)))
+    for (const engine of ENGINES) {
+      expect(engine.verifyTogether(packed(items), valid)).toBe(true)
+      expect([...valid]).toEqual(items.map((item) => (isGood(item) ? 1 : 0)))
+    }
     expect(suite.verifyMany(packed(items))).toEqual(valid)
   })
 })
 
-describe('a batch made to deceive', () => {
+describe.each(ENGINES)('a batch made to deceive $engine', (engine) => {
   it('may have the same signature again and again, and its mirror image', () => {
     for (const item of [regulars[3]!, strangers[3]!, signed(1n, 1n, 3n), signed(5n, N - 5n, 8n)]) {
       const spoilt = { ...item, digest: word(12345n) }
@@ -219,8 +220,8 @@ describe('a batch made to deceive', () => {
         const same = Array.from({ length: count }, () => item)
         const mirror = same.map((_, i) => (i % 2 === 0 ? item : mirrored(item)))
         for (const items of [same, mirror]) {
-          expect(areTogether(items)).toBe(true)
-          expect(areTogether([...items.slice(1), spoilt])).toBe(false)
+          expect(areTogether(engine, items)).toBe(true)
+          expect(areTogether(engine, [...items.slice(1), spoilt])).toBe(false)
         }
       }
     }
@@ -234,11 +235,11 @@ describe('a batch made to deceive', () => {
     )
     for (const items of [sharing, ofKeys, [...sharing, ...ofKeys]]) {
       // New factors each time: whether and where points meet is chance.
-      for (let i = 0; i < 20; i++) expect(areTogether(items)).toBe(true)
+      for (let i = 0; i < 20; i++) expect(areTogether(engine, items)).toBe(true)
       const swapped = items.map((item, i) =>
         i > 1 ? item : { ...item, publicKey: items[1 - i]!.publicKey },
       )
-      expect(areTogether(swapped)).toBe(false)
+      expect(areTogether(engine, swapped)).toBe(false)
       expect(wasm.verifyMany(packed(swapped))).toEqual(
         new Uint8Array(items.length).fill(1).fill(0, 0, 2),
       )
@@ -259,44 +260,30 @@ describe('a batch made to deceive', () => {
     const random = vi.spyOn(crypto, 'getRandomValues')
     const bad = { ...regulars[0]!, digest: word(4711n) }
     const items = [bad, ...regulars.slice(1, 100)]
-    expect(areTogether(items)).toBe(false)
-    expect(areTogether(items)).toBe(false)
+    expect(areTogether(engine, items)).toBe(false)
+    expect(areTogether(engine, items)).toBe(false)
     expect(random.mock.calls.map(([room]) => room?.byteLength)).toEqual([1600, 1600])
     // With zeros instead, nothing is looked at: no other source is used, and none is kept.
     random.mockImplementation((room) => {
       if (room instanceof Uint8Array) room.fill(0)
       return room
     })
-    expect(areTogether(items)).toBe(true)
+    expect(areTogether(engine, items)).toBe(true)
   })
 
   afterEach(() => void vi.restoreAllMocks())
 })
 
-interface RawEcdsa {
-  readonly memory: { readonly buffer: ArrayBuffer }
-  digestsAt(): number
-  signaturesAt(): number
-  keysAt(): number
-  statusAt(): number
-  randomAt(): number
-  prepare(): void
-  verifyTogether(count: number): number
-}
-
-describe('the factors of a batch', () => {
-  const raw = wasmSource<RawEcdsa>(SECP256K1_WASM).instance()!
-  raw.prepare()
-  const memory = new Uint8Array(raw.memory.buffer)
-
+describe.each(ENGINES)('the factors of a batch in $engine', (engine) => {
   /** The verdict with factors that are chosen, sixteen bytes each. */
   function verdict(items: readonly Item[], factors: (i: number) => Uint8Array): boolean {
-    const batch = packed(items)
-    memory.set(batch.digests, raw.digestsAt())
-    memory.set(batch.signatures, raw.signaturesAt())
-    memory.set(batch.publicKeys, raw.keysAt())
-    for (const i of items.keys()) memory.set(factors(i), raw.randomAt() + 16 * i)
-    return raw.verifyTogether(items.length) === 1
+    const random = vi.spyOn(crypto, 'getRandomValues').mockImplementation((room) => {
+      if (room instanceof Uint8Array) for (const i of items.keys()) room.set(factors(i), 16 * i)
+      return room
+    })
+    const areGood = areTogether(engine, items)
+    random.mockRestore()
+    return areGood
   }
   const all = (byte: number) => () => new Uint8Array(16).fill(byte)
 
@@ -316,7 +303,7 @@ describe('the factors of a batch', () => {
     expect(items.slice(0, 2).map(isGood)).toEqual([false, false])
     // With the same factor for all the forgery succeeds, so it is one.
     expect(verdict(items, all(0x35))).toBe(true)
-    for (let i = 0; i < 50; i++) expect(areTogether(items)).toBe(false)
+    for (let i = 0; i < 50; i++) expect(areTogether(engine, items)).toBe(false)
     expect([...wasm.verifyMany(packed(items))]).toEqual(items.map((item) => (isGood(item) ? 1 : 0)))
   })
 

@@ -4,6 +4,7 @@ import { secp256k1 } from '@noble/curves/secp256k1.js'
 import { describe, expect, it } from 'vitest'
 import { guomiSuite, portableEcdsa, portableSm2, sm3, standardSuite } from '../src/index.ts'
 import { nativeEcdsa, opensslSm2 } from '../src/node/index.ts'
+import { x64Ecdsa } from '../src/node/x64-ecdsa.ts'
 import { SECP256K1_ORDER as N } from '../src/secp256k1.ts'
 import { SM2_ORDER, Sm2Point, sm2Z } from '../src/sm2.ts'
 import { wasmEcdsa, wasmSm2 } from '../src/wasm/index.ts'
@@ -22,6 +23,7 @@ const guomi = (r: bigint, s: bigint, publicKey: bigint): boolean =>
 const ECDSA_ENGINES = [
   ['portable', portableEcdsa],
   ['native', nativeEcdsa() ?? portableEcdsa],
+  ['x64', x64Ecdsa() ?? portableEcdsa],
   ['WebAssembly', wasmEcdsa() ?? portableEcdsa],
 ] as const
 const SM2_ENGINES = [

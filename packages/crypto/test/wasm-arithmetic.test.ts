@@ -3,6 +3,7 @@ import { secp256k1 } from '@noble/curves/secp256k1.js'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { portableEcdsa, portableSm2 } from '../src/index.ts'
+import { x64Ecdsa } from '../src/node/x64-ecdsa.ts'
 import { SECP256K1_ORDER } from '../src/secp256k1.ts'
 import { SM2_ORDER, Sm2Point } from '../src/sm2.ts'
 import { SM2_WASM } from '../src/wasm/binaries/sm2.ts'
@@ -56,19 +57,22 @@ describe('secp256k1 in WebAssembly', () => {
     return [signature, word(mod(-u1 * r, N))]
   }
 
-  it('recovers where points double and cancel', () => {
-    const property = fc.property(scalar, scalar, scalar, (k, u1, u2) => {
-      const [signature, digest] = signatureOf(k, u1, u2)
-      expect(wasm.recover(signature, digest)).toEqual(portableEcdsa.recover(signature, digest))
-    })
-    fc.assert(property, { numRuns: 400 })
-    for (const k of [1n, 2n, 3n, 77n, LAMBDA]) {
-      const [infinite, digest] = signatureOf(k, mod(-5n * k, N), 5n)
-      expect(wasm.recover(infinite, digest)).toBeUndefined()
-      const [doubled, its] = signatureOf(k, mod(5n * k, N), 5n)
-      expect(wasm.recover(doubled, its)).toEqual(portableEcdsa.publicKey(word(mod(10n * k, N))))
-    }
-  })
+  it.each([wasm, x64Ecdsa() ?? wasm])(
+    '$engine recovers where points double and cancel',
+    (engine) => {
+      const property = fc.property(scalar, scalar, scalar, (k, u1, u2) => {
+        const [signature, digest] = signatureOf(k, u1, u2)
+        expect(engine.recover(signature, digest)).toEqual(portableEcdsa.recover(signature, digest))
+      })
+      fc.assert(property, { numRuns: 400 })
+      for (const k of [1n, 2n, 3n, 77n, LAMBDA]) {
+        const [infinite, digest] = signatureOf(k, mod(-5n * k, N), 5n)
+        expect(engine.recover(infinite, digest)).toBeUndefined()
+        const [doubled, its] = signatureOf(k, mod(5n * k, N), 5n)
+        expect(engine.recover(doubled, its)).toEqual(portableEcdsa.publicKey(word(mod(10n * k, N))))
+      }
+    },
+  )
 
   it('knows signers where points double and cancel', () => {
     const property = fc.property(scalar, scalar, scalar, (k, u1, u2) => {

@@ -18,6 +18,7 @@ import { nativeEcdsa } from './native-ecdsa.ts'
 import { opensslSm2 } from './openssl-sm2.ts'
 import { opensslSm3 } from './openssl-sm3.ts'
 import { sm3BySize } from './sm3-by-size.ts'
+import { x64Ecdsa } from './x64-ecdsa.ts'
 
 /** The result of `run`, or `undefined` when the engine does not work on this platform. */
 function attempt<T>(run: () => T): T | undefined {
@@ -85,11 +86,12 @@ function verifiesWell(engine: Sm2Verifier): boolean {
 function standardSuite(): BatchSuite {
   const native = testedEcdsa(attempt(nativeEcdsa))
   const wasm: WasmEcdsa | undefined = tested(attempt(wasmEcdsa), recoversWell)
-  const batches: EcdsaBatchVerifier | undefined = tested(wasm, judgesBatchesWell)
+  const x64 = tested(attempt(x64Ecdsa), recoversWell)
+  const batches = tested(x64, judgesBatchesWell) ?? tested(wasm, judgesBatchesWell)
   return createStandardSuite({
     keccak256: testedHash(attempt(wasmKeccak256), portableKeccak256) ?? portableKeccak256,
     ecdsa: native ?? portableEcdsa,
-    verifier: native ?? wasm ?? portableEcdsa,
+    verifier: x64 ?? native ?? wasm ?? portableEcdsa,
     ...(wasm && { knownSigners: wasm }),
     ...(batches && { batches }),
   })
@@ -115,7 +117,8 @@ export interface NodeSuites {
 }
 
 /**
- * The suites with the fastest available engines: libsecp256k1, OpenSSL, and this package's WebAssembly for hashes, for
+ * The suites with the fastest available engines: libsecp256k1, OpenSSL, this package's native code for recovery on
+ * Linux x64, and its WebAssembly for hashes, for
  * SM2 verification, for frequent signers, and for all verification without a native engine. An engine that is missing
  * or fails its self-test is replaced by the next one. `suite.engines` lists the engines in use. WebAssembly never
  * receives secret keys.

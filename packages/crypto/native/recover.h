@@ -1,0 +1,95 @@
+// Recovers public keys: Q = (s R - e G) / r. The four halves of both factors share their doublings.
+#pragma once
+#include "signature.h"
+
+#define NONCE_WIDTH 5
+#define NONCE_POINTS (1 << (NONCE_WIDTH - 2))
+#define GENERATOR_WIDTH 10
+#define GENERATOR_POINTS (1 << (GENERATOR_WIDTH - 2))
+#define RECOVER_MAX (INVERSES_MAX / NONCE_POINTS)
+// The digits of a half, with its last carry.
+#define PLACES (128 + GENERATOR_WIDTH + 1)
+
+// Odd multiples of G and of lambda G. Written once, before any thread can read them.
+static Point generator_tables[2][GENERATOR_POINTS];
+
+// p, 3 p, 5 p, ...
+static void odd_multiples(Sum *out, const Point *p, int count) {
+  Sum twice = out[0] = (Sum){p->x, p->y, ONE};
+  double_sum(&twice);
+  for (int i = 1; i < count; i++) {
+    out[i] = out[i - 1];
+    add_sum(&out[i], &twice);
+  }
+}
+
+static void prepare_generator(void) {
+  Sum multiples[GENERATOR_POINTS];
+  odd_multiples(multiples, &GENERATOR, GENERATOR_POINTS);
+  points_of_sums(generator_tables[0], multiples, GENERATOR_POINTS);
+  for (int i = 0; i < GENERATOR_POINTS; i++) generator_tables[1][i] = times_lambda(generator_tables[0][i]);
+}
+
+// Writes the few odd digits of both halves (wNAF). The other places stay zero.
+static void write_digits(int16_t out[2][PLACES], const Number *factor, int width, int sign) {
+  Half halves[2];
+  split_scalar(halves, factor);
+  for (int i = 0; i < 2; i++) {
+    for (int place = 0, carry = 0; place < PLACES; place++) {
+      int digit = bits_of(&halves[i].size, place, width) + carry;
+      if (digit % 2 == 0) continue;
+      carry = digit >> (width - 1);
+      out[i][place] = (halves[i].is_negative ? -sign : sign) * (digit - (carry << width));
+      place += width - 1;
+    }
+  }
+}
+
+static Sum signer_of(const Signature *signature, const Number *inverse_of_r, const Point *multiples) {
+  Point mapped[NONCE_POINTS];
+  for (int i = 0; i < NONCE_POINTS; i++) mapped[i] = times_lambda(multiples[i]);
+  const Point *tables[4] = {multiples, mapped, generator_tables[0], generator_tables[1]};
+  int16_t digits[4][PLACES] = {{0}};
+  Number factor;
+  scalar_mul(&factor, &signature->s, inverse_of_r);
+  write_digits(digits, &factor, NONCE_WIDTH, 1);
+  scalar_mul(&factor, &signature->digest, inverse_of_r);
+  write_digits(digits + 2, &factor, GENERATOR_WIDTH, -1);
+  Sum sum = INFINITE;
+  for (int place = PLACES - 1; place >= 0; place--) {
+    if (!is_infinite(&sum)) double_sum(&sum);
+    for (int i = 0; i < 4; i++) {
+      int digit = digits[i][place];
+      if (digit != 0) add_point(&sum, &tables[i][__builtin_abs(digit) / 2], digit < 0);
+    }
+  }
+  return sum;
+}
+
+// Writes keys and results of up to RECOVER_MAX signatures. The key of an invalid one is zeros.
+static void recover(const Batch *batch) {
+  Signature signatures[RECOVER_MAX];
+  Number inverses[RECOVER_MAX];
+  Sum sums[RECOVER_MAX * NONCE_POINTS];
+  Point points[RECOVER_MAX * NONCE_POINTS];
+  int count = read_signatures(signatures, batch);
+  for (int i = 0; i < 64 * batch->count; i++) batch->keys[i] = 0;
+  if (count <= 0) return;
+  for (int i = 0; i < count; i++) {
+    inverses[i] = signatures[i].r;
+    odd_multiples(sums + i * NONCE_POINTS, &signatures[i].nonce, NONCE_POINTS);
+  }
+  invert_all(inverses, count, &ORDER, scalar_mul);
+  points_of_sums(points, sums, count * NONCE_POINTS);
+  for (int i = 0; i < count; i++) sums[i] = signer_of(&signatures[i], &inverses[i], points + i * NONCE_POINTS);
+  points_of_sums(points, sums, count);
+  for (int i = 0; i < count; i++) {
+    if (is_infinite(&sums[i])) continue;
+    int index = signatures[i].index;
+    batch->valid[index] = 1;
+    field_normalize(&points[i].x);
+    field_normalize(&points[i].y);
+    write_number(batch->keys + 64 * index, &points[i].x);
+    write_number(batch->keys + 64 * index + 32, &points[i].y);
+  }
+}

@@ -1,0 +1,99 @@
+import { execFileSync, spawnSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { bigIntToBytes, bytesToBigInt, concatBytes } from '@bcos-ts/common'
+import { secp256k1 } from '@noble/curves/secp256k1.js'
+import * as fc from 'fast-check'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { sha256 } from '../src/index.ts'
+import { nativeEcdsa } from '../src/node/native-ecdsa.ts'
+import { x64Ecdsa } from '../src/node/x64-ecdsa.ts'
+import { roomForSigners } from '../src/signature-batch.ts'
+
+const { Fp, Fn } = secp256k1.Point
+const isLinuxX64 = process.platform === 'linux' && process.arch === 'x64'
+const isSupported = isLinuxX64 && / bmi2 .*adx /.test(readFileSync('/proc/cpuinfo', 'utf8'))
+const hasCompiler = spawnSync('gcc', ['--version']).status === 0
+
+const FOLD = 2n ** 256n - Fp.ORDER
+const limb = fc.oneof(
+  fc.constantFrom(0n, -1n),
+  fc.constantFrom(0n, -1n, 1n, -2n, 1n << 63n, FOLD, -FOLD, FOLD - 1n),
+  fc.bigInt(0n, 2n ** 64n - 1n),
+)
+/** Numbers whose sums and products carry through many words. */
+const extreme = fc.oneof(
+  fc
+    .tuple(limb, limb, limb, limb)
+    .map((limbs) => limbs.reduce((all, one) => (all << 64n) | BigInt.asUintN(64, one), 0n)),
+  fc
+    .tuple(fc.constantFrom(0n, Fp.ORDER, Fn.ORDER, FOLD), fc.oneof(fc.bigInt(-3n, 3n), limb))
+    .map(([base, distance]) => BigInt.asUintN(256, base - distance)),
+)
+const word = (value: bigint): Uint8Array => bigIntToBytes(value, 32)
+
+it('has a binary of the present sources', () => {
+  const script = join(import.meta.dirname, '..', 'scripts', 'build-native.mjs')
+  const check = spawnSync(process.execPath, [script, '--check'], { encoding: 'utf8' })
+  expect(check).toMatchObject({ stderr: '', status: 0 })
+})
+
+describe.runIf(isSupported)('the x64 engine', () => {
+  const engine = x64Ecdsa()!
+
+  it.runIf(hasCompiler)('computes like bigints where carries are extreme', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-x64-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const program = join(folder, 'arithmetic')
+    execFileSync('gcc', ['-O3', '-o', program, join(import.meta.dirname, 'x64-arithmetic.c')])
+    // In every third pair the product is extreme, which makes the last step of the reduction overflow.
+    const pairs = fc
+      .sample(fc.tuple(extreme, extreme), { numRuns: 15_000, seed: 1 })
+      .map(([a, b], i) => [a, i % 3 === 0 && Fp.create(a) > 0n ? Fp.div(b, a) : b] as const)
+    const input = concatBytes(...pairs.flat().map(word))
+    const output = execFileSync(program, { input, maxBuffer: 4 * input.length })
+    for (const [i, [a, b]] of pairs.entries()) {
+      const result = (k: number) => bytesToBigInt(output, 256 * i + 32 * k, 256 * i + 32 * k + 32)
+      const expected = [a + b, a - b, a * b, a * a].map((value) => Fp.create(value))
+      expect([0, 1, 2, 3, 5, 6].map(result)).toEqual([...expected, Fn.add(a, b), Fn.mul(a, b)])
+      expect(Fp.mul(result(4), a)).toBe(Fp.create(a) === 0n ? 0n : 1n)
+      expect(Fn.mul(result(7), a)).toBe(Fn.create(a) === 0n ? 0n : 1n)
+    }
+  })
+
+  it('recovers like libsecp256k1, in any mixture of valid and invalid signatures', () => {
+    const reference = nativeEcdsa()!
+    const number = fc.oneof(
+      extreme.map(word),
+      fc.bigInt().map((n) => sha256(word(n))),
+    )
+    const item = fc.tuple(number, number, number, fc.constantFrom(0, 0, 1, 1, 2, 3, 4))
+    const property = fc.property(fc.array(item, { maxLength: 100, size: 'max' }), (items) => {
+      const signatures = items.map(([, r, s, v]) => concatBytes(r, s, Uint8Array.of(v)))
+      const keys = items.map(([digest], i) => reference.recover(signatures[i]!, digest))
+      const batch = {
+        count: items.length,
+        digests: concatBytes(...items.map(([digest]) => digest)),
+        signatures: concatBytes(...signatures),
+      }
+      const { publicKeys, valid } = roomForSigners(items.length)
+      engine.recoverMany(batch, { publicKeys: publicKeys.fill(7), valid: valid.fill(7) })
+      expect([...valid]).toEqual(keys.map((key) => (key === undefined ? 0 : 1)))
+      expect(publicKeys).toEqual(concatBytes(...keys.map((key) => key ?? new Uint8Array(64))))
+      const again = new Uint8Array(items.length)
+      expect(engine.verifyTogether({ ...batch, publicKeys }, again)).toBe(true)
+      expect(again).toEqual(valid)
+    })
+    fc.assert(property, { numRuns: 150, seed: 1 })
+  })
+
+  it('refuses buffers that are too short', () => {
+    const batch = { count: 2, digests: new Uint8Array(64), signatures: new Uint8Array(130) }
+    for (const name of ['digests', 'signatures', 'publicKeys', 'valid']) {
+      const short = { ...batch, ...roomForSigners(2), [name]: new Uint8Array(1) }
+      expect(() => engine.recoverMany(short, short)).toThrow(RangeError)
+      expect(() => engine.verifyTogether(short, short.valid)).toThrow(RangeError)
+    }
+  })
+})
