@@ -31,6 +31,11 @@ export function toHex(bytes: Uint8Array): string {
   return text
 }
 
+/** {@link toHex} of `[start, end)`, without the cost of a view. */
+export function rangeToHex(bytes: Uint8Array, start: number, end: number): string {
+  return hexSlice?.call(bytes, start, end) ?? toHex(bytes.subarray(start, end))
+}
+
 /** Lower-case hexadecimal digits with the prefix `0x`. */
 export function to0x(bytes: Uint8Array): string {
   return `0x${toHex(bytes)}`
@@ -51,17 +56,20 @@ export function fromHex(text: string): Uint8Array {
   if (digits.length % 2 !== 0) throw new InvalidHexError(text)
   const bytes = allocBytes(digits.length / 2)
   const written = bytes.length > LOOP_BYTES_MAX ? hostWrite(bytes, digits, 'hex') : undefined
-  if (written !== undefined) {
-    if (written !== bytes.length) throw new InvalidHexError(text)
-    return bytes
-  }
-  for (let i = 0; i < bytes.length; i++) {
+  if ((written ?? writeHex(bytes, 0, digits)) !== bytes.length) throw new InvalidHexError(text)
+  return bytes
+}
+
+/** Writes the bytes of hexadecimal digits at `at`, up to the first invalid pair. Returns their number. */
+export function writeHex(bytes: Uint8Array, at: number, digits: string): number {
+  const length = digits.length >> 1
+  for (let i = 0; i < length; i++) {
     const high = DIGITS[digits.charCodeAt(2 * i)] ?? NO_DIGIT
     const low = DIGITS[digits.charCodeAt(2 * i + 1)] ?? NO_DIGIT
-    if ((high | low) === NO_DIGIT) throw new InvalidHexError(text)
-    bytes[i] = (high << 4) | low
+    if ((high | low) === NO_DIGIT) return i
+    bytes[at + i] = (high << 4) | low
   }
-  return bytes
+  return length
 }
 
 export function isHex(text: string, bytes?: number): boolean {

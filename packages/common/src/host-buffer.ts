@@ -2,10 +2,12 @@
  * Operations that Node's buffers do faster than a loop. Platforms without them, such as browsers, use loops.
  * @module
  */
+type Slice = (this: Uint8Array, start?: number, end?: number) => string
+
 interface HostBuffer {
   readonly prototype: {
-    readonly hexSlice?: (this: Uint8Array) => string
-    readonly latin1Slice?: (this: Uint8Array) => string
+    readonly hexSlice?: Slice
+    readonly latin1Slice?: Slice
   }
   /** A buffer over the same memory. */
   from(memory: ArrayBufferLike, offset: number, length: number): WritableBuffer
@@ -18,11 +20,11 @@ interface WritableBuffer {
 
 const host: HostBuffer | undefined = Reflect.get(globalThis, 'Buffer')
 
-/** Below this length a loop is as fast. */
-const HOST_WRITE_MIN = 24
+/** Shorter arrays are on the engine's heap. To move them out for the host costs more than a loop. */
+const HOST_WRITE_MIN = 65
 
-export const hexSlice: ((this: Uint8Array) => string) | undefined = host?.prototype.hexSlice
-export const latin1Slice: ((this: Uint8Array) => string) | undefined = host?.prototype.latin1Slice
+export const hexSlice: Slice | undefined = host?.prototype.hexSlice
+export const latin1Slice: Slice | undefined = host?.prototype.latin1Slice
 
 /** Writes text to bytes. Returns the number of bytes, or `undefined` where the host has no faster way. */
 export function hostWrite(

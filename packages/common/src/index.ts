@@ -26,8 +26,10 @@ export {
   fromHex,
   InvalidHexError,
   isHex,
+  rangeToHex,
   to0x,
   toHex,
+  writeHex,
 } from './bytes.ts'
 export { allocBytes, ByteSlab } from './slab.ts'
 export { SteadyClock } from './steady-clock.ts'

@@ -9,6 +9,8 @@ import { InvalidFrameError } from './errors.ts'
 /** A copy element of three bytes produces at most 64, which limits the ratio of output to input. */
 const GROWTH_MAX = 22
 const LENGTH_BYTES_MAX = 5
+/** A loop copies this many bytes faster than a call. */
+const LOOP_BYTES_MAX = 40
 
 export function snappyCompress(bytes: Uint8Array): Uint8Array {
   return compress(bytes)
@@ -27,13 +29,14 @@ export function snappyUncompress(block: Uint8Array, bytesMax: number): Uint8Arra
     throw new InvalidFrameError(`${length} bytes cannot result from ${block.length}`)
   }
   const output = new Uint8Array(length)
+  const element = new Element()
   let from = next
   let to = 0
   while (from < block.length) {
-    const element = readElement(block, from)
+    element.read(block, from)
     if (to + element.length > length) throw new InvalidFrameError('more bytes than announced')
     if (element.isLiteral) {
-      output.set(block.subarray(element.next - element.length, element.next), to)
+      copyLiteral(output, to, block, element)
     } else {
       copyBack(output, to, element)
     }
@@ -44,13 +47,33 @@ export function snappyUncompress(block: Uint8Array, bytesMax: number): Uint8Arra
   return output
 }
 
-interface Element {
-  readonly isLiteral: boolean
-  readonly length: number
+/** One literal or copy. A block has thousands, so one object reads all of them. */
+class Element {
+  isLiteral = false
+  length = 0
   /** Distance of a copy element to its source. */
-  readonly offset: number
+  offset = 0
   /** Position after the element. */
-  readonly next: number
+  next = 0
+
+  read(block: Uint8Array, at: number): void {
+    const tag = block[at] ?? 0
+    const kind = tag & 3
+    const high = tag >>> 2
+    this.isLiteral = kind === 0
+    // The bytes after the tag: the length of a long literal, or an offset of 1, 2 or 4 bytes.
+    const extra = kind === 0 ? Math.max(0, high - 59) : 1 << (kind - 1)
+    const value = littleEndian(block, at + 1, extra)
+    this.next = at + 1 + extra
+    if (kind === 0) {
+      this.length = 1 + (extra === 0 ? high : value)
+      this.next += this.length
+      if (this.next > block.length) throw new InvalidFrameError('a literal is cut off')
+    } else {
+      this.length = kind === 1 ? 4 + (high & 7) : high + 1
+      this.offset = kind === 1 ? ((tag >>> 5) << 8) | value : value
+    }
+  }
 }
 
 function announcedLength(block: Uint8Array): { length: number; next: number } {
@@ -71,36 +94,16 @@ function littleEndian(block: Uint8Array, at: number, count: number): number {
   return value
 }
 
-function readElement(block: Uint8Array, at: number): Element {
-  const tag = block[at] ?? 0
-  const high = tag >>> 2
-  switch (tag & 3) {
-    case 0: {
-      const extra = Math.max(0, high - 59)
-      const length = 1 + (extra === 0 ? high : littleEndian(block, at + 1, extra))
-      const next = at + 1 + extra + length
-      if (next > block.length) throw new InvalidFrameError('a literal is cut off')
-      return { isLiteral: true, length, offset: 0, next }
-    }
-    case 1: {
-      const offset = ((tag >>> 5) << 8) | littleEndian(block, at + 1, 1)
-      return { isLiteral: false, length: 4 + (high & 7), offset, next: at + 2 }
-    }
-    case 2:
-      return copyElement(high, littleEndian(block, at + 1, 2), at + 3)
-    default:
-      return copyElement(high, littleEndian(block, at + 1, 4), at + 5)
-  }
-}
-
-function copyElement(high: number, offset: number, next: number): Element {
-  return { isLiteral: false, length: high + 1, offset, next }
+function copyLiteral(output: Uint8Array, to: number, block: Uint8Array, element: Element): void {
+  const { length, next } = element
+  if (length > LOOP_BYTES_MAX) output.set(block.subarray(next - length, next), to)
+  else for (let i = 0; i < length; i++) output[to + i] = block[next - length + i] ?? 0
 }
 
 /** A copy may overlap its own output, which then repeats. */
 function copyBack(output: Uint8Array, to: number, { offset, length }: Element): void {
   if (offset === 0 || offset > to) throw new InvalidFrameError('a copy from before the beginning')
-  if (offset >= length) {
+  if (offset >= length && length > LOOP_BYTES_MAX) {
     output.copyWithin(to, to - offset, to - offset + length)
     return
   }

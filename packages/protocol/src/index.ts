@@ -25,6 +25,7 @@ export {
   EMPTY_LIST,
   EMPTY_STRING,
   encodeBytes,
+  encodeHexList,
   encodeInteger,
   encodeList,
   RlpList,

@@ -15,9 +15,12 @@ export function isJsonObject(value: JsonValue | undefined): value is JsonObject 
 
 /** Escapes of control characters without a short form. An escaped backslash is matched first, to skip it. */
 const HEX_ESCAPE = /\\\\|\\u[0-9a-f]{4}/g
+/** Names and hexadecimal text, which need no escapes. */
+const PLAIN = /^[\w.]*$/
 
 /** A string literal. Escapes of control characters have upper-case digits; other characters are not escaped. */
 export function quoteJson(text: string): string {
+  if (PLAIN.test(text)) return `"${text}"`
   const quoted = JSON.stringify(text)
   if (!quoted.includes('\\u')) return quoted
   return quoted.replace(HEX_ESCAPE, (escape) =>
@@ -25,9 +28,15 @@ export function quoteJson(text: string): string {
   )
 }
 
+/** Most answers have their keys in order already, and the check is cheaper than a sort. */
+function sortedKeys(object: JsonObject): readonly string[] {
+  const keys = Object.keys(object)
+  return keys.every((key, i) => i === 0 || (keys[i - 1] ?? '') < key) ? keys : keys.toSorted()
+}
+
 function entriesOf(object: JsonObject): [string, JsonValue][] {
   const entries: [string, JsonValue][] = []
-  for (const key of Object.keys(object).toSorted()) {
+  for (const key of sortedKeys(object)) {
     const value = object[key]
     if (value !== undefined) entries.push([key, value])
   }
@@ -47,7 +56,7 @@ function compact(value: JsonValue): string {
     for (const one of value) text += text === '' ? compact(one) : `,${compact(one)}`
     return `[${text}]`
   }
-  for (const key of Object.keys(value).toSorted()) {
+  for (const key of sortedKeys(value)) {
     const one = value[key]
     if (one === undefined) continue
     text += `${text === '' ? '' : ','}${quoteJson(key)}:${compact(one)}`

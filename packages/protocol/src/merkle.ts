@@ -23,11 +23,15 @@ export function merkleLeaf(index: number, hash: Uint8Array): Uint8Array {
   return writer.take()
 }
 
-function parents(level: readonly Uint8Array[], suite: CryptoSuite): Uint8Array[] {
+/** With `isBottom`, the level contains hashes, and each is written as its leaf. */
+function parents(level: readonly Uint8Array[], suite: CryptoSuite, isBottom = false): Uint8Array[] {
   const next: Uint8Array[] = []
   for (let at = 0; at < level.length; at += WIDTH) {
     const end = Math.min(level.length, at + WIDTH)
-    for (let i = at; i < end; i++) writer.raw(level[i] ?? EMPTY_BYTES)
+    for (let i = at; i < end; i++) {
+      if (isBottom) writer.integer(i)
+      writer.raw(level[i] ?? EMPTY_BYTES)
+    }
     next.push(writer.lend(suite.hash))
   }
   return next
@@ -35,7 +39,8 @@ function parents(level: readonly Uint8Array[], suite: CryptoSuite): Uint8Array[]
 
 /** Root over the hashes of a block's transactions or receipts, in order. */
 export function merkleRoot(hashes: readonly Uint8Array[], suite: CryptoSuite): Uint8Array {
-  let level = hashes.map((hash, index) => merkleLeaf(index, hash))
+  let level =
+    hashes.length > 1 ? parents(hashes, suite, true) : hashes.map((hash) => merkleLeaf(0, hash))
   while (level.length > 1) level = parents(level, suite)
   return suite.hash(level[0] ?? EMPTY_BYTES)
 }

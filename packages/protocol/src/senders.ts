@@ -1,9 +1,10 @@
+import { toHex } from '@bcos-ts/common'
 import type { CryptoSuite, SignatureBatch, SignatureBatches, SignedBatch } from '@bcos-ts/crypto'
+import { AddressMemo } from './address-memo.ts'
 import type { Transaction } from './transaction.ts'
 
 const DIGEST_BYTES = 32
 const PUBLIC_KEY_BYTES = 64
-const ADDRESS_BYTES = 20
 
 /** Finds missing senders of transactions, on all available cores. */
 export async function recoverSenders(
@@ -38,25 +39,21 @@ export function adoptClaims<T extends SignerClaim>(
   { publicKeys, valid }: { readonly publicKeys: Uint8Array; readonly valid: Uint8Array },
   suite: CryptoSuite,
 ): readonly T[] {
-  const addresses = addressesOf(publicKeys, suite)
+  const addresses = addressesOfKeys(suite)
   return claims.filter(({ transaction }, i) => {
     if (valid[i] !== 1) return true
-    transaction.adoptSender({ valid, addresses }, i)
+    transaction.adoptVerifiedSender(addresses.at(publicKeys, PUBLIC_KEY_BYTES * i))
     return false
   })
 }
 
-/** Addresses of concatenated keys, hashed in one call where the suite supports that. */
-function addressesOf(publicKeys: Uint8Array, suite: CryptoSuite): Uint8Array {
-  const count = publicKeys.length / PUBLIC_KEY_BYTES
-  const addresses = new Uint8Array(ADDRESS_BYTES * count)
-  const lengths = new Uint32Array(count).fill(PUBLIC_KEY_BYTES)
-  const digests = suite.hashMany?.(publicKeys, lengths)
-  const addressOf = (i: number): Uint8Array =>
-    digests?.subarray(DIGEST_BYTES * (i + 1) - ADDRESS_BYTES, DIGEST_BYTES * (i + 1)) ??
-    suite.address(publicKeys.subarray(PUBLIC_KEY_BYTES * i, PUBLIC_KEY_BYTES * (i + 1)))
-  for (let i = 0; i < count; i++) addresses.set(addressOf(i), ADDRESS_BYTES * i)
-  return addresses
+const memos = new WeakMap<CryptoSuite, AddressMemo>()
+
+function addressesOfKeys(suite: CryptoSuite): AddressMemo {
+  const memo =
+    memos.get(suite) ?? new AddressMemo(PUBLIC_KEY_BYTES, (key) => toHex(suite.address(key)))
+  memos.set(suite, memo)
+  return memo
 }
 
 function batchOf(transactions: readonly Transaction[]): SignatureBatch {
@@ -65,7 +62,7 @@ function batchOf(transactions: readonly Transaction[]): SignatureBatch {
   const signatures = new Uint8Array(signatureBytes * transactions.length)
   for (const [i, transaction] of transactions.entries()) {
     digests.set(transaction.signingHash, DIGEST_BYTES * i)
-    signatures.set(transaction.signature, signatureBytes * i)
+    transaction.writeSignature(signatures, signatureBytes * i)
   }
   return { count: transactions.length, digests, signatures }
 }

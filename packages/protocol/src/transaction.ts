@@ -5,9 +5,11 @@ import {
   EMPTY_BYTES,
   fromHex,
   messageOf,
+  rangeToHex,
   toHex,
 } from '@bcos-ts/common'
 import type { CryptoSuite, KeyPair, Signers, SuiteName } from '@bcos-ts/crypto'
+import { AddressMemo } from './address-memo.ts'
 import { RlpCursor } from './codec/rlp-cursor.ts'
 import { RlpWriter } from './codec/rlp-writer.ts'
 import { enterList } from './codec/rlp.ts'
@@ -46,7 +48,6 @@ const FIELD_NAMES = [
   'signature',
 ] as const
 
-const UNSIGNED_ITEMS = 10
 const SIGNED_ITEMS = 13
 /** Additional items are ignored, as in C++ nodes, up to this limit. */
 const ITEMS_MAX = 64
@@ -75,6 +76,9 @@ const Field = {
 
 const cursor = new RlpCursor()
 const writer = new RlpWriter()
+const addressTexts = new AddressMemo(ADDRESS_BYTES, toHex)
+/** Where the items of the last checked transaction start. */
+const starts = new Int32Array(ITEMS_MAX)
 /** Temporary buffer for a signature while its signer is recovered. */
 const SIGNATURES: Readonly<Record<SuiteName, Uint8Array>> = {
   standard: new Uint8Array(STANDARD_SIGNATURE_BYTES),
@@ -89,31 +93,44 @@ export type CheckedSigners = Pick<Signers, 'valid' | 'addresses'> & Partial<Sign
  * most are read once or never. The sender is recovered at first use and kept.
  */
 export class Transaction implements TransactionFields {
-  /**
-   * Hash of the canonical encoding, 32 bytes. Differs from the hash of {@link raw} only for non-canonical encodings.
-   */
-  readonly hash: Uint8Array
   readonly hashText: HashText
   /** Minimal big-endian bytes of the nonce in hex, the form in which nonces are stored. */
   readonly nonceText: string
   #raw: Uint8Array
   readonly #suite: CryptoSuite
   readonly #isCanonical: boolean
-  #to: Address | null | undefined
+  // Positions of some fields. The search for any field starts at the nearest one before it.
+  readonly #nonceAt: number
+  readonly #blockLimitAt: number
+  readonly #dataAt: number
+  readonly #headAt: number
   #sender: Address | null | undefined
   /** X || Y, from its recovery until {@link takeSigner}. */
   #signer: Uint8Array | undefined
 
   /** `rawHash` is the hash of `raw`, if the caller knows it. Throws {@link InvalidTransactionError}. */
-  constructor(raw: Uint8Array, suite: CryptoSuite, rawHash?: Uint8Array) {
+  constructor(raw: Uint8Array, suite: CryptoSuite, rawHash?: Uint8Array | HashText) {
     this.#raw = raw
     this.#suite = suite
     this.#isCanonical = checkItems(raw, suite.name)
-    this.nonceText = toHex(this.#bytes(Field.nonce))
-    this.hash = this.#isCanonical
+    this.#nonceAt = starts[Field.nonce] ?? 0
+    this.#blockLimitAt = starts[Field.blockLimit] ?? 0
+    this.#dataAt = starts[Field.data] ?? 0
+    this.#headAt = starts[Field.head] ?? 0
+    const { payload, end } = this.#find(Field.nonce)
+    this.nonceText = rangeToHex(raw, payload, end)
+    const hash = this.#isCanonical
       ? (rawHash ?? suite.hash(raw))
       : suite.hash(encodeSigned(this, this.signature))
-    this.hashText = toHex(this.hash)
+    this.hashText = typeof hash === 'string' ? hash : toHex(hash)
+  }
+
+  /**
+   * Hash of the canonical encoding, 32 bytes. Differs from the hash of {@link raw} only for non-canonical encodings.
+   * Only {@link hashText} is stored, because the array would take three times its memory.
+   */
+  get hash(): Uint8Array {
+    return fromHex(this.hashText)
   }
 
   /** The received bytes, which a block contains unchanged. */
@@ -143,11 +160,8 @@ export class Transaction implements TransactionFields {
   }
 
   get to(): Address | undefined {
-    if (this.#to === undefined) {
-      const bytes = this.#bytes(Field.to)
-      this.#to = bytes.length === 0 ? null : toHex(bytes)
-    }
-    return this.#to ?? undefined
+    const { payload, end } = this.#find(Field.to)
+    return payload === end ? undefined : addressTexts.at(this.#raw, payload)
   }
 
   get value(): bigint {
@@ -177,31 +191,31 @@ export class Transaction implements TransactionFields {
   /** r, s, v (65 bytes) or r, s, public key (128 bytes). */
   get signature(): Uint8Array {
     const signature = allocBytes(this.#suite.signatureBytes)
-    this.#writeSignature(signature)
+    this.writeSignature(signature, 0)
     return signature
   }
 
-  /** `signature` has the length of the suite's signatures. Its content is replaced. */
-  #writeSignature(signature: Uint8Array): void {
-    const raw = this.#raw
+  /** Writes {@link signature} at `start`, where `into` must contain zeros. */
+  writeSignature(into: Uint8Array, start: number): void {
+    const { signatureBytes } = this.#suite
     const at = this.#find(Field.head)
-    // Some SDKs omit leading zero bytes of the public key (protocol/cryptography §4).
-    if (signature.length === STANDARD_SIGNATURE_BYTES) {
-      signature[2 * INTEGER_BYTES] = at.end > at.payload ? (raw[at.payload] ?? 0) - 27 : -27
+    if (signatureBytes === STANDARD_SIGNATURE_BYTES) {
+      into[start + 2 * INTEGER_BYTES] = at.end > at.payload ? (at.bytes[at.payload] ?? 0) - 27 : -27
     } else {
-      writeBefore(signature, signature.length, at)
+      // Some SDKs omit leading zero bytes of the public key (protocol/cryptography §4).
+      writeBefore(into, start + signatureBytes, at)
     }
     at.next()
-    writeBefore(signature, INTEGER_BYTES, at)
+    writeBefore(into, start + INTEGER_BYTES, at)
     at.next()
-    writeBefore(signature, 2 * INTEGER_BYTES, at)
+    writeBefore(into, start + 2 * INTEGER_BYTES, at)
   }
 
   /** Valid until the next call. */
   #spreadSignature({ name }: CryptoSuite): Uint8Array {
     const signature = SIGNATURES[name]
     signature.fill(0)
-    this.#writeSignature(signature)
+    this.writeSignature(signature, 0)
     return signature
   }
 
@@ -209,12 +223,7 @@ export class Transaction implements TransactionFields {
   get signingHash(): Uint8Array {
     if (!this.#isCanonical) return this.#suite.hash(encodeUnsigned(this))
     // The signed fields are adjacent already. Only the list header differs.
-    const at = this.#find(Field.nonce)
-    const { start } = at
-    for (let i = 1; i < UNSIGNED_ITEMS; i++) at.next()
-    const list = writer.beginList()
-    writer.span(this.#raw, start, at.end)
-    writer.endList(list)
+    writer.list(this.#raw.subarray(this.#nonceAt, this.#headAt))
     return writer.lend(this.#suite.hash)
   }
 
@@ -225,7 +234,7 @@ export class Transaction implements TransactionFields {
   sender(suite: CryptoSuite): Address | undefined {
     if (this.#sender === undefined) {
       const publicKey = suite.recover(this.#spreadSignature(suite), this.signingHash)
-      this.#sender = publicKey === undefined ? null : toHex(suite.address(publicKey))
+      this.#sender = publicKey === undefined ? null : addressTexts.at(suite.address(publicKey), 0)
       if (suite.name === 'standard') this.#signer = publicKey
     }
     return this.#sender ?? undefined
@@ -261,9 +270,14 @@ export class Transaction implements TransactionFields {
   adoptSender({ valid, addresses, publicKeys }: CheckedSigners, index: number): void {
     const start = ADDRESS_BYTES * index
     const isValid = valid[index] === 1
-    this.#sender = isValid ? toHex(addresses.subarray(start, start + ADDRESS_BYTES)) : null
+    this.#sender = isValid ? addressTexts.at(addresses, start) : null
     if (!isValid || publicKeys === undefined || this.#suite.name !== 'standard') return
     this.#signer = publicKeys.slice(PUBLIC_KEY_BYTES * index, PUBLIC_KEY_BYTES * (index + 1))
+  }
+
+  /** Sets the sender. The caller must have verified the signature with the key of this account. */
+  adoptVerifiedSender(sender: Address): void {
+    this.#sender = sender
   }
 
   /**
@@ -282,10 +296,15 @@ export class Transaction implements TransactionFields {
   }
 
   #find(field: number): RlpCursor {
-    cursor.enter(this.#raw, 0, this.#raw.length)
-    cursor.next()
-    cursor.descend()
-    for (let i = 0; i <= field; i++) cursor.next()
+    if (field >= Field.head) return this.#skip(this.#headAt, field - Field.head)
+    if (field >= Field.data) return this.#skip(this.#dataAt, field - Field.data)
+    if (field >= Field.blockLimit) return this.#skip(this.#blockLimitAt, field - Field.blockLimit)
+    return this.#skip(this.#nonceAt, field)
+  }
+
+  #skip(from: number, items: number): RlpCursor {
+    cursor.enter(this.#raw, from, this.#raw.length)
+    for (let i = 0; i <= items; i++) cursor.next()
     return cursor
   }
 
@@ -320,6 +339,7 @@ function checkItems(raw: Uint8Array, suite: SuiteName): boolean {
     for (; !cursor.isAtEnd; count++) {
       if (count === ITEMS_MAX) throw new InvalidRlpError(`more than ${ITEMS_MAX} items`, cursor.end)
       cursor.next()
+      starts[count] = cursor.start
       const reason = count < SIGNED_ITEMS ? flawOf(count, raw, suite) : undefined
       if (reason !== undefined) flaw ??= { field: count, reason }
       isCanonical &&= isUsualForm(count, suite)

@@ -11,6 +11,7 @@ import {
   encodeBlock,
   encodeBytes,
   encodeHeader,
+  encodeHexList,
   encodeList,
   type HashText,
   merkleRoot,
@@ -64,7 +65,7 @@ export function isLarge({ transactions }: Block): boolean {
 export function encodeHashedProposal(proposal: Proposal): Uint8Array {
   return encodeList([
     encodeHeader(proposal.header),
-    encodeList(proposal.transactionHashes.map((hash) => encodeBytes(fromHex(hash)))),
+    encodeHexList(proposal.transactionHashes),
     encodeBytes(fromHex(proposal.hash)),
   ])
 }

@@ -1,4 +1,4 @@
-import { fromHex, toHex } from '@bcos-ts/common'
+import { toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { InvalidBlockError } from '../errors.ts'
 import type { LogEntry, Receipt } from '../receipt.ts'
@@ -32,7 +32,7 @@ export function writeReceipt(writer: RlpWriter, receipt: Receipt, rules: Version
   const list = writer.beginList()
   writer.bytes(receipt.stateRoot)
   writer.integer(receipt.gasUsed)
-  writer.bytes(fromHex(receipt.contractAddress))
+  writer.hex(receipt.contractAddress)
   writer.bytes(receipt.logBloom)
   writer.integer(receipt.status)
   writer.bytes(receipt.output)
@@ -45,7 +45,7 @@ export function writeReceipt(writer: RlpWriter, receipt: Receipt, rules: Version
 
 function writeLog(writer: RlpWriter, log: LogEntry): void {
   const list = writer.beginList()
-  writer.bytes(fromHex(log.address))
+  writer.hex(log.address)
   const topics = writer.beginList()
   for (const topic of log.topics) writer.bytes(topic)
   writer.endList(topics)

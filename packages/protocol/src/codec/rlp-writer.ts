@@ -1,12 +1,10 @@
-import { allocBytes } from '@bcos-ts/common'
+import { allocBytes, bigIntToMinimalBytes, fromHex, writeHex } from '@bcos-ts/common'
 import { LIST_OFFSET, SHORT_MAX, STRING_OFFSET } from './rlp-cursor.ts'
 
 const START_BYTES = 4096
 /** A writer releases larger buffers after use. */
 const KEPT_BYTES = 1_048_576
 const BYTE = 256
-const BYTE_BITS = 8
-const WORD_BITS = 32
 const HEADER_MAX = 9
 
 /**
@@ -37,7 +35,7 @@ export class RlpWriter {
   span(bytes: Uint8Array, start: number, end: number): void {
     this.#reserve(end - start)
     const memory = this.#memory
-    // For a few hundred bytes, copying is cheaper than a view.
+    // For a few bytes, copying is cheaper than a view.
     for (let from = start, to = this.#at; from < end; from++, to++) memory[to] = bytes[from] ?? 0
     this.#at += end - start
   }
@@ -45,37 +43,38 @@ export class RlpWriter {
   bytes(bytes: Uint8Array): void {
     const { length } = bytes
     this.#reserve(length + HEADER_MAX)
-    if (length !== 1 || (bytes[0] ?? 0) >= STRING_OFFSET) {
-      this.#at = writeHeader(this.#memory, { at: this.#at, length, offset: STRING_OFFSET })
-    }
+    if (length !== 1 || (bytes[0] ?? 0) >= STRING_OFFSET) this.#header(STRING_OFFSET, length)
     this.#memory.set(bytes, this.#at)
     this.#at += length
   }
 
+  /** {@link bytes} of hexadecimal text. Hashes and addresses need no array of their own. */
+  hex(text: string): void {
+    const length = text.length / 2
+    this.#reserve(1 + SHORT_MAX)
+    const isShort = length > 1 && length <= SHORT_MAX
+    if (isShort && writeHex(this.#memory, this.#at + 1, text) === length) {
+      this.#header(STRING_OFFSET, length)
+      this.#at += length
+    } else {
+      this.bytes(fromHex(text))
+    }
+  }
+
   /** A non-negative integer. A number must be exact. */
   integer(value: number | bigint): void {
+    const number = Number(value)
+    if (number > Number.MAX_SAFE_INTEGER) return this.bytes(bigIntToMinimalBytes(BigInt(value)))
     this.#reserve(HEADER_MAX)
-    if (value < STRING_OFFSET) {
-      this.#memory[this.#at++] = value === 0 || value === 0n ? STRING_OFFSET : Number(value)
-      return
-    }
-    const length = typeof value === 'number' ? lengthOfNumber(value) : lengthOfBigInt(value)
-    this.#reserve(length + HEADER_MAX)
-    this.#at = writeHeader(this.#memory, { at: this.#at, length, offset: STRING_OFFSET })
-    let at = this.#at + length
-    let rest = value
-    while (typeof rest === 'bigint' && rest > Number.MAX_SAFE_INTEGER) {
-      let word = Number(BigInt.asUintN(WORD_BITS, rest))
-      for (let i = 0; i < WORD_BITS; i += BYTE_BITS) {
-        this.#memory[--at] = word
-        word >>>= BYTE_BITS
-      }
-      rest >>= BigInt(WORD_BITS)
-    }
-    for (let low = Number(rest); at > this.#at; low = Math.floor(low / BYTE)) {
-      this.#memory[--at] = low % BYTE
-    }
-    this.#at += length
+    if (number < STRING_OFFSET) this.#memory[this.#at++] = number === 0 ? STRING_OFFSET : number
+    else this.#at = writeSized(this.#memory, this.#at, STRING_OFFSET, number)
+  }
+
+  /** Adds a list of items that are already encoded. */
+  list(items: Uint8Array): void {
+    this.#reserve(HEADER_MAX)
+    this.#header(LIST_OFFSET, items.length)
+    this.raw(items)
   }
 
   /** Starts a list. Pass the result to {@link endList}. */
@@ -94,7 +93,7 @@ export class RlpWriter {
       this.#memory.copyWithin(begin + size - 1, begin, this.#at)
       this.#at += size - 1
     }
-    writeHeader(this.#memory, { at: begin - 1, length, offset: LIST_OFFSET })
+    writeHeader(this.#memory, begin - 1, LIST_OFFSET, length)
   }
 
   /** Returns the written bytes as a copy and resets the writer. */
@@ -118,6 +117,10 @@ export class RlpWriter {
     if (this.#memory.length > KEPT_BYTES) this.#memory = new Uint8Array(START_BYTES)
   }
 
+  #header(offset: number, length: number): void {
+    this.#at = writeHeader(this.#memory, this.#at, offset, length)
+  }
+
   #reserve(bytes: number): void {
     const needed = this.#at + bytes
     if (needed <= this.#memory.length) return
@@ -131,17 +134,18 @@ function headerBytes(length: number): number {
   return length <= SHORT_MAX ? 1 : 1 + lengthOfNumber(length)
 }
 
-function writeHeader(
-  memory: Uint8Array,
-  { at, length, offset }: { readonly at: number; readonly length: number; readonly offset: number },
-): number {
-  if (length <= SHORT_MAX) {
-    memory[at] = offset + length
-    return at + 1
-  }
-  const size = lengthOfNumber(length)
-  memory[at] = offset + SHORT_MAX + size
-  let rest = length
+/** Returns the position after the header. */
+function writeHeader(memory: Uint8Array, at: number, offset: number, length: number): number {
+  if (length > SHORT_MAX) return writeSized(memory, at, offset + SHORT_MAX, length)
+  memory[at] = offset + length
+  return at + 1
+}
+
+/** Writes `offset` plus the size of a number, then the number. Returns the position after it. */
+function writeSized(memory: Uint8Array, at: number, offset: number, value: number): number {
+  const size = lengthOfNumber(value)
+  memory[at] = offset + size
+  let rest = value
   for (let i = size; i > 0; i--) {
     memory[at + i] = rest % BYTE
     rest = Math.floor(rest / BYTE)
@@ -153,9 +157,4 @@ function lengthOfNumber(value: number): number {
   let length = 0
   for (let rest = value; rest > 0; rest = Math.floor(rest / BYTE)) length += 1
   return length
-}
-
-function lengthOfBigInt(value: bigint): number {
-  if (value <= Number.MAX_SAFE_INTEGER) return lengthOfNumber(Number(value))
-  return Math.ceil(value.toString(16).length / 2)
 }

@@ -2,7 +2,7 @@
  * RLP (protocol/encodings §1): strict decoding by offsets into the input, and encoding of parts.
  * @module
  */
-import { bytesToBigInt, EMPTY_BYTES } from '@bcos-ts/common'
+import { bytesToBigInt, EMPTY_BYTES, rangeToHex } from '@bcos-ts/common'
 import { InvalidRlpError } from '../errors.ts'
 import { RlpCursor, STRING_OFFSET } from './rlp-cursor.ts'
 import { RlpWriter } from './rlp-writer.ts'
@@ -72,6 +72,15 @@ export class RlpList {
       )
     }
     return bytes
+  }
+
+  /** All items as hexadecimal text. Each must have exactly `length` bytes. */
+  hexItems(length: number): string[] {
+    return this.items.map(({ payload, end, isList }, index) => {
+      // `fixed` throws the matching error.
+      if (isList || end - payload !== length) this.fixed(index, length)
+      return rangeToHex(this.source, payload, end)
+    })
   }
 
   /** Minimal big-endian bytes of an integer of at most `maxBytes`. */
@@ -168,11 +177,21 @@ export function encodeList(items: readonly Uint8Array[]): Uint8Array {
   return writer.take()
 }
 
+/** Encodes a list of byte strings, such as hashes, that are given as hexadecimal text. */
+export function encodeHexList(texts: readonly string[]): Uint8Array {
+  try {
+    const list = writer.beginList()
+    for (const text of texts) writer.hex(text)
+    writer.endList(list)
+    return writer.take()
+  } finally {
+    writer.clear()
+  }
+}
+
 /** Adds the list header to a payload of encoded items. */
 export function wrapList(payload: Uint8Array): Uint8Array {
-  const list = writer.beginList()
-  writer.raw(payload)
-  writer.endList(list)
+  writer.list(payload)
   return writer.take()
 }
 

@@ -116,6 +116,12 @@ export interface StateTables {
   hashedTables(): readonly HashedTable[]
   /** The same by row, also after {@link finish}. Optional. */
   hashedRows?(): readonly HashedRows[]
+  /**
+   * Sets the only row of many keys in a system table outside of the state root, more cheaply than insertions with
+   * `replacesKey`. The rows appear only in {@link finish}, so the table must not be used afterwards. The tables keep the
+   * maps. Returns `false`, and writes nothing, if the block has opened the table. Optional.
+   */
+  putAll?(table: string, rows: ReadonlyMap<ByteText, Map<string, ByteText>>): boolean
   /** Assigns ids to new rows and returns all writes. The tables cannot be used afterwards. */
   finish(blockNumber: number): WriteBatch
 }
