@@ -80,6 +80,8 @@ class TableAccountState implements AccountState {
   readonly #shared: Shared
   /** Open tables. They stay open for the lifetime of this object. */
   readonly #open = new Map<Address, Table>()
+  /** Every transaction looks for the table of its sender, which rarely exists. A reused name is hashed once. */
+  readonly #names = new Map<Address, string>()
 
   constructor(tables: StateTables, shared: Shared) {
     this.#tables = tables
@@ -204,7 +206,10 @@ class TableAccountState implements AccountState {
   #table(address: Address): Table | undefined {
     const open = this.#open.get(address)
     if (open !== undefined) return open
-    const table = this.#tables.open(accountTable(address, this.#shared.rules))
+    let name = this.#names.get(address)
+    if (name === undefined)
+      this.#names.set(address, (name = accountTable(address, this.#shared.rules)))
+    const table = this.#tables.open(name)
     if (table !== undefined) this.#open.set(address, table)
     return table
   }

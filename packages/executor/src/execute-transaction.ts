@@ -11,6 +11,7 @@ import {
   ZERO_ADDRESS,
   ZERO_HASH,
 } from '@bcos-ts/protocol'
+import type { VmMessage } from '@bcos-ts/protocol/ports'
 import { CallFrames, type Outcome } from './call-frame.ts'
 import type { World } from './world.ts'
 
@@ -97,18 +98,20 @@ class TransactionRun {
     const { origin, to, value, data } = this.#transaction
     const available = this.#world.txGasLimit - BigInt(this.#baseGas)
     const isWide = available > FRAME_GAS_MAX
-    return this.#frames.execute({
+    const message: VmMessage = {
       kind: to === undefined ? 'create' : 'call',
       isStatic: false,
       depth: 0,
       gas: Number(isWide ? FRAME_GAS_MAX : available),
-      ...(isWide && { spareGas: available - FRAME_GAS_MAX }),
       sender: origin,
       recipient: to ?? ZERO_ADDRESS,
       codeAddress: to ?? ZERO_ADDRESS,
       value,
       data,
-    })
+    }
+    return this.#frames.execute(
+      isWide ? { ...message, spareGas: available - FRAME_GAS_MAX } : message,
+    )
   }
 
   #finish(outcome: Outcome): UnrootedReceipt {

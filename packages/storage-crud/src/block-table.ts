@@ -41,7 +41,8 @@ export class BlockTable implements Table {
   readonly newRows: Map<ByteText, Row[]> = new Map()
   /** Committed rows that this block updated or removed, by id. */
   readonly dirtyRows: Map<number, Row> = new Map()
-  readonly #updatedIds = new Map<ByteText, Set<number>>()
+  /** A single id has no set, which would take more memory than its row. */
+  readonly #updatedIds = new Map<ByteText, number | Set<number>>()
   readonly #declared: ReadonlySet<string>
   readonly #log: ChangeLog
   readonly #findsChangedRows: boolean
@@ -178,7 +179,7 @@ export class BlockTable implements Table {
 
   /** The current new and changed rows of a key. */
   changesOf(key: ByteText): readonly RowChange[] {
-    const updated = this.#updatedIds.get(key)
+    const updated = this.#updatedOf(key)
     const changes: RowChange[] = []
     let index = 0
     for (const row of this.#rowsOf(key)) {
@@ -262,7 +263,26 @@ export class BlockTable implements Table {
     this.#log.touches?.read(this.name, key)
     const committed = this.committed(key)
     const added = this.newRows.get(key)
-    const updated = this.#updatedIds.get(key)
+    const only = condition === undefined && added === undefined && this.#onlyRow(key, committed)
+    return only || this.#selectAmong(key, condition, committed, added)
+  }
+
+  /** A shortcut for most reads of contracts: a key with one committed row, which still belongs to it. */
+  #onlyRow(key: ByteText, committed: readonly StoredRow[]): readonly Row[] | undefined {
+    const stored = committed.length === 1 ? committed[0] : undefined
+    if (stored?.isRemoved !== false || stored.fields.get(this.keyField) !== key) return undefined
+    const row = this.dirtyRows.get(stored.id)
+    if (row === undefined) return [Row.of(stored)]
+    return row.isRemoved || row.isDiscarded || row.get(this.keyField) !== key ? undefined : [row]
+  }
+
+  #selectAmong(
+    key: ByteText,
+    condition: TableCondition | undefined,
+    committed: readonly StoredRow[],
+    added: readonly Row[] | undefined,
+  ): readonly Row[] {
+    const updated = this.#updatedOf(key)
     if (committed.length === 0 && added === undefined && updated === undefined) return NO_ROWS
     const matcher = condition ?? new KeyMatcher(this.keyField, key)
     const seen = new Set<number>()
@@ -302,9 +322,12 @@ export class BlockTable implements Table {
   }
 
   #markUpdated(key: ByteText, id: number): void {
+    this.#updatedIds.set(key, this.#updatedOf(key)?.add(id) ?? id)
+  }
+
+  #updatedOf(key: ByteText): Set<number> | undefined {
     const ids = this.#updatedIds.get(key)
-    if (ids === undefined) this.#updatedIds.set(key, new Set([id]))
-    else ids.add(id)
+    return typeof ids === 'number' ? new Set([ids]) : ids
   }
 
   #checkFields(row: Row): void {

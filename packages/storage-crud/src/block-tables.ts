@@ -1,4 +1,4 @@
-import { type ByteText, compareText } from '@bcos-ts/common'
+import type { ByteText } from '@bcos-ts/common'
 import {
   type Address,
   DEFAULT_RULES,
@@ -12,10 +12,8 @@ import {
   type Entry,
   type HashedRows,
   type HashedTable,
-  type KeyWrite,
   NOT_AUTHORIZED,
   type RowChange,
-  type RowsOfKey,
   type StoredRow,
   type Table,
   TABLE_EXISTS,
@@ -27,16 +25,12 @@ import {
   type Writer,
 } from '@bcos-ts/protocol/ports'
 import { BlockTable, type BlockTableInit } from './block-table.ts'
+import { type PutRows, writesOf } from './block-writes.ts'
 import { ChangeLog } from './change-log.ts'
 import { TableCondition } from './condition.ts'
-import { inOrder } from './row-order.ts'
-import { Row, sortedFields } from './row.ts'
-import { type Hash, hashedRowsOf, hashTables, rootOf, survivingNewRows } from './state-hash.ts'
+import { Row } from './row.ts'
+import { type Hash, hashedRowsOf, hashTables, rootOf } from './state-hash.ts'
 import { Touches } from './touches.ts'
-
-/** First id of an empty ledger, and the fixed id of the row with the counter. */
-const CURRENT_ID_ROW = 1
-const CURRENT_ID = 'current_id'
 
 export interface BlockTablesInit {
   readonly storage: Pick<TableStorage, 'select' | 'takesDeltas'>
@@ -61,6 +55,7 @@ class BlockTables implements TrackedTables {
   readonly #rules: VersionRules
   readonly #log = new ChangeLog()
   readonly #tables = new Map<string, BlockTable>()
+  readonly #put: PutRows[] = []
   /** Tables opened before recording started. Their access lists are fixed. */
   readonly #settled = new Set<string>()
 
@@ -174,76 +169,18 @@ class BlockTables implements TrackedTables {
     return hashedRowsOf(this.#tables.values(), this.#rules)
   }
 
+  putAll(name: string, rows: PutRows['rows']): boolean {
+    const definition = SYSTEM_TABLES.get(name)
+    const isUsed = this.#tables.has(name) || this.#put.some((table) => table.name === name)
+    if (isUsed || definition?.isHashed !== false) return false
+    this.#put.push({ name, keyField: definition.keyField, rows })
+    return true
+  }
+
   finish(blockNumber: number): WriteBatch {
-    const writes: KeyWrite[] = []
-    const added = this.#byName().map((table) => ({ table, rows: survivingNewRows(table) }))
-    const lastId = giveIds(added, this.#currentId())
-    for (const { table, rows } of added) {
-      const numbered = new Map<ByteText, StoredRow[]>()
-      for (const row of rows) {
-        const key = row.get(table.keyField) ?? ''
-        const ofKey = numbered.get(key)
-        const stored = row.store(row.committedId, blockNumber)
-        if (ofKey === undefined) numbered.set(key, [stored])
-        else ofKey.push(stored)
-      }
-      this.#gather(table, { numbered, blockNumber, writes })
-    }
-    writes.push(currentIdRow(lastId, blockNumber))
+    const tables = [...this.#tables.values(), ...this.#put.splice(0)]
+    const writes = writesOf(tables, { storage: this.#storage, rules: this.#rules, blockNumber })
     return { blockNumber, writes }
-  }
-
-  #byName(): BlockTable[] {
-    return [...this.#tables.values()].toSorted((a, b) => compareText(a.name, b.name))
-  }
-
-  /** The last id in use. Read at the end, because only {@link finish} writes it. */
-  #currentId(): number {
-    const [row] = this.#storage.select(SystemTableName.currentState, CURRENT_ID)
-    const last = Number(row?.fields.get('value') ?? CURRENT_ID_ROW)
-    const { firstRowId } = this.#rules
-    return last > firstRowId ? last : last + firstRowId
-  }
-
-  #gather(
-    table: BlockTable,
-    into: {
-      readonly numbered: ReadonlyMap<ByteText, StoredRow[]>
-      readonly blockNumber: number
-      readonly writes: KeyWrite[]
-    },
-  ): void {
-    const { numbered, blockNumber, writes } = into
-    const changedKeys = new Set<ByteText>()
-    for (const row of table.dirtyRows.values()) {
-      if (!row.isDiscarded) changedKeys.add(row.get(table.keyField) ?? '')
-    }
-    for (const key of changedKeys) {
-      const added = numbered.get(key)
-      const all = () => withAdded(changedRows(table, key, blockNumber), key, added)
-      writes.push(this.#writeOf({ table, key, blockNumber, added, isChanged: true }, all))
-    }
-    for (const [key, added] of numbered) {
-      if (changedKeys.has(key)) continue
-      const all = () => withAdded(keptRows(table, key), key, added)
-      writes.push(this.#writeOf({ table, key, blockNumber, added, isChanged: false }, all))
-    }
-  }
-
-  /** Writes only the changes for a key with many rows, if the storage supports that. */
-  #writeOf(cell: WrittenCell, all: () => readonly StoredRow[]): KeyWrite {
-    const { table, key } = cell
-    const delta = this.#storage.takesDeltas === true ? deltaOf(cell) : undefined
-    if (delta === undefined) return { table: table.name, key, rows: all() }
-    let rows: readonly StoredRow[] | undefined
-    return {
-      table: table.name,
-      key,
-      delta,
-      get rows() {
-        return (rows ??= all())
-      },
-    }
   }
 
   #system(name: string): BlockTable {
@@ -345,104 +282,6 @@ class BlockTables implements TrackedTables {
   }
 }
 
-/**
- * Every insertion assigns the next id to its row. A row that was inserted several times has its last id in all places,
- * and the earlier ids stay unused.
- */
-function giveIds(added: readonly { readonly rows: readonly Row[] }[], currentId: number): number {
-  let lastId = currentId
-  for (const { rows } of added) {
-    for (const row of rows) {
-      lastId += 1
-      row.committedId = lastId
-    }
-  }
-  return lastId
-}
-
-/**
- * The committed rows of a key with the changes of the block. A change applies to the first row with its id. Other rows
- * with the same id keep their values. Such rows are adjacent.
- */
-function changedRows(table: BlockTable, key: ByteText, blockNumber: number): StoredRow[] {
-  const rows = table.committed(key)
-  return rows.map((row, index) => {
-    const isFirst = rows[index - 1]?.id !== row.id
-    const changed = isFirst ? table.changedRow(row.id) : undefined
-    const hasTwin = rows[index + 1]?.id === row.id
-    const kept = changed !== undefined && hasTwin ? withFieldsOf(changed, row) : changed
-    // When a row of the key changed, all its rows get the number of the block, as in C++ nodes.
-    return (kept ?? Row.of(row)).store(row.id, blockNumber)
-  })
-}
-
-/** The row may be a duplicate of the changed one, so its own fields are kept. */
-function withFieldsOf(changed: Row, row: StoredRow): Row {
-  const kept = Row.of(row)
-  for (const [field, value] of changed.fields()) kept.write(field, value)
-  kept.isRemoved = changed.isRemoved
-  return kept
-}
-
-interface WrittenCell {
-  readonly table: BlockTable
-  readonly key: ByteText
-  readonly blockNumber: number
-  readonly added: readonly StoredRow[] | undefined
-  /** Whether the block changed committed rows of the key. */
-  readonly isChanged: boolean
-}
-
-/** Keys with fewer rows are written completely. */
-const DELTA_FROM = 64
-
-/** `undefined` for keys with few rows, and for changes other than updates and insertions. */
-function deltaOf({ table, key, blockNumber, added = [], isChanged }: WrittenCell) {
-  if (!table.isHashed || (table.newRows.get(key) ?? []).some((row) => row.replacesKey)) {
-    return undefined
-  }
-  if (!isChanged && !table.hasRead(key)) return { changed: NO_CHANGES, added }
-  const committed = table.committed(key)
-  if (committed.length < DELTA_FROM) return undefined
-  const changed = new Map<number, StoredRow>()
-  for (const [index, { id }] of committed.entries()) {
-    // Rows with the same id change together.
-    if (id <= (committed[index - 1]?.id ?? -1)) return undefined
-    const row = isChanged ? table.changedRow(id) : undefined
-    if (row !== undefined) changed.set(index, row.store(id, blockNumber))
-  }
-  return { changed, added }
-}
-
-const NO_CHANGES: ReadonlyMap<number, StoredRow> = new Map()
-
-/**
- * The committed rows of a key that stay when rows are added. Tables outside of the state have one row per key and are
- * not read. In other tables a row with `replacesKey` replaces nothing, because C++ nodes answer from memory, where the
- * earlier rows still are.
- */
-function keptRows(table: BlockTable, key: ByteText): readonly StoredRow[] {
-  const isReplaced = (table.newRows.get(key) ?? []).some((row) => row.replacesKey)
-  if (!isReplaced) return table.committed(key)
-  if (!table.isHashed) return []
-  const committed = table.committed(key)
-  return committed.every((row) => row.isRemoved) ? [] : committed
-}
-
-/** When several rows have the same id, an insertion sorts all rows of the key. */
-function withAdded(
-  kept: readonly StoredRow[],
-  key: ByteText,
-  added: readonly StoredRow[] = [],
-): readonly StoredRow[] {
-  if (added.length === 0) return kept
-  const rows = kept.length === 0 ? added : [...kept, ...added]
-  if (rows.every((row, index) => row.id > (rows[index - 1]?.id ?? 0))) return rows
-  const describe = ({ id, fields }: StoredRow) => ({ id, key, fields: sortedFields(fields) })
-  // Sorted twice, as in C++ nodes: the first pass moves rows that differ only in their status.
-  return inOrder(inOrder(rows, describe), describe)
-}
-
 function changeOf(table: BlockTable, change: Pick<TableChange, 'isFlagged' | 'rows'>): TableChange {
   const { name, keyField, valueFields, isHashed, accessList } = table
   return { name, keyField, valueFields, isHashed, accessList, ...change }
@@ -452,17 +291,4 @@ function changeOf(table: BlockTable, change: Pick<TableChange, 'isFlagged' | 'ro
 function addressOf(text: ByteText): Address {
   const digits = text.replace(/^0x/, '').toLowerCase()
   return /^[0-9a-f]{40}$/.test(digits) ? digits : '0'.repeat(40)
-}
-
-function currentIdRow(lastId: number, blockNumber: number): RowsOfKey {
-  const row: StoredRow = {
-    id: CURRENT_ID_ROW,
-    blockNumber,
-    isRemoved: false,
-    fields: new Map([
-      ['key', CURRENT_ID],
-      ['value', String(lastId)],
-    ]),
-  }
-  return { table: SystemTableName.currentState, key: CURRENT_ID, rows: [row] }
 }

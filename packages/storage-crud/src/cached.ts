@@ -218,9 +218,9 @@ class CachedStorage implements CachedTableStorage {
 function entryOf(key: ByteText, rows: readonly StoredRow[]): CacheEntry {
   let bytes = ENTRY_OVERHEAD_BYTES + key.length
   for (const row of rows) {
-    for (const [name, value] of row.fields) {
+    row.fields.forEach((value, name) => {
       bytes += name.length + value.length + FIELD_OVERHEAD_BYTES
-    }
+    })
   }
   return { rows, bytes }
 }

@@ -1,4 +1,4 @@
-import { type ByteText, compareText } from '@bcos-ts/common'
+import type { ByteText } from '@bcos-ts/common'
 import type { Entry, StoredRow } from '@bcos-ts/protocol/ports'
 
 /** Columns of every table in addition to its declared fields. */
@@ -62,7 +62,7 @@ export class Row implements Entry {
   /** Operations of tables on a row. */
   write(field: string, value: ByteText): void {
     if (this.#own === undefined) {
-      this.#own = new Map(this.#fields)
+      this.#own = copyOf(this.#fields)
       this.#fields = this.#own
     }
     this.#own.set(field, value)
@@ -70,7 +70,7 @@ export class Row implements Entry {
 
   /** A copy of all fields. */
   snapshot(): ReadonlyMap<string, ByteText> {
-    return new Map(this.#fields)
+    return copyOf(this.#fields)
   }
 
   /** Takes fields that nothing else changes any more. */
@@ -106,5 +106,19 @@ export class Row implements Entry {
 export function sortedFields(
   fields: ReadonlyMap<string, ByteText>,
 ): readonly (readonly [name: string, value: ByteText])[] {
-  return [...fields].toSorted(([a], [b]) => compareText(a, b))
+  return sortedNames(fields.keys()).map((name) => [name, fields.get(name) ?? ''])
+}
+
+export function sortedNames(given: Iterable<string>): readonly string[] {
+  const names = [...given]
+  if (names.length !== 2) return names.toSorted()
+  // Rows of contracts have two fields, and a sort allocates a kilobyte.
+  return names[0]! < names[1]! ? names : [names[1]!, names[0]!]
+}
+
+/** `new Map(fields)` would allocate a pair and an iterator result for each field. */
+function copyOf(fields: ReadonlyMap<string, ByteText>): Map<string, ByteText> {
+  const copy = new Map<string, ByteText>()
+  for (const name of fields.keys()) copy.set(name, fields.get(name) ?? '')
+  return copy
 }

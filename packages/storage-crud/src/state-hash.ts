@@ -7,7 +7,7 @@ import { type VersionRules, ZERO_HASH } from '@bcos-ts/protocol'
 import type { HashedRow, HashedRows, HashedTable } from '@bcos-ts/protocol/ports'
 import type { BlockTable } from './block-table.ts'
 import { inOrder } from './row-order.ts'
-import { isOrdinaryField, type Row } from './row.ts'
+import { isOrdinaryField, type Row, sortedNames } from './row.ts'
 
 export type Hash = (message: Uint8Array) => Uint8Array
 
@@ -77,7 +77,9 @@ export function hashedRowsOf(tables: Iterable<BlockTable>, rules: VersionRules):
 function preimageOf(table: BlockTable, rules: VersionRules): Uint8Array {
   const parts: ByteText[] = []
   for (const row of hashedRows(table, rules)) {
-    for (const [name, value] of row.fields()) if (isOrdinaryField(name)) parts.push(name, value)
+    for (const name of sortedNames(row.names())) {
+      if (isOrdinaryField(name)) parts.push(name, row.get(name) ?? '')
+    }
     parts.push(row.isRemoved ? '\u0001' : '\u0000')
   }
   return textToBytes(parts.join(''))

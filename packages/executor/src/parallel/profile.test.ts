@@ -25,8 +25,10 @@ describe('what is learnt of a kind of call', () => {
   it('follows what calls cost lately, and forgets a single slow one', () => {
     const profile = new ExecutionProfile()
     profile.noteCost(KIND, 100)
-    profile.noteCost(KIND, 1100)
-    expect(profile.costOf(KIND)).toBe(300)
+    profile.noteCost(KIND, 200)
+    expect(profile.costOf(KIND)).toBe(120)
+    profile.noteCost(KIND, 50_000)
+    expect(profile.costOf(KIND)).toBeLessThan(200)
     for (let i = 0; i < 30; i++) profile.noteCost(KIND, 100)
     expect(profile.costOf(KIND)).toBeLessThan(101)
   })

@@ -9,6 +9,8 @@ const KINDS_MAX = 4096
 const SELECTOR_BYTES = 4
 /** Weight of the newest measurement. */
 const NEWEST = 0.2
+/** A measurement counts as at most this many times the known cost. A garbage collection must not start lanes. */
+const OUTLIER = 4
 /** Number of calls that are executed serially after conflicts. Doubles every time. */
 const PENALTY_FIRST = 256
 const PENALTY_MAX = 1 << 20
@@ -46,7 +48,8 @@ export class ExecutionProfile implements Profile {
 
   noteCost(kind: string, microseconds: number): void {
     const known = this.#kinds.get(kind)
-    if (known !== undefined) known.cost += NEWEST * (microseconds - known.cost)
+    if (known !== undefined)
+      known.cost += NEWEST * (Math.min(microseconds, OUTLIER * (known.cost + 1)) - known.cost)
     else this.#kinds.set(kind, { cost: microseconds, penalty: PENALTY_FIRST, keptOut: 0 })
   }
 

@@ -48,8 +48,7 @@ import { readMembership } from './membership.ts'
 import { FIRST_BLOCK, firstBlockRow } from './older-blocks.ts'
 import { RowWriter } from './row-writer.ts'
 
-/** Size of the cache of decoded blocks. Pool, RPC and peers mostly request the latest ones. */
-/** The weight of a cached block is its number of transactions plus one. */
+/** Size of the cache of decoded blocks, in transactions. Pool, RPC and peers mostly request the latest blocks. */
 const TRANSACTIONS_KEPT = 4096
 const HASHES_KEPT = 4096
 
@@ -330,9 +329,7 @@ class TableBlockStore implements BlockStore {
     rows.set(Name.currentState, Counter.failed, {
       value: String(this.#counter(Counter.failed) + failed),
     })
-    for (const [index, transaction] of transactions.entries()) {
-      rows.put(Name.txHashToBlock, transaction.hashText, { value: number, index: String(index) })
-    }
+    indexTransactions(tables, block)
     rows.put(Name.blockToNonces, number, { value: bytesToText(encodeNonces(transactions)) })
   }
 
@@ -392,5 +389,21 @@ class TableBlockStore implements BlockStore {
     } catch (error) {
       throw new CorruptChainError(`a block cannot be read (${messageOf(error)})`, error)
     }
+  }
+}
+
+/** Writes the place of each transaction under its hash. */
+function indexTransactions(tables: StateTables, { header, transactions }: Block): void {
+  const value = String(header.number)
+  const places = new Map<HashText, Map<string, ByteText>>()
+  transactions.forEach(({ hashText }, index) => {
+    places.set(hashText, new Map<string, ByteText>().set('value', value).set('index', `${index}`))
+  })
+  // A transaction that is in a block twice has two rows, which use two ids.
+  const areDistinct = places.size === transactions.length
+  if (areDistinct && tables.putAll?.(Name.txHashToBlock, places) === true) return
+  const rows = new RowWriter(tables)
+  for (const [index, { hashText }] of transactions.entries()) {
+    rows.put(Name.txHashToBlock, hashText, { value, index: String(index) })
   }
 }

@@ -29,19 +29,17 @@ function balances({ tables, rules }: Pick<NativeFrame, 'tables' | 'rules'>): Tab
 
 /** Uses the first row of a user. Any application can write this table, so the text may be invalid. */
 function balanceOf(table: Table, user: ByteText): bigint | undefined {
-  const [row] = table.select(user)
+  const row = table.select(user)[0]
   return row === undefined ? undefined : (parseAssigned(fieldOf(row, BALANCE)) ?? refuse())
 }
 
-function add({ tables, origin }: NativeFrame, table: Table, [user, balance]: Amount): number {
-  return table.insert(user, newRow(tables, { [BALANCE]: String(balance) }), origin)
+function add({ tables, origin }: NativeFrame, table: Table, user: ByteText, balance: bigint) {
+  return table.insert(user, newRow(tables, { user_balance: String(balance) }), origin)
 }
 
-function set({ tables, origin }: NativeFrame, table: Table, [user, balance]: Amount): number {
-  return table.update(user, newRow(tables, { [BALANCE]: String(balance) }), { writer: origin })
+function set({ tables, origin }: NativeFrame, table: Table, user: ByteText, balance: bigint) {
+  return table.update(user, newRow(tables, { user_balance: String(balance) }), { writer: origin })
 }
-
-type Amount = readonly [user: ByteText, amount: bigint]
 
 /** Returns the code for a missing permission, otherwise 0 instead of a number of rows. */
 function codeOf(count: number): number {
@@ -62,9 +60,9 @@ function userSave(call: NativeFrame, user: ByteText, amount: bigint): number {
   if (amount === 0n) return ResultCode.invalidAmount
   const table = balances(call)
   const balance = balanceOf(table, user)
-  if (balance === undefined) return codeOf(add(call, table, [user, amount]))
+  if (balance === undefined) return codeOf(add(call, table, user, amount))
   if (balance + amount > BALANCE_MAX) return ResultCode.balanceOverflow
-  return codeOf(set(call, table, [user, balance + amount]))
+  return codeOf(set(call, table, user, balance + amount))
 }
 
 function userDraw(call: NativeFrame, user: ByteText, amount: bigint): number {
@@ -74,7 +72,7 @@ function userDraw(call: NativeFrame, user: ByteText, amount: bigint): number {
   const balance = balanceOf(table, user)
   if (balance === undefined) return ResultCode.userMissing
   if (balance < amount) return ResultCode.insufficientBalance
-  return codeOf(set(call, table, [user, balance - amount]))
+  return codeOf(set(call, table, user, balance - amount))
 }
 
 function userTransfer(call: NativeFrame, from: ByteText, to: ByteText, amount: bigint): number {
@@ -87,12 +85,12 @@ function userTransfer(call: NativeFrame, from: ByteText, to: ByteText, amount: b
   if (balance < amount) return ResultCode.insufficientBalance
   let receiving = balanceOf(table, to)
   if (receiving === undefined) {
-    if (add(call, table, [to, 0n]) === NOT_AUTHORIZED) return NOT_AUTHORIZED
+    if (add(call, table, to, 0n) === NOT_AUTHORIZED) return NOT_AUTHORIZED
     receiving = 0n
   }
   if (receiving + amount > BALANCE_MAX) return ResultCode.balanceOverflow
-  if (set(call, table, [from, balance - amount]) === NOT_AUTHORIZED) return NOT_AUTHORIZED
-  set(call, table, [to, receiving + amount])
+  if (set(call, table, from, balance - amount) === NOT_AUTHORIZED) return NOT_AUTHORIZED
+  set(call, table, to, receiving + amount)
   return ResultCode.done
 }
 

@@ -35,7 +35,7 @@ export function ownTable(tables: StateTables, definition: TableDefinition): Tabl
 /** A new row with these fields, which is not in a table yet. */
 export function newRow(tables: StateTables, fields: Readonly<Record<string, ByteText>>): Entry {
   const row = tables.newEntry()
-  for (const [name, value] of Object.entries(fields)) row.set(name, value)
+  for (const name of Object.keys(fields)) row.set(name, fields[name] ?? '')
   return row
 }
 

@@ -22,6 +22,7 @@ export function decodeArguments(
     if (value === undefined) break
     values.push(value)
   }
+  if (values.length === parameters.length) return values
   for (const { type } of parameters.slice(values.length)) values.push(emptyValue(type))
   return values
 }

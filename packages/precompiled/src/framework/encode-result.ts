@@ -4,10 +4,12 @@ import { CodeWord, type NativeFunction, type NativeResult } from './declaration.
 import type { ResultValue } from './signature.ts'
 
 const WORD = 32
+/** The code of success, which most receipts share. */
+const ZERO_WORD = new Uint8Array(WORD)
 
 /** A number as an output word: two's complement, modulo 2^256. */
 export function encodeWord(value: bigint | number): Uint8Array {
-  return bigIntToBytes(BigInt(value), WORD)
+  return value === 0 ? ZERO_WORD : bigIntToBytes(BigInt(value), WORD)
 }
 
 /** Encodes the return value `result`. */

@@ -2,6 +2,7 @@ import { crc32 as crc32OfZlib } from 'node:zlib'
 import type { ByteRange, ByteReader, ByteStore, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
 import { crc32 } from '../crc.ts'
 import { CorruptStorageError } from '../errors.ts'
+import { type Scratch, SpareScratch } from '../scratch.ts'
 
 /**
  * First byte of a value with a checksum. Values of format 1 have none and start with 0 or 1. These differ in three
@@ -10,18 +11,18 @@ import { CorruptStorageError } from '../errors.ts'
 const MARK = 0xc5
 const CHECK_BYTES = 4
 const HEADER_BYTES = 1 + CHECK_BYTES
-const FIRST_BYTES = 4096
 
 /**
  * Adds a checksum over key and value to every value: `mark | CRC-32 | value`. Values without a checksum are returned
  * unchanged.
  */
 export function checkedStore(inner: ByteStore): ByteStore {
+  const spare = new SpareScratch()
   return {
     start: () => inner.start(),
     stop: () => inner.stop(),
     ...checkedReader(inner),
-    write: (batch) => inner.write(sealed(batch)),
+    write: (batch) => inner.write(sealed(batch, spare)),
     view: (): ByteView => {
       const view = inner.view()
       return { ...checkedReader(view), close: () => view.close() }
@@ -41,23 +42,21 @@ function checkedReader(inner: ByteReader): ByteReader {
   }
 }
 
-function* sealed(batch: Iterable<ByteWrite>): Iterable<ByteWrite> {
-  let bytes = new Uint8Array(FIRST_BYTES)
-  for (const { key, value } of batch) {
-    if (value === undefined) {
-      yield { key, value }
-      continue
-    }
-    const end = HEADER_BYTES + value.length
-    const all = end + key.length
-    if (all > bytes.length) bytes = new Uint8Array(2 * all)
-    bytes[0] = MARK
-    bytes.set(value, HEADER_BYTES)
-    // After the value, only to compute the checksum.
-    bytes.set(key, end)
-    writeCheck(bytes, crc32(bytes, HEADER_BYTES, all))
-    yield { key, value: bytes.subarray(0, end) }
-  }
+function* sealed(batch: Iterable<ByteWrite>, spare: SpareScratch): Iterable<ByteWrite> {
+  const scratch = spare.take()
+  for (const { key, value } of batch) yield { key, value: value && withCheck(key, value, scratch) }
+  spare.release(scratch)
+}
+
+function withCheck(key: Uint8Array, value: Uint8Array, scratch: Scratch): Uint8Array {
+  const end = HEADER_BYTES + value.length
+  const bytes = scratch.reserve(end + key.length)
+  bytes[0] = MARK
+  bytes.set(value, HEADER_BYTES)
+  // After the value, only to compute the checksum.
+  bytes.set(key, end)
+  writeCheck(bytes, crc32(bytes, HEADER_BYTES, end + key.length))
+  return scratch.first(end)
 }
 
 function writeCheck(bytes: Uint8Array, check: number): void {

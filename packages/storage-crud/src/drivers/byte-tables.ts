@@ -13,6 +13,7 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import { BlockGapError, CorruptStorageError, StorageNotOpenError } from '../errors.ts'
 import { placeOf, splitPlace } from '../place.ts'
+import { SpareScratch } from '../scratch.ts'
 import {
   COMMITTED_KEY,
   FIRST_TABLE,
@@ -34,6 +35,7 @@ export function createByteTables(store: ByteStore): TableStorage {
 export class ByteTables implements TableStorage {
   readonly takesDeltas = true
   readonly #store: ByteStore
+  readonly #spare = new SpareScratch()
   #isOpen = false
   #committed: number | undefined
   /** The state before the current batch. Readers use it until the batch is durable. */
@@ -64,7 +66,8 @@ export class ByteTables implements TableStorage {
     const before = this.#store.view()
     this.#before = before
     try {
-      await this.#store.write(writesOf(batch, before))
+      const head = { key: COMMITTED_KEY, value: writeCommitted(batch.blockNumber) }
+      await this.#store.write(this.#entriesOf(batch, before, head))
       this.#committed = batch.blockNumber
     } finally {
       this.#before = undefined
@@ -99,7 +102,9 @@ export class ByteTables implements TableStorage {
   async rewrite(writes: readonly RowsOfKey[]): Promise<void> {
     const view = this.#store.view()
     try {
-      await this.#store.write(entriesOf({ blockNumber: this.committedBlock() ?? 0, writes }, view))
+      await this.#store.write(
+        this.#entriesOf({ blockNumber: this.committedBlock() ?? 0, writes }, view),
+      )
     } finally {
       await view.close()
     }
@@ -112,7 +117,7 @@ export class ByteTables implements TableStorage {
     const write = async (): Promise<void> => {
       const view = this.#store.view()
       try {
-        await this.#store.write(entriesOf({ blockNumber, writes }, view))
+        await this.#store.write(this.#entriesOf({ blockNumber, writes }, view))
       } finally {
         await view.close()
       }
@@ -125,6 +130,24 @@ export class ByteTables implements TableStorage {
     await write()
     await this.#store.write([{ key: COMMITTED_KEY, value: writeCommitted(blockNumber) }])
     this.#committed = blockNumber
+  }
+
+  *#entriesOf(
+    { blockNumber, writes }: WriteBatch,
+    before: Pick<ByteReader, 'get'>,
+    last?: ByteWrite,
+  ): Iterable<ByteWrite> {
+    const scratch = this.#spare.take()
+    const writer = new RowWriter(before, blockNumber, scratch)
+    const places = new PlaceWriter()
+    for (const write of writes) {
+      const place = places.at(write.table, write.key)
+      const single = writer.single(place, write)
+      if (single === undefined) yield* writer.write(place, write)
+      else yield single
+    }
+    this.#spare.release(scratch)
+    if (last !== undefined) yield last
   }
 }
 
@@ -197,24 +220,5 @@ async function* scanTable(
     const found = splitPlace(bytesToText(place))
     if (found.table !== table) return
     yield { table, key: found.key, rows: intact(table, () => rowsOfValue(view, place, value)) }
-  }
-}
-
-function* writesOf(batch: WriteBatch, before: Pick<ByteReader, 'get'>): Iterable<ByteWrite> {
-  yield* entriesOf(batch, before)
-  yield { key: COMMITTED_KEY, value: writeCommitted(batch.blockNumber) }
-}
-
-function* entriesOf(
-  { blockNumber, writes }: WriteBatch,
-  before: Pick<ByteReader, 'get'>,
-): Iterable<ByteWrite> {
-  const writer = new RowWriter(before, blockNumber)
-  const places = new PlaceWriter()
-  for (const write of writes) {
-    const place = places.at(write.table, write.key)
-    const single = writer.single(place, write)
-    if (single === undefined) yield* writer.write(place, write)
-    else yield single
   }
 }

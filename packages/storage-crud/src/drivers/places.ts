@@ -6,6 +6,7 @@
 import type { ByteText } from '@bcos-ts/common'
 import { CorruptStorageError } from '../errors.ts'
 import { placeOf } from '../place.ts'
+import { Scratch } from '../scratch.ts'
 
 const INDEX_BYTES = 4
 
@@ -15,11 +16,9 @@ export function placeBytes(table: string, key: ByteText): Uint8Array {
   return Buffer.from(placeOf(table, key), 'latin1')
 }
 
-const FIRST_BYTES = 1024
-
 /** The same for batches, which are ordered by table. Reuses one buffer to avoid allocations. */
 export class PlaceWriter {
-  #bytes = new Uint8Array(FIRST_BYTES)
+  readonly #scratch = new Scratch()
   #table: string | undefined
   #start = 0
 
@@ -29,17 +28,13 @@ export class PlaceWriter {
       this.#table = table
       this.#start = this.#write(placeOf(table, ''), 0)
     }
-    return this.#bytes.subarray(0, this.#write(key, this.#start))
+    return this.#scratch.first(this.#write(key, this.#start))
   }
 
   #write(text: ByteText, at: number): number {
     const end = at + text.length
-    if (end > this.#bytes.length) {
-      const larger = new Uint8Array(2 * end)
-      larger.set(this.#bytes)
-      this.#bytes = larger
-    }
-    for (let i = 0; i < text.length; i++) this.#bytes[at + i] = text.charCodeAt(i)
+    const bytes = this.#scratch.reserve(end)
+    for (let i = 0; i < text.length; i++) bytes[at + i] = text.charCodeAt(i)
     return end
   }
 }

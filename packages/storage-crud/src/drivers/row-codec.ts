@@ -8,20 +8,23 @@
 import { bytesToText, type ByteText } from '@bcos-ts/common'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import { ByteCursor } from '../byte-cursor.ts'
+import { Scratch } from '../scratch.ts'
 
 const VERSION = 1
 const ID_BYTES_MAX = 8
 
-const FIRST_BYTES = 4096
 const INTEGER_BYTES = 8
 /** For shorter text a loop is faster than a call into native code. */
-const NATIVE_FROM = 24
+const NATIVE_FROM = 128
 
 /** Encodes the rows of many keys into one buffer. */
 export class RowEncoder {
-  // oxlint-disable-next-line no-restricted-globals -- native latin1 writing
-  #bytes = Buffer.allocUnsafe(FIRST_BYTES)
+  readonly #scratch: Scratch
   #at = 0
+
+  constructor(scratch: Scratch = new Scratch()) {
+    this.#scratch = scratch
+  }
 
   /** Valid until the next call. */
   encode(rows: readonly StoredRow[]): Uint8Array {
@@ -33,46 +36,42 @@ export class RowEncoder {
       this.#integer(row.blockNumber)
       this.#integer(row.isRemoved ? 1 : 0)
       this.#integer(row.fields.size)
-      for (const [name, value] of row.fields) {
-        this.#text(name)
-        this.#text(value)
-      }
+      row.fields.forEach(this.#field)
     }
-    return this.#bytes.subarray(0, this.#at)
+    return this.#scratch.first(this.#at)
   }
 
   /** Valid until the next call. */
   encodeIntegers(...values: readonly number[]): Uint8Array {
     this.#at = 0
     for (const value of values) this.#integer(value)
-    return this.#bytes.subarray(0, this.#at)
+    return this.#scratch.first(this.#at)
+  }
+
+  readonly #field = (value: ByteText, name: string): void => {
+    this.#text(name)
+    this.#text(value)
   }
 
   #integer(value: number): void {
-    this.#reserve(INTEGER_BYTES)
+    const bytes = this.#scratch.reserve(this.#at + INTEGER_BYTES)
     let rest = value
-    for (; rest >= 128; rest = Math.floor(rest / 128)) this.#bytes[this.#at++] = (rest % 128) | 128
-    this.#bytes[this.#at++] = rest
+    for (; rest >= 128; rest = Math.floor(rest / 128)) bytes[this.#at++] = (rest % 128) | 128
+    bytes[this.#at++] = rest
   }
 
   #text(value: ByteText): void {
     const { length } = value
     this.#integer(length)
-    this.#reserve(length)
+    const at = this.#at
+    const bytes = this.#scratch.reserve(at + length)
     if (length < NATIVE_FROM) {
-      for (let i = 0; i < length; i++) this.#bytes[this.#at + i] = value.charCodeAt(i)
+      for (let i = 0; i < length; i++) bytes[at + i] = value.charCodeAt(i)
     } else {
-      this.#bytes.write(value, this.#at, length, 'latin1')
+      // oxlint-disable-next-line no-restricted-globals -- native latin1 writing
+      Buffer.from(bytes.buffer).write(value, at, length, 'latin1')
     }
     this.#at += length
-  }
-
-  #reserve(length: number): void {
-    if (this.#at + length <= this.#bytes.length) return
-    // oxlint-disable-next-line no-restricted-globals -- native latin1 writing
-    const larger = Buffer.allocUnsafe(Math.max(2 * this.#bytes.length, this.#at + length))
-    larger.set(this.#bytes.subarray(0, this.#at))
-    this.#bytes = larger
   }
 }
 

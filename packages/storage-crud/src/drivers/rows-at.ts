@@ -8,6 +8,7 @@
  */
 import type { ByteReader, ByteWrite, KeyWrite, RowsDelta, StoredRow } from '@bcos-ts/protocol/ports'
 import { isAscending, withDelta } from '../delta.ts'
+import type { Scratch } from '../scratch.ts'
 import { pagePlace } from './places.ts'
 import { decodeIntegers, type DecodeOptions, decodeRows, RowEncoder } from './row-codec.ts'
 
@@ -67,9 +68,10 @@ function readPage(
 export class RowWriter {
   readonly #store: Pick<ByteReader, 'get'>
   readonly #blockNumber: number
-  readonly #encoder = new RowEncoder()
+  readonly #encoder: RowEncoder
 
-  constructor(store: Pick<ByteReader, 'get'>, blockNumber: number) {
+  constructor(store: Pick<ByteReader, 'get'>, blockNumber: number, scratch?: Scratch) {
+    this.#encoder = new RowEncoder(scratch)
     this.#store = store
     this.#blockNumber = blockNumber
   }
