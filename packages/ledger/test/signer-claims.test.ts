@@ -356,8 +356,8 @@ describe('small packets of several peers', () => {
     }
     world.after(0, look)
     await world.pass(1)
-    // 128; 72 and 14 that cost four times as much; 26 of these, and 20 and more; all.
-    expect(sizes).toEqual([0, 128, 214, 260])
+    // 200 and 14 that cost four times as much; 26 of these, and 20 and more; all.
+    expect(sizes).toEqual([0, 214, 260])
   })
 
   it('of one peer do not use up the room of another', async () => {
@@ -414,17 +414,17 @@ describe('a peer that lies about who signed', () => {
   it('does not spoil what others say in the same batch, nor what it had already sent', async () => {
     const { nodes, works } = await startedGroup(3, kin)
     const [self, liar, honest] = [at(nodes, 0), at(nodes, 1), at(nodes, 2)]
-    const [bad, good, more] = [made(8), made(100), made(100)]
+    const [bad, good, more] = [made(8), made(228), made(100)]
     self.network.deliver(signedPacket(bad, lies(bad)), liar.id)
     self.network.deliver(signedPacket(good), honest.id)
     self.network.deliver(signedPacket(more), liar.id)
     await world.pass(5)
     expect(pooled(self)).toEqual(hashesOf([...bad, ...good, ...more]))
-    // Eight lies, and what was left of the liar's own after the first slice of 128.
-    expect(at(works, 0)).toMatchObject({ recoveries: 8 + 80, checked: [128] })
+    // Eight lies, and what was left of the liar's own after the first slice of 256.
+    expect(at(works, 0)).toMatchObject({ recoveries: 8 + 80, checked: [256] })
     self.network.deliver(signedPacket(made(10)), honest.id)
     await world.pass(5)
-    expect(at(works, 0).checked).toEqual([128, 10])
+    expect(at(works, 0).checked).toEqual([256, 10])
   })
 
   it('costs who has passed the lie on no more than the belief in what comes from there', async () => {

@@ -13,8 +13,8 @@ import { compactJson, isJsonObject, type JsonObject, type JsonValue } from '@bco
 import type { GroupService } from '@bcos-ts/protocol/ports'
 import { RpcError } from './errors.ts'
 import type { Call, Method, MethodTable, RpcCaller, RpcServices } from './method.ts'
-import { readAhead } from './methods/execution.ts'
 import { groupMethods, methods, ownGroupMethods } from './methods/index.ts'
+import { readAhead } from './methods/read-ahead.ts'
 import { readJson } from './parse-json.ts'
 import { Turns } from './turns.ts'
 
@@ -72,7 +72,7 @@ export class JsonRpc {
     const opened = this.#open(request, caller)
     if (!isOpened(opened)) return opened
     const { apart } = opened
-    if (apart === undefined) return this.#inTurn(opened, { ...this.#services, caller })
+    if (apart === undefined) return this.#inTurn(opened, { caller, ...this.#services })
     return this.#answerApart(apart, text, caller).catch((error: unknown) =>
       this.#refuse(opened, error),
     )
@@ -94,14 +94,15 @@ export class JsonRpc {
         opened.map((one) => this.#refuse(one, error)),
       )
     }
-    const call = { ...this.#services, caller }
+    const call = { caller, ...this.#services }
     const ahead = await readAhead(
       opened.filter((one) => one.apart === undefined),
       call,
     )
+    const prepared = { ahead, ...call }
     const answers: JsonValue[] = []
     for (const one of all) {
-      const answer = isOpened(one) ? this.#answerOfBatch(one, { ...call, ahead }) : one
+      const answer = isOpened(one) ? this.#answerOfBatch(one, prepared) : one
       answers.push(answer instanceof Promise ? await answer : answer)
     }
     return answers

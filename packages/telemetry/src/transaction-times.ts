@@ -1,29 +1,21 @@
-import { Emitter, LruMap } from '@bcos-ts/common'
-import type { HashText, NodeId } from '@bcos-ts/protocol'
+import { Emitter } from '@bcos-ts/common'
+import type { HashText } from '@bcos-ts/protocol'
 import type {
   BlockCommitted,
   BlockExecutor,
   GroupService,
   TransactionTimes as Times,
 } from '@bcos-ts/protocol/ports'
+import { RecentLog } from './recent-log.ts'
 
 /** Pending and recent transactions. A full pool has more; then only the newest can be asked for. */
 const COUNT_MAX = 10_000
-
-interface Arrival {
-  readonly receivedMs: number
-  readonly from: NodeId | undefined
-}
 
 interface BlockTimes {
   readonly blockNumber: number
   readonly executionStartMs: number
   readonly executionEndMs: number
   readonly committedMs: number
-}
-
-interface Entry extends Partial<Arrival> {
-  block?: BlockTimes
 }
 
 /** A committed block with the times of its transactions on this node, by hash. */
@@ -38,7 +30,8 @@ export interface TimedBlock {
  */
 export class TransactionTimes {
   readonly #now: () => number
-  readonly #entries = new LruMap<HashText, Entry>(2 * COUNT_MAX)
+  readonly #arrivals = new RecentLog<Pick<Times, 'receivedMs' | 'from'>>(COUNT_MAX)
+  readonly #blocks = new RecentLog<BlockTimes>(COUNT_MAX)
   readonly #timed = new Emitter<TimedBlock>()
   #execution: Omit<BlockTimes, 'committedMs'> | undefined
 
@@ -66,15 +59,17 @@ export class TransactionTimes {
   /** Follows the pool and the chain of a group. */
   watch({ pool, chain }: Pick<GroupService, 'pool' | 'chain'>): void {
     pool.onAdded(({ hashText }, from) => {
-      this.#entries.set(hashText, { receivedMs: this.#now(), from })
+      this.#arrivals.add(hashText, { receivedMs: this.#now(), from })
     })
     chain.onCommit((committed) => this.#onCommit(committed))
   }
 
   /** `undefined` for unknown and older transactions. */
   of(hash: HashText): Times | undefined {
-    const entry = this.#entries.get(hash)
-    return entry && { receivedMs: entry.receivedMs, from: entry.from, ...entry.block }
+    // A node that synchronises receives transactions only in blocks.
+    const arrival = this.#arrivals.get(hash)
+    const block = this.#blocks.get(hash)
+    return (arrival ?? block) && { receivedMs: arrival?.receivedMs, from: arrival?.from, ...block }
   }
 
   /** Registers a listener for committed blocks. The returned function removes it. */
@@ -87,12 +82,7 @@ export class TransactionTimes {
     const execution = this.#execution
     if (execution?.blockNumber !== header.number) return
     const block = { ...execution, committedMs: this.#now() }
-    for (const { hashText } of transactions) {
-      const entry = this.#entries.get(hashText)
-      // A node that synchronises receives transactions only in blocks.
-      if (entry === undefined) this.#entries.set(hashText, { block })
-      else entry.block = block
-    }
+    for (const { hashText } of transactions) this.#blocks.add(hashText, block)
     this.#timed.emit({ committed, timesOf: (hash) => this.of(hash) })
   }
 }

@@ -9,6 +9,7 @@ import {
   decodeSequence,
   DEFAULT_RULES,
   encodeBytes,
+  encodeHexList,
   encodeInteger,
   encodeList,
   type HashText,
@@ -141,11 +142,11 @@ export function encodeSyncPacket(
     case 'blocksRequest':
       return envelope(4, [encodeWord(packet.from), encodeWord(packet.count)])
     case 'transactionsStatus': {
-      const hashes = encodeHashes(packet.hashes.toSorted())
+      const hashes = encodeHexList(packet.hashes.toSorted())
       return envelope(5, [encodeWord(packet.blockNumber), hashes])
     }
     case 'transactionsRequest':
-      return envelope(6, [encodeHashes(packet.hashes)])
+      return envelope(6, [encodeHexList(packet.hashes)])
     case 'rowsRequest':
       return envelope(ROWS_REQUEST, encodePlace(packet))
     case 'rows': {
@@ -387,8 +388,7 @@ function readSnapshots(items: RlpList): SyncPacket {
 }
 
 function readHashes(list: RlpList, index: number): readonly HashText[] {
-  const hashes = list.list(index, PACKET_HASHES_MAX)
-  return hashes.items.map((_, i) => toHex(hashes.fixed(i, 32)))
+  return list.list(index, PACKET_HASHES_MAX).hexItems(32)
 }
 
 /** Reads up to 8 bytes where C++ nodes write the lower 4 (protocol/encodings §4). */
@@ -412,10 +412,6 @@ function encodeStatus(status: NodeStatus, { statusHasTime }: VersionRules): read
 
 function encodeWord(value: number): Uint8Array {
   return encodeInteger(value % WORD)
-}
-
-function encodeHashes(hashes: readonly HashText[]): Uint8Array {
-  return encodeList(hashes.map((hash) => encodeBytes(fromHex(hash))))
 }
 
 function envelope(type: number, items: readonly Uint8Array[]): Uint8Array {

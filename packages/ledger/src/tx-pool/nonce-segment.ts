@@ -85,7 +85,8 @@ export class OpenSegment implements NonceSegment {
     this.#high = new Uint32Array(2 * highs.length)
     this.#low = new Uint32Array(2 * lows.length)
     this.#place = new Uint16Array(2 * places.length)
-    for (const [old, place] of places.entries()) {
+    for (let old = 0; old < places.length; old++) {
+      const place = places[old] ?? 0
       if (place === 0) continue
       const print = { high: highs[old] ?? 0, low: lows[old] ?? 0 }
       const slot = this.#slotOf(print)

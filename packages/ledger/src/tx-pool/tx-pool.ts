@@ -129,11 +129,11 @@ class FifoTxPool implements RunningTxPool {
     const refusal = this.#components.admission?.(transaction)
     if (refusal !== undefined) return refusal
     if (transaction.raw.length > TRANSACTION_BYTES_MAX) return PoolResult.tooLong
-    return this.#import(transaction, { onOutcome })
+    return this.#import(transaction, undefined, onOutcome)
   }
 
   import(transaction: Transaction, from: NodeId): ImportResult {
-    return this.#import(transaction, { from })
+    return this.#import(transaction, from, undefined)
   }
 
   has(hash: HashText): boolean {
@@ -204,13 +204,12 @@ class FifoTxPool implements RunningTxPool {
 
   #import(
     transaction: Transaction,
-    origin: {
-      readonly from?: NodeId
-      readonly onOutcome?: ((outcome: SubmissionOutcome) => void) | undefined
-    },
+    from: NodeId | undefined,
+    onOutcome: Waiting['onOutcome'],
   ): ImportResult {
     const bytes = transaction.poolBytes
-    const refusal = this.#refusal(transaction, bytes)
+    const blockLimit = Number(transaction.blockLimit)
+    const refusal = this.#refusal(transaction, bytes, blockLimit)
     if (refusal !== undefined) return refusal
     // Copies the bytes, so that the packet or request can be freed.
     transaction.detach(this.#memory)
@@ -219,12 +218,12 @@ class FifoTxPool implements RunningTxPool {
       transaction,
       bytes,
       arrivedMs: this.#time.nowMs(),
-      blockLimit: Number(transaction.blockLimit),
-      onOutcome: origin.onOutcome,
+      blockLimit,
+      onOutcome,
     })
     this.#byNonce.set(nonceText, hashText)
     this.#bytes += bytes
-    this.#added.emit({ transaction, from: origin.from })
+    this.#added.emit({ transaction, from })
     return PoolResult.imported
   }
 
@@ -232,14 +231,14 @@ class FifoTxPool implements RunningTxPool {
    * The first violated rule, in the order of protocol/transactions §3. Exception: chain and group id are checked before the nonces
    * of pending transactions, so that a foreign transaction cannot reserve a nonce.
    */
-  #refusal(transaction: Transaction, bytes: number): ImportResult | undefined {
+  #refusal(transaction: Transaction, bytes: number, blockLimit: number): ImportResult | undefined {
     const { hashText, nonceText } = transaction
     if (this.#bytes + bytes > this.#bytesMax) return PoolResult.overMemoryLimit
     if (this.#waiting.size >= this.#countMax) return PoolResult.full
     if (this.#waiting.has(hashText)) return PoolResult.alreadyKnown
     if (this.#dropped.has(hashText)) return PoolResult.alreadyInChain
     if (nonceText === INVALID_NONCE || this.#used.has(nonceText)) return PoolResult.nonceUsed
-    if (!this.#isLimitInWindow(Number(transaction.blockLimit))) return PoolResult.blockLimit
+    if (!this.#isLimitInWindow(blockLimit)) return PoolResult.blockLimit
     const { suite } = this.#components
     if (!transaction.isWellFormed(suite)) return PoolResult.malformed
     if (transaction.sender(suite) === undefined) return PoolResult.malformed

@@ -310,7 +310,7 @@ function matchesIn(block: Block, hash: Uint8Array, pattern: LogPattern): JsonObj
         blockHash: to0x(hash),
         blockNumber: String(block.header.number),
         logIndex: quantity(logIndex),
-        transactionHash: to0x(transaction.hash),
+        transactionHash: `0x${transaction.hashText}`,
         transactionIndex: quantity(index),
       })
     }

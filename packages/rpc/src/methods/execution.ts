@@ -2,10 +2,9 @@
  * Methods for read-only calls and transactions (protocol/pushes §1, protocol/json-rpc §14).
  * @module
  */
-import { isBcosError, to0x } from '@bcos-ts/common'
+import { to0x } from '@bcos-ts/common'
 import {
   decodeTransaction,
-  recoverSenders,
   type Transaction,
   TransactionStatus,
   ZERO_ADDRESS,
@@ -64,33 +63,6 @@ interface Submission {
   readonly group: GroupService
   readonly transaction: Transaction
   readonly withProofs: boolean
-}
-
-interface Submit {
-  readonly method: Method
-  readonly values: readonly JsonValue[]
-}
-
-/**
- * Decodes the transactions of a batch and verifies their signatures together, on other cores. Returns `undefined` when
- * that is not worthwhile. Invalid ones are left to their own request.
- */
-export function readAhead(
-  requests: readonly Submit[],
-  { suite, signatures }: Call,
-): Promise<ReadonlyMap<JsonValue, Transaction>> | undefined {
-  if (signatures?.isSharing !== true) return undefined
-  const transactions = new Map<JsonValue, Transaction>()
-  for (const { method: one, values } of requests) {
-    const [, text] = values
-    if (!SUBMISSIONS.has(one) || typeof text !== 'string') continue
-    try {
-      transactions.set(text, decodeTransaction(parseBytes(text), suite))
-    } catch (error) {
-      if (!isBcosError(error)) throw error
-    }
-  }
-  return recoverSenders([...transactions.values()], signatures).then(() => transactions)
 }
 
 function readTransaction(context: Call, text: string): Transaction {
@@ -174,7 +146,7 @@ function submit(context: Call, groupId: number, text: string, withProofs: boolea
   const submission = { context, group, transaction, withProofs }
   if (isLater) submitLater(submission)
   else submitNow(submission)
-  return to0x(transaction.hash)
+  return `0x${transaction.hashText}`
 }
 
 export const sendRawTransaction: Method = method(['i', 's'], (context, [groupId, text]) =>
@@ -195,7 +167,7 @@ export const sendRawTransactionAndHold: Method = method(
   async (context, [groupId, text]) => {
     const group = memberGroupOf(context, groupId)
     const transaction = readTransaction(context, text)
-    const hash = to0x(transaction.hash)
+    const hash = `0x${transaction.hashText}`
     const result = enterPool({ context, group, transaction, withProofs: false })
     const { none, alreadyKnown } = TransactionStatus
     if (result.status !== none && result.status !== alreadyKnown) {
@@ -208,7 +180,7 @@ export const sendRawTransactionAndHold: Method = method(
   },
 )
 
-const SUBMISSIONS: ReadonlySet<Method> = new Set([
+export const SUBMISSIONS: ReadonlySet<Method> = new Set([
   sendRawTransaction,
   sendRawTransactionAndGetProof,
   sendRawTransactionAndHold,

@@ -48,7 +48,7 @@ export function blockView(block: Block, hash: Uint8Array): JsonObject {
   return {
     ...headerMembers(block.header, hash),
     number: quantity(block.header.number),
-    transactions: block.transactions.map((one) => to0x(one.hash)),
+    transactions: block.transactions.map((one) => `0x${one.hashText}`),
   }
 }
 

@@ -14,7 +14,7 @@ function coreMembers({ transaction, receipt, sender, index }: MinedReceipt): Jso
     output: to0x(receipt.output),
     status: quantity(receipt.status),
     to: addressText(transaction.to ?? ZERO_ADDRESS),
-    transactionHash: to0x(transaction.hash),
+    transactionHash: `0x${transaction.hashText}`,
     transactionIndex: quantity(index),
   }
 }

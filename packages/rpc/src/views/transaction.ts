@@ -27,7 +27,7 @@ export function transactionView(transaction: Transaction, suite: CryptoSuite): J
     gas: quantity(transaction.gas),
     gasPrice: quantity(transaction.gasPrice),
     groupId: quantity(transaction.groupId),
-    hash: to0x(transaction.hash),
+    hash: `0x${transaction.hashText}`,
     input: to0x(transaction.data),
     nonce: quantity(transaction.nonce),
     signature: signatureView(transaction.signature),

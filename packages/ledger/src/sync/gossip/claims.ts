@@ -111,5 +111,5 @@ export function takeSigners(transactions: readonly Transaction[]): Uint8Array | 
 /** The key of one transaction, not copied; `undefined` when it is unknown, which is encoded as zeros. */
 export function signerAt(signers: Uint8Array, index: number): Uint8Array | undefined {
   const signer = signers.subarray(PUBLIC_KEY_BYTES * index, PUBLIC_KEY_BYTES * (index + 1))
-  return signer.some((byte) => byte !== 0) ? signer : undefined
+  return signer[0] !== 0 || signer.some((byte) => byte !== 0) ? signer : undefined
 }

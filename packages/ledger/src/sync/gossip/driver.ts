@@ -3,7 +3,6 @@ import {
   every,
   isBcosError,
   type Logger,
-  LruMap,
   messageOf,
   type RandomSource,
   randomBelow,
@@ -28,6 +27,7 @@ import { encodeSyncPacket, type SyncPacket } from '../packet.ts'
 import { type Claim, claimantOf, SignerClaims, signerAt, takeSigners } from './claims.ts'
 import { Holders } from './holders.ts'
 import { type Parcel, type SliceTerms, TransactionInbox, type UnreadTransaction } from './inbox.ts'
+import { RecentHashes } from './recent-hashes.ts'
 import {
   type GossipEffect,
   type GossipEvent,
@@ -41,20 +41,24 @@ import {
 
 /** Time in which transactions of clients are collected before they are sent together. */
 const GATHER_MS = 10
+/**
+ * With this many pending transactions, a new one waits for a later block in any case. The node then collects for
+ * longer, because larger packets and signature batches cost less per transaction.
+ */
+const BACKLOG = 1000
+const BACKLOG_GATHER_MS = 80
 /** Maximum number of transactions per packet, and size of packets that this node creates. */
 const PACKET_TRANSACTIONS_MAX = 10_000
 const PACKET_BYTES = 4_194_304
 /** Target size of an answer to a request for transactions. */
 const ANSWER_BYTES_MAX = 33_554_432
-/** Number of known transactions to remember: mined, or refused permanently. */
-const SETTLED_MAX = 50_000
 /** Transactions per batch when other threads verify signatures. */
 const SHARED_SLICE = 512
 /**
  * Transactions per batch when this thread verifies them with known signers: a few milliseconds. Larger batches are
  * cheaper per signature.
  */
-const SLICE = 128
+const SLICE = 256
 /** Cost of a signature with an unknown signer relative to a known one. */
 const RECOVERY_COST = 4
 /**
@@ -79,7 +83,7 @@ export interface GossipHost {
   readonly suite: CryptoSuite
   /** Verifies signatures on other cores. Without it, this thread does. */
   readonly signatures?: SignatureBatches | undefined
-  readonly pool: Pick<TxPool, 'has' | 'get' | 'import' | 'pending' | 'onAdded'>
+  readonly pool: Pick<TxPool, 'has' | 'get' | 'import' | 'pending' | 'size' | 'onAdded'>
   readonly chain: Pick<BlockStore, 'height' | 'onCommit'>
   readonly clock: Clock
   readonly timers: Timers
@@ -115,7 +119,8 @@ export class GossipDriver {
   readonly #inbox: TransactionInbox
   readonly #claims: SignerClaims
   readonly #holders: Holders
-  readonly #settled = new LruMap<HashText, true>(SETTLED_MAX)
+  /** Transactions that were mined, or refused permanently. */
+  readonly #settled = new RecentHashes()
   #state: GossipState
   /** Transactions of clients since the last packet. */
   #gathered: HashText[] = []
@@ -137,6 +142,7 @@ export class GossipDriver {
     })
     this.#inbox = new TransactionInbox(host.timers, {
       terms: () => this.#sliceTerms(),
+      delayMs: (queued) => (queued < SLICE && host.pool.size() >= BACKLOG ? BACKLOG_GATHER_MS : 0),
       read: (slice) => this.#read(slice),
       readNow: (slice) => this.#readNow(slice),
     })
@@ -155,7 +161,7 @@ export class GossipDriver {
         this.#holders.committed(block.transactions.map(({ hashText }) => hashText))
         for (const transaction of block.transactions) {
           transaction.takeSigner()
-          this.#settled.set(transaction.hashText, true)
+          this.#settled.add(transaction.hashText)
         }
       }),
     ]
@@ -212,7 +218,7 @@ export class GossipDriver {
   onMentioned(from: NodeId, hashes: readonly HashText[]): void {
     if (!isMember(this.#state.view)) return
     this.#holders.note(from, hashes)
-    const unknown = [...new Set(hashes)].filter((hash) => !this.#isKnown(hash))
+    const unknown = [...new Set(hashes.filter((hash) => !this.#isKnown(hash)))]
     this.#submit({ type: 'mentioned', from, unknown })
   }
 
@@ -237,11 +243,10 @@ export class GossipDriver {
     const signers = packet.type === 'signedTransactions' ? packet.signers : undefined
     const fresh = new Map<HashText, UnreadTransaction>()
     for (const [i, raw] of raws.entries()) {
-      const rawHash = this.#host.suite.hash(raw)
-      const hashText = toHex(rawHash)
+      const hashText = toHex(this.#host.suite.hash(raw))
       if (holder !== undefined) this.#holders.note(holder, [hashText])
       if (this.#isKnown(hashText)) continue
-      fresh.set(hashText, { raw, rawHash, hashText, signer: signers && signerAt(signers, i) })
+      fresh.set(hashText, { raw, hashText, signer: signers && signerAt(signers, i) })
     }
     return [...fresh.values()]
   }
@@ -288,16 +293,16 @@ export class GossipDriver {
     const { suite, pool, logger } = this.#host
     const decoded: Transaction[] = []
     const claims: Claim[] = []
-    for (const { raw, rawHash, hashText, signer } of transactions) {
+    for (const { raw, hashText, signer } of transactions) {
       // It may have arrived in a proposal or a block in the meantime.
       if (pool.has(hashText) || this.#settled.has(hashText)) continue
       try {
-        const transaction = new Transaction(raw, suite, rawHash)
+        const transaction = new Transaction(raw, suite, hashText)
         decoded.push(transaction)
         if (signer !== undefined) claims.push({ transaction, signer, from, claimant })
       } catch (error) {
         if (!isBcosError(error)) throw error
-        this.#settled.set(hashText, true)
+        this.#settled.add(hashText)
         logger.debug('invalid transaction', { from, reason: messageOf(error) })
       }
     }
@@ -310,7 +315,7 @@ export class GossipDriver {
     for (const transaction of transactions) {
       const { status } = this.#host.pool.import(transaction, from)
       if (status === 0) hashes.push(transaction.hashText)
-      else if (!PASSING.has(status)) this.#settled.set(transaction.hashText, true)
+      else if (!PASSING.has(status)) this.#settled.add(transaction.hashText)
     }
     this.#submit({ type: 'imported', hashes, holders })
   }
@@ -324,7 +329,8 @@ export class GossipDriver {
 
   #gather(hashes: readonly HashText[]): void {
     for (const hash of hashes) this.#gathered.push(hash)
-    this.#cancelGathering ??= this.#host.timers.after(GATHER_MS, () => {
+    const delayMs = this.#host.pool.size() < BACKLOG ? GATHER_MS : BACKLOG_GATHER_MS
+    this.#cancelGathering ??= this.#host.timers.after(delayMs, () => {
       this.#cancelGathering = undefined
       const gathered = this.#gathered
       this.#gathered = []

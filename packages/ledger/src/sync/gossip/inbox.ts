@@ -8,7 +8,6 @@ const PEER_BYTES_MAX = 33_554_432
 /** A received transaction and the hash of its bytes. */
 export interface UnreadTransaction {
   readonly raw: Uint8Array
-  readonly rawHash: Uint8Array
   readonly hashText: HashText
   /** Public key of its signer according to the sender, X || Y. */
   readonly signer?: Uint8Array | undefined
@@ -34,6 +33,8 @@ export interface SliceTerms {
 export interface Reader {
   /** Cost of a transaction. */
   readonly terms: () => SliceTerms
+  /** Time to wait for further transactions, ms, when this many are queued. */
+  readonly delayMs: (queued: number) => number
   /** Processes parts of parcels in order. The next batch waits until it resolves. Never rejects. */
   readonly read: (slice: readonly Parcel[]) => void | Promise<void>
   /** The same synchronously. */
@@ -82,7 +83,7 @@ export class TransactionInbox {
     this.#bytes += bytes
     this.#bytesOf.set(parcel.from, ofPeer)
     for (const unread of parcel.transactions) this.#waiting.set(unread.hashText, { unread, parcel })
-    this.#queue.push({ ...parcel, next: 0 })
+    this.#queue.push({ next: 0, ...parcel })
     this.#schedule()
     return true
   }
@@ -114,7 +115,7 @@ export class TransactionInbox {
 
   #schedule(): void {
     if (this.#queue.length === 0 || this.#isReading) return
-    this.#cancel ??= this.#timers.after(0, () => {
+    this.#cancel ??= this.#timers.after(this.#reader.delayMs(this.#waiting.size), () => {
       this.#cancel = undefined
       const slice = this.#nextSlice()
       const reading = slice.length === 0 ? undefined : this.#reader.read(slice)

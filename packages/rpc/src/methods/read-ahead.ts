@@ -1,0 +1,82 @@
+/**
+ * Prepares the transactions of a batch of requests together.
+ * @module
+ */
+import { setImmediate, setTimeout as sleep } from 'node:timers/promises'
+import { isBcosError } from '@bcos-ts/common'
+import { decodeTransaction, recoverSenders, type Transaction } from '@bcos-ts/protocol'
+import type { JsonValue } from '@bcos-ts/protocol/json'
+import type { GroupService } from '@bcos-ts/protocol/ports'
+import type { Call, Method } from '../method.ts'
+import { parseBytes } from '../params.ts'
+import { SUBMISSIONS } from './execution.ts'
+
+/** Signatures that this thread recovers without a pause: a few milliseconds. */
+const INLINE_MAX = 128
+/** Full blocks that wait in the pool without slowing clients down. */
+const BACKLOG_BLOCKS = 2
+/** Smaller blocks count as this size. */
+const BLOCK_SIZE_MIN = 1000
+const DELAY_PER_BLOCK_MS = 50
+const DELAY_MAX_MS = 250
+
+interface Request {
+  readonly method: Method
+  readonly values: readonly JsonValue[]
+}
+
+/**
+ * Decodes the transactions and recovers their senders, on other cores if they are idle. Invalid transactions are left to
+ * their own request.
+ */
+export async function readAhead(
+  requests: readonly Request[],
+  { node, suite, signatures }: Call,
+): Promise<ReadonlyMap<JsonValue, Transaction> | undefined> {
+  const submissions = requests.filter(({ method }) => SUBMISSIONS.has(method))
+  const groupId = submissions[0]?.values[0]
+  const group = typeof groupId === 'number' ? node.group(groupId) : undefined
+  if (group === undefined || signatures === undefined) return undefined
+  const delayMs = backpressureMs(group)
+  if (delayMs > 0) await sleep(delayMs)
+  const transactions = new Map<JsonValue, Transaction>()
+  for (const { values } of submissions) {
+    const text = values[1]
+    if (typeof text !== 'string') continue
+    try {
+      transactions.set(text, decodeTransaction(parseBytes(text), suite))
+    } catch (error) {
+      if (!isBcosError(error)) throw error
+    }
+  }
+  const all = [...transactions.values()]
+  const size = signatures.isSharing ? all.length : INLINE_MAX
+  for (let at = 0; at < all.length; at += size) {
+    if (at > 0) await setImmediate()
+    await recoverSenders(all.slice(at, at + size), signatures)
+  }
+  return transactions
+}
+
+/**
+ * A node accepts transactions faster than it commits them. A longer queue gets no transaction into a block sooner, and
+ * it takes time and memory from consensus. So a batch waits while the pool holds several full blocks.
+ */
+export function backpressureMs({ pool, chain }: Pick<GroupService, 'pool' | 'chain'>): number {
+  if (pool.size() <= BACKLOG_BLOCKS * BLOCK_SIZE_MIN) return 0
+  const blocks = pool.size() / Math.max(BLOCK_SIZE_MIN, blockSizeOf(chain))
+  return Math.min(
+    DELAY_MAX_MS,
+    Math.round(DELAY_PER_BLOCK_MS * Math.max(0, blocks - BACKLOG_BLOCKS)),
+  )
+}
+
+function blockSizeOf(chain: GroupService['chain']): number {
+  try {
+    return Number(chain.systemConfig('tx_count_limit')?.value) || 0
+  } catch (error) {
+    // The storage has failed. Each request gets its own answer.
+    if (isBcosError(error)) return 0
+    throw error
+  }
+}
