@@ -3,20 +3,21 @@
  * node, and the time to a block for single transactions of group 1 while group 2 is busy. Everything runs in one process
  * with one sealer.
  *
- *     pnpm --filter @bcos-ts/node bench:groups [transactions per group] [rounds]
+ *     pnpm --filter @bcos-ts/node bench:groups [transactions per group] [rounds] [contract|native]
  */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { performance } from 'node:perf_hooks'
-import { concatBytes, to0x } from '@bcos-ts/common'
+import { concatBytes, fromHex, to0x, toHex } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { type BcosNode, memoryNodes } from '@bcos-ts/node'
-import { signTransaction } from '@bcos-ts/protocol'
+import { encodeBytes, encodeInteger, encodeList, signTransaction } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import type { JsonRpc } from '@bcos-ts/rpc'
 
 const [count = 10_000, rounds = 3] = process.argv.slice(2).map(Number)
+const isNative = process.argv[4] === 'native'
 const WARM_UP = 3000
 const BATCH = 250
 const PROBES = 15
@@ -27,13 +28,25 @@ const suites = await createNodeSuites()
 const suite = suites.standard
 const signer = suite.keyPair(new Uint8Array(32).fill(7))
 
-/** Each adds an account of the native contract DagTransfer. */
-function signed(groupId: number, number: number): string {
+/** Hashes its storage slot 0 a hundred times. Each call depends on the one before, so lanes cannot help. */
+const HASH_CHAIN = '60005460005260645b6020600020600052600190038060085760005160005500'
+/** Returns the 32 bytes of that code. */
+const CREATION = fromHex(`7f${HASH_CHAIN}60005260206000f3`)
+const creator = encodeList([encodeBytes(suite.address(signer.publicKey)), encodeInteger(0)])
+const contract = toHex(suite.hash(creator).subarray(12))
+
+/** The first transaction creates the contract. The others call it, or add an account of the native DagTransfer. */
+function callOf(number: number) {
+  if (number === 0) return { to: undefined, data: CREATION }
+  if (!isNative) return { to: contract, data: new Uint8Array(4) }
   const user = encodeAbi(['string', 'uint256'], [`user ${number}`, 1n])
-  const data = concatBytes(selectorOf('userAdd(string,uint256)', suite), user)
+  return { to: DAG_TRANSFER, data: concatBytes(selectorOf('userAdd(string,uint256)', suite), user) }
+}
+
+function signed(groupId: number, number: number): string {
   const fields = { gasPrice: 1n, gas: 1n, value: 0n, chainId: 1n, extraData: new Uint8Array(0) }
   const place = { nonce: BigInt(number), blockLimit: 900n, groupId: BigInt(groupId) }
-  return to0x(signTransaction({ ...fields, ...place, to: DAG_TRANSFER, data }, signer, suite).raw)
+  return to0x(signTransaction({ ...fields, ...place, ...callOf(number) }, signer, suite).raw)
 }
 
 const supply = new Map(
@@ -97,6 +110,7 @@ class BusyNode {
     for (let at = from; at < to; at += BATCH)
       await this.#send(groupId, at, Math.min(to, at + BATCH))
     await mined
+    if (chain.transactionCount().failed > 0) throw new Error('a transaction failed')
     return performance.now() - start
   }
 

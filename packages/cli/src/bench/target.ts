@@ -54,6 +54,8 @@ export interface OwnChainInit {
   readonly isOneProcess: boolean
   /** National cryptography. */
   readonly isGuomi: boolean
+  /** The program of a C++ node, which runs instead of the command. */
+  readonly program?: string | undefined
 }
 
 /** Creates nodes on this machine in a temporary folder. */
@@ -98,7 +100,7 @@ interface StartedNodes extends Pick<BenchTarget, 'urls' | 'use'> {
 
 async function startProcesses(
   folder: string,
-  { nodeCount, command, isGuomi }: OwnChainInit,
+  { nodeCount, command, isGuomi, program }: OwnChainInit,
   nodeFlags: readonly string[],
 ): Promise<StartedNodes> {
   const chain = await prepareChain({
@@ -107,6 +109,7 @@ async function startProcesses(
     nodeCount,
     nodeFlags,
     options: { isGuomi },
+    programOf: () => program,
     print: () => {},
   })
   const { nodes, endpoints } = chain
