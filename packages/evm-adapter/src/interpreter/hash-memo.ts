@@ -4,7 +4,7 @@ import { type Word, wordOfBytes } from './words.ts'
 type Hash = (message: Uint8Array) => Uint8Array
 
 const ENTRIES = 4096
-/** Keys of mappings have one or two words. Contracts hash no other messages repeatedly. */
+/** Keys of mappings have at most two words, or a short string and a word. Contracts hash no other messages repeatedly. */
 const MESSAGE_BYTES_MAX = 64
 const LIMBS = MESSAGE_BYTES_MAX / 4
 const FACTOR = 0x9e3779b1
@@ -22,7 +22,7 @@ export class HashMemo {
 
   /** Hashes a range of the memory. */
   ofMemory(memory: Memory, at: number, length: number): Word {
-    if (length > MESSAGE_BYTES_MAX || length === 0 || length % 4 !== 0) {
+    if (length > MESSAGE_BYTES_MAX || length < 4) {
       return this.#compute(memory.read(at, length))
     }
     const entry = this.#entryOf(memory, at, length)
@@ -32,7 +32,7 @@ export class HashMemo {
     const answer = this.#compute(memory.read(at, length))
     this.#lengths[entry] = length
     for (let i = 0; i < length; i += 4) {
-      this.#messages[entry * LIMBS + i / 4] = memory.limb(at + i)
+      this.#messages[entry * LIMBS + i / 4] = limbOf(memory, at, i, length)
     }
     this.#answers[entry] = answer
     return answer
@@ -41,7 +41,7 @@ export class HashMemo {
   #entryOf(memory: Memory, at: number, length: number): number {
     let mixed = length
     for (let i = 0; i < length; i += 4) {
-      mixed = Math.imul(mixed ^ memory.limb(at + i), FACTOR)
+      mixed = Math.imul(mixed ^ limbOf(memory, at, i, length), FACTOR)
       mixed ^= mixed >>> 15
     }
     return mixed & (ENTRIES - 1)
@@ -53,7 +53,7 @@ export class HashMemo {
     { at, length }: { readonly at: number; readonly length: number },
   ): boolean {
     for (let i = 0; i < length; i += 4) {
-      if (this.#messages[entry * LIMBS + i / 4] !== memory.limb(at + i)) return false
+      if (this.#messages[entry * LIMBS + i / 4] !== limbOf(memory, at, i, length)) return false
     }
     return true
   }
@@ -61,4 +61,9 @@ export class HashMemo {
   #compute(message: Uint8Array): Word {
     return wordOfBytes(this.#hash(message), 0)
   }
+}
+
+/** The last limb of a message may overlap the one before it, so that it ends with the message. */
+function limbOf(memory: Memory, at: number, offset: number, length: number): number {
+  return memory.limb(at + Math.min(offset, length - 4))
 }

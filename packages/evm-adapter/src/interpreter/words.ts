@@ -98,9 +98,13 @@ export function mulmod(a: Word, b: Word, n: Word): Word {
   return n === 0 ? 0 : toWord((fromWord(a) * fromWord(b)) % fromWord(n))
 }
 
+/** Solidity builds masks for strings and packed fields from these. */
+const POWERS_OF_256 = Array.from({ length: 32 }, (_, i) => toWord(1n << BigInt(8 * i)))
+
 /** Square and multiply, modulo 2^256. */
 export function exp(base: Word, exponent: Word): Word {
   if (base === 2) return shl(exponent, 1)
+  if (base === 256) return POWERS_OF_256[Number(exponent)] ?? 0
   let result = 1n
   let square = fromWord(base)
   for (let rest = fromWord(exponent); rest > 0n; rest >>= 1n) {
