@@ -1,5 +1,5 @@
 /**
- * Memory and garbage collector settings of a node's process. They were measured with one and four nodes under load on
+ * Memory, collector and compiler settings of a node's process. They were measured with one and four nodes under load on
  * two cores. docs/explanation/performance.md contains the results.
  * @module
  */
@@ -15,6 +15,12 @@ export const HEAP_GROWTH = '--heap-growing-percent=100'
  * costs more than it saves, a twentieth of a node's CPU time.
  */
 export const YOUNG_ALONE = '--no-parallel-scavenge'
+
+/**
+ * A V8 option that can be set at run time: inlines less than the default of 920 bytes into one function. The path of a
+ * transaction has hundreds of functions, and the compiler then needs half the time for them.
+ */
+export const LESS_INLINING = '--max-inlined-bytecode-size-cumulative=150'
 
 /**
  * A Node option for the start: size of each young generation half in MiB. The default of 16 MiB, allocated three times,

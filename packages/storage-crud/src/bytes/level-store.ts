@@ -40,6 +40,8 @@ const CACHE_BYTES_DEFAULT = 33_554_432
  * library's own default would use memory for a thousand files.
  */
 const OPEN_FILES_MAX = 64
+/** Each full buffer causes compactions. The default of 4 MiB holds only five full blocks. */
+const WRITE_BUFFER_BYTES = 8_388_608
 
 /** Pause between two tables of 2 MiB. */
 const TABLE_REST_MS = 100
@@ -80,6 +82,7 @@ class LevelFolder implements LevelByteStore {
       createIfMissing: !isGuest,
       cacheSize: cacheBytes,
       maxOpenFiles: OPEN_FILES_MAX,
+      writeBufferSize: WRITE_BUFFER_BYTES,
       multithreading: isShared || isGuest,
     })
     try {
