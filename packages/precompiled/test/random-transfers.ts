@@ -65,8 +65,9 @@ export async function compareTransfers(seed: number, transfers: number): Promise
     }
   }
   let sum = 0n
-  for (const { wallet, purse } of owners) {
-    const { available, pending } = await wallet.balance()
+  for (const { address, purse } of owners) {
+    // A new wallet remembers nothing, and decrypts what the chain has.
+    const { available, pending } = await world.wallet(address, COIN).balance()
     if (available !== purse.available || pending !== purse.pending) {
       throw new Error(`seed ${seed}: ${available} and ${pending} are not the balance`)
     }

@@ -43,25 +43,34 @@ export function publicCredit(amount: bigint): Uint8Array {
 export function addEncrypted(first: Uint8Array, second: Uint8Array): Uint8Array | undefined {
   const [a, b] = [readPoints(first), readPoints(second)]
   if (a === undefined || b?.length !== a.length) return undefined
-  return concatBytes(...a.map((point, i) => pointBytes(point.add(b[i] ?? ZERO))))
+  return sumsOf(a, b)
 }
 
 /** The balance with the credit. `undefined` for anything else. */
 export function addCredit(balance: Uint8Array, credit: Uint8Array): Uint8Array | undefined {
-  if (balance.length !== BALANCE_BYTES || credit.length !== CREDIT_BYTES) return undefined
-  const points = readPoints(credit)
+  if (balance.length !== BALANCE_BYTES) return undefined
+  const [before, added] = [readPoints(balance), wholeOf(credit)]
+  return before && added && sumsOf(before, added)
+}
+
+function sumsOf(a: readonly CurvePoint[], b: readonly CurvePoint[]): Uint8Array {
+  return concatBytes(...a.map((point, i) => pointBytes(point.add(b[i] ?? ZERO))))
+}
+
+/** Both halves of a credit together, as the two points of a balance. */
+function wholeOf(credit: Uint8Array): readonly CurvePoint[] | undefined {
+  const points = credit.length === CREDIT_BYTES ? readPoints(credit) : undefined
   if (points === undefined) return undefined
   const [low = ZERO, lowHandle = ZERO, high = ZERO, highHandle = ZERO] = points
-  const whole = [low.add(shifted(high)), lowHandle.add(shifted(highHandle))]
-  return addEncrypted(balance, concatBytes(...whole.map(pointBytes)))
+  return [low.add(shifted(high)), lowHandle.add(shifted(highHandle))]
 }
 
 /** The sender's balance after a transfer. */
 export function balanceAfter(statement: Uint8Array): Uint8Array {
-  const taken = addCredit(NO_BALANCE, halvesOf(statement, AT.senderHandle)) ?? NO_BALANCE
-  const negative = (readPoints(taken) ?? []).map((point) => pointBytes(point.negate()))
-  const balance = pointsOf(statement, AT.balance, 2)
-  return addEncrypted(balance, concatBytes(...negative)) ?? NO_BALANCE
+  const before = readPoints(pointsOf(statement, AT.balance, 2))
+  if (before?.length !== 2) return NO_BALANCE
+  const taken = wholeOf(halvesOf(statement, AT.senderHandle))
+  return concatBytes(...before.map((point, i) => pointBytes(point.subtract(taken?.[i] ?? ZERO))))
 }
 
 /** What a transfer gives to the receiver. */

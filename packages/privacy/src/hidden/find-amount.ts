@@ -5,6 +5,8 @@ import { VALUE } from './generators.ts'
 
 /** Points that share an inversion. */
 const CHUNK = 256
+/** The high half of most amounts is 0. */
+const FIRST_CHUNK = 8
 /** Enough of a coordinate to tell the multiples apart. */
 const X_MASK = 2n ** 48n - 1n
 
@@ -37,9 +39,9 @@ function search(point: CurvePoint, { size, bySum }: Multiples, limit: number): n
   const step = 2 * size + 1
   const back = times(VALUE, BigInt(step)).negate()
   let next = point
-  for (let from = 0; from < limit + size; from += CHUNK * step) {
+  for (let from = 0, count = FIRST_CHUNK; from < limit + size; from += count * step, count = CHUNK) {
     const chunk: CurvePoint[] = []
-    while (chunk.length < CHUNK) {
+    while (chunk.length < count) {
       chunk.push(next)
       next = next.add(back)
     }

@@ -10,8 +10,8 @@ export const RANGE_BITS = 128
 const DOMAIN = 'BCOSTS-CT-V01-CS01-with-secp256k1_XMD:SHA-256_SSWU_RO_'
 const generator = (name: string): CurvePoint => hashToPoint(utf8(name), DOMAIN)
 
-/** Amounts are multiples of this point. */
-export const VALUE: CurvePoint = generator('value')
+/** Amounts are multiples of this point. Its first multiplication makes a table for the others. */
+export const VALUE: CurvePoint = generator('value').precompute()
 /** Takes the place of an auditor's key. Its private key is unknown. */
 export const NO_AUDITOR: Uint8Array = pointBytes(generator('no auditor'))
 

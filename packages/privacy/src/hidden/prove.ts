@@ -6,6 +6,7 @@
 import { concatBytes, equalBytes, type RandomSource } from '@bcos-ts/common'
 import type { PointSums } from '@bcos-ts/crypto/point-sums'
 import {
+  BASE,
   type CurvePoint,
   INFINITY,
   invert,
@@ -101,11 +102,13 @@ class Prover {
   readonly #sums: PointSums
   readonly #keys: Uint8Array
   readonly #balance: Uint8Array
+  readonly #secret: bigint
 
   constructor(sums: PointSums, { viewingKey, receiver, auditor, balance }: TransferOrder) {
     const keys = [publicViewingKey(viewingKey), receiver, auditor]
     this.#sums = sums
     this.#balance = balance
+    this.#secret = secretOf(viewingKey)
     this.#keys = concatBytes(...keys)
     const areKeys = keys.every((key) => key.length === POINT_BYTES && !equalBytes(key, INFINITY))
     if (!areKeys || !sums.read(SLOT.free, this.#keys)) {
@@ -127,10 +130,10 @@ class Prover {
   /** The right side of each relation, with random numbers instead of the secrets. */
   commitments(statement: Uint8Array, nonces: readonly bigint[]): readonly Uint8Array[] {
     const [t = 0n, r0 = 0n, r1 = 0n, v0 = 0n, v1 = 0n, rest = 0n, k = 0n] = nonces
-    const sender = pointFrom(this.#keys.subarray(0, POINT_BYTES))
     const handle = pointFrom(balanceAfter(statement).subarray(POINT_BYTES))
     return [
-      pointBytes(times(sender, t)),
+      // t times the key of the sender, from the table of the base point.
+      pointBytes(times(BASE, t * this.#secret)),
       this.#commit(v0, r0),
       this.#commit(v1, r1),
       ...this.#handles([r0, r1]),

@@ -89,6 +89,9 @@ export class HiddenWallet<TResult = unknown> {
   readonly #asset: string
   readonly #viewingKey: Uint8Array
   readonly #proofs: TransferProofs
+  #publicKey: Uint8Array | undefined
+  /** The balance that this wallet computed last. It need not be decrypted when the chain has it. */
+  #expected: { readonly balance: Uint8Array; readonly amount: bigint } | undefined
 
   constructor({ contract, asset, viewingKey, proofs }: HiddenWalletInit<TResult>) {
     this.#contract = contract
@@ -127,7 +130,7 @@ export class HiddenWallet<TResult = unknown> {
     const account = await this.#account()
     const { balance, pending, payments } = account
     const available = this.#availableIn(account) + this.#pendingIn(account)
-    const note = this.#noteOf(addCredit(balance, pending) ?? NO_BALANCE, available)
+    const note = this.#note(addCredit(balance, pending) ?? NO_BALANCE, available)
     return this.#contract.write({
       signature: 'collect(string,address,uint256,bytes)',
       values: [this.#asset, this.#owner, payments, note],
@@ -173,11 +176,12 @@ export class HiddenWallet<TResult = unknown> {
         utf8(this.#asset),
       ),
     })
-    const note = this.#noteOf(balanceAfter(statement), balanceAmount - order.amount)
+    const note = this.#note(balanceAfter(statement), balanceAmount - order.amount)
     return [pointsOf(statement, AT.amount, STATEMENT_POINTS - AT.amount), proof, note]
   }
 
   #availableIn({ balance, note }: AccountView): bigint {
+    if (this.#expected && equalBytes(this.#expected.balance, balance)) return this.#expected.amount
     const viewingKey = this.#viewingKey
     const noted = bytesToBigInt(this.#mask(balance, note))
     for (const amount of [noted, 0n]) if (opens(balance, { viewingKey, amount })) return amount
@@ -194,8 +198,9 @@ export class HiddenWallet<TResult = unknown> {
     throw new InvalidPrivacyInputError('viewing key', 'it does not open the payments')
   }
 
-  /** The new balance, for the owner only. Balances are too large to be searched for. */
-  #noteOf(balance: Uint8Array, amount: bigint): Uint8Array {
+  /** Remembers the new balance, and writes it for the owner only. Balances are too large to be searched for. */
+  #note(balance: Uint8Array, amount: bigint): Uint8Array {
+    this.#expected = { balance, amount }
     return this.#mask(balance, bigIntToBytes(amount, 8))
   }
 
@@ -207,7 +212,8 @@ export class HiddenWallet<TResult = unknown> {
 
   async #account(): Promise<AccountView> {
     const account = await this.#accountOf(this.#owner)
-    if (equalBytes(account.viewingKey, publicViewingKey(this.#viewingKey))) return account
+    this.#publicKey ??= publicViewingKey(this.#viewingKey)
+    if (equalBytes(account.viewingKey, this.#publicKey)) return account
     throw new InvalidPrivacyInputError('viewing key', 'the account was opened with another one')
   }
 
