@@ -2,6 +2,7 @@ import { bigIntToBytes, type RandomSource } from '@bcos-ts/common'
 import { readBase64, readTexts, type Texts } from '../src/texts.ts'
 import contracts from '../vectors/contracts.json' with { type: 'json' }
 import linkable from '../vectors/linkable.json' with { type: 'json' }
+import unusual from '../vectors/unusual-groups.json' with { type: 'json' }
 
 export const { paillier, ring } = contracts
 export const linkableCases = linkable.cases
@@ -35,6 +36,20 @@ interface RecordedGroup {
 }
 
 export const groups: readonly RecordedGroup[] = contracts.group.groups
+
+/** Calls of `groupSigVerify` with unusual points, and the answers of the original. */
+export const unusualSignatures = unusual.groups.flatMap(({ type, cases, ...group }) =>
+  cases.map(({ name, isValid, signature, ...own }) => ({
+    name: `type ${type}, ${name}`,
+    isValid,
+    claim: {
+      parameters: group.parameters,
+      groupKey: ('groupKey' in own ? own.groupKey : undefined) ?? group.groupKey,
+      signature,
+      message: unusual.message,
+    },
+  })),
+)
 
 /** Gives these numbers one after the other. */
 export function fixedRandom(...numbers: readonly bigint[]): RandomSource {

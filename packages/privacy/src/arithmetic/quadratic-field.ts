@@ -1,69 +1,94 @@
-import type { Field } from './field.ts'
-import type { Residues } from './residues.ts'
+import { type Field, negative, type PrimeField, twice } from './field.ts'
 
-/** `a + b·i`, where i² is the `root` of the field. */
-export type Quadratic = readonly [a: bigint, b: bigint]
+/** `re + im·i`, where i² is the `root` of the field. */
+export interface Quadratic<T> {
+  readonly re: T
+  readonly im: T
+}
 
 /** The field of a square root that the numbers modulo a prime do not have. */
-export class QuadraticField implements Field<Quadratic> {
-  readonly base: Residues
-  readonly root: bigint
-  readonly zero: Quadratic = [0n, 0n]
-  readonly one: Quadratic = [1n, 0n]
+export class QuadraticField<T> implements Field<Quadratic<T>> {
+  readonly base: PrimeField<T>
+  readonly zero: Quadratic<T>
+  readonly one: Quadratic<T>
   readonly digits: number
+  /** `undefined` for -1, which needs no multiplication. */
+  readonly #root: T | undefined
 
-  constructor(base: Residues, root: bigint) {
+  constructor(base: PrimeField<T>, root: bigint) {
     this.base = base
-    this.root = root
+    this.zero = { re: base.zero, im: base.zero }
+    this.one = { re: base.one, im: base.zero }
     this.digits = 2 * base.digits
+    this.#root = root === -1n ? undefined : base.of(root)
   }
 
-  add([a, b]: Quadratic, [c, d]: Quadratic): Quadratic {
-    return [a + c, b + d]
+  of(re: bigint, im: bigint): Quadratic<T> {
+    return { re: this.base.of(re), im: this.base.of(im) }
   }
 
-  subtract([a, b]: Quadratic, [c, d]: Quadratic): Quadratic {
-    return [a - c, b - d]
+  add(a: Quadratic<T>, b: Quadratic<T>): Quadratic<T> {
+    return { re: this.base.add(a.re, b.re), im: this.base.add(a.im, b.im) }
   }
 
-  multiply([a, b]: Quadratic, [c, d]: Quadratic): Quadratic {
-    const { modulus } = this.base
-    const [ac, bd] = [a * c, b * d]
-    return [(ac + this.root * bd) % modulus, ((a + b) * (c + d) - ac - bd) % modulus]
+  subtract(a: Quadratic<T>, b: Quadratic<T>): Quadratic<T> {
+    return { re: this.base.subtract(a.re, b.re), im: this.base.subtract(a.im, b.im) }
   }
 
-  square([a, b]: Quadratic): Quadratic {
-    const { modulus } = this.base
-    return [(a * a + this.root * b * b) % modulus, (2n * a * b) % modulus]
+  multiply(a: Quadratic<T>, b: Quadratic<T>): Quadratic<T> {
+    return {
+      re: this.base.sumOfProducts(a.re, b.re, this.#timesRoot(a.im), b.im),
+      im: this.base.sumOfProducts(a.re, b.im, a.im, b.re),
+    }
   }
 
-  sumOfProducts(
-    first: readonly [Quadratic, Quadratic],
-    second: readonly [Quadratic, Quadratic],
-  ): Quadratic {
-    return this.add(this.multiply(...first), this.multiply(...second))
+  scale({ re, im }: Quadratic<T>, factor: T): Quadratic<T> {
+    return { re: this.base.multiply(re, factor), im: this.base.multiply(im, factor) }
   }
 
-  conjugate([a, b]: Quadratic): Quadratic {
-    return [a, -b]
-  }
-
-  invert([a, b]: Quadratic): Quadratic {
-    const { base, root } = this
-    const inverse = base.invert(a * a - root * b * b)
-    return [base.multiply(a, inverse), base.multiply(-b, inverse)]
-  }
-
-  isZero([a, b]: Quadratic): boolean {
-    return this.base.isZero(a) && this.base.isZero(b)
-  }
-
-  toHex([a, b]: Quadratic): string {
-    return this.base.toHex(a) + this.base.toHex(b)
-  }
-
-  fromHex(text: string): Quadratic {
+  square({ re, im }: Quadratic<T>): Quadratic<T> {
     const { base } = this
-    return [base.fromHex(text.slice(0, base.digits)), base.fromHex(text.slice(base.digits))]
+    return {
+      re:
+        this.#root === undefined
+          ? base.multiply(base.add(re, im), base.subtract(re, im))
+          : base.sumOfProducts(re, re, this.#timesRoot(im), im),
+      im: base.multiply(twice(base, re), im),
+    }
+  }
+
+  sumOfProducts(a: Quadratic<T>, b: Quadratic<T>, c: Quadratic<T>, d: Quadratic<T>): Quadratic<T> {
+    return this.add(this.multiply(a, b), this.multiply(c, d))
+  }
+
+  conjugate({ re, im }: Quadratic<T>): Quadratic<T> {
+    return { re, im: negative(this.base, im) }
+  }
+
+  invert(a: Quadratic<T>): Quadratic<T> {
+    const conjugate = this.conjugate(a)
+    return this.scale(conjugate, this.base.invert(this.multiply(a, conjugate).re))
+  }
+
+  isZero({ re, im }: Quadratic<T>): boolean {
+    return this.base.isZero(re) && this.base.isZero(im)
+  }
+
+  toHex({ re, im }: Quadratic<T>): string {
+    return this.base.toHex(re) + this.base.toHex(im)
+  }
+
+  fromHex(text: string): Quadratic<T> {
+    const { base } = this
+    return {
+      re: base.fromHex(text.slice(0, base.digits)),
+      im: base.fromHex(text.slice(base.digits)),
+    }
+  }
+
+  #timesRoot(value: T): T {
+    return this.#root === undefined
+      ? negative(this.base, value)
+      : this.base.multiply(this.#root, value)
   }
 }

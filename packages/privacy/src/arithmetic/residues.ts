@@ -1,10 +1,11 @@
-import type { Field } from './field.ts'
+import type { PrimeField } from './field.ts'
+import { inverseOf } from './inverse.ts'
 
 /**
  * Integers modulo a number, and a field if that is a prime. Results are between `-modulus` and `modulus`, and sums are
  * not reduced, which saves half of the divisions. `normal` gives the value from 0 to `modulus - 1`.
  */
-export class Residues implements Field<bigint> {
+export class Residues implements PrimeField<bigint> {
   readonly modulus: bigint
   readonly zero = 0n
   readonly one: bigint
@@ -14,6 +15,18 @@ export class Residues implements Field<bigint> {
     this.modulus = modulus
     this.one = 1n % modulus
     this.digits = 2 * Math.ceil(modulus.toString(16).length / 2)
+  }
+
+  mark(): number {
+    return 0
+  }
+
+  release(): void {
+    // The garbage collector frees these elements.
+  }
+
+  of(value: bigint): bigint {
+    return value % this.modulus
   }
 
   normal(value: bigint): bigint {
@@ -37,7 +50,7 @@ export class Residues implements Field<bigint> {
     return (a * a) % this.modulus
   }
 
-  sumOfProducts([a, b]: readonly [bigint, bigint], [c, d]: readonly [bigint, bigint]): bigint {
+  sumOfProducts(a: bigint, b: bigint, c: bigint, d: bigint): bigint {
     return (a * b + c * d) % this.modulus
   }
 
@@ -47,14 +60,7 @@ export class Residues implements Field<bigint> {
 
   /** 0 for a number that has a factor in common with the modulus. */
   invert(value: bigint): bigint {
-    let [a, b] = [this.modulus, this.normal(value)]
-    let [x, y] = [0n, 1n]
-    while (b !== 0n) {
-      const quotient = a / b
-      ;[a, b] = [b, a - quotient * b]
-      ;[x, y] = [y, x - quotient * y]
-    }
-    return a === 1n ? this.normal(x) : 0n
+    return this.normal(inverseOf(this.normal(value), this.modulus))
   }
 
   toHex(value: bigint): string {

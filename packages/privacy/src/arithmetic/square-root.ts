@@ -1,17 +1,16 @@
 import { Field, FpSqrt } from '@noble/curves/abstract/modular.js'
+import type { PrimeField } from './field.ts'
 import { powerProduct } from './power.ts'
-import type { Residues } from './residues.ts'
 
 /** A square root modulo a prime, or `undefined`. The other root is its negative. */
-export function squareRoot(field: Residues, value: bigint): bigint | undefined {
+export function squareRoot<T>(field: PrimeField<T>, square: T): T | undefined {
   const { modulus } = field
-  const square = field.normal(value)
   if (modulus % 4n === 3n) {
     const root = powerProduct(field, [[square, (modulus + 1n) / 4n]])
-    return field.isZero(root * root - square) ? root : undefined
+    return field.isZero(field.subtract(field.square(root), square)) ? root : undefined
   }
   try {
-    return FpSqrt(modulus)(Field(modulus), square)
+    return field.of(FpSqrt(modulus)(Field(modulus), field.normal(square)))
   } catch {
     return undefined
   }

@@ -1,5 +1,6 @@
 import type { RandomSource } from '@bcos-ts/common'
 import { isPrime, randomInteger } from '../arithmetic/integer.ts'
+import { Residues } from '../arithmetic/residues.ts'
 import { InvalidPrivacyInputError } from '../errors.ts'
 import { writeParameters } from '../pairing/parameters.ts'
 import { TypeA } from '../pairing/type-a.ts'
@@ -13,7 +14,7 @@ export interface PairingSize {
 }
 
 export interface CreatedPairing {
-  readonly pairing: TypeA
+  readonly pairing: TypeA<bigint>
   /** In the format of the contract. */
   readonly text: string
 }
@@ -36,7 +37,7 @@ export function createPairing(
   while (!isPrime(cofactor * order - 1n)) cofactor += 12n
   const q = cofactor * order - 1n
   return {
-    pairing: new TypeA(q, order, cofactor),
+    pairing: new TypeA(new Residues(q), { order, cofactor, lastDigit: exponents.sign0 }),
     text: writeParameters('a', { q, h: cofactor, r: order, ...exponents }),
   }
 }

@@ -16,14 +16,18 @@ export function readElement<T>(field: Field<T>, text: ByteText | undefined, neut
 
 /** A point. Other text and points that are not on the curve give infinity. */
 export function readPoint<T>(curve: Curve<T>, text: ByteText = ''): CurvePoint<T> {
-  const { field } = curve
+  const point = readCoordinates(curve.field, text)
+  return point && curve.has(point) ? point : undefined
+}
+
+/** x and y, on the curve or not. */
+export function readCoordinates<T>(field: Field<T>, text: ByteText = ''): CurvePoint<T> {
   const digits = text.slice(0, 2 * field.digits)
   if (digits.length < 2 * field.digits || !HEX.test(digits)) return undefined
-  const point = {
+  return {
     x: field.fromHex(digits.slice(0, field.digits)),
     y: field.fromHex(digits.slice(field.digits)),
   }
-  return curve.has(point) ? point : undefined
 }
 
 /** Infinity has zeros only. */

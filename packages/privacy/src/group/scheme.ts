@@ -2,17 +2,17 @@
  * Group signatures of Boneh, Boyen and Shacham (CRYPTO 2004) as 2.x computes them (protocol/privacy §3).
  * @module
  */
-import { type ByteText, bytesToBigInt, type RandomSource, textToBytes } from '@bcos-ts/common'
-import { keccak256 } from '@bcos-ts/crypto/keccak256'
+import type { ByteText, RandomSource } from '@bcos-ts/common'
 import { bitLength, randomInteger } from '../arithmetic/integer.ts'
 import { powerProduct } from '../arithmetic/power.ts'
 import { Residues } from '../arithmetic/residues.ts'
-import { squareRoot } from '../arithmetic/square-root.ts'
 import type { CurvePoint } from '../pairing/curve.ts'
 import type { Pairing } from '../pairing/pairing.ts'
-import { type PreparedPoint, preparePoint, sumOfPrepared } from '../pairing/prepared.ts'
 import type { Texts } from '../texts.ts'
+import { unlessFull, wasmField } from '../wasm/wasm-field.ts'
+import { challengeOf, pointOf } from './challenge.ts'
 import { readElement, readPoint, writePoint } from './elements.ts'
+import { SignatureCheck } from './signature-check.ts'
 
 type TextRecord = Readonly<Record<string, string>>
 
@@ -44,61 +44,31 @@ interface GroupPoints<TSecond> {
   readonly g2: CurvePoint<TSecond>
 }
 
-interface PreparedKey<TSecond> {
-  readonly u: PreparedPoint<bigint> | undefined
-  readonly v: PreparedPoint<bigint> | undefined
-  readonly g2: PreparedPoint<TSecond> | undefined
-  readonly w: PreparedPoint<TSecond> | undefined
-}
+type Check = Pick<GroupScheme, 'verify'>
 
-/** Bits of a digit of factors. Points of signatures are used twice, and those of a key often. */
-const SIGNATURE_WIDTH = 5
-const KEY_WIDTH = 6
-
-/** Half of all numbers are squares, so that more attempts are needed in tiny fields only. */
-const POINT_ATTEMPTS = 128
-
+/** Secrets are BigInt only. Verification has none, and runs in WebAssembly where it can. */
 export class PairingScheme<TSecond, TTarget> implements GroupScheme {
   readonly messageBytes: number
-  readonly #pairing: Pairing<TSecond, TTarget>
+  readonly #pairing: Pairing<bigint, TSecond, TTarget>
   /** Integers modulo the order of the groups. */
   readonly #scalars: Residues
-  #kept: { readonly text: string; readonly key: PreparedKey<TSecond> } | undefined
+  readonly #portableCheck: Check
+  #fastCheck: Check | undefined
 
-  constructor(pairing: Pairing<TSecond, TTarget>) {
+  constructor(pairing: Pairing<bigint, TSecond, TTarget>) {
     this.#pairing = pairing
+    this.#portableCheck = new SignatureCheck(pairing)
     this.#scalars = new Residues(pairing.order)
     // A message as long as the field can lose its last bits.
     this.messageBytes = Math.ceil(bitLength(pairing.numbers.modulus) / 8) - 1
   }
 
   verify(signature: Texts, message: ByteText, groupKey: Texts): boolean {
-    const { first, second, order } = this.#pairing
-    const { u, v, g2, w } = this.#preparedKey(groupKey)
-    const [t1, t2, t3] = ['T1', 'T2', 'T3'].map((name) => readPoint(first, signature.get(name)))
-    const scalar = (name: string) => this.#scalar(signature.get(name))
-    const c = scalar('c')
-    const [ralpha, rbeta, rx] = [scalar('ralpha'), scalar('rbeta'), scalar('rx')]
-    const [rdelta1, rdelta2] = [scalar('rdelta1'), scalar('rdelta2')]
-    const r3 = this.#product(
-      [this.#pairing.pair(t3, sumOfPrepared(second, [g2, rx], [w, c])), 1n],
-      [this.#value(groupKey, 'pr_g1_g2_inv'), c],
-      [this.#value(groupKey, 'pr_h_w'), -ralpha - rbeta],
-      [this.#value(groupKey, 'pr_h_g2'), -rdelta1 - rdelta2],
+    const fast = (this.#fastCheck ??= this.#createFastCheck())
+    return unlessFull(
+      () => fast.verify(signature, message, groupKey),
+      () => this.#portableCheck.verify(signature, message, groupKey),
     )
-    const [prepared1, prepared2] = [t1, t2].map((point) =>
-      preparePoint(first, point, { order, width: SIGNATURE_WIDTH }),
-    )
-    const points = [
-      t1,
-      t2,
-      t3,
-      sumOfPrepared(first, [u, ralpha], [prepared1, -c]),
-      sumOfPrepared(first, [v, rbeta], [prepared2, -c]),
-      sumOfPrepared(first, [prepared1, rx], [u, -rdelta1]),
-      sumOfPrepared(first, [prepared2, rx], [v, -rdelta2]),
-    ]
-    return this.#challenge(points, r3, message) === c
   }
 
   sign(message: ByteText, { groupKey, member }: MemberKeys, random: RandomSource): TextRecord {
@@ -126,7 +96,10 @@ export class PairingScheme<TSecond, TTarget> implements GroupScheme {
       first.sum([t1, kx], [u, -k1]),
       first.sum([t2, kx], [v, -k2]),
     ]
-    const c = this.#challenge(points, r3, message) ?? 0n
+    const elements = points
+      .map((point) => writePoint(first, point))
+      .toSpliced(5, 0, this.#pairing.target.toHex(r3))
+    const c = challengeOf(this.#pairing, elements, message) ?? 0n
     const scalar = (value: bigint) => this.#scalars.toHex(value)
     return {
       T1: writePoint(first, t1),
@@ -193,7 +166,16 @@ export class PairingScheme<TSecond, TTarget> implements GroupScheme {
   }
 
   randomPoint(random: RandomSource): CurvePoint<bigint> {
-    return this.#pointOf(random.bytes(this.messageBytes + 1))
+    return pointOf(this.#pairing, random.bytes(this.messageBytes + 1))
+  }
+
+  #createFastCheck(): Check {
+    const numbers = wasmField(this.#pairing.numbers.modulus)
+    if (numbers === undefined) return this.#portableCheck
+    return unlessFull<Check>(
+      () => new SignatureCheck(this.#pairing.over(numbers)),
+      () => this.#portableCheck,
+    )
   }
 
   #memberKey(a: CurvePoint<bigint>, x: bigint, g2: CurvePoint<TSecond>): TextRecord {
@@ -230,24 +212,6 @@ export class PairingScheme<TSecond, TTarget> implements GroupScheme {
     return { g1: point('g1'), h: point('h'), u: point('u'), v: point('v'), g2 }
   }
 
-  /** The points of a group's key that verification multiplies. The latest key is kept. */
-  #preparedKey(groupKey: Texts): PreparedKey<TSecond> {
-    const { first, second, order } = this.#pairing
-    const texts = ['u', 'v', 'g2', 'w'].map((name) => groupKey.get(name) ?? '')
-    const text = texts.join(' ')
-    if (this.#kept?.text === text) return this.#kept.key
-    const size = { order, width: KEY_WIDTH }
-    const [u, v, g2, w] = texts
-    const key = {
-      u: preparePoint(first, readPoint(first, u), size),
-      v: preparePoint(first, readPoint(first, v), size),
-      g2: preparePoint(second, readPoint(second, g2), size),
-      w: preparePoint(second, readPoint(second, w), size),
-    }
-    this.#kept = { text, key }
-    return key
-  }
-
   #scalar(text: ByteText | undefined): bigint {
     return readElement(this.#scalars, text, 0n)
   }
@@ -262,61 +226,6 @@ export class PairingScheme<TSecond, TTarget> implements GroupScheme {
     const reduced = powers.map(([base, power]) => [base, this.#scalars.normal(power)] as const)
     return powerProduct(this.#pairing.target, reduced)
   }
-
-  /** Hashes T1, T2, T3, R1, R2, R3, R4, R5 and the message. `points` are all of them except R3. */
-  #challenge(
-    points: readonly CurvePoint<bigint>[],
-    r3: TTarget,
-    message: ByteText,
-  ): bigint | undefined {
-    const { first, target, order } = this.#pairing
-    const point = this.#pointOf(textToBytes(message))
-    if (point === undefined) return undefined
-    const digits = points.map((one) => writePoint(first, one))
-    const all = [
-      ...digits.slice(0, 5),
-      target.toHex(r3),
-      ...digits.slice(5),
-      writePoint(first, point),
-    ]
-    return fill(keccak256(textToBytes(all.join(''))), order) % order
-  }
-
-  /**
-   * A point from a hash-like sequence of numbers. `undefined` when no attempt succeeds, or when the sequence repeats
-   * itself, with which the original runs for ever.
-   */
-  #pointOf(bytes: Uint8Array): CurvePoint<bigint> {
-    const { first, numbers, cofactor } = this.#pairing
-    const { modulus } = numbers
-    const tried = new Set<bigint>()
-    let x = fill(bytes, modulus) % modulus
-    while (tried.size < POINT_ATTEMPTS && !tried.has(x)) {
-      tried.add(x)
-      const root = squareRoot(numbers, first.rightSide(x))
-      if (root !== undefined) {
-        const y = root % 2n === 0n && root !== 0n ? modulus - root : root
-        return first.sum([{ x, y }, cofactor])
-      }
-      x = numbers.normal(x * x + 1n)
-    }
-    return undefined
-  }
 }
 
 export type GroupPart = 'groupKey' | 'openingKey' | 'issuingKey'
-
-/** A number of the size of `limit`: the bytes, repeated with a counter between them, shifted until they fit. */
-function fill(data: Uint8Array, limit: bigint): bigint {
-  const bytes = new Uint8Array(Math.ceil(bitLength(limit) / 8))
-  let counter = 0
-  for (let at = 0; at < bytes.length; at++) {
-    const piece = data.subarray(0, bytes.length - at)
-    bytes.set(piece, at)
-    at += piece.length
-    if (at < bytes.length) bytes[at] = counter++
-  }
-  let value = bytesToBigInt(bytes)
-  while (value > limit) value >>= 1n
-  return value
-}

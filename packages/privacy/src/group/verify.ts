@@ -41,6 +41,8 @@ function createScheme(parameters: PairingParameters): GroupScheme | undefined {
 
 /** Total length of the parameter texts whose schemes are kept. The text of a group has about 700 characters. */
 const KEPT_CHARACTERS = 200_000
+/** Each scheme has some megabytes of memory. */
+const KEPT_SCHEMES = 16
 
 /** A signature and the check of its parameters with a field of 512 bits, ms. */
 const SIGNATURE_MS = 130
@@ -71,7 +73,7 @@ function partsOf({
 export class GroupVerifier {
   readonly #schemes = new LruMap<ByteText, { scheme: SchemeOrNone; length: number }>(
     KEPT_CHARACTERS,
-    ({ length }) => length,
+    ({ length }) => Math.max(length, KEPT_CHARACTERS / KEPT_SCHEMES),
   )
 
   /** What `groupSigVerify` of the native contract returns; `undefined` is its error code. */

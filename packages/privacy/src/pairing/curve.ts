@@ -1,4 +1,4 @@
-import type { Field } from '../arithmetic/field.ts'
+import { type Field, negative, twice } from '../arithmetic/field.ts'
 import { type Additive, sumOfMultiples } from './multiples.ts'
 
 export interface Point<T> {
@@ -11,6 +11,13 @@ export type CurvePoint<T> = Point<T> | undefined
 
 /** The point `(x/z², y/z³)`; infinity if z is 0. */
 export interface Jacobian<T> extends Point<T> {
+  readonly z: T
+}
+
+/** The differences of two points in x and y, and the z of their sum. */
+interface Chord<T> {
+  readonly width: T
+  readonly height: T
   readonly z: T
 }
 
@@ -48,7 +55,7 @@ export class Curve<T> implements Additive<Jacobian<T>> {
     const multiples: [Jacobian<T>, bigint][] = []
     for (const [point, factor] of terms) {
       if (point === undefined || factor === 0n) continue
-      const y = factor < 0n ? field.subtract(field.zero, point.y) : point.y
+      const y = factor < 0n ? negative(field, point.y) : point.y
       multiples.push([{ x: point.x, y, z: field.one }, factor < 0n ? -factor : factor])
     }
     return this.allAffine([sumOfMultiples(this, multiples)])[0]
@@ -77,24 +84,31 @@ export class Curve<T> implements Additive<Jacobian<T>> {
   }
 
   negate({ x, y, z }: Jacobian<T>): Jacobian<T> {
-    return { x, y: this.field.subtract(this.field.zero, y), z }
+    return { x, y: negative(this.field, y), z }
   }
 
-  double({ x, y, z }: Jacobian<T>): Jacobian<T> {
+  double(point: Jacobian<T>): Jacobian<T> {
     const { field } = this
-    const yy = field.square(y)
-    const yy2 = twice(field, yy)
-    const s = field.multiply(twice(field, x), yy2)
+    const slope = this.slopeAt(point.x, this.#hasA ? field.square(point.z) : field.zero)
+    return this.alongTangent(point, slope, twice(field, field.square(point.y)))
+  }
+
+  /** The slope of the tangent times 2yz, from x and z². */
+  slopeAt(x: T, zz: T): T {
+    const { field } = this
     const x3 = field.add(twice(field, x), x)
-    const zz = this.#hasA ? field.square(z) : field.zero
-    const slope = this.#hasA
-      ? field.sumOfProducts([x3, x], [this.#timesA(zz), zz])
-      : field.multiply(x3, x)
+    return this.#hasA ? field.sumOfProducts(x3, x, this.#timesA(zz), zz) : field.multiply(x3, x)
+  }
+
+  /** Twice the point, from the result of {@link slopeAt} and 2y². */
+  alongTangent({ x, y, z }: Jacobian<T>, slope: T, yy2: T): Jacobian<T> {
+    const { field } = this
+    const yy4 = twice(field, yy2)
+    const s = field.multiply(x, yy4)
     const newX = field.subtract(field.square(slope), twice(field, s))
-    const minusYy4 = field.subtract(field.zero, twice(field, yy2))
     return {
       x: newX,
-      y: field.sumOfProducts([slope, field.subtract(s, newX)], [minusYy4, yy2]),
+      y: field.sumOfProducts(slope, field.subtract(s, newX), negative(field, yy4), yy2),
       z: field.multiply(twice(field, y), z),
     }
   }
@@ -111,35 +125,38 @@ export class Curve<T> implements Additive<Jacobian<T>> {
     const height = field.subtract(field.multiply(q.y, field.multiply(pz, p.z)), y)
     if (field.isZero(width)) return field.isZero(height) ? this.double(p) : this.infinity
     const z = field.multiply(field.multiply(p.z, q.z), width)
-    return this.#through({ x, y }, { width, height, z })
+    return this.alongChord({ x, y }, { width, height, z })
   }
 
   /** Adds a point, or its negative. Takes a third less than {@link add}. */
   addAffine(p: Jacobian<T>, point: Point<T>, isNegative: boolean): Jacobian<T> {
     const { field } = this
-    const q = isNegative ? { x: point.x, y: field.subtract(field.zero, point.y) } : point
-    if (field.isZero(p.z)) return { ...q, z: field.one }
+    const q = isNegative ? { x: point.x, y: negative(field, point.y) } : point
+    if (field.isZero(p.z)) return { x: q.x, y: q.y, z: field.one }
+    const chord = this.chord(p, q)
+    if (!field.isZero(chord.width)) return this.alongChord(p, chord)
+    return field.isZero(chord.height) ? this.double(p) : this.infinity
+  }
+
+  chord(p: Jacobian<T>, q: Point<T>): Chord<T> {
+    const { field } = this
     const zz = field.square(p.z)
     const width = field.subtract(field.multiply(q.x, zz), p.x)
     const height = field.subtract(field.multiply(q.y, field.multiply(zz, p.z)), p.y)
-    if (field.isZero(width)) return field.isZero(height) ? this.double(p) : this.infinity
-    return this.#through(p, { width, height, z: field.multiply(p.z, width) })
+    return { width, height, z: field.multiply(p.z, width) }
   }
 
-  /** The sum from the differences of two points, where the first one has the coordinates x and y. */
-  #through(
-    { x, y }: Point<T>,
-    { width, height, z }: { readonly width: T; readonly height: T; readonly z: T },
-  ): Jacobian<T> {
+  /** The sum of two points, where the first one has the coordinates x and y. */
+  alongChord({ x, y }: Point<T>, { width, height, z }: Chord<T>): Jacobian<T> {
     const { field } = this
     const ww = field.square(width)
     const www = field.multiply(ww, width)
     const xww = field.multiply(x, ww)
     const newX = field.subtract(field.subtract(field.square(height), www), twice(field, xww))
-    const minusY = field.subtract(field.zero, y)
+    const minusY = negative(field, y)
     return {
       x: newX,
-      y: field.sumOfProducts([height, field.subtract(xww, newX)], [minusY, www]),
+      y: field.sumOfProducts(height, field.subtract(xww, newX), minusY, www),
       z,
     }
   }
@@ -148,8 +165,4 @@ export class Curve<T> implements Additive<Jacobian<T>> {
   #timesA(value: T): T {
     return this.#isAOne ? value : this.field.multiply(this.a, value)
   }
-}
-
-function twice<T>(field: Field<T>, value: T): T {
-  return field.add(value, value)
 }

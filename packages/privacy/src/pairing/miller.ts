@@ -1,114 +1,98 @@
-import type { Curve, Point } from './curve.ts'
+import { negative, twice } from '../arithmetic/field.ts'
+import type { Curve, Jacobian, Point } from './curve.ts'
+import { signedDigits } from './multiples.ts'
 
 /**
  * Receives the factors of a Miller function at the points where it is needed. Factors are correct except for constants
- * of the prime field.
+ * of the field of the curve.
  */
-export interface MillerFactors {
+export interface MillerFactors<T> {
   square(): void
   /** Multiplies with `constant + x·X + y·Y`, the line through two points. */
-  line(constant: bigint, x: bigint, y: bigint): void
+  line(constant: T, x: T, y: T): void
   /** Divides by `constant + x·X`, a vertical line. Only pairings with values in the prime field need it. */
-  vertical?(constant: bigint, x: bigint): void
-}
-
-/** Digits -1, 0 and 1, lowest first, of which at most half are not 0 (non-adjacent form). */
-function signedDigits(value: bigint): number[] {
-  const triple = (3n * value).toString(2)
-  const single = value.toString(2).padStart(triple.length, '0')
-  return Array.from(triple, (bit, i) => Number(bit) - Number(single[i]))
-    .toReversed()
-    .slice(1)
+  vertical?(constant: T, x: T): void
 }
 
 /**
- * The function with the divisor `order·(P) - order·(O)` (Miller, J. Cryptology 2004), for a point P whose multiple with
- * that order is O. `curve` is over the integers modulo `q`.
+ * The function with the divisor `n·(P) - (nP) - (n - 1)·(O)` (Miller, J. Cryptology 2004). Returns nP, which can be moved further.
  */
-export function followMiller(
-  { curve, q }: { readonly curve: Curve<bigint>; readonly q: bigint },
-  point: Point<bigint>,
-  order: bigint,
-  factors: MillerFactors,
-): void {
-  const steps = new MillerSteps({ a: curve.a, q, point, factors })
-  // The first digit is the point itself.
-  for (const digit of signedDigits(order).toReversed().slice(1)) {
+export function followMiller<T>(
+  curve: Curve<T>,
+  point: Point<T>,
+  n: bigint,
+  factors: MillerFactors<T>,
+): MillerSteps<T> {
+  const { field } = curve
+  const steps = new MillerSteps(curve, point, factors)
+  const opposite = { x: point.x, y: negative(field, point.y) }
+  const digits = signedDigits(n, 2)
+  // The highest digit is the point itself.
+  for (const digit of digits.slice(0, digits.lastIndexOf(1)).toReversed()) {
     factors.square()
     steps.double()
-    if (digit !== 0) steps.add(digit)
+    // A negative multiple of the point brings its own vertical line.
+    if (digit < 0) factors.vertical?.(negative(field, point.x), field.one)
+    if (digit !== 0) steps.add(digit < 0 ? opposite : point)
   }
+  return steps
 }
 
-interface MillerInit {
-  readonly a: bigint
-  readonly q: bigint
-  readonly point: Point<bigint>
-  readonly factors: MillerFactors
-}
+/** A point that is moved by doublings and additions, and reports their lines. */
+export class MillerSteps<T> {
+  readonly #curve: Curve<T>
+  readonly #factors: MillerFactors<T>
+  #at: Jacobian<T>
 
-/** A multiple of the point in Jacobian coordinates, moved by doublings and additions. */
-class MillerSteps {
-  readonly #init: MillerInit
-  #x: bigint
-  #y: bigint
-  #z = 1n
+  constructor(curve: Curve<T>, { x, y }: Point<T>, factors: MillerFactors<T>) {
+    this.#curve = curve
+    this.#factors = factors
+    this.#at = { x, y, z: curve.field.one }
+  }
 
-  constructor(init: MillerInit) {
-    this.#init = init
-    this.#x = init.point.x
-    this.#y = init.point.y
+  get at(): Jacobian<T> {
+    return this.#at
   }
 
   double(): void {
-    if (this.#z === 0n) return
-    const { a, q, factors } = this.#init
-    const x = this.#x
-    const zz = (this.#z * this.#z) % q
-    const yy = (this.#y * this.#y) % q
-    const slope = (3n * x * x + a * ((zz * zz) % q)) % q
-    const z = (2n * this.#y * this.#z) % q
-    factors.line((slope * x - 2n * yy) % q, (-slope * zz) % q, (z * zz) % q)
-    const s = (4n * x * yy) % q
-    this.#x = (slope * slope - 2n * s) % q
-    this.#y = (slope * (s - this.#x) - 8n * yy * yy) % q
-    this.#z = z
-    this.#passVertical()
+    const curve = this.#curve
+    const { field } = curve
+    const { x, y, z } = this.#at
+    if (field.isZero(z)) return
+    const zz = field.square(z)
+    const yy2 = twice(field, field.square(y))
+    const slope = curve.slopeAt(x, zz)
+    const next = curve.alongTangent(this.#at, slope, yy2)
+    const constant = field.subtract(field.multiply(slope, x), yy2)
+    this.#factors.line(
+      constant,
+      negative(field, field.multiply(slope, zz)),
+      field.multiply(next.z, zz),
+    )
+    this.#moveTo(next)
   }
 
-  /** Adds the point, or its negative. */
-  add(sign: number): void {
-    const { q, point, factors } = this.#init
-    const y = sign < 0 ? -point.y : point.y
-    // A negative multiple of the point brings its own vertical line.
-    if (sign < 0) factors.vertical?.(-point.x, 1n)
-    if (this.#z === 0n) {
-      this.#x = point.x
-      this.#y = y
-      this.#z = 1n
+  add(point: Point<T>): void {
+    const { field } = this.#curve
+    if (field.isZero(this.#at.z)) {
+      this.#at = { x: point.x, y: point.y, z: field.one }
       return
     }
-    const zz = (this.#z * this.#z) % q
-    const width = (point.x * zz - this.#x) % q
-    const height = (y * ((zz * this.#z) % q) - this.#y) % q
-    if (width === 0n && height === 0n) {
+    const chord = this.#curve.chord(this.#at, point)
+    const { width, height, z } = chord
+    if (field.isZero(width) && field.isZero(height)) {
       this.double()
       return
     }
-    const z = (this.#z * width) % q
-    factors.line((height * point.x - z * y) % q, -height, z)
-    const ww = (width * width) % q
-    const www = (ww * width) % q
-    const xww = (this.#x * ww) % q
-    const newX = (height * height - www - 2n * xww) % q
-    this.#y = (height * (xww - newX) - this.#y * www) % q
-    this.#x = newX
-    this.#z = z
-    this.#passVertical()
+    const constant = field.sumOfProducts(height, point.x, negative(field, z), point.y)
+    this.#factors.line(constant, negative(field, height), z)
+    this.#moveTo(this.#curve.alongChord(this.#at, chord))
   }
 
-  #passVertical(): void {
-    const { q, factors } = this.#init
-    if (this.#z !== 0n) factors.vertical?.(-this.#x, (this.#z * this.#z) % q)
+  #moveTo(next: Jacobian<T>): void {
+    const { field } = this.#curve
+    this.#at = next
+    if (!field.isZero(next.z))
+      this.#factors.vertical?.(negative(field, next.x), field.square(next.z))
   }
 }

@@ -2,23 +2,24 @@
  * The pairings of the PBC library: type a, which clients of 2.x use by default, and a1, e and f (protocol/privacy §3).
  * @module
  */
-import type { Field } from '../arithmetic/field.ts'
+import type { Field, PrimeField } from '../arithmetic/field.ts'
 import { bitLength, isPrime } from '../arithmetic/integer.ts'
-import type { Residues } from '../arithmetic/residues.ts'
 import type { Curve, CurvePoint } from './curve.ts'
 import type { PairingParameters } from './parameters.ts'
 
 /** A bilinear map of two groups of points to a field. */
-export interface Pairing<TSecond, TTarget> {
+export interface Pairing<T, TSecond, TTarget> {
   /** Of the three groups. */
   readonly order: bigint
   /** The first curve has `cofactor` times as many points as its group. */
   readonly cofactor: bigint
-  readonly numbers: Residues
-  readonly first: Curve<bigint>
+  readonly numbers: PrimeField<T>
+  readonly first: Curve<T>
   readonly second: Curve<TSecond>
   readonly target: Field<TTarget>
-  pair(p: CurvePoint<bigint>, q: CurvePoint<TSecond>): TTarget
+  pair(p: CurvePoint<T>, q: CurvePoint<TSecond>): TTarget
+  /** The same pairing with another implementation of its numbers. */
+  over<TOther>(numbers: PrimeField<TOther>): Pairing<TOther, unknown, unknown>
 }
 
 /** Larger fields take seconds and are not in use. */

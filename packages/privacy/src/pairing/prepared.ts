@@ -46,7 +46,7 @@ function doubled<T>(curve: Curve<T>, point: Jacobian<T>, times: number): Jacobia
   return last
 }
 
-/** The sum of multiples, whose factors may be negative. */
+/** The sum of multiples, with factors from 0 to the order. */
 export function sumOfPrepared<T>(
   curve: Curve<T>,
   ...terms: readonly (readonly [point: PreparedPoint<T> | undefined, factor: bigint])[]
@@ -54,19 +54,18 @@ export function sumOfPrepared<T>(
   const parts = terms.flatMap(([prepared, factor]) => {
     if (prepared === undefined) return []
     const { bits, width, odd } = prepared
-    const size = factor < 0n ? -factor : factor
     return odd.map((multiples, part) => {
-      const digits = signedDigits(BigInt.asUintN(bits, size >> BigInt(bits * part)), width)
-      return { multiples, digits, isNegative: factor < 0n }
+      const digits = signedDigits(BigInt.asUintN(bits, factor >> BigInt(bits * part)), width)
+      return { multiples, digits }
     })
   })
   let sum = curve.infinity
   for (let at = Math.max(0, ...parts.map(({ digits }) => digits.length)) - 1; at >= 0; at--) {
     sum = curve.double(sum)
-    for (const { multiples, digits, isNegative } of parts) {
+    for (const { multiples, digits } of parts) {
       const digit = digits[at] ?? 0
       const point = digit === 0 ? undefined : multiples[Math.abs(digit) >> 1]
-      if (point !== undefined) sum = curve.addAffine(sum, point, digit < 0 !== isNegative)
+      if (point !== undefined) sum = curve.addAffine(sum, point, digit < 0)
     }
   }
   return curve.allAffine([sum])[0]

@@ -3,6 +3,7 @@
  * modulo q.
  * @module
  */
+import type { PrimeField } from '../arithmetic/field.ts'
 import { powerProduct } from '../arithmetic/power.ts'
 import { Residues } from '../arithmetic/residues.ts'
 import { squareRoot } from '../arithmetic/square-root.ts'
@@ -12,16 +13,15 @@ import { hasSparseOrder, isFieldPrime, type Pairing } from './pairing.ts'
 import type { PairingParameters } from './parameters.ts'
 
 /** `undefined` when the numbers do not describe such a pairing. */
-export function pairingOfTypeE(parameters: PairingParameters): TypeE | undefined {
+export function pairingOfTypeE(parameters: PairingParameters): TypeE<bigint> | undefined {
   const { number } = parameters
   const [q, order, cofactor] = [number('q'), number('r'), number('h')]
   if (!hasSparseOrder(parameters) || cofactor < 1n) return undefined
   if (q !== cofactor * order * order + 1n || !isFieldPrime(q)) return undefined
-  return new TypeE({ q, order, cofactor, a: number('a'), b: number('b') })
+  return new TypeE(new Residues(q), { order, cofactor, a: number('a'), b: number('b') })
 }
 
 interface TypeEInit {
-  readonly q: bigint
   readonly order: bigint
   readonly cofactor: bigint
   readonly a: bigint
@@ -31,56 +31,68 @@ interface TypeEInit {
 /** Attempts to find a point where no factor is 0. One is enough, except in tiny fields. */
 const ATTEMPTS = 64n
 
-class TypeE implements Pairing<bigint, bigint> {
+class TypeE<T> implements Pairing<T, T, T> {
   readonly order: bigint
   readonly cofactor: bigint
-  readonly numbers: Residues
-  readonly first: Curve<bigint>
-  readonly second: Curve<bigint>
-  readonly target: Residues
+  readonly numbers: PrimeField<T>
+  readonly first: Curve<T>
+  readonly second: Curve<T>
+  readonly target: PrimeField<T>
+  readonly #init: TypeEInit
 
-  constructor({ q, order, cofactor, a, b }: TypeEInit) {
+  constructor(numbers: PrimeField<T>, init: TypeEInit) {
+    const { order, cofactor, a, b } = init
+    this.#init = init
     this.order = order
     this.cofactor = cofactor
-    this.numbers = new Residues(q)
-    this.first = new Curve(this.numbers, a % q, b % q)
+    this.numbers = numbers
+    this.first = new Curve(numbers, numbers.of(a), numbers.of(b))
     this.second = this.first
     this.target = this.numbers
   }
 
+  over<TOther>(numbers: PrimeField<TOther>): TypeE<TOther> {
+    return new TypeE(numbers, this.#init)
+  }
+
   /** The result does not depend on the point `at`, with which the divisor of the second point is moved. */
-  pair(p: CurvePoint<bigint>, q: CurvePoint<bigint>): bigint {
+  pair(p: CurvePoint<T>, q: CurvePoint<T>): T {
     const { numbers, first, order } = this
     if (p === undefined || q === undefined) return numbers.one
-    for (let x = 1n; x <= ATTEMPTS; x++) {
+    for (let attempt = 1n; attempt <= ATTEMPTS; attempt++) {
+      const x = numbers.of(attempt)
       const y = squareRoot(numbers, first.rightSide(x))
       const at = y === undefined ? undefined : { x, y }
       const moved = at && first.sum([q, 1n], [at, 1n])
       if (at === undefined || moved === undefined) continue
       const value = this.#quotient(p, moved, at)
-      if (value !== 0n) return powerProduct(numbers, [[value, (numbers.modulus - 1n) / order]])
+      if (!numbers.isZero(value))
+        return powerProduct(numbers, [[value, (numbers.modulus - 1n) / order]])
     }
     return numbers.one
   }
 
   /** The Miller function of `p` at `above`, divided by that at `below`; 0 where one of them is not defined. */
-  #quotient(p: Point<bigint>, above: Point<bigint>, below: Point<bigint>): bigint {
+  #quotient(p: Point<T>, above: Point<T>, below: Point<T>): T {
     const { numbers, first, order } = this
-    let [numerator, denominator] = [1n, 1n]
-    followMiller({ curve: first, q: numbers.modulus }, p, order, {
+    let [numerator, denominator] = [numbers.one, numbers.one]
+    followMiller(first, p, order, {
       square: () => {
         numerator = numbers.square(numerator)
         denominator = numbers.square(denominator)
       },
       line: (constant, x, y) => {
-        numerator = numbers.multiply(numerator, constant + x * above.x + y * above.y)
-        denominator = numbers.multiply(denominator, constant + x * below.x + y * below.y)
+        const at = (point: Point<T>) =>
+          numbers.add(constant, numbers.sumOfProducts(x, point.x, y, point.y))
+        numerator = numbers.multiply(numerator, at(above))
+        denominator = numbers.multiply(denominator, at(below))
       },
       vertical: (constant, x) => {
-        numerator = numbers.multiply(numerator, constant + x * below.x)
-        denominator = numbers.multiply(denominator, constant + x * above.x)
+        const at = (point: Point<T>) => numbers.add(constant, numbers.multiply(x, point.x))
+        numerator = numbers.multiply(numerator, at(below))
+        denominator = numbers.multiply(denominator, at(above))
       },
     })
-    return numbers.normal(numerator * numbers.invert(denominator))
+    return numbers.multiply(numerator, numbers.invert(denominator))
   }
 }

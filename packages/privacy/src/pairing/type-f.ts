@@ -3,6 +3,7 @@
  * curve over the field of a square root, and values are in an extension of degree 12.
  * @module
  */
+import type { PrimeField } from '../arithmetic/field.ts'
 import { powerProduct } from '../arithmetic/power.ts'
 import { type Quadratic, QuadraticField } from '../arithmetic/quadratic-field.ts'
 import { Residues } from '../arithmetic/residues.ts'
@@ -16,7 +17,7 @@ import type { PairingParameters } from './parameters.ts'
 const FIELD_MAX = 2n ** 640n
 
 /** `undefined` when the numbers do not describe such a pairing. */
-export function pairingOfTypeF({ number }: PairingParameters): TypeF | undefined {
+export function pairingOfTypeF({ number }: PairingParameters): TypeF<bigint> | undefined {
   const [q, order] = [number('q'), number('r')]
   if (q >= FIELD_MAX || q % 6n !== 1n || order < 2n || order > q) return undefined
   // Otherwise the order does not divide q¹² - 1 as it must.
@@ -25,7 +26,8 @@ export function pairingOfTypeF({ number }: PairingParameters): TypeF | undefined
   const root = number('beta') % q
   const hasRoot = powerProduct(numbers, [[numbers.normal(root), (q - 1n) / 2n]]) !== q - 1n
   if (hasRoot) return undefined
-  return new TypeF(new QuadraticField(numbers, root), {
+  return new TypeF(numbers, {
+    root,
     order,
     b: number('b') % q,
     alpha: [number('alpha0') % q, number('alpha1') % q],
@@ -35,32 +37,42 @@ export function pairingOfTypeF({ number }: PairingParameters): TypeF | undefined
 interface TypeFInit {
   readonly order: bigint
   readonly b: bigint
-  readonly alpha: Quadratic
+  readonly root: bigint
+  readonly alpha: readonly [bigint, bigint]
 }
 
-class TypeF implements Pairing<Quadratic, Sextic> {
+class TypeF<T> implements Pairing<T, Quadratic<T>, Sextic<T>> {
   readonly order: bigint
   readonly cofactor = 1n
-  readonly numbers: Residues
-  readonly first: Curve<bigint>
-  readonly second: Curve<Quadratic>
-  readonly target: SexticField
+  readonly numbers: PrimeField<T>
+  readonly first: Curve<T>
+  readonly second: Curve<Quadratic<T>>
+  readonly target: SexticField<T>
   /** -1/alpha. */
-  readonly #twist: Quadratic
-  readonly #quadratic: QuadraticField
+  readonly #twist: Quadratic<T>
+  readonly #quadratic: QuadraticField<T>
+  readonly #init: TypeFInit
 
-  constructor(quadratic: QuadraticField, { order, b, alpha }: TypeFInit) {
-    const minusAlpha = quadratic.subtract(quadratic.zero, alpha)
+  constructor(numbers: PrimeField<T>, init: TypeFInit) {
+    const { order, root, alpha } = init
+    const quadratic = new QuadraticField(numbers, root)
+    const b = numbers.of(init.b)
+    const minusAlpha = quadratic.subtract(quadratic.zero, quadratic.of(...alpha))
+    this.#init = init
     this.order = order
-    this.numbers = quadratic.base
-    this.first = new Curve(this.numbers, 0n, b)
-    this.second = new Curve(quadratic, quadratic.zero, quadratic.multiply(minusAlpha, [b, 0n]))
+    this.numbers = numbers
+    this.first = new Curve(numbers, numbers.zero, b)
+    this.second = new Curve(quadratic, quadratic.zero, quadratic.scale(minusAlpha, b))
     this.target = new SexticField(quadratic, minusAlpha)
     this.#twist = quadratic.invert(minusAlpha)
     this.#quadratic = quadratic
   }
 
-  pair(p: CurvePoint<bigint>, q: CurvePoint<Quadratic>): Sextic {
+  over<TOther>(numbers: PrimeField<TOther>): TypeF<TOther> {
+    return new TypeF(numbers, this.#init)
+  }
+
+  pair(p: CurvePoint<T>, q: CurvePoint<Quadratic<T>>): Sextic<T> {
     const { target, first, order } = this
     if (p === undefined || q === undefined) return target.one
     const quadratic = this.#quadratic
@@ -69,26 +81,27 @@ class TypeF implements Pairing<Quadratic, Sextic> {
     const y = quadratic.multiply(q.y, this.#twist)
     const none = quadratic.zero
     let value = target.one
-    followMiller({ curve: first, q: this.numbers.modulus }, p, order, {
+    followMiller(first, p, order, {
       square: () => {
         value = target.square(value)
       },
       line: (constant, byX, byY) => {
-        const atY = quadratic.multiply(y, [byY, 0n])
-        const atX = quadratic.multiply(x, [byX, 0n])
-        value = target.multiply(value, [[constant, 0n], none, none, atY, atX, none])
+        const atY = quadratic.scale(y, byY)
+        const atX = quadratic.scale(x, byX)
+        const atOne = { re: constant, im: this.numbers.zero }
+        value = target.multiply(value, [atOne, none, none, atY, atX, none])
       },
     })
     return this.#finalPower(value)
   }
 
   /** The power (q¹² - 1) / order = (q⁶ - 1) · (q² + 1) · (q⁴ - q² + 1) / order. */
-  #finalPower(value: Sextic): Sextic {
+  #finalPower(value: Sextic<T>): Sextic<T> {
     const { target, order } = this
     const { modulus } = this.numbers
     const first = target.multiply(target.frobenius(value, 6), target.invert(value))
     const second = target.multiply(target.frobenius(first, 2), first)
-    const powers: [Sextic, bigint][] = []
+    const powers: [Sextic<T>, bigint][] = []
     let rest = (modulus ** 4n - modulus ** 2n + 1n) / order
     for (let times = 0; rest > 0n; times++) {
       powers.push([target.frobenius(second, times), rest % modulus])
