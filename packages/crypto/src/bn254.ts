@@ -91,11 +91,27 @@ const LONG = 0x6f4d8248eeb859fc8211bbeb7d4f1128n
 const LONGER = 0x6f4d8248eeb859fd0be4e1541221250bn
 const SHORT = 0x89d3256894d213e3n
 
-/** Splits the scalar in two halves, which share their doublings (Gallant, Lambert, Vanstone, CRYPTO 2001). */
-function multiple(point: G1Point, scalar: bigint): G1Point {
+/** A multiple of (x, y) as `ofPoint · (x, y) + ofImage · (beta · x, y)`. The factors can be negative. */
+export interface Bn254Halves {
+  readonly ofPoint: bigint
+  readonly ofImage: bigint
+  readonly beta: bigint
+}
+
+/** Splits a scalar in two of half the length, which share their doublings (Gallant, Lambert, Vanstone, CRYPTO 2001). */
+export function bn254Halves(scalar: bigint): Bn254Halves {
   const first = (LONGER * scalar + ORDER / 2n) / ORDER
   const second = (SHORT * scalar + ORDER / 2n) / ORDER
-  const halves = [scalar - first * LONG - second * SHORT, first * SHORT - second * LONGER]
+  return {
+    ofPoint: scalar - first * LONG - second * SHORT,
+    ofImage: first * SHORT - second * LONGER,
+    beta: BETA,
+  }
+}
+
+function multiple(point: G1Point, scalar: bigint): G1Point {
+  const { ofPoint, ofImage } = bn254Halves(scalar)
+  const halves = [ofPoint, ofImage]
   const { x, y } = point.toAffine()
   const mapped = bn254.G1.Point.fromAffine({ x: bn254.fields.Fp.mul(x, BETA), y })
   return mulAddUnsafe(

@@ -1,7 +1,6 @@
 import { concatBytes } from '@bcos-ts/common'
 import { type CryptoSuite, ripemd160, sha256, sm3 } from '@bcos-ts/crypto'
 import { blake2F, decodeBlake2FInput } from '@bcos-ts/crypto/blake2f'
-import { bn254Add, bn254Multiply, bn254Pairing } from '@bcos-ts/crypto/bn254'
 import type { NodeSuites } from '@bcos-ts/crypto/node'
 import { vrfProofToHash, vrfVerify } from '@bcos-ts/crypto/vrf'
 import { type EthereumCrypto, ethereumContracts } from '@bcos-ts/evm-adapter'
@@ -12,7 +11,11 @@ import {
   type NativeContract,
   type NativeCrypto,
 } from '@bcos-ts/precompiled'
-import { createHiddenTransferVerifier, createPrivacyVerifier } from '@bcos-ts/privacy'
+import {
+  createBn254Contracts,
+  createHiddenTransferVerifier,
+  createPrivacyVerifier,
+} from '@bcos-ts/privacy'
 import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
 import type { EthereumContracts, NativeContracts } from '@bcos-ts/protocol/ports'
 
@@ -65,14 +68,15 @@ export function stateHashOf(
 
 /** Ethereum's contracts use Ethereum's cryptography on guomi chains too (protocol/cryptography §2). */
 function ethereumCrypto(suites: NodeSuites): EthereumCrypto {
+  const bn254 = createBn254Contracts()
   return {
     keccak256: suites.standard.hash,
     sha256,
     ripemd160,
     recoverSecp256k1: (signature, digest) => suites.standard.recover(signature, digest),
-    bn254Add,
-    bn254Mul: bn254Multiply,
-    bn254Pairing,
+    bn254Add: bn254.add,
+    bn254Mul: bn254.multiply,
+    bn254Pairing: bn254.pairing,
     blake2F: (input) => {
       const decoded = decodeBlake2FInput(input)
       return decoded === undefined ? undefined : blake2F(decoded)

@@ -1,7 +1,13 @@
 import { fromHex, utf8ToText } from '@bcos-ts/common'
 import { bench, describe } from 'vitest'
-import { createPrivacyVerifier, TransferProofs, verifyLinkable } from '../src/index.ts'
+import {
+  createBn254Contracts,
+  createPrivacyVerifier,
+  TransferProofs,
+  verifyLinkable,
+} from '../src/index.ts'
 import { found, groups, linkableCases, paillier, ring } from '../test/vectors.ts'
+import plonk from '../vectors/plonk.json' with { type: 'json' }
 import transfers from '../vectors/transfers.json' with { type: 'json' }
 
 const verifier = createPrivacyVerifier()
@@ -37,4 +43,13 @@ describe('calls of the contracts for privacy', () => {
   }
   const signed = { tag: fromHex(members.tag), signature: fromHex(members.signature) }
   bench('linkable ring signature, 16 members', () => void verifyLinkable(vote, signed))
+
+  const { add, multiply, pairing } = createBn254Contracts()
+  const calls = found(plonk.proofs[0]).calls.map(([address, input]) => ({
+    contract: found([add, multiply, pairing][Number(address) - 6]),
+    input: fromHex(String(input)),
+  }))
+  bench('all calls of a PLONK verifier', () => {
+    for (const { contract, input } of calls) contract(input)
+  })
 })

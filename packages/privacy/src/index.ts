@@ -63,6 +63,7 @@ export {
   type RingSignatureClaim,
 } from './hidden/native-verifier.ts'
 export { createPrivacyVerifier, type PrivacyVerifier, type RingClaim } from './verifier.ts'
+export { type Bn254Contracts, createBn254Contracts } from './snark/contracts.ts'
 export type { GroupClaim } from './group/verify.ts'
 export {
   InvalidPrivacyInputError,
