@@ -1,7 +1,8 @@
-import { bigIntToBytes, concatBytes, fromHex, toHex } from '@bcos-ts/common'
+import { bigIntToBytes, concatBytes, fromHex, toHex, systemRandom } from '@bcos-ts/common'
 import { portablePointSums } from '@bcos-ts/crypto/point-sums'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { ownPointSums } from '../src/curve/engine.ts'
 import {
   addCredit,
   balanceAfter,
@@ -11,6 +12,7 @@ import {
   readCredit,
 } from '../src/hidden/amounts.ts'
 import { computeGenerators, readGenerators } from '../src/hidden/generators.ts'
+import { proveHalves } from '../src/hidden/prove.ts'
 import {
   createHiddenTransferVerifier,
   createViewingKey,
@@ -185,6 +187,42 @@ describe('a hidden transfer', () => {
     expect(() => proofs.prove({ ...order(1n, 1n), ...change })).toThrow(
       expect.objectContaining({ code: 'PRIVACY_INVALID_INPUT' }),
     )
+  })
+})
+
+describe('a sender who skips the checks of the prover', () => {
+  const HALF = 2n ** 32n
+  /** Halves of the amount and of the new balance. */
+  type Halves = readonly [bigint, bigint, bigint, bigint]
+  const passes = (balance: bigint, halves: Halves): boolean => {
+    const [v0, v1, b0, b1] = halves.map((half) => (half + ORDER) % ORDER)
+    const claimed = { values: [v0!, v1!], rest: [b0!, b1!] } as const
+    return proofs.verify(proveHalves(ownPointSums(), order(balance, 0n), claimed, systemRandom))
+  }
+
+  it('can pay what the balance covers', () => {
+    expect(passes(HALF + 5n, [7n, 0n, HALF - 2n, 0n])).toBe(true)
+  })
+
+  it.each<[string, (balance: bigint, extra: bigint) => Halves]>([
+    ['pay a negative amount', (balance, extra) => [-extra, 0n, balance + extra, 0n]],
+    ['pay a negative high half', (balance, extra) => [0n, -extra, balance, extra]],
+    ['keep a negative balance', (balance, extra) => [balance + extra, 0n, -extra, 0n]],
+    ['keep a negative high half', (balance, extra) => [0n, extra, balance, -extra]],
+    ['wrap around at 2^64', (balance, extra) => [0n, extra, balance, HALF - extra]],
+    ['keep what was paid', (balance, extra) => [extra, 0n, balance, 0n]],
+  ])('cannot %s', (_what, halvesOf) => {
+    const number = fc.bigInt({ min: 1n, max: HALF / 2n - 1n })
+    const property = fc.property(
+      number,
+      number,
+      (balance, extra) => !passes(balance, halvesOf(balance, extra)),
+    )
+    fc.assert(property, { numRuns: 3, examples: [[1n, 1n]] })
+  })
+
+  it('cannot pay a half that is too large for the receiver to read', () => {
+    expect(passes(HALF, [HALF, 0n, 0n, 0n])).toBe(false)
   })
 })
 

@@ -39,7 +39,11 @@ function search(point: CurvePoint, { size, bySum }: Multiples, limit: number): n
   const step = 2 * size + 1
   const back = times(VALUE, BigInt(step)).negate()
   let next = point
-  for (let from = 0, count = FIRST_CHUNK; from < limit + size; from += count * step, count = CHUNK) {
+  for (
+    let from = 0, count = FIRST_CHUNK;
+    from < limit + size;
+    from += count * step, count = CHUNK
+  ) {
     const chunk: CurvePoint[] = []
     while (chunk.length < count) {
       chunk.push(next)

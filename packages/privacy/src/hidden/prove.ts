@@ -49,16 +49,26 @@ export function proveTransfer(
   order: TransferOrder,
   random: RandomSource,
 ): TransferClaim {
-  const { context, viewingKey, balance, amount, balanceAmount, isPublic = false } = order
+  const { viewingKey, balance, amount, balanceAmount } = order
   if (!opens(balance, { viewingKey, amount: balanceAmount })) {
     throw new InvalidPrivacyInputError('balance', 'it does not contain this amount for this key')
   }
   if (amount < 0n || amount > balanceAmount) {
     throw new InvalidPrivacyInputError('amount', `the balance is ${balanceAmount}`)
   }
+  const halves = { values: limbsOf(amount), rest: limbsOf(balanceAmount - amount) }
+  return proveHalves(sums, order, halves, random)
+}
+
+/** Takes the halves of the amount and of the new balance as they are. Wrong ones give an invalid proof. */
+export function proveHalves(
+  sums: PointSums,
+  order: TransferOrder,
+  { values, rest }: Pick<Openings, 'values' | 'rest'>,
+  random: RandomSource,
+): TransferClaim {
+  const { context, viewingKey, isPublic = false } = order
   const randomPair = (): Pair => [randomScalar(random), randomScalar(random)]
-  const values = limbsOf(amount)
-  const rest = limbsOf(balanceAmount - amount)
   const blindings: Pair = isPublic ? [0n, 0n] : randomPair()
   const restBlindings = randomPair()
   const prover = new Prover(sums, order)
@@ -68,7 +78,7 @@ export function proveTransfer(
     invert(secretOf(viewingKey)),
     ...blindings,
     ...values,
-    balanceAmount - amount,
+    modulo(rest[0] + LIMB * rest[1]),
     modulo(k0 + LIMB * k1),
   ]
 
