@@ -1,8 +1,8 @@
-/** Prints how long Chromium needs to make a hidden transfer: `pnpm --filter @bcos-ts/privacy browser`. */
+/** Prints how long Node.js and Chromium need for proofs and signatures: `pnpm --filter @bcos-ts/privacy browser`. */
 import { join } from 'node:path'
 import { build, defaultClientConditions } from 'vite'
 import { openBrowser, whyNoBrowser } from '../../web/test/browser.ts'
-import type * as Page from './page.ts'
+import { timeAll } from './page.ts'
 
 const COUNT = 50
 
@@ -14,7 +14,7 @@ async function bundle(): Promise<string> {
     resolve: { conditions: ['@bcos-ts/source', ...defaultClientConditions] },
     build: {
       write: false,
-      lib: { entry: join(import.meta.dirname, 'page.ts'), formats: ['iife'], name: 'transfers' },
+      lib: { entry: join(import.meta.dirname, 'page.ts'), formats: ['iife'], name: 'privacy' },
     },
   })
   const [output] = Array.isArray(built) ? built : []
@@ -23,20 +23,24 @@ async function bundle(): Promise<string> {
   return chunk.code
 }
 
+function print(platform: string, all: Awaited<ReturnType<typeof timeAll>>): void {
+  for (const [name, times] of Object.entries(all)) {
+    const sorted = times.toSorted((one, other) => one - other)
+    const [shortest = 0, median = 0] = [sorted[0], sorted[COUNT / 2]]
+    process.stdout.write(
+      `${platform}, ${name}: shortest ${shortest.toFixed(0)} ms, median ${median.toFixed(0)} ms\n`,
+    )
+  }
+}
+
+print(`Node.js ${process.versions.node}`, await timeAll(COUNT))
 const reason = whyNoBrowser()
 if (reason !== undefined) throw new Error(reason)
 const browser = await openBrowser()
 try {
   const page = await browser.newPage()
   await page.addScriptTag({ content: await bundle() })
-  const times: Awaited<ReturnType<typeof Page.timeTransfers>> = await page.evaluate(
-    `transfers.timeTransfers(${COUNT})`,
-  )
-  const sorted = times.toSorted((one, other) => one - other)
-  const [shortest = 0, median = 0] = [sorted[0], sorted[COUNT / 2]]
-  process.stdout.write(
-    `Chromium ${browser.version()}, ${COUNT} hidden transfers: shortest ${shortest.toFixed(0)} ms, median ${median.toFixed(0)} ms\n`,
-  )
+  print(`Chromium ${browser.version()}`, await page.evaluate(`privacy.timeAll(${COUNT})`))
 } finally {
   await browser.close()
 }

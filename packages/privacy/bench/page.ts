@@ -1,28 +1,45 @@
 /** Runs in a browser: see `browser.ts`. */
 import { loadWasmPointSums } from '@bcos-ts/crypto/wasm'
-import { addCredit, NO_BALANCE, publicCredit } from '../src/hidden/amounts.ts'
-import { createViewingKey, publicViewingKey, TransferProofs } from '../src/index.ts'
+import {
+  createViewingKey,
+  linkablePublicKey,
+  SignatureGroup,
+  signLinkable,
+  TransferProofs,
+} from '../src/index.ts'
+import { found, groups, unusualSignatures } from '../test/vectors.ts'
+import { transferOrder } from './transfer-order.ts'
 
-const BALANCE = 1000n
-
-/** Milliseconds for each of `count` hidden transfers. Throws when one is invalid. */
-export async function timeTransfers(count: number): Promise<readonly number[]> {
-  const proofs = new TransferProofs(await loadWasmPointSums())
-  const balance = addCredit(NO_BALANCE, publicCredit(BALANCE))
-  if (balance === undefined) throw new Error('the balance is invalid')
-  const order = {
-    context: new Uint8Array(32),
-    viewingKey: createViewingKey(),
-    receiver: publicViewingKey(createViewingKey()),
-    auditor: publicViewingKey(createViewingKey()),
-    balance,
-    balanceAmount: BALANCE,
+/** Milliseconds for each of `count` runs, by operation. Throws for a wrong result. */
+export async function timeAll(count: number): Promise<Readonly<Record<string, readonly number[]>>> {
+  for (const { name, claim, isValid } of unusualSignatures) {
+    if (new SignatureGroup(claim).verify(claim.signature, claim.message) !== isValid)
+      throw new Error(`wrong result: ${name}`)
   }
-  return Array.from({ length: count }, (_, index) => {
-    const start = performance.now()
-    const claim = proofs.prove({ ...order, amount: BigInt(index) })
-    const time = performance.now() - start
-    if (!proofs.verify(claim)) throw new Error('the proof is invalid')
-    return time
-  })
+  const proofs = new TransferProofs(await loadWasmPointSums())
+  const order = transferOrder()
+  const { gpk, param, members } = found(groups[0])
+  const group = new SignatureGroup({ groupKey: gpk, parameters: param })
+  const sign = () => group.sign('yes', found(members[0]).gsk)
+  const signature = sign()
+  if (!proofs.verify(proofs.prove(order)) || !group.verify(signature, 'yes'))
+    throw new Error('a proof is invalid')
+  const keys = Array.from({ length: 16 }, () => createViewingKey())
+  const vote = {
+    scope: Uint8Array.of(1),
+    message: Uint8Array.of(2),
+    ring: keys.map(linkablePublicKey),
+  }
+  const time = (run: () => unknown): readonly number[] =>
+    Array.from({ length: count }, () => {
+      const start = performance.now()
+      run()
+      return performance.now() - start
+    })
+  return {
+    'prove a hidden transfer': time(() => proofs.prove(order)),
+    'sign in a linkable ring of 16': time(() => signLinkable(vote, found(keys[0]))),
+    'sign for a group': time(sign),
+    'verify a group signature': time(() => group.verify(signature, 'yes')),
+  }
 }
