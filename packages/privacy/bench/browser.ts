@@ -4,7 +4,7 @@ import { build, defaultClientConditions } from 'vite'
 import { openBrowser, whyNoBrowser } from '../../web/test/browser.ts'
 import { timeAll } from './page.ts'
 
-const COUNT = 50
+const COUNT = 20
 
 /** The code of a page in one file. */
 async function bundle(): Promise<string> {
@@ -23,6 +23,11 @@ async function bundle(): Promise<string> {
   return chunk.code
 }
 
+function processorMs(): number {
+  const { user, system } = process.cpuUsage()
+  return (user + system) / 1000
+}
+
 function print(platform: string, all: Awaited<ReturnType<typeof timeAll>>): void {
   for (const [name, times] of Object.entries(all)) {
     const sorted = times.toSorted((one, other) => one - other)
@@ -33,7 +38,7 @@ function print(platform: string, all: Awaited<ReturnType<typeof timeAll>>): void
   }
 }
 
-print(`Node.js ${process.versions.node}`, await timeAll(COUNT))
+print(`Node.js ${process.versions.node}`, await timeAll(COUNT, processorMs))
 const reason = whyNoBrowser()
 if (reason !== undefined) throw new Error(reason)
 const browser = await openBrowser()

@@ -1,4 +1,4 @@
-/** Runs in a browser: see `browser.ts`. */
+/** Runs in Node.js and in a browser: see `browser.ts`. */
 import { loadWasmPointSums } from '@bcos-ts/crypto/wasm'
 import {
   createViewingKey,
@@ -11,7 +11,10 @@ import { found, groups, unusualSignatures } from '../test/vectors.ts'
 import { transferOrder } from './transfer-order.ts'
 
 /** Milliseconds for each of `count` runs, by operation. Throws for a wrong result. */
-export async function timeAll(count: number): Promise<Readonly<Record<string, readonly number[]>>> {
+export async function timeAll(
+  count: number,
+  now = (): number => performance.now(),
+): Promise<Readonly<Record<string, readonly number[]>>> {
   for (const { name, claim, isValid } of unusualSignatures) {
     if (new SignatureGroup(claim).verify(claim.signature, claim.message) !== isValid)
       throw new Error(`wrong result: ${name}`)
@@ -32,9 +35,9 @@ export async function timeAll(count: number): Promise<Readonly<Record<string, re
   }
   const time = (run: () => unknown): readonly number[] =>
     Array.from({ length: count }, () => {
-      const start = performance.now()
+      const start = now()
       run()
-      return performance.now() - start
+      return now() - start
     })
   return {
     'prove a hidden transfer': time(() => proofs.prove(order)),

@@ -14,7 +14,7 @@ declare const WebAssembly: {
 }
 
 const PAGE_BYTES = 2 ** 16
-/** A group signature with the sizes of 2.x needs a quarter of it. */
+/** A group signature with the sizes of 2.x needs a few megabytes. */
 const MEMORY_MAX = 2 ** 25
 
 /** `undefined` where the platform has no WebAssembly or forbids it. */
