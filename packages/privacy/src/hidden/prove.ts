@@ -6,6 +6,7 @@
 import { concatBytes, equalBytes, type RandomSource } from '@bcos-ts/common'
 import type { PointSums } from '@bcos-ts/crypto/point-sums'
 import {
+  BASE,
   type CurvePoint,
   INFINITY,
   invert,
@@ -48,16 +49,26 @@ export function proveTransfer(
   order: TransferOrder,
   random: RandomSource,
 ): TransferClaim {
-  const { context, viewingKey, balance, amount, balanceAmount, isPublic = false } = order
+  const { viewingKey, balance, amount, balanceAmount } = order
   if (!opens(balance, { viewingKey, amount: balanceAmount })) {
     throw new InvalidPrivacyInputError('balance', 'it does not contain this amount for this key')
   }
   if (amount < 0n || amount > balanceAmount) {
     throw new InvalidPrivacyInputError('amount', `the balance is ${balanceAmount}`)
   }
+  const halves = { values: limbsOf(amount), rest: limbsOf(balanceAmount - amount) }
+  return proveHalves(sums, order, halves, random)
+}
+
+/** Takes the halves of the amount and of the new balance as they are. Wrong ones give an invalid proof. */
+export function proveHalves(
+  sums: PointSums,
+  order: TransferOrder,
+  { values, rest }: Pick<Openings, 'values' | 'rest'>,
+  random: RandomSource,
+): TransferClaim {
+  const { context, viewingKey, isPublic = false } = order
   const randomPair = (): Pair => [randomScalar(random), randomScalar(random)]
-  const values = limbsOf(amount)
-  const rest = limbsOf(balanceAmount - amount)
   const blindings: Pair = isPublic ? [0n, 0n] : randomPair()
   const restBlindings = randomPair()
   const prover = new Prover(sums, order)
@@ -67,7 +78,7 @@ export function proveTransfer(
     invert(secretOf(viewingKey)),
     ...blindings,
     ...values,
-    balanceAmount - amount,
+    modulo(rest[0] + LIMB * rest[1]),
     modulo(k0 + LIMB * k1),
   ]
 
@@ -101,11 +112,13 @@ class Prover {
   readonly #sums: PointSums
   readonly #keys: Uint8Array
   readonly #balance: Uint8Array
+  readonly #secret: bigint
 
   constructor(sums: PointSums, { viewingKey, receiver, auditor, balance }: TransferOrder) {
     const keys = [publicViewingKey(viewingKey), receiver, auditor]
     this.#sums = sums
     this.#balance = balance
+    this.#secret = secretOf(viewingKey)
     this.#keys = concatBytes(...keys)
     const areKeys = keys.every((key) => key.length === POINT_BYTES && !equalBytes(key, INFINITY))
     if (!areKeys || !sums.read(SLOT.free, this.#keys)) {
@@ -127,10 +140,10 @@ class Prover {
   /** The right side of each relation, with random numbers instead of the secrets. */
   commitments(statement: Uint8Array, nonces: readonly bigint[]): readonly Uint8Array[] {
     const [t = 0n, r0 = 0n, r1 = 0n, v0 = 0n, v1 = 0n, rest = 0n, k = 0n] = nonces
-    const sender = pointFrom(this.#keys.subarray(0, POINT_BYTES))
     const handle = pointFrom(balanceAfter(statement).subarray(POINT_BYTES))
     return [
-      pointBytes(times(sender, t)),
+      // t times the key of the sender, from the table of the base point.
+      pointBytes(times(BASE, t * this.#secret)),
       this.#commit(v0, r0),
       this.#commit(v1, r1),
       ...this.#handles([r0, r1]),
