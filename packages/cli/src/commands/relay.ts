@@ -1,12 +1,11 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { createLogger, createMetrics, listenAdvice, type Metrics } from '@bcos-ts/common'
-import { EXIT_OK, ProbeFailedError, UsageError } from '@bcos-ts/console/shell'
+import { EXIT_OK, openChainSettings, ProbeFailedError, UsageError } from '@bcos-ts/console/shell'
 import type { MessageName } from '@bcos-ts/relay'
 import type { ChainSetting } from '@bcos-ts/sdk'
 import {
   createRelayAccount,
-  openRelayChains,
   readRelayFile,
   relayChainsIn,
   writeRelayFile,
@@ -55,7 +54,7 @@ function addConnect({ relay, terminal, action }: Parts): void {
         }
         terminal.status('compiling and deploying the contracts')
         const { connectAccounts, connectChains } = await import('@bcos-ts/relay')
-        const [one, other] = await openRelayChains({ chains: settings }, file)
+        const [one, other] = await openChainSettings({ chains: settings }, file)
         if (one === undefined || other === undefined) throw new RangeError('two chains are opened')
         const connected = await connectChains(one, other)
         const remote = await connectAccounts(...connected)

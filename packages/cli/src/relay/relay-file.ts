@@ -1,10 +1,10 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
-import { messageOf, parseJsonText } from '@bcos-ts/common'
 import {
   ACCOUNT_FOLDER_DEFAULT,
   createAccountFile,
-  readText,
+  openChainSettings,
+  readChainSettings,
   UsageError,
 } from '@bcos-ts/console/shell'
 import { InvalidSettingsError, type RelayChain } from '@bcos-ts/relay'
@@ -13,22 +13,12 @@ import {
   type ChainSettings,
   Client,
   httpTransport,
-  isChainSettings,
-  type NamedChain,
-  openChains,
 } from '@bcos-ts/sdk'
 
 /** `undefined` for a missing file. Throws `RELAY_INVALID_SETTINGS`. */
 export async function readRelayFile(file: string): Promise<ChainSettings | undefined> {
   if (!existsSync(file)) return undefined
-  let settings: unknown
-  try {
-    settings = parseJsonText(await readText(file))
-  } catch (error) {
-    throw new InvalidSettingsError(file, messageOf(error), error)
-  }
-  if (isChainSettings(settings)) return settings
-  throw new InvalidSettingsError(file, 'it needs chains with name, url, group and account')
+  return readChainSettings(file, (reason, cause) => new InvalidSettingsError(file, reason, cause))
 }
 
 export function writeRelayFile(file: string, settings: ChainSettings): void {
@@ -52,22 +42,13 @@ export async function createRelayAccount(
   return relative(place, created.file)
 }
 
-/** Connects to the chains of the settings in `file`. Throws `CLI_FILE_UNREADABLE`. */
-export function openRelayChains(
-  settings: ChainSettings,
-  file: string,
-): Promise<readonly NamedChain[]> {
-  const folder = dirname(resolve(file))
-  return openChains(settings, (account) => readText(resolve(folder, account)))
-}
-
 /** The chains of a relay. Throws `CLI_USAGE` for a missing file. */
 export async function relayChainsIn(file: string): Promise<readonly RelayChain[]> {
   const settings = await readRelayFile(file)
   if (settings === undefined) {
     throw new UsageError('--file', `${file} does not exist; create it with bcos-ts relay connect`)
   }
-  const chains = await openRelayChains(settings, file)
+  const chains = await openChainSettings(settings, file)
   return chains.map(({ name, client, account, messenger = '', courier = '' }) => ({
     name,
     client,

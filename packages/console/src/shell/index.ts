@@ -10,6 +10,7 @@ export {
   readAccountFileName,
   SUITE_FOLDERS,
 } from './account-files.ts'
+export { openChainSettings, readChainSettings } from './chain-settings-file.ts'
 export { askYesNo } from '../confirm.ts'
 export { parseEndpointText } from './endpoint.ts'
 export { cliErrorGuide } from './error-guide.ts'
