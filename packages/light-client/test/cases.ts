@@ -14,6 +14,7 @@ import {
   merkleRoot,
   type Receipt,
 } from '@bcos-ts/protocol'
+import * as fc from 'fast-check'
 
 /** Everything in bytes is hex text. */
 export interface Update {
@@ -233,6 +234,10 @@ function dishonestCases(suite: CryptoSuite): readonly LightCase[] {
   return [
     refuse('too few sealers sign', maker.update(steady, 'ab', TOO_FEW)),
     refuse('a sealer signs several times', maker.update(steady, 'aabbab', TOO_FEW)),
+    refuse(
+      'a sealer lists itself several times',
+      maker.update(maker.run(start, 'aaaa', 'aaaa'), 'aaaa', TOO_FEW),
+    ),
     refuse('others sign', maker.update(steady, 'abxyz', TOO_FEW)),
     refuse('the signatures belong to another header', {
       ...signed,
@@ -266,6 +271,75 @@ function dishonestCases(suite: CryptoSuite): readonly LightCase[] {
       maker.update(maker.run(start, ''), '', REPLACED),
     ),
   ]
+}
+
+const LETTERS = Array.from('abcdefghij')
+const someOf = (letters: readonly string[], minLength: number) =>
+  fc.subarray([...letters], { minLength }).map((chosen) => chosen.join(''))
+const faultyOf = ({ length }: string): number => Math.floor((length - 1) / 3)
+
+const STORY = fc.record({
+  first: someOf(LETTERS, 1),
+  turns: fc.array(
+    fc.record({
+      sealers: fc.option(someOf(LETTERS, 1), { freq: 3 }),
+      silent: fc.subarray(LETTERS, { maxLength: 4 }),
+      isOtherChain: fc.nat(5).map((number) => number === 0),
+      count: fc.integer({ min: 1, max: 40 }),
+      position: fc.nat(),
+    }),
+    { minLength: 3, maxLength: 5 },
+  ),
+})
+
+/** What the rules say about a header of the sealers `listed`. */
+function verdictOf(known: string, listed: string, signers: readonly string[]): string | null {
+  const valid = signers.filter((letter) => listed.includes(letter))
+  if (valid.length < listed.length - faultyOf(listed)) return TOO_FEW
+  return valid.filter((letter) => known.includes(letter)).length > faultyOf(known) ? null : REPLACED
+}
+
+/**
+ * Random changes of sealers, signatures of some of them and of former ones, other chains, replays and changed proofs. The
+ * seed gives the package and the contract the same cases.
+ */
+export function randomCases(suite: CryptoSuite, numRuns = 20, seed = 1): readonly LightCase[] {
+  const maker = new Maker(suite)
+  return fc.sample(STORY, { numRuns, seed, unbiased: true }).map(({ first, turns }, number) => {
+    let known = first
+    let parent = maker.first(first)
+    const trusted = maker.trust(parent)
+    const updates: Update[] = []
+    const receipts: ReceiptClaim[] = []
+    for (const { sealers, silent, isOtherChain, count, position } of turns) {
+      const listed = sealers ?? known
+      const all = Array.from({ length: count }, (_, at) =>
+        encodeReceipt(receiptOf(100 * updates.length + at)),
+      )
+      const hashes = all.map((receipt) => suite.hash(receipt))
+      const change = { receiptsRoot: merkleRoot(hashes, suite) }
+      const block = maker.next(isOtherChain ? { ...parent, timestamp: 1n } : parent, { change })
+      const signers = [...new Set(listed + first)].filter((letter) => !silent.includes(letter))
+      const refused = isOtherChain ? NOT_LINKED : verdictOf(known, listed, signers)
+      const update = maker.update([block, ...maker.run(block, listed)], signers.join(''), refused)
+      const index = position % count
+      const claim = {
+        block: block.number,
+        index,
+        receipt: toHex(all[index]!),
+        proof: merkleProof(hashes, index, suite).map(textOf),
+        isIncluded: refused === null,
+      }
+      updates.push(update)
+      receipts.push(claim)
+      if (refused !== null) continue
+      updates.push({ ...update, refused: OLD })
+      receipts.push(...changedClaims(claim))
+      known = listed
+      parent = block
+    }
+    return { name: `random case ${number} of seed ${seed}`, trusted, updates, receipts }
+  })
 }
 
 const LEAVES = 300

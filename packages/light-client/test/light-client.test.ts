@@ -22,7 +22,7 @@ import {
   trustedBlock,
 } from '../src/index.ts'
 import vectors from '../vectors/light-client.json' with { type: 'json' }
-import { type LightCase, lightCases, signaturesOf } from './cases.ts'
+import { type LightCase, lightCases, randomCases, signaturesOf } from './cases.ts'
 
 type ChangeOf<T> = T extends fc.Arbitrary<infer TValue> ? TValue : never
 
@@ -76,6 +76,13 @@ describe('step', () => {
     'national cryptography: %s',
     (_, one) => runCase(one, guomiSuite),
   )
+
+  it('follows the rules in random cases, which contain every refusal', () => {
+    const cases = randomCases(standardSuite)
+    for (const one of cases) runCase(one, standardSuite)
+    const verdicts = cases.flatMap(({ updates }) => updates.map(({ refused }) => refused))
+    expect(new Set(verdicts).size).toBe(5)
+  })
 
   it('has the vectors that their program writes', () => {
     expect(lightCases(standardSuite)).toEqual(vectors)

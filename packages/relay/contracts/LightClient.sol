@@ -146,11 +146,14 @@ contract LightClient {
         return isGuomi ? NativeCrypto(CRYPTO).sm3(part) : NativeCrypto(CRYPTO).keccak256Hash(part);
     }
 
+    /// Each known sealer counts once, also when a dishonest header lists it several times.
     function knownOf(address[] memory signers, uint256 count) private view returns (uint256 known) {
         for (uint256 i = 0; i < sealers.length; i++) {
             address sealer = sealers[i];
             for (uint256 k = 0; k < count; k++) {
-                if (signers[k] == sealer) known++;
+                if (signers[k] != sealer) continue;
+                known++;
+                break;
             }
         }
     }

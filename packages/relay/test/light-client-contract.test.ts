@@ -1,4 +1,4 @@
-import { fromHex } from '@bcos-ts/common'
+import { concatBytes, fromHex } from '@bcos-ts/common'
 import { type CompiledContract, compileContract, COMPILERS } from '@bcos-ts/console/solidity'
 import { type CryptoSuite, guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { type DevNode, startDevNode } from '@bcos-ts/node'
@@ -6,7 +6,7 @@ import { type BlockHeader, decodeHeader, decodeList } from '@bcos-ts/protocol'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import { accountOf, Client, Contract, httpTransport } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type LightCase, lightCases } from '../../light-client/test/cases.ts'
+import { type LightCase, lightCases, randomCases } from '../../light-client/test/cases.ts'
 import vectors from '../../light-client/vectors/light-client.json' with { type: 'json' }
 import {
   compiledContract,
@@ -73,8 +73,32 @@ describe.each(COMPILERS)(
       const contract = await new OtherChain().deploy(compiled, trustOf(one, standardSuite))
       await check(one, standardSuite, contract)
     })
+
+    // encodeSigners drops repeated signers, but a dishonest relay does not use it.
+    it('counts a sealer once that signs at several places of its own list', async () => {
+      const one = vectors.find(({ name }) => name === 'a sealer lists itself several times')!
+      const { headers, signatures } = one.updates[0]!
+      const signature = fromHex(signatures[0]!.signature)
+      signature[64]! += 27
+      const signers = concatBytes(
+        ...[0, 1, 2, 3].flatMap((at) => [Uint8Array.of(0, at), signature]),
+      )
+      const { send } = await new OtherChain().deploy(compiled, trustOf(one, standardSuite))
+      expect(await send('update', fromHex(headers.join('')), signers)).toBe(
+        'LIGHT_SEALERS_REPLACED',
+      )
+    })
   },
 )
+
+it.each(named(randomCases(standardSuite)))('the contract LightClient: %s', async (_, one) => {
+  const compiled = await compiledContract('LightClient')
+  await check(
+    one,
+    standardSuite,
+    await new OtherChain().deploy(compiled, trustOf(one, standardSuite)),
+  )
+})
 
 describe.each([
   ['standard', 'standard'],
