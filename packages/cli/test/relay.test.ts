@@ -81,6 +81,11 @@ it('the console calls contracts of the other chain, and lets its own chain call 
 it.each([
   ['a chain without an address', ['connect', 'bank', 'shop'], /bank=http/],
   ['a message without a number', ['why', 'bank/0'], /bank\/0\/17/],
+  [
+    'an Ethereum chain without an address',
+    ['connect-ethereum', 'bank=http://127.0.0.1:1', 'hardhat', '--key', 'key'],
+    /hardhat=http/,
+  ],
   ['missing settings', ['start'], /relay connect/],
 ])('refuses %s', async (_, words, reason) => {
   const missing = join(folder, 'missing', 'relay.json')
@@ -89,10 +94,13 @@ it.each([
   expect(err).toMatch(reason)
 })
 
-it('refuses settings of another form', async () => {
-  const other = join(folder, 'other.json')
-  writeFileSync(other, '{"chains": 1}')
-  const { exitCode, err } = await bcosTs(['relay', 'start', '--file', other])
-  expect(exitCode).toBe(1)
-  expect(err).toMatch(/RELAY_INVALID_SETTINGS/)
-})
+it.each(['{"chains": 1}', '{', '{"chains": [], "ethereumChains": [{"name": "a"}]}'])(
+  'refuses the settings %s',
+  async (text) => {
+    const other = join(folder, 'other.json')
+    writeFileSync(other, text)
+    const { exitCode, err } = await bcosTs(['relay', 'start', '--file', other])
+    expect(exitCode).toBe(1)
+    expect(err).toMatch(/RELAY_INVALID_SETTINGS/)
+  },
+)

@@ -5,9 +5,10 @@
  */
 import { bytesToBigInt, concatBytes } from '@bcos-ts/common'
 import { sha256 } from '@bcos-ts/crypto'
-import type { ContentRange, ContractCall, HeadsPlace } from './chain-port.ts'
+import type { ContentRange, HeadsPlace } from './chain-port.ts'
 import { integerBytes } from './encode.ts'
-import { followCalls, HEADERS_MAX, verifiedHeight } from './follow.ts'
+import { followCalls, verifiedHeight } from './follow.ts'
+import type { ContractCall, Limits } from './target-port.ts'
 import type { Way } from './ways.ts'
 
 export interface Carried {
@@ -17,16 +18,9 @@ export interface Carried {
   readonly refusals: readonly string[]
 }
 
-/** Messages or answers that one head may cover. */
-const BACKLOG_MAX = 10_000
-const PART_MAX = 200
-/** Estimated gas of one transaction, half of the default limit of a chain. */
-const GAS_MAX = 150_000_000
 const GAS_PER_BYTE = 150
 const GAS_PER_MESSAGE = 150_000
 const GAS_PER_ANSWER = 650_000
-/** A longer receipt contains other logs. The heads are published again in a short one. */
-const RECEIPT_BYTES_MAX = 500_000
 const GAS_LIMIT_AT = 96
 const WORD = 32
 
@@ -42,8 +36,7 @@ export async function carry(way: Way): Promise<Carried> {
     { isAnswers: true, first: here.answered, count: there.received - here.answered },
   ].filter(({ count }) => count > 0)
   if (waiting.length === 0) return { messages: 0, answers: 0, refusals: [] }
-  const block = await headBlock(way, waiting, there.changedAt)
-  const heads = await source.port.headsIn(block, source.channel)
+  const heads = await headsFor(way, waiting, there.changedAt)
   const plans = await Promise.all(waiting.map((range) => planPart(way, range, heads)))
   const proof = plans.some(({ needsProof }) => needsProof) ? await proofCalls(way, heads) : []
   if (proof === undefined) return { messages: 0, answers: 0, refusals: [] }
@@ -54,18 +47,23 @@ export async function carry(way: Way): Promise<Carried> {
 }
 
 /** The latest heads, or earlier ones when they cover too much. */
-async function headBlock(
-  { source }: Way,
+async function headsFor(
+  { source, target }: Way,
   waiting: readonly ContentRange[],
   latest: number,
-): Promise<number> {
-  const long = waiting.filter(({ count }) => count > BACKLOG_MAX)
+): Promise<HeadsPlace> {
+  const { backlog, receiptBytes } = target.port.limits
+  const long = waiting.filter(({ count }) => count > backlog)
   const blocks = await Promise.all(
     long.map(({ isAnswers, first }) =>
-      source.port.blocksOf(source.channel, { isAnswers, first: first + BACKLOG_MAX - 1, count: 1 }),
+      source.port.blocksOf(source.channel, { isAnswers, first: first + backlog - 1, count: 1 }),
     ),
   )
-  return Math.min(latest, ...blocks.flat())
+  const heads = await source.port.headsIn(Math.min(latest, ...blocks.flat()), source.channel)
+  if (heads.block === latest) return heads
+  // Only the latest heads can be published again in a short receipt.
+  const [, , receipt] = await source.port.provenReceipt(heads.transactionHash)
+  return receipt.length > receiptBytes ? source.port.headsIn(latest, source.channel) : heads
 }
 
 interface Plan {
@@ -83,10 +81,10 @@ async function planPart(
   const total = (isAnswers ? heads.answered : heads.sent) - first
   if (total <= 0) return { isAnswers, count: 0, calls: [], needsProof: false }
   const { port, channel } = target
-  const [proven] = await port.messenger.call('provenNext', channel, isAnswers, PART_MAX)
+  const [proven] = await port.messenger.call('provenNext', channel, isAnswers, port.limits.part)
   const count = proven > 0n ? Number(proven) : total
   const contents = await source.port.contents(source.channel, { isAnswers, first, count })
-  const part = contents.slice(0, partOf(contents, isAnswers))
+  const part = contents.slice(0, partOf(contents, isAnswers, port.limits))
   const isSplit = part.length < count
   const own = isAnswers ? 'acknowledge' : 'deliver'
   return {
@@ -111,15 +109,15 @@ function hashesOf(contents: readonly Uint8Array[]): Uint8Array {
 }
 
 /** How many fit into one transaction. At least one always does. */
-function partOf(contents: readonly Uint8Array[], isAnswers: boolean): number {
+function partOf(contents: readonly Uint8Array[], isAnswers: boolean, limits: Limits): number {
   let gas = 0
-  const end = contents.slice(0, PART_MAX).findIndex((content) => {
+  const end = contents.slice(0, limits.part).findIndex((content) => {
     const limit = bytesToBigInt(content.subarray(GAS_LIMIT_AT, GAS_LIMIT_AT + WORD))
     gas += GAS_PER_BYTE * content.length
     gas += isAnswers ? GAS_PER_ANSWER : GAS_PER_MESSAGE + Number(limit)
-    return gas > GAS_MAX
+    return gas > limits.gas
   })
-  return end < 0 ? Math.min(contents.length, PART_MAX) : Math.max(1, end)
+  return end < 0 ? Math.min(contents.length, limits.part) : Math.max(1, end)
 }
 
 /** Proves the heads; `undefined` when this needs another round. */
@@ -133,7 +131,7 @@ async function proofCalls(
     await source.port.makeBlock()
   }
   // After a long pause, the headers need several transactions.
-  while (heads.block - height >= HEADERS_MAX) {
+  while (heads.block - height >= target.port.limits.headers) {
     await target.port.run(await followCalls(way, height, heads.block))
     const reached = await verifiedHeight(way)
     if (reached === height) return undefined
@@ -141,7 +139,7 @@ async function proofCalls(
   }
   const updates = height < heads.block ? await followCalls(way, height, heads.block) : []
   const receipt = await source.port.provenReceipt(heads.transactionHash)
-  if (receipt[2].length > RECEIPT_BYTES_MAX) {
+  if (receipt[2].length > target.port.limits.receiptBytes) {
     await source.port.messenger.send('publish', source.channel)
     return undefined
   }

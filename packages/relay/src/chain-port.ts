@@ -1,7 +1,7 @@
 import { bytesToBigInt, concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
 import type { SignedHeader } from '@bcos-ts/light-client'
-import { type Address, encodeReceipt, versionRules } from '@bcos-ts/protocol'
-import { type AbiValue, decodeErrorText, encodeCall } from '@bcos-ts/protocol/abi'
+import { type Address, type CryptoSuite, encodeReceipt, versionRules } from '@bcos-ts/protocol'
+import { decodeErrorText } from '@bcos-ts/protocol/abi'
 import {
   chainHeaderOf,
   chainReceiptOf,
@@ -13,6 +13,7 @@ import {
 import { COURIER_ABI, LIGHT_CLIENT_ABI, MESSENGER_ABI } from './abi.ts'
 import { encodeProof, integerBytes } from './encode.ts'
 import { MissingEventError } from './errors.ts'
+import { type ContractCall, type Limits, TargetPort } from './target-port.ts'
 
 /** A chain with the contracts that `connectChains` has deployed. */
 export interface RelayChain {
@@ -23,23 +24,6 @@ export interface RelayChain {
   readonly account: SigningAccount
   readonly messenger: Address
   readonly courier: Address
-}
-
-/** One call within a transaction of a relay. */
-export interface ContractCall {
-  readonly to: Address
-  readonly data: Uint8Array
-}
-
-/** State of one end of a channel. */
-export interface Progress {
-  readonly sent: number
-  /** Messages of the other end that were handled and answered here. */
-  readonly received: number
-  /** Own messages whose answers have arrived. */
-  readonly answered: number
-  /** The block with the latest heads. */
-  readonly changedAt: number
 }
 
 /** The latest heads in a block, and their receipt. */
@@ -61,17 +45,28 @@ const BLOCKS_PER_CALL = 1000
 const topicOf = (word: string): string => toHex(utf8(word)).padEnd(2 * WORD, '0')
 const HEADS = topicOf('heads')
 const MESSAGE = topicOf('message')
-const ANSWER = topicOf('answer')
+export const ANSWER: string = topicOf('answer')
 
 /** Reads the contracts of one chain, and sends transactions to them. */
-export class ChainPort {
+export class ChainPort extends TargetPort {
+  /** The gas is half of the default limit of a chain. */
+  readonly limits: Limits = {
+    headers: 300,
+    backlog: 10_000,
+    part: 200,
+    gas: 150_000_000,
+    receiptBytes: 500_000,
+  }
   readonly name: string
   readonly client: Client
   readonly messenger: Contract<typeof MESSENGER_ABI>
+  protected readonly suite: CryptoSuite
   readonly #courier: Contract<typeof COURIER_ABI>
   readonly #account: SigningAccount
 
   constructor({ name, client, account, messenger, courier }: RelayChain) {
+    super()
+    this.suite = account.suite
     this.name = name
     this.client = client
     this.#account = account
@@ -79,16 +74,16 @@ export class ChainPort {
     this.#courier = new Contract(courier, { client, account, abi: COURIER_ABI })
   }
 
-  /** A contract that follows another chain. */
   lightClient(address: Address): Contract<typeof LIGHT_CLIENT_ABI> {
     const { client } = this
     return new Contract(address, { client, account: this.#account, abi: LIGHT_CLIENT_ABI })
   }
 
-  async progress(channel: number): Promise<Progress> {
-    const numbers = await this.messenger.call('progressOf', channel)
-    const [sent = 0, received = 0, answered = 0, changedAt = 0] = numbers.map(Number)
-    return { sent, received, answered, changedAt }
+  async answerTo(channel: number, first: number): Promise<readonly [number, Uint8Array]> {
+    const range = { isAnswers: true, first, count: 1 }
+    const [block = 0] = await this.blocksOf(channel, range)
+    const [content = new Uint8Array()] = await this.contents(channel, range)
+    return [block, content]
   }
 
   async blocksOf(channel: number, { isAnswers, first, count }: ContentRange): Promise<number[]> {
@@ -110,8 +105,7 @@ export class ChainPort {
       for (const log of receipts.flatMap(({ logs }) => logs)) {
         if (!this.#isOurs(log, kind, channel)) continue
         const [, , sequence = new Uint8Array()] = log.topics
-        const length = Number(bytesToBigInt(log.data.subarray(WORD, 2 * WORD)))
-        found.set(Number(bytesToBigInt(sequence)), log.data.subarray(2 * WORD, 2 * WORD + length))
+        found.set(Number(bytesToBigInt(sequence)), contentOf(log.data))
       }
     }
     return Array.from({ length: range.count }, (_, index) => {
@@ -173,16 +167,6 @@ export class ChainPort {
     await this.run([])
   }
 
-  messengerCall(name: string, ...args: readonly AbiValue[]): ContractCall {
-    return callOf(this.messenger, MESSENGER_ABI, { name, args, suite: this.#account.suite })
-  }
-
-  updateCall(client: Address, ...args: readonly AbiValue[]): ContractCall {
-    const { suite } = this.#account
-    return callOf({ address: client }, LIGHT_CLIENT_ABI, { name: 'update', args, suite })
-  }
-
-  /** The reason for which a call would fail now. */
   async refusalOf({ to, data }: ContractCall): Promise<string | undefined> {
     const { address, suite } = this.#account
     const { status, output } = await this.client.call(address, to, data)
@@ -196,20 +180,8 @@ export class ChainPort {
   }
 }
 
-function callOf(
-  { address }: { readonly address: Address },
-  abi: typeof MESSENGER_ABI | typeof LIGHT_CLIENT_ABI,
-  {
-    name,
-    args,
-    suite,
-  }: {
-    readonly name: string
-    readonly args: readonly AbiValue[]
-    readonly suite: SigningAccount['suite']
-  },
-): ContractCall {
-  const item = abi.find((one) => one.name === name)
-  if (item === undefined) throw new RangeError(`no function ${name}`)
-  return { to: address, data: encodeCall(item, args, suite) }
+/** The message or answer in the data of an event `Content`. */
+export function contentOf(data: Uint8Array): Uint8Array {
+  const length = Number(bytesToBigInt(data.subarray(WORD, 2 * WORD)))
+  return data.subarray(2 * WORD, 2 * WORD + length)
 }

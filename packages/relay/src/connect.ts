@@ -55,7 +55,8 @@ async function checkSuites(...chains: readonly ChainToConnect[]): Promise<void> 
   }
 }
 
-async function prepare(chain: ChainToConnect): Promise<RelayChain> {
+/** Deploys the contracts that a chain lacks. */
+export async function prepare(chain: ChainToConnect): Promise<RelayChain> {
   const messenger = chain.messenger ?? (await deploy(chain, 'Messenger'))
   const courier = chain.courier ?? (await deploy(chain, 'Courier'))
   return { ...chain, messenger, courier }
@@ -70,21 +71,27 @@ async function deploy(
   return (await Contract.deploy({ client, account, abi }, code, args)).address
 }
 
-async function openChannel(here: RelayChain, there: RelayChain): Promise<number> {
+/** Arguments for a `LightClient` that starts with the newest block of a chain. */
+export async function trustIn(
+  there: RelayChain,
+): Promise<readonly [number, Uint8Array, Uint8Array, boolean]> {
   const number = await there.client.getBlockNumber()
   const header = chainHeaderOf(await there.client.getBlockHeaderByNumber(number))
   const suite = await there.client.suite()
   const { hash, sealers } = trustedBlock(header, suite)
-  const client = await deploy(here, 'LightClient', [
-    number,
-    hash,
-    encodeSealers(sealers),
-    suite.name === 'guomi',
-  ])
+  return [number, hash, encodeSealers(sealers), suite.name === 'guomi']
+}
+
+async function openChannel(here: RelayChain, there: RelayChain): Promise<number> {
+  const client = await deploy(here, 'LightClient', await trustIn(there))
   const { values } = await messengerOf(here).send('open', client, there.messenger)
   return Number(values[0])
 }
 
-function messengerOf({ messenger, client, account }: RelayChain): Contract<typeof MESSENGER_ABI> {
+export function messengerOf({
+  messenger,
+  client,
+  account,
+}: RelayChain): Contract<typeof MESSENGER_ABI> {
   return new Contract(messenger, { client, account, abi: MESSENGER_ABI })
 }

@@ -13,6 +13,22 @@ const GUIDE = {
     evidence: 'Thrown at the start, with the file and the reason.',
     remedy: 'Create the file with `bcos-ts relay connect`.',
   },
+  RELAY_NOT_VERIFIABLE: {
+    cause:
+      'The sending chain uses SM2 and SM3. The contracts verify them with the native contract 0x5006, which Ethereum chains do not have.',
+    evidence:
+      'Thrown by `bcos-ts relay connect-ethereum` before anything is deployed, with both chains.',
+    remedy:
+      'Send to a 2.x chain with standard cryptography, and let a contract there pass the messages on.',
+  },
+  RELAY_ETHEREUM_TRANSACTION: {
+    cause:
+      'An Ethereum chain has not included a transaction in time, or it has failed there, usually because another relay was faster.',
+    evidence:
+      'In the log of the relay, or thrown by `bcos-ts relay connect-ethereum`, with the chain and the hash.',
+    remedy:
+      'A relay tries again by itself. If the error stays, check that the chain makes blocks and that no other program uses the account.',
+  },
   RELAY_MISSING_EVENT: {
     cause: 'A node does not return an event that the contract has emitted.',
     evidence: 'In the log of the relay, with chain, channel and number of the message.',

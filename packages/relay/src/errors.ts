@@ -47,3 +47,27 @@ export class MissingEventError extends RelayError<
     )
   }
 }
+
+export class NotVerifiableError extends RelayError<
+  'RELAY_NOT_VERIFIABLE',
+  { readonly source: string; readonly target: string }
+> {
+  constructor(source: string, target: string) {
+    super(
+      'RELAY_NOT_VERIFIABLE',
+      `the Ethereum chain ${target} cannot verify the national cryptography of ${source}`,
+      { details: { source, target } },
+    )
+  }
+}
+
+export class EthereumTransactionError extends RelayError<
+  'RELAY_ETHEREUM_TRANSACTION',
+  { readonly chain: string; readonly hash: string }
+> {
+  constructor(chain: string, hash: string, outcome: string) {
+    super('RELAY_ETHEREUM_TRANSACTION', `transaction ${hash} on ${chain} ${outcome}`, {
+      details: { chain, hash },
+    })
+  }
+}

@@ -1,10 +1,8 @@
 import type { SignedHeader } from '@bcos-ts/light-client'
-import type { ContractCall } from './chain-port.ts'
 import { encodeHeaders, encodeSigners } from './encode.ts'
+import type { ContractCall } from './target-port.ts'
 import type { Way } from './ways.ts'
 
-/** Headers in one transaction. */
-export const HEADERS_MAX = 300
 const REQUESTS_MAX = 20
 
 /** The newest block of the source that the target has verified. */
@@ -24,7 +22,7 @@ export async function followCalls(
 ): Promise<readonly ContractCall[]> {
   const suite = await source.port.client.suite()
   const headers: SignedHeader[] = []
-  const count = Math.min(block + 1 - height, HEADERS_MAX)
+  const count = Math.min(block + 1 - height, target.port.limits.headers)
   for (let at = 0; at < count; at += REQUESTS_MAX) {
     const numbers = Array.from(
       { length: Math.min(REQUESTS_MAX, count - at) },

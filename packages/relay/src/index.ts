@@ -10,11 +10,16 @@ export { compiledContract, contractSources } from './contract-sources.ts'
 export { encodeHeaders, encodeProof, encodeSealers, encodeSigners } from './encode.ts'
 export { relayErrorGuide } from './error-guide.ts'
 export {
+  EthereumTransactionError,
   InvalidSettingsError,
   MissingEventError,
+  NotVerifiableError,
   RelayError,
   type RelayErrorCode,
   UnsupportedSuiteError,
 } from './errors.ts'
+export { connectToEthereum } from './ethereum/connect-to-ethereum.ts'
+export type { EthereumAccess } from './ethereum/ethereum-node.ts'
+export type { EthereumChain } from './ethereum/ethereum-port.ts'
 export { Relay, type RelayInit } from './relay.ts'
 export { explainMessage, type MessageName } from './why.ts'

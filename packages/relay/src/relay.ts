@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events'
 import {
   type Logger,
   messageOf,
@@ -9,10 +10,14 @@ import {
 } from '@bcos-ts/common'
 import { carry } from './carry.ts'
 import { ChainPort, type RelayChain } from './chain-port.ts'
+import { type EthereumChain, EthereumPort } from './ethereum/ethereum-port.ts'
+import type { TargetPort } from './target-port.ts'
 import { findWays, type Way } from './ways.ts'
 
 export interface RelayInit {
   readonly chains: readonly RelayChain[]
+  /** Chains that only receive. */
+  readonly ethereumChains?: readonly EthereumChain[]
   /**
    * Pause when there is nothing to carry.
    * @default 1000
@@ -33,14 +38,17 @@ const REST_MS = 5000
  * the chains are. Several relays can work at the same time.
  */
 export class Relay {
-  readonly #ports: readonly ChainPort[]
+  readonly #ports: readonly TargetPort[]
   readonly #pollMs: number
   readonly #logger: Logger
   readonly #metrics: Metrics
   readonly #timers: Timers
 
   constructor(init: RelayInit) {
-    this.#ports = init.chains.map((chain) => new ChainPort(chain))
+    this.#ports = [
+      ...init.chains.map((chain) => new ChainPort(chain)),
+      ...(init.ethereumChains ?? []).map((chain) => new EthereumPort(chain, init.timers)),
+    ]
     this.#pollMs = init.pollMs ?? POLL_MS
     this.#logger = init.logger ?? silentLogger
     this.#metrics = init.metrics ?? noMetrics
@@ -50,6 +58,8 @@ export class Relay {
 
   /** Runs until the signal is aborted. */
   async run(signal: AbortSignal): Promise<void> {
+    // Each way that pauses listens to it, and Node.js warns about more than ten.
+    setMaxListeners(Infinity, signal)
     const known = new Map<string, Promise<void>>()
     while (!signal.aborted) {
       const ways = await this.#attempt('channels', () => findWays(this.#ports))

@@ -1,15 +1,20 @@
 import type { Address } from '@bcos-ts/protocol'
-import type { ChainPort } from './chain-port.ts'
+import { NoConnectionError } from '@bcos-ts/sdk'
+import { ChainPort } from './chain-port.ts'
+import type { TargetPort } from './target-port.ts'
+
+/** In place of the light client at an end that only sends. No proof passes it. */
+export const NO_CLIENT: Address = '00'.repeat(20)
 
 /** One end of a channel. */
-export interface ChannelEnd {
-  readonly port: ChainPort
+export interface ChannelEnd<TPort extends TargetPort = TargetPort> {
+  readonly port: TPort
   readonly channel: number
 }
 
 /** A direction between two chains. */
 export interface Way {
-  readonly source: ChannelEnd
+  readonly source: ChannelEnd<ChainPort>
   readonly target: ChannelEnd
   /** The contract on the target that follows the source. */
   readonly client: Address
@@ -21,15 +26,17 @@ interface KnownChannel extends ChannelEnd {
   readonly remoteChannel: number
 }
 
-/** Both directions of all channels between the chains. */
-export async function findWays(ports: readonly ChainPort[]): Promise<readonly Way[]> {
+/** The directions of all channels between the chains in which the target verifies the source. */
+export async function findWays(ports: readonly TargetPort[]): Promise<readonly Way[]> {
   const channels = (await Promise.all(ports.map(channelsOf))).flat()
   const ways = await Promise.all(
     channels.map(async (target) => {
       for (const source of channels) {
+        const { port, channel } = source
+        if (!(port instanceof ChainPort)) continue
         const isPair = leadsTo(source, target) && leadsTo(target, source)
-        if (isPair && (await isFollowed(source, target))) {
-          return { source, target, client: target.client }
+        if (isPair && (await isFollowed(port, target))) {
+          return { source: { port, channel }, target, client: target.client }
         }
       }
       return undefined
@@ -43,15 +50,24 @@ function leadsTo(one: KnownChannel, other: KnownChannel): boolean {
 }
 
 /** Contracts of new chains often have the same addresses. The light client shows which chain is meant. */
-async function isFollowed(source: KnownChannel, target: KnownChannel): Promise<boolean> {
-  if (source.port === target.port) return false
+async function isFollowed(source: ChainPort, target: KnownChannel): Promise<boolean> {
+  if (source === target.port) return false
   const client = target.port.lightClient(target.client)
-  const [[height], [hash]] = await Promise.all([client.call('height'), client.call('hash')])
-  const known = await source.port.client.getBlockHashByNumber(Number(height)).catch(() => undefined)
-  return known === hash
+  try {
+    const [before] = await client.call('height')
+    const [hash] = await client.call('hash')
+    if ((await source.client.getBlockHashByNumber(Number(before))) === hash) return true
+    // A relay may have sent headers between the two calls.
+    const [after] = await client.call('height')
+    return (await source.client.getBlockHashByNumber(Number(after))) === hash
+  } catch (error) {
+    if (error instanceof NoConnectionError) throw error
+    // Anybody can open a channel with any address as its light client. That must not stop the other channels.
+    return false
+  }
 }
 
-async function channelsOf(port: ChainPort): Promise<readonly KnownChannel[]> {
+async function channelsOf(port: TargetPort): Promise<readonly KnownChannel[]> {
   const [count] = await port.messenger.call('channelCount')
   const found: KnownChannel[] = []
   for (let channel = 0; channel < Number(count); channel++) {

@@ -1,5 +1,6 @@
 import { bytesToBigInt } from '@bcos-ts/common'
 import { ChainPort, type RelayChain } from './chain-port.ts'
+import { type EthereumChain, EthereumPort } from './ethereum/ethereum-port.ts'
 import { followCalls, verifiedHeight } from './follow.ts'
 import { findWays, type Way } from './ways.ts'
 
@@ -16,17 +17,22 @@ const STATUSES = [
   'its deadline had passed',
 ]
 const DEADLINE_AT = 64
+const DATE_MAX = 8.64e15
 const WORD = 32
 
 /** Explains where a message is, and what prevents its arrival. One sentence per line. */
 export async function explainMessage(
   chains: readonly RelayChain[],
   { chain, channel, sequence }: MessageName,
+  ethereumChains: readonly EthereumChain[] = [],
 ): Promise<readonly string[]> {
-  const ways = await findWays(chains.map((one) => new ChainPort(one)))
+  const ways = await findWays([
+    ...chains.map((one) => new ChainPort(one)),
+    ...ethereumChains.map((one) => new EthereumPort(one)),
+  ])
   const way = ways.find(({ source }) => source.port.name === chain && source.channel === channel)
   const back = ways.find(({ target }) => target.port.name === chain && target.channel === channel)
-  if (way === undefined || back === undefined) {
+  if (way === undefined) {
     return [`Chain ${chain} has no channel ${channel} to another chain in the settings.`]
   }
   const { source, target } = way
@@ -49,11 +55,15 @@ export async function explainMessage(
       ...(await obstaclesOf(way)),
     ]
   }
-  const answer = { isAnswers: true, first: sequence, count: 1 }
-  const [handledAt] = await target.port.blocksOf(target.channel, answer)
-  const [content = new Uint8Array()] = await target.port.contents(target.channel, answer)
+  const [handledAt, content] = await target.port.answerTo(target.channel, sequence)
   const status = STATUSES[Number(bytesToBigInt(content.subarray(0, WORD)))] ?? 'unknown status'
   const arrived = `It arrived in block ${handledAt} of ${target.port.name}: ${status}.`
+  if (back === undefined)
+    return [
+      sent,
+      arrived,
+      `No answer returns, because ${chain} does not verify ${target.port.name}.`,
+    ]
   if (sequence >= there.answered) {
     return [sent, arrived, 'The answer has not returned yet.', ...(await obstaclesOf(back))]
   }
@@ -74,9 +84,9 @@ async function deadlineOf({ source }: Way, first: number): Promise<readonly stri
     count: 1,
   })
   const deadline = Number(bytesToBigInt(content.subarray(DEADLINE_AT, DEADLINE_AT + WORD)))
-  if (deadline === 0) return []
+  if (deadline === 0 || deadline > DATE_MAX) return []
   const until = new Date(deadline).toISOString()
-  return [`After ${until}, the other chain refuses it, and returns an answer that says so.`]
+  return [`After ${until}, the other chain refuses it and says so in its answer.`]
 }
 
 /** What is missing on a way with waiting messages or answers. */

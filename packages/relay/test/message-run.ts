@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { randomBelow, systemRandom } from '@bcos-ts/common'
-import { compileContract } from '@bcos-ts/console/solidity'
+import { type CompiledContract, compileContract } from '@bcos-ts/console/solidity'
 import { guomiSuite, standardSuite, type SuiteName } from '@bcos-ts/crypto'
 import { startDevNode, startMemoryChain } from '@bcos-ts/node'
 import { type Account, Client, Contract, generateAccount, httpTransport } from '@bcos-ts/sdk'
@@ -42,16 +42,18 @@ async function startChain(sealers: number, isGuomi: boolean): Promise<StartedCha
   }
 }
 
+const recorders = new Map<SuiteName, CompiledContract>()
+
 /** The contract that sends and records messages. */
-export async function recorderOf(
-  suite: SuiteName = 'standard',
-): Promise<ReturnType<typeof compileContract>> {
+export async function recorderOf(suite: SuiteName = 'standard'): Promise<CompiledContract> {
   const source = await readFile(join(import.meta.dirname, 'Recorder.sol'), 'utf8')
   const all = await contractSources()
   const needed = ['Messenger.sol', 'LightClient.sol', 'NativeCrypto.sol', 'Rlp.sol']
   const sources = new Map(needed.map((name) => [name, all.get(name) ?? '']))
   sources.set('Recorder.sol', source)
-  return compileContract({ sources, main: 'Recorder.sol', suite })
+  const compiled = recorders.get(suite) ?? compileContract({ sources, main: 'Recorder.sol', suite })
+  recorders.set(suite, compiled)
+  return compiled
 }
 
 export async function startTwoChains(
@@ -87,7 +89,7 @@ export async function startTwoChains(
 const accountFor = (suite: SuiteName): Account =>
   generateAccount(suite === 'guomi' ? guomiSuite : standardSuite)
 
-async function deployRecorder({ client, account }: ConnectedChain): Promise<Contract> {
+export async function deployRecorder({ client, account }: ConnectedChain): Promise<Contract> {
   const { abi, code } = await recorderOf(account.suite.name)
   return Contract.deploy({ client, account, abi }, code)
 }
@@ -122,7 +124,9 @@ export async function killRelay(relay: ChildProcess): Promise<void> {
 
 export async function numbersOf({
   recorder,
-}: TestChain): Promise<Readonly<Record<string, number>>> {
+}: {
+  readonly recorder: Pick<Contract, 'call'>
+}): Promise<Readonly<Record<string, number>>> {
   const names = ['sent', 'received', 'answered', 'refunded', 'disorder']
   const values = await Promise.all(names.map((name) => recorder.call(name)))
   return Object.fromEntries(names.map((name, index) => [name, Number(values[index]?.[0])]))

@@ -2,6 +2,7 @@ import { readdir } from 'node:fs/promises'
 import { signatureOf } from '@bcos-ts/protocol/abi'
 import { REMOTE_ACCOUNT_ABI } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { carry } from '../src/carry.ts'
 import { ChainPort } from '../src/chain-port.ts'
 import {
   compiledContract,
@@ -12,6 +13,7 @@ import {
   MESSENGER_ABI,
   Relay,
 } from '../src/index.ts'
+import { findWays } from '../src/ways.ts'
 import { carryAll } from './carry-all.ts'
 import { numbersOf, sendMessages, startTwoChains, type TwoChains } from './message-run.ts'
 
@@ -56,6 +58,38 @@ describe('messages between two chains', () => {
     expect(one).toEqual({ sent: 120, received: 90, answered: 120, refunded: 12, disorder: 0 })
     expect(other).toEqual({ sent: 100, received: 108, answered: 100, refunded: 10, disorder: 0 })
   }, 600_000)
+
+  it('arrive from a long backlog whose receipts are too long', async () => {
+    const [one, other] = setting.chains
+    const target = new ChainPort(other)
+    Object.assign(target.limits, { backlog: 2, receiptBytes: 1500 })
+    const way = (await findWays([new ChainPort(one), target])).at(-1)!
+    await one.recorder.send('send', 5)
+    // The first round publishes the heads.
+    await carry(way)
+    expect(await carry(way)).toMatchObject({ messages: 5, refusals: [] })
+  }, 200_000)
+
+  it('arrive after somebody has opened a channel without a light client', async () => {
+    const [one, other] = setting.chains
+    for (const [here, there] of [
+      [one, other],
+      [other, one],
+    ] as const) {
+      const { messenger } = new ChainPort(here)
+      await messenger.send('open', here.courier, there.messenger)
+      await messenger.send('connect', 1, 1)
+    }
+    expect(await carryAll(setting.chains)).toEqual([])
+  }, 200_000)
+
+  it('are explained when their deadline is no date', async () => {
+    const [one, other] = setting.chains
+    const { messenger } = new ChainPort(one)
+    const { values } = await messenger.send('send', 0, other.courier, '0x', 2n ** 256n - 1n, 0)
+    const name = { chain: 'one', channel: 0, sequence: Number(values[0]) }
+    expect((await explainMessage(setting.chains, name)).join(' ')).toMatch(/relay start/)
+  }, 200_000)
 })
 
 describe('the contracts', () => {

@@ -1,81 +1,69 @@
-import { concatBytes } from '@bcos-ts/common'
-import { standardSuite } from '@bcos-ts/crypto'
+import { systemTimers, type Timers } from '@bcos-ts/common'
+import { signerOf, standardSuite } from '@bcos-ts/crypto'
 import { startDevNode } from '@bcos-ts/node'
-import { Client, Contract, generateAccount, httpTransport } from '@bcos-ts/sdk'
-import { expect, it } from 'vitest'
+import { Client, generateAccount, httpTransport } from '@bcos-ts/sdk'
+import { expect, it, onTestFinished } from 'vitest'
+import { carry } from '../src/carry.ts'
 import { ChainPort } from '../src/chain-port.ts'
 import { integerBytes } from '../src/encode.ts'
-import {
-  compiledContract,
-  encodeHeaders,
-  encodeSealers,
-  encodeSigners,
-  MESSENGER_ABI,
-} from '../src/index.ts'
-import { recorderOf } from './message-run.ts'
-import { OtherChain } from './other-evm.ts'
+import { EthereumNode } from '../src/ethereum/ethereum-node.ts'
+import { EthereumPort } from '../src/ethereum/ethereum-port.ts'
+import { type ChainToConnect, connectToEthereum, explainMessage } from '../src/index.ts'
+import { findWays } from '../src/ways.ts'
+import { recordersToEthereum } from './ethereum-recorder.ts'
+import { ethereumTransport } from './ethereum-transport.ts'
 
-it('messages of a 2.x chain arrive on an Ethereum chain', async () => {
-  const node = await startDevNode()
+const signer = signerOf(standardSuite.keyPair(new Uint8Array(32).fill(1)), standardSuite)
+const ethereum = async () => ({ name: 'public', signer, transport: await ethereumTransport() })
+
+async function bank(isGuomi = false): Promise<ChainToConnect> {
+  const node = await startDevNode({ isGuomi })
+  onTestFinished(() => node.stop())
   const client = new Client({ transport: httpTransport({ url: node.url }) })
-  const account = generateAccount(standardSuite)
-  const [messengerCode, courierCode, clientCode, recorderCode] = [
-    await compiledContract('Messenger'),
-    await compiledContract('Courier'),
-    await compiledContract('LightClient'),
-    await recorderOf(),
-  ]
-  const here = { client, account, abi: MESSENGER_ABI }
-  const messenger = await Contract.deploy(here, messengerCode.code)
-  const courier = await Contract.deploy({ ...here, abi: courierCode.abi }, courierCode.code)
-  const recorder = await Contract.deploy({ ...here, abi: recorderCode.abi }, recorderCode.code)
-  const port = new ChainPort({
-    name: 'here',
-    client,
-    account,
-    messenger: messenger.address,
-    courier: courier.address,
-  })
+  return { name: 'bank', client, account: generateAccount(await client.suite()) }
+}
 
-  const trusted = await port.header(await client.getBlockNumber())
-  const { number, sealerList } = trusted.header
-  const hash = await client.getBlockHashByNumber(number)
-  const there = new OtherChain()
-  const lightClient = await there.deploy(clientCode, [
-    number,
-    hash,
-    encodeSealers(sealerList),
-    false,
+it('messages of a 2.x chain arrive on an Ethereum chain, once', async () => {
+  const [source, target] = await connectToEthereum(await bank(), await ethereum())
+  const [sender, receiver] = await recordersToEthereum(source, target)
+  const explain = async () =>
+    (await explainMessage([source], { chain: 'bank', channel: 0, sequence: 2 }, [target])).join(' ')
+  await sender.send('send', 3)
+  expect(await explain()).toMatch(/2 messages before it/)
+
+  const [here, there] = [new ChainPort(source), new EthereumPort(target)]
+  const ways = await findWays([here, there])
+  expect(ways).toHaveLength(1)
+  expect(await carry(ways[0]!)).toEqual({ messages: 3, answers: 0, refusals: [] })
+  expect(await explain()).toMatch(/has handled it.*No answer returns/)
+
+  const contents = await here.contents(0, { isAnswers: false, first: 0, count: 3 })
+  const again = Buffer.concat(contents.flatMap((one) => [integerBytes(one.length, 4), one]))
+  expect(await there.run([there.messengerCall('deliver', 0, again)])).toEqual([
+    'MESSENGER_NOT_PROVEN',
   ])
-  const otherMessenger = await there.deploy(messengerCode)
-  const receiver = await there.deploy(recorderCode)
-  expect(await otherMessenger.send('open', lightClient.address, messenger.address)).toBeUndefined()
-  expect(await otherMessenger.send('connect', 0, 0)).toBeUndefined()
-  expect(
-    await receiver.send('connect', otherMessenger.address, 0, recorder.address),
-  ).toBeUndefined()
-
-  // Answers cannot return, because no contract of the 2.x chain follows the Ethereum chain.
-  await messenger.send('open', messenger.address, otherMessenger.address)
-  await messenger.send('connect', 0, 0)
-  await recorder.send('connect', messenger.address, 0, receiver.address)
-  await recorder.send('send', 3)
-
-  const { changedAt } = await port.progress(0)
-  await port.makeBlock()
-  const numbers = Array.from({ length: changedAt + 1 - number }, (_, index) => number + 1 + index)
-  const headers = await Promise.all(numbers.map((one) => port.header(one)))
-  const signers = encodeSigners(headers.at(-1) ?? trusted, standardSuite)
-  const run = encodeHeaders(headers.map(({ header }) => header))
-  expect(await lightClient.send('update', run, signers)).toBeUndefined()
-  const { transactionHash } = await port.headsIn(changedAt, 0)
-  const proof = await port.provenReceipt(transactionHash)
-  expect(await otherMessenger.send('prove', 0, ...proof)).toBeUndefined()
-  const contents = await port.contents(0, { isAnswers: false, first: 0, count: 3 })
-  const batch = concatBytes(...contents.flatMap((one) => [integerBytes(one.length, 4), one]))
-  expect(await otherMessenger.send('deliver', 0, batch)).toBeUndefined()
   expect(await receiver.call('received')).toEqual([3n])
-  expect(await otherMessenger.send('deliver', 0, batch)).toBe('MESSENGER_NOT_PROVEN')
-  expect(await receiver.call('received')).toEqual([3n])
-  await node.stop()
 }, 300_000)
+
+it('a chain with national cryptography is refused before anything is deployed', async () => {
+  const source = await bank(true)
+  await expect(connectToEthereum(source, await ethereum())).rejects.toMatchObject({
+    code: 'RELAY_NOT_VERIFIABLE',
+  })
+  expect(await source.client.getBlockNumber()).toBe(0)
+})
+
+it.each([
+  ['eth_getTransactionReceipt', { status: '0x0' }, 'RELAY_ETHEREUM_TRANSACTION'],
+  ['eth_getTransactionReceipt', null, 'RELAY_ETHEREUM_TRANSACTION'],
+  ['eth_gasPrice', 7, 'SDK_INVALID_ANSWER'],
+  ['eth_sendRawTransaction', '0x1', 'SDK_INVALID_ANSWER'],
+])('a node that answers %s with %j causes %s', async (odd, answer, code) => {
+  const transport = {
+    request: (method: string) => Promise.resolve(method === odd ? answer : '0x01'),
+    close: () => Promise.resolve(),
+  }
+  const timers: Timers = { ...systemTimers, after: (_, run) => systemTimers.after(0, run) }
+  const node = new EthereumNode({ name: 'public', signer, transport }, timers)
+  await expect(node.send({ data: new Uint8Array() })).rejects.toMatchObject({ code })
+})

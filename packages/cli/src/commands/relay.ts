@@ -1,11 +1,14 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
+import { dirname, relative } from 'node:path'
 import { createLogger, createMetrics, listenAdvice, type Metrics } from '@bcos-ts/common'
 import { EXIT_OK, openChainSettings, ProbeFailedError, UsageError } from '@bcos-ts/console/shell'
-import type { MessageName } from '@bcos-ts/relay'
+import type { ConnectedChain, MessageName } from '@bcos-ts/relay'
 import type { ChainSetting } from '@bcos-ts/sdk'
 import {
   createRelayAccount,
+  ethereumChainsIn,
+  openEthereumChain,
   readRelayFile,
   relayChainsIn,
   writeRelayFile,
@@ -21,6 +24,7 @@ interface FileFlag {
 type Parts = Omit<CommandContext, 'program'> & { readonly relay: CommandContext['program'] }
 
 const FILE_OPTION = ['-f, --file <file>', 'settings of the relay', 'relay.json'] as const
+const NAME_AND_URL = /^([\w-]+)=(https?:\/\/.+)$/
 const PORT_MAX = 65_535
 
 export function addRelay({ program, ...context }: CommandContext): void {
@@ -29,6 +33,7 @@ export function addRelay({ program, ...context }: CommandContext): void {
     .description('carry messages between chains, whose contracts verify each other')
   const parts: Parts = { ...context, relay }
   addConnect(parts)
+  addConnectEthereum(parts)
   addStart(parts)
   addWhy(parts)
 }
@@ -42,7 +47,8 @@ function addConnect({ relay, terminal, action }: Parts): void {
     .option(...FILE_OPTION)
     .action(
       action(async (first: string, second: string, { file }: FileFlag) => {
-        const known = (await readRelayFile(file))?.chains ?? []
+        const before = await readRelayFile(file)
+        const known = before?.chains ?? []
         const wanted = [first, second].map((text) => chainOf(text, known))
         if (wanted[0]?.name === wanted[1]?.name) {
           throw new UsageError(second, 'name two different chains')
@@ -67,14 +73,71 @@ function addConnect({ relay, terminal, action }: Parts): void {
           return { name, url, group, account, messenger, courier, remoteAccounts: all }
         })
         const others = known.filter(({ name }) => !chains.some((chain) => chain.name === name))
-        writeRelayFile(file, { chains: [...others, ...chains] })
-        for (const { name, channel, messenger } of connected) {
-          terminal.print(`${name}: messenger 0x${messenger}, channel ${channel}`)
-        }
-        terminal.print(`\nStart a relay with: bcos-ts relay start --file ${file}`)
+        writeRelayFile(file, { ...before, chains: [...others, ...chains] })
+        terminal.print(summaryOf(connected, file))
         return EXIT_OK
       }),
     )
+}
+
+function addConnectEthereum({ relay, terminal, action }: Parts): void {
+  relay
+    .command('connect-ethereum')
+    .description('open a channel on which a chain sends to an Ethereum chain; nothing returns')
+    .argument('<source>', 'name and JSON-RPC address, such as bank=http://127.0.0.1:8545/1')
+    .argument('<target>', 'the Ethereum chain, such as hardhat=http://127.0.0.1:9545')
+    .requiredOption('--key <file>', 'key of the account that pays there: PEM or 64 digits')
+    .option(...FILE_OPTION)
+    .action(
+      action(
+        async (
+          first: string,
+          second: string,
+          { file, key }: FileFlag & { readonly key: string },
+        ) => {
+          const { chains = [], ethereumChains = [] } = (await readRelayFile(file)) ?? {}
+          const wanted = chainOf(first, chains)
+          const [, name, url = ''] = NAME_AND_URL.exec(second) ?? []
+          if (name === undefined || [wanted, ...chains].some((one) => one.name === name)) {
+            throw new UsageError(
+              second,
+              'write a name of its own and an address: hardhat=http://127.0.0.1:9545',
+            )
+          }
+          const target = { name, url, account: relative(dirname(file), key) }
+          const access = await openEthereumChain(target, file)
+          const account = wanted.account ?? (await createRelayAccount(file, wanted))
+          const [source] = await openChainSettings({ chains: [{ ...wanted, account }] }, file)
+          if (source === undefined) throw new RangeError('one chain is opened')
+          terminal.status('compiling and deploying the contracts')
+          const { connectToEthereum } = await import('@bcos-ts/relay')
+          const known = ethereumChains.find((one) => one.name === name)
+          const ends = await connectToEthereum(source, { ...access, messenger: known?.messenger })
+          terminal.clearStatus()
+          const [{ messenger, courier }, there] = ends
+          writeRelayFile(file, {
+            chains: withChain(chains, { ...wanted, account, messenger, courier }),
+            ethereumChains: withChain(ethereumChains, { ...target, messenger: there.messenger }),
+          })
+          terminal.print(summaryOf(ends, file))
+          return EXIT_OK
+        },
+      ),
+    )
+}
+
+function withChain<T extends { readonly name: string }>(known: readonly T[], chain: T): T[] {
+  return [...known.filter(({ name }) => name !== chain.name), chain]
+}
+
+function summaryOf(
+  ends: readonly Pick<ConnectedChain, 'name' | 'channel' | 'messenger'>[],
+  file: string,
+): string {
+  const lines = ends.map(
+    (end) => `${end.name}: messenger 0x${end.messenger}, channel ${end.channel}`,
+  )
+  return [...lines, '', `Start a relay with: bcos-ts relay start --file ${file}`].join('\n')
 }
 
 function addStart({ relay, terminal, clock, action }: Parts): void {
@@ -86,6 +149,7 @@ function addStart({ relay, terminal, clock, action }: Parts): void {
     .action(
       action(async (flags: FileFlag & { readonly metrics?: string }) => {
         const chains = await relayChainsIn(flags.file)
+        const ethereumChains = await ethereumChainsIn(flags.file)
         const metrics = createMetrics()
         const stopMetrics =
           flags.metrics === undefined ? undefined : await serve(metrics, flags.metrics)
@@ -99,7 +163,7 @@ function addStart({ relay, terminal, clock, action }: Parts): void {
         })
         const { Relay } = await import('@bcos-ts/relay')
         const end = new AbortController()
-        const running = new Relay({ chains, logger, metrics }).run(end.signal)
+        const running = new Relay({ chains, ethereumChains, logger, metrics }).run(end.signal)
         await stopSignal()
         end.abort()
         await running
@@ -120,7 +184,8 @@ function addWhy({ relay, terminal, action }: Parts): void {
         const name = messageNameOf(message)
         const chains = await relayChainsIn(file)
         const { explainMessage } = await import('@bcos-ts/relay')
-        for (const line of await explainMessage(chains, name)) terminal.print(line)
+        const lines = await explainMessage(chains, name, await ethereumChainsIn(file))
+        for (const line of lines) terminal.print(line)
         return EXIT_OK
       }),
     )
@@ -130,7 +195,7 @@ type NamedChain = Omit<ChainSetting, 'account'> & Partial<Pick<ChainSetting, 'ac
 
 /** `bank=http://127.0.0.1:8545/1`, or the name of a chain in the settings. A new chain has no account yet. */
 function chainOf(text: string, known: readonly ChainSetting[]): NamedChain {
-  const [, name = text, url] = /^([\w-]+)=(https?:\/\/.+)$/.exec(text) ?? []
+  const [, name = text, url] = NAME_AND_URL.exec(text) ?? []
   const found = known.find((chain) => chain.name === name)
   if (url === undefined) {
     if (found !== undefined) return found

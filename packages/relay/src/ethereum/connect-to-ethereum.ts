@@ -1,0 +1,40 @@
+import type { Address } from '@bcos-ts/protocol'
+import {
+  type ChainToConnect,
+  type ConnectedChain,
+  messengerOf,
+  prepare,
+  trustIn,
+} from '../connect.ts'
+import { compiledContract } from '../contract-sources.ts'
+import { NotVerifiableError } from '../errors.ts'
+import { NO_CLIENT } from '../ways.ts'
+import { type EthereumAccess, EthereumNode } from './ethereum-node.ts'
+import { type EthereumChain, EthereumPort } from './ethereum-port.ts'
+
+/**
+ * Opens a channel on which a 2.x chain sends to an Ethereum chain. Nothing returns on it, not even answers: no contract
+ * verifies the Ethereum chain. Throws `RELAY_NOT_VERIFIABLE` for a chain with national cryptography.
+ */
+export async function connectToEthereum(
+  source: ChainToConnect,
+  target: EthereumAccess & { readonly messenger?: Address | undefined },
+): Promise<readonly [ConnectedChain, EthereumChain & { readonly channel: number }]> {
+  const suite = await source.client.suite()
+  if (suite.name !== 'standard') throw new NotVerifiableError(source.name, target.name)
+  const node = new EthereumNode(target)
+  const messenger = target.messenger ?? (await node.deploy(await compiledContract('Messenger')))
+  const port = new EthereumPort({ ...target, messenger })
+  const sender = await prepare(source)
+  const client = await node.deploy(await compiledContract('LightClient'), await trustIn(sender))
+  // Receipts of Ethereum have no return values. If another account takes this number first, `connect` fails.
+  const [there] = await port.messenger.call('channelCount')
+  await node.send(port.messengerCall('open', client, sender.messenger))
+  const [here] = (await messengerOf(sender).send('open', NO_CLIENT, messenger)).values
+  await node.send(port.messengerCall('connect', there, here))
+  await messengerOf(sender).send('connect', here, there)
+  return [
+    { ...sender, channel: Number(here) },
+    { ...target, messenger, channel: Number(there) },
+  ]
+}

@@ -1,0 +1,82 @@
+import { type Timers, to0x } from '@bcos-ts/common'
+import { standardSuite } from '@bcos-ts/crypto'
+import type { Address, CryptoSuite } from '@bcos-ts/protocol'
+import { RpcError } from '@bcos-ts/sdk'
+import { LIGHT_CLIENT_ABI, MESSENGER_ABI } from '../abi.ts'
+import { ANSWER, contentOf } from '../chain-port.ts'
+import { integerBytes } from '../encode.ts'
+import { MissingEventError } from '../errors.ts'
+import { type ContractCall, type Limits, type Reader, TargetPort } from '../target-port.ts'
+import { bytesOf, type EthereumAccess, EthereumNode, fieldOf } from './ethereum-node.ts'
+
+/** An Ethereum chain with the contracts that `connectToEthereum` has deployed. */
+export interface EthereumChain extends EthereumAccess {
+  readonly messenger: Address
+}
+
+/** Nodes put the reason of a contract into a sentence of their own. */
+const REASON = /\b(?:LIGHT|MESSENGER|RLP)_[A-Z_]+/
+
+/** A chain that only receives. */
+export class EthereumPort extends TargetPort {
+  readonly name: string
+  /** For transactions of 16 million gas and 128 kB. */
+  readonly limits: Limits = {
+    headers: 50,
+    backlog: 300,
+    part: 30,
+    gas: 12_000_000,
+    receiptBytes: 64_000,
+  }
+  readonly messenger: Reader<typeof MESSENGER_ABI>
+  protected readonly suite: CryptoSuite = standardSuite
+  readonly #node: EthereumNode
+
+  constructor(chain: EthereumChain, timers?: Timers) {
+    super()
+    this.name = chain.name
+    this.#node = new EthereumNode(chain, timers)
+    this.messenger = this.#node.reader(
+      chain.messenger.replace(/^0x/, '').toLowerCase(),
+      MESSENGER_ABI,
+    )
+  }
+
+  lightClient(address: Address): Reader<typeof LIGHT_CLIENT_ABI> {
+    return this.#node.reader(address, LIGHT_CLIENT_ABI)
+  }
+
+  /** One transaction for each call, up to the first refusal. `Courier` would hide failures from the estimate of gas. */
+  async run(calls: readonly ContractCall[]): Promise<readonly string[]> {
+    for (const call of calls) {
+      const refusal = await this.#node.send(call).then(() => undefined, reasonOf)
+      if (refusal !== undefined) return [refusal]
+    }
+    return []
+  }
+
+  refusalOf(call: ContractCall): Promise<string | undefined> {
+    return this.#node.call(call).then(() => undefined, reasonOf)
+  }
+
+  async answerTo(channel: number, sequence: number): Promise<readonly [number, Uint8Array]> {
+    const [[block = 0n]] = await this.messenger.call('blocksOf', channel, true, sequence, 1)
+    const at = `0x${block.toString(16)}`
+    const logs = await this.#node.request('eth_getLogs', {
+      address: `0x${this.messenger.address}`,
+      fromBlock: at,
+      toBlock: at,
+      topics: [`0x${ANSWER}`, ...[channel, sequence].map((one) => to0x(integerBytes(one, 32)))],
+    })
+    const log = fieldOf(logs, 0)
+    if (log === undefined) throw new MissingEventError(this.name, `${channel}/${sequence}`)
+    return [Number(block), contentOf(bytesOf('eth_getLogs', fieldOf(log, 'data')))]
+  }
+}
+
+/** Throws errors that are no refusals of the contracts, such as an empty account. */
+function reasonOf(error: unknown): string {
+  const reason = error instanceof RpcError ? REASON.exec(error.message)?.[0] : undefined
+  if (reason === undefined) throw error
+  return reason
+}
