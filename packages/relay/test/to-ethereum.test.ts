@@ -1,4 +1,4 @@
-import { systemTimers, type Timers } from '@bcos-ts/common'
+import { concatBytes, systemTimers, type Timers } from '@bcos-ts/common'
 import { signerOf, standardSuite } from '@bcos-ts/crypto'
 import { startDevNode } from '@bcos-ts/node'
 import { Client, generateAccount, httpTransport } from '@bcos-ts/sdk'
@@ -38,7 +38,7 @@ it('messages of a 2.x chain arrive on an Ethereum chain, once', async () => {
   expect(await explain()).toMatch(/has handled it.*No answer returns/)
 
   const contents = await here.contents(0, { isAnswers: false, first: 0, count: 3 })
-  const again = Buffer.concat(contents.flatMap((one) => [integerBytes(one.length, 4), one]))
+  const again = concatBytes(...contents.flatMap((one) => [integerBytes(one.length, 4), one]))
   expect(await there.run([there.messengerCall('deliver', 0, again)])).toEqual([
     'MESSENGER_NOT_PROVEN',
   ])
