@@ -1,5 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
 import { type CompiledContract, compileContract } from '@bcos-ts/console/solidity'
 import type { SuiteName } from '@bcos-ts/crypto'
 
@@ -25,10 +26,23 @@ export function compiledContract(
   const known = compiled.get(key)
   if (known !== undefined) return known
   const work = contractSources().then((all) =>
-    compileContract({ sources: neededFor(`${name}.sol`, all), main: `${name}.sol`, suite }),
+    compileBetweenRequests({ sources: neededFor(`${name}.sol`, all), main: `${name}.sol`, suite }),
   )
   compiled.set(key, work)
   return work
+}
+
+/**
+ * The compiler blocks the thread, on a busy machine for so long that nodes close their idle connections. A whole turn of the
+ * event loop notices this before the next request uses one.
+ */
+export async function compileBetweenRequests(
+  input: Parameters<typeof compileContract>[0],
+): Promise<CompiledContract> {
+  const contract = compileContract(input)
+  await setImmediate()
+  await setImmediate()
+  return contract
 }
 
 /** A source and everything that it imports. Compilers spend their time on all sources that they get. */

@@ -7,10 +7,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { randomBelow, systemRandom } from '@bcos-ts/common'
-import { type CompiledContract, compileContract } from '@bcos-ts/console/solidity'
+import type { CompiledContract } from '@bcos-ts/console/solidity'
 import { guomiSuite, standardSuite, type SuiteName } from '@bcos-ts/crypto'
 import { startDevNode, startMemoryChain } from '@bcos-ts/node'
 import { type Account, Client, Contract, generateAccount, httpTransport } from '@bcos-ts/sdk'
+import { compileBetweenRequests } from '../src/contract-sources.ts'
 import { type ConnectedChain, connectChains, contractSources } from '../src/index.ts'
 
 export interface TestChain extends ConnectedChain {
@@ -51,7 +52,8 @@ export async function recorderOf(suite: SuiteName = 'standard'): Promise<Compile
   const needed = ['Messenger.sol', 'LightClient.sol', 'NativeCrypto.sol', 'Rlp.sol']
   const sources = new Map(needed.map((name) => [name, all.get(name) ?? '']))
   sources.set('Recorder.sol', source)
-  const compiled = recorders.get(suite) ?? compileContract({ sources, main: 'Recorder.sol', suite })
+  const compiled =
+    recorders.get(suite) ?? (await compileBetweenRequests({ sources, main: 'Recorder.sol', suite }))
   recorders.set(suite, compiled)
   return compiled
 }
