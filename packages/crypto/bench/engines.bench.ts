@@ -137,7 +137,7 @@ function compare(what: string, run: () => unknown, yardstick: () => unknown): Ro
 function tableOfRatios(): Row[] {
   const each = inTurn(signed)
   const eachGuomi = inTurn(guomiSigned)
-  const recoverWith = (engine: typeof ecdsa | typeof native) => () => {
+  const recoverWith = (engine: Pick<typeof native, 'recover'>) => () => {
     const { digest, signature } = each()
     return engine.recover(signature, digest)
   }
@@ -163,7 +163,12 @@ function tableOfRatios(): Row[] {
   }
   const smCryptoOnce = () => smCryptoVerify(eachGuomi())
   const rows = [
-    compare('recover, engine in use', recoverWith(native), noble),
+    compare('recover, engine in use', recoverWith(standard), noble),
+    perSignature(
+      compare('recover, engine in use, batch', () => standard.recoverMany(batch), noble),
+      batch.count,
+    ),
+    compare('recover, libsecp256k1', recoverWith(native), noble),
     compare('recover, WebAssembly', recoverWith(ecdsa), noble),
     perSignature(
       compare('recover, WebAssembly, batch', () => wasm.standard.recoverMany(batch), noble),

@@ -6,7 +6,7 @@ const CAPACITY = 4096
 /** Minimum number of signatures per block: as many as engines recover together. */
 const BLOCK = 32
 /** The same for verification, where larger groups are cheaper per signature. */
-const TOGETHER = 128
+const TOGETHER = 256
 
 // Work to do for a block.
 const RECOVER = 0

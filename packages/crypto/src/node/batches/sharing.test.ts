@@ -21,6 +21,14 @@ describe('sharing of signatures', () => {
     expect(sharing.isOn).toBe(true)
   })
 
+  it('ignores short interruptions unless they add up', () => {
+    const sharing = measured()
+    for (const tookMs of [315, 100, 315]) sharing.noteShared('recover', SIGNATURES, tookMs)
+    expect(sharing.isOn).toBe(true)
+    sharing.noteShared('recover', SIGNATURES, 315)
+    expect(sharing.isOn).toBe(false)
+  })
+
   it('rests where the cores are busy, longer each time, and a minute at most', () => {
     const sharing = measured()
     const rests: number[] = []

@@ -1,7 +1,7 @@
 /** Threads are worthwhile while a signature takes at most this many times as long there as on this thread. */
 const PAYS_BELOW = 3
-/** Delay of a thread that is ignored, ms: one time slice of another process. */
-const GRACE_MS = 1
+/** Delay of threads that is ignored, ms: a few time slices of other processes. Fast batches make up for it. */
+const GRACE_MS = 20
 /** Pause after a batch that was not worthwhile. Doubles every time. */
 const REST_FIRST_MS = 1000
 const REST_MAX_MS = 60_000
@@ -28,6 +28,7 @@ export class Sharing {
     recover: { leastMs: Infinity, measured: 0 },
     verify: { leastMs: Infinity, measured: 0 },
   }
+  #delayMs = 0
   #restUntilMs = 0
   #restMs = REST_FIRST_MS
 
@@ -54,10 +55,11 @@ export class Sharing {
 
   /** Threads have computed `count` signatures in this total time. */
   noteShared(question: Question, count: number, tookMs: number): void {
-    if (tookMs <= GRACE_MS + PAYS_BELOW * this.#costs[question].leastMs * count) {
-      this.#restMs = REST_FIRST_MS
-      return
-    }
+    const allowedMs = PAYS_BELOW * this.#costs[question].leastMs * count
+    this.#delayMs = Math.max(0, this.#delayMs + tookMs - allowedMs)
+    if (this.#delayMs === 0) this.#restMs = REST_FIRST_MS
+    if (this.#delayMs <= GRACE_MS) return
+    this.#delayMs = 0
     this.#restUntilMs = this.#nowMs() + this.#restMs
     this.#restMs = Math.min(2 * this.#restMs, REST_MAX_MS)
   }
