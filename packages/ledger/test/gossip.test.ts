@@ -512,3 +512,21 @@ describe('signatures', () => {
     expect(checks).toBe(0)
   })
 })
+
+describe('with a backlog', () => {
+  it('new transactions reach all sealers in fewer packets', async () => {
+    const { nodes } = await startedGroup(3)
+    const { pool } = at(nodes, 0)
+    for (let i = 0; i < 1000; i++) pool.submit(transaction())
+    await world.pass(300)
+    hub.log.length = 0
+    for (let i = 0; i < 4; i++) {
+      pool.submit(transaction())
+      await world.pass(15)
+    }
+    await world.pass(300)
+    expect(nodes.map((node) => node.pool.size())).toEqual([1004, 1004, 1004])
+    expect(deliveries('transactions')).toHaveLength(2)
+    expect(deliveries('transactionsStatus')).toEqual([])
+  })
+})

@@ -10,6 +10,6 @@ it.each([
   [2000, 1, 0],
 ])('with %i pending and blocks of %i, a batch waits %i ms', (pending, limit, delayMs) => {
   const pool = { size: () => pending }
-  const chain = { systemConfig: (_: string) => ({ value: String(limit), enableNumber: 0 }) }
+  const chain = { systemConfig: (_key: string) => ({ value: String(limit), enableNumber: 0 }) }
   expect(backpressureMs({ pool, chain } as GroupService)).toBe(delayMs)
 })

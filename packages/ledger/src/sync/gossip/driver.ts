@@ -83,7 +83,8 @@ export interface GossipHost {
   readonly suite: CryptoSuite
   /** Verifies signatures on other cores. Without it, this thread does. */
   readonly signatures?: SignatureBatches | undefined
-  readonly pool: Pick<TxPool, 'has' | 'get' | 'import' | 'pending' | 'size' | 'onAdded'>
+  readonly pool: Pick<TxPool, 'has' | 'get' | 'import' | 'pending' | 'onAdded'> &
+    Partial<Pick<TxPool, 'size'>>
   readonly chain: Pick<BlockStore, 'height' | 'onCommit'>
   readonly clock: Clock
   readonly timers: Timers
@@ -142,7 +143,7 @@ export class GossipDriver {
     })
     this.#inbox = new TransactionInbox(host.timers, {
       terms: () => this.#sliceTerms(),
-      delayMs: (queued) => (queued < SLICE && host.pool.size() >= BACKLOG ? BACKLOG_GATHER_MS : 0),
+      delayMs: (queued) => (queued < SLICE && this.#hasBacklog() ? BACKLOG_GATHER_MS : 0),
       read: (slice) => this.#read(slice),
       readNow: (slice) => this.#readNow(slice),
     })
@@ -231,6 +232,10 @@ export class GossipDriver {
     this.#inbox.readFirst(hashes)
   }
 
+  #hasBacklog(): boolean {
+    return (this.#host.pool.size?.() ?? 0) >= BACKLOG
+  }
+
   #isKnown(hash: HashText): boolean {
     return this.#host.pool.has(hash) || this.#inbox.has(hash) || this.#settled.has(hash)
   }
@@ -311,13 +316,14 @@ export class GossipDriver {
 
   /** Synchronous, so that a transaction costs little more than its signature check. */
   #import({ from, holders, transactions }: ReadPiece): void {
+    const isBacklog = this.#hasBacklog()
     const hashes: HashText[] = []
     for (const transaction of transactions) {
       const { status } = this.#host.pool.import(transaction, from)
       if (status === 0) hashes.push(transaction.hashText)
       else if (!PASSING.has(status)) this.#settled.add(transaction.hashText)
     }
-    this.#submit({ type: 'imported', hashes, holders })
+    this.#submit({ type: 'imported', hashes, holders, isBacklog })
   }
 
   #remind(): void {
@@ -329,7 +335,7 @@ export class GossipDriver {
 
   #gather(hashes: readonly HashText[]): void {
     for (const hash of hashes) this.#gathered.push(hash)
-    const delayMs = this.#host.pool.size() < BACKLOG ? GATHER_MS : BACKLOG_GATHER_MS
+    const delayMs = this.#hasBacklog() ? BACKLOG_GATHER_MS : GATHER_MS
     this.#cancelGathering ??= this.#host.timers.after(delayMs, () => {
       this.#cancelGathering = undefined
       const gathered = this.#gathered

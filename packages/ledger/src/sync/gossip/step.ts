@@ -63,6 +63,8 @@ export type GossipEvent = { readonly moment: Moment } & (
       readonly type: 'imported'
       readonly hashes: readonly HashText[]
       readonly holders: readonly NodeId[]
+      /** They wait for a later block. Only `waiting` announces them; a sealer can also request them with the proposal. */
+      readonly isBacklog?: boolean
     }
   /** Transactions that have been in the pool for long. The current leader may not have them. */
   | { readonly type: 'waiting'; readonly hashes: readonly HashText[] }
@@ -118,7 +120,7 @@ export function stepGossip(state: GossipState, event: GossipEvent): GossipTransi
     case 'submitted':
       return onSubmitted(state, event.hashes, moment)
     case 'imported':
-      return stay(mentionLater(state, event, moment))
+      return stay(event.isBacklog === true ? state : mentionLater(state, event, moment))
     case 'packet':
       return onPacket(state, event.from, event.startIndex)
     case 'waiting':
