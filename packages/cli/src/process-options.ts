@@ -18,15 +18,15 @@ export const YOUNG_ALONE = '--no-parallel-scavenge'
 
 /**
  * A V8 option that can be set at run time: inlines less than the default of 920 bytes into one function. The path of a
- * transaction has hundreds of functions, and the compiler then needs half the time for them.
+ * transaction has hundreds of functions, and the compiler then needs less time for them. A lower limit slows contracts down.
  */
-export const LESS_INLINING = '--max-inlined-bytecode-size-cumulative=150'
+export const LESS_INLINING = '--max-inlined-bytecode-size-cumulative=300'
 
 /**
  * A Node option for the start: size of each young generation half in MiB. The default of 16 MiB, allocated three times,
  * exceeds the processor's cache and increases the memory use.
  */
-export const YOUNG_ROOM = '--max-semi-space-size=4'
+export const YOUNG_ROOM = '--max-semi-space-size=8'
 
 /**
  * Variables of glibc's allocator for the start; other systems ignore them. By default each thread has its own heap, and

@@ -1,7 +1,7 @@
 /**
  * One busy group, two on the thread of their node, and two on their own threads, in turn: transactions per second of the
  * node, and the time to a block for single transactions of group 1 while group 2 is busy. Everything runs in one process
- * with one sealer.
+ * with one sealer, and with the V8 options of `bcos-ts start`.
  *
  *     pnpm --filter @bcos-ts/node bench:groups [transactions per group] [rounds] [contract|native]
  */
@@ -18,7 +18,7 @@ import type { JsonRpc } from '@bcos-ts/rpc'
 
 const [count = 10_000, rounds = 3] = process.argv.slice(2).map(Number)
 const isNative = process.argv[4] === 'native'
-const WARM_UP = 3000
+const WARM_UP = 10_000
 const BATCH = 250
 const PROBES = 15
 const DAG_TRANSFER = '5002'.padStart(40, '0')
@@ -131,6 +131,7 @@ const median = (values: readonly number[]): number =>
 
 interface Figures {
   readonly perSecond: number[]
+  readonly cores: number[]
   readonly waitMs: number[]
 }
 
@@ -139,8 +140,11 @@ async function measure(busy: readonly number[], hasOwnThreads: boolean, into: Fi
   await node.start()
   for (const groupId of busy) await node.run(groupId, WARM_UP)
   const start = performance.now()
+  const before = process.cpuUsage()
   await Promise.all(busy.map((groupId) => node.run(groupId, count)))
   into.perSecond.push((1000 * busy.length * count) / (performance.now() - start))
+  const { user, system } = process.cpuUsage(before)
+  into.cores.push((user + system) / 1000 / (performance.now() - start))
   if (busy.length > 1) {
     const other = node.run(2, count)
     for (let i = 0; i < PROBES; i++) into.waitMs.push(await node.run(1, 1))
@@ -149,7 +153,7 @@ async function measure(busy: readonly number[], hasOwnThreads: boolean, into: Fi
   await node.stop()
 }
 
-const newFigures = (): Figures => ({ perSecond: [], waitMs: [] })
+const newFigures = (): Figures => ({ perSecond: [], cores: [], waitMs: [] })
 const cases = [
   { name: 'one busy group', busy: [1], hasOwnThreads: false, figures: newFigures() },
   { name: 'one busy group, own thread', busy: [1], hasOwnThreads: true, figures: newFigures() },
@@ -168,5 +172,7 @@ for (let round = 0; round < rounds; round++) {
 for (const { name, figures } of cases) {
   const wait =
     figures.waitMs.length === 0 ? '' : `${median(figures.waitMs).toFixed(0)} ms to a block`
-  write(`${name.padEnd(30)} ${median(figures.perSecond).toFixed(0).padStart(6)}/s  ${wait}`)
+  write(
+    `${name.padEnd(30)} ${median(figures.perSecond).toFixed(0).padStart(6)}/s  ${median(figures.cores).toFixed(2)} cores  ${wait}`,
+  )
 }
