@@ -147,7 +147,7 @@ async function connectAll(): Promise<readonly Direction[]> {
     for (const second of chains.slice(index + 1)) directions.push(...(await connect(first, second)))
   }
   if (values.hardhat === undefined) return directions
-  for (const chain of standard) directions.push(await connectHardhat(chain, values.hardhat))
+  for (const chain of chains) directions.push(await connectHardhat(chain, values.hardhat))
   return directions
 }
 

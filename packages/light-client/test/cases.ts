@@ -153,6 +153,20 @@ export function lightCases(suite: CryptoSuite): readonly LightCase[] {
   return [...honestCases(suite), ...dishonestCases(suite), ...receiptCases(suite)]
 }
 
+/** All sealers sign a run of headers, in which one of them is replaced. */
+export function largeCase(suite: CryptoSuite, sealers: number, headers: number): LightCase {
+  const maker = new Maker(suite)
+  const letters = 'abcdefghijklmnopqrstuvwxyz'.slice(0, sealers + 1)
+  const [start, later] = [maker.first(letters.slice(0, -1)), letters.slice(1)]
+  const run = maker.run(start, ...Array.from({ length: headers }, () => later))
+  return {
+    name: `${sealers} sealers`,
+    trusted: maker.trust(start),
+    updates: [maker.update(run, later)],
+    receipts: [],
+  }
+}
+
 function honestCases(suite: CryptoSuite): readonly LightCase[] {
   const maker = new Maker(suite)
   const start = maker.first('abcd')

@@ -4,8 +4,8 @@ pragma solidity >=0.4.25 <0.9.0;
 import "./NativeCrypto.sol";
 import "./Rlp.sol";
 
-/// Follows one group of a chain of FISCO BCOS 2.x, and verifies its receipts. To follow a chain with other cryptography
-/// than the own one, or with SM2, it needs the native contract 0x5006.
+/// Follows one group of a chain of FISCO BCOS 2.x, and verifies its receipts. The native contract 0x5006 computes the
+/// cryptography that the EVM lacks. Without it, SM2 and SM3 are computed in Solidity, which costs much more gas.
 ///
 /// Anyone can send headers. A header proves the blocks before it: honest sealers sign a block only when they have
 /// committed its parent. The reasons of failures are the codes of the package light-client.
@@ -32,12 +32,14 @@ contract LightClient {
     bool public isGuomi;
     /// Whether keccak256 in this contract is the hash of the followed chain. With SM3, it is not Keccak.
     bool private isOwnHash;
+    bool private hasNativeCrypto;
 
     /// `ids` are the sealers of the trusted block as in a header: for each, 0xb840 and 64 bytes.
     constructor(uint256 trustedHeight, bytes32 trustedHash, bytes memory ids, bool followsGuomi) public {
         require(ids.length >= SEALER_ITEM, "LIGHT_INVALID_TRUST");
         isGuomi = followsGuomi;
         isOwnHash = (Rlp.hash(ids, 0, 0) == EMPTY_HASH) != followsGuomi;
+        hasNativeCrypto = codeSizeOf(CRYPTO) > 0;
         height = trustedHeight;
         hash = trustedHash;
         remember(ids, 0, ids.length);
@@ -128,10 +130,22 @@ contract LightClient {
     {
         bytes32 r = Rlp.word(signatures, at);
         bytes32 s = Rlp.word(signatures, at + 32);
-        bool isValid = true;
-        if (isGuomi) (isValid, signer) = NativeCrypto(CRYPTO).sm2Verify(digest, publicKey, r, s);
-        else signer = ecrecover(digest, uint8(Rlp.integer(signatures, at + 64, 1)), r, s);
-        if (!isValid || signer != addressOf(publicKey, 0)) signer = address(0);
+        signer = addressOf(publicKey, 0);
+        bool isValid;
+        if (isGuomi) isValid = isSm2Signature(digest, publicKey, r, s);
+        else isValid = signer == ecrecover(digest, uint8(Rlp.integer(signatures, at + 64, 1)), r, s);
+        if (!isValid) signer = address(0);
+    }
+
+    function isSm2Signature(bytes32 digest, bytes memory key, bytes32 r, bytes32 s) private view returns (bool isValid) {
+        if (hasNativeCrypto) (isValid, ) = NativeCrypto(CRYPTO).sm2Verify(digest, key, r, s);
+        else isValid = Sm2.verify(digest, uint256(Rlp.word(key, 0)), uint256(Rlp.word(key, 32)), uint256(r), uint256(s));
+    }
+
+    function codeSizeOf(address target) private view returns (uint256 size) {
+        assembly {
+            size := extcodesize(target)
+        }
     }
 
     /// The address of the public key at `at`.
@@ -143,7 +157,8 @@ contract LightClient {
     function hashOf(bytes memory data, uint256 start, uint256 end) private view returns (bytes32) {
         if (isOwnHash) return Rlp.hash(data, start, end);
         bytes memory part = Rlp.slice(data, start, end - start);
-        return isGuomi ? NativeCrypto(CRYPTO).sm3(part) : NativeCrypto(CRYPTO).keccak256Hash(part);
+        if (!isGuomi) return NativeCrypto(CRYPTO).keccak256Hash(part);
+        return hasNativeCrypto ? NativeCrypto(CRYPTO).sm3(part) : Sm3.hash(part);
     }
 
     /// Each known sealer counts once, also when a dishonest header lists it several times.

@@ -149,8 +149,18 @@ contract Messenger {
     /// Proves earlier heads from a later one, so that a long backlog can be delivered in parts. `hashes` are those of the
     /// next messages or answers up to a proven head. Every `part`-th head is stored.
     function split(uint256 channel, bool isAnswers, bytes memory hashes, uint256 part) public {
-        if (isAnswers) splitInbox(channels[channel].answered, hashes, part);
-        else splitInbox(channels[channel].received, hashes, part);
+        splitInbox(inboxOf(channel, isAnswers), hashes, part);
+    }
+
+    /// Proves the head after `count` messages or answers. `hashes` lead from it to a proven head. Repeated calls divide a
+    /// backlog that is too long for one `split`.
+    function proveEarlier(uint256 channel, bool isAnswers, uint256 count, bytes32 head, bytes memory hashes) public {
+        Inbox storage inbox = inboxOf(channel, isAnswers);
+        bytes32 later = head;
+        for (uint256 at = 0; at < hashes.length; at += 32) later = sha256(abi.encodePacked(later, Rlp.word(hashes, at)));
+        uint256 end = count + hashes.length / 32;
+        require(end > count && inbox.proven[end] == later, "MESSENGER_NOT_PROVEN");
+        inbox.proven[count] = head;
     }
 
     /// Delivers the next messages up to a proven head. Each has its length in four bytes before it.
@@ -208,12 +218,16 @@ contract Messenger {
 
     /// How many of the next `limit` messages or answers can be delivered without a new proof.
     function provenNext(uint256 channel, bool isAnswers, uint256 limit) public view returns (uint256 count) {
-        Channel storage one = channels[channel];
-        uint256 first = isAnswers ? one.answered.count : one.received.count;
+        Inbox storage inbox = inboxOf(channel, isAnswers);
+        uint256 first = inbox.count;
         for (count = limit; count > 0; count--) {
-            bytes32 head = isAnswers ? one.answered.proven[first + count] : one.received.proven[first + count];
-            if (head != bytes32(0)) return count;
+            if (inbox.proven[first + count] != bytes32(0)) return count;
         }
+    }
+
+    /// The head of the messages or answers that have arrived.
+    function inboxHead(uint256 channel, bool isAnswers) public view returns (bytes32) {
+        return inboxOf(channel, isAnswers).head;
     }
 
     /// The blocks in which messages were sent, or received ones were answered.
@@ -231,6 +245,11 @@ contract Messenger {
     /// Whether the sender of a message has refused its answer.
     function isUnsettled(uint256 channel, uint256 sequence) public view returns (bool) {
         return unsettled[channel][sequence] != bytes32(0);
+    }
+
+    function inboxOf(uint256 channel, bool isAnswers) private view returns (Inbox storage) {
+        if (isAnswers) return channels[channel].answered;
+        return channels[channel].received;
     }
 
     function append(Outbox storage box, bytes memory content) private {

@@ -79,6 +79,29 @@ export const MESSENGER_ABI = [
   },
   {
     type: 'function',
+    name: 'proveEarlier',
+    stateMutability: 'nonpayable',
+    inputs: [
+      { name: 'channel', type: 'uint256' },
+      { name: 'isAnswers', type: 'bool' },
+      { name: 'count', type: 'uint256' },
+      { name: 'head', type: 'bytes32' },
+      { name: 'hashes', type: 'bytes' },
+    ],
+    outputs: [],
+  },
+  {
+    type: 'function',
+    name: 'inboxHead',
+    stateMutability: 'view',
+    inputs: [
+      { name: 'channel', type: 'uint256' },
+      { name: 'isAnswers', type: 'bool' },
+    ],
+    outputs: [{ name: '', type: 'bytes32' }],
+  },
+  {
+    type: 'function',
     name: 'deliver',
     stateMutability: 'nonpayable',
     inputs: [

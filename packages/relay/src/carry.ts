@@ -4,10 +4,10 @@
  * @module
  */
 import { bytesToBigInt, concatBytes } from '@bcos-ts/common'
-import { sha256 } from '@bcos-ts/crypto'
-import type { ContentRange, HeadsPlace } from './chain-port.ts'
+import { divideCalls, hashesOf } from './backlog.ts'
+import type { ContentRange, HeadsPlace, ProvenReceipt } from './chain-port.ts'
 import { integerBytes } from './encode.ts'
-import { followCalls, verifiedHeight } from './follow.ts'
+import { followCalls, limitsOf, verifiedHeight } from './follow.ts'
 import type { ContractCall, Limits } from './target-port.ts'
 import type { Way } from './ways.ts'
 
@@ -36,56 +36,84 @@ export async function carry(way: Way): Promise<Carried> {
     { isAnswers: true, first: here.answered, count: there.received - here.answered },
   ].filter(({ count }) => count > 0)
   if (waiting.length === 0) return { messages: 0, answers: 0, refusals: [] }
-  const heads = await headsFor(way, waiting, there.changedAt)
-  const plans = await Promise.all(waiting.map((range) => planPart(way, range, heads)))
-  const proof = plans.some(({ needsProof }) => needsProof) ? await proofCalls(way, heads) : []
+  const ranges = await Promise.all(waiting.map((range) => provenPart(way, range)))
+  const unproven = waiting.filter((_, index) => ranges[index]?.count === 0)
+  const heads = unproven.length > 0 ? await headsFor(way, unproven, there.changedAt) : undefined
+  const proof = heads === undefined ? [] : await proofCalls(way, heads)
   if (proof === undefined) return { messages: 0, answers: 0, refusals: [] }
-  const refusals = await target.port.run([...proof, ...plans.flatMap(({ calls }) => calls)])
+  const plans = await Promise.all(ranges.map((range) => planPart(way, upTo(heads, range))))
+  const refusals = await runPlans(way, proof, plans)
   const carried = (isAnswers: boolean): number =>
     plans.reduce((sum, plan) => sum + (plan.isAnswers === isAnswers ? plan.count : 0), 0)
   return { messages: carried(false), answers: carried(true), refusals }
 }
 
-/** The latest heads, or earlier ones when they cover too much. */
+/** The start of a range that needs no new proof. */
+async function provenPart({ target }: Way, range: ContentRange): Promise<ContentRange> {
+  const { messenger, limits } = target.port
+  const within = async (limit: number): Promise<number> => {
+    const most = Math.min(limit, range.count)
+    return Number((await messenger.call('provenNext', target.channel, range.isAnswers, most))[0])
+  }
+  const near = await within(limits.part)
+  const isAll = near > 0 || range.count <= limits.part
+  return { ...range, count: isAll ? near : await within(limits.backlog) }
+}
+
+/** Extends an empty range to the heads. */
+function upTo(heads: HeadsPlace | undefined, range: ContentRange): ContentRange {
+  if (heads === undefined || range.count > 0) return range
+  return { ...range, count: (range.isAnswers ? heads.answered : heads.sent) - range.first }
+}
+
+interface ProvableHeads extends HeadsPlace {
+  readonly receipt: ProvenReceipt
+}
+
+/** The latest heads, or earlier ones when they cover too much. Heads in a long receipt are published again in a short one. */
 async function headsFor(
-  { source, target }: Way,
+  way: Way,
   waiting: readonly ContentRange[],
   latest: number,
-): Promise<HeadsPlace> {
-  const { backlog, receiptBytes } = target.port.limits
+): Promise<ProvableHeads> {
+  const { source } = way
+  const { backlog, receiptBytes } = await limitsOf(way)
   const long = waiting.filter(({ count }) => count > backlog)
   const blocks = await Promise.all(
     long.map(({ isAnswers, first }) =>
       source.port.blocksOf(source.channel, { isAnswers, first: first + backlog - 1, count: 1 }),
     ),
   )
-  const heads = await source.port.headsIn(Math.min(latest, ...blocks.flat()), source.channel)
-  if (heads.block === latest) return heads
-  // Only the latest heads can be published again in a short receipt.
-  const [, , receipt] = await source.port.provenReceipt(heads.transactionHash)
-  return receipt.length > receiptBytes ? source.port.headsIn(latest, source.channel) : heads
+  const headsIn = async (block: number, hash?: string): Promise<ProvableHeads> => {
+    const heads = await source.port.headsIn(block, source.channel, hash)
+    return { ...heads, receipt: await source.port.provenReceipt(heads.transactionHash) }
+  }
+  for (const block of new Set([Math.min(latest, ...blocks.flat()), latest])) {
+    const heads = await headsIn(block)
+    if (heads.receipt[2].length <= receiptBytes) return heads
+  }
+  const { receipt } = await source.port.messenger.send('publish', source.channel)
+  return headsIn(receipt.blockNumber, receipt.transactionHash)
 }
 
 interface Plan {
   readonly isAnswers: boolean
   readonly count: number
+  /** These calls divide a long backlog before the others can run. */
+  readonly dividers: readonly ContractCall[]
   readonly calls: readonly ContractCall[]
-  readonly needsProof: boolean
 }
 
-async function planPart(
-  { source, target }: Way,
-  { isAnswers, first }: ContentRange,
-  heads: HeadsPlace,
-): Promise<Plan> {
-  const total = (isAnswers ? heads.answered : heads.sent) - first
-  if (total <= 0) return { isAnswers, count: 0, calls: [], needsProof: false }
+/** Plans the delivery of the start of a range, whose end has a proven head. */
+async function planPart({ source, target }: Way, range: ContentRange): Promise<Plan> {
+  const { isAnswers } = range
+  if (range.count <= 0) return { isAnswers, count: 0, dividers: [], calls: [] }
   const { port, channel } = target
-  const [proven] = await port.messenger.call('provenNext', channel, isAnswers, port.limits.part)
-  const count = proven > 0n ? Number(proven) : total
-  const contents = await source.port.contents(source.channel, { isAnswers, first, count })
+  const all = await source.port.contents(source.channel, range)
+  const dividers = await divideCalls(target, range, all)
+  const contents = dividers.length > 0 ? all.slice(0, port.limits.backlog) : all
   const part = contents.slice(0, partOf(contents, isAnswers, port.limits))
-  const isSplit = part.length < count
+  const isSplit = part.length < contents.length
   const own = isAnswers ? 'acknowledge' : 'deliver'
   return {
     isAnswers,
@@ -100,12 +128,24 @@ async function planPart(
         concatBytes(...part.flatMap((one) => [integerBytes(one.length, 4), one])),
       ),
     ],
-    needsProof: proven === 0n,
+    dividers,
   }
 }
 
-function hashesOf(contents: readonly Uint8Array[]): Uint8Array {
-  return concatBytes(...contents.map(sha256))
+/** Returns the refusals of the first transaction that has some. */
+async function runPlans(
+  { target }: Way,
+  proof: readonly ContractCall[],
+  plans: readonly Plan[],
+): Promise<readonly string[]> {
+  const dividers = plans.flatMap((plan) => plan.dividers.map((call) => [call]))
+  const deliveries = plans.flatMap(({ calls }) => calls)
+  if (dividers.length === 0) return target.port.run([...proof, ...deliveries])
+  for (const calls of [proof, ...dividers]) {
+    const refusals = await target.port.run(calls)
+    if (refusals.length > 0) return refusals
+  }
+  return target.port.run(deliveries)
 }
 
 /** How many fit into one transaction. At least one always does. */
@@ -123,7 +163,7 @@ function partOf(contents: readonly Uint8Array[], isAnswers: boolean, limits: Lim
 /** Proves the heads; `undefined` when this needs another round. */
 async function proofCalls(
   way: Way,
-  heads: HeadsPlace,
+  heads: ProvableHeads,
 ): Promise<readonly ContractCall[] | undefined> {
   const { source, target } = way
   let height = await verifiedHeight(way)
@@ -131,17 +171,13 @@ async function proofCalls(
     await source.port.makeBlock()
   }
   // After a long pause, the headers need several transactions.
-  while (heads.block - height >= target.port.limits.headers) {
+  const { headers } = await limitsOf(way)
+  while (heads.block - height >= headers) {
     await target.port.run(await followCalls(way, height, heads.block))
     const reached = await verifiedHeight(way)
     if (reached === height) return undefined
     height = reached
   }
   const updates = height < heads.block ? await followCalls(way, height, heads.block) : []
-  const receipt = await source.port.provenReceipt(heads.transactionHash)
-  if (receipt[2].length > target.port.limits.receiptBytes) {
-    await source.port.messenger.send('publish', source.channel)
-    return undefined
-  }
-  return [...updates, target.port.messengerCall('prove', target.channel, ...receipt)]
+  return [...updates, target.port.messengerCall('prove', target.channel, ...heads.receipt)]
 }

@@ -34,6 +34,9 @@ export interface HeadsPlace {
   readonly transactionHash: string
 }
 
+/** Arguments of `isReceipt`: block, position, receipt, proof. */
+export type ProvenReceipt = readonly [number, number, Uint8Array, Uint8Array]
+
 export interface ContentRange {
   readonly isAnswers: boolean
   readonly first: number
@@ -117,12 +120,12 @@ export class ChainPort extends TargetPort {
     })
   }
 
-  /** Throws `RELAY_MISSING_EVENT`. */
-  async headsIn(block: number, channel: number): Promise<HeadsPlace> {
+  /** The last heads of a block, or of one of its transactions. Throws `RELAY_MISSING_EVENT`. */
+  async headsIn(block: number, channel: number, hash?: string): Promise<HeadsPlace> {
     const { receipts } = await this.client.getBatchReceiptsByBlockNumberAndRange(block)
     for (const { logs, transactionHash } of receipts.toReversed()) {
       const log = logs.findLast((one) => this.#isOurs(one, HEADS, channel))
-      if (log === undefined) continue
+      if (log === undefined || (hash !== undefined && hash !== transactionHash)) continue
       const numberAt = (word: number): number =>
         Number(bytesToBigInt(log.data.subarray(WORD * word, WORD * (word + 1))))
       return { sent: numberAt(0), answered: numberAt(2), block, transactionHash }
@@ -130,8 +133,7 @@ export class ChainPort extends TargetPort {
     throw new MissingEventError(this.name, `${channel}, block ${block}`)
   }
 
-  /** Arguments of `isReceipt`: block, position, receipt, proof. */
-  async provenReceipt(hash: string): Promise<readonly [number, number, Uint8Array, Uint8Array]> {
+  async provenReceipt(hash: string): Promise<ProvenReceipt> {
     const [found, { supportedVersion }] = await Promise.all([
       this.client.getTransactionReceiptByHashWithProof(hash),
       this.client.node.getClientVersion(),

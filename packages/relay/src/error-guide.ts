@@ -15,7 +15,7 @@ const GUIDE = {
   },
   RELAY_NOT_VERIFIABLE: {
     cause:
-      'The sending chain uses SM2 and SM3. The contracts verify them with the native contract 0x5006, which Ethereum chains do not have.',
+      'The sending chain uses national cryptography and has more than 13 sealers. Their signatures need more gas than an Ethereum transaction has.',
     evidence:
       'Thrown by `bcos-ts relay connect-ethereum` before anything is deployed, with both chains.',
     remedy:

@@ -55,7 +55,7 @@ export class NotVerifiableError extends RelayError<
   constructor(source: string, target: string) {
     super(
       'RELAY_NOT_VERIFIABLE',
-      `the Ethereum chain ${target} cannot verify the national cryptography of ${source}`,
+      `the Ethereum chain ${target} cannot verify the SM2 signatures of all sealers of ${source} in one transaction`,
       { details: { source, target } },
     )
   }

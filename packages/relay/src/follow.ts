@@ -1,9 +1,13 @@
 import type { SignedHeader } from '@bcos-ts/light-client'
 import { encodeHeaders, encodeSigners } from './encode.ts'
-import type { ContractCall } from './target-port.ts'
+import type { ContractCall, Limits } from './target-port.ts'
 import type { Way } from './ways.ts'
 
 const REQUESTS_MAX = 20
+
+export async function limitsOf({ source, target }: Way): Promise<Limits> {
+  return target.port.limitsFor(await source.port.client.suite())
+}
 
 /** The newest block of the source that the target has verified. */
 export async function verifiedHeight({ target, client }: Way): Promise<number> {
@@ -22,7 +26,7 @@ export async function followCalls(
 ): Promise<readonly ContractCall[]> {
   const suite = await source.port.client.suite()
   const headers: SignedHeader[] = []
-  const count = Math.min(block + 1 - height, target.port.limits.headers)
+  const count = Math.min(block + 1 - height, target.port.limitsFor(suite).headers)
   for (let at = 0; at < count; at += REQUESTS_MAX) {
     const numbers = Array.from(
       { length: Math.min(REQUESTS_MAX, count - at) },

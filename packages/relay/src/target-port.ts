@@ -53,6 +53,11 @@ export abstract class TargetPort {
   /** The block in which a message was handled, and its answer. Throws `RELAY_MISSING_EVENT`. */
   abstract answerTo(channel: number, sequence: number): Promise<readonly [number, Uint8Array]>
 
+  /** The limits for a source with this cryptography. */
+  limitsFor(_suite: CryptoSuite): Limits {
+    return this.limits
+  }
+
   async progress(channel: number): Promise<Progress> {
     const numbers = await this.messenger.call('progressOf', channel)
     const [sent = 0, received = 0, answered = 0, changedAt = 0] = numbers.map(Number)

@@ -6,8 +6,14 @@ import { type BlockHeader, decodeHeader, decodeList } from '@bcos-ts/protocol'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import { accountOf, Client, Contract, httpTransport } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type LightCase, lightCases, randomCases } from '../../light-client/test/cases.ts'
+import {
+  largeCase,
+  type LightCase,
+  lightCases,
+  randomCases,
+} from '../../light-client/test/cases.ts'
 import vectors from '../../light-client/vectors/light-client.json' with { type: 'json' }
+import { NATIONAL_LIMITS } from '../src/ethereum/ethereum-port.ts'
 import {
   compiledContract,
   contractSources,
@@ -74,6 +80,15 @@ describe.each(COMPILERS)(
       await check(one, standardSuite, contract)
     })
 
+    it('follows a chain with national cryptography', async () => {
+      const one = largeCase(guomiSuite, 2, 1)
+      await check(
+        one,
+        guomiSuite,
+        await new OtherChain().deploy(compiled, trustOf(one, guomiSuite)),
+      )
+    }, 200_000)
+
     // encodeSigners drops repeated signers, but a dishonest relay does not use it.
     it('counts a sealer once that signs at several places of its own list', async () => {
       const one = vectors.find(({ name }) => name === 'a sealer lists itself several times')!
@@ -99,6 +114,12 @@ it.each(named(randomCases(standardSuite)))('the contract LightClient: %s', async
     await new OtherChain().deploy(compiled, trustOf(one, standardSuite)),
   )
 })
+
+it('one Ethereum transaction verifies the largest update of a national chain', async () => {
+  const one = largeCase(guomiSuite, NATIONAL_LIMITS.sealers, NATIONAL_LIMITS.headers)
+  const compiled = await compiledContract('LightClient')
+  await check(one, guomiSuite, await new OtherChain().deploy(compiled, trustOf(one, guomiSuite)))
+}, 300_000)
 
 describe.each([
   ['standard', 'standard'],

@@ -13,7 +13,8 @@ import { createEVM, type EVM } from '@ethereumjs/evm'
 import { createAddressFromString } from '@ethereumjs/util'
 
 const CALLER = createAddressFromString(`0x${'ca'.repeat(20)}`)
-const GAS = 30_000_000n
+/** What the limit of a transaction leaves after its data. */
+const GAS = 16_000_000n
 
 interface Compiled {
   readonly abi: readonly AbiItem[]

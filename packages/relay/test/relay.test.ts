@@ -1,7 +1,8 @@
 import { readdir } from 'node:fs/promises'
-import { signatureOf } from '@bcos-ts/protocol/abi'
+import { type AbiValue, signatureOf } from '@bcos-ts/protocol/abi'
 import { REMOTE_ACCOUNT_ABI } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { hashesOf } from '../src/backlog.ts'
 import { carry } from '../src/carry.ts'
 import { ChainPort } from '../src/chain-port.ts'
 import {
@@ -62,12 +63,33 @@ describe('messages between two chains', () => {
   it('arrive from a long backlog whose receipts are too long', async () => {
     const [one, other] = setting.chains
     const target = new ChainPort(other)
-    Object.assign(target.limits, { backlog: 2, receiptBytes: 1500 })
+    Object.assign(target.limits, { backlog: 2, part: 2, receiptBytes: 1500 })
     const way = (await findWays([new ChainPort(one), target])).at(-1)!
     await one.recorder.send('send', 5)
-    // The first round publishes the heads.
-    await carry(way)
-    expect(await carry(way)).toMatchObject({ messages: 5, refusals: [] })
+    for (const messages of [2, 2, 1])
+      expect(await carry(way)).toMatchObject({ messages, refusals: [] })
+  }, 200_000)
+
+  it('cannot be forged with an earlier head', async () => {
+    const [one, other] = setting.chains
+    const [source, target] = [new ChainPort(one), new ChainPort(other)]
+    Object.assign(target.limits, { part: 1 })
+    await one.recorder.send('send', 2)
+    await carry((await findWays([source, target])).at(-1)!)
+    const { received: first } = await target.progress(0)
+    const [head] = await target.messenger.call('inboxHead', 0, false)
+    const hashes = hashesOf(await source.contents(0, { isAnswers: false, first, count: 1 }))
+    const refusalOf = (...args: readonly AbiValue[]) =>
+      target.refusalOf(target.messengerCall('proveEarlier', 0, ...args))
+    expect(await refusalOf(false, first, head, hashes)).toBeUndefined()
+    for (const forged of [
+      [true, first, head, hashes],
+      [false, first + 1, head, hashes],
+      [false, first, hashes, hashes],
+      [false, first, head, head],
+      [false, first + 5, new Uint8Array(32), '0x'],
+    ])
+      expect(await refusalOf(...forged)).toBe('MESSENGER_NOT_PROVEN')
   }, 200_000)
 
   it('arrive after somebody has opened a channel without a light client', async () => {

@@ -2,12 +2,12 @@ import { concatBytes, systemTimers, type Timers } from '@bcos-ts/common'
 import { signerOf, standardSuite } from '@bcos-ts/crypto'
 import { startDevNode } from '@bcos-ts/node'
 import { Client, generateAccount, httpTransport } from '@bcos-ts/sdk'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { carry } from '../src/carry.ts'
 import { ChainPort } from '../src/chain-port.ts'
 import { integerBytes } from '../src/encode.ts'
 import { EthereumNode } from '../src/ethereum/ethereum-node.ts'
-import { EthereumPort } from '../src/ethereum/ethereum-port.ts'
+import { EthereumPort, NATIONAL_LIMITS } from '../src/ethereum/ethereum-port.ts'
 import { type ChainToConnect, connectToEthereum, explainMessage } from '../src/index.ts'
 import { findWays } from '../src/ways.ts'
 import { recordersToEthereum } from './ethereum-recorder.ts'
@@ -23,30 +23,45 @@ async function bank(isGuomi = false): Promise<ChainToConnect> {
   return { name: 'bank', client, account: generateAccount(await client.suite()) }
 }
 
-it('messages of a 2.x chain arrive on an Ethereum chain, once', async () => {
-  const [source, target] = await connectToEthereum(await bank(), await ethereum())
-  const [sender, receiver] = await recordersToEthereum(source, target)
-  const explain = async () =>
-    (await explainMessage([source], { chain: 'bank', channel: 0, sequence: 2 }, [target])).join(' ')
-  await sender.send('send', 3)
-  expect(await explain()).toMatch(/2 messages before it/)
+it.each(['standard', 'guomi'])(
+  'messages of a %s chain arrive on an Ethereum chain, once',
+  async (suite) => {
+    const [source, target] = await connectToEthereum(
+      await bank(suite === 'guomi'),
+      await ethereum(),
+    )
+    const [sender, receiver] = await recordersToEthereum(source, target)
+    const explain = async () =>
+      (await explainMessage([source], { chain: 'bank', channel: 0, sequence: 2 }, [target])).join(
+        ' ',
+      )
+    await sender.send('send', 3)
+    expect(await explain()).toMatch(/2 messages before it/)
 
-  const [here, there] = [new ChainPort(source), new EthereumPort(target)]
-  const ways = await findWays([here, there])
-  expect(ways).toHaveLength(1)
-  expect(await carry(ways[0]!)).toEqual({ messages: 3, answers: 0, refusals: [] })
-  expect(await explain()).toMatch(/has handled it.*No answer returns/)
+    const [here, there] = [new ChainPort(source), new EthereumPort(target)]
+    const ways = await findWays([here, there])
+    expect(ways).toHaveLength(1)
+    expect(await carry(ways[0]!)).toEqual({ messages: 3, answers: 0, refusals: [] })
+    expect(await explain()).toMatch(/has handled it.*No answer returns/)
 
-  const contents = await here.contents(0, { isAnswers: false, first: 0, count: 3 })
-  const again = concatBytes(...contents.flatMap((one) => [integerBytes(one.length, 4), one]))
-  expect(await there.run([there.messengerCall('deliver', 0, again)])).toEqual([
-    'MESSENGER_NOT_PROVEN',
-  ])
-  expect(await receiver.call('received')).toEqual([3n])
-}, 300_000)
+    const contents = await here.contents(0, { isAnswers: false, first: 0, count: 3 })
+    const again = concatBytes(...contents.flatMap((one) => [integerBytes(one.length, 4), one]))
+    expect(await there.run([there.messengerCall('deliver', 0, again)])).toEqual([
+      'MESSENGER_NOT_PROVEN',
+    ])
+    expect(await receiver.call('received')).toEqual([3n])
+  },
+  300_000,
+)
 
-it('a chain with national cryptography is refused before anything is deployed', async () => {
+it('a national chain with too many sealers is refused before anything is deployed', async () => {
   const source = await bank(true)
+  const header = await source.client.getBlockHeaderByNumber(0)
+  const sealerList = Array.from(
+    { length: NATIONAL_LIMITS.sealers + 1 },
+    () => header.sealerList[0]!,
+  )
+  vi.spyOn(source.client, 'getBlockHeaderByNumber').mockResolvedValue({ ...header, sealerList })
   await expect(connectToEthereum(source, await ethereum())).rejects.toMatchObject({
     code: 'RELAY_NOT_VERIFIABLE',
   })

@@ -10,18 +10,22 @@ import { compiledContract } from '../contract-sources.ts'
 import { NotVerifiableError } from '../errors.ts'
 import { NO_CLIENT } from '../ways.ts'
 import { type EthereumAccess, EthereumNode } from './ethereum-node.ts'
-import { type EthereumChain, EthereumPort } from './ethereum-port.ts'
+import { type EthereumChain, EthereumPort, NATIONAL_LIMITS } from './ethereum-port.ts'
 
 /**
  * Opens a channel on which a 2.x chain sends to an Ethereum chain. Nothing returns on it, not even answers: no contract
- * verifies the Ethereum chain. Throws `RELAY_NOT_VERIFIABLE` for a chain with national cryptography.
+ * verifies the Ethereum chain. Throws `RELAY_NOT_VERIFIABLE` for a chain with national cryptography and too many sealers.
  */
 export async function connectToEthereum(
   source: ChainToConnect,
   target: EthereumAccess & { readonly messenger?: Address | undefined },
 ): Promise<readonly [ConnectedChain, EthereumChain & { readonly channel: number }]> {
   const suite = await source.client.suite()
-  if (suite.name !== 'standard') throw new NotVerifiableError(source.name, target.name)
+  const { sealerList } = await source.client.getBlockHeaderByNumber(
+    await source.client.getBlockNumber(),
+  )
+  if (suite.name === 'guomi' && sealerList.length > NATIONAL_LIMITS.sealers)
+    throw new NotVerifiableError(source.name, target.name)
   const node = new EthereumNode(target)
   const messenger = target.messenger ?? (await node.deploy(await compiledContract('Messenger')))
   const port = new EthereumPort({ ...target, messenger })

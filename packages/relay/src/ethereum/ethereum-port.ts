@@ -17,6 +17,9 @@ export interface EthereumChain extends EthereumAccess {
 /** Nodes put the reason of a contract into a sentence of their own. */
 const REASON = /\b(?:LIGHT|MESSENGER|RLP)_[A-Z_]+/
 
+/** SM2 and SM3 are computed in Solidity. One transaction must verify the headers of an update and all signatures of the last. */
+export const NATIONAL_LIMITS = { sealers: 13, headers: 4, receiptBytes: 4000 } as const
+
 /** A chain that only receives. */
 export class EthereumPort extends TargetPort {
   readonly name: string
@@ -40,6 +43,10 @@ export class EthereumPort extends TargetPort {
       chain.messenger.replace(/^0x/, '').toLowerCase(),
       MESSENGER_ABI,
     )
+  }
+
+  override limitsFor({ name }: CryptoSuite): Limits {
+    return name === 'guomi' ? { ...this.limits, ...NATIONAL_LIMITS } : this.limits
   }
 
   lightClient(address: Address): Reader<typeof LIGHT_CLIENT_ABI> {
