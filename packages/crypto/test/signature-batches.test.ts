@@ -142,7 +142,7 @@ describe('threads', () => {
     expect(batches.threads).toBe(2)
   })
 
-  it('take more than they hold, and batches that come while they work', async () => {
+  it('take a long batch, and batches that come while they work', async () => {
     const suite = native.standard
     const batches = await threaded(suite)
     const part = batchOf(suite, 100)
@@ -168,12 +168,8 @@ describe('threads', () => {
 
   it('may die at work: this one takes over', async () => {
     const dying = `
-      import { parentPort, workerData } from 'node:worker_threads'
-      const words = new Int32Array(workerData.memory)
-      parentPort.on('message', () => {
-        Atomics.store(words, 3 + workerData.owner, workerData.owner)
-        process.exit(1)
-      })
+      import { parentPort } from 'node:worker_threads'
+      parentPort.on('message', () => process.exit(1))
       parentPort.postMessage('ready')`
     const suite = native.standard
     const batches = await threaded(suite, {

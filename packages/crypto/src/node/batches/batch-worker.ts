@@ -1,35 +1,25 @@
 /**
- * A thread of `createSignatureBatches`. Messages only start and end work; all data are in shared memory.
+ * A thread of `createSignatureBatches`. It answers parts in the order of their arrival.
  * @module
  */
 import { parentPort, workerData } from 'node:worker_threads'
 import type { SuiteName } from '../../suite.ts'
 import { createNodeSuites } from '../node-suites.ts'
-import { SharedBatch } from './shared-batch.ts'
+import { computePart, type Part, type PartResult } from './part.ts'
 
-/** Initial data of a thread. */
-export interface BatchWorkerData {
-  readonly suite: SuiteName
-  readonly memory: SharedArrayBuffer
-  /** 1 or more. */
-  readonly owner: number
-}
+export type ToBatchWorker = Part | 'end'
+export type FromBatchWorker = PartResult | 'ready'
 
-export type ToBatchWorker = 'go' | 'end'
+const name: SuiteName = workerData
+const suite = (await createNodeSuites())[name]
 
-const { suite, memory, owner }: BatchWorkerData = workerData
-const suites = await createNodeSuites()
-const batch = new SharedBatch(suites[suite], memory)
-
-/** Messages of this thread to its parent. */
-function tell(word: 'ready' | 'done'): void {
+function send(message: FromBatchWorker): void {
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread is no window
-  parentPort?.postMessage(word)
+  parentPort?.postMessage(message)
 }
 
-parentPort?.on('message', (word: ToBatchWorker) => {
-  if (word === 'end') return parentPort?.close()
-  batch.work(owner)
-  tell('done')
+parentPort?.on('message', (message: ToBatchWorker) => {
+  if (message === 'end') parentPort?.close()
+  else send(computePart(message, suite))
 })
-tell('ready')
+send('ready')

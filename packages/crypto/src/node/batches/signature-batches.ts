@@ -1,14 +1,14 @@
 import { availableParallelism } from 'node:os'
+import { concatBytes } from '@bcos-ts/common'
 import {
   assertBatch,
-  roomForSigners,
   type SignatureBatch,
   type SignedBatch,
   type Signers,
 } from '../../signature-batch.ts'
 import { inlineSignatureBatches, type SignatureBatches } from '../../signature-batches.ts'
 import type { BatchSuite } from '../../suite.ts'
-import { SharedBatch } from './shared-batch.ts'
+import { computePart, type Part, type PartResult, partsOf } from './part.ts'
 import { type Question, Sharing } from './sharing.ts'
 import { Thread } from './thread.ts'
 
@@ -40,44 +40,20 @@ export function createSignatureBatches(
   return new ThreadedBatches(suite, { ...options, threads })
 }
 
-/** A waiting or partly computed batch. */
-interface Job {
-  readonly batch: SignatureBatch | SignedBatch
-  /** Copies results from the shared memory: those from position `at` go to position `to`. */
-  readonly take: (at: number, count: number, to: number) => void
-  readonly resolve: () => void
-  taken: number
-}
-
-/** Part of a job in the shared memory. */
-interface Piece {
-  readonly job: Job
-  readonly at: number
-  readonly from: number
-  readonly count: number
-}
-
 class ThreadedBatches implements SignatureBatches {
   readonly #suite: BatchSuite
-  readonly #shared: SharedBatch
   readonly #threads: readonly Thread[]
   readonly #sharing: Sharing
   readonly #nowMs: () => number
-  /** There is one shared memory. Jobs that arrive while threads work are collected and sent together. */
-  readonly #jobs: Job[] = []
-  #work: Promise<void> | undefined
 
   constructor(suite: BatchSuite, options: SignatureBatchesOptions & { readonly threads: number }) {
     this.#suite = suite
-    this.#shared = new SharedBatch(suite)
     this.#nowMs = options.nowMs ?? (() => performance.now())
     this.#sharing = new Sharing(this.#nowMs)
     const file = options.workerFile ?? new URL('batch-worker.js', import.meta.url)
-    const { memory } = this.#shared
-    const data = { suite: suite.name, memory }
     this.#threads = Array.from(
       { length: options.threads },
-      (_, i) => new Thread(file, { ...data, owner: i + 1 }),
+      (_, i) => new Thread(file, suite.name, i + 1),
     )
   }
 
@@ -89,21 +65,21 @@ class ThreadedBatches implements SignatureBatches {
     return this.#sharing.isOn && this.threads > 0
   }
 
-  async recover(batch: SignatureBatch): Promise<Signers> {
+  async recover({ count, digests, signatures }: SignatureBatch): Promise<Signers> {
+    // With keys, the batch would be verified.
+    const batch = { count, digests, signatures }
     if (!this.#isShared(batch)) return this.recoverInline(batch)
-    const into = roomForSigners(batch.count)
-    await this.#share(copyOf(batch), (at, count, to) =>
-      this.#shared.copySigners(at, count, { into, to }),
-    )
-    return into
+    const results = await this.#share(batch)
+    return {
+      publicKeys: joined(results, 'publicKeys'),
+      addresses: joined(results, 'addresses'),
+      valid: joined(results, 'valid'),
+    }
   }
 
   async verify(batch: SignedBatch): Promise<Uint8Array> {
     if (!this.#isShared(batch)) return this.verifyInline(batch)
-    const into = new Uint8Array(batch.count)
-    const copy = { ...copyOf(batch), publicKeys: batch.publicKeys.slice() }
-    await this.#share(copy, (at, count, to) => this.#shared.copyValid(at, count, { into, to }))
-    return into
+    return joined(await this.#share(batch), 'valid')
   }
 
   recoverInline(batch: SignatureBatch): Signers {
@@ -116,7 +92,6 @@ class ThreadedBatches implements SignatureBatches {
 
   async close(): Promise<void> {
     await Promise.all(this.#threads.map(async (thread) => thread.stop()))
-    await this.#work
   }
 
   #isShared(batch: SignatureBatch | SignedBatch): boolean {
@@ -137,49 +112,21 @@ class ThreadedBatches implements SignatureBatches {
     return result
   }
 
-  #share(batch: Job['batch'], take: Job['take']): Promise<void> {
-    return new Promise((resolve) => {
-      this.#jobs.push({ batch, take, resolve, taken: 0 })
-      this.#work ??= this.#workOff().finally(() => {
-        this.#work = undefined
-      })
-    })
+  #share(batch: Part): Promise<readonly PartResult[]> {
+    return Promise.all(partsOf(batch, this.threads, this.#suite).map((part) => this.#compute(part)))
   }
 
-  /** Fills and computes the shared memory until no job is left. */
-  async #workOff(): Promise<void> {
-    while (this.#jobs.length > 0) {
-      const pieces = this.#fill()
-      const count = pieces.reduce((sum, piece) => sum + piece.count, 0)
-      await Promise.all(this.#threads.map(async (thread) => thread.work()))
-      this.#shared.finish()
-      const question = pieces[0] === undefined ? 'recover' : questionOf(pieces[0].job.batch)
-      // Invalid signatures take longer. That does not mean that the cores are busy.
-      if (question === 'recover' || this.#shared.areAllGood) {
-        this.#sharing.noteShared(question, count, this.#shared.spentMs)
-      }
-      for (const { job, at, from, count: ofPiece } of pieces) {
-        job.take(at, ofPiece, from)
-        if (from + ofPiece === job.batch.count) job.resolve()
-      }
-    }
-  }
-
-  /** The next jobs of one kind that fit into the memory. */
-  #fill(): readonly Piece[] {
-    const isVerify = 'publicKeys' in (this.#jobs[0]?.batch ?? {})
-    this.#shared.begin(isVerify)
-    const pieces: Piece[] = []
-    for (let job = this.#jobs[0]; job !== undefined; job = this.#jobs[0]) {
-      if ('publicKeys' in job.batch !== isVerify || this.#shared.room === 0) break
-      const from = job.taken
-      const count = Math.min(job.batch.count - from, this.#shared.room)
-      pieces.push({ job, at: this.#shared.add(job.batch, from, count), from, count })
-      job.taken += count
-      if (job.taken === job.batch.count) this.#jobs.shift()
-    }
-    this.#shared.open()
-    return pieces
+  async #compute(part: Part): Promise<PartResult> {
+    const ready = this.#threads.filter(({ isReady }) => isReady)
+    const result = await ready.toSorted((a, b) => a.load - b.load)[0]?.compute(part)
+    if (result === undefined) return computePart(part, this.#suite)
+    const question = questionOf(part)
+    // Invalid signatures take longer. That does not mean that the cores are busy.
+    const isTypical = question === 'recover' || !result.valid.includes(0)
+    // Parts that were queued before a pause must not extend it.
+    if (isTypical && this.#sharing.isOn)
+      this.#sharing.noteShared(question, part.count, result.spentMs)
+    return result
   }
 }
 
@@ -187,7 +134,7 @@ function questionOf(batch: SignatureBatch | SignedBatch): Question {
   return 'publicKeys' in batch ? 'verify' : 'recover'
 }
 
-/** Copies the buffers, because the caller may reuse them before the batch is computed. */
-function copyOf({ count, digests, signatures }: SignatureBatch): SignatureBatch {
-  return { count, digests: digests.slice(), signatures: signatures.slice() }
+function joined(results: readonly PartResult[], field: keyof Signers): Uint8Array {
+  const [first = new Uint8Array(), ...others] = results.map((one) => one[field] ?? new Uint8Array())
+  return others.length === 0 ? first : concatBytes(first, ...others)
 }
