@@ -40,6 +40,7 @@ export class Sealer {
   readonly #needs: SealingNeeds
   readonly #options: PbftOptions
   #size: BlockSize
+  #isAfterFullBlock = false
 
   constructor(needs: SealingNeeds, options: PbftOptions, txCountLimit: number) {
     this.#needs = needs
@@ -52,6 +53,7 @@ export class Sealer {
   }
 
   onCommit(txCount: number): void {
+    this.#isAfterFullBlock = txCount >= nextBlockSize(this.#size)
     if (this.#options.isBlockSizeDynamic) this.#size = afterCommit(this.#size, txCount)
   }
 
@@ -89,6 +91,7 @@ export class Sealer {
       lastConsensusMs: state.lastConsensusMs,
       view: state.view,
       pending,
+      isAfterFullBlock: this.#isAfterFullBlock && !isCommitteeNew,
       // New members that have not processed the last block yet would miss an immediate proposal.
       limit: isCommitteeNew ? Infinity : nextBlockSize(this.#size),
       minBlockGenerationMs: Math.min(this.#options.minBlockGenerationMs, EMPTY_BLOCK_INTERVAL_MS),

@@ -20,6 +20,8 @@ export interface SealingView {
   readonly limit: number
   /** `min_block_generation_time`: time after which a partly filled block is closed. */
   readonly minBlockGenerationMs: number
+  /** Whether the last block was full. */
+  readonly isAfterFullBlock?: boolean
 }
 
 export type SealingDecision =
@@ -27,7 +29,8 @@ export type SealingDecision =
   | { readonly type: 'wait'; readonly untilMs: number }
 
 /**
- * Closes a full block immediately, a partly filled one after the minimum time, and an empty one after a second.
+ * Closes a full block immediately, a partly filled one after the minimum time, and an empty one after a second. After a
+ * full block, half the minimum time applies: the transactions that did not fit have already waited for that block.
  *
  * After a view change, blocks are not delayed further, except for a short time in which sealers with a lock can send
  * the new leader the proposal that it must use. That also applies to a full block.
@@ -35,7 +38,8 @@ export type SealingDecision =
 export function decideSealing(view: SealingView): SealingDecision {
   const { nowMs, lastConsensusMs, pending, limit } = view
   const mostMs = view.view === 0 ? EMPTY_BLOCK_INTERVAL_MS - 1 : EVIDENCE_MS
-  const minimumMs = Math.min(view.minBlockGenerationMs, mostMs)
+  const share = view.isAfterFullBlock === true ? 0.5 : 1
+  const minimumMs = Math.min(Math.ceil(share * view.minBlockGenerationMs), mostMs)
   const isFull = pending >= limit
   const delayMs = pending === 0 ? EMPTY_BLOCK_INTERVAL_MS : minimumMs
   const untilMs = lastConsensusMs + (isFull && view.view === 0 ? 0 : delayMs)

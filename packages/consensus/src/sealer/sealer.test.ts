@@ -33,6 +33,12 @@ describe('closing a block (protocol/pbft §4)', () => {
     expect(decideSealing(at(500, { pending: 1 }))).toEqual({ type: 'seal' })
   })
 
+  it('after half the time when the block before was full, unless it is empty', () => {
+    const rest = { isAfterFullBlock: true }
+    expect(decideSealing(at(0, { ...rest, pending: 1 }))).toEqual({ type: 'wait', untilMs: 10_250 })
+    expect(decideSealing(at(0, rest))).toEqual({ type: 'wait', untilMs: 11_000 })
+  })
+
   it('after a second when it is empty', () => {
     expect(decideSealing(at(999))).toEqual({ type: 'wait', untilMs: 11_000 })
     expect(decideSealing(at(1000))).toEqual({ type: 'seal' })
