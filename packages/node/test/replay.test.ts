@@ -5,9 +5,6 @@ import { describe, expect, it } from 'vitest'
 
 const RECORDINGS = join(import.meta.dirname, '..', 'vectors', 'recordings')
 
-/** The receipt has an error text that names source files of the C++ node. */
-const NOT_OFFERED = /: WorkingSealer rotate by user/
-
 const suites = await createNodeSuites()
 const components = { suites, ...chainContracts(suites) }
 
@@ -31,10 +28,8 @@ describe('a chain recorded from a real node', () => {
   ])('%s replays to the last byte of blocks, receipts and rows', async (name, blockCount) => {
     for (const recording of openRecordings(join(RECORDINGS, name))) {
       const report = await replay(recording, components)
-      const unexpected = report.differentReceipts.filter((label) => !NOT_OFFERED.test(label))
-      expect(unexpected).toEqual([])
-      const excused = report.differentReceipts.length
-      expect(report.blocks).toEqual({ equal: blockCount - excused, different: excused })
+      expect(report.differentReceipts).toEqual([])
+      expect(report.blocks).toEqual({ equal: blockCount, different: 0 })
       expect(report.rows.different).toBe(0)
       expect(report.rows.equal).toBeGreaterThan(20)
     }
