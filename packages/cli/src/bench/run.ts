@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises'
+import { setImmediate, setTimeout as sleep } from 'node:timers/promises'
 import { BenchFailedError } from '@bcos-ts/console/shell'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import type { Account, Client } from '@bcos-ts/sdk'
@@ -232,7 +232,8 @@ class Bench {
     while (this.#sent < this.#toSend) {
       const dueMs = startMs + (this.#sent / rate) * MS
       const waitMs = dueMs - performance.now()
-      if (waitMs > 1) await sleep(waitMs)
+      // A generator that is late must still let its requests leave.
+      await (waitMs > 1 ? sleep(waitMs) : setImmediate())
       const delivery = this.#deliver(nextBatch()).finally(() => deliveries.delete(delivery))
       deliveries.add(delivery)
       this.#tell()
@@ -335,8 +336,8 @@ class Bench {
       perSecond: Math.round(this.#mined / seconds),
       latencyMs: percentilesOf(this.#latencies),
       blocks: filled.length,
-      largestBlock: Math.max(0, ...filled.map(({ hashes }) => hashes.length)),
-      longestGapMs: Math.round(Math.max(0, ...gaps)),
+      largestBlock: largestOf(filled.map(({ hashes }) => hashes.length)),
+      longestGapMs: Math.round(largestOf(gaps)),
       viewChanges: filled.slice(1).filter(({ isFirstView }) => !isFirstView).length,
       cpuUsPerTransaction: {
         node: cpuUs(before.use, after.use, { transactions: this.#mined, of: 'cpuMs' }),
@@ -359,6 +360,11 @@ class Bench {
 interface Standing {
   readonly failed: number
   readonly use: readonly ProcessUse[]
+}
+
+/** A long run has more blocks than a function can have arguments. */
+function largestOf(values: readonly number[]): number {
+  return values.reduce((largest, value) => Math.max(largest, value), 0)
 }
 
 function round(value: number, digits: number): number {
