@@ -5,13 +5,11 @@
  *     pnpm --filter @bcos-ts/cli beside-cpp /usr/bin/fisco-bcos [--rounds 3] [--transactions 30000] [--only transfer:4]
  */
 import { existsSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import { exit, stdout } from 'node:process'
 import { parseArgs } from 'node:util'
-import { bench } from '../src/bench/bench.ts'
 import type { Measurement } from '../src/bench/measurement.ts'
-import { ownChain } from '../src/bench/target.ts'
-import { WORKLOADS } from '../src/bench/workload.ts'
+import { measure, median } from './others/measure.ts'
 
 const write = (line: string): void => void stdout.write(`${line}\n`)
 
@@ -29,31 +27,6 @@ if (cpp === undefined || !existsSync(cpp)) {
   exit(2)
 }
 
-async function measure(name: string, program: string | undefined): Promise<Measurement> {
-  const [workload, nodes = '4'] = name.split(':')
-  const command = join(import.meta.dirname, '..', 'bin', 'bcos-ts.js')
-  const plain = { isProfiled: false, keptProfiles: undefined, isOneProcess: false, isGuomi: false }
-  const load = { batch: 50, concurrency: 8, window: 20_000, rate: undefined, conflicts: 0 }
-  const { measurements } = await bench(
-    {
-      openChain: () => ownChain({ ...plain, nodeCount: Number(nodes), command, program }),
-      workloads: WORKLOADS.filter((one) => one.name === workload),
-      plan: { ...load, transactions: Number(values.transactions), warmUp: 10_000 },
-      accountCount: 16,
-      seed: name,
-      command: 'beside-cpp',
-      onProgress: () => {},
-    },
-    0,
-  )
-  const [result] = measurements
-  if (result === undefined) throw new Error(`there is no workload ${workload}`)
-  if (result.failed > 0 || result.accepted < result.transactions) {
-    throw new Error(`${name}: ${result.accepted} accepted, ${result.failed} failed`)
-  }
-  return result
-}
-
 const FIGURES: Readonly<Record<string, (one: Measurement) => number>> = {
   'tx/s': (one) => one.perSecond,
   'CPU µs': (one) => one.cpuUsPerTransaction.node ?? 0,
@@ -61,14 +34,11 @@ const FIGURES: Readonly<Record<string, (one: Measurement) => number>> = {
   MiB: (one) => one.memoryMiB?.most ?? 0,
 }
 
-const median = (all: readonly number[]): number =>
-  all.toSorted((a, b) => a - b)[Math.floor(all.length / 2)] ?? 0
-
 for (const name of values.only.split(',')) {
   const rounds: { readonly ours: Measurement; readonly theirs: Measurement }[] = []
   while (rounds.length < Number(values.rounds)) {
-    const ours = await measure(name, undefined)
-    const theirs = await measure(name, resolve(cpp))
+    const ours = await measure(name, Number(values.transactions))
+    const theirs = await measure(name, Number(values.transactions), resolve(cpp))
     rounds.push({ ours, theirs })
     write(`${name}, round ${rounds.length}: ${ours.perSecond} / ${theirs.perSecond} tx/s`)
   }
