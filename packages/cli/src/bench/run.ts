@@ -86,7 +86,8 @@ class Bench {
   readonly #latencies: number[] = []
   readonly #refused = new Map<string, number>()
   #watch: BenchWatch | undefined
-  #blocks: SeenBlock[] = []
+  /** Without their hashes, which would fill the memory in a long run. */
+  #blocks: (Omit<SeenBlock, 'hashes'> & { readonly size: number })[] = []
   #accepted = 0
   #mined = 0
   #sent = 0
@@ -266,9 +267,9 @@ class Bench {
     this.#refused.set(reason, (this.#refused.get(reason) ?? 0) + 1)
   }
 
-  #seen(block: SeenBlock): void {
-    this.#blocks.push(block)
-    for (const hash of block.hashes) {
+  #seen({ hashes, ...block }: SeenBlock): void {
+    this.#blocks.push({ ...block, size: hashes.length })
+    for (const hash of hashes) {
       const sentMs = this.#waiting.get(hash)
       if (sentMs === undefined) continue
       this.#waiting.delete(hash)
@@ -317,7 +318,7 @@ class Bench {
     const { workload, plan, target } = this.#run
     const { fromMs, toMs, before, after } = window
     const seconds = (toMs - fromMs) / MS
-    const filled = this.#blocks.filter(({ hashes }) => hashes.length > 0)
+    const filled = this.#blocks.filter(({ size }) => size > 0)
     const times = [fromMs, ...filled.map(({ atMs }) => atMs)]
     const gaps = times.slice(1).map((atMs, index) => atMs - (times[index] ?? atMs))
     return {
@@ -336,7 +337,7 @@ class Bench {
       perSecond: Math.round(this.#mined / seconds),
       latencyMs: percentilesOf(this.#latencies),
       blocks: filled.length,
-      largestBlock: largestOf(filled.map(({ hashes }) => hashes.length)),
+      largestBlock: largestOf(filled.map(({ size }) => size)),
       longestGapMs: Math.round(largestOf(gaps)),
       viewChanges: filled.slice(1).filter(({ isFirstView }) => !isFirstView).length,
       cpuUsPerTransaction: {
