@@ -51,7 +51,7 @@ export interface RpcCaller {
 export interface Call extends RpcServices {
   readonly caller: RpcCaller
   /** Decoded transactions of the batch, by their text. */
-  readonly ahead?: { get(text: string): Transaction | undefined } | undefined
+  readonly ahead?: ReadonlyMap<JsonValue, Transaction> | undefined
 }
 
 /** Parameter types of protocol/json-rpc §1: integer, string, boolean, object. */

@@ -32,39 +32,30 @@ interface Request {
 export async function readAhead(
   requests: readonly Request[],
   { node, suite, signatures }: Call,
-): Promise<Call['ahead']> {
+): Promise<ReadonlyMap<JsonValue, Transaction> | undefined> {
   const submissions = requests.filter(({ method }) => SUBMISSIONS.has(method))
   const groupId = submissions[0]?.values[0]
   const group = typeof groupId === 'number' ? node.group(groupId) : undefined
   if (group === undefined || signatures === undefined) return undefined
   const delayMs = backpressureMs(group)
   if (delayMs > 0) await sleep(delayMs)
-  const texts: string[] = []
-  const all: Transaction[] = []
+  const transactions = new Map<JsonValue, Transaction>()
   for (const { values } of submissions) {
     const text = values[1]
     if (typeof text !== 'string') continue
     try {
-      all.push(decodeTransaction(parseBytes(text), suite))
-      texts.push(text)
+      transactions.set(text, decodeTransaction(parseBytes(text), suite))
     } catch (error) {
       if (!isBcosError(error)) throw error
     }
   }
+  const all = [...transactions.values()]
   const size = signatures.isSharing ? all.length : INLINE_MAX
   for (let at = 0; at < all.length; at += size) {
     if (at > 0) await setImmediate()
     await recoverSenders(all.slice(at, at + size), signatures)
   }
-  // Requests run in order, so the search ends at its first step. A map would hash each long text.
-  let next = 0
-  return {
-    get(text) {
-      const at = texts.indexOf(text, next)
-      if (at >= 0) next = at + 1
-      return all[at]
-    },
-  }
+  return transactions
 }
 
 /**
