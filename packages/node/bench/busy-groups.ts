@@ -1,10 +1,13 @@
 /**
  * One busy group, two on the thread of their node, and two on their own threads, in turn: transactions per second of the
  * node, and the time to a block for single transactions of group 1 while group 2 is busy. Everything runs in one process
- * with one sealer, and with the V8 options of `bcos-ts start`.
+ * with one sealer, and with the V8 options of `bcos-ts start`. Two processes with one group each show what the machine can
+ * reach: virtual cores often share a physical one.
  *
  *     pnpm --filter @bcos-ts/node bench:groups [transactions per group] [rounds] [contract|native]
  */
+import { fork } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -18,6 +21,7 @@ import type { JsonRpc } from '@bcos-ts/rpc'
 
 const [count = 10_000, rounds = 3] = process.argv.slice(2).map(Number)
 const isNative = process.argv[4] === 'native'
+const isChild = process.send !== undefined
 const WARM_UP = 10_000
 const BATCH = 250
 const PROBES = 15
@@ -50,7 +54,7 @@ function signed(groupId: number, number: number): string {
 }
 
 const supply = new Map(
-  [1, 2].map((groupId) => [
+  (isChild ? [1] : [1, 2]).map((groupId) => [
     groupId,
     Array.from({ length: WARM_UP + 2 * count + PROBES }, (_, i) => signed(groupId, i)),
   ]),
@@ -153,6 +157,45 @@ async function measure(busy: readonly number[], hasOwnThreads: boolean, into: Fi
   await node.stop()
 }
 
+/** Reports the last step to the parent, and waits for the next. */
+async function nextStep(): Promise<void> {
+  process.send?.('done')
+  await once(process, 'message')
+}
+
+if (isChild) {
+  for (let round = 0; round < rounds; round++) {
+    await nextStep()
+    const node = new BusyNode(false)
+    await node.start()
+    await node.run(1, WARM_UP)
+    await nextStep()
+    await node.run(1, count)
+    await nextStep()
+    await node.stop()
+  }
+  await nextStep()
+}
+
+const children = [1, 2].map(() => fork(import.meta.filename, process.argv.slice(2)))
+const childrenDone = () => Promise.all(children.map((child) => once(child, 'message')))
+await childrenDone()
+
+/** Returns the milliseconds. */
+async function stepOfChildren(): Promise<number> {
+  const start = performance.now()
+  for (const child of children) child.send('go')
+  await childrenDone()
+  return performance.now() - start
+}
+
+async function measureProcesses(): Promise<number> {
+  await stepOfChildren()
+  const tookMs = await stepOfChildren()
+  await stepOfChildren()
+  return (1000 * children.length * count) / tookMs
+}
+
 const newFigures = (): Figures => ({ perSecond: [], cores: [], waitMs: [] })
 const cases = [
   { name: 'one busy group', busy: [1], hasOwnThreads: false, figures: newFigures() },
@@ -166,9 +209,12 @@ const cases = [
   },
 ]
 
+const ofProcesses: number[] = []
 for (let round = 0; round < rounds; round++) {
   for (const { busy, hasOwnThreads, figures } of cases) await measure(busy, hasOwnThreads, figures)
+  ofProcesses.push(await measureProcesses())
 }
+for (const child of children) child.kill()
 for (const { name, figures } of cases) {
   const wait =
     figures.waitMs.length === 0 ? '' : `${median(figures.waitMs).toFixed(0)} ms to a block`
@@ -176,3 +222,4 @@ for (const { name, figures } of cases) {
     `${name.padEnd(30)} ${median(figures.perSecond).toFixed(0).padStart(6)}/s  ${median(figures.cores).toFixed(2)} cores  ${wait}`,
   )
 }
+write(`${'two processes'.padEnd(30)} ${median(ofProcesses).toFixed(0).padStart(6)}/s`)
