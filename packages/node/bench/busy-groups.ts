@@ -19,10 +19,10 @@ import { encodeBytes, encodeInteger, encodeList, signTransaction } from '@bcos-t
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import type { JsonRpc } from '@bcos-ts/rpc'
 
-const [count = 10_000, rounds = 3] = process.argv.slice(2).map(Number)
+const [count = 10_000, rounds = 7] = process.argv.slice(2).map(Number)
 const isNative = process.argv[4] === 'native'
 const isChild = process.send !== undefined
-const WARM_UP = 10_000
+const WARM_UP = 20_000
 const BATCH = 250
 const PROBES = 15
 const DAG_TRANSFER = '5002'.padStart(40, '0')
@@ -49,14 +49,15 @@ function callOf(number: number) {
 
 function signed(groupId: number, number: number): string {
   const fields = { gasPrice: 1n, gas: 1n, value: 0n, chainId: 1n, extraData: new Uint8Array(0) }
-  const place = { nonce: BigInt(number), blockLimit: 900n, groupId: BigInt(groupId) }
+  const blockLimit = 900n + BigInt(number) / 1000n
+  const place = { nonce: BigInt(number), blockLimit, groupId: BigInt(groupId) }
   return to0x(signTransaction({ ...fields, ...place, ...callOf(number) }, signer, suite).raw)
 }
 
 const supply = new Map(
   (isChild ? [1] : [1, 2]).map((groupId) => [
     groupId,
-    Array.from({ length: WARM_UP + 2 * count + PROBES }, (_, i) => signed(groupId, i)),
+    Array.from({ length: WARM_UP + (rounds + 1) * count + PROBES }, (_, i) => signed(groupId, i)),
   ]),
 )
 
@@ -133,93 +134,67 @@ class BusyNode {
 const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0
 
-interface Figures {
-  readonly perSecond: number[]
-  readonly cores: number[]
-  readonly waitMs: number[]
-}
-
-async function measure(busy: readonly number[], hasOwnThreads: boolean, into: Figures) {
+/** Nodes run through all rounds. Each thread compiles its own code, so a new one would compete with a warm main thread. */
+async function warmCase(name: string, busy: readonly number[], hasOwnThreads: boolean) {
   const node = new BusyNode(hasOwnThreads)
   await node.start()
-  for (const groupId of busy) await node.run(groupId, WARM_UP)
-  const start = performance.now()
-  const before = process.cpuUsage()
-  await Promise.all(busy.map((groupId) => node.run(groupId, count)))
-  into.perSecond.push((1000 * busy.length * count) / (performance.now() - start))
-  const { user, system } = process.cpuUsage(before)
-  into.cores.push((user + system) / 1000 / (performance.now() - start))
-  if (busy.length > 1) {
-    const other = node.run(2, count)
-    for (let i = 0; i < PROBES; i++) into.waitMs.push(await node.run(1, 1))
-    await other
-  }
-  await node.stop()
+  const run = (size = count) => Promise.all(busy.map((groupId) => node.run(groupId, size)))
+  await run(WARM_UP)
+  return { name, groups: busy.length, node, run }
 }
 
-/** Reports the last step to the parent, and waits for the next. */
-async function nextStep(): Promise<void> {
-  process.send?.('done')
-  await once(process, 'message')
+async function waitMsOf(node: BusyNode): Promise<number> {
+  const other = node.run(2, count)
+  const times: number[] = []
+  for (let i = 0; i < PROBES; i++) times.push(await node.run(1, 1))
+  await other
+  return median(times)
 }
 
+const single = await warmCase('one busy group', [1], false)
 if (isChild) {
   for (let round = 0; round < rounds; round++) {
-    await nextStep()
-    const node = new BusyNode(false)
-    await node.start()
-    await node.run(1, WARM_UP)
-    await nextStep()
-    await node.run(1, count)
-    await nextStep()
-    await node.stop()
+    process.send?.('done')
+    await once(process, 'message')
+    await single.run()
   }
-  await nextStep()
+  process.send?.('done')
+  await once(process, 'disconnect')
+  await single.node.stop()
+  process.exit()
 }
 
 const children = [1, 2].map(() => fork(import.meta.filename, process.argv.slice(2)))
 const childrenDone = () => Promise.all(children.map((child) => once(child, 'message')))
 await childrenDone()
 
-/** Returns the milliseconds. */
-async function stepOfChildren(): Promise<number> {
-  const start = performance.now()
+function runChildren(): Promise<unknown> {
   for (const child of children) child.send('go')
-  await childrenDone()
-  return performance.now() - start
+  return childrenDone()
 }
 
-async function measureProcesses(): Promise<number> {
-  await stepOfChildren()
-  const tookMs = await stepOfChildren()
-  await stepOfChildren()
-  return (1000 * children.length * count) / tookMs
-}
-
-const newFigures = (): Figures => ({ perSecond: [], cores: [], waitMs: [] })
 const cases = [
-  { name: 'one busy group', busy: [1], hasOwnThreads: false, figures: newFigures() },
-  { name: 'one busy group, own thread', busy: [1], hasOwnThreads: true, figures: newFigures() },
-  { name: 'two busy groups', busy: [1, 2], hasOwnThreads: false, figures: newFigures() },
-  {
-    name: 'two busy groups, own threads',
-    busy: [1, 2],
-    hasOwnThreads: true,
-    figures: newFigures(),
-  },
+  single,
+  await warmCase('two busy groups, own threads', [1, 2], true),
+  { name: 'two processes', groups: 2, node: undefined, run: runChildren },
+  await warmCase('two busy groups', [1, 2], false),
 ]
-
-const ofProcesses: number[] = []
-for (let round = 0; round < rounds; round++) {
-  for (const { busy, hasOwnThreads, figures } of cases) await measure(busy, hasOwnThreads, figures)
-  ofProcesses.push(await measureProcesses())
+const table: number[][] = []
+while (table.length < rounds) {
+  const row: number[] = []
+  for (const { groups, run } of cases) {
+    const start = performance.now()
+    await run()
+    row.push(Math.round((1000 * groups * count) / (performance.now() - start)))
+  }
+  write(`round ${table.push(row)}: ${row.join(' ')}`)
 }
-for (const child of children) child.kill()
-for (const { name, figures } of cases) {
+for (const child of children) child.disconnect()
+for (const [at, { name, groups, node }] of cases.entries()) {
+  const perSecond = median(table.map((row) => row[at] ?? 0))
+  const ratio = median(table.map((row) => (row[at] ?? 0) / (row[0] ?? 1)))
   const wait =
-    figures.waitMs.length === 0 ? '' : `${median(figures.waitMs).toFixed(0)} ms to a block`
-  write(
-    `${name.padEnd(30)} ${median(figures.perSecond).toFixed(0).padStart(6)}/s  ${median(figures.cores).toFixed(2)} cores  ${wait}`,
-  )
+    node !== undefined && groups > 1 ? `${(await waitMsOf(node)).toFixed(0)} ms to a block` : ''
+  write(`${name.padEnd(30)} ${String(perSecond).padStart(6)}/s  ${ratio.toFixed(2)} times  ${wait}`)
+  await node?.stop()
 }
-write(`${'two processes'.padEnd(30)} ${median(ofProcesses).toFixed(0).padStart(6)}/s`)
