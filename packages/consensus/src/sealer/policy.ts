@@ -38,7 +38,7 @@ export type SealingDecision =
 export function decideSealing(view: SealingView): SealingDecision {
   const { nowMs, lastConsensusMs, pending, limit } = view
   const mostMs = view.view === 0 ? EMPTY_BLOCK_INTERVAL_MS - 1 : EVIDENCE_MS
-  const share = view.isAfterFullBlock === true ? 0.5 : 1
+  const share = view.isAfterFullBlock === true && view.view === 0 ? 0.5 : 1
   const minimumMs = Math.min(Math.ceil(share * view.minBlockGenerationMs), mostMs)
   const isFull = pending >= limit
   const delayMs = pending === 0 ? EMPTY_BLOCK_INTERVAL_MS : minimumMs

@@ -39,6 +39,11 @@ describe('closing a block (protocol/pbft §4)', () => {
     expect(decideSealing(at(0, rest))).toEqual({ type: 'wait', untilMs: 11_000 })
   })
 
+  it('with the whole time for locks after a view change, also after a full block', () => {
+    const changed = { isAfterFullBlock: true, pending: 1, view: 1, minBlockGenerationMs: 200 }
+    expect(decideSealing(at(0, changed))).toEqual({ type: 'wait', untilMs: 10_150 })
+  })
+
   it('after a second when it is empty', () => {
     expect(decideSealing(at(999))).toEqual({ type: 'wait', untilMs: 11_000 })
     expect(decideSealing(at(1000))).toEqual({ type: 'seal' })
