@@ -23,9 +23,9 @@ describe('sharing of signatures', () => {
 
   it('ignores short interruptions unless they add up', () => {
     const sharing = measured()
-    for (const tookMs of [315, 100, 315]) sharing.noteShared('recover', SIGNATURES, tookMs)
+    for (const tookMs of [375, 100, 375]) sharing.noteShared('recover', SIGNATURES, tookMs)
     expect(sharing.isOn).toBe(true)
-    sharing.noteShared('recover', SIGNATURES, 315)
+    sharing.noteShared('recover', SIGNATURES, 375)
     expect(sharing.isOn).toBe(false)
   })
 

@@ -1,7 +1,7 @@
 /** Threads are worthwhile while a signature takes at most this many times as long there as on this thread. */
 const PAYS_BELOW = 3
-/** Delay of threads that is ignored, ms: a few time slices of other processes. Fast batches make up for it. */
-const GRACE_MS = 20
+/** Delay of threads that is ignored, ms: a full collection or a compaction can occupy the cores for that long. Fast batches make up for it. */
+const GRACE_MS = 100
 /** Pause after a batch that was not worthwhile. Doubles every time. */
 const REST_FIRST_MS = 1000
 const REST_MAX_MS = 60_000
