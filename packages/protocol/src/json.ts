@@ -20,8 +20,11 @@ const PLAIN = /^[\w.]*$/
 
 /** A string literal. Escapes of control characters have upper-case digits; other characters are not escaped. */
 export function quoteJson(text: string): string {
-  if (PLAIN.test(text)) return `"${text}"`
-  const quoted = JSON.stringify(text)
+  return PLAIN.test(text) ? `"${text}"` : stringify(text)
+}
+
+function stringify(value: JsonValue): string {
+  const quoted = JSON.stringify(value)
   if (!quoted.includes('\\u')) return quoted
   return quoted.replace(HEX_ESCAPE, (escape) =>
     escape === '\\\\' ? escape : `\\u${escape.slice(2).toUpperCase()}`,
@@ -53,6 +56,8 @@ function compact(value: JsonValue): string {
   if (typeof value !== 'object' || value === null) return String(value)
   let text = ''
   if (isArray(value)) {
+    // The engine writes the answers of a batch and the hashes of a block several times faster.
+    if (value.every(isFlatAndSorted)) return stringify(value)
     for (const one of value) text += text === '' ? compact(one) : `,${compact(one)}`
     return `[${text}]`
   }
@@ -62,6 +67,17 @@ function compact(value: JsonValue): string {
     text += `${text === '' ? '' : ','}${quoteJson(key)}:${compact(one)}`
   }
   return `{${text}}`
+}
+
+function isFlatAndSorted(value: JsonValue): boolean {
+  if (typeof value !== 'object' || value === null) return true
+  if (isArray(value)) return false
+  let previous = ''
+  for (const key in value) {
+    if (key < previous || typeof value[key] === 'object') return false
+    previous = key
+  }
+  return true
 }
 
 function isArray(value: JsonValue): value is readonly JsonValue[] {

@@ -105,6 +105,7 @@ export class Transaction implements TransactionFields {
   readonly #dataAt: number
   readonly #headAt: number
   #sender: Address | null | undefined
+  #isWellFormed: boolean | undefined
   /** X || Y, from its recovery until {@link takeSigner}. */
   #signer: Uint8Array | undefined
 
@@ -242,7 +243,8 @@ export class Transaction implements TransactionFields {
 
   /** Whether the signature has the required form for transactions from outside. Does not verify it. */
   isWellFormed(suite: CryptoSuite): boolean {
-    return suite.isWellFormed(this.#spreadSignature(suite))
+    this.#isWellFormed ??= suite.isWellFormed(this.#spreadSignature(suite))
+    return this.#isWellFormed
   }
 
   /** Size for the limits of a pool: the encoding, and data and extra data a second time (protocol/transactions §3). Bytes. */

@@ -51,7 +51,7 @@ export interface RpcCaller {
 export interface Call extends RpcServices {
   readonly caller: RpcCaller
   /** Decoded transactions of the batch, by their text. */
-  readonly ahead?: ReadonlyMap<JsonValue, Transaction> | undefined
+  readonly ahead?: Pick<ReadonlyMap<JsonValue, Transaction>, 'get'> | undefined
 }
 
 /** Parameter types of protocol/json-rpc §1: integer, string, boolean, object. */

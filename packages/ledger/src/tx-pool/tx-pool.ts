@@ -166,12 +166,13 @@ class FifoTxPool implements RunningTxPool {
     let bytes = 0
     const stale: Waiting[] = []
     const height = this.#components.chain.height()
+    const nowMs = this.#time.nowMs()
     for (const waiting of this.#waiting.values()) {
       if (chosen.length >= limit) break
       const { transaction } = waiting
       // Mined, and about to be removed.
       if (this.#used.has(transaction.nonceText)) continue
-      if (this.#isStale(waiting, height)) {
+      if (this.#isStale(waiting, height, nowMs)) {
         stale.push(waiting)
         continue
       }
@@ -254,14 +255,14 @@ class FifoTxPool implements RunningTxPool {
     return blockLimit > height && blockLimit <= height + BLOCK_LIMIT_WINDOW
   }
 
-  #isStale({ blockLimit, arrivedMs }: Waiting, height: number): boolean {
-    return blockLimit <= height || this.#time.nowMs() > arrivedMs + this.#expirationMs
+  #isStale({ blockLimit, arrivedMs }: Waiting, height: number, nowMs: number): boolean {
+    return blockLimit <= height || nowMs > arrivedMs + this.#expirationMs
   }
 
   /** Checks a few pending transactions at a time, all of them in turn. */
   #sweep(): void {
     const height = this.#components.chain.height()
-    this.#time.nowMs()
+    const nowMs = this.#time.nowMs()
     this.#sweepPosition ??= this.#waiting.values()
     let dropped = 0
     for (let seen = 0; seen < SWEEP_COUNT; seen++) {
@@ -270,7 +271,7 @@ class FifoTxPool implements RunningTxPool {
         this.#sweepPosition = undefined
         break
       }
-      if (!this.#isStale(next.value, height)) continue
+      if (!this.#isStale(next.value, height, nowMs)) continue
       this.#drop(next.value)
       dropped += 1
     }

@@ -9,6 +9,7 @@ import type { JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService } from '@bcos-ts/protocol/ports'
 import type { Call, Method } from '../method.ts'
 import { parseBytes } from '../params.ts'
+import { DecodedTransactions } from './decoded-transactions.ts'
 import { SUBMISSIONS } from './execution.ts'
 
 /** Signatures that this thread recovers without a pause: a few milliseconds. */
@@ -32,24 +33,26 @@ interface Request {
 export async function readAhead(
   requests: readonly Request[],
   { node, suite, signatures }: Call,
-): Promise<ReadonlyMap<JsonValue, Transaction> | undefined> {
+): Promise<DecodedTransactions | undefined> {
   const submissions = requests.filter(({ method }) => SUBMISSIONS.has(method))
   const groupId = submissions[0]?.values[0]
   const group = typeof groupId === 'number' ? node.group(groupId) : undefined
   if (group === undefined || signatures === undefined) return undefined
   const delayMs = backpressureMs(group)
   if (delayMs > 0) await sleep(delayMs)
-  const transactions = new Map<JsonValue, Transaction>()
+  const transactions = new DecodedTransactions()
+  const all: Transaction[] = []
   for (const { values } of submissions) {
     const text = values[1]
-    if (typeof text !== 'string') continue
+    if (typeof text !== 'string' || transactions.get(text) !== undefined) continue
     try {
-      transactions.set(text, decodeTransaction(parseBytes(text), suite))
+      const transaction = decodeTransaction(parseBytes(text), suite)
+      transactions.add(text, transaction)
+      all.push(transaction)
     } catch (error) {
       if (!isBcosError(error)) throw error
     }
   }
-  const all = [...transactions.values()]
   const size = signatures.isSharing ? all.length : INLINE_MAX
   for (let at = 0; at < all.length; at += size) {
     if (at > 0) await setImmediate()
