@@ -1,6 +1,6 @@
 import { to0x } from '@bcos-ts/common'
 import { inlineSignatureBatches, type SignatureBatches } from '@bcos-ts/crypto'
-import { signTransaction, type Transaction } from '@bcos-ts/protocol'
+import { encodeSigned, signTransaction, type Transaction } from '@bcos-ts/protocol'
 import type { JsonObject } from '@bcos-ts/protocol/json'
 import { mirrored } from '@bcos-ts/testing/arbitraries'
 import { describe, expect, it } from 'vitest'
@@ -161,7 +161,9 @@ describe('a batch of submissions', () => {
   it('is answered alike whether or not other cores check its signatures', async () => {
     const raws = Array.from({ length: 20 }, (_, i) => to0x(signed(i).raw))
     const forged = raws[0]!.replace(/..$/, (last) => (last === '11' ? '22' : '11'))
-    const texts = [...raws, forged, '0x00', 'no hex', raws[1]!]
+    // Another transaction with the signature of the first one, so both texts end alike.
+    const copied = to0x(encodeSigned(signed(20), signed(0).signature))
+    const texts = [...raws, forged, copied, '0x00', 'no hex', raws[1]!, copied]
     const requests = texts.map((text, id) => ({
       jsonrpc: '2.0',
       method: id % 2 === 0 ? 'sendRawTransaction' : 'sendRawTransactionAndGetProof',

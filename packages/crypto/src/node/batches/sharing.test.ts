@@ -46,9 +46,9 @@ describe('sharing of signatures', () => {
     expect(sharing.isMeasured('verify')).toBe(false)
     for (let i = 0; i < MEASUREMENTS; i++) sharing.noteInline('verify', SIGNATURES, INLINE_MS / 5)
     expect(sharing.isMeasured('verify')).toBe(true)
-    sharing.noteShared('recover', SIGNATURES, 150)
+    sharing.noteShared('recover', SIGNATURES, 200)
     expect(sharing.isOn).toBe(true)
-    sharing.noteShared('verify', SIGNATURES, 150)
+    sharing.noteShared('verify', SIGNATURES, 200)
     expect(sharing.isOn).toBe(false)
   })
 
