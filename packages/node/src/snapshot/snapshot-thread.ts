@@ -21,7 +21,8 @@ assert(parentPort !== null, 'snapshots are written by a thread')
 const { port, ...data } = workerData as SnapshotThreadData & { readonly port: MessagePort }
 const suites = await createNodeSuites()
 const cipher = data.dataKey && entryCipherOf(suites[data.suiteName], data.dataKey)
-const reader = createLevelReader({ path: data.path, cipher })
+// A snapshot reads the nonces of a thousand blocks once. They would fill the group's cache and displace its state.
+const reader = createLevelReader({ path: data.path, cipher, cachesViews: false })
 await reader.start()
 const files = new PieceFiles(data.folder, cipher)
 let work = Promise.resolve()

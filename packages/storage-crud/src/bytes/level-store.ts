@@ -21,6 +21,11 @@ export interface LevelByteStoreInit {
    */
   readonly cacheBytes?: number
   /**
+   * Whether reads through a view add their blocks to that cache. Ranges never do.
+   * @default true
+   */
+  readonly cachesViews?: boolean
+  /**
    * Allows other threads of this process to open it too.
    * @default false
    */
@@ -158,8 +163,9 @@ class LevelFolder implements LevelByteStore {
   view(): ByteView {
     const level = this.#open()
     const snapshot = level.snapshot()
+    const fillCache = this.#init.cachesViews ?? true
     return {
-      get: (key) => level.getSync(key, { snapshot }),
+      get: (key) => level.getSync(key, { snapshot, fillCache }),
       range: (range) => level.iterator({ ...boundsOf(range), snapshot }),
       close: () => snapshot.close(),
     }

@@ -8,7 +8,7 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import { checkedStore } from '../bytes/checked-store.ts'
 import { encryptedStore, type StoreCipher } from '../bytes/encrypted-store.ts'
-import { createLevelByteStore } from '../bytes/level-store.ts'
+import { createLevelByteStore, type LevelByteStoreInit } from '../bytes/level-store.ts'
 import { committedIn, scanView, snapshotOf } from './byte-tables.ts'
 
 /** The state after one block, unaffected by later commits. */
@@ -26,15 +26,16 @@ export interface LevelReader extends Startable {
   latest(): StorageSnapshot
 }
 
-export interface LevelReaderInit {
+export interface LevelReaderInit extends Pick<LevelByteStoreInit, 'cachesViews'> {
   readonly path: string
   /** The one that the database was opened with. */
   readonly cipher?: StoreCipher | undefined
 }
 
 /** The other thread must have opened the database with `isShared`. */
-export function createLevelReader({ path, cipher }: LevelReaderInit): LevelReader {
-  const level = createLevelByteStore({ path, isGuest: true })
+export function createLevelReader(init: LevelReaderInit): LevelReader {
+  const { path, cipher, cachesViews = true } = init
+  const level = createLevelByteStore({ path, cachesViews, isGuest: true })
   return cipher === undefined
     ? new Reader(checkedStore(level), scanView)
     : new Reader(encryptedStore(level, cipher, path), scanAll)
