@@ -8,7 +8,7 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import { checkedStore } from '../bytes/checked-store.ts'
 import { encryptedStore, type StoreCipher } from '../bytes/encrypted-store.ts'
-import { createLevelByteStore, type LevelByteStoreInit } from '../bytes/level-store.ts'
+import { createLevelByteStore } from '../bytes/level-store.ts'
 import { committedIn, scanView, snapshotOf } from './byte-tables.ts'
 
 /** The state after one block, unaffected by later commits. */
@@ -26,15 +26,23 @@ export interface LevelReader extends Startable {
   latest(): StorageSnapshot
 }
 
-export interface LevelReaderInit extends Pick<LevelByteStoreInit, 'cachesViews'> {
+export interface LevelReaderInit {
   readonly path: string
   /** The one that the database was opened with. */
   readonly cipher?: StoreCipher | undefined
+  /**
+   * Whether selected rows enter the cache that all threads share.
+   * @default true
+   */
+  readonly cachesViews?: boolean
 }
 
 /** The other thread must have opened the database with `isShared`. */
-export function createLevelReader(init: LevelReaderInit): LevelReader {
-  const { path, cipher, cachesViews = true } = init
+export function createLevelReader({
+  path,
+  cipher,
+  cachesViews = true,
+}: LevelReaderInit): LevelReader {
   const level = createLevelByteStore({ path, cachesViews, isGuest: true })
   return cipher === undefined
     ? new Reader(checkedStore(level), scanView)
