@@ -1,6 +1,6 @@
 import { standardSuite } from '@bcos-ts/crypto'
 import { Chains, Cns, Consensus, Contract, generateAccount } from '@bcos-ts/sdk'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { compiledContract, connectAccounts, Relay } from '../src/index.ts'
 import { carryAll } from './carry-all.ts'
 import { startTwoChains, type TwoChains } from './message-run.ts'
@@ -61,18 +61,23 @@ it('an account calls a contract of the other chain, and learns its result', asyn
   const receiver = generateAccount(standardSuite).address
   const end = new AbortController()
   const relay = new Relay({ chains: setting.chains, pollMs: 20 }).run(end.signal)
+  onTestFinished(() => {
+    end.abort()
+    return relay
+  })
   expect((await remote.send('transfer', [receiver, 25])).values).toEqual([true])
   expect(await coins.call('balanceOf', receiver)).toEqual([25n])
   await expect(remote.send('transfer', [receiver, 50])).rejects.toMatchObject({
     code: 'SDK_REMOTE_CALL_FAILED',
     message: expect.stringMatching(/^other\.1 has not done transfer: /),
   })
-  await expect(remote.send('transfer', [receiver, 1], { deadlineMs: -1 })).rejects.toMatchObject({
+  // Block time is aligned with the peers, so it lags by the delay of their first status messages.
+  await expect(
+    remote.send('transfer', [receiver, 1], { deadlineMs: -10_000 }),
+  ).rejects.toMatchObject({
     code: 'SDK_REMOTE_CALL_FAILED',
     details: { reason: expect.stringMatching(/deadline/) },
   })
-  end.abort()
-  await relay
   expect(await coins.call('balanceOf', receiver)).toEqual([25n])
   await expect(chains.contractFrom('other', 'one.1.Coin')).rejects.toMatchObject({
     code: 'SDK_UNKNOWN_ADDRESS',

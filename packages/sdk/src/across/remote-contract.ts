@@ -57,7 +57,7 @@ export interface RemoteContractInit {
 
 export interface RemoteCallOptions {
   /**
-   * The other chain refuses the call after this time.
+   * The other chain refuses the call after this time, measured by the timestamps of its blocks.
    * @default 300_000
    */
   readonly deadlineMs?: number
