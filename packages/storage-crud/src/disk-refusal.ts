@@ -1,3 +1,5 @@
+import { messageOf } from '@bcos-ts/common'
+
 /** Temporary reasons why a disk refuses writes: it is full, a quota is used up, or it is read-only. */
 export type DiskRefusal = 'ENOSPC' | 'EDQUOT' | 'EROFS'
 
@@ -17,4 +19,13 @@ export function diskRefusalOf(error: unknown): DiskRefusal | undefined {
     if (found !== undefined) return found[0]
   }
   return undefined
+}
+
+/** The message of LevelDB's driver only says that the operation failed. The reason is in its cause. */
+export function reasonOf(error: unknown): string {
+  const reason = messageOf(
+    error instanceof Error && error.cause !== undefined ? error.cause : error,
+  )
+  const refusal = diskRefusalOf(error)
+  return refusal === undefined || reason.startsWith(refusal) ? reason : `${refusal}, ${reason}`
 }

@@ -9,12 +9,7 @@ import type { CryptoSuite } from '@bcos-ts/crypto'
 import { encryptKeyFile } from '@bcos-ts/crypto/disk-encryption'
 import { parseEndpoint } from '@bcos-ts/network'
 import type { ByteStore, ByteWrite } from '@bcos-ts/protocol/ports'
-import {
-  checkedStore,
-  createLevelByteStore,
-  ENCRYPTION_MARK,
-  encryptedStore,
-} from '@bcos-ts/storage-crud/bytes'
+import { createLevelByteStore, ENCRYPTION_MARK, withLayers } from '@bcos-ts/storage-crud/bytes'
 import { assertStopped } from '../backup/assert-stopped.ts'
 import { withKeys } from '../config/edit-ini.ts'
 import { parseNodeConfig } from '../config/node-config.ts'
@@ -142,8 +137,8 @@ async function encryptDatabase(
   if (!existsSync(path)) return
   if (!(await isEncrypted(path))) {
     rmSync(draft, { recursive: true, force: true })
-    const from = checkedStore(createLevelByteStore({ path }))
-    const to = encryptedStore(createLevelByteStore({ path: draft }), entries, draft)
+    const from = withLayers(createLevelByteStore({ path }), { path })
+    const to = withLayers(createLevelByteStore({ path: draft }), { path: draft, cipher: entries })
     await from.start()
     await to.start()
     try {

@@ -9,7 +9,9 @@
  * ```
  * @module
  */
+export type { BlockFileStore, BlockFileStoreInit } from '../block-files/block-file-store.ts'
 export { createByteTables } from '../drivers/byte-tables.ts'
+export { withLayers } from '../drivers/layers.ts'
 export { checkedStore } from './checked-store.ts'
 export { ENCRYPTION_MARK, encryptedStore, type StoreCipher } from './encrypted-store.ts'
 export {

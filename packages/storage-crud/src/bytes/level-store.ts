@@ -1,8 +1,8 @@
 import { setTimeout } from 'node:timers/promises'
-import { type Logger, messageOf, silentLogger } from '@bcos-ts/common'
+import { type Logger, silentLogger } from '@bcos-ts/common'
 import type { ByteRange, ByteStore, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
 import { ClassicLevel } from 'classic-level'
-import { diskRefusalOf } from '../disk-refusal.ts'
+import { reasonOf } from '../disk-refusal.ts'
 import {
   type DamagedDatabaseError,
   StorageNotOpenError,
@@ -183,15 +183,6 @@ function boundsOf({ from, to }: ByteRange = {}): {
   readonly lt?: Uint8Array
 } {
   return { ...(from !== undefined && { gte: from }), ...(to !== undefined && { lt: to }) }
-}
-
-/** The driver's message only says that the operation failed. The reason is in its cause. */
-function reasonOf(error: unknown): string {
-  const reason = messageOf(
-    error instanceof Error && error.cause !== undefined ? error.cause : error,
-  )
-  const refusal = diskRefusalOf(error)
-  return refusal === undefined ? reason : `${refusal}, ${reason}`
 }
 
 function openFailure(error: unknown): string {

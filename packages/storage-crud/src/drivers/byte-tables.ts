@@ -1,10 +1,12 @@
-import { bytesToText, type ByteText, compareText, textToBytes } from '@bcos-ts/common'
+import { bytesToText, type ByteText, compareBytes } from '@bcos-ts/common'
+import { SystemTableName } from '@bcos-ts/protocol'
 import type {
   ByteRange,
   ByteReader,
   ByteStore,
   ByteView,
   ByteWrite,
+  KeyWrite,
   RowsOfKey,
   StorageSnapshot,
   StoredRow,
@@ -12,13 +14,14 @@ import type {
   WriteBatch,
 } from '@bcos-ts/protocol/ports'
 import { BlockGapError, CorruptStorageError, StorageNotOpenError } from '../errors.ts'
-import { placeOf, splitPlace } from '../place.ts'
+import { splitPlace } from '../place.ts'
 import { SpareScratch } from '../scratch.ts'
 import {
   COMMITTED_KEY,
   FIRST_TABLE,
   placeBytes,
   PlaceWriter,
+  rangeOfTable,
   readCommitted,
   writeCommitted,
 } from './places.ts'
@@ -140,7 +143,7 @@ export class ByteTables implements TableStorage {
     const scratch = this.#spare.take()
     const writer = new RowWriter(before, blockNumber, scratch)
     const places = new PlaceWriter()
-    for (const write of writes) {
+    for (const write of blocksFirst(writes)) {
       const place = places.at(write.table, write.key)
       const single = writer.single(place, write)
       if (single === undefined) yield* writer.write(place, write)
@@ -150,6 +153,13 @@ export class ByteTables implements TableStorage {
     if (last !== undefined) yield last
   }
 }
+
+/** The order in which `blockFileStore` moves blocks to files. */
+function blocksFirst(writes: readonly KeyWrite[]): readonly KeyWrite[] {
+  return writes.filter(isBlock).concat(writes.filter((write) => !isBlock(write)))
+}
+
+const isBlock = ({ table }: KeyWrite): boolean => table === SystemTableName.hashToBlock
 
 export function committedIn(store: Pick<ByteReader, 'get'>): number | undefined {
   const committed = store.get(COMMITTED_KEY)
@@ -192,14 +202,11 @@ export async function* scanView(
   view: ByteReader,
   without: readonly string[] = [],
 ): AsyncIterable<RowsOfKey> {
-  const skipped = without.map((table) => placeOf(table, '')).toSorted(compareText)
+  const skipped = without.map(rangeOfTable).toSorted((a, b) => compareBytes(a.from, b.from))
   let from = FIRST_TABLE
-  for (const start of skipped) {
-    const to = textToBytes(start)
-    yield* rowsIn(view, { from, to })
-    // The first place after all keys of the table.
-    from = to.slice()
-    from[from.length - 1]! += 1
+  for (const range of skipped) {
+    yield* rowsIn(view, { from, to: range.from })
+    from = range.to
   }
   yield* rowsIn(view, { from })
 }

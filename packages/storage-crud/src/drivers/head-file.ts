@@ -2,9 +2,8 @@ import { closeSync, existsSync, fsyncSync, openSync, readFileSync, writeSync } f
 import { crc32 } from 'node:zlib'
 import { NewerDataError } from '@bcos-ts/protocol'
 
-/** Formats of the database. 1 has no such file. */
-const PLAIN_FORMAT = 2
-const ENCRYPTED_FORMAT = 3
+/** Format of the database (docs/operating/data.md). Format 1 has no such file. */
+const FORMAT = 4
 
 const DIGITS = 16
 
@@ -15,13 +14,11 @@ const DIGITS = 16
  */
 export class HeadFile {
   readonly #path: string
-  readonly #format: number
   #file: number | undefined
   #block = -1
 
-  constructor(path: string, isEncrypted: boolean) {
+  constructor(path: string) {
     this.#path = path
-    this.#format = isEncrypted ? ENCRYPTED_FORMAT : PLAIN_FORMAT
   }
 
   /** The highest block that was ever committed, as far as known; -1 before the first. */
@@ -36,8 +33,8 @@ export class HeadFile {
     const [, content = '', format, blocks, check] =
       /^(format (\d+) blocks (\d+)) check ([0-9a-f]{8})\n$/.exec(line) ?? []
     if (check !== checkOf(content)) return false
-    if (Number(format) > ENCRYPTED_FORMAT) {
-      throw new NewerDataError(`the database with ${this.#path}`, Number(format), ENCRYPTED_FORMAT)
+    if (Number(format) > FORMAT) {
+      throw new NewerDataError(`the database with ${this.#path}`, Number(format), FORMAT)
     }
     this.#block = Number(blocks) - 1
     return true
@@ -49,7 +46,8 @@ export class HeadFile {
     this.#file = openSync(this.#path, isNew ? 'w+' : 'r+')
     this.#block = Math.max(this.#block, block)
     this.#write()
-    if (isNew) fsyncSync(this.#file)
+    // An older release must see the format before it can meet data that it cannot read.
+    fsyncSync(this.#file)
   }
 
   stop(): void {
@@ -71,7 +69,7 @@ export class HeadFile {
   #write(): void {
     if (this.#file === undefined) return
     const blocks = String(this.#block + 1).padStart(DIGITS, '0')
-    const content = `format ${this.#format} blocks ${blocks}`
+    const content = `format ${FORMAT} blocks ${blocks}`
     writeSync(this.#file, `${content} check ${checkOf(content)}\n`, 0, 'latin1')
   }
 }

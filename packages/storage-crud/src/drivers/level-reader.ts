@@ -6,10 +6,10 @@ import type {
   StorageSnapshot,
   TableStorage,
 } from '@bcos-ts/protocol/ports'
-import { checkedStore } from '../bytes/checked-store.ts'
-import { encryptedStore, type StoreCipher } from '../bytes/encrypted-store.ts'
+import type { StoreCipher } from '../bytes/encrypted-store.ts'
 import { createLevelByteStore } from '../bytes/level-store.ts'
 import { committedIn, scanView, snapshotOf } from './byte-tables.ts'
+import { withLayers } from './layers.ts'
 
 /** The state after one block, unaffected by later commits. */
 export interface StateView extends Pick<TableStorage, 'select' | 'scan'> {
@@ -44,9 +44,8 @@ export function createLevelReader({
   cachesViews = true,
 }: LevelReaderInit): LevelReader {
   const level = createLevelByteStore({ path, cachesViews, isGuest: true })
-  return cipher === undefined
-    ? new Reader(checkedStore(level), scanView)
-    : new Reader(encryptedStore(level, cipher, path), scanAll)
+  const store = withLayers(level, { path, cipher, isGuest: true })
+  return new Reader(store, cipher === undefined ? scanView : scanAll)
 }
 
 /** Encrypted entries have no order, so a range would read all of them each time. */

@@ -1,5 +1,6 @@
 /**
- * {@link TableStorage} in LevelDB: one synced batch for each block, a checksum for each value.
+ * {@link TableStorage} in LevelDB: one synced batch for each block, a checksum for each value. Large blocks are in files
+ * in the same folder.
  *
  * @example
  * ```ts
@@ -26,8 +27,8 @@ import type {
   TableStorage,
   WriteBatch,
 } from '@bcos-ts/protocol/ports'
-import { checkedStore } from '../bytes/checked-store.ts'
-import { encryptedStore, ENCRYPTION_MARK, type StoreCipher } from '../bytes/encrypted-store.ts'
+import type { BlockFileStore } from '../block-files/block-file-store.ts'
+import { ENCRYPTION_MARK, type StoreCipher } from '../bytes/encrypted-store.ts'
 import {
   createLevelByteStore,
   type LevelByteStore,
@@ -36,6 +37,7 @@ import {
 import { EncryptedDatabaseError, StorageWriteError } from '../errors.ts'
 import { ByteTables } from './byte-tables.ts'
 import { HeadFile } from './head-file.ts'
+import { withLayers } from './layers.ts'
 
 export { isInUse } from '../level-files/lock.ts'
 export { type DiskRefusal, diskRefusalOf } from '../disk-refusal.ts'
@@ -62,7 +64,7 @@ export interface LevelStorage extends TableStorage {
   knownBlock(): number | undefined
   /** Writes rows of earlier blocks in one batch. Not during a commit. */
   rewrite(writes: readonly RowsOfKey[]): Promise<void>
-  /** Frees the space of replaced values. */
+  /** Frees the space of replaced values; that of large blocks at `stop`. Not during a commit. */
   compact(): Promise<void>
 }
 
@@ -76,6 +78,7 @@ const HEAD_FILE = 'HEAD'
 class LevelTables extends ByteTables implements LevelStorage {
   readonly #path: string
   readonly #level: LevelByteStore
+  readonly #layers: BlockFileStore
   /** Set when the data are not decrypted. */
   readonly #plain: ByteStore | undefined
   readonly #logger: Logger
@@ -86,13 +89,15 @@ class LevelTables extends ByteTables implements LevelStorage {
   constructor(init: LevelStorageInit) {
     const level = createLevelByteStore(init)
     const { path, cipher } = init
-    super(cipher === undefined ? checkedStore(level) : encryptedStore(level, cipher, path))
+    const layers = withLayers(level, init)
+    super(layers)
+    this.#layers = layers
     this.#path = path
     this.#level = level
     this.#plain = cipher === undefined ? level : undefined
     this.#logger = init.logger ?? silentLogger
     this.#onWriteFailure = init.onWriteFailure ?? (() => {})
-    this.#head = new HeadFile(join(path, HEAD_FILE), cipher !== undefined)
+    this.#head = new HeadFile(join(path, HEAD_FILE))
   }
 
   override async start(): Promise<void> {
@@ -162,8 +167,9 @@ class LevelTables extends ByteTables implements LevelStorage {
     }
   }
 
-  compact(): Promise<void> {
-    return this.#level.compact()
+  async compact(): Promise<void> {
+    await this.#layers.compact()
+    await this.#level.compact()
   }
 
   knownBlock(): number | undefined {

@@ -39,6 +39,16 @@ export class PlaceWriter {
   }
 }
 
+/** The places of all keys of a table. */
+export function rangeOfTable(table: string): {
+  readonly from: Uint8Array
+  readonly to: Uint8Array
+} {
+  const to = placeBytes(table, '')
+  to[to.length - 1]! += 1
+  return { from: placeBytes(table, ''), to }
+}
+
 /** Start of the rows of tables. Other entries come before. */
 export const FIRST_TABLE: Uint8Array = new Uint8Array([0, 1])
 

@@ -14,6 +14,7 @@ import {
 import { readFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { fromUtf8, type Logger, messageOf } from '@bcos-ts/common'
+import { BLOCK_FILE } from '../block-files/block-folder.ts'
 import { DamagedDatabaseError } from '../errors.ts'
 import { scanLog } from './log-file.ts'
 import { type LevelVersion, readVersion } from './manifest.ts'
@@ -75,7 +76,8 @@ export function cutLogs(cuts: readonly LogCut[], logger: Logger): void {
 /** `undefined` for a database without data. */
 function readCurrentVersion(path: string, names: readonly string[]): LevelVersion | undefined {
   if (!names.includes('CURRENT')) {
-    if (!names.some((name) => LOG.test(name) || TABLE.test(name))) return undefined
+    const hasData = names.some((name) => [LOG, TABLE, BLOCK_FILE].some((kind) => kind.test(name)))
+    if (!hasData) return undefined
     throw new DamagedDatabaseError(path, 'the file CURRENT is missing')
   }
   const manifest = /^(MANIFEST-\d+)\n$/.exec(fromUtf8(readFileSync(join(path, 'CURRENT'))))?.[1]

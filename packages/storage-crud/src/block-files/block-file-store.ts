@@ -1,0 +1,169 @@
+/**
+ * Keeps large blocks in append-only files. LevelDB would decompress, compress and write each of them again in every
+ * compaction, and they would fill its write buffer five times as often as the other rows do.
+ * @module
+ */
+import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
+import { type Logger, silentLogger } from '@bcos-ts/common'
+import type { ByteRange, ByteReader, ByteStore, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
+import type { StoreCipher } from '../bytes/encrypted-store.ts'
+import { DamagedDatabaseError } from '../errors.ts'
+import { BlockFolder, type Extent } from './block-folder.ts'
+import { type BlockRecord, BlockWriter, joined } from './block-writer.ts'
+import { filesOf, isBlockKey, isFileKey, recordOf } from './entries.ts'
+
+export interface BlockFileStoreInit {
+  /** Folder of the files: that of the database. */
+  readonly path: string
+  /** Encrypts the blocks in the files. @default no encryption */
+  readonly cipher?: StoreCipher | undefined
+  /** Another thread writes and checks the files. @default false */
+  readonly isGuest?: boolean
+  /** Size from which the next write starts a new file. @default 67_108_864 */
+  readonly fileBytes?: number
+  /** Receives messages about damaged files. @default silent */
+  readonly logger?: Logger | undefined
+}
+
+export interface BlockFileStore extends ByteStore {
+  /**
+   * Copies the remaining blocks of files that contain replaced ones. `stop` removes these files, because views can read
+   * them until then. Not during a write.
+   */
+  compact(): Promise<void>
+}
+
+/** Smaller blocks stay in the database, where they need no second sync. About 40 transactions. */
+const FILED_FROM_BYTES = 32_768
+const FILE_BYTES_DEFAULT = 67_108_864
+/** Twice as fast as the fastest level of deflate, with a smaller result. */
+const FAST = { params: { [constants.BROTLI_PARAM_QUALITY]: 1 }, chunkSize: 262_144 }
+
+/**
+ * A layer between the tables and a store with checksums or encryption. It moves the large blocks at the start of a batch to
+ * files. Later blocks stay in `inner`, because waiting for them would need a copy of all entries before them.
+ */
+export function blockFileStore(inner: ByteStore, init: BlockFileStoreInit): BlockFileStore {
+  return new FiledBlocks(inner, init)
+}
+
+class FiledBlocks implements BlockFileStore {
+  readonly isUnordered: boolean
+  readonly #inner: ByteStore
+  readonly #init: BlockFileStoreInit
+  readonly #folder: BlockFolder
+  readonly #writer: BlockWriter
+  #checking = new AbortController()
+
+  constructor(inner: ByteStore, init: BlockFileStoreInit) {
+    this.isUnordered = inner.isUnordered ?? false
+    this.#inner = inner
+    this.#init = init
+    this.#folder = new BlockFolder(init.path)
+    const { fileBytes = FILE_BYTES_DEFAULT } = init
+    this.#writer = new BlockWriter({ store: inner, folder: this.#folder, fileBytes })
+  }
+
+  async start(): Promise<void> {
+    await this.#inner.start()
+    if (this.#init.isGuest === true) return
+    try {
+      const files = filesOf(this.#inner)
+      for (const valid of files) {
+        const damage = this.#folder.damageOfSize(valid)
+        if (damage !== undefined) throw new DamagedDatabaseError(this.#init.path, damage)
+      }
+      this.#checking = new AbortController()
+      void this.#check(files.toReversed(), this.#checking.signal)
+    } catch (error) {
+      await this.#inner.stop()
+      throw error
+    }
+  }
+
+  /** Only reports damage: each read verifies its own record, and the other blocks stay usable. */
+  async #check(files: readonly Extent[], signal: AbortSignal): Promise<void> {
+    const { path, logger = silentLogger } = this.#init
+    for (const valid of files) {
+      const damage = await this.#folder.damageOf(valid, signal)
+      if (signal.aborted) return
+      if (damage === undefined) continue
+      const { message, code } = new DamagedDatabaseError(path, damage)
+      logger.error(message, { code })
+    }
+  }
+
+  async stop(): Promise<void> {
+    this.#checking.abort()
+    try {
+      await this.#writer.stop()
+    } finally {
+      await this.#inner.stop()
+    }
+  }
+
+  get(key: Uint8Array): Uint8Array | undefined {
+    return this.#get(this.#inner, key)
+  }
+
+  range(range?: ByteRange): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
+    return this.#range(this.#inner, range)
+  }
+
+  view(): ByteView {
+    const view = this.#inner.view()
+    return {
+      get: (key) => this.#get(view, key),
+      range: (range) => this.#range(view, range),
+      close: () => view.close(),
+    }
+  }
+
+  #get(reader: ByteReader, key: Uint8Array): Uint8Array | undefined {
+    const value = reader.get(key)
+    return value && this.#resolved(key, value)
+  }
+
+  async *#range(reader: ByteReader, range: ByteRange | undefined) {
+    for await (const [key, value] of reader.range(range)) {
+      if (!isFileKey(key)) yield [key, this.#resolved(key, value)] as const
+    }
+  }
+
+  #resolved(key: Uint8Array, value: Uint8Array): Uint8Array {
+    const record = recordOf(key, value)
+    if (record === undefined) return value
+    const bytes = this.#folder.read(record)
+    return brotliDecompressSync(this.#init.cipher?.open(bytes).value ?? bytes)
+  }
+
+  async write(batch: Iterable<ByteWrite>): Promise<void> {
+    const entries = batch[Symbol.iterator]()
+    const first: (BlockRecord | ByteWrite)[] = []
+    let next = entries.next()
+    for (; next.done !== true && isBlockKey(next.value.key); next = entries.next()) {
+      first.push(this.#taken(next.value))
+    }
+    const others = joined(next.done === true ? [] : [next.value], {
+      [Symbol.iterator]: () => entries,
+    })
+    if (first.every(isInline)) await this.#inner.write(joined(first, others))
+    else await this.#writer.write(first, others)
+  }
+
+  /** Makes a record or a copy, because a batch reuses its buffers. */
+  #taken({ key: name, value: block }: ByteWrite): BlockRecord | ByteWrite {
+    const key = new Uint8Array(name)
+    if (block === undefined || block.length < FILED_FROM_BYTES) {
+      return { key, value: block && new Uint8Array(block) }
+    }
+    const value = brotliCompressSync(block, FAST)
+    return { key, record: this.#init.cipher?.seal({ name, value }) ?? value }
+  }
+
+  compact(): Promise<void> {
+    return this.#writer.compact()
+  }
+}
+
+const isInline = (one: BlockRecord | ByteWrite): one is ByteWrite => !('record' in one)

@@ -1,0 +1,79 @@
+/**
+ * What the database knows about block files. All three kinds of values are an extent: `3 | file | offset | length | CRC-32`.
+ *
+ * | key | extent |
+ * | --- | --- |
+ * | that of a block | its record |
+ * | `file N` | the valid part of a full file |
+ * | `last file` | the valid part of the file that grows |
+ * @module
+ */
+import { SystemTableName } from '@bcos-ts/protocol'
+import type { ByteRange, ByteReader, ByteWrite } from '@bcos-ts/protocol/ports'
+import { placeBytes, rangeOfTable } from '../drivers/places.ts'
+import { decodeIntegers, RowEncoder } from '../drivers/row-codec.ts'
+import type { Extent } from './block-folder.ts'
+
+/** Values with rows start with 1 or 2. */
+const EXTENT = 3
+
+const BLOCKS = placeBytes(SystemTableName.hashToBlock, '')
+const FILES = placeBytes('', 'file ')
+const LAST_FILE = placeBytes('', 'last file')
+
+export const BLOCK_RANGE: ByteRange = rangeOfTable(SystemTableName.hashToBlock)
+
+export const emptyFile = (file: number): Extent => ({ file, offset: 0, length: 0, check: 0 })
+
+const startsWith = (key: Uint8Array, start: Uint8Array): boolean =>
+  start.every((byte, i) => key[i] === byte)
+
+const keyOfFile = (file: number): Uint8Array => placeBytes('', `file ${file}`)
+
+export const isBlockKey = (key: Uint8Array): boolean => startsWith(key, BLOCKS)
+
+/** Whether the entry describes a file. */
+export const isFileKey = (key: Uint8Array): boolean =>
+  startsWith(key, FILES) || startsWith(key, LAST_FILE)
+
+/** The record to which an entry refers; `undefined` when the entry contains its value. */
+export function recordOf(key: Uint8Array, value: Uint8Array): Extent | undefined {
+  return value[0] === EXTENT && isBlockKey(key) ? decodeExtent(value) : undefined
+}
+
+export function lastFile(store: Pick<ByteReader, 'get'>): Extent {
+  const value = store.get(LAST_FILE)
+  return value === undefined ? emptyFile(1) : decodeExtent(value)
+}
+
+/** The valid parts of all files with content, in ascending order. */
+export function filesOf(store: Pick<ByteReader, 'get'>): readonly Extent[] {
+  const last = lastFile(store)
+  // A range would read an encrypted database completely.
+  const full = Array.from({ length: last.file - 1 }, (_, i) => store.get(keyOfFile(i + 1)))
+  const files = full.filter((value) => value !== undefined).map(decodeExtent)
+  return last.length > 0 ? [...files, last] : files
+}
+
+export const recordEntry = (key: Uint8Array, record: Extent): ByteWrite => ({
+  key,
+  value: encodeExtent(record),
+})
+
+export const fullFileEntry = (valid: Extent): ByteWrite => recordEntry(keyOfFile(valid.file), valid)
+
+export const lastFileEntry = (valid: Extent): ByteWrite => recordEntry(LAST_FILE, valid)
+
+export const removedFileEntry = (file: number): ByteWrite => ({
+  key: keyOfFile(file),
+  value: undefined,
+})
+
+function encodeExtent({ file, offset, length, check }: Extent): Uint8Array {
+  return new RowEncoder().encodeIntegers(EXTENT, file, offset, length, check)
+}
+
+function decodeExtent(value: Uint8Array): Extent {
+  const [, file = 0, offset = 0, length = 0, check = 0] = decodeIntegers(value, 5)
+  return { file, offset, length, check }
+}
