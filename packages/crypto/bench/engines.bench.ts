@@ -4,6 +4,7 @@ import { keccak_256 } from '@noble/hashes/sha3.js'
 import smCrypto from 'sm-crypto'
 import { bench, describe } from 'vitest'
 import {
+  createStandardSuite,
   guomiSuite,
   portableEcdsa,
   portableKeccak256,
@@ -12,6 +13,7 @@ import {
   standardSuite,
 } from '../src/index.ts'
 import { createNodeSuites, nativeEcdsa, opensslSm2, opensslSm3 } from '../src/node/index.ts'
+import { x64Ecdsa } from '../src/node/x64-ecdsa.ts'
 import { createWasmSuites, wasmEcdsa, wasmKeccak256, wasmSm2, wasmSm3 } from '../src/wasm/index.ts'
 
 /** Ratios that are promised, against the yardstick of the same run. */
@@ -29,6 +31,14 @@ const { standard, guomi } = await createNodeSuites()
 const wasm = await createWasmSuites()
 const ecdsa = wasmEcdsa() ?? portableEcdsa
 const native = nativeEcdsa() ?? portableEcdsa
+const narrow = x64Ecdsa()
+const withoutLanes = narrow
+  ? createStandardSuite({
+      keccak256: wasmKeccak256() ?? portableKeccak256,
+      ecdsa: native,
+      verifier: narrow,
+    })
+  : standard
 const options = { time: 300, warmupTime: 50 }
 
 /** A new message each time would measure its making; a block has about this many different ones. */
@@ -182,7 +192,7 @@ function tableOfRatios(): Row[] {
   return [...rows, ...tableOfClaims(), ...tableOfHashes()]
 }
 
-/** Microseconds of one of many signatures; the yardstick is asking who signed, on the engines in use. */
+/** Microseconds of one of many signatures; the yardstick is recovery in the fastest engine without AVX-512. */
 function rowOfClaims(count: number, signers: number): Row {
   const batch = claimed(count, signers)
   const ofSigners =
@@ -190,7 +200,7 @@ function rowOfClaims(count: number, signers: number): Row {
   const row = compare(
     `verifyMany of ${count}, ${ofSigners}`,
     () => standard.verifyMany(batch),
-    () => standard.recoverMany(batch),
+    () => withoutLanes.recoverMany(batch),
   )
   const each = (micros: string): string => (Number(micros) / count).toFixed(2)
   return { ...row, micros: each(row.micros), yardstick: each(row.yardstick) }

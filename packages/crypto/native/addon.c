@@ -1,19 +1,23 @@
 // The Node-API functions of the x64 engine. They only process public data and allocate nothing.
 // This file checks all lengths. No content of a buffer determines how much is read or written.
-#include <cpuid.h>
 #include <node_api.h>
 
+#include "processor.h"
 #include "recover.h"
 #include "together.h"
+#include "wide-recover.h"
 
-static bool is_supported;
+static bool is_supported, is_wide_supported;
 
 // The loader calls it once per process.
 __attribute__((constructor)) static void prepare(void) {
-  unsigned a, features, c, d;
-  is_supported = __get_cpuid_count(7, 0, &a, &features, &c, &d) && (features & bit_BMI2) && (features & bit_ADX);
+  is_supported = can_run_engine();
+  is_wide_supported = can_run_wide();
   if (is_supported) prepare_generator();
+  if (is_wide_supported) prepare_generator_multiples();
 }
+
+#define COUNT_MAX (INT32_MAX / 65)
 
 enum { VALID, DIGESTS, SIGNATURES, KEYS, RANDOM, ARGUMENTS };
 static const size_t BYTES_EACH[ARGUMENTS] = {1, 32, 65, 64, FACTOR_BYTES};
@@ -34,21 +38,43 @@ static int read_buffers(napi_env env, napi_callback_info info, void **buffers, i
   return -1;
 }
 
+static Batch part_of(void **at, int from, int count) {
+  return (Batch){count, at[DIGESTS] + 32 * from, at[SIGNATURES] + 65 * from, at[KEYS] + 64 * from, at[VALID] + from};
+}
+
 static napi_value call_recover(napi_env env, napi_callback_info info) {
   void *at[ARGUMENTS];
-  int count = read_buffers(env, info, at, KEYS, INT32_MAX / 65);
+  int count = read_buffers(env, info, at, KEYS, COUNT_MAX);
   for (int i = 0; i < count; i += RECOVER_MAX) {
-    int part = count - i < RECOVER_MAX ? count - i : RECOVER_MAX;
-    recover(&(Batch){part, at[DIGESTS] + 32 * i, at[SIGNATURES] + 65 * i, at[KEYS] + 64 * i, at[VALID] + i});
+    Batch part = part_of(at, i, least(count - i, RECOVER_MAX));
+    recover(&part);
   }
   return NULL;
 }
+
+// Returns the number of signatures that needed the complete formulas. Without it, tests could not tell lanes that
+// work from lanes that are always repeated.
+static napi_value call_wide(napi_env env, napi_callback_info info, int run(const Batch *)) {
+  void *at[ARGUMENTS];
+  int count = read_buffers(env, info, at, KEYS, COUNT_MAX), without_lane = 0;
+  if (count < 0) return NULL;
+  for (int i = 0; i < count; i += WIDE_MAX) {
+    Batch part = part_of(at, i, least(count - i, WIDE_MAX));
+    without_lane += run(&part);
+  }
+  napi_value result = NULL;
+  napi_create_int32(env, without_lane, &result);
+  return result;
+}
+
+static napi_value call_recover_wide(napi_env env, napi_callback_info info) { return call_wide(env, info, recover_wide); }
+static napi_value call_verify_wide(napi_env env, napi_callback_info info) { return call_wide(env, info, verify_wide); }
 
 static napi_value call_verify_together(napi_env env, napi_callback_info info) {
   void *at[ARGUMENTS];
   int count = read_buffers(env, info, at, RANDOM, TOGETHER_MAX);
   if (count < 0) return NULL;
-  Batch batch = {count, at[DIGESTS], at[SIGNATURES], at[KEYS], at[VALID]};
+  Batch batch = part_of(at, 0, count);
   napi_value result = NULL;
   napi_get_boolean(env, verify_together(&batch, at[RANDOM]), &result);
   return result;
@@ -60,8 +86,10 @@ NAPI_MODULE_INIT() {
   const napi_property_descriptor functions[] = {
       {.utf8name = "recover", .method = call_recover},
       {.utf8name = "verifyTogether", .method = call_verify_together},
+      {.utf8name = "recoverWide", .method = call_recover_wide},
+      {.utf8name = "verifyWide", .method = call_verify_wide},
   };
-  if (is_supported) napi_define_properties(env, exports, 2, functions);
+  if (is_supported) napi_define_properties(env, exports, is_wide_supported ? 4 : 2, functions);
   else napi_throw_error(env, NULL, "the processor has no BMI2 and ADX instructions");
   return exports;
 }

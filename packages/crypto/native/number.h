@@ -14,6 +14,8 @@ typedef struct {
 static const Number ZERO = {{0}};
 static const Number ONE = {{1}};
 
+INLINE int least(int a, int b) { return a < b ? a : b; }
+
 // Reads 32 bytes, highest first.
 static Number number_of(const uint8_t *bytes) {
   Number out = ZERO;

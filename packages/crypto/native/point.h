@@ -36,8 +36,9 @@ static bool is_on_curve(const Point *p) {
 }
 
 // lambda * (x, y) = (beta * x, y)
+static const Number BETA = {{0xc1396c28719501ee, 0x9cf0497512f58995, 0x6e64479eac3434e9, 0x7ae96a2b657c0710}};
+
 static Point times_lambda(Point p) {
-  static const Number BETA = {{0xc1396c28719501ee, 0x9cf0497512f58995, 0x6e64479eac3434e9, 0x7ae96a2b657c0710}};
   field_mul(&p.x, &p.x, &BETA);
   return p;
 }

@@ -66,25 +66,14 @@ static Sum signer_of(const Signature *signature, const Number *inverse_of_r, con
   return sum;
 }
 
-// Writes keys and results of up to RECOVER_MAX signatures. The key of an invalid one is zeros.
-static void recover(const Batch *batch) {
-  Signature signatures[RECOVER_MAX];
-  Number inverses[RECOVER_MAX];
-  Sum sums[RECOVER_MAX * NONCE_POINTS];
-  Point points[RECOVER_MAX * NONCE_POINTS];
-  int count = read_signatures(signatures, batch);
+// Writes all keys of the batch, and the result 1 for finite signers. The key of an invalid signature is zeros.
+static void write_signers(const Batch *batch, const Signature *signatures, const Sum *signers, int count) {
+  Point points[INVERSES_MAX];
   for (int i = 0; i < 64 * batch->count; i++) batch->keys[i] = 0;
   if (count <= 0) return;
+  points_of_sums(points, signers, count);
   for (int i = 0; i < count; i++) {
-    inverses[i] = signatures[i].r;
-    odd_multiples(sums + i * NONCE_POINTS, &signatures[i].nonce, NONCE_POINTS);
-  }
-  invert_all(inverses, count, &ORDER, scalar_mul);
-  points_of_sums(points, sums, count * NONCE_POINTS);
-  for (int i = 0; i < count; i++) sums[i] = signer_of(&signatures[i], &inverses[i], points + i * NONCE_POINTS);
-  points_of_sums(points, sums, count);
-  for (int i = 0; i < count; i++) {
-    if (is_infinite(&sums[i])) continue;
+    if (is_infinite(&signers[i])) continue;
     int index = signatures[i].index;
     batch->valid[index] = 1;
     field_normalize(&points[i].x);
@@ -92,4 +81,26 @@ static void recover(const Batch *batch) {
     write_number(batch->keys + 64 * index, &points[i].x);
     write_number(batch->keys + 64 * index + 32, &points[i].y);
   }
+}
+
+static void find_signers(Sum *out, const Signature *signatures, int count) {
+  Number inverses[RECOVER_MAX];
+  Sum sums[RECOVER_MAX * NONCE_POINTS];
+  Point points[RECOVER_MAX * NONCE_POINTS];
+  for (int i = 0; i < count; i++) {
+    inverses[i] = signatures[i].r;
+    odd_multiples(sums + i * NONCE_POINTS, &signatures[i].nonce, NONCE_POINTS);
+  }
+  invert_all(inverses, count, &ORDER, scalar_mul);
+  points_of_sums(points, sums, count * NONCE_POINTS);
+  for (int i = 0; i < count; i++) out[i] = signer_of(&signatures[i], &inverses[i], points + i * NONCE_POINTS);
+}
+
+// Writes keys and results of up to RECOVER_MAX signatures.
+static void recover(const Batch *batch) {
+  Signature signatures[RECOVER_MAX];
+  Sum signers[RECOVER_MAX];
+  int count = read_signatures(signatures, batch, find_roots);
+  if (count > 0) find_signers(signers, signatures, count);
+  write_signers(batch, signatures, signers, count);
 }

@@ -73,7 +73,7 @@ static bool verify_together(const Batch *batch, const uint8_t *random) {
   Signers signers;
   signers.count = 0;
   Number *of_generator = factor_of(&signers, &GENERATOR);
-  int count = read_signatures(signatures, batch), used = 0;
+  int count = read_signatures(signatures, batch, find_roots), used = 0;
   for (int i = 0; i < count; i++) inverses[i] = signatures[i].s;
   invert_all(inverses, count, &ORDER, scalar_mul);
   for (int i = 0; i < count; i++) {

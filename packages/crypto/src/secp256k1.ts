@@ -49,11 +49,13 @@ export interface EcdsaBatchVerifier {
   readonly engine: string
   /** Maximum number of signatures in one call. */
   readonly together: number
+  /** For fewer signatures, single verification is cheaper. @default 12 */
+  readonly paysFrom?: number
   /**
-   * Writes 0 to `valid` for signatures with numbers out of range or with keys or nonces that are not points, and 1 for
-   * the others. Returns `true` when all of the others are valid, with an error probability of 2^-128. After `false`,
-   * each of them must be verified separately. Throws a RangeError for more than `together` signatures and for buffers
-   * of another length.
+   * Writes 0 to `valid` for signatures that it knows to be invalid, at least those with numbers out of range or with
+   * keys or nonces that are not points, and 1 for the others. Returns `true` when all of the others are valid, with an
+   * error probability of at most 2^-128. After `false`, each of them must be verified separately. Throws a RangeError
+   * for more than `together` signatures and for buffers of another length.
    */
   verifyTogether(batch: SignedBatch, valid: Uint8Array): boolean
 }

@@ -26,7 +26,8 @@ export function verifyTogether(
   verify: CryptoSuite['verify'],
 ): Uint8Array {
   const { count } = batch
-  if (count < PAYS_FROM) return verifyOneByOne(batch, ECDSA_SIGNATURE_BYTES, verify)
+  if (count < (engine.paysFrom ?? PAYS_FROM))
+    return verifyOneByOne(batch, ECDSA_SIGNATURE_BYTES, verify)
   assertBatch(batch, ECDSA_SIGNATURE_BYTES)
   const valid = new Uint8Array(count)
   // Equal parts, because a small last part would cost more per signature.

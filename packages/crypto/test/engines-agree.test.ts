@@ -18,7 +18,7 @@ import {
   opensslSm2,
   opensslSm3,
 } from '../src/node/index.ts'
-import { x64Ecdsa } from '../src/node/x64-ecdsa.ts'
+import { wideX64Ecdsa, x64Ecdsa } from '../src/node/x64-ecdsa.ts'
 import { SECP256K1_ORDER } from '../src/secp256k1.ts'
 import { SM2_ORDER } from '../src/sm2.ts'
 import { wasmEcdsa, wasmKeccak256, wasmSm2, wasmSm3 } from '../src/wasm/index.ts'
@@ -45,7 +45,7 @@ const sm2InWasm = wasmSm2() ?? portableSm2
 
 it('chooses the fast engines where they run, and says so', async () => {
   const hasBinary = WITH_BINARY.has(`${process.platform}-${process.arch}`)
-  const x64 = x64Ecdsa()?.engine
+  const x64 = (wideX64Ecdsa() ?? x64Ecdsa())?.engine
   expect(enginesInUse(await createNodeSuites())).toEqual({
     keccak256: 'wasm',
     secp256k1: x64 ?? (hasBinary ? 'secp256k1 (native)' : 'wasm'),

@@ -18,7 +18,8 @@ import { nativeEcdsa } from './native-ecdsa.ts'
 import { opensslSm2 } from './openssl-sm2.ts'
 import { opensslSm3 } from './openssl-sm3.ts'
 import { sm3BySize } from './sm3-by-size.ts'
-import { x64Ecdsa } from './x64-ecdsa.ts'
+import { areLanesRight } from './wide-self-test.ts'
+import { wideX64Ecdsa, x64Ecdsa } from './x64-ecdsa.ts'
 
 /** The result of `run`, or `undefined` when the engine does not work on this platform. */
 function attempt<T>(run: () => T): T | undefined {
@@ -87,11 +88,12 @@ function standardSuite(): BatchSuite {
   const native = testedEcdsa(attempt(nativeEcdsa))
   const wasm: WasmEcdsa | undefined = tested(attempt(wasmEcdsa), recoversWell)
   const x64 = tested(attempt(x64Ecdsa), recoversWell)
-  const batches = tested(x64, judgesBatchesWell) ?? tested(wasm, judgesBatchesWell)
+  const wide = x64 && tested(attempt(wideX64Ecdsa), areLanesRight)
+  const batches = wide ?? tested(x64, judgesBatchesWell) ?? tested(wasm, judgesBatchesWell)
   return createStandardSuite({
     keccak256: testedHash(attempt(wasmKeccak256), portableKeccak256) ?? portableKeccak256,
     ecdsa: native ?? portableEcdsa,
-    verifier: x64 ?? native ?? wasm ?? portableEcdsa,
+    verifier: wide ?? x64 ?? native ?? wasm ?? portableEcdsa,
     ...(wasm && { knownSigners: wasm }),
     ...(batches && { batches }),
   })

@@ -1,5 +1,6 @@
 import { createRequire } from 'node:module'
 import { ECDSA_SIGNATURE_BYTES, type EcdsaBatchVerifier, type EcdsaVerifier } from '../secp256k1.ts'
+import type { SignatureBatch, Signers } from '../signature-batch.ts'
 
 type Buffers = [valid: Uint8Array, digests: Uint8Array, signatures: Uint8Array, keys: Uint8Array]
 
@@ -7,13 +8,20 @@ type Buffers = [valid: Uint8Array, digests: Uint8Array, signatures: Uint8Array, 
 interface Addon {
   recover(...buffers: Buffers): void
   verifyTogether(...buffers: [...Buffers, random: Uint8Array]): boolean
+  /** Both exist only with AVX-512 IFMA. They return how many signatures needed the complete formulas. */
+  readonly recoverWide?: (...buffers: Buffers) => number
+  readonly verifyWide?: (...buffers: Buffers) => number
 }
+
+export type X64Ecdsa = Required<EcdsaVerifier> & EcdsaBatchVerifier
 
 const TOGETHER = 256
 /** Random bytes per signature. A forged batch passes with a probability of 2^-128. */
 const RANDOM_BYTES = 16
+/** Eight lanes cost less than two single signatures of known signers. */
+const WIDE_PAYS_FROM = 2
 
-function loadAddon(): Addon | undefined {
+export function loadAddon(): Addon | undefined {
   if (process.platform !== 'linux' || process.arch !== 'x64') return undefined
   try {
     return createRequire(import.meta.url)('../../prebuilds/linux-x64.node')
@@ -23,8 +31,15 @@ function loadAddon(): Addon | undefined {
   }
 }
 
+function buffersOf(
+  { count, digests, signatures }: SignatureBatch,
+  { valid, publicKeys }: Pick<Signers, 'publicKeys' | 'valid'>,
+): Buffers {
+  return [valid.subarray(0, count), digests, signatures, publicKeys.subarray(0, 64 * count)]
+}
+
 /** Recovery and joint verification in this package's native code; `undefined` where it does not run. It cannot sign. */
-export function x64Ecdsa(): (Required<EcdsaVerifier> & EcdsaBatchVerifier) | undefined {
+export function x64Ecdsa(): X64Ecdsa | undefined {
   const addon = loadAddon()
   if (addon === undefined) return undefined
   const random = new Uint8Array(RANDOM_BYTES * TOGETHER)
@@ -38,14 +53,7 @@ export function x64Ecdsa(): (Required<EcdsaVerifier> & EcdsaBatchVerifier) | und
       addon.recover(one.valid, one.digest, signature, one.key)
       return one.valid[0] === 1 ? one.key.slice() : undefined
     },
-    recoverMany({ count, digests, signatures }, { valid, publicKeys }) {
-      addon.recover(
-        valid.subarray(0, count),
-        digests,
-        signatures,
-        publicKeys.subarray(0, 64 * count),
-      )
-    },
+    recoverMany: (batch, signers) => addon.recover(...buffersOf(batch, signers)),
     together: TOGETHER,
     verifyTogether({ count, digests, signatures, publicKeys }, valid) {
       const factors = crypto.getRandomValues(random.subarray(0, RANDOM_BYTES * count))
@@ -56,6 +64,25 @@ export function x64Ecdsa(): (Required<EcdsaVerifier> & EcdsaBatchVerifier) | und
         publicKeys,
         factors,
       )
+    },
+  }
+}
+
+/** The same engine with eight signatures of a batch at once; `undefined` without AVX-512 IFMA. */
+export function wideX64Ecdsa(): X64Ecdsa | undefined {
+  const narrow = x64Ecdsa()
+  const { recoverWide, verifyWide } = loadAddon() ?? {}
+  if (!narrow || !recoverWide || !verifyWide) return undefined
+  return {
+    ...narrow,
+    engine: 'x64 with AVX-512 (native)',
+    recoverMany: (batch, signers) => void recoverWide(...buffersOf(batch, signers)),
+    paysFrom: WIDE_PAYS_FROM,
+    // Recovery costs no more than joint verification here, and it finds the invalid signatures itself.
+    verifyTogether({ count, digests, signatures, publicKeys }, valid) {
+      if (count > TOGETHER) throw new RangeError(`more than ${TOGETHER} signatures`)
+      verifyWide(valid.subarray(0, count), digests, signatures, publicKeys)
+      return true
     },
   }
 }

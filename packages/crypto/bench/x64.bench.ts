@@ -1,0 +1,43 @@
+import { concatBytes } from '@bcos-ts/common'
+import { bench, describe } from 'vitest'
+import { type SignedBatch, sha256 } from '../src/index.ts'
+import { nativeEcdsa } from '../src/node/native-ecdsa.ts'
+import { wideX64Ecdsa, x64Ecdsa } from '../src/node/x64-ecdsa.ts'
+import { roomForSigners } from '../src/signature-batch.ts'
+
+const engines = [wideX64Ecdsa(), x64Ecdsa()].filter((one) => one !== undefined)
+const options = { time: 300, warmupTime: 50 }
+
+function signedBy(signers: number, count: number): SignedBatch {
+  const ecdsa = nativeEcdsa()!
+  const digests = Array.from({ length: count }, (_, i) => sha256(Uint8Array.of(i, i >> 8)))
+  return {
+    count,
+    digests: concatBytes(...digests),
+    signatures: concatBytes(
+      ...digests.map((digest, i) => ecdsa.sign(digest, digests[i % signers]!)),
+    ),
+    publicKeys: concatBytes(...digests.map((_, i) => ecdsa.publicKey(digests[i % signers]!))),
+  }
+}
+
+describe.runIf(engines.length > 0).each([50, 1000])('recover %i signatures', (count) => {
+  for (const { engine, recoverMany } of engines) {
+    const batch = signedBy(count, count)
+    const room = roomForSigners(count)
+    bench(engine, () => recoverMany(batch, room), options)
+  }
+})
+
+describe.runIf(engines.length > 0).each([
+  [50, 8],
+  [50, 50],
+  [256, 8],
+  [256, 256],
+])('verify %i signatures of %i signers', (count, signers) => {
+  for (const one of engines) {
+    const batch = signedBy(signers, count)
+    const valid = new Uint8Array(count)
+    bench(one.engine, () => void one.verifyTogether(batch, valid), options)
+  }
+})
