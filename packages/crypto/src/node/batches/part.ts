@@ -3,7 +3,8 @@
  * @module
  */
 import type { SignatureBatch, SignedBatch, Signers } from '../../signature-batch.ts'
-import type { BatchSuite } from '../../suite.ts'
+import type { BatchSuite, SuiteName } from '../../suite.ts'
+import type { Question } from './sharing.ts'
 
 /** With keys, its signatures are verified. Without, their signers are recovered. */
 export type Part = SignatureBatch | SignedBatch
@@ -14,15 +15,30 @@ export interface PartResult extends Partial<Signers> {
   readonly spentMs: number
 }
 
-/** Minimum size of a part: as many signatures as engines recover together. */
-const RECOVERED_MIN = 32
-/** The same for joint verification, where larger groups are cheaper per signature. */
-const VERIFIED_MIN = 256
+/** Minimum sizes of a part. Each part costs the calling thread two messages. */
+const SMALLEST_PARTS: Readonly<Record<SuiteName, Readonly<Record<Question, number>>>> = {
+  // A client's batch of 50 stays whole. Joint verification is cheaper per signature in larger groups.
+  standard: { recover: 64, verify: 256 },
+  // As many signatures as share their inversions.
+  guomi: { recover: 32, verify: 32 },
+}
+
+/** Signatures that the widest engine computes at once. Fewer take the same time. */
+const LANES = 8
+
+/** Rounds a number of signatures up to the lanes that they occupy. */
+export function inWholeVectors(count: number): number {
+  return LANES * Math.ceil(count / LANES)
+}
+
+export function questionOf(batch: Part): Question {
+  return 'publicKeys' in batch ? 'verify' : 'recover'
+}
 
 /** Divides a batch evenly. The parts are copies, because the caller may reuse its buffers. */
 export function partsOf(batch: Part, threads: number, suite: BatchSuite): readonly Part[] {
-  const least = 'publicKeys' in batch && suite.name === 'standard' ? VERIFIED_MIN : RECOVERED_MIN
-  const size = Math.max(least, Math.ceil(batch.count / threads))
+  const least = SMALLEST_PARTS[suite.name][questionOf(batch)]
+  const size = Math.max(least, inWholeVectors(batch.count / threads))
   const parts: Part[] = []
   for (let from = 0; from < batch.count; from += size) {
     const count = Math.min(size, batch.count - from)

@@ -8,7 +8,7 @@ const REST_MAX_MS = 60_000
 /** Batches per kind that this thread computes to measure the cost of a signature. */
 export const MEASUREMENTS = 4
 
-/** Kind of work. Recovery costs several times as much as verification. */
+/** Kind of work. Recovery can cost several times as much as verification. */
 export type Question = 'recover' | 'verify'
 
 /** Measured cost of one kind of work. */

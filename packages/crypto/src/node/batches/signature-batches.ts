@@ -8,7 +8,14 @@ import {
 } from '../../signature-batch.ts'
 import { inlineSignatureBatches, type SignatureBatches } from '../../signature-batches.ts'
 import type { BatchSuite } from '../../suite.ts'
-import { computePart, type Part, type PartResult, partsOf } from './part.ts'
+import {
+  computePart,
+  inWholeVectors,
+  type Part,
+  type PartResult,
+  partsOf,
+  questionOf,
+} from './part.ts'
 import { type Question, Sharing } from './sharing.ts'
 import { Thread } from './thread.ts'
 
@@ -125,13 +132,9 @@ class ThreadedBatches implements SignatureBatches {
     const isTypical = question === 'recover' || !result.valid.includes(0)
     // Parts that were queued before a pause must not extend it.
     if (isTypical && this.#sharing.isOn)
-      this.#sharing.noteShared(question, part.count, result.spentMs)
+      this.#sharing.noteShared(question, inWholeVectors(part.count), result.spentMs)
     return result
   }
-}
-
-function questionOf(batch: SignatureBatch | SignedBatch): Question {
-  return 'publicKeys' in batch ? 'verify' : 'recover'
 }
 
 function joined(results: readonly PartResult[], field: keyof Signers): Uint8Array {
