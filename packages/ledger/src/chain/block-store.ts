@@ -315,7 +315,7 @@ class TableBlockStore implements BlockStore {
     const hashText = toHex(hash)
     const failed = receipts.filter(({ status }) => status !== 0).length
     rows.put(Name.numberToHash, number, { value: hashText })
-    rows.put(Name.hashToBlock, hashText, {
+    rows.putOnly(Name.hashToBlock, hashText, {
       value: bytesToText(encodeBlock(block, this.#suite, this.#rules)),
     })
     rows.put(Name.hashToHeader, hashText, {
@@ -330,7 +330,7 @@ class TableBlockStore implements BlockStore {
       value: String(this.#counter(Counter.failed) + failed),
     })
     indexTransactions(tables, block)
-    rows.put(Name.blockToNonces, number, { value: bytesToText(encodeNonces(transactions)) })
+    rows.putOnly(Name.blockToNonces, number, { value: bytesToText(encodeNonces(transactions)) })
   }
 
   /**

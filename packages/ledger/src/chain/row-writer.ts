@@ -16,6 +16,15 @@ export class RowWriter {
     this.#insert(table, key, { values, replacesKey: true })
   }
 
+  /**
+   * The same for the only row that a block writes to a table outside of the state. The tables do not keep it after the
+   * commit, so a large value is freed early.
+   */
+  putOnly(table: string, key: ByteText, values: Values): void {
+    const rows = new Map([[key, new Map(Object.entries(values))]])
+    if (this.#tables.putAll?.(table, rows) !== true) this.put(table, key, values)
+  }
+
   /** Adds a row to a key. */
   add(table: string, key: ByteText, values: Values): void {
     this.#insert(table, key, { values, replacesKey: false })

@@ -1,6 +1,6 @@
 const START_SLOTS = 1024
 
-/** The two halves of a nonce's fingerprint, 32 bits each. */
+/** The two halves of a nonce's fingerprint, 32 bits each. They are signed, because the engine allocates larger integers. */
 export interface Fingerprint {
   readonly high: number
   readonly low: number
@@ -22,8 +22,8 @@ export class OpenSegment implements NonceSegment {
   /** Number of its first block. */
   readonly first: number
   last: number
-  #high = new Uint32Array(START_SLOTS)
-  #low = new Uint32Array(START_SLOTS)
+  #high = new Int32Array(START_SLOTS)
+  #low = new Int32Array(START_SLOTS)
   /** Position of the nonce's block within the segment, starting at 1; 0 for an empty slot. */
   #place = new Uint16Array(START_SLOTS)
   #count = 0
@@ -82,8 +82,8 @@ export class OpenSegment implements NonceSegment {
 
   #grow(): void {
     const [highs, lows, places] = [this.#high, this.#low, this.#place]
-    this.#high = new Uint32Array(2 * highs.length)
-    this.#low = new Uint32Array(2 * lows.length)
+    this.#high = new Int32Array(2 * highs.length)
+    this.#low = new Int32Array(2 * lows.length)
     this.#place = new Uint16Array(2 * places.length)
     for (let old = 0; old < places.length; old++) {
       const place = places[old] ?? 0
@@ -112,7 +112,7 @@ class ClosedSegment implements NonceSegment {
   /** Start of each bucket, and end of the last one. */
   readonly #starts: Uint32Array
   readonly #middle: Uint16Array
-  readonly #low: Uint32Array
+  readonly #low: Int32Array
   /** Position of the nonce's block within the segment, starting at 0. */
   readonly #place: Uint8Array
 
@@ -122,7 +122,7 @@ class ClosedSegment implements NonceSegment {
     const bucketBits = Math.max(1, Math.ceil(Math.log2(open.count / BUCKET_LOAD)))
     this.#shift = 32 - bucketBits
     this.#middle = new Uint16Array(open.count)
-    this.#low = new Uint32Array(open.count)
+    this.#low = new Int32Array(open.count)
     this.#place = new Uint8Array(open.count)
 
     // Converts counts to bucket ends. They decrease to the starts while nonces are inserted.

@@ -25,8 +25,8 @@ export class NonceWindow {
   /** Initialised from the existing blocks of the chain. */
   constructor(chain: Pick<BlockStore, 'height' | 'nonces'>, random: RandomSource = systemRandom) {
     const key = new DataView(random.bytes(8).slice().buffer)
-    this.#keyHigh = key.getUint32(0)
-    this.#keyLow = key.getUint32(4)
+    this.#keyHigh = key.getInt32(0)
+    this.#keyLow = key.getInt32(4)
     const height = chain.height()
     const first = Math.max(0, height - BLOCK_LIMIT_WINDOW)
     this.#open = new OpenSegment(first)
@@ -38,7 +38,8 @@ export class NonceWindow {
   has(nonce: string): boolean {
     const print = this.#fingerprint(nonce)
     if (this.#open.blockOf(print) >= this.#oldest) return true
-    return this.#closed.some((segment) => segment.blockOf(print) >= this.#oldest)
+    for (const segment of this.#closed) if (segment.blockOf(print) >= this.#oldest) return true
+    return false
   }
 
   /** Adds the nonces of the next block and removes those of the block that leaves the window. */
@@ -61,6 +62,6 @@ export class NonceWindow {
       high = Math.imul(high ^ code ^ (low >>> 15), SPREAD_HIGH)
       low = Math.imul(low ^ code ^ (high >>> 13), SPREAD_LOW)
     }
-    return { high: (high ^ (low >>> 16)) >>> 0, low: (low ^ (high >>> 16)) >>> 0 }
+    return { high: high ^ (low >>> 16), low: low ^ (high >>> 16) }
   }
 }

@@ -36,8 +36,11 @@ export interface BlockFileStore extends ByteStore {
 /** Smaller blocks stay in the database, where they need no second sync. About 40 transactions. */
 const FILED_FROM_BYTES = 32_768
 const FILE_BYTES_DEFAULT = 67_108_864
-/** Twice as fast as the fastest level of deflate, with a smaller result. */
-const FAST = { params: { [constants.BROTLI_PARAM_QUALITY]: 1 }, chunkSize: 262_144 }
+/** Three times as fast as the fastest level of deflate, with a result of similar size. */
+const FAST = {
+  params: { [constants.BROTLI_PARAM_QUALITY]: 0, [constants.BROTLI_PARAM_LGWIN]: 16 },
+  chunkSize: 131_072,
+}
 
 /**
  * A layer between the tables and a store with checksums or encryption. It moves the large blocks at the start of a batch to
@@ -144,9 +147,9 @@ class FiledBlocks implements BlockFileStore {
     for (; next.done !== true && isBlockKey(next.value.key); next = entries.next()) {
       first.push(this.#taken(next.value))
     }
-    const others = joined(next.done === true ? [] : [next.value], {
-      [Symbol.iterator]: () => entries,
-    })
+    // Its bytes stay valid until the next entry is requested.
+    if (next.done !== true) first.push(next.value)
+    const others = { [Symbol.iterator]: () => entries }
     if (first.every(isInline)) await this.#inner.write(joined(first, others))
     else await this.#writer.write(first, others)
   }
