@@ -17,6 +17,13 @@ export const HEAP_GROWTH = '--heap-growing-percent=100'
 export const YOUNG_ALONE = '--no-parallel-scavenge'
 
 /**
+ * V8 options that can be set at run time: they keep short-lived objects out of the old generation. By default V8 creates
+ * the rows of a block there, where they keep their values alive after the commit, and it collects young objects before
+ * their space is full.
+ */
+export const STAY_YOUNG = '--no-allocation-site-pretenuring --no-minor-gc-task'
+
+/**
  * A V8 option that can be set at run time: inlines less than the default of 920 bytes into one function. The path of a
  * transaction has hundreds of functions, and the compiler then needs less time for them. A lower limit slows contracts down.
  */

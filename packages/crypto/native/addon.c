@@ -1,10 +1,11 @@
 // The Node-API functions of the x64 engine. They only process public data and allocate nothing.
-// This file checks all lengths. No content of a buffer determines how much is read or written.
+// This file checks all lengths. No content of a buffer can cause an access outside of the buffers.
 #include <node_api.h>
 
 #include "processor.h"
 #include "recover.h"
 #include "together.h"
+#include "wide-keccak.h"
 #include "wide-recover.h"
 
 static bool is_supported, is_wide_supported;
@@ -80,6 +81,23 @@ static napi_value call_verify_together(napi_env env, napi_callback_info info) {
   return result;
 }
 
+// The arguments are the messages, their lengths, and room for their digests.
+static napi_value call_hash_wide(napi_env env, napi_callback_info info) {
+  static const napi_typedarray_type TYPES[3] = {napi_uint8_array, napi_uint32_array, napi_uint8_array};
+  napi_value values[3];
+  void *at[3];
+  size_t given = 3, length[3];
+  napi_typedarray_type type;
+  bool is_good = napi_get_cb_info(env, info, &given, values, NULL, NULL) == napi_ok;
+  for (int i = 0; is_good && i < 3; i++) {
+    is_good = napi_get_typedarray_info(env, values[i], &type, &length[i], &at[i], NULL, NULL) == napi_ok;
+    is_good = is_good && type == TYPES[i];
+  }
+  if (is_good && length[2] == 32 * length[1]) hash_wide((Messages){at[0], length[0], at[1], length[1], at[2]});
+  else napi_throw_range_error(env, NULL, "the buffers hold different numbers of messages");
+  return NULL;
+}
+
 NAPI_MODULE_INIT() {
   // A test compares it with the sources.
   __attribute__((used)) static const char digest[] = SOURCES_DIGEST;
@@ -88,8 +106,9 @@ NAPI_MODULE_INIT() {
       {.utf8name = "verifyTogether", .method = call_verify_together},
       {.utf8name = "recoverWide", .method = call_recover_wide},
       {.utf8name = "verifyWide", .method = call_verify_wide},
+      {.utf8name = "hashWide", .method = call_hash_wide},
   };
-  if (is_supported) napi_define_properties(env, exports, is_wide_supported ? 4 : 2, functions);
+  if (is_supported) napi_define_properties(env, exports, is_wide_supported ? 5 : 2, functions);
   else napi_throw_error(env, NULL, "the processor has no BMI2 and ADX instructions");
   return exports;
 }

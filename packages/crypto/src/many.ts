@@ -13,7 +13,11 @@ export type KeysOf = (batch: SignatureBatch, signers: Signers) => void
 
 type Single<T> = (signature: Uint8Array, digest: Uint8Array, i: number) => T
 
-function hashOneByOne(engine: HashEngine, messages: Uint8Array, lengths: Uint32Array): Uint8Array {
+export function hashOneByOne(
+  engine: HashEngine,
+  messages: Uint8Array,
+  lengths: Uint32Array,
+): Uint8Array {
   const digests = new Uint8Array(32 * lengths.length)
   let from = 0
   for (const [i, length] of lengths.entries()) {

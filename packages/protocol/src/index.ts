@@ -58,6 +58,7 @@ export {
   genesisMark,
   type GenesisParameters,
 } from './genesis.ts'
+export { hashTextsOf } from './hash-each.ts'
 export { GroupCode } from './group-codes.ts'
 export {
   BLOCK_LIMIT_WINDOW,

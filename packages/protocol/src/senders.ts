@@ -1,9 +1,8 @@
 import { toHex } from '@bcos-ts/common'
 import type { CryptoSuite, SignatureBatch, SignatureBatches, SignedBatch } from '@bcos-ts/crypto'
 import { AddressMemo } from './address-memo.ts'
-import type { Transaction } from './transaction.ts'
+import { Transaction } from './transaction.ts'
 
-const DIGEST_BYTES = 32
 const PUBLIC_KEY_BYTES = 64
 
 /** Finds missing senders of transactions, on all available cores. */
@@ -58,10 +57,9 @@ function addressesOfKeys(suite: CryptoSuite): AddressMemo {
 
 function batchOf(transactions: readonly Transaction[]): SignatureBatch {
   const signatureBytes = transactions[0]?.signature.length ?? 0
-  const digests = new Uint8Array(DIGEST_BYTES * transactions.length)
+  const digests = Transaction.signingHashes(transactions)
   const signatures = new Uint8Array(signatureBytes * transactions.length)
   for (const [i, transaction] of transactions.entries()) {
-    digests.set(transaction.signingHash, DIGEST_BYTES * i)
     transaction.writeSignature(signatures, signatureBytes * i)
   }
   return { count: transactions.length, digests, signatures }

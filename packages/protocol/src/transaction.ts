@@ -14,6 +14,7 @@ import { RlpCursor } from './codec/rlp-cursor.ts'
 import { RlpWriter } from './codec/rlp-writer.ts'
 import { enterList } from './codec/rlp.ts'
 import { InvalidRlpError, InvalidTransactionError } from './errors.ts'
+import { hashEach } from './hash-each.ts'
 import type { Address, HashText } from './primitives.ts'
 
 /** The ten signed fields (protocol/transactions §1). */
@@ -222,10 +223,21 @@ export class Transaction implements TransactionFields {
 
   /** The signed digest, 32 bytes. */
   get signingHash(): Uint8Array {
-    if (!this.#isCanonical) return this.#suite.hash(encodeUnsigned(this))
-    // The signed fields are adjacent already. Only the list header differs.
-    writer.list(this.#raw.subarray(this.#nonceAt, this.#headAt))
+    this.#writeUnsigned(writer)
     return writer.lend(this.#suite.hash)
+  }
+
+  /** {@link signingHash} of transactions of one chain, 32 bytes each. */
+  static signingHashes(transactions: readonly Transaction[]): Uint8Array {
+    const [first] = transactions
+    if (first === undefined) return new Uint8Array(0)
+    return hashEach(transactions, (one, into) => one.#writeUnsigned(into), first.#suite)
+  }
+
+  #writeUnsigned(into: RlpWriter): void {
+    // In a canonical encoding the signed fields are adjacent already. Only the list header differs.
+    if (this.#isCanonical) into.list(this.#raw.subarray(this.#nonceAt, this.#headAt))
+    else into.raw(encodeUnsigned(this))
   }
 
   /**

@@ -3,7 +3,7 @@ import { setFlagsFromString } from 'node:v8'
 import { EXIT_FAILURE, EXIT_OK } from '@bcos-ts/console/shell'
 import { reportError } from '@bcos-ts/console/shell'
 import { startNode } from '@bcos-ts/node'
-import { HEAP_GROWTH, LESS_INLINING, YOUNG_ALONE } from '../process-options.ts'
+import { HEAP_GROWTH, LESS_INLINING, STAY_YOUNG, YOUNG_ALONE } from '../process-options.ts'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
 
@@ -20,6 +20,7 @@ export function addStart({ program, terminal, clock, action }: CommandContext): 
       action(async ({ config }: StartOptions) => {
         setFlagsFromString(HEAP_GROWTH)
         setFlagsFromString(YOUNG_ALONE)
+        setFlagsFromString(STAY_YOUNG)
         setFlagsFromString(LESS_INLINING)
         // Ignores the end of the terminal when it runs in the background, because Node.js resets the effect of nohup.
         if (!process.stdout.isTTY) process.on('SIGHUP', () => {})

@@ -20,6 +20,7 @@ import { opensslSm3 } from './openssl-sm3.ts'
 import { sm3BySize } from './sm3-by-size.ts'
 import { areLanesRight } from './wide-self-test.ts'
 import { wideX64Ecdsa, x64Ecdsa } from './x64-ecdsa.ts'
+import { withWideBatches } from './x64-keccak256.ts'
 
 /** The result of `run`, or `undefined` when the engine does not work on this platform. */
 function attempt<T>(run: () => T): T | undefined {
@@ -90,8 +91,9 @@ function standardSuite(): BatchSuite {
   const x64 = tested(attempt(x64Ecdsa), recoversWell)
   const wide = x64 && tested(attempt(wideX64Ecdsa), areLanesRight)
   const batches = wide ?? tested(x64, judgesBatchesWell) ?? tested(wasm, judgesBatchesWell)
+  const keccak256 = testedHash(attempt(wasmKeccak256), portableKeccak256) ?? portableKeccak256
   return createStandardSuite({
-    keccak256: testedHash(attempt(wasmKeccak256), portableKeccak256) ?? portableKeccak256,
+    keccak256: withWideBatches(keccak256),
     ecdsa: native ?? portableEcdsa,
     verifier: wide ?? x64 ?? native ?? wasm ?? portableEcdsa,
     ...(wasm && { knownSigners: wasm }),

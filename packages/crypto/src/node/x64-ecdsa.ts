@@ -11,6 +11,8 @@ interface Addon {
   /** Both exist only with AVX-512 IFMA. They return how many signatures needed the complete formulas. */
   readonly recoverWide?: (...buffers: Buffers) => number
   readonly verifyWide?: (...buffers: Buffers) => number
+  /** keccak256, also only with AVX-512 IFMA. */
+  readonly hashWide?: (messages: Uint8Array, lengths: Uint32Array, digests: Uint8Array) => void
 }
 
 export type X64Ecdsa = Required<EcdsaVerifier> & EcdsaBatchVerifier

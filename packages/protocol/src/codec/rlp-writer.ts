@@ -24,6 +24,11 @@ export class RlpWriter {
   #memory = new Uint8Array(START_BYTES)
   #at = 0
 
+  /** Number of written bytes. */
+  get length(): number {
+    return this.#at
+  }
+
   /** Adds bytes that are already encoded. */
   raw(bytes: Uint8Array): void {
     this.#reserve(bytes.length)

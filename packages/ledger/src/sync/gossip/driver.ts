@@ -7,13 +7,13 @@ import {
   type RandomSource,
   randomBelow,
   type Timers,
-  toHex,
   unreachable,
 } from '@bcos-ts/common'
 import {
   type CryptoSuite,
   encodeTransactionList,
   type HashText,
+  hashTextsOf,
   type NodeId,
   recoverSenders,
   type SignatureBatches,
@@ -247,9 +247,10 @@ export class GossipDriver {
     const raws = splitTransactionList(packet.list, PACKET_TRANSACTIONS_MAX)
     const signers = packet.type === 'signedTransactions' ? packet.signers : undefined
     const fresh = new Map<HashText, UnreadTransaction>()
+    const hashes = hashTextsOf(raws, this.#host.suite)
+    if (holder !== undefined) this.#holders.note(holder, hashes)
     for (const [i, raw] of raws.entries()) {
-      const hashText = toHex(this.#host.suite.hash(raw))
-      if (holder !== undefined) this.#holders.note(holder, [hashText])
+      const hashText = hashes[i]!
       if (this.#isKnown(hashText)) continue
       fresh.set(hashText, { raw, hashText, signer: signers && signerAt(signers, i) })
     }
