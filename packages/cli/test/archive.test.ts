@@ -19,7 +19,9 @@ beforeAll(async () => {
   const tables = new Tables(chain.nodes[0]!.client, account)
   await tables.create('t_fruit', 'name', ['price'])
   for (let i = 0; ((await chain.nodes[0]!.height()) ?? 0) < BLOCKS; i++) {
-    await tables.insert('t_fruit', `fruit ${i}`, { price: String(i) })
+    // Every second block is large enough for a block file.
+    const price = String(i).padEnd(i % 2 === 0 ? 40_000 : 0, '0')
+    await tables.insert('t_fruit', `fruit ${i}`, { price })
   }
 }, 180_000)
 

@@ -54,6 +54,8 @@ describe('a node is encrypted', () => {
     const tables = new Tables(other.client, account)
     await tables.create('t_patients', 'name', ['illness'])
     await tables.insert('t_patients', 'Wang Xiaoming', { illness: 'influenza' })
+    // This block is large enough for a block file.
+    await tables.insert('t_patients', 'Han Meimei', { illness: 'x'.repeat(40_000) })
     const height = (await other.height()) ?? 0
     await until('the node has the block', 60_000, async () => (await victim.height()) === height)
     const secrets = ['t_patients', 'Wang Xiaoming', 'influenza'].map(utf8)
@@ -79,6 +81,9 @@ describe('a node is encrypted', () => {
     ])
     expect(await victim.client.getBlockByNumber(later)).toEqual(
       await other.client.getBlockByNumber(later),
+    )
+    expect(await victim.client.getTransactionByBlockNumberAndIndex(height, 0)).toEqual(
+      await other.client.getTransactionByBlockNumberAndIndex(height, 0),
     )
     await victim.stop()
     expect(filesWith(join(folder, 'data'), secrets)).toEqual([])

@@ -1,6 +1,6 @@
 /**
  * Keeps large blocks in append-only files. LevelDB would decompress, compress and write each of them again in every
- * compaction, and they would fill its write buffer five times as often as the other rows do.
+ * compaction, and they would take most of its write buffer.
  * @module
  */
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
@@ -19,8 +19,8 @@ export interface BlockFileStoreInit {
   readonly cipher?: StoreCipher | undefined
   /** Another thread writes and checks the files. @default false */
   readonly isGuest?: boolean
-  /** Size from which the next write starts a new file. @default 67_108_864 */
-  readonly fileBytes?: number
+  /** Size from which the next block starts a new file. @default 67_108_864 */
+  readonly blockFileBytes?: number
   /** Receives messages about damaged files. @default silent */
   readonly logger?: Logger | undefined
 }
@@ -33,7 +33,7 @@ export interface BlockFileStore extends ByteStore {
   compact(): Promise<void>
 }
 
-/** Smaller blocks stay in the database, where they need no second sync. About 40 transactions. */
+/** Smaller blocks stay in the database, where they need no second sync. About 45 transfers. */
 const FILED_FROM_BYTES = 32_768
 const FILE_BYTES_DEFAULT = 67_108_864
 /** Three times as fast as the fastest level of deflate, with a result of similar size. */
@@ -63,7 +63,7 @@ class FiledBlocks implements BlockFileStore {
     this.#inner = inner
     this.#init = init
     this.#folder = new BlockFolder(init.path)
-    const { fileBytes = FILE_BYTES_DEFAULT } = init
+    const fileBytes = init.blockFileBytes ?? FILE_BYTES_DEFAULT
     this.#writer = new BlockWriter({ store: inner, folder: this.#folder, fileBytes })
   }
 

@@ -10,7 +10,7 @@ import { setTimeout } from 'node:timers/promises'
 import { crc32 } from 'node:zlib'
 import { messageOf } from '@bcos-ts/common'
 import { SystemTableName } from '@bcos-ts/protocol'
-import { CorruptStorageError } from '../errors.ts'
+import { CorruptStorageError, StorageOpenError } from '../errors.ts'
 
 export const BLOCK_FILE: RegExp = /^\d+\.blocks$/
 
@@ -28,6 +28,9 @@ export interface Extent {
 
 const nameOf = (file: number): string => `${String(file).padStart(6, '0')}.blocks`
 
+const isOutOfFiles = (error: unknown): boolean =>
+  error instanceof Error && 'code' in error && (error.code === 'EMFILE' || error.code === 'ENFILE')
+
 export class BlockFolder {
   readonly path: string
   #written: { readonly file: number; readonly handle: FileHandle } | undefined
@@ -42,7 +45,7 @@ export class BlockFolder {
     return names.map((name) => Number.parseInt(name, 10))
   }
 
-  /** Throws `STORAGE_CORRUPT`. */
+  /** Throws `STORAGE_CORRUPT`, and `STORAGE_OPEN_FAILED` when the process cannot open another file. */
   read({ file, offset, length, check }: Extent): Uint8Array {
     const bytes = new Uint8Array(length)
     let descriptor: number | undefined
@@ -50,6 +53,7 @@ export class BlockFolder {
       descriptor = openSync(this.#pathOf(file), 'r')
       readSync(descriptor, bytes, 0, length, offset)
     } catch (error) {
+      if (isOutOfFiles(error)) throw new StorageOpenError(this.path, messageOf(error), error)
       throw new CorruptStorageError(SystemTableName.hashToBlock, messageOf(error), error)
     } finally {
       if (descriptor !== undefined) closeSync(descriptor)
@@ -64,7 +68,7 @@ export class BlockFolder {
     if (this.#written?.file !== file) {
       await this.close()
       if (offset === 0) await this.#create(file)
-      // Synchronous mode saves a separate sync, which would wait for a turn of the busy main thread.
+      // Each write is synced in this mode. A separate call would first wait for the busy main thread.
       this.#written = { file, handle: await open(this.#pathOf(file), 'rs+') }
     }
     const { handle } = this.#written
@@ -76,6 +80,8 @@ export class BlockFolder {
   /** A new file is durable only after its folder was synced. */
   async #create(file: number): Promise<void> {
     await (await open(this.#pathOf(file), 'w')).close()
+    // Windows cannot sync a folder.
+    if (process.platform === 'win32') return
     const folder = await open(this.path, 'r')
     try {
       await folder.sync()

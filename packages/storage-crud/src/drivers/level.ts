@@ -52,6 +52,8 @@ export {
 export interface LevelStorageInit extends Omit<LevelByteStoreInit, 'isGuest'> {
   /** Called after a failed write. Nothing can be written until the storage is opened again. */
   readonly onWriteFailure?: (error: StorageWriteError) => void
+  /** Size from which the next large block starts a new file. @default 67_108_864 */
+  readonly blockFileBytes?: number
   /** Encrypts everything. A database is encrypted from its first block on, or never. @default no encryption */
   readonly cipher?: StoreCipher | undefined
 }
