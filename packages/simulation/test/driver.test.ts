@@ -253,12 +253,18 @@ describe('missing transactions', () => {
     expect(group.payloads(PbftPacketType.requestTransactions, 2)).toHaveLength(0)
   })
 
-  it('are given to who asks rightly', async () => {
+  it.each([
+    { when: 'during the round', voters: [] },
+    { when: 'after the commit', voters: [0, 2] },
+  ])('are given to who asks rightly $when', async ({ voters }) => {
     const group = await puppets()
     const [first, second] = [group.transaction(), group.transaction()]
     const proposal = group.proposal(LEADER, [first, second])
     group.prepare(LEADER, proposal)
-    await group.pass(50)
+    for (const index of voters) group.vote('sign', index, proposal)
+    for (const index of voters) group.vote('commit', index, proposal)
+    await group.pass(100)
+    expect(group.committed).toHaveLength(voters.length > 0 ? 1 : 0)
     const ask = async (hash: string, position: number): Promise<Uint8Array[]> => {
       group.sent.length = 0
       const missing = [{ hash, position }]

@@ -414,7 +414,7 @@ export class PbftDriver implements ConsensusEngine {
 
   async #onRequest(running: Running, payload: Uint8Array, from: NodeId): Promise<void> {
     const request = this.#read(() => decodeTransactionsRequest(payload))
-    const answer = request && answerRequest(running.state, request)
+    const answer = request && answerRequest(running.state, request, this.#host.chain)
     if (answer === undefined) return
     this.#outgoing.send(from, PbftPacketType.transactions, encodeTransactionsAnswer(answer))
   }

@@ -3,7 +3,7 @@
  * @module
  */
 import type { Block, Transaction } from '@bcos-ts/protocol'
-import type { CryptoSuite, Synchronizer, TxPool } from '@bcos-ts/protocol/ports'
+import type { BlockStore, CryptoSuite, Synchronizer, TxPool } from '@bcos-ts/protocol/ports'
 import type {
   MissingTransaction,
   Proposal,
@@ -12,6 +12,8 @@ import type {
 } from '../pbft/messages.ts'
 import type { CompleteProposal } from '../pbft/proposal.ts'
 import type { PbftState } from '../pbft/state.ts'
+
+type Chain = Pick<BlockStore, 'head' | 'block'>
 
 interface Found {
   readonly missing: readonly MissingTransaction[]
@@ -54,22 +56,35 @@ function withBlock(proposal: Proposal, transactions: readonly Transaction[]): Co
   return { ...proposal, block }
 }
 
-/** The answer to a peer, if this node has the complete proposal and the request matches it. */
+/** The answer to a peer, if this node has the block and the request matches it. */
 export function answerRequest(
   state: PbftState,
   request: TransactionsRequest,
+  chain: Chain,
 ): TransactionsAnswer | undefined {
-  const held = [state.round?.proposal, state.lock?.proposal]
-  const proposal = held.find((one) => one?.hash === request.hash && one.block !== undefined)
-  if (proposal?.block === undefined || proposal.header.number !== request.height) return undefined
+  const block = requestedBlock(state, request, chain)
+  if (block?.header.number !== request.height) return undefined
   const transactions: Uint8Array[] = []
   for (const { hash, position } of request.missing) {
-    if (proposal.transactionHashes[position] !== hash) return undefined
-    const transaction = proposal.block.transactions[position]
-    if (transaction === undefined) return undefined
+    const transaction = block.transactions[position]
+    if (transaction?.hashText !== hash) return undefined
     transactions.push(transaction.raw)
   }
   return { height: request.height, hash: request.hash, transactions }
+}
+
+/**
+ * A quorum can commit a block before the request of a slower sealer arrives. Its transactions have then left all pools,
+ * so without an answer that sealer would wait for synchronisation, and the group with it if it leads next.
+ */
+function requestedBlock(
+  { round, lock }: PbftState,
+  { height, hash }: TransactionsRequest,
+  chain: Chain,
+): Block | undefined {
+  if (height === chain.head().number) return chain.block(height)
+  const held = [round?.proposal, lock?.proposal]
+  return held.find((one) => one?.hash === hash && one.block !== undefined)?.block
 }
 
 /** The pool applies the same check to signatures. A transaction it refuses cannot be in a block of this node. */
