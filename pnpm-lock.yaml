@@ -379,9 +379,6 @@ importers:
         specifier: 'catalog:'
         version: 0.17.0
     devDependencies:
-      '@bcos-ts/telemetry':
-        specifier: workspace:^
-        version: link:../telemetry
       '@bcos-ts/testing':
         specifier: workspace:^
         version: link:../testing
@@ -391,9 +388,6 @@ importers:
       hyparquet:
         specifier: 'catalog:'
         version: 1.31.5
-      tsx:
-        specifier: 'catalog:'
-        version: 4.23.15
 
   packages/common:
     devDependencies:
@@ -517,6 +511,90 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
+
+  packages/e2e:
+    devDependencies:
+      '@bcos-ts/alliance':
+        specifier: workspace:^
+        version: link:../alliance
+      '@bcos-ts/cli':
+        specifier: workspace:^
+        version: link:../cli
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/consensus':
+        specifier: workspace:^
+        version: link:../consensus
+      '@bcos-ts/console':
+        specifier: workspace:^
+        version: link:../console
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/evm-adapter':
+        specifier: workspace:^
+        version: link:../evm-adapter
+      '@bcos-ts/executor':
+        specifier: workspace:^
+        version: link:../executor
+      '@bcos-ts/ledger':
+        specifier: workspace:^
+        version: link:../ledger
+      '@bcos-ts/light-client':
+        specifier: workspace:^
+        version: link:../light-client
+      '@bcos-ts/network':
+        specifier: workspace:^
+        version: link:../network
+      '@bcos-ts/node':
+        specifier: workspace:^
+        version: link:../node
+      '@bcos-ts/precompiled':
+        specifier: workspace:^
+        version: link:../precompiled
+      '@bcos-ts/privacy':
+        specifier: workspace:^
+        version: link:../privacy
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+      '@bcos-ts/relay':
+        specifier: workspace:^
+        version: link:../relay
+      '@bcos-ts/rpc':
+        specifier: workspace:^
+        version: link:../rpc
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../sdk
+      '@bcos-ts/secure-link':
+        specifier: workspace:^
+        version: link:../secure-link
+      '@bcos-ts/simulation':
+        specifier: workspace:^
+        version: link:../simulation
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../storage-crud
+      '@bcos-ts/telemetry':
+        specifier: workspace:^
+        version: link:../telemetry
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../testing
+      '@bcos-ts/web':
+        specifier: workspace:^
+        version: link:../web
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.25
+      playwright-core:
+        specifier: 'catalog:'
+        version: 1.64.1
+      tsx:
+        specifier: 'catalog:'
+        version: 4.23.15
 
   packages/evm-adapter:
     dependencies:

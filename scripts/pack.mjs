@@ -26,6 +26,8 @@ function publishedPackages(work) {
       '--recursive',
       '--filter',
       './packages/*',
+      '--filter',
+      '!@bcos-ts/e2e',
       'exec',
       'pnpm',
       'pack',

@@ -76,8 +76,9 @@ const READ_KEY = /\.(?:boolean|integer|decimal|text|oneOf|required)\('[\w.]+'/g
 const ERROR_CODE = /'[A-Z]+(?:_[A-Z]+)+'/g
 const IMPORT = /^(?:import|export)\s+(type\s)?[^'"]*?from\s+'([^']+)'/gm
 
-const names = readdirSync(PACKAGES).filter((name) =>
-  existsSync(join(PACKAGES, name, 'package.json')),
+/** The private package `e2e` has only tests. */
+const names = readdirSync(PACKAGES).filter(
+  (name) => name !== 'e2e' && existsSync(join(PACKAGES, name, 'package.json')),
 )
 
 function sourcesOf(name: string): string[] {

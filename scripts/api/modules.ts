@@ -17,7 +17,7 @@ export function publicModules(root: string): readonly PublicModule[] {
   return readdirSync(folder).flatMap((packageName) => {
     const manifest = join(folder, packageName, 'package.json')
     if (!existsSync(manifest)) return []
-    const { exports }: Manifest = JSON.parse(readFileSync(manifest, 'utf8'))
+    const { exports = {} }: Partial<Manifest> = JSON.parse(readFileSync(manifest, 'utf8'))
     return Object.entries(exports).flatMap(([path, target]) => {
       const source = typeof target === 'string' ? undefined : target['@bcos-ts/source']
       if (source === undefined) return []

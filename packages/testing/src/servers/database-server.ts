@@ -1,10 +1,10 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { chownSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
+import { reservePorts } from './ports.ts'
 import { type DatabaseSystem, findPrograms, type Programs } from './programs.ts'
 
 /** A database server on this machine with its data in a temporary folder. */
@@ -53,7 +53,7 @@ export async function startDatabaseServer(
     execFileSync('mount', ['-t', 'tmpfs', '-o', `size=${diskMegabytes}m`, 'tmpfs', folder])
   }
   if (account !== undefined) chownSync(folder, account.uid, account.gid)
-  const place = { system, programs, folder, account, port: await freePort(), options }
+  const place = { system, programs, folder, account, port: await reservePorts(1), options }
   await (primary === undefined ? initialize(place) : copyData(place, primary))
   let server = await start(place)
   const end = async (signal: NodeJS.Signals): Promise<void> => {
@@ -109,15 +109,6 @@ function accountFor(system: DatabaseSystem): Account | undefined {
     .find((one) => one.startsWith(`${system}:`))
   const [, , uid = '65534', gid = '65534'] = line?.split(':') ?? []
   return { uid: Number(uid), gid: Number(gid) }
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const address = server.address()
-  server.close()
-  await once(server, 'close')
-  return typeof address === 'object' && address !== null ? address.port : 0
 }
 
 async function initialize({ system, programs, folder, account }: Place): Promise<void> {

@@ -1,5 +1,5 @@
 /**
- * Database servers for tests, in temporary folders on this machine.
+ * Database servers for tests, in temporary folders on this machine, and ports for them.
  * @module
  */
 export {
@@ -7,4 +7,5 @@ export {
   type DatabaseServerInit,
   startDatabaseServer,
 } from './database-server.ts'
+export { reservePorts } from './ports.ts'
 export { type DatabaseSystem, whyNoDatabaseServer } from './programs.ts'

@@ -1,0 +1,171 @@
+/** Local nodes that reach each other only through proxies, and what can be done to them. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { ConsensusType } from '@bcos-ts/protocol'
+import { parseHostList } from '../../../cli/src/build-chain/host-list.ts'
+import { type LocalChain, prepareChain } from '../../../cli/src/local-chain/local-chain.ts'
+import { startNodes } from '../../../cli/src/local-chain/node-process.ts'
+import { COMMAND, testPorts } from '../chain-kit.ts'
+import { fillDisk, flipBit, freeDisk, mountDisk } from './disks.ts'
+import { Draw } from './draw.ts'
+import { FaultProxy } from './fault-proxy.ts'
+import { type Fault, isClientFault, isLinkFault } from './plan.ts'
+import type { RoughClients } from './rough-clients.ts'
+import { Victim } from './victim.ts'
+import { Weather } from './weather.ts'
+
+const SKEWED_CLOCK = join(import.meta.dirname, 'skewed-clock.mjs')
+const SKEW_MS_MAX = 7_200_000
+
+export interface NetworkInit {
+  readonly nodeCount: number
+  readonly consensus: ConsensusType
+  /** Each node has a small disk of its own, which can be filled. Needs the rights of root on Linux. */
+  readonly hasOwnDisks?: boolean
+}
+
+export class ChaosNetwork {
+  readonly folder: string
+  readonly victims: readonly Victim[]
+  readonly #weather: Weather
+  readonly #proxies: readonly FaultProxy[]
+  readonly #unmounts: (() => void)[]
+  readonly #ends = new Map<Fault, () => void>()
+  /** Before they are there, clients are kind. */
+  clients: RoughClients | undefined
+
+  private constructor(init: {
+    readonly folder: string
+    readonly chain: LocalChain
+    readonly weather: Weather
+    readonly proxies: readonly FaultProxy[]
+    readonly unmounts: (() => void)[]
+  }) {
+    this.folder = init.folder
+    this.victims = init.chain.nodes.map(
+      (node, index) => new Victim(node, init.chain.endpoints[index]!.rpc),
+    )
+    this.#weather = init.weather
+    this.#proxies = init.proxies
+    this.#unmounts = init.unmounts
+  }
+
+  static async make({
+    nodeCount,
+    consensus,
+    hasOwnDisks = false,
+  }: NetworkInit): Promise<ChaosNetwork> {
+    const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-chaos-'))
+    const chain = await prepareChain({
+      folder: join(folder, 'nodes'),
+      command: COMMAND,
+      print: () => {},
+      nodeCount,
+      nodeFlags: ['--import', SKEWED_CLOCK],
+      options: {
+        ports: await testPorts(nodeCount),
+        hosts: parseHostList(`127.0.0.1:${nodeCount}`),
+        consensus,
+      },
+    })
+    const weather = new Weather()
+    const proxies = await connectByProxies(chain, weather)
+    const unmounts = hasOwnDisks ? chain.nodes.map((node) => mountDisk(node.folder)) : []
+    return new ChaosNetwork({ folder, chain, weather, proxies, unmounts })
+  }
+
+  async start(): Promise<void> {
+    await startNodes(this.victims.map(({ node }) => node))
+  }
+
+  async begin(fault: Fault): Promise<void> {
+    const { kind, nodes, flows } = fault
+    if (isLinkFault(kind)) return this.#weather.begin(kind, flows)
+    const victims = nodes.map((index) => this.victims[index]!)
+    const ends = await Promise.all(victims.map((victim) => this.#trouble(fault, victim)))
+    this.#ends.set(fault, () => {
+      for (const end of ends) end()
+    })
+  }
+
+  end(fault: Fault): void {
+    if (isLinkFault(fault.kind)) return this.#weather.end(fault.kind, fault.flows)
+    this.#ends.get(fault)?.()
+    this.#ends.delete(fault)
+  }
+
+  /** Gives what ends it. */
+  async #trouble({ kind, atMs, lastsMs }: Fault, victim: Victim): Promise<() => void> {
+    const { folder } = victim.node
+    if (isClientFault(kind)) return this.clients?.begin(kind, victim) ?? (() => {})
+    switch (kind) {
+      case 'stop one':
+      case 'stop two':
+        victim.freeze()
+        return () => victim.thaw()
+      case 'full disk':
+        victim.burden()
+        fillDisk(folder)
+        return () => {
+          freeDisk(folder)
+          victim.unburden()
+        }
+      case 'wrong clock': {
+        const offset = new Draw(atMs, `clock ${lastsMs}`).fraction() * 2 - 1
+        const file = join(folder, 'clock-offset')
+        writeFileSync(file, String(Math.round(offset * SKEW_MS_MAX)))
+        return () => writeFileSync(file, '0')
+      }
+      case 'flipped bit':
+        await victim.kill()
+        flipBit(folder, new Draw(atMs, `bit ${lastsMs}`))
+        return () => victim.revive()
+      default:
+        await victim.kill()
+        return () => victim.revive()
+    }
+  }
+
+  /** SIGKILL for all: also stopped ones end, and at once. */
+  abandon(): void {
+    for (const { node } of this.victims) void node.kill()
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all(this.victims.map(({ node }) => node.stop()))
+    for (const proxy of this.#proxies) proxy.close()
+  }
+
+  /** To be called when all nodes have ended. */
+  unmount(): void {
+    for (const unmount of this.#unmounts.splice(0)) unmount()
+  }
+
+  remove(): void {
+    this.unmount()
+    rmSync(this.folder, { recursive: true })
+  }
+}
+
+/** A proxy from each node to each other, in place of the addresses of the nodes. */
+async function connectByProxies(chain: LocalChain, weather: Weather): Promise<FaultProxy[]> {
+  const proxies: FaultProxy[] = []
+  for (const [from, node] of chain.nodes.entries()) {
+    const lines: string[] = []
+    for (const [to, { p2p }] of chain.endpoints.entries()) {
+      if (to === from) continue
+      const proxy = new FaultProxy({ flow: [from, to], targetPort: p2p, weather })
+      proxies.push(proxy)
+      lines.push(`    node.${to}=127.0.0.1:${await proxy.listen()}`)
+    }
+    const file = join(node.folder, 'config.ini')
+    const others = readFileSync(file, 'utf8')
+      .split('\n')
+      .filter((line) => !/^\s*node\.\d+=/.test(line))
+      .join('\n')
+      .replaceAll('=0.0.0.0', '=127.0.0.1')
+    writeFileSync(file, others.replace('[p2p]\n', `[p2p]\n${lines.join('\n')}\n`))
+  }
+  return proxies
+}

@@ -1,0 +1,234 @@
+/** A group whose nodes keep their data in different databases. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { connect, createServer, type Socket } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { standardSuite } from '@bcos-ts/crypto'
+import { Client, httpTransport } from '@bcos-ts/sdk'
+import {
+  type DatabaseServer,
+  type DatabaseSystem,
+  startDatabaseServer,
+  whyNoDatabaseServer,
+} from '@bcos-ts/testing/servers'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { allConnected, NodeProcess, until } from '../../cli/src/local-chain/node-process.ts'
+import { COMMAND, startTestChain, type TestChain } from './chain-kit.ts'
+import { account, allReach, DAG_TRANSFER, expectEqualBlocks, heightOf, Load } from './load.ts'
+import { useDatabase } from './use-database.ts'
+
+const SYSTEMS: readonly DatabaseSystem[] = ['mysql', 'postgres']
+const reason = SYSTEMS.map(whyNoDatabaseServer).find((one) => one !== undefined)
+const note = reason === undefined ? '' : ` (skipped: ${reason})`
+
+let servers: readonly DatabaseServer[] = []
+let chain: TestChain
+
+const logOf = ({ folder }: NodeProcess): string =>
+  readdirSync(join(folder, 'log'))
+    .map((name) => readFileSync(join(folder, 'log', name), 'utf8'))
+    .join('')
+
+const outputOf = (node: NodeProcess): string => readFileSync(join(node.folder, 'nohup.out'), 'utf8')
+
+/** Passes everything on to a server, each way after half of the delay. */
+async function slowedDown(port: number, delayMs: number) {
+  const sockets = new Set<Socket>()
+  const pass = (from: Socket, to: Socket): void => {
+    sockets.add(from)
+    from.on('data', (data) => void setTimeout(() => to.writable && to.write(data), delayMs / 2))
+    from.on('close', () => to.destroy())
+    from.on('error', () => to.destroy())
+  }
+  const proxy = createServer((client) => {
+    const server = connect(port, '127.0.0.1')
+    pass(client, server)
+    pass(server, client)
+  }).listen(0, '127.0.0.1')
+  await once(proxy, 'listening')
+  const address = proxy.address()
+  return {
+    port: typeof address === 'object' && address !== null ? address.port : 0,
+    close: () => {
+      for (const socket of sockets) socket.destroy()
+      proxy.close()
+    },
+  }
+}
+
+describe.skipIf(reason !== undefined)(`four nodes, two with database servers${note}`, () => {
+  beforeAll(async () => {
+    servers = [await startDatabaseServer('mysql'), await startDatabaseServer('postgres')]
+    chain = await startTestChain({
+      prepare: ({ nodes }) => {
+        for (const [index, system] of SYSTEMS.entries()) {
+          useDatabase(nodes[index]!.folder, system, servers[index]!)
+        }
+      },
+    })
+  }, 240_000)
+
+  afterAll(async () => {
+    await chain.dispose()
+    await Promise.all(servers.map((server) => server.dispose()))
+  }, 120_000)
+
+  it.each(SYSTEMS)(
+    'make equal blocks, and one on %s survives the end of its process',
+    async (system) => {
+      const victim = SYSTEMS.indexOf(system)
+      const load = new Load(chain)
+      const start = await heightOf(chain, 3)
+      await until('blocks come', 60_000, async () => (await heightOf(chain, 3)) >= start + 3)
+      await chain.nodes[victim]!.kill()
+      const before = await heightOf(chain, 3)
+      await until('more blocks come', 60_000, async () => (await heightOf(chain, 3)) >= before + 3)
+      chain.nodes[victim]!.start()
+      await allConnected(chain.nodes)
+      await load.stop()
+      const height = await heightOf(chain, 3)
+      await allReach(chain, height)
+      await expectEqualBlocks(chain, height)
+      expect(load.delivered.size).toBeGreaterThan(0)
+    },
+    300_000,
+  )
+
+  it.each(SYSTEMS)(
+    'go on when the server of %s is killed, and its node continues when it is back',
+    async (system) => {
+      const victim = SYSTEMS.indexOf(system)
+      const load = new Load(chain)
+      const start = await heightOf(chain, 3)
+      await until('blocks come', 60_000, async () => (await heightOf(chain, 3)) >= start + 3)
+      await servers[victim]!.kill()
+      const before = await heightOf(chain, 3)
+      await until('more blocks come', 120_000, async () => (await heightOf(chain, 3)) >= before + 5)
+      // Longer than a write is repeated.
+      await sleep(20_000)
+      await servers[victim]!.start()
+      await load.stop()
+      const height = await heightOf(chain, 3)
+      await allReach(chain, height)
+      await expectEqualBlocks(chain, height)
+      expect(chain.nodes[victim]!.isRunning).toBe(true)
+      for (const [hash, blockNumber] of load.delivered) {
+        const receipt = await chain.nodes[victim]!.client.getTransactionReceipt(hash)
+        expect(receipt?.blockNumber).toBe(blockNumber)
+      }
+    },
+    300_000,
+  )
+
+  it.each(SYSTEMS)(
+    'share the database on %s with a server for queries',
+    async (system) => {
+      const node = chain.nodes[SYSTEMS.indexOf(system)]!
+      const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-queries-'))
+      // No keys: the server could not take part in the chain.
+      for (const file of ['config.ini', 'conf/group.1.genesis', 'conf/group.1.ini']) {
+        cpSync(join(node.folder, file), join(folder, file), { recursive: true })
+      }
+      const server = spawn(process.execPath, [COMMAND, 'query-server', folder, '--port', '0'])
+      server.stdout.setEncoding('utf8')
+      const [greeting] = await once(server.stdout, 'data')
+      const [url = ''] = /http:\S+(?=,)/.exec(String(greeting)) ?? []
+      const transport = httpTransport({ url })
+      const client = new Client({ transport, chainId: 1, suite: standardSuite })
+      try {
+        for (let round = 0; round < 3; round++) {
+          const hash = await node.client.submit(account, {
+            to: DAG_TRANSFER,
+            data: new Uint8Array(8),
+          })
+          const { blockNumber } = await node.client.waitForReceipt(hash)
+          await until('the block is visible', 60_000, async () => {
+            return (await client.getBlockNumber()) >= blockNumber
+          })
+          expect(await client.getTransactionReceipt(hash)).toEqual(
+            await node.client.getTransactionReceipt(hash),
+          )
+          expect(await client.getFullBlock(blockNumber)).toEqual(
+            await node.client.getFullBlock(blockNumber),
+          )
+        }
+        const balance = { to: DAG_TRANSFER, data: new Uint8Array(4) }
+        expect(await client.call(account.address, balance.to, balance.data)).toEqual(
+          await node.client.call(account.address, balance.to, balance.data),
+        )
+        await expect(client.submit(account, balance)).rejects.toThrow(/QueryServer/)
+      } finally {
+        server.kill()
+        rmSync(folder, { recursive: true })
+      }
+    },
+    300_000,
+  )
+
+  it.each(SYSTEMS)(
+    'continue with the data on %s when a node starts elsewhere',
+    async (system) => {
+      const index = SYSTEMS.indexOf(system)
+      const node = chain.nodes[index]!
+      const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-moved-'))
+      const folder = join(parent, 'node')
+      cpSync(join(node.folder, 'conf'), join(folder, 'conf'), { recursive: true })
+      cpSync(join(node.folder, 'config.ini'), join(folder, 'config.ini'))
+      const rpcPort = chain.endpoints[index]!.rpc
+      const moved = new NodeProcess({ name: 'moved', folder, rpcPort, command: COMMAND })
+      try {
+        const height = await heightOf(chain, index)
+        await node.stop()
+        // The other nodes do not run, so that the blocks can only come from the database.
+        await Promise.all(chain.nodes.map((one) => one.stop()))
+        moved.start()
+        await until('it answers', 60_000, async () => (await moved.height()) === height)
+        const { password } = servers[index]!
+        for (const secret of [password, encodeURIComponent(password)]) {
+          expect(outputOf(moved) + logOf(moved)).not.toContain(secret)
+        }
+        await moved.stop()
+      } finally {
+        await moved.kill()
+        rmSync(parent, { recursive: true })
+      }
+      for (const one of chain.nodes) one.start()
+      await allConnected(chain.nodes)
+    },
+    300_000,
+  )
+
+  it.each(SYSTEMS)(
+    'keep one with a slow server of %s up to date',
+    async (system) => {
+      const index = SYSTEMS.indexOf(system)
+      const node = chain.nodes[index]!
+      const server = servers[index]!
+      const proxy = await slowedDown(server.port, 300)
+      const { user, password } = server
+      try {
+        await node.stop()
+        useDatabase(node.folder, system, { port: proxy.port, user, password })
+        node.start()
+        await allConnected(chain.nodes)
+        const load = new Load(chain)
+        const start = await heightOf(chain, 3)
+        await until('blocks come', 120_000, async () => (await heightOf(chain, 3)) >= start + 3)
+        await load.stop()
+        const height = await heightOf(chain, 3)
+        await allReach(chain, height)
+        await expectEqualBlocks(chain, height)
+        expect(node.isRunning).toBe(true)
+      } finally {
+        await node.stop()
+        proxy.close()
+        useDatabase(node.folder, system, server)
+        node.start()
+      }
+    },
+    300_000,
+  )
+})

@@ -1,0 +1,52 @@
+import { join } from 'node:path'
+import { systemRandom } from '@bcos-ts/common'
+import { readSdkFiles } from '@bcos-ts/console/shell'
+import { compileText } from '@bcos-ts/console/solidity'
+import { guomiSuite } from '@bcos-ts/crypto'
+import { accountOf, Client, Contract } from '@bcos-ts/sdk'
+import { channelTransport } from '@bcos-ts/sdk/channel'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { COUNTER_SOURCE } from '../../cli/src/demo/counter-contract.ts'
+import { until } from '../../cli/src/local-chain/node-process.ts'
+import { bcosTs } from '../../cli/test/support.ts'
+import { startTestChain, type TestChain } from './chain-kit.ts'
+
+let chain: TestChain
+
+beforeAll(async () => {
+  chain = await startTestChain({ isGuomi: true, isGuomiChannel: true })
+}, 120_000)
+
+afterAll(() => chain.dispose())
+
+describe('a chain with national cryptography between its processes', () => {
+  it('serves an application over national TLS, and brings a node that was killed up to date', async () => {
+    const { channel: port } = chain.endpoints[0]!
+    const host = '127.0.0.1'
+    // The folder has a set for each kind of TLS: the node decides.
+    const credentials = await readSdkFiles(chain.sdkFolder, { host, port })
+    expect(credentials).toEqual(await readSdkFiles(join(chain.sdkFolder, 'gm'), { host, port }))
+    const client = new Client({ transport: channelTransport({ host, port, ...credentials }) })
+    const account = accountOf(systemRandom.bytes(32), guomiSuite)
+    const { abi, code } = compileText(COUNTER_SOURCE, 'Counter', 'guomi')
+    const counter = await Contract.deploy({ client, account, abi }, code, ['national'])
+
+    const victim = chain.nodes[3]!
+    await victim.kill()
+    const { receipt } = await counter.send('add', 5n)
+    expect(await counter.call('count')).toEqual([5n])
+    victim.start()
+    await until('it catches up', 60_000, async () => {
+      return ((await victim.height()) ?? -1) >= receipt.blockNumber
+    })
+    await client.close()
+  }, 120_000)
+
+  it('is in order in the eyes of the doctor', async () => {
+    const node = await bcosTs(['doctor', chain.nodes[0]!.folder])
+    expect(node.out).toMatch(/^Nothing is wrong\.[^]*national TLS/)
+    const connect = `127.0.0.1:${chain.endpoints[1]!.channel}`
+    const sdk = await bcosTs(['doctor', '--sdk', chain.sdkFolder, '--connect', connect])
+    expect(sdk.out).toMatch(/^Nothing is wrong\.[^]*ECDHE-SM4-SM3/)
+  }, 60_000)
+})

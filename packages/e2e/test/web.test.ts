@@ -1,0 +1,66 @@
+/** The command of the web console, built, with a chain in this process. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { startDevNode } from '@bcos-ts/node'
+import { afterAll, expect, it } from 'vitest'
+import { bcosTs } from '../../cli/test/support.ts'
+import { COMMAND } from './chain-kit.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-web-command-'))
+const users = join(folder, 'users')
+afterAll(() => rmSync(folder, { recursive: true }))
+
+it('serves a node until it is stopped, and prints a link that logs in', async () => {
+  const chain = await startDevNode()
+  const command = spawn(process.execPath, [COMMAND, 'web', '--url', chain.url, '-p', '0'])
+  try {
+    const lines: string[] = []
+    for await (const line of createInterface(command.stdout)) {
+      lines.push(line)
+      if (line.includes('#login=')) break
+    }
+    const [url = '', token] = lines.at(-1)?.split('#login=') ?? []
+    const post = (path: string, body: unknown, headers = {}): Promise<Response> =>
+      fetch(url + path, { method: 'POST', body: JSON.stringify(body), headers })
+    const login = await post('api/login', { token })
+    const cookie = login.headers.get('set-cookie')?.split(';')[0] ?? ''
+    const request = { jsonrpc: '2.0', id: 1, method: 'getBlockNumber', params: [1] }
+    expect(await (await post('api/rpc', request, { cookie })).json()).toMatchObject({
+      result: '0x0',
+    })
+    expect(await (await fetch(url)).text()).toContain('<div id="app">')
+  } finally {
+    command.kill('SIGTERM')
+    await once(command, 'exit')
+    await chain.stop()
+  }
+  expect(command.exitCode).toBe(0)
+}, 120_000)
+
+it('adds users to a file', async () => {
+  const typed = ['secret', 'secret']
+  const added = await bcosTs(['web', '--users', users, '--add-user', 'ann'], { typed })
+  expect(added).toMatchObject({ exitCode: 0, out: 'ann can log in with this password.\n' })
+})
+
+it.each([
+  ['a folder without a node', [folder], 'there is no config.ini'],
+  [
+    'both a folder and an address',
+    [folder, '--url', 'http://127.0.0.1:1'],
+    'a folder or an address',
+  ],
+  ['an address of another kind', ['--url', 'ws://127.0.0.1:1'], 'is not an address such as'],
+  ['a user without a file', ['--add-user', 'ann'], 'name the file with --users'],
+  ['a file without users', ['--users', join(folder, 'none')], 'has no users'],
+  ['no port', ['--url', 'http://127.0.0.1:1', '-p', 'x'], 'not a whole number'],
+])('refuses %s', async (_, args, message) => {
+  writeFileSync(join(folder, 'none'), '# no users yet\n')
+  const { exitCode, err } = await bcosTs(['web', ...args])
+  expect(err).toContain(message)
+  expect(exitCode).toBe(2)
+})
