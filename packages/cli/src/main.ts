@@ -8,51 +8,82 @@ import type { CommandContext } from './commands/context.ts'
 import { versionText } from './commands/version.ts'
 
 type AddCommand = (context: CommandContext) => void
+type LoadCommand = () => Promise<AddCommand>
+
+/** The last group of the help, which also lists the command `help`. */
+const ABOUT = 'About this program:'
 
 /**
- * All commands by name, in the order of the help. Only the requested command is loaded, so that a node does not keep
- * the console in memory.
+ * All commands by the heading of their group and by name, in the order of the help. Only the requested command is
+ * loaded, so that a node does not keep the console in memory.
  */
-const COMMANDS: Readonly<Record<string, () => Promise<AddCommand>>> = {
-  dev: async () => (await import('./commands/dev.ts')).addDev,
-  'build-chain': async () => (await import('./commands/build-chain.ts')).addBuildChain,
-  'add-node': async () => (await import('./commands/add-node.ts')).addAddNode,
-  start: async () => (await import('./commands/start.ts')).addStart,
-  alliance: async () => (await import('./commands/alliance.ts')).addAlliance,
-  group: async () => (await import('./commands/group.ts')).addGroup,
-  'query-server': async () => (await import('./commands/query-server.ts')).addQueryServer,
-  console: async () => (await import('./commands/console.ts')).addConsole,
-  relay: async () => (await import('./commands/relay.ts')).addRelay,
-  web: async () => (await import('./commands/web.ts')).addWeb,
-  account: async () => (await import('./commands/account.ts')).addAccount,
-  cert: async () => (await import('./commands/cert.ts')).addCert,
-  backup: async () => (await import('./commands/backup.ts')).addBackup,
-  restore: async () => (await import('./commands/restore.ts')).addRestore,
-  verify: async () => (await import('./commands/verify.ts')).addVerify,
-  export: async () => (await import('./commands/export.ts')).addExport,
-  archive: async () => (await import('./commands/archive.ts')).addArchive,
-  encrypt: async () => (await import('./commands/encrypt.ts')).addEncrypt,
-  'key-manager': async () => (await import('./commands/key-manager.ts')).addKeyManager,
-  'node-id': async () => (await import('./commands/node-id.ts')).addNodeId,
-  replay: async () => (await import('./commands/replay.ts')).addReplay,
-  bench: async () => (await import('./commands/bench.ts')).addBench,
-  simulate: async () => (await import('./commands/simulate.ts')).addSimulate,
-  explain: async () => (await import('./commands/explain.ts')).addExplain,
-  doctor: async () => (await import('./commands/doctor.ts')).addDoctor,
-  'why-stuck': async () => (await import('./commands/why-stuck.ts')).addWhyStuck,
-  difference: async () => (await import('./commands/difference.ts')).addDifference,
-  demo: async () => (await import('./commands/demo.ts')).addDemo,
-  version: async () => (await import('./commands/version.ts')).addVersion,
-  'memory-chain': async () => (await import('./commands/memory-chain.ts')).addMemoryChain,
-  'simulate-seeds': async () => (await import('./commands/simulate-seeds.ts')).addSimulateSeeds,
+const GROUPS: Readonly<Record<string, Readonly<Record<string, LoadCommand>>>> = {
+  'Create and run a chain:': {
+    demo: async () => (await import('./commands/demo.ts')).addDemo,
+    dev: async () => (await import('./commands/dev.ts')).addDev,
+    'build-chain': async () => (await import('./commands/build-chain.ts')).addBuildChain,
+    'add-node': async () => (await import('./commands/add-node.ts')).addAddNode,
+    start: async () => (await import('./commands/start.ts')).addStart,
+    'query-server': async () => (await import('./commands/query-server.ts')).addQueryServer,
+    'memory-chain': async () => (await import('./commands/memory-chain.ts')).addMemoryChain,
+  },
+  'Use a chain:': {
+    console: async () => (await import('./commands/console.ts')).addConsole,
+    web: async () => (await import('./commands/web.ts')).addWeb,
+  },
+  'Work with other organisations and chains:': {
+    alliance: async () => (await import('./commands/alliance.ts')).addAlliance,
+    group: async () => (await import('./commands/group.ts')).addGroup,
+    relay: async () => (await import('./commands/relay.ts')).addRelay,
+  },
+  'Manage keys and certificates:': {
+    account: async () => (await import('./commands/account.ts')).addAccount,
+    cert: async () => (await import('./commands/cert.ts')).addCert,
+    'node-id': async () => (await import('./commands/node-id.ts')).addNodeId,
+    encrypt: async () => (await import('./commands/encrypt.ts')).addEncrypt,
+    'key-manager': async () => (await import('./commands/key-manager.ts')).addKeyManager,
+  },
+  'Back up and export data:': {
+    backup: async () => (await import('./commands/backup.ts')).addBackup,
+    restore: async () => (await import('./commands/restore.ts')).addRestore,
+    verify: async () => (await import('./commands/verify.ts')).addVerify,
+    export: async () => (await import('./commands/export.ts')).addExport,
+    archive: async () => (await import('./commands/archive.ts')).addArchive,
+  },
+  'Find problems:': {
+    doctor: async () => (await import('./commands/doctor.ts')).addDoctor,
+    'why-stuck': async () => (await import('./commands/why-stuck.ts')).addWhyStuck,
+    difference: async () => (await import('./commands/difference.ts')).addDifference,
+    explain: async () => (await import('./commands/explain.ts')).addExplain,
+  },
+  'Test and measure:': {
+    bench: async () => (await import('./commands/bench.ts')).addBench,
+    simulate: async () => (await import('./commands/simulate.ts')).addSimulate,
+    replay: async () => (await import('./commands/replay.ts')).addReplay,
+    'simulate-seeds': async () => (await import('./commands/simulate-seeds.ts')).addSimulateSeeds,
+  },
+  [ABOUT]: {
+    version: async () => (await import('./commands/version.ts')).addVersion,
+  },
 }
 
-/** The requested command, or all of them for help and suggestions. */
-async function commandsOf(args: readonly string[]): Promise<readonly AddCommand[]> {
-  const name = args.find((arg) => !arg.startsWith('-')) ?? ''
-  const named = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined
-  const wanted = named === undefined ? Object.values(COMMANDS) : [named]
-  return Promise.all(wanted.map((load) => load()))
+const COMMANDS = Object.entries(GROUPS).flatMap(([heading, commands]) =>
+  Object.entries(commands).map(([name, load]) => ({ heading, name, load })),
+)
+
+/** Adds the requested command, or all of them for help and suggestions. */
+async function addCommands(args: readonly string[], context: CommandContext): Promise<void> {
+  const requested = args.find((arg) => !arg.startsWith('-'))
+  const named = COMMANDS.filter(({ name }) => name === requested)
+  const wanted = named.length === 0 ? COMMANDS : named
+  const loaded = await Promise.all(
+    wanted.map(async ({ heading, load }) => ({ heading, add: await load() })),
+  )
+  for (const { heading, add } of loaded) {
+    context.program.commandsGroup(heading)
+    add(context)
+  }
+  context.program.commandsGroup(ABOUT).helpCommand(true)
 }
 
 /**
@@ -80,7 +111,7 @@ export async function main(
       },
   }
   try {
-    for (const add of await commandsOf(args)) add(context)
+    await addCommands(args, context)
     addVerbose(program)
     await program.parseAsync([...args], { from: 'user' })
     return outcome.exitCode

@@ -1,0 +1,51 @@
+import { PassThrough } from 'node:stream'
+import { text } from 'node:stream/consumers'
+import { Terminal } from '@bcos-ts/console/shell'
+import { describe, expect, it } from 'vitest'
+import { main } from './main.ts'
+
+async function helpOf(...args: readonly string[]): Promise<string> {
+  const output = new PassThrough()
+  const terminal = new Terminal({
+    input: new PassThrough(),
+    output,
+    errors: output,
+    hasColors: false,
+  })
+  expect(await main(args, terminal)).toBe(0)
+  return text(output.end())
+}
+
+/** The headings after the options, each with the names of its commands. */
+function groupsOf(help: string): readonly (readonly [heading: string, names: string])[] {
+  const sections = help.trim().split('\n\n')
+  const options = sections.findIndex((section) => section.startsWith('Options:'))
+  return sections.slice(options + 1).map((section) => {
+    const names = Array.from(section.matchAll(/^ {2}(\S+)/gm), ([, name]) => name)
+    return [section.slice(0, section.indexOf('\n')), names.join(' ')]
+  })
+}
+
+describe('the help of bcos-ts', () => {
+  it.each(['--help', '-h', 'help'])(
+    'groups all public commands by purpose with %s',
+    async (flag) => {
+      expect(groupsOf(await helpOf(flag))).toEqual([
+        ['Create and run a chain:', 'demo dev build-chain add-node start query-server'],
+        ['Use a chain:', 'console web'],
+        ['Work with other organisations and chains:', 'alliance group relay'],
+        ['Manage keys and certificates:', 'account cert node-id encrypt key-manager'],
+        ['Back up and export data:', 'backup restore verify export archive'],
+        ['Find problems:', 'doctor why-stuck difference explain'],
+        ['Test and measure:', 'bench simulate replay'],
+        ['About this program:', 'version help'],
+      ])
+    },
+  )
+
+  it('lists the subcommands of a command without its group', async () => {
+    const help = await helpOf('cert', '--help')
+    expect(groupsOf(help)).toEqual([['Commands:', 'issue renew show help']])
+    expect(await helpOf('help', 'cert')).toBe(help)
+  })
+})
