@@ -49,9 +49,9 @@ const GUIDE = {
     remedy: 'Add the key. `docs/reference/configuration.md` lists all keys.',
   },
   NODE_GUOMI_TRANSPORT: {
-    cause: '`chain.sm_crypto=true`, in an old release without national TLS between nodes.',
-    evidence: `${NO_START} The file is named.`,
-    remedy: 'Install a newer release.',
+    cause: 'Deprecated and never thrown: nodes support national TLS.',
+    evidence: 'None. The code exists for programs that import `GuomiTransportError`.',
+    remedy: 'Remove `GuomiTransportError` from your program.',
   },
   NODE_KEY_MANAGER: {
     cause:

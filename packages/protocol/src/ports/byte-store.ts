@@ -28,8 +28,7 @@ export interface ByteView extends ByteReader {
 /**
  * A key-value store below the tables. Layers such as checksums wrap a store and implement the same interface.
  *
- *
- * - Reads are synchronous (decision D3), except for ranges.
+ * - Reads are synchronous, because they occur during execution. Only ranges are asynchronous.
  * - A batch is atomic, also when the process ends during the write, and durable when `write` resolves. The last of
  * several writes to one key wins.
  * - Damaged data cause an error with the code `STORAGE_CORRUPT`.

@@ -44,8 +44,8 @@ export interface BlockSegment {
 }
 
 /**
- * Executes blocks on the committed state, synchronously (decision D3). Throws `EXECUTOR_WRONG_PARENT` for a block that
- * is not the next one.
+ * Executes blocks on the committed state, synchronously: an `await` for each row would cost more than reading it.
+ * Throws `EXECUTOR_WRONG_PARENT` for a block that is not the next one.
  */
 export interface BlockExecutor {
   /**

@@ -51,7 +51,7 @@ export interface WriteBatch {
  * Storage of the committed tables. Names and keys are byte text.
  *
  *
- * - Reads are synchronous, because they occur during execution (decision D3).
+ * - Reads are synchronous, because they occur during execution.
  * - A batch is atomic, also when the process ends during the write, and durable when `commit` resolves. Batches arrive
  * in block order, starting with 0, without gaps.
  * - Rows are returned in the order in which they were written.
