@@ -1,14 +1,16 @@
 import { defaultServerConditions } from 'vite'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
-import { BUILT_FILES, builtCode } from './scripts/built-code.ts'
+import { BUILT_FILES, builtCode } from './scripts/test-run/built-code.ts'
+import { SummaryReporter } from './scripts/test-run/summary-reporter.ts'
 
-// `npm test` builds, and tests the built code. Vitest alone runs on the sources, with breakpoints where the code is.
-const isBuilt = process.env['BCOS_TS_TEST_BUILT'] === '1'
+/** `short` for `npm test` and `long` for `npm run test:long`. Both build first, and test the built code. */
+const run = process.env['BCOS_TS_TEST_RUN']
+// Vitest alone runs on the sources, with breakpoints where the code is.
+const isBuilt = run !== undefined
 const conditions = [...(isBuilt ? [] : ['@bcos-ts/source']), ...defaultServerConditions]
 
 /** A test file belongs to the first project that matches it. */
 const FILES = {
-  long: ['packages/*/test/**/*.long.test.ts'],
   e2e: ['packages/e2e/test/**/*.test.ts'],
   simulation: ['packages/{simulation,consensus,ledger}/test/**/*.test.ts'],
   integration: [
@@ -20,19 +22,34 @@ const FILES = {
 
 const projects = Object.entries(FILES).map(
   ([name, include], index): TestProjectInlineConfiguration => ({
-    plugins: isBuilt ? [builtCode()] : [],
-    resolve: { conditions },
-    ssr: { resolve: { conditions } },
+    extends: true,
     test: {
       name,
       include,
       exclude: ['**/node_modules/**', ...Object.values(FILES).slice(0, index).flat()],
-      server: { deps: { external: [BUILT_FILES] } },
-      testTimeout: 60_000,
-      hookTimeout: 60_000,
+      globalSetup: name === 'integration' ? 'packages/storage-crud/test/sql/shared-servers.ts' : [],
       benchmark: { include: name === 'unit' ? ['packages/*/{src,bench}/**/*.bench.ts'] : [] },
     },
   }),
 )
 
-export default defineConfig({ test: { projects, maxWorkers: 2 } })
+export default defineConfig({
+  plugins: isBuilt ? [builtCode()] : [],
+  resolve: { conditions },
+  ssr: { resolve: { conditions } },
+  test: {
+    projects,
+    tags: [
+      { name: 'long', description: 'Repeats a feature at length.', timeout: 600_000 },
+      { name: 'processor', description: 'Needs a feature of the processor.' },
+    ],
+    reporters: ['default', new SummaryReporter(run === 'long')],
+    server: { deps: { external: [BUILT_FILES] } },
+    // A worker loads the packages once for all its files, so a test must undo what it changes in its process.
+    isolate: false,
+    // One more than two cores, because tests with processes often wait.
+    maxWorkers: 3,
+    testTimeout: 60_000,
+    hookTimeout: 60_000,
+  },
+})

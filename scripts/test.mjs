@@ -1,16 +1,56 @@
-// `npm test`: installs what is missing, builds what tests run as processes, checks, and runs every test.
+// `npm test`: installs what is missing, builds, checks, and tests every feature once. With `--long` first, it runs the
+// tests with the tag `long` instead. Other arguments go to vitest.
 import '../packages/cli/bin/node-version.js'
-import { availableParallelism } from 'node:os'
-import { ensureBuilt, pnpm } from './workspace.mjs'
+import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { ensureBuilt, pnpm, ROOT } from './workspace.mjs'
 
-// Measured on two cores. Tests start real nodes, so more cores help less than twice.
-console.log(
-  `All checks and tests take about 30 minutes. This machine has ${availableParallelism()} cores. ` +
-    '`pnpm test:quick` takes one minute.',
-)
-ensureBuilt()
-for (const check of ['check:format', 'check:lint', 'check:types', 'check:unused']) {
-  const code = pnpm(['run', check])
-  if (code !== 0) process.exit(code)
+const CHECKS = ['check:format', 'check:lint', 'check:types', 'check:unused']
+const LONG_TAG = /@module-tag long|tags: .*'long'/
+
+const isLong = process.argv[2] === '--long'
+const args = process.argv.slice(isLong ? 3 : 2)
+
+/** Vitest finds tags only after it has loaded a file, which takes long for all files. */
+function filesWithLongTests() {
+  return readdirSync(join(ROOT, 'packages'))
+    .map((name) => join(ROOT, 'packages', name))
+    .flatMap((folder) =>
+      readdirSync(folder)
+        .filter((name) => name === 'src' || name === 'test')
+        .map((name) => join(folder, name)),
+    )
+    .flatMap((folder) => readdirSync(folder, { recursive: true }).map((file) => join(folder, file)))
+    .filter((file) => file.endsWith('.test.ts') && LONG_TAG.test(readFileSync(file, 'utf8')))
 }
-process.exit(pnpm(['exec', 'vitest', 'run', ...process.argv.slice(2)]))
+
+/** Runs vitest with one temporary folder, so that nothing is left of a failed test. */
+function runTests() {
+  const folder = mkdtempSync(join(tmpdir(), 'bcos-'))
+  // Database servers run as other users.
+  chmodSync(folder, 0o711)
+  const env = {
+    BCOS_TS_TEST_RUN: isLong ? 'long' : 'short',
+    BCOS_TS_SOLC_CACHE: join(folder, 'solc'),
+    TMPDIR: folder,
+    // Each of the many processes would load these certificates. Only long tests reach a registry.
+    ...(!isLong && { NODE_EXTRA_CA_CERTS: undefined }),
+  }
+  const hasFiles = args.length > 0 && !args[0].startsWith('-')
+  const files = isLong && !hasFiles ? filesWithLongTests() : []
+  const filter = `--tags-filter=${isLong ? '' : '!'}long`
+  const code = pnpm(['exec', 'vitest', 'run', ...files, ...args, filter], { env })
+  rmSync(folder, { recursive: true, force: true, maxRetries: 20 })
+  return code
+}
+
+ensureBuilt()
+if (!isLong && args.length === 0) {
+  console.log('The checks and tests take less than ten minutes on two cores.')
+  for (const check of CHECKS) {
+    const code = pnpm(['run', check])
+    if (code !== 0) process.exit(code)
+  }
+}
+process.exit(runTests())

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-const ROOT = join(import.meta.dirname, '..')
+export const ROOT = join(import.meta.dirname, '..')
 /** Of the packages of this repository. */
 export const SCOPE = '@bcos-ts/'
 const STAMP = join(ROOT, 'node_modules', '.bcos-ts-installed')
@@ -18,14 +18,14 @@ const QUIET = {
   npm_config_update_notifier: 'false',
 }
 
-/** Runs a command with our terminal; its exit code. */
+/** Runs a command with our terminal; its exit code. The variables in `env` are added to ours. */
 export function run(command, args, options = {}) {
-  const env = { ...process.env, ...QUIET }
+  const env = { ...process.env, ...QUIET, ...options.env }
   const { status, error } = spawnSync(command, args, {
     cwd: ROOT,
     stdio: 'inherit',
-    env,
     ...options,
+    env,
   })
   if (error !== undefined) {
     console.error(`cannot run ${command}: ${error.message}`)

@@ -81,7 +81,7 @@ function typist(lines: readonly string[]) {
 let rsaKey: Promise<RsaKey> | undefined
 
 /** Making RSA keys takes long, and tests that do not look at them can share one. */
-async function sharedRsaKey(): Promise<RsaKey> {
+export async function sharedRsaKey(): Promise<RsaKey> {
   rsaKey ??= generateRsaKey()
   return rsaKey
 }

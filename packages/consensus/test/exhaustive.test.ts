@@ -13,16 +13,21 @@ const STATES: Readonly<Record<string, number>> = { '2 1': 743, '1 2': 3437 }
 
 describe('the shipping step in a symbolic group of four, one of which lies', () => {
   const { runs, ...bounds } = SIZES.test
-  it.each(runs)(
-    'heights $heights, views $views, sealer $liar lies: nothing that must not be is in any state',
-    (sizes) => {
-      const report = explore({ ...bounds, sizes, rules: SHIPPING, clock: computedTime })
-      expect([report.violation, report.trace]).toEqual([undefined, []])
-      expect(report.isComplete).toBe(true)
-      expect(report.states).toBe(STATES[`${sizes.heights} ${sizes.views}`])
-    },
-    PATIENCE_MS,
-  )
+  for (const [index, sizes] of runs.entries()) {
+    const { heights, views, liar } = sizes
+    // The other runs repeat the second one with another liar.
+    const options = { tags: index < 2 ? [] : ['long'], timeout: PATIENCE_MS }
+    it(
+      `heights ${heights}, views ${views}, sealer ${liar} lies: no state breaks an invariant`,
+      options,
+      () => {
+        const report = explore({ ...bounds, sizes, rules: SHIPPING, clock: computedTime })
+        expect([report.violation, report.trace]).toEqual([undefined, []])
+        expect(report.isComplete).toBe(true)
+        expect(report.states).toBe(STATES[`${heights} ${views}`])
+      },
+    )
+  }
 })
 
 describe('the table of states that were met', () => {

@@ -18,12 +18,11 @@ const VECTOR = {
     '83de3541e4c2b58177e065a9bf7b62ec',
 }
 
-const candidates: readonly (readonly [string, GcmEngine | undefined])[] = [
+const engines: readonly (readonly [string, GcmEngine])[] = [
   ['portable code', portableSm4Gcm],
-  ['WebAssembly', wasmSm4Gcm()],
+  ['WebAssembly', wasmSm4Gcm()!],
   ['the choice for Node.js', nodeSm4Gcm()],
 ]
-const engines = candidates.flatMap(([name, engine]) => (engine ? [[name, engine] as const] : []))
 const bytes = (length: number) => fc.uint8Array({ minLength: length, maxLength: length })
 
 describe.each(engines)('SM4-GCM of %s', (_, engine) => {
@@ -78,8 +77,7 @@ describe.each(engines)('SM4-GCM of %s', (_, engine) => {
 
 describe('SM4-CBC in WebAssembly', () => {
   it('decrypts what OpenSSL encrypts, for every number of blocks and alternating keys', () => {
-    const decryption = wasmSm4CbcDecryption()
-    if (decryption === undefined) return
+    const decryption = wasmSm4CbcDecryption()!
     const first = new Uint8Array(16).fill(7)
     const second = new Uint8Array(16).fill(9)
     const decrypt = new Map([first, second].map((key) => [key, decryption(key)]))

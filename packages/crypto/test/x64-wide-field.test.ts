@@ -1,14 +1,14 @@
-import { execFileSync, spawnSync } from 'node:child_process'
+import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
 import * as fc from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
-import { wideX64Ecdsa } from '../src/node/x64-ecdsa.ts'
+import { WITHOUT_GCC, WITHOUT_IFMA } from './processor.ts'
 
 const P = secp256k1.Point.Fp.ORDER
-const canRun = wideX64Ecdsa() !== undefined && spawnSync('gcc', ['--version']).status === 0
+const note = WITHOUT_IFMA || WITHOUT_GCC
 
 type Limbs = readonly bigint[]
 const PLACES = [0, 1, 2, 3, 4]
@@ -63,20 +63,24 @@ function compute(cases: readonly (readonly Limbs[])[]): Limbs[][] {
 const isRight = (limbs: Limbs, value: bigint, max: Limbs): boolean =>
   (valueOf(limbs) - value) % P === 0n && limbs.every((limb, i) => limb <= max[i]!)
 
-it.runIf(canRun)('the wide field computes like bigints and keeps its limbs within bounds', () => {
-  const examples = [SUM_MAX, -SUM_MAX].map((limb): [Limbs, Limbs, Limbs] => [
-    ELEMENT_MAX,
-    ELEMENT_MAX,
-    PLACES.map(() => limb),
-  ])
-  const triple = fc.tuple<[Limbs, Limbs, Limbs]>(element, element, sum)
-  const cases = fc.sample(triple, { numRuns: 16_000, seed: 1, examples })
-  const results = compute(cases)
-  const wrong = cases.filter((operands, at) => {
-    const [a = 0n, b = 0n, total = 0n] = operands.map(valueOf)
-    return [a * b, a * a, a * b, total, a].some(
-      (value, k) => !isRight(results[at]![k]!, value, k < 2 ? PRODUCT_MAX : ELEMENT_MAX),
-    )
-  })
-  expect(wrong.slice(0, 3)).toEqual([])
-})
+it.skipIf(note)(
+  `the wide field computes like bigints and keeps its limbs within bounds${note}`,
+  { tags: WITHOUT_IFMA ? 'processor' : [] },
+  () => {
+    const examples = [SUM_MAX, -SUM_MAX].map((limb): [Limbs, Limbs, Limbs] => [
+      ELEMENT_MAX,
+      ELEMENT_MAX,
+      PLACES.map(() => limb),
+    ])
+    const triple = fc.tuple<[Limbs, Limbs, Limbs]>(element, element, sum)
+    const cases = fc.sample(triple, { numRuns: 16_000, seed: 1, examples })
+    const results = compute(cases)
+    const wrong = cases.filter((operands, at) => {
+      const [a = 0n, b = 0n, total = 0n] = operands.map(valueOf)
+      return [a * b, a * a, a * b, total, a].some(
+        (value, k) => !isRight(results[at]![k]!, value, k < 2 ? PRODUCT_MAX : ELEMENT_MAX),
+      )
+    })
+    expect(wrong.slice(0, 3)).toEqual([])
+  },
+)

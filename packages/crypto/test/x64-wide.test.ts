@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { bigIntToBytes, bytesToBigInt, concatBytes, toHex } from '@bcos-ts/common'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
 import { describe, expect, it } from 'vitest'
@@ -6,12 +5,11 @@ import { type EcdsaVerifier, portableEcdsa, sha256 } from '../src/index.ts'
 import { nativeEcdsa } from '../src/node/native-ecdsa.ts'
 import { areLanesRight } from '../src/node/wide-self-test.ts'
 import { loadAddon, wideX64Ecdsa, type X64Ecdsa } from '../src/node/x64-ecdsa.ts'
+import { WITHOUT_IFMA } from './processor.ts'
 
 const { BASE, Fn, Fp } = secp256k1.Point
 const N = Fn.ORDER
 const LAMBDA = 0x5363ad4cc05c30e0a5261c028812645a122e22ea20816678df02967c1b23bd72n
-const isLinuxX64 = process.platform === 'linux' && process.arch === 'x64'
-const hasIfma = isLinuxX64 && readFileSync('/proc/cpuinfo', 'utf8').includes(' avx512ifma ')
 
 interface Item {
   readonly digest: Uint8Array
@@ -57,10 +55,10 @@ function check(items: readonly Item[], reference: EcdsaVerifier = nativeEcdsa()!
 }
 
 it('has the wide engine exactly where the processor has IFMA', () => {
-  expect(wideX64Ecdsa() !== undefined).toBe(hasIfma)
+  expect(wideX64Ecdsa() !== undefined).toBe(WITHOUT_IFMA === '')
 })
 
-describe.runIf(hasIfma)('the wide x64 engine', () => {
+describe.skipIf(WITHOUT_IFMA)(`the wide x64 engine${WITHOUT_IFMA}`, { tags: 'processor' }, () => {
   const engine = wideX64Ecdsa()!
   const honest = (count: number): Item[] =>
     range(count).map((i) => {

@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { bigIntToBytes, bytesToBigInt, concatBytes } from '@bcos-ts/common'
@@ -10,11 +10,9 @@ import { sha256 } from '../src/index.ts'
 import { nativeEcdsa } from '../src/node/native-ecdsa.ts'
 import { x64Ecdsa } from '../src/node/x64-ecdsa.ts'
 import { roomForSigners } from '../src/signature-batch.ts'
+import { WITHOUT_ADX, WITHOUT_GCC } from './processor.ts'
 
 const { Fp, Fn } = secp256k1.Point
-const isLinuxX64 = process.platform === 'linux' && process.arch === 'x64'
-const isSupported = isLinuxX64 && / bmi2 .*adx /.test(readFileSync('/proc/cpuinfo', 'utf8'))
-const hasCompiler = spawnSync('gcc', ['--version']).status === 0
 
 const FOLD = 2n ** 256n - Fp.ORDER
 const limb = fc.oneof(
@@ -39,61 +37,65 @@ it('has a binary of the present sources', () => {
   expect(check).toMatchObject({ stderr: '', status: 0 })
 })
 
-describe.runIf(isSupported)('the x64 engine', () => {
-  const engine = x64Ecdsa()!
+describe.skipIf(WITHOUT_ADX)(
+  `the x64 engine${WITHOUT_ADX}`,
+  { tags: WITHOUT_ADX ? 'processor' : [] },
+  () => {
+    const engine = x64Ecdsa()!
 
-  it.runIf(hasCompiler)('computes like bigints where carries are extreme', () => {
-    const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-x64-'))
-    onTestFinished(() => rmSync(folder, { recursive: true }))
-    const program = join(folder, 'arithmetic')
-    execFileSync('gcc', ['-O3', '-o', program, join(import.meta.dirname, 'x64-arithmetic.c')])
-    // In every third pair the product is extreme, which makes the last step of the reduction overflow.
-    const pairs = fc
-      .sample(fc.tuple(extreme, extreme), { numRuns: 15_000, seed: 1 })
-      .map(([a, b], i) => [a, i % 3 === 0 && Fp.create(a) > 0n ? Fp.div(b, a) : b] as const)
-    const input = concatBytes(...pairs.flat().map(word))
-    const output = execFileSync(program, { input, maxBuffer: 4 * input.length })
-    for (const [i, [a, b]] of pairs.entries()) {
-      const result = (k: number) => bytesToBigInt(output, 256 * i + 32 * k, 256 * i + 32 * k + 32)
-      const expected = [a + b, a - b, a * b, a * a].map((value) => Fp.create(value))
-      expect([0, 1, 2, 3, 5, 6].map(result)).toEqual([...expected, Fn.add(a, b), Fn.mul(a, b)])
-      expect(Fp.mul(result(4), a)).toBe(Fp.create(a) === 0n ? 0n : 1n)
-      expect(Fn.mul(result(7), a)).toBe(Fn.create(a) === 0n ? 0n : 1n)
-    }
-  })
-
-  it('recovers like libsecp256k1, in any mixture of valid and invalid signatures', () => {
-    const reference = nativeEcdsa()!
-    const number = fc.oneof(
-      extreme.map(word),
-      fc.bigInt().map((n) => sha256(word(n))),
-    )
-    const item = fc.tuple(number, number, number, fc.constantFrom(0, 0, 1, 1, 2, 3, 4))
-    const property = fc.property(fc.array(item, { maxLength: 100, size: 'max' }), (items) => {
-      const signatures = items.map(([, r, s, v]) => concatBytes(r, s, Uint8Array.of(v)))
-      const keys = items.map(([digest], i) => reference.recover(signatures[i]!, digest))
-      const batch = {
-        count: items.length,
-        digests: concatBytes(...items.map(([digest]) => digest)),
-        signatures: concatBytes(...signatures),
+    it.skipIf(WITHOUT_GCC)(`computes like bigints where carries are extreme${WITHOUT_GCC}`, () => {
+      const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-x64-'))
+      onTestFinished(() => rmSync(folder, { recursive: true }))
+      const program = join(folder, 'arithmetic')
+      execFileSync('gcc', ['-O3', '-o', program, join(import.meta.dirname, 'x64-arithmetic.c')])
+      // In every third pair the product is extreme, which makes the last step of the reduction overflow.
+      const pairs = fc
+        .sample(fc.tuple(extreme, extreme), { numRuns: 15_000, seed: 1 })
+        .map(([a, b], i) => [a, i % 3 === 0 && Fp.create(a) > 0n ? Fp.div(b, a) : b] as const)
+      const input = concatBytes(...pairs.flat().map(word))
+      const output = execFileSync(program, { input, maxBuffer: 4 * input.length })
+      for (const [i, [a, b]] of pairs.entries()) {
+        const result = (k: number) => bytesToBigInt(output, 256 * i + 32 * k, 256 * i + 32 * k + 32)
+        const expected = [a + b, a - b, a * b, a * a].map((value) => Fp.create(value))
+        expect([0, 1, 2, 3, 5, 6].map(result)).toEqual([...expected, Fn.add(a, b), Fn.mul(a, b)])
+        expect(Fp.mul(result(4), a)).toBe(Fp.create(a) === 0n ? 0n : 1n)
+        expect(Fn.mul(result(7), a)).toBe(Fn.create(a) === 0n ? 0n : 1n)
       }
-      const { publicKeys, valid } = roomForSigners(items.length)
-      engine.recoverMany(batch, { publicKeys: publicKeys.fill(7), valid: valid.fill(7) })
-      expect([...valid]).toEqual(keys.map((key) => (key === undefined ? 0 : 1)))
-      expect(publicKeys).toEqual(concatBytes(...keys.map((key) => key ?? new Uint8Array(64))))
-      const again = new Uint8Array(items.length)
-      expect(engine.verifyTogether({ ...batch, publicKeys }, again)).toBe(true)
-      expect(again).toEqual(valid)
     })
-    fc.assert(property, { numRuns: 150, seed: 1 })
-  })
 
-  it('refuses buffers that are too short', () => {
-    const batch = { count: 2, digests: new Uint8Array(64), signatures: new Uint8Array(130) }
-    for (const name of ['digests', 'signatures', 'publicKeys', 'valid']) {
-      const short = { ...batch, ...roomForSigners(2), [name]: new Uint8Array(1) }
-      expect(() => engine.recoverMany(short, short)).toThrow(RangeError)
-      expect(() => engine.verifyTogether(short, short.valid)).toThrow(RangeError)
-    }
-  })
-})
+    it('recovers like libsecp256k1, in any mixture of valid and invalid signatures', () => {
+      const reference = nativeEcdsa()!
+      const number = fc.oneof(
+        extreme.map(word),
+        fc.bigInt().map((n) => sha256(word(n))),
+      )
+      const item = fc.tuple(number, number, number, fc.constantFrom(0, 0, 1, 1, 2, 3, 4))
+      const property = fc.property(fc.array(item, { maxLength: 100, size: 'max' }), (items) => {
+        const signatures = items.map(([, r, s, v]) => concatBytes(r, s, Uint8Array.of(v)))
+        const keys = items.map(([digest], i) => reference.recover(signatures[i]!, digest))
+        const batch = {
+          count: items.length,
+          digests: concatBytes(...items.map(([digest]) => digest)),
+          signatures: concatBytes(...signatures),
+        }
+        const { publicKeys, valid } = roomForSigners(items.length)
+        engine.recoverMany(batch, { publicKeys: publicKeys.fill(7), valid: valid.fill(7) })
+        expect([...valid]).toEqual(keys.map((key) => (key === undefined ? 0 : 1)))
+        expect(publicKeys).toEqual(concatBytes(...keys.map((key) => key ?? new Uint8Array(64))))
+        const again = new Uint8Array(items.length)
+        expect(engine.verifyTogether({ ...batch, publicKeys }, again)).toBe(true)
+        expect(again).toEqual(valid)
+      })
+      fc.assert(property, { numRuns: 150, seed: 1 })
+    })
+
+    it('refuses buffers that are too short', () => {
+      const batch = { count: 2, digests: new Uint8Array(64), signatures: new Uint8Array(130) }
+      for (const name of ['digests', 'signatures', 'publicKeys', 'valid']) {
+        const short = { ...batch, ...roomForSigners(2), [name]: new Uint8Array(1) }
+        expect(() => engine.recoverMany(short, short)).toThrow(RangeError)
+        expect(() => engine.verifyTogether(short, short.valid)).toThrow(RangeError)
+      }
+    })
+  },
+)

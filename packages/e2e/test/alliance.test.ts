@@ -5,6 +5,10 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { createMachines, type Machine, soon } from './alliance/machines.ts'
 
 const machines = await createMachines()
+const namespaceNote =
+  machines?.areSeparate === true
+    ? ''
+    : ' (skipped: network namespaces need root and the ip command: apt-get install iproute2)'
 // Six organisations share this machine, and other tests run next to them.
 const LONG_MS = 600_000
 
@@ -30,7 +34,7 @@ function configOf({ folder }: Machine): string {
 }
 
 describe.skipIf(machines === undefined)(
-  'an alliance (needs Linux: network namespaces as root, or addresses 127.0.1.x)',
+  `an alliance${machines === undefined ? ' (skipped: only Linux has addresses 127.0.1.x)' : ''}`,
   () => {
     const [a, b, c, d, e, stranger] = (machines?.all ?? []) as [
       Machine,
@@ -158,7 +162,7 @@ describe.skipIf(machines === undefined)(
     )
 
     it.skipIf(machines?.areSeparate !== true)(
-      'finds a member again whose address has changed (needs network namespaces)',
+      `finds a member again whose address has changed${namespaceNote}`,
       async () => {
         c.readdress('10.77.0.3', '10.77.0.33')
         await soon('the others use the new address', () => configOf(a).includes('=10.77.0.33:'))

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { Tables } from '@bcos-ts/sdk'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { allConnected, type NodeProcess, until } from '../../cli/src/local-chain/node-process.ts'
 import { bcosTs } from '../../cli/test/support.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
@@ -96,17 +96,23 @@ describe('an archive of old blocks', () => {
 })
 
 const rclone = findRclone()
-const note = rclone === undefined ? ' (skipped: rclone is not installed)' : ''
+const note =
+  rclone === undefined
+    ? ' (skipped: rclone 1.65 or newer is missing: install it from rclone.org or conda-forge)'
+    : ''
 
 describe.skipIf(rclone === undefined)(`an archive in an object storage${note}`, () => {
   let server: ObjectServer
 
   beforeAll(async () => {
     server = await startObjectServer(rclone ?? '', join(archive, '..', 'objects'))
-    Object.assign(process.env, server.environment)
+    for (const [name, value] of Object.entries(server.environment)) vi.stubEnv(name, value)
   }, 60_000)
 
-  afterAll(() => server.stop())
+  afterAll(async () => {
+    vi.unstubAllEnvs()
+    await server.stop()
+  })
 
   it('is read by the node, with proofs, and is part of its backups', async () => {
     const [other, node] = [chain.nodes[1]!, chain.nodes[3]!]

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { reservePorts } from '@bcos-ts/testing/servers'
@@ -6,10 +6,12 @@ import type { Ports } from '../../cli/src/build-chain/host-list.ts'
 import type { ChainOptions } from '../../cli/src/build-chain/options.ts'
 import { type LocalChain, prepareChain } from '../../cli/src/local-chain/local-chain.ts'
 import { startNodes } from '../../cli/src/local-chain/node-process.ts'
+import { sharedRsaKey } from '../../cli/test/support.ts'
 
 /** The built command: nodes run as processes, as users run them. */
 export const COMMAND = join(import.meta.dirname, '..', '..', 'cli', 'bin', 'bcos-ts.js')
 
+const BLOCK_MS = 50
 /** The three ports of this many nodes fit into one reservation. */
 const NODES_MAX = 21
 
@@ -40,7 +42,7 @@ export interface TestChainSetup extends Partial<
 /** Four nodes on free ports in a folder of their own, connected to each other. */
 export async function startTestChain(setup: TestChainSetup = {}): Promise<TestChain> {
   const { prepare, runtimeOf, ...given } = setup
-  const options = { ports: await testPorts(), ...given }
+  const options = { ports: await testPorts(), newRsaKey: sharedRsaKey, ...given }
   const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-chain-'))
   const chain = await prepareChain({
     folder: join(parent, 'nodes'),
@@ -49,6 +51,7 @@ export async function startTestChain(setup: TestChainSetup = {}): Promise<TestCh
     options,
     ...(runtimeOf && { runtimeOf }),
   })
+  for (const { folder } of chain.nodes) shortenBlocks(folder)
   prepare?.(chain)
   await startNodes(chain.nodes)
   return {
@@ -58,4 +61,22 @@ export async function startTestChain(setup: TestChainSetup = {}): Promise<TestCh
       rmSync(parent, { recursive: true })
     },
   }
+}
+
+/** Blocks of one transaction need not wait half a second for more. */
+function shortenBlocks(folder: string): void {
+  for (const name of readdirSync(join(folder, 'conf'))) {
+    if (/^group\.\d+\.ini$/.test(name)) setBlockInterval(join(folder, 'conf', name), BLOCK_MS)
+  }
+}
+
+export function setBlockInterval(settings: string, intervalMs: number): void {
+  const text = readFileSync(settings, 'utf8')
+  writeFileSync(settings, text.replace(/(min_block_generation_time)=\d+/, `$1=${intervalMs}`))
+}
+
+/** Clients can manage groups over HTTP without a token. */
+export function allowManagement(folder: string): void {
+  const file = join(folder, 'config.ini')
+  writeFileSync(file, readFileSync(file, 'utf8').replace('management=token', 'management=open'))
 }

@@ -1,43 +1,43 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { allConnected, until } from '../../cli/src/local-chain/node-process.ts'
-import { startTestChain, type TestChain } from './chain-kit.ts'
 import { account, allReach, DAG_TRANSFER, expectEqualBlocks, heightOf, Load } from './load.ts'
+import { startGroup, type TestGroup } from './shared-chain.ts'
 
-let chain: TestChain
+let group: TestGroup
 
 beforeAll(async () => {
-  chain = await startTestChain()
+  group = await startGroup()
 }, 120_000)
 
-afterAll(() => chain.dispose(), 60_000)
+afterAll(() => group.dispose(), 60_000)
 
 describe('four nodes under load', () => {
   it.each([0, 3])(
     'go on when node%i is killed, and it catches up when it is back',
     async (victim) => {
-      const load = new Load(chain)
+      const load = new Load(group)
       const other = victim === 0 ? 1 : 0
-      await until('blocks come', 30_000, async () => (await heightOf(chain, other)) >= 2)
-      await chain.nodes[victim]!.kill()
-      const before = await heightOf(chain, other)
+      await until('blocks come', 30_000, async () => (await heightOf(group, other)) >= 2)
+      await group.nodes[victim]!.kill()
+      const before = await heightOf(group, other)
       await until(
         'three more blocks',
         30_000,
-        async () => (await heightOf(chain, other)) >= before + 3,
+        async () => (await heightOf(group, other)) >= before + 3,
       )
-      chain.nodes[victim]!.start()
-      await allConnected(chain.nodes)
+      group.nodes[victim]!.start()
+      await allConnected(group.nodes)
       await load.stop()
-      const height = await heightOf(chain, other)
-      await allReach(chain, height)
-      await expectEqualBlocks(chain, height)
+      const height = await heightOf(group, other)
+      await allReach(group, height)
+      await expectEqualBlocks(group, height)
       expect(load.delivered.size).toBeGreaterThan(0)
     },
     180_000,
   )
 
   it('lose no transaction that others hold when the node that took it is killed', async () => {
-    const [taker, other] = chain.nodes
+    const [taker, other] = group.nodes
     const held: string[] = []
     const transaction = { to: DAG_TRANSFER, data: new Uint8Array(4) }
     const state = { isSending: true }
@@ -59,33 +59,33 @@ describe('four nodes under load', () => {
       return (await Promise.all(receipts)).every((receipt) => receipt !== undefined)
     })
     taker!.start()
-    await allConnected(chain.nodes)
+    await allConnected(group.nodes)
   }, 180_000)
 
   it('lose nothing that was acknowledged when all are killed at once', async () => {
-    const load = new Load(chain)
-    const start = await heightOf(chain, 0)
+    const load = new Load(group)
+    const start = await heightOf(group, 0)
     await until(
       'five blocks under load',
       60_000,
-      async () => (await heightOf(chain, 0)) >= start + 5,
+      async () => (await heightOf(group, 0)) >= start + 5,
     )
-    await Promise.all(chain.nodes.map((node) => node.kill()))
+    await Promise.all(group.nodes.map((node) => node.kill()))
     const acknowledged = new Map(load.delivered)
-    for (const node of chain.nodes) node.start()
-    await allConnected(chain.nodes)
+    for (const node of group.nodes) node.start()
+    await allConnected(group.nodes)
     await load.stop()
-    await allReach(chain, Math.max(...acknowledged.values()))
+    await allReach(group, Math.max(...acknowledged.values()))
     for (const [hash, blockNumber] of acknowledged) {
-      for (const { client } of chain.nodes) {
+      for (const { client } of group.nodes) {
         expect((await client.getTransactionReceipt(hash))?.blockNumber, hash).toBe(blockNumber)
       }
     }
     expect(acknowledged.size).toBeGreaterThan(0)
-    const height = await heightOf(chain, 0)
-    await allReach(chain, height)
-    await expectEqualBlocks(chain, height)
-    const after = await chain.nodes[2]!.client.send(account, {
+    const height = await heightOf(group, 0)
+    await allReach(group, height)
+    await expectEqualBlocks(group, height)
+    const after = await group.nodes[2]!.client.send(account, {
       to: DAG_TRANSFER,
       data: new Uint8Array(4),
     })

@@ -5,7 +5,6 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { connect, createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { standardSuite } from '@bcos-ts/crypto'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import {
@@ -31,6 +30,9 @@ const logOf = ({ folder }: NodeProcess): string =>
   readdirSync(join(folder, 'log'))
     .map((name) => readFileSync(join(folder, 'log', name), 'utf8'))
     .join('')
+
+const outagesOf = (node: NodeProcess): number =>
+  logOf(node).split('the group continues when it can').length - 1
 
 const outputOf = (node: NodeProcess): string => readFileSync(join(node.folder, 'nohup.out'), 'utf8')
 
@@ -99,16 +101,18 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
 
   it.each(SYSTEMS)(
     'go on when the server of %s is killed, and its node continues when it is back',
+    { tags: 'long' },
     async (system) => {
       const victim = SYSTEMS.indexOf(system)
       const load = new Load(chain)
       const start = await heightOf(chain, 3)
       await until('blocks come', 60_000, async () => (await heightOf(chain, 3)) >= start + 3)
+      const node = chain.nodes[victim]!
+      const outages = outagesOf(node)
       await servers[victim]!.kill()
       const before = await heightOf(chain, 3)
       await until('more blocks come', 120_000, async () => (await heightOf(chain, 3)) >= before + 5)
-      // Longer than a write is repeated.
-      await sleep(20_000)
+      await until('the node gives up its write', 120_000, () => outagesOf(node) > outages)
       await servers[victim]!.start()
       await load.stop()
       const height = await heightOf(chain, 3)
@@ -120,7 +124,6 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
         expect(receipt?.blockNumber).toBe(blockNumber)
       }
     },
-    300_000,
   )
 
   it.each(SYSTEMS)(
@@ -203,6 +206,7 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
 
   it.each(SYSTEMS)(
     'keep one with a slow server of %s up to date',
+    { tags: 'long' },
     async (system) => {
       const index = SYSTEMS.indexOf(system)
       const node = chain.nodes[index]!
@@ -229,6 +233,5 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
         node.start()
       }
     },
-    300_000,
   )
 })

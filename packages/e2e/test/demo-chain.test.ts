@@ -4,12 +4,15 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { freePorts, prepareChain } from '../../cli/src/local-chain/local-chain.ts'
+import { sharedRsaKey } from '../../cli/test/support.ts'
+import { testPorts } from './chain-kit.ts'
 
 const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-demo-'))
 afterAll(() => rmSync(parent, { recursive: true }))
 
 it('a chain whose port is taken is refused with that port, and is there again when it is free', async () => {
-  const init = { folder: join(parent, 'nodes'), command: 'bcos-ts.js', print: () => {} }
+  const options = { ports: await testPorts(), newRsaKey: sharedRsaKey }
+  const init = { folder: join(parent, 'nodes'), command: 'bcos-ts.js', print: () => {}, options }
   const { endpoints } = await prepareChain(init)
   const port = endpoints[2]!.rpc
   const other = createServer()

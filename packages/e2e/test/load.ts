@@ -9,7 +9,7 @@ export const DAG_TRANSFER = '5002'.padStart(40, '0')
 export const account = accountOf(systemRandom.bytes(32), standardSuite)
 
 interface Chain {
-  readonly nodes: readonly NodeProcess[]
+  readonly nodes: readonly Pick<NodeProcess, 'client' | 'height'>[]
 }
 
 /** Clients that send and wait for receipts until they are stopped; a client whose node is gone tries again. */
@@ -28,7 +28,7 @@ export class Load {
     this.#clients = nodes.map((node) => this.#run(node))
   }
 
-  async #run({ client }: NodeProcess): Promise<void> {
+  async #run({ client }: Pick<NodeProcess, 'client'>): Promise<void> {
     while (this.#isOn) {
       try {
         const hash = await client.submit(account, { to: DAG_TRANSFER, data: systemRandom.bytes(8) })

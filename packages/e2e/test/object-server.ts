@@ -14,10 +14,11 @@ export interface ObjectServer {
   stop(): Promise<void>
 }
 
-/** The program in `RCLONE`, or in the path; `undefined` without one. */
+/** The program in `RCLONE`, or in the path; `undefined` without one that serves S3, which came with release 1.65. */
 export function findRclone(): string | undefined {
   const program = env['RCLONE'] ?? 'rclone'
-  return spawnSync(program, ['version']).status === 0 ? program : undefined
+  const { status, stdout } = spawnSync(program, ['serve', 's3', '--help'], { encoding: 'utf8' })
+  return status === 0 && stdout.includes('--auth-key') ? program : undefined
 }
 
 export async function startObjectServer(program: string, folder: string): Promise<ObjectServer> {

@@ -45,7 +45,7 @@ describe.each(['2.4.0', '2.0.0'])('four processes of a chain of %s', (supportedV
     }
   }, 60_000)
 
-  it('go on without one of them, which catches up', async () => {
+  it('go on without one of them, which catches up', { tags: 'long' }, async () => {
     const load = new Load(chain)
     await chain.nodes[3]!.kill()
     const before = await heightOf(chain, 0)
@@ -57,7 +57,7 @@ describe.each(['2.4.0', '2.0.0'])('four processes of a chain of %s', (supportedV
     await allReach(chain, last)
     await expectEqualBlocks(chain, last)
     expect(load.delivered.size).toBeGreaterThan(0)
-  }, 180_000)
+  })
 })
 
 describe('four processes of an rPBFT chain of 2.5.0', () => {

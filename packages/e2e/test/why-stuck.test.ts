@@ -1,22 +1,22 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { until } from '../../cli/src/local-chain/node-process.ts'
 import { bcosTs } from '../../cli/test/support.ts'
-import { startTestChain, type TestChain } from './chain-kit.ts'
+import { startGroup, type TestGroup } from './shared-chain.ts'
 
-let chain: TestChain
+let group: TestGroup
 
 beforeAll(async () => {
-  chain = await startTestChain()
+  group = await startGroup()
 }, 120_000)
 
-afterAll(() => chain.dispose(), 60_000)
+afterAll(() => group.dispose(), 60_000)
 
 /** What the command says at node 0, once it says this, and no longer says that. */
 async function says(what: RegExp, unwanted?: RegExp): Promise<string> {
-  const node = chain.nodes[0]!
+  const node = group.nodes[0]!
   let said = ''
   await until(`why-stuck says ${what.source}`, 60_000, async () => {
-    const { exitCode, out } = await bcosTs(['why-stuck', node.folder])
+    const { exitCode, out } = await bcosTs(['why-stuck', node.folder, '-g', String(group.id)])
     said = out
     return exitCode === 0 && what.test(out) && unwanted?.test(out) !== true
   })
@@ -29,7 +29,7 @@ describe('bcos-ts why-stuck', () => {
   })
 
   it('names the nodes that are gone when too few are left', async () => {
-    const gone = [chain.nodes[2]!, chain.nodes[3]!]
+    const gone = [group.nodes[2]!, group.nodes[3]!]
     const ids = await Promise.all(gone.map(({ client }) => client.request('getConsensusStatus')))
     const names = ids.map((status) => {
       const [{ nodeId }] = status as [{ nodeId: string }]
@@ -43,9 +43,9 @@ describe('bcos-ts why-stuck', () => {
   })
 
   it('says that no node answers, and that there is no such group', async () => {
-    const node = chain.nodes[1]!
-    const unknown = await bcosTs(['why-stuck', node.folder, '-g', '9'])
-    expect([unknown.exitCode, unknown.err]).toEqual([1, expect.stringContaining('group 9')])
+    const node = group.nodes[1]!
+    const unknown = await bcosTs(['why-stuck', node.folder, '-g', '999'])
+    expect([unknown.exitCode, unknown.err]).toEqual([1, expect.stringContaining('group 999')])
     await node.kill()
     const silent = await bcosTs(['why-stuck', node.folder])
     expect([silent.exitCode, silent.err]).toEqual([1, expect.stringContaining('no node answers')])

@@ -31,6 +31,8 @@ const canMount = ((): boolean => {
   }
 })()
 
+const note = canMount ? '' : ' (skipped: a small disk needs root on Linux)'
+
 let cluster: Cluster
 let victim: ClusterNode
 let disk: string
@@ -70,7 +72,7 @@ function fill(): void {
 const empty = (): void => void execFileSync('sh', ['-c', 'rm "$1"/filler*', 'sh', disk])
 
 it.runIf(canMount)(
-  'answers while its disk is full, and goes on when there is room',
+  `answers while its disk is full, and goes on when there is room${note}`,
   async () => {
     const others = cluster.nodes.slice(0, 3)
     await mine(cluster.nodes)
@@ -92,7 +94,7 @@ it.runIf(canMount)(
 )
 
 it.runIf(canMount)(
-  'says why it does not start on a disk that is read-only',
+  `says why it does not start on a disk that is read-only${note}`,
   async () => {
     await mine(cluster.nodes)
     await victim.stop()

@@ -274,8 +274,10 @@ describe('damage', () => {
   }, 30_000)
 })
 
-it.runIf(existsSync('/dev/full'))(
-  'commits nothing on a full disk, and continues later',
+const deviceNote = existsSync('/dev/full') ? '' : ' (skipped: only Linux has /dev/full)'
+
+it.skipIf(deviceNote !== '')(
+  `commits nothing on a full disk, and continues later${deviceNote}`,
   async () => {
     const failures: Error[] = []
     const storage = await start({ onWriteFailure: (error) => failures.push(error) })

@@ -1,5 +1,5 @@
 import { EXIT_OK } from '@bcos-ts/console/shell'
-import { buildInfo } from '@bcos-ts/node'
+import { buildInfo } from '@bcos-ts/node/build-info'
 import { BINARY_VERSION } from '@bcos-ts/protocol'
 import type { CommandContext } from './context.ts'
 

@@ -124,7 +124,9 @@ export async function startNodes(nodes: readonly NodeProcess[]): Promise<void> {
 }
 
 /** Throws immediately when a node has ended, with the path of its output. */
-export async function allConnected(nodes: readonly NodeProcess[]): Promise<void> {
+export async function allConnected(
+  nodes: readonly Pick<NodeProcess, 'name' | 'folder' | 'isRunning' | 'peerCount'>[],
+): Promise<void> {
   await until('the nodes answer and see each other', START_TIMEOUT_MS, async () => {
     const dead = nodes.find((node) => !node.isRunning)
     if (dead !== undefined) throw new Error(`${dead.name} ended; ${dead.folder}/nohup.out says why`)

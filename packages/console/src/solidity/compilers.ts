@@ -3,6 +3,7 @@
  * @module
  */
 import { createRequire } from 'node:module'
+import { cachedOutput } from './output-cache.ts'
 
 interface SolcModule {
   compile(input: string): string
@@ -27,10 +28,18 @@ export const COMPILERS: readonly CompilerChoice[] = [
   { version: '0.4.25', packageName: 'solc-0.4', evmVersion: 'byzantium' },
 ]
 
-/** A compiler as a function from standard JSON to standard JSON. */
-export function loadCompiler({ packageName }: CompilerChoice): (input: string) => string {
-  const solc = withoutTraces((): SolcModule => createRequire(import.meta.url)(packageName))
-  return (input) => solc.compileStandardWrapper?.(input) ?? solc.compile(input)
+/**
+ * A compiler as a function from standard JSON to standard JSON. With a folder in `BCOS_TS_SOLC_CACHE`, it compiles each
+ * input only once.
+ */
+export function loadCompiler({ packageName, version }: CompilerChoice): (input: string) => string {
+  const compile = (input: string): string => {
+    const solc = withoutTraces((): SolcModule => createRequire(import.meta.url)(packageName))
+    return solc.compileStandardWrapper?.(input) ?? solc.compile(input)
+  }
+  const folder = process.env['BCOS_TS_SOLC_CACHE'] ?? ''
+  if (folder === '') return compile
+  return (input) => cachedOutput({ folder, version, input }, () => compile(input))
 }
 
 /** File of a compiler, which also runs in browsers. */

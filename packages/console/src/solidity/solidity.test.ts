@@ -76,7 +76,8 @@ describe('a compiler is chosen by pragma', () => {
     const made = await thread.compile({ sources: new Map([['A.sol', source]]), main: 'A.sol' })
     await thread.close()
     expect(made).toEqual(compile(source))
-    expect(shown.filter((text) => text !== undefined)).toEqual(
+    // A compiler that takes longer also reports its seconds.
+    expect(shown.filter((text) => text !== undefined && !/: \d+ s$/.test(text))).toEqual(
       ['0.8.39', '0.6.10', '0.5.2', '0.4.25'].map((v) => `compiling A.sol with Solidity ${v}`),
     )
     expect(shown.at(-1)).toBeUndefined()

@@ -18,7 +18,7 @@ import { COMMAND } from '../chain-kit.ts'
 const COUNT = 6
 const PREFIX = `bcos${process.pid}`
 const SWITCH = `${PREFIX}s`
-const TRIES = 200
+const TRIES = 500
 
 function ip(...args: readonly string[]): boolean {
   return spawnSync('ip', args, { stdio: 'ignore' }).status === 0
@@ -53,7 +53,7 @@ function removeNamespaces(): false {
 export async function soon(what: string, holds: () => Promise<boolean> | boolean): Promise<void> {
   for (let tries = 0; tries < TRIES; tries++) {
     if (await holds()) return
-    await sleep(500)
+    await sleep(200)
   }
   throw new Error(`${what}: not after ${TRIES} attempts`)
 }

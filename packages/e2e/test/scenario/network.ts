@@ -1,12 +1,12 @@
 /** Four node processes on one machine that make blocks as fast as they can. */
-import { appendFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { to0x } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { generateAccount } from '@bcos-ts/sdk'
 import { type ChannelTransport, channelTransport } from '@bcos-ts/sdk/channel'
 import type { NodeProcess } from '../../../cli/src/local-chain/node-process.ts'
-import { startTestChain, type TestChain } from '../chain-kit.ts'
+import { allowManagement, setBlockInterval, startTestChain, type TestChain } from '../chain-kit.ts'
 
 export type Json = Readonly<Record<string, unknown>>
 
@@ -117,7 +117,8 @@ export async function startNetwork(ownThreads: readonly string[] = []): Promise<
         const settings = join(folder, 'conf', 'group.1.ini')
         hasten(settings)
         if (ownThreads.includes(name)) appendFileSync(settings, '\n[tx_execute]\nown_thread=true\n')
-        allowManagement(join(folder, 'config.ini'))
+        // The recorded clients have no token.
+        allowManagement(folder)
       }
     },
   })
@@ -131,17 +132,9 @@ export async function startNetwork(ownThreads: readonly string[] = []): Promise<
   }
 }
 
-/** The recorded clients manage groups over HTTP without a token. */
-function allowManagement(file: string): void {
-  const text = readFileSync(file, 'utf8')
-  writeFileSync(file, text.replace('management=token', 'management=open'))
-}
-
 /** Blocks of one transaction each are not worth half a second of waiting for more. */
 export function hasten(settings: string): void {
-  const text = readFileSync(settings, 'utf8')
-  const faster = text.replace('min_block_generation_time=500', 'min_block_generation_time=1')
-  writeFileSync(settings, faster)
+  setBlockInterval(settings, 1)
 }
 
 /** Has members make a group of themselves, as their operators would, and start it. */

@@ -102,7 +102,8 @@ describe('log file', () => {
     expect(text).toMatch(/first\n.*second\n.*for some time,lostRecords=0\n$/s)
   })
 
-  it.skipIf(!existsSync(FULL_DEVICE))('goes on while the disk is full', () => {
+  const note = existsSync(FULL_DEVICE) ? '' : ` (skipped: only Linux has ${FULL_DEVICE})`
+  it.skipIf(note !== '')(`goes on while the disk is full${note}`, () => {
     const path = join(folder, 'full')
     mkdirSync(path)
     symlinkSync(FULL_DEVICE, join(path, 'log_2026112209.00.log'))

@@ -11,10 +11,8 @@ import {
   startDatabaseServer,
   whyNoDatabaseServer,
 } from '@bcos-ts/testing/servers'
-import { afterAll, beforeAll, describe, vi } from 'vitest'
-
-/** Every test opens databases, which takes seconds on a busy machine. */
-vi.setConfig({ testTimeout: 300_000, hookTimeout: 120_000 })
+import { afterAll, beforeAll, describe, inject } from 'vitest'
+import type { ServerAddress } from './shared-servers.ts'
 
 /** The thread runs the built package. */
 export const THREAD_FILE: URL = new URL('../../dist/sql/database-thread.js', import.meta.url)
@@ -43,48 +41,66 @@ export function openDatabase(
   return create({ ...address, owner: 'node0 group1', threadFile: THREAD_FILE, ...init })
 }
 
+export interface DatabaseChoice {
+  /** @default both */
+  readonly systems?: readonly DatabaseSystem[]
+  /** The tests stop their server, so that other files cannot share it. */
+  readonly hasOwnServer?: boolean
+}
+
+/** Every test opens databases, which takes seconds on a busy machine. */
+const LIMITS = { timeout: 300_000 }
+
 /** Describes tests once for every database system that is installed. */
-export function describeEachDatabase(name: string, test: (system: DatabaseSystem) => void): void {
-  for (const system of ['mysql', 'postgres'] as const) {
+export function describeEachDatabase(
+  name: string,
+  test: (system: DatabaseSystem) => void,
+  { systems = ['mysql', 'postgres'] }: DatabaseChoice = {},
+): void {
+  for (const system of systems) {
     const reason = GIVEN.length === 0 ? whyNoDatabaseServer(system) : 'another server is tested'
     const note = reason === undefined ? '' : ` (skipped: ${reason})`
-    describe.skipIf(reason !== undefined)(`${name} in ${system}${note}`, () => {
+    describe.skipIf(reason !== undefined)(`${name} in ${system}${note}`, LIMITS, () => {
       test(system)
     })
   }
 }
 
 /**
- * The same with a server for all tests: a new one of each system, or the running one in `BCOS_TS_TEST_SERVER`, such as
+ * The same with a server: that of the test run, or the running one in `BCOS_TS_TEST_SERVER`, such as
  * `mysql://root@127.0.0.1:4000`. The tests create databases there whose names begin with `test`.
  */
 export function withEachDatabase(
   name: string,
   test: (databases: () => TestDatabases) => void,
+  choice: DatabaseChoice = {},
 ): void {
+  // Databases of other files and of earlier runs are there too.
+  const prefix = `test_${randomUUID().slice(0, 8)}_`
   for (const given of GIVEN) {
     const system = given.startsWith('mysql:') ? 'mysql' : 'postgres'
-    const server = serverAt(new URL(given))
-    // Databases of other files and of earlier runs are there too.
-    const prefix = `test_${randomUUID().slice(0, 8)}_`
-    describe(`${name} in ${given}`, () => {
+    if (choice.systems?.includes(system) === false) continue
+    const server = serverAt(addressOf(new URL(given)))
+    describe(`${name} in ${given}`, LIMITS, () => {
       test(() => databasesOf(system, server, prefix))
     })
   }
-  describeEachDatabase(name, (system) => {
+  const describeOne = (system: DatabaseSystem): void => {
     let server: DatabaseServer
     beforeAll(async () => {
-      server = await startDatabaseServer(system)
+      const shared = choice.hasOwnServer === true ? undefined : inject('databaseServers')[system]
+      server = shared === undefined ? await startDatabaseServer(system) : serverAt(shared)
     }, 120_000)
-    afterAll(() => server.dispose(), 60_000)
-    test(() => databasesOf(system, server))
-  })
+    afterAll(() => server.dispose())
+    test(() => databasesOf(system, server, prefix))
+  }
+  describeEachDatabase(name, describeOne, choice)
 }
 
 function databasesOf(
   system: DatabaseSystem,
   server: DatabaseServer,
-  prefix = 'test',
+  prefix: string,
 ): TestDatabases {
   return {
     system,
@@ -98,18 +114,24 @@ async function refuse(): Promise<void> {
   throw new Error('only a server that the tests have started is stopped by them')
 }
 
-/** Tests that stop their server fail with it. */
-function serverAt({ hostname, port, username, password }: URL): DatabaseServer {
+function addressOf({ hostname, port, username, password }: URL): ServerAddress {
   return {
     host: hostname,
     port: Number(port),
     user: decodeURIComponent(username),
     password: decodeURIComponent(password),
     folder: '',
+  }
+}
+
+/** A server that others have started and will stop. Tests that stop their server fail with it. */
+function serverAt(address: ServerAddress): DatabaseServer {
+  return {
+    ...address,
     pid: 0,
     isRunning: true,
     kill: refuse,
     start: refuse,
-    dispose: refuse,
+    dispose: async () => {},
   }
 }

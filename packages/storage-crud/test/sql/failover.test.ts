@@ -20,6 +20,8 @@ import { describeEachDatabase, openDatabase } from './databases.ts'
 
 const PATIENCE_MS = 240_000
 const TEXT_LENGTH = 2_000_000
+const canMount = process.platform === 'linux' && process.getuid?.() === 0
+const mountNote = canMount ? '' : ' (skipped: a small disk needs root on Linux)'
 
 const commit = (storage: SqlStorage, blockNumber: number, value = `${blockNumber}`) => {
   const fields = new Map([['value', value]])
@@ -167,8 +169,9 @@ describeEachDatabase('a storage', (system) => {
     for (let block = 0; block <= 21; block++) expect(valueOf(again, block)).toBe(`${block}`)
   })
 
-  it.skipIf(process.platform !== 'linux' || process.getuid?.() !== 0)(
-    'finishes its write when the disk of the server is no longer full',
+  it.skipIf(!canMount)(
+    `finishes its write when the disk of the server is no longer full${mountNote}`,
+    { tags: 'long' },
     async () => {
       const server = await start(system, { diskMegabytes: 600 })
       const storage = await open(server)

@@ -30,12 +30,15 @@ const row = (
   id: number,
   blockNumber: number,
   fields: Readonly<Record<string, string>>,
-): StoredRow => ({
-  id,
-  blockNumber,
-  isRemoved: false,
-  fields: new Map(Object.entries(fields)),
-})
+): StoredRow => (
+  {
+    id,
+    blockNumber,
+    isRemoved: false,
+    fields: new Map(Object.entries(fields)),
+  },
+  ONLY_MYSQL
+)
 
 /** Writes what a C++ node has written. */
 async function write(
@@ -49,67 +52,82 @@ async function write(
   return connection
 }
 
-withEachDatabase('a chain of C++ nodes', (databases) => {
-  it('opens and continues', async ({ skip }) => {
-    const { system, server, nameOf } = databases()
-    if (system !== 'mysql') skip('C++ nodes use MySQL')
-    const connection = await write(server, nameOf(1))
-    const storage = databases().open(1, { rules: versionRules('2.5.0') })
-    await storage.start()
-    expect(storage.committedBlock()).toBe(1)
-    expect(storage.select('_sys_tables_', '_sys_config_')).toEqual([])
-    expect(storage.select('u_Fruit', 'apple')).toEqual([
-      row(100_012, 1, { name: 'apple', price: '3' }),
-    ])
-    expect(storage.select('u_Fruit', 'Apple')).toEqual([
-      { ...row(100_013, 1, { name: 'Apple' }), isRemoved: true },
-    ])
-    const block = bytesToText(new Uint8Array([0, 255]))
-    expect(storage.select('_sys_hash_2_block_', 'ab')[0]?.fields.get('value')).toBe(block)
-    await storage.commit({
-      blockNumber: 2,
-      writes: [
-        { table: 'u_Fruit', key: 'apple', rows: [row(100_012, 2, { name: 'apple', price: "4'" })] },
-        {
-          table: '_sys_hash_2_block_',
-          key: 'cd',
-          rows: [row(100_014, 2, { hash: 'cd', value: block })],
-        },
-        { table: 'u_Fruit', key: 'plum', rows: [row(100_015, 2, { name: 'plum', price: '2' })] },
-      ],
-    })
-    await storage.stop()
-    const [fruit] = await connection.query({ sql: 'SELECT * FROM u_Fruit', rowsAsArray: true })
-    expect(fruit).toEqual([
-      [100_012, 2, 0, 'apple', "4'"],
-      [100_013, 1, 1, 'Apple', null],
-      [100_015, 2, 0, 'plum', '2'],
-    ])
-    const [blocks] = await connection.query({
-      sql: 'SELECT hash, value FROM _sys_hash_2_block_',
-      rowsAsArray: true,
-    })
-    expect(blocks).toEqual([
-      ['ab', '0x00ff'],
-      ['cd', '0x00ff'],
-    ])
-    await connection.end()
-  }, 60_000)
-})
+/** C++ nodes use no other server. */
+const ONLY_MYSQL = { systems: ['mysql'] } as const
 
-describeEachDatabase('a server that ignores the case of table names', (system) => {
-  it('is refused for a chain of C++ nodes with such a table', async ({ skip }) => {
-    if (system !== 'mysql') skip('C++ nodes use MySQL')
-    const server = await startDatabaseServer(system, { options: ['--lower-case-table-names=1'] })
-    try {
-      const connection = await write(server, 'folded')
-      await connection.end()
-      await expect(openDatabase(system, server, 'folded').start()).rejects.toMatchObject({
-        code: 'STORAGE_OPEN_FAILED',
-        message: expect.stringMatching(/created the table u_Fruit; copy the database to a server/),
+withEachDatabase(
+  'a chain of C++ nodes',
+  (databases) => {
+    it('opens and continues', async () => {
+      const { server, nameOf } = databases()
+      const connection = await write(server, nameOf(1))
+      const storage = databases().open(1, { rules: versionRules('2.5.0') })
+      await storage.start()
+      expect(storage.committedBlock()).toBe(1)
+      expect(storage.select('_sys_tables_', '_sys_config_')).toEqual([])
+      expect(storage.select('u_Fruit', 'apple')).toEqual([
+        row(100_012, 1, { name: 'apple', price: '3' }),
+      ])
+      expect(storage.select('u_Fruit', 'Apple')).toEqual([
+        { ...row(100_013, 1, { name: 'Apple' }), isRemoved: true },
+      ])
+      const block = bytesToText(new Uint8Array([0, 255]))
+      expect(storage.select('_sys_hash_2_block_', 'ab')[0]?.fields.get('value')).toBe(block)
+      await storage.commit({
+        blockNumber: 2,
+        writes: [
+          {
+            table: 'u_Fruit',
+            key: 'apple',
+            rows: [row(100_012, 2, { name: 'apple', price: "4'" })],
+          },
+          {
+            table: '_sys_hash_2_block_',
+            key: 'cd',
+            rows: [row(100_014, 2, { hash: 'cd', value: block })],
+          },
+          { table: 'u_Fruit', key: 'plum', rows: [row(100_015, 2, { name: 'plum', price: '2' })] },
+        ],
       })
-    } finally {
-      await server.dispose()
-    }
-  }, 120_000)
-})
+      await storage.stop()
+      const [fruit] = await connection.query({ sql: 'SELECT * FROM u_Fruit', rowsAsArray: true })
+      expect(fruit).toEqual([
+        [100_012, 2, 0, 'apple', "4'"],
+        [100_013, 1, 1, 'Apple', null],
+        [100_015, 2, 0, 'plum', '2'],
+      ])
+      const [blocks] = await connection.query({
+        sql: 'SELECT hash, value FROM _sys_hash_2_block_',
+        rowsAsArray: true,
+      })
+      expect(blocks).toEqual([
+        ['ab', '0x00ff'],
+        ['cd', '0x00ff'],
+      ])
+      await connection.end()
+    }, 60_000)
+  },
+  ONLY_MYSQL,
+)
+
+describeEachDatabase(
+  'a server that ignores the case of table names',
+  (system) => {
+    it('is refused for a chain of C++ nodes with such a table', async () => {
+      const server = await startDatabaseServer(system, { options: ['--lower-case-table-names=1'] })
+      try {
+        const connection = await write(server, 'folded')
+        await connection.end()
+        await expect(openDatabase(system, server, 'folded').start()).rejects.toMatchObject({
+          code: 'STORAGE_OPEN_FAILED',
+          message: expect.stringMatching(
+            /created the table u_Fruit; copy the database to a server/,
+          ),
+        })
+      } finally {
+        await server.dispose()
+      }
+    }, 120_000)
+  },
+  ONLY_MYSQL,
+)

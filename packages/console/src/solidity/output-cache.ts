@@ -1,0 +1,28 @@
+import { createHash, randomUUID } from 'node:crypto'
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { UnwritableFileError } from '../shell/errors.ts'
+import { systemReasonOf } from '../shell/files.ts'
+
+interface CachedRun {
+  readonly folder: string
+  readonly version: string
+  readonly input: string
+}
+
+/** The earlier output of this compiler for this input, or a new one. Several processes can share the folder. */
+export function cachedOutput({ folder, version, input }: CachedRun, compile: () => string): string {
+  const hash = createHash('sha256').update(input).digest('hex')
+  const file = join(folder, `${version}-${hash}.json`)
+  if (existsSync(file)) return readFileSync(file, 'utf8')
+  const output = compile()
+  const partial = `${file}.${randomUUID()}`
+  try {
+    mkdirSync(folder, { recursive: true, mode: 0o700 })
+    writeFileSync(partial, output, { flush: true })
+    renameSync(partial, file)
+  } catch (error) {
+    throw new UnwritableFileError(file, systemReasonOf(error), error)
+  }
+  return output
+}

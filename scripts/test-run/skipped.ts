@@ -1,0 +1,29 @@
+/** What the report needs to know about a test that did not run. */
+export interface SkippedTest {
+  readonly file: string
+  /** With the names of its suites. One of them ends in `(skipped: REASON)`. */
+  readonly name: string
+  readonly tags: readonly string[]
+}
+
+const REASON = /\(skipped: (.*?)\)(?: >|$)/
+
+/** Nothing can be installed for a test with the tag `processor`. */
+export function isAvoidable({ tags }: SkippedTest): boolean {
+  return !tags.includes('processor')
+}
+
+/** Lists each reason once, with its files. */
+export function describeSkipped(tests: readonly SkippedTest[]): string {
+  if (tests.length === 0) return 'No test was skipped.'
+  const byReason = new Map<string, SkippedTest[]>()
+  for (const test of tests) {
+    const reason = REASON.exec(test.name)?.[1] ?? 'no reason is given'
+    byReason.set(reason, [...(byReason.get(reason) ?? []), test])
+  }
+  const lines = [...byReason].flatMap(([reason, same]) => [
+    `  ${reason} (${same.length} skipped)`,
+    ...new Set(same.map(({ file }) => `    ${file}`)),
+  ])
+  return ['Skipped tests, and what they need:', ...lines].join('\n')
+}
