@@ -63,6 +63,9 @@ catalogs:
     commander:
       specifier: 14.0.3
       version: 14.0.3
+    esbuild:
+      specifier: 0.28.2
+      version: 0.28.2
     fast-check:
       specifier: 4.10.2
       version: 4.10.2
@@ -379,9 +382,6 @@ importers:
         specifier: 'catalog:'
         version: 0.17.0
     devDependencies:
-      '@bcos-ts/testing':
-        specifier: workspace:^
-        version: link:../testing
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.25
@@ -589,6 +589,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.25
+      esbuild:
+        specifier: 'catalog:'
+        version: 0.28.2
       playwright-core:
         specifier: 'catalog:'
         version: 1.64.1

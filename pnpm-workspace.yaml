@@ -12,6 +12,7 @@ catalog:
   '@types/ws': 8.18.1
   assemblyscript: 0.28.20
   axe-core: 4.10.3
+  esbuild: 0.28.2
   fast-check: 4.10.2
   koffi: 3.3.6
   knip: 6.44.2

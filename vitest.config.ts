@@ -20,6 +20,12 @@ const FILES = {
   unit: ['{packages/*/{src,test},scripts}/**/*.test.ts'],
 }
 
+/** What the files of a project share. */
+const SETUP: Readonly<Record<string, string>> = {
+  e2e: 'packages/e2e/test/bundle-command.ts',
+  integration: 'packages/storage-crud/test/sql/shared-servers.ts',
+}
+
 const projects = Object.entries(FILES).map(
   ([name, include], index): TestProjectInlineConfiguration => ({
     extends: true,
@@ -27,7 +33,7 @@ const projects = Object.entries(FILES).map(
       name,
       include,
       exclude: ['**/node_modules/**', ...Object.values(FILES).slice(0, index).flat()],
-      globalSetup: name === 'integration' ? 'packages/storage-crud/test/sql/shared-servers.ts' : [],
+      globalSetup: SETUP[name] ?? [],
       benchmark: { include: name === 'unit' ? ['packages/*/{src,bench}/**/*.bench.ts'] : [] },
     },
   }),

@@ -6,7 +6,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ensureBuilt, pnpm, ROOT } from './workspace.mjs'
 
-const CHECKS = ['check:format', 'check:lint', 'check:types', 'check:unused']
 const LONG_TAG = /@module-tag long|tags: .*'long'/
 
 const isLong = process.argv[2] === '--long'
@@ -29,10 +28,10 @@ function filesWithLongTests() {
 function runTests() {
   const folder = mkdtempSync(join(tmpdir(), 'bcos-'))
   // Database servers run as other users.
-  chmodSync(folder, 0o711)
+  chmodSync(folder, 0o1777)
   const env = {
     BCOS_TS_TEST_RUN: isLong ? 'long' : 'short',
-    BCOS_TS_SOLC_CACHE: join(folder, 'solc'),
+    BCOS_TS_SOLC_CACHE: mkdtempSync(join(folder, 'solc-')),
     TMPDIR: folder,
     // Each of the many processes would load these certificates. Only long tests reach a registry.
     ...(!isLong && { NODE_EXTRA_CA_CERTS: undefined }),
@@ -48,9 +47,7 @@ function runTests() {
 ensureBuilt()
 if (!isLong && args.length === 0) {
   console.log('The checks and tests take less than ten minutes on two cores.')
-  for (const check of CHECKS) {
-    const code = pnpm(['run', check])
-    if (code !== 0) process.exit(code)
-  }
+  const code = pnpm(['run', '/^check:/'])
+  if (code !== 0) process.exit(code)
 }
 process.exit(runTests())

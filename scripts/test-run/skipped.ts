@@ -21,9 +21,10 @@ export function describeSkipped(tests: readonly SkippedTest[]): string {
     const reason = REASON.exec(test.name)?.[1] ?? 'no reason is given'
     byReason.set(reason, [...(byReason.get(reason) ?? []), test])
   }
-  const lines = [...byReason].flatMap(([reason, same]) => [
-    `  ${reason} (${same.length} skipped)`,
-    ...new Set(same.map(({ file }) => `    ${file}`)),
-  ])
-  return ['Skipped tests, and what they need:', ...lines].join('\n')
+  const lines = ['Skipped tests, and what they need:']
+  for (const [reason, same] of byReason) {
+    lines.push(`  ${reason} (${same.length} skipped)`)
+    for (const file of new Set(same.map((test) => test.file))) lines.push(`    ${file}`)
+  }
+  return lines.join('\n')
 }

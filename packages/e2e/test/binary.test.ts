@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { runProgram } from '../../cli/test/support.ts'
-import { COMMAND, testPorts } from './chain-kit.ts'
+import { BUILT_COMMAND, testPorts } from './chain-kit.ts'
 
 const binary = async (...args: readonly string[]) =>
-  runProgram(process.execPath, [COMMAND, ...args])
+  runProgram(process.execPath, [BUILT_COMMAND, ...args])
 
 let folder: string
 

@@ -9,7 +9,9 @@ import { startNodes } from '../../cli/src/local-chain/node-process.ts'
 import { sharedRsaKey } from '../../cli/test/support.ts'
 
 /** The built command: nodes run as processes, as users run them. */
-export const COMMAND = join(import.meta.dirname, '..', '..', 'cli', 'bin', 'bcos-ts.js')
+export const BUILT_COMMAND = join(import.meta.dirname, '..', '..', 'cli', 'bin', 'bcos-ts.js')
+/** The same code, which starts faster when a test run has bundled it. */
+export const COMMAND = process.env['BCOS_TS_TEST_COMMAND'] ?? BUILT_COMMAND
 
 const BLOCK_MS = 50
 /** The three ports of this many nodes fit into one reservation. */

@@ -74,7 +74,7 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
   }, 240_000)
 
   afterAll(async () => {
-    await chain.dispose()
+    await chain?.dispose()
     await Promise.all(servers.map((server) => server.dispose()))
   }, 120_000)
 

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { prepareChain } from '../../cli/src/local-chain/local-chain.ts'
 import { until } from '../../cli/src/local-chain/node-process.ts'
 import { runProgram } from '../../cli/test/support.ts'
-import { COMMAND, startTestChain, testPorts } from './chain-kit.ts'
+import { BUILT_COMMAND, startTestChain, testPorts } from './chain-kit.ts'
 
 /** A folder with the programs of other releases of Node.js, such as `22/bin/node`; `.ci/run` fills it. */
 const RELEASES = process.env['BCOS_TS_NODE_RELEASES'] ?? ''
@@ -31,7 +31,7 @@ describe.skipIf(programs.length === 0)(
       const options = { ports: await testPorts() }
       await prepareChain({
         folder: join(folder, 'chain'),
-        command: COMMAND,
+        command: BUILT_COMMAND,
         print: () => {},
         options,
       })
@@ -42,7 +42,7 @@ describe.skipIf(programs.length === 0)(
       '%s runs what npm start shows',
       async (program) => {
         const output = join(folder, 'chain')
-        const args = [COMMAND, 'demo', '--once', '-o', output]
+        const args = [BUILT_COMMAND, 'demo', '--once', '-o', output]
         const { exitCode, out, err } = await runProgram(program, args)
         expect([exitCode, err]).toEqual([0, ''])
         expect(out).toContain('has the same hash on all nodes')

@@ -6,9 +6,9 @@ import { bigIntToBytes, silentLogger, systemTimers } from '@bcos-ts/common'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { openCalls } from '../src/calls/open-calls.ts'
+import { LANE_THREAD } from './lane-thread.ts'
 import { deployer, memoryChain } from './memory-chain.ts'
 
-const ON_SOURCES = new URL('./lane-thread-on-sources.mjs', import.meta.url)
 const MISSING = new URL('./no-such-thread.mjs', import.meta.url)
 
 /** Hashes its memory so many times as the caller says, and returns the last hash. */
@@ -52,7 +52,7 @@ async function open(entry: URL | undefined, limitMs?: number) {
 
 describe('a read-only call', () => {
   it('has the result that the executor gives, however long it takes', async () => {
-    const { chain, calls, hashing } = await open(ON_SOURCES)
+    const { chain, calls, hashing } = await open(LANE_THREAD)
     for (const times of [0n, 1n, 300_000n, 300_001n, 2n]) {
       const request = hashing(times)
       expect(await calls.call(request)).toEqual(chain.executor.call(request))
@@ -61,7 +61,7 @@ describe('a read-only call', () => {
   })
 
   it('leaves the thread of consensus when it takes long, and ends at the limit', async () => {
-    const { calls, hashing } = await open(ON_SOURCES, 20)
+    const { calls, hashing } = await open(LANE_THREAD, 20)
     const order: string[] = []
     const endless = Promise.resolve(calls.call(hashing(FOR_EVER))).catch((error: unknown) => {
       order.push('the call')

@@ -16,6 +16,7 @@ import {
 import { type Block, decodeTransaction, signTransaction } from '@bcos-ts/protocol'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
 import type { JsonRpc } from '@bcos-ts/rpc'
+import { LANE_THREAD } from './lane-thread.ts'
 
 export const suites = await createNodeSuites()
 
@@ -118,7 +119,6 @@ export class ClusterNode {
 
 const SIGNER = suites.standard.keyPair(new Uint8Array(32).fill(9))
 
-const ON_SOURCES = new URL('./lane-thread-on-sources.mjs', import.meta.url)
 
 function ownThreads(
   positions: readonly number[],
@@ -126,7 +126,7 @@ function ownThreads(
   return {
     alterSettings: (text, position) =>
       positions.includes(position) ? `${text}\n[tx_execute]\n    own_thread=true\n` : text,
-    contracts: () => chainContracts(suites, [], ON_SOURCES),
+    contracts: () => chainContracts(suites, [], LANE_THREAD),
   }
 }
 

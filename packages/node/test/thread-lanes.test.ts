@@ -8,9 +8,9 @@ import { createThreadLanes } from '@bcos-ts/node'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { LANE_THREAD } from './lane-thread.ts'
 import { memoryChain, type MemoryChain, suite } from './memory-chain.ts'
 
-const ON_SOURCES = new URL('./lane-thread-on-sources.mjs', import.meta.url)
 const DAG_TRANSFER = '5002'.padStart(40, '0')
 
 /** Lanes are tried, whether they pay or not. */
@@ -116,7 +116,7 @@ async function until(isTrue: () => boolean): Promise<void> {
 
 describe('lanes in threads', () => {
   it('read the state of the node’s database and give the blocks of serial execution', async () => {
-    const { chain, pool, warnings, absences } = await openLanes(ON_SOURCES)
+    const { chain, pool, warnings, absences } = await openLanes(LANE_THREAD)
     await until(() => pool.ready() === 1)
     await transferOnBoth(await memoryChain(), chain)
     expect(pool.ready()).toBe(1)
@@ -142,7 +142,7 @@ describe('lanes in threads', () => {
   })
 
   it('stop when nobody has used them for a while, and start again', async () => {
-    const { chain, pool } = await openLanes(ON_SOURCES, { idleMs: 200 })
+    const { chain, pool } = await openLanes(LANE_THREAD, { idleMs: 200 })
     await until(() => pool.ready() === 1)
     await new Promise((resolve) => setTimeout(resolve, 600))
     expect(pool.ready()).toBe(0)

@@ -107,7 +107,6 @@ export function startRelay(chains: readonly TestChain[]): ChildProcess {
   return spawn(
     process.execPath,
     [
-      '--conditions=@bcos-ts/source',
       '--import',
       'tsx',
       fileURLToPath(new URL('./relay-process.ts', import.meta.url)),

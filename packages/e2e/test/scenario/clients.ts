@@ -215,7 +215,7 @@ export async function runEventsExample({ members }: Network): Promise<string> {
   const ports = members.slice(0, 2).map(({ ports: { rpc } }) => String(rpc))
   const { stdout } = await promisify(execFile)(
     process.execPath,
-    ['--conditions=@bcos-ts/source', '--import', 'tsx', 'src/main.ts', ...ports],
+    ['--import', 'tsx', 'src/main.ts', ...ports],
     { cwd: EVENTS_EXAMPLE, timeout: 60_000 },
   )
   return stdout
