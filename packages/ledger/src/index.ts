@@ -40,7 +40,7 @@ export {
   type SnapshotPoint,
   type SyncPacket,
 } from './sync/packet.ts'
-export { createPeerClock, type PeerClock } from './sync/peer-clock.ts'
+export { createPeerClock, type MeasuringPeerClock, type PeerClock } from './sync/peer-clock.ts'
 export type { SnapshotDraft, SnapshotSource, StoredBlock } from './sync/snapshot/draft.ts'
 export { encodeHeaderPiece, PIECE_HEADERS } from './sync/snapshot/header-chain.ts'
 export { decodePieceList, encodePieceList } from './sync/snapshot/piece-list.ts'

@@ -10,6 +10,11 @@ export interface PeerClock extends Clock {
   observe(peer: NodeId, timeMs: number): void
   forget(peer: NodeId): void
   /** How far the clocks of the peers are ahead of `clock` at present (median); `undefined` without peers. */
+  offsetMs?(): number | undefined
+}
+
+/** A {@link PeerClock} that always tells its offset. */
+export interface MeasuringPeerClock extends PeerClock {
   offsetMs(): number | undefined
 }
 
@@ -17,11 +22,11 @@ export interface PeerClock extends Clock {
  * The first offset of each peer is kept until it changes by more than three minutes. The median of all offsets is added
  * to `clock`, so that a single wrong clock has no effect.
  */
-export function createPeerClock(clock: Clock): PeerClock {
+export function createPeerClock(clock: Clock): MeasuringPeerClock {
   return new MedianClock(clock)
 }
 
-class MedianClock implements PeerClock {
+class MedianClock implements MeasuringPeerClock {
   readonly #clock: Clock
   readonly #offsets = new Map<NodeId, number>()
   /** The latest offsets, for operators. */
