@@ -28,6 +28,7 @@ export {
   native,
   type NativeContract,
   type NativeFrame,
+  type NativeFrameInit,
   type NativeFunction,
   type NativeObject,
   type NativeObjects,

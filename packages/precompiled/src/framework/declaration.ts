@@ -3,7 +3,7 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import type { Address, VersionRules } from '@bcos-ts/protocol'
+import { type Address, DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
 import type { NativeContext, StateTables } from '@bcos-ts/protocol/ports'
 import type { GasMeter, Operation } from './gas-meter.ts'
 import {
@@ -38,6 +38,13 @@ export interface NativeFrame<TSelf = undefined> {
   readonly mayWork: (ms: number) => boolean
   readonly objects: NativeObjects
 }
+
+/**
+ * A frame from a program that calls a function itself, as a test of a contract does. By default the rules are those of
+ * 2.9, and work has no limit.
+ */
+export type NativeFrameInit<TSelf = undefined> = Omit<NativeFrame<TSelf>, 'rules' | 'mayWork'> &
+  Partial<Pick<NativeFrame<TSelf>, 'rules' | 'mayWork'>>
 
 /** Objects that contracts return as addresses, such as open tables. */
 export interface NativeObjects {
@@ -86,7 +93,7 @@ export interface NativeFunction<TSelf = undefined> {
   readonly charges: readonly Operation[]
   readonly existsIn?: ((rules: VersionRules) => boolean) | undefined
   readonly criticalFields: ((args: readonly ArgumentValue[]) => readonly ByteText[]) | undefined
-  run(call: NativeFrame<TSelf>, args: readonly ArgumentValue[]): NativeResult
+  run(call: NativeFrameInit<TSelf>, args: readonly ArgumentValue[]): NativeResult
 }
 
 export type NativeResult = ResultValue | readonly ResultValue[] | CodeWord | void
@@ -141,8 +148,30 @@ export function functionsOf<TSelf>(): DeclareFunction<TSelf> {
       charges: details.charges ?? [],
       existsIn: details.existsIn,
       criticalFields: criticalFields && ((args) => criticalFields(...args)),
-      run: (call, args) => run(call, ...args),
+      run: (call, args) => run(isComplete(call) ? call : withDefaults(call), ...args),
     }
+  }
+}
+
+function isComplete<TSelf>(call: NativeFrameInit<TSelf>): call is NativeFrame<TSelf> {
+  return call.rules !== undefined && call.mayWork !== undefined
+}
+
+function withDefaults<TSelf>(call: NativeFrameInit<TSelf>): NativeFrame<TSelf> {
+  const { self, tables, suite, blockNumber, parentHash, origin, sender, gas, objects } = call
+  const { rules = DEFAULT_RULES, mayWork = () => true } = call
+  return {
+    self,
+    tables,
+    suite,
+    rules,
+    blockNumber,
+    parentHash,
+    origin,
+    sender,
+    gas,
+    mayWork,
+    objects,
   }
 }
 
