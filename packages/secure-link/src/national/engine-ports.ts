@@ -15,6 +15,10 @@ export interface RecordEngine {
   readonly gcm: GcmEngine
 }
 
+/** A {@link RecordEngine} from a program. The default engine supplies what is left out. */
+export type RecordEngineInit = Omit<RecordEngine, 'hash' | 'gcm'> &
+  Partial<Pick<RecordEngine, 'hash' | 'gcm'>>
+
 /** SM2 for the handshake. */
 export interface HandshakeEngine {
   sign(message: Uint8Array, keys: Sm2KeyPair): Uint8Array
