@@ -15,6 +15,7 @@ import type { NodeService, NodeVersion } from '@bcos-ts/protocol/ports'
 import { JsonRpc } from '@bcos-ts/rpc'
 import { buildInfo } from './build-info.ts'
 import type { ChainContracts } from './chain-crypto.ts'
+import { completeConfig, type NodeConfigInit } from './config/complete-config.ts'
 import type { NodeConfig } from './config/node-config.ts'
 import { createFlowControl, type FlowControl } from './flow-control.ts'
 import { GroupManager } from './groups/group-manager.ts'
@@ -74,7 +75,10 @@ export interface BcosNode extends Startable {
 }
 
 /** Creates a node. The order of the statements shows the dependencies and the order of starting. */
-export function createNode(init: NodeInit): BcosNode {
+export function createNode(
+  given: Omit<NodeInit, 'config'> & { readonly config: NodeConfigInit },
+): BcosNode {
+  const init: NodeInit = { ...given, config: completeConfig(given.config) }
   const { config, suite, clock, timers, logger, metrics } = init
   const flow = createFlowControl(config.flow, clock)
   const network = networkOf(init, flow)

@@ -3,6 +3,7 @@ import { join, resolve } from 'node:path'
 import { messageOf } from '@bcos-ts/common'
 import type { VersionRules } from '@bcos-ts/protocol'
 import type { NewGroup } from '@bcos-ts/protocol/ports'
+import { completeConfig, type NodeConfigInit } from '../config/complete-config.ts'
 import { parseGenesisFile } from '../config/genesis-file.ts'
 import { parseGroupConfig } from '../config/group-config.ts'
 import { replaceFile } from '../durable-file.ts'
@@ -17,13 +18,16 @@ const STATUS_FILE = '.group_status'
 const GENESIS_FILE = /^group\.([1-9]\d{0,4})\.genesis$/
 
 /** The groups of a node's folder. */
-export function groupRegistryOf({ folder, config }: NodeFiles): FileGroupRegistry {
+export function groupRegistryOf({
+  folder,
+  config,
+}: Omit<NodeFiles, 'config'> & { readonly config: NodeConfigInit }): FileGroupRegistry {
   return new FileGroupRegistry(
     {
       config: resolve(folder, config.group.configPath),
       data: resolve(folder, config.group.dataPath),
     },
-    config.rules,
+    completeConfig(config).rules,
   )
 }
 
