@@ -9,6 +9,7 @@ const now = await publicSurface()
 
 // Programs name these things. Keep an old name beside its new one, marked `@deprecated`. Where a line only says the same
 // in other words, write the pages anew: pnpm docs:surface
+// A line under `required members` disappears when its type requires more. Make the new member optional.
 describe('what programs and files outside rely on', () => {
   it.each(kept)('is still there: %s', (name) => {
     const before = readFileSync(join(SURFACE_FOLDER, name), 'utf8')
@@ -21,7 +22,7 @@ describe('what programs and files outside rely on', () => {
 })
 
 describe('a changed surface', () => {
-  const before = 'function f(a: string): void\n  b?: number\ninterface Init\n  to be given: a\n'
+  const before = 'function f(a: string): void\n  b?: number\nrequired members\n  Init: a\n'
 
   it.each([
     ['an optional argument more', before.replace('b?: number', 'b?: number\n  c?: number')],
@@ -32,8 +33,8 @@ describe('a changed surface', () => {
 
   it.each([
     ['an argument that must be given', before.replace('a: string', 'a: string, c: number'), 1],
-    ['a field that must be given', before.replace('given: a', 'given: a, b'), 1],
-    ['one export fewer', before.slice(before.indexOf('interface')), 1],
+    ['a field that must be given', before.replace('Init: a', 'Init: a, b'), 1],
+    ['one export fewer', before.slice(before.indexOf('required')), 1],
   ])('may not have %s', (_, after, count) => {
     expect(missingLines(before, after)).toHaveLength(count)
   })

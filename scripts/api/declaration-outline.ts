@@ -40,7 +40,7 @@ function signature(head: string, node: ts.SignatureDeclaration): Outline {
   }
 }
 
-const isHidden = (member: ts.ClassElement | ts.TypeElement): boolean =>
+export const isHidden = (member: ts.ClassElement | ts.TypeElement): boolean =>
   (member.name !== undefined && ts.isPrivateIdentifier(member.name)) ||
   (ts.canHaveModifiers(member) &&
     (ts.getModifiers(member) ?? []).some((one) => one.kind === ts.SyntaxKind.PrivateKeyword))
@@ -65,24 +65,16 @@ function memberOutline(member: ts.ClassElement | ts.TypeElement): Outline | unde
   if (!isValue) return { text: textOf(member) }
   const { type } = member
   if (type === undefined || !ts.isTypeLiteralNode(type)) return { text: `${name}: ${textOf(type)}` }
-  return { text: `${name}:`, below: membersOutline(type.members, false) }
+  return { text: `${name}:`, below: membersOutline(type.members) }
 }
 
-function membersOutline(
+const membersOutline = (
   members: readonly (ts.ClassElement | ts.TypeElement)[],
-  isGiven: boolean,
-): readonly Outline[] {
-  const below = members.flatMap((member) => memberOutline(member) ?? [])
-  if (!isGiven) return below
-  const needed = members
-    .filter((one) => !('questionToken' in one) || one.questionToken === undefined)
-    .flatMap((one) => (one.name === undefined ? [] : textOf(one.name)))
-  return [{ text: `to be given: ${needed.toSorted().join(', ') || 'nothing'}` }, ...below]
-}
+): readonly Outline[] => members.flatMap((member) => memberOutline(member) ?? [])
 
-function typeOutline(head: string, type: ts.TypeNode, isGiven: boolean): Outline {
+function typeOutline(head: string, type: ts.TypeNode): Outline {
   if (ts.isTypeLiteralNode(type)) {
-    return { text: head, below: membersOutline(type.members, isGiven) }
+    return { text: head, below: membersOutline(type.members) }
   }
   if (ts.isUnionTypeNode(type)) {
     return { text: head, below: type.types.map((one) => ({ text: `| ${textOf(one)}` })) }
@@ -114,18 +106,11 @@ function keysOfTable({ type }: ts.TypeAliasDeclaration): readonly string[] | und
   return undefined
 }
 
-/**
- * `isGiven`: programs make such an object to pass it, so that what it must have may not grow.
- */
-export function declarationOutline(
-  name: string,
-  node: ts.Node,
-  isGiven: boolean,
-): Outline | undefined {
+export function declarationOutline(name: string, node: ts.Node): Outline | undefined {
   if (ts.isFunctionDeclaration(node)) return signature(`function ${name}`, node)
   if (ts.isVariableDeclaration(node)) {
     const { type, initializer } = node
-    if (type !== undefined) return typeOutline(`const ${name}`, type, false)
+    if (type !== undefined) return typeOutline(`const ${name}`, type)
     const value =
       initializer && ts.isAsExpression(initializer) ? initializer.expression : initializer
     if (value === undefined || !ts.isObjectLiteralExpression(value)) {
@@ -135,18 +120,18 @@ export function declarationOutline(
   }
   if (ts.isClassDeclaration(node)) {
     const text = `class ${name}${generics(node.typeParameters)}${heritage(node)}`
-    return { text, below: membersOutline(node.members, false) }
+    return { text, below: membersOutline(node.members) }
   }
   if (ts.isInterfaceDeclaration(node)) {
     const text = `interface ${name}${generics(node.typeParameters)}${heritage(node)}`
-    return { text, below: membersOutline(node.members, isGiven) }
+    return { text, below: membersOutline(node.members) }
   }
   if (ts.isTypeAliasDeclaration(node)) {
     const keys = keysOfTable(node)
     if (keys !== undefined) {
       return { text: `type ${name}`, below: keys.map((key) => ({ text: `| '${key}'` })) }
     }
-    return typeOutline(`type ${name}${generics(node.typeParameters)}`, node.type, isGiven)
+    return typeOutline(`type ${name}${generics(node.typeParameters)}`, node.type)
   }
   return undefined
 }

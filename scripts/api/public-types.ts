@@ -1,9 +1,10 @@
-import { readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import ts from 'typescript'
 import { declarationOutline } from './declaration-outline.ts'
 import { type PublicModule, publicModules } from './modules.ts'
 import type { Outline } from './outline.ts'
+import { requiredMembers } from './required-members.ts'
+import { sourceProgram } from './source-program.ts'
 
 /** Where a name is declared. A type and a value may have the same name. */
 interface Found {
@@ -18,23 +19,30 @@ interface Found {
  */
 export function publicTypes(root: string): ReadonlyMap<string, readonly Outline[]> {
   const modules = publicModules(root)
-  const reader = new SourceReader(modules)
-  const packages = new Map<string, Outline[]>()
-  for (const one of modules) {
-    const found = packages.get(one.packageName) ?? []
-    packages.set(one.packageName, found)
-    found.push({ text: `import from '${one.name}'`, below: reader.outline(one.source) })
+  const program = sourceProgram(modules)
+  const reader = new SourceReader(program, modules)
+  const packages = new Map<string, readonly Outline[]>()
+  for (const packageName of new Set(modules.map((one) => one.packageName))) {
+    const own = modules.filter((one) => one.packageName === packageName)
+    // First, because its type checker gives the nodes their parents.
+    const required = requiredMembers(program, own)
+    const imports = own.map(({ name, source }) => ({
+      text: `import from '${name}'`,
+      below: reader.outline(source),
+    }))
+    packages.set(packageName, [...imports, required])
   }
   return packages
 }
 
 class SourceReader {
   readonly #modules: ReadonlyMap<string, string>
-  readonly #files = new Map<string, ts.SourceFile>()
+  readonly #program: ts.Program
   readonly #declared = new Map<ts.SourceFile, ReadonlyMap<string, readonly ts.Node[]>>()
   readonly #exported = new Map<ts.SourceFile, ReadonlyMap<string, Found>>()
 
-  constructor(modules: readonly PublicModule[]) {
+  constructor(program: ts.Program, modules: readonly PublicModule[]) {
+    this.#program = program
     this.#modules = new Map(modules.map(({ name, source }) => [name, source]))
   }
 
@@ -50,12 +58,11 @@ class SourceReader {
         all.set(further, further.name)
       }
     }
-    const given = new Set([...all.keys()].flatMap(parameterTypes))
     return [...all]
       .flatMap(([found, name]) => {
         const head = exported.get(name) === found ? 'export ' : ''
         return found.declarations.flatMap((node) => {
-          const outline = declarationOutline(name, node, given.has(name))
+          const outline = declarationOutline(name, node)
           return outline === undefined ? [] : { ...outline, text: `${head}${outline.text}` }
         })
       })
@@ -63,11 +70,8 @@ class SourceReader {
   }
 
   #file(path: string): ts.SourceFile {
-    let file = this.#files.get(path)
-    if (file === undefined) {
-      file = ts.createSourceFile(path, readFileSync(path, 'utf8'), ts.ScriptTarget.ES2022, true)
-      this.#files.set(path, file)
-    }
+    const file = this.#program.getSourceFile(path)
+    if (file === undefined) throw new Error(`${path} is not a source file`)
     return file
   }
 
@@ -175,14 +179,4 @@ function* typeNames(node: ts.Node): Generator<string> {
   const inner: ts.Node[] = []
   ts.forEachChild(node, (child) => void inner.push(child))
   for (const child of inner) yield* typeNames(child)
-}
-
-/** Types of which programs make an object, to call a function or a constructor. */
-function parameterTypes({ declarations }: Found): readonly string[] {
-  return declarations
-    .flatMap((node): readonly ts.Node[] => (ts.isClassDeclaration(node) ? node.members : [node]))
-    .filter((node) => ts.isFunctionDeclaration(node) || ts.isConstructorDeclaration(node))
-    .flatMap(({ parameters }) => parameters.map(({ type }) => type))
-    .filter((type) => type !== undefined && ts.isTypeReferenceNode(type))
-    .map(({ typeName }) => typeName.getText())
 }
