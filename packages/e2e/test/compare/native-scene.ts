@@ -22,6 +22,8 @@ const ACCOUNTS = ['ann', 'bob', 'cat', 'dan', 'eve']
 const DAG_TRANSFER = 0x5002
 const NOBODY = 'ab'.repeat(20)
 
+/** A chain accepts them as its gas limit, which no loop then ever reaches. */
+const HUGE_NUMBERS = ['9007199254740993', '9223372036854775807']
 const NUMBERS_AS_TEXT = [
   '',
   '0',
@@ -36,18 +38,21 @@ const NUMBERS_AS_TEXT = [
   '0300000000',
   '4294966',
   '4294967',
-  '9007199254740993',
-  '9223372036854775807',
+  ...HUGE_NUMBERS,
   '9223372036854775808',
   'off',
   'on ',
   'x',
 ]
 
-/** Other values would change how many transactions a block has, or charge accounts that have no gas. */
+/**
+ * Other values would change how many transactions a block has, charge accounts that have no gas, or let a loop run
+ * without end.
+ */
 const SAFE_VALUES: Readonly<Record<string, readonly string[]>> = {
   tx_count_limit: ['', '0', '-1', 'x', String(BLOCK_SIZE), `+${BLOCK_SIZE}`, `00${BLOCK_SIZE}`],
   enable_charge_mgr: ['off', 'On', '1', ''],
+  tx_gas_limit: NUMBERS_AS_TEXT.map((text) => (HUGE_NUMBERS.includes(text) ? '300000001' : text)),
 }
 
 const TEXTS: Readonly<Record<string, readonly string[]>> = {
@@ -86,17 +91,30 @@ const TEXTS: Readonly<Record<string, readonly string[]>> = {
 
 type Declared = Pick<NativeFunction, 'name' | 'inputs'>
 
+export interface NativeSceneOptions {
+  /** Allows any `tx_gas_limit`. Only for a chain on which no code runs until its gas is gone. @default false */
+  readonly hasHugeGasLimits?: boolean
+}
+
 export class NativeScene implements Scene {
   readonly #init: SceneInit
   readonly #chance: Chance
   readonly #accounts: readonly NamedAccount[]
   readonly #functions: ReadonlyMap<number, readonly Declared[]>
+  readonly #values: Readonly<Record<string, readonly string[]>>
   /** Deployed by others on the same chain. */
   readonly #contracts: Address[] = []
   #left: number
 
-  constructor(init: SceneInit, blocks: number) {
+  constructor(
+    init: SceneInit,
+    blocks: number,
+    { hasHugeGasLimits = false }: NativeSceneOptions = {},
+  ) {
     this.#init = init
+    this.#values = hasHugeGasLimits
+      ? { ...SAFE_VALUES, tx_gas_limit: NUMBERS_AS_TEXT }
+      : SAFE_VALUES
     this.#left = blocks
     this.#chance = new Chance(init.seed)
     this.#accounts = namedAccounts(init.suite, ACCOUNTS)
@@ -183,7 +201,8 @@ export class NativeScene implements Scene {
   #text(name: string, parameter: string, first: string): string {
     const chance = this.#chance
     if (parameter === 'nodeId') return this.#nodeId(name)
-    if (parameter === 'value') return chance.of(SAFE_VALUES[first.toLowerCase()] ?? NUMBERS_AS_TEXT)
+    if (parameter === 'value')
+      return chance.of(this.#values[first.toLowerCase()] ?? NUMBERS_AS_TEXT)
     if (/^(?:account|contractAddress)$/.test(parameter)) {
       const address = this.#address()
       return chance.of([

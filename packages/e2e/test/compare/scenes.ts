@@ -35,7 +35,7 @@ export const SCENES: Readonly<Record<string, SceneKind>> = {
     open: (init) =>
       new MixedScene(init.seed, [new NativeScene(init, BLOCKS), new CodeScene(init, BLOCKS)]),
   },
-  natives: { open: (init) => new NativeScene(init, BLOCKS) },
+  natives: { open: (init) => new NativeScene(init, BLOCKS, { hasHugeGasLimits: true }) },
   numbers: { open: (init) => new NumbersScene(init) },
   tables: { open: (init) => new TableScene({ ...init, blocks: BLOCKS }) },
   'wide-gas': { open: (init) => new WideGasScene(init, BLOCKS) },
