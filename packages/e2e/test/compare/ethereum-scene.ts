@@ -81,6 +81,9 @@ const GAS = [
   200_000,
 ]
 
+/** Rounds of BLAKE2 that take minutes and that the gas limit of a transaction still pays for, at one gas each. */
+const SLOW_ROUNDS = { min: 1_000_000, max: 300_000_000 }
+
 export class EthereumScene implements Scene {
   readonly #chance: Chance
   readonly #runner: Address
@@ -103,6 +106,7 @@ export class EthereumScene implements Scene {
     const direct = this.#call()
     // A C++ node reads the first four bytes of every transaction.
     if (direct.data.length >= 4 && chance.oneIn(4)) {
+      if (isSlow(direct)) return this.#run([{ ...direct, gas: Math.max(...GAS) }])
       return { label: labelOf(direct), to: direct.to, data: direct.data }
     }
     const calls = Array.from({ length: 1 + chance.below(4) }, () => {
@@ -110,6 +114,10 @@ export class EthereumScene implements Scene {
       // All that is left would be gone with the first failure.
       return { ...this.#call(), kind, gas: chance.of(GAS) }
     })
+    return this.#run(calls)
+  }
+
+  #run(calls: readonly RunnerCall[]): PlannedTransaction {
     return {
       label: `run{ ${calls.map(labelOf).join('; ')} }`,
       to: this.#runner,
@@ -140,6 +148,12 @@ export class EthereumScene implements Scene {
     changed.set(fromHex(word(chance.of(ODD_WORDS))), place)
     return changed
   }
+}
+
+function isSlow({ to, data }: RunnerCall): boolean {
+  if (to !== native(9)) return false
+  const rounds = new DataView(data.buffer, data.byteOffset).getUint32(0)
+  return rounds >= SLOW_ROUNDS.min && rounds <= SLOW_ROUNDS.max
 }
 
 function resized(bytes: Uint8Array, length: number): Uint8Array {

@@ -1,4 +1,4 @@
-/** Every scene comes to an end: none combines code that loops until its gas is gone with a huge gas limit. */
+/** Every scene comes to an end: none gives a loop more gas than it uses in seconds. */
 import type { Receipt } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
 import { RUNNER } from '../../../node/test/call-runner.ts'
@@ -56,6 +56,18 @@ describe('values for tx_gas_limit', () => {
       expect.arrayContaining([...ODD, '9007199254740993', '9223372036854775807']),
     )
   })
+})
+
+it('never gives millions of rounds of BLAKE2 the gas of a whole transaction', () => {
+  // Draws 251,658,252 rounds.
+  const scene = open('ethereum', 20_261_226, 'cd'.repeat(20))
+  const labels: string[] = []
+  for (let plan = scene.next([]); plan !== undefined; plan = scene.next([])) {
+    labels.push(...plan.map(({ label }) => label))
+  }
+  expect(labels.filter((label) => label.includes(' 9 0f00000c'))).toEqual([
+    expect.stringMatching(/^run\{ call 9 \w+ with 200000 gas \}$/),
+  ])
 })
 
 it.each([
