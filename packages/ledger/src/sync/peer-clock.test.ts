@@ -1,11 +1,11 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { World } from '../../test/world.ts'
-import { createPeerClock, type PeerClock } from './peer-clock.ts'
+import { createPeerClock, type MeasuringPeerClock } from './peer-clock.ts'
 
 const MINUTE = 60_000
 
 let world: World
-let clock: PeerClock
+let clock: MeasuringPeerClock
 
 beforeEach(() => {
   world = new World()
