@@ -47,7 +47,8 @@ function runTests() {
 ensureBuilt()
 if (!isLong && args.length === 0) {
   console.log('The checks and tests take less than ten minutes on two cores.')
-  const code = pnpm(['run', '/^check:/'])
+  // The linter also checks the types, much faster than `check:types`.
+  const code = pnpm(['run', '/^check:(format|lint|unused)$/'])
   if (code !== 0) process.exit(code)
 }
 process.exit(runTests())

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 
 const ROOT = join(import.meta.dirname, '..')
@@ -157,6 +157,20 @@ describe('the repository', () => {
     expect(forbidden).toEqual([])
     expect(existsSync(join(PACKAGES, name, 'README.md'))).toBe(true)
   })
+
+  it.each(names)(
+    '%s has only those tests in src that are named after a file or folder there',
+    (name) => {
+      const misplaced = readdirSync(join(PACKAGES, name, 'src'), {
+        recursive: true,
+        encoding: 'utf8',
+      })
+        .filter((file) => file.endsWith('.test.ts'))
+        .filter((file) => basename(file, '.test.ts') !== basename(dirname(file)))
+        .filter((file) => !existsSync(join(PACKAGES, name, 'src', file.replace('.test.ts', '.ts'))))
+      expect(misplaced).toEqual([])
+    },
+  )
 
   it('names no place outside itself in what it ships', () => {
     const lock = readFileSync(join(ROOT, 'pnpm-lock.yaml'), 'utf8')

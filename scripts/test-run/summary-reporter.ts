@@ -1,6 +1,8 @@
 import { appendFileSync } from 'node:fs'
-import type { Reporter, TestModule } from 'vitest/node'
-import { describeSkipped, isAvoidable } from './skipped.ts'
+import type { Reporter, TestCase, TestModule } from 'vitest/node'
+
+/** The end of the title of a skipped test, or of one of its suites. */
+const REASON = /\(skipped: (.*?)\)(?: >|$)/
 
 /**
  * Ends a run with the list of skipped tests. `BCOS_TS_NO_SKIPS=1` makes a skip a failure, except for processor features.
@@ -18,25 +20,39 @@ export class SummaryReporter implements Reporter {
     const tests = modules
       .flatMap((module) => Array.from(module.children.allTests()))
       .filter(({ tags }) => tags.includes('long') === this.#isLong)
-    const count = (state: string): number =>
-      tests.filter((test) => test.result().state === state).length
-    // A failed set-up also leaves tests without a result, and has its own report.
-    const skipped = tests
-      .filter(({ options }) => options.mode === 'skip' || options.mode === 'todo')
-      .map(({ module, fullName, tags }) => ({
-        file: module.relativeModuleId,
-        name: fullName,
-        tags,
-      }))
-    console.log(describeSkipped(skipped))
-    const refused = process.env['BCOS_TS_NO_SKIPS'] === '1' ? skipped.filter(isAvoidable).length : 0
+    const withState = (state: string) => tests.filter((test) => test.result().state === state)
+    const skipped = withState('skipped')
+    console.log(listOf(skipped))
+    const isStrict = process.env['BCOS_TS_NO_SKIPS'] === '1'
+    const refused = skipped.filter(({ tags }) => isStrict && !tags.includes('processor')).length
     if (refused > 0) {
       console.log(`BCOS_TS_NO_SKIPS is set, so ${refused} skipped tests count as failures.`)
       process.exitCode = 1
     }
     const counts = process.env['BCOS_TS_COUNTS']
-    if (counts !== undefined) {
-      appendFileSync(counts, `${count('passed')} ${count('failed') + refused}\n`)
-    }
+    if (counts === undefined) return
+    appendFileSync(
+      counts,
+      `${withState('passed').length} ${withState('failed').length + refused}\n`,
+    )
   }
+}
+
+function reasonOf(test: TestCase): string {
+  const result = test.result()
+  const note = result.state === 'skipped' ? result.note : undefined
+  return note ?? REASON.exec(test.fullName)?.[1] ?? 'left out by a filter, or after a failed set-up'
+}
+
+/** Each reason once, with its files. */
+function listOf(skipped: readonly TestCase[]): string {
+  if (skipped.length === 0) return 'No test was skipped.'
+  const lines = ['Skipped tests, and what they need:']
+  for (const reason of new Set(skipped.map(reasonOf))) {
+    const same = skipped.filter((test) => reasonOf(test) === reason)
+    lines.push(`  ${reason} (${same.length} skipped)`)
+    const files = new Set(same.map(({ module }) => module.relativeModuleId))
+    for (const file of files) lines.push(`    ${file}`)
+  }
+  return lines.join('\n')
 }

@@ -65,7 +65,9 @@ export async function setup(): Promise<() => void> {
     // Errors take their names from their classes.
     keepNames: true,
     ignoreAnnotations: true,
-    banner: { js: "const require = process.getBuiltinModule('module').createRequire(import.meta.url)" },
+    banner: {
+      js: "const require = process.getBuiltinModule('module').createRequire(import.meta.url)",
+    },
     plugins: [keepPaths(folder)],
   })
   process.env['BCOS_TS_TEST_COMMAND'] = join(folder, nameOf('bcos-ts.js'))

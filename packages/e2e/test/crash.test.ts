@@ -12,29 +12,30 @@ beforeAll(async () => {
 afterAll(() => group.dispose(), 60_000)
 
 describe('four nodes under load', () => {
-  it.each([0, 3])(
-    'go on when node%i is killed, and it catches up when it is back',
-    async (victim) => {
-      const load = new Load(group)
-      const other = victim === 0 ? 1 : 0
-      await until('blocks come', 30_000, async () => (await heightOf(group, other)) >= 2)
-      await group.nodes[victim]!.kill()
-      const before = await heightOf(group, other)
-      await until(
-        'three more blocks',
-        30_000,
-        async () => (await heightOf(group, other)) >= before + 3,
-      )
-      group.nodes[victim]!.start()
-      await allConnected(group.nodes)
-      await load.stop()
-      const height = await heightOf(group, other)
-      await allReach(group, height)
-      await expectEqualBlocks(group, height)
-      expect(load.delivered.size).toBeGreaterThan(0)
-    },
-    180_000,
-  )
+  for (const victim of [0, 3])
+    it(
+      `go on when node${victim} is killed, and it catches up when it is back`,
+      { tags: victim === 0 ? [] : 'long', timeout: 180_000 },
+      async () => {
+        const load = new Load(group)
+        const other = victim === 0 ? 1 : 0
+        await until('blocks come', 30_000, async () => (await heightOf(group, other)) >= 2)
+        await group.nodes[victim]!.kill()
+        const before = await heightOf(group, other)
+        await until(
+          'three more blocks',
+          30_000,
+          async () => (await heightOf(group, other)) >= before + 3,
+        )
+        group.nodes[victim]!.start()
+        await allConnected(group.nodes)
+        await load.stop()
+        const height = await heightOf(group, other)
+        await allReach(group, height)
+        await expectEqualBlocks(group, height)
+        expect(load.delivered.size).toBeGreaterThan(0)
+      },
+    )
 
   it('lose no transaction that others hold when the node that took it is killed', async () => {
     const [taker, other] = group.nodes

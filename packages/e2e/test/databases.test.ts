@@ -173,6 +173,7 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
 
   it.each(SYSTEMS)(
     'continue with the data on %s when a node starts elsewhere',
+    { tags: 'long' },
     async (system) => {
       const index = SYSTEMS.indexOf(system)
       const node = chain.nodes[index]!
@@ -201,7 +202,6 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
       for (const one of chain.nodes) one.start()
       await allConnected(chain.nodes)
     },
-    300_000,
   )
 
   it.each(SYSTEMS)(

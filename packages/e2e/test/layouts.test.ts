@@ -42,25 +42,26 @@ function membersOf(chain: TestChain): readonly Member[] {
 }
 
 describe('a chain that was built from a file of hosts', () => {
-  it.each(LAYOUTS)(
-    'in a $name has each group on its members, and nowhere else',
-    async ({ name, file, groups }) => {
-      const chain = await startTestChain({ hosts: parseHostFile(file, name) })
-      try {
-        for (const [index, member] of membersOf(chain).entries()) {
-          const own = groups[index] ?? []
-          expect(await member.ask('getGroupList')).toEqual(own)
-          for (const groupId of own) await mine(member, groupId)
-          const foreign = [1, 2, 3].filter((groupId) => !own.includes(groupId))
-          for (const groupId of foreign) {
-            const data = join(member.process.folder, 'data', `group${groupId}`)
-            expect(existsSync(data), `${name}: data of group ${groupId}`).toBe(false)
+  for (const { name, file, groups } of LAYOUTS)
+    it(
+      `in a ${name} has each group on its members, and nowhere else`,
+      { tags: name === 'star' ? [] : 'long', timeout: 120_000 },
+      async () => {
+        const chain = await startTestChain({ hosts: parseHostFile(file, name) })
+        try {
+          for (const [index, member] of membersOf(chain).entries()) {
+            const own = groups[index] ?? []
+            expect(await member.ask('getGroupList')).toEqual(own)
+            for (const groupId of own) await mine(member, groupId)
+            const foreign = [1, 2, 3].filter((groupId) => !own.includes(groupId))
+            for (const groupId of foreign) {
+              const data = join(member.process.folder, 'data', `group${groupId}`)
+              expect(existsSync(data), `${name}: data of group ${groupId}`).toBe(false)
+            }
           }
+        } finally {
+          await chain.dispose()
         }
-      } finally {
-        await chain.dispose()
-      }
-    },
-    120_000,
-  )
+      },
+    )
 })

@@ -14,13 +14,10 @@ import {
   recordedLogs,
   runEventsExample,
 } from './scenario/clients.ts'
-import {
-  killDuringGroupOperations,
-  repeatManagement,
-  stopOneOfThree,
-} from './scenario/group-life.ts'
+import { repeatManagement, stopOneOfThree } from './scenario/group-life.ts'
 import {
   evenHeight,
+  expectEqualChains,
   makeGroup,
   type Member,
   type Network,
@@ -35,7 +32,7 @@ import {
   Translation,
 } from './scenario/recording.ts'
 import { type Difference, StepReplay } from './scenario/replay-steps.ts'
-import { joinAndLeave, killDuringMembershipChanges } from './scenario/roles.ts'
+import { joinAndLeave } from './scenario/roles.ts'
 
 interface Excuse {
   readonly step: RegExp
@@ -134,6 +131,8 @@ describe('a network of four processes', () => {
   it('gives the results of the recorded chain, through every kind of contract', async () => {
     const { members } = network
     await tell({ recording: chain4, name: 'chain4', groupId: 1, members, excuses: EXCUSES })
+    // Refusals depend on the height, so the member must have all blocks.
+    await evenHeight(1, members)
     await expectRefusals(members[2]!)
     await expectEqualChains(1, members)
   }, 900_000)
@@ -162,13 +161,6 @@ describe('a network of four processes', () => {
   it('lets a node join as an observer, makes it a sealer, and lets it go', async () => {
     await joinAndLeave(network)
   }, 300_000)
-
-  it('comes through nodes that are killed while groups and members change', async () => {
-    await killDuringGroupOperations(network)
-    await killDuringMembershipChanges(network)
-    await expectEqualChains(5, network.members)
-    await expectEqualChains(6, network.members.slice(0, 3))
-  }, 600_000)
 
   it('answers every question the same way over HTTP and over the Channel protocol', async () => {
     expect(await askEverything(network)).toEqual([])
@@ -227,10 +219,4 @@ async function expectRefusals(member: Member): Promise<void> {
     const word = /TransactionRefused[^]*= (\w+)/.exec(error.message)?.[1] ?? ''
     expect(JSON.stringify(answer['error']), label).toContain(word)
   }
-}
-
-async function expectEqualChains(groupId: number, members: readonly Member[]): Promise<void> {
-  const height = await evenHeight(groupId, members)
-  const [first, ...rest] = await Promise.all(members.map((one) => one.hashesOf(groupId, height)))
-  for (const hashes of rest) expect(hashes).toEqual(first)
 }

@@ -119,7 +119,6 @@ export class ClusterNode {
 
 const SIGNER = suites.standard.keyPair(new Uint8Array(32).fill(9))
 
-
 function ownThreads(
   positions: readonly number[],
 ): Pick<MemoryNodesInit, 'alterSettings' | 'contracts'> {

@@ -70,41 +70,46 @@ async function check(one: LightCase, suite: CryptoSuite, { send, call }: Deploye
 
 const named = (cases: readonly LightCase[]) => cases.map((one) => [one.name, one] as const)
 
-describe.each(COMPILERS)(
-  'the contract LightClient, compiled by $version, on an Ethereum chain',
-  ({ version }) => {
-    const compiled = compileWith(version)
+for (const [index, { version }] of COMPILERS.entries())
+  describe(
+    `the contract LightClient, compiled by ${version}, on an Ethereum chain`,
+    { tags: index === 0 ? [] : 'long' },
+    () => {
+      let compiled: CompiledContract
+      beforeAll(() => {
+        compiled = compileWith(version)
+      }, 200_000)
 
-    it.each(named(vectors))('%s', async (_, one) => {
-      const contract = await new OtherChain().deploy(compiled, trustOf(one, standardSuite))
-      await check(one, standardSuite, contract)
-    })
+      it.each(named(vectors))('%s', async (_, one) => {
+        const contract = await new OtherChain().deploy(compiled, trustOf(one, standardSuite))
+        await check(one, standardSuite, contract)
+      })
 
-    it('follows a chain with national cryptography', async () => {
-      const one = largeCase(guomiSuite, 2, 1)
-      await check(
-        one,
-        guomiSuite,
-        await new OtherChain().deploy(compiled, trustOf(one, guomiSuite)),
-      )
-    }, 200_000)
+      it('follows a chain with national cryptography', async () => {
+        const one = largeCase(guomiSuite, 2, 1)
+        await check(
+          one,
+          guomiSuite,
+          await new OtherChain().deploy(compiled, trustOf(one, guomiSuite)),
+        )
+      }, 200_000)
 
-    // encodeSigners drops repeated signers, but a dishonest relay does not use it.
-    it('counts a sealer once that signs at several places of its own list', async () => {
-      const one = vectors.find(({ name }) => name === 'a sealer lists itself several times')!
-      const { headers, signatures } = one.updates[0]!
-      const signature = fromHex(signatures[0]!.signature)
-      signature[64]! += 27
-      const signers = concatBytes(
-        ...[0, 1, 2, 3].flatMap((at) => [Uint8Array.of(0, at), signature]),
-      )
-      const { send } = await new OtherChain().deploy(compiled, trustOf(one, standardSuite))
-      expect(await send('update', fromHex(headers.join('')), signers)).toBe(
-        'LIGHT_SEALERS_REPLACED',
-      )
-    })
-  },
-)
+      // encodeSigners drops repeated signers, but a dishonest relay does not use it.
+      it('counts a sealer once that signs at several places of its own list', async () => {
+        const one = vectors.find(({ name }) => name === 'a sealer lists itself several times')!
+        const { headers, signatures } = one.updates[0]!
+        const signature = fromHex(signatures[0]!.signature)
+        signature[64]! += 27
+        const signers = concatBytes(
+          ...[0, 1, 2, 3].flatMap((at) => [Uint8Array.of(0, at), signature]),
+        )
+        const { send } = await new OtherChain().deploy(compiled, trustOf(one, standardSuite))
+        expect(await send('update', fromHex(headers.join('')), signers)).toBe(
+          'LIGHT_SEALERS_REPLACED',
+        )
+      })
+    },
+  )
 
 it.each(named(randomCases(standardSuite)))('the contract LightClient: %s', async (_, one) => {
   const compiled = await compiledContract('LightClient')
@@ -115,11 +120,15 @@ it.each(named(randomCases(standardSuite)))('the contract LightClient: %s', async
   )
 })
 
-it('one Ethereum transaction verifies the largest update of a national chain', async () => {
-  const one = largeCase(guomiSuite, NATIONAL_LIMITS.sealers, NATIONAL_LIMITS.headers)
-  const compiled = await compiledContract('LightClient')
-  await check(one, guomiSuite, await new OtherChain().deploy(compiled, trustOf(one, guomiSuite)))
-}, 300_000)
+it(
+  'one Ethereum transaction verifies the largest update of a national chain',
+  { tags: 'long' },
+  async () => {
+    const one = largeCase(guomiSuite, NATIONAL_LIMITS.sealers, NATIONAL_LIMITS.headers)
+    const compiled = await compiledContract('LightClient')
+    await check(one, guomiSuite, await new OtherChain().deploy(compiled, trustOf(one, guomiSuite)))
+  },
+)
 
 describe.each([
   ['standard', 'standard'],

@@ -5,6 +5,7 @@ import { to0x } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { generateAccount } from '@bcos-ts/sdk'
 import { type ChannelTransport, channelTransport } from '@bcos-ts/sdk/channel'
+import { expect } from 'vitest'
 import type { NodeProcess } from '../../../cli/src/local-chain/node-process.ts'
 import { allowManagement, setBlockInterval, startTestChain, type TestChain } from '../chain-kit.ts'
 
@@ -175,6 +176,15 @@ export async function evenHeight(groupId: number, members: readonly Member[]): P
     return now.every((one) => one === height)
   })
   return height
+}
+
+export async function expectEqualChains(
+  groupId: number,
+  members: readonly Member[],
+): Promise<void> {
+  const height = await evenHeight(groupId, members)
+  const [first, ...rest] = await Promise.all(members.map((one) => one.hashesOf(groupId, height)))
+  for (const hashes of rest) expect(hashes).toEqual(first)
 }
 
 const DAG_TRANSFER = '5002'.padStart(40, '0')

@@ -2,7 +2,7 @@
 import { copyFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { standardSuite } from '@bcos-ts/crypto'
-import { Consensus, generateAccount } from '@bcos-ts/sdk'
+import { Client, Consensus, generateAccount } from '@bcos-ts/sdk'
 import { evenHeight, hasten, makeGroup, type Member, mine, type Network, soon } from './network.ts'
 
 const GROUP = 6
@@ -65,6 +65,7 @@ export async function joinAndLeave({ members, journal }: Network): Promise<void>
   note('an observer fetches and executes every block')
 
   await mine(guest, GROUP)
+  await evenHeight(GROUP, members)
   note('an observer passes transactions on')
 
   await second.process.kill()
@@ -79,6 +80,7 @@ export async function joinAndLeave({ members, journal }: Network): Promise<void>
   must((await statusOf(guest)).accountType === 1, 'the new sealer knows that it is one')
   await second.process.kill()
   const needed = await mine(guest, GROUP)
+  await evenHeight(GROUP, [first, guest])
   const { node_index: index } = await statusOf(guest)
   must((await signersOf(first, needed)).includes(index), 'the new sealer signs')
   note('a promoted observer votes: four sealers can spare one')
@@ -130,13 +132,22 @@ async function expectStandstill(observer: Member, sealer: Member): Promise<void>
   must((await sealer.heightOf(GROUP)) === before, 'no block without a quorum of sealers')
 }
 
+/** A client of the group that reports the moment in which it sends a transaction. */
+function clientOf({ process }: Member, onSend: () => void): Client {
+  const { transport } = process.client
+  const request: typeof transport.request = (method, params) => {
+    if (method === 'sendRawTransaction') onSend()
+    return transport.request(method, params)
+  }
+  return new Client({ transport: { request, close: async () => {} } }).group(GROUP)
+}
+
 /** Kills a node during each of a row of changes of the members. All hold the same blocks in the end. */
 export async function killDuringMembershipChanges({ members, journal }: Network): Promise<void> {
   const [first, second, third, guest] = members
   if (first === undefined || second === undefined || third === undefined || guest === undefined) {
     throw new Error('there are four nodes')
   }
-  const consensus = new Consensus({ client: first.process.client.group(GROUP), account })
   const rounds = [
     ['addSealer', guest],
     ['addObserver', second],
@@ -146,9 +157,19 @@ export async function killDuringMembershipChanges({ members, journal }: Network)
     ['addObserver', second],
   ] as const
   for (const [kind, victim] of rounds) {
-    const changed = consensus[kind](guest.nodeId)
-    await victim.killAndRestart()
-    const { code, message } = await changed
+    // The SDK refuses to change a node that it finds disconnected. So the guest must be back, and the kill must wait
+    // until the SDK has checked that and sends its transaction.
+    await soon('the guest is connected', async () => {
+      const { client } = first.process
+      const ids = await (kind === 'removeNode'
+        ? client.group(GROUP).getGroupPeers()
+        : client.node.getNodeIDList())
+      return ids.includes(guest.nodeId)
+    })
+    let restarted: Promise<void> | undefined
+    const client = clientOf(first, () => void (restarted ??= victim.killAndRestart()))
+    const { code, message } = await new Consensus({ client, account })[kind](guest.nodeId)
+    await restarted
     must(code === 1, `${kind}: ${message}`)
     journal.steps.push(`roles: killed during ${kind}`)
     await soon('the change is everywhere', async () => {

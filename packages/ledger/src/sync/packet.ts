@@ -218,7 +218,7 @@ interface PacketReader {
   readonly packet: SyncPacket['type']
   readonly itemsMax: number
   /**
-   * Where the version of the packet stands, in those that the reference does not have. Version 1 writes none; whoever reads one
+   * Index of the version field in extension packets. Version 1 writes none; whoever reads one
    * that it does not know refuses the packet.
    */
   readonly versionAt?: number

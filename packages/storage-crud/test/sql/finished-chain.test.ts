@@ -30,15 +30,12 @@ const row = (
   id: number,
   blockNumber: number,
   fields: Readonly<Record<string, string>>,
-): StoredRow => (
-  {
-    id,
-    blockNumber,
-    isRemoved: false,
-    fields: new Map(Object.entries(fields)),
-  },
-  ONLY_MYSQL
-)
+): StoredRow => ({
+  id,
+  blockNumber,
+  isRemoved: false,
+  fields: new Map(Object.entries(fields)),
+})
 
 /** Writes what a C++ node has written. */
 async function write(

@@ -40,7 +40,7 @@ withEachDatabase('a view', (databases) => {
     await commit(storage, 0, 'first')
     const create = system === 'mysql' ? createMysqlView : createPostgresView
     const { host, port } = server
-    const address = { host, port, database: 'test1', ...READER }
+    const address = { host, port, database: databases().nameOf(1), ...READER }
     const view = create({ ...address, threadFile: THREAD_FILE })
     await view.start()
     const valueIn = (table: string) => view.select(table, 'k')[0]?.fields.get('value')

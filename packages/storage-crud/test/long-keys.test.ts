@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { checkedStore, createMemoryByteStore } from '../bytes/index.ts'
-import { createByteTables } from './byte-tables.ts'
+import { checkedStore, createMemoryByteStore } from '../src/bytes/index.ts'
+import { createByteTables } from '../src/drivers/byte-tables.ts'
 
 it('stores keys and values that outgrow the buffers of a batch', async () => {
   const storage = createByteTables(checkedStore(createMemoryByteStore()))

@@ -1,11 +1,11 @@
 import { fromHex, toHex } from '@bcos-ts/common'
 import { describe, expect, it } from 'vitest'
-import { readRecordedLinks, type RecordedLink, seededRandom } from '../../test/tlcp-vectors.ts'
-import { readTlcpCredentials } from './credentials.ts'
-import { fastestEngine } from './engine.ts'
-import { NationalLink } from './link.ts'
-import { portableEngine, portableHandshakeEngine } from './portable-engine.ts'
-import { TLCP, TLCP_TO_GMSSL } from './profile.ts'
+import { readTlcpCredentials } from '../src/national/credentials.ts'
+import { fastestEngine } from '../src/national/engine.ts'
+import { NationalLink } from '../src/national/link.ts'
+import { portableEngine, portableHandshakeEngine } from '../src/national/portable-engine.ts'
+import { TLCP, TLCP_TO_GMSSL } from '../src/national/profile.ts'
+import { readRecordedLinks, type RecordedLink, seededRandom } from './tlcp-vectors.ts'
 
 const { atMs, server, client, links } = readRecordedLinks()
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { METRIC_NAMES } from './metrics-text.ts'
+import { METRIC_NAMES } from '../src/metrics-text.ts'
 
 const DOCS = join(import.meta.dirname, '..', '..', '..', 'docs', 'operating')
 /** A metric of Prometheus itself. */

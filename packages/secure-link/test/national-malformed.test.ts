@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { converse } from '../../test/malformed/conversation.ts'
+import { converse } from './malformed/conversation.ts'
 
 it('damaged, reordered and truncated messages end with an alert, or change nothing', () => {
   const outcomes = Array.from({ length: 300 }, (_, seed) => converse(seed + 1))

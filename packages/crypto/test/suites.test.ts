@@ -1,12 +1,12 @@
 import { fromHex, toHex, utf8 } from '@bcos-ts/common'
 import { describe, expect, it } from 'vitest'
+import { guomiSuite } from '../src/guomi.ts'
+import { sha256 } from '../src/hash.ts'
+import { keccak256 } from '../src/keccak256.ts'
+import { portableSm2, sm2Z } from '../src/sm2.ts'
+import { sm3 } from '../src/sm3.ts'
+import { standardSuite } from '../src/standard.ts'
 import vectors from '../vectors/suites.json' with { type: 'json' }
-import { guomiSuite } from './guomi.ts'
-import { sha256 } from './hash.ts'
-import { keccak256 } from './keccak256.ts'
-import { portableSm2, sm2Z } from './sm2.ts'
-import { sm3 } from './sm3.ts'
-import { standardSuite } from './standard.ts'
 
 const suiteOf = (name: string) => (name === 'standard' ? standardSuite : guomiSuite)
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { openTestChain, propose, sign, testNodes } from '../../test/chain-kit.ts'
+import { openTestChain, propose, sign, testNodes } from './chain-kit.ts'
 
 const nodes = testNodes(1)
 

@@ -1,9 +1,9 @@
 import { bytesToBigInt } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { expect, it } from 'vitest'
-import { HashMemo } from './hash-memo.ts'
-import { Memory } from './memory.ts'
-import { exp, toWord } from './words.ts'
+import { HashMemo } from '../src/interpreter/hash-memo.ts'
+import { Memory } from '../src/interpreter/memory.ts'
+import { exp, toWord } from '../src/interpreter/words.ts'
 
 it('computes every power of 256', () => {
   for (let i = 0; i < 40; i++)

@@ -1,9 +1,9 @@
 import { standardSuite as suite } from '@bcos-ts/crypto'
 import { expect, it } from 'vitest'
-import { encodeReceipt } from './codec/receipt.ts'
-import { merkleRoot } from './merkle.ts'
-import type { Receipt } from './receipt.ts'
-import { receiptsRoot } from './roots.ts'
+import { encodeReceipt } from '../src/codec/receipt.ts'
+import { merkleRoot } from '../src/merkle.ts'
+import type { Receipt } from '../src/receipt.ts'
+import { receiptsRoot } from '../src/roots.ts'
 
 /** Receipts of different seeds differ in every field. Their gas is equal when it is rounded to a number. */
 const receiptOf = (seed: number): Receipt => ({

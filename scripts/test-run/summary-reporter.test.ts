@@ -1,0 +1,42 @@
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+
+const VITEST = join(import.meta.dirname, '..', '..', 'node_modules', 'vitest', 'vitest.mjs')
+const CONFIG = `
+import { SummaryReporter } from ${JSON.stringify(join(import.meta.dirname, 'summary-reporter.ts'))}
+const tags = [{ name: 'long' }, { name: 'processor' }]
+export default { test: { globals: true, tags, reporters: [new SummaryReporter(false)] } }`
+const TESTS = `
+it('runs', () => {})
+it('belongs to the other run', { tags: 'long' }, () => {})
+it.skip('is wide (skipped: needs AVX-512)', { tags: 'processor' }, () => {})
+describe.skip('a server (skipped: install a (new) server)', () => {
+  it('starts', () => {})
+  it('stops', () => {})
+})
+it('gives up', ({ skip }) => skip('install a browser'))`
+
+it.each([
+  { noSkips: '', status: 0, counts: '1 0\n' },
+  { noSkips: '1', status: 1, counts: '1 3\n' },
+])('lists skipped tests, and ends with $status for BCOS_TS_NO_SKIPS=$noSkips', (wanted) => {
+  const cwd = mkdtempSync(join(tmpdir(), 'bcos-ts-reporter-'))
+  onTestFinished(() => rmSync(cwd, { recursive: true }))
+  writeFileSync(join(cwd, 'vitest.config.mjs'), CONFIG)
+  writeFileSync(join(cwd, 'a.test.js'), TESTS)
+  const env = { BCOS_TS_NO_SKIPS: wanted.noSkips, BCOS_TS_COUNTS: join(cwd, 'counts') }
+  const args = [VITEST, 'run', '--tags-filter=!long']
+  const { status, stdout } = spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8' })
+  expect(stdout).toContain(`Skipped tests, and what they need:
+  needs AVX-512 (1 skipped)
+    a.test.js
+  install a (new) server (2 skipped)
+    a.test.js
+  install a browser (1 skipped)
+    a.test.js
+`)
+  expect([status, readFileSync(env.BCOS_TS_COUNTS, 'utf8')]).toEqual([wanted.status, wanted.counts])
+})
