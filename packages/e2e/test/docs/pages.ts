@@ -1,0 +1,28 @@
+/** Which test runs which page. */
+import { existsSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { ROOT } from './blocks.ts'
+
+export const guide = (name: string): string => `docs/guides/${name}.md`
+
+export const READMES: readonly string[] = [
+  'README.md',
+  ...readdirSync(join(ROOT, 'packages')).map((name) => `packages/${name}/README.md`),
+].filter((page) => existsSync(join(ROOT, page)))
+
+export const GUIDES: readonly string[] = readdirSync(join(ROOT, 'docs/guides'))
+  .filter((name) => name.endsWith('.md'))
+  .map((name) => `docs/guides/${name}`)
+
+/** Need several machines or a database server, which `guides.long.test.ts` provides. */
+export const [ALLIANCE, SQL_STORAGE] = [guide('alliance'), guide('sql-storage')]
+
+/** Start many processes, and show no TypeScript. */
+export const SLOW_GUIDES = ['console', 'disk-encryption', 'execution-differs', 'web-console'].map(
+  guide,
+)
+
+/** All other guides run in `npm test`. */
+export const QUICK_GUIDES = GUIDES.filter(
+  (page) => ![ALLIANCE, SQL_STORAGE, ...SLOW_GUIDES].includes(page),
+)

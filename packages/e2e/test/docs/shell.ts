@@ -1,0 +1,85 @@
+/** A terminal in a temporary folder: `cd` and `export` last from one command to the next. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { delimiter, dirname, join } from 'node:path'
+
+export interface Job {
+  readonly output: () => string
+  /** Resolves with the exit code. */
+  readonly ended: Promise<number | null>
+  /** Resolves with the first match in the output. Rejects when the job ends before. */
+  printed(pattern: RegExp): Promise<RegExpExecArray>
+  /** Ctrl-C. */
+  stop(): Promise<void>
+}
+
+export class Shell {
+  readonly root = realpathSync(mkdtempSync(join(tmpdir(), 'bcos-ts-docs-')))
+  readonly #state = join(this.root, '.state')
+  readonly #programs: readonly string[]
+  readonly #jobs: Job[] = []
+
+  /** Commands are found in the folders of `programs` first. */
+  constructor(programs: readonly string[]) {
+    this.#programs = programs
+    writeFileSync(this.#state, '')
+  }
+
+  /** Runs a command to its end and returns its output. Throws for another exit code. */
+  async run(command: string, { exitCode = 0, input = '' } = {}): Promise<string> {
+    const keep =
+      !command.startsWith('(') && /(?:^|&& )(?:cd|export) /.test(command)
+        ? ` && export -p >'${this.#state}'`
+        : ''
+    const job = this.start(`{ ${command}\n}${keep}`, input)
+    const code = await job.ended
+    if (code !== exitCode) throw new Error(`${command}\nended with ${code}:\n${job.output()}`)
+    return job.output()
+  }
+
+  start(command: string, input = ''): Job {
+    const path = [...this.#programs, dirname(process.execPath), process.env['PATH']]
+    const state = readFileSync(this.#state, 'utf8')
+    const child = spawn('sh', ['-c', `exec 2>&1\n${state}\ncd "$PWD"\n${command}`], {
+      cwd: this.root,
+      detached: true,
+      env: { PATH: path.join(delimiter), HOME: process.env['HOME'] },
+    })
+    // A command need not read its input.
+    child.stdin.on('error', () => {}).end(input)
+    let output = ''
+    let isRunning = true
+    child.stdout.setEncoding('utf8').on('data', (text: string) => (output += text))
+    const ended = once(child, 'close').then(() => {
+      isRunning = false
+      return child.exitCode
+    })
+    const job: Job = {
+      output: () => output,
+      ended,
+      printed: async (pattern) => {
+        for (;;) {
+          const found = pattern.exec(output)
+          if (found !== null) return found
+          if (!isRunning) throw new Error(`${command}\nended with ${child.exitCode}:\n${output}`)
+          await Promise.race([once(child.stdout, 'data'), ended])
+        }
+      },
+      stop: async () => {
+        if (isRunning && child.pid !== undefined) process.kill(-child.pid, 'SIGINT')
+        await ended
+      },
+    }
+    this.#jobs.push(job)
+    return job
+  }
+
+  /** Ends all jobs and nodes, and removes the folder. */
+  async close(): Promise<void> {
+    await Promise.all(this.#jobs.map((job) => job.stop()))
+    await this.run(`find '${this.root}' -name stop_all.sh -exec sh {} ';'`)
+    rmSync(this.root, { recursive: true })
+  }
+}

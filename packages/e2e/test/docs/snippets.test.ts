@@ -1,0 +1,4 @@
+import { QUICK_GUIDES } from './pages.ts'
+import { describeSnippets } from './snippets.ts'
+
+describeSnippets(QUICK_GUIDES)
