@@ -4,7 +4,7 @@
  */
 import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, it } from 'vitest'
 import { blocksOf, commandsOf, ROOT } from './blocks.ts'
 import { guide, QUICK_GUIDES } from './pages.ts'
 import { Reader } from './reader.ts'
@@ -49,7 +49,6 @@ describe('an empty project', { timeout: TIMEOUT_MS }, () => {
 
   beforeAll(async () => {
     symlinkSync(ROOT, join(shell.root, 'bcos-ts'))
-    expect(packOfGuide).toEqual([pack])
     await run(ROOT, pack.replace('..', shell.root))
   }, TIMEOUT_MS)
 
@@ -73,6 +72,7 @@ describe('an empty project', { timeout: TIMEOUT_MS }, () => {
   })
 
   it.concurrent(`follows ${GETTING_STARTED} with only the archives that it names`, async (test) => {
+    test.expect(packOfGuide).toEqual([pack])
     await run('archives', createProject.join(' && '))
     await (await Reader.during(test, modulesOf('counter'))).follow(blocksOf(GETTING_STARTED))
   })

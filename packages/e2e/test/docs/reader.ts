@@ -151,8 +151,10 @@ export class Reader {
 function withSection(text: string, section: string): string {
   const [title = '', ...lines] = section.trim().split('\n')
   if (!text.includes(title)) return `${text}\n${section}`
-  const set = (all: string, line: string): string =>
-    all.replace(new RegExp(`^ *${line.trim().split('=')[0]}=.*`, 'm'), () => line)
   const start = text.indexOf(title)
-  return text.slice(0, start) + lines.reduce(set, text.slice(start))
+  let rest = text.slice(start)
+  for (const line of lines) {
+    rest = rest.replace(new RegExp(`^ *${line.trim().split('=')[0]}=.*`, 'm'), () => line)
+  }
+  return text.slice(0, start) + rest
 }

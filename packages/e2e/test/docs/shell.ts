@@ -29,6 +29,7 @@ export class Shell {
 
   /** Runs a command to its end and returns its output. Throws for another exit code. */
   async run(command: string, { exitCode = 0, input = '' } = {}): Promise<string> {
+    // Other commands can run at the same time, and must not write the state.
     const keep =
       !command.startsWith('(') && /(?:^|&& )(?:cd|export) /.test(command)
         ? ` && export -p >'${this.#state}'`
