@@ -55,6 +55,8 @@ export default defineConfig({
     isolate: false,
     // One more than two cores, because tests with processes often wait.
     maxWorkers: 3,
+    // Tests allocate much, and a larger young generation saves collections.
+    execArgv: ['--max-semi-space-size=64', '--no-parallel-scavenge'],
     testTimeout: 60_000,
     hookTimeout: 60_000,
   },

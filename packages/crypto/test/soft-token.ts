@@ -2,7 +2,7 @@
  * SoftHSM, a PKCS#11 module that keeps keys in files. Each use has a folder and a configuration of its own.
  */
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
@@ -34,11 +34,13 @@ function run(...args: readonly string[]): void {
   if (status !== 0) throw new Error(`softhsm2-util ${args[0]}: ${stdout}${stderr}`)
 }
 
-/** Creates a token. SoftHSM reads the configuration of the process when it is first used. */
+/** Creates a token. SoftHSM reads its configuration only once in a process, so each token gets a copy of the module. */
 export function createSoftToken(): SoftToken {
   const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-softhsm-'))
   const tokens = join(folder, 'tokens')
   mkdirSync(tokens)
+  const module = join(folder, 'libsofthsm2.so')
+  copyFileSync(SOFTHSM ?? '', module)
   const configuration = join(folder, 'softhsm2.conf')
   writeFileSync(configuration, `directories.tokendir = ${tokens}\nlog.level = ERROR\n`)
   process.env['SOFTHSM2_CONF'] = configuration
@@ -46,7 +48,7 @@ export function createSoftToken(): SoftToken {
   run('--init-token', '--free', '--label', token, '--so-pin', '5678', '--pin', pin)
   let keys = 0
   return {
-    module: SOFTHSM ?? '',
+    module,
     token,
     pin,
     addKey(label, pem) {

@@ -76,7 +76,7 @@ describe('bcos-ts bench', () => {
     }
   }, 120_000)
 
-  it('offers a steady rate', async () => {
+  it('offers a steady rate', { tags: 'long' }, async () => {
     const file = join(folder, 'rate.json')
     const words = [
       '-w',
@@ -97,22 +97,26 @@ describe('bcos-ts bench', () => {
     const [one] = resultIn(file).measurements
     expect(one).toMatchObject({ accepted: 200, warmUp: 30, failed: 0, ratePerSecond: 100 })
     expect(one?.seconds).toBeGreaterThan(1.8)
-  }, 60_000)
+  })
 
-  it('starts national cryptography on its own, and tells where the time goes', async () => {
-    const file = join(folder, 'own.json')
-    const words = ['--guomi', '-n', '1', '-t', '2000', '--warm-up', '0', '--profile', '-o', file]
-    const { code, output } = await runBench(...words)
-    expect(code).toBe(0)
-    const [one] = resultIn(file).measurements
-    expect(one).toMatchObject({ nodes: 1, accepted: 2000, warmUp: 0, failed: 0 })
-    expect(resultIn(file).versions.chain).toBe('2.9.1 gm')
-    const stages = one?.stagesUs ?? {}
-    expect(Object.keys(stages)).toEqual(expect.arrayContaining(['signatures', 'execution']))
-    const sum = Object.values(stages).reduce((all, us) => all + us, 0)
-    expect(sum).toBeCloseTo(one?.cpuUsPerTransaction.node ?? 0, -1)
-    expect(output).toContain('CPU time of a node for one transaction: transfer')
-  }, 120_000)
+  it(
+    'starts national cryptography on its own, and tells where the time goes',
+    { tags: 'long' },
+    async () => {
+      const file = join(folder, 'own.json')
+      const words = ['--guomi', '-n', '1', '-t', '2000', '--warm-up', '0', '--profile', '-o', file]
+      const { code, output } = await runBench(...words)
+      expect(code).toBe(0)
+      const [one] = resultIn(file).measurements
+      expect(one).toMatchObject({ nodes: 1, accepted: 2000, warmUp: 0, failed: 0 })
+      expect(resultIn(file).versions.chain).toBe('2.9.1 gm')
+      const stages = one?.stagesUs ?? {}
+      expect(Object.keys(stages)).toEqual(expect.arrayContaining(['signatures', 'execution']))
+      const sum = Object.values(stages).reduce((all, us) => all + us, 0)
+      expect(sum).toBeCloseTo(one?.cpuUsPerTransaction.node ?? 0, -1)
+      expect(output).toContain('CPU time of a node for one transaction: transfer')
+    },
+  )
 
   it.each([
     ['a workload that there is not', ['-w', 'nothing'], 2, 'there is no nothing'],

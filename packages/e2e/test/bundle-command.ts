@@ -1,6 +1,6 @@
 /**
  * Bundles the built command and its threads for a test run. Node.js 20 needs more than a second to load their thousand
- * modules, and the tests start hundreds of processes. `binary.test.ts` and the tests of the docs run the command as built.
+ * modules, and the tests start hundreds of processes. `binary.test.ts` and `docs/installation.test.ts` run the command as built.
  * @module
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'

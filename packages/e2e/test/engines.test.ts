@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { allConnected, until } from '../../cli/src/local-chain/node-process.ts'
 import { account, allReach, DAG_TRANSFER, expectEqualBlocks, heightOf, Load } from './load.ts'
@@ -53,9 +54,7 @@ describe('four processes with rPBFT, all of which work, for four blocks at a tim
 
   it('go on without one of them, which catches up', () => killAndRestart(group, [2]), 300_000)
 
-  it('lose nothing when all are killed', { tags: 'long' }, () =>
-    killAndRestart(group, [0, 1, 2, 3]),
-  )
+  it('lose nothing when all are killed', () => killAndRestart(group, [0, 1, 2, 3]))
 })
 
 describe('four processes with rPBFT, three of which work', () => {
@@ -104,11 +103,9 @@ describe('four processes with Raft', () => {
     await killAndRestart(group, [await leader()])
   }, 300_000)
 
-  it('go on when a follower is killed', { tags: 'long' }, async () => {
+  it('go on when a follower is killed', async () => {
     await killAndRestart(group, [((await leader()) + 1) % 4])
   })
 
-  it('lose nothing when all are killed', { tags: 'long' }, () =>
-    killAndRestart(group, [0, 1, 2, 3]),
-  )
+  it('lose nothing when all are killed', () => killAndRestart(group, [0, 1, 2, 3]))
 })

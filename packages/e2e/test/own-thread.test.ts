@@ -1,3 +1,4 @@
+// @module-tag long
 /** Four node processes, of which two run their group on its own thread. */
 import { join } from 'node:path'
 import { fromHex, systemRandom } from '@bcos-ts/common'

@@ -1,3 +1,4 @@
+// @module-tag long
 /**
  * One story of a network of four processes: every native contract, every JSON-RPC method, groups that come and go,
  * roles that change, applications that listen. Where a real chain recorded the same step, the result is the same.

@@ -24,7 +24,7 @@ describe('bcos-ts simulate', () => {
     expect(result).toMatchObject({ seeds: 3, violations: [] })
   }, 120_000)
 
-  it('shows the same, however many processes share the seeds', async () => {
+  it('shows the same, however many processes share the seeds', { tags: 'long' }, async () => {
     const results = await Promise.all(
       ['1', '2'].map(async (jobs) => {
         const file = join(folder, `jobs-${jobs}.json`)
@@ -35,9 +35,9 @@ describe('bcos-ts simulate', () => {
       }),
     )
     expect(results[1]).toEqual(results[0])
-  }, 120_000)
+  })
 
-  it('tells what it has seen when it is interrupted', async () => {
+  it('tells what it has seen when it is interrupted', { tags: 'long' }, async () => {
     const words = ['simulate', '-s', '1-100000', '--hours', '0.02', '-j', '2']
     const child = spawn(process.execPath, [COMMAND, ...words], {
       stdio: ['ignore', 'pipe', 'pipe'],
@@ -49,17 +49,13 @@ describe('bcos-ts simulate', () => {
     expect(child.exitCode).toBe(0)
     expect(out).toMatch(/^Stopped: \d+ of 100000 seeds were begun\.\n/)
     expect(out).toContain('Every promise was kept.')
-  }, 120_000)
+  })
 
-  it.each(['rpbft', 'raft'])(
-    'runs groups of %s',
-    async (engine) => {
-      const { exitCode, out } = await simulate('-s', '3', '--hours', '0.005', '-e', engine)
-      expect(out).toContain('Every promise was kept.')
-      expect(exitCode).toBe(0)
-    },
-    120_000,
-  )
+  it.each(['rpbft', 'raft'])('runs groups of %s', { tags: 'long' }, async (engine) => {
+    const { exitCode, out } = await simulate('-s', '3', '--hours', '0.005', '-e', engine)
+    expect(out).toContain('Every promise was kept.')
+    expect(exitCode).toBe(0)
+  })
 
   it('tells all that happens in a seed, the same way each time', async () => {
     const words = ['--trace', '7', '--hours', '0.003', '-a', 'none']

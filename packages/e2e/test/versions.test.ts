@@ -1,3 +1,4 @@
+// @module-tag long
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { bytesToBigInt, fromHex } from '@bcos-ts/common'
@@ -22,50 +23,45 @@ function sdkOf({ sdkFolder, endpoints }: TestChain): Client {
   return new Client({ transport })
 }
 
-for (const supportedVersion of ['2.4.0', '2.0.0'])
-  describe(
-    `four processes of a chain of ${supportedVersion}`,
-    { tags: supportedVersion === '2.0.0' ? [] : 'long' },
-    () => {
-      let chain: TestChain
-      beforeAll(async () => {
-        chain = await startTestChain({ supportedVersion })
-      }, 180_000)
-      afterAll(() => chain.dispose(), 60_000)
+describe.each(['2.4.0', '2.0.0'])('four processes of a chain of %s', (supportedVersion) => {
+  let chain: TestChain
+  beforeAll(async () => {
+    chain = await startTestChain({ supportedVersion })
+  }, 180_000)
+  afterAll(() => chain.dispose(), 60_000)
 
-      it('execute contracts and tables for an SDK on the channel', async () => {
-        const client = sdkOf(chain)
-        try {
-          expect(await client.node.getClientVersion()).toMatchObject({ supportedVersion })
-          const { contractAddress: to } = await client.send(account, { data: STORING })
-          const stored = await client.read(account.address, to, new Uint8Array(4))
-          expect(bytesToBigInt(stored)).toBe(7n)
-          const tables = new Tables(client, account)
-          await tables.create('t_fruit', 'name', ['price'])
-          expect(await tables.insert('t_fruit', 'apple', { price: '5' })).toMatchObject({ code: 1 })
-          expect(await tables.select('t_fruit', 'apple')).toEqual([{ name: 'apple', price: '5' }])
-        } finally {
-          await client.close()
-        }
-      }, 60_000)
+  it('execute contracts and tables for an SDK on the channel', async () => {
+    const client = sdkOf(chain)
+    try {
+      expect(await client.node.getClientVersion()).toMatchObject({ supportedVersion })
+      const { contractAddress: to } = await client.send(account, { data: STORING })
+      const stored = await client.read(account.address, to, new Uint8Array(4))
+      expect(bytesToBigInt(stored)).toBe(7n)
+      const tables = new Tables(client, account)
+      await tables.create('t_fruit', 'name', ['price'])
+      expect(await tables.insert('t_fruit', 'apple', { price: '5' })).toMatchObject({ code: 1 })
+      expect(await tables.select('t_fruit', 'apple')).toEqual([{ name: 'apple', price: '5' }])
+    } finally {
+      await client.close()
+    }
+  }, 60_000)
 
-      it('go on without one of them, which catches up', { tags: 'long' }, async () => {
-        const load = new Load(chain)
-        await chain.nodes[3]!.kill()
-        const before = await heightOf(chain, 0)
-        await until('blocks go on', 60_000, async () => (await heightOf(chain, 0)) >= before + 3)
-        chain.nodes[3]!.start()
-        await allConnected(chain.nodes)
-        await load.stop()
-        const last = Math.max(await heightOf(chain, 0), ...load.delivered.values())
-        await allReach(chain, last)
-        await expectEqualBlocks(chain, last)
-        expect(load.delivered.size).toBeGreaterThan(0)
-      })
-    },
-  )
+  it('go on without one of them, which catches up', async () => {
+    const load = new Load(chain)
+    await chain.nodes[3]!.kill()
+    const before = await heightOf(chain, 0)
+    await until('blocks go on', 60_000, async () => (await heightOf(chain, 0)) >= before + 3)
+    chain.nodes[3]!.start()
+    await allConnected(chain.nodes)
+    await load.stop()
+    const last = Math.max(await heightOf(chain, 0), ...load.delivered.values())
+    await allReach(chain, last)
+    await expectEqualBlocks(chain, last)
+    expect(load.delivered.size).toBeGreaterThan(0)
+  })
+})
 
-describe('four processes of an rPBFT chain of 2.5.0', { tags: 'long' }, () => {
+describe('four processes of an rPBFT chain of 2.5.0', () => {
   let chain: TestChain
   beforeAll(async () => {
     chain = await startTestChain({

@@ -6,7 +6,7 @@ import type { VirtualMachine } from '@bcos-ts/protocol/ports'
 import { Common, Hardfork, Mainnet } from '@ethereumjs/common'
 import { createEVM, type EVM } from '@ethereumjs/evm'
 import { type Address, createAddressFromString } from '@ethereumjs/util'
-import { describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { CONSTANTINOPLE_GAS, constantinopleContracts } from './constantinople.ts'
 import { ETHEREUM_CONTRACTS } from './ethereum-contracts.ts'
 import { type Compiler, compile, COMPILERS } from './solidity/compile.ts'
@@ -162,43 +162,51 @@ const machine = (compileAfter: number): VirtualMachine =>
 
 const compilers = Object.keys(COMPILERS).filter((name): name is Compiler => name in COMPILERS)
 
-describe.each(compilers)('a contract compiled by solc %s', (compiler) => {
-  const source = workshopFor(compiler)
-  const codes = [true, false].map((isOptimized) =>
-    compile(source, compiler, isOptimized).get('Workshop')!,
-  )
-  const ways = codes.flatMap((code, index) => {
-    const isOptimized = index === 0
-    const name = isOptimized ? 'optimised' : 'not optimised'
-    return [
-      { name: `${name}, interpreted`, code, compileAfter: Infinity },
-      { name: `${name}, as JavaScript`, code, compileAfter: 0 },
-    ]
-  })
+const WAYS = [true, false].flatMap((isOptimized) => {
+  const name = isOptimized ? 'optimised' : 'not optimised'
+  return [
+    { name: `${name}, interpreted`, isOptimized, compileAfter: Infinity },
+    { name: `${name}, as JavaScript`, isOptimized, compileAfter: 0 },
+  ]
+})
 
-  it.each(ways)(
-    'does in every call what it does in the reference engine: $name',
-    async ({ code, compileAfter }) => {
-      const vm = machine(compileAfter)
-      // What the first time made hot, the second runs as JavaScript.
-      for (let time = 0; time < 2; time++) {
-        const pair = await deploy(code, vm)
-        for (const [what, data] of CALLS) await compare(pair, what, data)
-        await compareStorage(pair)
-      }
+for (const compiler of compilers)
+  describe(
+    `a contract compiled by solc ${compiler}`,
+    { tags: compiler === '0.6.10' ? [] : 'long' },
+    () => {
+      let codes: readonly Uint8Array[]
+      beforeAll(() => {
+        const source = workshopFor(compiler)
+        codes = [true, false].map((isOptimized) =>
+          compile(source, compiler, isOptimized).get('Workshop')!,
+        )
+      }, 300_000)
+
+      it.each(WAYS)(
+        'does in every call what it does in the reference engine: $name',
+        async ({ isOptimized, compileAfter }) => {
+          const vm = machine(compileAfter)
+          // What the first time made hot, the second runs as JavaScript.
+          for (let time = 0; time < 2; time++) {
+            const pair = await deploy(codes[isOptimized ? 0 : 1]!, vm)
+            for (const [what, data] of CALLS) await compare(pair, what, data)
+            await compareStorage(pair)
+          }
+        },
+      )
+
+      it('gives the reason of a failure, even through another contract', async () => {
+        const pair = await deploy(codes[0]!, machine(0))
+        const { output } = await compare(pair, 'no title', open('', 3n))
+        expect(decodeErrorText(output, standardSuite)).toBe('a job has a title')
+        await compare(
+          pair,
+          'a part',
+          call('make(uint256,string)', word(1n), word(64n), tail(utf8('leg'))),
+        )
+        const below = await compare(pair, 'below', call('breakPart()'))
+        expect(decodeErrorText(below.output, standardSuite)).toBe('a part has failed')
+      })
     },
   )
-
-  it('gives the reason of a failure, even through another contract', async () => {
-    const pair = await deploy(codes[0]!, machine(0))
-    const { output } = await compare(pair, 'no title', open('', 3n))
-    expect(decodeErrorText(output, standardSuite)).toBe('a job has a title')
-    await compare(
-      pair,
-      'a part',
-      call('make(uint256,string)', word(1n), word(64n), tail(utf8('leg'))),
-    )
-    const below = await compare(pair, 'below', call('breakPart()'))
-    expect(decodeErrorText(below.output, standardSuite)).toBe('a part has failed')
-  })
-})

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { performance } from 'node:perf_hooks'
-import { createLogger, systemTimers, toHex } from '@bcos-ts/common'
+import { createLogger, systemTimers, type Timers, toHex } from '@bcos-ts/common'
 import type { LanePool, Profile } from '@bcos-ts/executor'
 import { createThreadLanes } from '@bcos-ts/node'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
@@ -47,6 +47,7 @@ interface Lanes {
 async function openLanes(
   entry: URL,
   options: { readonly idleMs?: number; readonly patienceMs?: number } = {},
+  timers: Timers = systemTimers,
 ): Promise<Lanes> {
   const path = join(folder, 'block')
   const storage = createLevelStorage({ path, isShared: true })
@@ -66,7 +67,7 @@ async function openLanes(
       thread: { suiteName: 'standard', path, isFreeStorage: false },
       ...options,
     },
-    { timers: systemTimers, logger },
+    { timers, logger },
   )
   await storage.start()
   cleanUp.push(
@@ -142,9 +143,17 @@ describe('lanes in threads', () => {
   })
 
   it('stop when nobody has used them for a while, and start again', async () => {
-    const { chain, pool } = await openLanes(LANE_THREAD, { idleMs: 200 })
+    const idleChecks: (() => void)[] = []
+    const idleMs = 123_456
+    const after: Timers['after'] = (delayMs, check) => {
+      if (delayMs !== idleMs) return systemTimers.after(delayMs, check)
+      idleChecks.push(check)
+      return () => {}
+    }
+    const { chain, pool } = await openLanes(LANE_THREAD, { idleMs }, { ...systemTimers, after })
     await until(() => pool.ready() === 1)
-    await new Promise((resolve) => setTimeout(resolve, 600))
+    // The lanes were used before the first check, but not before the second.
+    for (let check = 0; check < 2; check++) idleChecks.shift()?.()
     expect(pool.ready()).toBe(0)
     await until(() => pool.ready() === 1)
     await transferOnBoth(await memoryChain(), chain)

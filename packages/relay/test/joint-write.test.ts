@@ -68,7 +68,7 @@ const count = async ({ seats }: End, name: 'reserved' | 'booked') =>
   Number((await seats.call(name))[0])
 const reserved = async () => [await count(one, 'reserved'), await count(other, 'reserved')]
 
-it('both chains are written, or none, while relays are killed', async () => {
+it('both chains are written, or none, while relays are killed', { tags: 'long' }, async () => {
   const numbers: bigint[] = []
   // The last two seats are taken on the other chain.
   for (const there of [0, 1, 2, 3, 0, 1]) numbers.push(await book(numbers.length, there))
@@ -89,7 +89,7 @@ it('both chains are written, or none, while relays are killed', async () => {
   expect(states).toEqual([...Array<bigint>(4).fill(COMMITTED), CANCELLED, CANCELLED])
   expect([await count(one, 'booked'), await count(other, 'booked')]).toEqual([4, 4])
   expect(await one.seats.call('isBooked', 4)).toEqual([false])
-}, 600_000)
+})
 
 it('everybody can cancel a write after its deadline, when the other chain does not answer', async () => {
   const number = await book(20, 20, inMs(20_000))

@@ -1,6 +1,6 @@
 import { toHex, utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import {
   Contract,
   type EventLog,
@@ -50,9 +50,11 @@ describe.each(TRANSPORTS)('blocks over %s', (name) => {
       },
       { from: 2 },
     )
+    const requests = vi.spyOn(client.transport, 'request')
     client.watchBlocks((number) => void fresh.push(number))
     await until('old ones came', () => all.length === 4)
-    await new Promise((resolve) => void setTimeout(resolve, 50))
+    // The second watcher begins after the height that it has requested.
+    await Promise.all(requests.mock.results.map(({ value }) => value))
     for (let i = 0; i < 5; i++) await group.mine()
     await until('new ones came', () => all.length === 9 && fresh.length === 5)
     expect([all, fresh]).toEqual([numbers(2, 10), numbers(6, 10)])

@@ -162,15 +162,17 @@ describe('contracts of a folder', () => {
     expect(code.length).toBeGreaterThan(100)
   })
 
-  it.each(['^0.4.25', '^0.6.0', '^0.8.0'])(
-    'all that come with it compile by %s',
-    async (pragma) => {
-      const contracts = new ContractFolder(folder)
-      const imports = (await contracts.names()).map((name) => `import "${name}.sol";`)
-      write('All.sol', `pragma solidity ${pragma}; ${imports.join(' ')} contract All {}`)
-      expect((await contracts.find('All')).name).toBe('All')
-    },
-  )
+  for (const pragma of ['^0.4.25', '^0.6.0', '^0.8.0'])
+    it(
+      `all that come with it compile by ${pragma}`,
+      { tags: pragma === '^0.8.0' ? [] : 'long', timeout: 300_000 },
+      async () => {
+        const contracts = new ContractFolder(folder)
+        const imports = (await contracts.names()).map((name) => `import "${name}.sol";`)
+        write('All.sol', `pragma solidity ${pragma}; ${imports.join(' ')} contract All {}`)
+        expect((await contracts.find('All')).name).toBe('All')
+      },
+    )
 
   it('import packages of npm, and files beside them or above', async () => {
     write('node_modules/@a/b/tokens/T.sol', `import "../utils/U.sol"; ${contract('T', '^0.6.0')}`)

@@ -1,3 +1,30 @@
-import { describeExamples } from './examples.ts'
+import { execFile } from 'node:child_process'
+import { existsSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { expect, it } from 'vitest'
+import { ROOT } from './blocks.ts'
 
-describeExamples({ isSlow: false })
+const EXAMPLES = join(ROOT, 'examples')
+
+/** Runs against a network of processes, in ../scenario.test.ts. */
+const NEEDS_A_CHAIN = '03-events'
+
+/** Make proofs or compile many contracts, for features that the guides and the tests of their packages show too. */
+const SLOW = /^(?:0[5-9]|10)-/
+
+const names = readdirSync(EXAMPLES).filter(
+  (name) => existsSync(join(EXAMPLES, name, 'src/main.ts')) && name !== NEEDS_A_CHAIN,
+)
+
+for (const name of names) {
+  const options = { tags: SLOW.test(name) ? ['long'] : [], timeout: 330_000 }
+  it(`example ${name} runs to its end`, options, async () => {
+    const { stderr } = await promisify(execFile)(
+      process.execPath,
+      ['--import', 'tsx', 'src/main.ts'],
+      { cwd: join(EXAMPLES, name), timeout: 300_000 },
+    )
+    expect(stderr).toBe('')
+  })
+}

@@ -14,7 +14,7 @@ export const GUIDES: readonly string[] = readdirSync(join(ROOT, 'docs/guides'))
   .filter((name) => name.endsWith('.md'))
   .map((name) => `docs/guides/${name}`)
 
-/** Need several machines or a database server, which `guides.long.test.ts` provides. */
+/** Need several machines or a database server, which `guides.test.ts` provides. */
 export const [ALLIANCE, SQL_STORAGE] = [guide('alliance'), guide('sql-storage')]
 
 /** Start many processes, and show no TypeScript. */
@@ -22,7 +22,7 @@ export const SLOW_GUIDES = ['console', 'disk-encryption', 'execution-differs', '
   guide,
 )
 
-/** All other guides run in `npm test`. */
+/** All other guides run in `snippets.test.ts`. */
 export const QUICK_GUIDES = GUIDES.filter(
   (page) => ![ALLIANCE, SQL_STORAGE, ...SLOW_GUIDES].includes(page),
 )

@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { transformWithOxc } from 'vite'
 import type { TestContext } from 'vitest'
+import { COMMAND } from '../chain-kit.ts'
 import { localAddresses, withDefaults } from './addresses.ts'
 import { type Block, commandsOf, isLeftOut, PROMPT, ROOT } from './blocks.ts'
 import { type Job, Shell } from './shell.ts'
@@ -22,6 +23,8 @@ const RESULT_COMMENT = /^ *console\.log\(.*\) \/\/ (.*)$/gm
 const BYTES_COMMENT = /^(\w.*\)) (\/\/ (?:[\da-f]{8} )+…)$/gm
 const PRINT_BYTES = `console.log(Buffer.from($1).toString('hex').replace(/.{8}/g, (word) => word + ' ')) $2`
 
+const WORKSPACE = join(ROOT, 'packages/e2e/node_modules')
+
 export class Reader {
   readonly shell: Shell
   /** Puts the addresses of this reader into a text. */
@@ -30,7 +33,7 @@ export class Reader {
   #console = 'bcos-ts console'
 
   /** `modules` is the `node_modules` of the project: by default that of the workspace, with the built packages. */
-  static async open(modules = join(ROOT, 'packages/e2e/node_modules')): Promise<Reader> {
+  static async open(modules = WORKSPACE): Promise<Reader> {
     return new Reader(modules, await localAddresses())
   }
 
@@ -42,9 +45,13 @@ export class Reader {
   }
 
   private constructor(modules: string, local: (text: string) => string) {
-    this.shell = new Shell([join(modules, '.bin'), join(ROOT, 'node_modules/.bin')])
+    this.shell = new Shell(['.commands', join(modules, '.bin'), join(ROOT, 'node_modules/.bin')])
     this.local = local
     symlinkSync(modules, join(this.shell.root, 'node_modules'))
+    if (modules === WORKSPACE) {
+      mkdirSync(join(this.shell.root, '.commands'))
+      symlinkSync(COMMAND, join(this.shell.root, '.commands', 'bcos-ts'))
+    }
     this.save('package.json', '{"type":"module"}')
   }
 

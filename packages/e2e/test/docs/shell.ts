@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { delimiter, dirname, join } from 'node:path'
+import { delimiter, dirname, join, resolve } from 'node:path'
 
 export interface Job {
   readonly output: () => string
@@ -21,9 +21,9 @@ export class Shell {
   readonly #programs: readonly string[]
   readonly #jobs: Job[] = []
 
-  /** Commands are found in the folders of `programs` first. */
+  /** Commands are found in the folders of `programs` first. They can be relative to the root. */
   constructor(programs: readonly string[]) {
-    this.#programs = programs
+    this.#programs = programs.map((folder) => resolve(this.root, folder))
     writeFileSync(this.#state, '')
   }
 
@@ -46,7 +46,11 @@ export class Shell {
     const child = spawn('sh', ['-c', `exec 2>&1\n${state}\ncd "$PWD"\n${command}`], {
       cwd: this.root,
       detached: true,
-      env: { PATH: path.join(delimiter), HOME: process.env['HOME'] },
+      env: {
+        PATH: path.join(delimiter),
+        HOME: process.env['HOME'],
+        BCOS_TS_SOLC_CACHE: process.env['BCOS_TS_SOLC_CACHE'],
+      },
     })
     // A command need not read its input.
     child.stdin.on('error', () => {}).end(input)

@@ -11,6 +11,9 @@ import { Reader } from './reader.ts'
 const TIMEOUT_MS = 180_000
 const IN_ORDER = { concurrent: false, timeout: TIMEOUT_MS }
 
+/** Guides that start several nodes and compile large contracts. */
+const WITH_CHAINS = new Set(['between-chains', 'national-cryptography'].map(guide))
+
 /** What the snippets of the SDK deploy. */
 const COUNTER = `pragma solidity ^0.6.0;
 contract Counter {
@@ -47,7 +50,8 @@ export function describeSnippets(guides: readonly string[], modules?: string): v
     for (const page of guides) {
       const lacksHsm = page === guide('keys-in-hardware') && SOFTHSM === undefined
       const hint = lacksHsm ? ' (skipped: SoftHSM is missing: apt-get install softhsm2)' : ''
-      it.skipIf(lacksHsm)(`follows ${page}${hint}`, IN_ORDER, async (test) => {
+      const options = { ...IN_ORDER, tags: WITH_CHAINS.has(page) ? ['long'] : [] }
+      it.skipIf(lacksHsm)(`follows ${page}${hint}`, options, async (test) => {
         const reader = await Reader.during(test, modules)
         await reader.follow(blocksOf(page).filter(({ marks }) => !marks.has('slow')))
       })

@@ -1,3 +1,4 @@
+// @module-tag long
 /** Random blocks give the same rows in a database as in memory, whatever their names and values are. */
 import { utf8ToText } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'

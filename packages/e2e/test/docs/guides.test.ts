@@ -1,3 +1,4 @@
+// @module-tag long
 /** The guides that need many processes. */
 import { join } from 'node:path'
 import { startDatabaseServer, whyNoDatabaseServer } from '@bcos-ts/testing/servers'

@@ -1,3 +1,4 @@
+// @module-tag long
 /**
  * What a user installs in empty projects, with the commands of the guides: the archives of `npm run pack` with three
  * package managers, and the command from a git address. All TypeScript snippets run there.
@@ -17,7 +18,7 @@ const GETTING_STARTED = guide('getting-started')
 /** The commands of each block that a guide leaves to this test. */
 const blocksFor = (page: string): readonly (readonly string[])[] =>
   blocksOf(page)
-    .filter(({ marks }) => marks.get('run by') === 'installation.long.test.ts')
+    .filter(({ marks }) => marks.get('run by') === 'installation.test.ts')
     .map(commandsOf)
 
 const [[fromGit = '', dev = ''] = [], [pack = ''] = [], withManagers = []] = blocksFor(

@@ -1,3 +1,0 @@
-import { describeExamples } from './examples.ts'
-
-describeExamples({ isSlow: true })
