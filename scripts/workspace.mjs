@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-export const ROOT = join(import.meta.dirname, '..')
+const ROOT = join(import.meta.dirname, '..')
 /** Of the packages of this repository. */
 export const SCOPE = '@bcos-ts/'
 const STAMP = join(ROOT, 'node_modules', '.bcos-ts-installed')

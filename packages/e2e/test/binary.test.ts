@@ -40,7 +40,7 @@ describe('the built command', () => {
   it('starts a node that its scripts run, and that answers, also without the terminal', async () => {
     const output = join(folder, 'nodes')
     const ports = Object.values(await testPorts(1))
-    await binary('build-chain', '-l', '127.0.0.1:1', '-o', output, '-p', ports.join(','))
+    await binary('build-chain', '-R', '-l', '127.0.0.1:1', '-o', output, '-p', ports.join(','))
     const host = join(output, '127.0.0.1')
     try {
       const started = await runProgram('sh', [join(host, 'start_all.sh')])
@@ -70,7 +70,7 @@ describe('the built command', () => {
     const output = join(folder, 'nodes')
     // The new node takes the ports after those of its neighbour.
     const ports = Object.values(await testPorts(1))
-    await binary('build-chain', '-l', '127.0.0.1:1', '-o', output, '-p', ports.join(','))
+    await binary('build-chain', '-R', '-l', '127.0.0.1:1', '-o', output, '-p', ports.join(','))
     const host = join(output, '127.0.0.1')
     try {
       await runProgram('sh', [join(host, 'start_all.sh')])

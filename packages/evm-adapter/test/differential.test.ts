@@ -1,3 +1,4 @@
+// @module-tag long
 import { standardSuite } from '@bcos-ts/crypto'
 import { createInterpreter } from '@bcos-ts/evm-adapter'
 import { Hardfork } from '@ethereumjs/common'

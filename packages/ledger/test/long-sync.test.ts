@@ -1,3 +1,4 @@
+// @module-tag long
 import { silentLogger } from '@bcos-ts/common'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { describe, expect, it } from 'vitest'

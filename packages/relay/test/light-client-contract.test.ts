@@ -111,14 +111,18 @@ for (const [index, { version }] of COMPILERS.entries())
     },
   )
 
-it.each(named(randomCases(standardSuite)))('the contract LightClient: %s', async (_, one) => {
-  const compiled = await compiledContract('LightClient')
-  await check(
-    one,
-    standardSuite,
-    await new OtherChain().deploy(compiled, trustOf(one, standardSuite)),
-  )
-})
+it.each(named(randomCases(standardSuite)))(
+  'the contract LightClient: %s',
+  { tags: 'long' },
+  async (_, one) => {
+    const compiled = await compiledContract('LightClient')
+    await check(
+      one,
+      standardSuite,
+      await new OtherChain().deploy(compiled, trustOf(one, standardSuite)),
+    )
+  },
+)
 
 it(
   'one Ethereum transaction verifies the largest update of a national chain',

@@ -33,7 +33,7 @@ describe('a run of one seed', () => {
     expect(report.blocks).toBeGreaterThan(alone.blocks)
   })
 
-  it.each(ENGINES)('goes well with $name', async (engine) => {
+  it.each(ENGINES)('goes well with $name', { tags: 'long' }, async (engine) => {
     for (const seed of [1, 2]) {
       const report = await runGroups(options({ seed, engine, hours: 0.02 }))
       expect(report.violation).toBeUndefined()

@@ -5,7 +5,7 @@ import { simulate } from '../src/simulation.ts'
 
 type Options = Omit<SimulationOptions, 'seed'>
 
-const CHUNK = 40
+const CHUNK = 20
 
 export async function failuresOf(
   first: number,

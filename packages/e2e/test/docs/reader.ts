@@ -52,6 +52,8 @@ export class Reader {
       mkdirSync(join(this.shell.root, '.commands'))
       symlinkSync(COMMAND, join(this.shell.root, '.commands', 'bcos-ts'))
     }
+    // Vitest would search the folders above for one.
+    this.save('vitest.config.js', 'export default {}')
     this.save('package.json', '{"type":"module"}')
   }
 

@@ -1,10 +1,14 @@
 import { describeTableStorage } from '@bcos-ts/testing/compliance'
 import { withEachDatabase } from './databases.ts'
 
-withEachDatabase('tables', (databases) => {
-  let database = 0
-  describeTableStorage('SQL', {
-    create: async () => databases().open((database += 1)),
-    reopen: async () => databases().open(database),
-  })
-})
+withEachDatabase(
+  'tables',
+  (databases) => {
+    let database = 0
+    describeTableStorage('SQL', {
+      create: async () => databases().open((database += 1)),
+      reopen: async () => databases().open(database),
+    })
+  },
+  { long: 'postgres' },
+)

@@ -44,6 +44,8 @@ export function openDatabase(
 export interface DatabaseChoice {
   /** @default both */
   readonly systems?: readonly DatabaseSystem[]
+  /** The system for which the tests have the tag `long`. */
+  readonly long?: DatabaseSystem
   /** The tests stop their server, so that other files cannot share it. */
   readonly hasOwnServer?: boolean
 }
@@ -55,12 +57,13 @@ const LIMITS = { timeout: 300_000 }
 export function describeEachDatabase(
   name: string,
   test: (system: DatabaseSystem) => void,
-  { systems = ['mysql', 'postgres'] }: DatabaseChoice = {},
+  { systems = ['mysql', 'postgres'], long }: DatabaseChoice = {},
 ): void {
   for (const system of systems) {
     const reason = GIVEN.length === 0 ? whyNoDatabaseServer(system) : 'another server is tested'
     const note = reason === undefined ? '' : ` (skipped: ${reason})`
-    describe.skipIf(reason !== undefined)(`${name} in ${system}${note}`, LIMITS, () => {
+    const options = { ...LIMITS, tags: system === long ? ['long'] : [] }
+    describe.skipIf(reason !== undefined)(`${name} in ${system}${note}`, options, () => {
       test(system)
     })
   }

@@ -129,77 +129,81 @@ async function promote(
   session.destroy()
 }
 
-describeEachDatabase('a storage', (system) => {
-  const ends: (() => unknown)[] = []
+describeEachDatabase(
+  'a storage',
+  (system) => {
+    const ends: (() => unknown)[] = []
 
-  afterEach(async () => {
-    for (const end of ends.splice(0).toReversed()) await end()
-  })
-
-  const start = async (kind: DatabaseSystem, init?: DatabaseServerInit) => {
-    const server = await startDatabaseServer(kind, init)
-    ends.push(() => server.dispose())
-    return server
-  }
-
-  const open = async (server: Pick<DatabaseServer, 'port' | 'user' | 'password'>) => {
-    const storage = openDatabase(system, { host: '127.0.0.1', ...server }, 'chain', {
-      patienceMs: PATIENCE_MS,
+    afterEach(async () => {
+      for (const end of ends.splice(0).toReversed()) await end()
     })
-    await storage.start()
-    ends.push(() => storage.stop())
-    return storage
-  }
 
-  it('loses nothing when a replica replaces its server during a commit', async () => {
-    const { first, second, promote: statement } = await startPair(system, start)
-    const { port, moveTo, close } = await movableAddress(first)
-    ends.push(close)
-    const storage = await open({ ...first, port })
-    for (let block = 0; block < 20; block++) await commit(storage, block)
-    const pending = commit(storage, 20)
-    await first.kill()
-    moveTo(second)
-    await promote(system, second, statement)
-    await pending
-    await commit(storage, 21)
-    await storage.stop()
-    const again = await open(second)
-    expect(again.committedBlock()).toBe(21)
-    for (let block = 0; block <= 21; block++) expect(valueOf(again, block)).toBe(`${block}`)
-  })
+    const start = async (kind: DatabaseSystem, init?: DatabaseServerInit) => {
+      const server = await startDatabaseServer(kind, init)
+      ends.push(() => server.dispose())
+      return server
+    }
 
-  it.skipIf(!canMount)(
-    `finishes its write when the disk of the server is no longer full${mountNote}`,
-    { tags: 'long' },
-    async () => {
-      const server = await start(system, { diskMegabytes: 600 })
-      const storage = await open(server)
-      await commit(storage, 0)
-      const fill = join(server.folder, 'fill')
-      fillFile(fill)
-      const disk = { isFull: true }
-      const value = 'x'.repeat(TEXT_LENGTH)
-      const write = async (): Promise<void> => {
-        // Files of the server can have room for some blocks.
-        for (let block = 1; disk.isFull; block++) await commit(storage, block, value)
-      }
-      const writes = write()
-      await sleep(5000)
-      const before = storage.committedBlock() ?? 0
-      rmSync(fill)
-      disk.isFull = false
-      // Servers end when they cannot write their log. A service manager starts them again.
-      const over = writes.then(() => true)
-      while (!(await Promise.race([over, sleep(500, false)]))) {
-        if (!server.isRunning) await server.start()
-      }
-      const after = storage.committedBlock() ?? 0
-      expect(after).toBeGreaterThan(before)
-      for (let block = 1; block <= after; block++) expect(valueOf(storage, block)).toBe(value)
-    },
-  )
-})
+    const open = async (server: Pick<DatabaseServer, 'port' | 'user' | 'password'>) => {
+      const storage = openDatabase(system, { host: '127.0.0.1', ...server }, 'chain', {
+        patienceMs: PATIENCE_MS,
+      })
+      await storage.start()
+      ends.push(() => storage.stop())
+      return storage
+    }
+
+    it('loses nothing when a replica replaces its server during a commit', async () => {
+      const { first, second, promote: statement } = await startPair(system, start)
+      const { port, moveTo, close } = await movableAddress(first)
+      ends.push(close)
+      const storage = await open({ ...first, port })
+      for (let block = 0; block < 20; block++) await commit(storage, block)
+      const pending = commit(storage, 20)
+      await first.kill()
+      moveTo(second)
+      await promote(system, second, statement)
+      await pending
+      await commit(storage, 21)
+      await storage.stop()
+      const again = await open(second)
+      expect(again.committedBlock()).toBe(21)
+      for (let block = 0; block <= 21; block++) expect(valueOf(again, block)).toBe(`${block}`)
+    })
+
+    it.skipIf(!canMount)(
+      `finishes its write when the disk of the server is no longer full${mountNote}`,
+      { tags: 'long' },
+      async () => {
+        const server = await start(system, { diskMegabytes: 600 })
+        const storage = await open(server)
+        await commit(storage, 0)
+        const fill = join(server.folder, 'fill')
+        fillFile(fill)
+        const disk = { isFull: true }
+        const value = 'x'.repeat(TEXT_LENGTH)
+        const write = async (): Promise<void> => {
+          // Files of the server can have room for some blocks.
+          for (let block = 1; disk.isFull; block++) await commit(storage, block, value)
+        }
+        const writes = write()
+        await sleep(5000)
+        const before = storage.committedBlock() ?? 0
+        rmSync(fill)
+        disk.isFull = false
+        // Servers end when they cannot write their log. A service manager starts them again.
+        const over = writes.then(() => true)
+        while (!(await Promise.race([over, sleep(500, false)]))) {
+          if (!server.isRunning) await server.start()
+        }
+        const after = storage.committedBlock() ?? 0
+        expect(after).toBeGreaterThan(before)
+        for (let block = 1; block <= after; block++) expect(valueOf(storage, block)).toBe(value)
+      },
+    )
+  },
+  { long: 'mysql' },
+)
 
 /** Leaves no byte free. */
 function fillFile(file: string): void {

@@ -116,7 +116,7 @@ withEachDatabase(
       await expect(refusal).rejects.not.toThrow(/secret/)
     })
   },
-  { hasOwnServer: true },
+  { hasOwnServer: true, long: 'mysql' },
 )
 
 /** What a node does with the database of a machine that has failed: its term is over, and its session is gone. */
