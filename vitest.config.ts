@@ -1,6 +1,7 @@
 import { defaultServerConditions } from 'vite'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { BUILT_FILES, builtCode } from './scripts/test-run/built-code.ts'
+import { SlowestFirst } from './scripts/test-run/sequencer.ts'
 import { SummaryReporter } from './scripts/test-run/summary-reporter.ts'
 
 /** `short` for `npm test` and `long` for `npm run test:long`. Both build first, and test the built code. */
@@ -50,6 +51,7 @@ export default defineConfig({
       { name: 'processor', description: 'Needs a feature of the processor.' },
     ],
     reporters: ['default', new SummaryReporter(run === 'long')],
+    sequence: { sequencer: SlowestFirst },
     server: { deps: { external: [BUILT_FILES] } },
     // A worker loads the packages once for all its files, so a test must undo what it changes in its process.
     isolate: false,

@@ -1,4 +1,4 @@
-// `pnpm test:quick`: fast tests of every package, in less than a minute. `npm test` runs all tests.
+// `pnpm test:quick`: fast tests of every package, on the sources.
 import { pnpm } from './workspace.mjs'
 
 const TESTS = [
@@ -15,4 +15,6 @@ const TESTS = [
   'storage-crud/test/block-tables',
 ]
 
-process.exit(pnpm(['exec', 'vitest', 'run', ...TESTS, ...process.argv.slice(2)]))
+process.exit(
+  pnpm(['exec', 'vitest', 'run', '--tags-filter=!long', ...TESTS, ...process.argv.slice(2)]),
+)

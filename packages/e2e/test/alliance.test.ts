@@ -2,18 +2,12 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeInvitation, encodeInvitation } from '@bcos-ts/alliance'
-import { afterAll, describe, expect, it } from 'vitest'
-import { createMachines, type Machine, soon } from './alliance/machines.ts'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { createMachines, type Machine, type Machines, soon } from './alliance/machines.ts'
 
-const machines = await createMachines()
-const namespaceNote =
-  machines?.areSeparate === true
-    ? ''
-    : ' (skipped: network namespaces need root and the ip command: apt-get install iproute2)'
+const note = process.platform === 'linux' ? '' : ' (skipped: only Linux has addresses 127.0.1.x)'
 // Six organisations share this machine, and other tests run next to them.
 const LONG_MS = 600_000
-
-afterAll(() => machines?.dispose(), LONG_MS)
 
 /** Admits a candidate with the approval of these members, who type its words. */
 async function admit(
@@ -34,10 +28,12 @@ function configOf({ folder }: Machine): string {
   return readFileSync(join(folder, 'alliance', 'node0', 'config.ini'), 'utf8')
 }
 
-describe.skipIf(machines === undefined)(
-  `an alliance${machines === undefined ? ' (skipped: only Linux has addresses 127.0.1.x)' : ''}`,
-  () => {
-    const [a, b, c, d, e, stranger] = (machines?.all ?? []) as [
+describe.skipIf(note !== '')(`an alliance${note}`, () => {
+  let machines: Machines
+  let a: Machine, b: Machine, c: Machine, d: Machine, e: Machine, stranger: Machine
+  beforeAll(async () => {
+    machines = await createMachines()
+    ;[a, b, c, d, e, stranger] = machines.all as [
       Machine,
       Machine,
       Machine,
@@ -45,147 +41,152 @@ describe.skipIf(machines === undefined)(
       Machine,
       Machine,
     ]
-    let invitations: readonly string[] = []
+  })
+  afterAll(() => machines.dispose(), LONG_MS)
+  let invitations: readonly string[] = []
 
-    it(
-      'and a group of three organisations need ten commands and no copied file',
-      async () => {
-        await a.create('bank-a')
-        invitations = (await a.do('alliance', 'invite', 'bank-b', 'bank-c')).trim().split('\n')
-        const [ofB, ofC] = await Promise.all([
-          b.startJoining(invitations[0]!),
-          c.startJoining(invitations[1]!),
-        ])
-        await admit(b, { words: ofB, name: 'bank-b', by: [a] })
-        await admit(c, { words: ofC, name: 'bank-c', by: [a, b] })
-        await a.do('group', 'create', 'loans', '--with', 'bank-b,bank-c')
-        const answers = await Promise.all([b, c].map((one) => one.do('group', 'accept', 'loans')))
-        expect(answers.join('')).toContain('loans is group 2')
-        for (const machine of [a, b, c]) {
-          await soon('the group runs everywhere', async () => {
-            return (await sealersOf(machine, 2)).length === 3
-          })
-        }
-      },
-      LONG_MS,
-    )
-
-    it(
-      'refuses strangers, and invitations that are used, altered or of another alliance',
-      async () => {
-        const open = await a.do('alliance', 'invite', 'bank-d')
-        const invitation = decodeInvitation(open.trim().split(' ').at(-1)!)
-        const other = encodeInvitation({ ...invitation, alliance: '0123456789abcdef' })
-        const forged = encodeInvitation({ ...invitation, fingerprint: '00'.repeat(16) })
-        const refused = [
-          [invitations[0]!, 'the invitation was already used'],
-          [invitations[0]!.slice(0, -1), 'it is incomplete or was altered'],
-          [`bcos-ts alliance join ${other}`, 'is for another alliance'],
-          [`bcos-ts alliance join ${forged}`, 'is not the member'],
-        ] as const
-        const outcomes = await Promise.all(refused.map(([line]) => stranger.join(line)))
-        for (const [index, [, reason]] of refused.entries()) {
-          expect(outcomes[index]).toMatchObject({
-            exitCode: 1,
-            err: expect.stringContaining(reason),
-          })
-        }
-        expect(readdirSync(stranger.folder)).toEqual([])
-        const before = await sealersOf(a, 1)
-        const [words] = await Promise.all([d.startJoining(open), connectStranger()])
-        expect(await sealersOf(a, 1)).toEqual(before)
-        await admit(d, { words, name: 'bank-d', by: [a, b] })
-      },
-      LONG_MS,
-    )
-
-    /** A node that knows all public files of a member, but whose authority is not in the list. */
-    async function connectStranger(): Promise<void> {
-      await stranger.create('stranger')
-      // Its agent would correct the files.
-      stranger.script('agent/stop.sh')
-      const node = join(stranger.folder, 'alliance', 'node0')
-      const peer = /node\.0=(.*)/.exec(configOf(a))?.[1] ?? ''
-      const authorities = join(node, 'conf', 'ca.crt')
-      const others = readFileSync(join(a.folder, 'alliance', 'node0', 'conf', 'ca.crt'), 'utf8')
-      writeFileSync(authorities, readFileSync(authorities, 'utf8') + others)
-      writeFileSync(
-        join(node, 'config.ini'),
-        configOf(stranger).replace('[p2p]', `[p2p]\n    node.9=${peer}`),
-      )
-      writeFileSync(join(node, 'config.ini.reload_network'), '')
-      const log = join(node, 'log')
-      const refusal = new RegExp(`Connect failed.*${peer}`)
-      await soon('the member refuses the stranger', () =>
-        readdirSync(log).some((name) => refusal.test(readFileSync(join(log, name), 'utf8'))),
-      )
-      stranger.script('stop_all.sh')
-    }
-
-    it(
-      'admits a fifth member while one node is down',
-      async () => {
-        const invitation = await c.do('alliance', 'invite', 'bank-e')
-        const words = await e.startJoining(invitation)
-        await soon('the fourth is a sealer', async () => (await sealersOf(a, 1)).length === 4)
-        b.script('node0/stop.sh')
-        await admit(e, { words, name: 'bank-e', by: [a, c, d] })
-        await soon('the fifth is a sealer', async () => (await sealersOf(e, 1)).length === 5)
-        b.script('node0/start.sh')
-      },
-      LONG_MS,
-    )
-
-    it(
-      'refuses a revoked certificate, and counts the next node of its organisation in',
-      async () => {
-        const old = c.nodeId()
-        expect(await a.do('alliance', 'revoke', 'bank-c')).toContain('1 of 3 members')
-        expect(await c.do('alliance', 'revoke', 'bank-c')).toContain('The certificate is revoked')
-        await soon('all nodes refuse the certificate', () =>
-          [a, b, d, e].every((one) => new RegExp(`crl\\.0=${old}`).test(configOf(one))),
-        )
-        await soon('its organisation has another node', () => c.nodeId() !== old)
-        const next = c.nodeId()
-        for (const group of [1, 2]) {
-          await soon(`the next node is a sealer of group ${group}`, async () => {
-            return (await sealersOf(a, group)).includes(next)
-          })
-          expect(await sealersOf(a, group)).not.toContain(old)
-        }
-        expect(await a.ask('getNodeIDList', 1)).not.toContain(old)
-        await soon('its organisation reads the log again', async () => {
-          const { exitCode, out } = await c.run('alliance', 'members')
-          return exitCode === 0 && out.includes(next.slice(0, 8)) && !out.includes('Problem')
+  it(
+    'and a group of three organisations need ten commands and no copied file',
+    async () => {
+      await a.create('bank-a')
+      invitations = (await a.do('alliance', 'invite', 'bank-b', 'bank-c')).trim().split('\n')
+      const [ofB, ofC] = await Promise.all([
+        b.startJoining(invitations[0]!),
+        c.startJoining(invitations[1]!),
+      ])
+      await admit(b, { words: ofB, name: 'bank-b', by: [a] })
+      await admit(c, { words: ofC, name: 'bank-c', by: [a, b] })
+      await a.do('group', 'create', 'loans', '--with', 'bank-b,bank-c')
+      const answers = await Promise.all([b, c].map((one) => one.do('group', 'accept', 'loans')))
+      expect(answers.join('')).toContain('loans is group 2')
+      for (const machine of [a, b, c]) {
+        await soon('the group runs everywhere', async () => {
+          return (await sealersOf(machine, 2)).length === 3
         })
-      },
-      LONG_MS,
-    )
+      }
+    },
+    LONG_MS,
+  )
 
-    it.skipIf(machines?.areSeparate !== true)(
-      `finds a member again whose address has changed${namespaceNote}`,
-      async () => {
-        c.readdress('10.77.0.3', '10.77.0.33')
-        await soon('the others use the new address', () => configOf(a).includes('=10.77.0.33:'))
-        expect(configOf(a)).not.toContain('=10.77.0.3:')
-      },
-      LONG_MS,
-    )
+  it(
+    'refuses strangers, and invitations that are used, altered or of another alliance',
+    async () => {
+      const open = await a.do('alliance', 'invite', 'bank-d')
+      const invitation = decodeInvitation(open.trim().split(' ').at(-1)!)
+      const other = encodeInvitation({ ...invitation, alliance: '0123456789abcdef' })
+      const forged = encodeInvitation({ ...invitation, fingerprint: '00'.repeat(16) })
+      const refused = [
+        [invitations[0]!, 'the invitation was already used'],
+        [invitations[0]!.slice(0, -1), 'it is incomplete or was altered'],
+        [`bcos-ts alliance join ${other}`, 'is for another alliance'],
+        [`bcos-ts alliance join ${forged}`, 'is not the member'],
+      ] as const
+      const outcomes = await Promise.all(refused.map(([line]) => stranger.join(line)))
+      for (const [index, [, reason]] of refused.entries()) {
+        expect(outcomes[index]).toMatchObject({
+          exitCode: 1,
+          err: expect.stringContaining(reason),
+        })
+      }
+      expect(readdirSync(stranger.folder)).toEqual([])
+      const before = await sealersOf(a, 1)
+      const [words] = await Promise.all([d.startJoining(open), connectStranger()])
+      expect(await sealersOf(a, 1)).toEqual(before)
+      await admit(d, { words, name: 'bank-d', by: [a, b] })
+    },
+    LONG_MS,
+  )
 
-    it(
-      'closes the connections of a removed member, and lets another one leave',
-      async () => {
-        expect(await a.do('alliance', 'remove', 'bank-e')).toContain('1 of 3')
-        await Promise.all([b, c].map((one) => one.do('alliance', 'remove', 'bank-e')))
-        const removed = e.nodeId()
-        await soon('the removed node is not allowed any more', () =>
-          [a, b, c, d].every((machine) => !configOf(machine).includes(removed)),
-        )
-        expect(await sealersOf(a, 1)).toHaveLength(4)
-        expect(await d.do('alliance', 'leave')).toContain('You have left')
-        expect(await a.do('alliance', 'members')).not.toContain('bank-d')
-      },
-      LONG_MS,
+  /** A node that knows all public files of a member, but whose authority is not in the list. */
+  async function connectStranger(): Promise<void> {
+    await stranger.create('stranger')
+    // Its agent would correct the files.
+    stranger.script('agent/stop.sh')
+    const node = join(stranger.folder, 'alliance', 'node0')
+    const peer = /node\.0=(.*)/.exec(configOf(a))?.[1] ?? ''
+    const authorities = join(node, 'conf', 'ca.crt')
+    const others = readFileSync(join(a.folder, 'alliance', 'node0', 'conf', 'ca.crt'), 'utf8')
+    writeFileSync(authorities, readFileSync(authorities, 'utf8') + others)
+    writeFileSync(
+      join(node, 'config.ini'),
+      configOf(stranger).replace('[p2p]', `[p2p]\n    node.9=${peer}`),
     )
-  },
-)
+    writeFileSync(join(node, 'config.ini.reload_network'), '')
+    const log = join(node, 'log')
+    const refusal = new RegExp(`Connect failed.*${peer}`)
+    await soon('the member refuses the stranger', () =>
+      readdirSync(log).some((name) => refusal.test(readFileSync(join(log, name), 'utf8'))),
+    )
+    stranger.script('stop_all.sh')
+  }
+
+  it(
+    'admits a fifth member while one node is down',
+    async () => {
+      const invitation = await c.do('alliance', 'invite', 'bank-e')
+      const words = await e.startJoining(invitation)
+      await soon('the fourth is a sealer', async () => (await sealersOf(a, 1)).length === 4)
+      b.script('node0/stop.sh')
+      await admit(e, { words, name: 'bank-e', by: [a, c, d] })
+      await soon('the fifth is a sealer', async () => (await sealersOf(e, 1)).length === 5)
+      b.script('node0/start.sh')
+    },
+    LONG_MS,
+  )
+
+  it(
+    'refuses a revoked certificate, and counts the next node of its organisation in',
+    async () => {
+      const old = c.nodeId()
+      expect(await a.do('alliance', 'revoke', 'bank-c')).toContain('1 of 3 members')
+      expect(await c.do('alliance', 'revoke', 'bank-c')).toContain('The certificate is revoked')
+      await soon('all nodes refuse the certificate', () =>
+        [a, b, d, e].every((one) => new RegExp(`crl\\.0=${old}`).test(configOf(one))),
+      )
+      await soon('its organisation has another node', () => c.nodeId() !== old)
+      const next = c.nodeId()
+      for (const group of [1, 2]) {
+        await soon(`the next node is a sealer of group ${group}`, async () => {
+          return (await sealersOf(a, group)).includes(next)
+        })
+        expect(await sealersOf(a, group)).not.toContain(old)
+      }
+      expect(await a.ask('getNodeIDList', 1)).not.toContain(old)
+      await soon('its organisation reads the log again', async () => {
+        const { exitCode, out } = await c.run('alliance', 'members')
+        return exitCode === 0 && out.includes(next.slice(0, 8)) && !out.includes('Problem')
+      })
+    },
+    LONG_MS,
+  )
+
+  it(
+    'finds a member again whose address has changed',
+    async ({ skip }) => {
+      skip(
+        !machines.areSeparate,
+        'network namespaces need root and the ip command: apt-get install iproute2',
+      )
+      c.readdress('10.77.0.3', '10.77.0.33')
+      await soon('the others use the new address', () => configOf(a).includes('=10.77.0.33:'))
+      expect(configOf(a)).not.toContain('=10.77.0.3:')
+    },
+    LONG_MS,
+  )
+
+  it(
+    'closes the connections of a removed member, and lets another one leave',
+    async () => {
+      expect(await a.do('alliance', 'remove', 'bank-e')).toContain('1 of 3')
+      await Promise.all([b, c].map((one) => one.do('alliance', 'remove', 'bank-e')))
+      const removed = e.nodeId()
+      await soon('the removed node is not allowed any more', () =>
+        [a, b, c, d].every((machine) => !configOf(machine).includes(removed)),
+      )
+      expect(await sealersOf(a, 1)).toHaveLength(4)
+      expect(await d.do('alliance', 'leave')).toContain('You have left')
+      expect(await a.do('alliance', 'members')).not.toContain('bank-d')
+    },
+    LONG_MS,
+  )
+})

@@ -221,10 +221,9 @@ export interface Machines {
   dispose(): void
 }
 
-/** `undefined` where neither namespaces nor further loopback addresses exist. */
-export async function createMachines(): Promise<Machines | undefined> {
+/** Needs Linux, for namespaces or further loopback addresses. */
+export async function createMachines(): Promise<Machines> {
   const areSeparate = connectNamespaces()
-  if (!areSeparate && process.platform !== 'linux') return undefined
   const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-alliance-'))
   const first = await reservePorts(8 * COUNT)
   const all = Array.from({ length: COUNT }, (_, index) => {
