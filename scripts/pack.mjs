@@ -87,7 +87,7 @@ ensureBuilt()
 const output = resolve(process.argv[2] ?? join(ROOT, 'archives'))
 const work = mkdtempSync(join(tmpdir(), 'bcos-ts-pack-'))
 try {
-  console.log('Packing …')
+  console.log('Packing all packages, which takes a minute or two …')
   mkdirSync(join(work, 'archives'))
   const packages = publishedPackages(work)
   mkdirSync(output, { recursive: true })

@@ -4,6 +4,9 @@ import { describe, expect, it } from 'vitest'
 import { missingLines } from './api/outline.ts'
 import { publicSurface, SURFACE_FOLDER } from './api/surface.ts'
 
+const REMEDY =
+  'These lines have changed. Keep old names, and make new members optional: see docs/reference/surface/README.md'
+
 const kept = readdirSync(SURFACE_FOLDER).filter((name) => name.endsWith('.txt'))
 const now = await publicSurface()
 
@@ -13,7 +16,7 @@ const now = await publicSurface()
 describe('what programs and files outside rely on', () => {
   it.each(kept)('is still there: %s', (name) => {
     const before = readFileSync(join(SURFACE_FOLDER, name), 'utf8')
-    expect(missingLines(before, now.get(name) ?? '')).toEqual([])
+    expect(missingLines(before, now.get(name) ?? ''), REMEDY).toEqual([])
   })
 
   it('has a page for everything', () => {

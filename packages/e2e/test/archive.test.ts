@@ -98,7 +98,7 @@ describe('an archive of old blocks', () => {
 const rclone = findRclone()
 const note =
   rclone === undefined
-    ? ' (skipped: rclone 1.65 or newer is missing: install it from rclone.org or conda-forge)'
+    ? ' (skipped: needs rclone 1.65 or newer: install it from rclone.org or conda-forge)'
     : ''
 
 describe.skipIf(rclone === undefined)(`an archive in an object storage${note}`, () => {
