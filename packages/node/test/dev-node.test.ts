@@ -1,11 +1,21 @@
-import { readdirSync } from 'node:fs'
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { toHex } from '@bcos-ts/common'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { startDevNode } from '../src/index.ts'
 
-const folders = (): string[] =>
-  readdirSync(tmpdir()).filter((name) => name.startsWith('bcos-ts-dev-'))
+/** An empty temporary folder for this process, because other tests start such chains at the same time. */
+function ownTemporaryFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-own-'))
+  // TEMP is the name on Windows.
+  for (const name of ['TMPDIR', 'TEMP']) vi.stubEnv(name, folder)
+  onTestFinished(() => {
+    vi.unstubAllEnvs()
+    rmSync(folder, { recursive: true })
+  })
+  return folder
+}
 
 describe('a chain for development', () => {
   it.each([
@@ -14,7 +24,7 @@ describe('a chain for development', () => {
   ])(
     'answers, always has the same accounts, and leaves nothing (guomi $isGuomi)',
     async ({ isGuomi, first }) => {
-      const before = folders()
+      const folder = ownTemporaryFolder()
       const chain = await startDevNode({ isGuomi, accountCount: 2 })
       const response = await fetch(chain.url, {
         method: 'POST',
@@ -24,8 +34,9 @@ describe('a chain for development', () => {
       expect(chain.accounts).toHaveLength(2)
       expect(chain.accounts[0]?.address).toBe(first)
       expect(toHex(chain.accounts[0]?.secretKey ?? new Uint8Array())).toHaveLength(64)
+      expect(readdirSync(folder)).toHaveLength(1)
       await chain.stop()
-      expect(folders()).toEqual(before)
+      expect(readdirSync(folder)).toEqual([])
     },
   )
 
