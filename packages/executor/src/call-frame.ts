@@ -159,13 +159,15 @@ export class CallFrames implements VmHost {
 
   /** Native contracts are charged after they run. Their writes are reverted when the gas is not enough. */
   #callNative(message: VmMessage): Outcome {
-    const { native, tables } = this.#world
-    const savepoint = tables.savepoint()
-    const outcome = native.call({
+    const undo = this.#undoPoint()
+    const outcome = this.#world.native.call({
       address: message.codeAddress,
       input: message.data,
       origin: this.context.origin,
       sender: message.sender,
+      isDelegated: message.kind === 'delegatecall' || message.kind === 'callcode',
+      isStatic: message.isStatic,
+      emitLog: (entry) => this.emitLog(entry),
       mayWork: (ms) => {
         this.#nativeWorkMs += ms
         return this.#nativeWorkMs <= NATIVE_WORK_MAX_MS
@@ -174,7 +176,7 @@ export class CallFrames implements VmHost {
     if (outcome.type === 'done' && outcome.gas <= message.gas) {
       return { status: Status.none, gasLeft: message.gas - outcome.gas, output: outcome.output }
     }
-    tables.rollback(savepoint)
+    undo()
     const text =
       outcome.type === 'failed'
         ? outcome.text

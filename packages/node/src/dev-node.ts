@@ -38,7 +38,7 @@ import type { StartOptions } from './start-node.ts'
 const HOST = '127.0.0.1'
 const ACCOUNTS = 10
 
-const HIDDEN_TRANSFERS = '\n[extensions]\n    hidden_transfers=true\n'
+const HIDDEN_TRANSFERS = '\n[extensions]\n    hidden_transfers=true\n    hidden_assets_version=2\n'
 
 export interface DevNodeInit extends StartOptions {
   /**

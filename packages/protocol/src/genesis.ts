@@ -69,6 +69,7 @@ export function genesisMark(genesis: GenesisParameters): string {
     ...(isRotating ? [genesis.epochSealerCount, genesis.epochBlockCount] : []),
     ...(rules.hasConsensusTimeout ? [genesis.consensusTimeout] : []),
     ...(rules.hasHiddenTransfers === true ? ['hidden_transfers'] : []),
+    ...(rules.hasHiddenAssetsV2 === true ? ['hidden_assets_v2'] : []),
   ].join('-')
 }
 

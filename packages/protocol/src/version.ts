@@ -45,6 +45,8 @@ export interface VersionRules {
   readonly hasEvmFlags: boolean
   /** Whether the genesis of the group switches hidden transfers on, which no C++ node has. */
   readonly hasHiddenTransfers?: boolean
+  /** Whether the genesis selects version 2 of the rules of hidden assets from the first block on. */
+  readonly hasHiddenAssetsV2?: boolean
   /** From 2.6 on, the consensus timeout is part of the genesis and a changeable system configuration. */
   readonly hasConsensusTimeout: boolean
 

@@ -44,7 +44,7 @@ export function parseGenesisFile(text: string, file: string, rules?: VersionRule
       ANY,
     ),
     isFreeStorage: ini.boolean('evm.enable_free_storage', false) && rules?.hasEvmFlags !== false,
-    rules: ini.boolean('extensions.hidden_transfers', false) ? withHiddenTransfers(rules) : rules,
+    rules: withExtensions(ini, rules),
   }
   return {
     genesis,
@@ -52,6 +52,12 @@ export function parseGenesisFile(text: string, file: string, rules?: VersionRule
     eventBlocksPerPass: ini.integer('event_filter.max_block_per_process', 3, { ...ANY, min: 0 }),
     ini,
   }
+}
+
+function withExtensions(ini: IniFile, rules: VersionRules | undefined): VersionRules | undefined {
+  const version = ini.integer('extensions.hidden_assets_version', 1, { min: 1, max: 2 })
+  if (!ini.boolean('extensions.hidden_transfers', false)) return rules
+  return { ...withHiddenTransfers(rules), ...(version === 2 && { hasHiddenAssetsV2: true }) }
 }
 
 function sealersOf(ini: IniFile): string[] {

@@ -4,7 +4,7 @@
  */
 import type { ByteText } from '@bcos-ts/common'
 import { type Address, DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
-import type { NativeContext, StateTables } from '@bcos-ts/protocol/ports'
+import type { NativeCall, NativeContext, StateTables } from '@bcos-ts/protocol/ports'
 import type { GasMeter, Operation } from './gas-meter.ts'
 import {
   type ArgumentsOf,
@@ -18,7 +18,10 @@ import {
 } from './signature.ts'
 
 /** The environment of a native function. */
-export interface NativeFrame<TSelf = undefined> {
+export interface NativeFrame<TSelf = undefined> extends Pick<
+  NativeCall,
+  'isDelegated' | 'isStatic' | 'emitLog'
+> {
   /** The called object; `undefined` in a contract. */
   readonly self: TSelf
   readonly tables: StateTables

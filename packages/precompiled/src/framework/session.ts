@@ -100,6 +100,9 @@ export class Session implements NativeSession {
       sender,
       gas,
       mayWork,
+      isDelegated: call.isDelegated,
+      isStatic: call.isStatic,
+      emitLog: call.emitLog,
       objects,
     }
     const found = this.#find(table, input)

@@ -1,5 +1,6 @@
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import type { Address } from '../primitives.ts'
+import type { LogEntry } from '../receipt.ts'
 import type { VersionRules } from '../version.ts'
 import type { StateTables } from './state-tables.ts'
 
@@ -27,6 +28,12 @@ export interface NativeCall {
    * compute the number from their input, so that it is the same on all nodes. @default always
    */
   readonly mayWork?: ((ms: number) => boolean) | undefined
+  /** Whether the call is a DELEGATECALL or CALLCODE. In a DELEGATECALL, `sender` is the caller's caller. @default false */
+  readonly isDelegated?: boolean | undefined
+  /** Whether the caller expects no change. The contracts of 2.x ignore it. @default false */
+  readonly isStatic?: boolean | undefined
+  /** Adds a log to the receipt, unless the call fails. The contracts of 2.x have no logs. */
+  readonly emitLog?: ((entry: LogEntry) => void) | undefined
 }
 
 /**
