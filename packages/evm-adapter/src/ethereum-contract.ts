@@ -20,6 +20,8 @@ export interface EthereumCrypto {
 
 export interface EthereumContract {
   readonly gas: (input: Uint8Array) => bigint
+  /** Its real cost, in gas of ordinary instructions. */
+  readonly work: (input: Uint8Array) => number
   readonly run: (input: Uint8Array) => Uint8Array | undefined
 }
 

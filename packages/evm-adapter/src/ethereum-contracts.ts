@@ -78,24 +78,42 @@ function modexp(input: Uint8Array): Uint8Array {
   return bigIntToBytes(modulus === 0n ? 0n : power(base, exponent, modulus), modulusLength)
 }
 
+const pairingGas = (input: Uint8Array): bigint =>
+  45_000n + 34_000n * BigInt(Math.floor(input.length / PAIR_BYTES))
+
+/** Gas, and work as a multiple of it. The gas of these contracts assumes native code. */
+function priced(gas: EthereumContract['gas'], factor: number): Omit<EthereumContract, 'run'> {
+  return { gas, work: (input) => factor * Number(gas(input)) }
+}
+
+/** The gas of small numbers covers neither the steps of a long exponent nor reading it. */
+function modexpWork(input: Uint8Array): number {
+  const { baseLength, exponentLength, modulusLength } = modexpLengths(input)
+  if (baseLength === 0n && modulusLength === 0n) return 0
+  const exponent = Number(exponentLength)
+  return (
+    Number(modexpGas(input)) + exponent * (200 + exponent) + 20 * Number(baseLength + modulusLength)
+  )
+}
+
 function contracts(crypto: EthereumCrypto): readonly EthereumContract[] {
   return [
-    { gas: () => 3000n, run: recover(crypto) },
-    { gas: (input) => 60n + 12n * words(input), run: crypto.sha256 },
+    { ...priced(() => 3000n, 5), run: recover(crypto) },
+    { ...priced((input) => 60n + 12n * words(input), 3), run: crypto.sha256 },
     {
-      gas: (input) => 600n + 120n * words(input),
+      ...priced((input) => 600n + 120n * words(input), 1),
       run: (input) => leftPadded(crypto.ripemd160(input)),
     },
-    { gas: (input) => 15n + 3n * words(input), run: (input) => input.slice() },
-    { gas: modexpGas, run: modexp },
-    { gas: () => 150n, run: (input) => crypto.bn254Add(slice(input, 0, 128)) },
-    { gas: () => 6000n, run: (input) => crypto.bn254Mul(slice(input, 0, 96)) },
+    { ...priced((input) => 15n + 3n * words(input), 1), run: (input) => input.slice() },
+    { gas: modexpGas, work: modexpWork, run: modexp },
+    { ...priced(() => 150n, 40), run: (input) => crypto.bn254Add(slice(input, 0, 128)) },
+    { ...priced(() => 6000n, 40), run: (input) => crypto.bn254Mul(slice(input, 0, 96)) },
     {
-      gas: (input) => 45_000n + 34_000n * BigInt(Math.floor(input.length / PAIR_BYTES)),
+      ...priced(pairingGas, 40),
       run: (input) => (input.length % PAIR_BYTES === 0 ? crypto.bn254Pairing(input) : undefined),
     },
     {
-      gas: blake2Gas,
+      ...priced(blake2Gas, 40),
       run: (input) => (input.length === BLAKE2_BYTES ? crypto.blake2F(input) : undefined),
     },
   ]
@@ -117,6 +135,7 @@ function byAddress(list: readonly EthereumContract[]): EthereumContracts {
   return {
     has: (address) => known.has(address),
     gas: (address, input) => known.get(address)?.gas(input) ?? 0n,
+    work: (address, input) => known.get(address)?.work(input) ?? 0,
     run: (address, input) => known.get(address)?.run(input),
   }
 }

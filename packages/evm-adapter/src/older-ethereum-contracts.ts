@@ -29,12 +29,12 @@ export function olderContracts(
   const { rules } = chain
   if (rules.revertsFailedEthereumContracts) return all
   if (rules.hasAllEthereumContracts) {
-    return all.map(({ gas, run }) => ({ gas, run: (input) => run(input) ?? EMPTY_BYTES }))
+    return all.map((one) => ({ ...one, run: (input) => one.run(input) ?? EMPTY_BYTES }))
   }
   const own = ownCryptography(chain)
   return all
     .slice(0, FIRST_CONTRACTS)
-    .map(({ run }, index) => ({ gas: () => 0n, run: own[index] ?? run }))
+    .map(({ run, work }, index) => ({ gas: () => 0n, work, run: own[index] ?? run }))
 }
 
 /** Differences of `ecrecover` and `sha256`. */

@@ -75,6 +75,7 @@ interface Activation {
 export class CallFrames implements VmHost {
   readonly context: VmTransactionContext
   readonly patience: Patience | undefined
+  readonly countWork: ((work: number) => void) | undefined
   readonly substate: Substate = new Substate()
   readonly #world: World
   #nativeWorkMs = 0
@@ -83,6 +84,7 @@ export class CallFrames implements VmHost {
     this.#world = world
     this.context = context
     this.patience = world.patience
+    this.countWork = world.work?.countInstructions
   }
 
   /** Executes a message and all its calls. */
@@ -109,10 +111,12 @@ export class CallFrames implements VmHost {
     const turn = innermost.frame.run()
     if (turn.type === 'call') return this.#enter(turn.message)
     open.pop()
+    if (turn.result.status === 'outOfGas') this.#world.work?.countReturned(innermost.message.gas)
     return withSpareGas(innermost.finish(turn.result), innermost.message, turn.result)
   }
 
   #enter(message: VmMessage): Activation | Outcome {
+    this.#world.work?.countMessage(message)
     const isCreation = message.kind === 'create' || message.kind === 'create2'
     const entered = isCreation ? this.#create(message) : this.#call(message)
     return 'frame' in entered ? entered : withSpareGas(entered, message)
@@ -135,7 +139,13 @@ export class CallFrames implements VmHost {
       const output = errorOutput(`Error address:${codeAddress}`, this.#world)
       return { status: Status.callAddressError, gasLeft: message.gas, output }
     }
-    return this.#activate(message, accounts.code(codeAddress))
+    return this.#activate(message, this.#code(codeAddress))
+  }
+
+  #code(address: Address): VmCode {
+    const code = this.#world.accounts.code(address)
+    this.#world.work?.countCode(code)
+    return code
   }
 
   /** Checks whether the contract is frozen, for the transaction itself and for every creation. */
@@ -151,6 +161,7 @@ export class CallFrames implements VmHost {
       return { status: Status.outOfGasBase, gasLeft: gas, output: EMPTY_BYTES }
     }
     this.patience?.ask(Number(cost))
+    this.#world.work?.count(ethereum.work?.(codeAddress, data) ?? Number(cost))
     const output = ethereum.run(codeAddress, data)
     return output === undefined
       ? { status: Status.revertInstruction, gasLeft: 0, output: EMPTY_BYTES }
@@ -160,6 +171,7 @@ export class CallFrames implements VmHost {
   /** Native contracts are charged after they run. Their writes are reverted when the gas is not enough. */
   #callNative(message: VmMessage): Outcome {
     const undo = this.#undoPoint()
+    let workMs = 0
     const outcome = this.#world.native.call({
       address: message.codeAddress,
       input: message.data,
@@ -170,9 +182,13 @@ export class CallFrames implements VmHost {
       emitLog: (entry) => this.emitLog(entry),
       mayWork: (ms) => {
         this.#nativeWorkMs += ms
-        return this.#nativeWorkMs <= NATIVE_WORK_MAX_MS
+        const isAllowed = this.#nativeWorkMs <= NATIVE_WORK_MAX_MS
+        if (isAllowed) workMs += ms
+        return isAllowed
       },
     })
+    const answer = outcome.type === 'done' ? outcome.output : outcome.text
+    this.#world.work?.countNativeCall(message.data.length + answer.length, workMs)
     if (outcome.type === 'done' && outcome.gas <= message.gas) {
       return { status: Status.none, gasLeft: message.gas - outcome.gas, output: outcome.output }
     }
@@ -347,7 +363,7 @@ export class CallFrames implements VmHost {
   }
 
   getCode(address: Address): Uint8Array {
-    return this.#world.accounts.code(address).bytes
+    return this.#code(address).bytes
   }
 
   getCodeHash(address: Address): Uint8Array | undefined {

@@ -14,6 +14,14 @@ const GUIDE = {
       'Log: `The proposed block cannot be executed`, or `block cannot be added` from synchronisation.',
     remedy: 'Nothing on this node: the block gets no vote. Look at the sealer that proposed it.',
   },
+  EXECUTOR_WORK_LIMIT: {
+    cause:
+      'A proposed block, or one of its transactions, needs more work than sealers allow. Work includes what gas does not cover.',
+    evidence:
+      'Log: `The proposed block is refused`. The sender of the transaction gets status 27, `GasOverflow`.',
+    remedy:
+      'Nothing on this node: the next leader proposes the other transactions. The limits grow with `tx_gas_limit`.',
+  },
   EXECUTOR_CALL_TOO_LONG: {
     cause:
       'A read-only call took longer than the node lets calls run. They run outside of the consensus thread, so that blocks are not delayed.',

@@ -1,4 +1,5 @@
 import { BcosError, type ErrorDetails } from '@bcos-ts/common'
+import type { WorkExcess } from '@bcos-ts/protocol/ports'
 import type { ExecutorErrorCode } from './error-guide.ts'
 
 export type { ExecutorErrorCode }
@@ -34,6 +35,18 @@ export class InvalidBlockError extends ExecutorError<
   constructor(number: number, reason: string) {
     super('EXECUTOR_INVALID_BLOCK', `block ${number} cannot be executed: ${reason}`, {
       details: { number, reason },
+    })
+  }
+}
+
+/** A proposed block, or one of its transactions, needs too much work. */
+export class WorkLimitError extends ExecutorError<'EXECUTOR_WORK_LIMIT', WorkExcess> {
+  constructor(details: WorkExcess) {
+    const { scope, index, limit } = details
+    const who =
+      scope === 'block' ? `the first ${index} transactions need` : `transaction ${index} needs`
+    super('EXECUTOR_WORK_LIMIT', `${who} more work than ${limit} gas, the limit of a ${scope}`, {
+      details,
     })
   }
 }

@@ -16,6 +16,7 @@ import type {
   CallResult,
   ChainHead,
   ExecutedBlock,
+  ExecutionOptions,
   Patience,
   TrackedTables,
 } from '@bcos-ts/protocol/ports'
@@ -30,6 +31,7 @@ import {
 } from './parallel/parallel-execution.ts'
 import { planBlock } from './parallel/planner.ts'
 import { executeInOrder, traceInOrder } from './serial.ts'
+import { WorkMeter } from './work.ts'
 
 /** Parts of a block executor. */
 export interface ExecutorComponents extends WorldComponents {
@@ -56,8 +58,8 @@ class TableBlockExecutor implements BlockExecutor {
     this.#parallel = hasLanes ? new ParallelExecution(parallel, components) : undefined
   }
 
-  execute(block: Block): ExecutedBlock {
-    const run = this.#prepare(block)
+  execute(block: Block, options?: ExecutionOptions): ExecutedBlock {
+    const run = this.#prepare(block, options)
     const receipts = this.#parallel?.execute(run) ?? executeInOrder(run)
     return this.#conclude(block, run.place, receipts)
   }
@@ -84,14 +86,16 @@ class TableBlockExecutor implements BlockExecutor {
     }))
   }
 
-  #prepare(block: Block): BlockRun {
+  #prepare(block: Block, { isWorkLimited = false }: ExecutionOptions = {}): BlockRun {
     const { chain, suite } = this.#components
     const parent = chain.head()
     const expected = parent.number + 1
     if (block.header.number !== expected) throw new WrongParentError(expected, block.header.number)
     const calls = block.transactions.map((one) => executableOf(one, suite, expected))
     const place = this.#place(block.header, parent.number)
-    return { place, world: openWorld(this.#components, place), calls }
+    const world = openWorld(this.#components, place)
+    const work = isWorkLimited ? new WorkMeter(place.tables, world.txGasLimit) : undefined
+    return { place, world: { ...world, work }, calls }
   }
 
   #conclude(

@@ -12,6 +12,7 @@ export {
   ExecutorError,
   type ExecutorErrorCode,
   InvalidBlockError,
+  WorkLimitError,
   WrongParentError,
 } from './errors.ts'
 export type { LaneJob, LanePool, LaneWork } from './parallel/lane-pool.ts'

@@ -6,6 +6,12 @@ import {
 } from './execute-transaction.ts'
 import type { World } from './world.ts'
 
+/** Executes the next transaction of a block, within its limit of work. */
+export function executeNext(transaction: ExecutableTransaction, world: World): UnrootedReceipt {
+  world.work?.beginTransaction()
+  return executeTransaction(transaction, world)
+}
+
 /** Executes transactions one after the other. */
 export function executeInOrder({
   calls,
@@ -15,7 +21,7 @@ export function executeInOrder({
   readonly world: World
 }): UnrootedReceipt[] {
   openConflicts(calls, world)
-  return calls.map((transaction) => executeTransaction(transaction, world))
+  return calls.map((transaction) => executeNext(transaction, world))
 }
 
 /** The same, and records the writes of each. */

@@ -9,6 +9,7 @@ import type {
   StateTables,
   VirtualMachine,
 } from '@bcos-ts/protocol/ports'
+import type { WorkMeter } from './work.ts'
 
 export type SeenHeader = Pick<BlockHeader, 'number' | 'timestamp' | 'gasLimit'>
 
@@ -31,6 +32,8 @@ export interface World {
   readonly charging: GasCharging
   /** Limits the time of a read-only call. */
   readonly patience?: Patience | undefined
+  /** Limits the work of a proposed block. */
+  readonly work?: WorkMeter | undefined
 }
 
 /** Who pays account gas (protocol/execution §14). */

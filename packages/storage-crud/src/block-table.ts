@@ -284,6 +284,8 @@ export class BlockTable implements Table {
   ): readonly Row[] {
     const updated = this.#updatedOf(key)
     if (committed.length === 0 && added === undefined && updated === undefined) return NO_ROWS
+    const rows = committed.length + (added?.length ?? 0)
+    if (rows > FEW_ROWS) this.#log.searchedFields += rows * (1 + this.valueFields.length)
     const matcher = condition ?? new KeyMatcher(this.keyField, key)
     const seen = new Set<number>()
     const found = this.#matching(committed, matcher, seen)
@@ -338,6 +340,8 @@ export class BlockTable implements Table {
 }
 
 const NO_ROWS: readonly Row[] = []
+/** The fixed price of a selection covers so many rows. */
+const FEW_ROWS = 8
 
 function ascending(ids: ReadonlySet<number>): readonly number[] {
   return ids.size < 2 ? [...ids] : [...ids].toSorted((a, b) => a - b)

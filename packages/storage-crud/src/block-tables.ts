@@ -101,6 +101,10 @@ class BlockTables implements TrackedTables {
     return this.#storage.select(table, key)
   }
 
+  get searchedFields(): number {
+    return this.#log.searchedFields
+  }
+
   savepoint(): number {
     return this.#log.savepoint()
   }
@@ -203,10 +207,13 @@ class BlockTables implements TrackedTables {
       this.#absent.set(name, this.#catalogueWrites())
       return undefined
     }
+    const { searchedFields } = this.#log
     const table = this.#add({
       ...definition,
       accessList: isGoverned ? this.#accessList(name) : [],
     })
+    // Each lane reads the access list again, so counting it would make work depend on the lanes.
+    this.#log.searchedFields = searchedFields
     this.#log.touches?.opened.add(name)
     return table
   }

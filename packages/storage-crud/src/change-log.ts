@@ -23,6 +23,8 @@ export class ChangeLog {
   touches: Touches | undefined
   /** One row is in several places, or a committed row is among the new ones. Recorded changes cannot describe that. */
   hasSharedRows = false
+  /** See `StateTables`. */
+  searchedFields = 0
   #changes: Change[] = []
 
   inserted(row: Row): void {

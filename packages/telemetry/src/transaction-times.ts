@@ -42,9 +42,9 @@ export class TransactionTimes {
   /** Measures the executions of an executor. */
   timed(executor: BlockExecutor): BlockExecutor {
     return {
-      execute: (block) => {
+      execute: (block, options) => {
         const executionStartMs = this.#now()
-        const executed = executor.execute(block)
+        const executed = executor.execute(block, options)
         const executionEndMs = this.#now()
         const blockNumber = block.header.number
         this.#execution = { blockNumber, executionStartMs, executionEndMs }

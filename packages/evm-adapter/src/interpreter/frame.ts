@@ -17,6 +17,11 @@ import type { Workspace } from './workspace.ts'
 /** Larger offsets and sizes are out of gas in any case (protocol/execution §5). */
 const BUFFER_MAX = 0xffff_ffff
 
+/** Gas between two reports of work. */
+const REPORTED_GAS = 1_000_000
+/** Work of a write to storage. Most of its gas pays for space, not for time. */
+const WRITE_WORK = 800
+
 /** A call of the frame, and the function that processes its result. */
 interface PendingCall {
   readonly message: VmMessage
@@ -57,6 +62,8 @@ export class RunningFrame implements Frame, VmFrame {
   readonly callData: Uint8Array
   readonly #workspace: Workspace
   #pending: PendingCall | undefined = undefined
+  /** Gas at the last report of work. */
+  #reportedAt = 0
 
   constructor(init: FrameInit) {
     this.program = init.program
@@ -65,8 +72,7 @@ export class RunningFrame implements Frame, VmFrame {
     this.environment = init.environment
     this.gas = init.message.gas
     this.spareGas = init.message.spareGas ?? 0n
-    const { patience } = init.host
-    this.pauseAt = patience === undefined ? -1 : this.gas - patience.gas
+    this.pauseAt = this.#nextPause()
     const { kind, data } = init.message
     this.callData = kind === 'create' || kind === 'create2' ? EMPTY_BYTES : data
     this.#workspace = init.environment.workspaces.take()
@@ -76,13 +82,16 @@ export class RunningFrame implements Frame, VmFrame {
 
   run(): VmTurn {
     const { segments } = this.program
-    while (this.status === undefined) {
+    this.#reportedAt = this.gas
+    while (this.status === undefined && this.#pending === undefined) {
       if (this.gas < this.pauseAt) this.#pause()
       const segment = segments[this.segment]!
       if (segment.compiled === undefined) interpret(this, segment)
       else segment.compiled(this)
-      if (this.#pending !== undefined) return { type: 'call', message: this.#pending.message }
     }
+    this.#reportWork()
+    if (this.#pending !== undefined) return { type: 'call', message: this.#pending.message }
+    assert(this.status !== undefined, 'a frame runs until it calls or ends')
     this.environment.workspaces.giveBack(this.#workspace)
     const keepsGas = this.status === 'success' || this.status === 'revert'
     const result = { status: this.status, gasLeft: keepsGas ? this.gas : 0, output: this.output }
@@ -91,10 +100,21 @@ export class RunningFrame implements Frame, VmFrame {
   }
 
   #pause(): void {
-    const { patience } = this.host
-    assert(patience !== undefined, 'a frame pauses for those who are patient')
-    patience.ask()
-    this.pauseAt = this.gas - patience.gas
+    this.#reportWork()
+    this.host.patience?.ask()
+    this.pauseAt = this.#nextPause()
+  }
+
+  #nextPause(): number {
+    const { patience, countWork } = this.host
+    if (patience !== undefined) return this.gas - patience.gas
+    return countWork === undefined ? -1 : this.gas - REPORTED_GAS
+  }
+
+  #reportWork(): void {
+    const left = Math.max(0, this.gas)
+    this.host.countWork?.(Math.max(0, this.#reportedAt) - left)
+    this.#reportedAt = left
   }
 
   /** Suspends the frame. `onReturn` resumes it. */
@@ -128,6 +148,11 @@ export class RunningFrame implements Frame, VmFrame {
     return this.gas >= 0 || this.#outOfGas()
   }
 
+  /** The same for a write to storage. */
+  chargeWrite(gas: number): void {
+    if (this.charge(gas)) this.#reportedAt -= gas - WRITE_WORK
+  }
+
   #outOfGas(): false {
     this.status = 'outOfGas'
     return false
@@ -153,7 +178,10 @@ export class RunningFrame implements Frame, VmFrame {
     const { memory } = this
     if (offset + size <= memory.size) return true
     const words = wordsOf(offset + size)
-    if (!this.charge(memoryGas(words) - memoryGas(memory.words))) return false
+    const price = memoryGas(words) - memoryGas(memory.words)
+    // Memory that is refused is no work, so its gas stays.
+    if (price > this.gas) return this.#outOfGas()
+    this.gas -= price
     memory.grow(words)
     return true
   }

@@ -42,6 +42,8 @@ export interface Frame {
   push(value: Word): void
   /** Returns `false` and ends the frame when there is not enough gas. */
   charge(gas: number): boolean
+  /** The same for a write to storage. */
+  chargeWrite(gas: number): void
   /** Charges the gas that a call has used, for amounts beyond the range of a number. */
   chargeWide(paid: bigint, returned: bigint): void
   /** Gas left at this instruction, without the charge for later instructions of the block. */

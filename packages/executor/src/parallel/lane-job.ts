@@ -24,6 +24,7 @@ export interface LaneBlock {
   readonly parentHash: Uint8Array
   /** Changes of the block before the segment. */
   readonly changes: readonly TableChange[]
+  readonly isWorkLimited: boolean
 }
 
 /** The part that lanes execute. */
@@ -43,6 +44,7 @@ export function packJob(
   to.integer(block.parentNumber)
   to.bytes(block.parentHash)
   packChanges(block.changes, to)
+  to.flag(block.isWorkLimited)
   to.list(units, (unit) => to.list(unit, (index) => to.integer(index)))
   to.list([...transactions], ([index, transaction]) => {
     to.integer(index)
@@ -57,9 +59,14 @@ export function unpackJob(bytes: Uint8Array): { readonly block: LaneBlock } & La
   const parentNumber = from.integer()
   const parentHash = from.bytes()
   const changes = unpackChanges(from)
+  const isWorkLimited = from.flag()
   const units = from.list(() => from.list(() => from.integer()))
   const transactions = new Map(from.list(() => [from.integer(), unpackTransaction(from)] as const))
-  return { block: { header, parentNumber, parentHash, changes }, units, transactions }
+  return {
+    block: { header, parentNumber, parentHash, changes, isWorkLimited },
+    units,
+    transactions,
+  }
 }
 
 function packTransaction(transaction: ExecutableTransaction, to: Packer): void {

@@ -25,6 +25,8 @@ export interface LaneResult {
   readonly receipt: UnrootedReceipt
   readonly cells: readonly SeenCell[]
   readonly changes: readonly TableChange[]
+  /** 0 when work is not counted. */
+  readonly work: number
 }
 
 /** The results of the units that a lane executed. */
@@ -48,6 +50,7 @@ export function packResult(result: LaneResult, to: Packer): void {
     to.integer(seen - BASE)
   })
   packChanges(result.changes, to)
+  to.big(BigInt(result.work))
 }
 
 export function unpackResult(from: Unpacker): LaneResult {
@@ -58,7 +61,7 @@ export function unpackResult(from: Unpacker): LaneResult {
     isWritten: from.flag(),
     seen: from.integer() + BASE,
   }))
-  return { index, receipt, cells, changes: unpackChanges(from) }
+  return { index, receipt, cells, changes: unpackChanges(from), work: Number(from.big()) }
 }
 
 export function packChanges(changes: readonly TableChange[], to: Packer): void {

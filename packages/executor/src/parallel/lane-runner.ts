@@ -4,6 +4,7 @@
  */
 import type { TrackedTables } from '@bcos-ts/protocol/ports'
 import { openSession, openWorld, type WorldComponents } from '../open-world.ts'
+import { WorkMeter } from '../work.ts'
 import { type LaneBlock, packReport, runUnits, unpackJob } from './lane-job.ts'
 import { Lane } from './lane.ts'
 
@@ -21,9 +22,10 @@ export function openLane(block: LaneBlock, components: LaneComponents): Lane {
   tables.apply(changes)
   const place = { header, tables, parentHash, hashOf: components.hashOf }
   const shared = openWorld(components, place)
+  const work = block.isWorkLimited ? new WorkMeter(tables, shared.txGasLimit) : undefined
   return new Lane({
     tables,
-    world: () => ({ ...shared, ...openSession(components, place) }),
+    world: () => ({ ...shared, ...openSession(components, place), work }),
   })
 }
 

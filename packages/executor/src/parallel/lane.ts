@@ -4,7 +4,8 @@
  * @module
  */
 import type { Effects, TrackedTables } from '@bcos-ts/protocol/ports'
-import { type ExecutableTransaction, executeTransaction } from '../execute-transaction.ts'
+import type { ExecutableTransaction } from '../execute-transaction.ts'
+import { executeNext } from '../serial.ts'
 import type { World } from '../world.ts'
 import { BASE, cellName, type LaneResult, type SeenCell } from './lane-result.ts'
 
@@ -38,11 +39,11 @@ export class Lane {
     try {
       tables.track()
       const world = this.#world.world()
-      const receipt = executeTransaction(transaction, world)
+      const receipt = executeNext(transaction, world)
       const effects = tables.endTracking()
       const cells = this.#note(index, effects)
       if (!effects.isExact || world.native.usesObjects()) return undefined
-      return { index, receipt, cells, changes: effects.changes }
+      return { index, receipt, cells, changes: effects.changes, work: world.work?.used ?? 0 }
     } catch {
       // The error is not lost: the block executes the transaction again and throws it there.
       this.#isBroken = true

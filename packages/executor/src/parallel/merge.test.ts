@@ -31,6 +31,7 @@ function result(
   }
   return {
     index,
+    work: 0,
     receipt,
     changes,
     cells: [...cells(reads, false), ...cells(writes, true)],

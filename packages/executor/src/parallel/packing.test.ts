@@ -64,6 +64,7 @@ const result = fc.record({
     fc.record({ cell: text, isWritten: fc.boolean(), seen: fc.integer({ min: -1, max: 9 }) }),
   ),
   changes: fc.array(change),
+  work: fc.maxSafeNat(),
 })
 
 describe('what travels between threads', () => {
@@ -73,6 +74,7 @@ describe('what travels between threads', () => {
       parentNumber: count,
       parentHash: fc.uint8Array({ minLength: 32, maxLength: 32 }),
       changes: fc.array(change),
+      isWorkLimited: fc.boolean(),
     })
     const segment = fc.record({
       units: fc.array(fc.array(fc.nat())),

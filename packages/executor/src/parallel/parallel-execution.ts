@@ -4,13 +4,9 @@
  */
 import { assert } from '@bcos-ts/common'
 import type { TrackedTables } from '@bcos-ts/protocol/ports'
-import {
-  type ExecutableTransaction,
-  executeTransaction,
-  type UnrootedReceipt,
-} from '../execute-transaction.ts'
+import { type ExecutableTransaction, type UnrootedReceipt } from '../execute-transaction.ts'
 import type { WorldComponents, WorldPlace } from '../open-world.ts'
-import { executeInOrder, openConflicts } from '../serial.ts'
+import { executeInOrder, executeNext, openConflicts } from '../serial.ts'
 import type { World } from '../world.ts'
 import { type LaneBlock, packJob, runUnits, unpackReport } from './lane-job.ts'
 import { LanePayoff } from './lane-payoff.ts'
@@ -143,7 +139,7 @@ export class ParallelExecution {
   ): void {
     for (let index = start; index < end; index++) {
       const call = callAt(calls, index)
-      receipts.push(this.#timed(call, () => executeTransaction(call, world)))
+      receipts.push(this.#timed(call, () => executeNext(call, world)))
     }
   }
 
@@ -176,9 +172,11 @@ export class ParallelExecution {
       if (result === undefined || refusal !== undefined) {
         if (refusal !== undefined) this.#penalize(run, [index, ...refusal])
         tables.track()
-        receipts.push(this.#timed(call, () => executeTransaction(call, run.world)))
+        receipts.push(this.#timed(call, () => executeNext(call, run.world)))
         merge.noteSerial(index, tables.endTracking())
       } else {
+        run.world.work?.beginTransaction()
+        run.world.work?.count(result.work)
         tables.apply(result.changes)
         receipts.push(result.receipt)
         merge.note(result)
@@ -199,7 +197,9 @@ export class ParallelExecution {
   #runLanes(units: readonly (readonly number[])[], run: BlockRun): readonly LaneReport[] {
     const { header, tables, parentHash } = run.place
     const { parentNumber } = tables
-    const block: LaneBlock = { header, parentNumber, parentHash, changes: tables.changes() }
+    const isWorkLimited = run.world.work !== undefined
+    const changes = tables.changes()
+    const block: LaneBlock = { header, parentNumber, parentHash, changes, isWorkLimited }
     const transactions = new Map(
       units.flat().map((index) => [index, callAt(run.calls, index)] as const),
     )

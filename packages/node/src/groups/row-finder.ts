@@ -127,13 +127,13 @@ export class RowFinder implements TableStorage {
     return {
       call: (request, patience) => inner.call(request, patience),
       ...(inner.trace !== undefined && { trace: inner.trace.bind(inner) }),
-      execute: (block) => {
+      execute: (block, options) => {
         for (let count = 0; count < PASSES_MAX; count++) {
-          const { executed, missing } = this.#tryInMemory(() => inner.execute(block))
+          const { executed, missing } = this.#tryInMemory(() => inner.execute(block, options))
           if (executed !== undefined) return executed
           this.prefetch(count === 0 ? [...missing, ...accountsOf(block, suite, rules)] : missing)
         }
-        return inner.execute(block)
+        return inner.execute(block, options)
       },
     }
   }

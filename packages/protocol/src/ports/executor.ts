@@ -43,6 +43,22 @@ export interface BlockSegment {
   readonly units: readonly (readonly number[])[] | undefined
 }
 
+export interface ExecutionOptions {
+  /**
+   * Throws `EXECUTOR_WORK_LIMIT`, with a {@link WorkExcess} as its details, when the block needs too much work. Only for
+   * proposals: a committed block is always executed to its end. @default false
+   */
+  readonly isWorkLimited?: boolean
+}
+
+/** Where a block exceeds the limit of work. The transactions before `index` are within it. */
+export type WorkExcess = {
+  /** `transaction`: this one needs too much. `block`: the earlier ones have used up the work of the block. */
+  readonly scope: 'transaction' | 'block'
+  readonly index: number
+  readonly limit: number
+}
+
 /**
  * Executes blocks on the committed state, synchronously: an `await` for each row would cost more than reading it.
  * Throws `EXECUTOR_WRONG_PARENT` for a block that is not the next one.
@@ -52,7 +68,7 @@ export interface BlockExecutor {
    * Ignores the roots in the given header; the caller compares them. Throws `EXECUTOR_INVALID_BLOCK` when the block
    * cannot be executed.
    */
-  execute(block: Block): ExecutedBlock
+  execute(block: Block, options?: ExecutionOptions): ExecutedBlock
   /** Executes serially and records the writes of each transaction. Slower, for reports. */
   trace?(block: Block): BlockTrace
   /** Which transactions can run at the same time, by the conflict keys that contracts declare now. */

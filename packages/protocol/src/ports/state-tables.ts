@@ -105,6 +105,9 @@ export interface StateTables {
    */
   readonly accountGas?: Map<Address, bigint>
 
+  /** Number of fields that selections have searched so far under keys with many rows. Gas does not cover them. */
+  readonly searchedFields?: number
+
   savepoint(): number
   /** Reverts later writes, with the side effects of C++ nodes (protocol/state §2). */
   rollback(savepoint: number): void

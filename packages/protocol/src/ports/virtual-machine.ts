@@ -80,8 +80,13 @@ export interface Patience {
 /** The environment of a frame. Every method is synchronous. Storage keys and values are 256-bit numbers. */
 export interface VmHost {
   readonly context: VmTransactionContext
-  /** Absent for transactions of a block, which always run to their end. */
+  /** Only for read-only calls. */
   readonly patience?: Patience | undefined
+  /**
+   * Counts work for the limit of proposals; throws to stop the code. A frame reports the gas of its own instructions, at
+   * intervals and before each turn ends. The sum must not depend on the intervals.
+   */
+  readonly countWork?: ((work: number) => void) | undefined
   getStorage(address: Address, slot: bigint): bigint
   /** `false` when the origin may not write this contract's storage. The frame then ends with `permissionDenied`. */
   mayWriteStorage(address: Address): boolean
@@ -129,6 +134,8 @@ export interface VmCode {
 export interface EthereumContracts {
   has(address: Address): boolean
   gas(address: Address, input: Uint8Array): bigint
+  /** The real cost of a call, in gas of ordinary instructions. @default its gas */
+  work?(address: Address, input: Uint8Array): number
   /** `undefined` for a failure. */
   run(address: Address, input: Uint8Array): Uint8Array | undefined
   /** The contracts of a format version. Absent when they are the same for all. */

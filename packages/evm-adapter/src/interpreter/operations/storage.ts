@@ -20,5 +20,5 @@ export function sstore(frame: Frame, slot: Word, value: Word): void {
   if (old === value) return void frame.charge(environment.schedule.sstoreUnchanged)
   if (old !== 0 && value === 0) host.addRefund(SSTORE_CLEAR_REFUND)
   host.setStorage(message.recipient, place, fromWord(value))
-  frame.charge(old === 0 ? environment.schedule.sstoreSet : environment.schedule.sstoreReset)
+  frame.chargeWrite(old === 0 ? environment.schedule.sstoreSet : environment.schedule.sstoreReset)
 }
