@@ -40,6 +40,7 @@ export {
   type SnapshotPoint,
   type SyncPacket,
 } from './sync/packet.ts'
+export { createGroupClock, type GroupClockInit } from './sync/group-clock.ts'
 export { createPeerClock, type MeasuringPeerClock, type PeerClock } from './sync/peer-clock.ts'
 export type { SnapshotDraft, SnapshotSource, StoredBlock } from './sync/snapshot/draft.ts'
 export { encodeHeaderPiece, PIECE_HEADERS } from './sync/snapshot/header-chain.ts'

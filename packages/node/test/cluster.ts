@@ -140,6 +140,8 @@ export interface ClusterInit {
   readonly contracts?: (position: number) => ChainContracts
   /** Nodes whose groups run on their own threads, by position. */
   readonly ownThreads?: readonly number[]
+  /** Replaces the consensus engine. */
+  readonly engine?: MemoryNodesInit['engine']
   /** Stands between a node and its files. */
   readonly registry?: (files: GroupRegistry, position: number) => GroupRegistry
 }

@@ -10,8 +10,8 @@ export const BLOCK_LIMIT_WINDOW = 1000
 export const FRAME_BYTES_MAX = 104_857_600
 
 /**
- * Maximum length of a transaction from a client, bytes. Its hexadecimal form fits into one request. Blocks of other
- * nodes may contain longer ones.
+ * Maximum length of a transaction in a pool or a proposal, bytes. Its hexadecimal form fits into one request. Committed
+ * blocks may contain longer ones.
  */
 export const TRANSACTION_BYTES_MAX = 8_000_000
 

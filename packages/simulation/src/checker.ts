@@ -13,6 +13,7 @@ import {
 import { decodeVoteRecord, type VoteRecord } from '@bcos-ts/consensus/wire'
 import { type Block, type HashText, hashHeader, type NodeId } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
+import { ContentRules, type ContentRulesInit } from './content-rules.ts'
 import { executeModel, type Membering, type ModelChain, type ModelEpoch } from './model/chain.ts'
 import type { ModelMessage } from './model/message.ts'
 import { isConsensusFrame } from './model/trace.ts'
@@ -30,6 +31,8 @@ export interface CheckerInit {
   readonly isHonest: (node: number) => boolean
   /** Blocks never repeat a transaction. True with the real pool, which remembers mined ones. */
   readonly isOnceOnly?: boolean
+  /** Also checks the transactions and times of blocks. Needs the real pool. */
+  readonly content?: ContentRulesInit | undefined
   /** Sent votes are those of PBFT. Default true. */
   readonly isVoteJudged?: boolean
 }
@@ -51,6 +54,7 @@ interface SentVote {
 /** Observes the whole cluster and records the first violation. */
 export class Checker {
   readonly #init: CheckerInit
+  readonly #content: ContentRules | undefined
   readonly #decided = new Map<number, Decided>()
   readonly #submitted = new Set<HashText>()
   /** Blocks that each node has reported. */
@@ -67,6 +71,7 @@ export class Checker {
 
   constructor(init: CheckerInit) {
     this.#init = init
+    this.#content = init.content && new ContentRules(init.content)
   }
 
   get violation(): Error | undefined {
@@ -93,9 +98,9 @@ export class Checker {
     const text = toHex(hash)
     const known = this.#decided.get(number)
     if (known === undefined) {
+      this.#noteMined(node, block)
       this.#checkBlock(node, block, hash)
       this.#decided.set(number, { block, hash: text, by: node })
-      this.#noteMined(node, block)
     } else if (known.hash !== text) {
       this.fail(
         node,
@@ -142,10 +147,12 @@ export class Checker {
     }
     if (transactions.length === 0) this.fail(node, `validity: block ${header.number} is empty`)
     const rotations = this.#checkRotation(node, block)
+    const parent = this.#decided.get(header.number - 1)
+    const fault = this.#content?.violation(block, parent?.block.header, rotations)
+    if (fault !== undefined) this.fail(node, `validity: block ${header.number} ${fault}`)
     for (const { hashText } of transactions.slice(rotations)) {
       if (!this.#submitted.has(hashText)) this.fail(node, 'validity: a transaction nobody sent')
     }
-    const parent = this.#decided.get(header.number - 1)
     if (parent === undefined) return
     if (toHex(header.parentHash) !== parent.hash) this.fail(node, 'validity: another parent')
     const again = executeModel(parent.block.header, block, suite)

@@ -1,4 +1,5 @@
 import { step } from '@bcos-ts/consensus'
+import { decodeVoteRecord } from '@bcos-ts/consensus/wire'
 import { runSeeds } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
 import type { Plant, SimulationOptions } from '../src/plan.ts'
@@ -77,7 +78,24 @@ const plants: readonly (readonly [
         votes: { persist: () => Promise.resolve(), restore: () => [] },
       }),
     },
-    /write-ahead/,
+    /write-ahead: a vote .* is not on disk/,
+    undefined,
+  ],
+  [
+    'locks that are not kept',
+    {
+      alterHost: (host) => ({
+        ...host,
+        votes: {
+          restore: () => host.votes.restore(),
+          persist: async (record) => {
+            const isLocked = decodeVoteRecord(record, host.suite)?.votes.lock !== undefined
+            if (!isLocked) await host.votes.persist(record)
+          },
+        },
+      }),
+    },
+    /write-ahead: the lock behind a commit/,
     undefined,
   ],
   [

@@ -24,7 +24,7 @@ import {
   viewChangeBond,
   voteBond,
 } from '@bcos-ts/consensus/wire'
-import type { Block, Transaction } from '@bcos-ts/protocol'
+import type { Block, BlockHeader, Transaction } from '@bcos-ts/protocol'
 import { type CryptoSuite, P2pModule, protocolIdOf } from '@bcos-ts/protocol/ports'
 import { createSimulatedSuite, SimulatedCluster } from '@bcos-ts/testing/simulator'
 import { executeModel } from '../src/model/chain.ts'
@@ -118,7 +118,11 @@ export class Puppets {
   }
 
   /** A block that the given sealer could propose next. */
-  proposal(index: number, transactions: readonly Transaction[]): CompleteProposal {
+  proposal(
+    index: number,
+    transactions: readonly Transaction[],
+    change: Partial<BlockHeader> = {},
+  ): CompleteProposal {
     const { chain } = this.node()
     const identity = this.#identity(index)
     const { sealers } = chain.membership()
@@ -132,7 +136,7 @@ export class Puppets {
       },
       this.suite,
     )
-    return completeProposal(block, this.suite)
+    return completeProposal({ ...block, header: { ...block.header, ...change } }, this.suite)
   }
 
   sign(

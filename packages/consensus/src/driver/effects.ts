@@ -21,6 +21,7 @@ import type { CommitteeRotation, Spreading } from './extension.ts'
 import type { PbftHost, PbftOptions } from './host.ts'
 import { lockProofPacket } from './lock-proofs.ts'
 import type { MissingTransactions } from './missing-transactions.ts'
+import type { ProposalCheck } from './proposal-check.ts'
 import { reportCommit, reportTimeout } from './report.ts'
 import type { Sealer } from './sealing.ts'
 import type { Signer } from './signatures.ts'
@@ -37,6 +38,7 @@ export interface EffectsInit {
   readonly transactions: MissingTransactions
   readonly rotation: CommitteeRotation | undefined
   readonly executions: Executions
+  readonly check: ProposalCheck
   readonly sealer: Sealer
   readonly logger: Logger
   readonly clock: Clock
@@ -128,21 +130,24 @@ export class Effects {
   }
 
   #execute(effect: Effect<'execute'>, state: PbftState): PbftEvent {
-    const { executions, sealer, clock, logger } = this.#init
+    const { executions, check, sealer, clock, logger } = this.#init
     const { height, view, proposal } = effect
     const isFirst = !executions.has(proposal)
     const startedMs = clock.nowMs()
-    const refusal = this.#refusesRotation(proposal, state)
+    const invalid = check.refusal(proposal, state)
+    if (invalid?.fitting !== undefined) sealer.onTooMuchWork()
+    const refusal = invalid?.reason ?? this.#refusesRotation(proposal, state)
     const execution =
       refusal === undefined
         ? executions.run(proposal, { height, view, index: state.committee.self })
         : undefined
-    if (isFirst) {
+    if (isFirst && invalid === undefined) {
       sealer.onExecuted(proposal.block.transactions.length, clock.nowMs() - startedMs)
     }
     if (execution === undefined) {
       const reason = refusal ?? 'it cannot be executed'
-      logger.warn('The proposed block is refused', { num: height, v: view, reason })
+      const leader = state.round?.index ?? state.committee.self
+      logger.warn('The proposed block is refused', { num: height, v: view, leader, reason })
     }
     const nowMs = clock.nowMs()
     return { type: 'executed', proposalHash: proposal.hash, view, execution, nowMs }

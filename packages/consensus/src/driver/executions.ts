@@ -1,9 +1,10 @@
 import { isBcosError, toHex } from '@bcos-ts/common'
 import type { HashText, VersionRules } from '@bcos-ts/protocol'
-import type { BlockExecutor, CryptoSuite, ExecutedBlock } from '@bcos-ts/protocol/ports'
+import type { CryptoSuite, ExecutedBlock } from '@bcos-ts/protocol/ports'
 import { voteBond } from '../pbft/bond.ts'
 import { type CompleteProposal, hasListRoot } from '../pbft/proposal.ts'
 import type { Execution } from '../pbft/state.ts'
+import { executeWithinLimit, type Refusal, type WorkLimitParts } from '../sealer/work-limit.ts'
 import type { Signer } from './signatures.ts'
 
 /** Execution results kept for one height: the proposal of this view, a locked one, and one spare. */
@@ -15,8 +16,7 @@ interface Kept {
   readonly signature: Uint8Array | undefined
 }
 
-export interface ExecutionsInit {
-  readonly executor: Pick<BlockExecutor, 'execute'>
+export interface ExecutionsInit extends WorkLimitParts {
   readonly suite: CryptoSuite
   readonly signer: Signer
   readonly rules?: VersionRules | undefined
@@ -55,6 +55,16 @@ export class Executions {
     return { hash, sign: vote, bonds }
   }
 
+  /** Executes within the limit of work, and keeps the result for {@link run}. */
+  attempt(proposal: CompleteProposal): Refusal | undefined {
+    if (this.has(proposal)) return undefined
+    if (!this.#hasRoot(proposal)) return { reason: 'its transactions root is wrong' }
+    const result = executeWithinLimit(proposal.block, this.#init)
+    if ('reason' in result) return result
+    this.#keep(proposal, result)
+    return undefined
+  }
+
   /** Whether the proposal has been executed. */
   has({ hash }: CompleteProposal): boolean {
     return this.#kept.has(hash)
@@ -72,21 +82,28 @@ export class Executions {
   #execute(proposal: CompleteProposal): Kept | undefined {
     const kept = this.#kept.get(proposal.hash)
     if (kept !== undefined) return kept
-    const { executor, suite, rules } = this.#init
-    // A proposal by hashes gets its transactions only now.
-    if (rules?.hasHashTrees === false && !hasListRoot(proposal, suite, rules)) return undefined
+    if (!this.#hasRoot(proposal)) return undefined
     try {
-      const executed = executor.execute(proposal.block)
-      const fresh = { executed, signature: undefined }
-      this.#kept.set(proposal.hash, fresh)
-      for (const oldest of this.#kept.keys()) {
-        if (this.#kept.size <= KEPT_MAX) break
-        this.#kept.delete(oldest)
-      }
-      return fresh
+      return this.#keep(proposal, this.#init.executor.execute(proposal.block))
     } catch (error) {
       if (isBcosError(error)) return undefined
       throw error
     }
+  }
+
+  /** A proposal by hashes gets its transactions only now. */
+  #hasRoot(proposal: CompleteProposal): boolean {
+    const { suite, rules } = this.#init
+    return rules?.hasHashTrees !== false || hasListRoot(proposal, suite, rules)
+  }
+
+  #keep({ hash }: CompleteProposal, executed: ExecutedBlock): Kept {
+    const fresh = { executed, signature: undefined }
+    this.#kept.set(hash, fresh)
+    for (const oldest of this.#kept.keys()) {
+      if (this.#kept.size <= KEPT_MAX) break
+      this.#kept.delete(oldest)
+    }
+    return fresh
   }
 }

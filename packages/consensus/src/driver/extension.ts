@@ -46,6 +46,8 @@ export interface CommitteeRotation {
   isCommitteeNew(): boolean
   /** Transactions that this node adds at the start of its block when it leads. */
   transaction(): Transaction
+  /** Whether this is a rotation that a sealer has signed. */
+  isOfSealer?(transaction: Transaction): boolean
   /** Reason to refuse a vote for an executed block, or `undefined`. */
   refuses(block: Block, proposer: NodeId): string | undefined
 }

@@ -45,7 +45,11 @@ export interface PbftHost {
     'head' | 'headHash' | 'membership' | 'systemConfig' | 'block' | 'commit' | 'commitProof'
   >
   readonly executor: Pick<BlockExecutor, 'execute'>
-  readonly pool: Pick<TxPool, 'get' | 'import' | 'fetch' | 'size' | 'onAdded'>
+  /** Without `checkProposal` and `dropForWork`, the transactions of proposals are not checked. */
+  readonly pool: Pick<
+    TxPool,
+    'get' | 'import' | 'fetch' | 'size' | 'onAdded' | 'checkProposal' | 'dropForWork'
+  >
   readonly network: Pick<
     P2pNetwork,
     'isConnected' | 'send' | 'multicast' | 'register' | 'onConnection'

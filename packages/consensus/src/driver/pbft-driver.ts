@@ -27,6 +27,7 @@ import { type HashedLock, withProposal } from './lock-proofs.ts'
 import { MissingTransactions } from './missing-transactions.ts'
 import { Outgoing } from './outgoing.ts'
 import { progressOf } from './progress.ts'
+import { ProposalCheck } from './proposal-check.ts'
 import { reportCommit } from './report.ts'
 import { Sealer, type Sealing } from './sealing.ts'
 import { Signer } from './signatures.ts'
@@ -54,6 +55,7 @@ interface Running {
   txCountLimit: number
   readonly effects: Effects
   readonly executions: Executions
+  readonly check: ProposalCheck
   readonly sealer: Sealer
   readonly transactions: MissingTransactions
   /** A valid lock proof that waits for transactions, and its sender. */
@@ -120,6 +122,9 @@ export class PbftDriver implements ConsensusEngine {
   async start(): Promise<void> {
     if (this.#running !== undefined) return
     const host = this.#host
+    if (host.pool.checkProposal === undefined || host.pool.dropForWork === undefined) {
+      this.#logger.warn('The pool cannot check proposals, so their leaders are trusted')
+    }
     const kept = newestRecord(host.votes.restore(), host.suite)
     const { head, committee, consensusTimeoutMs, txCountLimit } = viewChain(host)
     const first = startPbft({
@@ -145,11 +150,12 @@ export class PbftDriver implements ConsensusEngine {
     const options = this.#options
     const { suite, rules, keys, clock, chain, pool, blockClock } = host
     const signer = new Signer({ suite, keys, clock, isVoteBound: options.isVoteBound })
-    const executions = new Executions({ executor: host.executor, suite, signer, rules })
+    const executions = new Executions({ executor: host.executor, pool, suite, signer, rules })
     const logger = host.logger.child('CONSENSUS', 'SEALER')
     const rotation = this.#extension?.rotation
     const sealing = { chain, pool, blockClock, clock: this.#clock, suite, rules, logger, rotation }
-    const sealer = new Sealer(sealing, options, txCountLimit)
+    const sealer = new Sealer({ ...sealing, executions }, options, txCountLimit)
+    const check = new ProposalCheck({ host, executions, rotation })
     const outgoing = this.#outgoing
     const transactions = new MissingTransactions({ pool, suite, outgoing })
     const effects = new Effects({
@@ -160,6 +166,7 @@ export class PbftDriver implements ConsensusEngine {
       outgoing,
       rotation,
       executions,
+      check,
       sealer,
       logger: this.#logger,
       clock: this.#clock,
@@ -182,6 +189,7 @@ export class PbftDriver implements ConsensusEngine {
       txCountLimit,
       effects,
       executions,
+      check,
       sealer,
       transactions,
       waitingLock: undefined,
@@ -483,6 +491,7 @@ export class PbftDriver implements ConsensusEngine {
     running.txCountLimit = txCountLimit
     running.sealer.onTxCountLimit(txCountLimit)
     running.executions.clear()
+    running.check.clear()
     running.transactions.clear()
     running.waitingLock = undefined
     running.liars.clear()

@@ -3,7 +3,7 @@
  * @module
  */
 import type { Logger } from '@bcos-ts/common'
-import { SEALED_BYTES_MAX } from '@bcos-ts/protocol'
+import { SEALED_BYTES_MAX, type Transaction } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { completeProposal, type CompleteProposal } from '../pbft/proposal.ts'
 import { isTurnToSeal } from '../pbft/round.ts'
@@ -19,6 +19,7 @@ import {
 } from '../sealer/block-size.ts'
 import { decideSealing, EMPTY_BLOCK_INTERVAL_MS } from '../sealer/policy.ts'
 import { proposalBlock } from '../sealer/proposal-block.ts'
+import type { Executions } from './executions.ts'
 import type { CommitteeRotation } from './extension.ts'
 import type { PbftHost, PbftOptions } from './host.ts'
 import { shortHash } from './report.ts'
@@ -27,6 +28,7 @@ type SealingNeeds = Pick<PbftHost, 'chain' | 'pool' | 'blockClock' | 'clock' | '
   readonly suite: CryptoSuite
   readonly logger: Logger
   readonly rotation: CommitteeRotation | undefined
+  readonly executions: Pick<Executions, 'attempt'>
 }
 
 /** A block, or the time of the next check; `Infinity` when this node does not lead. */
@@ -36,11 +38,18 @@ export type Sealing =
 
 const NEVER: Sealing = { type: 'wait', untilMs: Infinity }
 
+/**
+ * A leader normally executes its block while the others do. For this time after a block with too much work, it executes
+ * first, so that further such transactions cost no view change.
+ */
+const TRIAL_PERIOD_MS = 60_000
+
 export class Sealer {
   readonly #needs: SealingNeeds
   readonly #options: PbftOptions
   #size: BlockSize
   #isAfterFullBlock = false
+  #triesUntilMs = -Infinity
 
   constructor(needs: SealingNeeds, options: PbftOptions, txCountLimit: number) {
     this.#needs = needs
@@ -62,6 +71,10 @@ export class Sealer {
     this.#size = afterExecution(this.#size, { txCount, tookMs })
   }
 
+  onTooMuchWork(): void {
+    this.#triesUntilMs = this.#needs.clock.nowMs() + TRIAL_PERIOD_MS
+  }
+
   onTxCountLimit(limit: number): void {
     this.#size = withLimit(this.#size, limit)
   }
@@ -81,7 +94,29 @@ export class Sealer {
       if (again.type === 'wait') return again
     }
     const first = isRotating && rotation !== undefined ? [rotation.transaction()] : []
-    return { type: 'sealed', proposal: this.#seal(state, [...first, ...waiting]) }
+    const proposal = this.#withinWorkLimit(state, [...first, ...waiting])
+    if (proposal === undefined) return { type: 'wait', untilMs: this.#needs.clock.nowMs() }
+    this.#needs.logger.info('++++++++++++++++ Generating seal on', {
+      blkNum: proposal.header.number,
+      tx: proposal.transactionHashes.length,
+      nodeIdx: state.committee.self,
+      hash: shortHash(proposal.hash),
+    })
+    return { type: 'sealed', proposal }
+  }
+
+  /** `undefined` when the first transaction needs too much work. It has left the pool then. */
+  #withinWorkLimit(
+    state: PbftState,
+    transactions: readonly Transaction[],
+  ): CompleteProposal | undefined {
+    const { clock, executions } = this.#needs
+    const proposal = this.#seal(state, transactions)
+    if (transactions.length === 0 || clock.nowMs() >= this.#triesUntilMs) return proposal
+    const fitting = executions.attempt(proposal)?.fitting
+    if (fitting === undefined) return proposal
+    this.onTooMuchWork()
+    return fitting === 0 ? undefined : this.#seal(state, transactions.slice(0, fitting))
   }
 
   #decide(state: PbftState, pending: number): ReturnType<typeof decideSealing> {
@@ -98,11 +133,8 @@ export class Sealer {
     })
   }
 
-  #seal(
-    state: PbftState,
-    transactions: CompleteProposal['block']['transactions'],
-  ): CompleteProposal {
-    const { chain, blockClock, suite, rules, logger } = this.#needs
+  #seal(state: PbftState, transactions: readonly Transaction[]): CompleteProposal {
+    const { chain, blockClock, suite, rules } = this.#needs
     const { committee } = state
     const block = proposalBlock(
       {
@@ -115,13 +147,6 @@ export class Sealer {
       },
       suite,
     )
-    const proposal = completeProposal(block, suite)
-    logger.info('++++++++++++++++ Generating seal on', {
-      blkNum: block.header.number,
-      tx: transactions.length,
-      nodeIdx: committee.self,
-      hash: shortHash(proposal.hash),
-    })
-    return proposal
+    return completeProposal(block, suite)
   }
 }

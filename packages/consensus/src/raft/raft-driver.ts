@@ -31,6 +31,7 @@ import {
 } from '../pbft/proposal.ts'
 import { decideSealing, EMPTY_BLOCK_INTERVAL_MS } from '../sealer/policy.ts'
 import { proposalBlock } from '../sealer/proposal-block.ts'
+import { executeWithinLimit } from '../sealer/work-limit.ts'
 import { createSyncedBlocks } from '../synced-blocks/synced-blocks.ts'
 import { decodeRaftMessage, encodeRaftMessage } from './codec.ts'
 import { RAFT_DEFAULTS, type RaftHost, type RaftOptions } from './host.ts'
@@ -45,6 +46,12 @@ import { raftDeadlineMs } from './timing.ts'
 /** Interval at which a synchronising leader checks whether it may seal. */
 const SYNC_POLL_MS = 200
 const PACKET_TYPE = 0
+
+/** A new block, or the time of the next attempt. */
+interface Sealing {
+  readonly proposal?: CompleteProposal
+  readonly untilMs: number
+}
 
 export interface RaftDriverInit {
   readonly host: RaftHost
@@ -224,9 +231,9 @@ export class RaftDriver implements ConsensusEngine {
     await this.#submit({ type: 'sealed', term, proposal, ...this.#moment() })
   }
 
-  #trySeal(): { readonly proposal?: CompleteProposal; readonly untilMs: number } {
+  #trySeal(): Sealing {
     const state = this.#state
-    const { pool, chain, blockClock, suite, rules } = this.#host
+    const { pool } = this.#host
     if (state === undefined || !isTurnToSealRaft(state)) return { untilMs: Infinity }
     const nowMs = this.#clock.nowMs()
     if (this.#sync.isSyncing()) return { untilMs: nowMs + SYNC_POLL_MS }
@@ -246,12 +253,24 @@ export class RaftDriver implements ConsensusEngine {
     if (decision.type === 'wait') return { untilMs: decision.untilMs }
     const transactions = pool.fetch(txCountLimit, new Set(), SEALED_BYTES_MAX)
     if (transactions.length === 0) return { untilMs: Infinity }
-    const parent = chain.head()
-    const parts = { parent, parentHash: chain.headHash(), transactions, committee, rules }
-    const block = proposalBlock({ ...parts, nowMs: blockClock.nowMs() }, suite)
+    return this.#seal(transactions, committee)
+  }
+
+  /** A majority must not accept a block that cannot be executed: it would block the group permanently. */
+  #seal(transactions: readonly Transaction[], committee: RaftState['committee']): Sealing {
+    const { chain, blockClock, suite, rules } = this.#host
+    const parts = { parent: chain.head(), parentHash: chain.headHash(), transactions, committee }
+    const block = proposalBlock({ ...parts, rules, nowMs: blockClock.nowMs() }, suite)
+    const result = executeWithinLimit(block, this.#host)
+    if ('reason' in result) {
+      const { reason, fitting } = result
+      this.#logger.warn('The block cannot be executed', { num: block.header.number, reason })
+      if (fitting === undefined) return { untilMs: this.#clock.nowMs() + EMPTY_BLOCK_INTERVAL_MS }
+      if (fitting === 0) return { untilMs: this.#clock.nowMs() }
+      return this.#seal(transactions.slice(0, fitting), committee)
+    }
     const proposal = completeProposal(block, suite)
-    // A majority must not accept a block that cannot be executed: it would block the group permanently.
-    if (this.#execute(proposal) === undefined) return { untilMs: nowMs + EMPTY_BLOCK_INTERVAL_MS }
+    this.#executed = { hash: proposal.hash, block: result }
     this.#logger.info('++++++++++++++++ Generating seal on', {
       blkNum: block.header.number,
       tx: transactions.length,

@@ -50,6 +50,14 @@ export class Rotation {
     })
   }
 
+  /** Whether this is a rotation that a sealer has signed. Its chain and group ids are swapped. */
+  isOfSealer(transaction: Transaction): boolean {
+    if (!isRotation(transaction)) return false
+    const { chain, suite } = this.#host
+    const sender = transaction.sender(suite)
+    return chain.membership().sealers.some((id) => this.#accountOf(id) === sender)
+  }
+
   /**
    * Reason to refuse a vote for an executed block, or `undefined`. When a rotation is due, the block must contain it,
    * sent by its proposer or sealer. A leader could use a false proof to skip the rotation (protocol/pbft §13, W17). Other

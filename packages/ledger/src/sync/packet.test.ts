@@ -33,6 +33,7 @@ describe('a packet that only this implementation knows', () => {
   const suffix = encodeInteger(2)
   it.each([
     ['proofRequest', 0x43, [encodeBytes(fromHex(ONE))]],
+    ['tooMuchWork', 0x49, [encodeBytes(fromHex(ONE))]],
     ['proof', 0x44, [encodeBytes(fromHex(ONE)), encodeBytes(fromHex(TWO))]],
     [
       'signedTransactions',
@@ -241,6 +242,7 @@ describe('any packet', () => {
     }),
     fc.record({ type: fc.constant('transactionsRequest' as const), hashes }),
     fc.record({ type: fc.constant('proofRequest' as const), hash }),
+    fc.record({ type: fc.constant('tooMuchWork' as const), hash }),
     fc.record({
       type: fc.constant('proof' as const),
       hash,

@@ -34,6 +34,7 @@ const SNAPSHOTS_REQUEST = 0x45
 const SNAPSHOTS = 0x46
 const PIECE_REQUEST = 0x47
 const PIECE = 0x48
+const TOO_MUCH_WORK = 0x49
 /** Format version of those packets. */
 const VERSION = 1
 /** Snapshots of version 2 have headers and no blocks. Older releases cannot read them, and refuse their offers. */
@@ -114,6 +115,8 @@ export type SyncPacket =
   | { readonly type: 'proofRequest'; readonly hash: HashText }
   /** The proof, which consensus verifies. */
   | { readonly type: 'proof'; readonly hash: HashText; readonly proof: Uint8Array }
+  /** The sender has dropped this transaction, because it needs too much work. */
+  | { readonly type: 'tooMuchWork'; readonly hash: HashText }
   /** Asks which snapshots the node has. */
   | { readonly type: 'snapshotsRequest' }
   | { readonly type: 'snapshots'; readonly points: readonly SnapshotPoint[] }
@@ -157,6 +160,8 @@ export function encodeSyncPacket(
       return envelope(PROOF_REQUEST, [encodeBytes(fromHex(packet.hash))])
     case 'proof':
       return envelope(PROOF, [encodeBytes(fromHex(packet.hash)), encodeBytes(packet.proof)])
+    case 'tooMuchWork':
+      return envelope(TOO_MUCH_WORK, [encodeBytes(fromHex(packet.hash))])
     default:
       return encodeSnapshotPacket(packet)
   }
@@ -255,6 +260,12 @@ const READERS: Readonly<Record<number, PacketReader>> = {
     read: readProofRequest,
   },
   [PROOF]: { packet: 'proof', itemsMax: FIELDS_MAX, versionAt: 2, read: readProof },
+  [TOO_MUCH_WORK]: {
+    packet: 'tooMuchWork',
+    itemsMax: FIELDS_MAX,
+    versionAt: 1,
+    read: (list) => ({ type: 'tooMuchWork', hash: toHex(list.fixed(0, 32)) }),
+  },
   [SNAPSHOTS_REQUEST]: {
     packet: 'snapshotsRequest',
     itemsMax: FIELDS_MAX,

@@ -19,8 +19,8 @@ export interface MeasuringPeerClock extends PeerClock {
 }
 
 /**
- * The first offset of each peer is kept until it changes by more than three minutes. The median of all offsets is added
- * to `clock`, so that a single wrong clock has no effect.
+ * The rule of C++ nodes: the first offset of each peer is kept until it changes by more than three minutes, and the median
+ * of all offsets is added to `clock`. Observers can move this time, so sealers use `createGroupClock`.
  */
 export function createPeerClock(clock: Clock): MeasuringPeerClock {
   return new MedianClock(clock)

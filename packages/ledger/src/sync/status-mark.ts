@@ -33,6 +33,10 @@ export class MarkedPeer {
       this.#marks = isMarked ? this.#marks + 1 : 0
       this.#lastMs = timeMs
     }
+    return this.isMarked
+  }
+
+  get isMarked(): boolean {
     return this.#marks >= MARKS_NEEDED
   }
 }

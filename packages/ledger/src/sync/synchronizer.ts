@@ -44,6 +44,7 @@ import { RowServer } from './difference/row-server.ts'
 import { WrittenBlocks } from './difference/written-blocks.ts'
 import { GossipDriver } from './gossip/driver.ts'
 import { GOSSIP_DEFAULTS, type GossipOptions } from './gossip/step.ts'
+import { WorkReports } from './gossip/work-reports.ts'
 import type { GroupView } from './group-view.ts'
 import { decodeSyncPacket, encodeSyncPacket, type NodeStatus, type SyncPacket } from './packet.ts'
 import type { PeerClock } from './peer-clock.ts'
@@ -65,6 +66,8 @@ export interface SynchronizerInit {
   readonly groupId: number
   readonly blocks?: Partial<BlockSyncOptions>
   readonly transactions?: Partial<GossipOptions>
+  /** Whether the word of one sealer is enough, as in Raft. @default false */
+  readonly trustsSealers?: boolean
 }
 
 export interface SynchronizerComponents {
@@ -73,7 +76,17 @@ export interface SynchronizerComponents {
   readonly signatures?: SignatureBatches | undefined
   readonly chain: BlockStore
   readonly executor: Pick<BlockExecutor, 'execute' | 'trace'>
-  readonly pool: Pick<TxPool, 'has' | 'get' | 'import' | 'pending' | 'onAdded'>
+  readonly pool: Pick<
+    TxPool,
+    | 'has'
+    | 'get'
+    | 'import'
+    | 'pending'
+    | 'onAdded'
+    | 'dropForWork'
+    | 'onDroppedForWork'
+    | 'workRefusalOf'
+  >
   /** Adds blocks to the chain. Pass the instance that consensus uses. */
   readonly committer: Pick<BlockCommitter, 'exclusively'>
   readonly consensus: SyncedBlockCheck
@@ -146,10 +159,12 @@ class GroupSynchronizer implements Synchronizer {
   readonly #snapshots: SnapshotServer | undefined
   readonly #join: JoinDriver | undefined
   readonly #older: OlderBlocks
+  readonly #workReports: WorkReports
   readonly #marked = new Map<NodeId, MarkedPeer>()
   #members: ReadonlySet<NodeId> = new Set()
   #connected: ReadonlySet<NodeId> = new Set()
   #unregister: (() => void) | undefined
+  #stopReporting: (() => void) | undefined
 
   constructor(init: SynchronizerInit, components: SynchronizerComponents) {
     const { network, chain, timers, random = systemRandom } = components
@@ -159,6 +174,7 @@ class GroupSynchronizer implements Synchronizer {
     this.#metrics = components.metrics ?? noMetrics
     this.#protocolId = protocolIdOf(init.groupId, P2pModule.sync)
     this.#rules = components.rules ?? DEFAULT_RULES
+    this.#workReports = new WorkReports(components.pool, init.trustsSealers !== true)
     this.#views = new ViewSource(components, (view) => this.#onView(view))
     // Deadlines must not depend on changes of the system clock. Messages to peers contain the system clock.
     const clock = new SteadyClock(components.clock, { leapMaxMs: LEAP_MAX_MS })
@@ -239,6 +255,9 @@ class GroupSynchronizer implements Synchronizer {
     this.#unregister = this.#components.network.register(this.#protocolId, (message, from) =>
       this.#receive(message, from),
     )
+    this.#stopReporting = this.#components.pool.onDroppedForWork?.((hash) =>
+      this.#reportWork(hash, this.#connected),
+    )
     this.#blocks.start()
     if (this.#join !== undefined) {
       this.#blocks.submit({ type: 'held', isHeld: true })
@@ -252,6 +271,7 @@ class GroupSynchronizer implements Synchronizer {
 
   async stop(): Promise<void> {
     this.#unregister?.()
+    this.#stopReporting?.()
     this.#views.stop()
     this.#gossip.stop()
     this.#server.stop()
@@ -318,6 +338,15 @@ class GroupSynchronizer implements Synchronizer {
     return [...this.#connected].filter((id) => this.#members.has(id) && this.#isBcosTsPeer(id))
   }
 
+  /** Observers never vote, so only their status shows that they run bcos-ts. */
+  #reportWork(hash: HashText, to: Iterable<NodeId>): void {
+    const { self, consensusNodes } = this.#views.view
+    if (!consensusNodes.includes(self)) return
+    const isReader = (id: NodeId): boolean =>
+      this.#members.has(id) && (this.#marked.get(id)?.isMarked === true || this.#isBcosTsPeer(id))
+    this.#send([...to].filter(isReader), encodeSyncPacket({ type: 'tooMuchWork', hash }))
+  }
+
   #send(to: readonly NodeId[], payload: Uint8Array, packetType: number = ORDINARY): void {
     if (to.length === 0) return
     this.#metrics.count('sync_bytes_out', payload.length * to.length)
@@ -374,19 +403,19 @@ class GroupSynchronizer implements Synchronizer {
   }
 
   #noteStatus(from: NodeId, status: NodeStatus): void {
-    if (this.#join?.isActive !== true) return undefined
     const { suite, network, chain } = this.#components
+    const isOfGroup = status.genesisHash === toHex(chain.genesisHash()) && network.isConnected(from)
+    const peer = this.#marked.get(from) ?? new MarkedPeer()
+    if (isOfGroup) this.#marked.set(from, peer)
+    const isMarked = isOfGroup && this.#rules.statusHasTime && peer.note(status, suite)
+    if (this.#join?.isActive !== true) return
     if (chain.height() > 0) {
       const reason = 'the group has begun, and this node has its blocks'
-      return this.#join?.submit({ type: 'failed', reason })
+      this.#join.submit({ type: 'failed', reason })
+    } else if (isOfGroup) {
+      const isBcosTs = isMarked || this.#isBcosTsPeer(from)
+      this.#join.submit({ type: 'status', from, height: status.number, isBcosTs })
     }
-    const isOfGroup = status.genesisHash === toHex(chain.genesisHash())
-    if (!isOfGroup || !network.isConnected(from)) return
-    const peer = this.#marked.get(from) ?? new MarkedPeer()
-    this.#marked.set(from, peer)
-    const isMarked = this.#rules.statusHasTime && peer.note(status, suite)
-    const isBcosTs = isMarked || this.#isBcosTsPeer(from)
-    this.#join?.submit({ type: 'status', from, height: status.number, isBcosTs })
   }
 
   /** A peer that requests the last block will need a proof of its commit. */
@@ -410,9 +439,15 @@ class GroupSynchronizer implements Synchronizer {
       case 'signedTransactions':
         return this.#gossip.onTransactions(from, packet, message)
       case 'transactionsStatus':
+        // A peer that has missed a report announces the transaction again.
+        for (const hash of packet.hashes) {
+          if (this.#components.pool.workRefusalOf?.(hash)) this.#reportWork(hash, [from])
+        }
         return this.#gossip.onMentioned(from, packet.hashes)
       case 'transactionsRequest':
         return this.#gossip.onRequested(from, packet.hashes)
+      case 'tooMuchWork':
+        return this.#workReports.note(packet.hash, from, this.#views.view.consensusNodes)
       case 'rowsRequest':
         return this.#rows.request(from, packet)
       case 'snapshots':

@@ -46,3 +46,8 @@ export const PoolResult: Readonly<Record<PoolResultName, ImportResult>> = {
       'OutOfGasIntrinsic: the data cost more than tx_gas_limit allows, split them or raise it',
   },
 }
+
+export const TOO_MUCH_WORK: ImportResult = {
+  status: Status.gasOverflow,
+  reason: 'TransactionTooMuchWork: it needs more work than sealers allow, split it',
+}

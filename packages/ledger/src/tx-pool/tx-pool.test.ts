@@ -76,13 +76,13 @@ describe('import', () => {
     expect(pool.submit(two)).toEqual({ status: 10_006, reason: 'OverGroupMemoryLimit' })
   })
 
-  it('10006: no longer transaction than a request can bring; blocks of others may have one', () => {
+  it('10006: no longer transaction than a request can bring, also from a peer', () => {
     const pool = poolWith()
     const long = transaction({ data: new Uint8Array(8_000_000) })
     const refusal = pool.submit(long)
     expect(refusal.status).toBe(10_006)
     expect(refusal.reason).toContain('TransactionTooLong: 8000000 bytes are allowed')
-    expect(pool.import(long, PEER).status).toBe(0)
+    expect(pool.import(long, PEER).status).toBe(10_006)
     expect(pool.submit(transaction({ data: new Uint8Array(7_999_000) })).status).toBe(0)
   })
 
@@ -450,4 +450,44 @@ describe('what a real node refused', () => {
       expect(result.reason).toBe(reason ?? PoolResult.malformed.reason)
     },
   )
+})
+
+describe('the transactions of a proposal', () => {
+  it('pass when the pool would take each of them, whether it has them or not', () => {
+    const pool = poolWith({ countMax: 1 })
+    const [known, rival] = [transaction({ nonce: 1n }), transaction({ nonce: 1n, gas: 5n })]
+    pool.submit(known)
+    const limits = [transaction({ blockLimit: 1n }), transaction({ blockLimit: 1000n })]
+    expect(pool.checkProposal?.([known, ...limits])).toBeUndefined()
+    expect(pool.checkProposal?.([rival])).toBeUndefined()
+  })
+
+  it('are refused with the first one that breaks a rule', async () => {
+    const pool = poolWith()
+    const [mined, first] = [transaction(), transaction()]
+    await commit(pool, [mined])
+    for (const [wrong, reason] of [
+      [mined, 'NonceCheckFail'],
+      [transaction({ nonce: mined.nonce, gas: 5n }), 'NonceCheckFail'],
+      [first, 'NonceCheckFail'],
+      [transaction({ nonce: first.nonce, gas: 5n }), 'NonceCheckFail'],
+      [transaction({ nonce: 2n ** 256n - 1n }), 'NonceCheckFail'],
+      [transaction({ blockLimit: 1n }), 'BlockLimitCheckFailed'],
+      [transaction({ blockLimit: 1002n }), 'BlockLimitCheckFailed'],
+      [transaction({ chainId: 9n }), 'InvalidChainId'],
+      [transaction({ groupId: 9n }), 'InvalidGroupId'],
+      [transaction({ data: new Uint8Array(8_000_000) }), 'TransactionTooLong'],
+    ] as const) {
+      expect(pool.checkProposal?.([first, wrong])).toMatch(
+        new RegExp(`${wrong.hashText}.*${reason}`),
+      )
+    }
+  })
+
+  it('may have other ids in the rotation of a sealer, and nothing else', () => {
+    const pool = poolWith()
+    const [rotation, expired] = [transaction({ groupId: 9n }), transaction({ blockLimit: 0n })]
+    expect(pool.checkProposal?.([rotation], rotation)).toBeUndefined()
+    expect(pool.checkProposal?.([expired], expired)).toContain('BlockLimitCheckFailed')
+  })
 })

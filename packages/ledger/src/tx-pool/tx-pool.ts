@@ -24,7 +24,7 @@ import {
 } from '@bcos-ts/protocol'
 import type { BlockStore, ImportResult, SubmissionOutcome, TxPool } from '@bcos-ts/protocol/ports'
 import { NonceWindow } from './nonce-window.ts'
-import { PoolResult } from './results.ts'
+import { PoolResult, TOO_MUCH_WORK } from './results.ts'
 
 /** Not a valid nonce: C++ nodes use this value for a field that they cannot read. */
 const INVALID_NONCE = 'f'.repeat(64)
@@ -92,7 +92,9 @@ class FifoTxPool implements RunningTxPool {
   /** Total size of their encodings. */
   readonly #memory = new ByteSlab()
   readonly #time: Clock
-  readonly #dropped: LruMap<HashText, true>
+  /** The answers to transactions that were removed, when they arrive again. */
+  readonly #dropped: LruMap<HashText, ImportResult>
+  readonly #droppedForWork = new Emitter<HashText>()
   readonly #added = new Emitter<{ transaction: Transaction; from: NodeId | undefined }>()
   readonly #unsubscribe: () => void
   #stopSweeping: (() => void) | undefined
@@ -128,7 +130,6 @@ class FifoTxPool implements RunningTxPool {
   submit(transaction: Transaction, onOutcome?: (outcome: SubmissionOutcome) => void): ImportResult {
     const refusal = this.#components.admission?.(transaction)
     if (refusal !== undefined) return refusal
-    if (transaction.raw.length > TRANSACTION_BYTES_MAX) return PoolResult.tooLong
     return this.#import(transaction, undefined, onOutcome)
   }
 
@@ -199,6 +200,39 @@ class FifoTxPool implements RunningTxPool {
     }
   }
 
+  checkProposal(transactions: readonly Transaction[], anyGroup?: Transaction): string | undefined {
+    const nonces = new Set<string>()
+    for (const transaction of transactions) {
+      const { hashText, nonceText } = transaction
+      const refusal =
+        refusalOfLength(transaction) ??
+        (nonces.has(nonceText) ? PoolResult.nonceUsed : undefined) ??
+        this.#refusalOfAge(nonceText, Number(transaction.blockLimit)) ??
+        (transaction === anyGroup ? undefined : this.#refusalOfGroup(transaction))
+      if (refusal !== undefined) return `transaction ${hashText}: ${refusal.reason}`
+      nonces.add(nonceText)
+    }
+    return undefined
+  }
+
+  dropForWork(hash: HashText): void {
+    if (this.workRefusalOf(hash) !== undefined) return
+    const waiting = this.#waiting.get(hash)
+    const sender = waiting?.transaction.sender(this.#components.suite) ?? 'unknown'
+    this.#logger.warn('A transaction that needs too much work is dropped', { hash, sender })
+    if (waiting === undefined) this.#dropped.set(hash, TOO_MUCH_WORK)
+    else this.#drop(waiting, TOO_MUCH_WORK)
+    this.#droppedForWork.emit(hash)
+  }
+
+  onDroppedForWork(listener: (hash: HashText) => void): () => void {
+    return this.#droppedForWork.on(listener)
+  }
+
+  workRefusalOf(hash: HashText): ImportResult | undefined {
+    return this.#dropped.get(hash) === TOO_MUCH_WORK ? TOO_MUCH_WORK : undefined
+  }
+
   onAdded(listener: (transaction: Transaction, from: NodeId | undefined) => void): () => void {
     return this.#added.on(({ transaction, from }) => listener(transaction, from))
   }
@@ -234,25 +268,39 @@ class FifoTxPool implements RunningTxPool {
    */
   #refusal(transaction: Transaction, bytes: number, blockLimit: number): ImportResult | undefined {
     const { hashText, nonceText } = transaction
-    if (this.#bytes + bytes > this.#bytesMax) return PoolResult.overMemoryLimit
-    if (this.#waiting.size >= this.#countMax) return PoolResult.full
-    if (this.#waiting.has(hashText)) return PoolResult.alreadyKnown
-    if (this.#dropped.has(hashText)) return PoolResult.alreadyInChain
-    if (nonceText === INVALID_NONCE || this.#used.has(nonceText)) return PoolResult.nonceUsed
-    if (!this.#isLimitInWindow(blockLimit)) return PoolResult.blockLimit
-    const { suite } = this.#components
-    if (!transaction.isWellFormed(suite)) return PoolResult.malformed
-    if (transaction.sender(suite) === undefined) return PoolResult.malformed
-    if (transaction.chainId !== this.#chainId) return PoolResult.invalidChainId
-    if (transaction.groupId !== this.#groupId) return PoolResult.invalidGroupId
-    if (this.#byNonce.has(nonceText)) return PoolResult.nonceWaiting
-    return undefined
+    return (
+      refusalOfLength(transaction) ??
+      this.#refusalOfRoom(bytes) ??
+      (this.#waiting.has(hashText) ? PoolResult.alreadyKnown : this.#dropped.get(hashText)) ??
+      this.#refusalOfAge(nonceText, blockLimit) ??
+      this.#refusalOfSignature(transaction) ??
+      this.#refusalOfGroup(transaction) ??
+      (this.#byNonce.has(nonceText) ? PoolResult.nonceWaiting : undefined)
+    )
   }
 
-  /** An inexact number is far outside of the window. */
-  #isLimitInWindow(blockLimit: number): boolean {
+  #refusalOfRoom(bytes: number): ImportResult | undefined {
+    if (this.#bytes + bytes > this.#bytesMax) return PoolResult.overMemoryLimit
+    return this.#waiting.size >= this.#countMax ? PoolResult.full : undefined
+  }
+
+  /** Nonce and block limit together prevent a second execution. An inexact limit is far outside of the window. */
+  #refusalOfAge(nonce: string, blockLimit: number): ImportResult | undefined {
+    if (nonce === INVALID_NONCE || this.#used.has(nonce)) return PoolResult.nonceUsed
     const height = this.#components.chain.height()
-    return blockLimit > height && blockLimit <= height + BLOCK_LIMIT_WINDOW
+    const isInWindow = blockLimit > height && blockLimit <= height + BLOCK_LIMIT_WINDOW
+    return isInWindow ? undefined : PoolResult.blockLimit
+  }
+
+  #refusalOfSignature(transaction: Transaction): ImportResult | undefined {
+    const { suite } = this.#components
+    const isSigned = transaction.isWellFormed(suite) && transaction.sender(suite) !== undefined
+    return isSigned ? undefined : PoolResult.malformed
+  }
+
+  #refusalOfGroup({ chainId, groupId }: Transaction): ImportResult | undefined {
+    if (chainId !== this.#chainId) return PoolResult.invalidChainId
+    return groupId === this.#groupId ? undefined : PoolResult.invalidGroupId
   }
 
   #isStale({ blockLimit, arrivedMs }: Waiting, height: number, nowMs: number): boolean {
@@ -285,10 +333,11 @@ class FifoTxPool implements RunningTxPool {
     if (waiting !== undefined) this.#drop(waiting)
   }
 
-  #drop(waiting: Waiting): void {
+  #drop(waiting: Waiting, reason?: ImportResult): void {
     this.#forget(waiting)
-    this.#dropped.set(waiting.transaction.hashText, true)
-    this.#tell(waiting, { type: 'dropped', status: TransactionStatus.transactionRefused })
+    this.#dropped.set(waiting.transaction.hashText, reason ?? PoolResult.alreadyInChain)
+    const status = reason?.status ?? TransactionStatus.transactionRefused
+    this.#tell(waiting, { type: 'dropped', status })
   }
 
   #forget({ transaction, bytes }: Waiting): void {
@@ -306,4 +355,8 @@ class FifoTxPool implements RunningTxPool {
       this.#logger.error('receipt callback threw', { hash: hashText, reason: messageOf(error) })
     }
   }
+}
+
+function refusalOfLength({ raw }: Transaction): ImportResult | undefined {
+  return raw.length > TRANSACTION_BYTES_MAX ? PoolResult.tooLong : undefined
 }

@@ -141,7 +141,13 @@ export const statusGuide: Readonly<Record<StatusName, ErrorGuide>> = {
     remedy:
       'Use `contractAddress` from the receipt of the deployment, and check the status of that receipt. Groups do not share contracts.',
   },
-  gasOverflow: { cause: NEVER, evidence: 'Status `0x1b`.', remedy: ASK_AGAIN },
+  gasOverflow: {
+    cause:
+      'The transaction needs more work than sealers allow, so they removed it from their pools. Work includes what gas does not cover: inner calls that run out of gas, cryptography, and searches in tables.',
+    evidence: `${REFUSED} \`TransactionTooMuchWork\` for its receipt; ${PUSHED} \`0x1b\`.`,
+    remedy:
+      'Split the work into several transactions. A leader can still propose the removed one when it has become cheaper. To exclude that, give its replacement the same nonce.',
+  },
   txPoolIsFull: {
     cause: 'The pool has reached `tx_pool.limit`.',
     evidence: `${REFUSED} \`TransactionPoolIsFull\`; ${PUSHED} \`0x1c\`.`,

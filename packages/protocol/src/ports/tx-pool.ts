@@ -19,7 +19,7 @@ export type SubmissionOutcome =
       readonly blockHash: Uint8Array
       readonly index: number
     }
-  /** Removed from the pool without a block: expired, or its nonce or block limit became invalid. */
+  /** Removed from the pool without a block: expired, its nonce or block limit became invalid, or it needs too much work. */
   | { readonly type: 'dropped'; readonly status: number }
 
 /** Pending transactions (protocol/transactions §3). */
@@ -40,6 +40,16 @@ export interface TxPool {
   fetch(limit: number, except: ReadonlySet<HashText>, bytesMax?: number): readonly Transaction[]
   /** Removes the transactions of a committed block and notifies their submitters. */
   removeMined(block: Block, blockHash: Uint8Array): void
+  /**
+   * The reason why these transactions must not be in the next block, or `undefined`. Does not check signatures.
+   * `anyGroup` is one of them whose chain and group ids have no meaning.
+   */
+  checkProposal?(transactions: readonly Transaction[], anyGroup?: Transaction): string | undefined
+  /** Removes a transaction that needs too much work, notifies its submitter, and refuses it when it arrives later. */
+  dropForWork?(hash: HashText): void
+  onDroppedForWork?(listener: (hash: HashText) => void): () => void
+  /** The reason why a transaction was removed, if it needs too much work. */
+  workRefusalOf?(hash: HashText): ImportResult | undefined
   /** Registers a listener for added transactions. `from` is the peer that sent it; `undefined` for a client. */
   onAdded(listener: (transaction: Transaction, from: NodeId | undefined) => void): () => void
 }

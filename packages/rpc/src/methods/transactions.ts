@@ -55,8 +55,13 @@ export const getTransactionByBlockNumberAndIndex: Method = method(
 )
 
 export const getTransactionReceipt: Method = method(['i', 's'], (call, [groupId, hash]) => {
-  const mined = memberGroupOf(call, groupId).chain.receipt(parseHash(hash))
-  return mined === undefined ? null : receiptView(mined)
+  const { chain, pool } = memberGroupOf(call, groupId)
+  const mined = chain.receipt(parseHash(hash))
+  if (mined !== undefined) return receiptView(mined)
+  // Clients without pushed receipts have no other way to learn it.
+  const refusal = pool.workRefusalOf?.(parseHash(hash))
+  if (refusal !== undefined) throw new RpcError('RPC_INTERNAL', refusal.reason)
+  return null
 })
 
 export const getTransactionByHashWithProof: Method = method(['i', 's'], (call, [groupId, hash]) => {

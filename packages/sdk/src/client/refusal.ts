@@ -20,6 +20,7 @@ const WORDS: readonly (readonly [string, number])[] = [
   ['InvalidChainId', TransactionStatus.invalidChainId],
   ['InvalidGroupId', TransactionStatus.invalidGroupId],
   ['TransactionTooLong', TransactionStatus.overGroupMemoryLimit],
+  ['TransactionTooMuchWork', TransactionStatus.gasOverflow],
   ['OutOfGasIntrinsic', TransactionStatus.outOfGasIntrinsic],
   ['OverGroupMemoryLimit', TransactionStatus.overGroupMemoryLimit],
   ['NodeIsSyncing', TransactionStatus.transactionRefused],

@@ -100,7 +100,7 @@ export class Submitter {
     return { receipt, transactionProof: ofTransaction?.proof, receiptProof: ofReceipt?.proof }
   }
 
-  /** Waits until the transaction is in a block. Throws `SDK_RECEIPT_TIMEOUT`. */
+  /** Waits until the transaction is in a block. Throws `SDK_RECEIPT_TIMEOUT` and `SDK_TRANSACTION_REFUSED`. */
   waitForReceipt(hash: string): Promise<TransactionReceipt> {
     return this.#waitUntil(hash, this.#deadline())
   }
@@ -182,7 +182,8 @@ export class Submitter {
     } catch (error) {
       const isAway = isBcosError(error, 'SDK_NO_CONNECTION')
       if (isAway && this.#parts.clock.nowMs() < deadlineMs) return undefined
-      throw error
+      const status = refusalStatus(error)
+      throw status === undefined ? error : new TransactionRefusedError(hash, status)
     }
   }
 

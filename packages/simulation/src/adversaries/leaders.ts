@@ -62,12 +62,13 @@ const LIES: readonly ((header: BlockHeader) => Partial<BlockHeader>)[] = [
   ({ sealerList }) => ({ sealerList: sealerList.slice(1) }),
   ({ sealer }) => ({ sealer: sealer + 1n }),
   () => ({ gasLimit: 2n ** 255n }),
+  () => ({ extraData: [Uint8Array.of(1)] }),
 ]
 
 export const forgedHeader: AdversaryKind = {
   name: 'forged-header',
   idea: 'proposes blocks whose headers are not true',
-  does: 'As leader it changes one thing of the header each time, and signs the result in good order: another parent, number, root of transactions, sealer or list of sealers, a time a day ahead or before the epoch, a gas limit without end.',
+  does: 'As leader it changes one thing of the header each time, and signs the result in good order: another parent, number, root of transactions, sealer or list of sealers, a time a day ahead or before the epoch, a gas limit without end, extra data.',
   behave: (tools) => ({
     send: (_, message) => {
       const found = tools.proposalOf(message)

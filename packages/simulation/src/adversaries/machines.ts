@@ -9,7 +9,7 @@ const HOUR_MS = 3_600_000
 export const hourAhead: AdversaryKind = {
   name: 'hour-ahead',
   idea: 'has a clock that is an hour fast',
-  does: 'An honest node; the blocks that it proposes come from the future, and every later block must still have a later time.',
+  does: 'An honest node; its blocks get votes only when it has learned the time of the group.',
   offsetMs: HOUR_MS,
   behave: () => ({}),
 }
@@ -17,7 +17,7 @@ export const hourAhead: AdversaryKind = {
 export const hourBehind: AdversaryKind = {
   name: 'hour-behind',
   idea: 'has a clock that is an hour slow',
-  does: 'An honest node; the blocks that it proposes claim to be older than their parents were when they were made.',
+  does: 'An honest node; it refuses the blocks of the others until it has learned the time of the group.',
   offsetMs: -HOUR_MS,
   behave: () => ({}),
 }

@@ -1,4 +1,5 @@
 import type { AdversaryKind } from './adversary.ts'
+import { endlessWork, futureLeader, replayingLeader, smugglingLeader } from './content.ts'
 import { equivocatingLeader, forgedHeader, silentLeader, withholdingLeader } from './leaders.ts'
 import { hourAhead, hourBehind, twin } from './machines.ts'
 import { badTransactions, malformedPackets, selectiveGossip, slowDrip } from './packets.ts'
@@ -20,6 +21,10 @@ export const ADVERSARIES: readonly AdversaryKind[] = [
   silentLeader,
   withholdingLeader,
   forgedHeader,
+  replayingLeader,
+  smugglingLeader,
+  futureLeader,
+  endlessWork,
   forgedView,
   votesForEverything,
   votesForInvalidBlock,

@@ -21,6 +21,7 @@ import type {
   BlockStore,
   CryptoSuite,
   ExecutedBlock,
+  ExecutionOptions,
   Membership,
   StateTables,
   SystemConfigValue,
@@ -28,6 +29,7 @@ import type {
   WriteBatch,
 } from '@bcos-ts/protocol/ports'
 import type { NodeDisk } from '@bcos-ts/testing/simulator'
+import { ENDLESS_GAS } from './transaction.ts'
 
 /** Members for the block after this height. */
 export type Membering = (height: number) => {
@@ -303,7 +305,12 @@ export class ModelChain implements BlockStore {
     return this.#committed.on(listener)
   }
 
-  execute(block: Block): ExecutedBlock {
+  execute(block: Block, options?: ExecutionOptions): ExecutedBlock {
+    const index = block.transactions.findIndex(({ gas }) => gas === ENDLESS_GAS)
+    if (index >= 0 && options?.isWorkLimited === true) {
+      const details = { scope: 'transaction', index, limit: 0 }
+      throw new BcosError('EXECUTOR_WORK_LIMIT', `transaction ${index} never ends`, { details })
+    }
     return executeModel(this.head(), block, this.#init.suite)
   }
 

@@ -1,4 +1,4 @@
-import type { Logger } from '@bcos-ts/common'
+import type { Clock, Logger } from '@bcos-ts/common'
 import type { PbftHost } from '@bcos-ts/consensus'
 import type { CommitBlock } from '@bcos-ts/ledger'
 import type { Block, NodeId, Transaction } from '@bcos-ts/protocol'
@@ -12,11 +12,13 @@ import type { ModelNetwork } from './network.ts'
 export interface Companion {
   readonly pool: PbftHost['pool']
   readonly sync: PbftHost['sync']
+  /** The time of the group. @default the node's clock */
+  readonly blockClock?: Clock
   /** Adds blocks for consensus. */
   readonly commit: CommitBlock
   start(): void | Promise<void>
   /** Returns `true` when the node accepts a client's transaction. It may later report that it dropped it. */
-  submit(transaction: Transaction, onDropped?: () => void): boolean
+  submit(transaction: Transaction, onDropped?: (status?: number) => void): boolean
   isWaiting(transaction: Transaction): boolean
   /** Messages other than frames. */
   receive(message: ModelMessage, from: number): void

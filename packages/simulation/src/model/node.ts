@@ -114,7 +114,7 @@ export class ModelNode {
     await this.engine.start()
   }
 
-  submit(transaction: Transaction, onDropped?: () => void): boolean {
+  submit(transaction: Transaction, onDropped?: (status?: number) => void): boolean {
     return this.companion.submit(transaction, onDropped)
   }
 
@@ -135,7 +135,7 @@ export class ModelNode {
       keys: self.keys,
       suite,
       clock,
-      blockClock: clock,
+      blockClock: companion.blockClock ?? clock,
       timers,
       logger,
       chain: {

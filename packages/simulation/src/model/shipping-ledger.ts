@@ -2,8 +2,10 @@ import {
   type BlockCommitter,
   type CommitBlock,
   createBlockCommitter,
+  createGroupClock,
   createSynchronizer,
   createTxPool,
+  type PeerClock,
   type RunningTxPool,
 } from '@bcos-ts/ledger'
 import type { Transaction } from '@bcos-ts/protocol'
@@ -17,6 +19,7 @@ const CHAIN_ID = 1
 export class ShippingLedger implements Companion {
   readonly pool: RunningTxPool
   readonly sync: Synchronizer
+  readonly blockClock: PeerClock
   readonly commit: CommitBlock
   readonly #committer: BlockCommitter
 
@@ -31,6 +34,8 @@ export class ShippingLedger implements Companion {
       onCommitted: () => init.engine().onBlockCommitted(),
     })
     this.commit = this.#committer.commit
+    const sealers = () => chain.membership().sealers
+    this.blockClock = createGroupClock({ clock, self: network.self, sealers })
     this.sync = createSynchronizer(
       // Every node that commits here can prove it, so no block is accepted without evidence.
       { groupId, blocks: { undecidedWaitMs: Infinity } },
@@ -45,6 +50,7 @@ export class ShippingLedger implements Companion {
           commitProof: (hash) => init.engine().commitProof?.(hash),
           isBcosTsPeer: (nodeId) => init.engine().isBcosTsPeer?.(nodeId) ?? false,
         },
+        peerClock: this.blockClock,
         network,
         random: prng,
       },
@@ -56,9 +62,9 @@ export class ShippingLedger implements Companion {
     await this.sync.start()
   }
 
-  submit(transaction: Transaction, onDropped: () => void = () => {}): boolean {
-    const { status } = this.pool.submit(transaction, ({ type }) => {
-      if (type === 'dropped') onDropped()
+  submit(transaction: Transaction, onDropped?: (status?: number) => void): boolean {
+    const { status } = this.pool.submit(transaction, (outcome) => {
+      if (outcome.type === 'dropped') onDropped?.(outcome.status)
     })
     return status === IMPORTED
   }

@@ -1,23 +1,28 @@
 import { bigIntToBytes } from '@bcos-ts/common'
-import { signTransaction, type Transaction } from '@bcos-ts/protocol'
+import { signTransaction, type Transaction, type TransactionFields } from '@bcos-ts/protocol'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/protocol/ports'
 
 /** Distance of the block limit for transactions of clients. */
 const BLOCKS_TO_LIVE = 900
 const clients = new WeakMap<CryptoSuite, KeyPair>()
 
+/** The model executes nothing. This gas marks a transaction that needs too much work. */
+export const ENDLESS_GAS = 0xdeadn
+
 export interface ModelTransactionOptions {
   readonly height?: number
   readonly groupId?: number
   /** At least four bytes. */
   readonly dataBytes?: number
+  /** Replaces fields, to make an invalid transaction. */
+  readonly change?: Partial<TransactionFields>
 }
 
 /** A transaction of a client that assumes this height. */
 export function modelTransaction(
   nonce: number,
   suite: CryptoSuite,
-  { height = 0, groupId = 1, dataBytes = 4 }: ModelTransactionOptions = {},
+  { height = 0, groupId = 1, dataBytes = 4, change }: ModelTransactionOptions = {},
 ): Transaction {
   const keys = clients.get(suite) ?? suite.keyPair(new Uint8Array(32).fill(0x77))
   clients.set(suite, keys)
@@ -33,5 +38,5 @@ export function modelTransaction(
     groupId: BigInt(groupId),
     extraData: new Uint8Array(0),
   }
-  return signTransaction(fields, keys, suite)
+  return signTransaction({ ...fields, ...change }, keys, suite)
 }

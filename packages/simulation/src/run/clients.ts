@@ -1,4 +1,4 @@
-import type { HashText, Transaction } from '@bcos-ts/protocol'
+import { type HashText, type Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import type { Prng, SimulatedCluster } from '@bcos-ts/testing/simulator'
 import type { Checker } from '../checker.ts'
@@ -65,10 +65,14 @@ export class Clients {
   }
 
   #submit(group: number, machine: number, transaction: Transaction): void {
-    const { cluster, isHonest } = this.#init
+    const { cluster, checkers, isHonest } = this.#init
     const node = cluster.node(machine)?.groups[group]
     // A clock that was set forward expires pending transactions. The client is then notified.
-    const isTaken = node?.submit(transaction, () => void this.#dropped.add(transaction.hashText))
+    const isTaken = node?.submit(transaction, (status) => {
+      this.#dropped.add(transaction.hashText)
+      if (status !== TransactionStatus.gasOverflow || !isHonest(machine)) return
+      checkers[group]?.fail(machine, 'progress: an ordinary transaction was dropped for its work')
+    })
     if (node === undefined || isTaken !== true || !isHonest(machine)) return
     this.#accepted[group]?.push({ transaction, node })
   }

@@ -1,4 +1,4 @@
-import { createLogger, type Logger, silentLogger, toHex } from '@bcos-ts/common'
+import { type Clock, createLogger, type Logger, silentLogger, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import {
   createSimulatedSuite,
@@ -39,6 +39,9 @@ class GroupRun {
   readonly #checkers: readonly Checker[]
   readonly #clients: Clients
   readonly #faults: Record<string, number> = {}
+  readonly #clocks = new Map<number, Clock>()
+  /** The largest lead of an honest clock over the time of the world so far. */
+  #clockLeadMs = -Infinity
   #transactions = 0
   #longestStuckMs = 0
   #stall: Violation | undefined
@@ -75,7 +78,9 @@ class GroupRun {
   }
 
   #judge(group: number, sealers: readonly string[]): Checker {
-    const { engine, companion = 'shipping' } = this.#options
+    const { engine } = this.#options
+    const isShipping = this.#cast.companion === 'shipping'
+    const latestTimeMs = (): number => this.#cluster.world.nowMs() + this.#clockLeadMs
     return new Checker({
       suite: this.#suite,
       ...this.#membershipOf(sealers),
@@ -83,7 +88,8 @@ class GroupRun {
       nowMs: () => this.#cluster.world.nowMs(),
       voteRecord: (machine) => this.#cluster.disk(machine).durable(`${group}/votes`),
       isHonest: this.#cast.isHonest,
-      isOnceOnly: companion === 'shipping',
+      isOnceOnly: isShipping,
+      content: isShipping && engine.isSigned ? { groupId: group + 1, latestTimeMs } : undefined,
       isVoteJudged: engine.isVoteJudged,
       isSigned: engine.isSigned,
     })
@@ -105,8 +111,15 @@ class GroupRun {
         const where = this.#checkers.length > 1 ? ` g${group + 1}` : ''
         this.#cluster.trace(`n${from} → n${to}${where} ${describeMessage(message)}`)
       }
+      this.#noteClock(from)
       this.#checkers[group]?.onSent(from, message)
     })
+  }
+
+  #noteClock(machine: number): void {
+    const clock = this.#clocks.get(machine)
+    if (clock === undefined) return
+    this.#clockLeadMs = Math.max(this.#clockLeadMs, clock.nowMs() - this.#cluster.world.nowMs())
   }
 
   async run(): Promise<RunReport> {
@@ -244,6 +257,8 @@ class GroupRun {
   // Nodes
 
   #createMachine(environment: NodeEnvironment<GroupMessage>): Machine {
+    if (this.#cast.isHonest(environment.index))
+      this.#clocks.set(environment.index, environment.clock)
     const machine = new Machine(environment, this.#options.groups ?? 1, (inner, group) =>
       this.#createNode(inner, group),
     )
@@ -290,6 +305,7 @@ class GroupRun {
         const checker = this.#checkers[group]
         if (checker === undefined) return
         const before = checker.height()
+        this.#noteClock(index)
         checker.onCommitted(index, block, hash)
         if (checker.height() > before) this.#transactions += block.transactions.length
       },

@@ -1,0 +1,82 @@
+/**
+ * A sealer votes only for what it could have proposed (protocol/pbft §15). These checks change no hash, and committed
+ * blocks never pass through them.
+ * @module
+ */
+import type { BlockHeader, HashText } from '@bcos-ts/protocol'
+import type { CompleteProposal } from '../pbft/proposal.ts'
+import type { PbftState } from '../pbft/state.ts'
+import type { Refusal } from '../sealer/work-limit.ts'
+import type { Executions } from './executions.ts'
+import type { CommitteeRotation } from './extension.ts'
+import type { PbftHost } from './host.ts'
+
+/** How far the time of a block may be ahead of the group's time. */
+const AHEAD_MAX_MS = 15_000
+/** The time of a genesis block whose file has none. */
+const NO_TIME = 2n ** 63n - 1n
+
+export interface ProposalCheckInit {
+  readonly host: Pick<PbftHost, 'chain' | 'pool' | 'blockClock'>
+  readonly executions: Executions
+  readonly rotation: CommitteeRotation | undefined
+}
+
+export class ProposalCheck {
+  readonly #init: ProposalCheckInit
+  /** The proposal of another sealer that each leader has repeated last at this height. */
+  readonly #repeated = new Map<number, HashText>()
+
+  constructor(init: ProposalCheckInit) {
+    this.#init = init
+  }
+
+  /** Executes the proposal unless its header or a transaction is invalid. */
+  refusal(proposal: CompleteProposal, state: PbftState): Refusal | undefined {
+    if (this.#isSignedByQuorum(proposal, state)) return undefined
+    const { host, executions, rotation } = this.#init
+    const { header, transactions } = proposal.block
+    const [first] = transactions
+    const own = first !== undefined && rotation?.isOfSealer?.(first) === true ? first : undefined
+    const reason =
+      refusesHeader(header, host.chain.head(), host.blockClock.nowMs()) ??
+      host.pool.checkProposal?.(transactions, own)
+    return reason === undefined ? executions.attempt(proposal) : { reason }
+  }
+
+  clear(): void {
+    this.#repeated.clear()
+  }
+
+  /**
+   * Locked sealers sign nothing else, so refusing their proposal could stop the group. Locks of C++ sealers have no proof.
+   * But an honest leader repeats the proposal of another sealer only when it is locked on it.
+   */
+  #isSignedByQuorum({ hash, header }: CompleteProposal, state: PbftState): boolean {
+    const { lock, round, committee } = state
+    if (lock?.proposal.hash === hash) return true
+    if (round?.proposal.hash !== hash || BigInt(round.index) === header.sealer) return false
+    this.#repeated.set(round.index, hash)
+    const leaders = [...this.#repeated.values()].filter((one) => one === hash)
+    return leaders.length > Math.max(1, committee.maxFaulty)
+  }
+}
+
+function refusesHeader(
+  header: BlockHeader,
+  parent: BlockHeader,
+  nowMs: number,
+): string | undefined {
+  const { timestamp, gasLimit, gasUsed, extraData, logBloom } = header
+  const isFirstTime = parent.number === 0 && parent.timestamp === NO_TIME
+  if (timestamp <= parent.timestamp && !isFirstTime) return 'its time is not after its parent'
+  // A chain that is already ahead continues in steps of one millisecond.
+  const aheadMs = timestamp - BigInt(Math.floor(nowMs))
+  if (aheadMs > AHEAD_MAX_MS && timestamp !== parent.timestamp + 1n) {
+    return `its time is ${aheadMs / 1000n} s ahead of the group: check the clocks`
+  }
+  // C++ leaders copy the gas limit of the parent.
+  if (gasLimit !== 0n && gasLimit !== parent.gasLimit) return 'its header has a gas limit'
+  const isBlank = gasUsed === 0n && extraData.length === 0 && logBloom.every((byte) => byte === 0)
+  return isBlank ? undefined : 'its header has used gas, extra data or a bloom'
+}

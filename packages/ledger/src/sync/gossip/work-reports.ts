@@ -1,0 +1,30 @@
+import { LruMap } from '@bcos-ts/common'
+import type { HashText, NodeId } from '@bcos-ts/protocol'
+import type { TxPool } from '@bcos-ts/protocol/ports'
+
+/** Number of transactions whose reports are kept. */
+const REPORTED_MAX = 4096
+
+/**
+ * Only sealers that execute a transaction see that it needs too much work. They report it, so that it also leaves the
+ * other pools, and the node of its sender can give the reason.
+ */
+export class WorkReports {
+  readonly #pool: Pick<TxPool, 'dropForWork'>
+  readonly #toleratesLiars: boolean
+  readonly #reporters = new LruMap<HashText, Set<NodeId>>(REPORTED_MAX)
+
+  constructor(pool: Pick<TxPool, 'dropForWork'>, toleratesLiars: boolean) {
+    this.#pool = pool
+    this.#toleratesLiars = toleratesLiars
+  }
+
+  /** Drops the transaction when an honest one of the voting `sealers` must be among its reporters. */
+  note(hash: HashText, from: NodeId, sealers: readonly NodeId[]): void {
+    if (!sealers.includes(from)) return
+    const reporters = (this.#reporters.get(hash) ?? new Set<NodeId>()).add(from)
+    this.#reporters.set(hash, reporters)
+    const liarsMax = this.#toleratesLiars ? Math.floor((sealers.length - 1) / 3) : 0
+    if (reporters.size > liarsMax) this.#pool.dropForWork?.(hash)
+  }
+}

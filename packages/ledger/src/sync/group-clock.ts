@@ -1,0 +1,80 @@
+import type { Clock } from '@bcos-ts/common'
+import type { NodeId } from '@bcos-ts/protocol'
+import type { MeasuringPeerClock } from './peer-clock.ts'
+
+/** Status messages are late, and exact only to a second. Smaller offsets are not corrected. */
+const OFFSET_MIN_MS = 3000
+const SAMPLE_AGE_MAX_MS = 120_000
+
+export interface GroupClockInit {
+  readonly clock: Clock
+  readonly self: NodeId
+  /** The current sealers. */
+  readonly sealers: () => readonly NodeId[]
+}
+
+/**
+ * The time of a group: the median of the clocks of its sealers and this node (protocol/synchronisation §9). Observers and
+ * less than a third of the sealers cannot move it beyond the honest clocks.
+ */
+export function createGroupClock(init: GroupClockInit): MeasuringPeerClock {
+  return new GroupClock(init)
+}
+
+interface Sample {
+  readonly offsetMs: number
+  readonly atMs: number
+}
+
+class GroupClock implements MeasuringPeerClock {
+  readonly #init: GroupClockInit
+  readonly #samples = new Map<NodeId, Sample>()
+  #correctionMs = 0
+
+  constructor(init: GroupClockInit) {
+    this.#init = init
+  }
+
+  nowMs(): number {
+    return this.#init.clock.nowMs() + this.#correctionMs
+  }
+
+  observe(peer: NodeId, timeMs: number): void {
+    const atMs = this.#init.clock.nowMs()
+    this.#samples.set(peer, { offsetMs: timeMs - atMs, atMs })
+    this.#correct()
+  }
+
+  forget(peer: NodeId): void {
+    if (this.#samples.delete(peer)) this.#correct()
+  }
+
+  offsetMs(): number | undefined {
+    const offsets = this.#offsetsOf([...this.#samples.keys()])
+    return offsets.length === 0 ? undefined : median(offsets)
+  }
+
+  #correct(): void {
+    const { self, sealers } = this.#init
+    const all = sealers()
+    const offsets = [0, ...this.#offsetsOf(all.filter((id) => id !== self))]
+    const liarsMax = Math.floor((all.length - 1) / 3)
+    const offsetMs = offsets.length > 2 * liarsMax ? median(offsets) : 0
+    this.#correctionMs = Math.abs(offsetMs) < OFFSET_MIN_MS ? 0 : offsetMs
+  }
+
+  /** A sample from before a large change of this node's clock counts as old too. */
+  #offsetsOf(peers: readonly NodeId[]): number[] {
+    const nowMs = this.#init.clock.nowMs()
+    return peers.flatMap((id) => {
+      const sample = this.#samples.get(id)
+      const isFresh = sample !== undefined && Math.abs(nowMs - sample.atMs) <= SAMPLE_AGE_MAX_MS
+      return isFresh ? [sample.offsetMs] : []
+    })
+  }
+}
+
+/** Of two middle values the lower one, because one false clock could move their mean. */
+function median(values: readonly number[]): number {
+  return values.toSorted((a, b) => a - b)[(values.length - 1) >> 1] ?? 0
+}

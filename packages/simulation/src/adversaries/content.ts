@@ -1,0 +1,128 @@
+/**
+ * Leaders that follow the protocol, and cheat with the transactions or the time of their blocks.
+ * @module
+ */
+import type { PbftHost, Proposal } from '@bcos-ts/consensus'
+import type { Transaction, TransactionFields } from '@bcos-ts/protocol'
+import { ENDLESS_GAS, modelTransaction } from '../model/transaction.ts'
+import type { AdversaryKind } from './adversary.ts'
+import type { Toolbox } from './toolbox.ts'
+
+/** Above the nonces of clients. */
+const NONCES = { first: 2 ** 31, count: 2 ** 30 }
+/** From just above the limit to ten years. */
+const LEADS_MS = [25_000, 3_600_000, 315_360_000_000]
+
+/** A host whose pool adds to the blocks of this leader, and never objects. */
+function smuggling(
+  host: PbftHost,
+  extra: (honest: readonly Transaction[]) => Transaction | undefined,
+): PbftHost {
+  const { pool } = host
+  return {
+    ...host,
+    pool: {
+      get: (hash) => pool.get(hash),
+      import: (transaction, from) => pool.import(transaction, from),
+      size: () => pool.size(),
+      onAdded: (listener) => pool.onAdded(listener),
+      fetch: (limit, except, bytesMax) => {
+        const honest = pool.fetch(limit, except, bytesMax)
+        const smuggled = honest.length === 0 ? undefined : extra(honest)
+        return smuggled === undefined ? honest : [...honest, smuggled]
+      },
+    },
+  }
+}
+
+function forged(tools: Toolbox, change: Partial<TransactionFields>): Transaction {
+  const nonce = NONCES.first + tools.prng.below(NONCES.count)
+  const height = tools.node?.chain.height() ?? 0
+  return modelTransaction(nonce, tools.suite, { height, groupId: tools.init.groupId, change })
+}
+
+export const replayingLeader: AdversaryKind = {
+  name: 'replaying-leader',
+  idea: 'makes a client pay twice',
+  does: 'As leader it adds a transaction of an earlier block or of the same block, or another one with the nonce of such a transaction.',
+  companion: 'shipping',
+  behave: (tools) => ({
+    alterHost: (host) =>
+      smuggling(host, ([first]) => {
+        const { prng } = tools
+        const earlier = host.chain.block(prng.below(host.chain.head().number + 1))
+        const victim = prng.chance(0.5) ? first : earlier?.transactions.at(-1)
+        if (victim === undefined || prng.chance(0.5)) return victim
+        return forged(tools, { nonce: victim.nonce })
+      }),
+  }),
+}
+
+export const smugglingLeader: AdversaryKind = {
+  name: 'smuggling-leader',
+  idea: 'proposes transactions that no pool would accept',
+  does: 'As leader it adds a transaction of another group or chain, one that has just expired, or one whose block limit is too far ahead.',
+  companion: 'shipping',
+  behave: (tools) => ({
+    alterHost: (host) =>
+      smuggling(host, () => {
+        const height = BigInt(host.chain.head().number)
+        const changes = [
+          { groupId: 99n },
+          { chainId: 9n },
+          { blockLimit: height },
+          { blockLimit: height + 1001n },
+        ] as const
+        return forged(tools, tools.prng.pick<Partial<TransactionFields>>(changes))
+      }),
+  }),
+}
+
+export const futureLeader: AdversaryKind = {
+  name: 'future-leader',
+  idea: 'moves the time of the chain ahead',
+  does: 'As leader it stamps its block between 25 seconds and ten years ahead, and its status messages report the same time.',
+  companion: 'shipping',
+  behave: (tools) => {
+    const leadMs = LEADS_MS[tools.prng.below(LEADS_MS.length)] ?? 0
+    return {
+      alterHost: (host) => ({ ...host, blockClock: { nowMs: () => host.clock.nowMs() + leadMs } }),
+      send: (_, message) => {
+        const packet = tools.syncPacketOf(message)
+        if (packet?.type !== 'status') return undefined
+        const status = { ...packet.status, timeMs: packet.status.timeMs + leadMs }
+        return [tools.sync({ type: 'status', status })]
+      },
+    }
+  },
+}
+
+export const endlessWork: AdversaryKind = {
+  name: 'endless-work',
+  idea: 'wants the group to execute transactions that never end',
+  does: 'It passes such transactions to honest pools, adds them to its own blocks, repeats the refused proposals of honest leaders as if it were locked on them, and reports ordinary transactions as too much work.',
+  companion: 'shipping',
+  behave: (tools) => {
+    const { prng } = tools
+    let heard: Proposal | undefined
+    return {
+      alterHost: (host) => smuggling(host, () => forged(tools, { gas: ENDLESS_GAS })),
+      act: () => {
+        if (prng.chance(0.05)) tools.node?.submit(forged(tools, { gas: ENDLESS_GAS }))
+        const [victim] = tools.node?.companion.pool.fetch(1, new Set()) ?? []
+        if (victim === undefined) return
+        tools.send(tools.sync({ type: 'tooMuchWork', hash: victim.hashText }), tools.others())
+      },
+      hear: (message) => {
+        heard = tools.proposalOf(message)?.proposal ?? heard
+        return true
+      },
+      send: (to, message) => {
+        const { body } = tools.proposalOf(message) ?? {}
+        if (body?.index !== tools.self || heard?.header.number !== body.height) return undefined
+        tools.voteFor(heard, body.view, [to])
+        return [tools.prepare(body, heard)]
+      },
+    }
+  },
+}
