@@ -2,7 +2,15 @@
  * Writes small files atomically.
  * @module
  */
-import { closeSync, fsyncSync, openSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  closeSync,
+  existsSync,
+  fsyncSync,
+  openSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { dirname } from 'node:path'
 
 const MODE_DEFAULT = 0o644
@@ -46,4 +54,26 @@ export function syncFolder(path: string): void {
   } finally {
     closeSync(folder)
   }
+}
+
+/** Renames a file or folder to `PATH.former`. An earlier one of that name gets a number, so nothing is deleted. */
+export function setAside(path: string): void {
+  if (!existsSync(path)) return
+  const former = `${path}.former`
+  let number = 1
+  while (existsSync(`${former}.${number}`)) number += 1
+  if (existsSync(former)) renameSync(former, `${former}.${number}`)
+  renameSync(path, former)
+}
+
+/** Gives a complete file its final name. After a crash that name has the former file or the whole new one. */
+export function publishFile(draft: string, path: string): void {
+  const file = openSync(draft, 'r+')
+  try {
+    fsyncSync(file)
+  } finally {
+    closeSync(file)
+  }
+  renameSync(draft, path)
+  syncFolder(dirname(path))
 }

@@ -86,6 +86,21 @@ const GUIDE = {
     evidence: 'The command shows it and ends with exit code 1.',
     remedy: 'Repeat the command later, or use another node, or the backups with `--backups`.',
   },
+  NODE_ARCHIVE_COPY: {
+    cause:
+      'A file in the target of `bcos-ts archive` differs from the blocks of the node. It is incomplete or damaged, or it belongs to another node or chain.',
+    evidence:
+      'The command names the file and ends with exit code 1. The blocks stay in the database.',
+    remedy:
+      'If the file belongs to another node, use another folder. Otherwise move it away and repeat the command.',
+  },
+  NODE_OTHER_HISTORY: {
+    cause:
+      'The folder has a backup whose last block is not in the chain of the node. It is of another chain, or the node was restored to an earlier block. A series with both could not be restored.',
+    evidence: '`bcos-ts backup` names the file and ends with exit code 1. Nothing was written.',
+    remedy:
+      'If the node is still downloading blocks, repeat the command later. Otherwise use a new folder, which begins with a full backup.',
+  },
   NODE_BACKUP_FAILED: {
     cause:
       'The database or an archived block could not be read, or the group was stopped during the backup.',

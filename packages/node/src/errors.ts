@@ -224,6 +224,38 @@ export class BackupRunningError extends NodeError<
   }
 }
 
+/** The copy of a block in an archive is wrong, so the block stays in the database. */
+export class ArchiveCopyError extends NodeError<
+  'NODE_ARCHIVE_COPY',
+  { readonly file: string; readonly block: number; readonly reason: string }
+> {
+  constructor(file: string, block: number, reason: string) {
+    super(
+      'NODE_ARCHIVE_COPY',
+      `${file} does not have block ${block} of this node (${reason}); the block stays in the database. ` +
+        'Use a folder of its own for each node, or move the file away and repeat the command',
+      { details: { file, block, reason } },
+    )
+  }
+}
+
+/** A folder has backups of blocks that the node does not have. */
+export class OtherHistoryError extends NodeError<
+  'NODE_OTHER_HISTORY',
+  { readonly path: string; readonly block: number }
+> {
+  constructor(path: string, block: number, hasBlock: boolean) {
+    const cause = hasBlock
+      ? `the node has another block ${block}, so the file is of another chain or of abandoned blocks`
+      : `the node does not have block ${block}; unless it is still downloading, the file is of another chain or of abandoned blocks`
+    super(
+      'NODE_OTHER_HISTORY',
+      `a new backup cannot follow ${path}: ${cause}. Back up into a new folder`,
+      { details: { path, block } },
+    )
+  }
+}
+
 /** A backup ended before its last part. */
 export class BackupFailedError extends NodeError<
   'NODE_BACKUP_FAILED',

@@ -7,13 +7,16 @@ export { archiveGroup, type ArchiveGroupInit } from './archive/archive-group.ts'
 export { archiveOf } from './archive/archive-of.ts'
 export { isBucketAddress } from './archive/s3-bucket.ts'
 export {
+  assertSameHistory,
   type BackupFile,
   backupFileName,
   backupsIn,
+  checkBackup,
   rowsOfSeries,
   seriesOf,
 } from './backup/backup-series.ts'
 export { type BackupSource, backupStream } from './backup/backup-stream.ts'
+export { type LaterBlocks, type LaterBlocksInit, settleLaterBlocks } from './backup/later-blocks.ts'
 export { restoreGroup, type RestoreInit } from './backup/restore-group.ts'
 export { buildInfo } from './build-info.ts'
 export { type ChainContracts, chainContracts } from './chain-crypto.ts'
@@ -70,9 +73,10 @@ export { type GroupConfig, parseGroupConfig } from './config/group-config.ts'
 export { type NodeConfig, parseNodeConfig } from './config/node-config.ts'
 export type { NodeConfigInit } from './config/complete-config.ts'
 export { withKeys } from './config/edit-ini.ts'
-export { replaceFile } from './durable-file.ts'
+export { publishFile, replaceFile } from './durable-file.ts'
 export { type IniEntry, IniFile, parseIni } from './config/ini.ts'
 export {
+  ArchiveCopyError,
   ConfigSyntaxError,
   ConfigUnreadableError,
   EmptyGenesisError,
@@ -88,6 +92,7 @@ export {
   NodeError,
   type NodeErrorCode,
   NothingToServeError,
+  OtherHistoryError,
 } from './errors.ts'
 export { type Difference, type DifferenceKind, type FieldDifference } from './replay/compare.ts'
 export { openRecordings, type Recording } from './replay/recording.ts'

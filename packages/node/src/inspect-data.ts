@@ -12,6 +12,7 @@ import { openBlockStore, OtherGenesisError } from '@bcos-ts/ledger'
 import { genesisHash, type GenesisParameters } from '@bcos-ts/protocol'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { openVotes } from './encryption/data-encryption.ts'
+import { assertNoFormerNode } from './groups/former-node.ts'
 import { VoteFile, votesFolder } from './vote-file.ts'
 
 /** Hash of block 0 for a genesis file, 64 hex digits. */
@@ -24,7 +25,7 @@ export function genesisHashOf(
 
 /**
  * Height of the chain in a data folder; `undefined` when there is none. Throws `STORAGE_OPEN_FAILED` when a process
- * uses it, `LEDGER_OTHER_GENESIS`, and errors of damaged data.
+ * uses it, `STORAGE_UNKNOWN_DATA`, `LEDGER_OTHER_GENESIS`, and errors of damaged data.
  */
 export async function inspectData(
   genesis: GenesisParameters,
@@ -33,11 +34,15 @@ export async function inspectData(
   cipher?: EntryCipher,
 ): Promise<number | undefined> {
   const path = join(dataFolder, 'block')
+  if (!existsSync(join(path, 'CURRENT'))) assertNoFormerNode(dataFolder)
   if (!existsSync(path)) return undefined
   const storage = createLevelStorage({ path, cipher })
   await storage.start()
   try {
-    if (storage.committedBlock() === undefined) return undefined
+    if (storage.committedBlock() === undefined) {
+      assertNoFormerNode(dataFolder)
+      return undefined
+    }
     const store = openBlockStore({ storage, suite, rules: genesis.rules })
     const configured = genesisHash(genesis, suite)
     if (!equalBytes(store.genesisHash(), configured)) {

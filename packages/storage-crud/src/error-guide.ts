@@ -54,6 +54,14 @@ const GUIDE = {
     remedy:
       'Free disk space, or repair the file system. A running node continues by itself; start a node that has ended. No committed block is lost, and the node downloads the missing ones.',
   },
+  STORAGE_UNKNOWN_DATA: {
+    cause:
+      'The data folder of a group contains files of another program, usually the RocksDB of a C++ node. A new chain beside them would sign other blocks with the same key.',
+    evidence:
+      'The node does not start, and `doctor`, `backup` and `restore` refuse the folder. The message names what was found. Nothing was changed.',
+    remedy:
+      'If other members have the chain, move `data/groupN` of the C++ node away and start the node: it downloads the blocks. If this is the only copy, keep running the C++ node, and let a new node join it.',
+  },
   STORAGE_INVALID_BACKUP: {
     cause:
       'A backup file is truncated, damaged, encrypted with another data key, from another chain, or an earlier file of its series is missing.',
@@ -63,7 +71,7 @@ const GUIDE = {
   },
   STORAGE_UNAVAILABLE: {
     cause:
-      'The database server of a group with `type=mysql` or `type=postgres` does not answer, is restarting, is full, or refuses a statement.',
+      'The database server of a group with `type=mysql` or `type=postgres` does not answer, is restarting, is full, or refuses a statement. Or a replica without the newest blocks has replaced it.',
     evidence:
       'The log has `The database does not answer or refuses a write` with the reason. Clients get this error for data that are not in memory. The group makes no progress on this node, and the other nodes continue.',
     remedy:

@@ -73,6 +73,21 @@ export class DamagedDatabaseError extends StorageError<
   }
 }
 
+/** A folder contains data of another program. They were not changed. */
+export class UnknownDataError extends StorageError<
+  'STORAGE_UNKNOWN_DATA',
+  { readonly path: string; readonly found: string }
+> {
+  constructor(path: string, found: string) {
+    super(
+      'STORAGE_UNKNOWN_DATA',
+      `${path} contains ${found}, which this node cannot read. It does not begin a new chain beside them. ` +
+        'If other members have the chain, move these data away and start the node: it downloads the blocks',
+      { details: { path, found } },
+    )
+  }
+}
+
 /** The database is encrypted, and no data key was given. */
 export class EncryptedDatabaseError extends StorageError<
   'STORAGE_ENCRYPTED',

@@ -25,6 +25,7 @@ export {
   StorageOpenError,
   StorageWriteError,
   UndeclaredFieldError,
+  UnknownDataError,
   WrongDataKeyError,
 } from './errors.ts'
 export {

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { EXIT_OK, UsageError } from '@bcos-ts/console/shell'
+import { EXIT_OK } from '@bcos-ts/console/shell'
 import { archiveGroup, isBucketAddress, replaceFile, withKeys } from '@bcos-ts/node'
 import { groupsOnDisk, openNodeFolder } from '../ledger-life/node-folder.ts'
 import { wholeNumber } from '../whole-number.ts'
@@ -28,17 +28,19 @@ export function addArchive({ program, terminal, action }: CommandContext): void 
         const { registry, suite, encryption } = await openNodeFolder(folder)
         for (const { settingsFile, ...settings } of groupsOnDisk(registry, group)) {
           const { groupId } = settings.genesis
-          nameArchive(settingsFile, settings.config.storage.archive, placeOf(to))
           const last = await archiveGroup({
             ...settings,
             suite,
             encryption,
             before: wholeNumber('--before', before, { min: 1 }),
             to,
+            onRemoval: () =>
+              nameArchive(settingsFile, settings.config.storage.archive, placeOf(to)),
             progress: (block) => terminal.status(`group ${groupId}: ${block} blocks`),
           })
           terminal.clearStatus()
-          terminal.print(`group ${groupId}: blocks 1 to ${last} are in ${placeOf(to)}`)
+          const moved = last === 0 ? 'no block is' : `blocks 1 to ${last} are`
+          terminal.print(`group ${groupId}: ${moved} in ${placeOf(to)}`)
         }
         return EXIT_OK
       }),
@@ -47,16 +49,8 @@ export function addArchive({ program, terminal, action }: CommandContext): void 
 
 const placeOf = (to: string): string => (isBucketAddress(to) ? to.replace(/\/+$/, '') : resolve(to))
 
-/** The settings name the folder before the first block moves. */
 function nameArchive(file: string, known: string | undefined, to: string): void {
-  const knownPlace = known && (isBucketAddress(known) ? known : resolve(file, '..', known))
-  if (knownPlace !== undefined && knownPlace !== to) {
-    throw new UsageError(
-      '--to',
-      `earlier blocks are in ${known}: move the files, and change ${file}`,
-    )
-  }
-  if (known !== undefined) return
+  if (known !== undefined && (known === to || resolve(file, '..', known) === to)) return
   const text = existsSync(file) ? readFileSync(file, 'utf8') : ''
   replaceFile(file, withKeys(text, 'storage', { archive: to }))
 }

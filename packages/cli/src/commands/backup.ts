@@ -1,12 +1,18 @@
-import { createWriteStream, mkdirSync, renameSync, rmSync, statSync } from 'node:fs'
+import { createWriteStream, mkdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { EXIT_OK, type Terminal } from '@bcos-ts/console/shell'
-import { backupFileName, backupsIn, seriesOf } from '@bcos-ts/node'
-import { readBackupHeader } from '@bcos-ts/storage-crud/backup'
+import {
+  assertSameHistory,
+  backupFileName,
+  backupsIn,
+  checkBackup,
+  publishFile,
+  seriesOf,
+} from '@bcos-ts/node'
 import { groupsOnDisk, type NodeFolder, openNodeFolder } from '../ledger-life/node-folder.ts'
-import { openBackup } from '../ledger-life/open-backup.ts'
+import { blockHashes, openBackup } from '../ledger-life/open-backup.ts'
 import type { CommandContext } from './context.ts'
 
 const MEGABYTE = 1_000_000
@@ -46,15 +52,16 @@ interface BackupTask {
 }
 
 async function backUp(terminal: Terminal, { node, to, groupId, full }: BackupTask): Promise<void> {
-  const last = full ? undefined : seriesOf(backupsIn(to, groupId)).at(-1)
+  const files = backupsIn(to, groupId)
+  const heights = files.map(({ header }) => header.height)
+  assertSameHistory(files, await blockHashes(node, groupId, heights))
+  const last = full ? undefined : seriesOf(files).at(-1)
   const draft = join(to, `group${groupId}.partial`)
   try {
     const source = await openBackup(node, groupId, last?.header.height)
     let bytes = 0
-    let start: Uint8Array | undefined
     const counted = async function* (): AsyncIterable<Uint8Array> {
       for await (const piece of source) {
-        start ??= piece
         bytes += piece.length
         const before = Math.floor((bytes - piece.length) / MEGABYTE)
         const now = Math.floor(bytes / MEGABYTE)
@@ -62,15 +69,15 @@ async function backUp(terminal: Terminal, { node, to, groupId, full }: BackupTas
         yield piece
       }
     }
-    await pipeline(Readable.from(counted()), createWriteStream(draft, { mode: 0o600, flush: true }))
+    await pipeline(Readable.from(counted()), createWriteStream(draft, { mode: 0o600 }))
     terminal.clearStatus()
-    const header = readBackupHeader(start ?? new Uint8Array(), draft)
+    const header = await checkBackup(draft, node.encryption?.entries)
     if (last !== undefined && header.height === last.header.height) {
       terminal.print(`group ${groupId}: no new block since ${last.path}`)
       return
     }
     const path = join(to, backupFileName(header))
-    renameSync(draft, path)
+    publishFile(draft, path)
     const { size } = statSync(path)
     terminal.print(`group ${groupId}: up to block ${header.height}, ${size} bytes in ${path}`)
   } finally {

@@ -1,5 +1,6 @@
 import { EXIT_OK } from '@bcos-ts/console/shell'
-import { restoreGroup } from '@bcos-ts/node'
+import { type LaterBlocks, restoreGroup, settleLaterBlocks } from '@bcos-ts/node'
+import { nodeIdOfPem } from '../doctor/certificates.ts'
 import { backupSeries, groupsOnDisk, openNodeFolder } from '../ledger-life/node-folder.ts'
 import { wholeNumber } from '../whole-number.ts'
 import type { CommandContext } from './context.ts'
@@ -8,6 +9,7 @@ interface RestoreOptions {
   readonly from: string
   readonly group?: string
   readonly height?: string
+  readonly abandonLaterBlocks?: boolean
 }
 
 export function addRestore({ program, terminal, action }: CommandContext): void {
@@ -18,24 +20,40 @@ export function addRestore({ program, terminal, action }: CommandContext): void 
     .requiredOption('-f, --from <folder>', 'folder with the backups')
     .option('-g, --group <id>', 'only this group')
     .option('-n, --height <number>', 'the backup that ends with this block (default: the latest)')
+    .option('--abandon-later-blocks', 'continue after the backup; only when all members do this')
     .action(
-      action(async (folder: string, { from, group, height }: RestoreOptions) => {
-        const { registry, suite, encryption } = await openNodeFolder(folder)
+      action(async (folder: string, options: RestoreOptions) => {
+        const { from, group, height, abandonLaterBlocks: isAbandoning = false } = options
+        const { files, registry, suite, encryption } = await openNodeFolder(folder)
+        const self = nodeIdOfPem(files.node.certificate) ?? ''
         const last = height === undefined ? undefined : wholeNumber('--height', height, { min: 0 })
         for (const { genesis, dataFolder } of groupsOnDisk(registry, group)) {
           const { groupId } = genesis
+          const data = { dataFolder, genesis, suite, encryption }
           const restored = await restoreGroup({
+            ...data,
             series: backupSeries(from, groupId, last),
-            dataFolder,
-            genesis,
-            suite,
-            encryption,
             progress: (keys) => terminal.status(`group ${groupId}: ${keys} keys`),
           })
           terminal.clearStatus()
           terminal.print(`group ${groupId}: restored up to block ${restored}, all blocks are valid`)
+          const later = await settleLaterBlocks({ ...data, self, isAbandoning })
+          terminal.print(`group ${groupId}: ${whatFollows(restored, later)}`)
         }
         return EXIT_OK
       }),
     )
+}
+
+function whatFollows(restored: number, { votedUpTo, isAbandoned }: LaterBlocks): string {
+  if (!isAbandoned) {
+    return (
+      'the node downloads later blocks from its peers. ' +
+      'If no member has them, restore every member with --abandon-later-blocks'
+    )
+  }
+  const next = `it continues with a new block ${restored + 1}`
+  return votedUpTo > restored
+    ? `blocks ${restored + 1} to ${votedUpTo} are abandoned; ${next}`
+    : next
 }

@@ -1,12 +1,15 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { toHex } from '@bcos-ts/common'
 import { ProbeFailedError } from '@bcos-ts/console/shell'
 import { openBlockStore } from '@bcos-ts/ledger'
 import { archiveOf, backupStream } from '@bcos-ts/node'
 import { archivedStorage } from '@bcos-ts/storage-crud/archive'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
-import { urlOfNode, viewRunningNode } from '../doctor/node-rpc.ts'
+import { textOf, urlOfNode, viewRunningNode } from '../doctor/node-rpc.ts'
 import type { NodeFolder } from './node-folder.ts'
+
+const NO_SUCH_BLOCK = -40_004
 
 /** A backup of a group of a node: from the process, if it runs, and otherwise from its files. */
 export async function openBackup(
@@ -36,21 +39,61 @@ async function download(
 }
 
 async function readStopped(
-  { registry, suite, encryption }: NodeFolder,
+  node: NodeFolder,
   groupId: number,
   since: number,
 ): Promise<AsyncIterable<Uint8Array>> {
+  const { storage, openChain } = await openStopped(node, groupId)
+  const { encryption } = node
+  return (async function* () {
+    try {
+      yield* backupStream({ groupId, storage, chain: openChain(), encryption }, since) ?? []
+    } finally {
+      await storage.stop()
+    }
+  })()
+}
+
+async function openStopped({ registry, suite, encryption }: NodeFolder, groupId: number) {
   const settings = registry.read(groupId)
   const cipher = encryption?.entries
   const level = createLevelStorage({ path: join(settings.dataFolder, 'block'), cipher })
   const storage = archivedStorage(level, archiveOf(settings, cipher))
   await storage.start()
-  return (async function* () {
-    try {
-      const chain = openBlockStore({ storage, suite, rules: settings.genesis.rules })
-      yield* backupStream({ groupId, storage, chain, encryption }, since) ?? []
-    } finally {
-      await storage.stop()
+  return {
+    storage,
+    openChain: () => openBlockStore({ storage, suite, rules: settings.genesis.rules }),
+  }
+}
+
+/** Hashes of some blocks of a group, by number; `undefined` above its last one. */
+export async function blockHashes(
+  node: NodeFolder,
+  groupId: number,
+  numbers: readonly number[],
+): Promise<ReadonlyMap<number, string | undefined>> {
+  const hashes = new Map<number, string | undefined>()
+  if (numbers.length === 0) return hashes
+  const running = await viewRunningNode(node.files)
+  if (running !== undefined) {
+    for (const number of numbers) {
+      const { result, code } = await running.ask('getBlockHashByNumber', [groupId, String(number)])
+      if (result === undefined && code !== NO_SUCH_BLOCK) {
+        throw new ProbeFailedError(`the node does not return the blocks of group ${groupId}`)
+      }
+      hashes.set(number, textOf(result)?.slice(2))
     }
-  })()
+    return hashes
+  }
+  const { storage, openChain } = await openStopped(node, groupId)
+  try {
+    const chain = openChain()
+    for (const number of numbers) {
+      const hash = chain.hashOf(number)
+      hashes.set(number, hash && toHex(hash))
+    }
+    return hashes
+  } finally {
+    await storage.stop()
+  }
 }

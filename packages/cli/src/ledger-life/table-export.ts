@@ -5,6 +5,7 @@
 import { appendFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type ByteText, textToBytes, toHex } from '@bcos-ts/common'
+import { publishFile } from '@bcos-ts/node'
 import { SystemTableName as Name } from '@bcos-ts/protocol'
 import type { RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
 import { ParquetFile } from './parquet-file.ts'
@@ -41,6 +42,8 @@ export async function columnsOfTables(
 
 interface OpenTable {
   readonly file: string
+  /** Has the rows until all tables are complete. */
+  readonly draft: string
   readonly columns: readonly string[]
   readonly output: TableOutput
   rows: number
@@ -54,7 +57,7 @@ interface TableOutput {
   remove(): void
 }
 
-/** One file for each table, in a folder. */
+/** One file for each table, in a folder. Former files stay until all new ones are complete. */
 export class TableExport {
   readonly #open = new Map<string, OpenTable>()
 
@@ -70,10 +73,10 @@ export class TableExport {
       let file = `${name}.${format}`
       for (let i = 2; taken.has(file.toLowerCase()); i++) file = `${name}-${i}.${format}`
       taken.add(file.toLowerCase())
-      const path = join(folder, file)
-      rmSync(path, { force: true })
-      const output = outputOf(format, path, columns.map(shown))
-      this.#open.set(table, { file: path, columns, output, rows: 0 })
+      const draft = join(folder, `.${file}.partial`)
+      rmSync(draft, { force: true })
+      const output = outputOf(format, draft, columns.map(shown))
+      this.#open.set(table, { file: join(folder, file), draft, columns, output, rows: 0 })
     }
   }
 
@@ -90,8 +93,9 @@ export class TableExport {
   /** The written tables, by name. */
   async finish(): Promise<ReadonlyMap<string, ExportedTable>> {
     const written = new Map<string, ExportedTable>()
-    for (const [table, { file, output, rows }] of this.#open) {
-      await output.finish()
+    for (const { output } of this.#open.values()) await output.finish()
+    for (const [table, { file, draft, rows }] of this.#open) {
+      publishFile(draft, file)
       written.set(shown(table.slice(PREFIX.length)), { file, rows })
     }
     return written
@@ -99,7 +103,10 @@ export class TableExport {
 
   /** Removes temporary files after a failure. */
   remove(): void {
-    for (const { output } of this.#open.values()) output.remove()
+    for (const { output, draft } of this.#open.values()) {
+      output.remove()
+      rmSync(draft, { force: true })
+    }
   }
 }
 

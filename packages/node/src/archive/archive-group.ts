@@ -4,24 +4,27 @@
  */
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { assert, toHex } from '@bcos-ts/common'
+import { assert, equalBytes, isBcosError, toHex, whenLoaded } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { openBlockStore } from '@bcos-ts/ledger'
 import { type GenesisParameters, SystemTableName } from '@bcos-ts/protocol'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
+import type { ArchiveError } from '@bcos-ts/storage-crud'
 import {
+  type ArchivedRange,
   archivedRows,
   archivedStorage,
   archiveFileName,
-  checkArchive,
+  type BlockArchive,
   writeArchive,
 } from '@bcos-ts/storage-crud/archive'
 import { createLevelStorage, type LevelStorage } from '@bcos-ts/storage-crud/level'
 import { assertStopped } from '../backup/assert-stopped.ts'
 import type { DataEncryption } from '../encryption/data-encryption.ts'
+import { ArchiveCopyError } from '../errors.ts'
 import { databaseOf } from '../lanes/thread-data.ts'
 import { openArchive } from './archive-of.ts'
-import { archiveTarget } from './archive-target.ts'
+import { type ArchiveTarget, archiveTarget } from './archive-target.ts'
 
 const FILE_BLOCKS = 10_000
 const BATCH_BLOCKS = 500
@@ -35,13 +38,15 @@ export interface ArchiveGroupInit {
   readonly before: number
   /** Folder of the files, or the address of a bucket: `https://server/bucket/folder`. */
   readonly to: string
+  /** Called before blocks leave the database. From then on the node needs the archive. */
+  readonly onRemoval?: () => void
   readonly progress?: (block: number) => void
 }
 
 /**
- * Returns the number of blocks in the archive. A file is complete, checked and durable before its blocks leave the
- * database, so an interrupted call can be repeated. Throws `STORAGE_OPEN_FAILED` when the node runs, and
- * `STORAGE_ARCHIVE`.
+ * Returns the number of blocks in the archive. A block leaves the database only after it has been read from the archive
+ * and compared, so an interrupted call can be repeated. Throws `STORAGE_OPEN_FAILED` when the node runs,
+ * `NODE_ARCHIVE_COPY` and `STORAGE_ARCHIVE`.
  */
 export async function archiveGroup(init: ArchiveGroupInit): Promise<number> {
   const { dataFolder, genesis, suite, encryption, before, to, progress } = init
@@ -50,29 +55,29 @@ export async function archiveGroup(init: ArchiveGroupInit): Promise<number> {
   const cipher = encryption?.entries
   await assertStopped(path)
   const target = archiveTarget(to, dataFolder)
-  const known = (await target.files(groupId)).at(-1)
+  const files = await target.files(groupId)
   const level = createLevelStorage({ path, cipher })
-  const storage = archivedStorage(level, openArchive(to, { groupId, cipher }))
+  const archive = openArchive(to, { groupId, cipher })
+  const storage = archivedStorage(level, archive)
   await storage.start()
   try {
     const chain = openBlockStore({ storage, suite, rules })
     const end = Math.min(before, chain.height()) - 1
-    // An interrupted call may have left blocks of the last file in the database.
-    if (known !== undefined) await removeBlocks(level, chain, known)
-    let last = known?.last ?? 0
+    let last = lastArchived(level, chain)
+    // Fails when the earlier files are in another place.
+    if (last > 0) await whenLoaded(() => chain.encodedBlock(last))
     while (last < end) {
-      const range = { first: last + 1, last: Math.min(last + FILE_BLOCKS, end) }
-      const name = archiveFileName(groupId, range.first, range.last)
-      const draft = join(target.drafts, `${name}.partial`)
-      rmSync(draft, { force: true })
-      const blockOf = (number: number): Uint8Array => {
-        const block = chain.encodedBlock(number)
-        assert(block !== undefined, 'the chain has all blocks')
-        return block
-      }
-      writeArchive({ path: draft, groupId, ...range, blockOf, cipher })
-      checkArchive(draft)
-      await target.add(draft, name)
+      const first = last + 1
+      const next = files.find((file) => file.last >= first)
+      const lastMax = Math.min(last + FILE_BLOCKS, end, (next?.first ?? Infinity) - 1)
+      // An interrupted call, or a restore, leaves blocks in the database that have a file.
+      const file =
+        next !== undefined && next.first <= first
+          ? next
+          : await addFile({ first, last: lastMax }, { ...init, target, chain })
+      const range = { ...file, first, last: Math.min(file.last, end) }
+      await compareBlocks(range, chain, archive)
+      init.onRemoval?.()
       await removeBlocks(level, chain, range)
       last = range.last
       progress?.(last)
@@ -81,6 +86,62 @@ export async function archiveGroup(init: ArchiveGroupInit): Promise<number> {
     return last
   } finally {
     await storage.stop()
+  }
+}
+
+/** Blocks leave the database in order. */
+function lastArchived(level: LevelStorage, chain: BlockStore): number {
+  let low = 0
+  for (let high = chain.height(); high - low > 1;) {
+    const middle = Math.floor((low + high) / 2)
+    const [row] = level.select(SystemTableName.hashToBlock, keyOf(chain, middle))
+    if (row?.fields.get('value') === '') low = middle
+    else high = middle
+  }
+  return low
+}
+
+const keyOf = (chain: BlockStore, number: number): string =>
+  toHex(chain.hashOf(number) ?? new Uint8Array())
+
+function blockOf(chain: BlockStore, number: number): Uint8Array {
+  const block = chain.encodedBlock(number)
+  assert(block !== undefined, 'the chain has all blocks')
+  return block
+}
+
+async function addFile(
+  range: Omit<ArchivedRange, 'path'>,
+  init: ArchiveGroupInit & { readonly target: ArchiveTarget; readonly chain: BlockStore },
+): Promise<ArchivedRange> {
+  const { genesis, encryption, target, chain } = init
+  const { groupId } = genesis
+  const name = archiveFileName(groupId, range.first, range.last)
+  const path = join(target.drafts, `${name}.partial`)
+  rmSync(path, { force: true })
+  try {
+    const cipher = encryption?.entries
+    writeArchive({ path, groupId, ...range, blockOf: (number) => blockOf(chain, number), cipher })
+    await target.add(path, name)
+  } finally {
+    rmSync(path, { force: true })
+  }
+  return { ...range, path: name }
+}
+
+/** Reads the blocks as the node will. Throws `NODE_ARCHIVE_COPY`. */
+async function compareBlocks(
+  { path, first, last }: ArchivedRange,
+  chain: BlockStore,
+  archive: BlockArchive,
+): Promise<void> {
+  for (let number = first; number <= last; number++) {
+    const copy = await whenLoaded(() => archive.block(number)).catch((error: unknown) => {
+      if (!isBcosError<ArchiveError>(error, 'STORAGE_ARCHIVE')) throw error
+      throw new ArchiveCopyError(path, number, error.details.reason)
+    })
+    if (equalBytes(copy, blockOf(chain, number))) continue
+    throw new ArchiveCopyError(path, number, 'its block is another one')
   }
 }
 
@@ -93,7 +154,7 @@ async function removeBlocks(
   for (let from = first; from <= last; from += BATCH_BLOCKS) {
     const count = Math.min(BATCH_BLOCKS, last - from + 1)
     const rows = Array.from({ length: count }, (_, i) => {
-      const key = toHex(chain.hashOf(from + i) ?? new Uint8Array())
+      const key = keyOf(chain, from + i)
       return archivedRows({ table, key, rows: level.select(table, key) })
     })
     await level.rewrite(rows)

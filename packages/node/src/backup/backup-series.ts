@@ -12,6 +12,7 @@ import {
   decodeBackup,
   readBackupHeader,
 } from '@bcos-ts/storage-crud/backup'
+import { OtherHistoryError } from '../errors.ts'
 
 export interface BackupFile {
   readonly path: string
@@ -76,6 +77,26 @@ const MISSING = 'the backup before it, up to block %, is missing'
 
 function isOfChain(header: BackupHeader, later: BackupHeader | undefined): boolean {
   return later === undefined || later.genesisHash === header.genesisHash
+}
+
+/** Throws `NODE_OTHER_HISTORY` unless every file ends with a block of the node. `hashes` are those of the node, by number. */
+export function assertSameHistory(
+  files: readonly BackupFile[],
+  hashes: ReadonlyMap<number, string | undefined>,
+): void {
+  for (const { path, header } of files) {
+    const hash = hashes.get(header.height)
+    if (hash !== header.hash) throw new OtherHistoryError(path, header.height, hash !== undefined)
+  }
+}
+
+/** Reads a whole file, and returns its header. Throws `STORAGE_INVALID_BACKUP`. */
+export async function checkBackup(path: string, cipher?: BackupCipher): Promise<BackupHeader> {
+  const { header, rows } = await decodeBackup(createReadStream(path), path, cipher)
+  for await (const _ of rows) {
+    // The checksum is compared after the last row.
+  }
+  return header
 }
 
 /** The rows of all files, the earliest first. Later rows of a key replace earlier ones. */

@@ -2,7 +2,7 @@
  * Restores the data of a stopped group from backups.
  * @module
  */
-import { existsSync, renameSync, rmSync } from 'node:fs'
+import { renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { fromHex, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
@@ -11,7 +11,7 @@ import { DEFAULT_RULES, genesisHash, type GenesisParameters } from '@bcos-ts/pro
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { InvalidBackupError } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
-import { syncFolder } from '../durable-file.ts'
+import { setAside, syncFolder } from '../durable-file.ts'
 import type { DataEncryption } from '../encryption/data-encryption.ts'
 import { databaseOf } from '../lanes/thread-data.ts'
 import { assertStopped } from './assert-stopped.ts'
@@ -31,7 +31,7 @@ export interface RestoreInit {
 const PROGRESS_KEYS = 10_000
 
 /**
- * Replaces the database of a group. The former one stays beside it, as `block.former`, until the next restore. All
+ * Replaces the database of a group. The former one stays beside it, as `block.former`. All
  * blocks are checked first. Throws `STORAGE_INVALID_BACKUP`, `LEDGER_CORRUPT`, and `STORAGE_OPEN_FAILED` when the node
  * runs. Returns the height.
  */
@@ -45,7 +45,7 @@ export async function restoreGroup(init: RestoreInit): Promise<number> {
     throw new InvalidBackupError(last.path, 'it belongs to a chain with another genesis file')
   }
   const path = databaseOf(dataFolder)
-  const [draft, former] = [`${path}.restoring`, `${path}.former`]
+  const draft = `${path}.restoring`
   await assertStopped(path)
   rmSync(draft, { recursive: true, force: true })
   const check = new ChainCheck({ suite, rules: genesis.rules ?? DEFAULT_RULES })
@@ -61,8 +61,7 @@ export async function restoreGroup(init: RestoreInit): Promise<number> {
     rmSync(draft, { recursive: true, force: true })
     throw error
   }
-  rmSync(former, { recursive: true, force: true })
-  if (existsSync(path)) renameSync(path, former)
+  setAside(path)
   renameSync(draft, path)
   syncFolder(join(path, '..'))
   return height

@@ -2,6 +2,8 @@
  * The data of a group in a database server.
  * @module
  */
+import { mkdirSync } from 'node:fs'
+import { join } from 'node:path'
 import type { Logger, Startable } from '@bcos-ts/common'
 import type { VoteStore } from '@bcos-ts/consensus'
 import type { NodeId } from '@bcos-ts/protocol'
@@ -21,6 +23,8 @@ import { RowFinder } from './row-finder.ts'
 export interface DatabaseStorage {
   readonly storage: CachedTableStorage
   readonly votes: VoteStore & Startable
+  /** The highest block that the database ever had; `undefined` for a new group. */
+  readonly readKnownBlock: () => number | undefined
   /** Reads the rows of a block in advance. */
   readonly finder: RowFinder
 }
@@ -37,6 +41,7 @@ export function openDatabaseStorage(
   { self, logger, onFailure }: DatabaseParts,
 ): DatabaseStorage {
   const create = database.system === 'mysql' ? createMysqlStorage : createPostgresStorage
+  mkdirSync(dataFolder, { recursive: true })
   const sql = create({
     ...addressOf(database),
     owner: `node ${self.slice(0, 16)} group ${genesis.groupId}`,
@@ -44,6 +49,7 @@ export function openDatabaseStorage(
     logger: logger.child('STORAGE'),
     startPatienceMs: 1000 * database.startSeconds,
     onWriteFailure: onFailure,
+    headFile: join(dataFolder, 'sql.head'),
   })
   const finder = new RowFinder(sql)
   const storage = cachedStorage(finder, {
@@ -51,12 +57,15 @@ export function openDatabaseStorage(
     keepsWrites: true,
   })
   const file = new VoteFile(votesFolder(dataFolder, genesis.consensusType), self)
-  return { storage, finder, votes: votesOf(sql, file) }
+  return { storage, finder, votes: votesOf(sql, file), readKnownBlock: () => sql.knownBlock?.() }
 }
 
 /** A group that used files before has its last votes there. Its node must not vote again at the same height. */
-function votesOf({ votes }: SqlStorage, file: VoteFile): VoteStore & Startable {
+function votesOf(sql: SqlStorage, file: VoteFile): VoteStore & Startable & Pick<VoteFile, 'loss'> {
+  const { votes } = sql
+  const isBehind = (): boolean => (sql.knownBlock?.() ?? -1) > (sql.committedBlock() ?? -1)
   return {
+    loss: () => (isBehind() ? 'the database has gone back to an earlier block' : undefined),
     start: () => {},
     stop: () => {},
     persist: (record) => votes.persist(record),

@@ -44,6 +44,7 @@ export function heightBeforeVoting(init: LostVotesInit): number {
   logger.warn('This node does not vote yet: it may have voted on blocks that it does not have', {
     height: chain.height(),
     votesAfterBlock: height,
+    remedy: 'if no member has them, see "Blocks that nobody has" in docs/operating/data.md',
   })
   return height
 }
@@ -80,12 +81,29 @@ const EXPLANATION =
   'The votes of this node are lost. It resumes voting when its group has committed the block above.\n'
 
 /** A vote on a block implies that the disk had the previous one. */
-function heightOfLastVote({ votes, type, suite }: LostVotesInit): number {
-  const heights = votes.restore().map((bytes) => {
-    if (type !== 'raft') return decodeVoteRecord(bytes, suite)?.votes.height
-    return decodeRaftRecord(bytes, suite)?.kept.entry?.proposal.header.number
+function heightOfLastVote(init: LostVotesInit): number {
+  return Math.max(0, ...votedBlocks(init).map(({ height }) => height - 1))
+}
+
+/** The blocks of the stored votes. `sealers` is known for a block that this node has locked or accepted. */
+export function votedBlocks({
+  votes,
+  type,
+  suite,
+}: Pick<LostVotesInit, 'votes' | 'type' | 'suite'>): readonly VotedBlock[] {
+  return votes.restore().map((bytes) => {
+    if (type === 'raft') {
+      const header = decodeRaftRecord(bytes, suite)?.kept.entry?.proposal.header
+      return { height: header?.number ?? 0, sealers: header?.sealerList }
+    }
+    const { height = 0, lock } = decodeVoteRecord(bytes, suite)?.votes ?? {}
+    return { height, sealers: lock?.proposal.header.sealerList }
   })
-  return Math.max(0, ...heights.map((height = 0) => height - 1))
+}
+
+interface VotedBlock {
+  readonly height: number
+  readonly sealers: readonly NodeId[] | undefined
 }
 
 /** Starts the engine when the chain has reached a height. Before, it checks blocks and does not vote. */

@@ -15,7 +15,7 @@ import type { LanePool } from '@bcos-ts/executor'
 import {
   type BlockCommitter,
   createGroup,
-  createPeerClock,
+  createGroupClock,
   createSynchronizer,
   createTxPool,
   type Group,
@@ -54,6 +54,7 @@ import { openSnapshots } from '../snapshot/open-snapshots.ts'
 import { VoteFile, votesFolder } from '../vote-file.ts'
 import { createEngine, type EngineHost } from './create-engine.ts'
 import { openDatabaseStorage } from './database-storage.ts'
+import { assertNoFormerNode } from './former-node.ts'
 import type { GroupSettings } from './group-settings.ts'
 import { heightBeforeVoting, startsAt } from './lost-votes.ts'
 import { refusalOfCost } from './refusal-of-cost.ts'
@@ -129,7 +130,7 @@ export async function openGroup(init: GroupSettings, components: GroupComponents
     )
     disk.push(calls)
     const backups = openBackups(init, components, { storage, chain: store, disk })
-    const peerClock = createPeerClock(clock)
+    const peerClock = createGroupClock({ clock, self, sealers: () => store.membership().sealers })
     const base: Base = { init, components, store, executor, peerClock, logger }
     const syncedBlocks = createSyncedBlocks(consensusType, { chain: store, self, suite })
     components.traces?.watch(groupId, times)
@@ -164,10 +165,11 @@ export async function openGroup(init: GroupSettings, components: GroupComponents
 
 /** The chain of a started storage, and the executor of its blocks. */
 async function openExecution(
-  { genesis, config }: GroupSettings,
+  { genesis, config, dataFolder }: GroupSettings,
   { suite, contracts, virtualMachine, metrics, clock }: GroupComponents,
   { storage, finder, counts, lanes }: OpenStorage & { readonly lanes: LanePool | undefined },
 ): Promise<Chain> {
+  if (storage.committedBlock() === undefined) assertNoFormerNode(dataFolder)
   const { store, executor } = await openChain({
     suite,
     storage,
@@ -222,13 +224,13 @@ interface Base {
   readonly components: GroupComponents
   readonly store: BlockStore
   readonly executor: BlockExecutor
-  /** The group's time: the clock, corrected by the median of the peers. */
+  /** The group's time: the clock, corrected by the median of the sealers. */
   readonly peerClock: PeerClock
   readonly logger: Logger
 }
 
 function createPool(base: Base, admission: () => ImportResult | undefined): RunningTxPool {
-  const { init, components, store, peerClock, logger } = base
+  const { init, components, store, logger } = base
   const { pool } = init.config
   return createTxPool(
     {
@@ -241,7 +243,6 @@ function createPool(base: Base, admission: () => ImportResult | undefined): Runn
     {
       ...components,
       chain: store,
-      clock: peerClock,
       logger,
       admission: (transaction) => admission() ?? refusalOfCost(transaction, store),
     },
@@ -260,6 +261,7 @@ function createSync(
   return createSynchronizer(
     {
       groupId: init.genesis.groupId,
+      trustsSealers: init.genesis.consensusType === 'raft',
       blocks: {
         isStatusByTree: hasTree && sync.sendsStatusByTree,
         gossipIntervalMs: sync.gossipIntervalMs,
@@ -338,7 +340,7 @@ function openStorage(settings: GroupSettings, parts: GroupComponents, logger: Lo
     if (parts.encryption !== undefined) throw new EncryptionNotOfferedError(settings.settingsFile)
     const remote = openDatabaseStorage(settings, database, { ...parts, logger })
     const counts = () => remote.storage.counts()
-    return { ...remote, counts, readKnownBlock: () => remote.storage.committedBlock() }
+    return { ...remote, counts }
   }
   const path = databaseOf(settings.dataFolder)
   const onWriteFailure = parts.onFailure

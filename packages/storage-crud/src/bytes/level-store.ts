@@ -11,6 +11,7 @@ import {
 } from '../errors.ts'
 import { cutLogs, damageOfOpenTable, examineLevelFolder } from '../level-files/check-folder.ts'
 import { isInUse, isLockError } from '../level-files/lock.ts'
+import { assertKnownFiles } from '../level-files/unknown-files.ts'
 
 export interface LevelByteStoreInit {
   /** Directory of the database. Created if missing. Only one process can use it at a time. */
@@ -103,6 +104,7 @@ class LevelFolder implements LevelByteStore {
   /** Repairs the files if possible. Returns the tables that still have to be checked. */
   async #examine(): Promise<readonly string[]> {
     const { path, logger = silentLogger } = this.#init
+    assertKnownFiles(path)
     const { damage, cuts, unread } = examineLevelFolder(path)
     if (damage === undefined && cuts.length === 0) return unread
     // The files of a running process look damaged during a write.

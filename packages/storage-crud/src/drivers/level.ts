@@ -34,12 +34,13 @@ import {
   type LevelByteStore,
   type LevelByteStoreInit,
 } from '../bytes/level-store.ts'
-import { EncryptedDatabaseError, StorageWriteError } from '../errors.ts'
+import { EncryptedDatabaseError, StorageWriteError, UnknownDataError } from '../errors.ts'
 import { ByteTables } from './byte-tables.ts'
 import { HeadFile } from './head-file.ts'
 import { withLayers } from './layers.ts'
 
 export { isInUse } from '../level-files/lock.ts'
+export { assertKnownFiles } from '../level-files/unknown-files.ts'
 export { type DiskRefusal, diskRefusalOf } from '../disk-refusal.ts'
 export {
   createLevelReader,
@@ -110,6 +111,10 @@ class LevelTables extends ByteTables implements LevelStorage {
       throw new EncryptedDatabaseError(this.#path)
     }
     const block = this.committedBlock() ?? -1
+    if (block < 0 && !(await this.#isEmpty())) {
+      await this.stop()
+      throw new UnknownDataError(this.#path, 'a LevelDB of another program')
+    }
     if (!isReadable) {
       this.#logger.warn('The file HEAD of the database is damaged and will be replaced', {
         path: this.#path,
@@ -128,6 +133,12 @@ class LevelTables extends ByteTables implements LevelStorage {
       await this.stop()
       throw new StorageWriteError(this.#path, messageOf(error), error)
     }
+  }
+
+  /** An encrypted database has refused the keys of another program before. */
+  async #isEmpty(): Promise<boolean> {
+    for await (const _ of this.#plain?.range() ?? []) return false
+    return true
   }
 
   override async stop(): Promise<void> {

@@ -19,7 +19,7 @@ export interface DatabaseClientInit {
   readonly data: Omit<ThreadData, 'signals'>
   readonly threadFile: URL
   readonly logger: Logger
-  /** Another process has taken over the database. */
+  /** Another process has taken over the database, or it has lost commits. */
   readonly onLost: (error: Error) => void
 }
 

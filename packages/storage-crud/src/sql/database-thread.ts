@@ -6,7 +6,7 @@ import { type MessagePort, parentPort, workerData } from 'node:worker_threads'
 import { assert, isBcosError } from '@bcos-ts/common'
 import { DatabaseView } from './database-view.ts'
 import { Database } from './database.ts'
-import { sendError } from './errors.ts'
+import { DatabaseBehindError, sendError } from './errors.ts'
 import { BEAT_MS } from './lease.ts'
 import {
   type Answer,
@@ -35,12 +35,16 @@ function serve(port: MessagePort, data: ThreadData): void {
     log: (level, message, fields = {}) => post({ level, message, fields }),
     onReadable: (isReadable) => void Atomics.store(signals, Signal.isReadable, isReadable ? 1 : 0),
   })
+  let behindMs = 0
   let timer: NodeJS.Timeout | undefined
   const beat = async (): Promise<void> => {
     try {
       await database.beat()
+      behindMs = 0
     } catch (error) {
-      if (isBcosError(error, 'STORAGE_LEASE_LOST')) {
+      // Without rows to read, the node may never try a write that would fail.
+      if (error instanceof DatabaseBehindError) behindMs += BEAT_MS
+      if (isBcosError(error, 'STORAGE_LEASE_LOST') || behindMs > data.patienceMs) {
         post({ lost: sendError(error, database.name) })
         return
       }

@@ -3,7 +3,7 @@ import { SystemTableName as Name, versionRules } from '@bcos-ts/protocol'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { StorageNotOpenError, StorageOpenError } from '../errors.ts'
 import type { SqlConnection, SqlDialect } from './dialect.ts'
-import { DatabaseUnavailableError } from './errors.ts'
+import { DatabaseBehindError, DatabaseUnavailableError } from './errors.ts'
 import { KnownTables } from './known-tables.ts'
 import { Lease } from './lease.ts'
 import { Link, persistently, reasonOf } from './link.ts'
@@ -51,9 +51,9 @@ export class Database {
     this.#events = events
     this.#name = `${data.system}://${host}:${port}/${database}`
     this.#lease = new Lease(dialect, this.#name, data.owner)
-    this.#reader = new Link(() => this.#connect())
+    this.#reader = new Link(() => this.#connectToCurrent())
     this.#writer = new Link(async () => {
-      const connection = await this.#connect()
+      const connection = await this.#connectToCurrent()
       await this.#lease.lockSession(connection)
       return connection
     })
@@ -66,6 +66,26 @@ export class Database {
   get #open(): KnownTables {
     if (this.#tables === undefined) throw new StorageNotOpenError(this.#name)
     return this.#tables
+  }
+
+  /** A new connection may reach a replica, whose rows would be wrong for the next block. */
+  async #connectToCurrent(): Promise<SqlConnection> {
+    const connection = await this.#connect()
+    const expected = this.#tables?.ownBlock
+    if (expected === undefined) return connection
+    try {
+      const [rows] = await connection.run(`SELECT block FROM ${OWN}state_`)
+      this.#assertHas(expected, Number(rows?.[0]?.[0]))
+      return connection
+    } catch (error) {
+      connection.destroy()
+      throw error
+    }
+  }
+
+  #assertHas(expected: number, stored: number): void {
+    if (stored >= expected) return
+    throw new DatabaseBehindError(this.#name, `block ${stored} instead of ${expected}`)
   }
 
   async #connect(): Promise<SqlConnection> {
@@ -165,6 +185,7 @@ export class Database {
       )
       const setBlock = `UPDATE ${OWN}state_ SET block = ${blockNumber}, beat = ${this.#dialect.nowMs}`
       await this.#write([...plan.statements, setBlock], blockNumber)
+      tables.ownBlock = blockNumber
       for (const table of plan.oddTables) tables.odd.add(table)
     }, this.#data.patienceMs)
     if (tables.lastId !== undefined) {
@@ -213,8 +234,7 @@ export class Database {
       let isFirst = true
       for (const script of scripts) {
         const results = await connection.run(script)
-        if (isFirst && this.#lease.verify(results[1]) === blockNumber) {
-          // An earlier attempt has written the block, and its answer was lost.
+        if (isFirst && this.#isWritten(this.#lease.verify(results[1]), blockNumber)) {
           await connection.run('ROLLBACK')
           return
         }
@@ -223,6 +243,15 @@ export class Database {
       if (blockNumber !== undefined) await this.#keepState()
       await connection.run('COMMIT')
     })
+  }
+
+  /** Whether an earlier attempt has written the block, and its answer was lost. Otherwise its parent must be the last one. */
+  #isWritten(stored: number, blockNumber: number | undefined): boolean {
+    const parent = this.#open.ownBlock
+    this.#assertHas(parent, stored)
+    if (blockNumber === undefined || stored === parent) return false
+    if (stored === blockNumber) return true
+    throw new DatabaseUnavailableError(this.#name, `it has block ${stored} instead of ${parent}`)
   }
 
   /** Reads show the state before the block until {@link settle}. */
@@ -251,7 +280,7 @@ export class Database {
     }
   }
 
-  /** Throws `STORAGE_LEASE_LOST`. */
+  /** Throws `STORAGE_LEASE_LOST` and {@link DatabaseBehindError}. */
   async beat(): Promise<void> {
     await this.#write([this.#lease.beat])
     this.#events.onReadable(true)

@@ -14,6 +14,13 @@ export class DatabaseUnavailableError extends StorageError<
   }
 }
 
+/** A replica that lacks commits of this process has replaced the server. It may still catch up. */
+export class DatabaseBehindError extends DatabaseUnavailableError {
+  constructor(database: string, found: string) {
+    super(database, `it has gone back to an earlier state (${found})`)
+  }
+}
+
 /** Another process has taken over the data of this group. Nothing was written. */
 export class LeaseLostError extends StorageError<
   'STORAGE_LEASE_LOST',

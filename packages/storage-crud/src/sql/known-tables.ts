@@ -22,6 +22,8 @@ export class KnownTables {
   readonly odd: Set<ByteText> = new Set()
   /** Whether a C++ node has written the last block. */
   isOfOtherNode = false
+  /** The last block that bcos-ts has written. */
+  ownBlock = -1
   /** The highest id of all rows, if it is known. */
   lastId: number | undefined
 
@@ -53,9 +55,9 @@ export class KnownTables {
     const [own, number, lastId] = await connection.run(
       `SELECT block FROM ${OWN}state_; ${valueOf('current_number')}; ${valueOf('current_id')}`,
     )
-    const ownBlock = Number(own?.[0]?.[0])
-    const block = Math.max(ownBlock, Number(number?.[0]?.[0] ?? -1))
-    this.isOfOtherNode = block > ownBlock
+    this.ownBlock = Number(own?.[0]?.[0])
+    const block = Math.max(this.ownBlock, Number(number?.[0]?.[0] ?? -1))
+    this.isOfOtherNode = block > this.ownBlock
     const last = lastId?.[0]?.[0] ?? (block < 0 ? 0 : undefined)
     this.lastId = last === undefined ? undefined : Number(last)
     await this.#loadOdd(connection)

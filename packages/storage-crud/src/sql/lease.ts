@@ -1,7 +1,12 @@
 import { hostname } from 'node:os'
 import { pid } from 'node:process'
 import type { ResultRows, SqlConnection, SqlDialect } from './dialect.ts'
-import { DatabaseInUseError, LeaseLostError, OtherOwnerError } from './errors.ts'
+import {
+  DatabaseBehindError,
+  DatabaseInUseError,
+  LeaseLostError,
+  OtherOwnerError,
+} from './errors.ts'
 import type { Link } from './link.ts'
 import { OWN } from './names.ts'
 
@@ -69,9 +74,12 @@ export class Lease {
   /** First query of a transaction that writes. Its rows are the argument of {@link verify}. */
   readonly guard: string = `SELECT token, holder, block FROM ${TABLE} WHERE id = 1 FOR UPDATE`
 
-  /** Returns the last block. Throws `STORAGE_LEASE_LOST`. */
+  /** Returns the last block. Throws `STORAGE_LEASE_LOST` and {@link DatabaseBehindError}. */
   verify(rows: ResultRows | undefined): number {
     const [token, holder, block] = rows?.[0] ?? []
+    if (Number(token) < this.#token) {
+      throw new DatabaseBehindError(this.#database, 'before this process opened it')
+    }
     if (Number(token) !== this.#token) {
       throw new LeaseLostError(this.#database, holder === '' ? 'no process' : (holder ?? 'another'))
     }

@@ -1,4 +1,4 @@
-import { type ByteText, type Logger, silentLogger } from '@bcos-ts/common'
+import { type ByteText, type Logger, messageOf, silentLogger } from '@bcos-ts/common'
 import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
 import type {
   KeyWrite,
@@ -9,6 +9,7 @@ import type {
   WriteBatch,
 } from '@bcos-ts/protocol/ports'
 import { isAscending } from '../delta.ts'
+import { HeadFile } from '../drivers/head-file.ts'
 import { BlockGapError, StorageNotOpenError } from '../errors.ts'
 import { placeOf } from '../place.ts'
 import { DatabaseClient } from './database-client.ts'
@@ -29,8 +30,10 @@ export interface SqlStorageInit extends DatabaseAddress {
   readonly startPatienceMs?: number
   /** Time during which a write is repeated, before it fails with `STORAGE_UNAVAILABLE`. @default 15_000 */
   readonly patienceMs?: number
-  /** Called when a block cannot be written, or when another process has taken over the database. */
+  /** Called when a block cannot be written, another process has taken over the database, or it has lost blocks. */
   readonly onWriteFailure?: (error: Error) => void
+  /** A local file that notes the height, so that a database that has lost blocks is noticed after a restart too. */
+  readonly headFile?: string
   /** Module of the thread with the connections. @default the one of this package */
   readonly threadFile?: URL
 }
@@ -38,6 +41,8 @@ export interface SqlStorageInit extends DatabaseAddress {
 /** Tables in a database server, and the votes of the node beside them. */
 export interface SqlStorage extends TableStorage {
   prefetch(keys: readonly TableKey[]): void
+  /** The highest block that was ever committed, as far as `headFile` knows. */
+  knownBlock?(): number | undefined
   /** Has the form of `VoteStore` of `@bcos-ts/consensus`. */
   readonly votes: {
     persist(record: Uint8Array): Promise<void>
@@ -64,13 +69,21 @@ export function createSqlStorage(
   }
   const threadFile = init.threadFile ?? new URL('database-thread.js', import.meta.url)
   const onLost = init.onWriteFailure ?? (() => {})
-  return new SqlTables(() => new DatabaseClient({ data, threadFile, logger, onLost }), onLost)
+  const connect = (): DatabaseClient => new DatabaseClient({ data, threadFile, logger, onLost })
+  const head = init.headFile === undefined ? undefined : new HeadFile(init.headFile)
+  return new SqlTables(connect, { onWriteFailure: onLost, head, logger })
+}
+
+interface SqlTablesParts {
+  readonly onWriteFailure: (error: Error) => void
+  readonly head: HeadFile | undefined
+  readonly logger: Logger
 }
 
 class SqlTables implements SqlStorage {
   readonly takesDeltas = true
   readonly #connect: () => DatabaseClient
-  readonly #onWriteFailure: (error: Error) => void
+  readonly #parts: SqlTablesParts
   #client: DatabaseClient | undefined
   #committed = -1
   #isCommitting = false
@@ -79,15 +92,16 @@ class SqlTables implements SqlStorage {
   /** Rows that were read in advance, by place, until the next block. */
   #fetched = new Map<string, readonly StoredRow[]>()
 
-  constructor(connect: () => DatabaseClient, onWriteFailure: (error: Error) => void) {
+  constructor(connect: () => DatabaseClient, parts: SqlTablesParts) {
     this.#connect = connect
-    this.#onWriteFailure = onWriteFailure
+    this.#parts = parts
   }
 
   async start(): Promise<void> {
     const client = this.#connect()
     try {
       this.#take(await client.ask({ type: 'open' }))
+      this.#startHead()
       this.#client = client
     } catch (error) {
       await client.close()
@@ -95,7 +109,25 @@ class SqlTables implements SqlStorage {
     }
   }
 
+  #startHead(): void {
+    const { head, logger } = this.#parts
+    if (head === undefined) return
+    head.read()
+    head.start(this.#committed)
+    if (head.block <= this.#committed) return
+    logger.error('The database has lost the newest blocks; they are fetched from peers', {
+      lastBlock: this.#committed,
+      lostTo: head.block,
+    })
+  }
+
+  knownBlock(): number | undefined {
+    const block = Math.max(this.#committed, this.#parts.head?.block ?? -1)
+    return block < 0 ? undefined : block
+  }
+
   async stop(): Promise<void> {
+    this.#parts.head?.stop()
     const client = this.#client
     this.#client = undefined
     this.#fetched.clear()
@@ -145,10 +177,16 @@ class SqlTables implements SqlStorage {
       this.#take(await client.ask({ type: 'commit', batch: this.#packetOf(batch) }))
       client.tell({ type: 'settle' })
     } catch (error) {
-      if (error instanceof Error) this.#onWriteFailure(error)
+      if (error instanceof Error) this.#parts.onWriteFailure(error)
       throw error
     } finally {
       this.#isCommitting = false
+    }
+    try {
+      this.#parts.head?.committed(batch.blockNumber)
+    } catch (error) {
+      // The block itself is durable.
+      this.#parts.logger.warn('The height cannot be noted', { reason: messageOf(error) })
     }
   }
 

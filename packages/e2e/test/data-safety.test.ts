@@ -1,0 +1,166 @@
+/** Commands for the data of a group with one node, which has no peer to repair a loss. */
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { utf8 } from '@bcos-ts/common'
+import { standardSuite } from '@bcos-ts/crypto'
+import { startNode } from '@bcos-ts/node'
+import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
+import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
+import { reservePorts } from '@bcos-ts/testing/servers'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { parseHostList } from '../../cli/src/build-chain/host-list.ts'
+import { writeChain } from '../../cli/src/build-chain/write-chain.ts'
+import { bcosTs, planChain } from '../../cli/test/support.ts'
+
+const root = mkdtempSync(join(tmpdir(), 'bcos-ts-data-'))
+const blank = join(root, 'nodes', '127.0.0.1', 'node0')
+const account = generateAccount(standardSuite)
+let rpcPort: number
+let copies = 0
+
+beforeAll(async () => {
+  const p2p = await reservePorts(3)
+  rpcPort = p2p + 2
+  const ports = { p2p, channel: p2p + 1, rpc: rpcPort }
+  const hosts = parseHostList('127.0.0.1:1')
+  await writeChain(
+    await planChain({ hosts, ports, listenAddress: '127.0.0.1' }),
+    join(root, 'nodes'),
+  )
+  const file = join(blank, 'conf', 'group.1.ini')
+  writeFileSync(file, readFileSync(file, 'utf8').replace(/(min_block_generation_time)=\d+/, '$1=1'))
+})
+
+afterAll(() => rmSync(root, { recursive: true }))
+
+/** A node without data. All have the same key and genesis. */
+function newNode() {
+  const folder = join(root, `copy${(copies += 1)}`)
+  cpSync(blank, folder, { recursive: true })
+  const at = (...names: string[]): string => join(folder, ...names)
+  const run = async <T>(use: (tables: Tables, client: Client) => Promise<T>): Promise<T> => {
+    const node = await startNode(at('config.ini'))
+    const client = new Client({ transport: httpTransport({ url: `http://127.0.0.1:${rpcPort}` }) })
+    return use(new Tables(client, account), client).finally(() => node.stop())
+  }
+  return {
+    at,
+    run,
+    command: (name: string, ...args: string[]) => bcosTs([name, folder, ...args]),
+    /** One block for each table. Returns the height. */
+    create: (...names: string[]) =>
+      run(async (tables, client) => {
+        for (const name of names) await tables.create(name, 'name', ['price'])
+        return client.getBlockNumber()
+      }),
+  }
+}
+
+const failure = (text: RegExp) => ({ exitCode: 1, err: expect.stringMatching(text) })
+const filesIn = (folder: string) =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' }).toSorted()
+
+describe('data of another program', () => {
+  it.each([
+    'block/RocksDB/CURRENT',
+    'block/Scalable/state/CURRENT',
+    'block/OPTIONS-000005',
+    'block/chain.sqlite',
+  ])('stop the start and stay unchanged: %s', async (file) => {
+    const node = newNode()
+    mkdirSync(node.at('data/group1', file, '..'), { recursive: true })
+    writeFileSync(node.at('data/group1', file), 'theirs')
+    const before = filesIn(node.at('data'))
+    await expect(node.create()).rejects.toMatchObject({ code: 'STORAGE_UNKNOWN_DATA' })
+    expect((await node.command('doctor')).out).toContain('which this node cannot read')
+    expect(await node.command('backup', '--to', node.at('b'))).toMatchObject(failure(/cannot read/))
+    expect(filesIn(node.at('data'))).toEqual(before)
+  })
+
+  it('stop a new chain where a C++ node has voted, or has used LevelDB', async () => {
+    const [voted, level] = [newNode(), newNode()]
+    mkdirSync(voted.at('data/group1/pbftMsgBackup/RocksDB'), { recursive: true })
+    mkdirSync(level.at('data/group1'), { recursive: true })
+    const store = createLevelByteStore({ path: level.at('data/group1/block') })
+    await store.start()
+    await store.write([{ key: utf8('_sys_current_state__current_number'), value: utf8('7') }])
+    await store.stop()
+    for (const node of [voted, level]) {
+      await expect(node.create()).rejects.toMatchObject({ code: 'STORAGE_UNKNOWN_DATA' })
+    }
+  })
+})
+
+describe('a restored group of one node', () => {
+  it('continues after its backup, and is not backed up onto the abandoned blocks', async () => {
+    const node = newNode()
+    const backup = (to: string, ...args: string[]) =>
+      node.command('backup', '--to', node.at(to), ...args)
+    await node.create('a')
+    await backup('backups')
+    await node.create('mistake1', 'mistake2')
+    await backup('backups')
+    const restored = await node.command('restore', '--from', node.at('backups'), '--height', '1')
+    expect(restored.out).toContain('blocks 2 to 3 are abandoned')
+    expect(await backup('backups')).toMatchObject(failure(/does not have block 3/))
+    expect(await node.create('b', 'c', 'd')).toBe(4)
+    const before = filesIn(node.at('backups'))
+    for (const args of [[], ['--full']]) {
+      expect(await backup('backups', ...args)).toMatchObject(
+        failure(/has another block 3.*new folder/),
+      )
+    }
+    expect(await node.run(() => backup('backups'))).toMatchObject(failure(/has another block 3/))
+    expect(filesIn(node.at('backups'))).toEqual(before)
+    await backup('new')
+    expect((await node.command('restore', '--from', node.at('new'))).out).toContain('up to block 4')
+    expect(readdirSync(node.at('data/group1'))).toEqual(
+      expect.arrayContaining(['block.former', 'block.former.1']),
+    )
+  })
+})
+
+describe('an archive', () => {
+  it('takes blocks only after it has returned them', async () => {
+    const [test, production] = [newNode(), newNode()]
+    for (const node of [test, production]) await node.create('a', 'b', 'c', 'd')
+    const archive = (to: string) => production.command('archive', '--before', '4', '--to', to)
+    const shared = test.at('archive')
+    await test.command('archive', '--before', '4', '--to', shared)
+    expect(await archive(shared)).toMatchObject(failure(/another one.*stays in the database/))
+    const [name = ''] = readdirSync(shared)
+    truncateSync(join(shared, name), 500)
+    expect(await archive(shared)).toMatchObject(failure(/stays in the database/))
+    expect(await archive(production.at('config.ini', 'archive'))).toMatchObject({ exitCode: 1 })
+    expect((await production.command('verify')).out).toContain('blocks 0 to 4')
+
+    expect((await archive(production.at('archive'))).out).toContain('blocks 1 to 3 are in')
+    expect(await archive(production.at('other'))).toMatchObject(failure(/block 3 is missing/))
+    expect((await production.command('verify')).out).toContain('blocks 0 to 4')
+  })
+})
+
+describe('an export that fails', () => {
+  it('leaves the former files as they were', async () => {
+    const node = newNode()
+    await node.create('a', 'b')
+    const exported = () => node.command('export', '--to', node.at('tables'))
+    await exported()
+    expect(readdirSync(node.at('tables'))).toEqual(['a.csv', 'b.csv'])
+    const former = readFileSync(node.at('tables/a.csv'), 'utf8')
+    await node.run((tables) => tables.insert('a', 'apple', { price: '5' }))
+    mkdirSync(node.at('tables/.b.csv.partial'))
+    expect(await exported()).toMatchObject({ exitCode: 1 })
+    expect(readFileSync(node.at('tables/a.csv'), 'utf8')).toBe(former)
+  })
+})

@@ -1,0 +1,20 @@
+import { existsSync, readdirSync, statSync } from 'node:fs'
+import { BLOCK_FILE } from '../block-files/block-folder.ts'
+import { UnknownDataError } from '../errors.ts'
+
+/** The folders of a C++ node, and the files that RocksDB has and LevelDB has not. */
+const OF_ROCKSDB = /^(?:RocksDB|Scalable|IDENTITY|OPTIONS-\d+)$/i
+/** Files of LevelDB and of this package, and what file systems and file managers add. */
+const KNOWN =
+  /^(?:LOCK|LOG|LOG\.old|HEAD|MANIFEST-\d+|\d+\.(?:log|ldb|sst|dbtmp)(?:\.damaged)?|\..*|lost\+found)$/
+
+/** Throws `STORAGE_UNKNOWN_DATA` for a folder with RocksDB data, and for one with other files and no database. */
+export function assertKnownFiles(path: string): void {
+  if (!existsSync(path) || !statSync(path).isDirectory()) return
+  const names = readdirSync(path)
+  const ofRocksDb = names.find((name) => OF_ROCKSDB.test(name))
+  if (ofRocksDb !== undefined) throw new UnknownDataError(path, `data of a C++ node (${ofRocksDb})`)
+  if (names.includes('CURRENT')) return
+  const other = names.find((name) => !KNOWN.test(name) && !BLOCK_FILE.test(name))
+  if (other !== undefined) throw new UnknownDataError(path, `unknown files (${other})`)
+}
