@@ -1,12 +1,16 @@
 // Compiles native/ to prebuilds/linux-x64.node. It needs gcc on Linux x64 and the headers that come with Node.js.
-// `--check` needs neither: it fails when the binary was built from other sources.
-import { execFileSync } from 'node:child_process'
+// `--check` compiles into a temporary folder, and fails unless the result equals the binary. That needs the same gcc.
+// `--check-digest` needs no compiler: it only finds a binary that was not built again after a change of the sources.
+import { execFileSync, spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { readdirSync, readFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 const SOURCES = join(import.meta.dirname, '..', 'native')
 const BINARY = join(SOURCES, '..', 'prebuilds', 'linux-x64.node')
+/** The compiler of the committed binary: that of Debian 12. */
+const GCC = '12.2.0'
 const FLAGS = [
   '-O3',
   // Vector loads of words that were just stored one by one stall the processor.
@@ -26,12 +30,35 @@ const hash = createHash('sha256').update(FLAGS.join(' '))
 for (const file of readdirSync(SOURCES).toSorted()) hash.update(readFileSync(join(SOURCES, file)))
 const digest = hash.digest('hex')
 
-if (!process.argv.includes('--check')) {
+function compile(target) {
   const headers = join(process.execPath, '..', '..', 'include', 'node')
-  const own = [`-I${headers}`, `-DSOURCES_DIGEST="${digest}"`, '-o', BINARY, 'addon.c']
+  const own = [`-I${headers}`, `-DSOURCES_DIGEST="${digest}"`, '-o', target, 'addon.c']
   execFileSync('gcc', [...FLAGS, ...own], { cwd: SOURCES, stdio: 'inherit' })
 }
-if (!readFileSync(BINARY).includes(digest)) {
-  console.error(`${BINARY} was built from other sources: run pnpm build:native`)
+
+function isReproduced() {
+  const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-native-'))
+  try {
+    const target = join(folder, 'linux-x64.node')
+    compile(target)
+    return readFileSync(target).equals(readFileSync(BINARY))
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
+
+function fail(message) {
+  console.error(message)
   process.exit(1)
+}
+
+const isCheck = process.argv.includes('--check')
+if (!isCheck && !process.argv.includes('--check-digest')) compile(BINARY)
+if (!readFileSync(BINARY).includes(digest)) {
+  fail(`${BINARY} was built from other sources: run pnpm build:native`)
+}
+if (isCheck) {
+  const version = spawnSync('gcc', ['-dumpfullversion'], { encoding: 'utf8' }).stdout?.trim()
+  if (version !== GCC) fail(`the comparison needs gcc ${GCC} of Debian 12; --check-digest does not`)
+  if (!isReproduced()) fail(`${BINARY} differs from what gcc ${GCC} compiles from its sources`)
 }

@@ -23,3 +23,7 @@ export const WITHOUT_GCC: string = noteUnless(
   spawnSync('gcc', ['--version']).status === 0,
   'gcc is missing: apt-get install gcc libc6-dev',
 )
+export const WITHOUT_SAME_GCC: string = noteUnless(
+  isLinuxX64 && String(spawnSync('gcc', ['-dumpfullversion']).stdout).trim() === '12.2.0',
+  'needs Linux x64 with gcc 12.2.0 of Debian 12',
+)

@@ -6,6 +6,7 @@ import { secp256k1 } from '@noble/curves/secp256k1.js'
 import * as fc from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
 import { WITHOUT_GCC, WITHOUT_IFMA } from './processor.ts'
+import { compileEmulated, WITHOUT_EMULATION } from './wide-builds.ts'
 
 const P = secp256k1.Point.Fp.ORDER
 const note = WITHOUT_IFMA || WITHOUT_GCC
@@ -42,12 +43,20 @@ const sum = fc.tuple(...PLACES.map(() => signedLimb))
 const indexOf = (operands: number, at: number, operand: number, place: number): number =>
   40 * (operands * (at >> 3) + operand) + 8 * place + (at % 8)
 
-/** The five results of `x64-wide-arithmetic.c` for each case. */
-function compute(cases: readonly (readonly Limbs[])[]): Limbs[][] {
-  const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-x64-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
+/** Builds the program in a folder, and returns its path. */
+type Compile = (folder: string) => string
+
+const forProcessor: Compile = (folder) => {
   const program = join(folder, 'arithmetic')
   execFileSync('gcc', ['-O3', '-o', program, join(import.meta.dirname, 'x64-wide-arithmetic.c')])
+  return program
+}
+
+/** The five results of `x64-wide-arithmetic.c` for each case. */
+function compute(cases: readonly (readonly Limbs[])[], compile: Compile): Limbs[][] {
+  const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-x64-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const program = compile(folder)
   const input = new BigInt64Array(15 * cases.length)
   for (const [at, operands] of cases.entries()) {
     for (const [k, limbs] of operands.entries()) {
@@ -63,24 +72,32 @@ function compute(cases: readonly (readonly Limbs[])[]): Limbs[][] {
 const isRight = (limbs: Limbs, value: bigint, max: Limbs): boolean =>
   (valueOf(limbs) - value) % P === 0n && limbs.every((limb, i) => limb <= max[i]!)
 
+function expectRightLimbs(compile: Compile): void {
+  const examples = [SUM_MAX, -SUM_MAX].map((limb): [Limbs, Limbs, Limbs] => [
+    ELEMENT_MAX,
+    ELEMENT_MAX,
+    PLACES.map(() => limb),
+  ])
+  const triple = fc.tuple<[Limbs, Limbs, Limbs]>(element, element, sum)
+  const cases = fc.sample(triple, { numRuns: 16_000, seed: 1, examples })
+  const results = compute(cases, compile)
+  const wrong = cases.filter((operands, at) => {
+    const [a = 0n, b = 0n, total = 0n] = operands.map(valueOf)
+    return [a * b, a * a, a * b, total, a].some(
+      (value, k) => !isRight(results[at]![k]!, value, k < 2 ? PRODUCT_MAX : ELEMENT_MAX),
+    )
+  })
+  expect(wrong.slice(0, 3)).toEqual([])
+}
+
 it.skipIf(note)(
   `the wide field computes like bigints and keeps its limbs within bounds${note}`,
   { tags: WITHOUT_IFMA ? 'processor' : [] },
-  () => {
-    const examples = [SUM_MAX, -SUM_MAX].map((limb): [Limbs, Limbs, Limbs] => [
-      ELEMENT_MAX,
-      ELEMENT_MAX,
-      PLACES.map(() => limb),
-    ])
-    const triple = fc.tuple<[Limbs, Limbs, Limbs]>(element, element, sum)
-    const cases = fc.sample(triple, { numRuns: 16_000, seed: 1, examples })
-    const results = compute(cases)
-    const wrong = cases.filter((operands, at) => {
-      const [a = 0n, b = 0n, total = 0n] = operands.map(valueOf)
-      return [a * b, a * a, a * b, total, a].some(
-        (value, k) => !isRight(results[at]![k]!, value, k < 2 ? PRODUCT_MAX : ELEMENT_MAX),
-      )
-    })
-    expect(wrong.slice(0, 3)).toEqual([])
-  },
+  () => expectRightLimbs(forProcessor),
+)
+
+it.skipIf(WITHOUT_EMULATION)(
+  `the wide field does the same with emulated instructions${WITHOUT_EMULATION}`,
+  { tags: 'long' },
+  () => expectRightLimbs((folder) => compileEmulated(folder, 'test/x64-wide-arithmetic.c')),
 )

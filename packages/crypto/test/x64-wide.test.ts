@@ -1,11 +1,12 @@
 import { bigIntToBytes, bytesToBigInt, concatBytes, toHex } from '@bcos-ts/common'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { type EcdsaVerifier, portableEcdsa, sha256 } from '../src/index.ts'
 import { nativeEcdsa } from '../src/node/native-ecdsa.ts'
 import { areLanesRight } from '../src/node/wide-self-test.ts'
-import { loadAddon, wideX64Ecdsa, type X64Ecdsa } from '../src/node/x64-ecdsa.ts'
+import { wideX64Ecdsa, type X64Ecdsa } from '../src/node/x64-ecdsa.ts'
 import { WITHOUT_IFMA } from './processor.ts'
+import { describeWide } from './wide-builds.ts'
 
 const { BASE, Fn, Fp } = secp256k1.Point
 const N = Fn.ORDER
@@ -40,26 +41,25 @@ function packed(items: readonly Item[]) {
   }
 }
 
-/** Checks recovery and verification. Returns how many signatures needed the complete formulas. */
-function check(items: readonly Item[], reference: EcdsaVerifier = nativeEcdsa()!): number {
-  const expected = items.map(({ signature, digest }) => reference.recover(signature, digest))
-  const verdicts = expected.map((key) => (key === undefined ? 0 : 1))
-  const keys = concatBytes(...expected.map((key) => key ?? new Uint8Array(64)))
-  const { valid, digests, signatures, publicKeys } = packed(items)
-  const withoutLane = loadAddon()!.recoverWide!(valid, digests, signatures, publicKeys)
-  expect([...valid]).toEqual(verdicts)
-  expect(toHex(publicKeys)).toBe(toHex(keys))
-  loadAddon()!.verifyWide!(valid.fill(7), digests, signatures, keys)
-  expect([...valid]).toEqual(verdicts)
-  return withoutLane
-}
-
 it('has the wide engine exactly where the processor has IFMA', () => {
   expect(wideX64Ecdsa() !== undefined).toBe(WITHOUT_IFMA === '')
 })
 
-describe.skipIf(WITHOUT_IFMA)(`the wide x64 engine${WITHOUT_IFMA}`, { tags: 'processor' }, () => {
-  const engine = wideX64Ecdsa()!
+describeWide('the wide x64 engine', (addon) => {
+  /** Checks recovery and verification. Returns how many signatures needed the complete formulas. */
+  function check(items: readonly Item[], reference: EcdsaVerifier = nativeEcdsa()!): number {
+    const expected = items.map(({ signature, digest }) => reference.recover(signature, digest))
+    const verdicts = expected.map((key) => (key === undefined ? 0 : 1))
+    const keys = concatBytes(...expected.map((key) => key ?? new Uint8Array(64)))
+    const { valid, digests, signatures, publicKeys } = packed(items)
+    const withoutLane = addon().recoverWide!(valid, digests, signatures, publicKeys)
+    expect([...valid]).toEqual(verdicts)
+    expect(toHex(publicKeys)).toBe(toHex(keys))
+    addon().verifyWide!(valid.fill(7), digests, signatures, keys)
+    expect([...valid]).toEqual(verdicts)
+    return withoutLane
+  }
+
   const honest = (count: number): Item[] =>
     range(count).map((i) => {
       const digest = word(seeded(`digest ${count} ${i}`))
@@ -149,6 +149,7 @@ describe.skipIf(WITHOUT_IFMA)(`the wide x64 engine${WITHOUT_IFMA}`, { tags: 'pro
   })
 
   it('refuses a claim whose key differs in any byte, and leaves the keys as they are', () => {
+    const engine = wideX64Ecdsa(addon())!
     const batch = packed(honest(200))
     engine.recoverMany(batch, batch)
     for (const byte of range(64)) batch.publicKeys[64 * 3 * byte + byte]! ^= 1
@@ -159,6 +160,7 @@ describe.skipIf(WITHOUT_IFMA)(`the wide x64 engine${WITHOUT_IFMA}`, { tags: 'pro
   })
 
   it('refuses buffers that are too short, and too many claims', () => {
+    const engine = wideX64Ecdsa(addon())!
     for (const name of ['digests', 'signatures', 'publicKeys', 'valid']) {
       const short = { ...packed(honest(2)), [name]: new Uint8Array(1) }
       expect(() => engine.recoverMany(short, short)).toThrow(RangeError)
@@ -169,6 +171,7 @@ describe.skipIf(WITHOUT_IFMA)(`the wide x64 engine${WITHOUT_IFMA}`, { tags: 'pro
   })
 
   it('passes its self-test, which finds a wrong lane and a careless verification', () => {
+    const engine = wideX64Ecdsa(addon())!
     expect(areLanesRight(engine)).toBe(true)
     for (const lane of range(8)) {
       const recoverMany: X64Ecdsa['recoverMany'] = (batch, signers) => {

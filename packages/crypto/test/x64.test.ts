@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { bigIntToBytes, bytesToBigInt, concatBytes } from '@bcos-ts/common'
@@ -10,7 +10,7 @@ import { sha256 } from '../src/index.ts'
 import { nativeEcdsa } from '../src/node/native-ecdsa.ts'
 import { x64Ecdsa } from '../src/node/x64-ecdsa.ts'
 import { roomForSigners } from '../src/signature-batch.ts'
-import { WITHOUT_ADX, WITHOUT_GCC } from './processor.ts'
+import { WITHOUT_ADX, WITHOUT_GCC, WITHOUT_SAME_GCC } from './processor.ts'
 
 const { Fp, Fn } = secp256k1.Point
 
@@ -31,10 +31,35 @@ const extreme = fc.oneof(
 )
 const word = (value: bigint): Uint8Array => bigIntToBytes(value, 32)
 
+const PACKAGE = join(import.meta.dirname, '..')
+
+function check(folder: string, flag: string) {
+  const script = join(folder, 'scripts', 'build-native.mjs')
+  return spawnSync(process.execPath, [script, flag], { encoding: 'utf8' })
+}
+
 it('has a binary of the present sources', () => {
-  const script = join(import.meta.dirname, '..', 'scripts', 'build-native.mjs')
-  const check = spawnSync(process.execPath, [script, '--check'], { encoding: 'utf8' })
-  expect(check).toMatchObject({ stderr: '', status: 0 })
+  expect(check(PACKAGE, '--check-digest')).toMatchObject({ stderr: '', status: 0 })
+})
+
+describe.skipIf(WITHOUT_SAME_GCC)(`a new build${WITHOUT_SAME_GCC}`, { tags: 'long' }, () => {
+  it('equals the committed binary byte for byte', () => {
+    expect(check(PACKAGE, '--check')).toMatchObject({ stderr: '', status: 0 })
+  })
+
+  it('finds a changed byte of code', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-x64-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    for (const name of ['native', 'prebuilds', 'scripts']) {
+      cpSync(join(PACKAGE, name), join(folder, name), { recursive: true })
+    }
+    const file = join(folder, 'prebuilds', 'linux-x64.node')
+    const binary = readFileSync(file)
+    binary[binary.length >> 1]! ^= 1
+    writeFileSync(file, binary)
+    const stderr = expect.stringContaining('differs from what gcc')
+    expect(check(folder, '--check')).toMatchObject({ stderr, status: 1 })
+  })
 })
 
 describe.skipIf(WITHOUT_ADX)(

@@ -5,7 +5,7 @@ import type { SignatureBatch, Signers } from '../signature-batch.ts'
 type Buffers = [valid: Uint8Array, digests: Uint8Array, signatures: Uint8Array, keys: Uint8Array]
 
 /** The functions of `native/addon.c`. They throw a RangeError for buffers of other lengths. */
-interface Addon {
+export interface Addon {
   recover(...buffers: Buffers): void
   verifyTogether(...buffers: [...Buffers, random: Uint8Array]): boolean
   /** Both exist only with AVX-512 IFMA. They return how many signatures needed the complete formulas. */
@@ -41,8 +41,7 @@ function buffersOf(
 }
 
 /** Recovery and joint verification in this package's native code; `undefined` where it does not run. It cannot sign. */
-export function x64Ecdsa(): X64Ecdsa | undefined {
-  const addon = loadAddon()
+export function x64Ecdsa(addon: Addon | undefined = loadAddon()): X64Ecdsa | undefined {
   if (addon === undefined) return undefined
   const random = new Uint8Array(RANDOM_BYTES * TOGETHER)
   // Node.js moves each new small array out of its heap before native code sees it. A copy is cheaper.
@@ -71,9 +70,9 @@ export function x64Ecdsa(): X64Ecdsa | undefined {
 }
 
 /** The same engine with eight signatures of a batch at once; `undefined` without AVX-512 IFMA. */
-export function wideX64Ecdsa(): X64Ecdsa | undefined {
-  const narrow = x64Ecdsa()
-  const { recoverWide, verifyWide } = loadAddon() ?? {}
+export function wideX64Ecdsa(addon: Addon | undefined = loadAddon()): X64Ecdsa | undefined {
+  const narrow = x64Ecdsa(addon)
+  const { recoverWide, verifyWide } = addon ?? {}
   if (!narrow || !recoverWide || !verifyWide) return undefined
   return {
     ...narrow,
