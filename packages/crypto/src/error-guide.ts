@@ -38,7 +38,7 @@ const GUIDE = {
   },
   CRYPTO_CERTIFICATE_CHAIN: {
     cause:
-      'A certificate does not lead to a trusted one: expired, not yet valid, unknown issuer, bad signature, an issuer that is no authority, or a path that is too long.',
+      'A certificate does not lead to a trusted one: expired, not yet valid, unknown issuer, bad signature, an issuer that is no authority, a path that is too long, a name that its authority may not certify, or another purpose.',
     evidence:
       '`the certificate "…" is not trusted: …` names the invalid certificate and the reason.',
     remedy:

@@ -171,6 +171,8 @@ export type ChainFailure =
   | 'path-too-long'
   | 'unknown-critical-extension'
   | 'unsupported-algorithm'
+  | 'name-not-permitted'
+  | 'wrong-purpose'
 
 /** A certificate that does not lead to a trusted one. `subject` names the invalid certificate. */
 export class CertificateChainError extends CryptoError<

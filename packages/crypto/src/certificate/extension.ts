@@ -93,7 +93,7 @@ export function readExtensions(reader: DerReader): readonly Extension[] {
   return found
 }
 
-function valueOf(extensions: readonly Extension[], oid: string): DerReader | undefined {
+export function valueOf(extensions: readonly Extension[], oid: string): DerReader | undefined {
   const found = extensions.find((one) => one.oid === oid)
   return found && new DerReader(found.value, `extension ${oid}`)
 }
@@ -112,4 +112,13 @@ export function readKeyUsage(extensions: readonly Extension[]): readonly KeyUse[
   const bits = valueOf(extensions, OID.keyUsage)?.bits()
   if (bits === undefined) return undefined
   return KEY_USES.filter((_, i) => ((bits.bytes[i >> 3] ?? 0) & (0x80 >> (i & 7))) !== 0)
+}
+
+/** The object identifiers of the extended key usage; `undefined` without it, which permits every purpose. */
+export function readPurposes(extensions: readonly Extension[]): readonly string[] | undefined {
+  const list = valueOf(extensions, OID.extendedKeyUsage)?.sequence()
+  if (list === undefined) return undefined
+  const purposes: string[] = []
+  while (!list.isAtEnd) purposes.push(list.oid())
+  return purposes
 }

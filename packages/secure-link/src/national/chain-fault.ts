@@ -16,6 +16,7 @@ const dayOf = (ms: number | undefined): string =>
 export function faultOf(
   error: unknown,
   certificates: readonly Certificate[],
+  role: string = 'such peer',
 ): ChainFault | undefined {
   if (!isBcosError(error, 'CRYPTO_CERTIFICATE_CHAIN')) return undefined
   const { subject, reason } = error.details
@@ -49,6 +50,13 @@ export function faultOf(
         reason: `there are too many authorities above or below ${name}`,
         alert: Alert.badCertificate,
       }
+    case 'name-not-permitted':
+      return {
+        reason: `${name} has a name that its authority may not certify`,
+        alert: Alert.badCertificate,
+      }
+    case 'wrong-purpose':
+      return { reason: `${name} is not for ${role}s`, alert: Alert.badCertificate }
     default:
       return { reason: error.message, alert: Alert.badCertificate }
   }

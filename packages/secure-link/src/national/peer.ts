@@ -116,31 +116,16 @@ function checkLeaf(
   leaf: Certificate,
   use: string,
   intermediates: readonly Certificate[],
-  { trust, atMs, role }: PeerTerms,
+  { trust, atMs, role, host }: PeerTerms,
 ): void {
+  const name = host !== undefined && isIP(host) === 0 ? { dnsName: host } : {}
   try {
-    verifyChain(leaf, { trust, intermediates, atMs, verifiers: VERIFIERS })
+    verifyChain(leaf, { trust, intermediates, atMs, verifiers: VERIFIERS, purpose: role, ...name })
   } catch (error) {
-    const fault = faultOf(error, [leaf, ...intermediates, ...trust])
+    const fault = faultOf(error, [leaf, ...intermediates, ...trust], role)
     if (fault === undefined) throw error
     throw refused(use, fault.reason, fault.alert)
   }
-  const purposes = purposesOf(leaf)
-  if (purposes === undefined || purposes.some((one) => PURPOSES[role].has(one))) return
-  throw refused(use, `"${leaf.subject.oneLine}" is not for ${role}s`)
-}
-
-const EXTENDED_KEY_USAGE = '2.5.29.37'
-const ANY_PURPOSE = '2.5.29.37.0'
-const PURPOSES: Readonly<Record<PeerTerms['role'], ReadonlySet<string>>> = {
-  server: new Set(['1.3.6.1.5.5.7.3.1', ANY_PURPOSE]),
-  client: new Set(['1.3.6.1.5.5.7.3.2', ANY_PURPOSE]),
-}
-
-/** The extended key usage; `undefined` for certificates without it, which may be used for everything. */
-function purposesOf({ der, extensions }: Certificate): readonly string[] | undefined {
-  if (!extensions.some(({ oid }) => oid === EXTENDED_KEY_USAGE)) return undefined
-  return x509Of(der).keyUsage
 }
 
 /** OpenSSL refuses some certificates that this package can read. */

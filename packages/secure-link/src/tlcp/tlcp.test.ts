@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createServer as createHttpServer, get, type IncomingMessage } from 'node:http'
 import { buffer, text } from 'node:stream/consumers'
 import { fromHex } from '@bcos-ts/common'
-import { certificatesToPem, ecSigner } from '@bcos-ts/crypto/certificate'
+import { basicConstraints, certificatesToPem, ecSigner } from '@bcos-ts/crypto/certificate'
 import { generateNodeKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
 import { afterEach, describe, expect, it } from 'vitest'
 import {
@@ -296,6 +296,24 @@ describe('chains of certificates', () => {
     const wrong = { ...bob, certificate, key: privateKeyToPem(keys) }
     const { client } = await messagesOf(wrong, {})
     expect(client).toMatch(/CN=sdk.* is not for servers/)
+  })
+
+  it.each([
+    ['e-mail', '2.5.29.37', '300a06082b06010505070304', /CN=middle.* is not for servers/],
+    [
+      'the domain shop.test',
+      '2.5.29.30',
+      '300fa00d300b820973686f702e74657374',
+      /CN=carol.* has a name that its authority may not certify/,
+    ],
+  ])('are refused when an authority in between is only for %s', async (_, oid, hex, reason) => {
+    const keys = generateNodeKey('sm2')
+    const extensions = [basicConstraints(true), { oid, isCritical: false, value: fromHex(hex) }]
+    const certificate = certify({ name: 'middle', extensions }, keys, authority)
+    const member = testMember({ certificate, signer: ecSigner(keys) }, 'carol')
+    const chain = `${member.certificate}${member.ca}`
+    const { client } = await messagesOf({ ...member, certificate: chain }, {})
+    expect(client).toMatch(reason)
   })
 })
 
