@@ -7,6 +7,7 @@ import {
   encryptPaillier,
   paillierPublicKey,
 } from '../src/index.ts'
+import { readPrivateKey } from '../src/paillier/keys.ts'
 import { fixedRandom, found, paillier } from './vectors.ts'
 
 const pem = (label: string, der: string) =>
@@ -43,6 +44,18 @@ describe('Paillier', () => {
     expect(decryptPaillier(ciphertexts.reduce(addPaillier), privateKey)).toBe(1n)
     expect(encryptPaillier(5n, publicKey)).not.toBe(ciphertexts[1])
     expect(paillierPublicKey(privateKey)).toBe(publicKey)
+  })
+
+  it('refuses numbers that share a factor with the modulus, alone and in sums of the contract', () => {
+    const good = encryptPaillier(1200n, key.publicKey)
+    const { modulus, p } = readPrivateKey(key.privateKey)
+    for (const value of [0n, p, modulus, modulus ** 2n]) {
+      const bad = good.slice(0, 516) + value.toString(16).padStart(1024, '0')
+      expect(() => decryptPaillier(bad, key.privateKey)).toThrow(invalid)
+      expect(() => addPaillier(good, bad)).toThrow(invalid)
+      const sum = found(createPrivacyVerifier().addPaillier(good, bad))
+      expect(() => decryptPaillier(sum, key.privateKey)).toThrow(invalid)
+    }
   })
 
   it('refuses what belongs to another key, and numbers that are too large', () => {

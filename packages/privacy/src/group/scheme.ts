@@ -3,6 +3,7 @@
  * @module
  */
 import type { ByteText, RandomSource } from '@bcos-ts/common'
+import { invertBlinded } from '../arithmetic/blinding.ts'
 import { bitLength, randomInteger } from '../arithmetic/integer.ts'
 import { powerProduct } from '../arithmetic/power.ts'
 import { Residues } from '../arithmetic/residues.ts'
@@ -129,8 +130,8 @@ export class PairingScheme<TSecond, TTarget> implements GroupScheme {
     const { first, order } = this.#pairing
     const [xi1, xi2, gamma] = [1, 2, 3].map(() => randomInteger(random, order - 1n) + 1n)
     const [g1, h] = [this.randomPoint(random), this.randomPoint(random)]
-    const u = first.sum([h, this.#scalars.invert(xi1 ?? 0n)])
-    const v = first.sum([h, this.#scalars.invert(xi2 ?? 0n)])
+    const u = first.sum([h, invertBlinded(this.#scalars, xi1 ?? 0n)])
+    const v = first.sum([h, invertBlinded(this.#scalars, xi2 ?? 0n)])
     const scalar = (value = 0n) => this.#scalars.toHex(value)
     return {
       groupKey: this.#groupKey({ g1, h, u, v, g2 }, gamma ?? 0n),
@@ -143,14 +144,14 @@ export class PairingScheme<TSecond, TTarget> implements GroupScheme {
     const { first, order } = this.#pairing
     const { g1, g2 } = this.#pointsOf(groupKey)
     const x = randomInteger(random, order)
-    const a = first.sum([g1, this.#scalars.invert(this.#scalar(issuingKey) + x)])
+    const a = first.sum([g1, invertBlinded(this.#scalars, this.#scalar(issuingKey) + x)])
     return this.#memberKey(a, x, g2)
   }
 
   revoke(groupKey: Texts, issuingKey: ByteText, revoked: Texts): TextRecord {
     const { first, second } = this.#pairing
     const gamma = this.#scalar(issuingKey)
-    const factor = this.#scalars.invert(gamma + this.#scalar(revoked.get('x')))
+    const factor = invertBlinded(this.#scalars, gamma + this.#scalar(revoked.get('x')))
     const { g1, g2, ...points } = this.#pointsOf(groupKey)
     const moved = { g1: first.sum([g1, factor]), g2: second.sum([g2, factor]) }
     return this.#groupKey({ ...points, ...moved }, gamma)
@@ -159,7 +160,7 @@ export class PairingScheme<TSecond, TTarget> implements GroupScheme {
   update(member: Texts, revoked: Texts, groupKey: Texts): TextRecord {
     const { first } = this.#pairing
     const x = this.#scalar(member.get('x'))
-    const factor = this.#scalars.invert(x - this.#scalar(revoked.get('x')))
+    const factor = invertBlinded(this.#scalars, x - this.#scalar(revoked.get('x')))
     const [a, other] = [member, revoked].map((key) => readPoint(first, key.get('A')))
     const moved = first.sum([other, factor], [a, -factor])
     return this.#memberKey(moved, x, this.#pointsOf(groupKey).g2)

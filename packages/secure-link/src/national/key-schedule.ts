@@ -4,8 +4,9 @@
  * @module
  */
 import { bigIntToBytes, bytesToBigInt, concatBytes, utf8 } from '@bcos-ts/common'
-import { SM2_ORDER, sm2PointOf, sm2Z } from '@bcos-ts/crypto/sm2'
+import { sm2PointOf, sm2Z } from '@bcos-ts/crypto/sm2'
 import { type Sm2Multiplier, portableSm2Multiplier, sm2Kdf } from '@bcos-ts/crypto/sm2-encryption'
+import { agreementScalar } from './agreement-scalar.ts'
 import { Alert, refusal } from './alert.ts'
 import type { RecordEngine } from './engine-ports.ts'
 import type { Suite } from './profile.ts'
@@ -48,13 +49,15 @@ export function preMasterSecret(
   { own, peer, isInitiator }: Agreement,
   { multiply }: Pick<Sm2Multiplier, 'multiply'> = portableSm2Multiplier,
 ): Uint8Array {
-  const d = bytesToBigInt(own.encryption.secretKey)
-  const r = bytesToBigInt(own.ephemeral.secretKey)
-  const t = (d + reduced(own.ephemeral.publicKey) * r) % SM2_ORDER
+  const t = agreementScalar(
+    own.encryption.secretKey,
+    own.ephemeral.secretKey,
+    reduced(own.ephemeral.publicKey),
+  )
   const part = multiply(peer.ephemeral, bigIntToBytes(reduced(peer.ephemeral), 32))
   const theirs = pointOf(peer.encryption).add(pointOf(part))
-  if (t === 0n || theirs.is0()) throw refusal('no common key', Alert.illegalParameter)
-  const shared = multiply(theirs.toBytes(false).subarray(1), bigIntToBytes(t, 32))
+  if (t === undefined || theirs.is0()) throw refusal('no common key', Alert.illegalParameter)
+  const shared = multiply(theirs.toBytes(false).subarray(1), t)
   if (shared === undefined) throw refusal('no common key', Alert.illegalParameter)
   const ownZ = sm2Z(own.encryption.publicKey)
   const peerZ = sm2Z(peer.encryption)
