@@ -18,16 +18,21 @@ interface HiddenTransfers {
 
 contract Vote {
     bytes public ring;
+    bytes public scope;
     mapping(bytes32 => bool) hasVoted;
     mapping(bytes32 => uint256) public votes;
 
-    constructor(bytes memory members) public { ring = members; }
+    // Contracts on other chains can have this address, and 2.x has no CHAINID. So the vote has a random id.
+    constructor(bytes memory members, bytes32 id) public {
+        ring = members;
+        scope = abi.encodePacked(id, address(this));
+    }
 
     function vote(string memory choice, bytes memory tag, bytes memory signature) public {
         require(!hasVoted[keccak256(tag)], "this member has voted");
-        // The address of this contract is the scope: signatures of other votes are invalid here.
+        // Signatures of votes with another scope are invalid here.
         require(HiddenTransfers(0x4001).verifyRingSignature(
-            abi.encodePacked(address(this)), ring, bytes(choice), tag, signature), "no member signed this");
+            scope, ring, bytes(choice), tag, signature), "no member signed this");
         hasVoted[keccak256(tag)] = true;
         votes[keccak256(bytes(choice))] += 1;
     }
@@ -56,12 +61,16 @@ const account = accountOf(node.accounts[0]!.secretKey, suite)
 
 const members = Array.from({ length: 5 }, () => createViewingKey())
 const ring = members.map(linkablePublicKey)
+const id = crypto.getRandomValues(new Uint8Array(32))
 const vote = await Contract.deploy({ client, account, abi }, evm.bytecode.object, [
   concatBytes(...ring),
+  id,
 ])
+// A member signs only for a scope that belongs to this vote, and that no earlier vote has had.
+const scope = concatBytes(id, fromHex(vote.address))
 
 async function cast(secretKey: Uint8Array, choice: string): Promise<void> {
-  const statement = { scope: fromHex(vote.address), ring, message: utf8(choice) }
+  const statement = { scope, ring, message: utf8(choice) }
   const { tag, signature } = signLinkable(statement, secretKey)
   await vote.send('vote', choice, tag, signature)
   console.log(`a vote for ${choice}, with the tag ${toHex(tag).slice(0, 16)}…`)
