@@ -1,13 +1,13 @@
 // Payments with hidden amounts, and a regulator who can read them.
 import { startDevNode } from '@bcos-ts/node'
 import {
+  auditHiddenAsset,
   createHiddenAsset,
   createViewingKey,
   HIDDEN_ASSET_ADDRESS,
   HiddenWallet,
   issueHiddenAsset,
   publicViewingKey,
-  readHiddenPayment,
 } from '@bcos-ts/privacy'
 import { accountOf, Client, httpTransport, NativeContract } from '@bcos-ts/sdk'
 
@@ -30,14 +30,15 @@ for (const wallet of wallets) await wallet.open()
 await issueHiddenAsset(bank!, 'euro', { to: alice!.account.address, amount: 1000n })
 await ofAlice!.collect()
 
-const { receipt } = await ofAlice!.pay(bob!.account.address, 250n)
+await ofAlice!.pay(bob!.account.address, 250n)
 console.log('Alice has', await ofAlice!.balance())
 console.log('Bob has', await ofBob!.balance())
 
-// Everyone sees this transaction. Without a key, it contains no amount.
-const { input } = (await client.getTransactionByHash(receipt.transactionHash))!
-const read = (viewingKey: Uint8Array) =>
-  readHiddenPayment(input, { viewingKey, as: 'auditor', suite })?.amount
-console.log('The regulator reads', read(regulatorKey))
-console.log('Others read', read(createViewingKey()))
+// Everyone sees the records of the asset. Without a key, those of payments contain no amount.
+const read = async (viewingKey: Uint8Array) => {
+  const records = await auditHiddenAsset(bank!, { asset: 'euro', viewingKey })
+  return records.find(({ kind }) => kind === 'payment')?.amount
+}
+console.log('The regulator reads', await read(regulatorKey))
+console.log('Others read', await read(createViewingKey()))
 await node.stop()

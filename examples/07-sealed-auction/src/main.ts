@@ -1,13 +1,14 @@
 // An auction with sealed bids: each bid is a payment whose amount only the auctioneer and a notary can read.
 import { startDevNode } from '@bcos-ts/node'
 import {
+  auditHiddenAsset,
   createHiddenAsset,
   createViewingKey,
   HIDDEN_ASSET_ADDRESS,
+  type HiddenRecord,
   HiddenWallet,
   issueHiddenAsset,
   publicViewingKey,
-  readHiddenPayment,
 } from '@bcos-ts/privacy'
 import { accountOf, Client, httpTransport, NativeContract } from '@bcos-ts/sdk'
 
@@ -18,7 +19,7 @@ const [auctioneer, ...bidders] = node.accounts.slice(0, 4).map(({ secretKey }) =
   const account = accountOf(secretKey, suite)
   const contract = new NativeContract({ client, account }, HIDDEN_ASSET_ADDRESS)
   const viewingKey = createViewingKey()
-  return { contract, viewingKey, wallet: new HiddenWallet({ contract, asset: 'coin', viewingKey }) }
+  return { contract, wallet: new HiddenWallet({ contract, asset: 'coin', viewingKey }) }
 })
 
 const notaryKey = createViewingKey()
@@ -32,24 +33,25 @@ for (const { contract, wallet } of bidders) {
 }
 
 // Bids. The money is on its way, so that no bidder can offer more than they have.
-const bids: Uint8Array[] = []
 for (const [i, amount] of [310n, 450n, 275n].entries()) {
-  const { receipt } = await bidders[i]!.wallet.pay(auctioneer!.contract.account.address, amount)
-  const { input } = (await client.getTransactionByHash(receipt.transactionHash))!
-  bids.push(input)
+  await bidders[i]!.wallet.pay(auctioneer!.contract.account.address, amount)
 }
+const toBlock = await client.getBlockNumber()
 
 // After the end, the auctioneer reads the bids, keeps the highest one and returns the others.
-const read = (viewingKey: Uint8Array, as: 'auditor' | 'receiver') =>
-  bids
-    .map((input) => readHiddenPayment(input, { viewingKey, as, suite })!)
+const bidsIn = (records: readonly HiddenRecord[]) =>
+  records
+    .filter(
+      ({ kind, to }) => kind === 'payment' && to.endsWith(auctioneer!.contract.account.address),
+    )
     .toSorted((a, b) => Number(b.amount! - a.amount!))
-const [best, ...others] = read(auctioneer!.viewingKey, 'receiver')
+const [best, ...others] = bidsIn(await auctioneer!.wallet.history({ toBlock }))
 await auctioneer!.wallet.collect()
 for (const { from, amount } of others) await auctioneer!.wallet.pay(from, amount!)
 console.log(`${best!.from} wins with`, best!.amount)
 
 // The notary confirms the winner, and the losing bids stay secret.
-const [confirmed] = read(notaryKey, 'auditor')
+const audit = { asset: 'coin', viewingKey: notaryKey, toBlock }
+const [confirmed] = bidsIn(await auditHiddenAsset(auctioneer!.contract, audit))
 console.log('The notary confirms:', confirmed!.from === best!.from)
 await node.stop()

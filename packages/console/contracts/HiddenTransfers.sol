@@ -25,4 +25,17 @@ contract HiddenAsset {
     function withdraw(string memory asset, address from, uint256 amount, bytes memory amounts, bytes memory proof, bytes memory note) public {}
     function assetOf(string memory asset) public view returns (address issuer, bytes memory auditor, uint256 supply) {}
     function accountOf(string memory asset, address owner) public view returns (bytes memory viewingKey, bytes memory balance, bytes memory pending, uint256 payments, uint256 counter, bytes memory note) {}
+    function createAssetV2(string memory asset, bytes memory auditor) public {}
+    // For: owner of the account.
+    function collectPayments(string memory asset, address owner, uint256 counter, uint256 payments, bytes memory note) public {}
+    // For: issuer of the asset.
+    function upgradeAsset(string memory asset) public {}
+    // For: access list of _sys_config_.
+    function upgradeGroup() public {}
+    function versionOf(string memory asset) public view returns (uint256 version, uint256 since) {}
+    function holderCount(string memory asset) public view returns (uint256 count, uint256 lastBlock) {}
+    function holderAt(string memory asset, uint256 index) public view returns (address) {}
+    function recordCount(string memory asset, address owner) public view returns (uint256 count, uint256 payments) {}
+    function recordAt(string memory asset, address owner, uint256 index) public view returns (uint256 blockNumber, address from, address to, bytes32 memo, uint256 amount, bytes memory amounts) {}
+    function payerOf(string memory asset, address to, bytes32 invoice) public view returns (address) {}
 }

@@ -8,6 +8,20 @@ const GUIDE = {
     remedy:
       'Pass the text exactly as it was created, without added line breaks. Paillier keys need 2048 or 4096 bits.',
   },
+  PRIVACY_OLD_RULES: {
+    cause:
+      'A hidden asset has version 1 of the rules, which keeps no records, or the node is of a release that has no version 2.',
+    evidence: 'Thrown to the program: `this needs version 2 of hidden assets: …`.',
+    remedy:
+      'Update all nodes of the group. Then let the issuer run `upgradeHiddenAsset` in the console, or an administrator `upgradeHiddenGroup`.',
+  },
+  PRIVACY_UNKNOWN_BALANCE: {
+    cause:
+      'The note of a hidden account does not fit its balance. The balance is too large to be searched for, and the records do not go back far enough.',
+    evidence: 'Thrown to the program: `the balance in … cannot be read`.',
+    remedy:
+      'Compute the available amount from your books, and pass it to `wallet.restore` or to `restoreHiddenBalance` in the console. It may be up to 2^40 too low.',
+  },
   PRIVACY_UNSIGNABLE_MESSAGE: {
     cause:
       'The contract would not check this message as it is: it is empty, contains `*` or a NUL character, or is longer than what a group signature covers.',

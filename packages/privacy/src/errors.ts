@@ -22,6 +22,32 @@ export class InvalidPrivacyInputError extends PrivacyError<
   }
 }
 
+/** An asset or a node without version 2 of the rules of hidden assets. */
+export class OldHiddenRulesError extends PrivacyError<
+  'PRIVACY_OLD_RULES',
+  { readonly reason: string }
+> {
+  override readonly name = 'OldHiddenRulesError'
+  constructor(reason: string) {
+    super('PRIVACY_OLD_RULES', `this needs version 2 of hidden assets: ${reason}`, {
+      details: { reason },
+    })
+  }
+}
+
+/** A hidden balance that neither its note, nor a search, nor the records reveal. */
+export class UnknownBalanceError extends PrivacyError<
+  'PRIVACY_UNKNOWN_BALANCE',
+  { readonly asset: string }
+> {
+  override readonly name = 'UnknownBalanceError'
+  constructor(asset: string) {
+    super('PRIVACY_UNKNOWN_BALANCE', `the balance in ${asset} cannot be read`, {
+      details: { asset },
+    })
+  }
+}
+
 /** A message that the contract would read in another way than it was signed. */
 export class UnsignableMessageError extends PrivacyError<
   'PRIVACY_UNSIGNABLE_MESSAGE',

@@ -44,12 +44,27 @@ export type { TransferClaim } from './hidden/verify.ts'
 export {
   createHiddenAsset,
   HIDDEN_ASSET_ADDRESS,
+  HIDDEN_ASSET_EVENTS,
   type HiddenAssetContract,
-  type HiddenBalance,
-  HiddenWallet,
-  type HiddenWalletInit,
+  type HiddenAssetReader,
+  hiddenAssetVersion,
+  type HiddenAssetVersion,
   issueHiddenAsset,
-} from './hidden/wallet.ts'
+  upgradeHiddenAsset,
+  upgradeHiddenGroup,
+} from './hidden/contract.ts'
+export { type HiddenBalance, HiddenWallet, type HiddenWalletInit } from './hidden/wallet.ts'
+export { createHiddenInvoice, type HiddenInvoice } from './hidden/invoice.ts'
+export {
+  auditHiddenAsset,
+  type BlockRange,
+  type HiddenAudit,
+  type HiddenRecord,
+} from './hidden/records.ts'
+export {
+  readBalance as readHiddenBalance,
+  readCredit as readHiddenCredit,
+} from './hidden/amounts.ts'
 export {
   type HiddenPayment,
   type PaymentAccess,
@@ -67,8 +82,10 @@ export { type Bn254Contracts, createBn254Contracts } from './snark/contracts.ts'
 export type { GroupClaim } from './group/verify.ts'
 export {
   InvalidPrivacyInputError,
+  OldHiddenRulesError,
   PrivacyError,
   type PrivacyErrorCode,
+  UnknownBalanceError,
   UnsignableMessageError,
 } from './errors.ts'
 export { privacyErrorGuide } from './error-guide.ts'

@@ -17,6 +17,8 @@ import {
   createHiddenTransferVerifier,
   createViewingKey,
   publicViewingKey,
+  readHiddenBalance,
+  readHiddenCredit,
   TransferProofs,
 } from '../src/index.ts'
 import vectors from '../vectors/transfers.json' with { type: 'json' }
@@ -110,6 +112,17 @@ describe('a hidden transfer', () => {
       )
     })
     fc.assert(property, { numRuns: 5, seed: 5 })
+  })
+
+  it('leaves a balance and a credit that their owners can read, as 0x4001 returns them', () => {
+    const large = 2n ** 50n
+    const { statement } = proofs.prove(order(large + 300n, 100n))
+    const [balance, credit] = [balanceAfter(statement), creditOf(statement)]
+    expect(readHiddenBalance(balance, sender, large)).toBe(large + 200n)
+    expect(readHiddenBalance(found(addCredit(NO_BALANCE, credit)), receiver)).toBe(100n)
+    expect(readHiddenCredit(credit, receiver)).toBe(100n)
+    expect(readHiddenCredit(balance, sender)).toBeUndefined()
+    expect(readHiddenBalance(credit, receiver)).toBeUndefined()
   })
 
   it.each([0n, 1n, 2n ** 32n, 2n ** 64n - 1n])('moves %d of the largest balance', (amount) => {

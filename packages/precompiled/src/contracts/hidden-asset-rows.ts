@@ -22,7 +22,14 @@ const ACCOUNTS: TableDefinition = {
   valueFields: 'viewing_key,balance,pending,payments,counter,note',
 }
 
-type Tables = Pick<NativeFrame, 'tables'>
+export const ASSET_TABLES: readonly TableDefinition[] = [ASSETS, SUPPLIES, ACCOUNTS]
+
+export const NAME_BYTES_MAX = 64
+
+export type Tables = Pick<NativeFrame, 'tables'>
+
+/** An account in an asset. */
+export type AccountId = readonly [asset: ByteText, owner: Address]
 
 export interface Asset {
   readonly issuer: Address
@@ -97,11 +104,7 @@ export function accountOf(call: Tables, asset: ByteText, owner: Address): Hidden
   return findAccount(call, asset, owner) ?? refuse('unknown account')
 }
 
-export function putAccount(
-  call: Tables,
-  [asset, owner]: readonly [ByteText, Address],
-  account: HiddenAccount,
-): void {
+export function putAccount(call: Tables, [asset, owner]: AccountId, account: HiddenAccount): void {
   const row = newRow(call.tables, {
     viewing_key: toHex(account.viewingKey),
     balance: toHex(account.balance),

@@ -6,22 +6,36 @@
 import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import type { NativeHiddenTransfers } from '../native-hidden-transfers.ts'
+import { groupUpgrade } from './hidden-asset-versions.ts'
 
 const GAS = { transfer: 100_000, sum: 3000, member: 10_000 } as const
 /** Milliseconds on a slow processor, for the limit of a transaction. */
 const WORK = { transfer: 15, sum: 1, member: 1 } as const
 const KEY_BYTES = 33
+const CREDIT_BYTES = 4 * KEY_BYTES
+/** Bytes that a transcript hashes in a millisecond. */
+const HASHED_BYTES = 4096
 const EMPTY = new Uint8Array(0)
 
-/** Charges a proof. Fails when the transaction has done too much work already. */
-export function chargeTransfer({ gas, mayWork }: Pick<NativeFrame, 'gas' | 'mayWork'>): void {
-  if (!mayWork(WORK.transfer)) refuse('too many proofs in one transaction')
-  gas.add(GAS.transfer)
+/** Fails when the transaction has done too much work. Unlike gas, work also counts when the call fails. */
+export function chargeWork({ mayWork }: Pick<NativeFrame, 'mayWork'>, ms: number): void {
+  if (!mayWork(ms)) refuse('too many proofs in one transaction')
 }
 
-function chargeSum({ gas, mayWork }: NativeFrame): void {
-  if (!mayWork(WORK.sum)) refuse('too many proofs in one transaction')
-  gas.add(GAS.sum)
+export function chargeTransfer(call: NativeFrame): void {
+  chargeWork(call, WORK.transfer)
+  call.gas.add(GAS.transfer)
+}
+
+function chargeSum(call: NativeFrame): void {
+  chargeWork(call, WORK.sum)
+  call.gas.add(GAS.sum)
+}
+
+/** Version 1 hashes any length for free. */
+function chargeHashing(call: NativeFrame, bytes: number): void {
+  if (bytes < HASHED_BYTES || groupUpgrade(call) === undefined) return
+  chargeWork(call, Math.floor(bytes / HASHED_BYTES))
 }
 
 export function hiddenTransfers(proofs: NativeHiddenTransfers): NativeContract {
@@ -38,6 +52,7 @@ export function hiddenTransfers(proofs: NativeHiddenTransfers): NativeContract {
           criticalFields: () => [],
           run(call, context, statement, proof) {
             chargeTransfer(call)
+            chargeHashing(call, context.length)
             if (!proofs.verifyTransfer({ context, statement, proof }))
               return [false, EMPTY, EMPTY] as const
             return [true, proofs.balanceAfter(statement), proofs.creditOf(statement)] as const
@@ -48,7 +63,10 @@ export function hiddenTransfers(proofs: NativeHiddenTransfers): NativeContract {
         criticalFields: () => [],
         run(call, first, second) {
           chargeSum(call)
-          return proofs.addEncrypted(first, second) ?? refuse('not two balances or two credits')
+          // Version 1 adds any number of points for the price of four.
+          const isTooLong = first.length > CREDIT_BYTES && groupUpgrade(call) !== undefined
+          const sum = isTooLong ? undefined : proofs.addEncrypted(first, second)
+          return sum ?? refuse('not two balances or two credits')
         },
       }),
       native('addCredit(bytes balance, bytes credit) view returns (bytes)', {
@@ -72,9 +90,9 @@ export function hiddenTransfers(proofs: NativeHiddenTransfers): NativeContract {
           criticalFields: () => [],
           run(call, ...[scope, keys, message, tag, signature]) {
             const members = Math.ceil(keys.length / KEY_BYTES)
-            if (!call.mayWork(WORK.sum + WORK.member * members)) {
-              refuse('too many proofs in one transaction')
-            }
+            chargeWork(call, WORK.sum + WORK.member * members)
+            // The scope is hashed twice.
+            chargeHashing(call, 2 * scope.length + message.length)
             call.gas.add(GAS.member * members)
             if (keys.length % KEY_BYTES !== 0) return false
             const ring = Array.from({ length: members }, (_, i) =>

@@ -52,7 +52,7 @@ describe('a hidden asset', () => {
     expect(await world.supplyOf(GOLD)).toBe(2n * large + 5n)
   })
 
-  it('keeps the sum of all balances', async () => {
+  it('keeps the sum of all balances', { tags: 'long' }, async () => {
     await expect(compareTransfers(1, 25)).resolves.toBe(25)
   })
 

@@ -17,12 +17,14 @@ export interface Field<T> extends Multiplicative<T> {
   fromHex(text: string): T
 }
 
-/** The integers modulo a prime, as BigInt or in WebAssembly. Both give the same results. */
+/** The integers modulo a prime, as BigInt or in WebAssembly. Both give the same values. */
 export interface PrimeField<T> extends Field<T> {
   readonly modulus: bigint
   of(value: bigint): T
   /** The value from 0 to `modulus - 1`. */
   normal(a: T): bigint
+  /** 52 bits that depend only on the value, for hash tables. Each implementation has its own. */
+  fingerprint(a: T): number
   mark(): number
   /** Frees the elements that were made since `mark()`. They must not be used again. */
   release(mark: number): void

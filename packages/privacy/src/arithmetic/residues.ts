@@ -34,6 +34,10 @@ export class Residues implements PrimeField<bigint> {
     return rest < 0n ? rest + this.modulus : rest
   }
 
+  fingerprint(value: bigint): number {
+    return Number(BigInt.asUintN(52, this.normal(value)))
+  }
+
   add(a: bigint, b: bigint): bigint {
     return a + b
   }

@@ -3,6 +3,7 @@
  * @module
  */
 import { bigIntToBytes, bytesToBigInt, equalBytes, type RandomSource } from '@bcos-ts/common'
+import { invertCt } from '@noble/curves/abstract/modular.js'
 import type { WeierstrassPoint } from '@noble/curves/abstract/weierstrass.js'
 import { secp256k1, secp256k1_hasher } from '@noble/curves/secp256k1.js'
 import { randomInteger } from '../arithmetic/integer.ts'
@@ -49,9 +50,14 @@ export function modulo(value: bigint): bigint {
   return rest < 0n ? rest + ORDER : rest
 }
 
-/** Not for zero. */
+/** Not for zero, and not for secrets: the steps depend on the value. */
 export function invert(value: bigint): bigint {
   return Point.Fn.inv(modulo(value))
+}
+
+/** Not for zero. Takes the same steps for all values. */
+export function invertSecret(value: bigint): bigint {
+  return invertCt(value, ORDER)
 }
 
 export function invertAll(values: readonly bigint[]): readonly bigint[] {

@@ -7,7 +7,7 @@ import { concatBytes } from '@bcos-ts/common'
 import {
   type CurvePoint,
   INFINITY,
-  invert,
+  invertSecret,
   POINT_BYTES,
   pointBytes,
   readPoint,
@@ -41,9 +41,9 @@ export function publicCredit(amount: bigint): Uint8Array {
 
 /** Adds balances, or credits, point by point. `undefined` for anything else. */
 export function addEncrypted(first: Uint8Array, second: Uint8Array): Uint8Array | undefined {
+  if (first.length !== second.length) return undefined
   const [a, b] = [readPoints(first), readPoints(second)]
-  if (a === undefined || b?.length !== a.length) return undefined
-  return sumsOf(a, b)
+  return a && b && sumsOf(a, b)
 }
 
 /** The balance with the credit. `undefined` for anything else. */
@@ -96,11 +96,11 @@ export function opens(
 }
 
 /** The multiples of the value point inside; one for each pair of points. */
-export function valuesOf(
+function valuesOf(
   encrypted: Uint8Array,
   viewingKey: Uint8Array,
 ): readonly CurvePoint[] | undefined {
-  const inverse = invert(secretOf(viewingKey))
+  const inverse = invertSecret(secretOf(viewingKey))
   const points = readPoints(encrypted)
   return points?.flatMap((point, i) => {
     const handle = points[i + 1]
@@ -126,16 +126,33 @@ function shifted(point: CurvePoint): CurvePoint {
 /** Numbers that half an amount can be. */
 const LIMB_SIZE = 2 ** 32
 
+/** Balances are searched in a range of this size, which takes a fraction of a second. */
+const BALANCE_RANGE = 2 ** 40
+
 /**
- * The amount of a credit. `payments` is the number of payments in it: each makes the search longer. `undefined` for another
- * key.
+ * The amount of an encrypted balance of 66 bytes, if it is `from` or less than 2^40 above. Otherwise `undefined`, as for
+ * another key. Throws `PRIVACY_INVALID_INPUT` for bytes that are no viewing key.
+ */
+export function readBalance(
+  balance: Uint8Array,
+  viewingKey: Uint8Array,
+  from: bigint = 0n,
+): bigint | undefined {
+  const [value] = (balance.length === BALANCE_BYTES && valuesOf(balance, viewingKey)) || []
+  const above = value && findAmount(value.subtract(times(VALUE, from)), BALANCE_RANGE)
+  return above === undefined ? undefined : from + BigInt(above)
+}
+
+/**
+ * The amount of a credit of 132 bytes. `payments` is the number of payments in it: each large one makes the search longer.
+ * `undefined` for another key. Throws `PRIVACY_INVALID_INPUT` for bytes that are no viewing key.
  */
 export function readCredit(
   credit: Uint8Array,
   viewingKey: Uint8Array,
   payments = 1,
 ): bigint | undefined {
-  const [low, high] = valuesOf(credit, viewingKey) ?? []
+  const [low, high] = (credit.length === CREDIT_BYTES && valuesOf(credit, viewingKey)) || []
   const find = (half: CurvePoint | undefined): number | undefined =>
     half && findAmount(half, LIMB_SIZE * payments)
   const ofHigh = find(high)

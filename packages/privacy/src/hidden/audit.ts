@@ -1,6 +1,6 @@
-import { concatBytes, equalBytes, fromHex } from '@bcos-ts/common'
+import { bytesToBigInt, concatBytes, equalBytes, fromUtf8, to0x } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import { decodeAbi, type DecodedAbiValue, selectorOf } from '@bcos-ts/protocol/abi'
+import { selectorOf } from '@bcos-ts/protocol/abi'
 import { POINT_BYTES } from '../curve/points.ts'
 import { readCredit } from './amounts.ts'
 
@@ -19,29 +19,29 @@ export interface HiddenPayment {
 }
 
 const TRANSFER = 'transfer(string,address,address,bytes32,bytes,bytes,bytes)'
-const TYPES = TRANSFER.slice(TRANSFER.indexOf('(') + 1, -1).split(',')
+const WORD = 32
 /** Positions of the handles among the amounts of a transfer. */
 const HANDLES: Readonly<Record<PaymentReader, number>> = { sender: 2, receiver: 4, auditor: 6 }
 const AMOUNTS_BYTES = 10 * POINT_BYTES
 
 /**
- * Reads a payment from the data of a transaction to `HiddenAsset`. `undefined` for other calls. Check the status of the
- * receipt too: the data of a failed transaction are not proven.
+ * Reads a payment from the data of a transaction to `HiddenAsset`. `undefined` for any other data. A transaction proves a
+ * payment only with a successful receipt, and contracts pay without such a transaction: `auditHiddenAsset` and
+ * `HiddenWallet.history` find all payments.
  */
 export function readHiddenPayment(
   data: Uint8Array,
-  { viewingKey, as, suite }: PaymentAccess,
+  { viewingKey, as, suite, asset: wanted }: PaymentAccess,
 ): HiddenPayment | undefined {
   if (!equalBytes(data.subarray(0, 4), selectorOf(TRANSFER, suite))) return undefined
-  const [asset, from, to, memo, amounts] = decodeAbi(TYPES, data.subarray(4)).map(textOf)
-  const points = fromHex(amounts ?? '')
-  if (points.length !== AMOUNTS_BYTES) return undefined
-  const at = (index: number): Uint8Array =>
-    points.subarray(POINT_BYTES * index, POINT_BYTES * (index + 1))
-  const handle = HANDLES[as]
-  const credit = concatBytes(at(0), at(handle), at(1), at(handle + 1))
-  const amount = readCredit(credit, viewingKey)
-  return { asset: asset ?? '', from: from ?? '', to: to ?? '', memo: memo ?? '', amount }
+  const values = data.subarray(4)
+  const word = (index: number): Uint8Array => values.subarray(WORD * index, WORD * (index + 1))
+  const [name, amounts] = [bytesAt(values, 0), bytesAt(values, 4 * WORD)]
+  if (name === undefined || amounts?.length !== AMOUNTS_BYTES) return undefined
+  const asset = fromUtf8(name)
+  if (wanted !== undefined && asset !== wanted) return undefined
+  const [from, to] = [to0x(word(1).subarray(12)), to0x(word(2).subarray(12))]
+  return { asset, from, to, memo: to0x(word(3)), amount: readAmount(amounts, viewingKey, as) }
 }
 
 export interface PaymentAccess {
@@ -49,8 +49,27 @@ export interface PaymentAccess {
   readonly as: PaymentReader
   /** Of the chain. */
   readonly suite: CryptoSuite
+  /** Skips payments of other assets. */
+  readonly asset?: string
 }
 
-function textOf(value: DecodedAbiValue): string {
-  return String(value)
+/** The amount in the points that a sender chose. `undefined` for another key. */
+export function readAmount(
+  points: Uint8Array,
+  viewingKey: Uint8Array,
+  reader: PaymentReader,
+): bigint | undefined {
+  const at = (index: number): Uint8Array =>
+    points.subarray(POINT_BYTES * index, POINT_BYTES * (index + 1))
+  const handle = HANDLES[reader]
+  return readCredit(concatBytes(at(0), at(handle), at(1), at(handle + 1)), viewingKey)
+}
+
+/** Native contracts read only the last 64 bits of offsets and lengths (protocol/native-contracts §3). */
+function bytesAt(values: Uint8Array, head: number): Uint8Array | undefined {
+  const numberAt = (at: number): number =>
+    at + WORD > values.length ? Infinity : Number(bytesToBigInt(values, at + WORD - 8, at + WORD))
+  const offset = numberAt(head)
+  const end = offset + WORD + numberAt(offset)
+  return end > values.length ? undefined : values.subarray(offset + WORD, end)
 }

@@ -1,85 +1,116 @@
-import { normalizeZ } from '@noble/curves/abstract/curve.js'
-import { secp256k1 } from '@noble/curves/secp256k1.js'
-import { type CurvePoint, times, ZERO } from '../curve/points.ts'
-import { VALUE } from './generators.ts'
-
-/** Points that share an inversion. */
-const CHUNK = 256
-/** The high half of most amounts is 0. */
-const FIRST_CHUNK = 8
-/** Enough of a coordinate to tell the multiples apart. */
-const X_MASK = 2n ** 48n - 1n
-
-/** Multiples of the value point by their coordinates, from 1 to `size`. */
-interface Multiples {
-  readonly size: number
-  readonly bySum: ReadonlyMap<number, number>
-}
-
-let few: Multiples | undefined
-let many: Multiples | undefined
-
-/** Below this number, a small table is enough. */
-const USUAL = 2 ** 22
-
 /**
- * The number below `limit` whose multiple of the value point this is, by baby and giant steps. Takes some milliseconds for
- * usual amounts, and up to a second for 2^32 numbers.
+ * Finds an amount from its multiple of the value point, by baby and giant steps. The time depends on the amount.
+ * @module
  */
+import { assert } from '@bcos-ts/common'
+import { secp256k1 } from '@noble/curves/secp256k1.js'
+import type { PrimeField } from '../arithmetic/field.ts'
+import { Residues } from '../arithmetic/residues.ts'
+import { type CurvePoint, times, ZERO } from '../curve/points.ts'
+import { wasmField } from '../wasm/wasm-field.ts'
+import { VALUE } from './generators.ts'
+import { AT_INFINITY, Progression } from './progression.ts'
+
+/** Baby steps that are computed together, on each side of a centre. */
+const BABY_REACH = 1024
+
+export interface SearchSize {
+  /** Multiples of the value point in the table, a power of two. Each takes 16 bytes. */
+  readonly multiples: number
+  /** Giant steps that are computed together, on each side of a centre. */
+  readonly reach: number
+}
+
+/** One round covers the numbers below this. */
+const USUAL = 2 ** 22
+const SMALL: SearchSize = { multiples: 2 ** 10, reach: 2 ** 10 }
+/** One round covers 2^35 numbers: the halves of eight payments. */
+const LARGE: SearchSize = { multiples: 2 ** 20, reach: 2 ** 13 }
+
+let field: PrimeField<unknown> | undefined
+let small: AmountSearch<unknown> | undefined
+let large: AmountSearch<unknown> | undefined
+
+/** The number below `limit` whose multiple of the value point this is. The first large one computes a table of 16 MB. */
 export function findAmount(point: CurvePoint, limit: number): number | undefined {
-  few ??= multiplesTo(2 ** 11)
-  const usual = search(point, few, Math.min(limit, USUAL))
+  if (point.is0() && limit > 0) return 0
+  const { ORDER } = secp256k1.Point.Fp
+  field ??= wasmField(ORDER) ?? new Residues(ORDER)
+  small ??= new AmountSearch(field, SMALL)
+  const usual = small.find(point, Math.min(limit, USUAL))
   if (usual !== undefined || limit <= USUAL) return usual
-  many ??= multiplesTo(2 ** 16)
-  return search(point, many, limit)
+  large ??= new AmountSearch(field, LARGE)
+  return large.find(point, limit)
 }
 
-/** A step covers the numbers on both sides of a multiple of its size. */
-function search(point: CurvePoint, { size, bySum }: Multiples, limit: number): number | undefined {
-  const step = 2 * size + 1
-  const back = times(VALUE, BigInt(step)).negate()
-  let next = point
-  for (
-    let from = 0, count = FIRST_CHUNK;
-    from < limit + size;
-    from += count * step, count = CHUNK
-  ) {
-    const chunk: CurvePoint[] = []
-    while (chunk.length < count) {
-      chunk.push(next)
-      next = next.add(back)
-    }
-    for (const [i, one] of affine(chunk).entries()) {
-      const centre = from + i * step
-      const distance = one.is0() ? 0 : bySum.get(shortX(one))
-      if (distance === undefined) continue
-      const found = [centre + distance, centre - distance].find(
-        (amount) => amount >= 0 && amount < limit && times(VALUE, BigInt(amount)).equals(point),
-      )
-      if (found !== undefined) return found
+export class AmountSearch<T> {
+  readonly #multiples: number
+  /** Opposite points have the same x, so a giant step covers the table on both sides. */
+  readonly #step: number
+  readonly #giantSteps: Progression<T>
+  /** A hash table that is half full. A slot has the upper bits of a fingerprint, and its multiple or 0. */
+  readonly #slots: Uint32Array
+
+  constructor(numbers: PrimeField<T>, { multiples, reach }: SearchSize) {
+    this.#multiples = multiples
+    this.#step = 2 * multiples + 1
+    this.#giantSteps = new Progression(numbers, times(VALUE, BigInt(this.#step)), reach)
+    this.#slots = new Uint32Array(4 * multiples)
+    const babySteps = new Progression(numbers, VALUE, Math.min(multiples, BABY_REACH))
+    const length = 2 * babySteps.reach + 1
+    const stride = times(VALUE, BigInt(length))
+    let centre = ZERO
+    for (let first = -babySteps.reach; first <= multiples; first += length) {
+      babySteps.around(centre).forEach((fingerprint, i) => this.#insert(fingerprint, first + i))
+      centre = centre.add(stride)
     }
   }
-  return undefined
-}
 
-function multiplesTo(size: number): Multiples {
-  const bySum = new Map<number, number>()
-  let last = ZERO
-  for (let from = 1; from <= size; from += CHUNK) {
-    const chunk: CurvePoint[] = []
-    while (chunk.length < CHUNK) {
-      last = last.add(VALUE)
-      chunk.push(last)
+  find(point: CurvePoint, limit: number): number | undefined {
+    const { reach } = this.#giantSteps
+    const length = (2 * reach + 1) * this.#step
+    const stride = times(VALUE, BigInt(length))
+    const isAmount = (amount: number): boolean =>
+      amount >= 0 && amount < limit && times(VALUE, BigInt(amount)).equals(point)
+    let centre = point.subtract(times(VALUE, BigInt(reach * this.#step)))
+    for (let first = 0; first < limit + this.#multiples; first += length) {
+      const fingerprints = this.#giantSteps.around(centre)
+      for (let i = 0; i < fingerprints.length; i++) {
+        const distance = this.#multipleOf(fingerprints[i] ?? AT_INFINITY)
+        if (distance === undefined) continue
+        const near = first + (2 * reach - i) * this.#step
+        const found = [near + distance, near - distance].find(isAmount)
+        if (found !== undefined) return found
+      }
+      centre = centre.subtract(stride)
     }
-    for (const [i, point] of affine(chunk).entries()) bySum.set(shortX(point), from + i)
+    return undefined
   }
-  return { size, bySum }
+
+  #insert(fingerprint: number, multiple: number): void {
+    if (multiple < 1 || multiple > this.#multiples) return
+    const at = this.#slotOf(fingerprint)
+    assert(this.#slots[at + 1] === 0, 'the fingerprints of the multiples differ')
+    this.#slots[at] = upperBits(fingerprint)
+    this.#slots[at + 1] = multiple
+  }
+
+  #multipleOf(fingerprint: number): number | undefined {
+    if (fingerprint === AT_INFINITY) return 0
+    return this.#slots[this.#slotOf(fingerprint) + 1] || undefined
+  }
+
+  /** The slot with this fingerprint, or the free one for it. */
+  #slotOf(fingerprint: number): number {
+    const slots = this.#slots
+    const mask = slots.length - 1
+    const upper = upperBits(fingerprint)
+    let at = (2 * fingerprint) & mask
+    while (slots[at + 1] !== 0 && slots[at] !== upper) at = (at + 2) & mask
+    return at
+  }
 }
 
-function affine(points: CurvePoint[]): readonly CurvePoint[] {
-  return normalizeZ(secp256k1.Point, points)
-}
-
-function shortX(point: CurvePoint): number {
-  return Number(point.x & X_MASK)
+function upperBits(fingerprint: number): number {
+  return Math.floor(fingerprint / 2 ** 20)
 }

@@ -9,12 +9,13 @@ import {
   BASE,
   type CurvePoint,
   INFINITY,
-  invert,
+  invertSecret,
   modulo,
   POINT_BYTES,
   pointBytes,
   randomScalar,
   readPoint,
+  scalarAt,
   scalarBytes,
   times,
 } from '../curve/points.ts'
@@ -41,6 +42,8 @@ export interface TransferOrder {
   readonly amount: bigint
   /** Whether everyone may see the amount, as for a withdrawal. */
   readonly isPublic?: boolean
+  /** The blinding factor of the commitment to the whole amount, 32 bytes, as for an invoice. Random by default. */
+  readonly blinding?: Uint8Array
 }
 
 /** Throws `PRIVACY_INVALID_INPUT` when the balance does not cover the amount or is not what the key opens. */
@@ -67,15 +70,15 @@ export function proveHalves(
   { values, rest }: Pick<Openings, 'values' | 'rest'>,
   random: RandomSource,
 ): TransferClaim {
-  const { context, viewingKey, isPublic = false } = order
+  const { context, viewingKey } = order
   const randomPair = (): Pair => [randomScalar(random), randomScalar(random)]
-  const blindings: Pair = isPublic ? [0n, 0n] : randomPair()
+  const blindings = blindingsOf(order, randomPair)
   const restBlindings = randomPair()
   const prover = new Prover(sums, order)
   const statement = prover.statement({ values, blindings, rest, restBlindings })
   const [k0, k1] = restBlindings
   const secrets = [
-    invert(secretOf(viewingKey)),
+    invertSecret(secretOf(viewingKey)),
     ...blindings,
     ...values,
     modulo(rest[0] + LIMB * rest[1]),
@@ -99,6 +102,12 @@ export function proveHalves(
 }
 
 type Pair = readonly [low: bigint, high: bigint]
+
+function blindingsOf({ isPublic, blinding }: TransferOrder, randomPair: () => Pair): Pair {
+  if (isPublic === true) return [0n, 0n]
+  const [low, high] = randomPair()
+  return [blinding === undefined ? low : modulo(scalarAt(blinding, 0) - LIMB * high), high]
+}
 
 interface Openings {
   readonly values: Pair

@@ -11,60 +11,23 @@ import {
   utf8,
 } from '@bcos-ts/common'
 import { keccak256 } from '@bcos-ts/crypto/keccak256'
-import type { AbiValue, DecodedAbiValue } from '@bcos-ts/protocol/abi'
-import { InvalidPrivacyInputError } from '../errors.ts'
+import { InvalidPrivacyInputError, UnknownBalanceError } from '../errors.ts'
+import { addCredit, balanceAfter, NO_BALANCE, opens, readBalance, readCredit } from './amounts.ts'
 import {
-  addCredit,
-  balanceAfter,
-  LIMB,
-  NO_BALANCE,
-  opens,
-  readCredit,
-  valuesOf,
-} from './amounts.ts'
-import { findAmount } from './find-amount.ts'
+  type AccountView,
+  assertVersion2,
+  bareAddress,
+  HIDDEN_ASSET_ADDRESS,
+  type HiddenAssetContract,
+  hiddenAssetVersion,
+  readAccount,
+  readAuditor,
+} from './contract.ts'
+import { assertInvoice, type HiddenInvoice } from './invoice.ts'
 import { publicViewingKey } from './keys.ts'
+import { type BlockRange, countRecords, type HiddenRecord, readOwnRecords } from './records.ts'
 import { AT, pointsOf, STATEMENT_POINTS } from './statement.ts'
 import { TransferProofs } from './transfer-proofs.ts'
-
-/** Address of the contract, 40 digits. Only groups that switch it on in their genesis have it. */
-export const HIDDEN_ASSET_ADDRESS: string = '4002'.padStart(40, '0')
-
-/** A client of the contract for one account: `new NativeContract(user, HIDDEN_ASSET_ADDRESS)` of `@bcos-ts/sdk`. */
-export interface HiddenAssetContract<TResult = unknown> {
-  /** Its address has 40 digits. */
-  readonly account: { readonly address: string }
-  /** Sends a transaction. Throws when the contract refuses it. */
-  write(call: ContractCall): Promise<TResult>
-  read(
-    call: ContractCall & { readonly outputs: readonly string[] },
-  ): Promise<readonly DecodedAbiValue[]>
-}
-
-interface ContractCall {
-  readonly signature: string
-  readonly values: readonly AbiValue[]
-}
-
-/** Creates an asset, whose issuer is the account of the contract. The auditor can read all of its payments. */
-export async function createHiddenAsset<TResult>(
-  contract: HiddenAssetContract<TResult>,
-  asset: string,
-  auditor: Uint8Array = new Uint8Array(0),
-): Promise<TResult> {
-  const values = [asset, auditor]
-  return contract.write({ signature: 'createAsset(string,bytes)', values })
-}
-
-/** Gives new units to an account. Everyone can see the amount. Only for the issuer. */
-export async function issueHiddenAsset<TResult>(
-  contract: HiddenAssetContract<TResult>,
-  asset: string,
-  { to, amount }: { readonly to: string; readonly amount: bigint },
-): Promise<TResult> {
-  const values = [asset, to, amount]
-  return contract.write({ signature: 'issue(string,address,uint256)', values })
-}
 
 export interface HiddenWalletInit<TResult = unknown> {
   readonly contract: HiddenAssetContract<TResult>
@@ -83,13 +46,18 @@ export interface HiddenBalance {
   readonly pending: bigint
 }
 
-/** The account of one owner in one asset. Do not run two operations at the same time. */
+/**
+ * The account of one owner in one asset. Of two operations that change its balance at the same time, an asset of version 2
+ * refuses the later one, which can then be repeated.
+ */
 export class HiddenWallet<TResult = unknown> {
   readonly #contract: HiddenAssetContract<TResult>
   readonly #asset: string
   readonly #viewingKey: Uint8Array
   readonly #proofs: TransferProofs
   #publicKey: Uint8Array | undefined
+  /** An asset never goes back to version 1. */
+  #isKnownAsV2 = false
   /** The balance that this wallet computed last. It need not be decrypted when the chain has it. */
   #expected: { readonly balance: Uint8Array; readonly amount: bigint } | undefined
 
@@ -110,31 +78,64 @@ export class HiddenWallet<TResult = unknown> {
 
   async balance(): Promise<HiddenBalance> {
     const account = await this.#account()
-    return { available: this.#availableIn(account), pending: this.#pendingIn(account) }
+    return { available: await this.#availableIn(account), pending: this.#pendingIn(account) }
   }
 
   /** Pays an account. Only sender, receiver and auditor can read the amount. `memo` is public and has 32 bytes. */
   async pay(to: string, amount: bigint, memo: Uint8Array = new Uint8Array(32)): Promise<TResult> {
-    const account = await this.#account()
-    const receiver = await this.#accountOf(to)
-    const receiverKey = receiver.viewingKey
-    const taken = await this.#take(account, { amount, to, memo, receiver: receiverKey })
-    return this.#contract.write({
-      signature: 'transfer(string,address,address,bytes32,bytes,bytes,bytes)',
-      values: [this.#asset, this.#owner, to, memo, ...taken],
+    return this.#transfer({ to, amount, memo })
+  }
+
+  /** Pays an invoice of `createHiddenInvoice`, once. From the next block on, `payerOf` of the contract names this account. */
+  async payInvoice(to: string, invoice: HiddenInvoice): Promise<TResult> {
+    assertInvoice(invoice)
+    await assertVersion2(this.#contract, this.#asset)
+    return this.#transfer({
+      to,
+      amount: invoice.amount,
+      memo: invoice.id,
+      blinding: invoice.secret,
     })
   }
 
-  /** Makes received payments available. */
+  /** Makes received payments available. Those that arrive in the meantime stay pending. */
   async collect(): Promise<TResult> {
+    const isV2 = await this.#isV2()
     const account = await this.#account()
-    const { balance, pending, payments } = account
-    const available = this.#availableIn(account) + this.#pendingIn(account)
+    const { balance, pending, payments, counter } = account
+    const available = (await this.#availableIn(account)) + this.#pendingIn(account)
     const note = this.#note(addCredit(balance, pending) ?? NO_BALANCE, available)
-    return this.#contract.write({
-      signature: 'collect(string,address,uint256,bytes)',
-      values: [this.#asset, this.#owner, payments, note],
-    })
+    return this.#contract.write(
+      isV2
+        ? {
+            signature: 'collectPayments(string,address,uint256,uint256,bytes)',
+            values: [this.#asset, this.#owner, counter, payments, note],
+          }
+        : {
+            signature: 'collect(string,address,uint256,bytes)',
+            values: [this.#asset, this.#owner, payments, note],
+          },
+    )
+  }
+
+  /** The payments, issues and withdrawals of the account, oldest first. Throws `PRIVACY_OLD_RULES` for version 1. */
+  async history(range: BlockRange = {}): Promise<readonly HiddenRecord[]> {
+    await assertVersion2(this.#contract, this.#asset)
+    await this.#account()
+    const { count } = await countRecords(this.#contract, this.#asset, this.#owner)
+    return this.#records(count, range)
+  }
+
+  /**
+   * Collects, and so writes a new note, after `PRIVACY_UNKNOWN_BALANCE`. `available` is the available amount, or less than
+   * 2^40 below it.
+   */
+  async restore(available: bigint): Promise<TResult> {
+    const { balance } = await this.#account()
+    const amount = readBalance(balance, this.#viewingKey, available)
+    if (amount === undefined) throw new UnknownBalanceError(this.#asset)
+    this.#expected = { balance, amount }
+    return this.collect()
   }
 
   /** Takes units out of the asset. Everyone can see the amount, but not what is left. */
@@ -152,21 +153,32 @@ export class HiddenWallet<TResult = unknown> {
     return this.#contract.account.address
   }
 
+  async #isV2(): Promise<boolean> {
+    this.#isKnownAsV2 ||= (await hiddenAssetVersion(this.#contract, this.#asset)).version === 2
+    return this.#isKnownAsV2
+  }
+
+  async #transfer(order: Omit<Taking, 'receiver'>): Promise<TResult> {
+    const account = await this.#account()
+    const receiver = await readAccount(this.#contract, this.#asset, order.to)
+    const taken = await this.#take(account, { ...order, receiver: receiver.viewingKey })
+    return this.#contract.write({
+      signature: 'transfer(string,address,address,bytes32,bytes,bytes,bytes)',
+      values: [this.#asset, this.#owner, order.to, order.memo, ...taken],
+    })
+  }
+
   /** The amounts, the proof and the note for the contract. */
   async #take(
     account: AccountView,
     { to, memo, ...order }: Taking,
   ): Promise<readonly [Uint8Array, Uint8Array, Uint8Array]> {
-    const [, auditor] = await this.#contract.read({
-      signature: 'assetOf(string)',
-      values: [this.#asset],
-      outputs: ['address', 'bytes', 'uint256'],
-    })
-    const balanceAmount = this.#availableIn(account)
+    const auditor = await readAuditor(this.#contract, this.#asset)
+    const balanceAmount = await this.#availableIn(account)
     const { statement, proof } = this.#proofs.prove({
       ...order,
       viewingKey: this.#viewingKey,
-      auditor: bytesOf(auditor),
+      auditor,
       balance: account.balance,
       balanceAmount,
       context: concatBytes(
@@ -180,16 +192,36 @@ export class HiddenWallet<TResult = unknown> {
     return [pointsOf(statement, AT.amount, STATEMENT_POINTS - AT.amount), proof, note]
   }
 
-  #availableIn({ balance, note }: AccountView): bigint {
+  async #availableIn(account: AccountView): Promise<bigint> {
+    const { balance, note } = account
     if (this.#expected && equalBytes(this.#expected.balance, balance)) return this.#expected.amount
     const viewingKey = this.#viewingKey
     const noted = bytesToBigInt(this.#mask(balance, note))
-    for (const amount of [noted, 0n]) if (opens(balance, { viewingKey, amount })) return amount
-    // Another program changed the balance last, and left no note.
-    const [value] = valuesOf(balance, viewingKey) ?? []
-    const found = value && findAmount(value, Number(LIMB))
-    if (found !== undefined) return BigInt(found)
-    throw new InvalidPrivacyInputError('viewing key', 'it does not open the balance')
+    if (opens(balance, { viewingKey, amount: noted })) return noted
+    // Another program changed the balance last, and left no note or a wrong one.
+    const amount = readBalance(balance, viewingKey) ?? (await this.#availableByRecords(account))
+    if (amount === undefined) throw new UnknownBalanceError(this.#asset)
+    this.#expected = { balance, amount }
+    return amount
+  }
+
+  /** The sum of the records. What the account had before the asset got version 2 is searched for. */
+  async #availableByRecords(account: AccountView): Promise<bigint | undefined> {
+    if (!(await this.#isV2())) return undefined
+    const { count, payments } = await countRecords(this.#contract, this.#asset, this.#owner)
+    // Without the payments that have arrived since the account was read.
+    const records = await this.#records(count - (payments - account.payments))
+    let sum = -this.#pendingIn(account)
+    for (const { from, to, amount = 0n } of records) {
+      if (bareAddress(to) === bareAddress(this.#owner)) sum += amount
+      if (bareAddress(from) === bareAddress(this.#owner)) sum -= amount
+    }
+    return readBalance(account.balance, this.#viewingKey, sum)
+  }
+
+  async #records(count: bigint, range: BlockRange = {}): Promise<readonly HiddenRecord[]> {
+    const list = { asset: this.#asset, owner: this.#owner, count, ...range }
+    return readOwnRecords(this.#contract, list, this.#viewingKey)
   }
 
   #pendingIn({ pending, payments }: AccountView): bigint {
@@ -211,27 +243,10 @@ export class HiddenWallet<TResult = unknown> {
   }
 
   async #account(): Promise<AccountView> {
-    const account = await this.#accountOf(this.#owner)
+    const account = await readAccount(this.#contract, this.#asset, this.#owner)
     this.#publicKey ??= publicViewingKey(this.#viewingKey)
     if (equalBytes(account.viewingKey, this.#publicKey)) return account
     throw new InvalidPrivacyInputError('viewing key', 'the account was opened with another one')
-  }
-
-  async #accountOf(owner: string): Promise<AccountView> {
-    const values = await this.#contract.read({
-      signature: 'accountOf(string,address)',
-      values: [this.#asset, owner],
-      outputs: ['bytes', 'bytes', 'bytes', 'uint256', 'uint256', 'bytes'],
-    })
-    const [viewingKey, balance, pending, payments, counter, note] = values
-    return {
-      viewingKey: bytesOf(viewingKey),
-      balance: bytesOf(balance),
-      pending: bytesOf(pending),
-      payments: BigInt(String(payments)),
-      counter: BigInt(String(counter)),
-      note: bytesOf(note),
-    }
   }
 }
 
@@ -241,21 +256,5 @@ interface Taking {
   readonly memo: Uint8Array
   readonly receiver: Uint8Array
   readonly isPublic?: boolean
-}
-
-interface AccountView {
-  readonly viewingKey: Uint8Array
-  readonly balance: Uint8Array
-  readonly pending: Uint8Array
-  readonly payments: bigint
-  readonly counter: bigint
-  readonly note: Uint8Array
-}
-
-function bytesOf(value: DecodedAbiValue | undefined): Uint8Array {
-  return fromHex(String(value))
-}
-
-function bareAddress(address: string): string {
-  return address.replace(/^0x/, '').toLowerCase()
+  readonly blinding?: Uint8Array
 }

@@ -1,5 +1,5 @@
 /**
- * Integers modulo an odd number in WebAssembly. For public numbers only: the time depends on them, and they stay in memory.
+ * Integers modulo an odd number in WebAssembly. Never for keys: the time depends on the numbers, and they stay in memory.
  * @module
  */
 import type { PrimeField } from '../arithmetic/field.ts'
@@ -82,6 +82,12 @@ class WasmField implements PrimeField<number> {
   normal(a: number): bigint {
     const at = this.multiply(a, this.#plainOne) / WORD_BYTES
     return valueOfLimbs(this.#words.subarray(at, at + this.#layout.count), this.#layout)
+  }
+
+  fingerprint(a: number): number {
+    const at = a / WORD_BYTES
+    const high = this.#layout.count > 1 ? (this.#words[at + 1] ?? 0) : 0
+    return (this.#words[at] ?? 0) + 2 ** 29 * (high & (2 ** 23 - 1))
   }
 
   add(a: number, b: number): number {

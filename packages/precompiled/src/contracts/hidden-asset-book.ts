@@ -1,0 +1,297 @@
+/**
+ * The rules of hidden assets (protocol/hidden-transfers §6). A broken rule fails the call. For version 1, the order and the
+ * texts of the refusals are part of stored chains.
+ * @module
+ */
+import {
+  bigIntToBytes,
+  type ByteText,
+  concatBytes,
+  EMPTY_BYTES,
+  equalBytes,
+  fromHex,
+  textToBytes,
+} from '@bcos-ts/common'
+import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { nativeAddress } from '../framework/address.ts'
+import type { NativeFrame } from '../framework/declaration.ts'
+import { refuse } from '../framework/refusal.ts'
+import type { NativeHiddenTransfers } from '../native-hidden-transfers.ts'
+import {
+  addHolder,
+  addRecords,
+  HIDDEN_ASSET_ADDRESS,
+  markPaid,
+  pendingAt,
+} from './hidden-asset-records.ts'
+import {
+  type AccountId,
+  accountOf,
+  assetNamed,
+  createAsset,
+  findAccount,
+  findAsset,
+  type HiddenAccount,
+  NAME_BYTES_MAX,
+  putAccount,
+  setSupply,
+  supplyOf,
+} from './hidden-asset-rows.ts'
+import {
+  assertPlainCall,
+  createTables,
+  groupUpgrade,
+  startWithVersion2,
+  upgradeOf,
+} from './hidden-asset-versions.ts'
+import { chargeTransfer, chargeWork } from './hidden-transfers.ts'
+
+const NOTE_BYTES_MAX = 64
+const SUPPLY_MAX = 2n ** 64n - 1n
+const POINT_BYTES = 33
+/** Points that the sender chooses: amounts, their handles, and the rest. */
+const AMOUNTS_BYTES = 10 * POINT_BYTES
+/** The same without the rest. */
+const RECORDED_BYTES = 8 * POINT_BYTES
+const NO_BALANCE = new Uint8Array(2 * POINT_BYTES)
+const NO_CREDIT = new Uint8Array(4 * POINT_BYTES)
+const NO_MEMO = new Uint8Array(32)
+const GAS = 20_000
+/** Milliseconds on a slow processor for reading and adding the points of a call. */
+const WORK = 4
+
+/** The arguments of a transfer. */
+interface Order {
+  readonly asset: ByteText
+  readonly from: Address
+  readonly to: Address
+  readonly memo?: Uint8Array
+  readonly amounts: Uint8Array
+  readonly proof: Uint8Array
+  readonly note: Uint8Array
+}
+
+interface Collection {
+  readonly asset: ByteText
+  readonly owner: Address
+  /** The number of pending payments that the note includes. */
+  readonly payments: bigint
+  readonly note: Uint8Array
+}
+
+export class AssetBook {
+  readonly #proofs: NativeHiddenTransfers
+
+  constructor(proofs: NativeHiddenTransfers) {
+    this.#proofs = proofs
+  }
+
+  /** The asset gets the version of the group. */
+  create(call: NativeFrame, asset: ByteText, auditor: Uint8Array): void {
+    if (groupUpgrade(call) === undefined) this.#create(call, asset, auditor)
+    else this.createV2(call, asset, auditor)
+  }
+
+  createV2(call: NativeFrame, asset: ByteText, auditor: Uint8Array): void {
+    assertPlainCall(call)
+    chargeWork(call, WORK)
+    createTables(call)
+    this.#create(call, asset, auditor)
+    startWithVersion2(call, asset)
+  }
+
+  open(call: NativeFrame, asset: ByteText, owner: Address, viewingKey: Uint8Array): void {
+    const isV2 = beginChange(call, asset)
+    call.gas.add(GAS)
+    assertOwner(call, owner)
+    assetNamed(call, asset)
+    this.#assertKey(viewingKey)
+    if (findAccount(call, asset, owner) !== undefined) refuse('the account exists')
+    putAccount(call, [asset, owner], {
+      viewingKey,
+      balance: NO_BALANCE,
+      pending: NO_CREDIT,
+      payments: 0n,
+      counter: 0n,
+      note: EMPTY_BYTES,
+    })
+    if (isV2) addHolder(call, [asset, owner])
+  }
+
+  issue(call: NativeFrame, asset: ByteText, to: Address, amount: bigint): void {
+    const isV2 = beginChange(call, asset)
+    call.gas.add(GAS)
+    if (assetNamed(call, asset).issuer !== call.sender) refuse('only the issuer can do this')
+    if (isV2 && findAccount(call, asset, to) === undefined) {
+      refuse('unknown account: its owner must open it first')
+    }
+    // No sum of balances can then overflow.
+    const supply = supplyOf(call, asset) + amount
+    if (supply > SUPPLY_MAX) refuse('the supply is below 2^64')
+    setSupply(call, asset, supply)
+    const receiver = this.#pay(call, [asset, to], this.#proofs.publicCredit(amount))
+    const movement = { from: ZERO_ADDRESS, to, memo: NO_MEMO, amount, amounts: EMPTY_BYTES }
+    if (isV2) addRecords(call, asset, movement, receiver)
+  }
+
+  transfer(call: NativeFrame, order: Order): void {
+    const { asset, from, to, memo = NO_MEMO } = order
+    const isV2 = beginChange(call, asset)
+    const credit = this.#proofs.creditOf(this.#take(call, order))
+    const receiver = this.#pay(call, [asset, to], credit)
+    if (!isV2) return
+    const amounts = order.amounts.subarray(0, RECORDED_BYTES)
+    const movement = { from, to, memo, amount: 0n, amounts }
+    if (this.#isInvoiceOf(memo, credit)) markPaid(call, asset, movement)
+    addRecords(call, asset, movement, receiver)
+  }
+
+  withdraw(call: NativeFrame, amount: bigint, order: Order): void {
+    const { asset, from } = order
+    const isV2 = beginChange(call, asset)
+    const supply = supplyOf(call, asset)
+    if (amount > supply) refuse('the balance does not cover this')
+    const statement = this.#take(call, order)
+    // Equal to the public amount, with no blinding factor.
+    if (!equalBytes(this.#proofs.creditOf(statement), this.#proofs.publicCredit(amount))) {
+      refuse('the proof is for another amount')
+    }
+    setSupply(call, asset, supply - amount)
+    const movement = { from, to: ZERO_ADDRESS, memo: NO_MEMO, amount, amounts: EMPTY_BYTES }
+    if (isV2) addRecords(call, asset, movement)
+  }
+
+  /** Moves all received payments into the balance. Only then do they change the proofs of the owner. */
+  collect(call: NativeFrame, collection: Collection): void {
+    beginChange(call, collection.asset)
+    const account = collectingAccount(call, collection)
+    // The note would be for another balance.
+    if (collection.payments !== account.payments) refuse('the number of payments has changed')
+    this.#collect(call, collection, account, account.pending)
+  }
+
+  /** Moves the payments that the owner has read into the balance that the owner has read. Later ones stay pending. */
+  collectPayments(call: NativeFrame, counter: bigint, collection: Collection): void {
+    const { asset, owner, payments } = collection
+    if (!beginChange(call, asset)) refuse('this needs an asset of version 2')
+    const account = collectingAccount(call, collection)
+    if (counter !== account.counter) refuse('the balance has changed')
+    const later = account.payments - payments
+    const credit =
+      later === 0n ? account.pending : pendingAt(call, [asset, owner], { counter, payments }, later)
+    this.#collect(call, collection, account, credit ?? refuse('the number of payments is wrong'))
+  }
+
+  #create(call: NativeFrame, asset: ByteText, auditor: Uint8Array): void {
+    call.gas.add(GAS)
+    if (asset === '' || asset.length > NAME_BYTES_MAX) refuse('a name has 1 to 64 bytes')
+    if (findAsset(call, asset) !== undefined) refuse('the asset exists')
+    if (auditor.length > 0) this.#assertKey(auditor)
+    const key = auditor.length > 0 ? auditor : this.#proofs.noAuditor
+    createAsset(call, asset, { issuer: call.sender, auditor: key })
+  }
+
+  #collect(
+    call: NativeFrame,
+    { asset, owner, payments, note }: Collection,
+    account: HiddenAccount,
+    credit: Uint8Array,
+  ): void {
+    const balance = this.#proofs.addCredit(account.balance, credit)
+    const pending =
+      payments === account.payments
+        ? NO_CREDIT
+        : this.#proofs.addEncrypted(account.pending, negated(credit))
+    if (balance === undefined || pending === undefined) refuse()
+    putAccount(call, [asset, owner], {
+      ...account,
+      balance,
+      pending,
+      payments: account.payments - payments,
+      counter: account.counter + 1n,
+      note,
+    })
+  }
+
+  /** Takes a proven amount from the sender. Keys and balance come from the state, never from the caller. */
+  #take(call: NativeFrame, order: Order): Uint8Array {
+    chargeTransfer(call)
+    const { asset, from, to, amounts, proof, note } = order
+    assertOwner(call, from)
+    assertNote(note)
+    if (amounts.length !== AMOUNTS_BYTES) refuse('the proof is invalid')
+    const { auditor } = assetNamed(call, asset)
+    const sender = accountOf(call, asset, from)
+    const receiver = accountOf(call, asset, to)
+    const keys = [sender.viewingKey, receiver.viewingKey, auditor]
+    const statement = concatBytes(...keys, sender.balance, amounts)
+    const context = contextOf(order, sender)
+    if (!this.#proofs.verifyTransfer({ context, statement, proof })) refuse('the proof is invalid')
+    putAccount(call, [asset, from], {
+      ...sender,
+      balance: this.#proofs.balanceAfter(statement),
+      counter: sender.counter + 1n,
+      note,
+    })
+    return statement
+  }
+
+  /** Returns the account as it was before. */
+  #pay(call: NativeFrame, [asset, to]: AccountId, credit: Uint8Array): HiddenAccount {
+    const receiver = accountOf(call, asset, to)
+    const pending = this.#proofs.addEncrypted(receiver.pending, credit)
+    if (pending === undefined) refuse()
+    putAccount(call, [asset, to], { ...receiver, pending, payments: receiver.payments + 1n })
+    return receiver
+  }
+
+  /** The id of an invoice is the x coordinate of a commitment to its amount. No other amount has that commitment. */
+  #isInvoiceOf(memo: Uint8Array, credit: Uint8Array): boolean {
+    if (equalBytes(memo, NO_MEMO)) return false
+    const whole = this.#proofs.addCredit(NO_BALANCE, credit)
+    return whole !== undefined && equalBytes(whole.subarray(1, POINT_BYTES), memo)
+  }
+
+  #assertKey(bytes: Uint8Array): void {
+    if (!this.#proofs.isKey(bytes)) refuse('a viewing key is a compressed point of 33 bytes')
+  }
+}
+
+/** Returns whether the asset has version 2, and applies its checks for all changes if so. */
+function beginChange(call: NativeFrame, asset: ByteText): boolean {
+  if (upgradeOf(call, asset) === undefined) return false
+  assertPlainCall(call)
+  chargeWork(call, WORK)
+  return true
+}
+
+function collectingAccount(call: NativeFrame, { asset, owner, note }: Collection): HiddenAccount {
+  call.gas.add(GAS)
+  assertOwner(call, owner)
+  assertNote(note)
+  return accountOf(call, asset, owner)
+}
+
+/** The first byte of a compressed point is 2 or 3, for the two signs of y, and 0 for infinity. */
+function negated(points: Uint8Array): Uint8Array {
+  return points.map((byte, at) => (at % POINT_BYTES === 0 && byte !== 0 ? byte ^ 1 : byte))
+}
+
+/** What a proof is bound to: contract, accounts, the number of changes of the balance, memo and asset. */
+function contextOf({ asset, from, to, memo }: Order, { counter }: HiddenAccount): Uint8Array {
+  return concatBytes(
+    ...[nativeAddress(HIDDEN_ASSET_ADDRESS), from, to].map(fromHex),
+    bigIntToBytes(counter, 8),
+    memo ?? NO_MEMO,
+    textToBytes(asset),
+  )
+}
+
+/** Arguments name the accounts, because lanes plan with arguments only. */
+function assertOwner({ sender }: NativeFrame, owner: Address): void {
+  if (sender !== owner) refuse('only the owner of the account can do this')
+}
+
+function assertNote(note: Uint8Array): void {
+  if (note.length > NOTE_BYTES_MAX) refuse('a note has at most 64 bytes')
+}
