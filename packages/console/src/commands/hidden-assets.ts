@@ -5,23 +5,27 @@
 import { fromHex, to0x } from '@bcos-ts/common'
 import { generateAccountKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
 import {
+  type BlockRange,
   createHiddenAsset,
   HIDDEN_ASSET_ADDRESS,
+  hiddenAssetVersion,
   HiddenWallet,
   issueHiddenAsset,
   publicViewingKey,
-  readHiddenPayment,
+  upgradeHiddenAsset,
+  upgradeHiddenGroup,
 } from '@bcos-ts/privacy'
-import { NativeContract, type NativeResult } from '@bcos-ts/sdk'
+import { accountOf, NativeContract, type NativeResult, type SigningAccount } from '@bcos-ts/sdk'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { ConsoleStateError } from '../errors.ts'
 import { resultOutput } from '../native.ts'
-import { fields, type Output, table } from '../output.ts'
+import { fields, type Output } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
 import { writeNew } from '../shell/files.ts'
 import { keyOfFile, openAccountFile } from '../shell/key-material.ts'
+import { auditOutput, oldRulesWarning, recordsOutput } from './hidden-records.ts'
 
 const ASSET: Parameter = { name: 'asset', kind: 'name', help: 'name of the asset' }
 const ACCOUNT: Parameter = { name: 'account', kind: 'address', help: 'address of the account' }
@@ -31,16 +35,26 @@ const KEY_FILE: Parameter = {
   kind: 'file',
   help: 'file with your viewing key, from newViewingKey',
 }
+const BLOCKS: readonly Parameter[] = [
+  { name: 'fromBlock', kind: 'number', help: 'first block', isOptional: true },
+  { name: 'toBlock', kind: 'number', help: 'last block', isOptional: true },
+]
 const EXAMPLE_ACCOUNT = '0x61d88abf7ce4a7f8479cff9cc1422bef2dac9b9a'
 const THEME = 'hidden assets'
 const NEEDS =
   'Only groups have hidden assets whose genesis contains hidden_transfers=true in the section [extensions].'
 
+const ALL_NODES =
+  'Update all nodes of the group first: a node of an older release would compute other results.'
+
 const ANY_FUNCTION = new Uint8Array(4)
+/** An auditor only reads, and needs no account of their own. */
+const ANY_KEY = new Uint8Array(32).fill(1)
 
 /** Throws `CONSOLE_STATE` for a group without hidden assets. */
-async function contract(session: Session): Promise<NativeContract> {
-  const { client, account } = await session.user()
+async function contract(session: Session, reader?: SigningAccount): Promise<NativeContract> {
+  const { client } = session
+  const account = reader ?? (await session.user()).account
   const answer = await client.call(account.address, HIDDEN_ASSET_ADDRESS, ANY_FUNCTION)
   if (answer.status === 0) return new NativeContract({ client, account }, HIDDEN_ASSET_ADDRESS)
   throw new ConsoleStateError(
@@ -64,26 +78,16 @@ async function wallet(session: Session, args: Arguments): Promise<HiddenWallet<N
   })
 }
 
-/** Payments in successful transactions of these blocks, with the amounts that the auditor's key reads. */
+async function blocksOf({ client }: Session, args: Arguments): Promise<Required<BlockRange>> {
+  const toBlock = args.optionalNumber('toBlock', await client.getBlockNumber())
+  return { fromBlock: args.optionalNumber('fromBlock', 0), toBlock }
+}
+
 async function audit(session: Session, args: Arguments): Promise<Output> {
   const viewingKey = await viewingKeyIn(session, args.get('viewingKeyFile'))
-  const suite = await session.suite()
-  const { client } = session
-  const last = args.optionalNumber('toBlock', await client.getBlockNumber())
-  const rows: (readonly (string | number)[])[] = []
-  for (let number = args.optionalNumber('fromBlock', 0); number <= last; number++) {
-    const { transactions } = await client.getFullBlock(number)
-    for (const { to, input, hash } of transactions) {
-      if (to !== `0x${HIDDEN_ASSET_ADDRESS}`) continue
-      const payment = readHiddenPayment(input, { viewingKey, suite, as: 'auditor' })
-      if (payment?.asset !== args.get('asset')) continue
-      const receipt = await client.getTransactionReceipt(hash)
-      if (receipt?.status !== 0) continue
-      const { from, to: receiver, amount = 'not for this key' } = payment
-      rows.push([number, from, receiver, String(amount)])
-    }
-  }
-  return table(['block', 'from', 'to', 'amount'], rows, 'These blocks contain no payments.')
+  const range = await blocksOf(session, args)
+  const reader = await contract(session, accountOf(ANY_KEY, await session.suite()))
+  return auditOutput(reader, { asset: args.get('asset'), viewingKey, ...range })
 }
 
 export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
@@ -133,8 +137,11 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
     summary: 'register a viewing key, so that the account can receive payments',
     parameters: [ASSET, KEY_FILE],
     example: 'openHiddenAccount gold viewing.pem',
-    run: async (session, args) =>
-      resultOutput('openHiddenAccount', await (await wallet(session, args)).open()),
+    run: async (session, args) => {
+      const opened = await (await wallet(session, args)).open()
+      const { account } = await session.user()
+      return resultOutput('openHiddenAccount', opened, { account: `0x${account.address}` })
+    },
   },
   {
     name: 'issueHiddenAsset',
@@ -156,9 +163,12 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
     example: 'getHiddenBalance gold viewing.pem',
     run: async (session, args) => {
       const { available, pending } = await (await wallet(session, args)).balance()
+      const asset = args.get('asset')
+      const { version } = await hiddenAssetVersion(await contract(session), asset)
       return fields([
         ['available', available.toString()],
         ['pending', pending.toString()],
+        ...(version === 1 ? [['warning', oldRulesWarning(asset)] as const] : []),
       ])
     },
   },
@@ -198,13 +208,52 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
     name: 'auditHidden',
     theme: THEME,
     summary: 'list all payments of an asset with the key of its auditor',
-    parameters: [
-      ASSET,
-      { ...KEY_FILE, help: "file with the auditor's viewing key" },
-      { name: 'fromBlock', kind: 'number', help: 'first block', isOptional: true },
-      { name: 'toBlock', kind: 'number', help: 'last block', isOptional: true },
-    ],
+    parameters: [ASSET, { ...KEY_FILE, help: "file with the auditor's viewing key" }, ...BLOCKS],
     example: 'auditHidden gold auditor.pem',
     run: audit,
+  },
+  {
+    name: 'listHiddenPayments',
+    theme: THEME,
+    summary: 'list the payments, issues and withdrawals of your account',
+    parameters: [ASSET, KEY_FILE, ...BLOCKS],
+    example: 'listHiddenPayments gold viewing.pem',
+    run: async (session, args) => {
+      const range = await blocksOf(session, args)
+      return recordsOutput(await (await wallet(session, args)).history(range))
+    },
+  },
+  {
+    name: 'restoreHiddenBalance',
+    theme: THEME,
+    summary: 'make a balance readable again, from its available amount in your books',
+    parameters: [ASSET, AMOUNT, KEY_FILE],
+    example: 'restoreHiddenBalance gold 5000000000000 viewing.pem',
+    run: async (session, args) => {
+      const restored = await (await wallet(session, args)).restore(BigInt(args.get('amount')))
+      return resultOutput('restoreHiddenBalance', restored)
+    },
+  },
+  {
+    name: 'upgradeHiddenAsset',
+    theme: THEME,
+    summary: 'as its issuer, move an asset to version 2 of the rules',
+    parameters: [ASSET],
+    details: ALL_NODES,
+    example: 'upgradeHiddenAsset gold',
+    run: async (session, args) => {
+      const upgraded = await upgradeHiddenAsset(await contract(session), args.get('asset'))
+      return resultOutput('upgradeHiddenAsset', upgraded)
+    },
+  },
+  {
+    name: 'upgradeHiddenGroup',
+    theme: THEME,
+    summary: 'move all present and future assets of the group to version 2 of the rules',
+    parameters: [],
+    details: `Needs the right to change the system configuration. ${ALL_NODES}`,
+    example: 'upgradeHiddenGroup',
+    run: async (session) =>
+      resultOutput('upgradeHiddenGroup', await upgradeHiddenGroup(await contract(session))),
   },
 ]

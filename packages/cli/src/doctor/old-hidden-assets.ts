@@ -1,0 +1,41 @@
+/**
+ * Finds groups whose hidden assets can have the unsafe version 1 of the rules (protocol/hidden-transfers §10).
+ * @module
+ */
+import { concatBytes, to0x } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/crypto'
+import { type GenesisParameters, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { type Finding, ok, skipped, warning } from './finding.ts'
+import { numberOf, recordOf, type RunningNodeView, textOf } from './node-rpc.ts'
+
+const HIDDEN_ASSET = `0x${'4002'.padStart(40, '0')}`
+/** `0x` and one word. */
+const FIRST_WORD = 66
+
+const OLD_RULES =
+  'assets of version 1 are allowed, in which a contract can act for its caller and payments leave no record'
+const UPGRADE =
+  'Update all nodes of the group. Then run upgradeHiddenGroup in the console, with an account that may change the system configuration.'
+
+/** One finding for each group with hidden transfers. */
+export async function checkHiddenAssets(
+  groups: readonly { readonly genesis: Pick<GenesisParameters, 'groupId' | 'rules'> }[],
+  { ask }: Pick<RunningNodeView, 'ask'>,
+  suite: CryptoSuite,
+): Promise<Finding[]> {
+  // The version for a name without an asset is that of the group.
+  const data = concatBytes(selectorOf('versionOf(string)', suite), encodeAbi(['string'], ['']))
+  const request = { from: `0x${ZERO_ADDRESS}`, to: HIDDEN_ASSET, value: '0x0', data: to0x(data) }
+  const findings: Finding[] = []
+  for (const { genesis } of groups) {
+    if (genesis.rules?.hasHiddenTransfers !== true) continue
+    const check = `group ${genesis.groupId}: hidden assets`
+    const answer = recordOf((await ask('call', [genesis.groupId, request])).result)
+    const output = numberOf(answer['status']) === 0 ? textOf(answer['output']) : undefined
+    if (output === undefined) findings.push(skipped(check, 'the node does not answer the call'))
+    else if (numberOf(output.slice(0, FIRST_WORD)) === 2) findings.push(ok(check, 'version 2'))
+    else findings.push(warning(check, OLD_RULES, UPGRADE))
+  }
+  return findings
+}
