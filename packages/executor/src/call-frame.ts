@@ -79,6 +79,8 @@ export class CallFrames implements VmHost {
   readonly substate: Substate = new Substate()
   readonly #world: World
   #nativeWorkMs = 0
+  /** The savepoints of open frames are then too high, so a failure can undo only a part of a native call. */
+  #hasRefusedCreation = false
 
   constructor(world: World, context: VmTransactionContext) {
     this.#world = world
@@ -178,7 +180,7 @@ export class CallFrames implements VmHost {
       origin: this.context.origin,
       sender: message.sender,
       isDelegated: message.kind === 'delegatecall' || message.kind === 'callcode',
-      isStatic: message.isStatic,
+      isStatic: message.isStatic || this.#hasRefusedCreation,
       emitLog: (entry) => this.emitLog(entry),
       mayWork: (ms) => {
         this.#nativeWorkMs += ms
@@ -229,6 +231,7 @@ export class CallFrames implements VmHost {
     if (refused !== undefined) {
       // C++ nodes revert to the start of the transaction here, and not of this frame (protocol/contract-creation §2).
       tables.rollback(0)
+      this.#hasRefusedCreation = true
       return refused
     }
     const address = this.#newAddress(message)

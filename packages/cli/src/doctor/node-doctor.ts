@@ -15,6 +15,7 @@ import { checkDisks } from './disk.ts'
 import { failed, type Finding, ok, skipped, warning, wrong } from './finding.ts'
 import { checkData, checkDatabases, checkGroups } from './groups.ts'
 import { recordOf, type RunningNodeView, textOf, viewRunningNode } from './node-rpc.ts'
+import { checkHiddenAssets } from './old-hidden-assets.ts'
 import { checkPeers } from './peers.ts'
 import { checkManagement, checkPorts } from './ports.ts'
 
@@ -37,6 +38,7 @@ export async function examineNode(folder: string, clock: Clock): Promise<readonl
       ...findings,
       await checkRelease(view),
       ...(await checkGroups(groups, view, { clock, suite })),
+      ...(await checkHiddenAssets(groups, view, suite)),
     ]
   }
   return [

@@ -18,10 +18,7 @@ import {
 } from './signature.ts'
 
 /** The environment of a native function. */
-export interface NativeFrame<TSelf = undefined> extends Pick<
-  NativeCall,
-  'isDelegated' | 'isStatic' | 'emitLog'
-> {
+export interface NativeFrame<TSelf = undefined> {
   /** The called object; `undefined` in a contract. */
   readonly self: TSelf
   readonly tables: StateTables
@@ -39,6 +36,9 @@ export interface NativeFrame<TSelf = undefined> extends Pick<
   readonly gas: GasMeter
   /** See `NativeCall.mayWork`. */
   readonly mayWork: (ms: number) => boolean
+  readonly isDelegated?: NativeCall['isDelegated']
+  readonly isStatic?: NativeCall['isStatic']
+  readonly emitLog?: NativeCall['emitLog']
   readonly objects: NativeObjects
 }
 

@@ -30,7 +30,10 @@ export interface NativeCall {
   readonly mayWork?: ((ms: number) => boolean) | undefined
   /** Whether the call is a DELEGATECALL or CALLCODE. In a DELEGATECALL, `sender` is the caller's caller. @default false */
   readonly isDelegated?: boolean | undefined
-  /** Whether the caller expects no change. The contracts of 2.x ignore it. @default false */
+  /**
+   * Whether the call must change nothing: in a STATICCALL, and after a refused creation in the transaction, when a failure
+   * can undo a part of its writes. The contracts of 2.x ignore it. @default false
+   */
   readonly isStatic?: boolean | undefined
   /** Adds a log to the receipt, unless the call fails. The contracts of 2.x have no logs. */
   readonly emitLog?: ((entry: LogEntry) => void) | undefined
