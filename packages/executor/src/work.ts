@@ -1,5 +1,5 @@
 /**
- * Counts the work of a proposed block (protocol/execution §17). Gas does not limit time: a frame that runs out of gas
+ * Counts the work of a proposed block (protocol/execution §20). Gas does not limit time: a frame that runs out of gas
  * returns it, and the prices of native contracts are fixed. The unit is one gas of ordinary instructions.
  * @module
  */
