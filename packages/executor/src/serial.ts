@@ -9,7 +9,9 @@ import type { World } from './world.ts'
 /** Executes the next transaction of a block, within its limit of work. */
 export function executeNext(transaction: ExecutableTransaction, world: World): UnrootedReceipt {
   world.work?.beginTransaction()
-  return executeTransaction(transaction, world)
+  const receipt = executeTransaction(transaction, world)
+  world.work?.countReceipt(receipt)
+  return receipt
 }
 
 /** Executes transactions one after the other. */

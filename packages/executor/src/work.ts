@@ -3,7 +3,7 @@
  * returns it, and the prices of native contracts are fixed. The unit is one gas of ordinary instructions.
  * @module
  */
-import { TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
+import { type Receipt, TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
 import type { StateTables, VmCode, VmMessage } from '@bcos-ts/protocol/ports'
 import { WorkLimitError } from './errors.ts'
 
@@ -23,7 +23,11 @@ const WORK = {
   /** Cryptography that a native contract has estimated. */
   nativeMs: 100_000,
   searchedField: 10,
+  /** Output and logs stay in the block, which must fit into one frame to a peer. */
+  receiptByte: 32,
 } as const
+
+const WORD_BYTES = 32
 
 /** Caches keep the prepared form of so many bytes of code. */
 const CACHED_CODE_BYTES = 1_048_576
@@ -96,6 +100,12 @@ export class WorkMeter {
     if (!this.#codes.has(hash)) this.#codeBytes += bytes.length
     this.#codes.add(hash)
     if (this.#codeBytes > CACHED_CODE_BYTES) this.count(WORK.codeByte * bytes.length)
+  }
+
+  countReceipt({ output, logs }: Pick<Receipt, 'output' | 'logs'>): void {
+    let bytes = output.length
+    for (const { topics, data } of logs) bytes += WORD_BYTES * (1 + topics.length) + data.length
+    this.count(WORK.receiptByte * bytes)
   }
 
   countNativeCall(bytes: number, ms: number): void {

@@ -77,6 +77,12 @@ describe('a proposed transaction', () => {
     expect(() => propose(chain, heavy)).toThrow(excess('transaction', 0, 450_000_000))
   })
 
+  it('is refused for logs that would make its block too large for peers', async () => {
+    const chain = await memoryChain()
+    const heavy = chain.transaction(undefined, assembled('620fffff 6000 a0'.repeat(14)))
+    expect(() => propose(chain, heavy)).toThrow(excess('transaction', 0, 450_000_000))
+  })
+
   it('may do more in a group with a higher gas limit', async () => {
     const chain = await memoryChain({ txGasLimit: 1_000_000_000 })
     const heavy = chain.transaction(address('9'), assembled(`0f000000${'00'.repeat(209)}`))

@@ -18,6 +18,12 @@ export const TRANSACTION_BYTES_MAX = 8_000_000
 /** Maximum size of all transactions in a block that this node seals. A single longer transaction gets its own block. */
 export const SEALED_BYTES_MAX = 8_388_608
 
+/**
+ * Maximum size of the data of all transactions in a proposal. With its receipts, the block must fit into one frame, or no
+ * node could download it.
+ */
+export const PROPOSED_BYTES_MAX = 33_554_432
+
 /** Maximum length of contract code, bytes (protocol/contract-creation §2). */
 export const CODE_BYTES_MAX = 0x40000
 

@@ -51,3 +51,9 @@ export const TOO_MUCH_WORK: ImportResult = {
   status: Status.gasOverflow,
   reason: 'TransactionTooMuchWork: it needs more work than sealers allow, split it',
 }
+
+/** Its status is not a permanent one, because the same transaction may still arrive without the padding. */
+export const PADDED: ImportResult = {
+  status: Status.overGroupMemoryLimit,
+  reason: 'TransactionTooLong: unsigned items follow its signature',
+}

@@ -1,5 +1,11 @@
 import { fromHex } from '@bcos-ts/common'
-import { decodeTransaction, Transaction } from '@bcos-ts/protocol'
+import {
+  decodeList,
+  decodeTransaction,
+  encodeBytes,
+  encodeList,
+  Transaction,
+} from '@bcos-ts/protocol'
 import type { SubmissionOutcome } from '@bcos-ts/protocol/ports'
 import { mirrored } from '@bcos-ts/testing/arbitraries'
 import { beforeEach, describe, expect, it } from 'vitest'
@@ -482,6 +488,28 @@ describe('the transactions of a proposal', () => {
         new RegExp(`${wrong.hashText}.*${reason}`),
       )
     }
+  })
+
+  it('are refused when no peer could download their block', () => {
+    const pool = poolWith()
+    const large = Array.from({ length: 5 }, () => transaction({ data: new Uint8Array(7_000_000) }))
+    expect(pool.checkProposal?.(large.slice(1))).toBeUndefined()
+    expect(pool.checkProposal?.(large)).toContain('35000000 bytes')
+  })
+
+  it('are refused with padding that no signature covers, as in the pool', () => {
+    const pool = poolWith()
+    const one = transaction()
+    const list = decodeList(one.raw)
+    const items = list.items.map((_, i) => list.raw(i))
+    const padded = decodeTransaction(
+      encodeList([...items, encodeBytes(new Uint8Array(2000))]),
+      suite,
+    )
+    expect(padded.hashText).toBe(one.hashText)
+    expect(pool.checkProposal?.([padded])).toContain('unsigned items')
+    expect(pool.import(padded, PEER).status).toBe(10_006)
+    expect(pool.import(one, PEER)).toBe(PoolResult.imported)
   })
 
   it('may have other ids in the rotation of a sealer, and nothing else', () => {

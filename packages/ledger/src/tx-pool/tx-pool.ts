@@ -18,16 +18,19 @@ import {
   type CryptoSuite,
   type HashText,
   type NodeId,
+  PROPOSED_BYTES_MAX,
   type Transaction,
   TRANSACTION_BYTES_MAX,
   TransactionStatus,
 } from '@bcos-ts/protocol'
 import type { BlockStore, ImportResult, SubmissionOutcome, TxPool } from '@bcos-ts/protocol/ports'
 import { NonceWindow } from './nonce-window.ts'
-import { PoolResult, TOO_MUCH_WORK } from './results.ts'
+import { PADDED, PoolResult, TOO_MUCH_WORK } from './results.ts'
 
 /** Not a valid nonce: C++ nodes use this value for a field that they cannot read. */
 const INVALID_NONCE = 'f'.repeat(64)
+/** More than all fields of a transaction but its data and extra data. */
+const OTHER_BYTES_MAX = 1024
 const SWEEP_PERIOD_MS = 3000
 /**
  * Maximum step between two readings of the clock. A larger one is a manual change, which must not expire transactions.
@@ -202,6 +205,7 @@ class FifoTxPool implements RunningTxPool {
 
   checkProposal(transactions: readonly Transaction[], anyGroup?: Transaction): string | undefined {
     const nonces = new Set<string>()
+    let bytes = 0
     for (const transaction of transactions) {
       const { hashText, nonceText } = transaction
       const refusal =
@@ -211,8 +215,9 @@ class FifoTxPool implements RunningTxPool {
         (transaction === anyGroup ? undefined : this.#refusalOfGroup(transaction))
       if (refusal !== undefined) return `transaction ${hashText}: ${refusal.reason}`
       nonces.add(nonceText)
+      bytes += dataBytesOf(transaction)
     }
-    return undefined
+    return bytes > PROPOSED_BYTES_MAX ? `its transactions have ${bytes} bytes` : undefined
   }
 
   dropForWork(hash: HashText): void {
@@ -357,6 +362,14 @@ class FifoTxPool implements RunningTxPool {
   }
 }
 
-function refusalOfLength({ raw }: Transaction): ImportResult | undefined {
-  return raw.length > TRANSACTION_BYTES_MAX ? PoolResult.tooLong : undefined
+/** Unsigned items can follow the signature, so copies of one transaction can have different lengths. */
+function refusalOfLength(transaction: Transaction): ImportResult | undefined {
+  const { length } = transaction.raw
+  if (length > TRANSACTION_BYTES_MAX) return PoolResult.tooLong
+  const isPadded = length > OTHER_BYTES_MAX && length - dataBytesOf(transaction) > OTHER_BYTES_MAX
+  return isPadded ? PADDED : undefined
+}
+
+function dataBytesOf({ poolBytes, raw }: Transaction): number {
+  return poolBytes - raw.length
 }
