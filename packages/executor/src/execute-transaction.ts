@@ -5,6 +5,7 @@
 import { EMPTY_BYTES } from '@bcos-ts/common'
 import {
   type Address,
+  GROUP_MEMBERS_ADDRESS,
   logBloom,
   type Receipt,
   TransactionStatus as Status,
@@ -13,7 +14,7 @@ import {
 } from '@bcos-ts/protocol'
 import type { VmMessage } from '@bcos-ts/protocol/ports'
 import { CallFrames, type Outcome } from './call-frame.ts'
-import type { World } from './world.ts'
+import { errorOutput, type World } from './world.ts'
 
 const CALL_GAS = 21_000
 const CREATION_GAS = 53_000
@@ -85,11 +86,21 @@ class TransactionRun {
   }
 
   receipt(): UnrootedReceipt {
-    const { txGasLimit } = this.#world
+    const { txGasLimit, native } = this.#world
+    const { origin, to, data, isSigned } = this.#transaction
+    const refusal = isSigned ? native.gate?.refusalOf(origin, to) : undefined
+    if (refusal !== undefined) {
+      const output = errorOutput(refusal, this.#world)
+      return { ...this.#unexecuted(Status.permissionDenied, txGasLimit), output }
+    }
+    // Before the checks of gas, which any account of an open group could use to prevent it.
+    if (to === GROUP_MEMBERS_ADDRESS && native.gate?.close(data) === true) {
+      return this.#unexecuted(Status.none, txGasLimit)
+    }
     const required = BigInt(this.#standardBaseGas)
-    if (required > txGasLimit) return this.#refused(Status.outOfGasIntrinsic, 0n)
+    if (required > txGasLimit) return this.#unexecuted(Status.outOfGasIntrinsic, 0n)
     if (this.#isCharged() && (this.#remainGas() ?? 0n) < required) {
-      return this.#refused(Status.notEnoughRemainGas, txGasLimit)
+      return this.#unexecuted(Status.notEnoughRemainGas, txGasLimit)
     }
     return this.#finish(this.#run())
   }
@@ -169,7 +180,8 @@ class TransactionRun {
   /** Transactions of governance and of gas chargers work without account gas. */
   #isAdministrative(): boolean {
     const { to, origin } = this.#transaction
-    return to === GOVERNANCE || this.#world.charging.isExempt(origin)
+    const { charging, native } = this.#world
+    return to === GOVERNANCE || charging.isExempt(origin) || native.gate?.isAdministrative(to) === true
   }
 
   #remainGas(): bigint | undefined {
@@ -177,7 +189,7 @@ class TransactionRun {
   }
 
   /** Not executed but settled like any other: an account with gas pays nothing, and its gas is written again. */
-  #refused(status: number, left: bigint): UnrootedReceipt {
+  #unexecuted(status: number, left: bigint): UnrootedReceipt {
     return {
       stateRoot: ZERO_HASH,
       gasUsed: this.#settle(left, 0n),

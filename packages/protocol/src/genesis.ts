@@ -1,10 +1,11 @@
 import { utf8 } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import type { BlockHeader } from './block.ts'
+import { type ClosedGroup, decodeClosedGroup, encodeClosedGroup } from './closed-group.ts'
 import { hashHeader } from './codec/block.ts'
 import { InvalidGenesisError } from './errors.ts'
 import { GROUP_ID_MAX, TX_COUNT_LIMIT_DEFAULT, TX_GAS_LIMIT_DEFAULT } from './limits.ts'
-import { type NodeId, sortNodeIds, ZERO_HASH } from './primitives.ts'
+import { type Address, type NodeId, sortNodeIds, ZERO_ADDRESS, ZERO_HASH } from './primitives.ts'
 import { DEFAULT_RULES, type VersionRules } from './version.ts'
 
 export type ConsensusType = 'pbft' | 'rpbft' | 'raft'
@@ -27,6 +28,12 @@ export interface GenesisParameters {
   readonly isFreeStorage: boolean
   /** Rules of the format version in `config.ini`. @default those of 2.9 */
   readonly rules?: VersionRules | undefined
+  /** Closes the group, which no C++ node can run then (protocol/closed-groups). */
+  readonly closed?: {
+    readonly approvals: ClosedGroup['approvals']
+    /** The account of the owner of each sealer, in the order of `sealers`. */
+    readonly members: readonly Address[]
+  }
 }
 
 /** Defaults for optional values of a genesis file. */
@@ -52,6 +59,15 @@ export const GENESIS_DEFAULTS: Pick<
 /** Bit 63 of the EVM flags: low storage prices (protocol/blocks §6). */
 const FREE_STORAGE_FLAG = 2n ** 63n
 
+/** The first members of a closed group, in their stored form. `undefined` for an open group. */
+export function genesisMembers({ closed, sealers }: GenesisParameters): string | undefined {
+  if (closed === undefined) return undefined
+  const members = closed.members.map((member, index) => {
+    return { member, role: 'sealer', nodeId: sealers[index] ?? '' } as const
+  })
+  return encodeClosedGroup({ approvals: closed.approvals, observerContract: ZERO_ADDRESS, members })
+}
+
 /** The text in `extraData` of block 0, which contains all settings that the members of a group must share. */
 export function genesisMark(genesis: GenesisParameters): string {
   const { sealers, consensusType, isFreeStorage, rules = DEFAULT_RULES } = genesis
@@ -70,6 +86,7 @@ export function genesisMark(genesis: GenesisParameters): string {
     ...(rules.hasConsensusTimeout ? [genesis.consensusTimeout] : []),
     ...(rules.hasHiddenTransfers === true ? ['hidden_transfers'] : []),
     ...(rules.hasHiddenAssetsV2 === true ? ['hidden_assets_v2'] : []),
+    ...(genesis.closed === undefined ? [] : ['closed_group', genesisMembers(genesis)]),
   ].join('-')
 }
 
@@ -115,4 +132,16 @@ function checkGenesis(genesis: GenesisParameters): void {
   if (new Set(sealers).size !== sealers.length) {
     throw new InvalidGenesisError('sealers', 'a node is named twice')
   }
+  const problem = closingProblem(genesis)
+  if (problem !== undefined) throw new InvalidGenesisError('closed group', problem)
+}
+
+function closingProblem(genesis: GenesisParameters): string | undefined {
+  const { sealers, consensusType, rules = DEFAULT_RULES } = genesis
+  const text = genesisMembers(genesis)
+  if (text === undefined) return undefined
+  if (consensusType === 'rpbft') return 'it needs pbft or raft'
+  if (!rules.hasCommittee) return 'it needs supported_version 2.5.0 or later'
+  const isComplete = decodeClosedGroup(text)?.members.length === sealers.length
+  return isComplete ? undefined : 'every node.N needs a member.N with another account'
 }

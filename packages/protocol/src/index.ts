@@ -9,6 +9,17 @@ export { adoptClaims, batchOfClaims, recoverSenders, type SignerClaim } from './
 export { type Block, type BlockHeader, type BlockSignature } from './block.ts'
 export { logBloom } from './bloom.ts'
 export {
+  type AccountRight,
+  CLOSED_GROUP_KEY,
+  type ClosedGroup,
+  closingDigest,
+  decodeClosedGroup,
+  encodeClosedGroup,
+  GROUP_MEMBERS_ADDRESS,
+  type GroupMember,
+  type GroupRole,
+} from './closed-group.ts'
+export {
   decodeBlock,
   type DecodedBlock,
   decodeHeader,
@@ -56,6 +67,7 @@ export {
   genesisHash,
   genesisHeader,
   genesisMark,
+  genesisMembers,
   type GenesisParameters,
 } from './genesis.ts'
 export { hashTextsOf } from './hash-each.ts'

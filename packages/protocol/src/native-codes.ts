@@ -80,6 +80,10 @@ export const ResultCode = {
   chargerExists: -53_006,
   chargerMissing: -53_007,
   undefinedGasFunction: -53_008,
+
+  /** Only in closed groups. */
+  voteCounted: -54_000,
+  voteRepeated: -54_001,
 } as const
 
 const SENTENCES: Readonly<Record<number, string>> = {
@@ -163,6 +167,9 @@ const SENTENCES: Readonly<Record<number, string>> = {
   [-53_006]: 'the account may charge gas already',
   [-53_007]: 'the account could not charge gas before',
   [-53_008]: 'the contract has no such function',
+
+  [-54_000]: 'the vote counts; nothing changes until more members send the same call',
+  [-54_001]: 'this member has voted already; nothing changes until more members send the same call',
 }
 
 /** Message of a code; `success` for 0 and above. */

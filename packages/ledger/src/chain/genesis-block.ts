@@ -1,10 +1,12 @@
 import { bytesToText, toHex } from '@bcos-ts/common'
 import {
   type Block,
+  CLOSED_GROUP_KEY,
   type CryptoSuite,
   DEFAULT_RULES,
   encodeBlock,
   genesisHeader,
+  genesisMembers,
   type GenesisParameters,
   hashHeader,
   sortNodeIds,
@@ -67,6 +69,7 @@ function configOf(
           ['notify_rotate', 0],
         ]
       : []
+  const members = genesisMembers(genesis)
   return [
     ['tx_count_limit', genesis.txCountLimit],
     ['tx_gas_limit', genesis.txGasLimit],
@@ -74,5 +77,6 @@ function configOf(
     ...(rules.hasConsensusTimeout
       ? [['consensus_timeout', genesis.consensusTimeout] as const]
       : []),
+    ...(members === undefined ? [] : [[CLOSED_GROUP_KEY, members] as const]),
   ]
 }

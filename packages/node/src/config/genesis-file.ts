@@ -10,6 +10,7 @@ import { EmptyGenesisError } from '../errors.ts'
 import { type IniFile, parseIni } from './ini.ts'
 
 const ANY = { min: 1, max: Number.MAX_SAFE_INTEGER }
+const APPROVALS_MAX = 1000
 
 /** Content of `group.N.genesis`, which must be equal on all members of the group (protocol/files §2, protocol/blocks §6). */
 export interface GenesisFile {
@@ -45,6 +46,7 @@ export function parseGenesisFile(text: string, file: string, rules?: VersionRule
     ),
     isFreeStorage: ini.boolean('evm.enable_free_storage', false) && rules?.hasEvmFlags !== false,
     rules: withExtensions(ini, rules),
+    ...closedOf(ini),
   }
   return {
     genesis,
@@ -58,6 +60,21 @@ function withExtensions(ini: IniFile, rules: VersionRules | undefined): VersionR
   const version = ini.integer('extensions.hidden_assets_version', 1, { min: 1, max: 2 })
   if (!ini.boolean('extensions.hidden_transfers', false)) return rules
   return { ...withHiddenTransfers(rules), ...(version === 2 && { hasHiddenAssetsV2: true }) }
+}
+
+function closedOf(ini: IniFile): Pick<GenesisParameters, 'closed'> {
+  if (!ini.boolean('extensions.closed_group', false)) return {}
+  const rule = ini.text('extensions.approvals', 'majority')
+  const approvals =
+    rule === 'majority' || rule === 'all'
+      ? rule
+      : ini.integer('extensions.approvals', 1, { min: 1, max: APPROVALS_MAX })
+  const members = ini.list('extensions', 'member').map((entry) => {
+    const account = entry.value.toLowerCase().replace(/^0x/, '')
+    if (/^[0-9a-f]{40}$/.test(account)) return account
+    throw ini.invalid(entry, 'an account of 40 hexadecimal digits')
+  })
+  return { closed: { approvals, members } }
 }
 
 function sealersOf(ini: IniFile): string[] {

@@ -50,3 +50,13 @@ export function removeGrant(
 export function isCommitteeMember(tables: StateTables, address: ByteText): boolean {
   return isGranted(tables, { table: SystemTableName.tableAccess, address })
 }
+
+/** Whether the call has the permissions of a committee member. */
+export function isOfCommittee({ tables, origin, isDecided }: NativeFrame): boolean {
+  return isDecided === true || isCommitteeMember(tables, prefixed(origin))
+}
+
+/** For whom the call writes system tables. No access list limits a decision of a closed group. */
+export function writerOf({ origin, isDecided }: NativeFrame): Writer {
+  return isDecided === true ? undefined : origin
+}

@@ -5,7 +5,7 @@
  */
 import { type Address, ResultCode } from '@bcos-ts/protocol'
 import type { NativeFrame } from '../framework/declaration.ts'
-import { isCommitteeMember, prefixed } from './access-rows.ts'
+import { isCommitteeMember, isOfCommittee, prefixed } from './access-rows.ts'
 import { type AccountView, setFrozen, viewAccount } from './account-rows.ts'
 
 /** Error code for an account that cannot be changed, or 0. */
@@ -16,21 +16,19 @@ export function accountCode(account: AccountView): number {
 }
 
 export function freezeAccount(call: NativeFrame, address: Address): number {
-  const { tables, origin } = call
   const account = viewAccount(call, address)
   if (!account.exists) return ResultCode.accountMissing
   if (account.hasCode) return ResultCode.notAccount
-  if (!isCommitteeMember(tables, prefixed(origin))) return ResultCode.noAuthorized
-  if (isCommitteeMember(tables, prefixed(address))) return ResultCode.noAuthorized
+  if (!isOfCommittee(call)) return ResultCode.noAuthorized
+  if (isCommitteeMember(call.tables, prefixed(address))) return ResultCode.noAuthorized
   return account.isFrozen ? ResultCode.accountFrozen : setFrozen(call, account.table, true)
 }
 
 export function unfreezeAccount(call: NativeFrame, address: Address): number {
-  const { tables, origin } = call
   const account = viewAccount(call, address)
   if (!account.exists) return ResultCode.accountMissing
   if (account.hasCode) return ResultCode.notAccount
-  if (!isCommitteeMember(tables, prefixed(origin))) return ResultCode.noAuthorized
+  if (!isOfCommittee(call)) return ResultCode.noAuthorized
   return account.isFrozen ? setFrozen(call, account.table, false) : ResultCode.accountAvailable
 }
 

@@ -14,8 +14,10 @@ import {
   addGrant,
   isCommitteeMember,
   isGranted,
+  isOfCommittee,
   prefixed,
   removeGrant,
+  writerOf,
 } from './access-rows.ts'
 import { freezeAccount, statusText, unfreezeAccount } from './account-freezing.ts'
 import {
@@ -43,7 +45,7 @@ const THRESHOLD_PERCENT_MAX = 99n
 /** Adds the row if it is missing. Returns 1, or −50000 when the origin may not grant permissions. */
 function grant(call: NativeFrame, table: string, address: ByteText): number {
   if (isGranted(call.tables, { table, address })) return 1
-  return addGrant(call, { table, address }, call.origin)
+  return addGrant(call, { table, address }, writerOf(call))
 }
 
 /** An operator has both permissions. One of them is enough to exclude an account from the committee. */
@@ -110,7 +112,7 @@ function updateThreshold(call: NativeFrame, percent: bigint): number {
 function grantOperator(call: NativeFrame, user: Address): number {
   const { tables, origin } = call
   const operator = prefixed(user)
-  if (!isCommitteeMember(tables, prefixed(origin))) return ResultCode.notMember
+  if (!isOfCommittee(call)) return ResultCode.notMember
   if (isCommitteeMember(tables, operator)) return ResultCode.memberAsOperator
   if (operatorGrants(tables, operator) === 2) return ResultCode.operatorExists
   let result = 0
@@ -123,12 +125,13 @@ function grantOperator(call: NativeFrame, user: Address): number {
   return result
 }
 
-function revokeOperator({ tables, origin }: NativeFrame, user: Address): number {
+function revokeOperator(call: NativeFrame, user: Address): number {
+  const { tables } = call
   const address = prefixed(user)
-  if (!isCommitteeMember(tables, prefixed(origin))) return ResultCode.notMember
+  if (!isOfCommittee(call)) return ResultCode.notMember
   if (!isGranted(tables, { table: catalogue, address })) return ResultCode.operatorMissing
-  const result = removeGrant(tables, { table: catalogue, address }, origin)
-  removeGrant(tables, { table: cns, address }, origin)
+  const result = removeGrant(tables, { table: catalogue, address }, writerOf(call))
+  removeGrant(tables, { table: cns, address }, writerOf(call))
   return result
 }
 

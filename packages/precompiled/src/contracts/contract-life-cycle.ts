@@ -5,7 +5,7 @@
 import { type Address, ResultCode } from '@bcos-ts/protocol'
 import type { Table } from '@bcos-ts/protocol/ports'
 import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
-import { isCommitteeMember, prefixed } from './access-rows.ts'
+import { isOfCommittee } from './access-rows.ts'
 import {
   addManager,
   isManager,
@@ -28,10 +28,10 @@ function findContract(call: NativeFrame, address: Address): Found {
 function findOwnContract(call: NativeFrame, address: Address): Found {
   const found = findContract(call, address)
   if (typeof found === 'number') return found
-  const { tables, rules, origin } = call
+  const { rules, origin } = call
   const isAllowed =
     isManager(found.table, origin) ||
-    (rules.hasCommittee && isCommitteeMember(tables, prefixed(origin)))
+    (rules.hasCommittee && isOfCommittee(call))
   return isAllowed ? found : ResultCode.notManager
 }
 

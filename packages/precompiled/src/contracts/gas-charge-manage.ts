@@ -5,7 +5,7 @@
 import { type Address, ResultCode } from '@bcos-ts/protocol'
 import type { StateTables } from '@bcos-ts/protocol/ports'
 import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
-import { isCommitteeMember, prefixed } from './access-rows.ts'
+import { isOfCommittee } from './access-rows.ts'
 import { accountCode } from './account-freezing.ts'
 import { remainGas, setRemainGas, viewAccount } from './account-rows.ts'
 import { committedConfig, ConfigKey, writeConfig } from './system-config.ts'
@@ -86,9 +86,8 @@ export const gasChargeManage: NativeContract = {
       run(call, address) {
         const code = obstacle(call, address)
         if (code !== ResultCode.done) return code
-        const { tables, origin } = call
-        if (!isCommitteeMember(tables, prefixed(origin))) return ResultCode.grantChargerDenied
-        const present = chargers(tables)
+        if (!isOfCommittee(call)) return ResultCode.grantChargerDenied
+        const present = chargers(call.tables)
         if (present.has(address)) return ResultCode.chargerExists
         writeChargers(call, [...present, address])
         return ResultCode.done
@@ -97,9 +96,8 @@ export const gasChargeManage: NativeContract = {
     native('revokeCharger(address account) returns (int256)', {
       permission: byMember,
       run(call, address) {
-        const { tables, origin } = call
-        if (!isCommitteeMember(tables, prefixed(origin))) return ResultCode.revokeChargerDenied
-        const present = chargers(tables)
+        if (!isOfCommittee(call)) return ResultCode.revokeChargerDenied
+        const present = chargers(call.tables)
         if (!present.has(address)) return ResultCode.chargerMissing
         writeChargers(
           call,

@@ -12,7 +12,7 @@ import {
   type VersionRules,
 } from '@bcos-ts/protocol'
 import { compactJson } from '@bcos-ts/protocol/json'
-import type { StateTables, Writer } from '@bcos-ts/protocol/ports'
+import type { StateTables, Table, Writer } from '@bcos-ts/protocol/ports'
 import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { lowerCase, parseAddress } from '../text.ts'
 import {
@@ -23,6 +23,7 @@ import {
   isGranted,
   prefixed,
   removeGrant,
+  writerOf,
 } from './access-rows.ts'
 import { isManager } from './account-rows.ts'
 import { GRANT_TABLE_NAME_BYTES_MAX } from './limits.ts'
@@ -42,7 +43,7 @@ function tableOf(name: ByteText, rules: VersionRules): string {
 }
 
 function grant(call: NativeFrame, name: ByteText, addressText: ByteText): number {
-  const { tables, rules, origin } = call
+  const { tables, rules } = call
   const address = rules.hasCommittee ? lowerCase(addressText) : addressText
   // Opened first, so that its current access list applies.
   accessTable(tables)
@@ -58,11 +59,11 @@ function grant(call: NativeFrame, name: ByteText, addressText: ByteText): number
   if (wanted.table.length > GRANT_TABLE_NAME_BYTES_MAX) return ResultCode.tableNameOverflow
   // Hexadecimal text of a wrong length is accepted and has no effect.
   if (parseAddress(address) === undefined) return ResultCode.invalidAddress
-  return addGrant(call, wanted, origin)
+  return addGrant(call, wanted, writerOf(call))
 }
 
 function revoke(call: NativeFrame, name: ByteText, addressText: ByteText): number {
-  const { tables, rules, origin } = call
+  const { tables, rules } = call
   const address = rules.hasCommittee ? lowerCase(addressText) : addressText
   accessTable(tables)
   if (rules.hasCommittee && name === SystemTableName.tableAccess) {
@@ -77,34 +78,38 @@ function revoke(call: NativeFrame, name: ByteText, addressText: ByteText): numbe
   }
   const unwanted: Grant = { table: tableOf(name, rules), address }
   if (!isGranted(tables, unwanted)) return ResultCode.grantMissing
-  return removeGrant(tables, unwanted, origin)
+  return removeGrant(tables, unwanted, writerOf(call))
 }
 
 /**
  * Who may grant writes to a contract: its manager, before 2.5 any account that may grant permissions, and in 2.5 only
  * an account that is both.
  */
-function governorOf({ rules, origin }: NativeFrame): Writer {
-  return rules.protectsCommittee ? undefined : origin
+function governorOf(call: NativeFrame): Writer {
+  return call.rules.protectsCommittee ? undefined : writerOf(call)
+}
+
+function isOfManager({ origin, isDecided }: NativeFrame, account: Table): boolean {
+  return isDecided === true || isManager(account, origin)
 }
 
 function grantWrite(call: NativeFrame, contract: Address, user: Address): number {
-  const { tables, rules, origin } = call
+  const { tables, rules } = call
   const wanted: Grant = { table: accountTable(contract), address: prefixed(user) }
   if (isGranted(tables, wanted)) return ResultCode.grantExists
   const account = tables.open(wanted.table)
   if (account === undefined) return ResultCode.contractMissing
-  if (rules.hasCommittee && !isManager(account, origin)) return ResultCode.noAuthorized
+  if (rules.hasCommittee && !isOfManager(call, account)) return ResultCode.noAuthorized
   return addGrant(call, wanted, governorOf(call))
 }
 
 function revokeWrite(call: NativeFrame, contract: Address, user: Address): number {
-  const { tables, rules, origin } = call
+  const { tables, rules } = call
   const unwanted: Grant = { table: accountTable(contract), address: prefixed(user) }
   if (!isGranted(tables, unwanted)) return ResultCode.grantMissing
   if (rules.hasCommittee) {
     const account = tables.open(unwanted.table)
-    if (account === undefined || !isManager(account, origin)) return ResultCode.noAuthorized
+    if (account === undefined || !isOfManager(call, account)) return ResultCode.noAuthorized
   }
   return removeGrant(tables, unwanted, governorOf(call))
 }

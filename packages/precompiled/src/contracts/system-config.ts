@@ -8,6 +8,7 @@ import type { StateTables, Writer } from '@bcos-ts/protocol/ports'
 import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { parseSigned } from '../numbers.ts'
 import { lowerCase } from '../text.ts'
+import { writerOf } from './access-rows.ts'
 import { newRow, putRow, systemTable } from './rows.ts'
 
 /** Keys of the table `_sys_config_`. The last two cannot be set from outside. */
@@ -107,7 +108,7 @@ export const systemConfig: NativeContract = {
       run(call, key, value) {
         const setting = { key: lowerCase(key), value }
         if (!isAccepted(setting.key, value, call.rules)) return ResultCode.invalidConfigValue
-        return writeConfig(call, setting, call.origin)
+        return writeConfig(call, setting, writerOf(call))
       },
     }),
   ],

@@ -36,6 +36,8 @@ export interface NativeFrame<TSelf = undefined> extends Pick<
   readonly origin: Address
   /** Immediate caller: a contract, or the origin itself. */
   readonly sender: Address
+  /** Whether the sealers of a closed group have voted for this call. It then has every permission. */
+  readonly isDecided?: boolean
   readonly gas: GasMeter
   /** See `NativeCall.mayWork`. */
   readonly mayWork: (ms: number) => boolean

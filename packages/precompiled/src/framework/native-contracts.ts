@@ -1,5 +1,6 @@
 import { type Address, DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
 import type { NativeContext, NativeContracts, NativeSession } from '@bcos-ts/protocol/ports'
+import { Gate } from '../closed-group/gate.ts'
 import { InvalidDeclarationError } from '../errors.ts'
 import { nativeAddress } from './address.ts'
 import type { NativeContract } from './declaration.ts'
@@ -30,6 +31,8 @@ export function createNativeContracts(init: NativeContractsInit): NativeContract
   }
   const dispatchers = new Map<NativeContext['suite'], Dispatcher>()
   const byRules = new Map<VersionRules, ReadonlyMap<Address, NativeContract>>()
+  // A lane opens a session for each transaction, on the same tables.
+  const gates = new WeakMap<NativeContext['tables'], Gate>()
   return {
     open(context: NativeContext): NativeSession {
       let dispatcher = dispatchers.get(context.suite)
@@ -43,7 +46,12 @@ export function createNativeContracts(init: NativeContractsInit): NativeContract
         contracts = withoutLater(byAddress, rules, init.extensions ?? [])
         byRules.set(rules, contracts)
       }
-      return new Session({ context, rules, contracts, dispatcher })
+      let gate = gates.get(context.tables)
+      if (gate === undefined) {
+        gate = new Gate(context)
+        gates.set(context.tables, gate)
+      }
+      return new Session({ context, rules, contracts, dispatcher, gate })
     },
   }
 }

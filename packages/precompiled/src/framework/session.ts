@@ -1,11 +1,14 @@
 import { assert, EMPTY_BYTES } from '@bcos-ts/common'
-import type { Address, VersionRules } from '@bcos-ts/protocol'
+import { type Address, GROUP_MEMBERS_ADDRESS, type VersionRules } from '@bcos-ts/protocol'
 import type {
   NativeCall,
   NativeContext,
   NativeOutcome,
   NativeSession,
 } from '@bcos-ts/protocol/ports'
+import { ADMINISTRATIVE, runByVote } from '../closed-group/administration.ts'
+import type { Gate } from '../closed-group/gate.ts'
+import { groupMembers } from '../closed-group/group-members.ts'
 import { ParallelFunctions } from '../contracts/parallel-functions.ts'
 import type {
   FunctionTable,
@@ -26,10 +29,12 @@ export interface SessionInit {
   readonly rules: VersionRules
   readonly contracts: ReadonlyMap<Address, NativeContract>
   readonly dispatcher: Dispatcher
+  readonly gate: Gate
 }
 
 /** The native contracts of one block, or of one read-only call. */
 export class Session implements NativeSession {
+  readonly gate: Gate
   readonly #context: NativeContext
   readonly #rules: VersionRules
   readonly #contracts: ReadonlyMap<Address, NativeContract>
@@ -38,6 +43,7 @@ export class Session implements NativeSession {
   readonly #parallelFunctions: ParallelFunctions
 
   constructor(init: SessionInit) {
+    this.gate = init.gate
     this.#context = init.context
     this.#rules = init.rules
     this.#contracts = init.contracts
@@ -46,7 +52,7 @@ export class Session implements NativeSession {
   }
 
   isNative(address: Address): boolean {
-    return this.#contracts.has(address) || this.#objects.find(address) !== undefined
+    return this.#contractAt(address) !== undefined || this.#objects.find(address) !== undefined
   }
 
   call(call: NativeCall): NativeOutcome {
@@ -59,7 +65,7 @@ export class Session implements NativeSession {
 
   /** Call it for all transactions of a block before the first one is executed. */
   criticalFields(address: Address, input: Uint8Array): readonly string[] | undefined {
-    const contract = this.#contracts.get(address)
+    const contract = this.#contractAt(address)
     if (contract !== undefined) return this.#declaredFields(contract, address, input)
     if (this.#objects.find(address) !== undefined) return undefined
     return this.#parallelFunctions.criticalFields(address, input)
@@ -73,8 +79,13 @@ export class Session implements NativeSession {
     if (!this.isNative(address)) this.#parallelFunctions.open(address, input)
   }
 
+  #contractAt(address: Address): NativeContract | undefined {
+    if (address !== GROUP_MEMBERS_ADDRESS) return this.#contracts.get(address)
+    return this.gate.isClosed ? groupMembers : undefined
+  }
+
   #visit<TResult>(address: Address, visitor: TargetVisitor<TResult>): TResult {
-    const contract = this.#contracts.get(address)
+    const contract = this.#contractAt(address)
     if (contract !== undefined) return visitor(contract, undefined)
     const instance = this.#objects.find(address)
     assert(instance !== undefined, `no native contract at ${address}: ask isNative first`)
@@ -107,9 +118,21 @@ export class Session implements NativeSession {
     }
     const found = this.#find(table, input)
     const output =
-      found === undefined ? answerUnknown(table.unknown, frame) : answer(found, frame, input)
+      found === undefined ? answerUnknown(table.unknown, frame) : this.#answer(found, frame, call)
     gas.growMemory(output.length)
     return { type: 'done', output, gas: rules.chargesNativeContracts ? gas.total() : 0 }
+  }
+
+  #answer<TSelf>(
+    called: NativeFunction<TSelf>,
+    frame: NativeFrame<TSelf>,
+    { address, input }: NativeCall,
+  ): Uint8Array {
+    const args = decodeArguments(called.inputs, argumentBytes(input))
+    const isByVote = ADMINISTRATIVE.has(address) && this.gate.isClosed
+    const result = isByVote ? runByVote(frame, { address, called, args }) : called.run(frame, args)
+    for (const operation of called.charges) frame.gas.charge(operation)
+    return encodeResult(called, result)
   }
 
   #find<TSelf>(table: FunctionTable<TSelf>, input: Uint8Array): NativeFunction<TSelf> | undefined {
@@ -129,16 +152,6 @@ export class Session implements NativeSession {
     const fields = found.criticalFields?.(decodeArguments(found.inputs, argumentBytes(input)))
     return fields?.map((field) => field + address)
   }
-}
-
-function answer<TSelf>(
-  found: NativeFunction<TSelf>,
-  frame: NativeFrame<TSelf>,
-  input: Uint8Array,
-): Uint8Array {
-  const result = found.run(frame, decodeArguments(found.inputs, argumentBytes(input)))
-  for (const operation of found.charges) frame.gas.charge(operation)
-  return encodeResult(found, result)
 }
 
 function answerUnknown<TSelf>(

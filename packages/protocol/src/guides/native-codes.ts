@@ -328,4 +328,14 @@ export const nativeCodeGuide: Readonly<Record<keyof typeof ResultCode, ErrorGuid
     'GasChargeManage (0x1009)',
     'Use the ABI of 2.9.',
   ),
+  voteCounted: story(
+    'The group is closed, so the call is a vote. It is stored, and the decision needs more votes.',
+    'functions that change settings, permissions, frozen states or members of a closed group',
+    'Ask other sealers to send the same call within 10000 blocks. The last vote carries it out.',
+  ),
+  voteRepeated: story(
+    'The group is closed, and the member of the signer has voted for this call already.',
+    'functions that change settings, permissions, frozen states or members of a closed group',
+    'Ask other sealers to send the same call.',
+  ),
 }

@@ -44,8 +44,23 @@ export type NativeOutcome =
   | { readonly type: 'done'; readonly output: Uint8Array; readonly gas: number }
   | { readonly type: 'failed'; readonly text: string }
 
+/** The rules of closed groups for whole transactions (protocol/closed-groups). In an open group they change nothing. */
+export interface GroupGate {
+  /** Why the account may not send this transaction. The text is part of the receipt. */
+  refusalOf(origin: Address, to: Address | undefined): string | undefined
+  /** Whether transactions to this address are votes or registrations, which work without account gas. */
+  isAdministrative(to: Address | undefined): boolean
+  /**
+   * Closes the group from the next block on, if these call data have the signatures of all its sealers. Otherwise it
+   * returns `false` and leaves no trace.
+   */
+  close(input: Uint8Array): boolean
+}
+
 /** The native contracts of one block or call: fixed addresses, and the objects that they created. */
 export interface NativeSession {
+  /** Without it, every account may send transactions. */
+  readonly gate?: GroupGate
   isNative(address: Address): boolean
   /** Never throws because of its input. */
   call(call: NativeCall): NativeOutcome

@@ -1,0 +1,117 @@
+/**
+ * Who may send transactions to a closed group, and how a running group becomes one (protocol/closed-groups §3, §6).
+ * @module
+ */
+import { equalBytes, fromHex, isHex } from '@bcos-ts/common'
+import {
+  type Address,
+  CLOSED_GROUP_KEY,
+  type ClosedGroup,
+  closingDigest,
+  decodeClosedGroup,
+  DEFAULT_RULES,
+  GROUP_MEMBERS_ADDRESS,
+  SystemTableName as Name,
+  ZERO_ADDRESS,
+} from '@bcos-ts/protocol'
+import { selectorOf } from '@bcos-ts/protocol/abi'
+import type { GroupGate, NativeContext } from '@bcos-ts/protocol/ports'
+import { NODE_KEY, NodeType } from '../contracts/consensus.ts'
+import { committedConfig, ConfigKey } from '../contracts/system-config.ts'
+import { readArgument } from '../framework/decode-arguments.ts'
+import { argumentBytes, SELECTOR_BYTES } from '../framework/dispatch.ts'
+import { ADMINISTRATIVE } from './administration.ts'
+import { accountKey, readValue, rightsIn, writeGroup } from './stored.ts'
+
+const WORD = 32
+const NODE_ID_BYTES = 64
+
+/**
+ * Decides by the state before the block, which is the same in every lane. It opens no table of an open group, because that
+ * can change the state root.
+ */
+export class Gate implements GroupGate {
+  readonly #context: NativeContext
+  #isRead = false
+  #group: ClosedGroup | undefined
+
+  constructor(context: NativeContext) {
+    this.#context = context
+  }
+
+  get isClosed(): boolean {
+    return this.#closed() !== undefined
+  }
+
+  refusalOf(origin: Address, to: Address | undefined): string | undefined {
+    const group = this.#closed()
+    if (group === undefined) return undefined
+    const { members, observerContract } = group
+    const own = members.find(({ member }) => member === origin)
+    if (own !== undefined) {
+      if (own.role === 'sealer' || (to === observerContract && to !== ZERO_ADDRESS)) return undefined
+      return 'This group is closed, and members that do not seal it cannot write.'
+    }
+    const rights = rightsIn(committedConfig(this.#context.tables, accountKey(origin))?.value ?? '')
+    const isRegistered = members.some(
+      ({ member, role }) => role === 'sealer' && (rights.get(member) ?? 'none') !== 'none',
+    )
+    return isRegistered
+      ? undefined
+      : `This group is closed. A member that seals it lets this account write with: bcos-ts account register 0x${origin}`
+  }
+
+  isAdministrative(to: Address | undefined): boolean {
+    return (to === GROUP_MEMBERS_ADDRESS || ADMINISTRATIVE.has(to ?? '')) && this.isClosed
+  }
+
+  close(input: Uint8Array): boolean {
+    const group = this.isClosed ? undefined : this.#signedGroup(input)
+    const { tables } = this.#context
+    // An earlier transaction of this block may have closed it.
+    if (group === undefined || readValue(tables, CLOSED_GROUP_KEY) !== '') return false
+    writeGroup(tables, group)
+    return true
+  }
+
+  #closed(): ClosedGroup | undefined {
+    if (!this.#isRead) {
+      const stored = committedConfig(this.#context.tables, CLOSED_GROUP_KEY)
+      this.#group = stored && decodeClosedGroup(stored.value)
+      this.#isRead = true
+    }
+    return this.#group
+  }
+
+  /** The members in a call of `close`, if the nodes of all sealers have signed them. */
+  #signedGroup(input: Uint8Array): ClosedGroup | undefined {
+    const { tables, suite, rules = DEFAULT_RULES } = this.#context
+    const selector = selectorOf('close(string,bytes)', suite)
+    if (!equalBytes(input.subarray(0, SELECTOR_BYTES), selector)) return undefined
+    // The leaders of rPBFT change the nodes by transactions of their own.
+    if (!rules.hasCommittee || committedConfig(tables, ConfigKey.notifyRotate)) return undefined
+    const group = decodeClosedGroup(String(readArgument('string', argumentBytes(input), 0)))
+    const signatures = readArgument('bytes', argumentBytes(input), WORD)
+    if (group === undefined || !(signatures instanceof Uint8Array)) return undefined
+    const signers = group.members.flatMap(({ role, nodeId }) => (role === 'observer' ? [] : nodeId))
+    if (signers.toSorted().join() !== this.#sealers().toSorted().join()) return undefined
+    const size = suite.signatureBytes
+    if (signatures.length !== size * signers.length) return undefined
+    const [first] = tables.committedRows(Name.numberToHash, '0')
+    const digest = closingDigest(first?.fields.get('value') ?? '', group, suite)
+    const isSigned = signers.every((nodeId, index) => {
+      const signature = signatures.slice(size * index, size * (index + 1))
+      const key = suite.isWellFormed(signature) ? suite.recover(signature, digest) : undefined
+      return key !== undefined && equalBytes(key, fromHex(nodeId))
+    })
+    return isSigned ? group : undefined
+  }
+
+  #sealers(): readonly string[] {
+    return this.#context.tables
+      .committedRows(Name.consensus, NODE_KEY)
+      .filter(({ isRemoved, fields }) => !isRemoved && fields.get('type') === NodeType.sealer)
+      .map(({ fields }) => fields.get('node_id') ?? '')
+      .filter((nodeId) => isHex(nodeId, NODE_ID_BYTES))
+  }
+}

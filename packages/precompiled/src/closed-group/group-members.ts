@@ -1,0 +1,160 @@
+/**
+ * GroupMembers 0x4010 (protocol/closed-groups §5): the members of a closed group, and the accounts that they have registered.
+ * @module
+ */
+import type { ByteText } from '@bcos-ts/common'
+import {
+  type Address,
+  type ClosedGroup,
+  decodeClosedGroup,
+  encodeClosedGroup,
+  GROUP_MEMBERS_ADDRESS,
+  type GroupMember,
+  ResultCode,
+} from '@bcos-ts/protocol'
+import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
+import { refuse } from '../framework/refusal.ts'
+import {
+  accountKey,
+  joinList,
+  nodeChanges,
+  readGroup,
+  readValue,
+  rightsIn,
+  sealersOf,
+  writeGroup,
+  writeValue,
+} from './stored.ts'
+import { requireDirectCall, vote, withdrawVote } from './votes.ts'
+
+const ACCOUNTS_MAX = 1000
+const ADDRESS = /^[0-9a-f]{40}$/
+const NODE_ID = /^[0-9a-f]{128}$/
+const DECIDED = 1
+
+/** The group, if the transaction comes from the own account of one of its sealers. */
+function groupOfSealer(call: NativeFrame): ClosedGroup {
+  requireDirectCall(call)
+  const group = readGroup(call.tables)
+  if (sealersOf(group).includes(call.origin)) return group
+  return refuse('Only the own account of a member that seals may call this function.')
+}
+
+interface MemberChange {
+  readonly member: Address
+  readonly role: ByteText
+  readonly nodeId: ByteText
+}
+
+function entriesOf({ member, role, nodeId }: MemberChange): readonly GroupMember[] {
+  if (role === 'none') return []
+  if (role !== 'sealer' && role !== 'leaving' && role !== 'observer') {
+    refuse('A role is sealer, leaving, observer or none.')
+  }
+  if (!NODE_ID.test(nodeId)) refuse('A node id has 128 lower-case hexadecimal digits.')
+  return [{ member, role, nodeId }]
+}
+
+function setMember(call: NativeFrame, change: MemberChange): number {
+  const group = groupOfSealer(call)
+  const { member } = change
+  const entries = entriesOf(change)
+  const index = group.members.findIndex((one) => one.member === member)
+  const members =
+    index < 0 ? [...group.members, ...entries] : group.members.toSpliced(index, 1, ...entries)
+  const next = { ...group, members }
+  const text = encodeClosedGroup(next)
+  if (sealersOf(next).length === 0) return ResultCode.lastSealer
+  if (decodeClosedGroup(text) === undefined) refuse('The node belongs to another member.')
+  const subject = `member ${member}`
+  if (text === encodeClosedGroup(group) && nodeChanges(call.tables, group).length === 0) {
+    return withdrawVote(call, group, subject) ? ResultCode.done : ResultCode.unchangedValue
+  }
+  const proposal = joinList(entries.map(({ role, nodeId }) => [role, nodeId]))
+  const code = vote(call, group, { subject, proposal, voters: [call.origin], concerned: member })
+  if (code === undefined) writeGroup(call.tables, next)
+  return code ?? DECIDED
+}
+
+function setObserverContract(call: NativeFrame, observerContract: Address): number {
+  const group = groupOfSealer(call)
+  if (observerContract === group.observerContract) return ResultCode.unchangedValue
+  const ballot = { subject: 'observer contract', proposal: observerContract, voters: [call.origin] }
+  const code = vote(call, group, ballot)
+  if (code === undefined) writeGroup(call.tables, { ...group, observerContract })
+  return code ?? DECIDED
+}
+
+/** Key of the number of accounts that a member has ever registered, or of one of them. */
+function listKey(member: Address, index?: number): string {
+  return index === undefined ? `accounts_${member}` : `accounts_${member}_${index}`
+}
+
+function setAccounts(call: NativeFrame, list: ByteText, right: ByteText): number {
+  const { tables, origin, gas } = call
+  groupOfSealer(call)
+  const accounts = list.split(',', ACCOUNTS_MAX + 1)
+  if (accounts.length > ACCOUNTS_MAX || !accounts.every((account) => ADDRESS.test(account))) {
+    refuse(`Name up to ${ACCOUNTS_MAX} accounts, each with 40 lower-case hexadecimal digits.`)
+  }
+  if (!['write', 'vote', 'none'].includes(right)) refuse('A right is write, vote or none.')
+  let count = Number(readValue(tables, listKey(origin)))
+  let changed = 0
+  for (const account of new Set(accounts)) {
+    const rights = rightsIn(readValue(tables, accountKey(account)))
+    if (rights.get(origin) === right) continue
+    if (!rights.has(origin)) writeValue(tables, listKey(origin, count++), account)
+    writeValue(tables, accountKey(account), joinList(rights.set(origin, right)))
+    changed += 1
+  }
+  if (changed === 0) return ResultCode.unchangedValue
+  writeValue(tables, listKey(origin), String(count))
+  gas.charge('Insert', changed)
+  return changed
+}
+
+function rightOf({ tables }: NativeFrame, member: Address, account: Address): ByteText {
+  return rightsIn(readValue(tables, accountKey(account))).get(member) ?? ''
+}
+
+function listAccounts(call: NativeFrame, member: Address, from: bigint): ByteText {
+  const first = Number(from)
+  const length = Math.min(Number(readValue(call.tables, listKey(member))) - first, ACCOUNTS_MAX)
+  const items = Array.from({ length }, (_, index) => {
+    const account = readValue(call.tables, listKey(member, first + index))
+    return [account, rightOf(call, member, account)]
+  })
+  call.gas.charge('Select', items.length)
+  return joinList(items)
+}
+
+const byVote = 'the own accounts of the sealers, by vote'
+
+export const groupMembers: NativeContract = {
+  name: 'GroupMembers',
+  address: Number.parseInt(GROUP_MEMBERS_ADDRESS, 16),
+  summary: 'The members of a closed group, and the accounts that may write.',
+  memory: 'calldata',
+  unknown: ResultCode.unknownFunction,
+  functions: [
+    native('describe() view returns (string)', {
+      run: ({ tables }) => encodeClosedGroup(readGroup(tables)),
+    }),
+    native('setMember(address member, string role, string nodeId) returns (int256)', {
+      permission: byVote,
+      run: (call, member, role, nodeId) => setMember(call, { member, role, nodeId }),
+    }),
+    native('setObserverContract(address contractAddress) returns (int256)', {
+      permission: byVote,
+      run: setObserverContract,
+    }),
+    native('setAccounts(string accounts, string right) returns (int256)', {
+      permission: 'the own account of a sealer',
+      run: setAccounts,
+    }),
+    native('rightOf(address member, address account) view returns (string)', { run: rightOf }),
+    native('listAccounts(address member, uint256 from) view returns (string)', {
+      run: listAccounts,
+    }),
+  ],
+}

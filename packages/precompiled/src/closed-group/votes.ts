@@ -1,0 +1,91 @@
+/**
+ * Votes of the sealers of a closed group (protocol/closed-groups §4). A member has one vote on each subject.
+ * @module
+ */
+import { type ByteText, textToBytes, toHex } from '@bcos-ts/common'
+import { type Address, type ClosedGroup, ResultCode } from '@bcos-ts/protocol'
+import type { NativeFrame } from '../framework/declaration.ts'
+import { refuse } from '../framework/refusal.ts'
+import { joinList, readValue, sealersOf, splitList, writeValue } from './stored.ts'
+
+const VOTE_LIFETIME_BLOCKS = 10_000
+
+type Frame = NativeFrame<unknown>
+
+export interface Ballot {
+  /** What is decided, such as one setting. A decision ends all votes on it. */
+  readonly subject: ByteText
+  readonly proposal: ByteText
+  /** The members for which the transaction votes. */
+  readonly voters: readonly Address[]
+  /** The member whose role is decided. It has no veto. */
+  readonly concerned?: Address
+}
+
+/** The permissions of 2.x go by the signer, so any contract that a member calls could act in its name. */
+export function requireDirectCall({ origin, sender, isDelegated }: Frame): void {
+  if (sender === origin && isDelegated !== true) return
+  refuse('In a closed group, contracts cannot call this function. Send the transaction directly.')
+}
+
+/** Counts the vote. Returns `undefined` when the proposal is accepted, otherwise the result code of the call. */
+export function vote(call: Frame, group: ClosedGroup, ballot: Ballot): number | undefined {
+  const key = keyOf(call, ballot.subject)
+  const proposal = hashOf(call, ballot.proposal)
+  const votes = openVotes(call, group, key)
+  const isRepeated = ballot.voters.every((voter) => votes.get(voter)?.proposal === proposal)
+  for (const voter of ballot.voters) votes.set(voter, { proposal, block: call.blockNumber })
+  const count = [...votes.values()].filter((one) => one.proposal === proposal).length
+  if (count >= votesNeeded(group, ballot.concerned)) {
+    writeValue(call.tables, key, '')
+    return undefined
+  }
+  if (isRepeated) return ResultCode.voteRepeated
+  writeVotes(call, key, votes)
+  return ResultCode.voteCounted
+}
+
+/** Returns whether the signer had a vote on the subject. */
+export function withdrawVote(call: Frame, group: ClosedGroup, subject: ByteText): boolean {
+  const key = keyOf(call, subject)
+  const votes = openVotes(call, group, key)
+  if (!votes.delete(call.origin)) return false
+  writeVotes(call, key, votes)
+  return true
+}
+
+function votesNeeded(group: ClosedGroup, concerned: Address | undefined): number {
+  const { approvals } = group
+  const sealers = sealersOf(group)
+  const majority = Math.floor(sealers.length / 2) + 1
+  if (approvals === 'majority') return majority
+  const others = sealers.filter((member) => member !== concerned).length
+  return Math.max(majority, approvals === 'all' ? others : Math.min(approvals, others))
+}
+
+type Votes = Map<Address, { readonly proposal: string; readonly block: number }>
+
+/** Without expired votes, and without those of members that no longer seal. */
+function openVotes({ tables, blockNumber }: Frame, group: ClosedGroup, key: string): Votes {
+  const sealers = sealersOf(group)
+  const votes: Votes = new Map()
+  for (const [member = '', proposal = '', since] of splitList(readValue(tables, key))) {
+    const block = Number(since)
+    const isOpen = sealers.includes(member) && blockNumber - block < VOTE_LIFETIME_BLOCKS
+    if (isOpen) votes.set(member, { proposal, block })
+  }
+  return votes
+}
+
+function writeVotes({ tables }: Frame, key: string, votes: Votes): void {
+  const items = Array.from(votes, ([member, { proposal, block }]) => [member, proposal, block])
+  writeValue(tables, key, joinList(items))
+}
+
+function keyOf(call: Frame, subject: ByteText): string {
+  return `vote_${hashOf(call, subject)}`
+}
+
+function hashOf({ suite }: Frame, text: ByteText): string {
+  return toHex(suite.hash(textToBytes(text)))
+}

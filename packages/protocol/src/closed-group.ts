@@ -1,0 +1,67 @@
+/**
+ * Members of a closed group, an extension that no release of 2.x has (protocol/closed-groups).
+ * @module
+ */
+import { utf8 } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/crypto'
+import { type Address, type NodeId, ZERO_ADDRESS } from './primitives.ts'
+
+/** The native contract `GroupMembers`. Only closed groups have it. */
+export const GROUP_MEMBERS_ADDRESS: Address = '4010'.padStart(40, '0')
+
+/** Key in `_sys_config_` of {@link encodeClosedGroup}. A group is closed when it has this row. */
+export const CLOSED_GROUP_KEY = 'closed_group'
+
+/** Only a `sealer` writes and votes. The node of a `leaving` member seals until the group can do without it. */
+export type GroupRole = 'sealer' | 'leaving' | 'observer'
+
+/** What an account may do for the member that registered it. `vote` includes `write`. */
+export type AccountRight = 'write' | 'vote' | 'none'
+
+export interface GroupMember {
+  /** The account of the organisation. */
+  readonly member: Address
+  readonly role: GroupRole
+  readonly nodeId: NodeId
+}
+
+export interface ClosedGroup {
+  /** Votes that a decision needs. It always needs those of more than half of the sealers. */
+  readonly approvals: 'majority' | 'all' | number
+  /** The only contract to which members that do not seal may send transactions. The zero address: none. */
+  readonly observerContract: Address
+  readonly members: readonly GroupMember[]
+}
+
+const HEAD = /^(majority|all|[1-9]\d{0,3});([0-9a-f]{40});(.+)$/
+const MEMBER = /^([0-9a-f]{40}):(sealer|leaving|observer):([0-9a-f]{128})$/
+
+export function encodeClosedGroup({ approvals, observerContract, members }: ClosedGroup): string {
+  const list = members.map(({ member, role, nodeId }) => `${member}:${role}:${nodeId}`)
+  return [approvals, observerContract, list.join(',')].join(';')
+}
+
+/** `undefined` for another text, without a sealer, and when a member or a node is named twice. */
+export function decodeClosedGroup(text: string): ClosedGroup | undefined {
+  const [, rule, observerContract = ZERO_ADDRESS, list = ''] = HEAD.exec(text) ?? []
+  const members: GroupMember[] = []
+  for (const entry of list.split(',')) {
+    const [, member, role, nodeId] = MEMBER.exec(entry) ?? []
+    if (member === undefined || nodeId === undefined) return undefined
+    members.push({
+      member,
+      role: role === 'sealer' || role === 'leaving' ? role : 'observer',
+      nodeId,
+    })
+  }
+  const names = new Set(members.flatMap(({ member, nodeId }) => [member, nodeId]))
+  if (names.size !== 2 * members.length) return undefined
+  if (!members.some(({ role }) => role === 'sealer')) return undefined
+  const approvals = rule === 'majority' || rule === 'all' ? rule : Number(rule)
+  return { approvals, observerContract, members }
+}
+
+/** What the node of every sealer signs to close a running group. `genesis` is the hash of its block 0, 64 digits. */
+export function closingDigest(genesis: string, group: ClosedGroup, suite: CryptoSuite): Uint8Array {
+  return suite.hash(utf8(`close the group ${genesis} with ${encodeClosedGroup(group)}`))
+}
