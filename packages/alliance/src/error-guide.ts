@@ -17,7 +17,7 @@ const GUIDE = {
   },
   ALLIANCE_UNTRUSTED: {
     cause:
-      'The server at the address of the invitation is not the member that sent it, or its list of members contradicts the invitation.',
+      'The server at the address of the invitation is not the member that sent it, its list of members contradicts the invitation, or the log is kept by an unknown contract.',
     evidence: '`bcos-ts alliance join` prints what differs. The candidate sent no request.',
     remedy: 'Ask the member for a new invitation, and tell it about the error.',
   },
@@ -26,6 +26,12 @@ const GUIDE = {
       'The members computed that the statement is not valid, for example because the name is taken or the organisation may not vote.',
     evidence: 'The command prints the reason; exit code 1. The list of members is unchanged.',
     remedy: 'Follow the message. `bcos-ts alliance members` shows the members and open requests.',
+  },
+  ALLIANCE_WAITING: {
+    cause: 'Group 1, which contains the log of the alliance, makes no blocks. Usually too few members are online.',
+    evidence: 'The command names the offline members after 30 seconds; exit code 1. The statement is in the pool of the node.',
+    remedy:
+      'Ask these members to start their nodes. Then check with `bcos-ts alliance members` whether the statement has counted, and repeat it if not.',
   },
   ALLIANCE_STATEMENT: {
     cause: 'Bytes in the log of the alliance are not a signed statement of a supported kind.',

@@ -54,6 +54,17 @@ export class RefusedError extends AllianceError<'ALLIANCE_REFUSED', { readonly r
   }
 }
 
+/** A statement that is sent, but not in the log yet. */
+export class WaitingError extends AllianceError<'ALLIANCE_WAITING', { readonly reason: string }> {
+  constructor(reason: string, cause?: unknown) {
+    super(
+      'ALLIANCE_WAITING',
+      `this is queued, and counts if group 1 continues within ten minutes: ${reason}`,
+      { details: { reason }, cause },
+    )
+  }
+}
+
 /** Bytes that are not a statement. */
 export class InvalidStatementError extends AllianceError<
   'ALLIANCE_STATEMENT',

@@ -16,8 +16,9 @@
  * ```
  * @module
  */
-export { controlClient, type ControlTarget } from './control/client.ts'
-export type { AllianceControl, NewInvitation } from './control/control.ts'
+export { type ChainView, type NodeView, stopText } from './control/chain-view.ts'
+export { agentClient, controlClient, type ControlTarget } from './control/client.ts'
+export type { AccountView, AllianceControl, NewInvitation, Registration } from './control/control.ts'
 export type {
   AllianceView,
   GroupChangeView,
@@ -27,6 +28,7 @@ export type {
   ParticipantView,
   Phase,
   RequestView,
+  RunningView,
 } from './control/view.ts'
 export { allianceErrorGuide } from './error-guide.ts'
 export {
@@ -38,11 +40,12 @@ export {
   RefusedError,
   UnreachableError,
   UntrustedError,
+  WaitingError,
 } from './errors.ts'
 export { decodeInvitation, encodeInvitation, type Invitation, qrCodeOf } from './invitation.ts'
 export { applyAll, applyEntry, type Outcome } from './log/apply.ts'
-export type { Approvals, Content, Organisation, Place, Role } from './log/content.ts'
+export type { Approvals, Content, Organisation, Place, Protection, Role } from './log/content.ts'
 export { type AllianceState, NO_ALLIANCE } from './log/state.ts'
 export { type LogEntry, readStatement, signStatement, type Statement } from './log/statement.ts'
-export { endpointOf, isHost, isName, NAME_RULE } from './names.ts'
+export { endpointOf, isHost, isName, isTitle, NAME_RULE, TITLE_RULE } from './names.ts'
 export { isSamePhrase, phraseOf } from './phrase.ts'

@@ -7,12 +7,22 @@
 /** Fixed ranges, because classes such as `\p{L}` differ between releases of Node.js, and all members must agree. */
 const NAME =
   /^[A-Za-z0-9\u4e00-\u9fff](?:[A-Za-z0-9\u4e00-\u9fff._-]{0,30}[A-Za-z0-9\u4e00-\u9fff])?$/
+const TITLE =
+  /^[A-Za-z0-9\u4e00-\u9fff](?:[A-Za-z0-9\u4e00-\u9fff._ -]{0,62}[A-Za-z0-9\u4e00-\u9fff])?$/
 const HOST_NAME = /^[A-Za-z0-9](?:[A-Za-z0-9-]*[A-Za-z0-9])?$/
 const HOST_LENGTH_MAX = 253
 const IPV6_GROUPS = 8
 
 export const NAME_RULE =
   'a name has up to 32 letters, digits, Chinese characters, dots and hyphens, and starts and ends with a letter or digit'
+
+export const TITLE_RULE =
+  'a title has up to 64 letters, digits, Chinese characters, spaces, dots and hyphens, and starts and ends with a letter or digit'
+
+/** The name of an alliance. It is only shown, so it may contain spaces. */
+export function isTitle(text: string): boolean {
+  return TITLE.test(text)
+}
 
 export function isName(text: string): boolean {
   return NAME.test(text)

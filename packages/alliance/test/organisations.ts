@@ -3,7 +3,7 @@ import { type CryptoSuite, type KeyPair, standardSuite } from '@bcos-ts/crypto'
 import { issueChainCa } from '@bcos-ts/crypto/certificate'
 import { type EcKeyPair, generateNodeKey } from '@bcos-ts/crypto/key-file'
 import { applyEntry, type Outcome } from '../src/log/apply.ts'
-import type { Content, Organisation } from '../src/log/content.ts'
+import type { Content, Founded, Organisation } from '../src/log/content.ts'
 import { type AllianceState, NO_ALLIANCE } from '../src/log/state.ts'
 import { idOf, proofDigest, signStatement, statementId } from '../src/log/statement.ts'
 
@@ -13,6 +13,7 @@ export const HOUR_MS = 3_600_000
 export class TestOrganisation {
   readonly name: string
   readonly keys: EcKeyPair
+  readonly nodeKeys: EcKeyPair
   readonly id: string
   readonly suite: CryptoSuite
   readonly organisation: Organisation
@@ -22,13 +23,14 @@ export class TestOrganisation {
     this.name = name
     this.suite = suite
     this.keys = generateNodeKey(curve)
+    this.nodeKeys = generateNodeKey(curve)
     this.id = idOf(this.keys.publicKey, suite)
     const { certificate } = issueChainCa(name, this.keys, { fromMs: 0 })
     this.organisation = {
       name,
       authority: toHex(certificate.der),
       place: {
-        nodeId: toHex(generateNodeKey(curve).publicKey),
+        nodeId: toHex(this.nodeKeys.publicKey),
         host: '127.0.1.1',
         port: 30_300,
         reception: 30_400,
@@ -63,18 +65,22 @@ export class TestLog {
     return outcome
   }
 
-  found(founder: TestOrganisation, approvals: AllianceState['approvals'] = 'majority'): void {
+  found(
+    founder: TestOrganisation,
+    approvals: AllianceState['approvals'] = 'majority',
+    more: Pick<Founded, 'protection'> = {},
+  ): void {
     const { organisation } = founder
     const [genesis, log] = ['ab'.repeat(32), 'cd'.repeat(20)]
-    this.post(founder, { kind: 'found', title: 'trade', approvals, genesis, log, organisation })
+    this.post(founder, { kind: 'found', title: 'trade', approvals, genesis, log, organisation, ...more })
   }
 
   /** Invites and returns the key of the invitation. */
-  invite(by: TestOrganisation, name: string, hours = 24): KeyPair {
+  invite(by: TestOrganisation, name: string, hours = 24, isObserver = false): KeyPair {
     const keys = generateNodeKey(by.suite.name === 'guomi' ? 'sm2' : 'secp256k1')
     const invitation = idOf(keys.publicKey, by.suite)
     const untilMs = this.nowMs + hours * HOUR_MS
-    this.post(by, { kind: 'invite', invitation, name, untilMs })
+    this.post(by, { kind: 'invite', invitation, name, untilMs, isObserver })
     return keys
   }
 
@@ -86,8 +92,8 @@ export class TestLog {
   }
 
   /** Admits an organisation with the votes of all members. */
-  admit(candidate: TestOrganisation, members: readonly TestOrganisation[]): void {
-    this.ask(candidate, this.invite(members[0]!, candidate.name))
+  admit(candidate: TestOrganisation, members: readonly TestOrganisation[], isObserver = false): void {
+    this.ask(candidate, this.invite(members[0]!, candidate.name, 24, isObserver))
     const request = this.lastId
     for (const member of members) this.post(member, { kind: 'vote', request, isFor: true })
   }

@@ -9,7 +9,7 @@ import { sessionNames } from './known-names.ts'
 import { Repl } from './repl.ts'
 import { jsonReporter, type Reporter, textReporter } from './report.ts'
 import { runScript } from './script.ts'
-import { Session } from './session.ts'
+import { type BeforeFirstWrite, Session } from './session.ts'
 import { existingPassword, newPassword } from './shell/password.ts'
 import { isTty, type Terminal } from './shell/terminal.ts'
 import { welcome } from './welcome.ts'
@@ -36,6 +36,8 @@ export interface ConsoleOptions extends ConnectionOptions {
   readonly json?: boolean
   readonly yes?: boolean
   readonly verbose?: boolean
+  /** For example to register the account in a closed group. */
+  readonly beforeFirstWrite?: BeforeFirstWrite
 }
 
 /** Runs the console, and resolves with its exit code. */
@@ -73,6 +75,7 @@ class ConsoleProgram {
       chainsFile: this.#options.chains,
       stateFolder: state,
       clock,
+      beforeFirstWrite: this.#options.beforeFirstWrite,
       askPassword: async (what, isNew) => this.#askPassword(what, isNew),
       say: (line) => terminal.say(line),
       confirm: async (warning) => this.#confirm(warning),

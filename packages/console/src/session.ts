@@ -47,7 +47,15 @@ export interface SessionInit {
   readonly progress: (text: string | undefined) => void
   /** Shows incoming data. `source` is the command that subscribed to them. */
   readonly announce: (source: string, output: Output) => void
+  readonly beforeFirstWrite?: BeforeFirstWrite | undefined
 }
+
+/** Called before an account signs its first transaction for a group. `endpoint` is `HOST:PORT` of the node. */
+export type BeforeFirstWrite = (signer: {
+  readonly address: string
+  readonly groupId: number
+  readonly endpoint: string
+}) => Promise<void>
 
 /** State for commands: a chain, the current group, an account. Sends requests only when needed. */
 export class Session {
@@ -65,6 +73,8 @@ export class Session {
   #genesis: { readonly groupId: number; readonly hash: string } | undefined
   #otherChains: Promise<Chains> | undefined
   readonly #background = new Map<string, () => void>()
+  /** Calls of `beforeFirstWrite`, by account and group. */
+  readonly #announced = new Map<string, Promise<void>>()
   #interrupt: () => void = () => {}
   #isOver = false
 
@@ -215,7 +225,7 @@ export class Session {
 
   /** The signing account: the selected one, otherwise the first of the folder, otherwise a new one. */
   async account(): Promise<SigningAccount> {
-    if (this.#account !== undefined) return this.#account.account
+    if (this.#account !== undefined) return this.#announcing(this.#account.account)
     const store = await this.accounts()
     const { account: file } = this.#init
     if (file !== undefined) {
@@ -226,6 +236,22 @@ export class Session {
       this.useAccount(loaded)
     }
     return this.account()
+  }
+
+  #announcing(account: SigningAccount): SigningAccount {
+    const { beforeFirstWrite, connection } = this.#init
+    if (beforeFirstWrite === undefined) return account
+    return {
+      ...account,
+      sign: async (fields) => {
+        const { address } = account
+        const signer = { address, groupId: Number(fields.groupId), endpoint: connection.endpoint }
+        const key = `${address} ${signer.groupId}`
+        if (!this.#announced.has(key)) this.#announced.set(key, beforeFirstWrite(signer))
+        await this.#announced.get(key)
+        return account.sign(fields)
+      },
+    }
   }
 
   /** The chains in the settings file. Throws `CONSOLE_STATE`, `CLI_FILE_UNREADABLE`, and errors of key files. */

@@ -48,7 +48,7 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
   it(
     'and a group of three organisations need ten commands and no copied file',
     async () => {
-      await a.create('bank-a')
+      await a.create('bank-a', '--title', 'Trade Finance')
       invitations = (await a.do('alliance', 'invite', 'bank-b', 'bank-c')).trim().split('\n')
       const [ofB, ofC] = await Promise.all([
         b.startJoining(invitations[0]!),
@@ -64,6 +64,25 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
           return (await sealersOf(machine, 2)).length === 3
         })
       }
+    },
+    LONG_MS,
+  )
+
+  it(
+    'registers the account of a console beside the folder, and refuses it after that is taken back',
+    async () => {
+      const port = /jsonrpc_listen_port=(\d+)/.exec(configOf(a))?.[1] ?? ''
+      const create = (name: string) =>
+        a.run('console', '--url', `http://127.0.0.1:${port}`, '-g', '2', '-c', `create table ${name} (k varchar, v varchar, primary key (k))`)
+      const first = await create('first')
+      expect(first).toMatchObject({ exitCode: 0, err: expect.stringContaining('registered the account') })
+      const [account = ''] = /0x\w{40}/.exec(await a.do('account', 'registered')) ?? []
+      expect(await a.do('account', 'unregister', account)).toContain('loans')
+      expect(await create('second')).toMatchObject({
+        exitCode: 1,
+        err: expect.stringContaining(`bcos-ts account register ${account}`),
+      })
+      expect(await a.do('group', 'list')).toMatch(/loans.*running.*closed.*bank-a, bank-/)
     },
     LONG_MS,
   )

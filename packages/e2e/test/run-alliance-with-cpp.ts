@@ -106,12 +106,15 @@ async function revoke(machine: Machine, name: string): Promise<void> {
 }
 
 try {
-  await a.create('bank-a')
+  await a.create('bank-a', '--cpp-nodes')
   await admit(b, 'bank-b', [a])
   await admit(c, 'bank-c', [a, b])
   await a.do('group', 'create', 'loans', '--with', 'bank-b,bank-c')
   await Promise.all([b, c].map((machine) => machine.do('group', 'accept', 'loans')))
   await sealersAre('three organisations', [a, b, c])
+  await soon('the account is an operator in both groups', async () => {
+    return (await a.run('account', 'register', account.address, '--groups', '1,2')).exitCode === 0
+  })
   await check('only bcos-ts', [a, b, c])
 
   c.script('node0/stop.sh')

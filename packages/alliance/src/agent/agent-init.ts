@@ -2,7 +2,7 @@ import type { Clock, Logger, Timers } from '@bcos-ts/common'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
 import type { Phase } from '../control/view.ts'
 import type { Invitation } from '../invitation.ts'
-import type { Approvals, Organisation } from '../log/content.ts'
+import type { Approvals, Organisation, Protection } from '../log/content.ts'
 import type { InviterLog } from './inviter-log.ts'
 import type { AgentMemory, MemoryStore, NodeHost } from './ports.ts'
 
@@ -15,6 +15,8 @@ export interface AgentInit {
   readonly origin:
     | { readonly kind: 'founder'; readonly title: string; readonly approvals: Approvals }
     | { readonly kind: 'candidate'; readonly invitation: Invitation; readonly inviter: InviterLog }
+  /** For a founder: what the genesis of its node enforces. @default 'open' */
+  readonly protection?: Protection | undefined
   readonly host: NodeHost
   readonly memory: MemoryStore
   /** Called when the organisation has a new node. This agent has ended then, and another one must start. */

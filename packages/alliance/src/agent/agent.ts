@@ -11,6 +11,7 @@ import {
   toHex,
   utf8,
 } from '@bcos-ts/common'
+import type { GroupStatus } from '../control/chain-view.ts'
 import type { Phase } from '../control/view.ts'
 import { InvitationError, RefusedError, UntrustedError } from '../errors.ts'
 import { type Invitation, keysOfSecret } from '../invitation.ts'
@@ -21,11 +22,11 @@ import { idOf, type LogEntry, proofDigest, signStatement, statementId } from '..
 import { type AgentInit, firstPhase } from './agent-init.ts'
 import { assertAlliance } from './check-invitation.ts'
 import { NodeKeeper } from './node-keeper.ts'
-import type { AgentMemory, StatementLog } from './ports.ts'
+import type { AgentMemory, NodeHost, StatementLog } from './ports.ts'
 import type { ReceptionDesk } from './reception.ts'
 
 const PERIOD_MS = 500
-/** Others refuse a revoked certificate after this time, so the groups cannot use its votes any more. */
+/** Others refuse a revoked certificate after this time, unless a group has no quorum without it. */
 const REPLACEMENT_MS = 60_000
 
 export class AllianceAgent implements Startable, ReceptionDesk {
@@ -67,6 +68,15 @@ export class AllianceAgent implements Startable, ReceptionDesk {
 
   get problem(): string | undefined {
     return this.#problem
+  }
+
+  get host(): NodeHost {
+    return this.#init.host
+  }
+
+  /** What the chains of its node said a few seconds ago, by group. */
+  get statuses(): ReadonlyMap<number, GroupStatus> {
+    return this.#keeper.statuses
   }
 
   /** Id of the own request while it is not decided. */
@@ -113,6 +123,7 @@ export class AllianceAgent implements Startable, ReceptionDesk {
         const problem = messageOf(error)
         if (problem !== this.#problem) this.#init.logger.warn(problem)
         this.#problem = problem
+        this.#keeper.forget()
         if (this.#phase === 'asking' && isFinal(error)) this.#phase = 'declined'
       }
       if (this.#phase === 'declined' || this.#phase === 'former') return
@@ -137,7 +148,7 @@ export class AllianceAgent implements Startable, ReceptionDesk {
   }
 
   async #found(): Promise<void> {
-    const { host, origin, organisation, suite } = this.#init
+    const { host, origin, organisation, protection = 'open', suite } = this.#init
     if (origin.kind !== 'founder') return
     const log = this.#memory.log ?? (await host.createLog())
     this.#remember({ log })
@@ -147,7 +158,7 @@ export class AllianceAgent implements Startable, ReceptionDesk {
       const genesis = toHex(suite.hash(utf8((await host.genesis()) ?? '')))
       const { title, approvals } = origin
       const content = { kind: 'found', title, approvals, genesis, log, organisation } as const
-      await this.#publish(this.#sign(content))
+      await this.#publish(this.#sign({ ...content, protection }))
     }
     this.#becomeMember()
   }
@@ -198,6 +209,7 @@ export class AllianceAgent implements Startable, ReceptionDesk {
       await this.#read()
       return
     }
+    await log.verify?.()
     inviter.close()
     this.#log = log
     this.#state = NO_ALLIANCE
@@ -209,9 +221,9 @@ export class AllianceAgent implements Startable, ReceptionDesk {
 
   async #keep(): Promise<void> {
     const { host } = this.#init
-    if (this.#memory.nextNode !== undefined) return this.#replaceNode()
     this.#log ??= host.openLog(this.#memory.log ?? '')
-    await this.#read()
+    if (this.#memory.nextNode !== undefined) return this.#replaceNode()
+    await this.#readToEnd()
     if (this.#state.id === '') return
     const own = this.#state.members.get(this.self)
     if (own !== undefined) {
@@ -236,10 +248,17 @@ export class AllianceAgent implements Startable, ReceptionDesk {
 
   /** The old node votes on its own removal first. Without its vote, small groups would stand still. */
   async #replaceNode(): Promise<void> {
-    const { host, clock, onReplaced } = this.#init
+    const { host, clock, organisation, onReplaced } = this.#init
     this.#replacingSinceMs ??= clock.nowMs()
     const isLate = clock.nowMs() - this.#replacingSinceMs > REPLACEMENT_MS
-    if (!isLate && (await this.#keeper.isNeeded(this.#state))) return
+    // The first group does not answer after it has dropped the node.
+    await this.#readToEnd().catch(nothingYet)
+    if (this.#state.id !== '') await this.#keeper.keepRoles(this.#state)
+    const groups = await this.#keeper.groupsInNeed(this.#state)
+    const isHeard = groups.some(({ sealers, connected }) =>
+      sealers.some((nodeId) => nodeId !== organisation.place.nodeId && connected.has(nodeId)),
+    )
+    if (groups.length > 0 && (!isLate || isHeard)) return
     await host.replaceNode()
     this.#remember({ nextNode: undefined })
     this.stop()
@@ -248,7 +267,8 @@ export class AllianceAgent implements Startable, ReceptionDesk {
 
   /** The others remove the node from all groups. Until then, the groups need its votes. */
   async #leave(): Promise<void> {
-    if (!(await this.#keeper.isNeeded(this.#state))) this.#phase = 'former'
+    await this.#keeper.keepRoles(this.#state)
+    if ((await this.#keeper.groupsInNeed(this.#state)).length === 0) this.#phase = 'former'
   }
 
   #becomeMember(): void {
@@ -296,6 +316,13 @@ export class AllianceAgent implements Startable, ReceptionDesk {
     const entries = (await this.#log?.read(from)) ?? []
     // Another reader may have been faster.
     if (from === this.#entries.length) this.#add(entries)
+  }
+
+  /** The agent must not act on the beginning of a long log. */
+  async #readToEnd(): Promise<void> {
+    for (let known = -1; known < this.#entries.length; await this.#read()) {
+      known = this.#entries.length
+    }
   }
 
   #add(entries: readonly LogEntry[]): void {

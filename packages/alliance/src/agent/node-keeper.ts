@@ -1,28 +1,24 @@
-import { type Clock, type Logger, messageOf } from '@bcos-ts/common'
-import type { Organisation, Role } from '../log/content.ts'
-import {
-  ALLIANCE_GROUP,
-  allianceRoles,
-  groupPlans,
-  networkPlan,
-  type RoleStep,
-  roleSteps,
-} from '../log/plan.ts'
-import type { AllianceState } from '../log/state.ts'
+import type { Clock, Logger } from '@bcos-ts/common'
+import type { GroupStatus } from '../control/chain-view.ts'
+import { type AgreedGroup, agreedGroups } from '../log/agreed-group.ts'
+import type { Organisation } from '../log/content.ts'
+import { type ActualRoles, groupPlans, hasQuorum, networkPlan } from '../log/plan.ts'
+import { ALLIANCE_GROUP, type AllianceState } from '../log/state.ts'
 import type { NodeHost } from './ports.ts'
+import { RoleKeeper } from './role-keeper.ts'
 
-/** Time for a removed node to vote on its own removal. Afterwards it is disconnected anyway. */
+/** Time for a removed sealer to vote on its own removal. Then it is refused, unless a group has no quorum without it. */
 const FAREWELL_MS = 30_000
 /** Time for a node with a revoked certificate to announce the next one through the ledger. */
 const RENEWAL_MS = 15_000
-/** Then a revoked certificate is refused in any case. */
+/** The same as {@link FAREWELL_MS}, counted from a revocation. */
 const REVOKED_MS = 45_000
 /** While all nodes have their roles, these are compared less often than the log is read. */
 const CHECK_MS = 3000
-/** While a node is missing. */
+/** While a node is missing, or a step is open. */
 const CHECK_OPEN_MS = 1000
-/** Every member can change roles. Each waits longer than the one before it, so that usually only one does. */
-const PATIENCE_MS = 4000
+/** A group has stopped when transactions wait this long without a new block. */
+const STALLED_MS = 30_000
 
 export interface NodeKeeperInit {
   readonly self: string
@@ -35,18 +31,30 @@ export interface NodeKeeperInit {
 /** Keeps the files of a node and the roles in its groups in accordance with the state of the alliance. */
 export class NodeKeeper {
   readonly #init: NodeKeeperInit
-  /** When a difference between agreed and actual roles was first seen. */
-  readonly #seen = new Map<string, number>()
-  readonly #running = new Set<string>()
+  readonly #roles = new Map<number, RoleKeeper>()
   /** Since when certificates are revoked, by the clock of this machine. */
   readonly #revokedSince = new Map<string, number>()
+  /** Since when sealers belong to no member. */
+  #removedSince: ReadonlyMap<string, number> = new Map()
+  /** Since when transactions wait at a height, by group. */
+  readonly #waiting = new Map<number, { height: number | undefined; sinceMs: number }>()
+  #statuses: ReadonlyMap<number, GroupStatus> = new Map()
   #version = -1
-  /** Whether a node did not have its role at the last comparison, for example because it is not connected yet. */
-  #isOpen = false
-  #checkedMs = 0
+  /** When the groups were compared, and how long that holds. */
+  #checked = { atMs: 0, forMs: 0 }
 
   constructor(init: NodeKeeperInit) {
     this.#init = init
+  }
+
+  /** The groups that the node runs, by number. */
+  get statuses(): ReadonlyMap<number, GroupStatus> {
+    return this.#statuses
+  }
+
+  /** Call it when the node does not answer. */
+  forget(): void {
+    this.#statuses = new Map()
   }
 
   /** Lets the node connect to the members. */
@@ -56,21 +64,11 @@ export class NodeKeeper {
 
   async keep(state: AllianceState): Promise<void> {
     const { host, self, clock } = this.#init
-    const isQuiet = state.version === this.#version && this.#seen.size === 0
-    const periodMs = this.#isOpen ? CHECK_OPEN_MS : CHECK_MS
-    if (isQuiet && Math.abs(clock.nowMs() - this.#checkedMs) < periodMs) return
-    this.#isOpen = false
+    const { atMs, forMs } = this.#checked
+    if (state.version === this.#version && Math.abs(clock.nowMs() - atMs) < forMs) return
+    await this.keepRoles(state)
+    await host.applyNetwork(networkPlan(state, this.#leavingNodes(state)))
     const plans = groupPlans(state, self)
-    const ages = this.#agesOfRevoked(state)
-    const current = Array.from(state.members.values(), ({ place }) => place.nodeId)
-    const leaving = new Set(current.filter((id) => (ages.get(id) ?? RENEWAL_MS) < RENEWAL_MS))
-    const ledger = { number: ALLIANCE_GROUP, roles: allianceRoles(state) }
-    for (const { number, roles } of [ledger, ...plans]) {
-      const wanted = new Map([...roles].filter(([id]) => (ages.get(id) ?? 0) < RENEWAL_MS))
-      for (const nodeId of await this.#keepRoles(state, number, wanted)) leaving.add(nodeId)
-    }
-    for (const [id, age] of ages) if (age >= REVOKED_MS) leaving.delete(id)
-    await host.applyNetwork(networkPlan(state, leaving))
     const kept = new Set(plans.map(({ number }) => number))
     const all = [...state.groups.values()].flatMap(({ number }) => number ?? [])
     await host.applyGroups(
@@ -78,7 +76,59 @@ export class NodeKeeper {
       all.filter((number) => !kept.has(number)),
     )
     this.#version = state.version
-    this.#checkedMs = clock.nowMs()
+  }
+
+  /** Compares the groups with the log and starts the next steps. An organisation that leaves still votes on that. */
+  async keepRoles(state: AllianceState): Promise<void> {
+    const { host, self, clock, organisation } = this.#init
+    const ages = this.#agesOfRevoked(state)
+    const statuses = new Map<number, GroupStatus>()
+    const own = organisation.place.nodeId
+    const isLeaving = state.members.get(self)?.place.nodeId !== own
+    let isOpen = false
+    for (const group of agreedGroups(state)) {
+      const actual = await host.rolesOf(group.number)
+      isOpen ||= isIncomplete(group, actual, self)
+      if (actual === undefined) continue
+      const members = group.members.filter(({ nodeId }) => (ages.get(nodeId) ?? 0) < RENEWAL_MS)
+      const roles = this.#rolesOf(group.number)
+      // A node that is behind shows an old log. Its agent would vote to undo the newest decisions.
+      const ledger = group.number === ALLIANCE_GROUP ? actual : statuses.get(ALLIANCE_GROUP)?.actual
+      if (ledger?.current.has(own) ?? isLeaving) roles.keep({ ...group, members }, actual)
+      isOpen ||= roles.isBusy
+      const isStalled = this.#isStalled(group.number, actual)
+      statuses.set(group.number, { actual, isStalled, refusal: roles.refusal })
+    }
+    this.#statuses = statuses
+    this.#checked = { atMs: clock.nowMs(), forMs: isOpen ? CHECK_OPEN_MS : CHECK_MS }
+  }
+
+  /** The groups that still count on the vote of this node. */
+  async groupsInNeed(state: AllianceState): Promise<readonly ActualRoles[]> {
+    const { host, organisation } = this.#init
+    const found: ActualRoles[] = []
+    for (const { number } of agreedGroups(state)) {
+      const actual = await host.rolesOf(number)
+      if (actual?.sealers.includes(organisation.place.nodeId) === true) found.push(actual)
+    }
+    return found
+  }
+
+  #rolesOf(group: number): RoleKeeper {
+    const onChange = (): void => void (this.#checked = { atMs: 0, forMs: 0 })
+    const keeper = this.#roles.get(group) ?? new RoleKeeper({ ...this.#init, onChange })
+    this.#roles.set(group, keeper)
+    return keeper
+  }
+
+  #isStalled(group: number, { height, pending = 0 }: ActualRoles): boolean {
+    const nowMs = this.#init.clock.nowMs()
+    const before = this.#waiting.get(group)
+    if (pending === 0) this.#waiting.delete(group)
+    else if (before === undefined || before.height !== height) {
+      this.#waiting.set(group, { height, sinceMs: nowMs })
+    }
+    return nowMs - (this.#waiting.get(group)?.sinceMs ?? nowMs) >= STALLED_MS
   }
 
   /** Milliseconds since each revocation. Clocks differ, so only an agent that starts later uses the time of the block. */
@@ -91,61 +141,32 @@ export class NodeKeeper {
     return new Map([...this.#revokedSince].map(([nodeId, since]) => [nodeId, nowMs - since]))
   }
 
-  /** Whether a group still counts on the vote of this node. */
-  async isNeeded(state: AllianceState): Promise<boolean> {
-    const { host, organisation } = this.#init
-    const numbers = [...state.groups.values()].flatMap(({ number }) => number ?? [])
-    for (const number of [ALLIANCE_GROUP, ...numbers]) {
-      const roles = await host.rolesOf(number)
-      if (roles?.sealers.includes(organisation.place.nodeId) === true) return true
+  /** Nodes that stay connected, whatever the log says: a group needs their votes to agree on their removal. */
+  #leavingNodes(state: AllianceState): ReadonlySet<string> {
+    const ages = this.#agesOfRevoked(state)
+    const current = Array.from(state.members.values(), ({ place }) => place.nodeId)
+    const leaving = new Set(current.filter((id) => (ages.get(id) ?? RENEWAL_MS) < RENEWAL_MS))
+    const groups = Array.from(this.#statuses.values(), ({ actual }) => actual)
+    const nowMs = this.#init.clock.nowMs()
+    const removed = groups.flatMap(({ sealers }) => sealers).filter((id) => !current.includes(id))
+    this.#removedSince = new Map(removed.map((id) => [id, this.#removedSince.get(id) ?? nowMs]))
+    const isLate = (id: string): boolean =>
+      ages.has(id)
+        ? (ages.get(id) ?? 0) >= REVOKED_MS
+        : nowMs - (this.#removedSince.get(id) ?? nowMs) >= FAREWELL_MS
+    for (const actual of groups) {
+      const connected = new Set([...actual.connected].filter((id) => !isLate(id)))
+      const needsAll = !hasQuorum({ ...actual, connected })
+      for (const id of actual.sealers) if (needsAll || !isLate(id)) leaving.add(id)
     }
-    return false
+    return leaving
   }
+}
 
-  /** Returns nodes that still vote although they should not, for a limited time. */
-  async #keepRoles(
-    state: AllianceState,
-    group: number,
-    wanted: ReadonlyMap<string, Role>,
-  ): Promise<readonly string[]> {
-    const { host, clock, self } = this.#init
-    const actual = await host.rolesOf(group)
-    if (actual === undefined) return []
-    this.#isOpen ||= [...wanted].some(([nodeId, role]) => {
-      return !(role === 'observer' ? actual.observers : actual.sealers).includes(nodeId)
-    })
-    const own = state.members.get(self)?.place.nodeId ?? ''
-    const patienceMs = PATIENCE_MS * Math.max(0, [...wanted.keys()].indexOf(own))
-    const steps = new Map(
-      roleSteps(wanted, actual).map((step) => [`${group} ${step.nodeId} ${step.role}`, step]),
-    )
-    const nowMs = clock.nowMs()
-    for (const key of this.#seen.keys()) {
-      if (key.startsWith(`${group} `) && !steps.has(key)) this.#seen.delete(key)
-    }
-    for (const [key, step] of steps) {
-      const sinceMs = this.#seen.get(key) ?? nowMs
-      this.#seen.set(key, sinceMs)
-      if (nowMs - sinceMs >= patienceMs) void this.#carryOut(group, key, step)
-    }
-    return [...steps].flatMap(([key, { nodeId, role }]) =>
-      role === 'none' && nowMs - (this.#seen.get(key) ?? nowMs) < FAREWELL_MS ? [nodeId] : [],
-    )
-  }
-
-  /** Not awaited, because a group without a quorum answers late. */
-  async #carryOut(group: number, key: string, step: RoleStep): Promise<void> {
-    if (this.#running.has(key)) return
-    this.#running.add(key)
-    const { host, logger } = this.#init
-    const fields = { group, nodeID: step.nodeId.slice(0, 8), role: step.role }
-    try {
-      await host.changeRole(group, step)
-      logger.info('Role changed', fields)
-    } catch (error) {
-      logger.warn('Role not changed yet', { ...fields, reason: messageOf(error) })
-    } finally {
-      this.#running.delete(key)
-    }
-  }
+/** Whether a node does not have its role yet, for example because it is not connected. */
+function isIncomplete({ members }: AgreedGroup, actual: ActualRoles | undefined, self: string): boolean {
+  if (actual === undefined) return members.some(({ member }) => member === self)
+  return members.some(({ nodeId, role }) => {
+    return !(role === 'observer' ? actual.observers : actual.sealers).includes(nodeId)
+  })
 }

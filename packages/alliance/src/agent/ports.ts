@@ -1,9 +1,12 @@
-import type { ActualRoles, GroupPlan, NetworkPlan, RoleStep } from '../log/plan.ts'
 /**
  * What an agent needs from its surroundings.
  * @module
  */
+import type { AccountRight, ClosedGroup } from '@bcos-ts/protocol'
+import { RefusedError } from '../errors.ts'
+import type { ActualRoles, GroupPlan, NetworkPlan, RoleStep } from '../log/plan.ts'
 import type { LogEntry } from '../log/statement.ts'
+import type { RuleStep } from '../log/steps.ts'
 
 /** The log of an alliance: on the chain, or as a member shows it to a candidate. */
 export interface StatementLog {
@@ -11,6 +14,27 @@ export interface StatementLog {
   read(from: number): Promise<readonly LogEntry[]>
   /** Resolves when the statement is in the log. */
   post(statement: Uint8Array): Promise<void>
+  /** Throws `ALLIANCE_UNTRUSTED` when the log is kept by another contract than the known one. */
+  verify?(): Promise<void>
+}
+
+/** Where accounts are registered: in a closed group, or as operators of 2.x. */
+export interface AccountPlace {
+  readonly group: number
+  readonly isClosed: boolean
+}
+
+/** The contracts that protect groups. Transactions are signed with the key of the organisation. */
+export interface GroupRules {
+  /** Sends nothing that would change nothing. Throws when the chain refuses the step. */
+  send(group: number, step: RuleStep): Promise<void>
+  /** The consent of the node to close a running group with these members, as hexadecimal digits. */
+  signClosing(group: number, closed: ClosedGroup): Promise<string>
+  setAccounts(place: AccountPlace, accounts: readonly string[], right: AccountRight): Promise<void>
+  /** Whether any member has given this account a right, or has taken it away. */
+  knows(place: AccountPlace, account: string): Promise<boolean>
+  /** The accounts of the organisation in a closed group. */
+  accountsOf(group: number): Promise<ReadonlyMap<string, AccountRight>>
 }
 
 /** The node of the organisation: its files, and its groups. */
@@ -33,6 +57,14 @@ export interface NodeHost {
   prepareNode(): Promise<string>
   /** Restarts the node with the prepared key and a new certificate. Can be repeated after a failure. */
   replaceNode(): Promise<void>
+  /** Without it, the organisation can take part only in open groups. */
+  readonly rules?: GroupRules
+}
+
+/** Throws `ALLIANCE_REFUSED`. */
+export function rulesOf({ rules }: NodeHost): GroupRules {
+  if (rules === undefined) throw new RefusedError('the host of this agent has no rules for groups')
+  return rules
 }
 
 /** What an agent must remember between its starts. */

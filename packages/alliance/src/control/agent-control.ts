@@ -1,12 +1,17 @@
-import { type Clock, isHex, type RandomSource } from '@bcos-ts/common'
+import { type Clock, isBcosError, isHex, type RandomSource } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
+import { register, registeredAccounts, runningGroup } from '../agent/accounts.ts'
 import type { AllianceAgent } from '../agent/agent.ts'
-import { RefusedError } from '../errors.ts'
+import { rulesOf } from '../agent/ports.ts'
+import { RefusedError, WaitingError } from '../errors.ts'
 import { encodeInvitation, fingerprintOf, keysOfSecret, newSecret } from '../invitation.ts'
+import type { ClosingVoted, Content } from '../log/content.ts'
+import { isProtected } from '../log/state.ts'
 import { idOf } from '../log/statement.ts'
 import { NAME_RULE, isHost, isName, sameName } from '../names.ts'
 import { phraseOf } from '../phrase.ts'
-import type { AllianceControl, NewInvitation } from './control.ts'
+import { stopText } from './chain-view.ts'
+import type { AccountView, AllianceControl, NewInvitation, Registration } from './control.ts'
 import { type AllianceView, listsOf } from './view.ts'
 
 const HOUR_MS = 3_600_000
@@ -31,7 +36,7 @@ export class AgentControl implements AllianceControl {
   }
 
   async view(): Promise<AllianceView> {
-    const { phase, problem, request, state, self } = this.#agent
+    const { phase, problem, request, state, self, statuses } = this.#agent
     const isAsking = phase === 'asking' && state.requests.has(request ?? '')
     return {
       phase,
@@ -41,17 +46,26 @@ export class AgentControl implements AllianceControl {
       version: state.version,
       self: this.#init.name,
       phrase: isAsking && request !== undefined ? phraseOf(request) : undefined,
-      ...listsOf(state, self, this.#init.clock.nowMs()),
+      ...listsOf(state, self, this.#init.clock.nowMs(), statuses),
     }
   }
 
-  async invite({ name, hours }: { name: string; hours: number }): Promise<NewInvitation> {
+  invite({ name, hours }: { name: string; hours: number }): Promise<NewInvitation> {
+    return this.#invite(name, hours, false)
+  }
+
+  async inviteObserver({ name, hours }: { name: string; hours: number }): Promise<NewInvitation> {
+    if (isProtected(this.#agent.state)) return this.#invite(name, hours, true)
+    throw new RefusedError('an open alliance has no observers; all members run "bcos-ts group close 1" first')
+  }
+
+  async #invite(name: string, hours: number, isObserver: boolean): Promise<NewInvitation> {
     if (!isName(name)) throw new RefusedError(`"${name}" is not a name: ${NAME_RULE}`)
     const { suite, clock, random } = this.#init
     const secret = newSecret(random)
     const untilMs = clock.nowMs() + hours * HOUR_MS
     const invitation = idOf(keysOfSecret({ suite, secret }).publicKey, suite)
-    await this.#agent.declare({ kind: 'invite', invitation, name, untilMs })
+    await this.#declare({ kind: 'invite', invitation, name, untilMs, ...(isObserver && { isObserver }) })
     const { state, self } = this.#agent
     const place = state.members.get(self)?.place
     if (place === undefined) throw new RefusedError('this organisation is not a member')
@@ -69,11 +83,11 @@ export class AgentControl implements AllianceControl {
   }
 
   vote({ request, isFor }: { request: string; isFor: boolean }): Promise<void> {
-    return this.#agent.declare({ kind: 'vote', request, isFor })
+    return this.#declare({ kind: 'vote', request, isFor })
   }
 
   async remove({ member }: { member: string }): Promise<void> {
-    await this.#agent.declare({ kind: 'remove', member: this.#idOf(member) })
+    await this.#declare({ kind: 'remove', member: this.#idOf(member) })
   }
 
   async revoke({ node }: { node: string }): Promise<void> {
@@ -82,11 +96,11 @@ export class AgentControl implements AllianceControl {
     const named = isHex(node, NODE_ID_BYTES) ? node.toLowerCase() : undefined
     const nodeId = named ?? members.get(this.#idOf(node))?.place.nodeId ?? ''
     if (!nodeIds.includes(nodeId)) throw new RefusedError(`no member has the node ${node}`)
-    await this.#agent.declare({ kind: 'revoke', nodeId })
+    await this.#declare({ kind: 'revoke', nodeId })
   }
 
   leave(): Promise<void> {
-    return this.#agent.declare({ kind: 'leave' })
+    return this.#declare({ kind: 'leave' })
   }
 
   async move({ host }: { host: string }): Promise<void> {
@@ -94,7 +108,7 @@ export class AgentControl implements AllianceControl {
     const { state, self } = this.#agent
     const place = state.members.get(self)?.place
     if (place === undefined) throw new RefusedError('this organisation is not a member')
-    if (place.host !== host) await this.#agent.declare({ kind: 'move', place: { ...place, host } })
+    if (place.host !== host) await this.#declare({ kind: 'move', place: { ...place, host } })
   }
 
   async proposeGroup(init: {
@@ -106,11 +120,11 @@ export class AgentControl implements AllianceControl {
     const others = init.sealers.map((name) => this.#idOf(name))
     const sealers = [...new Set([this.#agent.self, ...others])]
     const observers = init.observers.map((name) => this.#idOf(name))
-    await this.#agent.declare({ kind: 'group', name: init.name, sealers, observers })
+    await this.#declare({ kind: 'group', name: init.name, sealers, observers })
   }
 
   answer({ groups, isYes }: { groups: readonly string[]; isYes: boolean }): Promise<void> {
-    return this.#agent.declare({ kind: 'answer', groups, isYes })
+    return this.#declare({ kind: 'answer', groups, isYes })
   }
 
   async changeRole(init: {
@@ -119,7 +133,32 @@ export class AgentControl implements AllianceControl {
     role: 'sealer' | 'observer' | 'none'
   }): Promise<void> {
     const { groups, role } = init
-    await this.#agent.declare({ kind: 'role', groups, member: this.#idOf(init.member), role })
+    await this.#declare({ kind: 'role', groups, member: this.#idOf(init.member), role })
+  }
+
+  async closeGroup({ group, protection }: Pick<ClosingVoted, 'group' | 'protection'>): Promise<void> {
+    const { state, host } = this.#agent
+    const agreed = runningGroup(state, group)
+    const signature = protection === 'closed' ? await rulesOf(host).signClosing(group, agreed) : ''
+    await this.#declare({ kind: 'close', group, protection, signature })
+  }
+
+  register(init: Registration): Promise<readonly AccountView[]> {
+    return register(this.#agent, init)
+  }
+
+  accounts(): Promise<readonly AccountView[]> {
+    return registeredAccounts(this.#agent)
+  }
+
+  async #declare(content: Content): Promise<void> {
+    try {
+      await this.#agent.declare(content)
+    } catch (error) {
+      if (!isBcosError(error, 'SDK_RECEIPT_TIMEOUT')) throw error
+      const chain = (await this.view()).ledger?.chain
+      throw new WaitingError((chain && stopText(chain)) ?? 'it has made no block in time', error)
+    }
   }
 
   #idOf(name: string): string {

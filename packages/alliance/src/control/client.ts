@@ -1,7 +1,6 @@
 import { BcosError, messageOf } from '@bcos-ts/common'
 import { Fields } from '../log/fields.ts'
-import type { AllianceControl, NewInvitation } from './control.ts'
-import type { AllianceView } from './view.ts'
+import type { AllianceControl } from './control.ts'
 
 declare function fetch(
   url: string,
@@ -18,7 +17,12 @@ export interface ControlTarget {
 }
 
 /** The control interface of a running agent. Throws the errors of the agent. */
-export function controlClient({ url, token, noAnswer }: ControlTarget): AllianceControl {
+export function controlClient(target: ControlTarget): AllianceControl {
+  return agentClient(target)
+}
+
+/** The same, with a type in which no method is optional. */
+export function agentClient({ url, token, noAnswer }: ControlTarget): Required<AllianceControl> {
   const call = async (method: string, init: unknown = {}): Promise<unknown> => {
     const response = await fetch(`${url}/${method}`, {
       method: 'POST',
@@ -37,15 +41,20 @@ export function controlClient({ url, token, noAnswer }: ControlTarget): Alliance
       ? noAnswer(message)
       : new BcosError(code, message, { details: {} })
   }
+  const ask = async <T>(method: string, init?: unknown): Promise<T> =>
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the agent is the same program
+    (await call(method, init)) as T
   const act =
     <T>(method: string) =>
     async (init: T): Promise<void> =>
       void (await call(method, init))
   return {
-    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the agent is the same program
-    view: async () => (await call('view')) as AllianceView,
-    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the agent is the same program
-    invite: async (init) => (await call('invite', init)) as NewInvitation,
+    view: () => ask('view'),
+    invite: (init) => ask('invite', init),
+    inviteObserver: (init) => ask('inviteObserver', init),
+    register: (init) => ask('register', init),
+    accounts: () => ask('accounts'),
+    closeGroup: act('closeGroup'),
     vote: act('vote'),
     remove: act('remove'),
     revoke: act('revoke'),

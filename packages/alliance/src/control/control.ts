@@ -1,4 +1,5 @@
-import type { Role } from '../log/content.ts'
+import type { AccountRight } from '@bcos-ts/protocol'
+import type { Protection, Role } from '../log/content.ts'
 import type { AllianceView } from './view.ts'
 
 export interface NewInvitation {
@@ -6,6 +7,23 @@ export interface NewInvitation {
   /** What the invited organisation passes to `bcos-ts alliance join`. Not kept anywhere. */
   readonly text: string
   readonly untilMs: number
+}
+
+export interface Registration {
+  /** 40 hexadecimal digits each, with or without `0x`. */
+  readonly accounts: readonly string[]
+  /** Numbers. Default: the groups that this organisation seals, without the first one. */
+  readonly groups?: readonly number[]
+  readonly right: AccountRight
+  /** Skips the accounts of organisations, and those whose right any member has set before, also to `none`. */
+  readonly isNewOnly?: boolean
+}
+
+export interface AccountView {
+  /** Name of the group. */
+  readonly group: string
+  readonly account: string
+  readonly right: AccountRight
 }
 
 /**
@@ -41,4 +59,15 @@ export interface AllianceControl {
     readonly member: string
     readonly role: Role
   }): Promise<void>
+  /** Invites an organisation that will only observe, such as a regulator. */
+  inviteObserver?(init: { readonly name: string; readonly hours: number }): Promise<NewInvitation>
+  /** Votes to protect a running group, given by its number. All its sealers must do the same. */
+  closeGroup?(init: {
+    readonly group: number
+    readonly protection: Exclude<Protection, 'open'>
+  }): Promise<void>
+  /** Sets what accounts may do for this organisation. Resolves with the rights that it has set. Open groups need none. */
+  register?(init: Registration): Promise<readonly AccountView[]>
+  /** The accounts of this organisation in closed groups. */
+  accounts?(): Promise<readonly AccountView[]>
 }

@@ -14,6 +14,7 @@ import {
   type Startable,
   toHex,
 } from '@bcos-ts/common'
+import { GROUP_ID_MAX } from '@bcos-ts/protocol'
 import { Fields } from '../log/fields.ts'
 import type { AllianceControl } from './control.ts'
 
@@ -29,9 +30,9 @@ export interface ControlAddress {
   readonly token: string
 }
 
-type Method = (control: AllianceControl, fields: Fields) => Promise<unknown>
+type Method = (control: AllianceControl, fields: Fields) => Promise<unknown> | undefined
 
-const METHODS: { readonly [K in keyof AllianceControl]: Method } = {
+const METHODS: { readonly [K in keyof AllianceControl]-?: Method } = {
   view: (control) => control.view(),
   invite: (control, fields) =>
     control.invite({ name: fields.text('name', isText), hours: fields.number('hours', HOURS) }),
@@ -52,14 +53,30 @@ const METHODS: { readonly [K in keyof AllianceControl]: Method } = {
     }),
   answer: (control, fields) =>
     control.answer({ groups: fields.texts('groups', isText), isYes: fields.boolean('isYes') }),
-  changeRole: (control, fields) => {
-    const role = fields.text('role', /^(?:sealer|observer|none)$/)
-    return control.changeRole({
+  changeRole: (control, fields) =>
+    control.changeRole({
       groups: fields.texts('groups', isText),
       member: fields.text('member', isText),
-      role: role === 'sealer' || role === 'observer' ? role : 'none',
-    })
-  },
+      role: fields.oneOf('role', ['sealer', 'observer', 'none']),
+    }),
+  inviteObserver: (control, fields) =>
+    control.inviteObserver?.({
+      name: fields.text('name', isText),
+      hours: fields.number('hours', HOURS),
+    }),
+  closeGroup: (control, fields) =>
+    control.closeGroup?.({
+      group: fields.number('group', { min: 1, max: GROUP_ID_MAX }),
+      protection: fields.oneOf('protection', ['closed', 'committee']),
+    }),
+  register: (control, fields) =>
+    control.register?.({
+      accounts: fields.texts('accounts', isText),
+      ...(fields.has('groups') && { groups: fields.numbers('groups') }),
+      right: fields.oneOf('right', ['write', 'vote', 'none']),
+      isNewOnly: fields.is('isNewOnly', true),
+    }),
+  accounts: (control) => control.accounts?.(),
 }
 
 function isMethod(name: string): name is keyof AllianceControl {
@@ -120,7 +137,7 @@ export class ControlServer implements Startable {
     try {
       const name = (request.url ?? '').slice(1)
       const text = await bodyOf(request)
-      if (!isMethod(name)) {
+      if (!isMethod(name) || !(name in this.#init.control)) {
         return {
           status: 404,
           body: { error: { code: 'ALLIANCE_REFUSED', message: 'no such method' } },

@@ -2,17 +2,21 @@
  * What people see of their alliance, for commands and the web console.
  * @module
  */
-import type { Role } from '../log/content.ts'
+import { type AgreedGroup, agreedGroups } from '../log/agreed-group.ts'
+import type { Protection, Role } from '../log/content.ts'
 import {
+  ALLIANCE_GROUP,
   type AllianceGroup,
   type AllianceState,
   type JoinRequest,
   removalVotesNeeded,
-  votersAbout,
+  roleVotesNeeded,
+  votersOf,
   votesNeeded,
 } from '../log/state.ts'
 import { endpointOf } from '../names.ts'
 import { phraseOf } from '../phrase.ts'
+import { type ChainView, chainView, type GroupStatus } from './chain-view.ts'
 
 export interface MemberView {
   readonly id: string
@@ -28,6 +32,10 @@ export interface MemberView {
   readonly revocationVotes: readonly string[]
   /** Whether the certificate of its node is revoked, and the next node is not announced yet. */
   readonly isRevoked: boolean
+  /** Whether it only observes the alliance. */
+  readonly isObserver?: boolean
+  /** Whether its node is connected to that of this organisation; `undefined` while the own node does not answer. */
+  readonly isOnline?: boolean | undefined
 }
 
 export interface RequestView {
@@ -42,6 +50,8 @@ export interface RequestView {
   readonly votesNeeded: number
   /** Whether this organisation has voted for it. */
   readonly isApproved: boolean
+  /** Whether it would only observe the alliance. */
+  readonly isObserver?: boolean
 }
 
 export interface InvitationView {
@@ -60,12 +70,23 @@ export interface GroupChangeView extends ParticipantView {
   readonly votesNeeded: number
 }
 
-export interface GroupView {
+/** The state of a running group. */
+export interface RunningView {
+  /** What its chain says; `undefined` when the node of this organisation does not run it. */
+  readonly chain?: ChainView | undefined
+  /** What the members have agreed on. */
+  readonly protection?: Protection
+  /** Names of the sealers that have voted to protect it. All of them must. */
+  readonly closingVotes?: readonly string[]
+}
+
+export interface GroupView extends RunningView {
   readonly name: string
   /** Number on the chain, once it has started. */
   readonly number: number | undefined
   readonly status: AllianceGroup['status']
   readonly proposedBy: string
+  /** The agreed roles. */
   readonly members: readonly ParticipantView[]
   /** Members that have not answered. */
   readonly waiting: readonly ParticipantView[]
@@ -96,26 +117,37 @@ export interface AllianceView {
   readonly requests: readonly RequestView[]
   readonly invitations: readonly InvitationView[]
   readonly groups: readonly GroupView[]
+  /** Group 1, which contains the log. */
+  readonly ledger?: RunningView
 }
 
-export type ListsView = Pick<AllianceView, 'members' | 'requests' | 'invitations' | 'groups'>
+export type ListsView = Pick<AllianceView, 'members' | 'requests' | 'invitations' | 'groups' | 'ledger'>
 
 /** The lists of a view for the organisation `self` (its id). */
-export function listsOf(state: AllianceState, self: string, nowMs: number): ListsView {
+export function listsOf(state: AllianceState, self: string, nowMs: number, statuses: ReadonlyMap<number, GroupStatus> = new Map()): ListsView {
   const nameOf = (id: string): string =>
     (state.members.get(id) ?? state.former.get(id))?.name ?? id.slice(0, 8)
   const namesOf = (ids: Iterable<string>): readonly string[] => Array.from(ids, nameOf)
+  const connected = statuses.get(ALLIANCE_GROUP)?.actual.connected
+  const runningView = (agreed: AgreedGroup): RunningView => {
+    const status = statuses.get(agreed.number)
+    const closingVotes = namesOf(agreed.closingVotes.keys())
+    return { chain: status && chainView(state, agreed, status), protection: agreed.protection, closingVotes }
+  }
+  const running = new Map(agreedGroups(state).map((one) => [one.number, runningView(one)]))
   return {
-    members: [...state.members.values()].map(({ id, name, place }) => ({
+    members: [...state.members.values()].map(({ id, name, place, isObserver = false }) => ({
       id,
       name,
       nodeId: place.nodeId,
       endpoint: endpointOf(place),
       isSelf: id === self,
       removalVotes: namesOf(state.removals.get(id) ?? []),
-      removalVotesNeeded: removalVotesNeeded(state.approvals, state.members.size - 1),
+      removalVotesNeeded: removalVotesNeeded(state, id),
       revocationVotes: namesOf(state.revocations.get(place.nodeId) ?? []),
       isRevoked: state.revoked.has(place.nodeId),
+      isObserver,
+      isOnline: connected?.has(place.nodeId),
     })),
     requests: [...state.requests.values()].map((request) =>
       requestView(state, request, { self, namesOf }),
@@ -123,12 +155,16 @@ export function listsOf(state: AllianceState, self: string, nowMs: number): List
     invitations: [...state.invitations.values()]
       .filter(({ usedBy, untilMs }) => usedBy === undefined && untilMs > nowMs)
       .map(({ name, by, untilMs }) => ({ name, by: nameOf(by), untilMs })),
-    groups: [...state.groups.values()].map((group) => groupView(state, group, { self, nameOf })),
+    groups: Array.from(state.groups.values(), (group) => ({
+      ...groupView(state, group, { self, nameOf }),
+      ...running.get(group.number ?? 0),
+    })),
+    ledger: running.get(ALLIANCE_GROUP) ?? {},
   }
 }
 
 function requestView(
-  { approvals, members }: AllianceState,
+  state: AllianceState,
   request: JoinRequest,
   names: {
     readonly self: string
@@ -145,8 +181,9 @@ function requestView(
     phrase: phraseOf(id),
     votesFor: namesOf(votesFor),
     votesAgainst: namesOf(votesAgainst),
-    votesNeeded: votesNeeded(approvals, members.size),
+    votesNeeded: votesNeeded(state.approvals, votersOf(state).length),
     isApproved: votesFor.has(self),
+    isObserver: candidate.isObserver ?? false,
   }
 }
 
@@ -172,7 +209,7 @@ function groupView(
         name: nameOf(member),
         role: role === 'sealer' || role === 'observer' ? role : 'none',
         votes: Array.from(voters, nameOf),
-        votesNeeded: votesNeeded(approvals, votersAbout(group, member).length),
+        votesNeeded: roleVotesNeeded(approvals, group, member),
       }
     }),
   }

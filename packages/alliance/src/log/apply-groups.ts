@@ -3,9 +3,9 @@ import type { GroupProposed, GroupsAnswered, Role, RoleVoted } from './content.t
 import {
   type AllianceGroup,
   type AllianceState,
+  roleVotesNeeded,
   sealersOf,
   votersAbout,
-  votesNeeded,
   withEntry,
   without,
 } from './state.ts'
@@ -15,6 +15,7 @@ type Change = AllianceState | string
 
 /** The first group contains the log of the alliance. */
 const FIRST_NUMBER = 2
+const OBSERVER_AS_SEALER = 'an observer of the alliance cannot be a sealer'
 
 interface Signed {
   readonly by: string
@@ -31,6 +32,7 @@ export function applyGroupProposed(
   if (new Set(all).size !== all.length) return 'a member has one role in a group'
   if (!sealers.includes(by)) return 'who proposes a group is one of its sealers'
   if (!all.every((id) => state.members.has(id))) return 'only members can take part in a group'
+  if (sealers.some((id) => state.members.get(id)?.isObserver)) return OBSERVER_AS_SEALER
   const group: AllianceGroup = {
     name,
     number: undefined,
@@ -42,6 +44,7 @@ export function applyGroupProposed(
       all.filter((id) => id !== by).map((id) => [id, sealers.includes(id) ? 'sealer' : 'observer']),
     ),
     votes: new Map(),
+    ...(state.protection && { protection: state.protection }),
   }
   return {
     ...state,
@@ -89,18 +92,27 @@ export function applyRoleVoted(
     if (now === role) return `it is ${wordFor(role)} of ${group.name} already`
     const isOwnStepDown = by === member && (role === 'none' || role === 'observer')
     if (isOwnStepDown && now !== 'none') return withRole(group, member, role)
-    if (group.roles.get(by) !== 'sealer') return `only sealers of ${group.name} decide this`
-    const voters = votersAbout(group, member)
-    const key = `${member} ${role}`
-    const votes = new Set([...(group.votes.get(key) ?? []), by].filter((id) => voters.includes(id)))
-    if (votes.size === 0) return `the other sealers of ${group.name} decide this`
-    if (votes.size < votesNeeded(current.approvals, voters.length)) {
-      return { ...group, votes: withEntry(group.votes, key, votes) }
-    }
-    const decided = { ...group, votes: without(group.votes, key) }
-    if (now !== 'none') return withRole(decided, member, role)
-    return { ...decided, waiting: withEntry(decided.waiting, member, role) }
+    if (role === 'sealer' && current.members.get(member)?.isObserver) return OBSERVER_AS_SEALER
+    return withVote(current, group, { by, member, role })
   })
+}
+
+function withVote(
+  { approvals }: AllianceState,
+  group: AllianceGroup,
+  { by, member, role }: Pick<RoleVoted, 'member' | 'role'> & Pick<Signed, 'by'>,
+): AllianceGroup | string {
+  if (group.roles.get(by) !== 'sealer') return `only sealers of ${group.name} decide this`
+  const voters = votersAbout(group, member)
+  const key = `${member} ${role}`
+  const votes = new Set([...(group.votes.get(key) ?? []), by].filter((id) => voters.includes(id)))
+  if (votes.size === 0) return `the other sealers of ${group.name} decide this`
+  const needed = roleVotesNeeded(approvals, group, member)
+  if (voters.length < needed) return 'of two sealers, neither can exclude the other; each can leave'
+  if (votes.size < needed) return { ...group, votes: withEntry(group.votes, key, votes) }
+  const decided = { ...group, votes: without(group.votes, key) }
+  if (group.roles.has(member)) return withRole(decided, member, role)
+  return { ...decided, waiting: withEntry(decided.waiting, member, role) }
 }
 
 /** Ends all roles of a member that is no longer in the alliance. */
@@ -128,12 +140,14 @@ function withRole(group: AllianceGroup, member: string, role: Role): AllianceGro
 function startIfReady(state: AllianceState, group: AllianceGroup, timeMs: number): AllianceGroup {
   if (group.status !== 'proposed' || group.waiting.size > 0) return group
   const numbers = [...state.groups.values()].map(({ number = 1 }) => number)
-  const sealers = sealersOf(group).flatMap((id) => state.members.get(id)?.place.nodeId ?? [])
+  const members = sealersOf(group)
+  const sealers = members.flatMap((id) => state.members.get(id)?.place.nodeId ?? [])
+  const closed = group.protection === 'closed' && { closed: { approvals: state.approvals, members } }
   return {
     ...group,
     status: 'running',
     number: Math.max(FIRST_NUMBER - 1, ...numbers) + 1,
-    genesis: { sealers, timeMs },
+    genesis: { sealers, timeMs, ...closed },
   }
 }
 

@@ -4,8 +4,16 @@ import { type Certificate, encodeName, parseCertificate } from '@bcos-ts/crypto/
 import { sameName } from '../names.ts'
 import { endMembership } from './apply-groups.ts'
 import type { Asked, Founded, Invited, Moved, Organisation, Removal, Voted } from './content.ts'
-import { type AllianceState, type Member, removalVotesNeeded, votesNeeded } from './state.ts'
-import { withEntry, without } from './state.ts'
+import {
+  type AllianceState,
+  isProtected,
+  type Member,
+  removalVotesNeeded,
+  votersOf,
+  votesNeeded,
+  withEntry,
+  without,
+} from './state.ts'
 import { idOf, proofDigest, type Statement } from './statement.ts'
 
 /** The next state, or one sentence that says why the statement changes nothing. */
@@ -23,11 +31,11 @@ export function applyFounded(
   { id, by, publicKey }: Stated,
 ): Change {
   if (state.id !== '') return 'the alliance exists already'
-  const { title, approvals, genesis, log, organisation } = content
+  const { title, approvals, genesis, log, protection, organisation } = content
   const problem = problemOf(organisation, publicKey)
   if (problem !== undefined) return problem
   const members = new Map([[by, { ...organisation, id: by }]])
-  return { ...state, id, title, approvals, genesis, log, members }
+  return { ...state, id, title, approvals, genesis, log, members, ...(protection && { protection }) }
 }
 
 export function applyInvited(state: AllianceState, content: Invited, { by }: Stated): Change {
@@ -35,7 +43,8 @@ export function applyInvited(state: AllianceState, content: Invited, { by }: Sta
   if (state.invitations.has(invitation)) return 'the invitation exists already'
   const problem = nameProblem(state, name)
   if (problem !== undefined) return problem
-  const open = { by, name, untilMs, usedBy: undefined }
+  const isObserver = content.isObserver === true && isProtected(state)
+  const open = { by, name, untilMs, usedBy: undefined, ...(isObserver && { isObserver }) }
   return { ...state, invitations: withEntry(state.invitations, invitation, open) }
 }
 
@@ -63,7 +72,7 @@ export function applyAsked(
   if (state.revoked.has(organisation.place.nodeId)) return 'the certificate of its node is revoked'
   const request = {
     id,
-    candidate: { ...organisation, id: by },
+    candidate: { ...organisation, id: by, ...(invited.isObserver && { isObserver: true }) },
     invitedBy: invited.by,
     votesFor: new Set<string>(),
     votesAgainst: new Set<string>(),
@@ -82,12 +91,13 @@ export function applyVoted(state: AllianceState, content: Voted, { by }: Stated)
   const request = state.requests.get(content.request)
   if (request === undefined) return 'there is no such request, or it was decided'
   const others = (votes: ReadonlySet<string>): string[] =>
-    [...votes].filter((id) => id !== by && state.members.has(id))
+    [...votes].filter((id) => id !== by && votersOf(state).includes(id))
   const votesFor = new Set([...others(request.votesFor), ...(content.isFor ? [by] : [])])
   const votesAgainst = new Set([...others(request.votesAgainst), ...(content.isFor ? [] : [by])])
-  const needed = votesNeeded(state.approvals, state.members.size)
+  const voters = votersOf(state).length
+  const needed = votesNeeded(state.approvals, voters)
   if (votesFor.size >= needed) return admit(state, request.id, request.candidate)
-  if (votesAgainst.size > state.members.size - needed) return decide(state, request.id, false)
+  if (votesAgainst.size > voters - needed) return decide(state, request.id, false)
   const next = { ...request, votesFor, votesAgainst }
   return { ...state, requests: withEntry(state.requests, request.id, next) }
 }
@@ -128,16 +138,17 @@ export function applyMoved(state: AllianceState, { place }: Moved, { by }: State
 export function applyRemoval(state: AllianceState, { member }: Removal, { by }: Stated): Change {
   if (!state.members.has(member)) return 'there is no such member'
   if (member === by) return 'to end your own membership, leave'
-  const earlier = [...(state.removals.get(member) ?? [])].filter((id) => state.members.has(id))
+  const voters = votersOf(state).filter((id) => id !== member)
+  const needed = removalVotesNeeded(state, member)
+  if (voters.length < needed) return 'of two members, neither can remove the other; each can leave'
+  const earlier = [...(state.removals.get(member) ?? [])].filter((id) => voters.includes(id))
   const votes = new Set([...earlier, by])
-  if (votes.size >= removalVotesNeeded(state.approvals, state.members.size - 1)) {
-    return endMember(state, member)
-  }
+  if (votes.size >= needed) return endMember(state, member)
   return { ...state, removals: withEntry(state.removals, member, votes) }
 }
 
 export function applyLeft(state: AllianceState, by: string): Change {
-  if (state.members.size === 1) return 'the last member cannot leave; stop its node instead'
+  if (votersOf(state).join() === by) return 'the last member cannot leave; stop its node instead'
   return endMember(state, by)
 }
 

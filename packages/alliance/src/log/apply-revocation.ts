@@ -1,6 +1,6 @@
 import type { Change, Stated } from './apply-members.ts'
 import type { Revocation } from './content.ts'
-import { type AllianceState, removalVotesNeeded, sealersOf, withEntry, without } from './state.ts'
+import { type AllianceState, removalVotesNeeded, sealersOf, votersOf, withEntry, without } from './state.ts'
 
 /** The member stays. Its agent announces a new node with the statement `move`. */
 export function applyRevocation(
@@ -13,9 +13,13 @@ export function applyRevocation(
   if (owner === undefined) return 'no member has this node'
   const problem = problemWithout(state, owner.id)
   if (problem !== undefined) return problem
-  const earlier = [...(state.revocations.get(nodeId) ?? [])].filter((id) => state.members.has(id))
+  const voters = votersOf(state).filter((id) => id !== owner.id)
+  const earlier = [...(state.revocations.get(nodeId) ?? [])].filter((id) => voters.includes(id))
   const votes = new Set([...earlier, by])
-  const needed = removalVotesNeeded(state.approvals, state.members.size - 1)
+  const needed = removalVotesNeeded(state, owner.id)
+  if (by !== owner.id && voters.length < needed) {
+    return 'of two members, each can revoke only its own certificate'
+  }
   if (by !== owner.id && votes.size < needed) {
     return { ...state, revocations: withEntry(state.revocations, nodeId, votes) }
   }
@@ -27,9 +31,9 @@ export function applyRevocation(
 }
 
 /** Old and new node never run at the same time, so another sealer must remain to count the new one in. */
-function problemWithout({ members, groups }: AllianceState, owner: string): string | undefined {
-  if (members.size === 1) return 'the last member cannot replace its node'
-  const alone = [...groups.values()].find(
+function problemWithout(state: AllianceState, owner: string): string | undefined {
+  if (votersOf(state).join() === owner) return 'the last member cannot replace its node'
+  const alone = [...state.groups.values()].find(
     (group) => group.status === 'running' && sealersOf(group).join() === owner,
   )
   return alone && `its node is the only sealer of ${alone.name}; promote another one before`

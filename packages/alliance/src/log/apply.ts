@@ -1,5 +1,6 @@
 import { isBcosError, unreachable } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
+import { applyClosing } from './apply-closing.ts'
 import { applyGroupProposed, applyGroupsAnswered, applyRoleVoted } from './apply-groups.ts'
 import {
   applyAsked,
@@ -13,7 +14,8 @@ import {
   type Stated,
 } from './apply-members.ts'
 import { applyRevocation } from './apply-revocation.ts'
-import { type AllianceState, NO_ALLIANCE, withEntry } from './state.ts'
+import type { Content } from './content.ts'
+import { type AllianceState, type Member, NO_ALLIANCE, withEntry } from './state.ts'
 import { type LogEntry, readStatement } from './statement.ts'
 
 export interface Outcome {
@@ -57,7 +59,17 @@ function refusalOf(
   if (alliance !== (content.kind === 'found' ? '' : state.id)) return 'it is for another alliance'
   if (at <= (state.lastAt.get(by) ?? -1)) return 'it is a repetition of an old statement'
   const isOpenToAll = content.kind === 'found' || content.kind === 'ask'
-  return isOpenToAll || state.members.has(by) ? undefined : 'only members can state this'
+  if (isOpenToAll) return undefined
+  const member = state.members.get(by)
+  if (member === undefined) return 'only members can state this'
+  const isRefused = member.isObserver === true && !isOwnAffair(member, content)
+  return isRefused ? 'an observer of the alliance does not invite, propose or vote' : undefined
+}
+
+function isOwnAffair({ id, place }: Member, content: Content): boolean {
+  if (content.kind === 'revoke') return content.nodeId === place.nodeId
+  if (content.kind === 'role') return content.member === id
+  return content.kind === 'move' || content.kind === 'leave' || content.kind === 'answer'
 }
 
 function change(state: AllianceState, stated: Stated, suite: CryptoSuite): Change {
@@ -85,6 +97,8 @@ function change(state: AllianceState, stated: Stated, suite: CryptoSuite): Chang
       return applyGroupsAnswered(state, content, stated)
     case 'role':
       return applyRoleVoted(state, content, stated)
+    case 'close':
+      return applyClosing(state, content, stated)
     default:
       return unreachable(content)
   }

@@ -28,6 +28,12 @@ export interface Organisation {
 /** Role in a group. `none` ends it. */
 export type Role = 'sealer' | 'observer' | 'none'
 
+/**
+ * What the chain of a group enforces. `closed`: only registered accounts write, and the sealers decide by vote. `committee`:
+ * the permissions of 2.x, for groups with C++ nodes. `open`: nothing.
+ */
+export type Protection = 'closed' | 'committee' | 'open'
+
 /** The first statement. Its id is the id of the alliance. */
 export interface Founded {
   readonly kind: 'found'
@@ -37,6 +43,8 @@ export interface Founded {
   readonly genesis: string
   /** Address of the contract with this log. */
   readonly log: string
+  /** Of the first group and of new ones. @default 'open' */
+  readonly protection?: Protection
   readonly organisation: Organisation
 }
 
@@ -47,6 +55,8 @@ export interface Invited {
   /** The organisation for which it is. */
   readonly name: string
   readonly untilMs: number
+  /** See `Member.isObserver`. */
+  readonly isObserver?: boolean
 }
 
 /** A candidate asks to be admitted. */
@@ -112,6 +122,16 @@ export interface RoleVoted {
   readonly role: Role
 }
 
+/** A vote to protect a running group. */
+export interface ClosingVoted {
+  readonly kind: 'close'
+  /** Its number. */
+  readonly group: number
+  readonly protection: Exclude<Protection, 'open'>
+  /** For `closed`: the signature of the member's node that the chain asks for, as hexadecimal digits. Otherwise empty. */
+  readonly signature: string
+}
+
 export type Content =
   | Founded
   | Invited
@@ -124,3 +144,4 @@ export type Content =
   | GroupProposed
   | GroupsAnswered
   | RoleVoted
+  | ClosingVoted

@@ -43,6 +43,26 @@ export class Fields {
     return texts
   }
 
+  has(name: string): boolean {
+    return this.#values[name] !== undefined
+  }
+
+  /** A list of different whole numbers. */
+  numbers(name: string): readonly number[] {
+    const value = this.#values[name]
+    if (!Array.isArray(value) || value.length > TEXTS_MAX) this.#fail(name)
+    return value.every(Number.isSafeInteger) ? [...new Set<number>(value)] : this.#fail(name)
+  }
+
+  oneOf<const T extends string>(name: string, choices: readonly T[]): T {
+    return choices.find((choice) => choice === this.#values[name]) ?? this.#fail(name)
+  }
+
+  /** Whether the value is exactly this one. Never throws, because earlier releases ignore new members of a statement. */
+  is(name: string, value: string | boolean): boolean {
+    return this.#values[name] === value
+  }
+
   isText(name: string): boolean {
     return typeof this.#values[name] === 'string'
   }

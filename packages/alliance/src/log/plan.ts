@@ -2,11 +2,9 @@
  * What the list of members means for the node of one organisation.
  * @module
  */
+import type { ClosedGroup } from '@bcos-ts/protocol'
 import type { Place, Role } from './content.ts'
 import type { AllianceGroup, AllianceState, GroupGenesis, Member } from './state.ts'
-
-/** The ledger with the log of the alliance. */
-export const ALLIANCE_GROUP = 1
 
 export interface NetworkPlan {
   /** Certificates of the authorities, DER as hexadecimal digits. */
@@ -30,7 +28,7 @@ export function networkPlan(state: AllianceState, leaving: ReadonlySet<string>):
   const all: readonly Member[] = [...state.members.values(), ...stay]
   return {
     authorities: [...new Set(all.map(({ authority }) => authority))],
-    nodeIds: [...new Set([...all.map(({ place }) => place.nodeId), ...revoked])].filter(
+    nodeIds: [...new Set([...all.map(({ place }) => place.nodeId), ...leaving])].filter(
       (nodeId) => !revokedIds.includes(nodeId),
     ),
     revokedIds,
@@ -67,19 +65,42 @@ function nodeRoles(
   )
 }
 
-/** Every member is a sealer of the first group. */
-export function allianceRoles({ members }: AllianceState): ReadonlyMap<string, Role> {
-  return new Map([...members.values()].map(({ place }) => [place.nodeId, 'sealer']))
-}
-
 /** Roles in a group according to its chain. */
 export interface ActualRoles {
   readonly sealers: readonly string[]
   readonly observers: readonly string[]
   /** Connected nodes that have all blocks. */
   readonly current: ReadonlySet<string>
-  /** Connected nodes. */
+  /** Connected nodes, and the own one. */
   readonly connected: ReadonlySet<string>
+  /** The members, if the group is closed. */
+  readonly closed?: ClosedGroup
+  /** Of a group that is not closed: the accounts of its committee, and whether it has operators. */
+  readonly committee?: readonly string[]
+  readonly hasOperators?: boolean
+  readonly height?: number
+  /** Number of transactions that wait. */
+  readonly pending?: number
+}
+
+/** Sealers that a block of PBFT needs. */
+export function quorumOf(sealers: number): number {
+  return sealers - Math.floor((sealers - 1) / 3)
+}
+
+export function hasQuorum({ sealers, connected }: ActualRoles): boolean {
+  return sealers.filter((nodeId) => connected.has(nodeId)).length >= quorumOf(sealers.length)
+}
+
+/**
+ * Which of these sealers the group can lose now without stopping. Only one goes at a time, and offline ones go first.
+ */
+export function nextToGo(nodeIds: readonly string[], actual: ActualRoles): string | undefined {
+  const { sealers, connected } = actual
+  return (
+    nodeIds.find((nodeId) => !connected.has(nodeId)) ??
+    nodeIds.find((nodeId) => hasQuorum({ ...actual, sealers: sealers.filter((id) => id !== nodeId) }))
+  )
 }
 
 export interface RoleStep {
@@ -93,21 +114,21 @@ export interface RoleStep {
  */
 export function roleSteps(
   wanted: ReadonlyMap<string, Role>,
-  { sealers, observers, current, connected }: ActualRoles,
+  actual: ActualRoles,
 ): readonly RoleStep[] {
+  const { sealers, observers, current, connected } = actual
   const steps: RoleStep[] = []
   for (const [nodeId, role] of wanted) {
     const isSealer = sealers.includes(nodeId)
     const isObserver = observers.includes(nodeId)
     if (role === 'sealer' && isObserver && current.has(nodeId)) steps.push({ nodeId, role })
-    else if (role === 'observer' && isSealer) steps.push({ nodeId, role })
     else if (!isSealer && !isObserver && connected.has(nodeId)) {
       steps.push({ nodeId, role: 'observer' })
     }
   }
-  const remains = sealers.some((nodeId) => wanted.get(nodeId) === 'sealer')
-  const surplus = [...sealers, ...observers].filter((nodeId) => !wanted.has(nodeId))
+  const leaving = sealers.filter((nodeId) => wanted.get(nodeId) !== 'sealer')
   // The last sealer cannot be removed. Another one comes first.
-  const removals = remains ? surplus.map((nodeId): RoleStep => ({ nodeId, role: 'none' })) : []
-  return [...removals, ...steps]
+  if (leaving.length === sealers.length) return steps
+  const surplus = [nextToGo(leaving, actual) ?? [], observers.filter((id) => !wanted.has(id))].flat()
+  return [...surplus.map((nodeId) => ({ nodeId, role: wanted.get(nodeId) ?? 'none' })), ...steps]
 }

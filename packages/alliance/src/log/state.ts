@@ -2,11 +2,16 @@
  * What the log of an alliance means: members, invitations, requests and groups. All members compute the same state.
  * @module
  */
-import type { Approvals, Organisation, Role } from './content.ts'
+import type { Approvals, Organisation, Protection, Role } from './content.ts'
+
+/** The ledger with the log of the alliance. */
+export const ALLIANCE_GROUP = 1
 
 export interface Member extends Organisation {
   /** Address of its key, 40 digits. */
   readonly id: string
+  /** An observer of the alliance, such as a regulator. It never seals, writes, invites or votes. */
+  readonly isObserver?: boolean
 }
 
 export interface OpenInvitation {
@@ -15,6 +20,7 @@ export interface OpenInvitation {
   readonly untilMs: number
   /** The node of the candidate that used it. */
   readonly usedBy: string | undefined
+  readonly isObserver?: boolean
 }
 
 export interface JoinRequest {
@@ -29,6 +35,15 @@ export interface JoinRequest {
 export interface GroupGenesis {
   readonly sealers: readonly string[]
   readonly timeMs: number
+  /** For a closed group: its rule, and the member of each sealer. */
+  readonly closed?: { readonly approvals: Approvals; readonly members: readonly string[] }
+}
+
+export interface ClosingVote {
+  readonly protection: Protection
+  /** The members of the group at the time of the vote, in the form of the chain. */
+  readonly members: string
+  readonly signature: string
 }
 
 export interface AllianceGroup {
@@ -44,6 +59,8 @@ export interface AllianceGroup {
   readonly waiting: ReadonlyMap<string, Role>
   /** Votes for changes that are not decided, by member and role. */
   readonly votes: ReadonlyMap<string, ReadonlySet<string>>
+  /** @default 'open' */
+  readonly protection?: Protection
 }
 
 export interface AllianceState {
@@ -72,6 +89,10 @@ export interface AllianceState {
   readonly groups: ReadonlyMap<string, AllianceGroup>
   /** The last `at` of each organisation. */
   readonly lastAt: ReadonlyMap<string, number>
+  /** Of the first group and of new ones. @default 'open' */
+  readonly protection?: Protection
+  /** Votes to protect a running group, by its number and the member. */
+  readonly closings?: ReadonlyMap<number, ReadonlyMap<string, ClosingVote>>
 }
 
 export const NO_ALLIANCE: AllianceState = {
@@ -99,9 +120,37 @@ export function votesNeeded(approvals: Approvals, voters: number): number {
   return Math.min(approvals === 'majority' ? majority : approvals, voters)
 }
 
-/** Removing a member always needs more than half of the others. */
-export function removalVotesNeeded(approvals: Approvals, others: number): number {
-  return Math.max(votesNeeded('majority', others), votesNeeded(approvals, others))
+/** The members that vote in the alliance. */
+export function votersOf({ members }: AllianceState): readonly string[] {
+  return [...members.values()].flatMap(({ id, isObserver }) => (isObserver === true ? [] : [id]))
+}
+
+/** Alliances and groups that are not protected keep the rules with which their logs were written. */
+export function isProtected({ protection = 'open' }: Pick<AllianceGroup, 'protection'>): boolean {
+  return protection !== 'open'
+}
+
+/** Votes to remove a member or to revoke its certificate: always more than half of the others. */
+export function removalVotesNeeded(state: AllianceState, member: string): number {
+  const voters = votersOf(state)
+  const isVoter = voters.includes(member)
+  const needed = atLeastMajority(state.approvals, voters.length - (isVoter ? 1 : 0))
+  return isVoter && isProtected(state) ? Math.max(AGAINST_VOTER_MIN, needed) : needed
+}
+
+/** Votes of the other sealers that a change of the role of a member needs. */
+export function roleVotesNeeded(approvals: Approvals, group: AllianceGroup, member: string): number {
+  const others = votersAbout(group, member).length
+  if (!isProtected(group)) return votesNeeded(approvals, others)
+  const least = group.roles.get(member) === 'sealer' ? AGAINST_VOTER_MIN : 1
+  return Math.max(least, atLeastMajority(approvals, others))
+}
+
+/** Of two members, neither can exclude the other. */
+const AGAINST_VOTER_MIN = 2
+
+function atLeastMajority(approvals: Approvals, voters: number): number {
+  return Math.max(votesNeeded('majority', voters), votesNeeded(approvals, voters))
 }
 
 export function sealersOf({ roles }: Pick<AllianceGroup, 'roles'>): readonly string[] {

@@ -4,9 +4,10 @@
  */
 import { concatBytes, fromUtf8, isBcosError, parseJsonText, toHex, utf8 } from '@bcos-ts/common'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
+import { GROUP_ID_MAX } from '@bcos-ts/protocol'
 import { InvalidStatementError } from '../errors.ts'
-import { isHost, isName } from '../names.ts'
-import type { Approvals, Content, Organisation, Place, Role } from './content.ts'
+import { isHost, isName, isTitle } from '../names.ts'
+import type { Approvals, Content, Organisation, Place } from './content.ts'
 import { Fields } from './fields.ts'
 
 /** An entry of the log. */
@@ -100,10 +101,12 @@ function jsonOf(body: Uint8Array): unknown {
 const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } = {
   found: (fields) => ({
     kind: 'found',
-    title: fields.text('title', isName),
+    title: fields.text('title', isTitle),
     approvals: readApprovals(fields),
     genesis: fields.text('genesis', DIGITS_64),
     log: fields.text('log', ID),
+    ...(fields.is('protection', 'closed') && { protection: 'closed' }),
+    ...(fields.is('protection', 'committee') && { protection: 'committee' }),
     organisation: readOrganisation(fields.inner('organisation')),
   }),
   invite: (fields) => ({
@@ -111,6 +114,7 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
     invitation: fields.text('invitation', ID),
     name: fields.text('name', isName),
     untilMs: fields.number('untilMs', TIME),
+    ...(fields.is('isObserver', true) && { isObserver: true }),
   }),
   ask: (fields) => ({
     kind: 'ask',
@@ -142,7 +146,13 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
     kind: 'role',
     groups: fields.texts('groups', isName),
     member: fields.text('member', ID),
-    role: readRole(fields),
+    role: fields.oneOf('role', ['sealer', 'observer', 'none']),
+  }),
+  close: (fields) => ({
+    kind: 'close',
+    group: fields.number('group', { min: 1, max: GROUP_ID_MAX }),
+    protection: fields.oneOf('protection', ['closed', 'committee']),
+    signature: fields.text('signature', /^(?:[0-9a-f]{2}){0,256}$/),
   }),
 }
 
@@ -161,11 +171,6 @@ function readApprovals(fields: Fields): Approvals {
     return fields.text('approvals', /^(?:majority|all)$/) === 'all' ? 'all' : 'majority'
   }
   return fields.number('approvals', MEMBERS)
-}
-
-function readRole(fields: Fields): Role {
-  const role = fields.text('role', /^(?:sealer|observer|none)$/)
-  return role === 'sealer' || role === 'observer' ? role : 'none'
 }
 
 function readOrganisation(fields: Fields): Organisation {

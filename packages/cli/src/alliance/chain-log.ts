@@ -1,10 +1,12 @@
-import { type LogEntry, RefusedError } from '@bcos-ts/alliance'
+import { type LogEntry, RefusedError, UntrustedError } from '@bcos-ts/alliance'
 import type { StatementLog } from '@bcos-ts/alliance/agent'
-import { fromHex, isBcosError } from '@bcos-ts/common'
+import { fromHex, isBcosError, toHex } from '@bcos-ts/common'
 import { type Client, Contract, type SigningAccount } from '@bcos-ts/sdk'
 import { LOG_ABI, LOG_CODE } from './log-contract.ts'
 
 const ENTRIES_AT_ONCE = 50
+/** Digits of the constructor, after which the code of the contract follows. */
+const CONSTRUCTOR_DIGITS = 64
 /** JSON-RPC error of a node that takes no part in a group. */
 const NOT_IN_GROUP = -40_009
 
@@ -24,8 +26,10 @@ export async function createChainLog({ client, account }: Access): Promise<strin
 /** The log of an alliance in its contract. */
 export class ChainLog implements StatementLog {
   readonly #contract: Contract<typeof LOG_ABI>
+  readonly #access: Access
 
   constructor(address: string, { client, account }: Access) {
+    this.#access = { client, account }
     this.#contract = new Contract(address, { client, account, abi: LOG_ABI })
   }
 
@@ -44,6 +48,14 @@ export class ChainLog implements StatementLog {
 
   async post(statement: Uint8Array): Promise<void> {
     await this.#contract.send('post', statement)
+  }
+
+  /** The founder deploys the contract. Another code could let it hide or refuse the statements of others. */
+  async verify(): Promise<void> {
+    const { client, account } = this.#access
+    const code = toHex(await client.getCode(this.#contract.address))
+    if (code === LOG_CODE[account.suite.name].slice(CONSTRUCTOR_DIGITS)) return
+    throw new UntrustedError('the log of this alliance is kept by an unknown contract')
   }
 
   async #entry(index: number): Promise<LogEntry> {

@@ -1,14 +1,14 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { type AllianceControl, controlClient, NoAgentError } from '@bcos-ts/alliance'
+import { agentClient, type AllianceControl, NoAgentError } from '@bcos-ts/alliance'
 import type { ControlAddress } from '@bcos-ts/alliance/agent'
 import { filesOf, readJson } from './settings.ts'
 
 /** The control interface of the agent in this folder. Throws `ALLIANCE_NO_AGENT`. */
-export function connectAgent(folder: string): AllianceControl {
+export function connectAgent(folder: string): Required<AllianceControl> {
   const { control } = filesOf(folder)
   if (!existsSync(control) || readFileSync(control, 'utf8') === '') throw new NoAgentError(folder)
   const { port, token } = readJson<ControlAddress>(control)
-  return controlClient({
+  return agentClient({
     url: `http://127.0.0.1:${port}`,
     token,
     noAnswer: (cause) => new NoAgentError(folder, cause),

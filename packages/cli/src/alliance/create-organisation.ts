@@ -3,7 +3,7 @@
  * @module
  */
 import { spawnSync } from 'node:child_process'
-import { rmSync } from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import {
   type AllianceView,
@@ -11,11 +11,13 @@ import {
   InvitationError,
   isHost,
   isName,
+  isTitle,
   NAME_RULE,
+  TITLE_RULE,
 } from '@bcos-ts/alliance'
 import { checkInvitation } from '@bcos-ts/alliance/agent'
-import { type Clock, fromUtf8, isBcosError, systemTimers } from '@bcos-ts/common'
-import { type Terminal, UsageError } from '@bcos-ts/console/shell'
+import { type Clock, isBcosError, systemTimers } from '@bcos-ts/common'
+import { OutputExistsError, type Terminal, UsageError } from '@bcos-ts/console/shell'
 import { startScript } from '../add-node/join-groups.ts'
 import type { PlannedFile } from '../build-chain/planned-file.ts'
 import { writeChain } from '../build-chain/write-chain.ts'
@@ -24,13 +26,13 @@ import { followAgent } from './follow-agent.ts'
 import { issueNodeCertificates } from './node-certificates.ts'
 import { nodeCredentials } from './node-credentials.ts'
 import { localAddresses, publicAddress } from './own-address.ts'
-import { planOrganisation } from './plan-organisation.ts'
+import { planOrganisation, textOf } from './plan-organisation.ts'
 import { type AllianceSettings, filesOf } from './settings.ts'
 
 /** The file behind the bcos-ts command, which the scripts call with Node. */
 const MAIN_FILE = fileURLToPath(new URL('../../bin/bcos-ts.js', import.meta.url))
 
-export interface OrganisationRequest extends Pick<AllianceSettings, 'name' | 'isGuomi' | 'origin'> {
+export interface OrganisationRequest extends Pick<AllianceSettings, 'name' | 'isGuomi' | 'origin' | 'protection'> {
   readonly folder: string
   readonly host: string | undefined
   readonly ports: string | undefined
@@ -46,8 +48,10 @@ export async function createOrganisation(
   request: OrganisationRequest,
   { terminal, clock }: OrganisationParts,
 ): Promise<AllianceSettings> {
-  const { folder, name, isGuomi, origin } = request
+  const { folder, name, isGuomi, origin, protection } = request
   if (!isName(name)) throw new UsageError(name, NAME_RULE)
+  if (origin.kind === 'founder' && !isTitle(origin.title)) throw new UsageError('--title', TITLE_RULE)
+  if (existsSync(folder)) throw new OutputExistsError(folder, '--folder')
   const host = request.host ?? publicAddress()
   if (host === undefined) {
     throw new UsageError('--host', 'this machine has no network address; name one')
@@ -56,7 +60,7 @@ export async function createOrganisation(
   const { ports: given } = request
   const ports = given === undefined ? await choosePorts(host) : parseAlliancePorts(given)
   const isLocalHost = localAddresses().includes(host)
-  const settings = { name, host, isLocalHost, ports, isGuomi, origin }
+  const settings = { name, host, isLocalHost, ports, isGuomi, origin, protection }
   terminal.status('creating keys and certificates')
   const nowMs = clock.nowMs()
   const command = [process.execPath, MAIN_FILE]
@@ -75,8 +79,7 @@ export async function createOrganisation(
 }
 
 function contentOf(files: readonly PlannedFile[], path: string): string {
-  const content = files.find((file) => file.path === path)?.content ?? ''
-  return typeof content === 'string' ? content : fromUtf8(content)
+  return textOf(files.find((file) => file.path === path)?.content ?? '')
 }
 
 /** A node that is slow to start is running at the second attempt. */
@@ -94,7 +97,7 @@ export async function followRequest(folder: string, terminal: Terminal): Promise
   let shown: string | undefined
   const view = await followAgent(
     folder,
-    ({ phase }) => phase === 'member' || phase === 'declined',
+    ({ phase }) => phase !== 'asking' && phase !== 'joining',
     ({ phase, phrase, problem }) => {
       if (phrase !== undefined && phrase !== shown) {
         terminal.clearStatus()
@@ -108,7 +111,10 @@ export async function followRequest(folder: string, terminal: Terminal): Promise
       if (phase !== 'declined') showOnce(terminal, problem ?? state)
     },
   )
-  if (view.phase !== 'declined') return view
+  if (view.phase === 'member') return view
+  if (view.phase !== 'declined') {
+    throw new InvitationError('this organisation has used it, and is no longer a member')
+  }
   removeOrganisation(folder)
   throw new InvitationError(withoutPrefix(view.problem ?? 'the members have declined it'))
 }

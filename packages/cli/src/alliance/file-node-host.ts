@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { RefusedError } from '@bcos-ts/alliance'
 import type {
   ActualRoles,
   GroupPlan,
@@ -9,31 +10,34 @@ import type {
   StatementLog,
 } from '@bcos-ts/alliance/agent'
 import { isBcosError, systemClock } from '@bcos-ts/common'
-import { NodeNotAddedError } from '@bcos-ts/console/shell'
 import { genesisText, replaceFile, settingsText } from '@bcos-ts/node'
-import { type Client, Consensus, type SigningAccount } from '@bcos-ts/sdk'
+import { Consensus, NativeAddress } from '@bcos-ts/sdk'
 import { ChainLog, createChainLog } from './chain-log.ts'
+import { ChainRules, type ChainRulesInit } from './chain-rules.ts'
+import { closedSection } from './closed-genesis.ts'
 import { writeNetworkFiles } from './network-files.ts'
 import { prepareNodeKeys, runScript, usePreparedKeys } from './next-node.ts'
 import { issueNodeCertificates } from './node-certificates.ts'
 import { filesOf } from './settings.ts'
 
-export interface FileNodeHostInit {
+const ROLE_FUNCTIONS = { sealer: 'addSealer', observer: 'addObserver', none: 'remove' } as const
+
+/** `client` is that of the node, and `account` that of the organisation. */
+export interface FileNodeHostInit extends ChainRulesInit {
   /** Folder of the organisation. */
   readonly folder: string
   readonly nodeId: string
   readonly isGuomi: boolean
-  /** JSON-RPC of the node. */
-  readonly client: Client
-  readonly account: SigningAccount
 }
 
 /** The node of an organisation: its files, its file signals and its JSON-RPC. */
 export class FileNodeHost implements NodeHost {
+  readonly rules: ChainRules
   readonly #init: FileNodeHostInit
   readonly #files: ReturnType<typeof filesOf>
 
   constructor(init: FileNodeHostInit) {
+    this.rules = new ChainRules(init)
     this.#init = init
     this.#files = filesOf(init.folder)
   }
@@ -73,7 +77,7 @@ export class FileNodeHost implements NodeHost {
         consensus: 'pbft',
         isFreeStorage: false,
       })
-      await this.#startGroup(number, text)
+      await this.#startGroup(number, text + closedSection(genesis.closed))
     }
     for (const number of ended) if (existsSync(this.#genesisFile(number))) await this.#end(number)
   }
@@ -81,11 +85,14 @@ export class FileNodeHost implements NodeHost {
   async rolesOf(group: number): Promise<ActualRoles | undefined> {
     const client = this.#init.client.group(group)
     try {
-      const [sealers, observers, sync, connected] = await Promise.all([
-        client.getSealerList(),
+      // Alone, because it fails for every group of other members.
+      const sealers = await client.getSealerList()
+      const [observers, sync, connected, pending, protection] = await Promise.all([
         client.getObserverList(),
         client.getSyncStatus(),
         client.node.getNodeIDList(),
+        client.getPendingTxSize(),
+        this.rules.protectionOf(group),
       ])
       const { blockNumber, knownHighestNumber, peers } = sync
       const current = peers.filter((peer) => peer.blockNumber >= blockNumber)
@@ -93,7 +100,10 @@ export class FileNodeHost implements NodeHost {
       return {
         sealers,
         observers,
-        connected: new Set(connected),
+        ...protection,
+        height: blockNumber,
+        pending,
+        connected: new Set([...connected, this.#init.nodeId]),
         current: new Set([
           ...current.map(({ nodeId }) => nodeId),
           ...(isCurrent ? [this.#init.nodeId] : []),
@@ -108,6 +118,7 @@ export class FileNodeHost implements NodeHost {
 
   async changeRole(group: number, { nodeId, role }: RoleStep): Promise<void> {
     const { client, account } = this.#init
+    await this.rules.check(group, [NativeAddress.consensus, `${ROLE_FUNCTIONS[role]}(string)`, nodeId])
     const consensus = new Consensus({ client: client.group(group), account })
     const change = {
       sealer: () => consensus.addSealer(nodeId),
@@ -115,7 +126,7 @@ export class FileNodeHost implements NodeHost {
       none: () => consensus.removeNode(nodeId),
     }
     const { code, message } = await change[role]()
-    if (code < 0) throw new NodeNotAddedError(`group ${group} refuses its role: ${message}`)
+    if (code < 0) throw new RefusedError(`in group ${group}, ${message} (${code})`)
   }
 
   prepareNode(): Promise<string> {

@@ -3,7 +3,7 @@ import { EXIT_OK } from '@bcos-ts/console/shell'
 import type { CommandContext } from '../commands/context.ts'
 import { connectAgent } from './connect-agent.ts'
 import { followAgent } from './follow-agent.ts'
-import { printMembers } from './print-view.ts'
+import { printMembers, printTrouble } from './print-view.ts'
 import { filesOf, FOLDER_DEFAULT } from './settings.ts'
 
 export interface FolderFlag {
@@ -63,13 +63,14 @@ function addRemoval({ alliance, terminal, action }: AllianceParts): void {
       action(async (member: string, { folder }: FolderFlag) => {
         const control = connectAgent(folder)
         await control.remove({ member })
-        const { members } = await control.view()
-        const still = members.find(({ name }) => name.toLowerCase() === member.toLowerCase())
+        const view = await control.view()
+        const still = view.members.find(({ name }) => name.toLowerCase() === member.toLowerCase())
         terminal.print(
           still === undefined
             ? `${member} is no longer a member.`
             : `${still.removalVotes.length} of ${still.removalVotesNeeded} members want to remove ${still.name}.`,
         )
+        printTrouble(terminal, view)
         return EXIT_OK
       }),
     )

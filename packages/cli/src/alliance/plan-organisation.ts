@@ -2,7 +2,8 @@
  * Plans the folder of an organisation: its authority, one node, files for SDKs, and the agent.
  * @module
  */
-import { systemRandom } from '@bcos-ts/common'
+import { fromUtf8, systemRandom, toHex } from '@bcos-ts/common'
+import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { type Authority, issueChainCa } from '@bcos-ts/crypto/certificate'
 import { type Curve, generateNodeKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
 import { buildChain } from '../build-chain/build-chain.ts'
@@ -14,6 +15,7 @@ import {
   within,
 } from '../build-chain/planned-file.ts'
 import { startAgentScript, stopAgentScript } from './agent-scripts.ts'
+import { closedSection } from './closed-genesis.ts'
 import type { AllianceSettings } from './settings.ts'
 
 export interface OrganisationPlan {
@@ -28,7 +30,7 @@ export async function planOrganisation({
   command,
   nowMs,
 }: OrganisationPlan): Promise<readonly PlannedFile[]> {
-  const { name, host, ports, isGuomi, origin } = settings
+  const { name, host, ports, isGuomi, origin, protection } = settings
   const standard = newAuthority(name, 'secp256k1', nowMs)
   const guomi = isGuomi ? newAuthority(name, 'sm2', nowMs) : undefined
   const { files } = await buildChain({
@@ -45,8 +47,12 @@ export async function planOrganisation({
     // Organisations on the loopback network of one machine are separate too.
     ...(host.startsWith('127.') && { listenAddress: host }),
   })
+  const self = toHex((isGuomi ? guomiSuite : standardSuite).address((guomi ?? standard).publicKey))
+  const isClosed = origin.kind === 'founder' && protection === 'closed'
+  const section = isClosed ? closedSection({ approvals: origin.approvals, members: [self] }) : ''
   const own = files.map(({ path, content, mode }) => {
-    return { path: path.replace(`${host}/`, ''), content, mode }
+    const whole = path.endsWith('.genesis') ? textOf(content) + section : content
+    return { path: path.replace(`${host}/`, ''), content: whole, mode }
   })
   return [
     // A candidate receives the genesis file when it is admitted.
@@ -61,11 +67,15 @@ export async function planOrganisation({
   ]
 }
 
+export function textOf(content: PlannedFile['content']): string {
+  return typeof content === 'string' ? content : fromUtf8(content)
+}
+
 function newAuthority(
   name: string,
   curve: Curve,
   fromMs: number,
-): { readonly authority: Authority; readonly keyPem: string } {
+): { readonly authority: Authority; readonly keyPem: string; readonly publicKey: Uint8Array } {
   const keys = generateNodeKey(curve, systemRandom)
-  return { authority: issueChainCa(name, keys, { fromMs }), keyPem: privateKeyToPem(keys) }
+  return { authority: issueChainCa(name, keys, { fromMs }), keyPem: privateKeyToPem(keys), publicKey: keys.publicKey }
 }

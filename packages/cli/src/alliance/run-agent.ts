@@ -65,7 +65,9 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
   const account = accountOf(keys.secretKey, suite)
   const client = new Client({ transport: nodeTransport({ url }), suite, pollMs: POLL_MS })
   const { nodeId } = organisation.place
-  const host = new FileNodeHost({ folder, nodeId, isGuomi: settings.isGuomi, client, account })
+  const { name, isGuomi, protection } = settings
+  const nodeKeys = privateKeyFromPem(credentials.key)
+  const host = new FileNodeHost({ folder, nodeId, nodeKeys, isGuomi, client, account })
   const common = { suite, clock, timers: systemTimers, logger }
   const origin = originOf(settings, credentials)
   const memory = memoryFile(folder)
@@ -74,11 +76,11 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
     organisation,
     keys,
     origin,
+    protection,
     host,
     memory,
     onReplaced,
   })
-  const { name } = settings
   const control = new AgentControl({ agent, name, suite, clock, random: systemRandom })
   const server = new ControlServer({
     control,

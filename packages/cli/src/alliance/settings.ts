@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Approvals } from '@bcos-ts/alliance'
+import type { Approvals, Protection } from '@bcos-ts/alliance'
 import { messageOf } from '@bcos-ts/common'
 import { UnreadableFileError } from '@bcos-ts/console/shell'
 import type { Ports } from '../build-chain/host-list.ts'
@@ -20,6 +20,8 @@ export interface AllianceSettings {
   readonly isLocalHost: boolean
   readonly ports: AlliancePorts
   readonly isGuomi: boolean
+  /** Of the alliance that it has created. @default 'open' */
+  readonly protection?: Protection | undefined
   readonly origin:
     | { readonly kind: 'founder'; readonly title: string; readonly approvals: Approvals }
     | { readonly kind: 'candidate'; readonly invitation: string }

@@ -17,6 +17,7 @@ import type { SuiteName } from '@bcos-ts/crypto'
 import { curveOf } from '@bcos-ts/crypto/key-file'
 import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
 import { Option } from 'commander'
+import { addAccountCommands } from '../alliance/account-commands.ts'
 import type { CommandContext } from './context.ts'
 import { tokenPin } from './token-pin.ts'
 
@@ -33,7 +34,7 @@ interface ShowOptions {
 }
 
 export function addAccount({ program, terminal, action }: CommandContext): void {
-  const account = program.command('account').description('create, show and list accounts')
+  const account = program.command('account').description('create, show, list and register accounts')
   account
     .command('new')
     .description('create an account: a private key and its address')
@@ -75,6 +76,7 @@ export function addAccount({ program, terminal, action }: CommandContext): void 
     .description('list the accounts in a folder')
     .argument('[folder]', 'folder with the accounts', ACCOUNT_FOLDER_DEFAULT)
     .action(action(async (folder: string) => listAccounts(terminal, folder)))
+  addAccountCommands({ program: account, terminal, action })
 }
 
 async function makeAccount(terminal: Terminal, options: NewOptions): Promise<number> {

@@ -4,7 +4,9 @@ import {
   type Approvals,
   decodeInvitation,
   InvitationError,
+  isName,
   isSamePhrase,
+  NAME_RULE,
   qrCodeOf,
   RefusedError,
   type RequestView,
@@ -64,6 +66,7 @@ function addCreate({ alliance, terminal, clock, action }: Parts): void {
     .option('-t, --title <name>', 'name of the alliance', 'alliance')
     .option('-a, --approvals <majority|all|number>', 'votes that a new member needs', 'majority')
     .option('-g, --guomi', 'SM2, SM3 and SM4')
+    .option('--cpp-nodes', 'protect groups only with the committee of 2.x, so that C++ nodes can take part')
     .option(...HOST_OPTION)
     .option(...PORTS_OPTION)
     .option(...FOLDER_OPTION)
@@ -75,6 +78,7 @@ function addCreate({ alliance, terminal, clock, action }: Parts): void {
             readonly title: string
             readonly approvals: string
             readonly guomi?: boolean
+            readonly cppNodes?: boolean
           },
         ) => {
           const { folder, host, ports, title, guomi = false } = flags
@@ -83,13 +87,14 @@ function addCreate({ alliance, terminal, clock, action }: Parts): void {
             title,
             approvals: approvalsOf(flags.approvals),
           } as const
-          const request = { folder, name, host, ports, isGuomi: guomi, origin }
+          const protection = flags.cppNodes === true ? 'committee' : 'closed'
+          const request = { folder, name, host, ports, isGuomi: guomi, origin, protection } as const
           const { createOrganisation } = await import('../alliance/create-organisation.ts')
           const settings = await createOrganisation(request, { terminal, clock })
           terminal.status('creating the alliance')
           await followAgent(folder, ({ phase }) => phase === 'member')
           terminal.clearStatus()
-          terminal.print(`${name} has created the alliance ${title}.`)
+          terminal.print(`${name} has created the alliance "${title}".`)
           printPlaces(terminal, folder, settings)
           terminal.print(`Invite others with: bcos-ts alliance invite NAME${folderHint(folder)}`)
           return EXIT_OK
@@ -104,19 +109,21 @@ function addInvite({ alliance, terminal, action }: Parts): void {
     .description('create an invitation for each organisation')
     .argument('<organisations...>', 'their names')
     .option('--hours <number>', 'how long the invitations are valid', '24')
+    .option('--observer', 'as observers, such as a regulator: they never seal, write or vote')
     .option('--qr', 'show QR codes (default: on a terminal)')
     .option(...FOLDER_OPTION)
     .action(
       action(
         async (
           names: readonly string[],
-          flags: FolderFlag & { readonly hours: string; readonly qr?: boolean },
+          flags: FolderFlag & { readonly hours: string; readonly qr?: boolean; readonly observer?: boolean },
         ) => {
           const hours = parseCount(flags.hours, '--hours', { min: 1, max: HOURS_MAX })
-          const control = connectAgent(flags.folder)
+          for (const name of names) if (!isName(name)) throw new UsageError(name, NAME_RULE)
+          const { invite, inviteObserver } = connectAgent(flags.folder)
           for (const name of names) {
-            const { text } = await control.invite({ name, hours })
-            terminal.say(`Send this to ${name}. It is valid once, for ${hours} hours:`)
+            const { text } = await (flags.observer === true ? inviteObserver : invite)({ name, hours })
+            terminal.say(`Send this to ${name}. It is valid once, for ${counted(hours, 'hour')}:`)
             terminal.print(`bcos-ts alliance join ${text}`)
             if (flags.qr ?? isTty(terminal.output)) terminal.print(qrCodeOf(text))
           }
@@ -131,11 +138,13 @@ function addJoin({ alliance, terminal, clock, action }: Parts): void {
     .command('join')
     .description('join an alliance with an invitation')
     .argument('<invitation>', 'the text from a member')
+    .argument('[rest...]', 'its other parts, if an e-mail has wrapped it')
     .option(...HOST_OPTION)
     .option(...PORTS_OPTION)
     .option(...FOLDER_OPTION)
     .action(
-      action(async (text: string, flags: NetworkFlags) => {
+      action(async (first: string, rest: readonly string[], flags: NetworkFlags) => {
+        const text = [first, ...rest].join('')
         const { folder, host, ports } = flags
         const invitation = decodeInvitation(text)
         const origin = { kind: 'candidate', invitation: text } as const
@@ -150,7 +159,7 @@ function addJoin({ alliance, terminal, clock, action }: Parts): void {
         }
         const { self, title, members } = await followRequest(folder, terminal)
         terminal.clearStatus()
-        terminal.print(`${self} is a member of ${title}, with ${members.length - 1} others.`)
+        terminal.print(`${self} is a member of ${title}, with ${counted(members.length - 1, 'other')}.`)
         printPlaces(terminal, folder, readSettings(folder))
         return EXIT_OK
       }),
@@ -224,7 +233,7 @@ async function compared(
   if (words !== '') {
     if (isSamePhrase(words, request.phrase)) return request
     throw new RefusedError(
-      `the words of this request are "${request.phrase}"; if ${request.name} sees others, decline it`,
+      `these are not the words of the request; ask ${request.name} again, and decline it if they still differ`,
     )
   }
   if (!isTty(terminal.input)) {
@@ -280,6 +289,10 @@ function printPlaces(
     `Other members must reach ${host} on the ports ${ports.p2p} and ${ports.reception}. JSON-RPC: http://127.0.0.1:${ports.rpc}`,
   )
   terminal.print(`After a restart of the machine: sh ${filesOf(folder).startAll}`)
+}
+
+function counted(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`
 }
 
 function folderHint(folder: string): string {

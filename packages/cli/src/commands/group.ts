@@ -1,23 +1,14 @@
-import type { AllianceControl, Role } from '@bcos-ts/alliance'
+import { type AllianceControl, type Role, stopText } from '@bcos-ts/alliance'
 import { EXIT_OK, type Terminal } from '@bcos-ts/console/shell'
 import { connectAgent } from '../alliance/connect-agent.ts'
-import { printGroups } from '../alliance/print-view.ts'
-import { FOLDER_DEFAULT } from '../alliance/settings.ts'
+import { groupNumber, namesIn } from '../alliance/group-names.ts'
+import { FOLDER_OPTION, type FolderFlag } from '../alliance/member-commands.ts'
+import { printGroups, roleText } from '../alliance/print-view.ts'
 import type { CommandContext } from './context.ts'
-
-interface FolderFlag {
-  readonly folder: string
-}
 
 type Parts = Omit<CommandContext, 'program' | 'clock'> & {
   readonly group: CommandContext['program']
 }
-
-const FOLDER_OPTION = [
-  '-d, --folder <folder>',
-  'folder of the organisation',
-  FOLDER_DEFAULT,
-] as const
 
 export function addGroup({ program, terminal, action }: CommandContext): void {
   const group = program
@@ -27,13 +18,14 @@ export function addGroup({ program, terminal, action }: CommandContext): void {
   addCreate(parts)
   addAnswers(parts)
   addRoles(parts)
+  addClose(parts)
   group
     .command('list')
-    .description('show all groups')
+    .description('show all groups, the roles on their chains, and why one has stopped')
     .option(...FOLDER_OPTION)
     .action(
       action(async ({ folder }: FolderFlag) => {
-        printGroups(terminal, (await connectAgent(folder).view()).groups)
+        printGroups(terminal, await connectAgent(folder).view())
         return EXIT_OK
       }),
     )
@@ -146,8 +138,33 @@ function addRoles({ group, terminal, action }: Parts): void {
     )
 }
 
-function namesIn(list: string): readonly string[] {
-  return list.split(',').flatMap((name) => (name.trim() === '' ? [] : [name.trim()]))
+function addClose({ group, terminal, action }: Parts): void {
+  group
+    .command('close')
+    .description(
+      'vote to let only registered accounts write in open groups, and only votes change them; all sealers must vote, and all nodes need this release',
+    )
+    .argument('<groups...>', 'names or numbers; 1 is the alliance itself, and decides for new groups')
+    .option('--cpp-nodes', 'use only the committee of 2.x, so that C++ nodes can take part')
+    .option(...FOLDER_OPTION)
+    .action(
+      action(async (names: readonly string[], flags: FolderFlag & { readonly cppNodes?: boolean }) => {
+        const control = connectAgent(flags.folder)
+        const protection = flags.cppNodes === true ? 'committee' : 'closed'
+        const before = await control.view()
+        for (const number of names.map((name) => groupNumber(before, name))) {
+          await control.closeGroup({ group: number, protection })
+          const { ledger, groups } = await control.view()
+          const now = number === 1 ? ledger : groups.find((one) => one.number === number)
+          terminal.print(
+            now?.protection === protection
+              ? `All sealers of group ${number} have voted. Register the accounts that write in it: bcos-ts account register`
+              : `Group ${number} changes when all its sealers have voted. So far: ${now?.closingVotes?.join(', ')}`,
+          )
+        }
+        return EXIT_OK
+      }),
+    )
 }
 
 async function printGroup(
@@ -158,15 +175,18 @@ async function printGroup(
   const { groups } = await control.view()
   const group = groups.findLast((one) => one.name.toLowerCase() === name.toLowerCase())
   if (group === undefined) return
-  const { status, number, waiting, changes } = group
+  const { status, number, members, waiting, changes, chain } = group
   const open = changes.map(
-    (one) => `${one.votes.length} of ${one.votesNeeded} votes for ${one.name} as ${one.role}`,
+    (one) => `${one.votes.length} of ${one.votesNeeded} votes for ${one.name} as ${roleText(one.role)}`,
   )
   const asked = waiting.map((one) => one.name).join(', ')
+  const roles = members.map((one) => `${one.name} as ${one.role}`).join(', ')
   const text = {
     proposed: `${group.name} starts when they have accepted: ${asked}`,
-    running: `${group.name} is group ${number}${asked === '' ? '' : `; asked to take part: ${asked}`}`,
+    running: `${group.name} is group ${number}, with ${roles}${asked === '' ? '' : `; asked to take part: ${asked}`}`,
     ended: `${group.name} has ended.`,
   }
   terminal.print([text[status], ...open].join('; '))
+  const stop = chain && stopText(chain)
+  if (stop !== undefined) terminal.print(`${group.name} has stopped: ${stop}.`)
 }

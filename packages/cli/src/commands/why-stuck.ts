@@ -1,32 +1,52 @@
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { EXIT_OK, ProbeFailedError, UsageError } from '@bcos-ts/console/shell'
 import { readNodeFiles } from '@bcos-ts/node'
-import { viewRunningNode } from '../doctor/node-rpc.ts'
+import { filesOf } from '../alliance/settings.ts'
+import { type Ask, listOf, numberOf, recordOf, viewRunningNode } from '../doctor/node-rpc.ts'
 import { progressText } from '../why-stuck.ts'
 import type { CommandContext } from './context.ts'
 
 export function addWhyStuck({ program, terminal, action }: CommandContext): void {
-  program
-    .command('why-stuck')
+  const command = program.command('why-stuck')
+  command
     .description('show why a running node has no new block')
-    .argument('[folder]', 'folder with config.ini', '.')
-    .option('-g, --group <id>', 'group', '1')
+    .argument('[folder]', 'folder with config.ini, or that of an organisation', '.')
+    .option('-g, --group <id>', 'group; without this option, every other one that waits is shown too', '1')
     .action(
-      action(async (folder: string, { group }: { readonly group: string }) => {
+      action(async (given: string, { group }: { readonly group: string }) => {
         const groupId = Number(group)
         if (!Number.isInteger(groupId) || groupId < 1) {
           throw new UsageError('--group', 'use the number of a group, such as 1')
         }
+        const folder = existsSync(filesOf(given).settings) ? filesOf(given).node : given
         const running = await viewRunningNode(readNodeFiles(join(folder, 'config.ini')))
         if (running === undefined) {
           throw new ProbeFailedError(`no node answers at the JSON-RPC port of ${folder}; start it`)
         }
         const { result, code } = await running.ask('getConsensusProgress', [groupId])
-        if (result === undefined || result === null)
-          throw new ProbeFailedError(refusal(groupId, code))
-        terminal.print(progressText(terminal, result))
+        const isChosen = command.getOptionValueSource('group') !== 'default'
+        const others = isChosen ? [] : await waitingGroups(running.ask, groupId)
+        const all = [...(result === undefined || result === null ? [] : [result]), ...others]
+        if (all.length === 0) throw new ProbeFailedError(refusal(groupId, code))
+        terminal.print(all.map((one) => progressText(terminal, one)).join('\n\n'))
         return EXIT_OK
       }),
+    )
+}
+
+/** The progress of the other groups of a node in which transactions wait or a sealer is not connected. */
+async function waitingGroups(ask: Ask, shown: number): Promise<readonly unknown[]> {
+  const ids = listOf((await ask('getGroupList')).result).filter((id) => id !== shown)
+  const answers = await Promise.all(ids.map((id) => ask('getConsensusProgress', [id])))
+  return answers
+    .map(({ result }) => recordOf(result))
+    .filter(
+      ({ pendingTransactions, sealers }) =>
+        (numberOf(pendingTransactions) ?? 0) > 0 ||
+        listOf(sealers)
+          .map(recordOf)
+          .some(({ isSelf, isConnected }) => isSelf !== true && isConnected !== true),
     )
 }
 

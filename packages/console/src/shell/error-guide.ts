@@ -14,7 +14,7 @@ const GUIDE = {
   CLI_OUTPUT_EXISTS: {
     cause: 'The output file or folder exists. The command never overwrites files.',
     evidence: '`… already exists`; exit code 1, nothing was written.',
-    remedy: 'Remove it, or choose another path.',
+    remedy: 'Choose another path. The existing one may hold keys that cannot be created again.',
   },
   CLI_FILE_UNREADABLE: {
     cause: 'A file is missing, not readable, too large, or has a different format.',

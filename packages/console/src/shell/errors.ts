@@ -34,8 +34,10 @@ export class UnsupportedFlagError extends CliError<
 
 /** The output exists. Existing files are never overwritten. */
 export class OutputExistsError extends CliError<'CLI_OUTPUT_EXISTS', { readonly path: string }> {
-  constructor(path: string) {
-    super('CLI_OUTPUT_EXISTS', `${path} already exists: remove it, or choose another path`, {
+  /** `option` names the path. The message never advises a removal, because the path may hold keys. */
+  constructor(path: string, option?: string) {
+    const advice = `choose another path${option === undefined ? '' : ` with ${option}`}`
+    super('CLI_OUTPUT_EXISTS', `${path} already exists: ${advice}`, {
       details: { path },
     })
   }

@@ -111,8 +111,8 @@ export class Machine {
     return out
   }
 
-  create(name: string): Promise<string> {
-    return this.do('alliance', 'create', name, ...this.#network)
+  create(name: string, ...options: readonly string[]): Promise<string> {
+    return this.do('alliance', 'create', name, ...options, ...this.#network)
   }
 
   /** Types the line of an invitation that is refused. */

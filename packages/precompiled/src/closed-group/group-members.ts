@@ -113,16 +113,12 @@ function setAccounts(call: NativeFrame, list: ByteText, right: ByteText): number
   return changed
 }
 
-function rightOf({ tables }: NativeFrame, member: Address, account: Address): ByteText {
-  return rightsIn(readValue(tables, accountKey(account))).get(member) ?? ''
-}
-
 function listAccounts(call: NativeFrame, member: Address, from: bigint): ByteText {
   const first = Number(from)
   const length = Math.min(Number(readValue(call.tables, listKey(member))) - first, ACCOUNTS_MAX)
   const items = Array.from({ length }, (_, index) => {
     const account = readValue(call.tables, listKey(member, first + index))
-    return [account, rightOf(call, member, account)]
+    return [account, rightsIn(readValue(call.tables, accountKey(account))).get(member) ?? '']
   })
   call.gas.charge('Select', items.length)
   return joinList(items)
@@ -152,7 +148,9 @@ export const groupMembers: NativeContract = {
       permission: 'the own account of a sealer',
       run: setAccounts,
     }),
-    native('rightOf(address member, address account) view returns (string)', { run: rightOf }),
+    native('rightsOf(address account) view returns (string)', {
+      run: ({ tables }, account) => readValue(tables, accountKey(account)),
+    }),
     native('listAccounts(address member, uint256 from) view returns (string)', {
       run: listAccounts,
     }),

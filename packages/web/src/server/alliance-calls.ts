@@ -15,6 +15,21 @@ const CALLS: ReadonlyMap<string, Call> = new Map<string, Call>([
     (control, input) => control.invite({ name: input.text('name'), hours: input.number('hours') }),
   ],
   [
+    'inviteObserver',
+    async (control, input) =>
+      control.inviteObserver?.({ name: input.text('name'), hours: input.number('hours') }),
+  ],
+  [
+    'registerKey',
+    async (control, input) =>
+      control.register?.({
+        accounts: [input.text('account')],
+        groups: [input.number('group')],
+        right: 'write',
+        isNewOnly: true,
+      }),
+  ],
+  [
     'vote',
     (control, input) =>
       control.vote({ request: input.text('request'), isFor: input.boolean('isFor') }),

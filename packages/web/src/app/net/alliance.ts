@@ -4,14 +4,19 @@ import { askServer, memberOf } from './server.ts'
 const OK = 200
 
 type Calls = Pick<
-  AllianceControl,
-  'view' | 'invite' | 'vote' | 'revoke' | 'proposeGroup' | 'answer' | 'changeRole'
->
+  Required<AllianceControl>,
+  'view' | 'invite' | 'inviteObserver' | 'vote' | 'revoke' | 'proposeGroup' | 'answer' | 'changeRole'
+> & {
+  /** Lets a key of this browser write in a group, unless a member has set its right before. */
+  registerKey(input: { readonly account: string; readonly group: number }): Promise<unknown>
+}
 
 /** The agent of the organisation, through the server of the console. Throws an error with the reason of a refusal. */
 export const alliance: Calls = {
   view: () => call('view', {}),
   invite: (input) => call('invite', input),
+  inviteObserver: (input) => call('inviteObserver', input),
+  registerKey: (input) => call('registerKey', input),
   vote: (input) => call('vote', input),
   revoke: (input) => call('revoke', input),
   proposeGroup: (input) => call('proposeGroup', input),

@@ -2,6 +2,7 @@ import type { MemberView, RequestView } from '@bcos-ts/alliance'
 import { alliance } from '../net/alliance.ts'
 import { AllianceGroupsPanel } from '../parts/alliance-groups.tsx'
 import { type AlliancePartProps, Names, useDecisions } from '../parts/alliance-part.tsx'
+import { GroupTrouble } from '../parts/alliance-chain.tsx'
 import { InvitationsPanel } from '../parts/invitations.tsx'
 import { Badge, Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { NodeLabel } from '../parts/references.tsx'
@@ -27,6 +28,10 @@ export function AlliancePage() {
         <>
           {view.phase !== 'member' && <p class="notice warning">{t('notMember')}</p>}
           {view.problem !== undefined && <p class="notice warning">{view.problem}</p>}
+          <GroupTrouble name={t('groupNumber', { n: '1' })} chain={view.ledger?.chain} />
+          {view.groups.map(({ name, chain }) => (
+            <GroupTrouble key={name} {...{ name, chain }} />
+          ))}
           <RequestsPanel {...{ view, reload }} />
           <MembersPanel {...{ view, reload }} />
           <InvitationsPanel {...{ view, reload }} />
@@ -61,6 +66,12 @@ function MembersPanel({ view: { members }, reload }: AlliancePartProps) {
             <span key="name" class="list">
               <bdi>{member.name}</bdi>
               {member.isSelf && <Badge>{t('thisOrganisation')}</Badge>}
+              {member.isObserver === true && <Badge>{t('onlyObserves')}</Badge>}
+              {member.isOnline !== undefined && (
+                <Badge tone={member.isOnline ? 'good' : 'bad'}>
+                  {t(member.isOnline ? 'online' : 'offline')}
+                </Badge>
+              )}
             </span>,
             <NodeLabel key="node" nodeId={member.nodeId} />,
             <span key="address" class="code">
@@ -131,6 +142,7 @@ function RequestsPanel({ view, reload }: AlliancePartProps) {
                   {request.phrase}
                 </strong>,
               ],
+              [t('role'), t(request.isObserver === true ? 'onlyObserves' : 'votingMember')],
               [t('invitedBy'), <bdi key="by">{request.invitedBy}</bdi>],
               [t('address'), request.endpoint],
               [

@@ -2,17 +2,12 @@ import type { GroupView, ParticipantView, Role } from '@bcos-ts/alliance'
 import { alliance } from '../net/alliance.ts'
 import { OutcomeText } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
-import { type TextName, useText } from '../state/language.ts'
+import { useText } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
+import { ChainNodes, PROTECTIONS, ROLES } from './alliance-chain.tsx'
 import { type AlliancePartProps, type Decisions, useDecisions } from './alliance-part.tsx'
 import { Form, type FormValues } from './form.tsx'
 import { Badge, Facts, Field, Panel } from './layout.tsx'
-
-const ROLES: Readonly<Record<Role, TextName>> = {
-  none: 'free',
-  sealer: 'sealer',
-  observer: 'observer',
-}
 
 /** Groups of the alliance: who takes part, and what this organisation can decide. */
 export function AllianceGroupsPanel({ view, reload }: AlliancePartProps) {
@@ -43,7 +38,8 @@ interface GroupProps {
 function Group({ group, view, decisions }: GroupProps) {
   const t = useText()
   const { groups } = useChain()
-  const { name, number, members, waiting, changes } = group
+  const { name, number, members, waiting, changes, chain } = group
+  const protection = chain?.protection ?? group.protection
   const ownRole = members.find((one) => one.name === view.self)?.role
   const isSealer = group.status === 'running' && ownRole === 'sealer'
   return (
@@ -59,10 +55,12 @@ function Group({ group, view, decisions }: GroupProps) {
           ) : (
             <Badge>{t('groupNumber', { n: String(number) })}</Badge>
           ))}
+        {chain?.stop !== undefined && <Badge tone="bad">{t('stopped')}</Badge>}
       </p>
       <Facts
         facts={[
-          [t('members'), <Participants key="members" list={members} />],
+          [t('members'), chain === undefined ? <Participants key="members" list={members} /> : <ChainNodes key="members" chain={chain} />],
+          [t('access'), protection && t(PROTECTIONS[protection])],
           [t('notAnswered'), waiting.length > 0 && <Participants key="waiting" list={waiting} />],
         ]}
       />

@@ -22,7 +22,8 @@ export function InvitationsPanel({ view, reload }: AlliancePartProps) {
   const invite = ({ text, clear }: FormValues): void => {
     setCreated(undefined)
     void decide(async () => {
-      setCreated(await alliance.invite({ name: text('name'), hours: Number(text('hours')) }))
+      const create = text('role') === 'observer' ? alliance.inviteObserver : alliance.invite
+      setCreated(await create({ name: text('name'), hours: Number(text('hours')) }))
       clear()
     })
   }
@@ -44,6 +45,12 @@ export function InvitationsPanel({ view, reload }: AlliancePartProps) {
       <Form class="row" onSend={invite}>
         <Field label={t('organisation')}>
           <input name="name" required autoComplete="off" />
+        </Field>
+        <Field label={t('role')}>
+          <select name="role">
+            <option value="member">{t('votingMember')}</option>
+            <option value="observer">{t('onlyObserves')}</option>
+          </select>
         </Field>
         <Field label={t('validHours')}>
           <input

@@ -1,6 +1,8 @@
 import { messageOf } from '@bcos-ts/common'
 import type { Account } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
+import { alliance } from '../net/alliance.ts'
+import { useChain } from './chain.ts'
 import { useText } from './language.ts'
 import { useSigner } from './signer.tsx'
 
@@ -48,11 +50,17 @@ export function useTask(): Task {
 export function useAction(): Action {
   const signer = useSigner()
   const task = useTask()
+  const { hasAlliance, groupId: group } = useChain()
   return {
     ...task,
     run: async (work) => {
       const account = await signer.request()
-      if (account !== undefined) await task.run(() => work(account))
+      if (account === undefined) return
+      await task.run(async () => {
+        // After a failure the chain decides and gives its reason. Another member may have registered the account.
+        if (hasAlliance) await alliance.registerKey({ account: account.address, group }).catch(() => {})
+        return work(account)
+      })
     },
   }
 }

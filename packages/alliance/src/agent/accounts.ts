@@ -1,0 +1,100 @@
+/**
+ * The accounts that may write for an organisation. The chain of each group stores them.
+ * @module
+ */
+import type { AccountView, Registration } from '../control/control.ts'
+import { RefusedError } from '../errors.ts'
+import { type AgreedGroup, agreedGroups } from '../log/agreed-group.ts'
+import type { ActualRoles } from '../log/plan.ts'
+import { ALLIANCE_GROUP, type AllianceState } from '../log/state.ts'
+import { type NodeHost, rulesOf } from './ports.ts'
+
+export interface Registrar {
+  readonly state: AllianceState
+  readonly self: string
+  readonly host: NodeHost
+}
+
+/** Resolves with the rights that it has set. An open group needs none. Throws `ALLIANCE_REFUSED`. */
+export async function register(
+  registrar: Registrar,
+  { accounts: given, groups, right, isNewOnly = false }: Registration,
+): Promise<readonly AccountView[]> {
+  const { state, host, self } = registrar
+  const all = given.map(accountOf)
+  const chosen = groups === undefined ? ownGroups(registrar) : groups.map((one) => runningGroup(state, one))
+  if (chosen.length === 0) throw new RefusedError('this organisation seals no group yet')
+  const checked: [AgreedGroup, ActualRoles][] = []
+  for (const group of chosen) {
+    const actual = await host.rolesOf(group.number)
+    if (actual === undefined) throw new RefusedError(`this node does not run ${group.name}`)
+    if (actual.closed === undefined && group.protection !== 'committee') continue
+    requireWriter(group, actual, { self, right })
+    checked.push([group, actual])
+  }
+  const done: AccountView[] = []
+  for (const [{ number, name }, { closed }] of checked) {
+    const rules = rulesOf(host)
+    const place = { group: number, isClosed: closed !== undefined }
+    const accounts: string[] = []
+    for (const account of all) {
+      const isOwned = state.members.has(account) || state.former.has(account)
+      const isKnown = isNewOnly && (isOwned || (await rules.knows(place, account)))
+      if (!isKnown) accounts.push(account)
+    }
+    if (accounts.length > 0) await rules.setAccounts(place, accounts, right)
+    done.push(...accounts.map((account) => ({ group: name, account, right })))
+  }
+  return done
+}
+
+/** The accounts that this organisation has registered in its closed groups. */
+export async function registeredAccounts({ state, host }: Registrar): Promise<readonly AccountView[]> {
+  const all: AccountView[] = []
+  for (const { number, name } of agreedGroups(state)) {
+    if ((await host.rolesOf(number))?.closed === undefined) continue
+    for (const [account, right] of await rulesOf(host).accountsOf(number)) {
+      if (right !== 'none') all.push({ group: name, account, right })
+    }
+  }
+  return all
+}
+
+/** Throws `ALLIANCE_REFUSED`. */
+export function runningGroup(state: AllianceState, number: number): AgreedGroup {
+  const group = agreedGroups(state).find((one) => one.number === number)
+  if (group === undefined) throw new RefusedError(`group ${number} does not run`)
+  return group
+}
+
+function ownGroups({ state, self }: Registrar): readonly AgreedGroup[] {
+  return agreedGroups(state).filter(
+    ({ number, members }) =>
+      number !== ALLIANCE_GROUP &&
+      members.some(({ member, role }) => member === self && role === 'sealer'),
+  )
+}
+
+function accountOf(text: string): string {
+  const account = text.toLowerCase().replace(/^0x/, '')
+  if (/^[0-9a-f]{40}$/.test(account)) return account
+  throw new RefusedError(`"${text}" is not an account, which has 40 hexadecimal digits`)
+}
+
+function requireWriter(
+  { name, members }: AgreedGroup,
+  { closed, committee }: ActualRoles,
+  { self, right }: Pick<Registrar, 'self'> & Pick<Registration, 'right'>,
+): void {
+  const isSealerIn = (list: AgreedGroup['members']): boolean =>
+    list.some(({ member, role }) => member === self && role === 'sealer')
+  if (!isSealerIn(members)) {
+    throw new RefusedError(`this organisation does not seal ${name}, so its accounts can only read`)
+  }
+  if (closed === undefined ? committee?.includes(self) !== true : !isSealerIn(closed.members)) {
+    throw new RefusedError(`the other sealers of ${name} have not added this organisation yet`)
+  }
+  if (closed === undefined && right === 'vote') {
+    throw new RefusedError(`${name} has a committee of 2.x, in which only the keys of the organisations vote`)
+  }
+}

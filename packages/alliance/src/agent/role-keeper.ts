@@ -1,0 +1,114 @@
+import { type Clock, type Logger, messageOf } from '@bcos-ts/common'
+import type { AgreedGroup } from '../log/agreed-group.ts'
+import type { ActualRoles } from '../log/plan.ts'
+import { type MemberStep, type Step, stepsOf } from '../log/steps.ts'
+import { type NodeHost, rulesOf } from './ports.ts'
+
+/** Where one member can act for all, each waits longer than the one before it, so that usually only one does. */
+const PATIENCE_MS = 4000
+/** The pause after an attempt doubles from the first to the last. */
+const PAUSE_MS = { first: 4000, last: 300_000 }
+
+export interface RoleKeeperInit {
+  readonly self: string
+  readonly host: NodeHost
+  readonly clock: Clock
+  readonly logger: Logger
+  /** Called when a transaction has changed something. */
+  readonly onChange: () => void
+}
+
+interface Attempts {
+  readonly step: Step
+  nextMs: number
+  pauseMs: number
+  isRunning: boolean
+  refusal: string | undefined
+}
+
+/** Sends the transactions that bring one group to what the log says, and pauses after each attempt. */
+export class RoleKeeper {
+  readonly #init: RoleKeeperInit
+  #open = new Map<string, Attempts>()
+  /** Members on whose role this organisation may have an open vote. */
+  readonly #voted = new Set<string>()
+
+  constructor(init: RoleKeeperInit) {
+    this.#init = init
+  }
+
+  get isBusy(): boolean {
+    return this.#open.size > 0
+  }
+
+  /** Why a step has failed that is still necessary. */
+  get refusal(): string | undefined {
+    return [...this.#open.values()].find(({ refusal }) => refusal !== undefined)?.refusal
+  }
+
+  keep(agreed: AgreedGroup, actual: ActualRoles): void {
+    const { self, clock } = this.#init
+    const nowMs = clock.nowMs()
+    const steps = stepsOf(agreed, actual, self)
+    const entries = steps.map((step): [string, Attempts] => {
+      const key = JSON.stringify(step)
+      const nextMs = nowMs + PATIENCE_MS * turnOf(step, { agreed, steps, self })
+      const first = { step, nextMs, pauseMs: PAUSE_MS.first, isRunning: false, refusal: undefined }
+      return [key, this.#open.get(key) ?? first]
+    })
+    this.#open = new Map(entries)
+    for (const attempts of this.#open.values()) {
+      // Not awaited, because a group without a quorum answers late.
+      if (!attempts.isRunning && nowMs >= attempts.nextMs) void this.#attempt(agreed, attempts)
+    }
+    if (steps.length === 0) this.#withdrawVotes(agreed, actual)
+  }
+
+  async #attempt({ number: group }: AgreedGroup, attempts: Attempts): Promise<void> {
+    const { host, clock, logger, onChange } = this.#init
+    const { step } = attempts
+    attempts.isRunning = true
+    if (step.kind === 'member') this.#voted.add(step.member)
+    const fields = { group, step: step.kind, ...('role' in step && { role: step.role, nodeID: step.nodeId.slice(0, 8) }) }
+    try {
+      await (step.kind === 'role' ? host.changeRole(group, step) : rulesOf(host).send(group, step))
+      attempts.refusal = undefined
+      logger.info('Step done', fields)
+      onChange()
+    } catch (error) {
+      attempts.refusal = messageOf(error)
+      logger.warn('Step not done', { ...fields, reason: attempts.refusal, pauseMs: attempts.pauseMs })
+    }
+    attempts.isRunning = false
+    attempts.nextMs = clock.nowMs() + attempts.pauseMs
+    attempts.pauseMs = Math.min(2 * attempts.pauseMs, PAUSE_MS.last)
+  }
+
+  /** Another member could complete a vote that the log has overtaken. A vote for the present role withdraws it. */
+  #withdrawVotes(agreed: AgreedGroup, { closed }: ActualRoles): void {
+    const { host, logger } = this.#init
+    for (const member of this.#voted) {
+      const [goal, present] = [agreed, closed].map((group) =>
+        group?.members.find((one) => one.member === member),
+      )
+      if (goal?.role !== present?.role || goal?.nodeId !== present?.nodeId) continue
+      this.#voted.delete(member)
+      const step: MemberStep = { kind: 'member', member, role: 'none', nodeId: '', ...present }
+      void host.rules?.send(agreed.number, step).catch((error: unknown) => {
+        logger.info('Vote not withdrawn', { group: agreed.number, reason: messageOf(error) })
+      })
+    }
+  }
+}
+
+/** How many others act first. Votes wait for nobody. */
+function turnOf(
+  step: Step,
+  { agreed, steps, self }: { agreed: AgreedGroup; steps: readonly Step[]; self: string },
+): number {
+  if (step.kind === 'member' || step.kind === 'observerContract' || step.kind === 'committee') return 0
+  const place = Math.max(0, agreed.members.findIndex(({ member }) => member === self))
+  // A member of the committee needs its node to vote on its own removal.
+  const isHeld = step.kind === 'role' && steps.some((one) => one.kind === 'committee' && !one.isGranted)
+  return place + (isHeld ? 2 : 0)
+}

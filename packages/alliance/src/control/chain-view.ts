@@ -1,0 +1,86 @@
+/**
+ * What the chain of a group says, which can differ from what the log says.
+ * @module
+ */
+import type { AgreedGroup } from '../log/agreed-group.ts'
+import type { Protection, Role } from '../log/content.ts'
+import { type ActualRoles, hasQuorum, quorumOf } from '../log/plan.ts'
+import type { AllianceState } from '../log/state.ts'
+
+/** What an agent has last seen of a group that its node runs. */
+export interface GroupStatus {
+  readonly actual: ActualRoles
+  /** Whether transactions have been waiting for long without a new block. */
+  readonly isStalled: boolean
+  /** Why a step of the agent has failed. */
+  readonly refusal: string | undefined
+}
+
+export interface NodeView {
+  /** Its organisation, or the start of its id. */
+  readonly name: string
+  /** On the chain. */
+  readonly role: Role
+  readonly agreedRole: Role
+  /** Whether it is connected to the node of this organisation. */
+  readonly isOnline: boolean
+}
+
+export interface ChainView {
+  /** The nodes on the chain, and the agreed ones that are missing there. */
+  readonly nodes: readonly NodeView[]
+  /** What the chain enforces at present. */
+  readonly protection: Protection
+  /** Why it makes no blocks: too few sealers are online, or transactions wait although enough are. */
+  readonly stop: 'quorum' | 'stalled' | undefined
+  /** Sealers that a block needs. */
+  readonly quorum: number
+  readonly refusal: string | undefined
+}
+
+export function chainView(state: AllianceState, agreed: AgreedGroup, status: GroupStatus): ChainView {
+  const { actual, isStalled, refusal } = status
+  const { sealers, observers, connected } = actual
+  const ids = new Set([...agreed.members.map(({ nodeId }) => nodeId), ...sealers, ...observers])
+  const nodes = Array.from(ids, (nodeId): NodeView => {
+    const goal = agreed.members.find((one) => one.nodeId === nodeId)?.role ?? 'none'
+    return {
+      name: nameOfNode(state, actual, nodeId),
+      role: sealers.includes(nodeId) ? 'sealer' : observers.includes(nodeId) ? 'observer' : 'none',
+      agreedRole: goal === 'leaving' ? 'none' : goal,
+      isOnline: connected.has(nodeId),
+    }
+  })
+  const stop = hasQuorum(actual) ? (isStalled ? 'stalled' : undefined) : 'quorum'
+  const protection = protectionOf(state, actual)
+  return { nodes, protection, stop, quorum: quorumOf(sealers.length), refusal }
+}
+
+function nameOfNode(state: AllianceState, { closed }: ActualRoles, nodeId: string): string {
+  const owner = closed?.members.find((one) => one.nodeId === nodeId)?.member
+  const all = [...state.members.values(), ...state.former.values()]
+  const known = all.find(({ place }) => place.nodeId === nodeId) ?? all.find(({ id }) => id === owner)
+  return known?.name ?? `${nodeId.slice(0, 8)}…`
+}
+
+/** A committee of other accounts protects nothing that was agreed. */
+function protectionOf({ members }: AllianceState, { closed, committee = [] }: ActualRoles): Protection {
+  if (closed !== undefined) return 'closed'
+  return committee.some((account) => members.has(account)) ? 'committee' : 'open'
+}
+
+/** One sentence about a group that makes no blocks; `undefined` while it does. */
+export function stopText({ stop, nodes, quorum }: ChainView): string | undefined {
+  if (stop === undefined) return undefined
+  if (stop === 'stalled') {
+    return 'transactions wait, although enough sealers are online. "bcos-ts why-stuck" shows more'
+  }
+  const sealers = nodes.filter(({ role }) => role === 'sealer')
+  const offline = sealers.filter(({ isOnline }) => !isOnline)
+  const names = offline.map(({ name }) => name).join(', ')
+  const text = `${names} ${offline.length === 1 ? 'is' : 'are'} offline, and a block needs ${quorum} of ${sealers.length} sealers`
+  const leaving = offline.filter(({ agreedRole }) => agreedRole !== 'sealer')
+  return leaving.length === 0
+    ? text
+    : `${text}. Removing a sealer needs a block too, so the node of ${leaving.map(({ name }) => name).join(', ')} can connect until then`
+}

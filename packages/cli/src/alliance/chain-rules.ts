@@ -1,0 +1,182 @@
+/**
+ * The contracts that protect a group, through the JSON-RPC of the own node.
+ * @module
+ */
+import { RefusedError } from '@bcos-ts/alliance'
+import type { AccountPlace, ActualRoles, GroupRules, RuleStep } from '@bcos-ts/alliance/agent'
+import { concatBytes, fromHex, isBcosError, toHex } from '@bcos-ts/common'
+import type { KeyPair } from '@bcos-ts/crypto'
+import {
+  type AccountRight,
+  type ClosedGroup,
+  closingDigest,
+  decodeClosedGroup,
+  encodeClosedGroup,
+  GROUP_MEMBERS_ADDRESS,
+  ResultCode,
+  resultCodeMessage,
+} from '@bcos-ts/protocol'
+import { type AbiValue, decodeAbi } from '@bcos-ts/protocol/abi'
+import {
+  type Client,
+  Governance,
+  NativeAddress,
+  NativeContract,
+  type NativeUser,
+} from '@bcos-ts/sdk'
+
+/** Nobody has the key of this account. */
+const NO_ONE = `0x${'1'.padStart(40, '0')}`
+
+/** The transaction would change nothing, and nothing is wrong. */
+const NEEDLESS: ReadonlySet<number> = new Set([
+  ResultCode.unchangedValue,
+  ResultCode.voteRepeated,
+  ResultCode.memberExists,
+  ResultCode.memberMissing,
+  ResultCode.operatorExists,
+  ResultCode.operatorMissing,
+])
+
+type Call = readonly [to: string, signature: string, ...values: readonly AbiValue[]]
+
+export interface ChainRulesInit extends NativeUser {
+  /** Keys of the node. */
+  readonly nodeKeys: KeyPair
+}
+
+export class ChainRules implements GroupRules {
+  readonly #init: ChainRulesInit
+
+  constructor(init: ChainRulesInit) {
+    this.#init = init
+  }
+
+  /** What protects a group at present. */
+  async protectionOf(group: number): Promise<Pick<ActualRoles, 'closed' | 'committee' | 'hasOperators'>> {
+    const text = await this.#read(group, 'describe()').catch((error: unknown) => {
+      // An open group has no contract at this address.
+      if (isBcosError(error, 'SDK_CALL_FAILED')) return ''
+      throw error
+    })
+    const closed = decodeClosedGroup(text)
+    if (closed !== undefined) return { closed }
+    const governance = new Governance(this.#userOf(group))
+    const committee = (await governance.listCommitteeMembers()).map(({ address }) => bare(address))
+    const hasOperators = committee.length > 0 && (await governance.listOperators()).length > 0
+    return { committee, hasOperators }
+  }
+
+  async send(group: number, step: RuleStep): Promise<void> {
+    try {
+      await this.#change(group, callOf(step))
+    } catch (error) {
+      if (step.kind !== 'close' || !isBcosError(error, 'SDK_CALL_FAILED')) throw error
+      throw new RefusedError(
+        `group ${group} cannot be closed: its sealers on the chain are not those that have voted`,
+      )
+    }
+  }
+
+  /** Throws what a transaction would throw, without sending one. Resolves with whether it would change something. */
+  async check(group: number, [to, signature, ...values]: Call): Promise<boolean> {
+    const contract = new NativeContract(this.#userOf(group), to)
+    const output = await contract.readOutput({ signature, values })
+    return isAccepted(group, output.length === 0 ? 0 : Number(decodeAbi(['int256'], output)[0]))
+  }
+
+  async signClosing(group: number, closed: ClosedGroup): Promise<string> {
+    const { account, nodeKeys } = this.#init
+    const genesis = bare(await this.#clientOf(group).getBlockHashByNumber(0))
+    return toHex(account.suite.sign(closingDigest(genesis, closed, account.suite), nodeKeys))
+  }
+
+  async setAccounts(
+    { group, isClosed }: AccountPlace,
+    accounts: readonly string[],
+    right: AccountRight,
+  ): Promise<void> {
+    if (isClosed) {
+      const list = accounts.join(',')
+      return this.#change(group, [GROUP_MEMBERS_ADDRESS, 'setAccounts(string,string)', list, right])
+    }
+    const signature = right === 'none' ? 'revokeOperator(address)' : 'grantOperator(address)'
+    for (const account of accounts) {
+      await this.#change(group, [NativeAddress.chainGovernance, signature, `0x${account}`])
+    }
+  }
+
+  async knows({ group, isClosed }: AccountPlace, account: string): Promise<boolean> {
+    if (!isClosed) {
+      const operators = await new Governance(this.#userOf(group)).listOperators()
+      return operators.some(({ address }) => bare(address) === account)
+    }
+    return (await this.#read(group, 'rightsOf(address)', `0x${account}`)) !== ''
+  }
+
+  async accountsOf(group: number): Promise<ReadonlyMap<string, AccountRight>> {
+    const self = `0x${this.#init.account.address}`
+    const rights = new Map<string, AccountRight>()
+    for (;;) {
+      const page = await this.#read(group, 'listAccounts(address,uint256)', self, rights.size)
+      if (page === '') return rights
+      for (const [account = '', right] of page.split(',').map((item) => item.split(':'))) {
+        rights.set(account, right === 'write' || right === 'vote' ? right : 'none')
+      }
+    }
+  }
+
+  /** A refused transaction would still make a block, so a read-only call tries it first. */
+  async #change(group: number, call: Call): Promise<void> {
+    if (!(await this.check(group, call))) return
+    const [to, signature, ...values] = call
+    const { code } = await new NativeContract(this.#userOf(group), to).write({ signature, values })
+    isAccepted(group, code)
+  }
+
+  async #read(group: number, signature: string, ...values: readonly AbiValue[]): Promise<string> {
+    const contract = new NativeContract(this.#userOf(group), GROUP_MEMBERS_ADDRESS)
+    const [text] = await contract.read({ signature, values, outputs: ['string'] })
+    return String(text)
+  }
+
+  #clientOf(group: number): Client {
+    return this.#init.client.group(group)
+  }
+
+  #userOf(group: number): NativeUser {
+    return { client: this.#clientOf(group), account: this.#init.account }
+  }
+}
+
+function callOf(step: RuleStep): Call {
+  switch (step.kind) {
+    case 'member': {
+      const { member, role, nodeId } = step
+      return [GROUP_MEMBERS_ADDRESS, 'setMember(address,string,string)', `0x${member}`, role, nodeId]
+    }
+    case 'observerContract':
+      return [GROUP_MEMBERS_ADDRESS, 'setObserverContract(address)', `0x${step.address}`]
+    case 'close': {
+      const signatures = concatBytes(...step.signatures.map((digits) => fromHex(digits)))
+      return [GROUP_MEMBERS_ADDRESS, 'close(string,bytes)', encodeClosedGroup(step.group), signatures]
+    }
+    case 'committee': {
+      const name = step.isGranted ? 'grantCommitteeMember' : 'revokeCommitteeMember'
+      return [NativeAddress.chainGovernance, `${name}(address)`, `0x${step.member}`]
+    }
+    default:
+      return [NativeAddress.chainGovernance, 'grantOperator(address)', NO_ONE]
+  }
+}
+
+/** `false` for a call that changes nothing. Throws for a refused one. */
+function isAccepted(group: number, code: number): boolean {
+  if (code >= 0 || code === ResultCode.voteCounted) return true
+  if (NEEDLESS.has(code)) return false
+  throw new RefusedError(`in group ${group}, ${resultCodeMessage(code)} (${code})`)
+}
+
+function bare(digits: string): string {
+  return digits.replace(/^0x/, '')
+}

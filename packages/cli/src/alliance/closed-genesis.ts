@@ -1,0 +1,14 @@
+import type { GroupPlan } from '@bcos-ts/alliance/agent'
+
+/** The end of a genesis file that closes its group. Empty for an open one. */
+export function closedSection(closed: GroupPlan['genesis']['closed']): string {
+  if (closed === undefined) return ''
+  return `
+[extensions]
+    ; only registered accounts write, and the sealers decide by vote; C++ nodes cannot run this group
+    closed_group=true
+    approvals=${closed.approvals}
+    ; the account of the organisation behind each node.N
+${closed.members.map((member, index) => `    member.${index}=${member}`).join('\n')}
+`
+}

@@ -1,0 +1,58 @@
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { encodeInvitation } from '@bcos-ts/alliance'
+import { standardSuite } from '@bcos-ts/crypto'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { bcosTs } from './support.ts'
+
+let parent: string
+let place: readonly string[]
+
+beforeEach(() => {
+  parent = mkdtempSync(join(tmpdir(), 'bcos-ts-commands-'))
+  place = ['--host', '127.0.0.1', '--folder', join(parent, 'alliance')]
+})
+
+afterEach(() => rmSync(parent, { recursive: true }))
+
+describe('the commands of an alliance', () => {
+  it.each([
+    ['bank a', 'Trade Finance', 'a name has'],
+    ['bank-a', '', 'a title has'],
+    ['bank-a', 'Trade ', 'a title has'],
+    ['bank-a', 'Trade\nFinance', 'a title has'],
+    ['bank-a', '<b>Trade</b>', 'a title has'],
+    ['bank-a', 'x'.repeat(65), 'a title has'],
+  ])('refuse the name %j with the title %j before they create anything', async (name, title, rule) => {
+    const outcome = await bcosTs(['alliance', 'create', name, `--title=${title}`, ...place])
+    expect(outcome).toMatchObject({ exitCode: 2, err: expect.stringContaining(rule) })
+    expect(readdirSync(parent)).toEqual([])
+  })
+
+  it('check all names before they create the first invitation', async () => {
+    const outcome = await bcosTs(['alliance', 'invite', 'bank-b', 'bank c', '--folder', parent])
+    expect(outcome).toMatchObject({ exitCode: 2, err: expect.stringContaining('a name has') })
+  })
+
+  it('do not advise to remove a folder that exists, and read an invitation in parts', async () => {
+    mkdirSync(join(parent, 'alliance'))
+    writeFileSync(join(parent, 'alliance', 'ca.key'), '')
+    const text = encodeInvitation({
+      suite: standardSuite,
+      alliance: 'ab'.repeat(8),
+      fingerprint: 'cd'.repeat(16),
+      secret: new Uint8Array(16),
+      name: 'bank-b',
+      host: '127.0.0.1',
+      port: 1,
+      untilMs: 4_000_000_000_000,
+    })
+    for (const words of [['create', 'bank-a'], ['join', text.slice(0, 20), text.slice(20)]]) {
+      const { exitCode, err } = await bcosTs(['alliance', ...words, ...place])
+      expect([exitCode, err]).toEqual([1, expect.stringContaining('another path with --folder')])
+      expect(err).not.toMatch(/remove/i)
+    }
+    expect(readdirSync(join(parent, 'alliance'))).toEqual(['ca.key'])
+  })
+})

@@ -1,0 +1,128 @@
+/**
+ * Organisations with real nodes in one process, and the part of their agents that keeps the roles. The log is in memory, and
+ * the agents have a clock that the test moves.
+ */
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { NetworkPlan } from '@bcos-ts/alliance/agent'
+import { silentLogger } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/crypto'
+import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { type BcosNode, memoryNodes } from '@bcos-ts/node'
+import { accountOf, Client, httpTransport, type Transport } from '@bcos-ts/sdk'
+import { expect } from 'vitest'
+import { NodeKeeper } from '../../alliance/src/agent/node-keeper.ts'
+import { listsOf } from '../../alliance/src/control/view.ts'
+import type { TestLog, TestOrganisation } from '../../alliance/test/organisations.ts'
+import { HttpServer } from '../../rpc/src/http.ts'
+import { closedSection } from '../src/alliance/closed-genesis.ts'
+import { FileNodeHost } from '../src/alliance/file-node-host.ts'
+
+const suites = await createNodeSuites()
+export const suite: CryptoSuite = suites.standard
+
+/** Keeps the plan for the network instead of writing files, because these nodes have a network in memory. */
+class MemoryHost extends FileNodeHost {
+  plan: NetworkPlan | undefined
+
+  override applyNetwork(plan: NetworkPlan): Promise<void> {
+    this.plan = plan
+    return Promise.resolve()
+  }
+}
+
+export interface Member {
+  readonly client: Client
+  readonly host: MemoryHost
+  readonly keeper: NodeKeeper
+  start(): Promise<void>
+  stop(): Promise<void>
+}
+
+export class Members {
+  readonly #log: TestLog
+  readonly #folder = mkdtempSync(join(tmpdir(), 'bcos-ts-members-'))
+  readonly #members = new Map<TestOrganisation, Member>()
+  readonly #running = new Map<TestOrganisation, BcosNode>()
+  #nowMs = 0
+
+  /** The first organisation seals block 0 of group 1. */
+  constructor(log: TestLog, all: readonly TestOrganisation[]) {
+    this.#log = log
+    const keys = all.map(({ nodeKeys }) => nodeKeys)
+    const servers: HttpServer[] = []
+    const isClosed = log.state.protection === 'closed'
+    const section = closedSection(isClosed ? { approvals: 'majority', members: [all[0]!.id] } : undefined)
+    const nodes = memoryNodes({
+      folder: this.#folder,
+      size: all.length,
+      suites,
+      suite: { ...suite, keyPair: (secret) => keys.shift() ?? suite.keyPair(secret) },
+      groups: { 1: all.map((_, position) => position) },
+      alterGenesis: (text) => text.replaceAll(/^ +node\.[1-9].*\n/gm, '') + section,
+      alterSettings: (text) => text.replace(/(min_block_generation_time)=\d+/, '$1=0'),
+      servers: (services, position) => [(servers[position] = new HttpServer({ host: '127.0.0.1', port: 0 }, services))],
+      onFailure: (error) => expect.fail(error.message),
+    })
+    for (const [position, one] of all.entries()) {
+      let http: Transport
+      const transport: Transport = { request: (...call) => http.request(...call), close: () => http.close() }
+      const client = new Client({ transport, suite, pollMs: 20 })
+      const { id: self, organisation, nodeKeys } = one
+      const account = accountOf(one.keys.secretKey, suite)
+      const place = { folder: this.#folder, nodeId: organisation.place.nodeId, isGuomi: false }
+      const host = new MemoryHost({ ...place, nodeKeys, client, account })
+      const clock = { nowMs: () => this.#nowMs }
+      this.#members.set(one, {
+        client,
+        host,
+        keeper: new NodeKeeper({ self, organisation, host, clock, logger: silentLogger }),
+        start: async () => {
+          const node = nodes[position]!.create()
+          await node.start()
+          http = httpTransport({ url: `http://127.0.0.1:${servers[position]!.port}` })
+          this.#running.set(one, node)
+        },
+        stop: async () => {
+          const node = this.#running.get(one)
+          this.#running.delete(one)
+          await node?.stop()
+        },
+      })
+    }
+  }
+
+  of(organisation: TestOrganisation): Member {
+    return this.#members.get(organisation)!
+  }
+
+  /** The lists that an organisation sees. */
+  listsAt(organisation: TestOrganisation): ReturnType<typeof listsOf> {
+    return listsOf(this.#log.state, organisation.id, 0, this.of(organisation).keeper.statuses)
+  }
+
+  /** Lets this time pass for the agents, and each of them act once. */
+  async pass(ms: number): Promise<void> {
+    this.#nowMs += ms
+    await Promise.all([...this.#running.keys()].map((one) => this.of(one).keeper.keep(this.#log.state)))
+  }
+
+  /** Lets the agents work until the value matches. */
+  async until(value: () => unknown, expected: object): Promise<void> {
+    const next = async (): Promise<unknown> => {
+      await this.pass(3000)
+      return value()
+    }
+    await expect.poll(next, { interval: 150, timeout: 50_000 }).toMatchObject(expected)
+  }
+
+  async start(): Promise<void> {
+    await Promise.all(Array.from(this.#members.values(), (one) => one.start()))
+  }
+
+  async dispose(): Promise<void> {
+    await Promise.all(Array.from(this.#members.values(), (one) => one.stop()))
+    rmSync(this.#folder, { recursive: true })
+  }
+}

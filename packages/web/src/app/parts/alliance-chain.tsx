@@ -1,0 +1,53 @@
+/**
+ * What the chain of a group says, which can differ from what the members have agreed on.
+ * @module
+ */
+import type { ChainView, Protection, Role } from '@bcos-ts/alliance'
+import { type TextName, useText } from '../state/language.ts'
+import { Badge } from './layout.tsx'
+
+export const ROLES: Readonly<Record<Role, TextName>> = {
+  none: 'free',
+  sealer: 'sealer',
+  observer: 'observer',
+}
+
+export const PROTECTIONS: Readonly<Record<Protection, TextName>> = {
+  closed: 'accessClosed',
+  committee: 'accessCommittee',
+  open: 'accessOpen',
+}
+
+export function ChainNodes({ chain }: { readonly chain: ChainView }) {
+  const t = useText()
+  return (
+    <span class="list">
+      {chain.nodes.map(({ name, role, agreedRole, isOnline }, index) => (
+        <span key={`${index} ${name}`} class="list">
+          <bdi>{name}</bdi> <small>{t(ROLES[role])}</small>
+          {agreedRole !== role && (
+            <Badge tone="warning">{t('agreedRole', { role: t(ROLES[agreedRole]) })}</Badge>
+          )}
+          {!isOnline && <Badge tone="bad">{t('offline')}</Badge>}
+        </span>
+      ))}
+    </span>
+  )
+}
+
+/** A notice if the group has stopped, or refuses an agreed change. */
+export function GroupTrouble(props: { readonly name: string; readonly chain: ChainView | undefined }) {
+  const t = useText()
+  const { name, chain } = props
+  if (chain === undefined) return null
+  const { nodes, stop, quorum, refusal } = chain
+  if (stop === 'stalled') return <p class="notice bad">{t('groupStalled', { name })}</p>
+  if (stop === 'quorum') {
+    const sealers = nodes.filter(({ role }) => role === 'sealer')
+    const offline = sealers.flatMap((one) => (one.isOnline ? [] : [one.name])).join(', ')
+    const values = { name, offline, needed: quorum, n: sealers.length }
+    return <p class="notice bad">{t('groupWithoutQuorum', values)}</p>
+  }
+  if (refusal === undefined) return null
+  return <p class="notice warning">{t('groupDiffers', { name, reason: refusal })}</p>
+}
