@@ -28,8 +28,10 @@ const GUIDE = {
     remedy: 'Follow the message. `bcos-ts alliance members` shows the members and open requests.',
   },
   ALLIANCE_WAITING: {
-    cause: 'Group 1, which contains the log of the alliance, makes no blocks. Usually too few members are online.',
-    evidence: 'The command names the offline members after 30 seconds; exit code 1. The statement is in the pool of the node.',
+    cause:
+      'Group 1, which contains the log of the alliance, makes no blocks. Usually too few members are online.',
+    evidence:
+      'The command names the offline members after 30 seconds; exit code 1. The statement is in the pool of the node.',
     remedy:
       'Ask these members to start their nodes. Then check with `bcos-ts alliance members` whether the statement has counted, and repeat it if not.',
   },

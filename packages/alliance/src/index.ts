@@ -18,7 +18,12 @@
  */
 export { type ChainView, type NodeView, stopText } from './control/chain-view.ts'
 export { agentClient, controlClient, type ControlTarget } from './control/client.ts'
-export type { AccountView, AllianceControl, NewInvitation, Registration } from './control/control.ts'
+export type {
+  AccountView,
+  AllianceControl,
+  NewInvitation,
+  Registration,
+} from './control/control.ts'
 export type {
   AllianceView,
   GroupChangeView,

@@ -72,7 +72,15 @@ export class TestLog {
   ): void {
     const { organisation } = founder
     const [genesis, log] = ['ab'.repeat(32), 'cd'.repeat(20)]
-    this.post(founder, { kind: 'found', title: 'trade', approvals, genesis, log, organisation, ...more })
+    this.post(founder, {
+      kind: 'found',
+      title: 'trade',
+      approvals,
+      genesis,
+      log,
+      organisation,
+      ...more,
+    })
   }
 
   /** Invites and returns the key of the invitation. */
@@ -92,7 +100,11 @@ export class TestLog {
   }
 
   /** Admits an organisation with the votes of all members. */
-  admit(candidate: TestOrganisation, members: readonly TestOrganisation[], isObserver = false): void {
+  admit(
+    candidate: TestOrganisation,
+    members: readonly TestOrganisation[],
+    isObserver = false,
+  ): void {
     this.ask(candidate, this.invite(members[0]!, candidate.name, 24, isObserver))
     const request = this.lastId
     for (const member of members) this.post(member, { kind: 'vote', request, isFor: true })

@@ -56,8 +56,15 @@ describe('in a closed alliance', () => {
     for (const refusal of refused) expect(refusal).toMatch(/does not invite, propose or vote/)
     expect(role(a, regulator, 'sealer')).toMatch(/cannot be a sealer/)
     const sealers = [a.id, regulator.id]
-    expect(log.post(a, { kind: 'group', name: 'x', sealers, observers: [] })).toMatch(/cannot be a sealer/)
-    expect(agreedGroups(log.state)[0]?.members.map((one) => one.role)).toEqual(['sealer', 'sealer', 'observer', 'sealer'])
+    expect(log.post(a, { kind: 'group', name: 'x', sealers, observers: [] })).toMatch(
+      /cannot be a sealer/,
+    )
+    expect(agreedGroups(log.state)[0]?.members.map((one) => one.role)).toEqual([
+      'sealer',
+      'sealer',
+      'observer',
+      'sealer',
+    ])
   })
 
   function candidate(): Parameters<TestLog['ask']> {
@@ -95,8 +102,11 @@ describe('in a closed alliance', () => {
 })
 
 describe('an open alliance', () => {
-  const close = (by: TestOrganisation, group: number, protection: 'closed' | 'committee' = 'closed') =>
-    log.post(by, { kind: 'close', group, protection, signature: '' })
+  const close = (
+    by: TestOrganisation,
+    group: number,
+    protection: 'closed' | 'committee' = 'closed',
+  ) => log.post(by, { kind: 'close', group, protection, signature: '' })
 
   beforeEach(() => {
     log = new TestLog()
@@ -134,14 +144,31 @@ describe('a removal that would stop a group', () => {
     current: new Set(online),
     connected: new Set(online),
   })
-  const entry = (id: string, now: GroupMember['role'] = 'sealer'): GroupMember => ({ member: id, role: now, nodeId: id })
+  const entry = (id: string, now: GroupMember['role'] = 'sealer'): GroupMember => ({
+    member: id,
+    role: now,
+    nodeId: id,
+  })
 
-  function steps(present: readonly GroupMember[], wanted: string, online: string): readonly string[] {
+  function steps(
+    present: readonly GroupMember[],
+    wanted: string,
+    online: string,
+  ): readonly string[] {
     const terms = { approvals: 'majority', observerContract: '' } as const
     const members = wanted.split('').map((id) => entry(id))
-    const agreed = { ...terms, number: 2, name: 'loans', protection: 'closed', members, closingVotes: new Map() } as const
+    const agreed = {
+      ...terms,
+      number: 2,
+      name: 'loans',
+      protection: 'closed',
+      members,
+      closingVotes: new Map(),
+    } as const
     const actual = { ...actualWith(...online.split('')), closed: { ...terms, members: present } }
-    return stepsOf(agreed, actual, 'a').map((step) => (step.kind === 'member' ? `${step.member} ${step.role}` : step.kind))
+    return stepsOf(agreed, actual, 'a').map((step) =>
+      step.kind === 'member' ? `${step.member} ${step.role}` : step.kind,
+    )
   }
 
   it('takes the rights of the member at once, and its node when the others are online', () => {

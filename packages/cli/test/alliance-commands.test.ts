@@ -24,11 +24,14 @@ describe('the commands of an alliance', () => {
     ['bank-a', 'Trade\nFinance', 'a title has'],
     ['bank-a', '<b>Trade</b>', 'a title has'],
     ['bank-a', 'x'.repeat(65), 'a title has'],
-  ])('refuse the name %j with the title %j before they create anything', async (name, title, rule) => {
-    const outcome = await bcosTs(['alliance', 'create', name, `--title=${title}`, ...place])
-    expect(outcome).toMatchObject({ exitCode: 2, err: expect.stringContaining(rule) })
-    expect(readdirSync(parent)).toEqual([])
-  })
+  ])(
+    'refuse the name %j with the title %j before they create anything',
+    async (name, title, rule) => {
+      const outcome = await bcosTs(['alliance', 'create', name, `--title=${title}`, ...place])
+      expect(outcome).toMatchObject({ exitCode: 2, err: expect.stringContaining(rule) })
+      expect(readdirSync(parent)).toEqual([])
+    },
+  )
 
   it('check all names before they create the first invitation', async () => {
     const outcome = await bcosTs(['alliance', 'invite', 'bank-b', 'bank c', '--folder', parent])
@@ -48,7 +51,10 @@ describe('the commands of an alliance', () => {
       port: 1,
       untilMs: 4_000_000_000_000,
     })
-    for (const words of [['create', 'bank-a'], ['join', text.slice(0, 20), text.slice(20)]]) {
+    for (const words of [
+      ['create', 'bank-a'],
+      ['join', text.slice(0, 20), text.slice(20)],
+    ]) {
       const { exitCode, err } = await bcosTs(['alliance', ...words, ...place])
       expect([exitCode, err]).toEqual([1, expect.stringContaining('another path with --folder')])
       expect(err).not.toMatch(/remove/i)

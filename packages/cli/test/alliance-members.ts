@@ -53,7 +53,9 @@ export class Members {
     const keys = all.map(({ nodeKeys }) => nodeKeys)
     const servers: HttpServer[] = []
     const isClosed = log.state.protection === 'closed'
-    const section = closedSection(isClosed ? { approvals: 'majority', members: [all[0]!.id] } : undefined)
+    const section = closedSection(
+      isClosed ? { approvals: 'majority', members: [all[0]!.id] } : undefined,
+    )
     const nodes = memoryNodes({
       folder: this.#folder,
       size: all.length,
@@ -62,12 +64,17 @@ export class Members {
       groups: { 1: all.map((_, position) => position) },
       alterGenesis: (text) => text.replaceAll(/^ +node\.[1-9].*\n/gm, '') + section,
       alterSettings: (text) => text.replace(/(min_block_generation_time)=\d+/, '$1=0'),
-      servers: (services, position) => [(servers[position] = new HttpServer({ host: '127.0.0.1', port: 0 }, services))],
+      servers: (services, position) => [
+        (servers[position] = new HttpServer({ host: '127.0.0.1', port: 0 }, services)),
+      ],
       onFailure: (error) => expect.fail(error.message),
     })
     for (const [position, one] of all.entries()) {
       let http: Transport
-      const transport: Transport = { request: (...call) => http.request(...call), close: () => http.close() }
+      const transport: Transport = {
+        request: (...call) => http.request(...call),
+        close: () => http.close(),
+      }
       const client = new Client({ transport, suite, pollMs: 20 })
       const { id: self, organisation, nodeKeys } = one
       const account = accountOf(one.keys.secretKey, suite)
@@ -105,7 +112,9 @@ export class Members {
   /** Lets this time pass for the agents, and each of them act once. */
   async pass(ms: number): Promise<void> {
     this.#nowMs += ms
-    await Promise.all([...this.#running.keys()].map((one) => this.of(one).keeper.keep(this.#log.state)))
+    await Promise.all(
+      [...this.#running.keys()].map((one) => this.of(one).keeper.keep(this.#log.state)),
+    )
   }
 
   /** Lets the agents work until the value matches. */
@@ -114,6 +123,7 @@ export class Members {
       await this.pass(3000)
       return value()
     }
+    // oxlint-disable-next-line vitest/no-standalone-expect -- tests call this method
     await expect.poll(next, { interval: 150, timeout: 50_000 }).toMatchObject(expected)
   }
 

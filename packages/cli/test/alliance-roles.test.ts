@@ -19,16 +19,24 @@ const nodeOf = ({ organisation }: TestOrganisation): string => organisation.plac
 const chain = () => members.listsAt(a).ledger?.chain
 const rolesAre = (...roles: readonly string[]): Promise<void> =>
   members.until(chain, { nodes: roles.map((role) => ({ role, agreedRole: role })) })
-const write = (account: SigningAccount): Promise<unknown> =>
-  new Tables(members.of(a).client, account).create(`t${tables++}`, 'k', ['v'])
-const registrar = (by: TestOrganisation) => ({ state: log.state, self: by.id, host: members.of(by).host })
-const enrol = (by: TestOrganisation, { address }: SigningAccount, more: Partial<Registration> = {}) =>
-  register(registrar(by), { accounts: [address], groups: [1], right: 'write', ...more })
+const write = async (account: SigningAccount): Promise<number> =>
+  (await new Tables(members.of(a).client, account).create(`t${tables++}`, 'k', ['v'])).code
+const registrar = (by: TestOrganisation) => ({
+  state: log.state,
+  self: by.id,
+  host: members.of(by).host,
+})
+const enrol = (
+  by: TestOrganisation,
+  { address }: SigningAccount,
+  more: Partial<Registration> = {},
+) => register(registrar(by), { accounts: [address], groups: [1], right: 'write', ...more })
 
 async function found(protection: Protection, others: readonly TestOrganisation[]): Promise<void> {
   log = new TestLog()
   log.found(a, 'majority', { protection })
-  for (const [index, one] of others.entries()) log.admit(one, [a, ...others.slice(0, index)], one === regulator)
+  for (const [index, one] of others.entries())
+    log.admit(one, [a, ...others.slice(0, index)], one === regulator)
   members = new Members(log, [a, ...others])
   await members.start()
 }
@@ -43,7 +51,7 @@ describe('agents', () => {
     await members.until(() => members.listsAt(c).ledger?.chain?.nodes[2], { role: 'sealer' })
     await expect(enrol(regulator, account)).rejects.toThrow(/its accounts can only read/)
     await enrol(c, account)
-    await write(account)
+    expect(await write(account)).toBe(0)
     expect(await registeredAccounts(registrar(c))).toMatchObject([{ account: account.address }])
 
     await members.of(c).stop()
@@ -82,12 +90,13 @@ describe('agents', () => {
     await found('open', [b])
     await rolesAre('sealer', 'sealer')
     const [account, stranger] = [generateAccount(suite), generateAccount(suite)]
-    for (const one of [a, b]) log.post(one, { kind: 'close', group: 1, protection: 'committee', signature: '' })
+    for (const one of [a, b])
+      log.post(one, { kind: 'close', group: 1, protection: 'committee', signature: '' })
     const actual = () => members.of(a).keeper.statuses.get(1)?.actual
     await members.until(actual, { committee: [a.id, b.id], hasOperators: true })
     await enrol(a, account)
-    await write(account)
-    await expect(write(stranger)).rejects.toThrow(/no permission/)
+    expect(await write(account)).toBe(0)
+    expect(await write(stranger)).toBe(-50_000)
     const consensus = new Consensus({ client: members.of(a).client, account })
     expect(await consensus.addObserver(nodeOf(b))).toMatchObject({ code: -50_000 })
 
@@ -98,7 +107,7 @@ describe('agents', () => {
     await members.until(chain, { protection: 'closed' })
     await expect(write(account)).rejects.toThrow(/bcos-ts account register/)
     await enrol(a, account)
-    await write(account)
+    expect(await write(account)).toBe(0)
 
     log.post(b, { kind: 'leave' })
     await rolesAre('sealer')

@@ -32,7 +32,12 @@ describe('an alliance of an earlier release', () => {
     const { genesis } = parseGenesisFile(text, 'genesis')
     const storage = createMemoryStorage()
     await storage.start()
-    const { store, executor } = await openChain({ suite, storage, genesis, ...chainContracts(suites) })
+    const { store, executor } = await openChain({
+      suite,
+      storage,
+      genesis,
+      ...chainContracts(suites),
+    })
     for (const { hash, rlp } of blocks) {
       const executed = executor.execute(blockOf(rlp))
       expect(toHex(executed.hash)).toBe(hash)

@@ -73,9 +73,20 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
     async () => {
       const port = /jsonrpc_listen_port=(\d+)/.exec(configOf(a))?.[1] ?? ''
       const create = (name: string) =>
-        a.run('console', '--url', `http://127.0.0.1:${port}`, '-g', '2', '-c', `create table ${name} (k varchar, v varchar, primary key (k))`)
+        a.run(
+          'console',
+          '--url',
+          `http://127.0.0.1:${port}`,
+          '-g',
+          '2',
+          '-c',
+          `create table ${name} (k varchar, v varchar, primary key (k))`,
+        )
       const first = await create('first')
-      expect(first).toMatchObject({ exitCode: 0, err: expect.stringContaining('registered the account') })
+      expect(first).toMatchObject({
+        exitCode: 0,
+        err: expect.stringContaining('registered the account'),
+      })
       const [account = ''] = /0x\w{40}/.exec(await a.do('account', 'registered')) ?? []
       expect(await a.do('account', 'unregister', account)).toContain('loans')
       expect(await create('second')).toMatchObject({

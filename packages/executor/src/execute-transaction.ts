@@ -181,7 +181,9 @@ class TransactionRun {
   #isAdministrative(): boolean {
     const { to, origin } = this.#transaction
     const { charging, native } = this.#world
-    return to === GOVERNANCE || charging.isExempt(origin) || native.gate?.isAdministrative(to) === true
+    return (
+      to === GOVERNANCE || charging.isExempt(origin) || native.gate?.isAdministrative(to) === true
+    )
   }
 
   #remainGas(): bigint | undefined {

@@ -35,7 +35,9 @@ export interface Party {
 }
 
 export function partyOf(digit: number, suite: CryptoSuite = suites.standard): Party {
-  const [keys, nodeKeys] = [digit, 100 + digit].map((one) => suite.keyPair(new Uint8Array(32).fill(one)))
+  const [keys, nodeKeys] = [digit, 100 + digit].map((one) =>
+    suite.keyPair(new Uint8Array(32).fill(one)),
+  )
   const address = toHex(suite.address(keys!.publicKey))
   return { keys: keys!, address, nodeKeys: nodeKeys!, nodeId: toHex(nodeKeys!.publicKey) }
 }

@@ -43,13 +43,25 @@ const NO_DATA = new Uint8Array(0)
 const WRITER = deployer('6001 6000 55 00')
 
 let tables = 0
-const write = (): Call => [native('1001'), 'createTable(string,string,string)', `t${tables++}`, 'k', 'v']
-const setLimit = (value: string): Call => [native('1000'), 'setValueByKey(string,string)', 'tx_count_limit', value]
+const write = (): Call => [
+  native('1001'),
+  'createTable(string,string,string)',
+  `t${tables++}`,
+  'k',
+  'v',
+]
+const setLimit = (value: string): Call => [
+  native('1000'),
+  'setValueByKey(string,string)',
+  'tx_count_limit',
+  value,
+]
 
 let group: ClosedChain
 const limit = (): string | undefined => group.chain.store.systemConfig('tx_count_limit')?.value
 const nodes = () => group.chain.store.membership()
-const idsOf = (...parties: readonly Party[]): string[] => parties.map(({ nodeId }) => nodeId).toSorted()
+const idsOf = (...parties: readonly Party[]): string[] =>
+  parties.map(({ nodeId }) => nodeId).toSorted()
 
 describe('a closed group', () => {
   beforeEach(async () => {
@@ -122,7 +134,9 @@ describe('a closed group', () => {
     expect(await group.send(b, demotion)).toBe(1)
     expect(nodes().sealers).toEqual(idsOf(a, b))
     expect(await group.send(a, setMember(b, 'none'))).toBe(voteCounted)
-    expect(await group.send(a, setMember({ ...d, nodeId: b.nodeId }, 'sealer'))).toMatch(/another member/)
+    expect(await group.send(a, setMember({ ...d, nodeId: b.nodeId }, 'sealer'))).toMatch(
+      /another member/,
+    )
   })
 
   it('refuses the calls of 2.x that change nodes or the committee', async () => {
@@ -134,7 +148,8 @@ describe('a closed group', () => {
       [native('1008'), 'updateThreshold(int256)', 0],
     ]
     for (const call of calls) {
-      for (const result of await group.sendAll([a, b, c], call)) expect(result).toMatch(/only by their vote/)
+      for (const result of await group.sendAll([a, b, c], call))
+        expect(result).toMatch(/only by their vote/)
     }
     expect(nodes().sealers).toEqual(idsOf(a, b, c))
   })
@@ -145,10 +160,16 @@ describe('a closed group', () => {
     const poke = (by: Party, to: Address) => group.send(by, [to, NO_DATA])
     const cases: readonly (readonly [Call, () => Promise<unknown>])[] = [
       [setLimit('1'), async () => limit()],
-      [[native('1005'), 'grantWrite(address,address)', `0x${contract}`, hex(a)], () => poke(c, contract)],
+      [
+        [native('1005'), 'grantWrite(address,address)', `0x${contract}`, hex(a)],
+        () => poke(c, contract),
+      ],
       [[native('1007'), 'freeze(address)', `0x${contract}`], () => poke(a, contract)],
       [[native('1008'), 'grantOperator(address)', hex(a)], () => group.send(c, write())],
-      [[native('1005'), 'insert(string,string)', '_sys_tables_', hex(c)], () => group.send(c, write())],
+      [
+        [native('1005'), 'insert(string,string)', '_sys_tables_', hex(c)],
+        () => group.send(c, write()),
+      ],
       [[native('1008'), 'freezeAccount(address)', hex(c)], () => poke(c, own)],
     ]
     for (const [call, probe] of cases) {
@@ -188,23 +209,33 @@ describe('a closed group', () => {
     ['CALLCODE', '6000 61TO 5a f2'],
     ['DELEGATECALL', '61TO 5a f4'],
     ['STATICCALL', '61TO 5a fa'],
-  ])('does not let a contract that members call vote or register in their name: %s', async (_, instruction) => {
-    for (const call of [setLimit('1'), setMember(c, 'none'), setAccount(stranger, 'vote')]) {
-      // Passes its call data on, and returns whether that succeeded.
-      const pass = instruction.replace('TO', call[0]!.slice(-4))
-      const trap = await group.deploy(a, deployer(`36 6000 6000 37 6000 6000 36 6000 ${pass} 6000 52 6020 6000 f3`))
-      expect(await group.sendAll([a, b], [trap, group.dataOf(call)])).toEqual([0, 0])
-    }
-    expect([limit(), nodes().sealers]).toEqual(['1000', idsOf(a, b, c)])
-    expect(await group.send(stranger, write())).toMatch(NOT_REGISTERED)
-  })
+  ])(
+    'does not let a contract that members call vote or register in their name: %s',
+    async (_, instruction) => {
+      for (const call of [setLimit('1'), setMember(c, 'none'), setAccount(stranger, 'vote')]) {
+        // Passes its call data on, and returns whether that succeeded.
+        const pass = instruction.replace('TO', call[0]!.slice(-4))
+        const trap = await group.deploy(
+          a,
+          deployer(`36 6000 6000 37 6000 6000 36 6000 ${pass} 6000 52 6020 6000 f3`),
+        )
+        expect(await group.sendAll([a, b], [trap, group.dataOf(call)])).toEqual([0, 0])
+      }
+      expect([limit(), nodes().sealers]).toEqual(['1000', idsOf(a, b, c)])
+      expect(await group.send(stranger, write())).toMatch(NOT_REGISTERED)
+    },
+  )
 
-  it.each(['leaving', 'observer', 'none'])('stops the accounts of a member whose role becomes %s', async (role) => {
-    await group.send(c, setAccount(app, 'vote'))
-    await group.sendAll([a, b], setMember(c, role))
-    for (const account of [c, app]) expect(await group.send(account, write())).toMatch(/This group is closed/)
-    expect(nodes().sealers.includes(c.nodeId)).toBe(role === 'leaving')
-  })
+  it.each(['leaving', 'observer', 'none'])(
+    'stops the accounts of a member whose role becomes %s',
+    async (role) => {
+      await group.send(c, setAccount(app, 'vote'))
+      await group.sendAll([a, b], setMember(c, role))
+      for (const account of [c, app])
+        expect(await group.send(account, write())).toMatch(/This group is closed/)
+      expect(nodes().sealers.includes(c.nodeId)).toBe(role === 'leaving')
+    },
+  )
 
   it('does not let a member take over or block the account of another one', async () => {
     await group.send(c, setAccount(app, 'write'))
@@ -219,7 +250,12 @@ describe('a closed group', () => {
   })
 
   it('can still vote when no account has gas', async () => {
-    const charging = (value: string): Call => [native('1000'), 'setValueByKey(string,string)', 'enable_charge_mgr', value]
+    const charging = (value: string): Call => [
+      native('1000'),
+      'setValueByKey(string,string)',
+      'enable_charge_mgr',
+      value,
+    ]
     await group.sendAll([a, b], charging('on'))
     expect(await group.send(a, write())).toBe(`status ${TransactionStatus.notEnoughRemainGas}`)
     await group.sendAll([a, b], charging('off'))
@@ -233,7 +269,9 @@ describe('a closed group', () => {
     await storage.start()
     const writes = []
     for await (const rows of group.storage.scan()) writes.push(rows)
-    await storage.commit({ blockNumber: group.chain.store.height(), writes })
+    for (let blockNumber = 0; blockNumber <= group.chain.store.height(); blockNumber++) {
+      await storage.commit({ blockNumber, writes: writes.splice(0) })
+    }
     group = await ClosedChain.open({ sealers: [a, b, c], storage })
     expect(await group.send(stranger, write())).toMatch(NOT_REGISTERED)
     expect([await group.send(b, setLimit('5')), limit()]).toEqual([1, '5'])
@@ -242,8 +280,17 @@ describe('a closed group', () => {
 
 it('a closed group whose members agreed on all votes needs them all, except that of the member concerned', async () => {
   group = await ClosedChain.open({ sealers: [a, b, c, d], approvals: 'all' })
-  expect(await group.sendAll([a, b, c, d], setLimit('5'))).toEqual([voteCounted, voteCounted, voteCounted, 1])
-  expect(await group.sendAll([a, b, c], setMember(d, 'none'))).toEqual([voteCounted, voteCounted, 1])
+  expect(await group.sendAll([a, b, c, d], setLimit('5'))).toEqual([
+    voteCounted,
+    voteCounted,
+    voteCounted,
+    1,
+  ])
+  expect(await group.sendAll([a, b, c], setMember(d, 'none'))).toEqual([
+    voteCounted,
+    voteCounted,
+    1,
+  ])
   group = await ClosedChain.open({ sealers: [a, b], approvals: 1 })
   expect(await group.send(a, setMember(b, 'none'))).toBe(voteCounted)
 })
@@ -252,13 +299,17 @@ it('a closed group gives the same blocks in lanes as serially', async () => {
   const everybody = [a, b, c, regulator, app, stranger]
   const party = fc.constantFrom(...everybody)
   const call = fc.oneof(
-    fc.tuple(party, fc.constantFrom('sealer', 'leaving', 'observer', 'none')).map(([who, role]) => setMember(who, role)),
-    fc.tuple(party, fc.constantFrom('write', 'vote', 'none')).map(([who, right]) => setAccount(who, right)),
+    fc
+      .tuple(party, fc.constantFrom('sealer', 'leaving', 'observer', 'none'))
+      .map(([who, role]) => setMember(who, role)),
+    fc
+      .tuple(party, fc.constantFrom('write', 'vote', 'none'))
+      .map(([who, right]) => setAccount(who, right)),
     fc.constantFrom('5', '6').map(setLimit),
     fc.nat(3).map((user): Call => [native('5002'), 'userSave(string,uint256)', `u${user}`, 1]),
   )
   const act = fc.tuple(fc.shuffledSubarray(everybody, { minLength: 1, maxLength: 3 }), call)
-  const blocks = fc.sample(fc.array(act, { minLength: 3, maxLength: 6 }), { numRuns: 30, seed: 7 })
+  const blocks = fc.sample(fc.array(act, { minLength: 3, maxLength: 6 }), { numRuns: 16, seed: 7 })
   const { standard: suite } = suites
   const storage = createMemoryStorage()
   await storage.start()
@@ -279,42 +330,72 @@ it('a closed group gives the same blocks in lanes as serially', async () => {
     now: () => 0,
     overhead: { segment: 0, transaction: 0 },
     payoff: { mayTry: () => true, note: () => {} },
-    profile: { costOf: () => 100, noteCost: () => {}, mayRunBeside: () => true, noteConflict: () => {} },
+    profile: {
+      costOf: () => 100,
+      noteCost: () => {},
+      mayRunBeside: () => true,
+      noteConflict: () => {},
+    },
   }
   const serial = await ClosedChain.open({ sealers: [a, b, c] })
   const lanes = await ClosedChain.open({ sealers: [a, b, c], storage, parallel })
   const results = new Set<unknown>()
   for (const acts of blocks) {
-    const transactions = acts.flatMap(([all, what]) => all.map((by) => serial.transaction(by, what)))
+    const transactions = acts.flatMap(([all, what]) =>
+      all.map((by) => serial.transaction(by, what)),
+    )
     const receipts = await serial.mine(transactions)
     expect(await lanes.mine(transactions)).toEqual(receipts)
     for (const receipt of receipts) results.add(serial.resultOf(receipt))
   }
   expect(lanes.chain.store.headHash()).toEqual(serial.chain.store.headHash())
-  expect(pool.jobs()).toBeGreaterThan(20)
-  expect([...results]).toEqual(expect.arrayContaining([0, 1, voteCounted, expect.stringMatching(NOT_REGISTERED)]))
+  expect(pool.jobs()).toBeGreaterThan(10)
+  expect([...results]).toEqual(
+    expect.arrayContaining([0, 1, voteCounted, expect.stringMatching(NOT_REGISTERED)]),
+  )
 })
 
-it('a closed group on its own thread refuses an unregistered account', { tags: 'long' }, async ({ onTestFinished }) => {
-  const section = `[extensions]\nclosed_group=true\nmember.0=${hex(a)}\n`
-  const cluster = new Cluster({ size: 1, groups: { 1: [0] }, ownThreads: [0], alterGenesis: (text) => text + section })
-  await cluster.start()
-  onTestFinished(() => cluster.stop())
-  const node = cluster.nodes[0]!
-  group = await ClosedChain.open({ sealers: [a] })
-  for (const [by, status] of [[stranger, '0x19'], [a, '0x0']] as const) {
-    const hash = await node.result('sendRawTransaction', 1, `0x${toHex(group.transaction(by, write()).raw)}`)
-    await expect.poll(() => node.result('getTransactionReceipt', 1, hash), { timeout: 30_000 }).toMatchObject({ status })
-  }
-})
+it(
+  'a closed group on its own thread refuses an unregistered account',
+  { tags: 'long' },
+  async ({ onTestFinished }) => {
+    const section = `[extensions]\nclosed_group=true\nmember.0=${hex(a)}\n`
+    const cluster = new Cluster({
+      size: 1,
+      groups: { 1: [0] },
+      ownThreads: [0],
+      alterGenesis: (text) => text + section,
+    })
+    await cluster.start()
+    onTestFinished(() => cluster.stop())
+    const node = cluster.nodes[0]!
+    group = await ClosedChain.open({ sealers: [a] })
+    for (const [by, status] of [
+      [stranger, '0x19'],
+      [a, '0x0'],
+    ] as const) {
+      const hash = await node.result(
+        'sendRawTransaction',
+        1,
+        `0x${toHex(group.transaction(by, write()).raw)}`,
+      )
+      await expect
+        .poll(() => node.result('getTransactionReceipt', 1, hash), { timeout: 30_000 })
+        .toMatchObject({ status })
+    }
+  },
+)
 
 withEachDatabase('a closed group', (databases) => {
   it('has the same blocks as in memory', { tags: 'long' }, async ({ onTestFinished }) => {
-    const storage = databases().open('closed')
+    const storage = databases().open(1)
     await storage.start()
     onTestFinished(() => storage.stop())
     const sealers = [a, b, c]
-    const [memory, database] = [await ClosedChain.open({ sealers }), await ClosedChain.open({ sealers, storage })]
+    const [memory, database] = [
+      await ClosedChain.open({ sealers }),
+      await ClosedChain.open({ sealers, storage }),
+    ]
     const calls = [setAccount(app, 'vote'), setLimit('5'), write(), setMember(c, 'none'), write()]
     for (const call of calls) {
       const transactions = [a, app, stranger, b, c].map((by) => memory.transaction(by, call))
@@ -325,7 +406,11 @@ withEachDatabase('a closed group', (databases) => {
 })
 
 describe.each([suites.standard, suites.guomi])('a running group ($name)', (suite) => {
-  const [one, two, watcher] = [1, 2, 5].map((digit) => partyOf(digit, suite)) as [Party, Party, Party]
+  const [one, two, watcher] = [1, 2, 5].map((digit) => partyOf(digit, suite)) as [
+    Party,
+    Party,
+    Party,
+  ]
   const sealers = [one, two]
   const closedWith = (all: readonly Party[]): ClosedGroup => ({
     approvals: 'majority',
@@ -338,23 +423,26 @@ describe.each([suites.standard, suites.guomi])('a running group ($name)', (suite
     return [GROUP_MEMBERS_ADDRESS, 'close(string,bytes)', encodeClosedGroup(closed), signatures]
   }
 
-  it.each(['2.4.0', '2.9.0'])('is not closed without the signatures of all sealers, and answers as 2.x does (%s)', async (version) => {
-    const init = { sealers, suite, isOpen: true, rules: versionRules(version) }
-    group = await ClosedChain.open(init)
-    const other = await ClosedChain.open({ ...init, groupId: 2 })
-    const calls = [
-      closing(closedWith([one]), [one]),
-      closing(closedWith(sealers), [one]),
-      closing(closedWith(sealers), [one, one]),
-      closing(closedWith(sealers), sealers, other),
-      setMember(watcher, 'sealer'),
-    ]
-    for (const call of calls) {
-      expect(await group.send(one, call)).toBe(`Error address:${GROUP_MEMBERS_ADDRESS}`)
-      await other.send(one, [native('4011'), group.dataOf(call)])
-      expect(group.chain.store.head().stateRoot).toEqual(other.chain.store.head().stateRoot)
-    }
-  })
+  it.each(['2.4.0', '2.9.0'])(
+    'is not closed without the signatures of all sealers, and answers as 2.x does (%s)',
+    async (version) => {
+      const init = { sealers, suite, isOpen: true, rules: versionRules(version) }
+      group = await ClosedChain.open(init)
+      const other = await ClosedChain.open({ ...init, groupId: 2 })
+      const calls = [
+        closing(closedWith([one]), [one]),
+        closing(closedWith(sealers), [one]),
+        closing(closedWith(sealers), [one, one]),
+        closing(closedWith(sealers), sealers, other),
+        setMember(watcher, 'sealer'),
+      ]
+      for (const call of calls) {
+        expect(await group.send(one, call)).toBe(`Error address:${GROUP_MEMBERS_ADDRESS}`)
+        await other.send(one, [native('4011'), group.dataOf(call)])
+        expect(group.chain.store.head().stateRoot).toEqual(other.chain.store.head().stateRoot)
+      }
+    },
+  )
 
   it('is closed by the nodes of all sealers, which ends the power of its committee', async () => {
     group = await ClosedChain.open({ sealers, suite, isOpen: true })

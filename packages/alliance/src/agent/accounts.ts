@@ -22,7 +22,8 @@ export async function register(
 ): Promise<readonly AccountView[]> {
   const { state, host, self } = registrar
   const all = given.map(accountOf)
-  const chosen = groups === undefined ? ownGroups(registrar) : groups.map((one) => runningGroup(state, one))
+  const chosen =
+    groups === undefined ? ownGroups(registrar) : groups.map((one) => runningGroup(state, one))
   if (chosen.length === 0) throw new RefusedError('this organisation seals no group yet')
   const checked: [AgreedGroup, ActualRoles][] = []
   for (const group of chosen) {
@@ -49,7 +50,10 @@ export async function register(
 }
 
 /** The accounts that this organisation has registered in its closed groups. */
-export async function registeredAccounts({ state, host }: Registrar): Promise<readonly AccountView[]> {
+export async function registeredAccounts({
+  state,
+  host,
+}: Registrar): Promise<readonly AccountView[]> {
   const all: AccountView[] = []
   for (const { number, name } of agreedGroups(state)) {
     if ((await host.rolesOf(number))?.closed === undefined) continue
@@ -95,6 +99,8 @@ function requireWriter(
     throw new RefusedError(`the other sealers of ${name} have not added this organisation yet`)
   }
   if (closed === undefined && right === 'vote') {
-    throw new RefusedError(`${name} has a committee of 2.x, in which only the keys of the organisations vote`)
+    throw new RefusedError(
+      `${name} has a committee of 2.x, in which only the keys of the organisations vote`,
+    )
   }
 }

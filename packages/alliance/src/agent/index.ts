@@ -10,5 +10,12 @@ export { AllianceAgent } from './agent.ts'
 export type { AgentInit } from './agent-init.ts'
 export { checkInvitation } from './check-invitation.ts'
 export { InviterLog, type InviterLogInit } from './inviter-log.ts'
-export type { AccountPlace, AgentMemory, GroupRules, MemoryStore, NodeHost, StatementLog } from './ports.ts'
+export type {
+  AccountPlace,
+  AgentMemory,
+  GroupRules,
+  MemoryStore,
+  NodeHost,
+  StatementLog,
+} from './ports.ts'
 export { Reception, type ReceptionDesk, type ReceptionInit } from './reception.ts'

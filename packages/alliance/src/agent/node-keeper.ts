@@ -164,7 +164,11 @@ export class NodeKeeper {
 }
 
 /** Whether a node does not have its role yet, for example because it is not connected. */
-function isIncomplete({ members }: AgreedGroup, actual: ActualRoles | undefined, self: string): boolean {
+function isIncomplete(
+  { members }: AgreedGroup,
+  actual: ActualRoles | undefined,
+  self: string,
+): boolean {
   if (actual === undefined) return members.some(({ member }) => member === self)
   return members.some(({ nodeId, role }) => {
     return !(role === 'observer' ? actual.observers : actual.sealers).includes(nodeId)

@@ -69,7 +69,11 @@ export class RoleKeeper {
     const { step } = attempts
     attempts.isRunning = true
     if (step.kind === 'member') this.#voted.add(step.member)
-    const fields = { group, step: step.kind, ...('role' in step && { role: step.role, nodeID: step.nodeId.slice(0, 8) }) }
+    const fields = {
+      group,
+      step: step.kind,
+      ...('role' in step && { role: step.role, nodeID: step.nodeId.slice(0, 8) }),
+    }
     try {
       await (step.kind === 'role' ? host.changeRole(group, step) : rulesOf(host).send(group, step))
       attempts.refusal = undefined
@@ -77,7 +81,11 @@ export class RoleKeeper {
       onChange()
     } catch (error) {
       attempts.refusal = messageOf(error)
-      logger.warn('Step not done', { ...fields, reason: attempts.refusal, pauseMs: attempts.pauseMs })
+      logger.warn('Step not done', {
+        ...fields,
+        reason: attempts.refusal,
+        pauseMs: attempts.pauseMs,
+      })
     }
     attempts.isRunning = false
     attempts.nextMs = clock.nowMs() + attempts.pauseMs
@@ -106,9 +114,14 @@ function turnOf(
   step: Step,
   { agreed, steps, self }: { agreed: AgreedGroup; steps: readonly Step[]; self: string },
 ): number {
-  if (step.kind === 'member' || step.kind === 'observerContract' || step.kind === 'committee') return 0
-  const place = Math.max(0, agreed.members.findIndex(({ member }) => member === self))
+  if (step.kind === 'member' || step.kind === 'observerContract' || step.kind === 'committee')
+    return 0
+  const place = Math.max(
+    0,
+    agreed.members.findIndex(({ member }) => member === self),
+  )
   // A member of the committee needs its node to vote on its own removal.
-  const isHeld = step.kind === 'role' && steps.some((one) => one.kind === 'committee' && !one.isGranted)
+  const isHeld =
+    step.kind === 'role' && steps.some((one) => one.kind === 'committee' && !one.isGranted)
   return place + (isHeld ? 2 : 0)
 }

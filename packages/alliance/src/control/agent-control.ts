@@ -56,7 +56,9 @@ export class AgentControl implements AllianceControl {
 
   async inviteObserver({ name, hours }: { name: string; hours: number }): Promise<NewInvitation> {
     if (isProtected(this.#agent.state)) return this.#invite(name, hours, true)
-    throw new RefusedError('an open alliance has no observers; all members run "bcos-ts group close 1" first')
+    throw new RefusedError(
+      'an open alliance has no observers; all members run "bcos-ts group close 1" first',
+    )
   }
 
   async #invite(name: string, hours: number, isObserver: boolean): Promise<NewInvitation> {
@@ -65,7 +67,13 @@ export class AgentControl implements AllianceControl {
     const secret = newSecret(random)
     const untilMs = clock.nowMs() + hours * HOUR_MS
     const invitation = idOf(keysOfSecret({ suite, secret }).publicKey, suite)
-    await this.#declare({ kind: 'invite', invitation, name, untilMs, ...(isObserver && { isObserver }) })
+    await this.#declare({
+      kind: 'invite',
+      invitation,
+      name,
+      untilMs,
+      ...(isObserver && { isObserver }),
+    })
     const { state, self } = this.#agent
     const place = state.members.get(self)?.place
     if (place === undefined) throw new RefusedError('this organisation is not a member')
@@ -136,7 +144,10 @@ export class AgentControl implements AllianceControl {
     await this.#declare({ kind: 'role', groups, member: this.#idOf(init.member), role })
   }
 
-  async closeGroup({ group, protection }: Pick<ClosingVoted, 'group' | 'protection'>): Promise<void> {
+  async closeGroup({
+    group,
+    protection,
+  }: Pick<ClosingVoted, 'group' | 'protection'>): Promise<void> {
     const { state, host } = this.#agent
     const agreed = runningGroup(state, group)
     const signature = protection === 'closed' ? await rulesOf(host).signClosing(group, agreed) : ''

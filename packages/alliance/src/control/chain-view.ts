@@ -38,7 +38,11 @@ export interface ChainView {
   readonly refusal: string | undefined
 }
 
-export function chainView(state: AllianceState, agreed: AgreedGroup, status: GroupStatus): ChainView {
+export function chainView(
+  state: AllianceState,
+  agreed: AgreedGroup,
+  status: GroupStatus,
+): ChainView {
   const { actual, isStalled, refusal } = status
   const { sealers, observers, connected } = actual
   const ids = new Set([...agreed.members.map(({ nodeId }) => nodeId), ...sealers, ...observers])
@@ -59,12 +63,16 @@ export function chainView(state: AllianceState, agreed: AgreedGroup, status: Gro
 function nameOfNode(state: AllianceState, { closed }: ActualRoles, nodeId: string): string {
   const owner = closed?.members.find((one) => one.nodeId === nodeId)?.member
   const all = [...state.members.values(), ...state.former.values()]
-  const known = all.find(({ place }) => place.nodeId === nodeId) ?? all.find(({ id }) => id === owner)
+  const known =
+    all.find(({ place }) => place.nodeId === nodeId) ?? all.find(({ id }) => id === owner)
   return known?.name ?? `${nodeId.slice(0, 8)}…`
 }
 
 /** A committee of other accounts protects nothing that was agreed. */
-function protectionOf({ members }: AllianceState, { closed, committee = [] }: ActualRoles): Protection {
+function protectionOf(
+  { members }: AllianceState,
+  { closed, committee = [] }: ActualRoles,
+): Protection {
   if (closed !== undefined) return 'closed'
   return committee.some((account) => members.has(account)) ? 'committee' : 'open'
 }

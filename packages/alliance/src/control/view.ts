@@ -121,10 +121,18 @@ export interface AllianceView {
   readonly ledger?: RunningView
 }
 
-export type ListsView = Pick<AllianceView, 'members' | 'requests' | 'invitations' | 'groups' | 'ledger'>
+export type ListsView = Pick<
+  AllianceView,
+  'members' | 'requests' | 'invitations' | 'groups' | 'ledger'
+>
 
 /** The lists of a view for the organisation `self` (its id). */
-export function listsOf(state: AllianceState, self: string, nowMs: number, statuses: ReadonlyMap<number, GroupStatus> = new Map()): ListsView {
+export function listsOf(
+  state: AllianceState,
+  self: string,
+  nowMs: number,
+  statuses: ReadonlyMap<number, GroupStatus> = new Map(),
+): ListsView {
   const nameOf = (id: string): string =>
     (state.members.get(id) ?? state.former.get(id))?.name ?? id.slice(0, 8)
   const namesOf = (ids: Iterable<string>): readonly string[] => Array.from(ids, nameOf)
@@ -132,7 +140,11 @@ export function listsOf(state: AllianceState, self: string, nowMs: number, statu
   const runningView = (agreed: AgreedGroup): RunningView => {
     const status = statuses.get(agreed.number)
     const closingVotes = namesOf(agreed.closingVotes.keys())
-    return { chain: status && chainView(state, agreed, status), protection: agreed.protection, closingVotes }
+    return {
+      chain: status && chainView(state, agreed, status),
+      protection: agreed.protection,
+      closingVotes,
+    }
   }
   const running = new Map(agreedGroups(state).map((one) => [one.number, runningView(one)]))
   return {

@@ -142,7 +142,9 @@ function startIfReady(state: AllianceState, group: AllianceGroup, timeMs: number
   const numbers = [...state.groups.values()].map(({ number = 1 }) => number)
   const members = sealersOf(group)
   const sealers = members.flatMap((id) => state.members.get(id)?.place.nodeId ?? [])
-  const closed = group.protection === 'closed' && { closed: { approvals: state.approvals, members } }
+  const closed = group.protection === 'closed' && {
+    closed: { approvals: state.approvals, members },
+  }
   return {
     ...group,
     status: 'running',

@@ -35,7 +35,16 @@ export function applyFounded(
   const problem = problemOf(organisation, publicKey)
   if (problem !== undefined) return problem
   const members = new Map([[by, { ...organisation, id: by }]])
-  return { ...state, id, title, approvals, genesis, log, members, ...(protection && { protection }) }
+  return {
+    ...state,
+    id,
+    title,
+    approvals,
+    genesis,
+    log,
+    members,
+    ...(protection && { protection }),
+  }
 }
 
 export function applyInvited(state: AllianceState, content: Invited, { by }: Stated): Change {

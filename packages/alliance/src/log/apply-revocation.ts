@@ -1,6 +1,13 @@
 import type { Change, Stated } from './apply-members.ts'
 import type { Revocation } from './content.ts'
-import { type AllianceState, removalVotesNeeded, sealersOf, votersOf, withEntry, without } from './state.ts'
+import {
+  type AllianceState,
+  removalVotesNeeded,
+  sealersOf,
+  votersOf,
+  withEntry,
+  without,
+} from './state.ts'
 
 /** The member stays. Its agent announces a new node with the statement `move`. */
 export function applyRevocation(

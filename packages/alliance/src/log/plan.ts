@@ -99,7 +99,9 @@ export function nextToGo(nodeIds: readonly string[], actual: ActualRoles): strin
   const { sealers, connected } = actual
   return (
     nodeIds.find((nodeId) => !connected.has(nodeId)) ??
-    nodeIds.find((nodeId) => hasQuorum({ ...actual, sealers: sealers.filter((id) => id !== nodeId) }))
+    nodeIds.find((nodeId) =>
+      hasQuorum({ ...actual, sealers: sealers.filter((id) => id !== nodeId) }),
+    )
   )
 }
 
@@ -129,6 +131,9 @@ export function roleSteps(
   const leaving = sealers.filter((nodeId) => wanted.get(nodeId) !== 'sealer')
   // The last sealer cannot be removed. Another one comes first.
   if (leaving.length === sealers.length) return steps
-  const surplus = [nextToGo(leaving, actual) ?? [], observers.filter((id) => !wanted.has(id))].flat()
+  const surplus = [
+    nextToGo(leaving, actual) ?? [],
+    observers.filter((id) => !wanted.has(id)),
+  ].flat()
   return [...surplus.map((nodeId) => ({ nodeId, role: wanted.get(nodeId) ?? 'none' })), ...steps]
 }

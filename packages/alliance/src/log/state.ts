@@ -139,7 +139,11 @@ export function removalVotesNeeded(state: AllianceState, member: string): number
 }
 
 /** Votes of the other sealers that a change of the role of a member needs. */
-export function roleVotesNeeded(approvals: Approvals, group: AllianceGroup, member: string): number {
+export function roleVotesNeeded(
+  approvals: Approvals,
+  group: AllianceGroup,
+  member: string,
+): number {
   const others = votersAbout(group, member).length
   if (!isProtected(group)) return votesNeeded(approvals, others)
   const least = group.roles.get(member) === 'sealer' ? AGAINST_VOTER_MIN : 1

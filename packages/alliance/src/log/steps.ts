@@ -34,18 +34,26 @@ export function stepsOf(agreed: AgreedGroup, actual: ActualRoles, self: string):
   const { closed } = actual
   if (closed === undefined) {
     const wanted = new Map(
-      agreed.members.map(({ nodeId, role }) => [nodeId, role === 'observer' ? role : 'sealer'] as const),
+      agreed.members.map(
+        ({ nodeId, role }) => [nodeId, role === 'observer' ? role : 'sealer'] as const,
+      ),
     )
     const roles = roleSteps(wanted, actual).map(({ nodeId, role }): Step => {
       return { kind: 'role', nodeId, role }
     })
     const mayChange = agreed.protection !== 'committee' || actual.committee?.includes(self) === true
-    return [...closingSteps(agreed), ...committeeSteps(agreed, actual, self), ...(mayChange ? roles : [])]
+    return [
+      ...closingSteps(agreed),
+      ...committeeSteps(agreed, actual, self),
+      ...(mayChange ? roles : []),
+    ]
   }
   if (!closed.members.some(({ member, role }) => member === self && role === 'sealer')) return []
   const address = agreed.observerContract
   return [
-    ...(closed.observerContract === address ? [] : [{ kind: 'observerContract', address } as const]),
+    ...(closed.observerContract === address
+      ? []
+      : [{ kind: 'observerContract', address } as const]),
     ...memberSteps(agreed.members, closed.members, actual),
   ]
 }
@@ -72,7 +80,11 @@ function committeeSteps(agreed: AgreedGroup, actual: ActualRoles, self: string):
   const surplus = committee
     .filter((account) => !wanted.some(({ member }) => member === account))
     .map((member): Step => ({ kind: 'committee', member, isGranted: false }))
-  return [...surplus, ...missing, ...(hasOperators === false ? [{ kind: 'firstOperator' } as const] : [])]
+  return [
+    ...surplus,
+    ...missing,
+    ...(hasOperators === false ? [{ kind: 'firstOperator' } as const] : []),
+  ]
 }
 
 /**
@@ -112,8 +124,9 @@ function memberSteps(
   const added = wanted
     .filter((goal) => isFree(goal) && !present.some(({ member }) => member === goal.member))
     .map(({ member, nodeId }) => ({ member, role: 'observer', nodeId }) as const)
-  return [...changed, ...added, ...(changed.length === 0 ? repairs(present, actual) : [])]
-    .map(({ member, role, nodeId }) => ({ kind: 'member', member, role, nodeId }))
+  return [...changed, ...added, ...(changed.length === 0 ? repairs(present, actual) : [])].map(
+    ({ member, role, nodeId }) => ({ kind: 'member', member, role, nodeId }),
+  )
 }
 
 /**
@@ -126,6 +139,8 @@ function repairs(
 ): readonly GroupMember[] {
   const isEqual =
     present.length === sealers.length + observers.length &&
-    present.every(({ role, nodeId }) => (role === 'observer' ? observers : sealers).includes(nodeId))
+    present.every(({ role, nodeId }) =>
+      (role === 'observer' ? observers : sealers).includes(nodeId),
+    )
   return isEqual ? [] : present.slice(0, 1)
 }

@@ -26,14 +26,23 @@ const RIGHTS: Readonly<Record<AccountRight, string>> = {
 }
 
 /** `program` is the command `account`. */
-export function addAccountCommands({ program, terminal, action }: Omit<CommandContext, 'clock'>): void {
-  const set = async (accounts: readonly string[], flags: Flags, right: AccountRight): Promise<number> => {
+export function addAccountCommands({
+  program,
+  terminal,
+  action,
+}: Omit<CommandContext, 'clock'>): void {
+  const set = async (
+    accounts: readonly string[],
+    flags: Flags,
+    right: AccountRight,
+  ): Promise<number> => {
     const control = connectAgent(flags.folder)
     const view = await control.view()
     const groups = namesIn(flags.groups ?? '').map((name) => groupNumber(view, name))
     const done = await control.register({ accounts, right, ...(groups.length > 0 && { groups }) })
     if (done.length === 0) terminal.print('These groups are open: every account may write.')
-    for (const { account, group } of done) terminal.print(`${group}: 0x${account} ${RIGHTS[right]}.`)
+    for (const { account, group } of done)
+      terminal.print(`${group}: 0x${account} ${RIGHTS[right]}.`)
     return EXIT_OK
   }
   program
@@ -62,7 +71,11 @@ export function addAccountCommands({ program, terminal, action }: Omit<CommandCo
     .action(
       action(async ({ folder }: FolderFlag) => {
         const accounts = await connectAgent(folder).accounts()
-        const rows = accounts.map(({ group, account, right }) => [group, `0x${account}`, RIGHTS[right]])
+        const rows = accounts.map(({ group, account, right }) => [
+          group,
+          `0x${account}`,
+          RIGHTS[right],
+        ])
         terminal.print(tableOf(terminal, ['group', 'account', 'right'], rows))
         return EXIT_OK
       }),

@@ -53,7 +53,9 @@ export class ChainRules implements GroupRules {
   }
 
   /** What protects a group at present. */
-  async protectionOf(group: number): Promise<Pick<ActualRoles, 'closed' | 'committee' | 'hasOperators'>> {
+  async protectionOf(
+    group: number,
+  ): Promise<Pick<ActualRoles, 'closed' | 'committee' | 'hasOperators'>> {
     const text = await this.#read(group, 'describe()').catch((error: unknown) => {
       // An open group has no contract at this address.
       if (isBcosError(error, 'SDK_CALL_FAILED')) return ''
@@ -153,13 +155,24 @@ function callOf(step: RuleStep): Call {
   switch (step.kind) {
     case 'member': {
       const { member, role, nodeId } = step
-      return [GROUP_MEMBERS_ADDRESS, 'setMember(address,string,string)', `0x${member}`, role, nodeId]
+      return [
+        GROUP_MEMBERS_ADDRESS,
+        'setMember(address,string,string)',
+        `0x${member}`,
+        role,
+        nodeId,
+      ]
     }
     case 'observerContract':
       return [GROUP_MEMBERS_ADDRESS, 'setObserverContract(address)', `0x${step.address}`]
     case 'close': {
       const signatures = concatBytes(...step.signatures.map((digits) => fromHex(digits)))
-      return [GROUP_MEMBERS_ADDRESS, 'close(string,bytes)', encodeClosedGroup(step.group), signatures]
+      return [
+        GROUP_MEMBERS_ADDRESS,
+        'close(string,bytes)',
+        encodeClosedGroup(step.group),
+        signatures,
+      ]
     }
     case 'committee': {
       const name = step.isGranted ? 'grantCommitteeMember' : 'revokeCommitteeMember'

@@ -32,7 +32,10 @@ import { type AllianceSettings, filesOf } from './settings.ts'
 /** The file behind the bcos-ts command, which the scripts call with Node. */
 const MAIN_FILE = fileURLToPath(new URL('../../bin/bcos-ts.js', import.meta.url))
 
-export interface OrganisationRequest extends Pick<AllianceSettings, 'name' | 'isGuomi' | 'origin' | 'protection'> {
+export interface OrganisationRequest extends Pick<
+  AllianceSettings,
+  'name' | 'isGuomi' | 'origin' | 'protection'
+> {
   readonly folder: string
   readonly host: string | undefined
   readonly ports: string | undefined
@@ -50,7 +53,8 @@ export async function createOrganisation(
 ): Promise<AllianceSettings> {
   const { folder, name, isGuomi, origin, protection } = request
   if (!isName(name)) throw new UsageError(name, NAME_RULE)
-  if (origin.kind === 'founder' && !isTitle(origin.title)) throw new UsageError('--title', TITLE_RULE)
+  if (origin.kind === 'founder' && !isTitle(origin.title))
+    throw new UsageError('--title', TITLE_RULE)
   if (existsSync(folder)) throw new OutputExistsError(folder, '--folder')
   const host = request.host ?? publicAddress()
   if (host === undefined) {

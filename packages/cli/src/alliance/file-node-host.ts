@@ -118,7 +118,11 @@ export class FileNodeHost implements NodeHost {
 
   async changeRole(group: number, { nodeId, role }: RoleStep): Promise<void> {
     const { client, account } = this.#init
-    await this.rules.check(group, [NativeAddress.consensus, `${ROLE_FUNCTIONS[role]}(string)`, nodeId])
+    await this.rules.check(group, [
+      NativeAddress.consensus,
+      `${ROLE_FUNCTIONS[role]}(string)`,
+      nodeId,
+    ])
     const consensus = new Consensus({ client: client.group(group), account })
     const change = {
       sealer: () => consensus.addSealer(nodeId),

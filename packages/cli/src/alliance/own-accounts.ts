@@ -25,7 +25,10 @@ export async function registerOwnAccount(terminal: Terminal, signer: Signer): Pr
     if (folder === undefined) return
     const { connectAgent } = await import('./connect-agent.ts')
     const request = { accounts: [signer.address], groups: [signer.groupId], isNewOnly: true }
-    for (const { account, group } of await connectAgent(folder).register({ ...request, right: 'write' })) {
+    for (const { account, group } of await connectAgent(folder).register({
+      ...request,
+      right: 'write',
+    })) {
       terminal.say(`registered the account 0x${account} in ${group}`)
     }
   } catch (error) {
@@ -37,7 +40,8 @@ export async function registerOwnAccount(terminal: Terminal, signer: Signer): Pr
 /** The current folder, or one in it, if its node listens at this address. */
 function organisationAt(endpoint: string): string | undefined {
   const [, host = '', port] = /^\[?(.*?)\]?:(\d+)$/.exec(endpoint) ?? []
-  const isLocal = /^(?:localhost|::1|127(?:\.\d+){3})$/.test(host) || localAddresses().includes(host)
+  const isLocal =
+    /^(?:localhost|::1|127(?:\.\d+){3})$/.test(host) || localAddresses().includes(host)
   if (!isLocal) return undefined
   return ['.', ...entriesHere()].find((folder) => {
     if (!existsSync(filesOf(folder).control)) return false

@@ -77,5 +77,9 @@ function newAuthority(
   fromMs: number,
 ): { readonly authority: Authority; readonly keyPem: string; readonly publicKey: Uint8Array } {
   const keys = generateNodeKey(curve, systemRandom)
-  return { authority: issueChainCa(name, keys, { fromMs }), keyPem: privateKeyToPem(keys), publicKey: keys.publicKey }
+  return {
+    authority: issueChainCa(name, keys, { fromMs }),
+    keyPem: privateKeyToPem(keys),
+    publicKey: keys.publicKey,
+  }
 }

@@ -72,12 +72,21 @@ export function printGroups(terminal: Terminal, view: AllianceView): void {
       [...openChanges(group), closingText(group)].filter(Boolean).join('; '),
     ])
   const nodes = ledger.chain === undefined ? '' : nodesText(ledger.chain)
-  const first = ['(the alliance)', '1', statusText(ledger, true), protectionText(ledger), nodes, closingText(ledger)]
+  const first = [
+    '(the alliance)',
+    '1',
+    statusText(ledger, true),
+    protectionText(ledger),
+    nodes,
+    closingText(ledger),
+  ]
   const head = ['group', 'number', 'status', 'access', 'members', 'open']
   terminal.print(tableOf(terminal, head, [first, ...rows]))
   printTrouble(terminal, view)
   if ([ledger, ...groups].some(({ protection }) => protection === 'open')) {
-    terminal.say('In an open group, every account can write and change roles. See: bcos-ts group close --help')
+    terminal.say(
+      'In an open group, every account can write and change roles. See: bcos-ts group close --help',
+    )
   }
 }
 

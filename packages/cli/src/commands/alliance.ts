@@ -66,7 +66,10 @@ function addCreate({ alliance, terminal, clock, action }: Parts): void {
     .option('-t, --title <name>', 'name of the alliance', 'alliance')
     .option('-a, --approvals <majority|all|number>', 'votes that a new member needs', 'majority')
     .option('-g, --guomi', 'SM2, SM3 and SM4')
-    .option('--cpp-nodes', 'protect groups only with the committee of 2.x, so that C++ nodes can take part')
+    .option(
+      '--cpp-nodes',
+      'protect groups only with the committee of 2.x, so that C++ nodes can take part',
+    )
     .option(...HOST_OPTION)
     .option(...PORTS_OPTION)
     .option(...FOLDER_OPTION)
@@ -116,13 +119,20 @@ function addInvite({ alliance, terminal, action }: Parts): void {
       action(
         async (
           names: readonly string[],
-          flags: FolderFlag & { readonly hours: string; readonly qr?: boolean; readonly observer?: boolean },
+          flags: FolderFlag & {
+            readonly hours: string
+            readonly qr?: boolean
+            readonly observer?: boolean
+          },
         ) => {
           const hours = parseCount(flags.hours, '--hours', { min: 1, max: HOURS_MAX })
           for (const name of names) if (!isName(name)) throw new UsageError(name, NAME_RULE)
           const { invite, inviteObserver } = connectAgent(flags.folder)
           for (const name of names) {
-            const { text } = await (flags.observer === true ? inviteObserver : invite)({ name, hours })
+            const { text } = await (flags.observer === true ? inviteObserver : invite)({
+              name,
+              hours,
+            })
             terminal.say(`Send this to ${name}. It is valid once, for ${counted(hours, 'hour')}:`)
             terminal.print(`bcos-ts alliance join ${text}`)
             if (flags.qr ?? isTty(terminal.output)) terminal.print(qrCodeOf(text))
@@ -159,7 +169,9 @@ function addJoin({ alliance, terminal, clock, action }: Parts): void {
         }
         const { self, title, members } = await followRequest(folder, terminal)
         terminal.clearStatus()
-        terminal.print(`${self} is a member of ${title}, with ${counted(members.length - 1, 'other')}.`)
+        terminal.print(
+          `${self} is a member of ${title}, with ${counted(members.length - 1, 'other')}.`,
+        )
         printPlaces(terminal, folder, readSettings(folder))
         return EXIT_OK
       }),

@@ -41,10 +41,10 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
       action((options: ConsoleOptions) => {
         const pin = tokenPin()
         return runConsole(terminal, clock, {
- ...options,
- ...(pin !== undefined && { pin }),
- beforeFirstWrite: (signer) => registerOwnAccount(terminal, signer),
- })
+          ...options,
+          ...(pin !== undefined && { pin }),
+          beforeFirstWrite: (signer) => registerOwnAccount(terminal, signer),
+        })
       }),
     )
 }

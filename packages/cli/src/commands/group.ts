@@ -144,26 +144,31 @@ function addClose({ group, terminal, action }: Parts): void {
     .description(
       'vote to let only registered accounts write in open groups, and only votes change them; all sealers must vote, and all nodes need this release',
     )
-    .argument('<groups...>', 'names or numbers; 1 is the alliance itself, and decides for new groups')
+    .argument(
+      '<groups...>',
+      'names or numbers; 1 is the alliance itself, and decides for new groups',
+    )
     .option('--cpp-nodes', 'use only the committee of 2.x, so that C++ nodes can take part')
     .option(...FOLDER_OPTION)
     .action(
-      action(async (names: readonly string[], flags: FolderFlag & { readonly cppNodes?: boolean }) => {
-        const control = connectAgent(flags.folder)
-        const protection = flags.cppNodes === true ? 'committee' : 'closed'
-        const before = await control.view()
-        for (const number of names.map((name) => groupNumber(before, name))) {
-          await control.closeGroup({ group: number, protection })
-          const { ledger, groups } = await control.view()
-          const now = number === 1 ? ledger : groups.find((one) => one.number === number)
-          terminal.print(
-            now?.protection === protection
-              ? `All sealers of group ${number} have voted. Register the accounts that write in it: bcos-ts account register`
-              : `Group ${number} changes when all its sealers have voted. So far: ${now?.closingVotes?.join(', ')}`,
-          )
-        }
-        return EXIT_OK
-      }),
+      action(
+        async (names: readonly string[], flags: FolderFlag & { readonly cppNodes?: boolean }) => {
+          const control = connectAgent(flags.folder)
+          const protection = flags.cppNodes === true ? 'committee' : 'closed'
+          const before = await control.view()
+          for (const number of names.map((name) => groupNumber(before, name))) {
+            await control.closeGroup({ group: number, protection })
+            const { ledger, groups } = await control.view()
+            const now = number === 1 ? ledger : groups.find((one) => one.number === number)
+            terminal.print(
+              now?.protection === protection
+                ? `All sealers of group ${number} have voted. Register the accounts that write in it: bcos-ts account register`
+                : `Group ${number} changes when all its sealers have voted. So far: ${now?.closingVotes?.join(', ')}`,
+            )
+          }
+          return EXIT_OK
+        },
+      ),
     )
 }
 
@@ -177,7 +182,8 @@ async function printGroup(
   if (group === undefined) return
   const { status, number, members, waiting, changes, chain } = group
   const open = changes.map(
-    (one) => `${one.votes.length} of ${one.votesNeeded} votes for ${one.name} as ${roleText(one.role)}`,
+    (one) =>
+      `${one.votes.length} of ${one.votesNeeded} votes for ${one.name} as ${roleText(one.role)}`,
   )
   const asked = waiting.map((one) => one.name).join(', ')
   const roles = members.map((one) => `${one.name} as ${one.role}`).join(', ')

@@ -12,7 +12,11 @@ export function addWhyStuck({ program, terminal, action }: CommandContext): void
   command
     .description('show why a running node has no new block')
     .argument('[folder]', 'folder with config.ini, or that of an organisation', '.')
-    .option('-g, --group <id>', 'group; without this option, every other one that waits is shown too', '1')
+    .option(
+      '-g, --group <id>',
+      'group; without this option, every other one that waits is shown too',
+      '1',
+    )
     .action(
       action(async (given: string, { group }: { readonly group: string }) => {
         const groupId = Number(group)

@@ -49,7 +49,8 @@ export class Gate implements GroupGate {
     const { members, observerContract } = group
     const own = members.find(({ member }) => member === origin)
     if (own !== undefined) {
-      if (own.role === 'sealer' || (to === observerContract && to !== ZERO_ADDRESS)) return undefined
+      if (own.role === 'sealer' || (to === observerContract && to !== ZERO_ADDRESS))
+        return undefined
       return 'This group is closed, and members that do not seal it cannot write.'
     }
     const rights = rightsIn(committedConfig(this.#context.tables, accountKey(origin))?.value ?? '')

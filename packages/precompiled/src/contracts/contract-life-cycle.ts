@@ -29,9 +29,7 @@ function findOwnContract(call: NativeFrame, address: Address): Found {
   const found = findContract(call, address)
   if (typeof found === 'number') return found
   const { rules, origin } = call
-  const isAllowed =
-    isManager(found.table, origin) ||
-    (rules.hasCommittee && isOfCommittee(call))
+  const isAllowed = isManager(found.table, origin) || (rules.hasCommittee && isOfCommittee(call))
   return isAllowed ? found : ResultCode.notManager
 }
 

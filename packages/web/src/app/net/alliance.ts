@@ -5,7 +5,14 @@ const OK = 200
 
 type Calls = Pick<
   Required<AllianceControl>,
-  'view' | 'invite' | 'inviteObserver' | 'vote' | 'revoke' | 'proposeGroup' | 'answer' | 'changeRole'
+  | 'view'
+  | 'invite'
+  | 'inviteObserver'
+  | 'vote'
+  | 'revoke'
+  | 'proposeGroup'
+  | 'answer'
+  | 'changeRole'
 > & {
   /** Lets a key of this browser write in a group, unless a member has set its right before. */
   registerKey(input: { readonly account: string; readonly group: number }): Promise<unknown>

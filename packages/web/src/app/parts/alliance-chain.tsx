@@ -36,7 +36,10 @@ export function ChainNodes({ chain }: { readonly chain: ChainView }) {
 }
 
 /** A notice if the group has stopped, or refuses an agreed change. */
-export function GroupTrouble(props: { readonly name: string; readonly chain: ChainView | undefined }) {
+export function GroupTrouble(props: {
+  readonly name: string
+  readonly chain: ChainView | undefined
+}) {
   const t = useText()
   const { name, chain } = props
   if (chain === undefined) return null

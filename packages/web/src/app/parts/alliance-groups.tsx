@@ -59,7 +59,14 @@ function Group({ group, view, decisions }: GroupProps) {
       </p>
       <Facts
         facts={[
-          [t('members'), chain === undefined ? <Participants key="members" list={members} /> : <ChainNodes key="members" chain={chain} />],
+          [
+            t('members'),
+            chain === undefined ? (
+              <Participants key="members" list={members} />
+            ) : (
+              <ChainNodes key="members" chain={chain} />
+            ),
+          ],
           [t('access'), protection && t(PROTECTIONS[protection])],
           [t('notAnswered'), waiting.length > 0 && <Participants key="waiting" list={waiting} />],
         ]}

@@ -58,7 +58,8 @@ export function useAction(): Action {
       if (account === undefined) return
       await task.run(async () => {
         // After a failure the chain decides and gives its reason. Another member may have registered the account.
-        if (hasAlliance) await alliance.registerKey({ account: account.address, group }).catch(() => {})
+        if (hasAlliance)
+          await alliance.registerKey({ account: account.address, group }).catch(() => {})
         return work(account)
       })
     },

@@ -87,8 +87,10 @@ export const en = {
   groupDiffers: '{name} differs from what was agreed: {reason}',
   groupName: 'Name of the group',
   groupNumber: 'Group {n}',
-  groupStalled: '{name} has stopped: transactions wait, although enough sealers are online. See the page Problems.',
-  groupWithoutQuorum: '{name} has stopped: a block needs {needed} of {n} sealers. Offline: {offline}.',
+  groupStalled:
+    '{name} has stopped: transactions wait, although enough sealers are online. See the page Problems.',
+  groupWithoutQuorum:
+    '{name} has stopped: a block needs {needed} of {n} sealers. Offline: {offline}.',
   groups: 'Groups',
   hash: 'Hash',
   header: 'Header',

@@ -89,7 +89,8 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   groupName: '群组名称',
   groupNumber: '群组 {n}',
   groupStalled: '{name} 已停止出块：在线的共识节点足够，但交易一直在等待。请查看“问题”页面。',
-  groupWithoutQuorum: '{name} 已停止出块：出块需要 {n} 个共识节点中的 {needed} 个。离线：{offline}。',
+  groupWithoutQuorum:
+    '{name} 已停止出块：出块需要 {n} 个共识节点中的 {needed} 个。离线：{offline}。',
   groups: '群组',
   hash: '哈希',
   header: '区块头',
