@@ -86,30 +86,36 @@ describe('agents', () => {
     expect(await user.client.getTotalTransactionCount()).toEqual(before)
   })
 
-  it('give an open group the committee of 2.x, and close it, when all sealers have voted', async () => {
-    await found('open', [b])
-    await rolesAre('sealer', 'sealer')
-    const [account, stranger] = [generateAccount(suite), generateAccount(suite)]
-    for (const one of [a, b])
-      log.post(one, { kind: 'close', group: 1, protection: 'committee', signature: '' })
-    const actual = () => members.of(a).keeper.statuses.get(1)?.actual
-    await members.until(actual, { committee: [a.id, b.id], hasOperators: true })
-    await enrol(a, account)
-    expect(await write(account)).toBe(0)
-    expect(await write(stranger)).toBe(-50_000)
-    const consensus = new Consensus({ client: members.of(a).client, account })
-    expect(await consensus.addObserver(nodeOf(b))).toMatchObject({ code: -50_000 })
+  it(
+    'give an open group the committee of 2.x, and close it, when all sealers have voted',
+    { tags: 'long' },
+    async () => {
+      await found('open', [b])
+      await rolesAre('sealer', 'sealer')
+      const [account, stranger] = [generateAccount(suite), generateAccount(suite)]
+      for (const one of [a, b])
+        log.post(one, { kind: 'close', group: 1, protection: 'committee', signature: '' })
+      const actual = () => members.of(a).keeper.statuses.get(1)?.actual
+      await members.until(actual, { committee: [a.id, b.id], hasOperators: true })
+      await enrol(a, account)
+      expect(await write(account)).toBe(0)
+      expect(await write(stranger)).toBe(-50_000)
+      const consensus = new Consensus({ client: members.of(a).client, account })
+      expect(await consensus.addObserver(nodeOf(b))).toMatchObject({ code: -50_000 })
 
-    for (const one of [a, b]) {
-      const signature = await members.of(one).host.rules.signClosing(1, agreedGroups(log.state)[0]!)
-      log.post(one, { kind: 'close', group: 1, protection: 'closed', signature })
-    }
-    await members.until(chain, { protection: 'closed' })
-    await expect(write(account)).rejects.toThrow(/bcos-ts account register/)
-    await enrol(a, account)
-    expect(await write(account)).toBe(0)
+      for (const one of [a, b]) {
+        const signature = await members
+          .of(one)
+          .host.rules.signClosing(1, agreedGroups(log.state)[0]!)
+        log.post(one, { kind: 'close', group: 1, protection: 'closed', signature })
+      }
+      await members.until(chain, { protection: 'closed' })
+      await expect(write(account)).rejects.toThrow(/bcos-ts account register/)
+      await enrol(a, account)
+      expect(await write(account)).toBe(0)
 
-    log.post(b, { kind: 'leave' })
-    await rolesAre('sealer')
-  })
+      log.post(b, { kind: 'leave' })
+      await rolesAre('sealer')
+    },
+  )
 })

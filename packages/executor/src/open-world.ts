@@ -1,4 +1,6 @@
+import { assert } from '@bcos-ts/common'
 import {
+  CLOSED_GROUP_KEY,
   type CryptoSuite,
   DEFAULT_RULES,
   TX_GAS_LIMIT_DEFAULT,
@@ -49,11 +51,16 @@ export function openWorld(components: WorldComponents, place: WorldPlace): World
   const { suite, rules = DEFAULT_RULES, ethereum, vm, isFreeStorage } = components
   const { isWithoutPlan = false } = components
   const { header, tables, hashOf } = place
+  const session = openSession(components, place)
+  assert(
+    session.native.gate !== undefined || committedConfig(tables, CLOSED_GROUP_KEY) === undefined,
+    'a closed group needs native contracts with a gate, such as those of createNativeContracts',
+  )
   return {
     suite,
     rules,
     tables,
-    ...openSession(components, place),
+    ...session,
     ethereum,
     vm,
     header,

@@ -75,6 +75,11 @@ describe('the built-in contracts', () => {
       expect(known.has(code)).toBe(false)
       known.add(code)
     }
+    // Only closed groups answer with these.
+    for (const code of [ResultCode.voteCounted, ResultCode.voteRepeated]) {
+      expect(known.has(code)).toBe(false)
+      known.add(code)
+    }
     for (const code of Object.values(ResultCode)) expect(code === 0 || known.has(code)).toBe(true)
   })
 })

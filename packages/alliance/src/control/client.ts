@@ -17,8 +17,8 @@ export interface ControlTarget {
 }
 
 /** The control interface of a running agent. Throws the errors of the agent. */
-export function controlClient(target: ControlTarget): AllianceControl {
-  return agentClient(target)
+export function controlClient({ url, token, noAnswer }: ControlTarget): AllianceControl {
+  return agentClient({ url, token, noAnswer })
 }
 
 /** The same, with a type in which no method is optional. */

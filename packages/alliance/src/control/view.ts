@@ -70,17 +70,7 @@ export interface GroupChangeView extends ParticipantView {
   readonly votesNeeded: number
 }
 
-/** The state of a running group. */
-export interface RunningView {
-  /** What its chain says; `undefined` when the node of this organisation does not run it. */
-  readonly chain?: ChainView | undefined
-  /** What the members have agreed on. */
-  readonly protection?: Protection
-  /** Names of the sealers that have voted to protect it. All of them must. */
-  readonly closingVotes?: readonly string[]
-}
-
-export interface GroupView extends RunningView {
+export interface GroupView {
   readonly name: string
   /** Number on the chain, once it has started. */
   readonly number: number | undefined
@@ -93,7 +83,16 @@ export interface GroupView extends RunningView {
   /** Whether this organisation is asked to take part. */
   readonly isWaitingForSelf: boolean
   readonly changes: readonly GroupChangeView[]
+  /** What its chain says; `undefined` when the node of this organisation does not run it. */
+  readonly chain?: ChainView | undefined
+  /** What the members have agreed on. */
+  readonly protection?: Protection
+  /** Names of the sealers that have voted to protect it. All of them must. */
+  readonly closingVotes?: readonly string[]
 }
+
+/** The state of a running group. */
+export type RunningView = Pick<GroupView, 'chain' | 'protection' | 'closingVotes'>
 
 /**
  * `founding`: the alliance is being created. `asking`: this organisation waits for approval. `joining`: approved, and its

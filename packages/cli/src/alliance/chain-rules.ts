@@ -89,7 +89,13 @@ export class ChainRules implements GroupRules {
 
   async signClosing(group: number, closed: ClosedGroup): Promise<string> {
     const { account, nodeKeys } = this.#init
-    const genesis = bare(await this.#clientOf(group).getBlockHashByNumber(0))
+    const client = this.#clientOf(group)
+    const genesis = bare(await client.getBlockHashByNumber(0))
+    // Only bcos-ts has this method. A C++ node would stop at the block that closes the group.
+    await client.request('getConsensusProgress').catch((error: unknown) => {
+      if (!isBcosError(error, 'SDK_RPC_ERROR')) throw error
+      throw new RefusedError('a C++ node cannot run a closed group; add --cpp-nodes')
+    })
     return toHex(account.suite.sign(closingDigest(genesis, closed, account.suite), nodeKeys))
   }
 

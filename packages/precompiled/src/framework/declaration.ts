@@ -18,10 +18,7 @@ import {
 } from './signature.ts'
 
 /** The environment of a native function. */
-export interface NativeFrame<TSelf = undefined> extends Pick<
-  NativeCall,
-  'isDelegated' | 'isStatic' | 'emitLog'
-> {
+export interface NativeFrame<TSelf = undefined> {
   /** The called object; `undefined` in a contract. */
   readonly self: TSelf
   readonly tables: StateTables
@@ -36,6 +33,10 @@ export interface NativeFrame<TSelf = undefined> extends Pick<
   readonly origin: Address
   /** Immediate caller: a contract, or the origin itself. */
   readonly sender: Address
+  /** See `NativeCall` for these three. */
+  readonly isDelegated?: NativeCall['isDelegated']
+  readonly isStatic?: NativeCall['isStatic']
+  readonly emitLog?: NativeCall['emitLog']
   /** Whether the sealers of a closed group have voted for this call. It then has every permission. */
   readonly isDecided?: boolean
   readonly gas: GasMeter

@@ -59,7 +59,7 @@ export interface GroupGate {
 
 /** The native contracts of one block or call: fixed addresses, and the objects that they created. */
 export interface NativeSession {
-  /** Without it, every account may send transactions. */
+  /** Without it, the contracts can run only open groups. */
   readonly gate?: GroupGate
   isNative(address: Address): boolean
   /** Never throws because of its input. */
