@@ -5,9 +5,17 @@
 export { AgentControl, type AgentControlInit } from '../control/agent-control.ts'
 export { type ControlAddress, ControlServer, type ControlServerInit } from '../control/server.ts'
 export type { ActualRoles, GroupPlan, NetworkPlan, RoleStep } from '../log/plan.ts'
+export type { MemberStep, RuleStep } from '../log/steps.ts'
 export { AllianceAgent } from './agent.ts'
 export type { AgentInit } from './agent-init.ts'
 export { checkInvitation } from './check-invitation.ts'
 export { InviterLog, type InviterLogInit } from './inviter-log.ts'
-export type { AgentMemory, MemoryStore, NodeHost, StatementLog } from './ports.ts'
+export type {
+  AccountPlace,
+  AgentMemory,
+  GroupRules,
+  MemoryStore,
+  NodeHost,
+  StatementLog,
+} from './ports.ts'
 export { Reception, type ReceptionDesk, type ReceptionInit } from './reception.ts'

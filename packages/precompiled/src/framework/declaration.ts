@@ -33,6 +33,12 @@ export interface NativeFrame<TSelf = undefined> {
   readonly origin: Address
   /** Immediate caller: a contract, or the origin itself. */
   readonly sender: Address
+  /** See `NativeCall` for these three. */
+  readonly isDelegated?: NativeCall['isDelegated']
+  readonly isStatic?: NativeCall['isStatic']
+  readonly emitLog?: NativeCall['emitLog']
+  /** Whether the sealers of a closed group have voted for this call. It then has every permission. */
+  readonly isDecided?: boolean
   readonly gas: GasMeter
   /** See `NativeCall.mayWork`. */
   readonly mayWork: (ms: number) => boolean
