@@ -103,6 +103,17 @@ describe('the Markdown files of the repository', () => {
   })
 })
 
+it('the page on trust quotes tests that exist', () => {
+  const folder = join(ROOT, 'docs', 'explanation')
+  const page = readFileSync(join(folder, 'what-you-must-trust.md'), 'utf8')
+  const quotes = [...page.matchAll(/\[([^\]]+)\]\(([^)]+\.test\.ts)\)/g)]
+  const missing = quotes.filter(
+    ([, title = '', file = '']) => !readFileSync(join(folder, file), 'utf8').includes(title),
+  )
+  expect(quotes).not.toEqual([])
+  expect(missing.map(([link]) => link)).toEqual([])
+})
+
 describe('checkLinks', () => {
   it('reports missing files and headings, bare folders, and pages that only link to each other', () => {
     const result = checkTexts({

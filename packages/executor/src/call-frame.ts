@@ -173,7 +173,7 @@ export class CallFrames implements VmHost {
   /** Native contracts are charged after they run. Their writes are reverted when the gas is not enough. */
   #callNative(message: VmMessage): Outcome {
     const undo = this.#undoPoint()
-    let workMs = 0
+    const { work } = this.#world
     const outcome = this.#world.native.call({
       address: message.codeAddress,
       input: message.data,
@@ -182,15 +182,17 @@ export class CallFrames implements VmHost {
       isDelegated: message.kind === 'delegatecall' || message.kind === 'callcode',
       isStatic: message.isStatic || this.#hasRefusedCreation,
       emitLog: (entry) => this.emitLog(entry),
+      noteWork: work?.countMs,
       mayWork: (ms) => {
         this.#nativeWorkMs += ms
         const isAllowed = this.#nativeWorkMs <= NATIVE_WORK_MAX_MS
-        if (isAllowed) workMs += ms
+        if (isAllowed) work?.countMs(ms)
         return isAllowed
       },
     })
     const answer = outcome.type === 'done' ? outcome.output : outcome.text
-    this.#world.work?.countNativeCall(message.data.length + answer.length, workMs)
+    // Throws again when the contract has caught the error of the limit.
+    work?.countNativeCall(message.data.length + answer.length)
     if (outcome.type === 'done' && outcome.gas <= message.gas) {
       return { status: Status.none, gasLeft: message.gas - outcome.gas, output: outcome.output }
     }

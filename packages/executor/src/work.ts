@@ -108,7 +108,9 @@ export class WorkMeter {
     this.count(WORK.receiptByte * bytes)
   }
 
-  countNativeCall(bytes: number, ms: number): void {
-    this.count(WORK.nativeCall + WORK.nativeByte * bytes + Math.ceil(WORK.nativeMs * ms))
+  countNativeCall(bytes: number): void {
+    this.count(WORK.nativeCall + WORK.nativeByte * bytes)
   }
+
+  readonly countMs = (ms: number): void => this.count(Math.ceil(WORK.nativeMs * ms))
 }

@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { concatBytes } from '@bcos-ts/common'
+import { bytesToText, concatBytes, textToBytes } from '@bcos-ts/common'
 import { type ChainContracts, chainContracts, compareWithData, readDifference } from '@bcos-ts/node'
 import { native, type NativeContract, newRow, ownTable, putRow, refuse } from '@bcos-ts/precompiled'
 import { userTable } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import type { ExecutionDifference } from '@bcos-ts/protocol/ports'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { Cluster, type ClusterNode, suites, until } from './cluster.ts'
 
 const COUNTS = { name: userTable('counter'), keyField: 'name', valueFields: 'total' }
@@ -78,6 +79,38 @@ describe('a follower of Raft whose program has another rule', () => {
       await cluster.stop()
     }
   })
+})
+
+async function replaceInDatabase(node: ClusterNode, text: string, other: string): Promise<void> {
+  const store = createLevelByteStore({ path: join(node.folder, 'data', 'group1', 'block') })
+  await store.start()
+  for await (const [key, stored] of store.range()) {
+    const value = textToBytes(bytesToText(stored).replace(text, other))
+    if (bytesToText(key).includes(COUNTS.name)) await store.write([{ key, value }])
+  }
+  await store.stop()
+}
+
+it('a row that was changed in a database stops only its node, when a block uses it', { tags: 'long' }, async () => {
+  const contracts = (): ChainContracts => chainContracts(suites, [counter((_, total) => total)])
+  const cluster = new Cluster({ groups: { 1: [0, 1, 2, 3] }, size: 4, contracts })
+  onTestFinished(() => cluster.stop())
+  await cluster.start()
+  const [changed, first] = [cluster.nodes[ALTERED]!, cluster.nodes[0]!]
+  first.submit(1, COUNTER, add('ann', 12_345n))
+  await cluster.allReach(1, 1)
+  await changed.stop()
+  await replaceInDatabase(changed, '12345', '99999')
+  await changed.start()
+  first.submit(1, COUNTER, add('bob', 1n))
+  await cluster.allReach(1, 2)
+
+  first.submit(1, COUNTER, add('ann', 1n))
+  await cluster.allReach(1, 3, cluster.nodes.slice(0, ALTERED))
+  const row = () => changed.running.service.group(1)?.sync.difference?.()?.row
+  await until('the row is known', () => Boolean(row()))
+  expect(row()).toMatchObject({ key: 'ann', fields: [{ expected: '12346', own: '100000' }] })
+  expect(changed.heightOf(1)).toBe(2)
 })
 
 describe('a node whose program has another rule', () => {

@@ -77,6 +77,20 @@ describe('a proposed transaction', () => {
     expect(() => propose(chain, heavy)).toThrow(excess('transaction', 0, 450_000_000))
   })
 
+  it('is refused for verifying proofs, whose price is fixed', async () => {
+    const chain = await memoryChain()
+    const repeating = (count: string): string =>
+      `36 6000 6000 37 61${count} 5b 6000 6000 36 6000 6000 615006 5a f1 50 6001 90 03 80 6009 57 00`
+    const verify = call('curve25519VRFVerify', ['input', 'key', 'proof'])
+    const using = async (count: string): Promise<Transaction> => {
+      const { contractAddress } = await chain.send(undefined, deployer(repeating(count)))
+      return chain.transaction(contractAddress, verify)
+    }
+    const [few, many] = [await using('0064'), await using('2710')]
+    expect(propose(chain, few).block.receipts[0]?.status).toBe(0)
+    expect(() => propose(chain, many)).toThrow(excess('transaction', 0, 450_000_000))
+  })
+
   it('is refused for logs that would make its block too large for peers', async () => {
     const chain = await memoryChain()
     const heavy = chain.transaction(undefined, assembled('620fffff 6000 a0'.repeat(14)))

@@ -42,3 +42,6 @@ function ordinaryText(bytes: ByteText): string | undefined {
   // The decoder replaces invalid UTF-8, so encoding the result again gives other bytes.
   return utf8ToText(text) === whole ? text : undefined
 }
+
+/** Milliseconds for one verification on a slow processor. */
+export const WORK_MS = { sm2: 0.5, vrf: 15 } as const

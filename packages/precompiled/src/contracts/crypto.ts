@@ -5,7 +5,7 @@
 import { bytesToBigInt, concatBytes, toHex } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { native, type NativeContract } from '../framework/declaration.ts'
-import { claimOf, type NativeCrypto } from '../native-crypto.ts'
+import { claimOf, type NativeCrypto, WORK_MS } from '../native-crypto.ts'
 
 /** The error code for an unknown function, as an unsigned 32-bit number. C++ nodes return this form. */
 const UNKNOWN_FUNCTION = 4_294_917_195
@@ -28,7 +28,8 @@ export function cryptoContract(crypto: NativeCrypto): NativeContract {
       native(
         'sm2Verify(bytes32 message, bytes publicKey, bytes32 r, bytes32 s) view returns (bool, address)',
         {
-          run(_call, ...[message, publicKey, r, s]) {
+          run(call, ...[message, publicKey, r, s]) {
+            call.noteWork?.(WORK_MS.sm2)
             const isGood =
               publicKey.length === PUBLIC_KEY_BYTES &&
               crypto.verifySm2(concatBytes(r, s), message, publicKey)
@@ -42,7 +43,8 @@ export function cryptoContract(crypto: NativeCrypto): NativeContract {
       native(
         'curve25519VRFVerify(string input, string publicKey, string proof) view returns (bool, uint256)',
         {
-          run(_call, input, publicKey, proof) {
+          run(call, input, publicKey, proof) {
+            call.noteWork?.(WORK_MS.vrf)
             const claim = claimOf({ input, publicKey, proof })
             const random = claim && crypto.verifyVrf(claim)
             if (random === undefined) return [false, 0n] as const

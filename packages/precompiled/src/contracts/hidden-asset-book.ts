@@ -88,8 +88,9 @@ export class AssetBook {
 
   /** The asset gets the version of the group. */
   create(call: NativeFrame, asset: ByteText, auditor: Uint8Array): void {
-    if (groupUpgrade(call) === undefined) this.#create(call, asset, auditor)
-    else this.createV2(call, asset, auditor)
+    if (groupUpgrade(call) !== undefined) return this.createV2(call, asset, auditor)
+    call.noteWork?.(WORK)
+    this.#create(call, asset, auditor)
   }
 
   createV2(call: NativeFrame, asset: ByteText, auditor: Uint8Array): void {
@@ -259,7 +260,10 @@ export class AssetBook {
 
 /** Returns whether the asset has version 2, and applies its checks for all changes if so. */
 function beginChange(call: NativeFrame, asset: ByteText): boolean {
-  if (upgradeOf(call, asset) === undefined) return false
+  if (upgradeOf(call, asset) === undefined) {
+    call.noteWork?.(WORK)
+    return false
+  }
   assertPlainCall(call)
   chargeWork(call, WORK)
   return true

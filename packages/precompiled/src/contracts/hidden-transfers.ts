@@ -34,8 +34,10 @@ function chargeSum(call: NativeFrame): void {
 
 /** Version 1 hashes any length for free. */
 function chargeHashing(call: NativeFrame, bytes: number): void {
-  if (bytes < HASHED_BYTES || groupUpgrade(call) === undefined) return
-  chargeWork(call, Math.floor(bytes / HASHED_BYTES))
+  if (bytes < HASHED_BYTES) return
+  const ms = Math.floor(bytes / HASHED_BYTES)
+  if (groupUpgrade(call) === undefined) call.noteWork?.(ms)
+  else chargeWork(call, ms)
 }
 
 export function hiddenTransfers(proofs: NativeHiddenTransfers): NativeContract {
@@ -65,6 +67,7 @@ export function hiddenTransfers(proofs: NativeHiddenTransfers): NativeContract {
           chargeSum(call)
           // Version 1 adds any number of points for the price of four.
           const isTooLong = first.length > CREDIT_BYTES && groupUpgrade(call) !== undefined
+          if (!isTooLong) call.noteWork?.(WORK.sum * Math.floor(first.length / CREDIT_BYTES))
           const sum = isTooLong ? undefined : proofs.addEncrypted(first, second)
           return sum ?? refuse('not two balances or two credits')
         },

@@ -7,7 +7,7 @@ import { type NodeId, sortNodeIds, SystemTableName } from '@bcos-ts/protocol'
 import type { Table } from '@bcos-ts/protocol/ports'
 import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
-import { claimOf, type NativeCrypto } from '../native-crypto.ts'
+import { claimOf, type NativeCrypto, WORK_MS } from '../native-crypto.ts'
 import { parseSigned } from '../numbers.ts'
 import { prefixed } from './access-rows.ts'
 import { NODE_KEY, NodeType, nodesOfType } from './consensus.ts'
@@ -101,6 +101,7 @@ function draw(
   if (!isHashText(rotation.input, call.parentHash)) {
     refuseRotation(call, 'Invalid VRFInput, must be the parentHash!')
   }
+  call.noteWork?.(WORK_MS.vrf)
   const claim = claimOf(rotation)
   const random = claim && crypto.verifyVrf(claim)
   if (random === undefined) refuseRotation(call, 'Verify VRF proof failed!')

@@ -42,9 +42,8 @@ export interface NativeFrame<TSelf = undefined> {
   readonly gas: GasMeter
   /** See `NativeCall.mayWork`. */
   readonly mayWork: (ms: number) => boolean
-  readonly isDelegated?: NativeCall['isDelegated']
-  readonly isStatic?: NativeCall['isStatic']
-  readonly emitLog?: NativeCall['emitLog']
+  /** See `NativeCall.noteWork`. */
+  readonly noteWork?: NativeCall['noteWork']
   readonly objects: NativeObjects
 }
 

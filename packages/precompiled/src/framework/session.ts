@@ -111,6 +111,7 @@ export class Session implements NativeSession {
       sender,
       gas,
       mayWork,
+      noteWork: call.noteWork,
       isDelegated: call.isDelegated,
       isStatic: call.isStatic,
       emitLog: call.emitLog,

@@ -28,6 +28,8 @@ export interface NativeCall {
    * compute the number from their input, so that it is the same on all nodes. @default always
    */
   readonly mayWork?: ((ms: number) => boolean) | undefined
+  /** Announces such work for the limit of proposals alone. It never changes the result of a committed block. */
+  readonly noteWork?: ((ms: number) => void) | undefined
   /** Whether the call is a DELEGATECALL or CALLCODE. In a DELEGATECALL, `sender` is the caller's caller. @default false */
   readonly isDelegated?: boolean | undefined
   /**
