@@ -34,6 +34,13 @@ const GUIDE = {
     remedy:
       'Check the number and the hash. For rPBFT, use a block after the genesis block. Groups with Raft cannot be followed.',
   },
+  LIGHT_EXPIRED: {
+    cause:
+      'The contract `LightClient` has seen no recent header within its period of trust, 30 days by default. The sealers that it knows may have left since.',
+    evidence: 'The reason of a failed update, in the log of a relay and in `bcos-ts relay why`.',
+    remedy:
+      'Let the guardians of the channel run `bcos-ts relay replace-client`. Keep a relay running: it sends headers each day.',
+  },
   LIGHT_NOT_FINAL: {
     cause:
       'The block is the newest one. Only the next block proves that the group has committed it.',

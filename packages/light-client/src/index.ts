@@ -31,5 +31,5 @@ export {
   type LightClientTransition,
   step,
 } from './step.ts'
-export { signersOf } from './signers.ts'
-export { type TrustedBlock, trustedBlock } from './trusted-block.ts'
+export { signersOf, type TrustLevel } from './signers.ts'
+export { requireSignedBlocks, type TrustedBlock, trustedBlock } from './trusted-block.ts'

@@ -21,6 +21,16 @@ export function signersOf(
   return signers
 }
 
+/**
+ * How many of the known sealers must sign a header that lists other ones. With `third`, it is more than a third. With
+ * `quorum`, it is as many as a block needs; then an ordinary change of the sealers can stop the light client.
+ */
+export type TrustLevel = 'third' | 'quorum'
+
+export function knownNeeded(count: number, level: TrustLevel = 'third'): number {
+  return Math.max(1, level === 'quorum' ? count - faultyOf(count) : Math.floor(count / 3) + 1)
+}
+
 /** How many of `count` sealers may be dishonest. */
 export function faultyOf(count: number): number {
   return count < 1 ? 0 : Math.floor((count - 1) / 3)

@@ -20,7 +20,7 @@ import {
   SealersReplacedError,
   TooFewSignaturesError,
 } from './errors.ts'
-import { faultyOf, signersOf } from './signers.ts'
+import { faultyOf, knownNeeded, signersOf, type TrustLevel } from './signers.ts'
 import type { TrustedBlock } from './trusted-block.ts'
 
 export interface LightClientConfig {
@@ -31,6 +31,8 @@ export interface LightClientConfig {
    * @default false
    */
   readonly canSkip?: boolean
+  /** @default 'third' */
+  readonly trustLevel?: TrustLevel
 }
 
 export interface LightClientState {
@@ -121,7 +123,7 @@ function signatureError(
     return new TooFewSignaturesError({ number, found: signers.size, needed: quorum })
   }
   const known = trusted.sealers.filter((id) => signers.has(id)).length
-  const needed = faultyOf(trusted.sealers.length) + 1
+  const needed = knownNeeded(trusted.sealers.length, config.trustLevel)
   if (known < needed) return new SealersReplacedError({ number, found: known, needed })
   return undefined
 }

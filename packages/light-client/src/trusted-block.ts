@@ -24,7 +24,7 @@ const PARTS_WITH_TIMEOUT = 10
 
 /**
  * The start of a light client, from the header of a block that the application trusts. Throws `LIGHT_INVALID_TRUST`
- * for blocks that name no sealers.
+ * for blocks that name no sealers. A later block than 0 does not show the consensus: see {@link requireSignedBlocks}.
  */
 export function trustedBlock(header: BlockHeader, suite: CryptoSuite): TrustedBlock {
   const { number } = header
@@ -33,12 +33,22 @@ export function trustedBlock(header: BlockHeader, suite: CryptoSuite): TrustedBl
   return { number, hash: hashHeader(header, suite), sealers }
 }
 
-function sealersOfGenesis({ number, extraData }: BlockHeader): readonly NodeId[] {
-  const parts = fromUtf8(extraData[0] ?? new Uint8Array()).split('-')
+/** Throws `LIGHT_INVALID_TRUST` for the genesis block of a group that no light client can follow. */
+export function requireSignedBlocks(genesis: BlockHeader): void {
+  if (markOf(genesis)[CONSENSUS]?.toLowerCase() !== 'raft') return
+  throw new InvalidTrustError(genesis.number, 'Raft does not sign blocks')
+}
+
+function markOf({ extraData }: BlockHeader): readonly string[] {
+  return fromUtf8(extraData[0] ?? new Uint8Array()).split('-')
+}
+
+function sealersOfGenesis(genesis: BlockHeader): readonly NodeId[] {
+  requireSignedBlocks(genesis)
+  const { number } = genesis
+  const parts = markOf(genesis)
   const sealers = (parts[SEALERS] ?? '').split(',').filter((id) => /^[0-9a-f]{128}$/.test(id))
-  const consensus = parts[CONSENSUS]?.toLowerCase()
-  if (consensus === 'raft') throw new InvalidTrustError(number, 'Raft does not sign blocks')
-  if (consensus === 'rpbft') {
+  if (parts[CONSENSUS]?.toLowerCase() === 'rpbft') {
     const working = Number(parts.at(parts.length === PARTS_WITH_TIMEOUT ? -3 : -2))
     // The first committee is a selection, which the next block lists.
     if (!(working >= sealers.length)) {

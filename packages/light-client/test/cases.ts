@@ -284,7 +284,22 @@ function dishonestCases(suite: CryptoSuite): readonly LightCase[] {
       'a list of no sealers needs no signatures',
       maker.update(maker.run(start, ''), '', REPLACED),
     ),
+    ...['abc', 'abcdef'].map((letters) => thirdCase(maker, letters)),
   ]
+}
+
+/** A third of the sealers is refused. With one more, the new list is accepted. */
+function thirdCase(maker: Maker, letters: string): LightCase {
+  const start = maker.first(letters)
+  const [third, more] = [0, 1].map((plus) => letters.slice(0, letters.length / 3 + plus))
+  const update = (signers = '', refused: string | null = null): Update =>
+    maker.update(maker.run(start, signers, signers), signers, refused)
+  return {
+    name: `a third of ${letters.length} sealers replaces the others`,
+    trusted: maker.trust(start),
+    updates: [update(third, REPLACED), update(more)],
+    receipts: [],
+  }
 }
 
 const LETTERS = Array.from('abcdefghij')
@@ -310,7 +325,8 @@ const STORY = fc.record({
 function verdictOf(known: string, listed: string, signers: readonly string[]): string | null {
   const valid = signers.filter((letter) => listed.includes(letter))
   if (valid.length < listed.length - faultyOf(listed)) return TOO_FEW
-  return valid.filter((letter) => known.includes(letter)).length > faultyOf(known) ? null : REPLACED
+  const remaining = valid.filter((letter) => known.includes(letter))
+  return 3 * remaining.length > known.length ? null : REPLACED
 }
 
 /**

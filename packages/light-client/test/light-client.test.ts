@@ -142,6 +142,23 @@ describe('step', () => {
     fc.assert(fc.property(changes, survive), { numRuns: 500 })
   })
 
+  it('needs a quorum of the known sealers for a new list, on request', () => {
+    const { trusted, updates } = vectors.find(({ name }) => name.startsWith('a group grows'))!
+    const [update] = updates
+    const config = { suite: standardSuite, trustLevel: 'quorum' } as const
+    const { effects } = step(
+      { config, trusted: { ...trusted, hash: fromHex(trusted.hash) } },
+      {
+        type: 'headers',
+        headers: update!.headers.map(headerOf),
+        signatures: signaturesOf(update!),
+      },
+    )
+    expect(effects).toMatchObject([
+      { error: { code: 'LIGHT_SEALERS_REPLACED', details: { found: 2, needed: 3 } } },
+    ])
+  })
+
   it('skips headers only on request', () => {
     const [steady] = vectors
     const update = steady?.updates[2]
