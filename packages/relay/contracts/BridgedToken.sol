@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity >=0.4.25 <0.9.0;
 
-import "./Messenger.sol";
+import "./MessengerApi.sol";
+import "./PeriodLimit.sol";
+import "./Rlp.sol";
 import "./Token.sol";
 
 /// A token that exists on two chains. An amount that moves disappears here and appears there, or comes back when the
@@ -19,7 +21,9 @@ contract BridgedToken is Token {
     /// This contract on the other chain.
     address public peer;
     address private creator;
-    mapping(uint256 => Payment) private payments;
+    /// By channel and message.
+    mapping(uint256 => mapping(uint256 => Payment)) private payments;
+    PeriodLimit.Limit public limit;
 
     /// The creator owns `supply` on this chain.
     constructor(string memory tokenName, uint256 supply, address ownMessenger, uint256 ownChannel)
@@ -37,23 +41,38 @@ contract BridgedToken is Token {
         peer = other;
     }
 
+    /// Accepts at most `amount` from the other chain in each period. Further transfers go back. A period of 0 is no limit.
+    function setLimit(uint256 amount, uint256 periodMs) public {
+        require(msg.sender == creator, "only the creator");
+        limit.most = amount;
+        limit.periodMs = periodMs;
+    }
+
+    /// Goes on with the successor of a closed channel. Everybody can call it.
+    function useSuccessor() public {
+        channel = MessengerApi(messenger).successorOf(channel);
+    }
+
     /// Moves an amount to an account of the other chain. After `deadline`, it comes back. See Messenger.send.
     function transferAcross(address to, uint256 value, uint256 deadline) public returns (uint256 sequence) {
         require(peer != address(0), "no other chain");
         remove(msg.sender, value);
-        sequence = Messenger(messenger).send(channel, peer, abi.encode(to, value), deadline, GAS);
-        payments[sequence] = Payment(msg.sender, value);
+        sequence = MessengerApi(messenger).send(channel, peer, abi.encode(to, value), deadline, GAS);
+        payments[channel][sequence] = Payment(msg.sender, value);
     }
 
     function onMessage(uint256 from, uint256, address sender, bytes memory payload) public {
         require(msg.sender == messenger && from == channel && sender == peer, "not from the other chain");
-        add(address(uint160(uint256(Rlp.word(payload, 0)))), uint256(Rlp.word(payload, 32)));
+        uint256 value = uint256(Rlp.word(payload, 32));
+        require(PeriodLimit.allows(limit, value), "above the limit of this period");
+        PeriodLimit.use(limit, value);
+        add(address(uint160(uint256(Rlp.word(payload, 0)))), value);
     }
 
     function onAnswer(uint256 from, uint256 sequence, uint256 status, bytes memory) public {
-        require(msg.sender == messenger && from == channel, "not from the other chain");
-        Payment memory payment = payments[sequence];
-        delete payments[sequence];
+        require(msg.sender == messenger, "not from the messenger");
+        Payment memory payment = payments[from][sequence];
+        delete payments[from][sequence];
         if (status != 0) add(payment.payer, payment.amount);
     }
 }

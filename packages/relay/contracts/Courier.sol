@@ -8,7 +8,9 @@ contract Courier {
     event Failed(uint256 indexed position, bytes reason);
 
     /// Makes calls in order, also after a failure. Each has 20 bytes for the contract, 4 for the length, and the data.
+    /// Only accounts can call it: inside another call, its revert could keep some writes (see AtomicCalls).
     function run(bytes memory calls) public returns (uint256 failures) {
+        require(msg.sender == tx.origin, "CALL_NOT_DIRECT");
         uint256 position = 0;
         for (uint256 at = 0; at < calls.length; position++) {
             uint256 length = Rlp.integer(calls, at + 20, 4);

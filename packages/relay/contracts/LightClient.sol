@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity >=0.4.25 <0.9.0;
 
+import "./ChainRules.sol";
 import "./NativeCrypto.sol";
 import "./Rlp.sol";
 
@@ -13,6 +14,7 @@ contract LightClient {
     uint256 private constant HASH_ITEM = 33;
     /// The fields before the number: five hashes, and the bloom of 256 bytes.
     uint256 private constant NUMBER_AT = 5 * 33 + 259;
+    uint256 private constant FIELDS_BEFORE_TIME = 3;
     uint256 private constant FIELDS_BEFORE_SEALERS = 6;
     uint256 private constant SEALER_ITEM = 66;
     uint256 private constant SIGNATURE_BYTES = 67;
@@ -21,13 +23,30 @@ contract LightClient {
     /// Keccak-256 of nothing.
     bytes32 private constant EMPTY_HASH = 0xc5d2460186f7233c927e7db2dcc703c0e500b653ca82273b7bfad8045d85a470;
 
-    /// Number and hash of the newest block that the group is known to have committed.
-    uint256 public height;
-    bytes32 public hash;
+    /// What is known about the newest block that the group has committed.
+    struct Tip {
+        uint256 height;
+        bytes32 hash;
+        /// Of the sealers that decide after it.
+        bytes32 sealersHash;
+        /// When these were last known to be the sealers.
+        uint256 timeMs;
+    }
+
+    /// A call by another contract can lose its last writes (see AtomicCalls). So an update fills the unused tip, and
+    /// its last write selects it.
+    Tip[2] private tips;
+    uint256 private selected;
     /// Receipts root of each verified block.
     mapping(uint256 => bytes32) public receiptsRoots;
-    address[] private sealers;
-    bytes32 private sealersHash;
+    /// Lists of sealers by their hash.
+    mapping(bytes32 => address[]) private sealerLists;
+    /// How long sealers are trusted without a newer header. At first 30 days.
+    uint256 public trustMs = 2592000000;
+    /// Whether a new list of sealers needs a quorum of the known ones. Otherwise more than a third is enough.
+    bool public needsQuorum;
+    /// May call `configure`, until the first update.
+    address private creator;
     /// Whether the followed chain uses SM2 and SM3.
     bool public isGuomi;
     /// Whether keccak256 in this contract is the hash of the followed chain. With SM3, it is not Keccak.
@@ -40,24 +59,47 @@ contract LightClient {
         isGuomi = followsGuomi;
         isOwnHash = (Rlp.hash(ids, 0, 0) == EMPTY_HASH) != followsGuomi;
         hasNativeCrypto = codeSizeOf(CRYPTO) > 0;
-        height = trustedHeight;
-        hash = trustedHash;
-        remember(ids, 0, ids.length);
+        creator = msg.sender;
+        tips[0] = Tip(trustedHeight, trustedHash, remember(ids, 0, ids.length), ChainRules.nowMs());
+    }
+
+    /// Chooses how much known sealers are trusted, once.
+    function configure(bool isQuorumNeeded, uint256 periodMs) public {
+        require(msg.sender == creator && periodMs < 2**64, "LIGHT_INVALID_TRUST");
+        delete creator;
+        needsQuorum = isQuorumNeeded;
+        trustMs = periodMs;
+    }
+
+    /// The number of the newest block that the group is known to have committed.
+    function height() public view returns (uint256) {
+        return tips[selected].height;
+    }
+
+    /// The hash of that block.
+    function hash() public view returns (bytes32) {
+        return tips[selected].hash;
+    }
+
+    /// After this time, in milliseconds since 1970, the known sealers may have left long ago, and no header is accepted.
+    function expiresAt() public view returns (uint256) {
+        return tips[selected].timeMs + trustMs;
     }
 
     /// Addresses of the sealers whose signatures count.
     function currentSealers() public view returns (address[] memory) {
-        return sealers;
+        return sealerLists[tips[selected].sealersHash];
     }
 
     /// Verifies consecutive headers after the newest known block. `signatures` belong to the last header. Each has 67
     /// bytes: the index of the sealer in that header, r, s and v. The indices ascend. With SM2, v is ignored.
     function update(bytes memory headers, bytes memory signatures) public {
-        uint256 next = height + 1;
+        require(ChainRules.nowMs() <= expiresAt(), "LIGHT_EXPIRED");
+        uint256 next = height() + 1;
         uint256 at = 0;
         uint256 fields = 0;
         uint256 end = 0;
-        bytes32 parent = hash;
+        bytes32 parent = hash();
         bytes32 current = parent;
         while (end < headers.length) {
             at = end;
@@ -71,9 +113,10 @@ contract LightClient {
             next++;
         }
         require(end > 0, "LIGHT_OLD_HEADER");
-        checkSigners(headers, fields, current, signatures);
-        height = next - 2;
-        hash = parent;
+        bytes32 sealersHash = checkSigners(headers, fields, current, signatures);
+        if (creator != address(0)) delete creator;
+        tips[1 - selected] = Tip(next - 2, parent, sealersHash, timeOf(headers, fields));
+        selected = 1 - selected;
     }
 
     /// Whether `receipt` is the encoded receipt of the transaction `index` in a verified block. `proof` contains the
@@ -88,8 +131,20 @@ contract LightClient {
         return root != bytes32(0) && rootOf(index, hashOf(receipt, 0, receipt.length), proof) == root;
     }
 
-    /// A quorum of the listed sealers must sign, and with them one more known sealer than may be dishonest.
-    function checkSigners(bytes memory headers, uint256 fields, bytes32 digest, bytes memory signatures) private {
+    /// The time of a header, but not before that of the last update, and not in the future.
+    function timeOf(bytes memory headers, uint256 fields) private view returns (uint256 timeMs) {
+        uint256 at = fields + NUMBER_AT;
+        for (uint256 i = 0; i < FIELDS_BEFORE_TIME; i++) (, at) = Rlp.item(headers, at);
+        timeMs = Rlp.number(headers, at);
+        if (timeMs > ChainRules.nowMs()) timeMs = ChainRules.nowMs();
+        if (timeMs < tips[selected].timeMs) timeMs = tips[selected].timeMs;
+    }
+
+    /// A quorum of the listed sealers must sign, and with them enough known sealers. Returns the hash of the list.
+    function checkSigners(bytes memory headers, uint256 fields, bytes32 digest, bytes memory signatures)
+        private
+        returns (bytes32)
+    {
         uint256 start = fields + NUMBER_AT;
         uint256 end;
         for (uint256 i = 0; i < FIELDS_BEFORE_SEALERS; i++) (, start) = Rlp.item(headers, start);
@@ -98,9 +153,9 @@ contract LightClient {
         address[] memory signers = new address[](count);
         uint256 found = collect(headers, start, digest, signatures, signers);
         require(count == 0 || found >= count - (count - 1) / 3, "LIGHT_TOO_FEW_SIGNATURES");
-        if (Rlp.hash(headers, start, end) == sealersHash) return;
-        require(knownOf(signers, found) > (sealers.length - 1) / 3, "LIGHT_SEALERS_REPLACED");
-        remember(headers, start, end);
+        if (Rlp.hash(headers, start, end) == tips[selected].sealersHash) return tips[selected].sealersHash;
+        require(hasEnoughKnown(signers, found), "LIGHT_SEALERS_REPLACED");
+        return remember(headers, start, end);
     }
 
     /// Fills `signers`, which has a place for each sealer of the header, and returns how many have signed.
@@ -162,7 +217,9 @@ contract LightClient {
     }
 
     /// Each known sealer counts once, also when a dishonest header lists it several times.
-    function knownOf(address[] memory signers, uint256 count) private view returns (uint256 known) {
+    function hasEnoughKnown(address[] memory signers, uint256 count) private view returns (bool) {
+        address[] memory sealers = currentSealers();
+        uint256 known = 0;
         for (uint256 i = 0; i < sealers.length; i++) {
             address sealer = sealers[i];
             for (uint256 k = 0; k < count; k++) {
@@ -171,12 +228,13 @@ contract LightClient {
                 break;
             }
         }
+        return needsQuorum ? known >= sealers.length - (sealers.length - 1) / 3 : 3 * known > sealers.length;
     }
 
-    function remember(bytes memory data, uint256 start, uint256 end) private {
-        delete sealers;
-        for (uint256 at = start; at < end; at += SEALER_ITEM) sealers.push(addressOf(data, at + 2));
+    function remember(bytes memory data, uint256 start, uint256 end) private returns (bytes32 sealersHash) {
         sealersHash = Rlp.hash(data, start, end);
+        delete sealerLists[sealersHash];
+        for (uint256 at = start; at < end; at += SEALER_ITEM) sealerLists[sealersHash].push(addressOf(data, at + 2));
     }
 
     /// The root of the tree in which the leaf of `index` is `receiptHash`, or 0 when the proof has not the form of a tree.
@@ -195,7 +253,7 @@ contract LightClient {
             bool isLevel = (end - at - 2) % (head + 32) == 0 && end - at - 2 <= WIDTH * (head + 32);
             if (!isLevel || own + head + 32 > end || end > proof.length) return bytes32(0);
             if (head > 0) putIndex(proof, own, index, head);
-            putWord(proof, own + head, node);
+            Rlp.put(proof, own + head, uint256(node));
             node = hashOf(proof, at + 2, end);
             place /= WIDTH;
             head = 0;
@@ -214,12 +272,6 @@ contract LightClient {
             assembly {
                 mstore8(add(add(data, 32), add(at, i)), digit)
             }
-        }
-    }
-
-    function putWord(bytes memory data, uint256 at, bytes32 value) private pure {
-        assembly {
-            mstore(add(add(data, 32), at), value)
         }
     }
 }

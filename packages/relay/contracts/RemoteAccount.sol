@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity >=0.4.25 <0.9.0;
 
-import "./Messenger.sol";
+import "./MessengerApi.sol";
+import "./Rlp.sol";
 
 /// Lets its owner call any contract of another chain. Deploy one on each chain: the other one makes the calls, and is
 /// the sender that the called contracts see.
@@ -28,18 +29,27 @@ contract RemoteAccount {
         peer = other;
     }
 
+    function setOwner(address next) public {
+        require(msg.sender == owner, "only the owner");
+        owner = next;
+    }
+
     /// Calls `target` on the other chain. See Messenger.send.
     function callAcross(address target, bytes memory data, uint256 deadline, uint256 gasLimit)
         public
         returns (uint256 sequence)
     {
         require(msg.sender == owner && peer != address(0), "only the owner, with a peer");
-        return Messenger(messenger).send(channel, peer, abi.encode(target, data), deadline, gasLimit);
+        return MessengerApi(messenger).send(channel, peer, abi.encode(target, data), deadline, gasLimit);
     }
 
     function onMessage(uint256 from, uint256, address sender, bytes memory payload) public {
         require(msg.sender == messenger && from == channel && sender == peer, "not from the other chain");
         address target = address(uint160(uint256(Rlp.word(payload, 0))));
+        // The peer would take a message of this contract for a call of this chain's owner.
+        require(target != messenger, "the messenger cannot be called");
+        // These act for the account that signs the transaction, which is the relay.
+        require(uint160(target) / 0x1000 != 1, "system contracts cannot be called");
         bytes memory data = Rlp.slice(payload, 96, uint256(Rlp.word(payload, 64)));
         uint256 gasLimit = gasleft();
         bool isDone;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity >=0.4.25 <0.9.0;
 
-/// Reads RLP data and words in memory. Positions are counted from the start of the data.
+/// Reads RLP data, and reads and writes words in memory. Positions are counted from the start of the data.
 library Rlp {
     /// The content of the item at `at` starts at `content`. The next item starts at `next`.
     function item(bytes memory data, uint256 at) internal pure returns (uint256 content, uint256 next) {
@@ -41,6 +41,13 @@ library Rlp {
         require(at + 32 <= data.length, "RLP_INVALID");
         assembly {
             value := mload(add(add(data, 32), at))
+        }
+    }
+
+    function put(bytes memory data, uint256 at, uint256 value) internal pure {
+        require(at + 32 <= data.length, "RLP_INVALID");
+        assembly {
+            mstore(add(add(data, 32), at), value)
         }
     }
 

@@ -1,19 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity >=0.4.25 <0.9.0;
 
+import "./AtomicCalls.sol";
+import "./ChainRules.sol";
 import "./Token.sol";
 
 /// Exchanges tokens of two chains without a relay. Both parties lock their tokens with the hash of one secret. Whoever
 /// claims the tokens of one chain reveals the secret, and so the other party can claim those of the other chain.
 ///
-/// The party that knows the secret locks first, with the later deadline.
-contract Swap {
+/// The party that knows the secret locks first, with the later deadline. Each party reads the other one's lock with
+/// `locks` before it goes on. Only accounts can call the functions that write, see AtomicCalls.
+contract Swap is AtomicCalls {
     struct Lock {
         address token;
         address payer;
         address receiver;
         uint256 amount;
-        /// In the unit of this chain's block time.
+        /// In milliseconds since 1970, on every chain.
         uint256 deadline;
     }
 
@@ -22,31 +25,47 @@ contract Swap {
     /// Secrets of claimed locks.
     mapping(bytes32 => bytes32) public secrets;
 
-    /// Locks tokens that the payer has approved for this contract. `secretHash` is SHA-256 of 32 bytes.
-    function lock(address token, address receiver, uint256 amount, bytes32 secretHash, uint256 deadline) public {
+    event Locked(bytes32 indexed id, address token, address payer, address receiver, uint256 amount, uint256 deadline);
+    event Claimed(bytes32 indexed id, bytes32 secret);
+    event Refunded(bytes32 indexed id);
+
+    /// Locks tokens that the payer has approved for this contract. `secretHash` is SHA-256 of 32 bytes. `deadline` is in
+    /// seconds or milliseconds since 1970.
+    function lock(address token, address receiver, uint256 amount, bytes32 secretHash, uint256 deadline)
+        public
+        direct
+        atomic
+    {
         bytes32 id = idOf(msg.sender, secretHash);
         require(locks[id].payer == address(0) && secrets[id] == bytes32(0), "this secret was used");
-        require(deadline > block.timestamp, "the deadline has passed");
+        deadline = ChainRules.toMs(deadline);
+        require(deadline > ChainRules.nowMs(), "the deadline has passed; it is a time since 1970, not a duration");
+        require(ChainRules.isContract(token), "the token is no contract");
         locks[id] = Lock(token, msg.sender, receiver, amount, deadline);
+        emit Locked(id, token, msg.sender, receiver, amount, deadline);
         require(Token(token).transferFrom(msg.sender, address(this), amount), "not paid");
     }
 
-    /// Pays the receiver, before the deadline.
-    function claim(address payer, bytes32 secret) public {
+    /// Pays the receiver, before the deadline. Everybody who knows the secret can call it.
+    function claim(address payer, bytes32 secret) public direct atomic {
         bytes32 id = idOf(payer, sha256(abi.encodePacked(secret)));
         Lock memory found = locks[id];
-        require(found.payer != address(0) && block.timestamp <= found.deadline, "nothing is locked");
+        require(found.payer != address(0), "nothing is locked");
+        require(ChainRules.nowMs() <= found.deadline, "the deadline has passed");
         secrets[id] = secret;
         delete locks[id];
+        emit Claimed(id, secret);
         require(Token(found.token).transfer(found.receiver, found.amount), "not paid");
     }
 
     /// Returns the tokens to the payer, after the deadline.
-    function refund(address payer, bytes32 secretHash) public {
+    function refund(address payer, bytes32 secretHash) public direct atomic {
         bytes32 id = idOf(payer, secretHash);
         Lock memory found = locks[id];
-        require(found.payer != address(0) && block.timestamp > found.deadline, "not before the deadline");
+        require(found.payer != address(0), "nothing is locked");
+        require(ChainRules.nowMs() > found.deadline, "not before the deadline");
         delete locks[id];
+        emit Refunded(id);
         require(Token(found.token).transfer(found.payer, found.amount), "not paid");
     }
 

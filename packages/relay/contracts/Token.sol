@@ -2,6 +2,9 @@
 pragma solidity >=0.4.25 <0.9.0;
 
 /// A token with the functions of ERC-20. The creator owns the supply.
+///
+/// On 2.x, a call by another contract can lose its last writes (see AtomicCalls). So each function takes before it gives:
+/// such a caller can destroy what it may spend, but gains nothing.
 contract Token {
     string public name;
     uint256 public totalSupply;
@@ -42,6 +45,7 @@ contract Token {
     }
 
     function add(address to, uint256 value) internal {
+        require(totalSupply + value >= value, "too much");
         totalSupply += value;
         balanceOf[to] += value;
         emit Transfer(address(0), to, value);
@@ -49,8 +53,8 @@ contract Token {
 
     function remove(address from, uint256 value) internal {
         require(balanceOf[from] >= value, "not enough");
-        totalSupply -= value;
         balanceOf[from] -= value;
+        totalSupply -= value;
         emit Transfer(from, address(0), value);
     }
 }

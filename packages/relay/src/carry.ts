@@ -3,12 +3,14 @@
  * and start elsewhere.
  * @module
  */
-import { bytesToBigInt, concatBytes } from '@bcos-ts/common'
+import { bytesToBigInt } from '@bcos-ts/common'
 import { divideCalls, hashesOf } from './backlog.ts'
 import type { ContentRange, HeadsPlace, ProvenReceipt } from './chain-port.ts'
-import { integerBytes } from './encode.ts'
-import { followCalls, limitsOf, verifiedHeight } from './follow.ts'
-import type { ContractCall, Limits } from './target-port.ts'
+import { deliverPart, type Part } from './deliver.ts'
+import { encodeContents } from './encode.ts'
+import { DeliveryUndoneError } from './errors.ts'
+import { followUpTo, limitsOf, type Progressed, verifiedHeight } from './follow.ts'
+import type { ChannelState, ContractCall, Limits, Progress } from './target-port.ts'
 import type { Way } from './ways.ts'
 
 export interface Carried {
@@ -20,11 +22,14 @@ export interface Carried {
 
 const GAS_PER_BYTE = 150
 const GAS_PER_MESSAGE = 150_000
-const GAS_PER_ANSWER = 650_000
+const GAS_PER_ANSWER = 1_200_000
 const GAS_LIMIT_AT = 96
 const WORD = 32
 
-/** Carries as much as one transaction allows. */
+/**
+ * Carries as much as one delivery allows. Throws `RELAY_ACCOUNT_HAS_RIGHTS`, and `RELAY_DELIVERY_UNDONE` for a messenger of
+ * version 1.
+ */
 export async function carry(way: Way): Promise<Carried> {
   const { source, target } = way
   const [there, here] = await Promise.all([
@@ -35,17 +40,45 @@ export async function carry(way: Way): Promise<Carried> {
     { isAnswers: false, first: here.received, count: there.sent - here.received },
     { isAnswers: true, first: here.answered, count: there.received - here.answered },
   ].filter(({ count }) => count > 0)
-  if (waiting.length === 0) return { messages: 0, answers: 0, refusals: [] }
+  if (waiting.length === 0) return nothing([])
+  const state = await target.port.stateOf(target.channel)
+  if (state !== undefined) {
+    if (state.phase !== 'open') return nothing([`MESSENGER_${state.phase.toUpperCase()}`])
+    await target.port.checkAccount()
+  }
   const ranges = await Promise.all(waiting.map((range) => provenPart(way, range)))
   const unproven = waiting.filter((_, index) => ranges[index]?.count === 0)
   const heads = unproven.length > 0 ? await headsFor(way, unproven, there.changedAt) : undefined
-  const proof = heads === undefined ? [] : await proofCalls(way, heads)
-  if (proof === undefined) return { messages: 0, answers: 0, refusals: [] }
-  const plans = await Promise.all(ranges.map((range) => planPart(way, upTo(heads, range))))
-  const refusals = await runPlans(way, proof, plans)
-  const carried = (isAnswers: boolean): number =>
-    plans.reduce((sum, plan) => sum + (plan.isAnswers === isAnswers ? plan.count : 0), 0)
-  return { messages: carried(false), answers: carried(true), refusals }
+  const proof = await proofCalls(way, heads)
+  if ('refusals' in proof) return nothing(proof.refusals)
+  const planned = ranges.map((range) => upTo(heads, range)).filter(({ count }) => count > 0)
+  const plans = await Promise.all(planned.map((range) => planPart(way, range)))
+  const refusals = await runPlans(way, proof.calls, plans, state)
+  return outcomeOf(way, { plans, refusals, before: here })
+}
+
+function nothing(refusals: readonly string[]): Carried {
+  return { messages: 0, answers: 0, refusals }
+}
+
+interface Attempt {
+  readonly plans: readonly Plan[]
+  readonly refusals: readonly string[]
+  readonly before: Progress
+}
+
+/** A delivery can succeed without moving the channel, so the state of the target decides what has arrived. */
+async function outcomeOf({ target }: Way, { plans, refusals, before }: Attempt): Promise<Carried> {
+  const after = await target.port.progress(target.channel)
+  const moved = (isAnswers: boolean): number => {
+    const planned = plans.find((plan) => plan.isAnswers === isAnswers)?.contents.length ?? 0
+    const key = isAnswers ? 'answered' : 'received'
+    return Math.min(planned, after[key] - before[key])
+  }
+  const carried = { messages: moved(false), answers: moved(true), refusals }
+  if (refusals.length > 0 || plans.every(({ isAnswers }) => moved(isAnswers) > 0)) return carried
+  if (await target.port.isOld()) throw new DeliveryUndoneError(target.port.name, target.channel)
+  return { ...carried, refusals: ['MESSENGER_WAITS'] }
 }
 
 /** The start of a range that needs no new proof. */
@@ -70,7 +103,10 @@ interface ProvableHeads extends HeadsPlace {
   readonly receipt: ProvenReceipt
 }
 
-/** The latest heads, or earlier ones when they cover too much. Heads in a long receipt are published again in a short one. */
+/**
+ * The latest heads, or earlier ones when they cover too much. New ones are published when their receipt is too long or
+ * too old, or when they do not cover what waits.
+ */
 async function headsFor(
   way: Way,
   waiting: readonly ContentRange[],
@@ -78,74 +114,81 @@ async function headsFor(
 ): Promise<ProvableHeads> {
   const { source } = way
   const { backlog, receiptBytes } = await limitsOf(way)
-  const long = waiting.filter(({ count }) => count > backlog)
+  // Only version 1 emits heads in the block of each message.
+  const isOld = await source.port.isOld()
+  const long = waiting.filter(({ isAnswers, count }) => count > backlog && (isAnswers || isOld))
   const blocks = await Promise.all(
     long.map(({ isAnswers, first }) =>
       source.port.blocksOf(source.channel, { isAnswers, first: first + backlog - 1, count: 1 }),
     ),
   )
-  const headsIn = async (block: number, hash?: string): Promise<ProvableHeads> => {
-    const heads = await source.port.headsIn(block, source.channel, hash)
-    return { ...heads, receipt: await source.port.provenReceipt(heads.transactionHash) }
-  }
-  for (const block of new Set([Math.min(latest, ...blocks.flat()), latest])) {
-    const heads = await headsIn(block)
-    if (heads.receipt[2].length <= receiptBytes) return heads
+  const withReceipt = async (heads: HeadsPlace): Promise<ProvableHeads> => ({
+    ...heads,
+    receipt: await source.port.provenReceipt(heads.transactionHash),
+  })
+  for (const block of latest === 0 ? [] : new Set([Math.min(latest, ...blocks.flat()), latest])) {
+    const heads = await source.port.headsIn(block, source.channel)
+    if (waiting.some((range) => upTo(heads, { ...range, count: 0 }).count <= 0)) continue
+    const provable = await withReceipt(heads)
+    if (provable.receipt[2].length <= receiptBytes && (await canVerify(way, provable)))
+      return provable
   }
   const { receipt } = await source.port.messenger.send('publish', source.channel)
-  return headsIn(receipt.blockNumber, receipt.transactionHash)
+  const { blockNumber, transactionHash } = receipt
+  return withReceipt(await source.port.headsIn(blockNumber, source.channel, transactionHash))
 }
 
-interface Plan {
-  readonly isAnswers: boolean
-  readonly count: number
+/** A light client that has replaced another one lacks the blocks before its start. */
+async function canVerify(way: Way, { block, receipt }: ProvableHeads): Promise<boolean> {
+  if (block > (await verifiedHeight(way))) return true
+  return (await way.target.port.lightClient(way.client).call('isReceipt', ...receipt))[0]
+}
+
+interface Plan extends Part {
   /** These calls divide a long backlog before the others can run. */
   readonly dividers: readonly ContractCall[]
-  readonly calls: readonly ContractCall[]
+  /** These calls prove the head after the contents. */
+  readonly splits: readonly ContractCall[]
 }
 
 /** Plans the delivery of the start of a range, whose end has a proven head. */
 async function planPart({ source, target }: Way, range: ContentRange): Promise<Plan> {
   const { isAnswers } = range
-  if (range.count <= 0) return { isAnswers, count: 0, dividers: [], calls: [] }
   const { port, channel } = target
   const all = await source.port.contents(source.channel, range)
   const dividers = await divideCalls(target, range, all)
-  const contents = dividers.length > 0 ? all.slice(0, port.limits.backlog) : all
-  const part = contents.slice(0, partOf(contents, isAnswers, port.limits))
-  const isSplit = part.length < contents.length
-  const own = isAnswers ? 'acknowledge' : 'deliver'
-  return {
-    isAnswers,
-    count: part.length,
-    calls: [
-      ...(isSplit
-        ? [port.messengerCall('split', channel, isAnswers, hashesOf(contents), part.length)]
-        : []),
-      port.messengerCall(
-        own,
-        channel,
-        concatBytes(...part.flatMap((one) => [integerBytes(one.length, 4), one])),
-      ),
-    ],
-    dividers,
-  }
+  const proven = dividers.length > 0 ? all.slice(0, port.limits.backlog) : all
+  const contents = proven.slice(0, partOf(proven, isAnswers, port.limits))
+  const splits =
+    contents.length < proven.length
+      ? [port.messengerCall('split', channel, isAnswers, hashesOf(proven), contents.length)]
+      : []
+  return { isAnswers, contents, dividers, splits }
 }
 
-/** Returns the refusals of the first transaction that has some. */
+/** Returns the refusals of the first transaction with proofs that has some, or those of the deliveries. */
 async function runPlans(
   { target }: Way,
   proof: readonly ContractCall[],
   plans: readonly Plan[],
+  state: ChannelState | undefined,
 ): Promise<readonly string[]> {
+  const { port, channel } = target
   const dividers = plans.flatMap((plan) => plan.dividers.map((call) => [call]))
-  const deliveries = plans.flatMap(({ calls }) => calls)
-  if (dividers.length === 0) return target.port.run([...proof, ...deliveries])
-  for (const calls of [proof, ...dividers]) {
-    const refusals = await target.port.run(calls)
+  const last = plans.flatMap(({ isAnswers, contents, splits }) => {
+    if (state !== undefined) return splits
+    // Version 1 takes proofs and contents in one transaction.
+    const name = isAnswers ? 'acknowledge' : 'deliver'
+    return splits.concat(port.messengerCall(name, channel, encodeContents(contents)))
+  })
+  for (const calls of dividers.length > 0 ? [proof, ...dividers, last] : [[...proof, ...last]]) {
+    const refusals = await port.run(calls)
     if (refusals.length > 0) return refusals
   }
-  return target.port.run(deliveries)
+  if (state === undefined) return []
+  const refusals: string[] = []
+  for (const plan of plans) refusals.push(...(await deliverPart(target, plan, state)))
+  return refusals
 }
 
 /** How many fit into one transaction. At least one always does. */
@@ -160,24 +203,11 @@ function partOf(contents: readonly Uint8Array[], isAnswers: boolean, limits: Lim
   return end < 0 ? Math.min(contents.length, limits.part) : Math.max(1, end)
 }
 
-/** Proves the heads; `undefined` when this needs another round. */
-async function proofCalls(
-  way: Way,
-  heads: ProvableHeads,
-): Promise<readonly ContractCall[] | undefined> {
-  const { source, target } = way
-  let height = await verifiedHeight(way)
-  if (height < heads.block && (await source.port.client.getBlockNumber()) <= heads.block) {
-    await source.port.makeBlock()
-  }
-  // After a long pause, the headers need several transactions.
-  const { headers } = await limitsOf(way)
-  while (heads.block - height >= headers) {
-    await target.port.run(await followCalls(way, height, heads.block))
-    const reached = await verifiedHeight(way)
-    if (reached === height) return undefined
-    height = reached
-  }
-  const updates = height < heads.block ? await followCalls(way, height, heads.block) : []
-  return [...updates, target.port.messengerCall('prove', target.channel, ...heads.receipt)]
+/** The calls that prove the heads, if there are new ones. */
+async function proofCalls(way: Way, heads: ProvableHeads | undefined): Promise<Progressed> {
+  if (heads === undefined) return { calls: [] }
+  const { port, channel } = way.target
+  const progressed = await followUpTo(way, heads.block)
+  if ('refusals' in progressed) return progressed
+  return { calls: [...progressed.calls, port.messengerCall('prove', channel, ...heads.receipt)] }
 }

@@ -1,7 +1,7 @@
 import { bytesToBigInt, concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
 import type { SignedHeader } from '@bcos-ts/light-client'
 import { type Address, type CryptoSuite, encodeReceipt, versionRules } from '@bcos-ts/protocol'
-import { decodeErrorText } from '@bcos-ts/protocol/abi'
+import { type AbiItem, decodeErrorText } from '@bcos-ts/protocol/abi'
 import {
   chainHeaderOf,
   chainReceiptOf,
@@ -10,17 +10,20 @@ import {
   type ReceiptLog,
   type SigningAccount,
 } from '@bcos-ts/sdk'
-import { COURIER_ABI, LIGHT_CLIENT_ABI, MESSENGER_ABI } from './abi.ts'
+import { COURIER_ABI, MESSENGER_ABI } from './abi.ts'
+import { CONTROL_ABI } from './control-abi.ts'
 import { encodeProof, integerBytes } from './encode.ts'
-import { MissingEventError } from './errors.ts'
-import { type ContractCall, type Limits, TargetPort } from './target-port.ts'
+import { AccountHasRightsError, MissingEventError } from './errors.ts'
+import { isOldMessenger } from './old-contracts.ts'
+import { systemRightsOf } from './rights.ts'
+import { type ContractCall, type Limits, type Reader, TargetPort } from './target-port.ts'
 
 /** A chain with the contracts that `connectChains` has deployed. */
 export interface RelayChain {
   /** Chosen by the operator, for messages and addresses. */
   readonly name: string
   readonly client: Client
-  /** Pays for nothing and needs no rights, except to send transactions. */
+  /** Receivers of messages run with its permissions. So a relay needs an account without any, which has deployed nothing. */
   readonly account: SigningAccount
   readonly messenger: Address
   readonly courier: Address
@@ -45,6 +48,8 @@ export interface ContentRange {
 
 const WORD = 32
 const BLOCKS_PER_CALL = 1000
+/** In an encoded message, the payload follows its length. */
+const PAYLOAD_AT = 192
 const topicOf = (word: string): string => toHex(utf8(word)).padEnd(2 * WORD, '0')
 const HEADS = topicOf('heads')
 const MESSAGE = topicOf('message')
@@ -66,6 +71,7 @@ export class ChainPort extends TargetPort {
   protected readonly suite: CryptoSuite
   readonly #courier: Contract<typeof COURIER_ABI>
   readonly #account: SigningAccount
+  #isOld: boolean | undefined
 
   constructor({ name, client, account, messenger, courier }: RelayChain) {
     super()
@@ -77,9 +83,23 @@ export class ChainPort extends TargetPort {
     this.#courier = new Contract(courier, { client, account, abi: COURIER_ABI })
   }
 
-  lightClient(address: Address): Contract<typeof LIGHT_CLIENT_ABI> {
-    const { client } = this
-    return new Contract(address, { client, account: this.#account, abi: LIGHT_CLIENT_ABI })
+  reader<TAbi extends readonly AbiItem[]>(address: Address, abi: TAbi): Reader<TAbi> {
+    return new Contract<TAbi>(address, { client: this.client, account: this.#account, abi })
+  }
+
+  async isOld(): Promise<boolean> {
+    if (this.#isOld === undefined) {
+      // This throws for a frozen messenger, which does not show its version.
+      await this.messenger.call('channelCount')
+      this.#isOld = await isOldMessenger(this.client, this.messenger.address)
+    }
+    return this.#isOld
+  }
+
+  override async checkAccount(): Promise<void> {
+    const account = this.#account
+    const rights = await systemRightsOf({ client: this.client, account })
+    if (rights.length > 0) throw new AccountHasRightsError(this.name, account.address, rights)
   }
 
   async answerTo(channel: number, first: number): Promise<readonly [number, Uint8Array]> {
@@ -101,6 +121,7 @@ export class ChainPort extends TargetPort {
 
   /** Messages that were sent, or answers that were given, in order. Throws `RELAY_MISSING_EVENT`. */
   async contents(channel: number, range: ContentRange): Promise<readonly Uint8Array[]> {
+    if (!range.isAnswers && !(await this.isOld())) return this.#storedMessages(channel, range)
     const kind = range.isAnswers ? ANSWER : MESSAGE
     const found = new Map<number, Uint8Array>()
     for (const block of new Set(await this.blocksOf(channel, range))) {
@@ -150,8 +171,53 @@ export class ChainPort extends TargetPort {
     return { header: chainHeaderOf(view), signatures: view.signatures ?? [] }
   }
 
-  /** Makes calls in one transaction. Returns the reasons of those that failed. */
+  /** Makes calls in as few transactions as possible, up to the first one in which some fail. Returns their reasons. */
   async run(calls: readonly ContractCall[]): Promise<readonly string[]> {
+    if (calls.length === 0) return []
+    const at = calls.findIndex(({ isDirect }) => isDirect === true)
+    const direct = calls[at]
+    if (direct === undefined || (await this.isOld())) return this.#runTogether(calls)
+    const before = await this.run(calls.slice(0, at))
+    if (before.length > 0) return before
+    const { to, data } = direct
+    const refusal = this.#reasonOf(await this.client.transact(this.#account, { to, data }))
+    return refusal === undefined ? this.run(calls.slice(at + 1)) : [refusal]
+  }
+
+  /** Lets the group make a block, which proves the one before. */
+  async makeBlock(): Promise<void> {
+    await this.#runTogether([])
+  }
+
+  async refusalOf({ to, data }: ContractCall): Promise<string | undefined> {
+    return this.#reasonOf(await this.client.call(this.#account.address, to, data))
+  }
+
+  #reasonOf(result: { readonly status: number; readonly output: Uint8Array }): string | undefined {
+    const { status, output } = result
+    return status === 0 ? undefined : (decodeErrorText(output, this.suite) ?? `status ${status}`)
+  }
+
+  /** The event of a message can be missing or false, so version 2 stores it. */
+  async #storedMessages(channel: number, { first, count }: ContentRange): Promise<Uint8Array[]> {
+    const reader = this.reader(this.messenger.address, CONTROL_ABI)
+    const messages: Uint8Array[] = []
+    while (messages.length < count) {
+      const next = first + messages.length
+      const [found] = await reader.call('messagesOf', channel, next, count - messages.length)
+      let rest = fromHex(String(found))
+      if (rest.length === 0) throw new MissingEventError(this.name, `${channel}/${next}`)
+      while (rest.length > 0) {
+        const size = Number(bytesToBigInt(rest.subarray(PAYLOAD_AT - WORD, PAYLOAD_AT)))
+        const end = PAYLOAD_AT + WORD * Math.ceil(size / WORD)
+        messages.push(rest.subarray(0, end))
+        rest = rest.subarray(end)
+      }
+    }
+    return messages
+  }
+
+  async #runTogether(calls: readonly ContractCall[]): Promise<readonly string[]> {
     const { suite } = this.#account
     const { events } = await this.#courier.send(
       'run',
@@ -162,17 +228,6 @@ export class ChainPort extends TargetPort {
     return events.map(
       ({ args }) => decodeErrorText(fromHex(args.reason), suite) ?? `failed: ${args.reason}`,
     )
-  }
-
-  /** Lets the group make a block, which proves the one before. */
-  async makeBlock(): Promise<void> {
-    await this.run([])
-  }
-
-  async refusalOf({ to, data }: ContractCall): Promise<string | undefined> {
-    const { address, suite } = this.#account
-    const { status, output } = await this.client.call(address, to, data)
-    return status === 0 ? undefined : (decodeErrorText(output, suite) ?? `status ${status}`)
   }
 
   #isOurs({ address, topics }: ReceiptLog, kind: string, channel: number): boolean {

@@ -1,6 +1,6 @@
 import type { Address } from '@bcos-ts/protocol'
 import { Contract } from '@bcos-ts/sdk'
-import type { ConnectedChain } from './connect.ts'
+import { asDeployer, type ConnectedChain } from './connect.ts'
 import { compiledContract } from './contract-sources.ts'
 
 /**
@@ -13,10 +13,13 @@ export async function connectAccounts(
   const [here, there] = [await deploy(one), await deploy(other)]
   await here.send('setPeer', there.address)
   await there.send('setPeer', here.address)
+  if (one.deployer !== undefined) await here.send('setOwner', one.account.address)
+  if (other.deployer !== undefined) await there.send('setOwner', other.account.address)
   return [here.address, there.address]
 }
 
-async function deploy({ client, account, messenger, channel }: ConnectedChain): Promise<Contract> {
+async function deploy(chain: ConnectedChain): Promise<Contract> {
+  const { client, account, messenger, channel } = asDeployer(chain)
   const { abi, code } = await compiledContract('RemoteAccount', account.suite.name)
   return Contract.deploy({ client, account, abi }, code, [messenger, channel])
 }

@@ -5,13 +5,15 @@ import { type CompiledContract, compileContract } from '@bcos-ts/console/solidit
 import type { SuiteName } from '@bcos-ts/crypto'
 
 /** Folder of the Solidity sources, next to the code. */
-const FOLDER = join(import.meta.dirname, '..', 'contracts')
+export const CONTRACT_FOLDER: string = join(import.meta.dirname, '..', 'contracts')
 const IMPORT = /^import "\.\/(.*)";$/gm
 
 /** Source texts by file name, such as `Messenger.sol`. They compile with Solidity 0.4.25 to 0.8. */
 export async function contractSources(): Promise<ReadonlyMap<string, string>> {
-  const names = await readdir(FOLDER)
-  const texts = await Promise.all(names.map((name) => readFile(join(FOLDER, name), 'utf8')))
+  const names = await readdir(CONTRACT_FOLDER)
+  const texts = await Promise.all(
+    names.map((name) => readFile(join(CONTRACT_FOLDER, name), 'utf8')),
+  )
   return new Map(names.map((name, index) => [name, texts[index] ?? '']))
 }
 
@@ -46,7 +48,10 @@ export async function compileBetweenRequests(
 }
 
 /** A source and everything that it imports. Compilers spend their time on all sources that they get. */
-function neededFor(main: string, all: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+export function neededFor(
+  main: string,
+  all: ReadonlyMap<string, string>,
+): ReadonlyMap<string, string> {
   const needed = new Map<string, string>()
   const waiting = [main]
   for (const name of waiting) {

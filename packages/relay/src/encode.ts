@@ -25,6 +25,11 @@ export function integerBytes(value: number, size: number): Uint8Array {
   )
 }
 
+/** Messages or answers, each after its length. */
+export function encodeContents(contents: readonly Uint8Array[]): Uint8Array {
+  return concatBytes(...contents.flatMap((one) => [integerBytes(one.length, 4), one]))
+}
+
 /** The sealers as in a header: for each, the head of an RLP string and 64 bytes. */
 export function encodeSealers(sealers: readonly NodeId[]): Uint8Array {
   return concatBytes(...sealers.map((id) => fromHex(`b840${id}`)))

@@ -29,6 +29,36 @@ const GUIDE = {
     remedy:
       'A relay tries again by itself. If the error stays, check that the chain makes blocks and that no other program uses the account.',
   },
+  RELAY_OLD_CONTRACTS: {
+    cause:
+      'The contracts have version 1, which assumes the rules of Ethereum. Where deployment is restricted, a user can create bridged tokens and a message can take effect twice. These contracts have no guardians.',
+    evidence:
+      'A warning of `bcos-ts relay` and `bcos-ts doctor`, with the chain. Thrown by the commands of guardians.',
+    remedy:
+      'Connect the chains again with a new settings file, and deploy your tokens and other contracts anew. The guide "Connect chains" has the steps, under "Move from version 1".',
+  },
+  RELAY_DELIVERY_UNDONE: {
+    cause:
+      'A receiver tried to create a contract without permission. The chain undid the record of the delivery, but not the effects of later messages. A messenger of version 1 does not notice that.',
+    evidence: 'In the log of the relay, which then leaves this direction alone until it restarts.',
+    remedy:
+      'Stop all relays of the channel, and freeze the receiver and the messenger. Compare the balances of both chains. Then move to the contracts of version 2.',
+  },
+  RELAY_ACCOUNT_HAS_RIGHTS: {
+    cause:
+      'Permissions of 2.x belong to the account that signs a transaction. Every receiver of a message could use those of the relay.',
+    evidence:
+      'In the log of the relay, with the chain, the account and its permissions. It delivers nothing on that chain.',
+    remedy:
+      'Create a key with `bcos-ts account new`, and name its file as `relayAccount` in `relay.json`. Let the guardians name it with `bcos-ts relay relays`.',
+  },
+  RELAY_NOT_REPAIRABLE: {
+    cause:
+      'The new light client has other blocks or sealers than the chain that it should follow, or there is no answer to pass on.',
+    evidence: 'Thrown by `bcos-ts relay replace-client` and `bcos-ts relay settle`.',
+    remedy:
+      'Check the address and the names of the chains. `bcos-ts relay why` shows where the answer to a message is.',
+  },
   RELAY_MISSING_EVENT: {
     cause: 'A node does not return an event that the contract has emitted.',
     evidence: 'In the log of the relay, with chain, channel and number of the message.',

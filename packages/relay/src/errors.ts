@@ -48,6 +48,56 @@ export class MissingEventError extends RelayError<
   }
 }
 
+export class OldContractsError extends RelayError<
+  'RELAY_OLD_CONTRACTS',
+  { readonly chain: string; readonly messenger: string }
+> {
+  constructor(chain: string, messenger: string) {
+    super(
+      'RELAY_OLD_CONTRACTS',
+      `the messenger of ${chain} has version 1: where deployment is restricted, users can create tokens and messages can take effect twice, and it cannot be paused or repaired`,
+      { details: { chain, messenger } },
+    )
+  }
+}
+
+export class DeliveryUndoneError extends RelayError<
+  'RELAY_DELIVERY_UNDONE',
+  { readonly chain: string; readonly channel: number }
+> {
+  constructor(chain: string, channel: number) {
+    super(
+      'RELAY_DELIVERY_UNDONE',
+      `the messenger of version 1 on ${chain} has not counted a delivery on channel ${channel}; another try would repeat its effects`,
+      { details: { chain, channel } },
+    )
+  }
+}
+
+export class AccountHasRightsError extends RelayError<
+  'RELAY_ACCOUNT_HAS_RIGHTS',
+  { readonly chain: string; readonly account: string }
+> {
+  constructor(chain: string, account: string, rights: readonly string[]) {
+    super(
+      'RELAY_ACCOUNT_HAS_RIGHTS',
+      `the relay's account 0x${account} may ${rights.join(', ')} on ${chain}, and so could every receiver of a message; relay with an account without permissions`,
+      { details: { chain, account } },
+    )
+  }
+}
+
+export class NotRepairableError extends RelayError<
+  'RELAY_NOT_REPAIRABLE',
+  { readonly channel: string }
+> {
+  constructor(channel: string, reason: string) {
+    super('RELAY_NOT_REPAIRABLE', `nothing was changed on channel ${channel}: ${reason}`, {
+      details: { channel },
+    })
+  }
+}
+
 export class NotVerifiableError extends RelayError<
   'RELAY_NOT_VERIFIABLE',
   { readonly source: string; readonly target: string }

@@ -1,9 +1,15 @@
-import type { SignedHeader } from '@bcos-ts/light-client'
+import { fromHex, isBcosError, to0x } from '@bcos-ts/common'
+import { type SignedHeader, trustedBlock } from '@bcos-ts/light-client'
+import type { Address } from '@bcos-ts/protocol'
+import type { ChainPort } from './chain-port.ts'
+import { TRUST_ABI } from './control-abi.ts'
 import { encodeHeaders, encodeSigners } from './encode.ts'
-import type { ContractCall, Limits } from './target-port.ts'
+import type { ContractCall, Limits, TargetPort } from './target-port.ts'
 import type { Way } from './ways.ts'
 
 const REQUESTS_MAX = 20
+/** A light client gets new headers this often, so that it does not expire on a quiet channel. */
+const REFRESH_MS = 86_400_000
 
 export async function limitsOf({ source, target }: Way): Promise<Limits> {
   return target.port.limitsFor(await source.port.client.suite())
@@ -43,6 +49,82 @@ export async function followCalls(
     first = index
     return target.port.updateCall(client, encodeHeaders(run), encodeSigners(last, suite))
   })
+}
+
+/** The calls that remain to be made, or the reasons for which the target has refused earlier ones. */
+export type Progressed =
+  | { readonly calls: readonly ContractCall[] }
+  | { readonly refusals: readonly string[] }
+
+/** Lets the target verify `block`, except for the calls of the last transaction. */
+export async function followUpTo(way: Way, block: number): Promise<Progressed> {
+  const { source, target } = way
+  let height = await verifiedHeight(way)
+  if (height < block && (await source.port.client.getBlockNumber()) <= block) {
+    await source.port.makeBlock()
+  }
+  // After a long pause, the headers need several transactions.
+  const { headers } = await limitsOf(way)
+  while (block - height >= headers) {
+    const refusals = await target.port.run(await followCalls(way, height, block))
+    const reached = await verifiedHeight(way)
+    if (reached === height) return { refusals }
+    height = reached
+  }
+  return { calls: height < block ? await followCalls(way, height, block) : [] }
+}
+
+/**
+ * Sends headers without a message, if the sealers have changed or the last ones are a day old. Otherwise the target would
+ * go on trusting sealers that have left. Returns the reasons of refusals. Throws `RELAY_ACCOUNT_HAS_RIGHTS`.
+ */
+export async function refresh(way: Way, nowMs: number): Promise<readonly string[]> {
+  const { port } = way.source
+  const height = await verifiedHeight(way)
+  const newest = await port.client.getBlockNumber()
+  const [known, last] = await Promise.all([
+    port.header(Math.min(height + 1, newest)),
+    port.header(newest),
+  ])
+  const isStale = nowMs - Number(known.header.timestamp) > REFRESH_MS
+  if (!isStale && sealersOf(known) === sealersOf(last)) return []
+  // Anybody can open a channel with any contract as its light client.
+  if (!(await way.target.port.isOld())) await way.target.port.checkAccount()
+  const progressed = await followUpTo(way, newest)
+  return 'calls' in progressed ? way.target.port.run(progressed.calls) : progressed.refusals
+}
+
+/** Whether a light client has a block of the source, and trusts the sealers of that block or of the next one. */
+export async function isFollowedBy(
+  source: ChainPort,
+  target: TargetPort,
+  client: Address,
+): Promise<boolean> {
+  try {
+    const reader = target.lightClient(client)
+    const read = () =>
+      Promise.all([
+        reader.call('height'),
+        reader.call('hash'),
+        target.reader(client, TRUST_ABI).call('currentSealers'),
+      ])
+    const [[before], first] = [await reader.call('height'), await read()]
+    // A relay may have sent headers meanwhile.
+    const isSteady = (await reader.call('height'))[0] === before
+    const [[height], [hash], [sealers]] = isSteady ? first : await read()
+    const number = Number(height)
+    if ((await source.client.getBlockHashByNumber(number)) !== hash) return false
+    const suite = await source.client.suite()
+    for (const at of [number, number + 1]) {
+      const ids = trustedBlock((await source.header(at)).header, suite).sealers
+      if (ids.map((id) => to0x(suite.address(fromHex(id)))).join() === String(sealers)) return true
+    }
+    return false
+  } catch (error) {
+    // Anybody can name any address as a light client.
+    if (isBcosError(error, 'SDK_NO_CONNECTION')) throw error
+    return false
+  }
 }
 
 function sealersOf({ header }: SignedHeader): string {

@@ -4,16 +4,28 @@
  */
 export { COURIER_ABI, LIGHT_CLIENT_ABI, MESSENGER_ABI } from './abi.ts'
 export type { RelayChain } from './chain-port.ts'
+export { ChannelControl } from './channel-control.ts'
 export { connectAccounts } from './connect-accounts.ts'
-export { type ChainToConnect, connectChains, type ConnectedChain } from './connect.ts'
-export { compiledContract, contractSources } from './contract-sources.ts'
+export {
+  type ChainToConnect,
+  connectChains,
+  type ConnectedChain,
+  type LightClientStart,
+  type TrustOptions,
+} from './connect.ts'
+export { compiledContract, CONTRACT_FOLDER, contractSources } from './contract-sources.ts'
+export { describeChannels } from './describe-channels.ts'
 export { encodeHeaders, encodeProof, encodeSealers, encodeSigners } from './encode.ts'
 export { relayErrorGuide } from './error-guide.ts'
 export {
+  AccountHasRightsError,
+  DeliveryUndoneError,
   EthereumTransactionError,
   InvalidSettingsError,
   MissingEventError,
+  NotRepairableError,
   NotVerifiableError,
+  OldContractsError,
   RelayError,
   type RelayErrorCode,
   UnsupportedSuiteError,
@@ -21,5 +33,6 @@ export {
 export { connectToEthereum } from './ethereum/connect-to-ethereum.ts'
 export type { EthereumAccess } from './ethereum/ethereum-node.ts'
 export type { EthereumChain } from './ethereum/ethereum-port.ts'
+export { type DeployedMessenger, findOldContracts } from './old-contracts.ts'
 export { Relay, type RelayInit } from './relay.ts'
 export { explainMessage, type MessageName } from './why.ts'

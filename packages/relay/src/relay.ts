@@ -1,16 +1,22 @@
 import { setMaxListeners } from 'node:events'
 import {
+  type Clock,
+  isBcosError,
   type Logger,
   messageOf,
   type Metrics,
   noMetrics,
   silentLogger,
+  systemClock,
   systemTimers,
   type Timers,
 } from '@bcos-ts/common'
-import { carry } from './carry.ts'
+import { type Carried, carry } from './carry.ts'
 import { ChainPort, type RelayChain } from './chain-port.ts'
+import { OldContractsError } from './errors.ts'
 import { type EthereumChain, EthereumPort } from './ethereum/ethereum-port.ts'
+import { refresh } from './follow.ts'
+import { isManagerOf } from './rights.ts'
 import type { TargetPort } from './target-port.ts'
 import { findWays, type Way } from './ways.ts'
 
@@ -26,12 +32,17 @@ export interface RelayInit {
   readonly logger?: Logger
   readonly metrics?: Metrics
   readonly timers?: Timers
+  readonly clock?: Clock
 }
 
 const POLL_MS = 1000
 const COUNTERS = ['messages', 'answers', 'transactions', 'refusals', 'errors']
 /** Pause after an error, and between searches for new channels. */
 const REST_MS = 5000
+/** The pause doubles with each round that is refused, up to this. */
+const REFUSED_MS_MAX = 30_000
+/** Time between two looks at the age of a light client. */
+const LOOK_MS = 60_000
 
 /**
  * Carries everything between its chains. It stores nothing: after a crash, or on another machine, a relay continues where
@@ -39,16 +50,22 @@ const REST_MS = 5000
  */
 export class Relay {
   readonly #ports: readonly TargetPort[]
+  readonly #chains: readonly RelayChain[]
+  /** By name. A way changes when its light client is replaced, and is missing when that follows another chain. */
+  #ways: ReadonlyMap<string, Way> = new Map()
   readonly #pollMs: number
   readonly #logger: Logger
   readonly #metrics: Metrics
   readonly #timers: Timers
+  readonly #clock: Clock
 
   constructor(init: RelayInit) {
     this.#ports = [
       ...init.chains.map((chain) => new ChainPort(chain)),
       ...(init.ethereumChains ?? []).map((chain) => new EthereumPort(chain, init.timers)),
     ]
+    this.#chains = init.chains
+    this.#clock = init.clock ?? systemClock
     this.#pollMs = init.pollMs ?? POLL_MS
     this.#logger = init.logger ?? silentLogger
     this.#metrics = init.metrics ?? noMetrics
@@ -60,42 +77,94 @@ export class Relay {
   async run(signal: AbortSignal): Promise<void> {
     // Each way that pauses listens to it, and Node.js warns about more than ten.
     setMaxListeners(Infinity, signal)
-    const known = new Map<string, Promise<void>>()
+    const served = new Map<string, Promise<void>>()
+    let hasWarned = false
     while (!signal.aborted) {
+      hasWarned ||= (await this.#attempt('contracts', () => this.#warn())) === true
       const ways = await this.#attempt('channels', () => findWays(this.#ports))
-      for (const way of ways ?? []) {
-        const name = nameOf(way)
-        if (!known.has(name)) known.set(name, this.#serve(name, way, signal))
+      if (ways !== undefined) this.#update(ways)
+      for (const name of this.#ways.keys()) {
+        if (!served.has(name)) served.set(name, this.#serve(name, signal))
       }
       await this.#pause(REST_MS, signal)
     }
-    await Promise.all(known.values())
+    await Promise.all(served.values())
   }
 
-  async #serve(name: string, way: Way, signal: AbortSignal): Promise<void> {
+  async #warn(): Promise<true> {
+    for (const port of this.#ports) {
+      if (!(await port.isOld())) continue
+      const { message, code } = new OldContractsError(port.name, port.messenger.address)
+      this.#logger.warn('The contracts are unsafe', { reason: message, code })
+    }
+    for (const chain of this.#chains) {
+      if (!(await isManagerOf(chain, chain.messenger))) continue
+      this.#logger.warn('Relay with another account', {
+        chain: chain.name,
+        reason: 'this one manages the messenger, so every receiver of a message can freeze it',
+      })
+    }
+    return true
+  }
+
+  #update(ways: readonly Way[]): void {
+    const found = new Map(ways.map((way) => [nameOf(way), way]))
+    for (const way of this.#ways.keys()) {
+      if (found.has(way)) continue
+      this.#logger.warn('The light client no longer follows its chain', { way })
+    }
+    this.#ways = found
+  }
+
+  async #serve(name: string, signal: AbortSignal): Promise<void> {
     this.#logger.info('Carries messages', { way: name })
+    let refusedRounds = 0
+    let lookAt = 0
     while (!signal.aborted) {
-      const carried = await this.#attempt(name, () => carry(way))
+      const way = this.#ways.get(name)
+      if (way !== undefined && this.#clock.nowMs() >= lookAt) {
+        lookAt = this.#clock.nowMs() + LOOK_MS
+        this.#noteRefusals(name, await this.#attempt(name, () => refresh(way, this.#clock.nowMs())))
+      }
+      const carried = way && (await this.#attempt(name, () => this.#carry(name, way)))
+      if (carried === 'stopped') return
       if (carried === undefined) {
         await this.#pause(REST_MS, signal)
-        continue
+      } else if (carried.messages + carried.answers > 0) {
+        refusedRounds = 0
+      } else {
+        const longerMs = Math.min(this.#pollMs * 2 ** refusedRounds, REFUSED_MS_MAX)
+        refusedRounds = carried.refusals.length > 0 ? refusedRounds + 1 : 0
+        await this.#pause(Math.max(this.#pollMs, refusedRounds > 0 ? longerMs : 0), signal)
       }
-      const { messages, answers, refusals } = carried
-      if (messages + answers === 0) {
-        await this.#pause(this.#pollMs, signal)
-        continue
-      }
-      this.#metrics.count('relay_transactions_total')
-      if (refusals.length > 0) {
-        this.#metrics.count('relay_refusals_total', refusals.length)
-        this.#logger.info('The chain refused calls', { way: name, reasons: refusals.join(', ') })
-        await this.#pause(this.#pollMs, signal)
-        continue
-      }
-      this.#metrics.count('relay_messages_total', messages)
-      this.#metrics.count('relay_answers_total', answers)
-      this.#logger.info('Carried', { way: name, messages, answers })
     }
+  }
+
+  /** Returns 'stopped' when another try would do harm. */
+  async #carry(name: string, way: Way): Promise<Carried | 'stopped'> {
+    let carried: Carried
+    try {
+      carried = await carry(way)
+    } catch (error) {
+      if (!isBcosError(error, 'RELAY_DELIVERY_UNDONE')) throw error
+      this.#metrics.count('relay_errors_total')
+      this.#logger.error('Stops carrying', { way: name, reason: error.message, code: error.code })
+      return 'stopped'
+    }
+    const { messages, answers, refusals } = carried
+    if (messages + answers + refusals.length > 0) this.#metrics.count('relay_transactions_total')
+    this.#noteRefusals(name, refusals)
+    if (messages + answers === 0) return carried
+    this.#metrics.count('relay_messages_total', messages)
+    this.#metrics.count('relay_answers_total', answers)
+    this.#logger.info('Carried', { way: name, messages, answers })
+    return carried
+  }
+
+  #noteRefusals(name: string, refusals: readonly string[] = []): void {
+    if (refusals.length === 0) return
+    this.#metrics.count('relay_refusals_total', refusals.length)
+    this.#logger.info('The chain refused calls', { way: name, reasons: refusals.join(', ') })
   }
 
   async #attempt<T>(name: string, work: () => Promise<T>): Promise<T | undefined> {

@@ -20,7 +20,7 @@ export interface Way {
   readonly client: Address
 }
 
-interface KnownChannel extends ChannelEnd {
+export interface KnownChannel extends ChannelEnd {
   readonly client: Address
   readonly remote: Address
   readonly remoteChannel: number
@@ -67,7 +67,8 @@ async function isFollowed(source: ChainPort, target: KnownChannel): Promise<bool
   }
 }
 
-async function channelsOf(port: TargetPort): Promise<readonly KnownChannel[]> {
+/** The ends of all connected channels of a chain. */
+export async function channelsOf(port: TargetPort): Promise<readonly KnownChannel[]> {
   const [count] = await port.messenger.call('channelCount')
   const found: KnownChannel[] = []
   for (let channel = 0; channel < Number(count); channel++) {

@@ -1,5 +1,6 @@
 import { bytesToBigInt } from '@bcos-ts/common'
 import { ChainPort, type RelayChain } from './chain-port.ts'
+import { CONTROL_ABI } from './control-abi.ts'
 import { type EthereumChain, EthereumPort } from './ethereum/ethereum-port.ts'
 import { followCalls, verifiedHeight } from './follow.ts'
 import { findWays, type Way } from './ways.ts'
@@ -33,7 +34,9 @@ export async function explainMessage(
   const way = ways.find(({ source }) => source.port.name === chain && source.channel === channel)
   const back = ways.find(({ target }) => target.port.name === chain && target.channel === channel)
   if (way === undefined) {
-    return [`Chain ${chain} has no channel ${channel} to another chain in the settings.`]
+    return [
+      `Chain ${chain} has no channel ${channel} that another chain in the settings follows. See: bcos-ts relay status`,
+    ]
   }
   const { source, target } = way
   const [there, here] = await Promise.all([
@@ -44,7 +47,7 @@ export async function explainMessage(
     return [`It was not sent. The next message on this channel has the number ${there.sent}.`]
   }
   const range = { isAnswers: false, first: sequence, count: 1 }
-  const [sentAt] = await source.port.blocksOf(channel, range)
+  const [sentAt = 0] = await source.port.blocksOf(channel, range)
   const sent = `It was sent in block ${sentAt} of ${chain}.`
   if (sequence >= here.received) {
     const before = sequence - here.received
@@ -52,7 +55,7 @@ export async function explainMessage(
       sent,
       ...(before > 0 ? [`${before} messages before it have not arrived either.`] : []),
       ...(await deadlineOf(way, sequence)),
-      ...(await obstaclesOf(way)),
+      ...(await obstaclesOf(way, false, sentAt)),
     ]
   }
   const [handledAt, content] = await target.port.answerTo(target.channel, sequence)
@@ -65,14 +68,15 @@ export async function explainMessage(
       `No answer returns, because ${chain} does not verify ${target.port.name}.`,
     ]
   if (sequence >= there.answered) {
-    return [sent, arrived, 'The answer has not returned yet.', ...(await obstaclesOf(back))]
+    const obstacles = await obstaclesOf(back, true, handledAt)
+    return [sent, arrived, 'The answer has not returned yet.', ...obstacles]
   }
   const [isUnsettled] = await source.port.messenger.call('isUnsettled', channel, sequence)
   return [
     sent,
     arrived,
     isUnsettled
-      ? 'The answer has returned, but the sender has refused it. Call settle of the messenger when the sender accepts it.'
+      ? `The answer has returned, but the sender has not accepted it. Try again with: bcos-ts relay settle ${chain}/${channel}/${sequence}`
       : 'The answer has returned.',
   ]
 }
@@ -89,21 +93,50 @@ async function deadlineOf({ source }: Way, first: number): Promise<readonly stri
   return [`After ${until}, the other chain refuses it and says so in its answer.`]
 }
 
-/** What is missing on a way with waiting messages or answers. */
-async function obstaclesOf(way: Way): Promise<readonly string[]> {
+/** Why the messenger of the target takes no further message or answer, if it does not. */
+async function holdOf({ target }: Way, isAnswers: boolean): Promise<string | undefined> {
+  const { port, channel } = target
+  const state = await port.stateOf(channel)
+  if (state === undefined) return undefined
+  const name = `${port.name}/${channel}`
+  if (state.phase === 'paused') return `${name} is paused. Its guardians can resume it.`
+  if (state.phase === 'closed') {
+    return `${name} is closed. The guardians of the sending chain can decide the answer.`
+  }
+  const since = isAnswers ? state.answerStuckSince : state.messageStuckSince
+  if (since > 0) {
+    const next = `The next ${isAnswers ? 'answer' : 'message'} for ${name}`
+    return `${next} could not be delivered at ${new Date(since).toISOString()}. A named relay gives up after a minute, any other one after a day at most.`
+  }
+  const control = port.reader(port.messenger.address, CONTROL_ABI)
+  const [, , isReached] = await control.call('limitOf', channel)
+  return isReached === true && !isAnswers
+    ? `${name} has reached its limit for this period.`
+    : undefined
+}
+
+/** What is missing for a message or answer of this block. */
+async function obstaclesOf(
+  way: Way,
+  isAnswers: boolean,
+  block: number,
+): Promise<readonly string[]> {
   const { source, target } = way
+  const hold = await holdOf(way, isAnswers)
+  if (hold !== undefined) return [hold]
   const advice = 'A running relay carries it: bcos-ts relay start'
   const [{ changedAt }, height, newest] = await Promise.all([
     source.port.progress(source.channel),
     verifiedHeight(way),
     source.port.client.getBlockNumber(),
   ])
-  if (height >= changedAt) return [advice]
-  const known = `${target.port.name} has verified the blocks of ${source.port.name} up to ${height}, and needs ${changedAt}.`
-  if (newest <= changedAt) {
-    return [known, `Block ${changedAt} is the newest one. The next block proves it.`, advice]
+  const needed = Math.max(changedAt, block)
+  if (height >= needed) return [advice]
+  const known = `${target.port.name} has verified the blocks of ${source.port.name} up to ${height}, and needs ${needed}.`
+  if (newest <= needed) {
+    return [known, `Block ${needed} is the newest one. The next block proves it.`, advice]
   }
-  const [update] = await followCalls(way, height, changedAt)
+  const [update] = await followCalls(way, height, needed)
   const refusal = update && (await target.port.refusalOf(update))
   if (refusal === undefined) return [known, advice]
   return [known, `It refuses the next blocks: ${refusal}. See: bcos-ts explain ${refusal}`]

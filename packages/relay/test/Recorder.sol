@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity >=0.4.25 <0.9.0;
 
-import "./Messenger.sol";
+import "./MessengerApi.sol";
+import "./Rlp.sol";
 
 /// Sends numbered messages, and records which ones arrive.
 contract Recorder {
@@ -25,7 +26,7 @@ contract Recorder {
     /// Every tenth message has a deadline that has passed.
     function send(uint256 count) public {
         for (uint256 i = 0; i < count; i++) {
-            Messenger(messenger).send(channel, peer, abi.encode(sent), sent % 10 == 9 ? 1 : 0, 200000);
+            MessengerApi(messenger).send(channel, peer, abi.encode(sent), sent % 10 == 9 ? 1 : 0, 200000);
             sent++;
         }
     }

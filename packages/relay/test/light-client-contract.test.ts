@@ -1,6 +1,6 @@
 import { concatBytes, fromHex } from '@bcos-ts/common'
 import { type CompiledContract, compileContract, COMPILERS } from '@bcos-ts/console/solidity'
-import { type CryptoSuite, guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import { type CryptoSuite, guomiSuite, standardSuite, type SuiteName } from '@bcos-ts/crypto'
 import { type DevNode, startDevNode } from '@bcos-ts/node'
 import { type BlockHeader, decodeHeader, decodeList } from '@bcos-ts/protocol'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
@@ -13,6 +13,7 @@ import {
   randomCases,
 } from '../../light-client/test/cases.ts'
 import vectors from '../../light-client/vectors/light-client.json' with { type: 'json' }
+import { neededFor } from '../src/contract-sources.ts'
 import { NATIONAL_LIMITS } from '../src/ethereum/ethereum-port.ts'
 import {
   compiledContract,
@@ -26,12 +27,15 @@ import { OtherChain } from './other-evm.ts'
 
 const sources = await contractSources()
 
-function compileWith(version: string): CompiledContract {
-  const needed = ['LightClient.sol', 'NativeCrypto.sol', 'Rlp.sol'].map((name) => {
-    const text = sources.get(name) ?? ''
+function compileWith(
+  version: string,
+  main = 'LightClient.sol',
+  suite?: SuiteName,
+): CompiledContract {
+  const needed = [...neededFor(main, sources)].map(([name, text]) => {
     return [name, text.replace(/pragma solidity .*;/, `pragma solidity ${version};`)] as const
   })
-  return compileContract({ sources: new Map(needed), main: 'LightClient.sol' })
+  return compileContract({ sources: new Map(needed), main, suite })
 }
 
 interface Deployed {
@@ -110,6 +114,23 @@ for (const [index, { version }] of COMPILERS.entries())
       })
     },
   )
+
+// The code for national chains is not optimised, which is faster and needs more of the stack.
+it('the other contracts compile with the oldest compiler', { tags: 'long' }, () => {
+  for (const name of ['Messenger', 'BridgedToken', 'JointWrite', 'RemoteAccount', 'Swap']) {
+    expect(compileWith('0.4.25', `${name}.sol`, 'guomi').name).toBe(name)
+  }
+})
+
+it('the contract LightClient needs a quorum of the known sealers for a new list, if its creator says so at once', async () => {
+  const one = vectors.find(({ name }) => name.startsWith('a group grows'))!
+  const compiled = await compiledContract('LightClient')
+  const contract = await new OtherChain().deploy(compiled, trustOf(one, standardSuite))
+  expect(await contract.send('configure', true, 1000)).toBeUndefined()
+  expect(await contract.send('configure', false, 1000)).toBe('LIGHT_INVALID_TRUST')
+  const updates = [{ ...one.updates[0]!, refused: 'LIGHT_SEALERS_REPLACED' }]
+  await check({ ...one, updates }, standardSuite, contract)
+})
 
 it.each(named(randomCases(standardSuite)))(
   'the contract LightClient: %s',

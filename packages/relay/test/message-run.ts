@@ -6,11 +6,18 @@ import { readFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { randomBelow, systemRandom } from '@bcos-ts/common'
+import { randomBelow, systemRandom, toHex } from '@bcos-ts/common'
 import type { CompiledContract } from '@bcos-ts/console/solidity'
 import { guomiSuite, standardSuite, type SuiteName } from '@bcos-ts/crypto'
 import { startDevNode, startMemoryChain } from '@bcos-ts/node'
-import { type Account, Client, Contract, generateAccount, httpTransport } from '@bcos-ts/sdk'
+import {
+  type Account,
+  accountOf,
+  Client,
+  Contract,
+  generateAccount,
+  httpTransport,
+} from '@bcos-ts/sdk'
 import { compileBetweenRequests } from '../src/contract-sources.ts'
 import { type ConnectedChain, connectChains, contractSources } from '../src/index.ts'
 
@@ -43,13 +50,16 @@ async function startChain(sealers: number, isGuomi: boolean): Promise<StartedCha
   }
 }
 
+/** Of the relays in other processes. */
+const RELAY_KEY = new Uint8Array(32).fill(7)
+
 const recorders = new Map<SuiteName, CompiledContract>()
 
 /** The contract that sends and records messages. */
 export async function recorderOf(suite: SuiteName = 'standard'): Promise<CompiledContract> {
   const source = await readFile(join(import.meta.dirname, 'Recorder.sol'), 'utf8')
   const all = await contractSources()
-  const needed = ['Messenger.sol', 'LightClient.sol', 'NativeCrypto.sol', 'Rlp.sol']
+  const needed = ['MessengerApi.sol', 'Rlp.sol']
   const sources = new Map(needed.map((name) => [name, all.get(name) ?? '']))
   sources.set('Recorder.sol', source)
   const compiled =
@@ -69,9 +79,10 @@ export async function startTwoChains(
   const clients = nodes.map(({ url }) => new Client({ transport: httpTransport({ url }) }))
   const [first, second] = clients
   if (first === undefined || second === undefined) throw new Error('there are two chains')
+  const relays = [accountOf(RELAY_KEY, standardSuite).address]
   const [one, other] = await connectChains(
-    { name: 'one', client: first, account: accountFor(suites[0]) },
-    { name: 'other', client: second, account: accountFor(suites[1]) },
+    { name: 'one', client: first, account: accountFor(suites[0]), relays },
+    { name: 'other', client: second, account: accountFor(suites[1]), relays },
   )
   const here = await deployRecorder(one)
   const there = await deployRecorder(other)
@@ -103,6 +114,7 @@ export function startRelay(chains: readonly TestChain[]): ChildProcess {
     url,
     messenger,
     courier,
+    key: toHex(RELAY_KEY),
   }))
   return spawn(
     process.execPath,

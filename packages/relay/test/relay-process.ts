@@ -1,5 +1,6 @@
 /** Carries messages until it is killed. */
-import { Client, generateAccount, httpTransport } from '@bcos-ts/sdk'
+import { fromHex } from '@bcos-ts/common'
+import { accountOf, Client, httpTransport } from '@bcos-ts/sdk'
 import { Relay } from '../src/index.ts'
 
 interface ChainSetting {
@@ -7,13 +8,14 @@ interface ChainSetting {
   readonly url: string
   readonly messenger: string
   readonly courier: string
+  readonly key: string
 }
 
 const settings: readonly ChainSetting[] = JSON.parse(process.argv[2] ?? '[]')
 const chains = await Promise.all(
-  settings.map(async ({ url, name, messenger, courier }) => {
+  settings.map(async ({ url, name, messenger, courier, key }) => {
     const client = new Client({ transport: httpTransport({ url }) })
-    const account = generateAccount(await client.suite())
+    const account = accountOf(fromHex(key), await client.suite())
     return { name, messenger, courier, client, account }
   }),
 )

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { hashesOf } from '../src/backlog.ts'
 import { carry } from '../src/carry.ts'
 import { ChainPort } from '../src/chain-port.ts'
+import { CONTROL_ABI, TRUST_ABI } from '../src/control-abi.ts'
 import {
   compiledContract,
   contractSources,
@@ -118,6 +119,8 @@ describe('the contracts', () => {
   it.each([
     ['Messenger', MESSENGER_ABI],
     ['LightClient', LIGHT_CLIENT_ABI],
+    ['Messenger', CONTROL_ABI],
+    ['LightClient', TRUST_ABI],
     ['Courier', COURIER_ABI],
     ['RemoteAccount', REMOTE_ACCOUNT_ABI],
   ])('%s has the functions that relays and clients call', async (name, abi) => {

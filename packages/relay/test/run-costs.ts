@@ -6,12 +6,16 @@ import { ChainPort } from '../src/chain-port.ts'
 import { findWays } from '../src/ways.ts'
 import { startTwoChains } from './message-run.ts'
 
-/** Gas of the last transaction. */
-async function lastGas(client: Client): Promise<number> {
-  const { receipts } = await client.getBatchReceiptsByBlockNumberAndRange(
-    await client.getBlockNumber(),
-  )
-  return Number(receipts.at(-1)?.gasUsed ?? 0n)
+/** The gas that a chain uses during some work. */
+async function gasOf(client: Client, work: () => Promise<unknown>): Promise<number> {
+  const before = await client.getBlockNumber()
+  await work()
+  let gas = 0
+  for (let block = await client.getBlockNumber(); block > before; block--) {
+    const { receipts } = await client.getBatchReceiptsByBlockNumberAndRange(block)
+    for (const { gasUsed } of receipts) gas += Number(gasUsed)
+  }
+  return gas
 }
 
 const setting = await startTwoChains(4)
@@ -23,13 +27,12 @@ if (there === undefined || back === undefined) throw new Error('the chains are c
 
 for (const count of [1, 1, 1, 200]) {
   const startMs = performance.now()
-  await one.recorder.send('send', count)
-  const sent = await lastGas(one.client)
-  await carry(there)
+  const sent = await gasOf(one.client, () => one.recorder.send('send', count))
+  const delivered = await gasOf(other.client, () => carry(there))
   const arrivedMs = performance.now()
-  const delivered = await lastGas(other.client)
-  await carry(back)
-  const answered = await lastGas(one.client)
+  const answered = await gasOf(one.client, async () => {
+    for (let left = count; left > 0;) left -= (await carry(back)).answers
+  })
   const endMs = performance.now()
   const seconds = [arrivedMs - startMs, endMs - startMs].map((ms) => (ms / 1000).toFixed(1))
   process.stdout.write(

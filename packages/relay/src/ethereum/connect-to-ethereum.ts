@@ -1,24 +1,34 @@
+import { standardSuite } from '@bcos-ts/crypto'
 import type { Address } from '@bcos-ts/protocol'
+import { encodeCall } from '@bcos-ts/protocol/abi'
 import {
+  asDeployer,
   type ChainToConnect,
+  checkConsensus,
   type ConnectedChain,
   messengerOf,
   prepare,
+  trustArguments,
   trustIn,
+  type TrustOptions,
 } from '../connect.ts'
 import { compiledContract } from '../contract-sources.ts'
+import { TRUST_ABI } from '../control-abi.ts'
 import { NotVerifiableError } from '../errors.ts'
+import { functionOf } from '../target-port.ts'
 import { NO_CLIENT } from '../ways.ts'
 import { type EthereumAccess, EthereumNode } from './ethereum-node.ts'
 import { type EthereumChain, EthereumPort, NATIONAL_LIMITS } from './ethereum-port.ts'
 
 /**
  * Opens a channel on which a 2.x chain sends to an Ethereum chain. Nothing returns on it, not even answers: no contract
- * verifies the Ethereum chain. Throws `RELAY_NOT_VERIFIABLE` for a chain with national cryptography and too many sealers.
+ * verifies the Ethereum chain. Throws `RELAY_NOT_VERIFIABLE` for a chain with national cryptography and too many sealers,
+ * and `LIGHT_INVALID_TRUST` for one with Raft.
  */
 export async function connectToEthereum(
   source: ChainToConnect,
   target: EthereumAccess & { readonly messenger?: Address | undefined },
+  options: TrustOptions = {},
 ): Promise<readonly [ConnectedChain, EthereumChain & { readonly channel: number }]> {
   const suite = await source.client.suite()
   const { sealerList } = await source.client.getBlockHeaderByNumber(
@@ -26,17 +36,23 @@ export async function connectToEthereum(
   )
   if (suite.name === 'guomi' && sealerList.length > NATIONAL_LIMITS.sealers)
     throw new NotVerifiableError(source.name, target.name)
+  await checkConsensus(source)
   const node = new EthereumNode(target)
   const messenger = target.messenger ?? (await node.deploy(await compiledContract('Messenger')))
   const port = new EthereumPort({ ...target, messenger })
   const sender = await prepare(source)
   const client = await node.deploy(await compiledContract('LightClient'), await trustIn(sender))
+  const args = trustArguments(options)
+  if (args !== undefined) {
+    const data = encodeCall(functionOf(TRUST_ABI, 'configure'), args, standardSuite)
+    await node.send({ to: client, data })
+  }
   // Receipts of Ethereum have no return values. If another account takes this number first, `connect` fails.
   const [there] = await port.messenger.call('channelCount')
   await node.send(port.messengerCall('open', client, sender.messenger))
-  const [here] = (await messengerOf(sender).send('open', NO_CLIENT, messenger)).values
+  const [here] = (await messengerOf(asDeployer(sender)).send('open', NO_CLIENT, messenger)).values
   await node.send(port.messengerCall('connect', there, here))
-  await messengerOf(sender).send('connect', here, there)
+  await messengerOf(asDeployer(sender)).send('connect', here, there)
   return [
     { ...sender, channel: Number(here) },
     { ...target, messenger, channel: Number(there) },

@@ -1,8 +1,9 @@
 import { type Timers, to0x } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import type { Address, CryptoSuite } from '@bcos-ts/protocol'
+import type { AbiItem } from '@bcos-ts/protocol/abi'
 import { RpcError } from '@bcos-ts/sdk'
-import { LIGHT_CLIENT_ABI, MESSENGER_ABI } from '../abi.ts'
+import { MESSENGER_ABI } from '../abi.ts'
 import { ANSWER, contentOf } from '../chain-port.ts'
 import { integerBytes } from '../encode.ts'
 import { MissingEventError } from '../errors.ts'
@@ -15,7 +16,7 @@ export interface EthereumChain extends EthereumAccess {
 }
 
 /** Nodes put the reason of a contract into a sentence of their own. */
-const REASON = /\b(?:LIGHT|MESSENGER|RLP)_[A-Z_]+/
+const REASON = /\b(?:CALL|LIGHT|MESSENGER|RLP)_[A-Z_]+/
 
 /** SM2 and SM3 are computed in Solidity. One transaction must verify the headers of an update and all signatures of the last. */
 export const NATIONAL_LIMITS = { sealers: 13, headers: 4, receiptBytes: 4000 } as const
@@ -34,6 +35,7 @@ export class EthereumPort extends TargetPort {
   readonly messenger: Reader<typeof MESSENGER_ABI>
   protected readonly suite: CryptoSuite = standardSuite
   readonly #node: EthereumNode
+  #isCurrent = false
 
   constructor(chain: EthereumChain, timers?: Timers) {
     super()
@@ -49,8 +51,21 @@ export class EthereumPort extends TargetPort {
     return name === 'guomi' ? { ...this.limits, ...NATIONAL_LIMITS } : this.limits
   }
 
-  lightClient(address: Address): Reader<typeof LIGHT_CLIENT_ABI> {
-    return this.#node.reader(address, LIGHT_CLIENT_ABI)
+  reader<TAbi extends readonly AbiItem[]>(address: Address, abi: TAbi): Reader<TAbi> {
+    return this.#node.reader(address, abi)
+  }
+
+  /** Nodes have no common error for a missing function. So only the answer "no" is remembered. */
+  async isOld(): Promise<boolean> {
+    if (this.#isCurrent) return false
+    try {
+      await this.#node.call(this.messengerCall('contractVersion'))
+      this.#isCurrent = true
+      return false
+    } catch (error) {
+      if (error instanceof RpcError) return true
+      throw error
+    }
   }
 
   /** One transaction for each call, up to the first refusal. `Courier` would hide failures from the estimate of gas. */

@@ -1,0 +1,53 @@
+/**
+ * Delivers proven messages or answers, also when a receiver spoils the transaction (protocol/light-client §8).
+ * @module
+ */
+import { isBcosError } from '@bcos-ts/common'
+import { TransactionStatus } from '@bcos-ts/protocol'
+import { encodeContents } from './encode.ts'
+import type { ChannelState } from './target-port.ts'
+import type { ChannelEnd } from './ways.ts'
+
+/** The transaction has no receipt. Nodes drop one that needs too much work. */
+const DROPPED = 'dropped'
+
+/** Reasons for which a transaction with fewer contents may succeed. */
+const TOO_MUCH: ReadonlySet<string> = new Set([
+  DROPPED,
+  'CALL_UNDONE',
+  'MESSENGER_MORE_GAS',
+  `status ${TransactionStatus.outOfGas}`,
+])
+
+/** Contents that lead to a proven head. */
+export interface Part {
+  readonly isAnswers: boolean
+  readonly contents: readonly Uint8Array[]
+}
+
+/**
+ * Tries all contents, then half of them, and so on. If even the first one alone is too much, it asks the messenger to skip
+ * it. Returns the reasons of refusals.
+ */
+export async function deliverPart(
+  { port, channel }: ChannelEnd,
+  { isAnswers, contents }: Part,
+  state: ChannelState,
+): Promise<readonly string[]> {
+  const name = isAnswers ? 'acknowledgeSome' : 'deliverSome'
+  const isStuck = (isAnswers ? state.answerStuckSince : state.messageStuckSince) > 0
+  const encoded = encodeContents(contents)
+  for (let most = isStuck ? 1 : contents.length; most > 0; most = Math.floor(most / 2)) {
+    const call = port.messengerCall(name, channel, encoded, most)
+    const refusals = await port.run([call]).catch(asDropped)
+    if (!refusals.some((reason) => TOO_MUCH.has(reason))) return refusals
+  }
+  return port.run([port.messengerCall('skip', channel, isAnswers, encoded)])
+}
+
+function asDropped(error: unknown): readonly string[] {
+  if (isBcosError(error, 'SDK_RECEIPT_TIMEOUT')) return [DROPPED]
+  if (!isBcosError(error, 'SDK_TRANSACTION_REFUSED')) throw error
+  if (error.details['status'] === TransactionStatus.txPoolIsFull) throw error
+  return [DROPPED]
+}

@@ -1,0 +1,58 @@
+/**
+ * Permissions of 2.x belong to the account that signs a transaction. So every receiver of a message has those of the relay.
+ * @module
+ */
+import { isBcosError } from '@bcos-ts/common'
+import type { Address } from '@bcos-ts/protocol'
+import {
+  ContractLifeCycle,
+  GasCharge,
+  type NativeUser,
+  Permission,
+  type PermissionKind,
+} from '@bcos-ts/sdk'
+
+const RIGHTS: readonly (readonly [PermissionKind, string])[] = [
+  ['deployAndCreate', 'deploy contracts'],
+  ['cns', 'register names'],
+  ['permission', 'grant permissions'],
+  ['node', 'change the nodes'],
+  ['systemConfig', 'change the settings'],
+]
+
+/** What the account may do with the system contracts of its group, and other accounts may not. */
+export async function systemRightsOf(user: NativeUser): Promise<readonly string[]> {
+  const permission = new Permission(user)
+  const rights = await Promise.all([
+    ...RIGHTS.map(async ([kind, right]) => {
+      const holders = (await permission.list(kind)).map(({ address }) => address)
+      return isAmong(user, holders) ? [right] : []
+    }),
+    isAmongIfKnown(user, new GasCharge(user).listChargers()).then((is) =>
+      is ? ['assign gas'] : [],
+    ),
+  ])
+  return rights.flat()
+}
+
+/** Whether the account may freeze a contract and restrict who writes to it. */
+export function isManagerOf(user: NativeUser, contract: Address): Promise<boolean> {
+  return isAmongIfKnown(user, new ContractLifeCycle(user).listManager(contract))
+}
+
+function isAmong({ account }: NativeUser, addresses: readonly string[]): boolean {
+  return addresses.some((one) => one.toLowerCase().replace(/^0x/, '') === account.address)
+}
+
+/** Older chains lack some native contracts. */
+async function isAmongIfKnown(
+  user: NativeUser,
+  addresses: Promise<readonly string[]>,
+): Promise<boolean> {
+  try {
+    return isAmong(user, await addresses)
+  } catch (error) {
+    if (isBcosError(error, 'SDK_CALL_FAILED')) return false
+    throw error
+  }
+}

@@ -1,0 +1,79 @@
+/** Contracts of version 1, as earlier releases have deployed them. */
+import { createLogger } from '@bcos-ts/common'
+import { encodeAbi } from '@bcos-ts/protocol/abi'
+import { expect, it, onTestFinished } from 'vitest'
+import { messengerOf } from '../src/connect.ts'
+import { ChannelControl, connectChains, findOldContracts, Relay } from '../src/index.ts'
+import { carryAll } from './carry-all.ts'
+import { connectOldChains, startChain } from './old-chains.ts'
+import {
+  compiledHostile,
+  deploy,
+  Mode,
+  numberOf,
+  relay,
+  restrictDeployment,
+} from './restricted-chains.ts'
+
+const payloadOf = (mode: number, tag: number) => encodeAbi(['uint8', 'uint256'], [mode, tag])
+
+it(
+  'a relay serves contracts of version 1, warns of them, and does not repeat an undone delivery',
+  { tags: 'long' },
+  async () => {
+    const [a, b] = await connectOldChains(await startChain('a'), await startChain('b'))
+    const receiver = await deploy(b, await compiledHostile())
+    const send = (mode: number, tag: number) =>
+      messengerOf(a).send('send', 0, receiver.address, payloadOf(mode, tag), 0, 300_000)
+    await send(Mode.works, 1)
+    await send(Mode.fails, 2)
+    expect(await carryAll([a, b])).toEqual([])
+    expect(await messengerOf(a).call('progressOf', 0)).toMatchObject([
+      2n,
+      0n,
+      2n,
+      expect.anything(),
+    ])
+    expect(await numberOf(receiver, 'effects', 1)).toBe(1)
+    await expect(new ChannelControl(a, 0).pause()).rejects.toMatchObject({
+      code: 'RELAY_OLD_CONTRACTS',
+    })
+
+    await restrictDeployment(b.client)
+    await send(Mode.creates, 3)
+    const lines: string[] = []
+    const logger = createLogger({
+      isOn: () => true,
+      write: ({ fields }) => lines.push(String(fields['code'])),
+    })
+    const end = new AbortController()
+    const chains = [a, { ...b, account: relay }]
+    const running = new Relay({ chains, logger, pollMs: 20 }).run(end.signal)
+    onTestFinished(() => end.abort())
+    await expect.poll(() => lines, { timeout: 50_000 }).toContain('RELAY_DELIVERY_UNDONE')
+    end.abort()
+    await running
+    expect(lines.filter((code) => code === 'RELAY_OLD_CONTRACTS')).toHaveLength(2)
+    expect(await numberOf(receiver, 'effects', 3)).toBe(1)
+  },
+)
+
+it(
+  'a messenger of version 1 is recognised, and works with one of version 2',
+  { tags: 'long' },
+  async () => {
+    const [old] = await connectOldChains(await startChain('old'), await startChain('other'))
+    const ends = await connectChains({ ...old, relays: [relay.address] }, await startChain('new'))
+    expect(await findOldContracts(ends)).toMatchObject([{ details: { chain: 'old' } }])
+    for (const end of ends)
+      await messengerOf(end).send('send', end.channel, relay.address, '0x', 0, 0)
+    expect(await carryAll(ends)).toEqual([])
+    for (const end of ends) {
+      expect((await messengerOf(end).call('progressOf', end.channel)).slice(0, 3)).toEqual([
+        1n,
+        1n,
+        1n,
+      ])
+    }
+  },
+)
