@@ -31,19 +31,23 @@ export type Compile = (request: CompileRequest) => Promise<CompiledContract>
 export class ContractFolder {
   readonly #folder: string
   readonly #compile: Compile
+  /** Folders that are searched after the user's. */
+  readonly #included: readonly string[]
   readonly #compiled = new LruMap<string, CompiledContract>(KEPT_MAX)
 
   constructor(
     folder: string,
     compile: Compile = (request) => Promise.resolve(compileContract(request)),
+    included: readonly string[] = [],
   ) {
     this.#folder = resolve(folder)
     this.#compile = compile
+    this.#included = [SHIPPED, ...included]
   }
 
   /** Names of all contracts, for completion. */
   async names(): Promise<readonly string[]> {
-    const files = [...(await filesIn(this.#folder)), ...(await filesIn(SHIPPED))]
+    const files = (await Promise.all([this.#folder, ...this.#included].map(filesIn))).flat()
     const names = files.filter((file) => /\.(?:sol|abi)$/i.test(file)).map(nameOf)
     return [...new Set(names)].toSorted()
   }
@@ -76,7 +80,7 @@ export class ContractFolder {
     let root = isInside(this.#folder, file) ? this.#folder : dirname(file)
     for (;;) {
       const main = relative(root, file).split(sep).join('/')
-      const read = sourceReader(root, [this.#folder, dirname(file)])
+      const read = sourceReader(root, [this.#folder, dirname(file)], this.#included)
       const { sources, outside } = await collectSources(main, read)
       if (outside === undefined) return { main, sources }
       const above = resolve(root, ...Array.from({ length: outside.levels }, () => '..'))
@@ -104,11 +108,14 @@ export class ContractFolder {
     }
     if (nameOrPath.includes('/')) return resolve(file)
     const name = basename(file, extname(file))
-    const files = [...(await filesIn(this.#folder)), ...(await filesIn(SHIPPED))]
-    const found =
-      files.find((one) => isNamed(one, name, '.sol')) ??
-      files.find((one) => isNamed(one, name, '.abi'))
-    if (found !== undefined) return found
+    // The compiled files of the user's Token come before the source of an included one.
+    for (const folder of [this.#folder, ...this.#included]) {
+      const files = await filesIn(folder)
+      const found =
+        files.find((one) => isNamed(one, name, '.sol')) ??
+        files.find((one) => isNamed(one, name, '.abi'))
+      if (found !== undefined) return found
+    }
     throw new SourceNotFoundError(
       name,
       `put ${name}.sol into ${this.#folder}, give the path of a .sol file, or name another folder with --contracts`,

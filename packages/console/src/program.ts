@@ -23,6 +23,8 @@ export interface ConsoleOptions extends ConnectionOptions {
   readonly passwordFile?: string
   readonly accounts: string
   readonly contracts: string
+  /** Folders with further sources, for names and imports that `contracts` does not have. */
+  readonly includedContracts?: readonly string[]
   /**
    * Settings of other chains, from `bcos-ts relay connect`.
    * @default 'relay.json'
@@ -70,6 +72,7 @@ class ConsoleProgram {
       pin,
       accountFolder: accounts,
       contractFolder: contracts,
+      includedContracts: this.#options.includedContracts,
       chainsFile: this.#options.chains,
       stateFolder: state,
       clock,

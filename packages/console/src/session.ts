@@ -11,7 +11,7 @@ import {
 } from '@bcos-ts/sdk'
 import { AccountStore, type LoadedAccount } from './account-store.ts'
 import type { Connection } from './connection.ts'
-import { ContractFolder } from './contract-folder.ts'
+import { type Compile, ContractFolder } from './contract-folder.ts'
 import { type ChainGroup, Deployments } from './deployments.ts'
 import { ConsoleStateError } from './errors.ts'
 import type { Output } from './output.ts'
@@ -30,6 +30,8 @@ export interface SessionInit {
   readonly accountFolder: string
   /** Folder with contracts. */
   readonly contractFolder: string
+  /** Folders with further sources, which are searched last. */
+  readonly includedContracts?: readonly string[] | undefined
   /**
    * Settings of other chains, from `bcos-ts relay connect`.
    * @default 'relay.json'
@@ -73,10 +75,11 @@ export class Session {
     this.connection = init.connection
     this.clock = init.clock
     this.#compiler = new CompilerThread(init.progress)
-    this.contracts = new ContractFolder(init.contractFolder, async (request) => {
+    const compile: Compile = async (request) => {
       const { supportedVersion } = await this.#client.node.getClientVersion()
       return this.#compiler.compile({ ...request, evm: evmOf(supportedVersion) })
-    })
+    }
+    this.contracts = new ContractFolder(init.contractFolder, compile, init.includedContracts)
     this.deployments = new Deployments(init.stateFolder)
     this.#client = new Client({ transport: init.connection.transport, groupId: init.groupId })
   }

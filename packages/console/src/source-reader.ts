@@ -21,15 +21,20 @@ export async function includedSources(): Promise<ReadonlyMap<string, string>> {
 
 /**
  * Reads units below `root`. Bare import paths are also searched in `folders`, next to the importing file, and in
- * node_modules of these places and above. Interfaces of native contracts are always available.
+ * node_modules of these places and above. The files of `included` are always available.
  */
-export function sourceReader(root: string, folders: readonly string[]): ReadSource {
+export function sourceReader(
+  root: string,
+  folders: readonly string[],
+  included: readonly string[] = [SHIPPED],
+): ReadSource {
   return async (unit, importer) => {
     const beside = importer === undefined ? [] : [dirname(importer)]
     const places = [...new Set([root, ...folders, ...beside])]
     const candidates = places.map((folder) => resolve(folder, unit)).filter(isSource)
     const packages = places.flatMap(ancestorsOf).map((folder) => join(folder, 'node_modules', unit))
-    for (const file of [...candidates, ...packages, join(SHIPPED, basename(unit))]) {
+    const last = included.map((folder) => join(folder, basename(unit)))
+    for (const file of [...candidates, ...packages, ...last]) {
       const source = await readSource(file)
       if (source !== undefined) return source
     }

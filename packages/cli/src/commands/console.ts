@@ -1,5 +1,6 @@
 import { type ConsoleOptions, runConsole } from '@bcos-ts/console'
 import { ACCOUNT_FOLDER_DEFAULT } from '@bcos-ts/console/shell'
+import { CONTRACT_FOLDER } from '@bcos-ts/relay'
 import { InvalidArgumentError } from 'commander'
 import type { CommandContext } from './context.ts'
 import { tokenPin } from './token-pin.ts'
@@ -39,7 +40,11 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
     .action(
       action((options: ConsoleOptions) => {
         const pin = tokenPin()
-        return runConsole(terminal, clock, { ...options, ...(pin !== undefined && { pin }) })
+        return runConsole(terminal, clock, {
+          ...options,
+          includedContracts: [CONTRACT_FOLDER],
+          ...(pin !== undefined && { pin }),
+        })
       }),
     )
 }

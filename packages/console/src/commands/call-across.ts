@@ -1,14 +1,17 @@
 /**
- * Calls that one chain makes on another.
+ * Calls that one chain makes on another, and the hash of a swap between chains.
  * @module
  */
+import { to0x } from '@bcos-ts/common'
+import { sha256 } from '@bcos-ts/crypto'
 import type { RemoteResult } from '@bcos-ts/sdk'
 import { decodedToJson } from '../abi-value.ts'
+import { bytesOfText } from '../bytes-value.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { functionCallOf } from '../contract-call.ts'
 import { ArgumentError } from '../errors.ts'
 import { otherCallOf, ownNameFor } from '../other-chain.ts'
-import { fields, message } from '../output.ts'
+import { fields, message, value } from '../output.ts'
 import { ARGUMENTS, CONTRACT_OR_OTHER, CALLABLE, FUNCTION } from './contracts.ts'
 
 export const CALL_ACROSS_COMMANDS: readonly ConsoleCommand[] = [
@@ -46,6 +49,23 @@ export const CALL_ACROSS_COMMANDS: readonly ConsoleCommand[] = [
         ['block number', result.receipt.blockNumber],
         ['Return values', decodedToJson(item.outputs ?? [], result.values)],
       ])
+    },
+  },
+  {
+    name: 'sha256',
+    theme: 'contracts',
+    summary: 'compute SHA-256 on this machine, such as the hash of the secret of a swap',
+    parameters: [{ name: 'bytes', kind: 'text', help: '0x…, hex://…, base64://…, or a text' }],
+    details: 'The node does not see the bytes. The history of the console stores them.',
+    example: 'sha256 0x616263',
+    run: async (_, args) => {
+      const bytes = bytesOfText(args.get('bytes'), false)
+      if (bytes !== undefined) return value(to0x(sha256(bytes)))
+      throw new ArgumentError(
+        'sha256',
+        'bytes',
+        'write two hexadecimal digits for each byte, or valid base64',
+      )
     },
   },
 ]
