@@ -1,36 +1,58 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Clock } from '@bcos-ts/common'
 import { parseEndpointText } from '@bcos-ts/console/shell'
 import { EXIT_FAILURE, EXIT_OK, UsageError } from '@bcos-ts/console/shell'
 import { tableOf } from '@bcos-ts/console/shell'
 import type { Terminal } from '@bcos-ts/console/shell'
 import type { Finding } from '../doctor/finding.ts'
 import { examineNode } from '../doctor/node-doctor.ts'
+import { checkRelayContracts } from '../doctor/old-relay-contracts.ts'
 import { examineSdk } from '../doctor/sdk-doctor.ts'
 import type { CommandContext } from './context.ts'
 
 interface DoctorOptions {
   readonly sdk?: string
   readonly connect?: string
+  readonly relay?: string
 }
 
 export function addDoctor({ program, terminal, clock, action }: CommandContext): void {
   program
     .command('doctor')
     .description('check files, process, peers and groups of a node, or the connection of an SDK')
-    .argument('[folder]', 'folder with config.ini', '.')
+    .argument('[folder]', 'folder with config.ini, or with relay.json', '.')
     .option('--sdk <folder>', 'folder with ca.crt, sdk.crt and sdk.key: connect as an SDK')
     .option('--connect <host:port>', 'with --sdk: Channel port of a node')
+    .option('--relay <file>', 'settings of a relay (default: relay.json in the folder, or here)')
     .action(
-      action(async (folder: string, { sdk, connect }: DoctorOptions) => {
+      action(async (folder: string, { sdk, connect, relay }: DoctorOptions) => {
         if ((sdk === undefined) !== (connect === undefined)) {
           throw new UsageError('--sdk and --connect', 'use both or none of them')
         }
         const findings =
           sdk === undefined || connect === undefined
-            ? await examineNode(folder, clock)
+            ? await examineFolder(folder, relay, clock)
             : await examineSdk(sdk, parseEndpointText(connect, '--connect'), clock)
         return report(terminal, findings)
       }),
     )
+}
+
+/** The folder of a relay need not have a node. */
+async function examineFolder(
+  folder: string,
+  relay: string | undefined,
+  clock: Clock,
+): Promise<readonly Finding[]> {
+  const own = join(folder, 'relay.json')
+  const file = relay ?? [own, 'relay.json'].find((one) => existsSync(one))
+  const isOnlyRelay =
+    (relay !== undefined || file === own) && !existsSync(join(folder, 'config.ini'))
+  return [
+    ...(isOnlyRelay ? [] : await examineNode(folder, clock)),
+    ...(file === undefined ? [] : await checkRelayContracts(file)),
+  ]
 }
 
 /** The first problem is shown at the top, because later ones may be its consequence. */

@@ -4,7 +4,6 @@ import { utf8 } from '@bcos-ts/common'
 import {
   ACCOUNT_FOLDER_DEFAULT,
   createAccountFile,
-  openChainSettings,
   readChainSettings,
   readText,
   UsageError,
@@ -17,7 +16,13 @@ import {
   InvalidSettingsError,
   type RelayChain,
 } from '@bcos-ts/relay'
-import { type ChainSetting, type ChainSettings, Client, httpTransport } from '@bcos-ts/sdk'
+import {
+  accountFromPem,
+  type ChainSetting,
+  Client,
+  httpTransport,
+  type SigningAccount,
+} from '@bcos-ts/sdk'
 
 const ETHEREUM_KEYS = ['name', 'url', 'account', 'messenger'] as const
 /** An estimate of gas runs a transaction many times. */
@@ -25,7 +30,23 @@ const ETHEREUM_TIMEOUT_MS = 60_000
 
 type EthereumSetting = Readonly<Record<(typeof ETHEREUM_KEYS)[number], string>>
 
-export interface RelaySettings extends ChainSettings {
+/** Not the folder of accounts, whose first key the console signs with. */
+const RELAY_ACCOUNT_FOLDER = 'relay-account'
+
+export interface RelayChainSetting extends ChainSetting {
+  /**
+   * Key file of the account that relays. Receivers of messages run with its permissions.
+   * @default account
+   */
+  readonly relayAccount?: string
+}
+
+/** A chain that may have no account yet. */
+export type NamedSetting = Omit<RelayChainSetting, 'account'> &
+  Partial<Pick<ChainSetting, 'account'>>
+
+export interface RelaySettings {
+  readonly chains: readonly RelayChainSetting[]
   /** Chains that only receive. The console and the SDK ignore them. */
   readonly ethereumChains?: readonly EthereumSetting[]
 }
@@ -37,9 +58,16 @@ export async function readRelayFile(file: string): Promise<RelaySettings | undef
     file,
     (reason, cause) => new InvalidSettingsError(file, reason, cause),
   )
+  if (!settings.chains.every(hasValidRelayAccount)) {
+    throw new InvalidSettingsError(file, 'relayAccount must be the path of a key file')
+  }
   const others = 'ethereumChains' in settings ? settings.ethereumChains : []
   if (Array.isArray(others) && others.every(isEthereumSetting)) return settings
   throw new InvalidSettingsError(file, `each of ethereumChains needs ${ETHEREUM_KEYS.join(', ')}`)
+}
+
+function hasValidRelayAccount(chain: ChainSetting): boolean {
+  return !('relayAccount' in chain) || typeof chain.relayAccount === 'string'
 }
 
 function isEthereumSetting(value: unknown): boolean {
@@ -51,16 +79,25 @@ export function writeRelayFile(file: string, settings: RelaySettings): void {
   writeFileSync(file, `${JSON.stringify(settings, null, 2)}\n`)
 }
 
-/** Creates an account for a chain, next to the settings. Returns its path from there. */
-export async function createRelayAccount(
+/** Creates missing accounts. A chain that has its contracts keeps the account with which it has relayed so far. */
+export async function withAccounts(chain: NamedSetting, file: string): Promise<RelayChainSetting> {
+  const account = chain.account ?? (await createAccount(file, ACCOUNT_FOLDER_DEFAULT, chain))
+  if (chain.relayAccount !== undefined || chain.messenger !== undefined)
+    return { ...chain, account }
+  return { ...chain, account, relayAccount: await createAccount(file, RELAY_ACCOUNT_FOLDER, chain) }
+}
+
+/** Creates an account for a chain, in a folder next to the settings. Returns its path from there. */
+async function createAccount(
   file: string,
+  folder: string,
   { url, group }: Pick<ChainSetting, 'url' | 'group'>,
 ): Promise<string> {
   const place = dirname(resolve(file))
   const client = new Client({ transport: httpTransport({ url }), groupId: group })
   const { name: suite } = await client.suite()
   const created = await createAccountFile({
-    folder: resolve(place, ACCOUNT_FOLDER_DEFAULT),
+    folder: resolve(place, folder),
     suite,
     format: 'pem',
     askPassword: () => Promise.resolve(''),
@@ -91,18 +128,46 @@ export async function ethereumChainsIn(file: string): Promise<readonly EthereumC
   return chains
 }
 
-/** The chains of a relay. Throws `CLI_USAGE` for a missing file. */
+/** Reads a key in PEM without a password. Throws `CLI_FILE_UNREADABLE`, and errors of key files. */
+export async function readAccountKey(file: string): Promise<SigningAccount> {
+  return accountFromPem(await readText(file))
+}
+
+export function relayAccountOf(chain: RelayChainSetting, file: string): Promise<SigningAccount> {
+  return readAccountKey(resolve(dirname(file), chain.relayAccount ?? chain.account))
+}
+
+/** The chains of a relay. Only the keys that relay are read. Throws `CLI_USAGE` for a missing file. */
 export async function relayChainsIn(file: string): Promise<readonly RelayChain[]> {
+  const chains = await settingsIn(file)
+  return Promise.all(chains.map(async (one) => chainOf(one, await relayAccountOf(one, file))))
+}
+
+/** A chain with the key of a guardian, by default its `account`. */
+export async function guardianIn(file: string, name: string, key?: string): Promise<RelayChain> {
+  const chain = chainNamed(await settingsIn(file), name)
+  return chainOf(chain, await readAccountKey(key ?? resolve(dirname(file), chain.account)))
+}
+
+/** Throws `CLI_USAGE`. */
+export function chainNamed<TChain extends { readonly name: string }>(
+  chains: readonly TChain[],
+  name: string,
+): TChain {
+  const found = chains.find((chain) => chain.name === name)
+  if (found !== undefined) return found
+  const names = chains.map((chain) => chain.name).join(', ')
+  throw new UsageError(name, `the chains of 2.x in the settings are: ${names}`)
+}
+
+async function settingsIn(file: string): Promise<readonly RelayChainSetting[]> {
   const settings = await readRelayFile(file)
-  if (settings === undefined) {
-    throw new UsageError('--file', `${file} does not exist; create it with bcos-ts relay connect`)
-  }
-  const chains = await openChainSettings(settings, file)
-  return chains.map(({ name, client, account, messenger = '', courier = '' }) => ({
-    name,
-    client,
-    account,
-    messenger,
-    courier,
-  }))
+  if (settings !== undefined) return settings.chains
+  throw new UsageError('--file', `${file} does not exist; create it with bcos-ts relay connect`)
+}
+
+function chainOf(setting: RelayChainSetting, account: SigningAccount): RelayChain {
+  const { name, url, group, messenger = '', courier = '' } = setting
+  const client = new Client({ transport: httpTransport({ url }), groupId: group })
+  return { name, client, account, messenger, courier }
 }
