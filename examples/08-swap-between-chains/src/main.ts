@@ -1,5 +1,5 @@
 // Two companies exchange tokens of two chains. Neither pays first: both claims need the same secret.
-import { systemRandom, to0x } from '@bcos-ts/common'
+import { systemClock, systemRandom, to0x } from '@bcos-ts/common'
 import { sha256, standardSuite } from '@bcos-ts/crypto'
 import { type DevNode, startDevNode } from '@bcos-ts/node'
 import { compiledContract } from '@bcos-ts/relay'
@@ -21,15 +21,37 @@ async function open(node: DevNode, name: string, owner: number) {
     1000,
   ])
   const deployedSwap = await Contract.deploy({ client, account, abi: swap.abi }, swap.code)
-  const { timestamp } = await client.getBlockByNumber(await client.getBlockNumber())
   return {
     token: deployedToken,
     swap: deployedSwap,
     mill: first,
     farm: second,
-    now: Number(timestamp),
   }
 }
+
+type Chain = Awaited<ReturnType<typeof open>>
+
+interface Terms {
+  readonly payer: string
+  readonly receiver: string
+  readonly amount: bigint
+  /** The lock must last at least until then. */
+  readonly until: number
+}
+
+/** Throws unless a lock is as agreed. It reads the state: on 2.x, an event can outlive its write. */
+async function inspect(chain: Chain, secretHash: Uint8Array, terms: Terms): Promise<void> {
+  const [id = ''] = await chain.swap.call('idOf', terms.payer, secretHash)
+  const [lockedToken, , receiver, amount, deadline] = await chain.swap.call('locks', id)
+  const isAgreed =
+    lockedToken === `0x${chain.token.address}` &&
+    receiver === `0x${terms.receiver}` &&
+    amount === terms.amount &&
+    Number(deadline) >= terms.until
+  if (!isAgreed) throw new Error('the lock is not as agreed')
+}
+
+const inMs = (ms: number): number => Math.floor(systemClock.nowMs()) + ms
 
 const steel = await open(nodes.steel, 'Steel', 0)
 const grain = await open(nodes.grain, 'Grain', 1)
@@ -44,11 +66,18 @@ await steel.swap.send(
   steel.farm.address,
   20,
   secretHash,
-  steel.now + 2 * HOUR_MS,
+  inMs(3 * HOUR_MS),
 )
 console.log('the mill has locked 20 steel for the farm')
 
-// The farm sees the lock, and locks its part with the same hash.
+// The farm locks its part with the same hash, but only if it can claim the steel for an hour after its own deadline.
+const farmDeadline = inMs(HOUR_MS)
+await inspect(steel, secretHash, {
+  payer: steel.mill.address,
+  receiver: steel.farm.address,
+  amount: 20n,
+  until: farmDeadline + HOUR_MS,
+})
 await grain.token.send('approve', grain.swap.address, 300)
 await grain.swap.send(
   'lock',
@@ -56,11 +85,17 @@ await grain.swap.send(
   grain.mill.address,
   300,
   secretHash,
-  grain.now + HOUR_MS,
+  farmDeadline,
 )
 console.log('the farm has locked 300 grain for the mill')
 
-// The mill takes the grain, which reveals the secret to the farm.
+// The mill takes the grain, which reveals the secret. A claim that comes too late would reveal it too.
+await inspect(grain, secretHash, {
+  payer: grain.farm.address,
+  receiver: grain.mill.address,
+  amount: 300n,
+  until: inMs(HOUR_MS / 2),
+})
 await grain.swap.as(grain.mill).send('claim', grain.farm.address, secret)
 const [id] = await grain.swap.call('idOf', grain.farm.address, secretHash)
 const [revealed] = await grain.swap.call('secrets', id ?? '')

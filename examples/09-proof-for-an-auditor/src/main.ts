@@ -10,8 +10,10 @@ import {
   decodeTransaction,
   encodeReceipt,
   type MerkleLevel,
+  type Receipt,
+  type Transaction,
 } from '@bcos-ts/protocol'
-import { decodeAbi, encodeCall } from '@bcos-ts/protocol/abi'
+import { decodeAbi, encodeCall, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
 import {
   accountOf,
   chainHeaderOf,
@@ -102,9 +104,21 @@ function audit(evidence: Evidence, genesisHash: string): string {
       suite,
     )
   if (!isProven) return 'refused: the payment is not in this block'
-  const { status } = decodeReceipt(decodeList(evidence.receipt))
-  const [from, to, amount] = decodeAbi(TRANSFER.inputs, transaction.data.subarray(4)).map(String)
-  return `proven: ${from} paid ${amount} to ${to} in block ${evidence.block}, status ${status}`
+  return verdictOf(transaction, decodeReceipt(decodeList(evidence.receipt)), evidence.block)
+}
+
+/** A block also contains transactions that have failed, or that only look like a payment. */
+function verdictOf({ to, data }: Transaction, { status, output }: Receipt, block: number): string {
+  const selector = selectorOf(signatureOf(TRANSFER), standardSuite)
+  const isTransfer = to === NativeAddress.dagTransfer && equalBytes(data.subarray(0, 4), selector)
+  if (!isTransfer) return 'refused: this transaction is no payment'
+  // A native contract refuses with a code in its output. The status is then 0 all the same.
+  const isDone = status === 0 && equalBytes(output, new Uint8Array(32))
+  if (!isDone) return 'refused: the payment has failed'
+  const [payer, receiver, amount] = decodeAbi(TRANSFER.inputs, data.subarray(4)).map(String)
+  // The contract reports success for this without looking at the balance.
+  if (payer === receiver) return 'refused: this transaction is no payment'
+  return `proven: ${payer} paid ${amount} to ${receiver} in block ${block}`
 }
 
 const node = await startDevNode()
@@ -118,11 +132,18 @@ await bank.userAdd('farm', 1)
 const data = encodeCall(TRANSFER, ['mill', 'farm', 120n], standardSuite)
 const payment = await client.sign(account, { to: NativeAddress.dagTransfer, data })
 await client.transactRaw(payment.raw)
-// The next block proves that the group has committed the payment.
+const tooMuch = await client.sign(account, {
+  to: NativeAddress.dagTransfer,
+  data: encodeCall(TRANSFER, ['mill', 'farm', 5000n], standardSuite),
+})
+await client.transactRaw(tooMuch.raw)
+// The next block proves that the group has committed these transactions.
 await bank.userSave('mill', 1)
 const evidence = await collect(client, to0x(payment.hash), payment.raw)
+const ofTooMuch = await collect(client, to0x(tooMuch.hash), tooMuch.raw)
 await node.stop()
 
 console.log(audit(evidence, genesisHash))
+console.log(audit(ofTooMuch, genesisHash))
 console.log(audit({ ...evidence, index: 1 }, genesisHash))
 console.log(audit(evidence, `0x${'12'.repeat(32)}`))

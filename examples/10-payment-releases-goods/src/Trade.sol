@@ -50,6 +50,8 @@ contract Till is Connected {
     }
 
     function buy(uint256 item, uint256 amount) public {
+        // On 2.x, a calling contract could keep the order and drop the last write, so that the seller is never paid.
+        require(msg.sender == tx.origin, "only accounts can buy");
         require(token.transferFrom(msg.sender, address(this), amount), "not paid");
         // The other group refuses the message after a day, and the buyer gets the money back.
         bytes memory order = abi.encode(msg.sender, item, amount);
@@ -60,7 +62,7 @@ contract Till is Connected {
     function onAnswer(uint256 from, uint256 sequence, uint256 status, bytes memory) public onlyChannel(from) {
         Payment memory payment = payments[sequence];
         delete payments[sequence];
-        token.transfer(status == 0 ? owner : payment.buyer, payment.amount);
+        require(token.transfer(status == 0 ? owner : payment.buyer, payment.amount), "not paid");
     }
 }
 

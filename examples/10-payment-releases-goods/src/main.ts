@@ -16,12 +16,13 @@ const goods = payments.group(2)
 
 const suite = await payments.suite()
 const accountAt = (index: number) => accountOf(node.accounts[index]!.secretKey, suite)
-const [seller, buyer] = [accountAt(0), accountAt(1)]
+const [seller, buyer, carrier] = [accountAt(0), accountAt(1), accountAt(2)]
 
-// Each group verifies the other one in a contract. The relay only carries the messages.
+// Each group verifies the other one in a contract. The relay only carries the messages. Its account has deployed
+// nothing, because receivers run with its permissions.
 const [here, there] = await connectChains(
-  { name: 'payments', client: payments, account: seller },
-  { name: 'goods', client: goods, account: seller },
+  { name: 'payments', client: payments, account: carrier, deployer: seller },
+  { name: 'goods', client: goods, account: carrier, deployer: seller },
 )
 const end = new AbortController()
 const relay = new Relay({ chains: [here, there], pollMs: 50 }).run(end.signal)

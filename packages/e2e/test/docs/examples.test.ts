@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process'
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
@@ -13,6 +13,9 @@ const NEEDS_A_CHAIN = '03-events'
 /** Make proofs or compile many contracts, for features that the guides and the tests of their packages show too. */
 const SLOW = /^(?:0[5-9]|10)-/
 
+/** Their verdicts matter, so the output is compared with the README. */
+const STATED = /^(?:0[89]|10)-/
+
 const names = readdirSync(EXAMPLES).filter(
   (name) => existsSync(join(EXAMPLES, name, 'src/main.ts')) && name !== NEEDS_A_CHAIN,
 )
@@ -20,11 +23,15 @@ const names = readdirSync(EXAMPLES).filter(
 for (const name of names) {
   const options = { tags: SLOW.test(name) ? ['long'] : [], timeout: 330_000 }
   it(`example ${name} runs to its end`, options, async () => {
-    const { stderr } = await promisify(execFile)(
+    const { stdout, stderr } = await promisify(execFile)(
       process.execPath,
       ['--import', 'tsx', 'src/main.ts'],
       { cwd: join(EXAMPLES, name), timeout: 300_000 },
     )
     expect(stderr).toBe('')
+    if (!STATED.test(name)) return
+    expect(readFileSync(join(EXAMPLES, name, 'README.md'), 'utf8')).toContain(
+      `text\n${stdout}\`\`\``,
+    )
   })
 }
