@@ -6,7 +6,7 @@ import { native, type NativeContract, newRow, ownTable, putRow, refuse } from '@
 import { userTable } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import type { ExecutionDifference } from '@bcos-ts/protocol/ports'
-import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
+import { checkedStore, createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { Cluster, type ClusterNode, suites, until } from './cluster.ts'
 
@@ -82,7 +82,8 @@ describe('a follower of Raft whose program has another rule', () => {
 })
 
 async function replaceInDatabase(node: ClusterNode, text: string, other: string): Promise<void> {
-  const store = createLevelByteStore({ path: join(node.folder, 'data', 'group1', 'block') })
+  const path = join(node.folder, 'data', 'group1', 'block')
+  const store = checkedStore(createLevelByteStore({ path }))
   await store.start()
   for await (const [key, stored] of store.range()) {
     const value = textToBytes(bytesToText(stored).replace(text, other))

@@ -1,5 +1,6 @@
 import { type ConsoleOptions, runConsole } from '@bcos-ts/console'
 import { ACCOUNT_FOLDER_DEFAULT } from '@bcos-ts/console/shell'
+import { CONTRACT_FOLDER } from '@bcos-ts/relay'
 import { InvalidArgumentError } from 'commander'
 import { registerOwnAccount } from '../alliance/own-accounts.ts'
 import type { CommandContext } from './context.ts'
@@ -42,6 +43,7 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
         const pin = tokenPin()
         return runConsole(terminal, clock, {
           ...options,
+          includedContracts: [CONTRACT_FOLDER],
           ...(pin !== undefined && { pin }),
           beforeFirstWrite: (signer) => registerOwnAccount(terminal, signer),
         })
