@@ -92,27 +92,31 @@ async function replaceInDatabase(node: ClusterNode, text: string, other: string)
   await store.stop()
 }
 
-it('a row that was changed in a database stops only its node, when a block uses it', { tags: 'long' }, async () => {
-  const contracts = (): ChainContracts => chainContracts(suites, [counter((_, total) => total)])
-  const cluster = new Cluster({ groups: { 1: [0, 1, 2, 3] }, size: 4, contracts })
-  onTestFinished(() => cluster.stop())
-  await cluster.start()
-  const [changed, first] = [cluster.nodes[ALTERED]!, cluster.nodes[0]!]
-  first.submit(1, COUNTER, add('ann', 12_345n))
-  await cluster.allReach(1, 1)
-  await changed.stop()
-  await replaceInDatabase(changed, '12345', '99999')
-  await changed.start()
-  first.submit(1, COUNTER, add('bob', 1n))
-  await cluster.allReach(1, 2)
+it(
+  'a row that was changed in a database stops only its node, when a block uses it',
+  { tags: 'long' },
+  async () => {
+    const contracts = (): ChainContracts => chainContracts(suites, [counter((_, total) => total)])
+    const cluster = new Cluster({ groups: { 1: [0, 1, 2, 3] }, size: 4, contracts })
+    onTestFinished(() => cluster.stop())
+    await cluster.start()
+    const [changed, first] = [cluster.nodes[ALTERED]!, cluster.nodes[0]!]
+    first.submit(1, COUNTER, add('ann', 12_345n))
+    await cluster.allReach(1, 1)
+    await changed.stop()
+    await replaceInDatabase(changed, '12345', '99999')
+    await changed.start()
+    first.submit(1, COUNTER, add('bob', 1n))
+    await cluster.allReach(1, 2)
 
-  first.submit(1, COUNTER, add('ann', 1n))
-  await cluster.allReach(1, 3, cluster.nodes.slice(0, ALTERED))
-  const row = () => changed.running.service.group(1)?.sync.difference?.()?.row
-  await until('the row is known', () => Boolean(row()))
-  expect(row()).toMatchObject({ key: 'ann', fields: [{ expected: '12346', own: '100000' }] })
-  expect(changed.heightOf(1)).toBe(2)
-})
+    first.submit(1, COUNTER, add('ann', 1n))
+    await cluster.allReach(1, 3, cluster.nodes.slice(0, ALTERED))
+    const row = () => changed.running.service.group(1)?.sync.difference?.()?.row
+    await until('the row is known', () => Boolean(row()))
+    expect(row()).toMatchObject({ key: 'ann', fields: [{ expected: '12346', own: '100000' }] })
+    expect(changed.heightOf(1)).toBe(2)
+  },
+)
 
 describe('a node whose program has another rule', () => {
   let cluster: Cluster
