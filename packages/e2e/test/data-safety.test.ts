@@ -51,7 +51,11 @@ function newNode() {
   const run = async <T>(use: (tables: Tables, client: Client) => Promise<T>): Promise<T> => {
     const node = await startNode(at('config.ini'))
     const client = new Client({ transport: httpTransport({ url: `http://127.0.0.1:${rpcPort}` }) })
-    return use(new Tables(client, account), client).finally(() => node.stop())
+    try {
+      return await use(new Tables(client, account), client)
+    } finally {
+      await node.stop()
+    }
   }
   return {
     at,

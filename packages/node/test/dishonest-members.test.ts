@@ -1,5 +1,5 @@
 /** Whole nodes, of which one leads dishonestly, or whose client sends what would stop them. */
-import { concatBytes, fromHex, to0x } from '@bcos-ts/common'
+import { concatBytes, fromHex, systemClock, to0x } from '@bcos-ts/common'
 import { createPbftEngine } from '@bcos-ts/consensus'
 import type { EngineHost } from '@bcos-ts/node'
 import { signTransaction, type Transaction, type TransactionFields } from '@bcos-ts/protocol'
@@ -42,9 +42,8 @@ function submit(node: ClusterNode | undefined, one: Transaction): Promise<Submis
 }
 
 describe('transactions that need too much work', () => {
-  const TITLE = 'leave all pools of %s, and the sender at an observer learns why'
-  it.each(['pbft'])(TITLE, expectDropped)
-  it.each(['rpbft', 'raft'])(TITLE, { tags: 'long' }, expectDropped)
+  it.each(['pbft'])('leave all pools of %s, and a sender at an observer learns why', expectDropped)
+  it.each(['rpbft', 'raft'])('do the same with %s', { tags: 'long' }, expectDropped)
 
   async function expectDropped(type: string): Promise<void> {
     const nodes = await start({
@@ -117,6 +116,6 @@ describe('one dishonest leader of four', { tags: 'long' }, () => {
     const blocks = Array.from({ length: chain.height() }, (_, i) => chain.block(i + 1))
     const hashes = blocks.flatMap((block) => block?.transactions.map((one) => one.hashText))
     expect(hashes.filter((hash) => hash === payment.hashText)).toHaveLength(1)
-    expect(Number(chain.head().timestamp)).toBeLessThan(Date.now() + 15_000)
+    expect(Number(chain.head().timestamp)).toBeLessThan(systemClock.nowMs() + 15_000)
   })
 })

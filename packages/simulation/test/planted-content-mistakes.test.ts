@@ -120,7 +120,10 @@ const MISTAKES: readonly (readonly [
     'an ordinary transaction was dropped',
     undefined,
     withPool(({ pool }) => ({
-      checkProposal: (all) => void pool.dropForWork?.(all[0]?.hashText ?? ''),
+      checkProposal: (all) => {
+        pool.dropForWork?.(all[0]?.hashText ?? '')
+        return undefined
+      },
     })),
   ],
 ]

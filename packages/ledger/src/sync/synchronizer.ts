@@ -433,16 +433,20 @@ class GroupSynchronizer implements Synchronizer {
     if (proof !== undefined) this.#send([to], encodeSyncPacket({ type: 'proof', hash, proof }))
   }
 
+  /** A peer that has missed a report announces the transaction again. */
+  #repeatWorkReports(announced: readonly HashText[], to: NodeId): void {
+    for (const hash of announced) {
+      if (this.#components.pool.workRefusalOf?.(hash)) this.#reportWork(hash, [to])
+    }
+  }
+
   #dispatchOfMember(packet: MembersPacket, message: P2pMessage, from: NodeId): void {
     switch (packet.type) {
       case 'transactions':
       case 'signedTransactions':
         return this.#gossip.onTransactions(from, packet, message)
       case 'transactionsStatus':
-        // A peer that has missed a report announces the transaction again.
-        for (const hash of packet.hashes) {
-          if (this.#components.pool.workRefusalOf?.(hash)) this.#reportWork(hash, [from])
-        }
+        this.#repeatWorkReports(packet.hashes, from)
         return this.#gossip.onMentioned(from, packet.hashes)
       case 'transactionsRequest':
         return this.#gossip.onRequested(from, packet.hashes)
