@@ -49,7 +49,7 @@ async function restart(node: NodeProcess): Promise<void> {
 const archiveTo = (node: NodeProcess, before: number) =>
   bcosTs(['archive', node.folder, '--before', String(before), '--to', archive])
 
-describe('an archive of old blocks', () => {
+describe('an archive of old blocks', { tags: 'long' }, () => {
   it('is read by the node, and grows', async () => {
     const [node, other] = [chain.nodes[0]!, chain.nodes[1]!]
     const running = await archiveTo(node, 5)

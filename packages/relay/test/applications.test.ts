@@ -1,3 +1,4 @@
+// @module-tag long
 import { standardSuite } from '@bcos-ts/crypto'
 import { Chains, Cns, Consensus, Contract, generateAccount } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'

@@ -1,3 +1,4 @@
+// @module-tag long
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
@@ -68,7 +69,7 @@ const count = async ({ seats }: End, name: 'reserved' | 'booked') =>
   Number((await seats.call(name))[0])
 const reserved = async () => [await count(one, 'reserved'), await count(other, 'reserved')]
 
-it('both chains are written, or none, while relays are killed', { tags: 'long' }, async () => {
+it('both chains are written, or none, while relays are killed', async () => {
   const numbers: bigint[] = []
   // The last two seats are taken on the other chain.
   for (const there of [0, 1, 2, 3, 0, 1]) numbers.push(await book(numbers.length, there))
