@@ -4,7 +4,7 @@
  * @module
  */
 import { type Receipt, TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
-import type { StateTables, VmCode, VmMessage } from '@bcos-ts/protocol/ports'
+import type { StateTables, TableMeter, VmCode, VmMessage } from '@bcos-ts/protocol/ports'
 import { WorkLimitError } from './errors.ts'
 
 /** Limits, as multiples of the gas limit of a transaction. */
@@ -23,6 +23,10 @@ const WORK = {
   /** Cryptography that a native contract has estimated. */
   nativeMs: 100_000,
   searchedField: 10,
+  searchedByte: 1 / 2,
+  writtenByte: 10,
+  /** A key that may be in no cache. A database server needs a round trip for it. */
+  key: 10_000,
   /** Output and logs stay in the block, which must fit into one frame to a peer. */
   receiptByte: 32,
 } as const
@@ -32,23 +36,61 @@ const WORD_BYTES = 32
 /** Caches keep the prepared form of so many bytes of code. */
 const CACHED_CODE_BYTES = 1_048_576
 
+/** Ordinary transactions read fewer keys, and need no list of them. */
+const FREE_READS = 128
+
+/** The work of one transaction in tables. */
+class TableWork implements TableMeter {
+  #work = 0
+  #reads = 0
+  readonly #keys = new Map<string, Set<string>>()
+
+  read(table: string, key: string): void {
+    if ((this.#reads += 1) <= FREE_READS) return
+    let keys = this.#keys.get(table)
+    if (keys === undefined) this.#keys.set(table, (keys = new Set()))
+    if (!keys.has(key)) this.#work += WORK.key
+    keys.add(key)
+  }
+
+  search(fields: number, bytes: number): void {
+    this.#work += WORK.searchedField * fields + Math.floor(WORK.searchedByte * bytes)
+  }
+
+  write(bytes: number): void {
+    this.#work += WORK.writtenByte * bytes
+  }
+
+  /** The work since the last call. */
+  take(): number {
+    const work = this.#work
+    this.#work = 0
+    return work
+  }
+
+  reset(): void {
+    if (this.#reads > FREE_READS) this.#keys.clear()
+    this.#reads = 0
+    this.#work = 0
+  }
+}
+
 /** The same block on the same state gives the same counts on every node. */
 export class WorkMeter {
-  readonly #tables: Pick<StateTables, 'searchedFields'>
+  readonly #tables = new TableWork()
   readonly #transactionMax: number
   readonly #blockMax: number
   /** Code that the current transaction has called. */
   readonly #codes = new Set<string | undefined>()
   #codeBytes = 0
-  #searchedFields = 0
   #index = -1
   #ofEarlier = 0
   #used = 0
   #hasReports = false
 
-  constructor(tables: Pick<StateTables, 'searchedFields'>, txGasLimit: bigint) {
+  constructor(tables: Pick<StateTables, 'reportTo'>, txGasLimit: bigint) {
     const gas = Math.max(TX_GAS_LIMIT_DEFAULT, Number(txGasLimit))
-    this.#tables = tables
+    tables.reportTo?.(this.#tables)
     this.#transactionMax = TRANSACTION_FACTOR * gas
     this.#blockMax = BLOCK_FACTOR * gas
   }
@@ -63,18 +105,16 @@ export class WorkMeter {
     this.#index += 1
     this.#ofEarlier += this.#used
     this.#used = 0
-    this.#searchedFields = this.#tables.searchedFields ?? 0
+    this.#tables.reset()
     if (this.#codeBytes > 0) this.#codes.clear()
     this.#codeBytes = 0
     if (this.#ofEarlier <= this.#blockMax) return
     throw new WorkLimitError({ scope: 'block', index: this.#index, limit: this.#blockMax })
   }
 
-  /** Also counts the searches in tables since the last call. Throws {@link WorkLimitError}. */
+  /** Also counts the work in tables since the last call. Throws {@link WorkLimitError}. */
   count(work: number): void {
-    const searched = this.#tables.searchedFields ?? 0
-    this.#used += work + WORK.searchedField * (searched - this.#searchedFields)
-    this.#searchedFields = searched
+    this.#used += work + this.#tables.take()
     if (this.#used <= this.#transactionMax) return
     const limit = this.#transactionMax
     throw new WorkLimitError({ scope: 'transaction', index: this.#index, limit })

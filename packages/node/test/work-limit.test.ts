@@ -77,6 +77,36 @@ describe('a proposed transaction', () => {
     expect(() => propose(chain, heavy)).toThrow(excess('transaction', 0, 450_000_000))
   })
 
+  it.each([
+    ['accounts', '3b'],
+    ['balances', '31'],
+    ['slots', '54'],
+  ])('is refused for reading ever new %s, but not for the same one', async (_, instruction) => {
+    const chain = await memoryChain()
+    const reading = (key: string): Transaction =>
+      chain.transaction(
+        undefined,
+        assembled(`61ffff 5b ${key} ${instruction} 50 6001 90 03 80 6003 57 00`),
+      )
+    expect(propose(chain, reading('30')).block.receipts[0]?.status).toBe(0)
+    expect(() => propose(chain, reading('5a'))).toThrow(excess('transaction', 0, 450_000_000))
+  })
+
+  it('is refused for comparing long values again and again', async () => {
+    const chain = await memoryChain()
+    await chain.send(address('1001'), call('createTable', ['t', 'k', 'v']))
+    const row = JSON.stringify({ k: 'k', v: '1'.repeat(500_000) })
+    expect(await chain.send(address('1002'), call('insert', ['t', 'k', row, '']))).toMatchObject({
+      status: 0,
+    })
+    const repeating =
+      '36 6000 6000 37 611000 5b 6000 6000 36 6000 6000 611002 5a f1 50 6001 90 03 80 6009 57 00'
+    const { contractAddress } = await chain.send(undefined, deployer(repeating))
+    const search = call('select', ['t', 'k', '{"v":{"gt":"5"}}', ''])
+    const heavy = chain.transaction(contractAddress, search)
+    expect(() => propose(chain, heavy)).toThrow(excess('transaction', 0, 450_000_000))
+  })
+
   it('is refused for verifying proofs, whose price is fixed', async () => {
     const chain = await memoryChain()
     const repeating = (count: string): string =>

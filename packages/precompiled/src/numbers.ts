@@ -7,7 +7,9 @@ import type { ByteText } from '@bcos-ts/common'
 /** A number of limited size, with optional sign and leading zeros; `undefined` for other text (protocol/system-contracts §1). */
 export function parseSigned(text: ByteText, bits: 32 | 64): bigint | undefined {
   if (!/^[+-]?[0-9]+$/.test(text)) return undefined
-  const value = BigInt(text.replace(/^\+/, ''))
+  const digits = text.replace(/^[+-]?0*/, '')
+  if (digits.length > bits) return undefined
+  const value = text.startsWith('-') ? -BigInt(digits) : BigInt(digits)
   return BigInt.asIntN(bits, value) === value ? value : undefined
 }
 
@@ -35,9 +37,12 @@ export function parseAssigned(text: ByteText): bigint | undefined {
   return BigInt.asUintN(256, isNegative ? -magnitude : magnitude)
 }
 
+/** In an even base, earlier digits add multiples of 2^256. BigInt would need seconds for millions of them. */
+const lastDigits = (digits: string): string => digits.slice(-256)
+
 function parseMagnitude(digits: string): bigint | undefined {
   if (digits === '') return 0n
-  if (/^0[xX][0-9a-fA-F]*$/.test(digits)) return BigInt(`0x0${digits.slice(2)}`)
-  if (/^0[0-7]*$/.test(digits)) return BigInt(`0o0${digits}`)
-  return /^[1-9][0-9]*$/.test(digits) ? BigInt(digits) : undefined
+  if (/^0[xX][0-9a-fA-F]*$/.test(digits)) return BigInt(`0x0${lastDigits(digits.slice(2))}`)
+  if (/^0[0-7]*$/.test(digits)) return BigInt(`0o0${lastDigits(digits)}`)
+  return /^[1-9][0-9]*$/.test(digits) ? BigInt(lastDigits(digits)) : undefined
 }

@@ -60,6 +60,15 @@ describe('numbers in text', () => {
   ])('of 256 bits, as they are assigned: %j', (text, value) => {
     expect(parseAssigned(text)).toBe(value)
   })
+
+  it('of any length', () => {
+    for (const text of ['1234567'.repeat(99), `0x${'9abcd'.repeat(99)}`]) {
+      expect(parseAssigned(text)).toBe(BigInt(text) % WRAP)
+    }
+    expect(parseWide(`0${'765'.repeat(200)}`)).toBe(BigInt(`0o${'765'.repeat(200)}`) % WRAP)
+    expect(parseSigned(`-${'0'.repeat(500)}7`, 32)).toBe(-7n)
+    expect(parseSigned('7'.repeat(500), 64)).toBeUndefined()
+  })
 })
 
 describe('text of bytes', () => {

@@ -109,6 +109,7 @@ export {
   SYSTEM_TABLES,
   type SystemTable,
   SystemTableName,
+  isUserTable,
   userTable,
 } from './system-tables.ts'
 export {

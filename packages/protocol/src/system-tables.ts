@@ -57,6 +57,9 @@ export function userTable(name: string, rules: VersionRules = DEFAULT_RULES): st
   return rules.hasShortTableNames ? `u_${name}` : `_user_${name}`
 }
 
+export const isUserTable = (name: string): boolean =>
+  name.startsWith('u_') || name.startsWith('_user_')
+
 /** Table with the parallel functions of a contract. */
 export function parallelTable(address: string, rules: VersionRules = DEFAULT_RULES): string {
   return rules.hasShortTableNames ? `cp_${address}` : `_contract_parafunc_${address}_`

@@ -1,5 +1,5 @@
 import { BcosError, type ErrorDetails } from '@bcos-ts/common'
-import { resultCodeMessage, statusMessage } from '@bcos-ts/protocol'
+import { resultCodeMessage, statusMessage, TransactionStatus } from '@bcos-ts/protocol'
 import type { ContractError } from './contract/contract-error.ts'
 import type { SdkErrorCode } from './error-guide.ts'
 import type { TransactionReceipt } from './receipt.ts'
@@ -97,15 +97,19 @@ export class UnverifiedAnswerError extends SdkError<'SDK_UNVERIFIED', { readonly
   }
 }
 
+const TOO_MUCH_WORK = '. It needs more work than sealers allow; split it into several transactions'
+
 /** The transaction will not be in a block: the pool refused or removed it. */
 export class TransactionRefusedError extends SdkError<
   'SDK_TRANSACTION_REFUSED',
   { readonly hash: string; readonly status: number; readonly reason: string }
 > {
   constructor(hash: string, status: number, reason: string = statusMessage(status)) {
+    // The name of this status in 2.x does not tell its cause.
+    const hint = status === TransactionStatus.gasOverflow ? TOO_MUCH_WORK : ''
     super(
       'SDK_TRANSACTION_REFUSED',
-      `transaction ${hash} was refused: ${reason} (status ${status})`,
+      `transaction ${hash} was refused: ${reason} (status ${status})${hint}`,
       { details: { hash, status, reason } },
     )
   }

@@ -1,5 +1,5 @@
 import type { ByteText } from '@bcos-ts/common'
-import type { Address } from '@bcos-ts/protocol'
+import { type Address, isUserTable } from '@bcos-ts/protocol'
 import {
   type Condition,
   type Entry,
@@ -7,12 +7,13 @@ import {
   type RowChange,
   type StoredRow,
   type Table,
+  type TableMeter,
   type Writer,
 } from '@bcos-ts/protocol/ports'
 import type { ChangeLog } from './change-log.ts'
 import { KeyMatcher, type Matcher, TableCondition } from './condition.ts'
 import { UndeclaredFieldError } from './errors.ts'
-import { IMPLICIT_FIELDS, Row } from './row.ts'
+import { capacityOf, IMPLICIT_FIELDS, Row } from './row.ts'
 
 export interface BlockTableInit {
   readonly name: string
@@ -46,6 +47,8 @@ export class BlockTable implements Table {
   readonly #declared: ReadonlySet<string>
   readonly #log: ChangeLog
   readonly #findsChangedRows: boolean
+  /** Only there can the sender of a transaction choose the length of values and conditions. */
+  readonly #isOfUsers: boolean
   readonly #read: (key: ByteText) => readonly StoredRow[]
   /** Cache of committed rows, which do not change during a block. */
   readonly #committed = new Map<ByteText, readonly StoredRow[]>()
@@ -58,6 +61,7 @@ export class BlockTable implements Table {
     this.accessList = init.accessList
     this.#log = init.log
     this.#findsChangedRows = init.findsChangedRows
+    this.#isOfUsers = isUserTable(init.name)
     this.#read = init.committed
     this.#declared = new Set([init.keyField, ...init.valueFields, ...IMPLICIT_FIELDS])
   }
@@ -75,6 +79,7 @@ export class BlockTable implements Table {
     const row = asRow(entry)
     this.#checkFields(row)
     row.write(this.keyField, key)
+    if (this.#isOfUsers) this.#log.meter?.write(row.capacity())
     this.#noteInsert(key, row)
     const rows = this.newRows.get(key)
     if (rows === undefined) this.newRows.set(key, [row])
@@ -92,6 +97,7 @@ export class BlockTable implements Table {
     const source = asRow(values)
     this.#checkFields(source)
     const rows = this.#select(key, write.condition)
+    if (this.#isOfUsers) this.#log.meter?.write(rows.length * source.capacity())
     let isLater = false
     for (const selected of rows) {
       if (this.#makeDirty(key, selected)) this.#markUpdated(key, selected.id)
@@ -263,8 +269,31 @@ export class BlockTable implements Table {
     this.#log.touches?.read(this.name, key)
     const committed = this.committed(key)
     const added = this.newRows.get(key)
+    const { meter } = this.#log
+    if (meter !== undefined) {
+      this.#report(meter, key, condition, committed.length + (added?.length ?? 0))
+    }
     const only = condition === undefined && added === undefined && this.#onlyRow(key, committed)
     return only || this.#selectAmong(key, condition, committed, added)
+  }
+
+  #report(
+    meter: TableMeter,
+    key: ByteText,
+    condition: TableCondition | undefined,
+    rows: number,
+  ): void {
+    if (this.#isOfUsers || key !== CACHED_KEY) meter.read(this.name, key)
+    if (!this.#isOfUsers && rows <= FEW_ROWS) return
+    const size = condition?.size()
+    // Measuring the condition is work too, even without rows.
+    const passes = rows + 1
+    let bytes = passes * (size?.bytes ?? 0)
+    if (this.#isOfUsers) {
+      for (const { fields } of this.committed(key)) bytes += capacityOf(fields)
+      for (const row of this.#rowsOf(key)) bytes += row.capacity()
+    }
+    meter.search(rows * (1 + this.valueFields.length) + passes * (size?.fields ?? 0), bytes)
   }
 
   /** A shortcut for most reads of contracts: a key with one committed row, which still belongs to it. */
@@ -284,8 +313,6 @@ export class BlockTable implements Table {
   ): readonly Row[] {
     const updated = this.#updatedOf(key)
     if (committed.length === 0 && added === undefined && updated === undefined) return NO_ROWS
-    const rows = committed.length + (added?.length ?? 0)
-    if (rows > FEW_ROWS) this.#log.searchedFields += rows * (1 + this.valueFields.length)
     const matcher = condition ?? new KeyMatcher(this.keyField, key)
     const seen = new Set<number>()
     const found = this.#matching(committed, matcher, seen)
@@ -342,6 +369,8 @@ export class BlockTable implements Table {
 const NO_ROWS: readonly Row[] = []
 /** The fixed price of a selection covers so many rows. */
 const FEW_ROWS = 8
+/** The code of an account is read only when it is in no cache of this process. */
+const CACHED_KEY = 'code'
 
 function ascending(ids: ReadonlySet<number>): readonly number[] {
   return ids.size < 2 ? [...ids] : [...ids].toSorted((a, b) => a - b)

@@ -2,6 +2,7 @@ import type { ByteText } from '@bcos-ts/common'
 import {
   type Address,
   DEFAULT_RULES,
+  isUserTable,
   SYSTEM_TABLES,
   SystemTableName,
   type VersionRules,
@@ -19,6 +20,7 @@ import {
   TABLE_EXISTS,
   type TableChange,
   type TableDefinition,
+  type TableMeter,
   type TableStorage,
   type TrackedTables,
   type WriteBatch,
@@ -73,7 +75,11 @@ class BlockTables implements TrackedTables {
   }
 
   open(name: string): Table | undefined {
-    return this.#open(name, true)
+    const table = this.#open(name, true)
+    // Callers keep the tables of accounts, so the number of their openings depends on the lanes.
+    if (table === undefined || isUserTable(name))
+      this.#log.meter?.read(SystemTableName.tables, name)
+    return table
   }
 
   create(definition: TableDefinition, writer: Writer): number {
@@ -101,8 +107,8 @@ class BlockTables implements TrackedTables {
     return this.#storage.select(table, key)
   }
 
-  get searchedFields(): number {
-    return this.#log.searchedFields
+  reportTo(meter: TableMeter): void {
+    this.#log.meter = meter
   }
 
   savepoint(): number {
@@ -202,18 +208,26 @@ class BlockTables implements TrackedTables {
     if (this.#absent.get(name) === this.#catalogueWrites() && this.#log.touches === undefined) {
       return undefined
     }
+    // Each lane loads the table again, so reporting it would make work depend on the lanes.
+    const { meter } = this.#log
+    this.#log.meter = undefined
+    try {
+      return this.#load(name, isGoverned)
+    } finally {
+      this.#log.meter = meter
+    }
+  }
+
+  #load(name: string, isGoverned: boolean): BlockTable | undefined {
     const definition = SYSTEM_TABLES.get(name) ?? this.#lookUp(name)
     if (definition === undefined) {
       this.#absent.set(name, this.#catalogueWrites())
       return undefined
     }
-    const { searchedFields } = this.#log
     const table = this.#add({
       ...definition,
       accessList: isGoverned ? this.#accessList(name) : [],
     })
-    // Each lane reads the access list again, so counting it would make work depend on the lanes.
-    this.#log.searchedFields = searchedFields
     this.#log.touches?.opened.add(name)
     return table
   }

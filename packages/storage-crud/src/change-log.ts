@@ -1,4 +1,5 @@
 import type { ByteText } from '@bcos-ts/common'
+import type { TableMeter } from '@bcos-ts/protocol/ports'
 import type { Row } from './row.ts'
 import type { Touches } from './touches.ts'
 
@@ -23,8 +24,7 @@ export class ChangeLog {
   touches: Touches | undefined
   /** One row is in several places, or a committed row is among the new ones. Recorded changes cannot describe that. */
   hasSharedRows = false
-  /** See `StateTables`. */
-  searchedFields = 0
+  meter: TableMeter | undefined
   #changes: Change[] = []
 
   inserted(row: Row): void {

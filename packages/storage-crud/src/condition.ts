@@ -20,6 +20,7 @@ const OPEN: Bound = { value: UNLIMITED, isInclusive: false }
 
 const INT64_MIN = -(2n ** 63n)
 const INT64_MAX = 2n ** 63n - 1n
+const INT64_DIGITS = 19
 
 /** Selects the rows of an operation. */
 export interface Matcher {
@@ -99,6 +100,15 @@ export class TableCondition implements Condition, Matcher {
     this.#count = count
   }
 
+  /** What is compared with each row. */
+  size(): { readonly fields: number; readonly bytes: number } {
+    let bytes = 0
+    for (const { left, right } of this.#ranges.values()) {
+      bytes += left.value.length + right.value.length
+    }
+    return { fields: this.#ranges.size, bytes }
+  }
+
   /** Applies the limit to the result, if there is one. */
   cut<T>(rows: readonly T[]): readonly T[] {
     if (this.#offset < 0 || this.#count < 0) return rows
@@ -157,6 +167,9 @@ function compareAsIntegers(stored: ByteText, bound: ByteText): bigint | undefine
 
 function parseInt64(text: ByteText): bigint | undefined {
   if (!/^[+-]?\d+$/.test(text)) return undefined
-  const value = text.startsWith('+') ? BigInt(text.slice(1)) : BigInt(text)
+  // BigInt needs seconds for millions of digits.
+  const digits = text.replace(/^[+-]?0*/, '')
+  if (digits.length > INT64_DIGITS) return undefined
+  const value = text.startsWith('-') ? -BigInt(digits) : BigInt(digits)
   return value < INT64_MIN || value > INT64_MAX ? undefined : value
 }

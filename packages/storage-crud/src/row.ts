@@ -88,9 +88,7 @@ export class Row implements Entry {
   }
 
   capacity(): number {
-    let bytes = 0
-    for (const [name, value] of this.#fields) bytes += name.length + value.length
-    return bytes
+    return capacityOf(this.#fields)
   }
 
   /**
@@ -100,6 +98,12 @@ export class Row implements Entry {
   store(id: number, blockNumber: number): StoredRow {
     return { id, blockNumber, isRemoved: this.isRemoved, fields: this.#fields }
   }
+}
+
+export function capacityOf(fields: ReadonlyMap<string, ByteText>): number {
+  let bytes = 0
+  for (const [name, value] of fields) bytes += name.length + value.length
+  return bytes
 }
 
 /** In ascending order of their names. */

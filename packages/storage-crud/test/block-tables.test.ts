@@ -314,6 +314,7 @@ describe('conditions', () => {
     ['05 is not the text 5', '05', (c) => c.eq('price', '5'), false],
     ['5 ≠ 6', '5', (c) => c.ne('price', '6'), true],
     ['5 ≠ 5', '5', (c) => c.ne('price', '5'), false],
+    ['any leading zeros', `-${'0'.repeat(99)}3`, (c) => c.lt('price', '-2'), true],
     ['10 > 9 as numbers', '10', (c) => c.gt('price', '9'), true],
     ['5 ≥ 5', '5', (c) => c.ge('price', '5'), true],
     ['5 < 5', '5', (c) => c.lt('price', '5'), false],

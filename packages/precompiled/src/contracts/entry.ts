@@ -14,9 +14,17 @@ const method = functionsOf<Entry>()
 
 const WORD = 32
 
-function wideInteger(row: Entry, name: ByteText): bigint {
-  return parseWide(fieldOf(row, name)) ?? refuse()
+const PARSED_BYTES_PER_MS = 200_000
+
+/** The price of a function does not depend on the length of the value. */
+function textToParse({ self, noteWork }: NativeFrame<Entry>, name: ByteText): ByteText {
+  const text = fieldOf(self, name)
+  noteWork?.(text.length / PARSED_BYTES_PER_MS)
+  return text
 }
+
+const wideInteger = (call: NativeFrame<Entry>, name: ByteText): bigint =>
+  parseWide(textToParse(call, name)) ?? refuse()
 
 /** One word of the value, padded with zero bytes. */
 function wordOf(row: Entry, name: ByteText, start: number): Uint8Array {
@@ -36,15 +44,15 @@ export const entryObject: NativeObject<Entry> = {
   functions: [
     method('getInt(string field) view returns (int256)', {
       charges: ['GetInt'],
-      run: ({ self }, name) => wideInteger(self, name),
+      run: wideInteger,
     }),
     method('getUInt(string field) view returns (uint256)', {
       charges: ['GetInt'],
-      run: ({ self }, name) => wideInteger(self, name),
+      run: wideInteger,
     }),
     method('getAddress(string field) view returns (address)', {
       charges: ['GetAddr'],
-      run: ({ self }, name) => parseAddress(fieldOf(self, name)) ?? refuse(),
+      run: (call, name) => parseAddress(textToParse(call, name)) ?? refuse(),
     }),
     // Returns two words, although the Solidity interface declares `bytes1[64]`.
     method('getBytes64(string field) view returns (bytes32 first, bytes32 second)', {

@@ -31,6 +31,7 @@ export {
   NOT_AUTHORIZED,
   type RowChange,
   type StateTables,
+  type TableMeter,
   type Table,
   TABLE_EXISTS,
   type TableChange,

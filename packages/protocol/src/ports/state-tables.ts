@@ -105,8 +105,8 @@ export interface StateTables {
    */
   readonly accountGas?: Map<Address, bigint>
 
-  /** Number of fields that selections have searched so far under keys with many rows. Gas does not cover them. */
-  readonly searchedFields?: number
+  /** Reports all later work to this meter. */
+  reportTo?(meter: TableMeter): void
 
   savepoint(): number
   /** Reverts later writes, with the side effects of C++ nodes (protocol/state §2). */
@@ -192,4 +192,14 @@ export interface TrackedTables extends StateTables {
   readonly isExact?: boolean
   /** Applies effects that were recorded on tables in the same state. */
   apply(changes: readonly TableChange[]): void
+}
+
+/** Learns of work in tables that gas does not cover. The reports do not depend on caches. Its methods do not throw. */
+export interface TableMeter {
+  /** The rows of a key are needed, which may have to come from a disk or a server. */
+  read(table: string, key: ByteText): void
+  /** So many fields with so much text are compared or returned. */
+  search(fields: number, bytes: number): void
+  /** So much text must be hashed and stored. */
+  write(bytes: number): void
 }
