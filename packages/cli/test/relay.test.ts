@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -68,6 +68,33 @@ it('connects two chains, writes the settings, and explains messages', async () =
   other.close()
   for (const node of nodes) await node.stop()
 }, 180_000)
+
+it('keeps its keys when a connection fails, and adds none to those of the console', async () => {
+  const node = await startDevNode()
+  onTestFinished(() => node.stop())
+  const place = join(folder, 'again')
+  mkdirSync(join(place, 'account'), { recursive: true })
+  const chains = [`bank=${node.url}/1`, `shop=${node.url}/1`]
+  const missingKey = ['--deployer', `bank=${join(place, 'missing.pem')}`]
+  const keysAfterFailure = async (): Promise<readonly string[]> => {
+    const words = [
+      'relay',
+      'connect',
+      ...chains,
+      ...missingKey,
+      '--file',
+      join(place, 'relay.json'),
+    ]
+    expect((await bcosTs(words)).err).toContain('missing.pem')
+    return readdirSync(place, { recursive: true, encoding: 'utf8' }).filter((name) =>
+      name.endsWith('.pem'),
+    )
+  }
+  const keys = await keysAfterFailure()
+  expect(keys).toHaveLength(4)
+  expect(await keysAfterFailure()).toEqual(keys)
+  expect(readdirSync(join(place, 'account'))).toEqual([])
+})
 
 it('the console calls contracts of the other chain, and lets its own chain call them', async () => {
   const nodes = [await startDevNode(), await startDevNode()]

@@ -59,7 +59,7 @@ export function addConnect({ relay, terminal, action }: RelayContext): void {
         throw new UsageError(second, 'name two different chains')
       }
       const deployers = deployersOf(flags, wanted)
-      const settings = [await withAccounts(wanted[0], file), await withAccounts(wanted[1], file)]
+      const settings = await withAccounts(wanted, file)
       const [one, other] = await openToConnect(settings, deployers, file)
       if (one === undefined || other === undefined) throw new RangeError('two chains are opened')
       terminal.status('compiling and deploying the contracts')
@@ -108,9 +108,10 @@ export function addConnectEthereum({ relay, terminal, action }: RelayContext): v
         const deployers = deployersOf(flags, [wanted])
         const target = { name, url, account: relative(dirname(file), key) }
         const access = await openEthereumChain(target, file)
-        const setting = await withAccounts(wanted, file)
-        const [source] = await openToConnect([setting], deployers, file)
-        if (source === undefined) throw new RangeError('one chain is opened')
+        const settings = await withAccounts([wanted], file)
+        const [[setting], [source]] = [settings, await openToConnect(settings, deployers, file)]
+        if (setting === undefined || source === undefined)
+          throw new RangeError('one chain is opened')
         terminal.status('compiling and deploying the contracts')
         const known = ethereumChains.find((one) => one.name === name)
         const ends = await connectToEthereum(

@@ -1,4 +1,4 @@
-import { existsSync, writeFileSync } from 'node:fs'
+import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
 import { utf8 } from '@bcos-ts/common'
 import {
@@ -32,6 +32,8 @@ type EthereumSetting = Readonly<Record<(typeof ETHEREUM_KEYS)[number], string>>
 
 /** Not the folder of accounts, whose first key the console signs with. */
 const RELAY_ACCOUNT_FOLDER = 'relay-account'
+/** Another key in an existing folder of accounts could become the signer of the console. */
+const OTHER_ACCOUNT_FOLDER = 'chain-account'
 
 export interface RelayChainSetting extends ChainSetting {
   /**
@@ -76,15 +78,40 @@ function isEthereumSetting(value: unknown): boolean {
 }
 
 export function writeRelayFile(file: string, settings: RelaySettings): void {
-  writeFileSync(file, `${JSON.stringify(settings, null, 2)}\n`)
+  writeFileSync(file, textOf(settings))
+  rmSync(triedFileOf(file), { force: true })
 }
 
-/** Creates missing accounts. A chain that has its contracts keeps the account with which it has relayed so far. */
-export async function withAccounts(chain: NamedSetting, file: string): Promise<RelayChainSetting> {
-  const account = chain.account ?? (await createAccount(file, ACCOUNT_FOLDER_DEFAULT, chain))
-  if (chain.relayAccount !== undefined || chain.messenger !== undefined)
-    return { ...chain, account }
-  return { ...chain, account, relayAccount: await createAccount(file, RELAY_ACCOUNT_FOLDER, chain) }
+const textOf = (settings: RelaySettings): string => `${JSON.stringify(settings, null, 2)}\n`
+
+/** The chains of a connection that is not complete. */
+const triedFileOf = (file: string): string => `${file}.partial`
+
+/**
+ * Creates missing accounts. A chain that has its contracts keeps the account with which it has relayed so far. New accounts
+ * are noted beside the settings, so that an operator can give them permissions and connect again.
+ */
+export async function withAccounts(
+  chains: readonly NamedSetting[],
+  file: string,
+): Promise<readonly RelayChainSetting[]> {
+  const tried = (await readRelayFile(triedFileOf(file)))?.chains ?? []
+  const hasOwnKeys = existsSync(resolve(dirname(file), ACCOUNT_FOLDER_DEFAULT))
+  const folder = hasOwnKeys ? OTHER_ACCOUNT_FOLDER : ACCOUNT_FOLDER_DEFAULT
+  const settings: RelayChainSetting[] = []
+  for (const chain of chains) {
+    const earlier = tried.find(({ name, url }) => name === chain.name && url === chain.url)
+    const account = chain.account ?? earlier?.account ?? (await createAccount(file, folder, chain))
+    if (chain.relayAccount !== undefined || chain.messenger !== undefined) {
+      settings.push({ ...chain, account })
+      continue
+    }
+    const relayAccount =
+      earlier?.relayAccount ?? (await createAccount(file, RELAY_ACCOUNT_FOLDER, chain))
+    settings.push({ ...chain, account, relayAccount })
+  }
+  writeFileSync(triedFileOf(file), textOf({ chains: settings }))
+  return settings
 }
 
 /** Creates an account for a chain, in a folder next to the settings. Returns its path from there. */
