@@ -145,11 +145,22 @@ describe('an archive', () => {
     const [name = ''] = readdirSync(shared)
     truncateSync(join(shared, name), 500)
     expect(await archive(shared)).toMatchObject(failure(/stays in the database/))
+    for (const command of [['archive', '--before', '4'], ['backup'], ['export']] as const) {
+      const inside = production.command(
+        command[0],
+        ...command.slice(1),
+        '--to',
+        production.at('data/group1/block/old'),
+      )
+      expect(await inside).toMatchObject(failure(/is a database/))
+    }
     expect(await archive(production.at('config.ini', 'archive'))).toMatchObject({ exitCode: 1 })
     expect((await production.command('verify')).out).toContain('blocks 0 to 4')
 
     expect((await archive(production.at('archive'))).out).toContain('blocks 1 to 3 are in')
-    expect(await archive(production.at('other'))).toMatchObject(failure(/block 3 is missing/))
+    expect(await archive(production.at('other'))).toMatchObject(
+      failure(/block 3 is missing.*move their files/),
+    )
     expect((await production.command('verify')).out).toContain('blocks 0 to 4')
   })
 })

@@ -3,6 +3,7 @@ import { resolve } from 'node:path'
 import { EXIT_OK } from '@bcos-ts/console/shell'
 import { archiveGroup, isBucketAddress, replaceFile, withKeys } from '@bcos-ts/node'
 import { groupsOnDisk, openNodeFolder } from '../ledger-life/node-folder.ts'
+import { prepareTarget } from '../ledger-life/target-folder.ts'
 import { wholeNumber } from '../whole-number.ts'
 import type { CommandContext } from './context.ts'
 
@@ -26,6 +27,7 @@ export function addArchive({ program, terminal, action }: CommandContext): void 
     .action(
       action(async (folder: string, { before, to, group }: ArchiveOptions) => {
         const { registry, suite, encryption } = await openNodeFolder(folder)
+        if (!isBucketAddress(to)) prepareTarget(to)
         for (const { settingsFile, ...settings } of groupsOnDisk(registry, group)) {
           const { groupId } = settings.genesis
           const last = await archiveGroup({

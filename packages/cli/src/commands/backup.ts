@@ -1,4 +1,4 @@
-import { createWriteStream, mkdirSync, rmSync, statSync } from 'node:fs'
+import { createWriteStream, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
@@ -13,6 +13,7 @@ import {
 } from '@bcos-ts/node'
 import { groupsOnDisk, type NodeFolder, openNodeFolder } from '../ledger-life/node-folder.ts'
 import { blockHashes, openBackup } from '../ledger-life/open-backup.ts'
+import { prepareTarget } from '../ledger-life/target-folder.ts'
 import type { CommandContext } from './context.ts'
 
 const MEGABYTE = 1_000_000
@@ -35,7 +36,7 @@ export function addBackup({ program, terminal, action }: CommandContext): void {
       action(async (folder: string, { to, group, full = false }: BackupOptions) => {
         const node = await openNodeFolder(folder)
         const groups = groupsOnDisk(node.registry, group)
-        mkdirSync(to, { recursive: true })
+        prepareTarget(to)
         for (const { genesis } of groups) {
           await backUp(terminal, { node, to, groupId: genesis.groupId, full })
         }

@@ -1,19 +1,8 @@
-import { mkdirSync } from 'node:fs'
-import {
-  EXIT_OK,
-  systemReasonOf,
-  tableOf,
-  UnwritableFileError,
-  UsageError,
-} from '@bcos-ts/console/shell'
+import { EXIT_OK, tableOf, UsageError } from '@bcos-ts/console/shell'
 import { Option } from 'commander'
 import { openRows } from '../ledger-life/open-rows.ts'
-import {
-  assertWritable,
-  columnsOfTables,
-  type ExportFormat,
-  TableExport,
-} from '../ledger-life/table-export.ts'
+import { columnsOfTables, type ExportFormat, TableExport } from '../ledger-life/table-export.ts'
+import { prepareTarget } from '../ledger-life/target-folder.ts'
 import type { CommandContext } from './context.ts'
 
 interface ExportOptions {
@@ -39,7 +28,7 @@ export function addExport({ program, terminal, action }: CommandContext): void {
     .action(
       action(async (folder: string, options: ExportOptions) => {
         const { to, table, format } = options
-        prepare(to)
+        prepareTarget(to)
         // Definitions come in any order, so the tables are read twice.
         const all = await columnsOfTables((await openRows(folder, options)).rows)
         const columns = table === undefined ? all : chosen(all, table)
@@ -58,15 +47,6 @@ export function addExport({ program, terminal, action }: CommandContext): void {
         return EXIT_OK
       }),
     )
-}
-
-function prepare(folder: string): void {
-  try {
-    mkdirSync(folder, { recursive: true })
-    assertWritable(folder)
-  } catch (error) {
-    throw new UnwritableFileError(folder, systemReasonOf(error), error)
-  }
 }
 
 function chosen(

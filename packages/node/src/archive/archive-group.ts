@@ -9,7 +9,7 @@ import type { CryptoSuite } from '@bcos-ts/crypto'
 import { openBlockStore } from '@bcos-ts/ledger'
 import { type GenesisParameters, SystemTableName } from '@bcos-ts/protocol'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
-import type { ArchiveError } from '@bcos-ts/storage-crud'
+import { ArchiveError } from '@bcos-ts/storage-crud'
 import {
   type ArchivedRange,
   archivedRows,
@@ -64,8 +64,7 @@ export async function archiveGroup(init: ArchiveGroupInit): Promise<number> {
     const chain = openBlockStore({ storage, suite, rules })
     const end = Math.min(before, chain.height()) - 1
     let last = lastArchived(level, chain)
-    // Fails when the earlier files are in another place.
-    if (last > 0) await whenLoaded(() => chain.encodedBlock(last))
+    if (last > 0) await assertContinued(to, chain, last)
     while (last < end) {
       const first = last + 1
       const next = files.find((file) => file.last >= first)
@@ -87,6 +86,15 @@ export async function archiveGroup(init: ArchiveGroupInit): Promise<number> {
   } finally {
     await storage.stop()
   }
+}
+
+/** The node reads all archived blocks from one place. */
+async function assertContinued(place: string, chain: BlockStore, last: number): Promise<void> {
+  await whenLoaded(() => chain.encodedBlock(last)).catch((error: unknown) => {
+    if (!isBcosError<ArchiveError>(error, 'STORAGE_ARCHIVE')) throw error
+    const reason = `${error.details.reason}. Blocks 1 to ${last} were archived before: name their place, or move their files here first`
+    throw new ArchiveError(place, reason, error)
+  })
 }
 
 /** Blocks leave the database in order. */

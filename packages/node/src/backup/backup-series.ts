@@ -65,7 +65,7 @@ export function seriesOf(
       .toSorted((a, b) => a.header.since - b.header.since)[0]
     if (found === undefined) {
       const path = series[0]?.path ?? 'the folder'
-      const reason = series[0] === undefined ? `it has no backup up to block ${next}` : MISSING
+      const reason = series[0] === undefined ? noBackupAt(next, files) : MISSING
       throw new InvalidBackupError(path, reason.replace('%', String(next)))
     }
     series.unshift(found)
@@ -74,6 +74,13 @@ export function seriesOf(
 }
 
 const MISSING = 'the backup before it, up to block %, is missing'
+
+function noBackupAt(height: number, files: readonly BackupFile[]): string {
+  const heights = [...new Set(files.map(({ header }) => header.height))].toSorted((a, b) => a - b)
+  const nearest = [heights.findLast((one) => one < height), heights.find((one) => one > height)]
+  const known = nearest.filter((one) => one !== undefined).join(' and ')
+  return `it has no backup up to block ${height}${known === '' ? '' : `; the nearest end with block ${known}`}`
+}
 
 function isOfChain(header: BackupHeader, later: BackupHeader | undefined): boolean {
   return later === undefined || later.genesisHash === header.genesisHash
