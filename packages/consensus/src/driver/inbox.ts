@@ -18,6 +18,8 @@ interface Load {
 
 /** Queue of received messages, with a limit per peer. A peer that floods this node only loses its own messages. */
 export class Inbox {
+  /** Number of queued messages to process before a timeout takes effect; `undefined` while the view has time left. */
+  #unheard: number | undefined
   #queue: Incoming[] = []
   #next = 0
   readonly #loads = new Map<NodeId, Load>()
@@ -55,5 +57,15 @@ export class Inbox {
     load.messages--
     load.bytes -= message.payload.length
     if (load.messages === 0) this.#loads.delete(from)
+  }
+
+  /**
+   * Whether the view has timed out while earlier messages are still queued. A node that was busy with a large block has
+   * not waited for the others: their votes may be in the queue. Each `true` stands for one message.
+   */
+  delaysTimeout(isTimedOut: boolean): boolean {
+    const unheard = isTimedOut ? (this.#unheard ?? this.size) : 0
+    this.#unheard = unheard === 0 ? undefined : unheard - 1
+    return unheard > 0
   }
 }

@@ -91,8 +91,6 @@ export class PbftDriver implements ConsensusEngine {
   #isHeadDue = false
   #isTickDue = false
   #arePeersDue = false
-  /** Number of queued messages to process before a timeout takes effect; `undefined` while the view has time left. */
-  #unheard: number | undefined
 
   constructor(init: PbftDriverInit) {
     this.#host = init.host
@@ -291,22 +289,8 @@ export class PbftDriver implements ConsensusEngine {
     return this.#onMessage(running, incoming)
   }
 
-  /**
-   * Whether the view has timed out while earlier messages are still queued. A node that was busy with a large block has
-   * not waited for the others: their votes may be in the queue.
-   */
-  #mustHearFirst(running: Running): boolean {
-    if (this.#clock.nowMs() < viewDeadlineMs(running.state)) {
-      this.#unheard = undefined
-      return false
-    }
-    this.#unheard ??= this.#inbox.size
-    if (this.#unheard === 0) {
-      this.#unheard = undefined
-      return false
-    }
-    this.#unheard -= 1
-    return true
+  #mustHearFirst({ state }: Running): boolean {
+    return this.#inbox.delaysTimeout(this.#clock.nowMs() >= viewDeadlineMs(state))
   }
 
   async #onHead(running: Running): Promise<void> {
