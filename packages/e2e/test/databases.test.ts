@@ -34,6 +34,9 @@ const logOf = ({ folder }: NodeProcess): string =>
 const outagesOf = (node: NodeProcess): number =>
   logOf(node).split('the group continues when it can').length - 1
 
+const resumesOf = (node: NodeProcess): number =>
+  logOf(node).split('The data can be written again').length - 1
+
 const outputOf = (node: NodeProcess): string => readFileSync(join(node.folder, 'nohup.out'), 'utf8')
 
 /** Passes everything on to a server, each way after half of the delay. */
@@ -113,7 +116,10 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
       const before = await heightOf(chain, 3)
       await until('more blocks come', 120_000, async () => (await heightOf(chain, 3)) >= before + 5)
       await until('the node gives up its write', 120_000, () => outagesOf(node) > outages)
+      const resumes = resumesOf(node)
       await servers[victim]!.start()
+      // The paused group answers requests, and is missing for a moment when it opens again.
+      await until('the group is open again', 120_000, () => resumesOf(node) > resumes)
       await load.stop()
       const height = await heightOf(chain, 3)
       await allReach(chain, height)

@@ -89,6 +89,8 @@ const EXCUSES: readonly Excuse[] = [
 const OUT_OF_REACH: ReadonlyMap<number, string> = new Map([
   [ResultCode.transferTableMissing, 'the contract makes the table when it is not there'],
   [ResultCode.groupSignatureFailed, 'no recorded step has a group signature'],
+  [ResultCode.voteCounted, 'only closed groups return it, which 2.x does not have'],
+  [ResultCode.voteRepeated, 'the same'],
 ])
 
 const GOVERNED_GROUP = 3

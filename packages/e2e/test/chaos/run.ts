@@ -100,7 +100,10 @@ export class ChaosRun {
     }
     const usageAtBegin = this.#measure()
     try {
-      await this.#goThrough(watch, load)
+      await this.#goThrough(watch, load).catch((cause: unknown) => {
+        const said = victims.map((victim, index) => `node${index}:\n${victim.lastProblems()}`)
+        throw new Error(`heights ${watch.heights.join(' ')}\n${said.join('\n')}`, { cause })
+      })
       load.endSending()
       const height = await this.#even(watch)
       await until('the application has all receipts', EVEN_MS, () => load.collectedHeight >= height)

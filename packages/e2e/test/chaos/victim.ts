@@ -109,6 +109,17 @@ export class Victim {
     return true
   }
 
+  /** The end of its output, and its latest warnings and errors. */
+  lastProblems(): string {
+    const linesOf = (...names: string[]): string[] =>
+      readFileSync(join(this.node.folder, ...names), 'utf8').split('\n')
+    const logged = readdirSync(join(this.node.folder, 'log'))
+      .toSorted()
+      .flatMap((name) => linesOf('log', name))
+      .filter((line) => /^(?:warning|error|fatal)\|/.test(line))
+    return [...linesOf('nohup.out').slice(-5), ...logged.slice(-15)].join('\n')
+  }
+
   /** `undefined` where the system does not tell. */
   usage(): Usage | undefined {
     const { pid } = this.node
