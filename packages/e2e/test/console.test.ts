@@ -250,7 +250,7 @@ describe('the commands of 2.x', () => {
     expect([none.exitCode, none.err]).toEqual([1, expect.stringContaining('CONSOLE_NOT_FOUND')])
   })
 
-  it('use contracts that use tables, and arguments of every form', { tags: 'long' }, async () => {
+  it('use contracts that use tables, and arguments of every form', async () => {
     mkdirSync(join(folder, 'contracts'), { recursive: true })
     writeFileSync(
       join(folder, 'contracts', 'Shapes.sol'),
