@@ -6,7 +6,8 @@ import type { NodeProcess } from '../../../cli/src/local-chain/node-process.ts'
 const KILOBYTES = 1024
 const PATIENCE_MS = 60_000
 /** What a node asks for when files of its database are damaged, and when its disk was full. */
-const REMEDY = /\bmv (?<from>\S+) (?<to>\S+\.damaged)\b|^error: .*disk/gm
+const REMEDY =
+  /\bmv (?<from>\S+) (?<to>\S+\.damaged)\b|^error: .*rename its folder "(?<name>\w+)"|^error: .*disk/gm
 
 /** What a process uses. */
 export interface Usage {
@@ -96,7 +97,10 @@ export class Victim {
     const news = remedies.slice(this.#repairsSeen)
     this.#repairsSeen = remedies.length
     if (news.length === 0) return false
-    for (const { groups: { from, to } = {} } of news) {
+    for (const { groups: { from, to, name } = {} } of news) {
+      if (name !== undefined) {
+        rmSync(join(this.node.folder, 'data', 'group1', name), { recursive: true, force: true })
+      }
       if (from === undefined || to === undefined) continue
       renameSync(from, to)
       // An operator keeps it; here it would fill a small disk.
