@@ -34,8 +34,10 @@ const logOf = ({ folder }: NodeProcess): string =>
 const outagesOf = (node: NodeProcess): number =>
   logOf(node).split('the group continues when it can').length - 1
 
-const resumesOf = (node: NodeProcess): number =>
-  logOf(node).split('The data can be written again').length - 1
+function isPaused(node: NodeProcess): boolean {
+  const log = logOf(node)
+  return log.lastIndexOf('the group is paused') > log.lastIndexOf('The data can be written again')
+}
 
 const outputOf = (node: NodeProcess): string => readFileSync(join(node.folder, 'nohup.out'), 'utf8')
 
@@ -116,13 +118,12 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
       const before = await heightOf(chain, 3)
       await until('more blocks come', 120_000, async () => (await heightOf(chain, 3)) >= before + 5)
       await until('the node gives up its write', 120_000, () => outagesOf(node) > outages)
-      const resumes = resumesOf(node)
       await servers[victim]!.start()
-      // The paused group answers requests, and is missing for a moment when it opens again.
-      await until('the group is open again', 120_000, () => resumesOf(node) > resumes)
       await load.stop()
       const height = await heightOf(chain, 3)
       await allReach(chain, height)
+      // A paused group answers requests, and is missing for a moment when it opens again.
+      await until('the group is not paused', 120_000, () => !isPaused(node))
       await expectEqualBlocks(chain, height)
       expect(chain.nodes[victim]!.isRunning).toBe(true)
       for (const [hash, blockNumber] of load.delivered) {
