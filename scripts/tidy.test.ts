@@ -41,9 +41,10 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'telemetry',
   ],
   alliance: ['common', 'crypto', 'protocol', 'secure-link'],
-  console: ['common', 'crypto', 'secure-link', 'privacy', 'protocol', 'sdk'],
+  shell: ['common', 'crypto', 'protocol', 'sdk', 'secure-link'],
+  console: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'shell'],
   relay: ['common', 'crypto', 'light-client', 'protocol', 'sdk', 'console'],
-  web: ['common', 'crypto', 'protocol', 'sdk', 'console', 'alliance'],
+  web: ['common', 'crypto', 'protocol', 'sdk', 'shell', 'console', 'alliance'],
   cli: [
     'alliance',
     'common',
@@ -55,6 +56,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'secure-link',
     'protocol',
     'sdk',
+    'shell',
     'storage-crud',
     'node',
     'simulation',
@@ -95,6 +97,8 @@ function* complaintsAboutImports(name: string, text: string): Generator<string> 
     }
     if (name === 'protocol' && target === 'crypto' && type === undefined) yield 'crypto: types only'
     const isForeign = !from.startsWith('.') && target === undefined
+    // The entry `@bcos-ts/common/threads` is only for Node.js.
+    if (name === 'common' && from === 'node:worker_threads') continue
     if (isForeign && PURE.has(name)) yield `is pure, may not import ${from}`
   }
 }

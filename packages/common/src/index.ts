@@ -72,4 +72,12 @@ export { createMetrics, type Metrics, noMetrics } from './metrics.ts'
 export { LruMap } from './lru.ts'
 export { Emitter } from './emitter.ts'
 export { type RateLimiter, TokenBucket, type TokenBucketOptions, unlimited } from './rate-limit.ts'
+export {
+  type ChannelMessage,
+  type Functions,
+  moved,
+  type PostMessage,
+  WorkerChannel,
+} from './worker-channel.ts'
+export { errorOf, type PlainError, plainErrorOf } from './plain-error.ts'
 export { type ErrorGuide, type NumberedGuide } from './error-guide.ts'

@@ -3,6 +3,7 @@
  * @module
  */
 import { assert, type ErrorGuide, type NumberedGuide } from '@bcos-ts/common'
+import { threadErrorGuide } from '@bcos-ts/common/threads'
 import { consensusErrorGuide } from '@bcos-ts/consensus'
 import { cryptoErrorGuide } from '@bcos-ts/crypto'
 import { executorErrorGuide } from '@bcos-ts/executor'
@@ -74,7 +75,7 @@ const AMOP = { area: 'Answers of AMOP', prefix: 'AMOP' }
 
 /** Without those of the SDK and of the command line. */
 export const nodeErrorStories: readonly ErrorStory[] = [
-  ...storiesOf('Configuration and start of a node', nodeErrorGuide),
+  ...storiesOf('Configuration and start of a node', { ...nodeErrorGuide, ...threadErrorGuide }),
   ...storiesOf('The chain on disk', { ...storageErrorGuide, ...ledgerErrorGuide }),
   ...storiesOf('Consensus and execution', {
     ...consensusErrorGuide,
