@@ -366,6 +366,9 @@ importers:
       '@bcos-ts/secure-link':
         specifier: workspace:^
         version: link:../secure-link
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../shell
       '@bcos-ts/simulation':
         specifier: workspace:^
         version: link:../simulation
@@ -391,6 +394,9 @@ importers:
 
   packages/common:
     devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.25
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
@@ -440,15 +446,9 @@ importers:
       '@bcos-ts/sdk':
         specifier: workspace:^
         version: link:../sdk
-      '@bcos-ts/secure-link':
+      '@bcos-ts/shell':
         specifier: workspace:^
-        version: link:../secure-link
-      cli-table3:
-        specifier: 'catalog:'
-        version: 0.6.5
-      picocolors:
-        specifier: 'catalog:'
-        version: 1.1.1
+        version: link:../shell
       semver:
         specifier: 'catalog:'
         version: 7.7.3
@@ -1044,6 +1044,34 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
 
+  packages/shell:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../sdk
+      '@bcos-ts/secure-link':
+        specifier: workspace:^
+        version: link:../secure-link
+      cli-table3:
+        specifier: 'catalog:'
+        version: 0.6.5
+      picocolors:
+        specifier: 'catalog:'
+        version: 1.1.1
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.25
+
   packages/simulation:
     dependencies:
       '@bcos-ts/common':
@@ -1133,6 +1161,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.25
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
 
   packages/testing:
     dependencies:
@@ -1173,6 +1204,9 @@ importers:
       '@bcos-ts/sdk':
         specifier: workspace:^
         version: link:../sdk
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../shell
     devDependencies:
       '@bcos-ts/node':
         specifier: workspace:^

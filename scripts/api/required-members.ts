@@ -29,15 +29,20 @@ export function requiredMembers(program: ts.Program, modules: readonly PublicMod
     if (named !== undefined && !names.has(named)) names.set(named, named.name)
     ts.forEachChild(node, (child) => visit(child, path + stepTo(child)))
   }
-  // Grows while it is read: types lead to further types. Those of other packages stand on their pages.
-  const folder = `/packages/${modules[0]?.packageName}/src/`
+  // Types of other packages stand on their pages, unless this one exports names of them.
+  const packages = new Set(
+    [...names.keys()].flatMap(({ declarations = [] }) => declarations.map(packageOf)),
+  )
+  // Grows while it is read: types lead to further types.
   for (const [{ declarations = [] }, name] of names) {
     for (const node of declarations) {
-      if (node.getSourceFile().fileName.includes(folder)) visit(node, name)
+      if (packages.has(packageOf(node))) visit(node, name)
     }
   }
   return { text: 'required members', below: [...lines].toSorted().map((text) => ({ text })) }
 }
+
+const packageOf = (node: ts.Node): string => node.getSourceFile().fileName.split('/src/')[0]!
 
 const behindAlias = (checker: ts.TypeChecker, symbol: ts.Symbol): ts.Symbol =>
   symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol

@@ -1,12 +1,10 @@
-import { fieldsOf, tableOf } from '@bcos-ts/console/shell'
-import type { Terminal } from '@bcos-ts/console/shell'
-import { visible } from '@bcos-ts/console/shell'
 /**
  * Formats the report on a block that has another result on this node.
  * @module
  */
 import type { DataComparison } from '@bcos-ts/node'
 import type { DifferingField, DifferingRow, ExecutionDifference } from '@bcos-ts/protocol/ports'
+import { fieldsOf, tableOf, type Terminal, visible } from '@bcos-ts/shell'
 
 const DIGITS = 16
 const WRITTEN_SHOWN = 20

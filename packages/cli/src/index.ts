@@ -37,12 +37,7 @@ export {
   UnsupportedFlagError,
   UnwritableFileError,
   UsageError,
-} from '@bcos-ts/console/shell'
+} from '@bcos-ts/shell'
 export { errorStories, findStories, numberText, titleOf } from './explain/stories.ts'
 export { main } from './main.ts'
-export {
-  type InputStream,
-  type OutputStream,
-  Terminal,
-  type TerminalInit,
-} from '@bcos-ts/console/shell'
+export { type InputStream, type OutputStream, Terminal, type TerminalInit } from '@bcos-ts/shell'

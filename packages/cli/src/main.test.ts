@@ -1,6 +1,6 @@
 import { PassThrough } from 'node:stream'
 import { text } from 'node:stream/consumers'
-import { Terminal } from '@bcos-ts/console/shell'
+import { Terminal } from '@bcos-ts/shell'
 import { describe, expect, it } from 'vitest'
 import { main } from './main.ts'
 

@@ -1,8 +1,13 @@
 import { type Clock, systemClock } from '@bcos-ts/common'
-import { EXIT_OK, EXIT_USAGE, exitCodeOf } from '@bcos-ts/console/shell'
-import { systemCodeOf } from '@bcos-ts/console/shell'
-import { reportError } from '@bcos-ts/console/shell'
-import { processTerminal, type Terminal } from '@bcos-ts/console/shell'
+import {
+  EXIT_OK,
+  EXIT_USAGE,
+  exitCodeOf,
+  processTerminal,
+  reportError,
+  systemCodeOf,
+  type Terminal,
+} from '@bcos-ts/shell'
 import { Command, CommanderError } from 'commander'
 import type { CommandContext } from './commands/context.ts'
 import { versionText } from './commands/version.ts'

@@ -1,4 +1,4 @@
-import { UsageError } from '@bcos-ts/console/shell'
+import { UsageError } from '@bcos-ts/shell'
 
 export interface Bounds {
   /** @default 1 */

@@ -1,5 +1,4 @@
-import { fieldsOf, tableOf } from '@bcos-ts/console/shell'
-import type { Terminal } from '@bcos-ts/console/shell'
+import { fieldsOf, tableOf, type Terminal } from '@bcos-ts/shell'
 /**
  * Formats what a node reports about a missing block.
  * @module

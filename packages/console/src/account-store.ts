@@ -7,16 +7,17 @@ import type { CryptoSuite, SuiteName } from '@bcos-ts/crypto'
 import { curveOf } from '@bcos-ts/crypto/key-file'
 import { isPkcs11Uri, type Pkcs11Signer } from '@bcos-ts/crypto/pkcs11'
 import { accountOf, accountOfSigner, type SigningAccount } from '@bcos-ts/sdk'
-import { ConsoleStateError } from './errors.ts'
 import {
   accountFilesIn,
   createAccountFile,
+  keyOfFile,
+  openAccountFile,
+  openTokenKey,
   type PrivateKeyFormat,
   readAccountFileName,
   SUITE_FOLDERS,
-} from './shell/account-files.ts'
-import { keyOfFile, openAccountFile } from './shell/key-material.ts'
-import { openTokenKey } from './shell/token-key.ts'
+} from '@bcos-ts/shell'
+import { ConsoleStateError } from './errors.ts'
 
 export interface AccountStoreInit {
   /** Folder of all accounts. */

@@ -4,11 +4,14 @@
  */
 import type { Transport } from '@bcos-ts/sdk'
 import { type ChannelCredentials, channelTransport } from '@bcos-ts/sdk/channel'
+import {
+  managingWebSocket,
+  nodeTransport,
+  parseEndpointText,
+  readSdkFiles,
+  UsageError,
+} from '@bcos-ts/shell'
 import { formOf } from './forms.ts'
-import { parseEndpointText } from './shell/endpoint.ts'
-import { UsageError } from './shell/errors.ts'
-import { managingWebSocket, nodeTransport } from './shell/node-transport.ts'
-import { readSdkFiles } from './shell/sdk-files.ts'
 
 export interface ConnectionOptions {
   readonly url?: string | undefined

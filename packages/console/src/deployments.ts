@@ -8,8 +8,12 @@ import { isBcosError } from '@bcos-ts/common'
 import { NewerDataError } from '@bcos-ts/protocol'
 import { type AbiItem, parseAbi } from '@bcos-ts/protocol/abi'
 import type { AbiErrorItem, AnyAbi } from '@bcos-ts/sdk'
-import { UnreadableFileError, UnwritableFileError } from './shell/errors.ts'
-import { systemCodeOf, systemReasonOf } from './shell/files.ts'
+import {
+  systemCodeOf,
+  systemReasonOf,
+  UnreadableFileError,
+  UnwritableFileError,
+} from '@bcos-ts/shell'
 import { errorsOf } from './solidity/abi-errors.ts'
 
 /** A group of a chain. Addresses are valid only within it. */

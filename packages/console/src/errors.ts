@@ -1,4 +1,4 @@
-import { CliError } from './shell/errors.ts'
+import { CliError } from '@bcos-ts/shell'
 
 export class UnknownCommandError extends CliError<
   'CONSOLE_UNKNOWN_COMMAND',

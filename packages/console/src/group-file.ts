@@ -1,5 +1,5 @@
+import { UnreadableFileError } from '@bcos-ts/shell'
 import { formOf } from './forms.ts'
-import { UnreadableFileError } from './shell/errors.ts'
 
 /** File for a new group in the form of the 2.x console: a few lines of TOML. */
 export interface GroupFile {

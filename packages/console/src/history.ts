@@ -1,8 +1,7 @@
 import { appendFile, mkdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
 import { nameOf } from './line.ts'
-import { UnwritableFileError } from './shell/errors.ts'
-import { systemReasonOf } from './shell/files.ts'
 
 const LINES_MAX = 1000
 /** Commands with keys or passwords, which are not recorded. */

@@ -5,7 +5,7 @@
  * ```ts
  * import { systemClock } from '@bcos-ts/common'
  * import { runConsole } from '@bcos-ts/console'
- * import { processTerminal } from '@bcos-ts/console/shell'
+ * import { processTerminal } from '@bcos-ts/shell'
  *
  * const folders = { accounts: 'account', contracts: 'contracts', state: '.bcos-ts-console' }
  * await runConsole(processTerminal(), systemClock, { group: 1, ...folders, command: ['getBlockNumber'] })

@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline'
 import type { Clock } from '@bcos-ts/common'
+import { askYesNo, existingPassword, isTty, newPassword, type Terminal } from '@bcos-ts/shell'
 import { COMMANDS } from './commands/index.ts'
-import { askYesNo } from './confirm.ts'
 import { type ConnectionOptions, openConnection } from './connection.ts'
 import { History } from './history.ts'
 import { Interpreter } from './interpreter.ts'
@@ -10,8 +10,6 @@ import { Repl } from './repl.ts'
 import { jsonReporter, type Reporter, textReporter } from './report.ts'
 import { runScript } from './script.ts'
 import { type BeforeFirstWrite, Session } from './session.ts'
-import { existingPassword, newPassword } from './shell/password.ts'
-import { isTty, type Terminal } from './shell/terminal.ts'
 import { welcome } from './welcome.ts'
 
 export interface ConsoleOptions extends ConnectionOptions {

@@ -1,6 +1,6 @@
 import { Chains } from '@bcos-ts/sdk'
+import { openChainSettings, readChainSettings } from '@bcos-ts/shell'
 import { ConsoleStateError } from './errors.ts'
-import { openChainSettings, readChainSettings } from './shell/chain-settings-file.ts'
 
 const ADVICE = 'create the file with bcos-ts relay connect, or name another one with --chains'
 

@@ -1,7 +1,5 @@
+import { tableOf, type Terminal, visible } from '@bcos-ts/shell'
 import type { Json, Output } from './output.ts'
-import { tableOf } from './shell/table.ts'
-import type { Terminal } from './shell/terminal.ts'
-import { visible } from './shell/visible.ts'
 
 /** Text for users without a newline at the end; empty for no output. */
 export function render(output: Output, terminal: Terminal): string {

@@ -1,13 +1,12 @@
 import { createInterface, type Interface } from 'node:readline'
 import { messageOf } from '@bcos-ts/common'
+import { EXIT_OK, type Terminal } from '@bcos-ts/shell'
 import { type CompletionSource, completionsOf } from './completion.ts'
 import type { History } from './history.ts'
 import type { Interpreter } from './interpreter.ts'
 import { splitCommands } from './line.ts'
 import type { Reporter } from './report.ts'
 import type { Session } from './session.ts'
-import { EXIT_OK } from './shell/errors.ts'
-import type { Terminal } from './shell/terminal.ts'
 
 export interface ReplInit {
   readonly terminal: Terminal

@@ -3,11 +3,9 @@
  * @module
  */
 import { isBcosError, messageOf } from '@bcos-ts/common'
+import { reportError, systemCodeOf, type Terminal } from '@bcos-ts/shell'
 import { type Output, toJson } from './output.ts'
 import { dataOf, render } from './render.ts'
-import { systemCodeOf } from './shell/files.ts'
-import { reportError } from './shell/report-error.ts'
-import type { Terminal } from './shell/terminal.ts'
 
 export interface Reporter {
   result(command: string, output: Output): void

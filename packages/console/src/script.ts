@@ -1,8 +1,8 @@
+import { EXIT_OK, exitCodeOf } from '@bcos-ts/shell'
 import type { Interpreter } from './interpreter.ts'
 import { splitCommands } from './line.ts'
 import type { Reporter } from './report.ts'
 import type { Session } from './session.ts'
-import { EXIT_OK, exitCodeOf } from './shell/errors.ts'
 
 export interface ScriptInit {
   readonly session: Session

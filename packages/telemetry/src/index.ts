@@ -1,8 +1,11 @@
 /**
- * What operators can observe of a node: metrics, health and traces.
+ * What operators can observe of a node: log files, metrics, health and traces.
  * @module
  */
 export { type Health, healthOf } from './health.ts'
+export { FileSink, type FileSinkInit } from './log/file-sink.ts'
+export type { KeptFiles } from './log/old-files.ts'
+export { Statistics, type StatisticsParts } from './log/statistics.ts'
 export { metricsText } from './metrics-text.ts'
 export type { Span } from './spans.ts'
 export { TraceExporter, type TraceExporterInit } from './trace-exporter.ts'

@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { systemRandom } from '@bcos-ts/common'
-import { NodeNotAddedError } from '@bcos-ts/console/shell'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { accountOf, Client, Consensus, httpTransport } from '@bcos-ts/sdk'
+import { NodeNotAddedError } from '@bcos-ts/shell'
 
 const CONNECT_MS = 60_000
 const POLL_MS = 200

@@ -4,9 +4,8 @@
  */
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { UnreadableFileError, UsageError } from '@bcos-ts/console/shell'
-import { readText, systemReasonOf } from '@bcos-ts/console/shell'
 import { parseIni } from '@bcos-ts/node'
+import { readText, systemReasonOf, UnreadableFileError, UsageError } from '@bcos-ts/shell'
 import type { Ports } from '../build-chain/host-list.ts'
 import { issueFiles } from '../build-chain/issue-files.ts'
 import { endpointText } from '../build-chain/node-ini.ts'

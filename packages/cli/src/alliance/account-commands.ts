@@ -2,8 +2,8 @@
  * Commands for the accounts that may write for an organisation.
  * @module
  */
-import { EXIT_OK, tableOf } from '@bcos-ts/console/shell'
 import type { AccountRight } from '@bcos-ts/protocol'
+import { EXIT_OK, tableOf } from '@bcos-ts/shell'
 import type { CommandContext } from '../commands/context.ts'
 import { connectAgent } from './connect-agent.ts'
 import { groupNumber, namesIn } from './group-names.ts'

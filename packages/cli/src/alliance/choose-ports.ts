@@ -1,5 +1,5 @@
 import { createServer } from 'node:net'
-import { UsageError } from '@bcos-ts/console/shell'
+import { UsageError } from '@bcos-ts/shell'
 import type { AlliancePorts } from './settings.ts'
 
 const FIRST: AlliancePorts = { p2p: 30_300, channel: 20_200, rpc: 8545, reception: 30_400 }

@@ -17,7 +17,7 @@ import {
 } from '@bcos-ts/alliance'
 import { checkInvitation } from '@bcos-ts/alliance/agent'
 import { type Clock, isBcosError, systemTimers } from '@bcos-ts/common'
-import { OutputExistsError, type Terminal, UsageError } from '@bcos-ts/console/shell'
+import { OutputExistsError, type Terminal, UsageError } from '@bcos-ts/shell'
 import { startScript } from '../add-node/join-groups.ts'
 import type { PlannedFile } from '../build-chain/planned-file.ts'
 import { writeChain } from '../build-chain/write-chain.ts'

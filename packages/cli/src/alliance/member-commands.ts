@@ -1,5 +1,5 @@
 import type { MemberView } from '@bcos-ts/alliance'
-import { EXIT_OK } from '@bcos-ts/console/shell'
+import { EXIT_OK } from '@bcos-ts/shell'
 import type { CommandContext } from '../commands/context.ts'
 import { connectAgent } from './connect-agent.ts'
 import { followAgent } from './follow-agent.ts'

@@ -7,9 +7,9 @@ import { join } from 'node:path'
 import { endpointOf } from '@bcos-ts/alliance'
 import type { NetworkPlan } from '@bcos-ts/alliance/agent'
 import { fromHex } from '@bcos-ts/common'
-import { UnwritableFileError } from '@bcos-ts/console/shell'
 import { certificatesToPem, parseCertificate } from '@bcos-ts/crypto/certificate'
 import { replaceFile, savePeers } from '@bcos-ts/node'
+import { UnwritableFileError } from '@bcos-ts/shell'
 import { filesOf } from './settings.ts'
 
 /** Returns whether a file has changed. Then the node must read them again. */

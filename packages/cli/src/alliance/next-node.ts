@@ -8,9 +8,9 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { systemRandom, toHex } from '@bcos-ts/common'
-import { NodeNotAddedError } from '@bcos-ts/console/shell'
 import { generateNodeKey, privateKeyFromPem, privateKeyToPem } from '@bcos-ts/crypto/key-file'
 import { replaceFile } from '@bcos-ts/node'
+import { NodeNotAddedError } from '@bcos-ts/shell'
 import { type AllianceSettings, filesOf } from './settings.ts'
 
 type Suite = Pick<AllianceSettings, 'isGuomi'>

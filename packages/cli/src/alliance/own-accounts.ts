@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync } from 'node:fs'
 import { isBcosError, messageOf } from '@bcos-ts/common'
-import type { Terminal } from '@bcos-ts/console/shell'
+import type { Terminal } from '@bcos-ts/shell'
 import { localAddresses } from './own-address.ts'
 import { filesOf, readSettings } from './settings.ts'
 

@@ -9,7 +9,7 @@ import {
   type RunningView,
   stopText,
 } from '@bcos-ts/alliance'
-import { tableOf, type Terminal } from '@bcos-ts/console/shell'
+import { tableOf, type Terminal } from '@bcos-ts/shell'
 
 /** Members and pending decisions. */
 export function printMembers(terminal: Terminal, view: AllianceView): void {

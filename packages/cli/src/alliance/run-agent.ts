@@ -26,13 +26,13 @@ import {
   systemTimers,
   toHex,
 } from '@bcos-ts/common'
-import { nodeTransport } from '@bcos-ts/console/shell'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { replaceFile } from '@bcos-ts/node'
 import { accountOf, Client } from '@bcos-ts/sdk'
 import type { Credentials } from '@bcos-ts/secure-link'
+import { nodeTransport } from '@bcos-ts/shell'
 import { FileNodeHost } from './file-node-host.ts'
 import { renewIfDue } from './node-certificates.ts'
 import { nodeCredentials } from './node-credentials.ts'

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Approvals, Protection } from '@bcos-ts/alliance'
 import { messageOf } from '@bcos-ts/common'
-import { UnreadableFileError } from '@bcos-ts/console/shell'
+import { UnreadableFileError } from '@bcos-ts/shell'
 import type { Ports } from '../build-chain/host-list.ts'
 
 /** Ports of an organisation. */

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
-import { BenchFailedError } from '@bcos-ts/console/shell'
+import { BenchFailedError } from '@bcos-ts/shell'
 
 const STOP_MS = 10_000
 

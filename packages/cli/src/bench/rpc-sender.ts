@@ -1,6 +1,6 @@
 import { Agent, request } from 'node:http'
 import { messageOf } from '@bcos-ts/common'
-import { BenchFailedError } from '@bcos-ts/console/shell'
+import { BenchFailedError } from '@bcos-ts/shell'
 
 /** Results of a batch in order: `undefined` for an accepted transaction, otherwise the node's message. */
 export type BatchOutcome = readonly (string | undefined)[]

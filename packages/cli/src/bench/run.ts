@@ -1,7 +1,7 @@
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises'
-import { BenchFailedError } from '@bcos-ts/console/shell'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import type { Account, Client } from '@bcos-ts/sdk'
+import { BenchFailedError } from '@bcos-ts/shell'
 import { BenchWatch, type SeenBlock } from './block-watch.ts'
 import { type Measurement, percentilesOf } from './measurement.ts'
 import { cpuUs, mostMemory, type ProcessUse } from './processes.ts'

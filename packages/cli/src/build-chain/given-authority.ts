@@ -1,9 +1,8 @@
 import { join } from 'node:path'
 import { equalBytes, isBcosError } from '@bcos-ts/common'
-import { UnreadableFileError, UsageError } from '@bcos-ts/console/shell'
-import { readText } from '@bcos-ts/console/shell'
 import { certificatesFromPem, ecSigner, verifyChain } from '@bcos-ts/crypto/certificate'
 import { type Curve, privateKeyFromPem } from '@bcos-ts/crypto/key-file'
+import { readText, UnreadableFileError, UsageError } from '@bcos-ts/shell'
 import type { GivenAuthority } from './options.ts'
 
 /**

@@ -3,8 +3,8 @@
  * @module
  */
 import { isIPv6 } from 'node:net'
-import { UsageError } from '@bcos-ts/console/shell'
 import { GROUP_ID_MAX } from '@bcos-ts/protocol'
+import { UsageError } from '@bcos-ts/shell'
 
 export interface Ports {
   readonly p2p: number

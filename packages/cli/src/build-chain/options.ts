@@ -1,10 +1,10 @@
 import { isIP } from 'node:net'
 import { type RandomSource, systemRandom } from '@bcos-ts/common'
-import { UsageError } from '@bcos-ts/console/shell'
 import type { Authority, Certificate } from '@bcos-ts/crypto/certificate'
 import { generateRsaKey, type RsaKey } from '@bcos-ts/crypto/node'
 import type { StorageType } from '@bcos-ts/node'
 import { type ConsensusType, SUPPORTED_VERSION_DEFAULT, versionRules } from '@bcos-ts/protocol'
+import { UsageError } from '@bcos-ts/shell'
 import type { HostShare, Ports } from './host-list.ts'
 
 /** An existing chain CA. `root` is its issuer when it is an intermediate CA. */

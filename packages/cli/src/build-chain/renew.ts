@@ -4,8 +4,6 @@
  */
 import { copyFile, readdir, rename, writeFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
-import { UnreadableFileError, UnwritableFileError, UsageError } from '@bcos-ts/console/shell'
-import { readText, systemReasonOf } from '@bcos-ts/console/shell'
 import {
   type Certificate,
   certificatesFromPem,
@@ -16,6 +14,13 @@ import {
 } from '@bcos-ts/crypto/certificate'
 import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
 import { rsaKeyFromPem } from '@bcos-ts/crypto/node'
+import {
+  readText,
+  systemReasonOf,
+  UnreadableFileError,
+  UnwritableFileError,
+  UsageError,
+} from '@bcos-ts/shell'
 import { readGivenAuthority } from './given-authority.ts'
 import { issueSettings } from './issue-files.ts'
 import { channelIdentityOf, identityOf, issueOptions } from './pki.ts'

@@ -1,7 +1,11 @@
 import { lstat, mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
-import { OutputExistsError, UnwritableFileError } from '@bcos-ts/console/shell'
-import { systemCodeOf, systemReasonOf } from '@bcos-ts/console/shell'
+import {
+  OutputExistsError,
+  systemCodeOf,
+  systemReasonOf,
+  UnwritableFileError,
+} from '@bcos-ts/shell'
 import type { ChainPlan } from './build-chain.ts'
 
 /**

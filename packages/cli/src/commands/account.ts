@@ -1,21 +1,25 @@
 import { basename, dirname, join } from 'node:path'
 import { isBcosError, toHex } from '@bcos-ts/common'
+import type { SuiteName } from '@bcos-ts/crypto'
+import { curveOf } from '@bcos-ts/crypto/key-file'
+import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
 import {
   ACCOUNT_FOLDER_DEFAULT,
   accountFilesIn,
   createAccountFile,
+  existingPassword,
+  EXIT_OK,
+  fieldsOf,
+  newPassword,
   type PrivateKeyFormat,
+  readAccount,
   readAccountFileName,
   SUITE_FOLDERS,
-} from '@bcos-ts/console/shell'
-import { EXIT_OK, UnreadableFileError, UsageError } from '@bcos-ts/console/shell'
-import { readAccount } from '@bcos-ts/console/shell'
-import { existingPassword, newPassword } from '@bcos-ts/console/shell'
-import { fieldsOf, tableOf } from '@bcos-ts/console/shell'
-import type { Terminal } from '@bcos-ts/console/shell'
-import type { SuiteName } from '@bcos-ts/crypto'
-import { curveOf } from '@bcos-ts/crypto/key-file'
-import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
+  tableOf,
+  type Terminal,
+  UnreadableFileError,
+  UsageError,
+} from '@bcos-ts/shell'
 import { Option } from 'commander'
 import { addAccountCommands } from '../alliance/account-commands.ts'
 import type { CommandContext } from './context.ts'

@@ -12,7 +12,7 @@ import {
   type RequestView,
 } from '@bcos-ts/alliance'
 import { createLogger } from '@bcos-ts/common'
-import { askYesNo, EXIT_OK, isTty, type Terminal, UsageError } from '@bcos-ts/console/shell'
+import { askYesNo, EXIT_OK, isTty, type Terminal, UsageError } from '@bcos-ts/shell'
 import { connectAgent } from '../alliance/connect-agent.ts'
 import { followAgent } from '../alliance/follow-agent.ts'
 import {

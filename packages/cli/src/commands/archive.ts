@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { EXIT_OK } from '@bcos-ts/console/shell'
 import { archiveGroup, isBucketAddress, replaceFile, withKeys } from '@bcos-ts/node'
+import { EXIT_OK } from '@bcos-ts/shell'
 import { groupsOnDisk, openNodeFolder } from '../ledger-life/node-folder.ts'
 import { prepareTarget } from '../ledger-life/target-folder.ts'
 import { wholeNumber } from '../whole-number.ts'

@@ -2,7 +2,6 @@ import { createWriteStream, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { EXIT_OK, type Terminal } from '@bcos-ts/console/shell'
 import {
   assertSameHistory,
   backupFileName,
@@ -11,6 +10,7 @@ import {
   publishFile,
   seriesOf,
 } from '@bcos-ts/node'
+import { EXIT_OK, type Terminal } from '@bcos-ts/shell'
 import { groupsOnDisk, type NodeFolder, openNodeFolder } from '../ledger-life/node-folder.ts'
 import { blockHashes, openBackup } from '../ledger-life/open-backup.ts'
 import { prepareTarget } from '../ledger-life/target-folder.ts'

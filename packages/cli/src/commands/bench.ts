@@ -1,10 +1,15 @@
 import { writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { systemRandom, toHex } from '@bcos-ts/common'
-import { EXIT_OK, UnwritableFileError, UsageError } from '@bcos-ts/console/shell'
-import { systemReasonOf } from '@bcos-ts/console/shell'
-import { fieldsOf, tableOf } from '@bcos-ts/console/shell'
-import type { Terminal } from '@bcos-ts/console/shell'
+import {
+  EXIT_OK,
+  fieldsOf,
+  systemReasonOf,
+  tableOf,
+  type Terminal,
+  UnwritableFileError,
+  UsageError,
+} from '@bcos-ts/shell'
 import { bench, type BenchResult } from '../bench/bench.ts'
 import type { Measurement, Tenth } from '../bench/measurement.ts'
 import { type BenchChain, ownChain, runningChain } from '../bench/target.ts'

@@ -1,10 +1,14 @@
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { EXIT_OK, UnsupportedFlagError, UsageError } from '@bcos-ts/console/shell'
-import { readText } from '@bcos-ts/console/shell'
-import { tableOf } from '@bcos-ts/console/shell'
-import type { Terminal } from '@bcos-ts/console/shell'
 import type { StorageType } from '@bcos-ts/node'
+import {
+  EXIT_OK,
+  readText,
+  tableOf,
+  type Terminal,
+  UnsupportedFlagError,
+  UsageError,
+} from '@bcos-ts/shell'
 import { buildChain, type ChainPlan } from '../build-chain/build-chain.ts'
 import { readGivenAuthority } from '../build-chain/given-authority.ts'
 import {

@@ -1,9 +1,5 @@
 import { createHash } from 'node:crypto'
 import { isBcosError } from '@bcos-ts/common'
-import { EXIT_OK, UsageError } from '@bcos-ts/console/shell'
-import { readText } from '@bcos-ts/console/shell'
-import { fieldsOf } from '@bcos-ts/console/shell'
-import type { Terminal } from '@bcos-ts/console/shell'
 import {
   type Certificate,
   certificatesFromPem,
@@ -12,6 +8,7 @@ import {
 } from '@bcos-ts/crypto/certificate'
 import { rsaVerifier } from '@bcos-ts/crypto/node'
 import { sdkKeyOf } from '@bcos-ts/node'
+import { EXIT_OK, fieldsOf, readText, type Terminal, UsageError } from '@bcos-ts/shell'
 import { parseCount } from '../build-chain/host-list.ts'
 import { issueFiles } from '../build-chain/issue-files.ts'
 import { renewCertificates } from '../build-chain/renew.ts'

@@ -1,6 +1,6 @@
 import { type ConsoleOptions, runConsole } from '@bcos-ts/console'
-import { ACCOUNT_FOLDER_DEFAULT } from '@bcos-ts/console/shell'
 import { CONTRACT_FOLDER } from '@bcos-ts/relay'
+import { ACCOUNT_FOLDER_DEFAULT } from '@bcos-ts/shell'
 import { InvalidArgumentError } from 'commander'
 import { registerOwnAccount } from '../alliance/own-accounts.ts'
 import type { CommandContext } from './context.ts'

@@ -1,5 +1,5 @@
 import type { Clock } from '@bcos-ts/common'
-import type { Terminal } from '@bcos-ts/console/shell'
+import type { Terminal } from '@bcos-ts/shell'
 import type { Command } from 'commander'
 
 /** Parameters for adding a command to the command line. */

@@ -1,5 +1,5 @@
 import { join, resolve } from 'node:path'
-import { EXIT_OK } from '@bcos-ts/console/shell'
+import { EXIT_OK } from '@bcos-ts/shell'
 import { runDemo } from '../demo/demo.ts'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'

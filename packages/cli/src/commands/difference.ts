@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { EXIT_FAILURE, EXIT_OK, ProbeFailedError } from '@bcos-ts/console/shell'
 import { compareWithData, type DataFolder, readDifference } from '@bcos-ts/node'
+import { EXIT_FAILURE, EXIT_OK, ProbeFailedError } from '@bcos-ts/shell'
 import { comparisonText, differenceText } from '../difference.ts'
 import { openNodeFolder } from '../ledger-life/node-folder.ts'
 import { wholeNumber } from '../whole-number.ts'

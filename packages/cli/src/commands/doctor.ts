@@ -1,10 +1,14 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Clock } from '@bcos-ts/common'
-import { parseEndpointText } from '@bcos-ts/console/shell'
-import { EXIT_FAILURE, EXIT_OK, UsageError } from '@bcos-ts/console/shell'
-import { tableOf } from '@bcos-ts/console/shell'
-import type { Terminal } from '@bcos-ts/console/shell'
+import {
+  EXIT_FAILURE,
+  EXIT_OK,
+  parseEndpointText,
+  tableOf,
+  type Terminal,
+  UsageError,
+} from '@bcos-ts/shell'
 import type { Finding } from '../doctor/finding.ts'
 import { examineNode } from '../doctor/node-doctor.ts'
 import { checkRelayContracts } from '../doctor/old-relay-contracts.ts'

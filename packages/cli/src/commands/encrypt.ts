@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { systemRandom } from '@bcos-ts/common'
-import { EXIT_OK } from '@bcos-ts/console/shell'
 import { defaultComponents, encryptNode, readNodeFiles, renewCipher } from '@bcos-ts/node'
+import { EXIT_OK } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
 
 interface EncryptOptions {

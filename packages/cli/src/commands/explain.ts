@@ -1,6 +1,5 @@
-import { EXIT_OK, UsageError } from '@bcos-ts/console/shell'
-import type { Terminal } from '@bcos-ts/console/shell'
 import type { ErrorStory } from '@bcos-ts/node'
+import { EXIT_OK, type Terminal, UsageError } from '@bcos-ts/shell'
 import { errorStories, findStories, nearestCodes, numberText, titleOf } from '../explain/stories.ts'
 import type { CommandContext } from './context.ts'
 

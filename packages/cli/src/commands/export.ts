@@ -1,4 +1,4 @@
-import { EXIT_OK, tableOf, UsageError } from '@bcos-ts/console/shell'
+import { EXIT_OK, tableOf, UsageError } from '@bcos-ts/shell'
 import { Option } from 'commander'
 import { openRows } from '../ledger-life/open-rows.ts'
 import { columnsOfTables, type ExportFormat, TableExport } from '../ledger-life/table-export.ts'

@@ -1,5 +1,5 @@
 import { type AllianceControl, type Role, stopText } from '@bcos-ts/alliance'
-import { EXIT_OK, type Terminal } from '@bcos-ts/console/shell'
+import { EXIT_OK, type Terminal } from '@bcos-ts/shell'
 import { connectAgent } from '../alliance/connect-agent.ts'
 import { groupNumber, namesIn } from '../alliance/group-names.ts'
 import { FOLDER_OPTION, type FolderFlag } from '../alliance/member-commands.ts'

@@ -8,7 +8,7 @@ import {
   type Terminal,
   UnwritableFileError,
   UsageError,
-} from '@bcos-ts/console/shell'
+} from '@bcos-ts/shell'
 import { startKeyManager } from '../key-manager/server.ts'
 import { SuperKeys } from '../key-manager/super-keys.ts'
 import { stopSignal } from '../stop-signal.ts'

@@ -1,7 +1,6 @@
 import { resolve } from 'node:path'
-import { EXIT_FAILURE, EXIT_OK, UsageError } from '@bcos-ts/console/shell'
-import { reportError } from '@bcos-ts/console/shell'
 import { startMemoryChain } from '@bcos-ts/node'
+import { EXIT_FAILURE, EXIT_OK, reportError, UsageError } from '@bcos-ts/shell'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
 

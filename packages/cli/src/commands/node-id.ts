@@ -1,5 +1,4 @@
-import { EXIT_OK } from '@bcos-ts/console/shell'
-import { nodeIdOfFile } from '@bcos-ts/console/shell'
+import { EXIT_OK, nodeIdOfFile } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
 
 export function addNodeId({ program, terminal, action }: CommandContext): void {

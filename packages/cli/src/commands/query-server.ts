@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { createLogger } from '@bcos-ts/common'
-import { EXIT_OK } from '@bcos-ts/console/shell'
 import { startQueryServer } from '@bcos-ts/node'
+import { EXIT_OK } from '@bcos-ts/shell'
 import { stopSignal } from '../stop-signal.ts'
 import { wholeNumber } from '../whole-number.ts'
 import type { CommandContext } from './context.ts'

@@ -1,8 +1,5 @@
 import { basename } from 'node:path'
 import type { Clock } from '@bcos-ts/common'
-import { EXIT_FAILURE, EXIT_OK } from '@bcos-ts/console/shell'
-import { tableOf } from '@bcos-ts/console/shell'
-import { isTty, type Terminal } from '@bcos-ts/console/shell'
 import {
   defaultComponents,
   type Difference,
@@ -12,6 +9,7 @@ import {
   type ReplayProgress,
   type ReplayReport,
 } from '@bcos-ts/node'
+import { EXIT_FAILURE, EXIT_OK, isTty, tableOf, type Terminal } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
 
 const TERMINAL_PERIOD_MS = 100

@@ -1,5 +1,5 @@
-import { EXIT_OK } from '@bcos-ts/console/shell'
 import { type LaterBlocks, restoreGroup, settleLaterBlocks } from '@bcos-ts/node'
+import { EXIT_OK } from '@bcos-ts/shell'
 import { nodeIdOfPem } from '../doctor/certificates.ts'
 import { backupSeries, groupsOnDisk, openNodeFolder } from '../ledger-life/node-folder.ts'
 import { wholeNumber } from '../whole-number.ts'

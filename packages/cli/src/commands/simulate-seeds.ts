@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { EXIT_OK } from '@bcos-ts/console/shell'
+import { EXIT_OK } from '@bcos-ts/shell'
 import { runGroups } from '@bcos-ts/simulation'
 import type { FromSeedProcess, ToSeedProcess } from '../simulate/seed-process.ts'
 import { type Setting, settingOf } from '../simulate/setting.ts'

@@ -1,8 +1,12 @@
 import { writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { EXIT_FAILURE, EXIT_OK, UnwritableFileError } from '@bcos-ts/console/shell'
-import { systemReasonOf } from '@bcos-ts/console/shell'
-import type { Terminal } from '@bcos-ts/console/shell'
+import {
+  EXIT_FAILURE,
+  EXIT_OK,
+  systemReasonOf,
+  type Terminal,
+  UnwritableFileError,
+} from '@bcos-ts/shell'
 import { ADVERSARIES, ENGINES, FAULT_MIXES, runGroups, summarize } from '@bcos-ts/simulation'
 import { printSummary } from '../simulate/print-summary.ts'
 import { runSeeds } from '../simulate/run-seeds.ts'

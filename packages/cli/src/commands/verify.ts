@@ -1,6 +1,6 @@
 import { fromHex } from '@bcos-ts/common'
-import { EXIT_OK } from '@bcos-ts/console/shell'
 import { ChainCheck } from '@bcos-ts/ledger'
+import { EXIT_OK } from '@bcos-ts/shell'
 import { openRows } from '../ledger-life/open-rows.ts'
 import type { CommandContext } from './context.ts'
 

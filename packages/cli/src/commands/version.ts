@@ -1,6 +1,6 @@
-import { EXIT_OK } from '@bcos-ts/console/shell'
 import { buildInfo } from '@bcos-ts/node/build-info'
 import { BINARY_VERSION } from '@bcos-ts/protocol'
+import { EXIT_OK } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
 
 /** Five lines in the form of the C++ node's `-v`, which scripts read (protocol/files §5). */

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { EXIT_OK, ProbeFailedError, UsageError } from '@bcos-ts/console/shell'
 import { readNodeFiles } from '@bcos-ts/node'
+import { EXIT_OK, ProbeFailedError, UsageError } from '@bcos-ts/shell'
 import { filesOf } from '../alliance/settings.ts'
 import { type Ask, listOf, numberOf, recordOf, viewRunningNode } from '../doctor/node-rpc.ts'
 import { progressText } from '../why-stuck.ts'

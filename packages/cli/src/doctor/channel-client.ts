@@ -1,5 +1,4 @@
 import { fromUtf8, messageOf, utf8 } from '@bcos-ts/common'
-import { ProbeFailedError } from '@bcos-ts/console/shell'
 import {
   type ChannelFrame,
   ChannelFrameDecoder,
@@ -8,6 +7,7 @@ import {
   PUSH_SEQ,
 } from '@bcos-ts/protocol/channel'
 import type { SecureLink } from '@bcos-ts/protocol/ports'
+import { ProbeFailedError } from '@bcos-ts/shell'
 import { attemptTls, type Credentials, type Target } from './tls-probe.ts'
 
 const SEQ_DIGITS = 32

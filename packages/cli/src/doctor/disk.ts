@@ -4,8 +4,8 @@
  */
 import { existsSync, statSync } from 'node:fs'
 import { statfs } from 'node:fs/promises'
-import { systemCodeOf, systemReasonOf } from '@bcos-ts/console/shell'
 import { type GroupSettings, whyNoRoom } from '@bcos-ts/node'
+import { systemCodeOf, systemReasonOf } from '@bcos-ts/shell'
 import { type Finding, ok, skipped, warning, wrong } from './finding.ts'
 
 const GIB = 2 ** 30

@@ -3,9 +3,9 @@
  * @module
  */
 import { isBcosError, parseJsonText } from '@bcos-ts/common'
-import { ProbeFailedError } from '@bcos-ts/console/shell'
 import type { NodeFiles } from '@bcos-ts/node'
 import { httpTransport } from '@bcos-ts/sdk'
+import { ProbeFailedError } from '@bcos-ts/shell'
 
 const TIMEOUT_MS = 5000
 

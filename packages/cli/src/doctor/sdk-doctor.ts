@@ -1,7 +1,7 @@
 import { type Clock, isBcosError, utf8 } from '@bcos-ts/common'
-import { readSdkFiles } from '@bcos-ts/console/shell'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { ChannelType } from '@bcos-ts/protocol/channel'
+import { readSdkFiles } from '@bcos-ts/shell'
 import { checkCertificates } from './certificates.ts'
 import { ChannelClient } from './channel-client.ts'
 import { failed, type Finding, ok, warning, wrong } from './finding.ts'

@@ -1,5 +1,4 @@
 import { isBcosError, systemClock } from '@bcos-ts/common'
-import { systemCodeOf } from '@bcos-ts/console/shell'
 import {
   type Certificate,
   certificatesFromPem,
@@ -14,6 +13,7 @@ import {
   type LinkFailureKind,
   secureLinks,
 } from '@bcos-ts/secure-link'
+import { systemCodeOf } from '@bcos-ts/shell'
 
 export type { Credentials }
 export type Target = LinkTarget

@@ -1,10 +1,10 @@
 import { allianceErrorGuide } from '@bcos-ts/alliance'
-import { cliErrorGuide } from '@bcos-ts/console/shell'
 import { lightErrorGuide } from '@bcos-ts/light-client'
 import { type ErrorStory, nodeErrorStories, storiesOf } from '@bcos-ts/node'
 import { relayErrorGuide } from '@bcos-ts/relay'
 import { sdkErrorGuide } from '@bcos-ts/sdk'
 import { secureLinkErrorGuide } from '@bcos-ts/secure-link'
+import { cliErrorGuide } from '@bcos-ts/shell'
 
 /** All errors with a code or a number, by area. */
 export const errorStories: readonly ErrorStory[] = [

@@ -10,7 +10,7 @@ import {
   messageOf,
   parseJsonText,
 } from '@bcos-ts/common'
-import { ProbeFailedError } from '@bcos-ts/console/shell'
+import { ProbeFailedError } from '@bcos-ts/shell'
 import type { SuperKeys } from './super-keys.ts'
 
 type Keys = Pick<SuperKeys, 'encryptDataKey' | 'decryptDataKey' | 'encryptWith'>

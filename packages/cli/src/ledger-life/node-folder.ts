@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { ProbeFailedError } from '@bcos-ts/console/shell'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import {
   type BackupFile,
@@ -14,6 +13,7 @@ import {
   type UnlockedFiles,
   unlockFiles,
 } from '@bcos-ts/node'
+import { ProbeFailedError } from '@bcos-ts/shell'
 import { wholeNumber } from '../whole-number.ts'
 
 /** The files of a node, its groups, and what is needed to read its data. */

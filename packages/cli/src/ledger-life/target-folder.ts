@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { systemReasonOf, UnwritableFileError } from '@bcos-ts/console/shell'
+import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
 import { assertWritable } from './table-export.ts'
 
 /** Creates the folder for backups, archives or exports. Throws `CLI_FILE_UNWRITABLE`. */

@@ -2,8 +2,8 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { closeSync, openSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { nodeTransport } from '@bcos-ts/console/shell'
 import { Client } from '@bcos-ts/sdk'
+import { nodeTransport } from '@bcos-ts/shell'
 import { nodeEnvironment } from '../process-options.ts'
 
 const START_TIMEOUT_MS = 60_000

@@ -2,9 +2,9 @@
  * Arguments and options of the commands of `bcos-ts relay`.
  * @module
  */
-import { UsageError } from '@bcos-ts/console/shell'
 import type { Address } from '@bcos-ts/protocol'
 import type { MessageName, TrustOptions } from '@bcos-ts/relay'
+import { UsageError } from '@bcos-ts/shell'
 import { type Command, Option } from 'commander'
 import type { CommandContext } from '../commands/context.ts'
 import { wholeNumber } from '../whole-number.ts'

@@ -1,5 +1,4 @@
 import { dirname, relative } from 'node:path'
-import { EXIT_OK, openChainSettings, type Terminal, UsageError } from '@bcos-ts/console/shell'
 import {
   type ChainToConnect,
   connectAccounts,
@@ -9,6 +8,7 @@ import {
   type DeployedMessenger,
   findOldContracts,
 } from '@bcos-ts/relay'
+import { EXIT_OK, openChainSettings, type Terminal, UsageError } from '@bcos-ts/shell'
 import {
   FILE_OPTION,
   type FileFlag,

@@ -2,8 +2,8 @@
  * The commands with which guardians pause, limit and repair their end of a channel.
  * @module
  */
-import { EXIT_OK, UsageError } from '@bcos-ts/console/shell'
 import { ChannelControl, type MessageName } from '@bcos-ts/relay'
+import { EXIT_OK, UsageError } from '@bcos-ts/shell'
 import type { Command } from 'commander'
 import { wholeNumber } from '../whole-number.ts'
 import {

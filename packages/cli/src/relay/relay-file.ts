@@ -1,13 +1,6 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
 import { utf8 } from '@bcos-ts/common'
-import {
-  ACCOUNT_FOLDER_DEFAULT,
-  createAccountFile,
-  readChainSettings,
-  readText,
-  UsageError,
-} from '@bcos-ts/console/shell'
 import { type Signer, signerOf, standardSuite } from '@bcos-ts/crypto'
 import { openKeyFile } from '@bcos-ts/crypto/key-file'
 import {
@@ -23,6 +16,13 @@ import {
   httpTransport,
   type SigningAccount,
 } from '@bcos-ts/sdk'
+import {
+  ACCOUNT_FOLDER_DEFAULT,
+  createAccountFile,
+  readChainSettings,
+  readText,
+  UsageError,
+} from '@bcos-ts/shell'
 
 const ETHEREUM_KEYS = ['name', 'url', 'account', 'messenger'] as const
 /** An estimate of gas runs a transaction many times. */

@@ -1,5 +1,4 @@
-import { fieldsOf, tableOf } from '@bcos-ts/console/shell'
-import type { Terminal } from '@bcos-ts/console/shell'
+import { fieldsOf, tableOf, type Terminal } from '@bcos-ts/shell'
 import type { RunSummary } from '@bcos-ts/simulation'
 import type { SimulateOptions } from './setting.ts'
 

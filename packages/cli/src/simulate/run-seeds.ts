@@ -1,5 +1,5 @@
 import type { Clock } from '@bcos-ts/common'
-import { isTty, type Terminal } from '@bcos-ts/console/shell'
+import { isTty, type Terminal } from '@bcos-ts/shell'
 import { type RunReport, runGroups, summarize } from '@bcos-ts/simulation'
 import { SeedProcess } from './seed-process.ts'
 import type { Setting, SimulateOptions } from './setting.ts'

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
-import { SimulationEndedError } from '@bcos-ts/console/shell'
+import { SimulationEndedError } from '@bcos-ts/shell'
 import type { RunReport } from '@bcos-ts/simulation'
 import type { SimulateOptions } from './setting.ts'
 

@@ -3,6 +3,7 @@
  * @module
  */
 import type { GroupManagement, ManagementAnswer } from '@bcos-ts/sdk'
+import { readText } from '@bcos-ts/shell'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { ArgumentError, NodeRefusalError } from '../errors.ts'
@@ -10,7 +11,6 @@ import { formOf } from '../forms.ts'
 import { readGroupFile } from '../group-file.ts'
 import { json, type Json, type Output } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
-import { readText } from '../shell/files.ts'
 
 const NODE: Parameter = {
   name: 'endPoint',

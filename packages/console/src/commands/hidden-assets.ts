@@ -16,6 +16,7 @@ import {
   upgradeHiddenGroup,
 } from '@bcos-ts/privacy'
 import { accountOf, NativeContract, type NativeResult, type SigningAccount } from '@bcos-ts/sdk'
+import { keyOfFile, openAccountFile, writeNew } from '@bcos-ts/shell'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { ConsoleStateError } from '../errors.ts'
@@ -23,8 +24,6 @@ import { resultOutput } from '../native.ts'
 import { fields, type Output } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
-import { writeNew } from '../shell/files.ts'
-import { keyOfFile, openAccountFile } from '../shell/key-material.ts'
 import { auditOutput, oldRulesWarning, recordsOutput } from './hidden-records.ts'
 
 const ASSET: Parameter = { name: 'asset', kind: 'name', help: 'name of the asset' }

@@ -1,4 +1,4 @@
-import { CliError } from '../shell/errors.ts'
+import { CliError } from '@bcos-ts/shell'
 
 /** The compiler reported errors, which are in the message. */
 export class CompilationError extends CliError<'CLI_SOLIDITY_FAILED', { readonly source: string }> {

@@ -1,8 +1,7 @@
 import { createHash, randomUUID } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { UnwritableFileError } from '../shell/errors.ts'
-import { systemReasonOf } from '../shell/files.ts'
+import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
 
 interface CachedRun {
   readonly folder: string

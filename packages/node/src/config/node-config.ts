@@ -1,9 +1,8 @@
 import { isIP } from 'node:net'
 import type { LogLevel } from '@bcos-ts/common'
-import type { NodeId } from '@bcos-ts/protocol'
-import { versionRules, type VersionRules } from '@bcos-ts/protocol'
+import { type NodeId, versionRules, type VersionRules } from '@bcos-ts/protocol'
+import type { KeptFiles } from '@bcos-ts/telemetry'
 import { LaterReleaseError } from '../errors.ts'
-import type { KeptFiles } from '../log/old-files.ts'
 import { type IniEntry, type IniFile, parseIni } from './ini.ts'
 import { configWarnings, type NoEffect } from './warnings.ts'
 

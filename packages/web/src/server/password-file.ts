@@ -5,7 +5,7 @@
 import { scrypt, timingSafeEqual } from 'node:crypto'
 import { rename, writeFile } from 'node:fs/promises'
 import { fromHex, isHex, type RandomSource, systemRandom, toHex } from '@bcos-ts/common'
-import { readText, systemCodeOf, UnreadableFileError, UsageError } from '@bcos-ts/console/shell'
+import { readText, systemCodeOf, UnreadableFileError, UsageError } from '@bcos-ts/shell'
 
 const COST = 2 ** 15
 const COST_MAX = 2 ** 20

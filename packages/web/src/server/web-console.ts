@@ -10,7 +10,7 @@ import {
   systemRandom,
   systemTimers,
 } from '@bcos-ts/common'
-import { ProbeFailedError } from '@bcos-ts/console/shell'
+import { ProbeFailedError } from '@bcos-ts/shell'
 import { passCall } from './alliance-calls.ts'
 import { serveCompiler, ServerCompiler, serveSources } from './compilers.ts'
 import { type Exchange, readBody, sendJson } from './exchange.ts'

@@ -11,7 +11,7 @@ export {
   SUITE_FOLDERS,
 } from './account-files.ts'
 export { openChainSettings, readChainSettings } from './chain-settings-file.ts'
-export { askYesNo } from '../confirm.ts'
+export { askYesNo } from './confirm.ts'
 export { parseEndpointText } from './endpoint.ts'
 export { cliErrorGuide } from './error-guide.ts'
 export {
@@ -33,9 +33,9 @@ export {
   UnwritableFileError,
   UsageError,
 } from './errors.ts'
-export { readText, systemCodeOf, systemReasonOf } from './files.ts'
-export { nodeIdOfFile, readAccount } from './key-material.ts'
-export { nodeTransport } from './node-transport.ts'
+export { readBytes, readText, systemCodeOf, systemReasonOf, writeNew } from './files.ts'
+export { keyOfFile, nodeIdOfFile, openAccountFile, readAccount } from './key-material.ts'
+export { managingWebSocket, nodeTransport } from './node-transport.ts'
 export { existingPassword, newPassword } from './password.ts'
 export { reportError } from './report-error.ts'
 export { readSdkFiles } from './sdk-files.ts'
@@ -48,4 +48,5 @@ export {
   Terminal,
   type TerminalInit,
 } from './terminal.ts'
+export { openTokenKey } from './token-key.ts'
 export { visible } from './visible.ts'

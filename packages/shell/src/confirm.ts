@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline'
-import type { Terminal } from './shell/terminal.ts'
+import type { Terminal } from './terminal.ts'
 
 /** Asks a user at a terminal. Everything except yes means no, including Ctrl-C and the end of the input. */
 export async function askYesNo(terminal: Terminal, question: string): Promise<boolean> {
