@@ -15,8 +15,7 @@ const FILES = {
   e2e: ['packages/e2e/test/**/*.test.ts'],
   simulation: ['packages/{simulation,consensus,ledger}/test/**/*.test.ts'],
   integration: [
-    'packages/{alliance,cli,network,node,relay,rpc,sdk,web}/test/**/*.test.ts',
-    'packages/storage-crud/test/sql/*.test.ts',
+    'packages/{alliance,cli,network,node,relay,rpc,sdk,storage-sql,web}/test/**/*.test.ts',
   ],
   unit: ['{packages/*/{src,test},scripts}/**/*.test.ts'],
 }
@@ -24,7 +23,7 @@ const FILES = {
 /** What the files of a project share. */
 const SETUP: Readonly<Record<string, string>> = {
   e2e: 'packages/e2e/test/bundle-command.ts',
-  integration: 'packages/storage-crud/test/sql/shared-servers.ts',
+  integration: 'packages/storage-sql/test/shared-servers.ts',
 }
 
 const projects = Object.entries(FILES).map(

@@ -12,6 +12,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   protocol: ['common', 'crypto'],
   'secure-link': ['common', 'crypto', 'protocol'],
   'storage-crud': ['common', 'protocol'],
+  'storage-sql': ['common', 'protocol', 'storage-crud'],
   precompiled: ['common', 'protocol'],
   privacy: ['common', 'crypto', 'protocol'],
   'evm-adapter': ['common', 'protocol'],
@@ -25,7 +26,12 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   sdk: ['common', 'crypto', 'light-client', 'secure-link', 'protocol'],
   testing: ['common', 'protocol'],
   simulation: ['common', 'protocol', 'consensus', 'ledger', 'testing'],
+  workers: ['common', 'protocol', 'executor', 'ledger', 'storage-crud'],
+  'chain-data': ['common', 'crypto', 'protocol', 'consensus', 'ledger', 'storage-crud'],
   node: [
+    'chain-data',
+    'workers',
+    'storage-sql',
     'common',
     'crypto',
     'protocol',
@@ -47,6 +53,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   web: ['common', 'crypto', 'protocol', 'sdk', 'shell', 'console', 'alliance'],
   cli: [
     'alliance',
+    'chain-data',
     'common',
     'console',
     'crypto',
@@ -73,7 +80,12 @@ const PURE: ReadonlySet<string> = new Set([
   'light-client',
 ])
 
+/** The entry `@bcos-ts/common/threads` is only for Node.js. */
+const isPure = (name: string, from: string): boolean =>
+  PURE.has(name) && `${name} ${from}` !== 'common node:worker_threads'
+
 const LINES_MAX = 500
+const COMPOSITION_LINES_MAX = 6000
 const READ_KEY = /\.(?:boolean|integer|decimal|text|oneOf|required)\('[\w.]+'/g
 const ERROR_CODE = /'[A-Z]+(?:_[A-Z]+)+'/g
 const IMPORT = /^(?:import|export)\s+(type\s)?[^'"]*?from\s+'([^']+)'/gm
@@ -97,9 +109,7 @@ function* complaintsAboutImports(name: string, text: string): Generator<string> 
     }
     if (name === 'protocol' && target === 'crypto' && type === undefined) yield 'crypto: types only'
     const isForeign = !from.startsWith('.') && target === undefined
-    // The entry `@bcos-ts/common/threads` is only for Node.js.
-    if (name === 'common' && from === 'node:worker_threads') continue
-    if (isForeign && PURE.has(name)) yield `is pure, may not import ${from}`
+    if (isForeign && isPure(name, from)) yield `is pure, may not import ${from}`
   }
 }
 
@@ -115,12 +125,12 @@ function importsOf(file: string): string[] {
 /** A path through imports that returns to its start. */
 function findCircle(
   file: string,
-  { done, path }: { readonly done: Set<string>; readonly path: readonly string[] },
+  { done, path, next: nextOf = importsOf }: { readonly done: Set<string>; readonly path: readonly string[]; readonly next?: (from: string) => string[] },
 ): readonly string[] | undefined {
   if (path.includes(file)) return [...path.slice(path.indexOf(file)), file]
   if (done.has(file)) return undefined
-  for (const next of importsOf(file)) {
-    const circle = findCircle(next, { done, path: [...path, file] })
+  for (const next of nextOf(file)) {
+    const circle = findCircle(next, { done, path: [...path, file], next: nextOf })
     if (circle !== undefined) return circle
   }
   done.add(file)
@@ -148,6 +158,25 @@ describe('the repository', () => {
     expect(sourcesOf(name).map((file) => findCircle(file, { done, path: [] }))).toEqual(
       sourcesOf(name).map(() => undefined),
     )
+  })
+
+  it.each(['node', 'cli'])('%s only composes: it is small, without circles between its folders', (name) => {
+    const files = sourcesOf(name)
+    const lines = files.map((file) => readFileSync(join(PACKAGES, file), 'utf8').split('\n').length - 1)
+    expect(lines.reduce((sum, count) => sum + count)).toBeLessThan(COMPOSITION_LINES_MAX)
+    const folderOf = (file: string): string => file.split('/')[2] ?? ''
+    const importsOfFolder = (folder: string): string[] =>
+      files
+        .filter((file) => folderOf(file) === folder)
+        .flatMap((file) => importsOf(file).map(folderOf))
+        .filter((other) => other !== folder)
+    const search = { done: new Set<string>(), path: [], next: importsOfFolder }
+    expect(files.flatMap((file) => findCircle(folderOf(file), search)?.join(' > ') ?? [])).toEqual([])
+  })
+
+  it.each(names)('%s starts threads only with the typed channel', (name) => {
+    const starters = sourcesOf(name).filter((file) => readFileSync(join(PACKAGES, file), 'utf8').includes("'node:worker_threads'"))
+    expect(starters).toEqual(name === 'common' ? ['common/src/threads.ts'] : [])
   })
 
   it.each(names)('%s declares exactly the packages it may build on', (name) => {
@@ -197,8 +226,8 @@ describe('the page of configuration', () => {
   const page = readFileSync(join(ROOT, 'docs', 'reference', 'configuration.md'), 'utf8')
 
   it('names every key that a node reads', () => {
-    const read = sourcesOf('node')
-      .filter((file) => /config\/[a-z]+-(?:config|file)\.ts$/.test(file))
+    const read = [...sourcesOf('node'), ...sourcesOf('protocol')]
+      .filter((file) => /(?:config|ini)\/[a-z]+-(?:config|file)\.ts$/.test(file))
       .flatMap((file) => readFileSync(join(PACKAGES, file), 'utf8').match(READ_KEY) ?? [])
       .map((call) => call.slice(call.indexOf("'") + 1, -1))
     expect(read.length).toBeGreaterThan(40)

@@ -19,7 +19,8 @@ export function publicModules(root: string): readonly PublicModule[] {
     if (!existsSync(manifest)) return []
     const { exports = {} }: Partial<Manifest> = JSON.parse(readFileSync(manifest, 'utf8'))
     return Object.entries(exports).flatMap(([path, target]) => {
-      const source = typeof target === 'string' ? undefined : target['@bcos-ts/source']
+      const source =
+        typeof target === 'string' ? undefined : (target['@bcos-ts/source'] ?? target['types'])
       if (source === undefined) return []
       const name = `@bcos-ts/${packageName}${path.slice(1)}`
       return { name, packageName, source: join(folder, packageName, source) }

@@ -2,7 +2,7 @@
  * Formats the report on a block that has another result on this node.
  * @module
  */
-import type { DataComparison } from '@bcos-ts/node'
+import type { DataComparison } from '@bcos-ts/chain-data'
 import type { DifferingField, DifferingRow, ExecutionDifference } from '@bcos-ts/protocol/ports'
 import { fieldsOf, tableOf, type Terminal, visible } from '@bcos-ts/shell'
 

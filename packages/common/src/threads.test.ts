@@ -110,7 +110,7 @@ describe('a thread', () => {
 
   it('is terminated when it does not stop', async () => {
     const { thread } = start()
-    await thread.call('add', 0)
+    await thread.opened()
     const answer = thread.call('spin').catch((error: unknown) => error)
     await thread.stop(10)
     expect(await answer).toMatchObject({ message: 'the thread "test" was stopped' })

@@ -32,6 +32,9 @@ import { type ChannelMessage, type Functions, WorkerChannel } from './worker-cha
 /** Time for a silent thread to end by itself. */
 const STOP_MS = 2000
 
+/** Every object has this function, so every thread answers it. */
+const PING = 'toString'
+
 /** How a thread starts. */
 export interface ThreadInit {
   /** A module that calls {@link serveThread}. */
@@ -134,6 +137,15 @@ export class Thread<TRemote extends Functions<TRemote>> {
   /** Whether the thread has opened and still takes calls. */
   get isReady(): boolean {
     return this.#state === 'ready'
+  }
+
+  /** Resolves when the thread has opened. Rejects like {@link call}. */
+  async opened(): Promise<void> {
+    if (this.isReady) return
+    await new Promise((resolve, reject) => {
+      this.#channel.request(PING, [], { resolve, reject })
+      this.#keepAlive()
+    })
   }
 
   /** Rejects with the error of the function, with that of opening the thread, or with `THREAD_ENDED`. */

@@ -78,7 +78,7 @@ export class WorkerChannel<TRemote extends Functions<TRemote>> {
   }
 
   /** The same with callbacks, which run inside {@link receive}. Returns the id of the call. */
-  request(name: keyof TRemote & string, args: readonly unknown[], call: PendingCall): number {
+  request(name: string, args: readonly unknown[], call: PendingCall): number {
     const id = (this.#calls += 1)
     if (this.#end === undefined) {
       this.#post({ id, name, args }, buffersOf(args))

@@ -14,10 +14,8 @@ const PACKAGES = join(import.meta.dirname, '..', '..')
 const PROGRAMS = [
   'cli/bin/bcos-ts.js',
   'crypto/dist/node/batches/batch-worker.js',
-  'node/dist/backup/backup-thread.js',
-  'node/dist/lanes/lane-thread.js',
-  'node/dist/snapshot/snapshot-thread.js',
-  'storage-crud/dist/sql/database-thread.js',
+  'node/dist/threads/thread.js',
+  'storage-sql/dist/database-thread.js',
 ].map((file) => join(PACKAGES, file))
 
 /** Packages that load native code from their own folder. */

@@ -37,24 +37,26 @@ export interface TestChainSetup extends Partial<
 > {
   /** The Node.js that runs a node, by position. */
   readonly runtimeOf?: (index: number) => string | undefined
+  /** @default that of this checkout */
+  readonly command?: string
   /** Changes files before the nodes start. */
-  readonly prepare?: (chain: LocalChain) => void
+  readonly prepare?: (chain: LocalChain) => void | Promise<void>
 }
 
 /** Four nodes on free ports in a folder of their own, connected to each other. */
 export async function startTestChain(setup: TestChainSetup = {}): Promise<TestChain> {
-  const { prepare, runtimeOf, ...given } = setup
+  const { prepare, runtimeOf, command = COMMAND, ...given } = setup
   const options = { ports: await testPorts(), newRsaKey: sharedRsaKey, ...given }
   const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-chain-'))
   const chain = await prepareChain({
     folder: join(parent, 'nodes'),
-    command: COMMAND,
+    command,
     print: () => {},
     options,
     ...(runtimeOf && { runtimeOf }),
   })
   for (const { folder } of chain.nodes) shortenBlocks(folder)
-  prepare?.(chain)
+  await prepare?.(chain)
   await startNodes(chain.nodes)
   return {
     ...chain,

@@ -4,7 +4,7 @@
  * @module
  */
 import { assert, type Startable, startAll, stopAll } from '@bcos-ts/common'
-import type { Block, HashText, NodeId } from '@bcos-ts/protocol'
+import type { Block, HashText, NodeId, Transaction } from '@bcos-ts/protocol'
 import type {
   BlockExecutor,
   BlockStore,
@@ -22,7 +22,7 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import { type BlockCommitter, createBlockCommitter } from './committer.ts'
 import { WrittenBlocks } from './sync/difference/written-blocks.ts'
-import { PoolResult } from './tx-pool/results.ts'
+import { type IntrinsicGas, refusalOfClient } from './tx-pool/admission.ts'
 
 /** Parts of a group that others may use. */
 export interface GroupParts {
@@ -38,7 +38,11 @@ export interface GroupInit {
   readonly chain: BlockStore
   readonly executor: BlockExecutor
   /** @default calls run without a time limit on the consensus thread */
+  readonly callAsync?: GroupService['callAsync']
+  /** @deprecated Use {@link callAsync}. */
   readonly callApart?: GroupService['callApart']
+  /** With it, large transactions of clients that must fail are refused. */
+  readonly intrinsicGas?: IntrinsicGas
   readonly clockOffsetMs?: GroupService['clockOffsetMs']
   readonly backup?: GroupService['backup']
   readonly timesOf?: GroupService['timesOf']
@@ -52,7 +56,7 @@ export interface GroupInit {
    * @default the engine
    */
   readonly syncedBlocks?: SyncedBlockCheck
-  /** `admission` returns the reason to refuse transactions of clients at present, if any. */
+  /** Pass `admission` on to the pool. It returns the reason to refuse the transaction of a client, if any. */
   readonly pool: (rules: {
     readonly admission: () => ImportResult | undefined
   }) => TxPool & Startable
@@ -77,7 +81,9 @@ export interface Group extends GroupService, Startable {
 export function createGroup(init: GroupInit): Group {
   const { id, self, chain, executor, storage } = init
   const engine = new LateEngine()
-  const admission = (): ImportResult | undefined => refusalOfClients(role(), sync)
+  const { intrinsicGas, callAsync = init.callApart } = init
+  const admission = (transaction?: Transaction): ImportResult | undefined =>
+    refusalOfClient(transaction, { role: role(), sync, chain, intrinsicGas })
   const role = (): NodeRole => roleOf(self, chain)
 
   const pool = init.pool({ admission })
@@ -108,7 +114,7 @@ export function createGroup(init: GroupInit): Group {
     committer,
     role,
     call: (request: CallRequest): CallResult => executor.call(request),
-    ...(init.callApart !== undefined && { callApart: init.callApart }),
+    ...(callAsync !== undefined && { callAsync, callApart: callAsync }),
     ...(init.clockOffsetMs !== undefined && { clockOffsetMs: init.clockOffsetMs }),
     ...(init.backup !== undefined && { backup: init.backup }),
     ...(init.timesOf !== undefined && { timesOf: init.timesOf }),
@@ -162,13 +168,4 @@ function roleOf(self: NodeId, chain: Pick<BlockStore, 'membership'>): NodeRole {
   const { sealers, observers } = chain.membership()
   if (sealers.includes(self)) return 'sealer'
   return observers.includes(self) ? 'observer' : 'free'
-}
-
-/** Refuses clients when this node is not a member or is far behind (protocol/transactions §3). */
-function refusalOfClients(
-  role: NodeRole,
-  sync: Pick<Synchronizer, 'isFarBehind'>,
-): ImportResult | undefined {
-  if (role === 'free') return PoolResult.notInGroup
-  return sync.isFarBehind() ? PoolResult.syncing : undefined
 }

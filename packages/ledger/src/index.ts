@@ -21,6 +21,7 @@ export {
   createBlockCommitter,
 } from './committer.ts'
 export { GroupStoppedError } from './errors.ts'
+export { engineOf } from './engine-of.ts'
 export { createGroup, type Group, type GroupInit, type GroupParts } from './group.ts'
 export { BLOCK_SYNC_DEFAULTS, type BlockSyncOptions } from './sync/blocks/state.ts'
 export {

@@ -5,12 +5,12 @@
  *     pnpm --filter @bcos-ts/node bench:database-growth [largest] [mysql|postgres]
  */
 import { cachedStorage } from '@bcos-ts/storage-crud'
-import { createMysqlStorage } from '@bcos-ts/storage-crud/mysql'
-import { createPostgresStorage } from '@bcos-ts/storage-crud/postgres'
+import { createMysqlStorage } from '@bcos-ts/storage-sql/mysql'
+import { createPostgresStorage } from '@bcos-ts/storage-sql/postgres'
 import { type DatabaseSystem, startDatabaseServer } from '@bcos-ts/testing/servers'
-import { mysqlDialect } from '../../storage-crud/src/sql/mysql-dialect.ts'
-import { postgresDialect } from '../../storage-crud/src/sql/postgres-dialect.ts'
-import { RowFinder } from '../src/groups/row-finder.ts'
+import { RowPrefetcher } from '../../storage-crud/src/row-prefetcher.ts'
+import { mysqlDialect } from '../../storage-sql/src/mysql-dialect.ts'
+import { postgresDialect } from '../../storage-sql/src/postgres-dialect.ts'
 import { benchChain, suite } from './chain.ts'
 import { addUsers, transferMaker } from './transfers.ts'
 
@@ -54,7 +54,7 @@ async function run(system: DatabaseSystem): Promise<void> {
       session.destroy()
     }
     // A new process has nothing in its cache.
-    const finder = new RowFinder(create({ ...address, owner: 'bench' }))
+    const finder = new RowPrefetcher(create({ ...address, owner: 'bench' }))
     const storage = cachedStorage(finder, { bytesMax: 32 * 2 ** 20, keepsWrites: true })
     const chain = await benchChain(storage, {
       readStorage: finder.tablesOn(storage),

@@ -9,10 +9,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { cachedStorage, type CachedTableStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
-import { createMysqlStorage } from '@bcos-ts/storage-crud/mysql'
-import { createPostgresStorage } from '@bcos-ts/storage-crud/postgres'
+import { createMysqlStorage } from '@bcos-ts/storage-sql/mysql'
+import { createPostgresStorage } from '@bcos-ts/storage-sql/postgres'
 import { type DatabaseServer, startDatabaseServer } from '@bcos-ts/testing/servers'
-import { RowFinder } from '../src/groups/row-finder.ts'
+import { RowPrefetcher } from '../../storage-crud/src/row-prefetcher.ts'
 import { type BenchChain, benchChain, suite } from './chain.ts'
 import { addUsers, transferMaker } from './transfers.ts'
 
@@ -25,7 +25,7 @@ const CACHE = { bytesMax: 32 * 2 ** 20 }
 
 interface Subject {
   readonly name: string
-  open(): { readonly storage: CachedTableStorage; readonly finder?: RowFinder }
+  open(): { readonly storage: CachedTableStorage; readonly finder?: RowPrefetcher }
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-bench-'))
@@ -40,7 +40,7 @@ async function withServer(system: 'mysql' | 'postgres'): Promise<Subject> {
   return {
     name: system,
     open: () => {
-      const finder = new RowFinder(create({ ...address, owner: 'bench' }))
+      const finder = new RowPrefetcher(create({ ...address, owner: 'bench' }))
       return { storage: cachedStorage(finder, { ...CACHE, keepsWrites: true }), finder }
     },
   }

@@ -28,16 +28,26 @@ export interface ChainContracts {
    * thread.
    */
   readonly laneEntry?: URL
+  /** The custom contracts among `native`. */
+  readonly extensions?: readonly NativeContract[]
 }
 
-/** For chains without custom contracts. */
-const PLAIN_LANE: URL = new URL('./lanes/lane-thread.js', import.meta.url)
+/** The program of all threads of a node. It imports the module of parts. */
+export const THREAD_ENTRY: URL = new URL('./threads/thread.js', import.meta.url)
+
+/** The contracts of a 2.9 chain, and those of a module of parts. */
+export function contractsOfParts(
+  suites: NodeSuites,
+  parts: { readonly contracts?: readonly NativeContract[] | undefined } = {},
+): ChainContracts {
+  return chainContracts(suites, parts.contracts, THREAD_ENTRY)
+}
 
 /** The contracts of a 2.9 chain, and custom ones at 0x5001 to 0xffff. */
 export function chainContracts(
   suites: NodeSuites,
   extensions: readonly NativeContract[] = [],
-  laneEntry: URL | undefined = extensions.length === 0 ? PLAIN_LANE : undefined,
+  laneEntry: URL | undefined = extensions.length === 0 ? THREAD_ENTRY : undefined,
 ): ChainContracts {
   const crypto: NativeCrypto = {
     keccak256: suites.standard.hash,
@@ -54,6 +64,7 @@ export function chainContracts(
   return {
     native: createNativeContracts({ builtIn, extensions }),
     ethereum: ethereumContracts(ethereumCrypto(suites)),
+    extensions,
     ...(laneEntry !== undefined && { laneEntry }),
   }
 }

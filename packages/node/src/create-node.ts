@@ -13,22 +13,26 @@ import { formatEndpoint, P2pHost, type Transport } from '@bcos-ts/network'
 import { BINARY_VERSION } from '@bcos-ts/protocol'
 import type { NodeService, NodeVersion } from '@bcos-ts/protocol/ports'
 import { JsonRpc } from '@bcos-ts/rpc'
+import type { AboutNode } from '@bcos-ts/workers'
 import { buildInfo } from './build-info.ts'
 import type { ChainContracts } from './chain-crypto.ts'
 import { completeConfig, type NodeConfigInit } from './config/complete-config.ts'
+import type { GroupSettings } from './config/group-settings.ts'
 import type { NodeConfig } from './config/node-config.ts'
 import { createFlowControl, type FlowControl } from './flow-control.ts'
+import type { GroupComponents } from './groups/group-components.ts'
 import { GroupManager } from './groups/group-manager.ts'
 import type { GroupRegistry } from './groups/group-registry.ts'
-import type { GroupSettings } from './groups/group-settings.ts'
-import { type GroupComponents, openGroup } from './groups/open-group.ts'
-import type { ReplaceableParts } from './groups/replaceable-parts.ts'
-import type { AboutNode } from './own-thread/messages.ts'
-import { openGroupApart } from './own-thread/open-apart.ts'
+import { openGroup } from './groups/open-group.ts'
+import { openWorkerGroup } from './groups/open-worker-group.ts'
+import type { LoadedParts } from './parts/load-parts.ts'
+import type { ReplaceableParts } from './parts/replaceable-parts.ts'
 
 /** External parts of a node. */
 export interface NodeInit extends ReplaceableParts {
   readonly config: NodeConfig
+  /** Own parts, from `loadParts`. `contracts` must then be those of `contractsOfParts`. */
+  readonly parts?: LoadedParts | undefined
   /** Storage of the group descriptions. */
   readonly registry: GroupRegistry
   readonly suite: CryptoSuite
@@ -101,7 +105,7 @@ export function createNode(
         reopen: (replace) => groups.replaceData(groupId, replace),
       }
       return settings.config.execution.hasOwnThread === true
-        ? openGroupApart(settings, { ...components, config, node: aboutNode(service) })
+        ? openWorkerGroup(settings, components, { config, node: aboutNode(service) })
         : openGroup(settings, components)
     },
     logger,
@@ -118,7 +122,7 @@ export function createNode(
       peerLimits: { perCall: config.p2p.peersParamLimit, inAll: config.p2p.maxNodesLimit },
     },
     logger,
-    { metrics },
+    { metrics, methods: init.parts?.rpcMethods },
   )
   const settingsOf = (groupId: number) => groups.settingsOf(groupId)
   const servers = init.servers({

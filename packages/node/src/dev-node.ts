@@ -29,10 +29,10 @@ import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { ChannelServer } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'
-import { chainContracts } from './chain-crypto.ts'
 import type { ServerServices } from './create-node.ts'
 import { memoryNodes } from './memory-nodes.ts'
 import { observation } from './observation.ts'
+import { loadParts } from './parts/load-parts.ts'
 import type { StartOptions } from './start-node.ts'
 
 const HOST = '127.0.0.1'
@@ -82,9 +82,11 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
     accountCount = ACCOUNTS,
     isGuomi = false,
     hasHiddenTransfers = false,
-    contracts = chainContracts,
-    ...parts
+    contracts,
+    parts: module,
+    ...functions
   } = init
+  const parts = module === undefined ? undefined : await loadParts(module)
   const suites = await createNodeSuites()
   const suite = isGuomi ? suites.guomi : suites.standard
   const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-dev-'))
@@ -92,8 +94,9 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
   const failure = new Promise<Error>((resolve) => void failures.on(resolve))
   let http: HttpServer | undefined
   const [member] = memoryNodes({
-    ...parts,
-    contracts: () => contracts(suites),
+    ...functions,
+    parts,
+    ...(contracts !== undefined && { contracts: () => contracts(suites) }),
     folder,
     size: 1,
     suites,

@@ -1,9 +1,12 @@
+import { chainDataErrorGuide } from '@bcos-ts/chain-data'
 import type { ErrorGuide } from '@bcos-ts/common'
+import type { NodeErrorCode } from '@bcos-ts/protocol'
+import { workersErrorGuide } from '@bcos-ts/workers'
 
 const NO_START =
   'The node does not start; the last line of `nohup.out` contains the error, exit code 1.'
 
-const GUIDE = {
+export const nodeErrorGuide: Readonly<Record<NodeErrorCode, ErrorGuide>> = {
   CONFIG_UNREADABLE: {
     cause:
       'A configuration, key or certificate file, or the folder of the groups, is missing or not readable.',
@@ -53,13 +56,6 @@ const GUIDE = {
     evidence: 'None. The code exists for programs that import `GuomiTransportError`.',
     remedy: 'Remove `GuomiTransportError` from your program.',
   },
-  NODE_KEY_MANAGER: {
-    cause:
-      '`storage_security` is enabled, but the key manager cannot be reached, or does not know the `cipher_data_key`.',
-    evidence: `${NO_START} The node waits a minute for a key manager that is not reachable; the log shows this.`,
-    remedy:
-      'Start the key manager with the super key with which `cipher_data_key` was created, and check `key_manager_ip` and `key_manager_port`.',
-  },
   NODE_KEY_ENCRYPTED: {
     cause:
       'A private key file is encrypted, but `storage_security` is disabled or belongs to another data key.',
@@ -68,10 +64,10 @@ const GUIDE = {
   },
   NODE_ENCRYPTION_NOT_OFFERED: {
     cause:
-      '`storage_security.enable=true`, and a group has `type=mysql` or `type=postgres`. As in 2.x, disk encryption does not include database servers.',
+      '`storage_security.enable=true`, and the storage of a group cannot encrypt. As in 2.x, disk encryption does not include database servers. An own storage must declare `encrypt`.',
     evidence: `${NO_START} The file is named.`,
     remedy:
-      'Set `storage_security.enable` to false, and enable the encryption of the database server.',
+      'Set `storage_security.enable` to false, and enable the encryption of the database server or of the disk.',
   },
   NODE_NOTHING_TO_SERVE: {
     cause:
@@ -80,61 +76,26 @@ const GUIDE = {
     remedy:
       'Set `type=mysql` or `type=postgres` in `group.N.ini`, start the node, and then the server for queries.',
   },
-  NODE_BACKUP_RUNNING: {
-    cause:
-      'A running node reads one backup of a group at a time, so that it keeps its disk and processor for blocks. `backup`, `export` and `verify` of the same node were started together.',
-    evidence: 'The command shows it and ends with exit code 1.',
-    remedy: 'Repeat the command later, or use another node, or the backups with `--backups`.',
-  },
-  NODE_ARCHIVE_COPY: {
-    cause:
-      'A file in the target of `bcos-ts archive` differs from the blocks of the node. It is incomplete or damaged, or it belongs to another node or chain.',
-    evidence:
-      'The command names the file and ends with exit code 1. The blocks stay in the database.',
-    remedy:
-      'If the file belongs to another node, use another folder. Otherwise move it away and repeat the command.',
-  },
-  NODE_OTHER_HISTORY: {
-    cause:
-      'The folder has a backup whose last block is not in the chain of the node. It is of another chain, or the node was restored to an earlier block. A series with both could not be restored.',
-    evidence: '`bcos-ts backup` names the file and ends with exit code 1. Nothing was written.',
-    remedy:
-      'If the node is still downloading blocks, repeat the command later. Otherwise use a new folder, which begins with a full backup.',
-  },
-  NODE_BACKUP_FAILED: {
-    cause:
-      'The database or an archived block could not be read, or the group was stopped during the backup.',
-    evidence:
-      '`A download ended early` in the log with the reason. The command reports an incomplete backup.',
-    remedy: 'Repair what the reason names, and repeat the command.',
-  },
   NODE_OWN_THREAD_NOT_OFFERED: {
     cause:
-      '`tx_execute.own_thread=true` for a group that must share the thread of the node: its data are in a database server, the key of the node is in a hardware module, or the program replaces parts of its groups.',
+      '`tx_execute.own_thread=true` for a group that must share the thread of the node: its storage has no reader for other threads, the key of the node is in a hardware module, or the program passes parts as functions instead of a module.',
     evidence: `${NO_START} File and reason are named. At run time: code \`0x1\` of startGroup.`,
     remedy: 'Remove `own_thread` from `group.N.ini`.',
   },
-  NODE_OWN_THREAD: {
+  NODE_INVALID_PARTS: {
     cause:
-      'The thread of a group with `tx_execute.own_thread=true` has ended, for example because its memory was used up, or the group is stopping.',
-    evidence:
-      '`The group has failed and starts again` in the log with the reason. Clients get error -32603 or -40001 in the meantime. The other groups continue.',
+      'The module of parts is missing, throws when it is imported, or does not export `defineParts({ … })` as its default. Or its engine is not the one that the genesis files name.',
+    evidence: `${NO_START} The module and the reason are named.`,
     remedy:
-      'Repeat the request. If the group fails repeatedly, repair what the reason names, or report it.',
+      'Correct what the reason names. The module is JavaScript, and its path in `parts.module` starts at the folder of `config.ini`. See `docs/guides/assemble-a-node.md`.',
   },
-  NODE_INVALID_DIFFERENCE: {
-    cause: 'A file `difference-<height>.json` in the data folder of a group is damaged.',
-    evidence: 'From `bcos-ts difference`, exit code 1, with the file.',
+  NODE_FEATURE_NOT_OFFERED: {
+    cause:
+      'A key of `group.N.ini`, or a command, needs a feature that the storage or the consensus engine of the group does not have.',
+    evidence: `${NO_START} A command ends with exit code 1. The feature and the reason are named.`,
     remedy:
-      'Remove the file and start the node. It writes a new report if the block still differs.',
+      'Remove the key, or choose other parts. `docs/reference/combinations.md` shows what works together.',
   },
-  REPLAY_INVALID_RECORDING: {
-    cause: 'The folder contains no recording, or one with a damaged line.',
-    evidence: '`… is not a recording that can be replayed: …`, exit code 2.',
-    remedy: 'Use a folder that contains `blocks.jsonl.gz`.',
-  },
+  ...chainDataErrorGuide,
+  ...workersErrorGuide,
 }
-
-export type NodeErrorCode = keyof typeof GUIDE
-
-export const nodeErrorGuide: Readonly<Record<NodeErrorCode, ErrorGuide>> = GUIDE

@@ -1,14 +1,4 @@
-import { BcosError, type ErrorDetails } from '@bcos-ts/common'
-import type { NodeErrorCode } from './error-guide.ts'
-
-export type { NodeErrorCode }
-
-export class NodeError<
-  TCode extends NodeErrorCode = NodeErrorCode,
-  TDetails extends ErrorDetails = ErrorDetails,
-> extends BcosError<TCode, TDetails> {
-  override readonly name = 'NodeError'
-}
+import { NodeError } from '@bcos-ts/protocol'
 
 export class ConfigUnreadableError extends NodeError<
   'CONFIG_UNREADABLE',
@@ -18,52 +8,6 @@ export class ConfigUnreadableError extends NodeError<
     super('CONFIG_UNREADABLE', `cannot read ${file}: ${reason}`, {
       details: { file, reason },
       cause,
-    })
-  }
-}
-
-export class ConfigSyntaxError extends NodeError<
-  'CONFIG_SYNTAX',
-  { readonly file: string; readonly line: number; readonly reason: string }
-> {
-  constructor(file: string, line: number, reason: string) {
-    super('CONFIG_SYNTAX', `${file}:${line}: ${reason}`, { details: { file, line, reason } })
-  }
-}
-
-/** Invalid value of a key, with its position and the expected form. */
-export class InvalidValueError extends NodeError<
-  'CONFIG_INVALID_VALUE',
-  {
-    readonly file: string
-    readonly line: number
-    readonly key: string
-    readonly value: string
-    readonly expected: string
-  }
-> {
-  constructor(place: {
-    readonly file: string
-    readonly line: number
-    readonly key: string
-    readonly value: string
-    readonly expected: string
-  }) {
-    super(
-      'CONFIG_INVALID_VALUE',
-      `${place.file}:${place.line}: ${place.key} is "${place.value}", expected ${place.expected}`,
-      { details: place },
-    )
-  }
-}
-
-export class MissingKeyError extends NodeError<
-  'CONFIG_MISSING_KEY',
-  { readonly file: string; readonly key: string; readonly expected: string }
-> {
-  constructor(file: string, key: string, expected: string) {
-    super('CONFIG_MISSING_KEY', `${file}: ${key} is missing, expected ${expected}`, {
-      details: { file, key, expected },
     })
   }
 }
@@ -96,34 +40,6 @@ export class LaterReleaseError extends NodeError<
   }
 }
 
-/** The genesis file is missing. Without it, the node would create a new group. */
-export class EmptyGenesisError extends NodeError<
-  'CONFIG_EMPTY_GENESIS',
-  { readonly file: string }
-> {
-  constructor(file: string) {
-    super(
-      'CONFIG_EMPTY_GENESIS',
-      `${file} is empty; copy it from another member of the group, where it is the same`,
-      { details: { file } },
-    )
-  }
-}
-
-/** The key manager is not reachable, or refuses to return the data key. */
-export class KeyManagerError extends NodeError<
-  'NODE_KEY_MANAGER',
-  { readonly address: string; readonly reason: string }
-> {
-  constructor(address: string, reason: string, cause?: unknown) {
-    super(
-      'NODE_KEY_MANAGER',
-      `the key manager at ${address} did not return a key: ${reason}; start it, or correct storage_security in config.ini`,
-      { details: { address, reason }, cause },
-    )
-  }
-}
-
 /** A private key file is encrypted and cannot be read. */
 export class EncryptedKeyError extends NodeError<
   'NODE_KEY_ENCRYPTED',
@@ -139,16 +55,15 @@ export class EncryptedKeyError extends NodeError<
   }
 }
 
-/** Disk encryption is enabled for a group that is stored in a database server. */
+/** Disk encryption is enabled for a group whose storage cannot encrypt. */
 export class EncryptionNotOfferedError extends NodeError<
   'NODE_ENCRYPTION_NOT_OFFERED',
   { readonly file: string }
 > {
-  constructor(file: string) {
+  constructor(file: string, reason = 'the data of the group are in a database server') {
     super(
       'NODE_ENCRYPTION_NOT_OFFERED',
-      `${file} names a database server, whose data storage_security does not encrypt: disable storage_security and use ` +
-        'the encryption of the server',
+      `${file}: storage_security cannot encrypt the group, because ${reason}; disable storage_security, and use the encryption of the server or of the disk`,
       { details: { file } },
     )
   }
@@ -179,95 +94,6 @@ export class GuomiTransportError extends NodeError<
   }
 }
 
-/** The folder is not a valid recording. */
-export class InvalidRecordingError extends NodeError<
-  'REPLAY_INVALID_RECORDING',
-  { readonly folder: string; readonly reason: string }
-> {
-  constructor(folder: string, reason: string, cause?: unknown) {
-    super(
-      'REPLAY_INVALID_RECORDING',
-      `${folder} is not a recording that can be replayed: ${reason}`,
-      {
-        details: { folder, reason },
-        cause,
-      },
-    )
-  }
-}
-
-/** Invalid report file on a difference. */
-export class InvalidDifferenceError extends NodeError<
-  'NODE_INVALID_DIFFERENCE',
-  { readonly file: string }
-> {
-  constructor(file: string) {
-    super(
-      'NODE_INVALID_DIFFERENCE',
-      `${file} is not a report on a difference; remove it and start the node, which writes a new one if the block still differs`,
-      { details: { file } },
-    )
-  }
-}
-
-/** Another backup of the group is read at present. Reading several would take the disk from the node. */
-export class BackupRunningError extends NodeError<
-  'NODE_BACKUP_RUNNING',
-  { readonly groupId: number }
-> {
-  constructor(groupId: number) {
-    super(
-      'NODE_BACKUP_RUNNING',
-      `another backup or export of group ${groupId} is running; repeat the command when it has ended`,
-      { details: { groupId } },
-    )
-  }
-}
-
-/** The copy of a block in an archive is wrong, so the block stays in the database. */
-export class ArchiveCopyError extends NodeError<
-  'NODE_ARCHIVE_COPY',
-  { readonly file: string; readonly block: number; readonly reason: string }
-> {
-  constructor(file: string, block: number, reason: string) {
-    super(
-      'NODE_ARCHIVE_COPY',
-      `${file} does not have block ${block} of this node (${reason}); the block stays in the database. ` +
-        'Use a folder of its own for each node, or move the file away and repeat the command',
-      { details: { file, block, reason } },
-    )
-  }
-}
-
-/** A folder has backups of blocks that the node does not have. */
-export class OtherHistoryError extends NodeError<
-  'NODE_OTHER_HISTORY',
-  { readonly path: string; readonly block: number }
-> {
-  constructor(path: string, block: number, hasBlock: boolean) {
-    const cause = hasBlock
-      ? `the node has another block ${block}, so the file is of another chain or of abandoned blocks`
-      : `the node does not have block ${block}; unless it is still downloading, the file is of another chain or of abandoned blocks`
-    super(
-      'NODE_OTHER_HISTORY',
-      `a new backup cannot follow ${path}: ${cause}. Back up into a new folder`,
-      { details: { path, block } },
-    )
-  }
-}
-
-/** A backup ended before its last part. */
-export class BackupFailedError extends NodeError<
-  'NODE_BACKUP_FAILED',
-  { readonly groupId: number; readonly reason: string }
-> {
-  constructor(groupId: number, reason: string) {
-    super('NODE_BACKUP_FAILED', `the backup of group ${groupId} is incomplete: ${reason}`, {
-      details: { groupId, reason },
-    })
-  }
-}
-
 /** A group cannot have its own thread. */
 export class OwnThreadNotOfferedError extends NodeError<
   'NODE_OWN_THREAD_NOT_OFFERED',
@@ -282,14 +108,31 @@ export class OwnThreadNotOfferedError extends NodeError<
   }
 }
 
-/** The thread of a group has ended, or does not offer a function to the rest of its node. */
-export class OwnThreadError extends NodeError<
-  'NODE_OWN_THREAD',
-  { readonly groupId: number; readonly reason: string }
+/** A module of parts cannot be loaded, or does not fit the node. */
+export class InvalidPartsError extends NodeError<
+  'NODE_INVALID_PARTS',
+  { readonly module: string; readonly reason: string }
 > {
-  constructor(groupId: number, reason: string) {
-    super('NODE_OWN_THREAD', `group ${groupId} has its own thread: ${reason}`, {
-      details: { groupId, reason },
-    })
+  constructor(module: string, reason: string, cause?: unknown) {
+    super('NODE_INVALID_PARTS', `${module}: ${reason}`, { details: { module, reason }, cause })
+  }
+}
+
+/** A key or a command needs a feature that the parts of a group do not have. */
+export class FeatureNotOfferedError extends NodeError<
+  'NODE_FEATURE_NOT_OFFERED',
+  { readonly file: string; readonly feature: string; readonly reason: string }
+> {
+  constructor(
+    file: string,
+    { feature, reason, remedy }: Record<'feature' | 'reason' | 'remedy', string>,
+  ) {
+    super(
+      'NODE_FEATURE_NOT_OFFERED',
+      `${file}: "${feature}" is not possible, because ${reason}; ${remedy}`,
+      {
+        details: { file, feature, reason },
+      },
+    )
   }
 }

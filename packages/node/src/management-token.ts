@@ -1,7 +1,7 @@
 import { join } from 'node:path'
+import { replaceFile } from '@bcos-ts/chain-data'
 import { type Logger, messageOf, type RandomSource, toHex } from '@bcos-ts/common'
 import type { ManagementAccess } from '@bcos-ts/rpc/http'
-import { replaceFile } from './durable-file.ts'
 import type { NodeFiles } from './node-files.ts'
 
 const TOKEN_FILE = 'management.token'

@@ -21,15 +21,18 @@ import { createNodeSuites, type NodeSuites } from '@bcos-ts/crypto/node'
 import { createMemoryHub, memoryTransport } from '@bcos-ts/network/memory'
 import { SUPPORTED_VERSION_DEFAULT } from '@bcos-ts/protocol'
 import { HttpServer } from '@bcos-ts/rpc/http'
-import { type ChainContracts, chainContracts } from './chain-crypto.ts'
+import { type ChainContracts, contractsOfParts } from './chain-crypto.ts'
 import { parseNodeConfig } from './config/node-config.ts'
 import { type BcosNode, createNode, type ServerServices } from './create-node.ts'
 import { FileGroupRegistry } from './groups/file-registry.ts'
 import type { GroupRegistry } from './groups/group-registry.ts'
 import { genesisText, settingsText } from './groups/group-template.ts'
-import type { ReplaceableParts } from './groups/replaceable-parts.ts'
+import type { LoadedParts } from './parts/load-parts.ts'
+import type { ReplaceableParts } from './parts/replaceable-parts.ts'
 
 export interface MemoryNodesInit extends ReplaceableParts {
+  /** Own parts, from `loadParts`. The genesis files name their engine. */
+  readonly parts?: LoadedParts | undefined
   /** Parent of the nodes' folders. */
   readonly folder: string
   readonly size: number
@@ -74,7 +77,7 @@ export function memoryNodes(init: MemoryNodesInit): readonly MemoryNode[] {
 }
 
 function writeGroups(
-  { groups, alterGenesis = (text) => text, alterSettings = (text) => text }: MemoryNodesInit,
+  { groups, parts, alterGenesis = (text) => text, alterSettings = (text) => text }: MemoryNodesInit,
   node: { readonly folder: string; readonly position: number; readonly ids: readonly string[] },
 ): void {
   mkdirSync(node.folder, { recursive: true })
@@ -84,6 +87,7 @@ function writeGroups(
       groupId: Number(groupId),
       sealers: members.map((member) => node.ids[member] ?? ''),
       consensus: 'pbft',
+      engine: parts?.engine?.name,
       timestamp: GENESIS_MS,
       isFreeStorage: false,
     })
@@ -109,8 +113,10 @@ function createOne(
   const config = parseNodeConfig(configText(init), 'config.ini')
   const folders = { config: join(folder, 'conf'), data: join(folder, 'data') }
   const files = new FileGroupRegistry(folders, config.rules)
-  const { storage, engine, virtualMachine, voteStore } = init
+  const { storage, engine, virtualMachine, voteStore, parts, encryption } = init
   return createNode({
+    parts,
+    encryption,
     storage,
     engine,
     virtualMachine,
@@ -119,7 +125,7 @@ function createOne(
     registry: init.registry?.(files, position) ?? files,
     suite: init.suite,
     keys: own,
-    contracts: init.contracts?.(position) ?? chainContracts(init.suites),
+    contracts: init.contracts?.(position) ?? contractsOfParts(init.suites, parts),
     transport: memoryTransport({
       hub,
       endpoint: `n${position}:30300`,

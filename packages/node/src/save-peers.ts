@@ -3,10 +3,10 @@
  * @module
  */
 import { readFileSync, realpathSync, statSync } from 'node:fs'
+import { replaceFile } from '@bcos-ts/chain-data'
 import { messageOf, textToBytes } from '@bcos-ts/common'
 import { formatEndpoint } from '@bcos-ts/network'
 import { parseNodeConfig } from './config/node-config.ts'
-import { replaceFile } from './durable-file.ts'
 
 /** Accepts host names, addresses and ports, so that no value can start a new line or key. */
 const PRINTABLE = /^[\x21-\x7e]+$/

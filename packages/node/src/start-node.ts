@@ -30,18 +30,20 @@ import { WebSocketListener } from '@bcos-ts/rpc/websocket'
 import { FileSink, Statistics, TraceExporter } from '@bcos-ts/telemetry'
 import { reloadNodeLists, SdkAllowLists } from './access-lists.ts'
 import { certificateWatch } from './certificate-watch.ts'
-import { type ChainContracts, chainContracts } from './chain-crypto.ts'
+import { type ChainContracts, contractsOfParts } from './chain-crypto.ts'
 import type { LogConfig } from './config/node-config.ts'
 import { createNode, type ServerServices } from './create-node.ts'
-import { unlockFiles } from './encryption/data-encryption.ts'
 import { FileSignals } from './file-signals.ts'
 import { groupRegistryOf } from './groups/file-registry.ts'
-import type { ReplaceableParts } from './groups/replaceable-parts.ts'
 import { openManagement } from './management-token.ts'
 import { type NodeFiles, readNodeFiles } from './node-files.ts'
 import { observation } from './observation.ts'
+import { assertUsed } from './parts/group-parts.ts'
+import { partsOfNode } from './parts/load-parts.ts'
+import type { ReplaceableParts } from './parts/replaceable-parts.ts'
 import { reloadNetwork, type ReloadNetworkParts } from './reload-network.ts'
 import { savePeers } from './save-peers.ts'
+import { unlockFiles } from './unlock-files.ts'
 
 /** A running node. */
 export interface RunningNode {
@@ -52,6 +54,8 @@ export interface RunningNode {
 
 /** Extensions and replaced parts of a node that starts from its files. */
 export interface StartOptions extends ReplaceableParts {
+  /** Path or URL of a module that exports `defineParts({ … })`. @default `parts.module` of `config.ini` */
+  readonly parts?: string | URL | undefined
   /** @default `chainContracts(suites)`: those of a 2.9 chain */
   readonly contracts?: (suites: NodeSuites) => ChainContracts
 }
@@ -75,11 +79,15 @@ export async function startNode(
 async function start(
   storedFiles: NodeFiles,
   log: OpenLog,
-  { contracts = chainContracts, ...parts }: StartOptions,
+  { contracts, parts: module, ...functions }: StartOptions,
 ): Promise<RunningNode> {
   const { config } = storedFiles
   const { logger } = log
   for (const warning of config.warnings) logger.warn(warning)
+  const registry = groupRegistryOf(storedFiles)
+  const parts = await partsOfNode(storedFiles, module)
+  assertUsed(parts, registry)
+  if (parts !== undefined) logger.info('Own parts in use', { module: parts.module })
   const suites = await createNodeSuites()
   const suite = config.chain.isGuomi ? suites.guomi : suites.standard
   const { files, encryption } = await unlockFiles(storedFiles, suite, { logger })
@@ -99,14 +107,15 @@ async function start(
   const node = createNode({
     encryption,
     traces,
-    ...parts,
+    ...functions,
+    parts,
     config,
-    registry: groupRegistryOf(files),
+    registry,
     suite,
     engines,
     signatures: batches,
     keys,
-    contracts: contracts(suites),
+    contracts: contracts?.(suites) ?? contractsOfParts(suites, parts),
     transport,
     savePeers: async (endpoints) => savePeers(config.file, endpoints),
     servers: (services) => [

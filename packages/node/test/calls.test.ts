@@ -5,7 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { bigIntToBytes, silentLogger, systemTimers } from '@bcos-ts/common'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { openCalls } from '../src/calls/open-calls.ts'
+import { openCalls } from '../../workers/src/calls/open-calls.ts'
 import { LANE_THREAD } from './lane-thread.ts'
 import { deployer, memoryChain } from './memory-chain.ts'
 

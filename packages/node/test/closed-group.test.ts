@@ -16,7 +16,7 @@ import {
 import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import fc from 'fast-check'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { withEachDatabase } from '../../storage-crud/test/sql/databases.ts'
+import { withEachDatabase } from '../../storage-sql/test/databases.ts'
 import {
   type Call,
   ClosedChain,

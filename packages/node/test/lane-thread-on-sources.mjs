@@ -2,5 +2,5 @@
 import { register } from 'tsx/esm/api'
 
 register()
-const { serveLane } = await import('../src/lanes/serve-lane.ts')
+const { serveLane } = await import('../src/threads/serve-lane.ts')
 await serveLane()

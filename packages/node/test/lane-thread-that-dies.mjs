@@ -1,6 +1,4 @@
-/** A thread that says it is ready, and ends when the first job comes. */
-import { parentPort, workerData } from 'node:worker_threads'
+/** A thread that opens, and ends when the first job comes. */
+import { serveThread } from '@bcos-ts/common/threads'
 
-workerData.port.on('message', () => process.exit(1))
-// oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread, not a window
-parentPort.postMessage('ready')
+await serveThread(() => ({ run: () => process.exit(1) }))

@@ -3,5 +3,5 @@ const IS_BUILT = process.env['BCOS_TS_TEST_RUN'] !== undefined
 
 /** The program of a lane, with the same code as the tests. */
 export const LANE_THREAD: URL = IS_BUILT
-  ? new URL('../dist/lanes/lane-thread.js', import.meta.url)
+  ? new URL('../dist/threads/thread.js', import.meta.url)
   : new URL('./lane-thread-on-sources.mjs', import.meta.url)

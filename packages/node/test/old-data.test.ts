@@ -21,7 +21,7 @@ import { createMemoryHub, memoryTransport } from '@bcos-ts/network/memory'
 import { chainContracts, createNode, FileGroupRegistry, parseNodeConfig } from '@bcos-ts/node'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { VoteFile } from '../src/vote-file.ts'
+import { VoteFile } from '../../chain-data/src/votes/vote-file.ts'
 import { ClusterNode, suites, until } from './cluster.ts'
 
 const ORIGIN = join(import.meta.dirname, '..', 'vectors', 'data-format-1')

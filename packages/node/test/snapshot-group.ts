@@ -15,12 +15,12 @@ import type { HashText } from '@bcos-ts/protocol'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { BLOCK_TABLES, type SortInit, sortedRows } from '@bcos-ts/storage-crud/snapshot'
+import { PieceFiles } from '../../chain-data/src/snapshot/piece-files.ts'
+import { FolderDraft } from '../../chain-data/src/snapshot/snapshot-draft.ts'
+import { writeSnapshot } from '../../chain-data/src/snapshot/write-snapshot.ts'
 import { openTestChain, type TestNode, testNodes } from '../../ledger/test/chain-kit.ts'
 import { SimHub } from '../../ledger/test/sim-network.ts'
 import { SimGroup, type SimNode } from '../../ledger/test/sim-node.ts'
-import { PieceFiles } from '../src/snapshot/piece-files.ts'
-import { FolderDraft } from '../src/snapshot/snapshot-draft.ts'
-import { writeSnapshot } from '../src/snapshot/write-snapshot.ts'
 
 export const PEERS = 4
 const LATE = 4

@@ -7,6 +7,8 @@ import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { BLOCK_TABLES } from '@bcos-ts/storage-crud/snapshot'
 import { afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { entryCipherOf } from '../../chain-data/src/encryption/data-encryption.ts'
+import { openPiece, PieceFiles } from '../../chain-data/src/snapshot/piece-files.ts'
 import {
   membershipChange,
   mine,
@@ -17,8 +19,6 @@ import {
   transaction,
 } from '../../ledger/test/chain-kit.ts'
 import type { SimNode } from '../../ledger/test/sim-node.ts'
-import { entryCipherOf } from '../src/encryption/data-encryption.ts'
-import { openPiece, PieceFiles } from '../src/snapshot/piece-files.ts'
 import { newcomer, PEERS, shared, SnapshotGroup, snapshotOf } from './snapshot-group.ts'
 
 const BLOCKS = 300

@@ -46,7 +46,7 @@ interface Lanes {
 
 async function openLanes(
   entry: URL,
-  options: { readonly idleMs?: number; readonly patienceMs?: number } = {},
+  options: { readonly idleMs?: number; readonly timeoutMs?: number } = {},
   timers: Timers = systemTimers,
 ): Promise<Lanes> {
   const path = join(folder, 'block')
@@ -136,7 +136,7 @@ describe('lanes in threads', () => {
 
   it('are done without when a thread dies in the middle of a block', async () => {
     const dying = new URL('./lane-thread-that-dies.mjs', import.meta.url)
-    const { chain, pool, warnings } = await openLanes(dying, { patienceMs: 200 })
+    const { chain, pool, warnings } = await openLanes(dying, { timeoutMs: 200 })
     await until(() => pool.ready() === 1)
     await transferOnBoth(await memoryChain(), chain)
     expect(warnings).toHaveLength(1)

@@ -10,12 +10,17 @@ import { DEFAULT_RULES, type VersionRules } from './version.ts'
 
 export type ConsensusType = 'pbft' | 'rpbft' | 'raft'
 
+/** The form of the name of an own engine or storage. */
+export const PART_NAME: RegExp = /^[a-z][a-z0-9-]{0,39}$/
+
 /** Content of `group.N.genesis`: the immutable settings of a ledger (protocol/blocks). */
 export interface GenesisParameters {
   readonly groupId: number
   /** In the order of the file, which matters for chains before 2.9. */
   readonly sealers: readonly NodeId[]
   readonly consensusType: ConsensusType
+  /** Name of an own consensus engine, which no C++ node can run. `consensusType` still decides who the sealers are. */
+  readonly engine?: string
   /** Milliseconds. */
   readonly timestamp: bigint
   readonly txCountLimit: number
@@ -87,6 +92,7 @@ export function genesisMark(genesis: GenesisParameters): string {
     ...(rules.hasHiddenTransfers === true ? ['hidden_transfers'] : []),
     ...(rules.hasHiddenAssetsV2 === true ? ['hidden_assets_v2'] : []),
     ...(genesis.closed === undefined ? [] : ['closed_group', genesisMembers(genesis)]),
+    ...(genesis.engine === undefined ? [] : ['engine', genesis.engine]),
   ].join('-')
 }
 

@@ -140,3 +140,5 @@ export {
   versionRules,
   withHiddenTransfers,
 } from './version.ts'
+export { NodeError, type NodeErrorCode } from './node-error.ts'
+export { PART_NAME } from './genesis.ts'

@@ -23,6 +23,7 @@ export {
 } from './errors.ts'
 export { compactJson, type JsonObject, type JsonValue, styledJson } from '@bcos-ts/protocol/json'
 export { JsonRpc, type JsonRpcOptions } from './json-rpc.ts'
+export { flawOfMethod, type GroupMethod, type NodeMethod, type OwnMethods } from './own-methods.ts'
 export type { RpcCaller, RpcServices } from './method.ts'
 export {
   amopResultGuide,

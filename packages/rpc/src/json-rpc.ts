@@ -15,6 +15,7 @@ import { RpcError } from './errors.ts'
 import type { Call, Method, MethodTable, RpcCaller, RpcServices } from './method.ts'
 import { groupMethods, methods, ownGroupMethods } from './methods/index.ts'
 import { readAhead } from './methods/read-ahead.ts'
+import { methodOf, type OwnMethods } from './own-methods.ts'
 import { readJson } from './parse-json.ts'
 import { Turns } from './turns.ts'
 
@@ -27,6 +28,8 @@ export interface JsonRpcOptions {
   readonly clock?: Clock
   /** Counts `sdk_bytes_in_gN_rpc` and `sdk_bytes_out_gN_rpc` of each group. */
   readonly metrics?: Metrics
+  /** Further methods, by name. */
+  readonly methods?: OwnMethods | undefined
 }
 
 /** Answers JSON-RPC requests (protocol/json-rpc). All transports of a node share one instance. */
@@ -36,7 +39,9 @@ export class JsonRpc {
   readonly #batchMax: number
   readonly #turns: Turns
   readonly #metrics: Metrics
-  readonly #methods: MethodTable = methods
+  readonly #methods: MethodTable
+  /** Own methods about one group. */
+  readonly #ofGroup: ReadonlySet<string>
 
   constructor(services: RpcServices, logger: Logger, options: JsonRpcOptions = {}) {
     this.#services = services
@@ -44,6 +49,12 @@ export class JsonRpc {
     this.#batchMax = options.batchMax ?? BATCH_MAX
     this.#turns = new Turns(options.clock ?? systemClock)
     this.#metrics = options.metrics ?? noMetrics
+    const own = Object.entries(options.methods ?? {})
+    this.#methods = new Map([
+      ...own.map(([name, one]) => [name, methodOf(one)] as const),
+      ...methods,
+    ])
+    this.#ofGroup = new Set(own.flatMap(([name, one]) => (one.isOfGroup === true ? [name] : [])))
   }
 
   /** Answers a request or a batch. Never rejects for input of a client. */
@@ -71,9 +82,9 @@ export class JsonRpc {
   #answerOne(request: JsonValue, text: string, caller: RpcCaller): JsonValue | Promise<JsonValue> {
     const opened = this.#open(request, caller)
     if (!isOpened(opened)) return opened
-    const { apart } = opened
-    if (apart === undefined) return this.#inTurn(opened, { caller, ...this.#services })
-    return this.#answerApart(apart, text, caller).catch((error: unknown) =>
+    const { worker } = opened
+    if (worker === undefined) return this.#inTurn(opened, { caller, ...this.#services })
+    return this.#handleInWorker(worker, text, caller).catch((error: unknown) =>
       this.#refuse(opened, error),
     )
   }
@@ -88,15 +99,15 @@ export class JsonRpc {
     }
     const all = requests.map((one) => this.#open(one, caller))
     const opened = all.filter(isOpened)
-    const [apart, ...others] = new Set(opened.map((one) => one.apart))
-    if (apart !== undefined && others.length === 0 && opened.length === all.length) {
-      return this.#answerApart(apart, text, caller).catch((error: unknown) =>
+    const [worker, ...others] = new Set(opened.map((one) => one.worker))
+    if (worker !== undefined && others.length === 0 && opened.length === all.length) {
+      return this.#handleInWorker(worker, text, caller).catch((error: unknown) =>
         opened.map((one) => this.#refuse(one, error)),
       )
     }
     const call = { caller, ...this.#services }
     const ahead = await readAhead(
-      opened.filter((one) => one.apart === undefined),
+      opened.filter((one) => one.worker === undefined),
       call,
     )
     const prepared = { ahead, ...call }
@@ -109,22 +120,25 @@ export class JsonRpc {
   }
 
   #answerOfBatch(opened: OpenedRequest, call: Call): JsonValue | Promise<JsonValue> {
-    const { id, name: method, values: params, apart } = opened
-    if (apart === undefined) return this.#inTurn(opened, call)
+    const { id, name: method, values: params, worker } = opened
+    if (worker === undefined) return this.#inTurn(opened, call)
     const text = compactJson({ id, jsonrpc: '2.0', method, params })
-    return this.#answerApart(apart, text, call.caller).then(
+    return this.#handleInWorker(worker, text, call.caller).then(
       (answer): JsonValue => JSON.parse(answer),
       (error: unknown) => this.#refuse(opened, error),
     )
   }
 
   /** Passes the text of a request, or of a batch, on to the thread of its group. */
-  #answerApart(
-    group: GroupApart,
+  #handleInWorker(
+    group: InWorker,
     text: string,
     { refusals, onReceipt }: RpcCaller,
   ): Promise<string> {
-    return group.answerApart(text, { refusals, onReceipt })
+    return (
+      group.handleInWorker?.(text, { refusals, onReceipt }) ??
+      group.answerApart!(text, { refusals, onReceipt })
+    )
   }
 
   #refuse({ id, name }: OpenedRequest, error: unknown): JsonObject {
@@ -144,21 +158,24 @@ export class JsonRpc {
     const { method: name, params } = request
     const values = Array.isArray(params) ? params : []
     try {
-      caller.admit?.(name, groupMethods.has(name) ? groupIdOf(values) : undefined)
+      const isOfGroup = this.#ofGroup.has(name)
+      caller.admit?.(name, isOfGroup || groupMethods.has(name) ? groupIdOf(values) : undefined)
       const method = this.#methods.get(name)
       if (method === undefined) throw new RpcError('RPC_METHOD_NOT_FOUND')
       if (!Object.hasOwn(request, 'id')) throw new RpcError('RPC_NOTIFICATION')
-      const apart = ownGroupMethods.has(name) ? this.#groupApart(values) : undefined
-      return { id, name, method, values, apart }
+      const worker = isOfGroup || ownGroupMethods.has(name) ? this.#workerOf(values) : undefined
+      return { id, name, method, values, worker }
     } catch (error) {
       return failure(this.#asRpcError(error, name), id)
     }
   }
 
-  #groupApart(values: readonly JsonValue[]): GroupApart | undefined {
+  #workerOf(values: readonly JsonValue[]): InWorker | undefined {
     const groupId = groupIdOf(values)
     const group = groupId === undefined ? undefined : this.#services.node.group(groupId)
-    return group !== undefined && isApart(group) ? group : undefined
+    return group?.handleInWorker === undefined && group?.answerApart === undefined
+      ? undefined
+      : group
   }
 
   #run(opened: OpenedRequest, call: Call): JsonValue | Promise<JsonValue> {
@@ -204,20 +221,16 @@ interface OpenedRequest {
   readonly method: Method
   readonly values: readonly JsonValue[]
   /** Its group, if that answers on another thread. */
-  readonly apart: GroupApart | undefined
+  readonly worker: InWorker | undefined
 }
 
 /** The answer to a refused request is known at once. */
 type Opened = OpenedRequest | JsonObject
 
-type GroupApart = Required<Pick<GroupService, 'answerApart'>>
+type InWorker = Pick<GroupService, 'handleInWorker' | 'answerApart'>
 
 function isOpened(one: Opened): one is OpenedRequest {
   return 'method' in one
-}
-
-function isApart(group: Partial<GroupApart>): group is GroupApart {
-  return group.answerApart !== undefined
 }
 
 interface Request extends JsonObject {

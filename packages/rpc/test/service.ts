@@ -17,6 +17,7 @@ import type {
   SyncStatus,
   TxPool,
 } from '@bcos-ts/protocol/ports'
+import { refusalOfClient } from '../../ledger/src/tx-pool/admission.ts'
 import { RecordedChain } from './recorded-chain.ts'
 
 export { suite }
@@ -39,8 +40,11 @@ class ScriptedPool implements TxPool {
   readonly submitted: Transaction[] = []
   readonly outcomes = new Map<string, (outcome: SubmissionOutcome) => void>()
   waiting: Transaction[] = []
+  admission = (): ImportResult | undefined => undefined
 
   submit(transaction: Transaction, onOutcome?: (outcome: SubmissionOutcome) => void): ImportResult {
+    const refusal = this.admission()
+    if (refusal !== undefined) return refusal
     this.submitted.push(transaction)
     const result = this.results.get(transaction.hashText) ?? this.result
     if (result.status === 0 && onOutcome !== undefined) {
@@ -134,6 +138,13 @@ export class TestService implements NodeService {
   calls: unknown[] = []
 
   constructor(file = 'blocks-standard.json', cryptoSuite = suite) {
+    this.pool.admission = () =>
+      refusalOfClient(undefined, {
+        role: this.role,
+        sync: { isFarBehind: () => this.isFarBehind },
+        chain: this.chain,
+        intrinsicGas: undefined,
+      })
     const head = hash('786d57c7e037432f437827198ff5020194fb354b4d31384a652fbcd95b3aef85')
     const genesis = hash('ffd6fd3854568d157a521abf94d5b86d66a69b33b3ef6068fc8f2c62ce892ff6')
     this.chain = new RecordedChain(file, cryptoSuite, {

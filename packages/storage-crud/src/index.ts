@@ -1,6 +1,6 @@
 /**
- * CRUD tables of a BCOS chain: the view of a block, its state hash, and storage. The drivers for databases are in
- * `@bcos-ts/storage-crud/level`, `mysql` and `postgres`.
+ * CRUD tables of a BCOS chain: the view of a block, its state hash, and storage. The drivers for databases are
+ * `@bcos-ts/storage-crud/level` and `@bcos-ts/storage-sql`.
  * @module
  */
 export { type BlockTablesInit, createBlockTables } from './block-tables.ts'
@@ -33,5 +33,7 @@ export {
   DatabaseUnavailableError,
   LeaseLostError,
   OtherOwnerError,
-} from './sql/errors.ts'
+} from './server-errors.ts'
+export { readOnlyStorage } from './read-only-storage.ts'
+export { RowPrefetcher } from './row-prefetcher.ts'
 export { storageErrorGuide } from './error-guide.ts'

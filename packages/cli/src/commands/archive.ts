@@ -1,9 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { archiveGroup, isBucketAddress, replaceFile, withKeys } from '@bcos-ts/node'
+import { archiveGroup, isBucketAddress, replaceFile } from '@bcos-ts/chain-data'
+import { withKeys } from '@bcos-ts/protocol/ini'
 import { EXIT_OK } from '@bcos-ts/shell'
-import { groupsOnDisk, openNodeFolder } from '../ledger-life/node-folder.ts'
-import { prepareTarget } from '../ledger-life/target-folder.ts'
+import { groupsFor, openNode } from '../node-data/node-folder.ts'
+import { prepareTarget } from '../node-data/target-folder.ts'
 import { wholeNumber } from '../whole-number.ts'
 import type { CommandContext } from './context.ts'
 
@@ -26,14 +27,12 @@ export function addArchive({ program, terminal, action }: CommandContext): void 
     .option('-g, --group <id>', 'only this group')
     .action(
       action(async (folder: string, { before, to, group }: ArchiveOptions) => {
-        const { registry, suite, encryption } = await openNodeFolder(folder)
+        const groups = groupsFor('archive', await openNode(folder), group)
         if (!isBucketAddress(to)) prepareTarget(to)
-        for (const { settingsFile, ...settings } of groupsOnDisk(registry, group)) {
+        for (const { settingsFile, ...settings } of groups) {
           const { groupId } = settings.genesis
           const last = await archiveGroup({
             ...settings,
-            suite,
-            encryption,
             before: wholeNumber('--before', before, { min: 1 }),
             to,
             onRemoval: () =>

@@ -9,11 +9,12 @@ import {
   checkBackup,
   publishFile,
   seriesOf,
-} from '@bcos-ts/node'
+} from '@bcos-ts/chain-data'
+import type { NodeFolder } from '@bcos-ts/node'
 import { EXIT_OK, type Terminal } from '@bcos-ts/shell'
-import { groupsOnDisk, type NodeFolder, openNodeFolder } from '../ledger-life/node-folder.ts'
-import { blockHashes, openBackup } from '../ledger-life/open-backup.ts'
-import { prepareTarget } from '../ledger-life/target-folder.ts'
+import { groupsFor, openNode } from '../node-data/node-folder.ts'
+import { blockHashes, openBackup } from '../node-data/open-backup.ts'
+import { prepareTarget } from '../node-data/target-folder.ts'
 import type { CommandContext } from './context.ts'
 
 const MEGABYTE = 1_000_000
@@ -34,8 +35,8 @@ export function addBackup({ program, terminal, action }: CommandContext): void {
     .option('--full', 'everything again, not only the changes')
     .action(
       action(async (folder: string, { to, group, full = false }: BackupOptions) => {
-        const node = await openNodeFolder(folder)
-        const groups = groupsOnDisk(node.registry, group)
+        const node = await openNode(folder)
+        const groups = groupsFor('backup', node, group)
         prepareTarget(to)
         for (const { genesis } of groups) {
           await backUp(terminal, { node, to, groupId: genesis.groupId, full })

@@ -9,6 +9,7 @@ interface DevOptions {
   readonly port: string
   readonly accounts: string
   readonly guomi?: boolean
+  readonly parts?: string
   readonly hiddenTransfers?: boolean
 }
 
@@ -27,27 +28,31 @@ export function addDev({ program, terminal, action }: CommandContext): void {
     .option('-a, --accounts <count>', 'number of accounts', '10')
     .option('-g, --guomi', 'SM2 and SM3')
     .option('--hidden-transfers', 'native contracts for assets with hidden balances and payments')
+    .option('--parts <module>', 'module with own parts')
     .action(
-      action(async ({ port, accounts, guomi = false, hiddenTransfers = false }: DevOptions) => {
-        const chain = await startDevNode({
-          port: parseCount(port, '--port', { min: 0, max: PORT_MAX }),
-          accountCount: parseCount(accounts, '--accounts', { min: 0, max: ACCOUNTS_MAX }),
-          isGuomi: guomi,
-          hasHiddenTransfers: hiddenTransfers,
-        })
-        terminal.print(`JSON-RPC and WebSocket: ${chain.url}, group 1\n`)
-        if (chain.accounts.length > 0) {
-          terminal.print('Accounts and private keys. They are public: use them only for tests')
-        }
-        for (const { address, secretKey } of chain.accounts) {
-          terminal.print(`0x${address}  0x${toHex(secretKey)}`)
-        }
-        terminal.print('\nThe chain writes nothing to the disk. Press Ctrl-C to end it.')
-        const failure = await Promise.race([chain.failure, stopSignal()])
-        await chain.stop()
-        if (failure === undefined) return EXIT_OK
-        reportError(terminal, failure, false)
-        return EXIT_FAILURE
-      }),
+      action(
+        async ({ port, accounts, parts, guomi = false, hiddenTransfers = false }: DevOptions) => {
+          const chain = await startDevNode({
+            port: parseCount(port, '--port', { min: 0, max: PORT_MAX }),
+            accountCount: parseCount(accounts, '--accounts', { min: 0, max: ACCOUNTS_MAX }),
+            parts,
+            isGuomi: guomi,
+            hasHiddenTransfers: hiddenTransfers,
+          })
+          terminal.print(`JSON-RPC and WebSocket: ${chain.url}, group 1\n`)
+          if (chain.accounts.length > 0) {
+            terminal.print('Accounts and private keys. They are public: use them only for tests')
+          }
+          for (const { address, secretKey } of chain.accounts) {
+            terminal.print(`0x${address}  0x${toHex(secretKey)}`)
+          }
+          terminal.print('\nThe chain writes nothing to the disk. Press Ctrl-C to end it.')
+          const failure = await Promise.race([chain.failure, stopSignal()])
+          await chain.stop()
+          if (failure === undefined) return EXIT_OK
+          reportError(terminal, failure, false)
+          return EXIT_FAILURE
+        },
+      ),
     )
 }

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { compareWithData, type DataFolder, readDifference } from '@bcos-ts/node'
+import { compareGroups, databaseOf, type GroupData, readDifference } from '@bcos-ts/chain-data'
 import { EXIT_FAILURE, EXIT_OK, ProbeFailedError } from '@bcos-ts/shell'
 import { comparisonText, differenceText } from '../difference.ts'
-import { openNodeFolder } from '../ledger-life/node-folder.ts'
+import { openNode } from '../node-data/node-folder.ts'
 import { wholeNumber } from '../whole-number.ts'
 import type { CommandContext } from './context.ts'
 
@@ -27,10 +27,11 @@ export function addDifference({ program, terminal, action }: CommandContext): vo
     .action(
       action(async (folder: string, options: DifferenceOptions) => {
         const groupId = wholeNumber('--group', options.group)
-        const own = await dataOf(folder, groupId)
+        const feature = options.with === undefined ? undefined : 'comparing data'
+        const own = (await openNode(folder)).group(groupId, feature)
         const height =
           options.height === undefined ? undefined : wholeNumber('--height', options.height)
-        const difference = readDifference(own.folder, height, own.cipher)
+        const difference = readDifference(own.dataFolder, height, own.encryption?.entries)
         if (difference === undefined) {
           terminal.print(`No block of group ${groupId} is reported to have another result here.`)
           return EXIT_OK
@@ -38,26 +39,22 @@ export function addDifference({ program, terminal, action }: CommandContext): vo
         terminal.print(differenceText(terminal, difference))
         if (options.with === undefined) return EXIT_FAILURE
         const other = await otherDataOf(options.with, groupId)
-        const found = await compareWithData(difference, { own, other }, own.suite)
+        const found = await compareGroups(difference, { own, other }, own.suite)
         terminal.print(`\n${comparisonText(terminal, found)}`)
         return EXIT_FAILURE
       }),
     )
 }
 
-/** The data folder of a node's group, with the cipher if it is encrypted. */
-async function dataOf(folder: string, groupId: number) {
-  const { registry, suite, encryption } = await openNodeFolder(folder)
-  return { folder: registry.read(groupId).dataFolder, cipher: encryption?.entries, suite }
-}
-
 /** The folder of a node, or the data folder of its group. */
-async function otherDataOf(folder: string, groupId: number): Promise<DataFolder> {
+async function otherDataOf(folder: string, groupId: number): Promise<GroupData> {
   const isNode = existsSync(join(folder, 'config.ini'))
-  const data = isNode ? await dataOf(folder, groupId) : { folder, cipher: undefined }
-  if (!existsSync(join(data.folder, 'block'))) {
+  const data = isNode
+    ? (await openNode(folder)).group(groupId, 'comparing data')
+    : { dataFolder: folder }
+  if (!existsSync(databaseOf(data.dataFolder))) {
     throw new ProbeFailedError(
-      `${data.folder} has no database: name the folder of a node, or its data/group${groupId}`,
+      `${data.dataFolder} has no database: name the folder of a node, or its data/group${groupId}`,
     )
   }
   return data

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { systemRandom } from '@bcos-ts/common'
-import { defaultComponents, encryptNode, readNodeFiles, renewCipher } from '@bcos-ts/node'
+import { defaultComponents, encryptNode, groupRegistryOf, readNodeFiles, renewCipher } from '@bcos-ts/node'
 import { EXIT_OK } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
 
@@ -27,7 +27,8 @@ export function addEncrypt({ program, terminal, action }: CommandContext): void 
           terminal.print(`${configFile} has a new cipher_data_key. The data key is the same.`)
           return EXIT_OK
         }
-        const { config } = readNodeFiles(configFile)
+        const files = readNodeFiles(configFile)
+        const { config } = files
         const { suites } = await defaultComponents()
         await encryptNode({
           configFile,
@@ -40,6 +41,12 @@ export function addEncrypt({ program, terminal, action }: CommandContext): void 
         terminal.print(
           `The data and the private keys in ${folder} are encrypted. The node needs its key manager at every start.`,
         )
+        const registry = groupRegistryOf(files)
+        for (const groupId of registry.ids()) {
+          const { archive } = registry.read(groupId).config.storage
+          if (archive === undefined) continue
+          terminal.say(`group ${groupId}: blocks that were archived without encryption stay readable in ${archive}`)
+        }
         return EXIT_OK
       }),
     )

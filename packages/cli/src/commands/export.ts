@@ -1,8 +1,8 @@
+import { columnsOfTables, type ExportFormat, TableExport } from '@bcos-ts/chain-data/export'
 import { EXIT_OK, tableOf, UsageError } from '@bcos-ts/shell'
 import { Option } from 'commander'
-import { openRows } from '../ledger-life/open-rows.ts'
-import { columnsOfTables, type ExportFormat, TableExport } from '../ledger-life/table-export.ts'
-import { prepareTarget } from '../ledger-life/target-folder.ts'
+import { openRows } from '../node-data/open-rows.ts'
+import { prepareTarget } from '../node-data/target-folder.ts'
 import type { CommandContext } from './context.ts'
 
 interface ExportOptions {
@@ -30,9 +30,9 @@ export function addExport({ program, terminal, action }: CommandContext): void {
         const { to, table, format } = options
         prepareTarget(to)
         // Definitions come in any order, so the tables are read twice.
-        const all = await columnsOfTables((await openRows(folder, options)).rows)
+        const all = await columnsOfTables((await openRows('export', folder, options)).rows)
         const columns = table === undefined ? all : chosen(all, table)
-        const { groupId, header, rows } = await openRows(folder, options)
+        const { groupId, header, rows } = await openRows('export', folder, options)
         const files = new TableExport(to, format, columns)
         let written: Awaited<ReturnType<TableExport['finish']>>
         try {

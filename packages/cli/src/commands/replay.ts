@@ -1,14 +1,12 @@
 import { basename } from 'node:path'
-import type { Clock } from '@bcos-ts/common'
 import {
-  defaultComponents,
   type Difference,
   openRecordings,
-  replay,
-  type ReplayComponents,
   type ReplayProgress,
   type ReplayReport,
-} from '@bcos-ts/node'
+} from '@bcos-ts/chain-data'
+import type { Clock } from '@bcos-ts/common'
+import { defaultComponents, replay, type ReplayComponents } from '@bcos-ts/node'
 import { EXIT_FAILURE, EXIT_OK, isTty, tableOf, type Terminal } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
 
@@ -20,6 +18,7 @@ const BEFORE_DIFFERENCE = 40
 
 interface ReplayOptions {
   readonly quiet?: boolean
+  readonly parts?: string
 }
 
 export function addReplay({ program, terminal, clock, action }: CommandContext): void {
@@ -28,10 +27,11 @@ export function addReplay({ program, terminal, clock, action }: CommandContext):
     .description('execute a recorded chain and compare blocks, receipts and rows')
     .argument('<folder>', 'folder of a recording, or folder with one for each group')
     .option('-q, --quiet', 'print no progress')
+    .option('--parts <module>', 'module with an own virtual machine or native contracts')
     .action(
-      action(async (folder: string, { quiet = false }: ReplayOptions) => {
+      action(async (folder: string, { quiet = false, parts }: ReplayOptions) => {
         openRecordings(folder)
-        const components = await defaultComponents()
+        const components = await defaultComponents(parts)
         return runReplay(folder, { terminal, clock, components, isQuiet: quiet })
       }),
     )

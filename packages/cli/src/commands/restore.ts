@@ -1,7 +1,7 @@
-import { type LaterBlocks, restoreGroup, settleLaterBlocks } from '@bcos-ts/node'
+import { type LaterBlocks, restoreGroup, settleLaterBlocks } from '@bcos-ts/chain-data'
 import { EXIT_OK } from '@bcos-ts/shell'
 import { nodeIdOfPem } from '../doctor/certificates.ts'
-import { backupSeries, groupsOnDisk, openNodeFolder } from '../ledger-life/node-folder.ts'
+import { backupSeries, groupsFor, openNode } from '../node-data/node-folder.ts'
 import { wholeNumber } from '../whole-number.ts'
 import type { CommandContext } from './context.ts'
 
@@ -24,12 +24,11 @@ export function addRestore({ program, terminal, action }: CommandContext): void 
     .action(
       action(async (folder: string, options: RestoreOptions) => {
         const { from, group, height, abandonLaterBlocks: isAbandoning = false } = options
-        const { files, registry, suite, encryption } = await openNodeFolder(folder)
-        const self = nodeIdOfPem(files.node.certificate) ?? ''
+        const node = await openNode(folder)
+        const self = nodeIdOfPem(node.files.node.certificate) ?? ''
         const last = height === undefined ? undefined : wholeNumber('--height', height, { min: 0 })
-        for (const { genesis, dataFolder } of groupsOnDisk(registry, group)) {
-          const { groupId } = genesis
-          const data = { dataFolder, genesis, suite, encryption }
+        for (const data of groupsFor('restore', node, group)) {
+          const { groupId } = data.genesis
           const restored = await restoreGroup({
             ...data,
             series: backupSeries(from, groupId, last),

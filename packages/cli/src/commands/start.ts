@@ -8,6 +8,7 @@ import type { CommandContext } from './context.ts'
 
 interface StartOptions {
   readonly config: string
+  readonly parts?: string
 }
 
 export function addStart({ program, terminal, clock, action }: CommandContext): void {
@@ -15,8 +16,9 @@ export function addStart({ program, terminal, clock, action }: CommandContext): 
     .command('start')
     .description('start a node and run until SIGINT or SIGTERM')
     .option('-c, --config <file>', 'config.ini of the node', 'config.ini')
+    .option('--parts <module>', 'module with own parts (default: parts.module of config.ini)')
     .action(
-      action(async ({ config }: StartOptions) => {
+      action(async ({ config, parts }: StartOptions) => {
         setFlagsFromString(HEAP_GROWTH)
         setFlagsFromString(YOUNG_ALONE)
         setFlagsFromString(STAY_YOUNG)
@@ -25,7 +27,7 @@ export function addStart({ program, terminal, clock, action }: CommandContext): 
         if (!process.stdout.isTTY) process.on('SIGHUP', () => {})
         // Scripts wait for this text (protocol/files §5).
         terminal.print(`[${localTime(clock.nowMs())}] Initializing...`)
-        const node = await startNode(resolve(config))
+        const node = await startNode(resolve(config), { parts })
         terminal.print(`[${localTime(clock.nowMs())}] The FISCO-BCOS is running...`)
         const isOver = new AbortController()
         const failure = await Promise.race([node.failure, stopSignal(isOver.signal)])

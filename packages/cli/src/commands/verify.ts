@@ -1,7 +1,7 @@
 import { fromHex } from '@bcos-ts/common'
 import { ChainCheck } from '@bcos-ts/ledger'
 import { EXIT_OK } from '@bcos-ts/shell'
-import { openRows } from '../ledger-life/open-rows.ts'
+import { openRows } from '../node-data/open-rows.ts'
 import type { CommandContext } from './context.ts'
 
 interface VerifyOptions {
@@ -20,7 +20,7 @@ export function addVerify({ program, terminal, action }: CommandContext): void {
     .option('-b, --backups <folder>', 'check the backups in this folder instead')
     .action(
       action(async (folder: string, options: VerifyOptions) => {
-        const { groupId, header, rows, ...terms } = await openRows(folder, options)
+        const { groupId, header, rows, ...terms } = await openRows('verify', folder, options)
         const check = new ChainCheck(terms)
         for await (const one of rows) {
           const { blocks } = check

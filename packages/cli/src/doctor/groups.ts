@@ -2,10 +2,10 @@
  * Checks the groups of a running node: members, height and progress.
  * @module
  */
+import { genesisHashOf, inspectGroup } from '@bcos-ts/chain-data'
 import type { Clock } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import type { EntryCipher } from '@bcos-ts/crypto/entry-cipher'
-import { genesisHashOf, type GroupSettings, inspectData, inspectDatabase } from '@bcos-ts/node'
+import { type GroupSettings, inspectDatabase, type StoredGroup } from '@bcos-ts/node'
 import type { ConsensusType } from '@bcos-ts/protocol'
 import { failed, type Finding, ok, skipped, warning, wrong } from './finding.ts'
 import { type Ask, listOf, numberOf, recordOf, type RunningNodeView, textOf } from './node-rpc.ts'
@@ -24,17 +24,14 @@ export interface GroupTerms {
 }
 
 /** Checks the data of groups when the node is stopped. */
-export async function checkData(
-  groups: readonly GroupSettings[],
-  suite: CryptoSuite,
-  cipher: EntryCipher | undefined,
-): Promise<Finding[]> {
+export async function checkData(groups: readonly StoredGroup[]): Promise<Finding[]> {
   const findings: Finding[] = []
-  for (const { genesis, config, dataFolder } of groups) {
+  for (const group of groups) {
+    const { genesis, config, suite } = group
     const check = `group ${genesis.groupId}: data`
     if (config.storage.database !== undefined) continue
     try {
-      const height = await inspectData(genesis, dataFolder, suite, cipher)
+      const height = await inspectGroup(group, genesis, suite)
       findings.push(
         ok(check, height === undefined ? 'none yet' : `of this genesis, up to block ${height}`),
       )

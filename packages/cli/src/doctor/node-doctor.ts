@@ -1,15 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Clock } from '@bcos-ts/common'
-import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
-import {
-  type GroupSettings,
-  groupRegistryOf,
-  type NodeFiles,
-  readNodeFiles,
-  type UnlockedFiles,
-  unlockFiles,
-} from '@bcos-ts/node'
+import { type NodeFiles, type NodeFolder, openNodeFolder, type StoredGroup } from '@bcos-ts/node'
 import { checkCertificates, nodeIdOfPem } from './certificates.ts'
 import { checkDisks } from './disk.ts'
 import { failed, type Finding, ok, skipped, warning, wrong } from './finding.ts'
@@ -23,13 +15,12 @@ import { checkManagement, checkPorts } from './ports.ts'
 export async function examineNode(folder: string, clock: Clock): Promise<readonly Finding[]> {
   const found = await readFiles(join(folder, 'config.ini'))
   if (!('files' in found)) return [found]
-  const { files, encryption, groups } = found
+  const { files, suite, groups } = found
   const running = await viewRunningNode(files)
   const own = checkOwnFiles(found, clock)
   const process = checkProcess(files, running)
   const ports = await checkPorts(files, process.isOurs)
   const findings = [...own, ...(await checkDisks(groups)), process.finding, ...ports]
-  const suite = files.config.chain.isGuomi ? guomiSuite : standardSuite
   findings.push(...(await checkDatabases(groups, suite)))
   const view = process.isOurs ? running : undefined
   findings.push(...(await checkPeers(files, view)))
@@ -41,16 +32,12 @@ export async function examineNode(folder: string, clock: Clock): Promise<readonl
       ...(await checkHiddenAssets(groups, view, suite)),
     ]
   }
-  return [
-    ...findings,
-    ...(await checkData(groups, suite, encryption?.entries)),
-    ...notRunning(folder, process.isOther),
-  ]
+  return [...findings, ...(await checkData(groups)), ...notRunning(folder, process.isOther)]
 }
 
 /** Content of the node's folder. */
-interface FoundFiles extends UnlockedFiles {
-  readonly groups: readonly GroupSettings[]
+interface FoundFiles extends NodeFolder {
+  readonly groups: readonly StoredGroup[]
 }
 
 async function readFiles(file: string): Promise<FoundFiles | Finding> {
@@ -63,11 +50,8 @@ async function readFiles(file: string): Promise<FoundFiles | Finding> {
     )
   }
   try {
-    const stored = readNodeFiles(file)
-    const suite = stored.config.chain.isGuomi ? guomiSuite : standardSuite
-    const { files, encryption } = await unlockFiles(stored, suite, { waitMs: 0 })
-    const registry = groupRegistryOf(files)
-    return { files, encryption, groups: registry.ids().map((groupId) => registry.read(groupId)) }
+    const node = await openNodeFolder(file)
+    return { ...node, groups: node.registry.ids().map((groupId) => node.group(groupId)) }
   } catch (error) {
     return failed(check, error)
   }

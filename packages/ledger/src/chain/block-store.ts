@@ -99,8 +99,8 @@ class TableBlockStore implements BlockStore {
   #first = 1
   /** Hash of the block before the first one, when older blocks are added. */
   #hashBefore: Uint8Array | undefined
-  /** The commit in progress. Consensus and synchronisation both commit, so one may have to wait for the other. */
-  #committing: Promise<void> = Promise.resolve()
+  /** The store has no queue: all writers of a group wait in its `BlockCommitter`. */
+  #isWriting = false
 
   constructor({ storage, suite, rules = DEFAULT_RULES }: BlockStoreComponents) {
     this.#storage = storage
@@ -236,31 +236,18 @@ class TableBlockStore implements BlockStore {
     return text === '' ? undefined : textToBytes(text)
   }
 
-  commit(
+  async commit(
     executed: ExecutedBlock,
     signatures: readonly BlockSignature[],
     proof?: Uint8Array,
-  ): Promise<void> {
-    const commit = this.#committing.then(() => this.#commit(executed, signatures, proof))
-    // The caller handles a failure. The next commit only waits for the end of this one.
-    this.#committing = commit.catch(() => {})
-    return commit
-  }
-
-  async #commit(
-    executed: ExecutedBlock,
-    signatures: readonly BlockSignature[],
-    proof: Uint8Array | undefined,
   ): Promise<void> {
     const block: Block = { ...executed.block, signatures }
     this.#assertNext(block.header)
     const { number } = block.header
     this.#writeBookkeeping(executed.tables, { block, hash: executed.hash })
     const batch = executed.tables.finish(number)
-    await this.#storage.commit({
-      ...batch,
-      writes: [...batch.writes, ...this.#proofRow(number, proof)],
-    })
+    const writes = [...batch.writes, ...this.#proofRow(number, proof)]
+    await this.#write(() => this.#storage.commit({ ...batch, writes }))
     this.#blocks.set(number, { block, hash: executed.hash })
     this.#hashes.set(number, executed.hash)
     this.#head = { header: block.header, hash: executed.hash }
@@ -272,13 +259,7 @@ class TableBlockStore implements BlockStore {
     return this.#first
   }
 
-  addOlder(blocks: readonly OlderBlock[]): Promise<void> {
-    const added = this.#committing.then(() => this.#addOlder(blocks))
-    this.#committing = added.catch(() => {})
-    return added
-  }
-
-  async #addOlder(blocks: readonly OlderBlock[]): Promise<void> {
+  async addOlder(blocks: readonly OlderBlock[]): Promise<void> {
     assert(this.#storage.rewrite !== undefined, 'the storage was filled from a snapshot')
     let first = this.#first
     let expected = this.#hashBefore ?? this.header(first)?.parentHash ?? this.#head.hash
@@ -291,7 +272,8 @@ class TableBlockStore implements BlockStore {
     }
     const rows = blocks.flatMap((block) => block.rows)
     const [known] = this.#storage.select(Name.currentState, FIRST_BLOCK)
-    await this.#storage.rewrite([...rows, firstBlockRow(first, known?.blockNumber ?? 0)])
+    rows.push(firstBlockRow(first, known?.blockNumber ?? 0))
+    await this.#write(() => this.#storage.rewrite?.(rows))
     this.#first = first
     this.#hashBefore = expected
   }
@@ -300,9 +282,20 @@ class TableBlockStore implements BlockStore {
     return this.#commits.on(listener)
   }
 
+  async #write(write: () => Promise<void> | undefined): Promise<void> {
+    assert(!this.#isWriting, 'the writers of a chain take turns')
+    this.#isWriting = true
+    try {
+      await write()
+    } finally {
+      this.#isWriting = false
+    }
+  }
+
   #assertNext(header: BlockHeader): void {
     const head = this.height()
     const refuse = (reason: string) => new NotNextBlockError(header.number, head, reason)
+    if (this.#isWriting) throw refuse('another block is being written')
     if (header.number !== head + 1) throw refuse(`block ${head + 1} is next`)
     if (!equalBytes(header.parentHash, this.#head.hash)) throw refuse('its parent is another block')
   }

@@ -2,9 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { versionRules } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
-import { parseGenesisFile } from './genesis-file.ts'
+import { parseGenesisFile } from '../../../protocol/src/ini/genesis-file.ts'
+import { parseIni } from '../../../protocol/src/ini/ini.ts'
 import { parseGroupConfig } from './group-config.ts'
-import { parseIni } from './ini.ts'
 import { parseNodeConfig } from './node-config.ts'
 
 const RECORDED = join(import.meta.dirname, '..', '..', 'vectors', 'recordings', 'chain4', 'genesis')

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { DEFAULT_RULES, type NodeId, type VersionRules } from '@bcos-ts/protocol'
+import { type IniFile, parseIni } from '@bcos-ts/protocol/ini'
 import { sdkKeyOfModulus } from '@bcos-ts/rpc/channel'
-import { type IniFile, parseIni } from './ini.ts'
 import { type FlowConfig, readFlow } from './node-config.ts'
 import { readStorage, type StorageConfig } from './storage-config.ts'
 import { configWarnings, type NoEffect } from './warnings.ts'
@@ -53,6 +53,8 @@ export interface GroupConfig {
   readonly flow: FlowConfig
   /** Keys of the SDKs that may use the group, in the form of the Channel server. Empty: every SDK. */
   readonly sdkAllowList: readonly NodeId[]
+  /** Keys of optional features that the file itself switches on. A group whose parts lack one does not start. */
+  readonly requested?: readonly string[]
   readonly warnings: readonly string[]
 }
 
@@ -146,7 +148,20 @@ export function parseGroupConfig(
     sdkAllowList: readSdkAllowList(ini),
   }
   const noEffect = config.storage.database === undefined ? [...NO_EFFECT, ...OF_SERVERS] : NO_EFFECT
-  return { ...config, warnings: configWarnings(ini, noEffect) }
+  return { ...config, requested: requestedIn(ini, config), warnings: configWarnings(ini, noEffect) }
+}
+
+function requestedIn(
+  ini: IniFile,
+  { execution, sync }: Pick<GroupConfig, 'execution' | 'sync'>,
+): string[] {
+  const isOn = {
+    'tx_execute.lanes': execution.lanes > 1 && Number(ini.text('tx_execute.lanes', '0')) > 0,
+    'sync.snapshot_interval': sync.snapshotInterval !== 0,
+    'sync.snapshot_from': sync.snapshotFrom !== 0,
+    'storage.archive': true,
+  }
+  return Object.entries(isOn).flatMap(([key, on]) => (on && ini.text(key, '') !== '' ? [key] : []))
 }
 
 /** Reads only the list of SDKs, after a change. Throws `CONFIG_SYNTAX` or `CONFIG_INVALID_VALUE`. */

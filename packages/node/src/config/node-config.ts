@@ -1,9 +1,9 @@
 import { isIP } from 'node:net'
 import type { LogLevel } from '@bcos-ts/common'
 import { type NodeId, versionRules, type VersionRules } from '@bcos-ts/protocol'
+import { type IniEntry, type IniFile, parseIni } from '@bcos-ts/protocol/ini'
 import type { KeptFiles } from '@bcos-ts/telemetry'
 import { LaterReleaseError } from '../errors.ts'
-import { type IniEntry, type IniFile, parseIni } from './ini.ts'
 import { configWarnings, type NoEffect } from './warnings.ts'
 
 export interface Endpoint {
@@ -49,6 +49,8 @@ export interface NodeConfig {
   readonly flow: FlowConfig
   /** Traces for OpenTelemetry: the collector, and the share of transactions. */
   readonly telemetry?: { readonly endpoint: string; readonly share: number } | undefined
+  /** Path of the module with own parts. */
+  readonly parts?: string | undefined
   /** Entries without effect, each with its position and reason. */
   readonly warnings: readonly string[]
 }
@@ -154,6 +156,7 @@ export function parseNodeConfig(text: string, file: string, hasGuomiKey?: boolea
     log: readLog(ini),
     flow: readFlow(ini),
     telemetry: readTelemetry(ini),
+    parts: ini.text('parts.module', '') || undefined,
   }
   return { ...config, warnings: configWarnings(ini, NO_EFFECT) }
 }

@@ -1,4 +1,4 @@
-import type { IniEntry, IniFile } from './ini.ts'
+import type { IniEntry, IniFile } from '@bcos-ts/protocol/ini'
 
 /** A database server that contains the data of one group of one node. */
 export interface DatabaseConfig {

@@ -17,6 +17,7 @@ import type {
   ManagementResult,
   NewGroup,
 } from '@bcos-ts/protocol/ports'
+import type { GroupSettings } from '../config/group-settings.ts'
 import {
   type GroupOperation,
   type GroupState,
@@ -27,7 +28,6 @@ import {
   successOf,
 } from './group-life.ts'
 import type { GroupRegistry } from './group-registry.ts'
-import type { GroupSettings } from './group-settings.ts'
 import { outageOf, whyNotReady } from './outage.ts'
 
 export interface ManagedGroup extends Group {

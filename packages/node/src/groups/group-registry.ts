@@ -1,6 +1,6 @@
 import type { NewGroup } from '@bcos-ts/protocol/ports'
+import type { GroupSettings } from '../config/group-settings.ts'
 import type { GroupStatus } from './group-life.ts'
-import type { GroupSettings } from './group-settings.ts'
 
 /**
  * Stores group descriptions and status. Written data are durable when the promise resolves. After a crash during a

@@ -5,14 +5,16 @@ import type { NewGroup } from '@bcos-ts/protocol/ports'
 export interface GenesisChoices extends NewGroup {
   readonly sealers: readonly NodeId[]
   readonly consensus: ConsensusType
+  /** Name of an own consensus engine. */
+  readonly engine?: string | undefined
 }
 
 /** Creates `group.N.genesis`, which is equal on all members and never changes (protocol/files §2). */
 export function genesisText(choices: GenesisChoices): string {
-  const { groupId, sealers, consensus, timestamp, isFreeStorage } = choices
+  const { groupId, sealers, consensus, engine, timestamp, isFreeStorage } = choices
   return `[consensus]
     ; pbft, rpbft or raft
-    consensus_type=${consensus}
+    consensus_type=${consensus}${engine === undefined || engine === consensus ? '' : `\n    engine=${engine}`}
     ; most transactions in a block
     max_trans_num=1000
     ; seconds until the next node takes the lead, at least 3

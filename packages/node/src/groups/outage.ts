@@ -2,11 +2,11 @@
  * Temporary reasons why the data of a group cannot be written: a full disk, or a database server that does not answer.
  * @module
  */
+import { whyNoRoom } from '@bcos-ts/chain-data'
 import { isBcosError } from '@bcos-ts/common'
 import { diskRefusalOf } from '@bcos-ts/storage-crud/level'
-import { inspectDatabase } from './database-storage.ts'
-import { whyNoRoom } from './disk-room.ts'
-import type { GroupSettings } from './group-settings.ts'
+import type { GroupSettings } from '../config/group-settings.ts'
+import { inspectDatabase } from '../parts/database-storage.ts'
 
 /** The code of such a reason in an error or its causes. */
 export function outageOf(error: unknown): string | undefined {

@@ -10,14 +10,14 @@ import type {
   Synchronizer,
   TxPool,
 } from '@bcos-ts/protocol/ports'
-import { createMysqlView, type SqlView } from '@bcos-ts/storage-crud/mysql'
-import { createPostgresView } from '@bcos-ts/storage-crud/postgres'
+import { readOnlyStorage } from '@bcos-ts/storage-crud'
+import { createSqlView, type SqlView } from '@bcos-ts/storage-sql'
 import type { ChainContracts } from '../chain-crypto.ts'
+import type { GroupSettings } from '../config/group-settings.ts'
 import type { DatabaseConfig } from '../config/storage-config.ts'
 import { NothingToServeError } from '../errors.ts'
-import { type Chain, openChain } from '../execution.ts'
-import type { GroupSettings } from '../groups/group-settings.ts'
-import { readOnlyStorage } from '../read-only-storage.ts'
+import { type Chain, type ChainInit, openChain } from '../execution.ts'
+import { addressOf } from '../parts/database-storage.ts'
 
 const REFUSED = {
   status: TransactionStatus.transactionRefused,
@@ -29,6 +29,7 @@ const NO_SEALER = 65_535
 export interface QueryGroupParts {
   readonly suite: CryptoSuite
   readonly contracts: ChainContracts
+  readonly virtualMachine: ChainInit['virtualMachine']
   readonly logger: Logger
 }
 
@@ -41,20 +42,13 @@ export class QueryGroup implements GroupService, Startable {
   #open: Chain | undefined
 
   constructor(settings: GroupSettings, database: DatabaseConfig, parts: QueryGroupParts) {
-    const { host, port, user, password, name } = database
-    const create = database.system === 'mysql' ? createMysqlView : createPostgresView
     const { groupId, rules } = settings.genesis
     this.id = groupId
     this.#settings = settings
     this.#parts = parts
-    this.#view = create({
-      host,
-      port,
-      user,
-      password,
-      database: name,
+    this.#view = createSqlView(database.system, {
+      ...addressOf(database),
       rules,
-      startPatienceMs: 1000 * database.startSeconds,
       logger: parts.logger,
     })
   }
@@ -89,7 +83,7 @@ export class QueryGroup implements GroupService, Startable {
   }
 
   async #read(): Promise<void> {
-    const { suite, contracts } = this.#parts
+    const { suite, contracts, virtualMachine } = this.#parts
     const { genesis, config } = this.#settings
     this.#open = await openChain({
       suite,
@@ -97,6 +91,7 @@ export class QueryGroup implements GroupService, Startable {
       genesis,
       isWithoutPlan: config.execution.isWithoutPlan === true,
       ...contracts,
+      virtualMachine,
     })
   }
 

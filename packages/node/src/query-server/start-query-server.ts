@@ -16,16 +16,17 @@ import {
   systemTimers,
 } from '@bcos-ts/common'
 import { createNodeSuites, enginesInUse } from '@bcos-ts/crypto/node'
-import type { NodeService } from '@bcos-ts/protocol/ports'
 import { JsonRpc } from '@bcos-ts/rpc'
 import { HttpServer, type HttpServerInit } from '@bcos-ts/rpc/http'
 import { metricsText } from '@bcos-ts/telemetry'
-import { chainContracts } from '../chain-crypto.ts'
-import { type NodeConfig, parseNodeConfig } from '../config/node-config.ts'
+import { contractsOfParts } from '../chain-crypto.ts'
+import { parseNodeConfig } from '../config/node-config.ts'
 import { versionOf } from '../create-node.ts'
 import { NothingToServeError } from '../errors.ts'
 import { FileGroupRegistry } from '../groups/file-registry.ts'
 import { readText } from '../node-files.ts'
+import { partsOfNode } from '../parts/load-parts.ts'
+import { serviceOfGroups } from '../service-of-groups.ts'
 import { QueryGroup } from './query-group.ts'
 
 /** Between two looks for a new block. */
@@ -61,18 +62,28 @@ export async function startQueryServer(init: QueryServerInit): Promise<QueryServ
     },
     config.rules,
   )
+  const parts = await partsOfNode({ folder, config })
+  const execution = {
+    suite,
+    contracts: contractsOfParts(suites, parts),
+    virtualMachine: parts?.virtualMachine,
+  }
   const groups = registry.ids().flatMap((id) => {
     const settings = registry.read(id)
     const { database } = settings.config.storage
-    const parts = { suite, contracts: chainContracts(suites), logger: logger.child(`g:${id}`) }
-    return database === undefined ? [] : [new QueryGroup(settings, database, parts)]
+    const ofGroup = { ...execution, logger: logger.child(`g:${id}`) }
+    return database === undefined ? [] : [new QueryGroup(settings, database, ofGroup)]
   })
   if (groups.length === 0) {
     const reason = 'no group of this node keeps its data in MySQL or PostgreSQL'
     throw new NothingToServeError(configFile, reason)
   }
-  const node = serviceOf(config, groups, enginesInUse(suites))
-  const rpc = new JsonRpc({ node, suite, rules: config.rules, isManagementOff: true }, logger)
+  const identity = { agency: '', nodeName: 'query server', endpoint: '' }
+  const about = { nodeId: '', version: versionOf(config), identity, chainId: config.chain.id }
+  const node = serviceOfGroups({ ...about, engines: enginesInUse(suites) }, groups)
+  const rpc = new JsonRpc({ node, suite, rules: config.rules, isManagementOff: true }, logger, {
+    methods: parts?.rpcMethods,
+  })
   const http = new HttpServer(
     {
       host,
@@ -124,43 +135,4 @@ function follow(group: QueryGroup, logger: Logger): () => void {
     isBusy = false
   }
   return every(systemTimers, REFRESH_MS, () => void refresh())
-}
-
-function serviceOf(
-  config: NodeConfig,
-  groups: readonly QueryGroup[],
-  engines: Readonly<Record<string, string>>,
-): NodeService {
-  return {
-    nodeId: '',
-    network: {
-      self: '',
-      start: () => {},
-      stop: () => {},
-      peers: () => [],
-      isConnected: () => false,
-      register: () => () => {},
-      send: () => {},
-      multicast: () => {},
-      configuredPeers: () => [],
-      configurePeers: () => {},
-      onConnection: () => () => {},
-    },
-    amop: {
-      topics: () => [],
-      publish: () => {},
-      attach: () => () => {},
-      countSubscribers: () => 0,
-      unicast: () => Promise.resolve(undefined),
-      multicast: () => {},
-      setVerified: () => {},
-    },
-    version: versionOf(config),
-    identity: { agency: '', nodeName: 'query server', endpoint: '' },
-    chainId: config.chain.id,
-    engines,
-    groups: () => groups,
-    group: (id) => groups.find((group) => group.id === id),
-    onGroupChange: () => () => {},
-  }
 }

@@ -68,6 +68,11 @@ export class CodeWord {
   constructor(code: number) {
     this.code = code
   }
+
+  /** A module of parts may use another copy of this package than its node. No other result has a `code`. */
+  static [Symbol.hasInstance](value: unknown): boolean {
+    return typeof value === 'object' && value !== null && 'code' in value
+  }
 }
 
 /** Properties of a function in addition to its signature. */

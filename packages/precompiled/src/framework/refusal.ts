@@ -20,6 +20,11 @@ export class Refusal extends Error {
     this.text = text
     this.isOfStorage = isOfStorage
   }
+
+  /** A module of parts may use another copy of this package than its node. The receipt must be the same. */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    return value instanceof Error && value.name === 'Refusal' && 'isOfStorage' in value
+  }
 }
 
 /** Throws a {@link Refusal}, by default without a specific message. */

@@ -77,6 +77,8 @@ export interface SyncedBlockCheck {
 
 export interface ConsensusEngine extends Startable, SyncedBlockCheck {
   readonly type: 'pbft' | 'rpbft' | 'raft'
+  /** Of an own engine. `type` is then that of the genesis file. */
+  readonly name?: string | undefined
   status(): ConsensusStatus
   /** What the group needs for the next block. Optional. */
   progress?(): ConsensusProgress

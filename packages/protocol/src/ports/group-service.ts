@@ -22,6 +22,8 @@ export interface GroupService {
    * The same for clients. Long calls run outside of the consensus thread and are cancelled after a time limit with
    * `EXECUTOR_CALL_TOO_LONG`.
    */
+  callAsync?(request: CallRequest): CallResult | Promise<CallResult>
+  /** @deprecated Use {@link callAsync}. */
   callApart?(request: CallRequest): CallResult | Promise<CallResult>
   role(): NodeRole
   /** How far the clocks of the other members are ahead of this node's (median), ms. */
@@ -46,10 +48,15 @@ export interface GroupService {
    * Answers the text of a JSON-RPC request, or of a batch, about this group on the thread of the group. Absent for a group
    * on the thread of its node. Rejects when the group stops.
    */
+  handleInWorker?(request: string, sender: RequestSender): Promise<string>
+  /** @deprecated Use {@link handleInWorker}. */
   answerApart?(request: string, sender: ApartSender): Promise<string>
 }
 
 /** The sender of a request that another thread answers. */
+export type RequestSender = ApartSender
+
+/** @deprecated Use {@link RequestSender}. */
 export interface ApartSender {
   readonly refusals: 'now' | 'later'
   readonly onReceipt?: ((receipt: JsonObject) => void) | undefined

@@ -87,5 +87,7 @@ export interface TableStorage extends Startable {
 export interface StorageSnapshot extends Pick<TableStorage, 'select' | 'committedBlock' | 'scan'> {
   /** The rows of a table by ascending key, from a key on. Absent where keys have no order. */
   rowsOf?(table: string, from: ByteText): AsyncIterable<RowsOfKey>
+  /** The rows outside of some tables, by ascending table and key. Absent where keys have no order. */
+  scanInOrder?(without: readonly string[]): AsyncIterable<RowsOfKey>
   close(): Promise<void>
 }

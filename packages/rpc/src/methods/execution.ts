@@ -49,7 +49,7 @@ function callRequest(request: JsonObject): CallRequest {
 export const call: Method = method(['i', 'o'], (context, [groupId, request]) => {
   const group = memberGroupOf(context, groupId)
   const asked = callRequest(request)
-  const result = group.callApart?.(asked) ?? group.call(asked)
+  const result = group.callAsync?.(asked) ?? group.callApart?.(asked) ?? group.call(asked)
   const view = ({ status, output }: CallResult): JsonObject => ({
     currentBlockNumber: quantity(group.chain.height()),
     output: to0x(output),
@@ -100,9 +100,6 @@ function minedReceipt(
 function enterPool(submission: Submission): ImportResult {
   const { context, group, transaction } = submission
   const { onReceipt, expectReceipt } = context.caller
-  if (group.sync.isFarBehind()) {
-    return { status: TransactionStatus.transactionRefused, reason: 'ImportResult::NodeIsSyncing' }
-  }
   if (onReceipt === undefined) return group.pool.submit(transaction)
   const result = group.pool.submit(transaction, (outcome) =>
     onReceipt(
@@ -115,7 +112,7 @@ function enterPool(submission: Submission): ImportResult {
 
 /** Text that clients search for in a refusal (protocol/transactions §5). */
 function refusalText({ reason }: ImportResult, transaction: Transaction): string {
-  if (reason === 'ImportResult::NodeIsSyncing') return reason
+  if (reason === 'NodeIsSyncing') return `ImportResult::${reason}`
   const limit = reason === 'BlockLimitCheckFailed' ? `, txBlockLimit=${transaction.blockLimit}` : ''
   return `${reason}${limit}, txHash=${transaction.hashText.slice(0, 8)}...`
 }
@@ -129,11 +126,8 @@ function submitNow(submission: Submission): void {
 
 /** Always answers with the hash. A refusal is pushed as a receipt. */
 function submitLater(submission: Submission): void {
-  const { context, group } = submission
-  const status =
-    group.role() === 'free'
-      ? TransactionStatus.requestNotBelongToTheGroup
-      : enterPool(submission).status
+  const { context } = submission
+  const { status } = enterPool(submission)
   if (status === TransactionStatus.none) return
   context.caller.expectReceipt?.()
   context.caller.onReceipt?.(refusalView(status))

@@ -37,6 +37,7 @@ function commonStatus(call: Call, group: GroupService, status: ConsensusStatus):
     allowFutureBlocks: true,
     cfgErr: !status.isSealer,
     consensusedBlockNumber: status.consensusNumber,
+    ...(group.consensus.name !== undefined && { engine: group.consensus.name }),
     groupId: group.id,
     highestblockHash: to0x(group.chain.headHash()),
     highestblockNumber: group.chain.height(),

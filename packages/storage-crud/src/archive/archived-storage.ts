@@ -25,6 +25,7 @@ export function archivedStorage(inner: TableStorage, archive: BlockArchive): Tab
     commit: (batch) => inner.commit(batch),
     committedBlock: () => inner.committedBlock(),
     ...(inner.snapshot && { snapshot: () => archivedSnapshot(inner.snapshot!(), archive) }),
+    ...(inner.prefetch && { prefetch: inner.prefetch.bind(inner) }),
     ...(inner.load && { load: inner.load.bind(inner) }),
     ...(inner.rewrite && { rewrite: inner.rewrite.bind(inner) }),
   }

@@ -19,6 +19,7 @@ const HEADER_BYTES = 1 + CHECK_BYTES
 export function checkedStore(inner: ByteStore): ByteStore {
   const spare = new SpareScratch()
   return {
+    isUnordered: inner.isUnordered ?? false,
     start: () => inner.start(),
     stop: () => inner.stop(),
     ...checkedReader(inner),

@@ -1,15 +1,15 @@
 import { equalBytes, isBcosError, messageOf, utf8 } from '@bcos-ts/common'
-import type { ByteRange, ByteReader, ByteStore, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
+import type {
+  ByteRange,
+  ByteReader,
+  ByteStore,
+  ByteView,
+  ByteWrite,
+  StoreCipher,
+} from '@bcos-ts/protocol/ports'
 import { CorruptStorageError, NotEncryptedError, WrongDataKeyError } from '../errors.ts'
 
-/** Encrypts entries. `createEntryCipher` of `@bcos-ts/crypto/entry-cipher` creates one. */
-export interface StoreCipher {
-  /** Bytes that replace a name: always the same for the same name. */
-  hide(name: Uint8Array): Uint8Array
-  seal(entry: { readonly name: Uint8Array; readonly value: Uint8Array }): Uint8Array
-  /** Throws an error with a code for damaged data. */
-  open(sealed: Uint8Array): { readonly name: Uint8Array; readonly value: Uint8Array }
-}
+export type { StoreCipher }
 
 /**
  * The only readable key. Its value depends on the data key, so that a wrong one is noticed. No table has an empty name.

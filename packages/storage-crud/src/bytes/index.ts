@@ -10,6 +10,7 @@
  * @module
  */
 export type { BlockFileStore, BlockFileStoreInit } from '../block-files/block-file-store.ts'
+export { type ByteEngineInit, byteStorageEngine } from '../drivers/byte-engine.ts'
 export { createByteTables } from '../drivers/byte-tables.ts'
 export { withLayers } from '../drivers/layers.ts'
 export { checkedStore } from './checked-store.ts'

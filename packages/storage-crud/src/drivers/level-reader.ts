@@ -45,7 +45,7 @@ export function createLevelReader({
 }: LevelReaderInit): LevelReader {
   const level = createLevelByteStore({ path, cachesViews, isGuest: true })
   const store = withLayers(level, { path, cipher, isGuest: true })
-  return new Reader(store, cipher === undefined ? scanView : scanAll)
+  return new ByteTablesReader(store)
 }
 
 /** Encrypted entries have no order, so a range would read all of them each time. */
@@ -53,13 +53,12 @@ async function* scanAll(view: ByteReader, without: readonly string[]): AsyncIter
   for await (const one of scanView(view)) if (!without.includes(one.table)) yield one
 }
 
-class Reader implements LevelReader {
+/** Reads the tables in a byte store that another thread writes. */
+export class ByteTablesReader implements LevelReader {
   readonly #store: ByteStore
-  readonly #scanWithout: typeof scanAll
 
-  constructor(store: ByteStore, scanWithout: typeof scanAll) {
+  constructor(store: ByteStore) {
     this.#store = store
-    this.#scanWithout = scanWithout
   }
 
   start(): void | Promise<void> {
@@ -71,7 +70,9 @@ class Reader implements LevelReader {
   }
 
   latest(): StorageSnapshot {
-    return snapshotOf(this.#store.view())
+    const view = this.#store.view()
+    if (this.#store.isUnordered === true) return snapshotOf(view)
+    return { ...snapshotOf(view), scanInOrder: (without) => scanView(view, without) }
   }
 
   at(blockNumber: number): StateView | undefined {
@@ -82,7 +83,8 @@ class Reader implements LevelReader {
     }
     return {
       ...snapshotOf(view),
-      scanWithout: (tables) => this.#scanWithout(view, tables),
+      scanWithout: (tables) =>
+        (this.#store.isUnordered === true ? scanAll : scanView)(view, tables),
     }
   }
 }

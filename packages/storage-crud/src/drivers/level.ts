@@ -23,6 +23,7 @@ import {
 import type {
   ByteStore,
   RowsOfKey,
+  StorageEngine,
   StoredRow,
   TableStorage,
   WriteBatch,
@@ -38,6 +39,7 @@ import { EncryptedDatabaseError, StorageWriteError, UnknownDataError } from '../
 import { ByteTables } from './byte-tables.ts'
 import { HeadFile } from './head-file.ts'
 import { withLayers } from './layers.ts'
+import { createLevelReader } from './level-reader.ts'
 
 export { isInUse } from '../level-files/lock.ts'
 export { assertKnownFiles } from '../level-files/unknown-files.ts'
@@ -73,6 +75,15 @@ export interface LevelStorage extends TableStorage {
 
 export function createLevelStorage(init: LevelStorageInit): LevelStorage {
   return new LevelTables(init)
+}
+
+/** The embedded database, which a node uses by default. */
+export const levelEngine: StorageEngine = {
+  name: 'leveldb',
+  can: ['snapshot', 'load', 'rewrite', 'encrypt'],
+  open: ({ onWriteFailure = () => {}, ...place }) =>
+    createLevelStorage({ ...place, onWriteFailure, isShared: true }),
+  openReader: createLevelReader,
 }
 
 /** Stored in the directory of LevelDB, which ignores unknown files. */

@@ -11,6 +11,7 @@ import type { CryptoSuite, NodeId, VersionRules } from '@bcos-ts/protocol'
 import type { BlockStore, OlderBlock } from '@bcos-ts/protocol/ports'
 import { CorruptChainError } from '../../chain/errors.ts'
 import { readOlderBlock } from '../../chain/older-blocks.ts'
+import type { BlockCommitter } from '../../committer.ts'
 import { pointOfBlock } from '../blocks/synced-block.ts'
 import type { SyncPacket } from '../packet.ts'
 import { type OlderPeer, type OlderState, startOlder, stepOlder } from './older-step.ts'
@@ -24,6 +25,7 @@ const REST_FACTOR = 2
 
 export interface OlderBlocksComponents {
   readonly chain: Pick<BlockStore, 'addOlder' | 'firstBlock' | 'header' | 'headHash' | 'height'>
+  readonly committer: Pick<BlockCommitter, 'exclusively'>
   readonly suite: CryptoSuite
   readonly rules: VersionRules
   readonly clock: Clock
@@ -175,7 +177,7 @@ export class OlderBlocks {
       expected = block.parentHash
       portion.push(block)
     } while (clock.nowMs() - startMs < PORTION_MS)
-    await chain.addOlder?.(portion)
+    await this.#parts.committer.exclusively(async () => chain.addOlder?.(portion))
     this.#expected = expected
     const restMs = REST_FACTOR * (clock.nowMs() - startMs)
     await new Promise<void>((resolve) => {

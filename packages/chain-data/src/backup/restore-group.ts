@@ -1,0 +1,69 @@
+/**
+ * Restores the data of a stopped group from backups.
+ * @module
+ */
+import { renameSync } from 'node:fs'
+import { join } from 'node:path'
+import { fromHex, toHex } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/crypto'
+import { ChainCheck } from '@bcos-ts/ledger'
+import { DEFAULT_RULES, genesisHash, type GenesisParameters } from '@bcos-ts/protocol'
+import type { StorageEngine } from '@bcos-ts/protocol/ports'
+import { InvalidBackupError } from '@bcos-ts/storage-crud'
+import { assertKnownFiles, levelEngine } from '@bcos-ts/storage-crud/level'
+import { counted, writeDraft } from '../draft.ts'
+import { setAside, syncFolder } from '../durable-file.ts'
+import type { DataEncryption } from '../encryption/data-encryption.ts'
+import {
+  assertStopped,
+  assertStorage,
+  databaseOf,
+  recordedParts,
+  recordParts,
+} from '../group-data.ts'
+import { type BackupFile, rowsOfSeries } from './backup-series.ts'
+
+export interface RestoreInit {
+  /** From a full backup on, see `seriesOf`. */
+  readonly series: readonly BackupFile[]
+  readonly dataFolder: string
+  readonly genesis: GenesisParameters
+  readonly suite: CryptoSuite
+  readonly encryption?: DataEncryption | undefined
+  /** @default the embedded LevelDB */
+  readonly storage?: StorageEngine | undefined
+  /** Called with the number of keys so far. */
+  readonly progress?: (keys: number) => void
+}
+
+/**
+ * Replaces the database of a group. The former one stays beside it, as `block.former`. All
+ * blocks are checked first. Throws `STORAGE_INVALID_BACKUP`, `LEDGER_CORRUPT`, and `STORAGE_OPEN_FAILED` when the node
+ * runs. Returns the height.
+ */
+export async function restoreGroup(init: RestoreInit): Promise<number> {
+  const { series, dataFolder, genesis, suite, encryption, storage = levelEngine } = init
+  const last = series.at(-1)
+  if (last === undefined)
+    throw new InvalidBackupError('the folder', 'it has no backup of this group')
+  const { height, hash } = last.header
+  if (last.header.genesisHash !== toHex(genesisHash(genesis, suite))) {
+    throw new InvalidBackupError(last.path, 'it belongs to a chain with another genesis file')
+  }
+  const path = databaseOf(dataFolder)
+  const draft = `${path}.restoring`
+  // Data of LevelDB may move to an own storage.
+  if (recordedParts(dataFolder).storage === undefined) assertKnownFiles(path)
+  else assertStorage(init)
+  await assertStopped(dataFolder)
+  const check = new ChainCheck({ suite, rules: genesis.rules ?? DEFAULT_RULES })
+  const cipher = encryption?.entries
+  const rows = counted(rowsOfSeries(series, cipher), init.progress, (one) => check.add(one))
+  const finish = (): void => check.finish(height, fromHex(hash))
+  await writeDraft(storage, { path: draft, cipher }, { rows, height, check: finish })
+  setAside(path)
+  recordParts(dataFolder, { storage: storage.name })
+  renameSync(draft, path)
+  syncFolder(join(path, '..'))
+  return height
+}

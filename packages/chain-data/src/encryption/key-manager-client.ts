@@ -1,0 +1,98 @@
+/**
+ * Client of a key manager (protocol/key-files §2).
+ * @module
+ */
+import { setTimeout } from 'node:timers/promises'
+import { fromHex, isHex, type Logger, messageOf, silentLogger } from '@bcos-ts/common'
+import { KeyManagerError } from '../errors.ts'
+
+interface KeyManagerAddress {
+  readonly host: string
+  readonly port: number
+}
+
+interface KeyManagerOptions {
+  readonly logger?: Logger
+  /**
+   * Time to wait for a key manager that is not reachable, ms. After a power failure it may start later than the node.
+   * @default 60_000
+   */
+  readonly waitMs?: number
+}
+
+const WAIT_MS = 60_000
+const RETRY_MS = 1000
+const ANSWER_MS = 10_000
+/** C++ nodes send this id. */
+const REQUEST_ID = 83
+
+/** The data key of a node. Throws `NODE_KEY_MANAGER`. */
+export async function requestDataKey(
+  {
+    keyManager,
+    cipherDataKey,
+  }: { readonly keyManager: KeyManagerAddress; readonly cipherDataKey: string },
+  options: KeyManagerOptions = {},
+): Promise<Uint8Array> {
+  return fromHex(await ask(keyManager, 'decDataKey', [cipherDataKey], options))
+}
+
+/** The `cipher_data_key` for a new data key. Throws `NODE_KEY_MANAGER`. */
+export async function requestCipher(
+  keyManager: KeyManagerAddress,
+  dataKey: string,
+): Promise<string> {
+  return ask(keyManager, 'encDataKey', [dataKey], { waitMs: 0 })
+}
+
+async function ask(
+  keyManager: KeyManagerAddress,
+  method: string,
+  params: readonly string[],
+  { logger = silentLogger, waitMs = WAIT_MS }: KeyManagerOptions,
+): Promise<string> {
+  const { host, port } = keyManager
+  const address = host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
+  const untilMs = performance.now() + waitMs
+  for (let isFirst = true; ; isFirst = false) {
+    try {
+      const response = await fetch(`http://${address}/`, {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify({ id: REQUEST_ID, jsonrpc: '2.0', method, params }),
+        signal: AbortSignal.timeout(ANSWER_MS),
+      })
+      return resultOf(await response.text(), address)
+    } catch (error) {
+      if (error instanceof KeyManagerError) throw error
+      if (performance.now() >= untilMs) throw new KeyManagerError(address, reasonOf(error), error)
+      if (isFirst) logger.warn('Waiting for the key manager', { address, reason: reasonOf(error) })
+      await setTimeout(RETRY_MS)
+    }
+  }
+}
+
+/** `fetch` only says that it failed. The reason is in the cause. */
+function reasonOf(error: unknown): string {
+  const cause = error instanceof Error ? error.cause : undefined
+  return messageOf(cause ?? error)
+}
+
+function resultOf(text: string, address: string): string {
+  const { dataKey, info } = answerIn(text)
+  if (typeof dataKey === 'string' && dataKey !== '' && isHex(dataKey)) return dataKey
+  const reason = typeof info === 'string' && info !== '' ? info : 'its answer has no data key'
+  throw new KeyManagerError(address, reason)
+}
+
+function answerIn(text: string): { readonly dataKey?: unknown; readonly info?: unknown } {
+  try {
+    const answer: unknown = JSON.parse(text)
+    const isObject = typeof answer === 'object' && answer !== null
+    if (!isObject || !('result' in answer)) return {}
+    const { result } = answer
+    return typeof result === 'object' && result !== null ? result : {}
+  } catch {
+    return {}
+  }
+}

@@ -1,0 +1,63 @@
+import type { ErrorGuide } from '@bcos-ts/common'
+
+const NO_START =
+  'The node does not start; the last line of `nohup.out` contains the error, exit code 1.'
+
+const GUIDE = {
+  NODE_KEY_MANAGER: {
+    cause:
+      '`storage_security` is enabled, but the key manager cannot be reached, or does not know the `cipher_data_key`.',
+    evidence: `${NO_START} The node waits a minute for a key manager that is not reachable; the log shows this.`,
+    remedy:
+      'Start the key manager with the super key with which `cipher_data_key` was created, and check `key_manager_ip` and `key_manager_port`.',
+  },
+  NODE_BACKUP_RUNNING: {
+    cause:
+      'A running node reads one backup of a group at a time, so that it keeps its disk and processor for blocks. `backup`, `export` and `verify` of the same node were started together.',
+    evidence: 'The command shows it and ends with exit code 1.',
+    remedy: 'Repeat the command later, or use another node, or the backups with `--backups`.',
+  },
+  NODE_ARCHIVE_COPY: {
+    cause:
+      'A file in the target of `bcos-ts archive` differs from the blocks of the node. It is incomplete or damaged, or it belongs to another node or chain.',
+    evidence:
+      'The command names the file and ends with exit code 1. The blocks stay in the database.',
+    remedy:
+      'If the file belongs to another node, use another folder. Otherwise move it away and repeat the command.',
+  },
+  NODE_OTHER_HISTORY: {
+    cause:
+      'The folder has a backup whose last block is not in the chain of the node. It is of another chain, or the node was restored to an earlier block. A series with both could not be restored.',
+    evidence: '`bcos-ts backup` names the file and ends with exit code 1. Nothing was written.',
+    remedy:
+      'If the node is still downloading blocks, repeat the command later. Otherwise use a new folder, which begins with a full backup.',
+  },
+  NODE_BACKUP_FAILED: {
+    cause:
+      'The database or an archived block could not be read, or the group was stopped during the backup.',
+    evidence:
+      '`A download ended early` in the log with the reason. The command reports an incomplete backup.',
+    remedy: 'Repair what the reason names, and repeat the command.',
+  },
+  NODE_INVALID_DIFFERENCE: {
+    cause: 'A file `difference-<height>.json` in the data folder of a group is damaged.',
+    evidence: 'From `bcos-ts difference`, exit code 1, with the file.',
+    remedy:
+      'Remove the file and start the node. It writes a new report if the block still differs.',
+  },
+  REPLAY_INVALID_RECORDING: {
+    cause: 'The folder contains no recording, or one with a damaged line.',
+    evidence: '`… is not a recording that can be replayed: …`, exit code 2.',
+    remedy: 'Use a folder that contains `blocks.jsonl.gz`.',
+  },
+  NODE_OTHER_PARTS: {
+    cause:
+      'The data of a group were written by another storage, or with a virtual machine or native contracts that this node lacks. `parts.json` in the data folder of the group lists them.',
+    evidence: `${NO_START} A command ends with exit code 1. Nothing was changed.`,
+    remedy:
+      'Name the module as `parts.module` in `config.ini`, where the node and all commands find it. To move a group to another storage, back it up, remove `parts.json`, and restore it with the new parts.',
+  },
+}
+
+/** Help for the errors of this package. */
+export const chainDataErrorGuide: Readonly<Record<keyof typeof GUIDE, ErrorGuide>> = GUIDE

@@ -1,0 +1,125 @@
+/**
+ * The data folder of a group, whichever storage engine keeps its rows.
+ * @module
+ */
+import { existsSync, mkdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { messageOf, type Startable, startAll, stopAll, textOfFile } from '@bcos-ts/common'
+import type { EngineStorage, StorageEngine, StoreCipher } from '@bcos-ts/protocol/ports'
+import { StorageOpenError } from '@bcos-ts/storage-crud'
+import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
+import { isInUse, levelEngine } from '@bcos-ts/storage-crud/level'
+import { replaceFile } from './durable-file.ts'
+import { OtherPartsError } from './errors.ts'
+
+/** Where the data of a group are, and how they are read. */
+export interface GroupData {
+  /** `data/groupN`. */
+  readonly dataFolder: string
+  /** @default the embedded LevelDB */
+  readonly storage?: StorageEngine | undefined
+  readonly encryption?: { readonly entries: StoreCipher } | undefined
+}
+
+/** The folder of the storage engine. */
+export const databaseOf = (dataFolder: string): string => join(dataFolder, 'block')
+
+/** Own engines need no lock of their own. An empty LevelDB is one that the system releases after a crash. */
+const lockOf = (dataFolder: string): string => join(dataFolder, 'lock')
+
+/** Keeps other processes out while it is started. Throws `STORAGE_OPEN_FAILED`. */
+export function lockData({ dataFolder, storage = levelEngine }: GroupData): Startable {
+  if (storage.name === levelEngine.name) return { start: () => {}, stop: () => {} }
+  return createLevelByteStore({ path: lockOf(dataFolder) })
+}
+
+/** Throws `STORAGE_OPEN_FAILED` when a process uses the data. */
+export async function assertStopped(dataFolder: string): Promise<void> {
+  const path = databaseOf(dataFolder)
+  if ((await isInUse(path)) || (await isInUse(lockOf(dataFolder)))) {
+    throw new StorageOpenError(path, 'another process uses it; stop the node first')
+  }
+}
+
+/** The own parts that have written the data. A folder of the built-in parts has no such file. */
+export interface RecordedParts {
+  readonly storage?: string | undefined
+  /** What else decides the state: `virtual machine`, `contract 0x5100`. */
+  readonly execution?: readonly string[]
+}
+
+const partsFileOf = (dataFolder: string): string => join(dataFolder, 'parts.json')
+
+/** Throws `NODE_OTHER_PARTS` for a damaged file. */
+export function recordedParts(dataFolder: string): RecordedParts {
+  const file = partsFileOf(dataFolder)
+  if (!existsSync(file)) return {}
+  try {
+    const { storage, execution = [] }: RecordedParts = JSON.parse(textOfFile(readFileSync(file)))
+    return { storage, execution: execution.map(String) }
+  } catch (error) {
+    throw new OtherPartsError(dataFolder, `have a damaged parts.json (${messageOf(error)})`)
+  }
+}
+
+/** Changes the record. It is durable when the call returns. */
+export function recordParts(dataFolder: string, change: RecordedParts): void {
+  const before = recordedParts(dataFolder)
+  const textOf = ({ storage, execution = [] }: RecordedParts): string =>
+    JSON.stringify({ storage: storage === levelEngine.name ? undefined : storage, execution })
+  const text = textOf({ ...before, ...change })
+  if (text === textOf(before)) return
+  mkdirSync(dataFolder, { recursive: true })
+  replaceFile(partsFileOf(dataFolder), `${text}\n`)
+}
+
+/** Throws `NODE_OTHER_PARTS` when another engine has written the data. */
+export function assertStorage({ dataFolder, storage = levelEngine }: GroupData): void {
+  const { storage: own } = recordedParts(dataFolder)
+  if (own !== undefined && own !== storage.name) {
+    const remedy = 'name the module of that storage as parts.module in config.ini'
+    throw new OtherPartsError(
+      dataFolder,
+      `are those of the storage "${own}", not of "${storage.name}"; ${remedy}`,
+    )
+  }
+  if (
+    own === undefined &&
+    storage.name !== levelEngine.name &&
+    existsSync(join(databaseOf(dataFolder), 'CURRENT'))
+  ) {
+    const remedy = 'back the group up without the parts, and restore it with them'
+    throw new OtherPartsError(
+      dataFolder,
+      `are those of LevelDB, not of the storage "${storage.name}"; ${remedy}`,
+    )
+  }
+}
+
+/** The storage of a stopped group, for a command. */
+export interface OpenData extends Pick<Startable, 'stop'> {
+  readonly storage: EngineStorage
+}
+
+/** Opens the data of a stopped group. Throws `NODE_OTHER_PARTS`, and `STORAGE_OPEN_FAILED` when the node runs. */
+export async function openData(data: GroupData): Promise<OpenData> {
+  const { dataFolder, storage: engine = levelEngine, encryption } = data
+  assertStorage(data)
+  const storage = engine.open({ path: databaseOf(dataFolder), cipher: encryption?.entries })
+  const parts = [lockData(data), storage]
+  await startAll(parts)
+  return { storage, stop: () => stopAll(parts) }
+}
+
+/** Opens the data of a stopped group for one piece of work. */
+export async function withData<T>(
+  data: GroupData,
+  work: (storage: EngineStorage) => T | Promise<T>,
+): Promise<T> {
+  const open = await openData(data)
+  try {
+    return await work(open.storage)
+  } finally {
+    await open.stop()
+  }
+}

@@ -1,0 +1,79 @@
+/**
+ * The stored data of a group beside its rows: backups, snapshots, archives, encryption, votes, reports on differences,
+ * and replay. Everything works on any storage engine that declares the needed abilities.
+ * @module
+ */
+export { archiveGroup, type ArchiveGroupInit } from './archive/archive-group.ts'
+export { openArchive } from './archive/open-archive.ts'
+export { isBucketAddress } from './archive/s3-bucket.ts'
+export {
+  assertSameHistory,
+  type BackupFile,
+  backupFileName,
+  backupsIn,
+  checkBackup,
+  rowsOfSeries,
+  seriesOf,
+} from './backup/backup-series.ts'
+export { type BackupSource, backupStream } from './backup/backup-stream.ts'
+export { BackupThreads } from './backup/backup-threads.ts'
+export { GroupBackups } from './backup/group-backups.ts'
+export { type LaterBlocks, type LaterBlocksInit, settleLaterBlocks } from './backup/later-blocks.ts'
+export { restoreGroup, type RestoreInit } from './backup/restore-group.ts'
+export {
+  compareGroups,
+  compareStorages,
+  compareWithData,
+  type DataComparison,
+  type DataFolder,
+} from './difference/compare-data.ts'
+export { differenceKeeper, readDifference } from './difference/difference-file.ts'
+export { whyNoRoom } from './disk-room.ts'
+export { publishFile, replaceFile } from './durable-file.ts'
+export {
+  createDataEncryption,
+  type DataEncryption,
+  encryptedVotes,
+  entryCipherOf,
+} from './encryption/data-encryption.ts'
+export { encryptGroup, type EncryptGroupInit } from './encryption/encrypt-group.ts'
+export { requestCipher, requestDataKey } from './encryption/key-manager-client.ts'
+export { chainDataErrorGuide } from './error-guide.ts'
+export {
+  ArchiveCopyError,
+  InvalidDifferenceError,
+  InvalidRecordingError,
+  KeyManagerError,
+  OtherHistoryError,
+  OtherPartsError,
+} from './errors.ts'
+export { assertNoFormerNode } from './former-node.ts'
+export {
+  assertStopped,
+  assertStorage,
+  databaseOf,
+  type GroupData,
+  lockData,
+  type OpenData,
+  openData,
+  type RecordedParts,
+  recordedParts,
+  recordParts,
+  withData,
+} from './group-data.ts'
+export { genesisHashOf, inspectData, inspectGroup } from './inspect-data.ts'
+export type { Difference, DifferenceKind, FieldDifference } from './replay/compare.ts'
+export { openRecordings, type Recording } from './replay/recording.ts'
+export {
+  type ReplayChain,
+  type ReplayCount,
+  type ReplayProgress,
+  replayRecording,
+  type ReplayReport,
+} from './replay/replay.ts'
+export { rowsOf } from './rows-of.ts'
+export { openSnapshots, type SnapshotsInit } from './snapshot/open-snapshots.ts'
+export type { ThreadProgram } from './thread-program.ts'
+export { type DataJob, serveDataJob } from './threads.ts'
+export { heightBeforeVoting, startsAt } from './votes/lost-votes.ts'
+export { VoteFile, votesFolder } from './votes/vote-file.ts'

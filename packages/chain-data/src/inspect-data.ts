@@ -1,0 +1,76 @@
+/**
+ * Reads the data of a stopped group.
+ * @module
+ */
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { equalBytes, toHex } from '@bcos-ts/common'
+import { decodeRaftRecord, decodeVoteRecord } from '@bcos-ts/consensus/wire'
+import { type CryptoSuite, standardSuite } from '@bcos-ts/crypto'
+import type { EntryCipher } from '@bcos-ts/crypto/entry-cipher'
+import { openBlockStore, OtherGenesisError } from '@bcos-ts/ledger'
+import { genesisHash, type GenesisParameters } from '@bcos-ts/protocol'
+import type { StoreCipher } from '@bcos-ts/protocol/ports'
+import { openVotes } from './encryption/data-encryption.ts'
+import { assertNoFormerNode } from './former-node.ts'
+import { databaseOf, type GroupData, withData } from './group-data.ts'
+import { VoteFile, votesFolder } from './votes/vote-file.ts'
+
+/** Hash of block 0 for a genesis file, 64 hex digits. */
+export function genesisHashOf(
+  genesis: GenesisParameters,
+  suite: CryptoSuite = standardSuite,
+): string {
+  return toHex(genesisHash(genesis, suite))
+}
+
+/**
+ * Height of the chain in a data folder; `undefined` when there is none. Throws `STORAGE_OPEN_FAILED` when a process
+ * uses it, `STORAGE_UNKNOWN_DATA`, `LEDGER_OTHER_GENESIS`, and errors of damaged data.
+ */
+export function inspectData(
+  genesis: GenesisParameters,
+  dataFolder: string,
+  suite: CryptoSuite = standardSuite,
+  cipher?: EntryCipher,
+): Promise<number | undefined> {
+  return inspectGroup({ dataFolder, encryption: cipher && { entries: cipher } }, genesis, suite)
+}
+
+/** The same for any storage engine. Also throws `NODE_OTHER_PARTS`. */
+export async function inspectGroup(
+  data: GroupData,
+  genesis: GenesisParameters,
+  suite: CryptoSuite,
+): Promise<number | undefined> {
+  const { dataFolder, encryption } = data
+  const path = databaseOf(dataFolder)
+  if (!existsSync(join(path, 'CURRENT'))) assertNoFormerNode(dataFolder)
+  if (!existsSync(path)) return undefined
+  return withData(data, (storage) => {
+    if (storage.committedBlock() === undefined) {
+      assertNoFormerNode(dataFolder)
+      return undefined
+    }
+    const store = openBlockStore({ storage, suite, rules: genesis.rules })
+    const configured = genesisHash(genesis, suite)
+    if (!equalBytes(store.genesisHash(), configured)) {
+      throw new OtherGenesisError(toHex(store.genesisHash()), toHex(configured))
+    }
+    assertReadable(genesis, dataFolder, encryption?.entries)
+    return store.height()
+  })
+}
+
+/** Throws `PROTOCOL_NEWER_DATA`, because a node does not start with votes in an unknown format. */
+function assertReadable(
+  { consensusType }: GenesisParameters,
+  dataFolder: string,
+  cipher: StoreCipher | undefined,
+): void {
+  const decode = consensusType === 'raft' ? decodeRaftRecord : decodeVoteRecord
+  const votes = new VoteFile(votesFolder(dataFolder, consensusType))
+  for (const record of votes.restore()) {
+    decode(cipher === undefined ? record : openVotes(record, cipher), standardSuite)
+  }
+}

@@ -1,0 +1,153 @@
+import { existsSync, renameSync, rmSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { assert, concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
+import {
+  FalseSnapshotError,
+  firstBlockRow,
+  type SnapshotDraft,
+  type SnapshotPoint,
+  type StoredBlock,
+} from '@bcos-ts/ledger'
+import { type HashText, SystemTableName } from '@bcos-ts/protocol'
+import type { ByteStore, RowsOfKey, StorageEngine, TableStorage } from '@bcos-ts/protocol/ports'
+import { unpackPieceSync } from '@bcos-ts/storage-crud/backup'
+import {
+  checkedStore,
+  createLevelByteStore,
+  encryptedStore,
+  type StoreCipher,
+} from '@bcos-ts/storage-crud/bytes'
+import { levelEngine } from '@bcos-ts/storage-crud/level'
+import { rowsOfPiece, withBlocks } from '@bcos-ts/storage-crud/snapshot'
+import { writeDraft } from '../draft.ts'
+import { syncFolder } from '../durable-file.ts'
+import { openPiece } from './piece-files.ts'
+
+export interface FolderDraftInit {
+  /** The empty database of the group, which is replaced. */
+  readonly database: string
+  readonly cipher?: StoreCipher | undefined
+  /** @default the embedded LevelDB */
+  readonly storage?: StorageEngine | undefined
+  /** The encoded block 0 of this node. */
+  readonly genesis: () => Uint8Array
+  readonly genesisHash: HashText
+  /** Closes the group, calls `replace`, and opens the group again. */
+  readonly reopen: (replace: () => void) => Promise<void>
+}
+
+const BLOCKS = utf8('b')
+const PIECES = utf8('p')
+
+/** Folder for the downloaded parts, next to the database. */
+const partsOf = (database: string): string => `${database}.parts`
+
+/** Blocks and compressed pieces in a database of their own. */
+export class FolderDraft implements SnapshotDraft {
+  readonly #init: FolderDraftInit
+  readonly #store: ByteStore
+
+  constructor(init: FolderDraftInit) {
+    this.#init = init
+    const path = partsOf(init.database)
+    const level = createLevelByteStore({ path })
+    this.#store =
+      init.cipher === undefined ? checkedStore(level) : encryptedStore(level, init.cipher, path)
+  }
+
+  async start(): Promise<void> {
+    await this.#store.start()
+  }
+
+  async stop(): Promise<void> {
+    await this.#store.stop()
+  }
+
+  async discard(): Promise<void> {
+    await this.#store.stop()
+    rmSync(partsOf(this.#init.database), { recursive: true, force: true })
+  }
+
+  async *blocks(): AsyncIterable<StoredBlock> {
+    for await (const [key, bytes] of this.#store.range({ from: BLOCKS, to: utf8('c') })) {
+      yield { hash: toHex(key.subarray(BLOCKS.length)), bytes }
+    }
+  }
+
+  async addBlocks(blocks: readonly StoredBlock[]): Promise<void> {
+    await this.#store.write(
+      blocks.map(({ hash, bytes }) => ({ key: concatBytes(BLOCKS, fromHex(hash)), value: bytes })),
+    )
+  }
+
+  block(hash: HashText): Uint8Array | undefined {
+    return this.#store.get(concatBytes(BLOCKS, fromHex(hash)))
+  }
+
+  hasPiece(hash: HashText): boolean {
+    return this.#store.get(concatBytes(PIECES, fromHex(hash))) !== undefined
+  }
+
+  async addPiece(hash: HashText, packed: Uint8Array): Promise<void> {
+    await openPiece(hash, packed)
+    await this.#store.write([{ key: concatBytes(PIECES, fromHex(hash)), value: packed }])
+  }
+
+  piece(hash: HashText): Uint8Array {
+    const packed = this.#store.get(concatBytes(PIECES, fromHex(hash)))
+    assert(packed !== undefined, 'the piece was stored')
+    return unpackPieceSync(packed)
+  }
+
+  async install({ height }: SnapshotPoint, pieces: readonly HashText[]): Promise<void> {
+    const { database, cipher, reopen, storage = levelEngine } = this.#init
+    const draft = `${database}.joining`
+    const check = (filled: TableStorage): void => {
+      const [row] = filled.select(SystemTableName.currentState, 'current_number')
+      if (row?.fields.get('value') !== String(height)) {
+        throw new FalseSnapshotError('its state belongs to another block')
+      }
+    }
+    await writeDraft(
+      storage,
+      { path: draft, cipher },
+      { rows: this.#rows(pieces, height), height, check },
+    )
+    // Not awaited: the group stops only after this call.
+    void reopen(() => {
+      rmSync(database, { recursive: true, force: true })
+      renameSync(draft, database)
+      syncFolder(dirname(database))
+    })
+  }
+
+  /** The group continues with them. It downloads the blocks below later. */
+  async *#rows(pieces: readonly HashText[], height: number): AsyncIterable<RowsOfKey> {
+    const { genesis, genesisHash } = this.#init
+    const blockOf = (hash: HashText): Uint8Array => {
+      const block = hash === genesisHash ? genesis() : this.block(hash)
+      if (block === undefined) throw new FalseSnapshotError(`it has a row of block ${hash}`)
+      return block
+    }
+    for (const hash of pieces) {
+      for (const one of this.#rowsOf(hash)) yield withBlocks(one, blockOf)
+    }
+    yield firstBlockRow(height + 1, height)
+  }
+
+  #rowsOf(hash: HashText): readonly RowsOfKey[] {
+    try {
+      return rowsOfPiece(this.piece(hash))
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error
+      throw new FalseSnapshotError('a piece contains no rows', error)
+    }
+  }
+}
+
+/** Removes what an earlier attempt has left. */
+export function removeDrafts(database: string): void {
+  for (const path of [partsOf(database), `${database}.joining`]) {
+    if (existsSync(path)) rmSync(path, { recursive: true, force: true })
+  }
+}

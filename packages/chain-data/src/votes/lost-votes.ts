@@ -1,0 +1,146 @@
+/**
+ * Handles a sealer that has lost its votes or blocks. It does not vote on blocks that it may have voted on before, and
+ * starts to vote after the group has committed them (ADR 0005).
+ * @module
+ */
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Logger } from '@bcos-ts/common'
+import type { VoteStore } from '@bcos-ts/consensus'
+import { decodeRaftRecord, decodeVoteRecord } from '@bcos-ts/consensus/wire'
+import type { CryptoSuite } from '@bcos-ts/crypto'
+import { engineOf } from '@bcos-ts/ledger'
+import { type ConsensusType, NewerDataError, type NodeId } from '@bcos-ts/protocol'
+import type { BlockStore, ConsensusEngine } from '@bcos-ts/protocol/ports'
+import { replaceFile } from '../durable-file.ts'
+
+export interface LostVotesInit {
+  readonly folder: string
+  /** Absent for a store that cannot lose votes. */
+  readonly votes: Pick<VoteStore, 'restore'> & { loss?(): string | undefined }
+  readonly chain: Pick<BlockStore, 'height' | 'membership'>
+  /** The highest block that the disk ever had; `undefined` for a new node. */
+  readonly knownBlock: number | undefined
+  readonly self: NodeId
+  readonly type: ConsensusType
+  readonly suite: CryptoSuite
+  readonly logger: Logger
+}
+
+/** File that preserves the wait over restarts. */
+const MARKER = 'votes.lost'
+const FORMAT = 1
+
+/**
+ * The height that the chain must reach before this node votes; 0 for no wait. Call it before the votes are started.
+ * Throws `PROTOCOL_NEWER_DATA`.
+ */
+export function heightBeforeVoting(init: LostVotesInit): number {
+  const { folder, chain, knownBlock = 0, logger } = init
+  const height = Math.max(heightOfLostVotes(init), heightOfLastVote(init), knownBlock)
+  if (height <= chain.height()) {
+    rmSync(join(folder, MARKER), { force: true })
+    return 0
+  }
+  logger.warn('This node does not vote yet: it may have voted on blocks that it does not have', {
+    height: chain.height(),
+    votesAfterBlock: height,
+    remedy: 'if no member has them, see "Blocks that nobody has" in docs/operating/data.md',
+  })
+  return height
+}
+
+function heightOfLostVotes(init: LostVotesInit): number {
+  const { folder, votes, knownBlock, logger } = init
+  const marker = join(folder, MARKER)
+  if (existsSync(marker)) return heightIn(marker, knownBlock)
+  const reason = votes.loss?.()
+  if (knownBlock === undefined || reason === undefined) return 0
+  logger.error('Votes of this node are lost', { reason })
+  if (!canGoOnWithout(init)) return 0
+  const height = knownBlock + 1
+  mkdirSync(folder, { recursive: true })
+  replaceFile(marker, `format ${FORMAT} height ${height}\n${EXPLANATION}`)
+  return height
+}
+
+/** After damage of the marker file the wait starts again. */
+function heightIn(marker: string, knownBlock = 0): number {
+  const [, format = 0, height = knownBlock + 1] =
+    /^format (\d{1,9}) height (\d{1,15})\n/.exec(readFileSync(marker, 'utf8')) ?? []
+  if (Number(format) > FORMAT) throw new NewerDataError(marker, Number(format), FORMAT)
+  return Number(height)
+}
+
+/** When every sealer is needed for a block, the other sealers prevent a second block of the same height. */
+function canGoOnWithout({ chain, self, type }: LostVotesInit): boolean {
+  const { workingSealers } = chain.membership()
+  return workingSealers.includes(self) && workingSealers.length > (type === 'raft' ? 2 : 3)
+}
+
+const EXPLANATION =
+  'The votes of this node are lost. It resumes voting when its group has committed the block above.\n'
+
+/** A vote on a block implies that the disk had the previous one. */
+function heightOfLastVote(init: LostVotesInit): number {
+  return Math.max(0, ...votedBlocks(init).map(({ height }) => height - 1))
+}
+
+/** The blocks of the stored votes. `sealers` is known for a block that this node has locked or accepted. */
+export function votedBlocks({
+  votes,
+  type,
+  suite,
+}: Pick<LostVotesInit, 'votes' | 'type' | 'suite'>): readonly VotedBlock[] {
+  return votes.restore().map((bytes) => {
+    if (type === 'raft') {
+      const header = decodeRaftRecord(bytes, suite)?.kept.entry?.proposal.header
+      return { height: header?.number ?? 0, sealers: header?.sealerList }
+    }
+    const { height = 0, lock } = decodeVoteRecord(bytes, suite)?.votes ?? {}
+    return { height, sealers: lock?.proposal.header.sealerList }
+  })
+}
+
+interface VotedBlock {
+  readonly height: number
+  readonly sealers: readonly NodeId[] | undefined
+}
+
+/** Starts the engine when the chain has reached a height. Before, it checks blocks and does not vote. */
+export function startsAt(
+  height: number,
+  engine: ConsensusEngine,
+  {
+    chain,
+    logger,
+    onFailure,
+  }: {
+    readonly chain: Pick<BlockStore, 'height'>
+    readonly logger: Logger
+    readonly onFailure: (error: Error) => void
+  },
+): ConsensusEngine {
+  let isStarted = false
+  let isStopped = false
+  const startWhenDue = async (): Promise<void> => {
+    if (isStarted || isStopped || chain.height() < height) return
+    isStarted = true
+    logger.info('This node resumes voting', { height: chain.height() })
+    await engine.start()
+  }
+  return engineOf(engine, {
+    type: engine.type,
+    start: startWhenDue,
+    stop: () => {
+      isStopped = true
+      return engine.stop()
+    },
+    onBlockCommitted: () => {
+      engine.onBlockCommitted()
+      startWhenDue().catch((error: unknown) =>
+        onFailure(error instanceof Error ? error : new Error(String(error))),
+      )
+    },
+  })
+}

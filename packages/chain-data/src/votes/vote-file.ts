@@ -1,0 +1,210 @@
+import { createHash } from 'node:crypto'
+import { existsSync, mkdirSync, readFileSync, renameSync } from 'node:fs'
+import { type FileHandle, open } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import {
+  concatBytes,
+  EMPTY_BYTES,
+  equalBytes,
+  fromHex,
+  type Startable,
+  toHex,
+} from '@bcos-ts/common'
+import type { ConsensusType, NodeId } from '@bcos-ts/protocol'
+import { replaceFile, syncFolder } from '../durable-file.ts'
+
+const SLOTS = 2
+const COUNTER_BYTES = 8
+const HEADER_BYTES = COUNTER_BYTES + 4
+const CHECK_BYTES = 8
+const OWNER_BYTES = 64
+const LENGTH_BITS = 32
+
+/** Folder of the votes within the data of a group. */
+export function votesFolder(dataFolder: string, type: ConsensusType): string {
+  return join(dataFolder, type === 'raft' ? 'raft' : 'pbft')
+}
+
+/**
+ * Persists the votes of one node in one group. Two files are written alternately, so that a crash during a write leaves
+ * the other one intact. Each contains a counter, a length, the record and a checksum. After a restart, the file without
+ * the newest record is written first.
+ *
+ * The node id and a second checksum follow, which covers everything except the record. When it matches, the write was
+ * complete, so an invalid record was damaged later. Older releases ignore this part.
+ */
+export class VoteFile implements Startable {
+  readonly #paths: readonly string[]
+  readonly #owner: Uint8Array | undefined
+  #files: readonly FileHandle[] = []
+  #turn = 0
+  #counter = 0
+
+  /** `self` is the owner of the votes. Without it, votes of any node are read, for tools. */
+  constructor(folder: string, self?: NodeId) {
+    this.#owner = self === undefined ? undefined : fromHex(self)
+    this.#paths = Array.from({ length: SLOTS }, (_, slot) => join(folder, `votes.${slot}`))
+  }
+
+  /**
+   * Why the earlier votes of this node are unknown; `undefined` when they are known. Renames files with votes of
+   * another node and damaged ones. Call it before the start, which creates the files.
+   */
+  loss(): string | undefined {
+    let reason: string | undefined
+    const slots = this.#paths.map((path) => ({ path, slot: readSlot(path) }))
+    const newest = Math.max(...slots.map(({ slot }) => (slot?.isWhole ? slot.counter : 0)))
+    for (const { path, slot } of slots) {
+      if (slot === undefined && !existsSync(path)) reason ??= `${path} is missing`
+      if (!this.#isOwn(slot?.owner)) {
+        reason = `${path} has those of node ${toHex(slot?.owner ?? EMPTY_BYTES)}`
+        renameSync(path, `${path}.foreign`)
+      } else if (slot?.isDamaged && slot.counter > newest) {
+        reason = `${path} is damaged`
+        renameSync(path, `${path}.damaged`)
+      }
+    }
+    return reason
+  }
+
+  async start(): Promise<void> {
+    const [first = ''] = this.#paths
+    mkdirSync(dirname(first), { recursive: true })
+    for (const [slot, path] of this.#paths.entries()) {
+      const written = readSlot(path)
+      if (!written?.isWhole || written.counter < this.#counter) continue
+      this.#counter = written.counter
+      this.#turn = (slot + 1) % SLOTS
+    }
+    this.#files = await Promise.all(
+      this.#paths.map((path) => open(path, existsSync(path) ? 'r+' : 'w+')),
+    )
+    syncFolder(dirname(first))
+  }
+
+  async stop(): Promise<void> {
+    const files = this.#files
+    this.#files = []
+    for (const file of files) await file.close()
+  }
+
+  /** Resolves when the record is durable. Rejects when the disk refuses the write. */
+  async persist(record: Uint8Array): Promise<void> {
+    const file = this.#files[this.#turn]
+    if (file === undefined) throw new TypeError('the vote file is not started')
+    this.#turn = (this.#turn + 1) % SLOTS
+    this.#counter += 1
+    const pieces = encodeSlot(this.#counter, record, this.#owner)
+    const length = pieces.reduce((sum, piece) => sum + piece.length, 0)
+    const { bytesWritten } = await file.writev(pieces, 0)
+    if (bytesWritten < length) {
+      throw new Error(`the disk took ${bytesWritten} of ${length} bytes of a vote record`)
+    }
+    await file.datasync()
+  }
+
+  /** The stored records of this node. A truncated record is shorter than its announced length. */
+  restore(): readonly Uint8Array[] {
+    return this.#paths.flatMap((path) => {
+      const { record, owner } = readSlot(path) ?? {}
+      return record !== undefined && this.#isOwn(owner) ? [record] : []
+    })
+  }
+
+  #isOwn(owner: Uint8Array | undefined): boolean {
+    return owner === undefined || this.#owner === undefined || equalBytes(owner, this.#owner)
+  }
+}
+
+/**
+ * Replaces the records in all vote files of a folder. Each file has the old or the new record after a crash. The node
+ * must be stopped.
+ */
+export function rewriteVotes(folder: string, change: (record: Uint8Array) => Uint8Array): void {
+  for (let slot = 0; slot < SLOTS; slot++) {
+    const path = join(folder, `votes.${slot}`)
+    const written = readSlot(path)
+    if (written === undefined || !written.isWhole) continue
+    replaceFile(
+      path,
+      concatBytes(...encodeSlot(written.counter, change(written.record), written.owner)),
+    )
+  }
+}
+
+interface Slot {
+  readonly counter: number
+  readonly record: Uint8Array
+  readonly isWhole: boolean
+  /** The write was complete, but the record is damaged. */
+  readonly isDamaged: boolean
+  /** Absent in files of older releases. */
+  readonly owner: Uint8Array | undefined
+}
+
+/** Written in parts, because a record may contain a block of several megabytes. */
+function encodeSlot(
+  counter: number,
+  record: Uint8Array,
+  owner: Uint8Array | undefined,
+): Uint8Array[] {
+  const header = new Uint8Array(HEADER_BYTES)
+  const view = new DataView(header.buffer)
+  view.setBigUint64(0, BigInt(counter))
+  view.setUint32(COUNTER_BYTES, record.length)
+  const check = checkOf(header, record)
+  return owner === undefined
+    ? [header, record, check]
+    : [header, record, check, owner, checkOf(header, check, owner)]
+}
+
+/** `undefined` for a missing or too short file. */
+function readSlot(path: string): Slot | undefined {
+  if (!existsSync(path)) return undefined
+  const bytes = new Uint8Array(readFileSync(path))
+  if (bytes.length < HEADER_BYTES) return undefined
+  const { header, end, owner } = layoutOf(bytes)
+  const record = bytes.slice(HEADER_BYTES, end)
+  const isWhole = equalBytes(checkOf(header, record), bytes.subarray(end, end + CHECK_BYTES))
+  const counter = Number(new DataView(header.buffer).getBigUint64(0))
+  return { counter, record, isWhole, isDamaged: owner !== undefined && !isWhole, owner }
+}
+
+interface Layout {
+  readonly header: Uint8Array
+  /** Checksum of the record. */
+  readonly end: number
+  readonly owner: Uint8Array | undefined
+}
+
+/** Detects a length with one changed bit: no other length has a matching checksum. */
+function layoutOf(bytes: Uint8Array): Layout {
+  const written = readLayout(bytes, 0)
+  for (let bit = 0; written.owner === undefined && bit < LENGTH_BITS; bit++) {
+    const other = readLayout(bytes, 2 ** bit)
+    if (other.owner !== undefined) return other
+  }
+  return written
+}
+
+function readLayout(bytes: Uint8Array, flip: number): Layout {
+  const header = bytes.slice(0, HEADER_BYTES)
+  const view = new DataView(header.buffer)
+  const length = (view.getUint32(COUNTER_BYTES) ^ flip) >>> 0
+  view.setUint32(COUNTER_BYTES, length)
+  const end = HEADER_BYTES + length
+  const ownerAt = end + CHECK_BYTES
+  const ownerEnd = ownerAt + OWNER_BYTES
+  const owner = bytes.slice(ownerAt, ownerEnd)
+  const isSealed = equalBytes(
+    checkOf(header, bytes.subarray(end, ownerAt), owner),
+    bytes.subarray(ownerEnd, ownerEnd + CHECK_BYTES),
+  )
+  return { header, end, owner: isSealed ? owner : undefined }
+}
+
+function checkOf(...pieces: readonly Uint8Array[]): Uint8Array {
+  const hash = createHash('sha256')
+  for (const piece of pieces) hash.update(piece)
+  return new Uint8Array(hash.digest()).subarray(0, CHECK_BYTES)
+}

@@ -1,0 +1,35 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { type BackupFile, backupsIn, seriesOf } from '@bcos-ts/chain-data'
+import { type Feature, type NodeFolder, openNodeFolder, type StoredGroup } from '@bcos-ts/node'
+import { ProbeFailedError } from '@bcos-ts/shell'
+import { wholeNumber } from '../whole-number.ts'
+
+/** Throws `CLI_PROBE_FAILED` for a folder without a node, and the errors of its files and its key manager. */
+export async function openNode(folder: string): Promise<NodeFolder> {
+  const file = join(folder, 'config.ini')
+  if (existsSync(file)) return openNodeFolder(file)
+  throw new ProbeFailedError(`there is no ${file}: name the folder of a node`)
+}
+
+/** The group of the option `--group`, or all groups of a node. Throws when one of them does not allow the feature. */
+export function groupsFor(
+  feature: Feature,
+  node: NodeFolder,
+  option: string | undefined,
+): readonly StoredGroup[] {
+  const ids = option === undefined ? node.registry.ids() : [wholeNumber('--group', option)]
+  if (ids.length === 0) throw new ProbeFailedError('the node has no group')
+  return ids.map((groupId) => node.group(groupId, feature))
+}
+
+/** The backups that contain a group up to a block, by default the latest one. Throws `CLI_PROBE_FAILED` without any. */
+export function backupSeries(
+  folder: string,
+  groupId: number,
+  height?: number,
+): readonly [BackupFile, ...BackupFile[]] {
+  const [first, ...later] = seriesOf(backupsIn(folder, groupId), height)
+  if (first === undefined) throw new ProbeFailedError(`${folder} has no backup of group ${groupId}`)
+  return [first, ...later]
+}

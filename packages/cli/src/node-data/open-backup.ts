@@ -1,0 +1,101 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { backupStream, openData } from '@bcos-ts/chain-data'
+import { toHex } from '@bcos-ts/common'
+import { openBlockStore } from '@bcos-ts/ledger'
+import { archiveOf, type NodeFolder } from '@bcos-ts/node'
+import { ProbeFailedError } from '@bcos-ts/shell'
+import { archivedStorage } from '@bcos-ts/storage-crud/archive'
+import { textOf, urlOfNode, viewRunningNode } from '../doctor/node-rpc.ts'
+
+const NO_SUCH_BLOCK = -40_004
+
+/** A backup of a group of a node: from the process, if it runs, and otherwise from its files. */
+export async function openBackup(
+  node: NodeFolder,
+  groupId: number,
+  since = -1,
+): Promise<AsyncIterable<Uint8Array>> {
+  const isRunning = (await viewRunningNode(node.files)) !== undefined
+  return isRunning ? download(node, groupId, since) : readStopped(node, groupId, since)
+}
+
+async function download(
+  { files }: NodeFolder,
+  groupId: number,
+  since: number,
+): Promise<AsyncIterable<Uint8Array>> {
+  const tokenFile = join(files.folder, 'management.token')
+  const token = existsSync(tokenFile) ? readFileSync(tokenFile, 'utf8').trim() : ''
+  const response = await fetch(`${urlOfNode(files)}/backup?group=${groupId}&since=${since}`, {
+    headers: { authorization: `Bearer ${token}` },
+  })
+  if (!response.ok || response.body === null) {
+    const reason = await response.text()
+    throw new ProbeFailedError(`the node does not return a backup of group ${groupId}: ${reason}`)
+  }
+  return response.body
+}
+
+async function readStopped(
+  node: NodeFolder,
+  groupId: number,
+  since: number,
+): Promise<AsyncIterable<Uint8Array>> {
+  const { storage, openChain, stop } = await openStopped(node, groupId)
+  const { encryption } = node
+  return (async function* () {
+    try {
+      yield* backupStream({ groupId, storage, chain: openChain(), encryption }, since) ?? []
+    } finally {
+      await stop()
+    }
+  })()
+}
+
+async function openStopped(node: NodeFolder, groupId: number) {
+  const group = node.group(groupId)
+  const open = await openData(group)
+  const archive = archiveOf(group, node.encryption?.entries)
+  const storage = archivedStorage(open.storage, archive)
+  return {
+    storage,
+    openChain: () => openBlockStore({ storage, suite: node.suite, rules: group.genesis.rules }),
+    stop: async () => {
+      archive.close()
+      await open.stop()
+    },
+  }
+}
+
+/** Hashes of some blocks of a group, by number; `undefined` above its last one. */
+export async function blockHashes(
+  node: NodeFolder,
+  groupId: number,
+  numbers: readonly number[],
+): Promise<ReadonlyMap<number, string | undefined>> {
+  const hashes = new Map<number, string | undefined>()
+  if (numbers.length === 0) return hashes
+  const running = await viewRunningNode(node.files)
+  if (running !== undefined) {
+    for (const number of numbers) {
+      const { result, code } = await running.ask('getBlockHashByNumber', [groupId, String(number)])
+      if (result === undefined && code !== NO_SUCH_BLOCK) {
+        throw new ProbeFailedError(`the node does not return the blocks of group ${groupId}`)
+      }
+      hashes.set(number, textOf(result)?.slice(2))
+    }
+    return hashes
+  }
+  const { openChain, stop } = await openStopped(node, groupId)
+  try {
+    const chain = openChain()
+    for (const number of numbers) {
+      const hash = chain.hashOf(number)
+      hashes.set(number, hash && toHex(hash))
+    }
+    return hashes
+  } finally {
+    await stop()
+  }
+}

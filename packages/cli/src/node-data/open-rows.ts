@@ -1,0 +1,35 @@
+import { rowsOfSeries } from '@bcos-ts/chain-data'
+import type { CryptoSuite } from '@bcos-ts/crypto'
+import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
+import type { RowsOfKey } from '@bcos-ts/protocol/ports'
+import { type BackupHeader, decodeBackup } from '@bcos-ts/storage-crud/backup'
+import { backupSeries, groupsFor, openNode } from './node-folder.ts'
+import { openBackup } from './open-backup.ts'
+
+/** All rows of a group after one block. */
+export interface GroupRows {
+  readonly groupId: number
+  readonly header: BackupHeader
+  readonly rows: AsyncIterable<RowsOfKey>
+  readonly suite: CryptoSuite
+  readonly rules: VersionRules
+}
+
+/** The rows of a group of a node, or those of its backups if `backups` is given. */
+export async function openRows(
+  feature: 'verify' | 'export',
+  folder: string,
+  { group, backups }: { readonly group: string; readonly backups?: string },
+): Promise<GroupRows> {
+  const node = await openNode(folder)
+  const [settings] = groupsFor(feature, node, group)
+  const { groupId, rules = DEFAULT_RULES } = settings!.genesis
+  const terms = { groupId, suite: node.suite, rules }
+  const cipher = node.encryption?.entries
+  if (backups === undefined) {
+    return { ...(await decodeBackup(await openBackup(node, groupId), folder, cipher)), ...terms }
+  }
+  const series = backupSeries(backups, groupId)
+  const { header } = series.at(-1) ?? series[0]
+  return { header, rows: rowsOfSeries(series, cipher), ...terms }
+}

@@ -1,0 +1,24 @@
+import { existsSync, mkdirSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import { assertWritable } from '@bcos-ts/chain-data/export'
+import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
+
+/** Creates the folder for backups, archives or exports. Throws `CLI_FILE_UNWRITABLE`. */
+export function prepareTarget(folder: string): void {
+  const database = databaseAround(resolve(folder))
+  if (database !== undefined) {
+    const reason = `${database} is a database, which a restore or a repair replaces; choose a folder outside it`
+    throw new UnwritableFileError(folder, reason)
+  }
+  try {
+    mkdirSync(folder, { recursive: true })
+    assertWritable(folder)
+  } catch (error) {
+    throw new UnwritableFileError(folder, systemReasonOf(error), error)
+  }
+}
+
+function databaseAround(folder: string): string | undefined {
+  if (['CURRENT', 'LOCK'].every((name) => existsSync(join(folder, name)))) return folder
+  return dirname(folder) === folder ? undefined : databaseAround(dirname(folder))
+}

@@ -1,0 +1,158 @@
+/** Every pair of choices, and every choice with every command, works or is refused with its reason. */
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { systemClock } from '@bcos-ts/common'
+import { startNode, startQueryServer } from '@bcos-ts/node'
+import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
+import { type DatabaseServer, type DatabaseSystem, startDatabaseServer, whyNoDatabaseServer } from '@bcos-ts/testing/servers'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { parseHostList } from '../../cli/src/build-chain/host-list.ts'
+import { type KeyManager, startKeyManager } from '../../cli/src/key-manager/server.ts'
+import { SuperKeys } from '../../cli/src/key-manager/super-keys.ts'
+import { prepareChain } from '../../cli/src/local-chain/local-chain.ts'
+import { type NodeProcess, startNodes, until } from '../../cli/src/local-chain/node-process.ts'
+import { bcosTs, sharedRsaKey } from '../../cli/test/support.ts'
+import { COMMAND, testPorts } from './chain-kit.ts'
+import { CHOICES, type Command, COMMANDS, coveringSetups, REASONS, REFUSED_PAIRS, refusalOf, refusalOn, type Setup, setupWith, tableOf } from './combinations/choices.ts'
+import { logOf, setKeys } from './node-files.ts'
+import { useDatabase } from './use-database.ts'
+
+const ROOT = join(import.meta.dirname, '..', '..', '..')
+const EXAMPLE = join(ROOT, 'examples', '04-own-node', 'dist', 'parts.js')
+const NO_SERVER = { port: 1, user: 'nobody', password: '' }
+
+const servers = new Map<DatabaseSystem, Promise<DatabaseServer>>()
+let manager: KeyManager
+let databases = 0
+
+beforeAll(async () => {
+  const keys = new SuperKeys('standard', 'super key')
+  manager = await startKeyManager({ host: '127.0.0.1', port: 0, keys, clock: systemClock, audit: () => {} })
+})
+
+afterAll(async () => {
+  await manager.stop()
+  for (const server of servers.values()) await (await server).dispose()
+})
+
+function systemOf(setup: Setup): DatabaseSystem | undefined {
+  if (setup.includes('MySQL')) return 'mysql'
+  return setup.includes('PostgreSQL') ? 'postgres' : undefined
+}
+
+const encrypt = (folder: string): string[] => ['encrypt', folder, '--key-manager', `127.0.0.1:${manager.port}`]
+
+/** The folder of a node of a new chain, as an operator sets it up. */
+async function prepare(setup: Setup, server: typeof NO_SERVER) {
+  const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-pair-'))
+  const consensus = (['rPBFT', 'Raft'] as const).find((one) => setup.includes(one)) ?? 'PBFT'
+  const options = {
+    hosts: parseHostList('127.0.0.1:1'),
+    ports: await testPorts(1),
+    newRsaKey: sharedRsaKey,
+    isGuomi: setup.includes('national'),
+    consensus: ({ PBFT: 'pbft', rPBFT: 'rpbft', Raft: 'raft' } as const)[consensus],
+  }
+  const { nodes, suite } = await prepareChain({ folder: join(parent, 'nodes'), command: COMMAND, print: () => {}, options })
+  const node = nodes[0]!
+  onTestFinished(async () => {
+    await node.stop()
+    rmSync(parent, { recursive: true })
+  })
+  useParts(setup, node.folder)
+  if (setup.includes('encrypted')) expect(await bcosTs(encrypt(node.folder))).toMatchObject({ exitCode: 0 })
+  const system = systemOf(setup)
+  if (system !== undefined) useDatabase(node.folder, system, server)
+  setKeys(join(node.folder, 'conf', 'group.1.ini'), {
+    'consensus.min_block_generation_time': 0,
+    'tx_execute.lanes': setup.includes('lanes') ? 2 : 1,
+    'tx_execute.own_thread': String(setup.includes('own thread')),
+    'sync.snapshot_interval': setup.includes('snapshots') ? 2 : 0,
+    ...(system !== undefined && { 'storage.db_name': `group${(databases += 1)}` }),
+  })
+  return { node, parent, account: generateAccount(suite) }
+}
+
+/** Takes the storage, the engine or both from the example. */
+function useParts(setup: Setup, folder: string): void {
+  const names = ['storage', 'engine'].filter((name) => setup.some((choice) => choice === `own ${name}`))
+  if (names.length === 0) return
+  const members = names.map((name) => `${name}: all.${name}`).join(', ')
+  writeFileSync(join(folder, 'parts.mjs'), `import all from '${pathToFileURL(EXAMPLE).href}'\nexport default { ${members} }`)
+  setKeys(join(folder, 'config.ini'), { 'parts.module': 'parts.mjs' })
+  if (names.includes('engine')) setKeys(join(folder, 'conf', 'group.1.genesis'), { 'consensus.engine': 'notary' })
+}
+
+/** Runs the commands of a node, and compares each outcome with the table. */
+function commandsOf(setup: Setup, { folder }: NodeProcess) {
+  return async (command: Command, args: readonly string[], output: RegExp): Promise<void> => {
+    const reason = refusalOn(setup, command)
+    const expected = reason === undefined ? { exitCode: 0, out: expect.stringMatching(output) } : { exitCode: 1, err: expect.stringContaining(REASONS[reason]) }
+    expect(await bcosTs([command, folder, ...args]), command).toMatchObject(expected)
+  }
+}
+
+async function expectQueryServer(setup: Setup, node: NodeProcess): Promise<void> {
+  const starting = startQueryServer({ configFile: join(node.folder, 'config.ini'), host: '127.0.0.1', port: 0 })
+  const reason = refusalOn(setup, 'query-server')
+  if (reason !== undefined) return expect(starting).rejects.toThrow(REASONS[reason])
+  const server = await starting
+  const client = new Client({ transport: httpTransport({ url: `http://127.0.0.1:${server.port}` }) })
+  const block = await client.getBlockByNumber(2).finally(() => server.stop())
+  expect(block).toEqual(await node.client.getBlockByNumber(2))
+}
+
+async function run(setup: Setup): Promise<void> {
+  const system = systemOf(setup)
+  if (system !== undefined && !servers.has(system)) servers.set(system, startDatabaseServer(system))
+  const { node, parent, account } = await prepare(setup, (system && (await servers.get(system))) ?? NO_SERVER)
+  const command = commandsOf(setup, node)
+  const [backups, copy] = [join(parent, 'backups'), join(parent, 'copy')]
+  await startNodes([node])
+  const tables = new Tables(node.client, account)
+  await tables.create('t_fruit', 'name', ['price'])
+  let rows = 0
+  await until('blocks, and a snapshot', 60_000, async () => {
+    await tables.insert('t_fruit', `fruit ${rows}`, { price: String(rows) })
+    return (rows += 1) > 3 && (!setup.includes('snapshots') || logOf(node).includes('Snapshot for new members complete'))
+  })
+  const first = await node.client.getBlockByNumber(1)
+  await command('backup', ['--to', backups], /up to block/)
+  await command('export', ['--to', join(parent, 'tables')], new RegExp(`t_fruit\\D+${rows}\\b`))
+  await command('doctor', [], /group 1: height/)
+  await command('why-stuck', [], /block/i)
+  await expectQueryServer(setup, node)
+  await node.stop()
+  await command('restore', ['--from', backups], /all blocks are valid/)
+  await command('archive', ['--before', '3', '--to', join(parent, 'archive')], /blocks 1 to 2/)
+  await command('encrypt', encrypt('').slice(2), /are encrypted/)
+  await command('verify', [], /blocks 0 to \d+ with \d+ transactions are valid/)
+  cpSync(node.folder, copy, { recursive: true })
+  await command('difference', ['--with', copy], /No block/)
+  await startNodes([node])
+  expect(await node.client.getBlockByNumber(1)).toEqual(first)
+  await tables.insert('t_fruit', 'last', { price: '1' })
+  expect(await tables.select('t_fruit', 'fruit 2')).toMatchObject([{ price: '2' }])
+}
+
+describe('a node with', () => {
+  for (const setup of coveringSetups()) {
+    const system = systemOf(setup)
+    const missing = system && whyNoDatabaseServer(system)
+    const title = `${setup.join(', ')} runs, and so do its commands${missing === undefined ? '' : ` (skipped: ${missing})`}`
+    it.skipIf(missing !== undefined)(title, { tags: 'long' }, () => run(setup))
+  }
+
+  it.each(REFUSED_PAIRS)('%s and %s does not start', async (a, b) => {
+    const { node } = await prepare(setupWith(a, b), NO_SERVER)
+    await expect(startNode(join(node.folder, 'config.ini'))).rejects.toThrow(REASONS[refusalOf(a, b)!])
+  })
+})
+
+it('the manual prints these tables', () => {
+  const page = readFileSync(join(ROOT, 'docs', 'reference', 'combinations.md'), 'utf8')
+  expect(page).toContain(tableOf(CHOICES.slice(2)))
+  expect(page).toContain(tableOf(COMMANDS))
+})

@@ -1,0 +1,20 @@
+import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
+
+/** An engine that passes everything on to another one, except for the given members. */
+export function engineOf(
+  inner: Omit<ConsensusEngine, 'type'>,
+  own: Partial<ConsensusEngine> & Pick<ConsensusEngine, 'type'>,
+): ConsensusEngine {
+  return {
+    name: inner.name,
+    start: () => inner.start(),
+    stop: () => inner.stop(),
+    status: () => inner.status(),
+    ...(inner.progress !== undefined && { progress: inner.progress.bind(inner) }),
+    checkSyncedBlock: (block, hash, evidence) => inner.checkSyncedBlock(block, hash, evidence),
+    ...(inner.commitProof !== undefined && { commitProof: inner.commitProof.bind(inner) }),
+    isBcosTsPeer: (id) => inner.isBcosTsPeer?.(id) ?? inner.isKin?.(id) ?? false,
+    onBlockCommitted: () => inner.onBlockCommitted(),
+    ...own,
+  }
+}

@@ -1,0 +1,34 @@
+/**
+ * The one check of whether a node takes transactions of clients at present (protocol/transactions §3). Transactions of
+ * peers do not pass it.
+ * @module
+ */
+import { type Transaction, TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
+import type { BlockStore, ImportResult, NodeRole, Synchronizer } from '@bcos-ts/protocol/ports'
+import { PoolResult } from './results.ts'
+
+/** Smaller transactions cost the group little, and get a receipt with their failure, as on C++ nodes. */
+const SMALL_BYTES = 100_000
+
+/** The gas that a transaction costs before its code runs. */
+export type IntrinsicGas = (data: Uint8Array, isCreation: boolean) => number
+
+export interface AdmissionTerms {
+  readonly role: NodeRole
+  readonly sync: Pick<Synchronizer, 'isFarBehind'>
+  readonly chain: Pick<BlockStore, 'systemConfig'>
+  readonly intrinsicGas: IntrinsicGas | undefined
+}
+
+/** Refuses when this node is no member, is far behind, or when the data alone cost more than the gas limit. */
+export function refusalOfClient(
+  transaction: Pick<Transaction, 'data' | 'to'> | undefined,
+  { role, sync, chain, intrinsicGas }: AdmissionTerms,
+): ImportResult | undefined {
+  if (role === 'free') return PoolResult.notInGroup
+  if (sync.isFarBehind()) return PoolResult.syncing
+  if (transaction === undefined || transaction.data.length <= SMALL_BYTES) return undefined
+  const limit = Number(chain.systemConfig('tx_gas_limit')?.value ?? TX_GAS_LIMIT_DEFAULT)
+  const gas = intrinsicGas?.(transaction.data, transaction.to === undefined) ?? 0
+  return gas > limit ? PoolResult.tooExpensive : undefined
+}

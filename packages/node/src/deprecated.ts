@@ -1,0 +1,72 @@
+/**
+ * Names that have moved or changed. Programs that import them from here keep working.
+ * @module
+ */
+
+/** @deprecated Import from `@bcos-ts/chain-data`. */
+export {
+  ArchiveCopyError,
+  archiveGroup,
+  type ArchiveGroupInit,
+  assertSameHistory,
+  type BackupFile,
+  backupFileName,
+  backupsIn,
+  type BackupSource,
+  backupStream,
+  checkBackup,
+  compareStorages,
+  compareWithData,
+  createDataEncryption,
+  type DataComparison,
+  type DataEncryption,
+  type DataFolder,
+  type Difference,
+  differenceKeeper,
+  type DifferenceKind,
+  type FieldDifference,
+  genesisHashOf,
+  inspectData,
+  InvalidDifferenceError,
+  InvalidRecordingError,
+  isBucketAddress,
+  KeyManagerError,
+  type LaterBlocks,
+  type LaterBlocksInit,
+  openRecordings,
+  OtherHistoryError,
+  publishFile,
+  readDifference,
+  type Recording,
+  replaceFile,
+  type ReplayCount,
+  type ReplayProgress,
+  type ReplayReport,
+  restoreGroup,
+  type RestoreInit,
+  rowsOfSeries,
+  seriesOf,
+  settleLaterBlocks,
+  whyNoRoom,
+} from '@bcos-ts/chain-data'
+/** @deprecated Import from `@bcos-ts/protocol/ini`. */
+export {
+  ConfigSyntaxError,
+  EmptyGenesisError,
+  type GenesisFile,
+  type IniEntry,
+  IniFile,
+  InvalidValueError,
+  MissingKeyError,
+  parseGenesisFile,
+  parseIni,
+  withKeys,
+} from '@bcos-ts/protocol/ini'
+/** @deprecated Import from `@bcos-ts/workers`. */
+export { createThreadLanes, type LaneThreadData, type ThreadLanesInit } from '@bcos-ts/workers'
+/** @deprecated Use `ErrorHelp`, `nodeErrorHelp` and `helpOf`. */
+export {
+  type ErrorStory,
+  nodeErrorHelp as nodeErrorStories,
+  helpOf as storiesOf,
+} from './error-help.ts'

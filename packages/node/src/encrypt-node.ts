@@ -1,0 +1,121 @@
+/**
+ * Encrypts the data and the private keys of a stopped node. It can be repeated after an interruption.
+ * @module
+ */
+import { existsSync, readFileSync, statSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import {
+  assertStopped,
+  assertStorage,
+  createDataEncryption,
+  databaseOf,
+  type DataEncryption,
+  encryptGroup,
+  replaceFile,
+  requestCipher,
+  requestDataKey,
+} from '@bcos-ts/chain-data'
+import { bytesToText, fromUtf8, type RandomSource, textToBytes, toHex } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/crypto'
+import { encryptKeyFile } from '@bcos-ts/crypto/disk-encryption'
+import { parseEndpoint } from '@bcos-ts/network'
+import { withKeys } from '@bcos-ts/protocol/ini'
+import { assertKnownFiles } from '@bcos-ts/storage-crud/level'
+import { parseNodeConfig } from './config/node-config.ts'
+import { groupRegistryOf } from './groups/file-registry.ts'
+import { type NodeFiles, readNodeFiles, readText } from './node-files.ts'
+import { assertOffered } from './parts/features.ts'
+import { groupPartsOf } from './parts/group-parts.ts'
+import { partsOfNode } from './parts/load-parts.ts'
+import { isEncryptedKey } from './unlock-files.ts'
+
+export interface EncryptNodeInit {
+  readonly configFile: string
+  /** `host:port`, used when `config.ini` names none. */
+  readonly keyManager: string
+  readonly suite: CryptoSuite
+  readonly random: RandomSource
+  /** Called with the folder of a database and the number of entries that are encrypted. */
+  readonly progress?: (folder: string, entries: number) => void
+}
+
+const DATA_KEY_BYTES = 32
+
+/**
+ * Throws `STORAGE_OPEN_FAILED` when the node runs, `NODE_KEY_MANAGER`, and `NODE_ENCRYPTION_NOT_OFFERED` for groups whose
+ * storage cannot encrypt. Before the first change, it checks that all databases can be opened.
+ */
+export async function encryptNode(init: EncryptNodeInit): Promise<void> {
+  const files = readNodeFiles(init.configFile)
+  const parts = await partsOfNode(files)
+  const registry = groupRegistryOf(files)
+  const groups = registry.ids().map((id) => {
+    const settings = registry.read(id)
+    const ofGroup = groupPartsOf(settings, { parts })
+    assertOffered('encrypt', ofGroup, settings)
+    const { dataFolder, genesis } = settings
+    return { dataFolder, consensusType: genesis.consensusType, storage: ofGroup.storage }
+  })
+  for (const group of groups) {
+    assertStorage(group)
+    if (parts?.storage === undefined) assertKnownFiles(databaseOf(group.dataFolder))
+    await assertStopped(group.dataFolder)
+  }
+  const encryption = await enableEncryption(init)
+  encryptKeys(files, encryption)
+  for (const group of groups) {
+    const progress = (keys: number): void => init.progress?.(databaseOf(group.dataFolder), keys)
+    await encryptGroup({ ...group, encryption, progress })
+  }
+}
+
+/**
+ * Replaces `cipher_data_key` in `config.ini` by the same data key, encrypted with the present super key of the key
+ * manager. The node can run meanwhile: it reads the value at its next start.
+ */
+export async function renewCipher(configFile: string): Promise<void> {
+  const { encryption } = parseNodeConfig(readText(configFile), configFile)
+  if (encryption === undefined) return
+  const dataKey = fromUtf8(await requestDataKey(encryption, { waitMs: 0 }))
+  const cipher = await requestCipher(encryption.keyManager, dataKey)
+  writeSecurity(configFile, { cipher_data_key: cipher })
+}
+
+async function enableEncryption(init: EncryptNodeInit): Promise<DataEncryption> {
+  const { configFile, suite, random, keyManager } = init
+  const { encryption } = parseNodeConfig(readText(configFile), configFile)
+  if (encryption !== undefined) {
+    return createDataEncryption(suite, await requestDataKey(encryption, { waitMs: 0 }))
+  }
+  const dataKey = toHex(random.bytes(DATA_KEY_BYTES))
+  const address = parseEndpoint(keyManager)
+  const cipherDataKey = await requestCipher(address, dataKey)
+  // A key that the manager cannot return must not be used.
+  const returned = await requestDataKey({ keyManager: address, cipherDataKey }, { waitMs: 0 })
+  writeSecurity(configFile, {
+    enable: 'true',
+    key_manager_ip: address.host,
+    key_manager_port: String(address.port),
+    cipher_data_key: cipherDataKey,
+  })
+  return createDataEncryption(suite, returned)
+}
+
+function writeSecurity(configFile: string, values: Readonly<Record<string, string>>): void {
+  const file = resolve(configFile)
+  // One character per byte, so that comments in any encoding stay unchanged.
+  const text = bytesToText(readFileSync(file))
+  const section = /^\s*\[data_secure\]/m.test(text) ? 'data_secure' : 'storage_security'
+  replaceFile(file, textToBytes(withKeys(text, section, values)), statSync(file).mode)
+}
+
+/** The files that C++ nodes encrypt too (protocol/key-files §2). */
+function encryptKeys({ folder, config }: NodeFiles, { files }: DataEncryption): void {
+  const certificates = resolve(folder, config.certificates.path)
+  const names = [config.certificates.key, ...(config.chain.isGuomi ? ['origin_cert/node.key'] : [])]
+  for (const file of names.map((name) => join(certificates, name))) {
+    if (!existsSync(file)) continue
+    const text = readText(file)
+    if (!isEncryptedKey(text)) replaceFile(file, encryptKeyFile(files, text), statSync(file).mode)
+  }
+}

@@ -1,0 +1,23 @@
+import { dirname, resolve } from 'node:path'
+import { isBucketAddress, openArchive } from '@bcos-ts/chain-data'
+import type { BlockArchive } from '@bcos-ts/storage-crud/archive'
+import type { BackupCipher } from '@bcos-ts/storage-crud/backup'
+import type { GroupSettings } from '../config/group-settings.ts'
+
+/** The archive of a group. A relative folder in `group.N.ini` starts at the folder of that file. */
+export function archiveOf(
+  { genesis, ...rest }: Pick<GroupSettings, 'genesis' | 'config' | 'settingsFile'>,
+  cipher?: BackupCipher,
+): BlockArchive {
+  return openArchive(archivePlaceOf(rest), { groupId: genesis.groupId, cipher })
+}
+
+/** A folder, or the address of a bucket. */
+export function archivePlaceOf({
+  config,
+  settingsFile,
+}: Pick<GroupSettings, 'config' | 'settingsFile'>): string | undefined {
+  const { archive } = config.storage
+  const isFolder = archive !== undefined && !isBucketAddress(archive)
+  return isFolder ? resolve(dirname(settingsFile), archive) : archive
+}

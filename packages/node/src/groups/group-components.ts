@@ -1,0 +1,35 @@
+import type { Clock, Logger, Metrics, RandomSource, Timers } from '@bcos-ts/common'
+import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
+import type { NodeId, SignatureBatches } from '@bcos-ts/protocol'
+import type { P2pNetwork } from '@bcos-ts/protocol/ports'
+import type { TraceExporter } from '@bcos-ts/telemetry'
+import type { ChainContracts } from '../chain-crypto.ts'
+import type { LoadedParts } from '../parts/load-parts.ts'
+import type { ReplaceableParts } from '../parts/replaceable-parts.ts'
+
+/** Shared by all groups of a node. */
+export interface GroupComponents extends ReplaceableParts {
+  /** Own parts, from `loadParts`. `contracts` must then be those of `contractsOfParts`. */
+  readonly parts?: LoadedParts | undefined
+  readonly suite: CryptoSuite
+  /** Verifies signatures on other cores, if available. */
+  readonly signatures?: SignatureBatches | undefined
+  readonly keys: KeyPair
+  readonly self: NodeId
+  readonly chainId: number
+  readonly contracts: ChainContracts
+  readonly network: P2pNetwork
+  readonly clock: Clock
+  readonly timers: Timers
+  readonly random: RandomSource
+  readonly logger: Logger
+  readonly metrics?: Metrics
+  /** Receives the times of all transactions. */
+  readonly traces?: Pick<TraceExporter, 'watch'> | undefined
+  /** Takes permits for outgoing bytes of blocks. */
+  readonly mayServe: (bytes: number) => boolean
+  /** Called once when the group has failed: its disk failed, or an invariant is broken. */
+  readonly onFailure: (error: Error) => void
+  /** Closes the group, calls `replace`, and opens the group again. */
+  readonly reopen?: ((replace: () => void | Promise<void>) => Promise<void>) | undefined
+}

@@ -1,0 +1,36 @@
+import { BackupThreads, databaseOf, GroupBackups, type ThreadProgram } from '@bcos-ts/chain-data'
+import type { Startable } from '@bcos-ts/common'
+import type { LaneThreadData } from '@bcos-ts/workers'
+import { THREAD_ENTRY } from '../chain-crypto.ts'
+import type { GroupSettings } from '../config/group-settings.ts'
+import { archivePlaceOf } from './archive-of.ts'
+import type { GroupComponents } from './group-components.ts'
+
+/** How a thread finds the parts and the data of a group. */
+export function threadProgramOf(
+  { genesis: { isFreeStorage, rules }, dataFolder }: GroupSettings,
+  { suite, encryption, parts }: GroupComponents,
+): ThreadProgram & { readonly data: LaneThreadData } {
+  const path = databaseOf(dataFolder)
+  const data = {
+    suiteName: suite.name,
+    parts: parts?.module,
+    path,
+    dataKey: encryption?.dataKey,
+    isFreeStorage,
+    rules,
+  }
+  return { entry: THREAD_ENTRY, data }
+}
+
+/** The backups of a group whose storage has a reader. Stop them before the storage. */
+export function backupsInThreads(
+  settings: GroupSettings,
+  components: GroupComponents,
+): Startable & Pick<GroupBackups, 'read'> {
+  const { groupId } = settings.genesis
+  const threads = new BackupThreads(threadProgramOf(settings, components), components.timers)
+  const archive = archivePlaceOf(settings)
+  const backups = new GroupBackups(groupId, (since) => threads.read({ groupId, since, archive }))
+  return { start: () => {}, stop: () => threads.stop(), read: (since) => backups.read(since) }
+}

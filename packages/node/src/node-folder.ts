@@ -1,0 +1,48 @@
+/**
+ * The folder of a node for commands that work on its data.
+ * @module
+ */
+import type { DataEncryption } from '@bcos-ts/chain-data'
+import type { CryptoSuite } from '@bcos-ts/crypto'
+import { createNodeSuites } from '@bcos-ts/crypto/node'
+import type { StorageEngine } from '@bcos-ts/protocol/ports'
+import type { GroupSettings } from './config/group-settings.ts'
+import { type FileGroupRegistry, groupRegistryOf } from './groups/file-registry.ts'
+import { readNodeFiles } from './node-files.ts'
+import { assertOffered, type Feature } from './parts/features.ts'
+import { groupPartsOf } from './parts/group-parts.ts'
+import { type LoadedParts, partsOfNode } from './parts/load-parts.ts'
+import { type UnlockedFiles, unlockFiles } from './unlock-files.ts'
+
+/** A group with all that the functions of `@bcos-ts/chain-data` need. */
+export interface StoredGroup extends GroupSettings {
+  readonly suite: CryptoSuite
+  readonly storage: StorageEngine
+  readonly encryption: DataEncryption | undefined
+}
+
+/** The files of a node, its groups, and what is needed to read its data. */
+export interface NodeFolder extends UnlockedFiles {
+  readonly suite: CryptoSuite
+  readonly registry: FileGroupRegistry
+  readonly parts: LoadedParts | undefined
+  /** Throws `NODE_FEATURE_NOT_OFFERED` when the parts of the group do not allow the feature. */
+  group(groupId: number, feature?: Feature): StoredGroup
+}
+
+/** Throws the errors of the files, of the module of parts, and of the key manager. */
+export async function openNodeFolder(configFile: string): Promise<NodeFolder> {
+  const stored = readNodeFiles(configFile)
+  const parts = await partsOfNode(stored)
+  const suites = await createNodeSuites()
+  const suite = stored.config.chain.isGuomi ? suites.guomi : suites.standard
+  const { files, encryption } = await unlockFiles(stored, suite, { waitMs: 0 })
+  const registry = groupRegistryOf(stored)
+  const group = (groupId: number, feature?: Feature): StoredGroup => {
+    const settings = registry.read(groupId)
+    const ofGroup = groupPartsOf(settings, { parts })
+    if (feature !== undefined) assertOffered(feature, ofGroup, settings)
+    return { ...settings, suite, encryption, storage: ofGroup.storage }
+  }
+  return { files, encryption, suite, registry, parts, group }
+}

@@ -1,0 +1,63 @@
+import { type RandomSource, toHex } from '@bcos-ts/common'
+import {
+  createPbftEngine,
+  createRaftEngine,
+  createRpbftEngine,
+  type Lottery,
+  type PbftOptions,
+} from '@bcos-ts/consensus'
+import type { KeyPair } from '@bcos-ts/crypto'
+import { vrfProve, vrfPublicKey } from '@bcos-ts/crypto/vrf'
+import type { ConsensusType } from '@bcos-ts/protocol'
+import type { GroupConfig } from '../config/group-config.ts'
+import type { EnginePart } from './define-parts.ts'
+
+/** The engines of 2.x, by `consensus_type`. */
+export const BUILT_IN_ENGINES: Readonly<Record<ConsensusType, EnginePart>> = {
+  pbft: {
+    name: 'pbft',
+    signsBlocks: true,
+    create: (host, { config }) => createPbftEngine(host, pbftOptions(config.consensus)),
+  },
+  rpbft: {
+    name: 'rpbft',
+    signsBlocks: true,
+    create: (host, { config: { consensus } }) =>
+      createRpbftEngine(
+        { ...host, lottery: lotteryOf(host.keys, host.random) },
+        {
+          ...pbftOptions(consensus),
+          isPrepareByTree: consensus.sendsPrepareByTree,
+          mentionPercent: consensus.prepareMentionPercent,
+          prepareWaitMs: consensus.prepareWaitMs,
+        },
+      ),
+  },
+  raft: {
+    name: 'raft',
+    create: (host, { config }) =>
+      createRaftEngine(host, { minBlockGenerationMs: config.consensus.minBlockGenerationMs }),
+  },
+}
+
+function pbftOptions(config: GroupConfig['consensus']): Partial<PbftOptions> {
+  return {
+    ttl: config.ttl,
+    minBlockGenerationMs: config.minBlockGenerationMs,
+    isBlockSizeDynamic: config.hasDynamicBlockSize,
+    isTtlOptimized: config.hasTtlOptimization,
+    isPrepareByHashes: config.sendsPrepareWithHashes,
+  }
+}
+
+/**
+ * The secret key in the text form that C++ nodes use. Proofs have the form of recorded chains, which is also shorter.
+ * Both forms are accepted.
+ */
+function lotteryOf({ secretKey }: KeyPair, random: RandomSource): Lottery {
+  const secret = toHex(secretKey)
+  return {
+    publicKey: vrfPublicKey(secret),
+    prove: (input) => vrfProve(secret, input, { form: 'bytes', random }),
+  }
+}

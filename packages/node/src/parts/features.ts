@@ -1,0 +1,121 @@
+/**
+ * What each feature needs from the parts of a group. This is the only place that decides whether a feature is
+ * available. `docs/reference/combinations.md` shows the result for the built-in parts.
+ * @module
+ */
+import type { Logger } from '@bcos-ts/common'
+import type { StorageAbility } from '@bcos-ts/protocol/ports'
+import type { GroupSettings } from '../config/group-settings.ts'
+import {
+  EncryptionNotOfferedError,
+  FeatureNotOfferedError,
+  OwnThreadNotOfferedError,
+} from '../errors.ts'
+import type { GroupParts } from './group-parts.ts'
+
+/** Returns the reason when the parts do not meet it. */
+type Need = (parts: GroupParts) => string | undefined
+
+const ofStorage =
+  (ability: StorageAbility | 'openReader'): Need =>
+  ({ storage, storageKind }) => {
+    const has =
+      ability === 'openReader' ? storage.openReader !== undefined : storage.can?.includes(ability)
+    if (has === true) return undefined
+    if (storageKind === 'server') return 'the data of the group are in a database server'
+    if (storageKind === 'function')
+      return 'this program replaces a part with a function, and not with a module: storage'
+    return `the storage "${storage.name}" does not have "${ability}"`
+  }
+
+const inModules =
+  (...names: readonly string[]): Need =>
+  ({ functions }) => {
+    const name = names.find((one) => functions.includes(one))
+    if (name === 'contracts')
+      return 'this program has native contracts without a module for threads'
+    return name && `this program replaces a part with a function, and not with a module: ${name}`
+  }
+
+const signedBlocks: Need = ({ engine }) =>
+  engine.signsBlocks === true
+    ? undefined
+    : `the blocks of the engine "${engine.name}" have no signatures`
+
+const NEEDS = {
+  /** Also the thread for long calls. */
+  lanes: [ofStorage('openReader'), inModules('virtualMachine', 'contracts')],
+  'own thread': [
+    ofStorage('openReader'),
+    inModules('virtualMachine', 'contracts', 'engine', 'voteStore'),
+  ],
+  encryption: [ofStorage('encrypt')],
+  'offering snapshots': [ofStorage('openReader'), signedBlocks],
+  'joining by snapshot': [ofStorage('load'), ofStorage('rewrite'), signedBlocks],
+  backup: [ofStorage('snapshot')],
+  verify: [ofStorage('snapshot')],
+  export: [ofStorage('snapshot')],
+  restore: [ofStorage('load')],
+  archive: [ofStorage('rewrite')],
+  encrypt: [ofStorage('encrypt'), ofStorage('load')],
+  'comparing data': [ofStorage('load')],
+}
+
+/** A feature of a running group, or a command on its data. */
+export type Feature = keyof typeof NEEDS
+
+/** Why the parts of a group do not allow a feature; `undefined` when they do. */
+export function whyNot(feature: Feature, parts: GroupParts): string | undefined {
+  return NEEDS[feature].map((need) => need(parts)).find((reason) => reason !== undefined)
+}
+
+/** Throws `NODE_FEATURE_NOT_OFFERED`, or the older code of that feature. */
+export function assertOffered(
+  feature: Feature,
+  parts: GroupParts,
+  { settingsFile }: GroupSettings,
+): void {
+  const reason = whyNot(feature, parts)
+  if (reason === undefined) return
+  if (feature === 'own thread') throw new OwnThreadNotOfferedError(settingsFile, reason)
+  if (feature === 'encryption' || feature === 'encrypt')
+    throw new EncryptionNotOfferedError(settingsFile, reason)
+  const remedy =
+    parts.storageKind === 'server'
+      ? 'use the backups and exports of the server'
+      : 'use a node with another storage'
+  throw new FeatureNotOfferedError(settingsFile, { feature, reason, remedy })
+}
+
+/**
+ * Call it before a group opens. A feature that its file switches on and its parts lack is an error. One that is only on
+ * by default is named in the log.
+ */
+export function checkFeatures(
+  settings: GroupSettings,
+  parts: GroupParts,
+  { isEncrypted, logger }: { readonly isEncrypted: boolean; readonly logger: Logger },
+): void {
+  const { execution, sync, requested = [] } = settings.config
+  if (isEncrypted) assertOffered('encryption', parts, settings)
+  const keys: readonly (readonly [key: string, feature: Feature, isOn: boolean])[] = [
+    ['tx_execute.lanes', 'lanes', execution.lanes > 1],
+    ['sync.snapshot_interval', 'offering snapshots', sync.snapshotInterval !== 0],
+    ['sync.snapshot_from', 'joining by snapshot', sync.snapshotFrom !== 0],
+    ['storage.archive', 'archive', requested.includes('storage.archive')],
+  ]
+  for (const [key, feature, isOn] of keys) {
+    const reason = isOn ? whyNot(feature, parts) : undefined
+    if (reason === undefined) continue
+    const isRequested = requested.includes(key)
+    // Parts as functions have always meant one thread.
+    if (isRequested && parts.functions.length === 0) {
+      throw new FeatureNotOfferedError(settings.settingsFile, {
+        feature,
+        reason,
+        remedy: `remove ${key}`,
+      })
+    }
+    logger.log(isRequested ? 'warn' : 'info', 'A feature is off', { feature, key, reason })
+  }
+}

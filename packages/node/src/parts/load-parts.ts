@@ -1,0 +1,102 @@
+import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { fileURLToPath, pathToFileURL } from 'node:url'
+import { messageOf } from '@bcos-ts/common'
+import { PART_NAME } from '@bcos-ts/protocol'
+import { flawOfMethod } from '@bcos-ts/rpc'
+import { InvalidPartsError } from '../errors.ts'
+import type { Parts } from './define-parts.ts'
+
+/** The parts of a module, with the URL from which other threads import them. */
+export interface LoadedParts extends Parts {
+  readonly module: string
+}
+
+const ABILITIES = ['snapshot', 'load', 'rewrite', 'encrypt']
+const BUILT_IN_STORAGES = new Set(['leveldb', 'rocksdb', 'mysql', 'postgres'])
+
+/** Imports a module by its path or URL, and checks its default export. Throws `NODE_INVALID_PARTS`. */
+export async function loadParts(module: string | URL): Promise<LoadedParts> {
+  if (typeof module !== 'string' && !(module instanceof URL)) {
+    throw new InvalidPartsError(
+      'parts',
+      'pass the path or URL of a module, because threads cannot receive objects',
+    )
+  }
+  const isUrl = module instanceof URL || module.startsWith('file:')
+  const url = isUrl ? new URL(module) : pathToFileURL(resolve(module))
+  const name = nameOfModule(url.href)
+  if (url.protocol === 'file:' && !existsSync(url))
+    throw new InvalidPartsError(name, 'there is no such file')
+  const { default: parts }: { readonly default?: Parts } = await import(url.href).catch(
+    (error: unknown) => {
+      throw new InvalidPartsError(name, `it cannot be imported: ${messageOf(error)}`, error)
+    },
+  )
+  const [flaw] = flawsOf(parts)
+  if (flaw !== undefined) throw new InvalidPartsError(name, flaw)
+  return { ...parts, module: url.href }
+}
+
+/** The module that `parts.module` in the `config.ini` of a folder names, unless another one is given. */
+export async function partsOfNode(
+  {
+    folder,
+    config,
+  }: { readonly folder: string; readonly config: { readonly parts?: string | undefined } },
+  module: string | URL | undefined = config.parts && resolve(folder, config.parts),
+): Promise<LoadedParts | undefined> {
+  return module === undefined ? undefined : loadParts(module)
+}
+
+/** For messages. */
+export function nameOfModule(href: string): string {
+  return href.startsWith('file:') ? fileURLToPath(href) : 'the module of parts'
+}
+
+const isObject = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+const isFunction = (value: unknown): boolean => typeof value === 'function'
+
+function* flawsOf(parts: Parts | undefined): Generator<string> {
+  if (!isObject(parts)) return yield 'it must have "export default defineParts({ … })"'
+  const { storage, engine, virtualMachine, contracts = [], rpcMethods = {}, ...others } = parts
+  for (const key of Object.keys(others)) {
+    yield `"${key}" is no part; the parts are storage, engine, virtualMachine, contracts and rpcMethods`
+  }
+  if (storage !== undefined) yield* flawsOfStorage(storage)
+  if (engine !== undefined) yield* flawsOfNamed('engine', engine, 'create')
+  if (virtualMachine !== undefined && !isFunction(virtualMachine)) {
+    yield 'virtualMachine must be a function that creates one'
+  }
+  const isList = Array.isArray(contracts) && contracts.every((one) => Array.isArray(one?.functions))
+  if (!isList) yield 'contracts must be a list of native contracts'
+  if (!isObject(rpcMethods)) return yield 'rpcMethods must be an object with a method for each name'
+  for (const [name, method] of Object.entries(rpcMethods)) {
+    const flaw = flawOfMethod(name, method)
+    if (flaw !== undefined) yield `rpcMethods.${name} ${flaw}`
+  }
+}
+
+function* flawsOfNamed(
+  what: string,
+  part: { readonly name: string },
+  method: string,
+): Generator<string> {
+  if (!isObject(part) || !isFunction(Reflect.get(part, method))) {
+    yield `${what} must be an object with a name and a function "${method}"`
+  } else if (typeof part.name !== 'string' || !PART_NAME.test(part.name)) {
+    yield `${what}.name must have small letters, digits and hyphens, 40 at most`
+  }
+}
+
+function* flawsOfStorage(storage: NonNullable<Parts['storage']>): Generator<string> {
+  yield* flawsOfNamed('storage', storage, 'open')
+  const { name, can = [] } = storage
+  if (BUILT_IN_STORAGES.has(name)) yield `storage.name "${name}" is that of a built-in storage`
+  if (!Array.isArray(can) || !can.every((one) => ABILITIES.includes(one))) {
+    yield `storage.can must be a list of: ${ABILITIES.join(', ')}`
+  }
+  if (!['undefined', 'function'].includes(typeof storage.openReader))
+    yield 'storage.openReader must be a function'
+}

@@ -1,0 +1,57 @@
+import { type DataJob, entryCipherOf, serveDataJob } from '@bcos-ts/chain-data'
+import type { WorkerChannel } from '@bcos-ts/common'
+import { type Served, serveThread } from '@bcos-ts/common/threads'
+import { createNodeSuites } from '@bcos-ts/crypto/node'
+import type { NativeContract } from '@bcos-ts/precompiled'
+import { DEFAULT_RULES } from '@bcos-ts/protocol'
+import type { StoragePlace, StorageReader } from '@bcos-ts/protocol/ports'
+import { levelEngine } from '@bcos-ts/storage-crud/level'
+import {
+  type GroupOwner,
+  type GroupThreadData,
+  type LaneThreadData,
+  openLane,
+} from '@bcos-ts/workers'
+import { chainContracts, stateHashOf } from '../chain-crypto.ts'
+import { worldOf } from '../execution.ts'
+import type { OwnThreadData } from '../groups/open-worker-group.ts'
+import { loadParts } from '../parts/load-parts.ts'
+
+/** A thread is a lane, unless it has a job or a group. */
+interface ThreadData extends LaneThreadData {
+  readonly job?: DataJob
+  readonly group?: GroupThreadData
+  readonly own?: OwnThreadData
+}
+
+/**
+ * Runs a lane, or a whole group, on this thread. A program that passes its contracts to `chainContracts` has a module
+ * that calls this function with them. A module of parts needs no such module.
+ */
+export async function serveLane(extensions: readonly NativeContract[] = []): Promise<void> {
+  await serveThread<ThreadData, GroupOwner>((data, owner) => open(data, extensions, owner))
+}
+
+async function open(
+  data: ThreadData,
+  extensions: readonly NativeContract[],
+  owner: WorkerChannel<GroupOwner>,
+): Promise<Served<object>> {
+  const { path, dataKey, isFreeStorage, rules = DEFAULT_RULES, job, group, own } = data
+  const parts = data.parts === undefined ? undefined : await loadParts(new URL(data.parts))
+  const suites = await createNodeSuites()
+  const suite = suites[data.suiteName]
+  const place = { path, cipher: dataKey && entryCipherOf(suite, dataKey) }
+  const { storage = levelEngine, virtualMachine } = parts ?? {}
+  const openReader = (at: StoragePlace): StorageReader => storage.openReader!(at)
+  if (job !== undefined) return serveDataJob(job, place, openReader)
+  const custom = [...new Set([...(parts?.contracts ?? []), ...extensions])]
+  const contracts = chainContracts(suites, custom, own && new URL(own.entry))
+  if (group !== undefined && own !== undefined) {
+    // Lanes do not need the parts of a whole group.
+    const { serveOwnThread } = await import('./serve-own-thread.ts')
+    return serveOwnThread({ ...group, ...own, dataKey, suite, parts, contracts }, owner)
+  }
+  const world = worldOf({ suite, rules, isFreeStorage }, { ...contracts, virtualMachine })
+  return openLane({ reader: openReader(place), world, stateHash: stateHashOf(suite, rules) })
+}

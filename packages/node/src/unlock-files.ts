@@ -1,0 +1,61 @@
+/**
+ * Decrypts the private keys in the folder of a node.
+ * @module
+ */
+import { join, resolve } from 'node:path'
+import { createDataEncryption, type DataEncryption, requestDataKey } from '@bcos-ts/chain-data'
+import { isBcosError, isHex, type Logger, messageOf } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/crypto'
+import { decryptKeyFile, type DiskCipher } from '@bcos-ts/crypto/disk-encryption'
+import { EncryptedKeyError } from './errors.ts'
+import type { CertificateSet, NodeFiles } from './node-files.ts'
+
+export interface UnlockedFiles {
+  /** With readable private keys. */
+  readonly files: NodeFiles
+  /** `undefined` when `storage_security` is disabled. */
+  readonly encryption: DataEncryption | undefined
+}
+
+/**
+ * Asks the key manager for the data key, if encryption is enabled, and decrypts the private keys. Throws
+ * `NODE_KEY_MANAGER`, `NODE_KEY_ENCRYPTED`.
+ */
+export async function unlockFiles(
+  files: NodeFiles,
+  suite: CryptoSuite,
+  options: { readonly logger?: Logger; readonly waitMs?: number } = {},
+): Promise<UnlockedFiles> {
+  const { config } = files
+  const encryption =
+    config.encryption &&
+    createDataEncryption(suite, await requestDataKey(config.encryption, options))
+  const folder = resolve(files.folder, config.certificates.path)
+  const cipher = encryption?.files
+  const node = withReadableKey(files.node, join(folder, config.certificates.key), cipher)
+  const channel =
+    files.channel === files.node
+      ? node
+      : withReadableKey(files.channel, join(folder, 'origin_cert', 'node.key'), cipher)
+  return { files: { ...files, node, channel }, encryption }
+}
+
+/** PEM texts contain characters that are not hexadecimal. */
+export const isEncryptedKey = (text: string): boolean => isHex(text.trim())
+
+function withReadableKey(
+  set: CertificateSet,
+  file: string,
+  cipher: DiskCipher | undefined,
+): CertificateSet {
+  if (!isEncryptedKey(set.key)) return set
+  if (cipher === undefined) {
+    throw new EncryptedKeyError(file, 'storage_security is disabled in config.ini')
+  }
+  try {
+    return { ...set, key: decryptKeyFile(cipher, set.key) }
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    throw new EncryptedKeyError(file, messageOf(error), error)
+  }
+}

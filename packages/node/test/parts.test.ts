@@ -1,0 +1,168 @@
+/** Own parts in this process. `packages/e2e/test/own-parts.test.ts` runs them on threads and in processes. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { createDataEncryption } from '@bcos-ts/chain-data'
+import { utf8 } from '@bcos-ts/common'
+import { createPbftEngine } from '@bcos-ts/consensus'
+import { chainContracts, type LoadedParts, loadParts, memoryNodes, type MemoryNodesInit, type Parts } from '@bcos-ts/node'
+import type { StorageEngine } from '@bcos-ts/protocol/ports'
+import { createMemoryStorage } from '@bcos-ts/storage-crud'
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
+import { Cluster, suites, until } from './cluster.ts'
+
+const DAG_TRANSFER = '5002'.padStart(40, '0')
+const example = await loadParts(new URL('../../../examples/04-own-node/dist/parts.js', import.meta.url))
+const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-parts-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+
+async function started(init: ConstructorParameters<typeof Cluster>[0]): Promise<Cluster> {
+  const cluster = new Cluster(init)
+  onTestFinished(() => cluster.stop())
+  await cluster.start()
+  return cluster
+}
+
+describe('an own engine', () => {
+  it('judges the blocks that its node downloads, under its own name', async () => {
+    const cluster = await started({ size: 2, groups: { 1: [0, 1] }, parts: example })
+    cluster.nodes[0]!.submit(1, DAG_TRANSFER, utf8('\0\0\0\0'))
+    // Only the leader commits. The other node downloads the block.
+    await cluster.allReach(1, 1)
+    expect(await cluster.nodes[1]!.result('getConsensusStatus', 1)).toMatchObject([{ engine: 'notary' }, []])
+  })
+
+  it('can refuse a block that the built-in check accepts, also as a function', async () => {
+    let refusals = 0
+    const cluster = await started({
+      size: 4,
+      groups: { 1: [0, 1, 2, 3] },
+      engine: (host) => {
+        const engine = createPbftEngine(host, { minBlockGenerationMs: 0 })
+        if (host.self !== host.chain.membership().sealers.at(-1)) return engine
+        const checkSyncedBlock = () => ({ refusal: `refusal ${(refusals += 1)}` })
+        return Object.assign(engine, { start: () => {}, checkSyncedBlock })
+      },
+    })
+    const refuser = cluster.nodes.toSorted((a, b) => (a.nodeId < b.nodeId ? -1 : 1)).at(-1)!
+    cluster.nodes.find((node) => node !== refuser)!.submit(1, DAG_TRANSFER, utf8('\0\0\0\0'))
+    await until('the block is refused', () => refusals > 0)
+    expect(refuser.heightOf(1)).toBe(0)
+  })
+})
+
+describe('own JSON-RPC methods', () => {
+  it('check their parameters, and turn exceptions and results that are no JSON into errors', async () => {
+    const rpcMethods: Parts['rpcMethods'] = {
+      greet: { params: ['string'], run: (_, [name]) => ({ name }) },
+      height: { isOfGroup: true, params: ['integer'], run: async ({ group }, [plus]) => group.chain.height() + Number(plus) },
+      nothing: { params: [], run: () => {} },
+      large: { params: [], run: () => 1n },
+    }
+    const [node] = (await started({ size: 1, groups: { 1: [0] }, parts: { module: '', rpcMethods } })).nodes
+    expect(await node!.result('greet', 'you')).toEqual({ name: 'you' })
+    expect(await node!.result('height', 1, 7)).toBe(7)
+    expect(await node!.result('nothing')).toBeNull()
+    const codes = [['greet', 5], ['height', 2, 0], ['large']] as const
+    const answers = await Promise.all(codes.map(([name, ...params]) => node!.ask(name, ...params)))
+    expect(answers).toMatchObject([-32_602, -40_001, -32_603].map((code) => ({ error: { code } })))
+  })
+})
+
+describe('a module of parts is refused', () => {
+  it.each([
+    ['', 'export default defineParts'],
+    ['throw new Error("no licence")', 'cannot be imported: no licence'],
+    ['export default { storge: {} }', '"storge" is no part'],
+    ['export default { storage: () => {} }', 'storage must be an object with a name'],
+    ['export default { storage: { name: "leveldb", open() {} } }', 'that of a built-in storage'],
+    ['export default { storage: { name: "a", can: ["fly"], open() {} } }', 'storage.can must be a list of'],
+    ['export default { engine: { name: "My Engine", create() {} } }', 'engine.name must have small letters'],
+    ['export default { virtualMachine: {} }', 'virtualMachine must be a function'],
+    ['export default { contracts: [null] }', 'a list of native contracts'],
+    ['export default { rpcMethods: { call: { params: [], run() {} } } }', 'the name of a built-in method'],
+    ['export default { rpcMethods: { one: () => 1 } }', 'an object with a function "run"'],
+    ['export default { rpcMethods: { one: { params: ["int"], run() {} } } }', 'needs "params"'],
+  ])('for %j', async (text, reason) => {
+    const file = join(mkdtempSync(join(folder, 'module ')), 'parts.mjs')
+    writeFileSync(file, text)
+    await expect(loadParts(file)).rejects.toMatchObject({ code: 'NODE_INVALID_PARTS', message: expect.stringContaining(reason) })
+  })
+
+  it('when it is missing, or an object instead of a path', async () => {
+    await expect(loadParts(join(folder, 'none.js'))).rejects.toThrow('there is no such file')
+    await expect(loadParts({} as string)).rejects.toThrow('threads cannot receive objects')
+  })
+})
+
+describe('a group does not start', () => {
+  type Setup = Partial<MemoryNodesInit>
+  const simple: StorageEngine = { name: 'simple', open: () => createMemoryStorage() }
+  const of = (parts: Parts): LoadedParts => ({ ...parts, module: example.module })
+  const encryption = createDataEncryption(suites.standard, new Uint8Array(32))
+
+  /** Starts and stops a node. Later calls can use the same folder and key. */
+  function nodeOn(first: Setup): (later?: Setup) => Promise<void> {
+    const init = {
+      folder: mkdtempSync(join(folder, 'node-')),
+      size: 1,
+      suites,
+      suite: suites.standard,
+      groups: { 1: [0] },
+      servers: () => [],
+      onFailure: () => {},
+      ...first,
+    }
+    const [member] = memoryNodes(init)
+    return async (later) => {
+      Object.assign(init, later)
+      const node = member!.create()
+      await node.start()
+      await node.stop()
+    }
+  }
+  const key = (section: string, line: string): Setup => ({
+    alterSettings: (text) => (text.includes(section) ? text.replace(section, `${section}\n${line}`) : `${text}${section}\n${line}`),
+  })
+
+  it.each<[string, Setup, string]>([
+    ['NODE_ENCRYPTION_NOT_OFFERED', { encryption }, 'the storage "simple" does not have "encrypt"'],
+    ['NODE_FEATURE_NOT_OFFERED', key('[tx_execute]', 'lanes=4'), '"openReader"; remove tx_execute.lanes'],
+    ['NODE_OWN_THREAD_NOT_OFFERED', key('[tx_execute]', 'own_thread=true'), '"openReader"'],
+    ['NODE_FEATURE_NOT_OFFERED', key('[sync]', 'snapshot_interval=5'), 'remove sync.snapshot_interval'],
+    ['NODE_FEATURE_NOT_OFFERED', key('[sync]', 'snapshot_from=5'), '"load"; remove sync.snapshot_from'],
+    ['NODE_FEATURE_NOT_OFFERED', key('[storage]', 'archive=old'), '"rewrite"; remove storage.archive'],
+    ['NODE_ENCRYPTION_NOT_OFFERED', { parts: undefined, storage: () => createMemoryStorage(), encryption }, 'with a function'],
+    ['NODE_INVALID_PARTS', { parts: of({ storage: { ...simple, can: ['load'] } }) }, 'declares "load", but has no such method'],
+    ['NODE_INVALID_PARTS', { storage: () => createMemoryStorage() }, 'also passes "storage"'],
+    ['NODE_INVALID_PARTS', { parts: example, contracts: () => chainContracts(suites) }, 'also passes "contracts"'],
+    ['NODE_INVALID_PARTS', { parts: of({ engine: { name: 'lazy', create: () => ({}) as never } }) }, 'no method "start"'],
+  ])('with %s when its parts lack what it needs (%#)', async (code, setup, text) => {
+    const start = nodeOn({ parts: of({ storage: simple }), ...setup })
+    await expect(start()).rejects.toMatchObject({ code, message: expect.stringContaining(text) })
+  })
+
+  it('but does with the defaults, and with functions as before', async () => {
+    await expect(nodeOn({ parts: of({ storage: simple }) })()).resolves.toBeUndefined()
+    await expect(nodeOn({ storage: () => createMemoryStorage(), ...key('[tx_execute]', 'lanes=4') })()).resolves.toBeUndefined()
+  })
+
+  it.each([
+    ['storage', 'are those of the storage "log"'],
+    ['engine', 'this node has no such engine'],
+    ['virtualMachine', 'written with an own virtual machine'],
+    ['contracts', 'written with an own contract 0x5100'],
+  ])('without the %s that has written its data', async (part, text) => {
+    const start = nodeOn({ parts: example })
+    await start()
+    await expect(start({ parts: { ...example, [part]: undefined } })).rejects.toThrow(text)
+    await start({ parts: example })
+  })
+
+  it('with an own storage on the data of LevelDB', async () => {
+    const start = nodeOn({})
+    await start()
+    await expect(start({ parts: of({ storage: example.storage }) })).rejects.toThrow('are those of LevelDB')
+    await start({ parts: undefined })
+  })
+})

@@ -1,0 +1,103 @@
+import {
+  GENESIS_DEFAULTS,
+  type GenesisParameters,
+  GROUP_ID_MAX,
+  PART_NAME,
+  TX_COUNT_LIMIT_DEFAULT,
+  type VersionRules,
+  withHiddenTransfers,
+} from '../index.ts'
+import { EmptyGenesisError } from './errors.ts'
+import { type IniFile, parseIni } from './ini.ts'
+
+const ANY = { min: 1, max: Number.MAX_SAFE_INTEGER }
+const APPROVALS_MAX = 1000
+
+/** Content of `group.N.genesis`, which must be equal on all members of the group (protocol/files §2, protocol/blocks §6). */
+export interface GenesisFile {
+  readonly genesis: GenesisParameters
+  /** Event subscriptions are also configured here (protocol/channel §1). 0 means no limit. */
+  readonly eventBlockRangeMax: number
+  readonly eventBlocksPerPass: number
+  readonly ini: IniFile
+}
+
+/**
+ * `rules` are those of the chain's format version, by default 2.9. Throws `CONFIG_SYNTAX`, `CONFIG_INVALID_VALUE` or
+ * `CONFIG_MISSING_KEY`.
+ */
+export function parseGenesisFile(text: string, file: string, rules?: VersionRules): GenesisFile {
+  const ini = parseIni(text, file)
+  if (ini.isEmpty) throw new EmptyGenesisError(file)
+  const sealers = sealersOf(ini)
+  ini.oneOf('state.type', 'storage', ['storage'])
+  const genesis: GenesisParameters = {
+    groupId: ini.integer('group.id', 1, { min: 1, max: GROUP_ID_MAX }),
+    sealers,
+    consensusType: ini.oneOf('consensus.consensus_type', 'pbft', ['pbft', 'rpbft', 'raft']),
+    timestamp: timestampOf(ini),
+    txCountLimit: ini.integer('consensus.max_trans_num', TX_COUNT_LIMIT_DEFAULT, ANY),
+    txGasLimit: ini.integer('tx.gas_limit', GENESIS_DEFAULTS.txGasLimit, ANY),
+    consensusTimeout: ini.integer('consensus.consensus_timeout', 3, ANY),
+    epochSealerCount: ini.integer('consensus.epoch_sealer_num', sealers.length, ANY),
+    epochBlockCount: ini.integer(
+      'consensus.epoch_block_num',
+      GENESIS_DEFAULTS.epochBlockCount,
+      ANY,
+    ),
+    isFreeStorage: ini.boolean('evm.enable_free_storage', false) && rules?.hasEvmFlags !== false,
+    rules: withExtensions(ini, rules),
+    ...closedOf(ini),
+    ...engineOf(ini),
+  }
+  return {
+    genesis,
+    eventBlockRangeMax: ini.integer('event_filter.max_block_range', 0, { ...ANY, min: 0 }),
+    eventBlocksPerPass: ini.integer('event_filter.max_block_per_process', 3, { ...ANY, min: 0 }),
+    ini,
+  }
+}
+
+function withExtensions(ini: IniFile, rules: VersionRules | undefined): VersionRules | undefined {
+  const version = ini.integer('extensions.hidden_assets_version', 1, { min: 1, max: 2 })
+  if (!ini.boolean('extensions.hidden_transfers', false)) return rules
+  return { ...withHiddenTransfers(rules), ...(version === 2 && { hasHiddenAssetsV2: true }) }
+}
+
+function closedOf(ini: IniFile): Pick<GenesisParameters, 'closed'> {
+  if (!ini.boolean('extensions.closed_group', false)) return {}
+  const rule = ini.text('extensions.approvals', 'majority')
+  const approvals =
+    rule === 'majority' || rule === 'all'
+      ? rule
+      : ini.integer('extensions.approvals', 1, { min: 1, max: APPROVALS_MAX })
+  const members = ini.list('extensions', 'member').map((entry) => {
+    const account = entry.value.toLowerCase().replace(/^0x/, '')
+    if (/^[0-9a-f]{40}$/.test(account)) return account
+    throw ini.invalid(entry, 'an account of 40 hexadecimal digits')
+  })
+  return { closed: { approvals, members } }
+}
+
+function engineOf(ini: IniFile): Pick<GenesisParameters, 'engine'> {
+  const entry = ini.entry('consensus.engine')
+  if (entry === undefined || entry.value === '') return {}
+  const engine = entry.value.toLowerCase()
+  if (PART_NAME.test(engine)) return { engine }
+  throw ini.invalid(entry, 'the name of an engine: letters, digits and hyphens')
+}
+
+function sealersOf(ini: IniFile): string[] {
+  return ini.list('consensus', 'node').map((entry) => {
+    const id = entry.value.toLowerCase()
+    if (!/^[0-9a-f]{128}$/.test(id)) throw ini.invalid(entry, 'a node id of 128 hexadecimal digits')
+    return id
+  })
+}
+
+function timestampOf(ini: IniFile): bigint {
+  const entry = ini.entry('group.timestamp')
+  if (entry === undefined) return GENESIS_DEFAULTS.timestamp
+  if (!/^\d{1,19}$/.test(entry.value)) throw ini.invalid(entry, 'milliseconds since 1970')
+  return BigInt(entry.value)
+}

@@ -1,0 +1,64 @@
+import type { Logger, Startable } from '@bcos-ts/common'
+import type { StorageSnapshot, TableStorage } from './table-storage.ts'
+
+/** Encrypts entries. `createEntryCipher` of `@bcos-ts/crypto/entry-cipher` creates one. */
+export interface StoreCipher {
+  /** Bytes that replace a name: always the same for the same name. */
+  hide(name: Uint8Array): Uint8Array
+  seal(entry: { readonly name: Uint8Array; readonly value: Uint8Array }): Uint8Array
+  /** Throws an error with a code for damaged data. */
+  open(sealed: Uint8Array): { readonly name: Uint8Array; readonly value: Uint8Array }
+}
+
+/** Where and how the rows of one group are stored. */
+export interface StoragePlace {
+  /** A folder that belongs to the storage. It may not exist yet. */
+  readonly path: string
+  /** Only for engines that declare `encrypt`. */
+  readonly cipher?: StoreCipher | undefined
+  readonly logger?: Logger | undefined
+  /** Call it when a block could not be written. The node then pauses the group, or stops. */
+  readonly onWriteFailure?: ((error: Error) => void) | undefined
+  /** `false` for a reader that reads everything once. @default true */
+  readonly cachesViews?: boolean
+}
+
+/**
+ * What the storages of an engine can do beyond `TableStorage`'s required methods.
+ *
+ * - `snapshot`, `load`, `rewrite`: they have that method. With `load`, all their data are in `path`, because a node
+ *   fills another folder and renames it.
+ * - `encrypt`: with a `cipher`, they store nothing readable. Without it, encrypted data cause `STORAGE_ENCRYPTED`.
+ */
+export type StorageAbility = 'snapshot' | 'load' | 'rewrite' | 'encrypt'
+
+/** The storage of a group, as its engine opens it. */
+export interface EngineStorage extends TableStorage {
+  /** The highest block that was ever committed, if it can be higher than the committed one after a loss. */
+  knownBlock?(): number | undefined
+  /** Of a storage that keeps the votes of the node too. Has the form of `VoteStore` of `@bcos-ts/consensus`. */
+  readonly votes?: {
+    persist(record: Uint8Array): Promise<void>
+    restore(): readonly Uint8Array[]
+  }
+  /** Frees the space of replaced values. */
+  compact?(): Promise<void>
+}
+
+/** Reads a storage from another thread than the one that writes it. */
+export interface StorageReader extends Startable {
+  /** The state after the latest committed block. */
+  latest(): StorageSnapshot
+}
+
+/** A kind of database. It declares what it can do, and a node refuses features that need more. */
+export interface StorageEngine {
+  /** Small letters, digits and hyphens. The data folder records it. */
+  readonly name: string
+  /** @default nothing */
+  readonly can?: readonly StorageAbility[]
+  /** The result is not started yet. */
+  open(place: StoragePlace): EngineStorage
+  /** Called on other threads while the storage is open. Lanes, `own_thread` and offered snapshots need it. */
+  openReader?(place: StoragePlace): StorageReader
+}

@@ -1,0 +1,196 @@
+import type { ByteText } from '@bcos-ts/common'
+import {
+  accountTable,
+  type Block,
+  type CryptoSuite,
+  DEFAULT_RULES,
+  parallelTable,
+  SystemTableName as Name,
+  type VersionRules,
+} from '@bcos-ts/protocol'
+import type {
+  BlockExecutor,
+  ExecutedBlock,
+  RowsOfKey,
+  StorageSnapshot,
+  StoredRow,
+  TableKey,
+  TableStorage,
+  WriteBatch,
+} from '@bcos-ts/protocol/ports'
+import { DatabaseUnavailableError } from './server-errors.ts'
+
+/** Each pass finds the rows that depend on those of the previous one. */
+const PASSES_MAX = 8
+/** A few missing rows are read one by one. For more of them, another pass over the block is faster. */
+const WAIT_MS = 5
+
+/** A row is not in memory. Contracts pass errors of the storage on, so this never becomes the result of a call. */
+class RowMissing extends DatabaseUnavailableError {
+  constructor() {
+    super('', 'a row is not in memory yet')
+  }
+}
+
+/** Shared, because creating an error is slow. */
+const ROW_MISSING = new RowMissing()
+
+/** An execution that does not wait for the storage. */
+interface Pass {
+  waitedMs: number
+  readonly missing: TableKey[]
+}
+
+/**
+ * Stands between a cache and a storage where each read costs a round trip. It finds the rows that a block needs and the
+ * cache does not have, and reads them together.
+ */
+export class RowPrefetcher implements TableStorage {
+  readonly takesDeltas: boolean
+  readonly snapshot?: () => StorageSnapshot
+  readonly rewrite?: (writes: readonly RowsOfKey[]) => Promise<void>
+  readonly #inner: TableStorage
+  #pass: Pass | undefined
+  /** Keys that were read in advance since the last block. */
+  #read = new Set<string>()
+
+  constructor(inner: TableStorage) {
+    this.#inner = inner
+    this.takesDeltas = inner.takesDeltas ?? false
+    if (inner.snapshot !== undefined) this.snapshot = inner.snapshot.bind(inner)
+    if (inner.rewrite !== undefined) this.rewrite = inner.rewrite.bind(inner)
+  }
+
+  start(): void | Promise<void> {
+    return this.#inner.start()
+  }
+
+  stop(): void | Promise<void> {
+    return this.#inner.stop()
+  }
+
+  select(table: string, key: ByteText): readonly StoredRow[] {
+    const pass = this.#pass
+    if (pass === undefined || this.#read.has(nameOf(table, key))) {
+      return this.#inner.select(table, key)
+    }
+    if (pass.missing.length === 0 && pass.waitedMs < WAIT_MS) {
+      const startMs = performance.now()
+      const rows = this.#inner.select(table, key)
+      pass.waitedMs += performance.now() - startMs
+      return rows
+    }
+    pass.missing.push({ table, key })
+    throw ROW_MISSING
+  }
+
+  prefetch(keys: readonly TableKey[]): void {
+    this.#inner.prefetch?.(keys)
+    for (const { table, key } of keys) this.#read.add(nameOf(table, key))
+  }
+
+  async commit(batch: WriteBatch): Promise<void> {
+    await this.#inner.commit(batch)
+    this.#read.clear()
+  }
+
+  committedBlock(): number | undefined {
+    return this.#inner.committedBlock()
+  }
+
+  scan(): AsyncIterable<RowsOfKey> {
+    return this.#inner.scan()
+  }
+
+  /**
+   * Tables of a block on the cache. In a pass, missing values of applications and contracts read as absent, so that one
+   * pass finds the rows of all transactions. Its result is then discarded. Code and system tables are never replaced,
+   * because parts of the executor remember what follows from them.
+   */
+  tablesOn(cache: TableStorage): Pick<TableStorage, 'select' | 'takesDeltas'> {
+    return {
+      takesDeltas: this.takesDeltas,
+      select: (table, key) => {
+        try {
+          return cache.select(table, key)
+        } catch (error) {
+          if (error instanceof RowMissing && isValue(table, key)) return NO_ROWS
+          throw error
+        }
+      },
+    }
+  }
+
+  /** An executor that reads the rows of a block in a few round trips. */
+  executor(
+    inner: BlockExecutor,
+    {
+      suite,
+      rules = DEFAULT_RULES,
+    }: { readonly suite: CryptoSuite; readonly rules?: VersionRules | undefined },
+  ): BlockExecutor {
+    return {
+      call: (request, patience) => inner.call(request, patience),
+      ...(inner.trace !== undefined && { trace: inner.trace.bind(inner) }),
+      execute: (block, options) => {
+        for (let count = 0; count < PASSES_MAX; count++) {
+          const { executed, missing } = this.#tryInMemory(() => inner.execute(block, options))
+          if (executed !== undefined) return executed
+          this.prefetch(count === 0 ? [...missing, ...accountsOf(block, suite, rules)] : missing)
+        }
+        return inner.execute(block, options)
+      },
+    }
+  }
+
+  #tryInMemory(execute: () => ExecutedBlock): {
+    readonly executed?: ExecutedBlock
+    readonly missing: readonly TableKey[]
+  } {
+    const pass: Pass = { waitedMs: 0, missing: [] }
+    this.#pass = pass
+    try {
+      const executed = execute()
+      return pass.missing.length === 0 ? { executed, missing: [] } : pass
+    } catch (error) {
+      // Without the missing rows, any error is possible.
+      if (pass.missing.length === 0) throw error
+      return pass
+    } finally {
+      this.#pass = undefined
+    }
+  }
+}
+
+const nameOf = (table: string, key: ByteText): string => `${table} ${key}`
+
+const NO_ROWS: readonly StoredRow[] = []
+const CODE: ReadonlySet<ByteText> = new Set(['code', 'codeHash'])
+
+function isValue(table: string, key: ByteText): boolean {
+  return !table.startsWith('_sys_') && !CODE.has(key)
+}
+
+/** Rows that are read for every transaction. */
+function accountsOf(block: Block, suite: CryptoSuite, rules: VersionRules): readonly TableKey[] {
+  const keys = new Map<string, TableKey>()
+  const add = (table: string, key: ByteText): void =>
+    void keys.set(nameOf(table, key), { table, key })
+  const addTable = (name: string): void => {
+    add(Name.tables, name)
+    add(Name.tableAccess, name)
+  }
+  for (const transaction of block.transactions) {
+    const sender = transaction.sender(suite)
+    if (sender !== undefined) addTable(accountTable(sender, rules))
+    const { to } = transaction
+    if (to === undefined || to.startsWith(NATIVE)) continue
+    addTable(accountTable(to, rules))
+    addTable(parallelTable(to, rules))
+    for (const key of CODE) add(accountTable(to, rules), key)
+  }
+  return [...keys.values()]
+}
+
+/** Addresses up to 0xffff. */
+const NATIVE = '0'.repeat(36)

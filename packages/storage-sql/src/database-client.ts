@@ -1,0 +1,77 @@
+import { errorOf, type Logger } from '@bcos-ts/common'
+import { Thread } from '@bcos-ts/common/threads'
+import { DatabaseUnavailableError } from '@bcos-ts/storage-crud'
+import { storageErrorOf } from './errors.ts'
+import { nameOf } from './load-dialect.ts'
+import type { DatabaseOwner, DatabaseThread, ThreadData } from './messages.ts'
+
+/** The thread answers a read after 4 s at the latest, unless the server does not answer at all. */
+const WAIT_MS = 8000
+const CLOSE_MS = 5000
+
+export interface DatabaseClientInit {
+  readonly data: Omit<ThreadData, 'isReadable'>
+  readonly threadFile: URL | undefined
+  readonly logger: Logger
+  /** Another process has taken over the database, or it has lost commits. */
+  readonly onLost: (error: Error) => void
+}
+
+type Result<TName extends keyof DatabaseThread> = Awaited<ReturnType<DatabaseThread[TName]>>
+
+/** Asks the thread that owns the connections, and waits for it either asynchronously or not. */
+export class DatabaseClient {
+  readonly #isReadable = new Int32Array(new SharedArrayBuffer(4)).fill(1)
+  readonly #thread: Thread<DatabaseThread>
+  readonly #name: string
+
+  constructor({ data, threadFile, logger, onLost }: DatabaseClientInit) {
+    this.#name = nameOf(data.system, data.address)
+    this.#thread = new Thread({
+      entry: threadFile ?? new URL('database-thread.js', import.meta.url),
+      name: 'database',
+      data: { ...data, isReadable: this.#isReadable } satisfies ThreadData,
+      offers: {
+        log: (level, message, fields) => logger.log(level, message, fields),
+        lost: (error) => onLost(storageErrorOf(errorOf(error), this.#name)),
+      } satisfies DatabaseOwner,
+      keepsAlive: true,
+      // The thread needs no flags of the process. Some of them would load uncompiled sources.
+      execArgv: [],
+    })
+  }
+
+  async call<TName extends keyof DatabaseThread>(
+    name: TName,
+    ...args: Parameters<DatabaseThread[TName]>
+  ): Promise<Result<TName>> {
+    try {
+      return await this.#thread.call(name, ...args)
+    } catch (error) {
+      throw storageErrorOf(error, this.#name)
+    }
+  }
+
+  /** Blocks this thread until the answer arrives. Throws `STORAGE_UNAVAILABLE` at once during an outage. */
+  callNow<TName extends keyof DatabaseThread>(
+    name: TName,
+    ...args: Parameters<DatabaseThread[TName]>
+  ): Result<TName> {
+    if (Atomics.load(this.#isReadable, 0) === 0) {
+      throw new DatabaseUnavailableError(this.#name, 'it does not answer')
+    }
+    try {
+      const answer = this.#thread.begin(name, ...args).wait(WAIT_MS)
+      if (answer !== undefined) return answer.result
+    } catch (error) {
+      throw storageErrorOf(error, this.#name)
+    }
+    Atomics.store(this.#isReadable, 0, 0)
+    throw new DatabaseUnavailableError(this.#name, `no answer in ${WAIT_MS / 1000} s`)
+  }
+
+  /** Releases the database for the next process. */
+  close(): Promise<void> {
+    return this.#thread.stop(CLOSE_MS)
+  }
+}

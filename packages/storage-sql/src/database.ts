@@ -1,0 +1,326 @@
+import type { ByteText, LogLevel } from '@bcos-ts/common'
+import { SystemTableName as Name, versionRules } from '@bcos-ts/protocol'
+import type { RowsOfKey } from '@bcos-ts/protocol/ports'
+import {
+  DatabaseUnavailableError,
+  StorageNotOpenError,
+  StorageOpenError,
+} from '@bcos-ts/storage-crud'
+import type { SqlConnection, SqlDialect } from './dialect.ts'
+import { DatabaseBehindError } from './errors.ts'
+import { KnownTables } from './known-tables.ts'
+import { Lease } from './lease.ts'
+import { Link, persistently, reasonOf } from './link.ts'
+import type { BatchPacket, Place, ScanPosition, ThreadData } from './messages.ts'
+import { OWN } from './names.ts'
+import { unpackRows } from './packets.ts'
+import { type DataRecord, readRecords, recordsOf, writeRecords } from './records.ts'
+import { type ScanPage, scanPage, tablesOf } from './scan.ts'
+import { portions } from './statements.ts'
+import { planWrites, type Write } from './write-plan.ts'
+
+/** Waiting for a read blocks the node, so it is short. */
+const READ_RETRY_FOR_MS = 4000
+
+export interface DatabaseEvents {
+  log(level: LogLevel, message: string, fields?: Readonly<Record<string, string | number>>): void
+  /** Whether reads succeed. */
+  onReadable(isReadable: boolean): void
+}
+
+/** The data of one group in a database, and the right to write to it. */
+export class Database {
+  readonly #data: ThreadData
+  readonly #dialect: SqlDialect
+  readonly #events: DatabaseEvents
+  readonly #lease: Lease
+  readonly #writer: Link
+  readonly #reader: Link
+  readonly #name: string
+  #tables: KnownTables | undefined
+  /**
+   * The session whose snapshot shows the state before a commit, until the other thread has seen the new block.
+   * `undefined` when that session was lost: then nothing can be read.
+   */
+  #snapshot: SqlConnection | undefined
+  #isSettled = true
+  #isClosed = false
+  /** Tables of the current scan. */
+  #scanned: readonly ByteText[] = []
+
+  constructor(data: ThreadData, dialect: SqlDialect, events: DatabaseEvents) {
+    const { host, port, database } = data.address
+    this.#data = data
+    this.#dialect = dialect
+    this.#events = events
+    this.#name = `${data.system}://${host}:${port}/${database}`
+    this.#lease = new Lease(dialect, this.#name, data.owner)
+    this.#reader = new Link(() => this.#connectToCurrent())
+    this.#writer = new Link(async () => {
+      const connection = await this.#connectToCurrent()
+      await this.#lease.lockSession(connection)
+      return connection
+    })
+  }
+
+  get name(): string {
+    return this.#name
+  }
+
+  get #open(): KnownTables {
+    if (this.#tables === undefined) throw new StorageNotOpenError(this.#name)
+    return this.#tables
+  }
+
+  /** A new connection may reach a replica, whose rows would be wrong for the next block. */
+  async #connectToCurrent(): Promise<SqlConnection> {
+    const connection = await this.#connect()
+    const expected = this.#tables?.ownBlock
+    if (expected === undefined) return connection
+    try {
+      const [rows] = await connection.run(`SELECT block FROM ${OWN}state_`)
+      this.#assertHas(expected, Number(rows?.[0]?.[0]))
+      return connection
+    } catch (error) {
+      connection.destroy()
+      throw error
+    }
+  }
+
+  #assertHas(expected: number, stored: number): void {
+    if (stored >= expected) return
+    throw new DatabaseBehindError(this.#name, `block ${stored} instead of ${expected}`)
+  }
+
+  async #connect(): Promise<SqlConnection> {
+    const { address } = this.#data
+    try {
+      return await this.#dialect.connect(address)
+    } catch (error) {
+      if (this.#dialect.isRefusal(error)) throw new StorageOpenError(this.#name, reasonOf(error))
+      if (!this.#dialect.isMissing(error)) throw error
+    }
+    await this.#dialect.createDatabase(address)
+    return this.#dialect.connect(address)
+  }
+
+  async #persistently<T>(operate: () => Promise<T>, retryMs: number): Promise<T> {
+    const database = this.#name
+    return persistently(operate, {
+      database,
+      retryMs,
+      isOver: () => this.#isClosed,
+      onTrouble: (reason) => this.#events.log('warn', TROUBLE, { database, reason }),
+      onEnd: (ms) => this.#events.log('info', TROUBLE_IS_OVER, { database, ms: Math.round(ms) }),
+    })
+  }
+
+  /** Returns the last block, -1 for an empty database. */
+  async open(): Promise<{ readonly block: number; readonly oddTables: readonly ByteText[] }> {
+    const { startTimeoutMs, version } = this.#data
+    const { warnings, statementBytesMax, foldsTableNames } = await this.#persistently(
+      () => this.#writer.use((connection) => this.#dialect.inspect(connection)),
+      startTimeoutMs,
+    )
+    for (const warning of warnings) this.#events.log('warn', warning)
+    const tables = new KnownTables(this.#dialect, {
+      statementBytesMax,
+      foldsNames: foldsTableNames,
+    })
+    await this.#persistently(async () => {
+      await this.#writer.use((connection) => connection.run(this.#dialect.ownTables))
+      await this.#lease.take(this.#writer)
+    }, startTimeoutMs)
+    const block = await this.#persistently(
+      () =>
+        this.#writer.use(async (connection) => {
+          await connection.run(this.#dialect.systemTables(versionRules(version)))
+          const last = await tables.load(connection)
+          if (foldsTableNames && tables.isOfOtherNode) await this.#refuseFoldedNames(connection)
+          return last
+        }),
+      startTimeoutMs,
+    )
+    this.#tables = tables
+    return { block, oddTables: [...tables.odd] }
+  }
+
+  /** On such a server, C++ nodes write the rows of `u_Fruit` and `u_fruit` to one table. */
+  async #refuseFoldedNames(connection: SqlConnection): Promise<void> {
+    const [rows] = await connection.run(
+      `SELECT table_name FROM ${Name.tables} WHERE CAST(table_name AS BINARY) <> CAST(LOWER(table_name) AS BINARY) LIMIT 1`,
+    )
+    const table = rows?.[0]?.[0]
+    if (table === undefined) return
+    const reason =
+      `its server ignores the case of table names, and a C++ node has created the table ${table}; ` +
+      'copy the database to a server with lower_case_table_names=0'
+    throw new StorageOpenError(this.#name, reason)
+  }
+
+  /** The rows of some keys, in the same order. Never waits for a commit. */
+  async read(places: readonly Place[]): Promise<readonly RowsOfKey[]> {
+    const read = (connection: SqlConnection): Promise<readonly RowsOfKey[]> => {
+      if (this.#isSettled || connection === this.#snapshot) {
+        return this.#open.read(connection, places)
+      }
+      throw new DatabaseUnavailableError(this.#name, 'the connection was lost during a commit')
+    }
+    try {
+      const rows = await this.#persistently(() => this.#reader.use(read), READ_RETRY_FOR_MS)
+      this.#events.onReadable(true)
+      return rows
+    } catch (error) {
+      this.#events.onReadable(false)
+      throw error
+    }
+  }
+
+  /** Resolves when the block is durable. Returns all tables with rows in records. */
+  async commit({ blockNumber, deltas, rows }: BatchPacket): Promise<readonly ByteText[]> {
+    const tables = this.#open
+    const writes = Array.from(unpackRows(rows), (write, index): Write => {
+      return { ...write, isRaised: deltas.get(index) }
+    })
+    await this.#persistently(async () => {
+      await this.#createTables(writes)
+      const plan = await this.#writer.use((connection) =>
+        planWrites(writes, { tables, connection, blockNumber }),
+      )
+      const setBlock = `UPDATE ${OWN}state_ SET block = ${blockNumber}, beat = ${this.#dialect.nowMs}`
+      await this.#write([...plan.statements, setBlock], blockNumber)
+      tables.ownBlock = blockNumber
+      for (const table of plan.oddTables) tables.odd.add(table)
+    }, this.#data.retryMs)
+    if (tables.lastId !== undefined) {
+      for (const write of writes) {
+        tables.lastId = Math.max(tables.lastId, write.rows.at(-1)?.id ?? 0)
+      }
+    }
+    return [...tables.odd]
+  }
+
+  /** Tables are created before the transaction, because MySQL ends a transaction when it creates one. */
+  async #createTables(writes: readonly Write[]): Promise<void> {
+    const rules = versionRules(this.#data.version)
+    const { layouts } = this.#open
+    const statements = writes
+      .filter(({ table }) => table === Name.tables)
+      .flatMap(({ rows }) => rows.map((row) => layouts.creationOf(row, rules)))
+      .filter((statement) => statement !== undefined)
+    if (statements.length === 0) return
+    await this.#write([])
+    try {
+      for (const script of portions(statements, ';')) {
+        await this.#writer.use((connection) => connection.run(script))
+      }
+    } catch (error) {
+      if (!this.#dialect.isImpossibleTable(error)) throw error
+      for (const statement of statements) await this.#createIfPossible(statement)
+    } finally {
+      layouts.created()
+    }
+  }
+
+  /** The rows of other tables are stored in records. */
+  async #createIfPossible(statement: string): Promise<void> {
+    try {
+      await this.#writer.use((connection) => connection.run(statement))
+    } catch (error) {
+      if (!this.#dialect.isImpossibleTable(error)) throw error
+    }
+  }
+
+  /** One transaction. Without a block number it changes no chain table. Throws `STORAGE_LEASE_LOST`. */
+  async #write(statements: readonly string[], blockNumber?: number): Promise<void> {
+    await this.#writer.use(async (connection) => {
+      const scripts = portions(['BEGIN', this.#lease.guard, ...statements], ';')
+      let isFirst = true
+      for (const script of scripts) {
+        const results = await connection.run(script)
+        if (isFirst && this.#isWritten(this.#lease.verify(results[1]), blockNumber)) {
+          await connection.run('ROLLBACK')
+          return
+        }
+        isFirst = false
+      }
+      if (blockNumber !== undefined) await this.#keepState()
+      await connection.run('COMMIT')
+    })
+  }
+
+  /** Whether an earlier attempt has written the block, and its answer was lost. Otherwise its parent must be the last one. */
+  #isWritten(stored: number, blockNumber: number | undefined): boolean {
+    const parent = this.#open.ownBlock
+    this.#assertHas(parent, stored)
+    if (blockNumber === undefined || stored === parent) return false
+    if (stored === blockNumber) return true
+    throw new DatabaseUnavailableError(this.#name, `it has block ${stored} instead of ${parent}`)
+  }
+
+  /** Reads show the state before the block until {@link settle}. */
+  async #keepState(): Promise<void> {
+    await this.#reader.use(async (connection) => {
+      if (this.#isSettled || connection !== this.#snapshot) {
+        await connection.run(this.#dialect.beginSnapshot)
+      }
+      this.#snapshot = connection
+      this.#isSettled = false
+    })
+  }
+
+  /** The other thread has seen the block. */
+  async settle(): Promise<void> {
+    try {
+      await this.#reader.use(async (connection) => {
+        const isKept = !this.#isSettled && connection === this.#snapshot
+        this.#isSettled = true
+        this.#snapshot = undefined
+        if (isKept) await connection.run('COMMIT')
+      })
+    } catch {
+      // The next read opens another connection.
+      this.#isSettled = true
+    }
+  }
+
+  /** Throws `STORAGE_LEASE_LOST` and {@link DatabaseBehindError}. */
+  async beat(): Promise<void> {
+    await this.#write([this.#lease.beat])
+    this.#events.onReadable(true)
+  }
+
+  async writeRecord(record: DataRecord): Promise<void> {
+    const statements = [this.#lease.beat, ...writeRecords(this.#dialect, [record])]
+    await this.#persistently(() => this.#write(statements), this.#data.retryMs)
+  }
+
+  async readRecord(name: string): Promise<Uint8Array | undefined> {
+    const read = async (connection: SqlConnection): Promise<Uint8Array | undefined> => {
+      const [rows] = await connection.run(readRecords([name]))
+      return recordsOf(rows).get(name)
+    }
+    return this.#persistently(() => this.#writer.use(read), READ_RETRY_FOR_MS)
+  }
+
+  async scan(after: ScanPosition): Promise<ScanPage> {
+    const { odd, layouts } = this.#open
+    return this.#reader.use(async (connection) => {
+      if (after.table === 0 && after.key === undefined) {
+        this.#scanned = await tablesOf(connection, odd.has(Name.tables))
+      }
+      const scanner = { dialect: this.#dialect, layouts, tables: this.#scanned }
+      return scanPage(connection, scanner, after)
+    })
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    if (this.#tables !== undefined) await this.#write([this.#lease.release]).catch(() => {})
+    this.#writer.close()
+    this.#reader.close()
+  }
+}
+
+const TROUBLE = 'The database does not answer or refuses a write; trying again'
+const TROUBLE_IS_OVER = 'The database answers again'

@@ -1,0 +1,110 @@
+/**
+ * What the database systems do differently. Everything else is in `database.ts`.
+ * @module
+ */
+import type { ByteText } from '@bcos-ts/common'
+import type { VersionRules } from '@bcos-ts/protocol'
+
+export interface DatabaseAddress {
+  readonly host: string
+  readonly port: number
+  readonly user: string
+  readonly password: string
+  readonly database: string
+}
+
+/** A value of a result as bytes; `null` for a missing one. */
+export type Cell = ByteText | null
+export type ResultRows = readonly (readonly Cell[])[]
+
+/** One session. After an error it must be destroyed, which rolls back its transaction. */
+export interface SqlConnection {
+  /**
+   * Runs statements that are separated by semicolons, in one round trip. Returns the rows of each one, and no rows for
+   * statements without a result.
+   */
+  run(script: string): Promise<readonly ResultRows[]>
+  destroy(): void
+}
+
+export interface Column {
+  readonly field: ByteText
+  /** Quoted name. */
+  readonly sql: string
+  readonly holds: 'bytes' | 'utf8' | 'ascii'
+  readonly bytesMax: number
+  /** Bytes as text with the prefix `0x`, as in databases of older releases. */
+  readonly isHex: boolean
+}
+
+/** A chain table that exists as a table of the database. */
+export interface TableLayout {
+  readonly name: ByteText
+  /** Quoted name. */
+  readonly sql: string
+  readonly key: Column
+  readonly values: readonly Column[]
+}
+
+export interface NewTable {
+  /** Quoted name. */
+  readonly sql: string
+  readonly name: ByteText
+  readonly key: string
+  readonly values: readonly string[]
+}
+
+export interface SqlDialect {
+  /** Throws the error of the driver. */
+  connect(address: DatabaseAddress): Promise<SqlConnection>
+  /** Whether an error of {@link connect} means that the database does not exist. */
+  isMissing(error: unknown): boolean
+  createDatabase(address: DatabaseAddress): Promise<void>
+  /** Whether an error of {@link connect} needs an operator: a wrong password, a missing permission. */
+  isRefusal(error: unknown): boolean
+  /** Whether the database system cannot have such a table, for example because of too many columns. */
+  isImpossibleTable(error: unknown): boolean
+  /** The name of a table or column in the database; `undefined` when it cannot have one that shows the original. */
+  readonly nameOf: (original: string) => string | undefined
+  /** The inverse. */
+  originalOf(name: string): string
+  /** The longest name in characters. */
+  readonly nameLengthMax: number
+  /** Quotes a name of the database. */
+  quote(name: string): string
+  /** A literal of bytes. */
+  bytes(value: ByteText): string
+  /** A literal of text. The value is valid UTF-8. */
+  text(value: ByteText): string
+  /** Ends an `insert` that replaces rows with the same primary key. */
+  replacing(primary: string, columns: readonly string[]): string
+  /** A condition that compares byte by byte. */
+  isExactly(column: string, values: readonly string[]): string
+  /** Starts a transaction that sees the current state until its end. */
+  readonly beginSnapshot: string
+  /** The server's clock in milliseconds. */
+  readonly nowMs: string
+  /** Acquires a lock of this session without waiting. Its result is `1` or `true` on success. */
+  readonly tryLock: string
+  /** Creates the tables that only this implementation has. */
+  readonly ownTables: string
+  /** Creates the system tables of a chain. */
+  systemTables(rules: VersionRules): string
+  createTable(table: NewTable, rules: VersionRules): string
+  /** Table, column, type and maximum length of all columns, in their order. */
+  columnsOf(tables: readonly string[]): string
+  holds(type: string, charset: string): Column['holds']
+  inspect(connection: SqlConnection): Promise<ServerTraits>
+}
+
+export interface ServerTraits {
+  /** Unsafe settings of the server, one sentence each. */
+  readonly warnings: readonly string[]
+  /** Bytes of the longest statement. */
+  readonly statementBytesMax: number
+  /** Whether names of tables that differ only in the case of letters are equal. */
+  readonly foldsTableNames: boolean
+}
+
+/** A kind of database server. `mysql` includes MariaDB. */
+export type DatabaseSystem = 'mysql' | 'postgres'

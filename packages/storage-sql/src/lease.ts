@@ -1,0 +1,104 @@
+import { hostname } from 'node:os'
+import { pid } from 'node:process'
+import { DatabaseInUseError, LeaseLostError, OtherOwnerError } from '@bcos-ts/storage-crud'
+import type { ResultRows, SqlConnection, SqlDialect } from './dialect.ts'
+import { DatabaseBehindError } from './errors.ts'
+import type { Link } from './link.ts'
+import { OWN } from './names.ts'
+
+/** A holder that has not written for this time has failed. */
+const TERM_MS = 12_000
+export const BEAT_MS = 3000
+/** A little longer than the term, so that a node can replace one whose machine has failed. */
+const WAIT_MS = TERM_MS + 3000
+const POLL_MS = 500
+
+const TABLE = `${OWN}state_`
+
+/**
+ * The right to write to a database. Every holder gets a higher number, and every transaction that writes first locks
+ * and compares this number. A process that was replaced can therefore not write, even if it was only paused.
+ *
+ * A lock of the session shows at once that a process has ended. After a failure of its machine, the term does.
+ */
+export class Lease {
+  readonly #dialect: SqlDialect
+  readonly #database: string
+  readonly #owner: string
+  #token = -1
+
+  constructor(dialect: SqlDialect, database: string, owner: string) {
+    this.#dialect = dialect
+    this.#database = database
+    this.#owner = owner
+  }
+
+  /** Throws `STORAGE_IN_USE` and `STORAGE_OTHER_OWNER`. */
+  async take(link: Link): Promise<void> {
+    const endMs = performance.now() + WAIT_MS
+    for (;;) {
+      const holder = await link.use((connection) => this.#tryTake(connection))
+      if (holder === undefined) return
+      if (performance.now() > endMs) throw new DatabaseInUseError(this.#database, holder)
+      await new Promise((resolve) => void setTimeout(resolve, POLL_MS))
+    }
+  }
+
+  /** Returns the present holder, if there is one. */
+  async #tryTake(connection: SqlConnection): Promise<string | undefined> {
+    const { nowMs } = this.#dialect
+    const [, rows, locks] = await connection.run(
+      `BEGIN; SELECT token, holder, owner, ${nowMs} - beat FROM ${TABLE} WHERE id = 1 FOR UPDATE; ${this.#dialect.tryLock}`,
+    )
+    const [token, holder, owner, ageMs] = rows?.[0] ?? []
+    if (owner !== '' && owner !== this.#owner) {
+      throw new OtherOwnerError(this.#database, owner ?? '')
+    }
+    if (!isLocked(locks) && holder !== '' && Number(ageMs) < TERM_MS) {
+      await connection.run('ROLLBACK')
+      return holder ?? ''
+    }
+    const next = Number(token) + 1
+    const name = this.#dialect.text(`process ${pid} on ${hostname()}`)
+    await connection.run(
+      `UPDATE ${TABLE} SET token = ${next}, holder = ${name}, owner = ${this.#dialect.text(this.#owner)}, beat = ${nowMs}; COMMIT`,
+    )
+    this.#token = next
+    return undefined
+  }
+
+  /** First query of a transaction that writes. Its rows are the argument of {@link verify}. */
+  readonly guard: string = `SELECT token, holder, block FROM ${TABLE} WHERE id = 1 FOR UPDATE`
+
+  /** Returns the last block. Throws `STORAGE_LEASE_LOST` and {@link DatabaseBehindError}. */
+  verify(rows: ResultRows | undefined): number {
+    const [token, holder, block] = rows?.[0] ?? []
+    if (Number(token) < this.#token) {
+      throw new DatabaseBehindError(this.#database, 'before this process opened it')
+    }
+    if (Number(token) !== this.#token) {
+      throw new LeaseLostError(this.#database, holder === '' ? 'no process' : (holder ?? 'another'))
+    }
+    return Number(block)
+  }
+
+  /** Extends the term. */
+  get beat(): string {
+    return `UPDATE ${TABLE} SET beat = ${this.#dialect.nowMs}`
+  }
+
+  /** After a new connection. Without the lock the holder would look dead. */
+  async lockSession(connection: SqlConnection): Promise<void> {
+    if (this.#token >= 0) await connection.run(this.#dialect.tryLock)
+  }
+
+  /** Lets the next process start without waiting. */
+  get release(): string {
+    return `UPDATE ${TABLE} SET holder = '', beat = 0`
+  }
+}
+
+function isLocked(rows: ResultRows | undefined): boolean {
+  const value = rows?.[0]?.[0]
+  return value === '1' || value === 't' || value === 'true'
+}

@@ -1,0 +1,26 @@
+import { StorageOpenError } from '@bcos-ts/storage-crud'
+import type { DatabaseAddress, DatabaseSystem, SqlDialect } from './dialect.ts'
+import { codeOf } from './driver-help.ts'
+
+const DRIVERS = { mysql: 'mysql2', postgres: 'pg' } as const
+
+/** For messages; without the password. */
+export function nameOf(system: DatabaseSystem, { host, port, database }: DatabaseAddress): string {
+  return `${system}://${host}:${port}/${database}`
+}
+
+/** Loads the driver of a system. Throws `STORAGE_OPEN_FAILED` when it is not installed. */
+export async function loadDialect(
+  system: DatabaseSystem,
+  address: DatabaseAddress,
+): Promise<SqlDialect> {
+  try {
+    return system === 'mysql'
+      ? (await import('./mysql-dialect.ts')).mysqlDialect
+      : (await import('./postgres-dialect.ts')).postgresDialect
+  } catch (error) {
+    if (codeOf(error) !== 'ERR_MODULE_NOT_FOUND') throw error
+    const reason = `its driver is not installed; run "npm install ${DRIVERS[system]}"`
+    throw new StorageOpenError(nameOf(system, address), reason, error)
+  }
+}

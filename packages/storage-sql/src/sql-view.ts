@@ -1,0 +1,106 @@
+import { type ByteText, type Logger, LruMap, silentLogger, type Startable } from '@bcos-ts/common'
+import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
+import type { StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
+import { StorageNotOpenError } from '@bcos-ts/storage-crud'
+import { placeOf } from '@bcos-ts/storage-crud/driver'
+import { DatabaseClient } from './database-client.ts'
+import type { DatabaseAddress, DatabaseSystem } from './dialect.ts'
+import { unpackRows } from './packets.ts'
+
+export interface SqlViewInit extends DatabaseAddress {
+  /** Rules of the chain's format version. @default those of 2.9 */
+  readonly rules?: VersionRules | undefined
+  readonly logger?: Logger
+  /** Time for the server to become ready at the start. @default 60_000 */
+  readonly startTimeoutMs?: number
+  /** @deprecated Use {@link startTimeoutMs}. */
+  readonly startPatienceMs?: number
+  /** Number of keys whose rows are kept in memory until the next block. @default 100_000 */
+  readonly keysMax?: number
+  /** Module of the thread with the connection. @default the one of this package */
+  readonly threadFile?: URL
+}
+
+/** The tables of a node's database for another process, which cannot change them. */
+export interface SqlView extends Startable, Pick<TableStorage, 'select' | 'committedBlock'> {
+  /** Shows the latest block of the node. Resolves with `true` when it is another one. */
+  refresh(): Promise<boolean>
+}
+
+const START_TIMEOUT_MS = 60_000
+const KEYS_MAX = 100_000
+
+/** A view of a database of that system. */
+export function createSqlView(system: DatabaseSystem, init: SqlViewInit): SqlView {
+  const { rules = DEFAULT_RULES, logger = silentLogger } = init
+  const { host, port, user, password, database } = init
+  const data = {
+    system,
+    isView: true,
+    address: { host, port, user, password, database },
+    version: rules.supported,
+    owner: '',
+    startTimeoutMs: init.startTimeoutMs ?? init.startPatienceMs ?? START_TIMEOUT_MS,
+    retryMs: 0,
+  }
+  const { threadFile } = init
+  const connect = () => new DatabaseClient({ data, threadFile, logger, onLost: () => {} })
+  return new TablesView(connect, init.keysMax ?? KEYS_MAX)
+}
+
+class TablesView implements SqlView {
+  readonly #connect: () => DatabaseClient
+  readonly #keysMax: number
+  #rows: LruMap<string, readonly StoredRow[]>
+  #client: DatabaseClient | undefined
+  #block = -1
+
+  constructor(connect: () => DatabaseClient, keysMax: number) {
+    this.#connect = connect
+    this.#keysMax = keysMax
+    this.#rows = new LruMap(keysMax)
+  }
+
+  async start(): Promise<void> {
+    this.#client = this.#connect()
+    try {
+      await this.refresh()
+    } catch (error) {
+      await this.stop()
+      throw error
+    }
+  }
+
+  async stop(): Promise<void> {
+    const client = this.#client
+    this.#client = undefined
+    await client?.close()
+  }
+
+  get #open(): DatabaseClient {
+    if (this.#client === undefined) throw new StorageNotOpenError('SQL')
+    return this.#client
+  }
+
+  async refresh(): Promise<boolean> {
+    const answer = await this.#open.call('open')
+    if (answer.block === this.#block) return false
+    this.#block = answer.block
+    this.#rows = new LruMap(this.#keysMax)
+    return true
+  }
+
+  committedBlock(): number | undefined {
+    return this.#block < 0 ? undefined : this.#block
+  }
+
+  select(table: string, key: ByteText): readonly StoredRow[] {
+    const place = placeOf(table, key)
+    const known = this.#rows.get(place)
+    if (known !== undefined) return known
+    const [found] = unpackRows(this.#open.callNow('read', [{ table, key }]))
+    const rows = found?.rows ?? []
+    this.#rows.set(place, rows)
+    return rows
+  }
+}

@@ -1,0 +1,152 @@
+/**
+ * The thread for expensive read-only calls, which run one after the other. It starts with the first call and stops
+ * after an idle period.
+ * @module
+ */
+import { type Logger, messageOf, type Startable, type Timers } from '@bcos-ts/common'
+import { Thread } from '@bcos-ts/common/threads'
+import { CallsWaitError, CallTooLongError } from '@bcos-ts/executor'
+import type { CallRequest, CallResult } from '@bcos-ts/protocol/ports'
+import type { CallAnswer, CallState, Lane, LaneThreadData } from '../lanes/lane.ts'
+
+export const CALL_LIMIT_KEY = 'tx_execute.call_time_limit'
+const IDLE_MS = 60_000
+const WAITING_MAX = 100
+/**
+ * Additional time for operations that cannot be interrupted, such as native contracts, before the thread is terminated.
+ */
+const GRACE_MS = 2000
+/** Time until a committed block is visible to all threads. */
+const COMMIT_MS = 5
+/** Longer calls are logged. */
+const LONG_MS = 1000
+
+export interface CallThreadInit {
+  readonly thread: LaneThreadData
+  /** Module of the thread, which calls `serveLane`. */
+  readonly entry: URL
+  readonly limitMs: number
+  /** The latest block. */
+  readonly state: () => CallState
+  /** @default 60_000 */
+  readonly idleMs?: number
+}
+
+export interface FinishedCall {
+  readonly result: CallResult
+  readonly ms: number
+}
+
+/** The thread could not start. No further attempt is made. */
+export class NoThreadError extends Error {
+  override readonly name = 'NoThreadError'
+}
+
+export class CallThread implements Startable {
+  readonly #init: CallThreadInit
+  readonly #timers: Timers
+  readonly #log: Logger
+  #thread: Thread<Lane> | undefined
+  /** Resolves when the last call has ended, also after a failure. */
+  #tail: Promise<unknown> = Promise.resolve()
+  /** The running call, and those that wait. */
+  #calls = 0
+  /** Why no more calls run. */
+  #end: Error | undefined
+  #cancelIdle = (): void => {}
+
+  constructor(
+    init: CallThreadInit,
+    { timers, logger }: { readonly timers: Timers; readonly logger: Logger },
+  ) {
+    this.#init = init
+    this.#timers = timers
+    this.#log = logger
+  }
+
+  start(): void {}
+
+  async stop(): Promise<void> {
+    this.#end = new Error('the group is stopping')
+    this.#cancelIdle()
+    await this.#endThread(this.#calls === 0 ? GRACE_MS : 0)
+  }
+
+  /** Throws `EXECUTOR_CALL_TOO_LONG`, `EXECUTOR_CALLS_WAIT` or {@link NoThreadError}. */
+  async run(request: CallRequest): Promise<FinishedCall> {
+    if (this.#calls > WAITING_MAX) throw new CallsWaitError(WAITING_MAX)
+    this.#calls += 1
+    this.#cancelIdle()
+    const finished = this.#tail.then(() => this.#run(request))
+    this.#tail = finished.catch(() => {})
+    try {
+      return await finished
+    } finally {
+      this.#calls -= 1
+      if (this.#calls === 0 && this.#end === undefined) {
+        const { idleMs = IDLE_MS } = this.#init
+        this.#cancelIdle = this.#timers.after(idleMs, () => void this.#endThread(GRACE_MS))
+      }
+    }
+  }
+
+  async #run(request: CallRequest): Promise<FinishedCall> {
+    for (;;) {
+      const answer = await this.#ask(await this.#readyThread(), request)
+      if (answer.type === 'tooLong') throw new CallTooLongError(this.#init.limitMs, CALL_LIMIT_KEY)
+      if (answer.type === 'done') {
+        if (answer.ms >= LONG_MS)
+          this.#log.info('Slow call', { to: request.to, ms: Math.round(answer.ms) })
+        return answer
+      }
+      await new Promise<void>((resolve) => void this.#timers.after(COMMIT_MS, resolve))
+    }
+  }
+
+  /** The call may have ended the thread, so it is not repeated after a failure. */
+  async #ask(thread: Thread<Lane>, request: CallRequest): Promise<CallAnswer> {
+    const { limitMs, state } = this.#init
+    let cancel: (() => void) | undefined
+    const overdue = new Promise<CallAnswer>((resolve) => {
+      cancel = this.#timers.after(limitMs + GRACE_MS, () => {
+        resolve({ type: 'tooLong' })
+        void this.#endThread(0)
+      })
+    })
+    try {
+      return await Promise.race([
+        thread.call('call', { request, state: state(), limitMs }),
+        overdue,
+      ])
+    } finally {
+      cancel?.()
+    }
+  }
+
+  async #readyThread(): Promise<Thread<Lane>> {
+    if (this.#end !== undefined) throw this.#end
+    const thread = (this.#thread ??= this.#startThread())
+    try {
+      await thread.opened()
+      return thread
+    } catch (error) {
+      throw (this.#end ??= new NoThreadError(messageOf(error)))
+    }
+  }
+
+  #startThread(): Thread<Lane> {
+    const { thread: data, entry } = this.#init
+    const onLost = ({ message }: Error): void => {
+      this.#log.warn('Thread for expensive calls failed', { reason: message })
+      this.#thread = undefined
+    }
+    this.#log.debug('Thread for expensive calls started')
+    return new Thread({ entry, name: 'calls', data, timers: this.#timers, onLost })
+  }
+
+  async #endThread(graceMs: number): Promise<void> {
+    const thread = this.#thread
+    this.#thread = undefined
+    await thread?.stop(graceMs)
+  }
+}

@@ -1,0 +1,82 @@
+/**
+ * What a node and a group with its own thread call on each other.
+ * @module
+ */
+import { type LogRecord, moved, type PlainError } from '@bcos-ts/common'
+import type { NodeId } from '@bcos-ts/protocol'
+import type { JsonObject } from '@bcos-ts/protocol/json'
+import type {
+  ExecutionDifference,
+  NodeService,
+  P2pMessage,
+  PeerInfo,
+  RequestSender,
+} from '@bcos-ts/protocol/ports'
+import type { GroupState } from './group-state.ts'
+import type { MetricsChanges } from './sent-metrics.ts'
+import type { ChainState } from './shared-chain.ts'
+
+/** Properties of the node that do not change. */
+export type AboutNode = Pick<NodeService, 'nodeId' | 'version' | 'identity' | 'chainId' | 'engines'>
+
+/** JSON-RPC text for a group. */
+export interface GroupRequest {
+  readonly id: number
+  readonly text: string
+  readonly refusals: RequestSender['refusals']
+  readonly hasReceipts: boolean
+}
+
+export interface SentReceipt {
+  /** Of the request. */
+  readonly id: number
+  readonly receipt: JsonObject
+  /** Whether nothing more follows for this request. */
+  readonly isLast: boolean
+}
+
+export interface ConnectionChange {
+  readonly nodeId: NodeId
+  readonly isConnected: boolean
+}
+
+/** The functions of the group's thread. */
+export interface GroupThread {
+  open(): Promise<void>
+  start(): Promise<void>
+  stop(): Promise<void>
+  /** Replaces the data of the stopped group by those of a snapshot. */
+  replace(): void | Promise<void>
+  pending(): readonly Uint8Array[]
+  answer(request: GroupRequest): Promise<{ readonly text: string; readonly isLast: boolean }>
+  /** A transaction of a peer. */
+  import(raw: Uint8Array, from: NodeId): void
+  /** A transaction of a program in the process. Resolves with the status of a refusal, or without one for a block. */
+  submit(raw: Uint8Array): Promise<number | undefined>
+  receive(message: P2pMessage, from: NodeId): void
+  connection(change: ConnectionChange, peers: readonly PeerInfo[]): void
+}
+
+/** The functions of the node for that thread. */
+export interface GroupOwner {
+  receipts(receipts: readonly SentReceipt[]): void
+  chain(state: ChainState): void
+  state(state: GroupState): void
+  difference(difference: ExecutionDifference | undefined): void
+  register(protocolId: number): void
+  unregister(protocolId: number): void
+  multicast(to: readonly NodeId[], message: P2pMessage): void
+  /** Takes permits for outgoing bytes. */
+  mayServe(bytes: number): boolean
+  log(record: LogRecord): void
+  metrics(changes: MetricsChanges): void
+  /** The data of the group are to be replaced while it is stopped. */
+  reopen(): void
+  failure(error: PlainError): void
+}
+
+/** A message with a payload of its own, which moves to the other thread. A view would take its whole memory along. */
+export function movable({ protocolId, packetType, payload }: P2pMessage): P2pMessage {
+  const own = new Uint8Array(payload)
+  return moved({ protocolId, packetType, payload: own }, own.buffer)
+}

@@ -1,0 +1,177 @@
+import {
+  assert,
+  createLogger,
+  every,
+  LOG_LEVELS,
+  type Logger,
+  type LogLevel,
+  type Metrics,
+  plainErrorOf,
+  type Startable,
+  startAll,
+  stopAll,
+  systemTimers,
+  type WorkerChannel,
+} from '@bcos-ts/common'
+import type { Group } from '@bcos-ts/ledger'
+import { type CryptoSuite, decodeTransaction } from '@bcos-ts/protocol'
+import type { ExecutionDifference, P2pNetwork, PeerInfo } from '@bcos-ts/protocol/ports'
+import { Answers, type RequestHandler } from './answers.ts'
+import { stateOf } from './group-state.ts'
+import type { AboutNode, GroupOwner, GroupThread } from './messages.ts'
+import { SentMetrics } from './sent-metrics.ts'
+import { chainStateOf } from './shared-chain.ts'
+import { WorkerNetwork } from './worker-network.ts'
+
+/** Interval of the state that the node shows of the group. */
+const STATE_MS = 200
+
+/** What the thread of a group knows of its node at the start. */
+export interface GroupThreadData {
+  readonly node: AboutNode
+  readonly peers: readonly PeerInfo[]
+  /** The lowest level of the log; `undefined` when it is off. */
+  readonly logLevel: LogLevel | undefined
+  /** Whether the outgoing bandwidth is limited. */
+  readonly isLimited: boolean
+}
+
+/** The services of a node, for a group on another thread. */
+export interface GroupHost {
+  readonly network: P2pNetwork
+  readonly logger: Logger
+  readonly metrics: Metrics
+  readonly mayServe: (bytes: number) => boolean
+  readonly onFailure: (error: Error) => void
+  readonly reopen: (replace: () => void | Promise<void>) => Promise<void>
+}
+
+/** A group that is open and not started. */
+export interface OpenedGroup {
+  readonly group: Group
+  /** Answers the JSON-RPC requests about it. */
+  readonly rpc: RequestHandler
+  /** Started before the group, and stopped after it. */
+  readonly foundations: readonly Startable[]
+}
+
+/** What the program of the thread provides. */
+export interface ServeGroupInit extends GroupThreadData {
+  readonly suite: CryptoSuite
+  readonly open: (host: GroupHost) => Promise<OpenedGroup>
+}
+
+/** The functions of the thread of a `WorkerGroup`. Return them from `serveThread`. */
+export function serveGroup(init: ServeGroupInit, owner: WorkerChannel<GroupOwner>): GroupThread {
+  return new GroupServer(init, owner)
+}
+
+class GroupServer implements GroupThread {
+  readonly #init: ServeGroupInit
+  readonly #owner: WorkerChannel<GroupOwner>
+  readonly #network: WorkerNetwork
+  readonly #metrics = new SentMetrics()
+  #opened: (OpenedGroup & { readonly answers: Answers }) | undefined
+  #difference: ExecutionDifference | undefined
+  /** Permits for outgoing bytes, which the thread of the node counts for all groups. */
+  #permits = 0
+  #isAskingPermits = false
+  #stopSending = (): void => {}
+  replace = (): void | Promise<void> => {}
+
+  constructor(init: ServeGroupInit, owner: WorkerChannel<GroupOwner>) {
+    this.#init = init
+    this.#owner = owner
+    this.#network = new WorkerNetwork(init.node.nodeId, init.peers, owner)
+  }
+
+  async open(): Promise<void> {
+    const { open, logLevel, isLimited } = this.#init
+    const owner = this.#owner
+    const lowest = logLevel === undefined ? LOG_LEVELS.length : LOG_LEVELS.indexOf(logLevel)
+    const opened = await open({
+      network: this.#network,
+      logger: createLogger({
+        isOn: (level) => LOG_LEVELS.indexOf(level) >= lowest,
+        write: (record) => owner.send('log', record),
+      }),
+      metrics: this.#metrics,
+      mayServe: (bytes) => !isLimited || this.#takePermits(bytes),
+      onFailure: (error) => owner.send('failure', plainErrorOf(error)),
+      reopen: async (replace) => {
+        this.replace = replace
+        owner.send('reopen')
+      },
+    })
+    this.#opened = { ...opened, answers: new Answers(opened.rpc, owner) }
+    opened.group.chain.onCommit(() => this.#sendChain())
+    this.#sendChain()
+  }
+
+  async start(): Promise<void> {
+    const { foundations, group } = this.#running
+    await startAll([...foundations, group])
+    this.#stopSending = every(systemTimers, STATE_MS, () => this.#sendState())
+  }
+
+  async stop(): Promise<void> {
+    this.#stopSending()
+    if (this.#opened !== undefined) await stopAll([...this.#opened.foundations, this.#opened.group])
+  }
+
+  readonly pending: GroupThread['pending'] = () =>
+    this.#running.group.pool.pending().map(({ raw }) => new Uint8Array(raw))
+  readonly answer: GroupThread['answer'] = (request) => this.#running.answers.answer(request)
+  readonly receive: GroupThread['receive'] = (message, from) => this.#network.receive(message, from)
+  readonly connection: GroupThread['connection'] = (change, peers) =>
+    this.#network.connection(change, peers)
+  readonly import: GroupThread['import'] = (raw, from) =>
+    void this.#opened?.group.pool.import(decodeTransaction(raw, this.#init.suite), from)
+
+  submit(raw: Uint8Array): Promise<number | undefined> {
+    return new Promise((resolve) => {
+      const transaction = decodeTransaction(raw, this.#init.suite)
+      const { status } = this.#running.group.pool.submit(transaction, (outcome) =>
+        resolve(outcome.type === 'dropped' ? outcome.status : undefined),
+      )
+      if (status !== 0) resolve(status)
+    })
+  }
+
+  get #running(): OpenedGroup & { readonly answers: Answers } {
+    assert(this.#opened !== undefined, 'a group is opened before it is used')
+    return this.#opened
+  }
+
+  /** The first attempt requests the permits, and a later one finds them. */
+  #takePermits(bytes: number): boolean {
+    if (bytes <= this.#permits) {
+      this.#permits -= bytes
+      return true
+    }
+    if (!this.#isAskingPermits) void this.#askPermits(bytes - this.#permits)
+    return false
+  }
+
+  async #askPermits(bytes: number): Promise<void> {
+    this.#isAskingPermits = true
+    if (await this.#owner.call('mayServe', bytes)) this.#permits += bytes
+    this.#isAskingPermits = false
+  }
+
+  #sendChain(): void {
+    this.#owner.send('chain', chainStateOf(this.#running.group.chain))
+    this.#sendState()
+  }
+
+  #sendState(): void {
+    const { group } = this.#running
+    this.#owner.send('state', stateOf(group))
+    const metrics = this.#metrics.take()
+    if (metrics !== undefined) this.#owner.send('metrics', metrics)
+    const difference = group.sync.difference?.()
+    if (difference === this.#difference) return
+    this.#difference = difference
+    this.#owner.send('difference', difference)
+  }
+}

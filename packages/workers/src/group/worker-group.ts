@@ -1,0 +1,269 @@
+import {
+  assert,
+  errorOf,
+  isBcosError,
+  LOG_LEVELS,
+  type Startable,
+  stopAll,
+  type Timers,
+} from '@bcos-ts/common'
+import { Thread } from '@bcos-ts/common/threads'
+import type { BlockCommitter, Group } from '@bcos-ts/ledger'
+import { decodeTransaction, type Transaction } from '@bcos-ts/protocol'
+import type {
+  ExecutionDifference,
+  NodeRole,
+  RequestSender,
+  SubmissionOutcome,
+  TxPool,
+} from '@bcos-ts/protocol/ports'
+import { OwnThreadError } from '../errors.ts'
+import { consensusView, type GroupState, PASSED_ON, poolView, syncView } from './group-state.ts'
+import type { AboutNode, GroupOwner, GroupThread, SentReceipt } from './messages.ts'
+import { NetworkRelay } from './network-relay.ts'
+import type { GroupHost, GroupThreadData } from './serve-group.ts'
+import { SharedChain, type SharedChainInit } from './shared-chain.ts'
+
+/** A group that has not stopped after this time ends like a killed process. Its data are intact. */
+const STOP_MS = 30_000
+
+/** A group for another thread, and how this thread reads its data. */
+export interface WorkerGroupInit extends SharedChainInit {
+  /** Module of the thread, which returns the functions of `serveGroup`. */
+  readonly entry: URL
+  /** Plain data for that module. It also finds the `GroupThreadData` there, as `group`. */
+  readonly data: object
+  readonly node: AboutNode
+  /** Whether the outgoing bandwidth is limited. */
+  readonly isLimited: boolean
+  /** Stopped before the thread. */
+  readonly backups: Startable & { read(since?: number): AsyncIterable<Uint8Array> | undefined }
+}
+
+/** The services of the node. */
+export interface WorkerGroupComponents extends Omit<GroupHost, 'metrics' | 'reopen'> {
+  readonly metrics?: GroupHost['metrics'] | undefined
+  readonly reopen?: GroupHost['reopen'] | undefined
+  readonly timers: Timers
+}
+
+/**
+ * A group on its own thread, for the other parts of its node. The thread answers requests of clients. This object shows
+ * the last state that it has sent, and reads blocks from the shared database.
+ */
+export class WorkerGroup implements Group {
+  readonly id: number
+  readonly chain: SharedChain
+  readonly #init: WorkerGroupInit
+  readonly #components: WorkerGroupComponents
+  readonly #thread: Thread<GroupThread>
+  readonly #network: NetworkRelay
+  /** Of requests whose receipts can still follow. */
+  readonly #senders = new Map<number, RequestSender>()
+  #requests = 0
+  #state: GroupState | undefined
+  #difference: ExecutionDifference | undefined
+  #isReplaced = false
+  #isStarted = false
+
+  constructor(init: WorkerGroupInit, components: WorkerGroupComponents) {
+    const { groupId, entry, data, node, isLimited } = init
+    const { timers, network, logger } = components
+    const logLevel = LOG_LEVELS.find((level) => logger.isOn(level))
+    const group: GroupThreadData = { node, isLimited, logLevel, peers: network.peers() }
+    this.id = groupId
+    this.#init = init
+    this.#components = components
+    this.chain = new SharedChain(init)
+    this.#thread = new Thread({
+      entry,
+      name: `group ${groupId}`,
+      data: { ...data, group },
+      offers: this.#offers(),
+      onLost: (reason) => this.#onLost(reason),
+      keepsAlive: true,
+      timers,
+    })
+    this.#network = new NetworkRelay(network, this.#thread)
+  }
+
+  /** Opens the data of the group. After a failure, nothing remains open. */
+  async open(): Promise<void> {
+    try {
+      await this.#named(this.#thread.call('open'))
+      await this.chain.start()
+    } catch (error) {
+      await this.stop().catch(() => {})
+      throw error
+    }
+  }
+
+  async start(): Promise<void> {
+    await this.#named(this.#thread.call('start'))
+    this.#isStarted = true
+  }
+
+  /** The group may be in the middle of a long execution. */
+  async stop(): Promise<void> {
+    this.#isStarted = false
+    await stopAll([this.chain, this.#init.backups])
+    const cancel = this.#components.timers.after(STOP_MS, () => void this.#thread.stop(0))
+    try {
+      await this.#thread.call('stop')
+    } catch (error) {
+      // The thread has ended, so there is nothing to stop.
+      if (!isBcosError(error, 'THREAD_ENDED')) throw error
+    } finally {
+      cancel()
+      this.#network.close()
+      if (!this.#isReplaced) await this.#thread.stop(0)
+    }
+  }
+
+  /** The pending transactions. After a failure of the thread, other nodes still have them. */
+  async handOver(): Promise<readonly Transaction[]> {
+    const pending = await this.#thread.call('pending').catch(() => [])
+    return pending.map((raw) => decodeTransaction(raw, this.#init.suite))
+  }
+
+  async handleInWorker(text: string, sender: RequestSender): Promise<string> {
+    const id = (this.#requests += 1)
+    const hasReceipts = sender.onReceipt !== undefined
+    let isLast = true
+    this.#senders.set(id, sender)
+    try {
+      const answer = await this.#named(
+        this.#thread.call('answer', { id, text, refusals: sender.refusals, hasReceipts }),
+      )
+      isLast = answer.isLast
+      return answer.text
+    } finally {
+      if (isLast) this.#senders.delete(id)
+    }
+  }
+
+  /** @deprecated Use {@link handleInWorker}. */
+  answerApart(text: string, sender: RequestSender): Promise<string> {
+    return this.handleInWorker(text, sender)
+  }
+
+  role(): NodeRole {
+    const self = this.#init.node.nodeId
+    const { sealers, observers } = this.chain.membership()
+    if (sealers.includes(self)) return 'sealer'
+    return observers.includes(self) ? 'observer' : 'free'
+  }
+
+  call(): never {
+    throw new OwnThreadError(this.id, 'calls are answered through JSON-RPC')
+  }
+
+  clockOffsetMs(): number | undefined {
+    return this.#latest.clockOffsetMs
+  }
+
+  backup(since?: number): AsyncIterable<Uint8Array> | undefined {
+    return this.#init.backups.read(since)
+  }
+
+  get #latest(): GroupState {
+    assert(this.#state !== undefined, 'the group is open')
+    return this.#state
+  }
+
+  readonly consensus: Group['consensus'] = consensusView(() => this.#latest)
+  readonly sync: Group['sync'] = syncView(
+    () => this.#latest,
+    () => this.#difference,
+  )
+  readonly pool: TxPool = poolView(() => this.#latest, {
+    submit: (transaction, onOutcome) => {
+      void this.#submit(transaction, onOutcome)
+      return PASSED_ON
+    },
+    import: (transaction, from) => {
+      this.#thread.send('import', new Uint8Array(transaction.raw), from)
+      return PASSED_ON
+    },
+  })
+  readonly committer: BlockCommitter = {
+    start: () => {},
+    stop: () => {},
+    commit: () => this.chain.commit(),
+    exclusively: () =>
+      Promise.reject(new OwnThreadError(this.id, 'only its thread commits blocks')),
+  }
+
+  #offers(): GroupOwner {
+    const { network, logger, metrics, mayServe, onFailure } = this.#components
+    return {
+      receipts: (receipts) => this.#onReceipts(receipts),
+      chain: (state) => this.chain.advance(state),
+      state: (state) => void (this.#state = state),
+      difference: (difference) => void (this.#difference = difference),
+      register: (protocolId) => this.#network.register(protocolId),
+      unregister: (protocolId) => this.#network.unregister(protocolId),
+      multicast: (to, message) => network.multicast(to, message),
+      mayServe,
+      log: ({ badges, level, message, fields }) =>
+        logger.child(...badges).log(level, message, fields),
+      metrics: ({ counts, gauges }) => {
+        for (const [name, by] of counts) metrics?.count(name, by)
+        for (const [name, value] of gauges) metrics?.gauge(name, value)
+      },
+      reopen: () => void this.#reopen(),
+      failure: (error) => onFailure(errorOf(error)),
+    }
+  }
+
+  /** The end of the thread is an error of this group. */
+  async #named<T>(call: Promise<T>): Promise<T> {
+    try {
+      return await call
+    } catch (error) {
+      throw isBcosError(error, 'THREAD_ENDED') ? new OwnThreadError(this.id, error.message) : error
+    }
+  }
+
+  /** The thread replaces the data after its group has stopped, and then ends. */
+  async #reopen(): Promise<void> {
+    this.#isReplaced = true
+    try {
+      await this.#components.reopen?.(async () => {
+        await this.#named(this.#thread.call('replace'))
+        await this.#thread.stop(0)
+      })
+    } finally {
+      this.#isReplaced = false
+      await this.#thread.stop(0)
+    }
+  }
+
+  #onReceipts(receipts: readonly SentReceipt[]): void {
+    for (const { id, receipt, isLast } of receipts) {
+      this.#senders.get(id)?.onReceipt?.(receipt)
+      if (isLast) this.#senders.delete(id)
+    }
+  }
+
+  async #submit(
+    transaction: Transaction,
+    onOutcome?: (outcome: SubmissionOutcome) => void,
+  ): Promise<void> {
+    const status = await this.#thread
+      .call('submit', new Uint8Array(transaction.raw))
+      .catch(() => null)
+    if (status === null || onOutcome === undefined || !this.#isStarted) return
+    if (status !== undefined) return onOutcome({ type: 'dropped', status })
+    const mined = this.chain.receipt(transaction.hashText)
+    const block = mined && this.chain.block(mined.blockNumber)
+    assert(mined !== undefined && block !== undefined, 'a mined transaction is in the database')
+    onOutcome({ ...mined, type: 'mined', transaction, block })
+  }
+
+  #onLost({ message }: Error): void {
+    this.#network.close()
+    // A failure during the start is reported by `start`.
+    if (this.#isStarted) this.#components.onFailure(new OwnThreadError(this.id, message))
+  }
+}

@@ -1,0 +1,23 @@
+/**
+ * Work of a node on other threads: lanes of parallel execution, long calls, and whole groups. The node provides the
+ * program of the threads, and decides which parts run there.
+ * @module
+ */
+export { type CallsInit, type CallsParts, openCalls } from './calls/open-calls.ts'
+export { workersErrorGuide } from './error-guide.ts'
+export type { AboutNode, GroupOwner, GroupThread } from './group/messages.ts'
+export {
+  type GroupHost,
+  type GroupThreadData,
+  type OpenedGroup,
+  serveGroup,
+  type ServeGroupInit,
+} from './group/serve-group.ts'
+export {
+  WorkerGroup,
+  type WorkerGroupComponents,
+  type WorkerGroupInit,
+} from './group/worker-group.ts'
+export type { Lane, LaneThreadData } from './lanes/lane.ts'
+export { type LaneInit, openLane } from './lanes/open-lane.ts'
+export { createThreadLanes, type ThreadLanesInit } from './lanes/thread-lanes.ts'

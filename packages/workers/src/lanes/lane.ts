@@ -1,0 +1,59 @@
+/**
+ * Messages between a node and its execution threads.
+ * @module
+ */
+import type { BlockHeader, VersionRules } from '@bcos-ts/protocol'
+import type { CallRequest, CallResult, SuiteName } from '@bcos-ts/protocol/ports'
+
+/** Initial data of a thread. */
+export interface LaneThreadData {
+  readonly suiteName: SuiteName
+  /** URL of the module with the own parts of the node. */
+  readonly parts?: string | undefined
+  /** Path of the database, which the node has opened for its threads. */
+  readonly path: string
+  /** Of an encrypted database. */
+  readonly dataKey?: Uint8Array | undefined
+  readonly isFreeStorage: boolean
+  /** @default those of 2.9 */
+  readonly rules?: VersionRules | undefined
+}
+
+/** The latest block, for a read-only call. */
+export interface CallState {
+  readonly header: Pick<BlockHeader, 'number' | 'timestamp' | 'gasLimit'>
+  readonly hash: Uint8Array
+}
+
+/** An expensive read-only call. */
+export interface CallJob {
+  readonly request: CallRequest
+  readonly state: CallState
+  readonly limitMs: number
+}
+
+export type CallAnswer =
+  | { readonly type: 'done'; readonly result: CallResult; readonly ms: number }
+  /** The state belongs to another block by now. */
+  | { readonly type: 'overtaken' }
+  | { readonly type: 'tooLong' }
+
+/** The functions of a thread that executes. */
+export interface Lane {
+  /** Executes units of a job until none is left, and returns its report. */
+  run(job: Uint8Array, units: Int32Array): Uint8Array
+  call(job: CallJob): CallAnswer
+}
+
+/** Memory that all lanes of a job share: the next unit, and the number of units. */
+export function sharedUnits(count: number): Int32Array {
+  const units = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT))
+  units[1] = count
+  return units
+}
+
+/** The next unit; `undefined` when none is left. */
+export function takeUnit(units: Int32Array): number | undefined {
+  const unit = Atomics.add(units, 0, 1)
+  return unit < (units[1] ?? 0) ? unit : undefined
+}

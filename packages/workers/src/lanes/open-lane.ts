@@ -1,0 +1,113 @@
+/**
+ * Runs on the thread of a lane: reads the committed state, receives jobs, executes units until none is left, and
+ * returns the results.
+ * @module
+ */
+import { fromHex, moved } from '@bcos-ts/common'
+import type { Served } from '@bcos-ts/common/threads'
+import { callAt, type LaneComponents, runLaneJob } from '@bcos-ts/executor'
+import { SystemTableName } from '@bcos-ts/protocol'
+import type { StorageReader, StorageSnapshot, TrackedTables } from '@bcos-ts/protocol/ports'
+import { createBlockTables } from '@bcos-ts/storage-crud'
+import { type CallAnswer, type CallJob, type Lane, takeUnit } from './lane.ts'
+
+/** Gas between two checks of the clock: one or two milliseconds. */
+const DEADLINE_GAS = 100_000
+
+/** The parts of a lane. They must be the same as those of the node's own thread. */
+export interface LaneInit {
+  readonly reader: StorageReader
+  readonly world: Omit<LaneComponents, 'openTables' | 'hashOf'>
+  /** Hash function of state roots. */
+  readonly stateHash: (message: Uint8Array) => Uint8Array
+}
+
+/** The functions of a thread for `createThreadLanes` and `openCalls`. Return them from `serveThread`. */
+export async function openLane(init: LaneInit): Promise<Served<Lane>> {
+  await init.reader.start()
+  return new LaneServer(init)
+}
+
+/** Cancels a call after its time limit. */
+class Overdue extends Error {
+  override readonly name = 'Overdue'
+}
+
+/** Another commit came first. The block will be refused in any case. */
+class Overtaken extends RangeError {
+  override readonly name = 'Overtaken'
+  constructor(parentNumber: number) {
+    super(`the state is not that of block ${parentNumber}`)
+  }
+}
+
+class LaneServer implements Lane {
+  readonly #init: LaneInit
+  /** Of the current job. */
+  #view: StorageSnapshot | undefined
+
+  constructor(init: LaneInit) {
+    this.#init = init
+  }
+
+  run(job: Uint8Array, units: Int32Array): Uint8Array {
+    const components: LaneComponents = {
+      ...this.#init.world,
+      openTables: (parentNumber) => this.#openTables(parentNumber),
+      hashOf: (number) => this.#hashOf(number),
+    }
+    try {
+      const report = runLaneJob(job, components, () => takeUnit(units))
+      return moved(report, report.buffer)
+    } finally {
+      this.#closeView()
+    }
+  }
+
+  call({ request, state, limitMs }: CallJob): CallAnswer {
+    const { header, hash } = state
+    const start = performance.now()
+    const ask = (): void => {
+      if (performance.now() - start > limitMs) throw new Overdue()
+    }
+    try {
+      const place = {
+        header,
+        tables: this.#openTables(header.number),
+        parentHash: hash,
+        hashOf: (number: number) => this.#hashOf(number),
+        patience: { gas: DEADLINE_GAS, ask },
+      }
+      const result = callAt(request, this.#init.world, place)
+      return { type: 'done', result, ms: performance.now() - start }
+    } catch (error) {
+      if (error instanceof Overtaken) return { type: 'overtaken' }
+      if (error instanceof Overdue) return { type: 'tooLong' }
+      throw error
+    } finally {
+      this.#closeView()
+    }
+  }
+
+  close(): void | Promise<void> {
+    return this.#init.reader.stop()
+  }
+
+  #closeView(): void {
+    void this.#view?.close()
+    this.#view = undefined
+  }
+
+  #openTables(parentNumber: number): TrackedTables {
+    const { reader, world, stateHash } = this.#init
+    const storage = (this.#view ??= reader.latest())
+    if (storage.committedBlock() !== parentNumber) throw new Overtaken(parentNumber)
+    return createBlockTables({ storage, parentNumber, hash: stateHash, rules: world.rules })
+  }
+
+  #hashOf(number: number): Uint8Array | undefined {
+    const [row] = this.#view?.select(SystemTableName.numberToHash, String(number)) ?? []
+    const hash = row?.fields.get('value')
+    return hash === undefined ? undefined : fromHex(hash)
+  }
+}

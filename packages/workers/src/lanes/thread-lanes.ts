@@ -1,0 +1,151 @@
+/**
+ * Lanes on threads of this process. They start when a block can use them and stop after an idle period. Their failures
+ * cost time but never affect a block.
+ * @module
+ */
+import { performance } from 'node:perf_hooks'
+import { type Logger, messageOf, type Startable, type Timers } from '@bcos-ts/common'
+import { type BlockingCall, Thread } from '@bcos-ts/common/threads'
+import type { LaneJob, LanePool, LaneWork } from '@bcos-ts/executor'
+import { type Lane, type LaneThreadData, sharedUnits, takeUnit } from './lane.ts'
+
+export interface ThreadLanesInit {
+  /** Number of lanes in addition to the thread that executes blocks. */
+  readonly count: number
+  readonly thread: LaneThreadData
+  /** Module of the threads, which calls `serveLane`. */
+  readonly entry: URL
+  /**
+   * Idle time after which threads stop.
+   * @default 60_000
+   */
+  readonly idleMs?: number
+  /**
+   * Minimum time limit for other lanes after the caller's own has finished.
+   * @default 2000
+   */
+  readonly timeoutMs?: number
+  /** @deprecated Use {@link timeoutMs}. */
+  readonly patienceMs?: number
+}
+
+export interface ThreadLanesComponents {
+  readonly timers: Timers
+  readonly logger: Logger
+}
+
+/** Lanes for the parallel executor, on threads of this process. */
+export function createThreadLanes(
+  init: ThreadLanesInit,
+  components: ThreadLanesComponents,
+): LanePool & Startable {
+  return new ThreadLanes(init, components)
+}
+
+const IDLE_MS = 60_000
+const TIMEOUT_MS = 2000
+/** The same limit as a multiple of the time of the caller's own lane. */
+const TIMEOUT_FACTOR = 5
+
+class ThreadLanes implements LanePool, Startable {
+  readonly #init: ThreadLanesInit
+  readonly #components: ThreadLanesComponents
+  #threads: Thread<Lane>[] = []
+  #isStopped = false
+  /** Whether lanes were requested since the last idle check. */
+  #isWanted = false
+  #cancelIdleCheck: (() => void) | undefined
+
+  constructor(init: ThreadLanesInit, components: ThreadLanesComponents) {
+    this.#init = init
+    this.#components = components
+  }
+
+  start(): void {}
+
+  async stop(): Promise<void> {
+    this.#isStopped = true
+    await this.#stopThreads()
+  }
+
+  ready(): number {
+    if (this.#isStopped) return 0
+    this.#isWanted = true
+    if (this.#threads.length === 0) this.#startThreads()
+    return this.#threads.filter((one) => one.isReady).length
+  }
+
+  begin({ bytes, unitCount }: LaneJob): LaneWork {
+    const units = sharedUnits(unitCount)
+    const start = performance.now()
+    const calls = this.#threads
+      .filter((one) => one.isReady)
+      .map((lane) => lane.begin('run', bytes, units))
+    return {
+      take: () => takeUnit(units),
+      finish: () => this.#finish(calls, performance.now() - start),
+    }
+  }
+
+  #finish(calls: readonly BlockingCall<Uint8Array>[], ownMs: number): readonly Uint8Array[] {
+    const { patienceMs = TIMEOUT_MS, timeoutMs = patienceMs } = this.#init
+    const endMs = performance.now() + Math.max(timeoutMs, TIMEOUT_FACTOR * ownMs)
+    const reports: Uint8Array[] = []
+    for (const call of calls) {
+      try {
+        const answer = call.wait(endMs - performance.now())
+        if (answer === undefined) {
+          this.#giveUp('they do not answer')
+          return []
+        }
+        reports.push(answer.result)
+      } catch (error) {
+        this.#components.logger.debug('Lane failed', { reason: messageOf(error) })
+      }
+    }
+    return reports
+  }
+
+  #startThreads(): void {
+    const { count, entry, thread: data } = this.#init
+    const { logger, timers } = this.#components
+    logger.info('Parallel execution started', { threads: count })
+    const onLost = ({ message }: Error): void => this.#giveUp(message)
+    try {
+      this.#threads = Array.from(
+        { length: count },
+        () => new Thread<Lane>({ entry, name: 'lane', data, timers, onLost }),
+      )
+    } catch (error) {
+      this.#giveUp(messageOf(error))
+    }
+    this.#watchIdle()
+  }
+
+  /** Permanent, because the failure would repeat with every block. */
+  #giveUp(reason: string): void {
+    if (this.#isStopped) return
+    this.#isStopped = true
+    this.#components.logger.warn('Parallel execution disabled: its threads failed', {
+      reason,
+    })
+    void this.#stopThreads()
+  }
+
+  #watchIdle(): void {
+    this.#cancelIdleCheck?.()
+    this.#isWanted = false
+    this.#cancelIdleCheck = this.#components.timers.after(this.#init.idleMs ?? IDLE_MS, () => {
+      if (this.#isWanted) return this.#watchIdle()
+      void this.#stopThreads()
+    })
+  }
+
+  async #stopThreads(): Promise<void> {
+    this.#cancelIdleCheck?.()
+    this.#cancelIdleCheck = undefined
+    const threads = this.#threads
+    this.#threads = []
+    await Promise.all(threads.map((one) => one.stop()))
+  }
+}
