@@ -125,7 +125,15 @@ function importsOf(file: string): string[] {
 /** A path through imports that returns to its start. */
 function findCircle(
   file: string,
-  { done, path, next: nextOf = importsOf }: { readonly done: Set<string>; readonly path: readonly string[]; readonly next?: (from: string) => string[] },
+  {
+    done,
+    path,
+    next: nextOf = importsOf,
+  }: {
+    readonly done: Set<string>
+    readonly path: readonly string[]
+    readonly next?: (from: string) => string[]
+  },
 ): readonly string[] | undefined {
   if (path.includes(file)) return [...path.slice(path.indexOf(file)), file]
   if (done.has(file)) return undefined
@@ -160,22 +168,31 @@ describe('the repository', () => {
     )
   })
 
-  it.each(['node', 'cli'])('%s only composes: it is small, without circles between its folders', (name) => {
-    const files = sourcesOf(name)
-    const lines = files.map((file) => readFileSync(join(PACKAGES, file), 'utf8').split('\n').length - 1)
-    expect(lines.reduce((sum, count) => sum + count)).toBeLessThan(COMPOSITION_LINES_MAX)
-    const folderOf = (file: string): string => file.split('/')[2] ?? ''
-    const importsOfFolder = (folder: string): string[] =>
-      files
-        .filter((file) => folderOf(file) === folder)
-        .flatMap((file) => importsOf(file).map(folderOf))
-        .filter((other) => other !== folder)
-    const search = { done: new Set<string>(), path: [], next: importsOfFolder }
-    expect(files.flatMap((file) => findCircle(folderOf(file), search)?.join(' > ') ?? [])).toEqual([])
-  })
+  it.each(['node', 'cli'])(
+    '%s only composes: it is small, without circles between its folders',
+    (name) => {
+      const files = sourcesOf(name)
+      const lines = files.map(
+        (file) => readFileSync(join(PACKAGES, file), 'utf8').split('\n').length - 1,
+      )
+      expect(lines.reduce((sum, count) => sum + count)).toBeLessThan(COMPOSITION_LINES_MAX)
+      const folderOf = (file: string): string => file.split('/')[2] ?? ''
+      const importsOfFolder = (folder: string): string[] =>
+        files
+          .filter((file) => folderOf(file) === folder)
+          .flatMap((file) => importsOf(file).map(folderOf))
+          .filter((other) => other !== folder)
+      const search = { done: new Set<string>(), path: [], next: importsOfFolder }
+      expect(
+        files.flatMap((file) => findCircle(folderOf(file), search)?.join(' > ') ?? []),
+      ).toEqual([])
+    },
+  )
 
   it.each(names)('%s starts threads only with the typed channel', (name) => {
-    const starters = sourcesOf(name).filter((file) => readFileSync(join(PACKAGES, file), 'utf8').includes("'node:worker_threads'"))
+    const starters = sourcesOf(name).filter((file) =>
+      readFileSync(join(PACKAGES, file), 'utf8').includes("'node:worker_threads'"),
+    )
     expect(starters).toEqual(name === 'common' ? ['common/src/threads.ts'] : [])
   })
 

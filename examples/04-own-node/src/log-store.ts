@@ -18,7 +18,10 @@ const checksumOf = (text: string): string => createHash('sha256').update(text).d
 export class LogStore implements ByteStore {
   readonly #folder: string
   readonly #isReader: boolean
-  readonly #versions = new Map<string, { readonly batch: number; readonly value: string | null }[]>()
+  readonly #versions = new Map<
+    string,
+    { readonly batch: number; readonly value: string | null }[]
+  >()
   #file: FileHandle | undefined
   #batches = 0
   /** End of the last complete line. */
@@ -42,7 +45,10 @@ export class LogStore implements ByteStore {
   }
 
   async write(writes: Iterable<ByteWrite>): Promise<void> {
-    const batch: Batch = Array.from(writes, ({ key, value }) => [bytesToText(key), value === undefined ? null : bytesToText(value)])
+    const batch: Batch = Array.from(writes, ({ key, value }) => [
+      bytesToText(key),
+      value === undefined ? null : bytesToText(value),
+    ])
     const text = JSON.stringify(batch)
     await this.#file!.appendFile(`${checksumOf(text)} ${text}\n`, 'latin1')
     await this.#file!.datasync()
@@ -74,7 +80,9 @@ export class LogStore implements ByteStore {
 
   async *#entries({ from, to }: ByteRange, batches: number): ReturnType<ByteStore['range']> {
     const [first = '', end] = [from && bytesToText(from), to && bytesToText(to)]
-    const keys = [...this.#versions.keys()].filter((key) => key >= first && (end === undefined || key < end))
+    const keys = [...this.#versions.keys()].filter(
+      (key) => key >= first && (end === undefined || key < end),
+    )
     for (const key of keys.toSorted()) {
       const value = this.#valueOf(key, batches)
       if (value !== undefined) yield [textToBytes(key), value]
@@ -87,7 +95,8 @@ export class LogStore implements ByteStore {
     const length = readSync(fd, bytes, 0, bytes.length, this.#offset)
     for (const line of bytesToText(bytes.subarray(0, length)).split('\n').slice(0, -1)) {
       const text = line.slice(line.indexOf(' ') + 1)
-      if (!line.startsWith(checksumOf(text))) throw new CorruptStorageError(this.#folder, `batch ${this.#batches} is damaged`)
+      if (!line.startsWith(checksumOf(text)))
+        throw new CorruptStorageError(this.#folder, `batch ${this.#batches} is damaged`)
       const batch: Batch = JSON.parse(text)
       for (const [key, value] of batch) {
         if (!this.#versions.has(key)) this.#versions.set(key, [])

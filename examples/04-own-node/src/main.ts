@@ -8,7 +8,11 @@ import { counter } from './counter.ts'
 const node = await startDevNode({ parts: new URL('../dist/parts.js', import.meta.url) })
 const client = new Client({ transport: httpTransport({ url: node.url }) })
 const account = accountOf(node.accounts[0]!.secretKey, await client.suite())
-const contract = new Contract(nativeAddress(counter.address), { client, account, abi: abiOf(counter) })
+const contract = new Contract(nativeAddress(counter.address), {
+  client,
+  account,
+  abi: abiOf(counter),
+})
 const { receipt } = await contract.send('add', 'visitors', 3n)
 console.log(`block ${receipt.blockNumber}:`, await contract.call('add', 'visitors', 0n))
 await node.stop()

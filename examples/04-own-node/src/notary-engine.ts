@@ -1,8 +1,21 @@
 import { equalBytes, every, fromHex, isBcosError } from '@bcos-ts/common'
 import { type Committee, committeeOf, isSealer, proposalBlock } from '@bcos-ts/consensus'
 import type { EngineHost } from '@bcos-ts/node/parts'
-import { type Block, type BlockSignature, decodeBlock, encodeBlock, type NodeId } from '@bcos-ts/protocol'
-import { type ConsensusStatus, type ExecutedBlock, type P2pMessage, P2pModule, protocolIdOf, type SyncedBlockVerdict } from '@bcos-ts/protocol/ports'
+import {
+  type Block,
+  type BlockSignature,
+  decodeBlock,
+  encodeBlock,
+  type NodeId,
+} from '@bcos-ts/protocol'
+import {
+  type ConsensusStatus,
+  type ExecutedBlock,
+  type P2pMessage,
+  P2pModule,
+  protocolIdOf,
+  type SyncedBlockVerdict,
+} from '@bcos-ts/protocol/ports'
 
 const PROPOSAL = 1
 const SIGNATURE = 2
@@ -21,7 +34,9 @@ export class NotaryEngine {
   /** The block that this node has signed last. */
   #signed: { readonly block: Block; readonly hash: Uint8Array } | undefined
   /** The open proposal of the leader. */
-  #round: { readonly executed: ExecutedBlock; readonly signatures: BlockSignature[]; sentMs: number } | undefined
+  #round:
+    | { readonly executed: ExecutedBlock; readonly signatures: BlockSignature[]; sentMs: number }
+    | undefined
   #work = Promise.resolve()
   #stops: (() => void)[] = []
 
@@ -32,10 +47,14 @@ export class NotaryEngine {
 
   start(): void {
     const { votes, suite, network, timers } = this.#host
-    const signed = votes.restore().flatMap((bytes) => ifValid(() => decodeBlock(bytes, suite)) ?? [])
+    const signed = votes
+      .restore()
+      .flatMap((bytes) => ifValid(() => decodeBlock(bytes, suite)) ?? [])
     this.#signed = signed.toSorted((a, b) => a.block.header.number - b.block.header.number).at(-1)
     this.#stops = [
-      network.register(this.#protocolId, (message, from) => this.#inTurn(() => this.#onMessage(message, from))),
+      network.register(this.#protocolId, (message, from) =>
+        this.#inTurn(() => this.#onMessage(message, from)),
+      ),
       every(timers, TICK_MS, () => this.#inTurn(() => this.#lead())),
     ]
   }
@@ -50,7 +69,16 @@ export class NotaryEngine {
     const { workingIds: sealers, self: index, maxFaulty } = committee
     const consensusNumber = this.#host.chain.head().number + 1
     const noViews = { view: 0, toView: 0, views: [], isLeaderFailed: false }
-    return { ...noViews, nodeCount: sealers.length, index, maxFaulty, consensusNumber, isSealer: isSealer(committee), sealers, leader: sealers[0] }
+    return {
+      ...noViews,
+      nodeCount: sealers.length,
+      index,
+      maxFaulty,
+      consensusNumber,
+      isSealer: isSealer(committee),
+      sealers,
+      leader: sealers[0],
+    }
   }
 
   /** The node has checked the parent of the block, and executes it afterwards. */
@@ -83,17 +111,27 @@ export class NotaryEngine {
     if (workingIds[0] !== self) return
     if (this.#round === undefined) {
       // After a restart it must propose the same block.
-      const { transactions, header } = this.#signedNow?.block ?? { transactions: pool.fetch(1000, new Set()) }
+      const { transactions, header } = this.#signedNow?.block ?? {
+        transactions: pool.fetch(1000, new Set()),
+      }
       if (transactions.length === 0) return
       const executed = this.#execute(transactions, Number(header?.timestamp ?? blockClock.nowMs()))
-      this.#round = { executed, signatures: [{ index, signature: await this.#sign(executed) }], sentMs: 0 }
+      this.#round = {
+        executed,
+        signatures: [{ index, signature: await this.#sign(executed) }],
+        sentMs: 0,
+      }
     }
     const { executed, signatures, sentMs } = this.#round
     if (signatures.length >= this.#committee.quorum) return chain.commit(executed, signatures)
     if (clock.nowMs() - sentMs < REPEAT_MS) return
     this.#round.sentMs = clock.nowMs()
     const payload = encodeBlock(executed.block, suite, rules)
-    network.multicast(workingIds.slice(1), { protocolId: this.#protocolId, packetType: PROPOSAL, payload })
+    network.multicast(workingIds.slice(1), {
+      protocolId: this.#protocolId,
+      packetType: PROPOSAL,
+      payload,
+    })
   }
 
   async #onMessage({ packetType, payload }: P2pMessage, from: NodeId): Promise<void> {
@@ -119,7 +157,11 @@ export class NotaryEngine {
     if (pool.checkProposal?.(transactions) !== undefined) return
     const executed = this.#execute(transactions, Number(header.timestamp))
     if (!equalBytes(executed.hash, hash)) return
-    network.send(leader, { protocolId: this.#protocolId, packetType: SIGNATURE, payload: await this.#sign(executed) })
+    network.send(leader, {
+      protocolId: this.#protocolId,
+      packetType: SIGNATURE,
+      payload: await this.#sign(executed),
+    })
   }
 
   get #signedNow(): { readonly block: Block; readonly hash: Uint8Array } | undefined {
@@ -131,7 +173,9 @@ export class NotaryEngine {
     const { chain, executor, suite, rules } = this.#host
     const committee = committeeOf(chain.membership(), this.#committee.workingIds[0] ?? '')
     const parent = { parent: chain.head(), parentHash: chain.headHash() }
-    return executor.execute(proposalBlock({ ...parent, committee, transactions, nowMs, rules }, suite))
+    return executor.execute(
+      proposalBlock({ ...parent, committee, transactions, nowMs, rules }, suite),
+    )
   }
 
   /** The vote is on disk before anybody sees it. */
@@ -144,7 +188,10 @@ export class NotaryEngine {
 
   #isValid({ index, signature }: BlockSignature, hash: Uint8Array): boolean {
     const { sealers, working } = this.#committee
-    return working.includes(index) && this.#host.suite.verify(signature, hash, fromHex(sealers[index] ?? ''))
+    return (
+      working.includes(index) &&
+      this.#host.suite.verify(signature, hash, fromHex(sealers[index] ?? ''))
+    )
   }
 }
 

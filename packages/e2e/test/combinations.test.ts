@@ -6,7 +6,12 @@ import { pathToFileURL } from 'node:url'
 import { systemClock } from '@bcos-ts/common'
 import { startNode, startQueryServer } from '@bcos-ts/node'
 import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
-import { type DatabaseServer, type DatabaseSystem, startDatabaseServer, whyNoDatabaseServer } from '@bcos-ts/testing/servers'
+import {
+  type DatabaseServer,
+  type DatabaseSystem,
+  startDatabaseServer,
+  whyNoDatabaseServer,
+} from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { parseHostList } from '../../cli/src/build-chain/host-list.ts'
 import { type KeyManager, startKeyManager } from '../../cli/src/key-manager/server.ts'
@@ -15,7 +20,19 @@ import { prepareChain } from '../../cli/src/local-chain/local-chain.ts'
 import { type NodeProcess, startNodes, until } from '../../cli/src/local-chain/node-process.ts'
 import { bcosTs, sharedRsaKey } from '../../cli/test/support.ts'
 import { COMMAND, testPorts } from './chain-kit.ts'
-import { CHOICES, type Command, COMMANDS, coveringSetups, REASONS, REFUSED_PAIRS, refusalOf, refusalOn, type Setup, setupWith, tableOf } from './combinations/choices.ts'
+import {
+  CHOICES,
+  type Command,
+  COMMANDS,
+  coveringSetups,
+  REASONS,
+  REFUSED_PAIRS,
+  refusalOf,
+  refusalOn,
+  type Setup,
+  setupWith,
+  tableOf,
+} from './combinations/choices.ts'
 import { logOf, setKeys } from './node-files.ts'
 import { useDatabase } from './use-database.ts'
 
@@ -29,7 +46,13 @@ let databases = 0
 
 beforeAll(async () => {
   const keys = new SuperKeys('standard', 'super key')
-  manager = await startKeyManager({ host: '127.0.0.1', port: 0, keys, clock: systemClock, audit: () => {} })
+  manager = await startKeyManager({
+    host: '127.0.0.1',
+    port: 0,
+    keys,
+    clock: systemClock,
+    audit: () => {},
+  })
 })
 
 afterAll(async () => {
@@ -42,7 +65,12 @@ function systemOf(setup: Setup): DatabaseSystem | undefined {
   return setup.includes('PostgreSQL') ? 'postgres' : undefined
 }
 
-const encrypt = (folder: string): string[] => ['encrypt', folder, '--key-manager', `127.0.0.1:${manager.port}`]
+const encrypt = (folder: string): string[] => [
+  'encrypt',
+  folder,
+  '--key-manager',
+  `127.0.0.1:${manager.port}`,
+]
 
 /** The folder of a node of a new chain, as an operator sets it up. */
 async function prepare(setup: Setup, server: typeof NO_SERVER) {
@@ -55,14 +83,20 @@ async function prepare(setup: Setup, server: typeof NO_SERVER) {
     isGuomi: setup.includes('national'),
     consensus: ({ PBFT: 'pbft', rPBFT: 'rpbft', Raft: 'raft' } as const)[consensus],
   }
-  const { nodes, suite } = await prepareChain({ folder: join(parent, 'nodes'), command: COMMAND, print: () => {}, options })
+  const { nodes, suite } = await prepareChain({
+    folder: join(parent, 'nodes'),
+    command: COMMAND,
+    print: () => {},
+    options,
+  })
   const node = nodes[0]!
   onTestFinished(async () => {
     await node.stop()
     rmSync(parent, { recursive: true })
   })
   useParts(setup, node.folder)
-  if (setup.includes('encrypted')) expect(await bcosTs(encrypt(node.folder))).toMatchObject({ exitCode: 0 })
+  if (setup.includes('encrypted'))
+    expect(await bcosTs(encrypt(node.folder))).toMatchObject({ exitCode: 0 })
   const system = systemOf(setup)
   if (system !== undefined) useDatabase(node.folder, system, server)
   setKeys(join(node.folder, 'conf', 'group.1.ini'), {
@@ -77,37 +111,58 @@ async function prepare(setup: Setup, server: typeof NO_SERVER) {
 
 /** Takes the storage, the engine or both from the example. */
 function useParts(setup: Setup, folder: string): void {
-  const names = ['storage', 'engine'].filter((name) => setup.some((choice) => choice === `own ${name}`))
+  const names = ['storage', 'engine'].filter((name) =>
+    setup.some((choice) => choice === `own ${name}`),
+  )
   if (names.length === 0) return
   const members = names.map((name) => `${name}: all.${name}`).join(', ')
-  writeFileSync(join(folder, 'parts.mjs'), `import all from '${pathToFileURL(EXAMPLE).href}'\nexport default { ${members} }`)
+  writeFileSync(
+    join(folder, 'parts.mjs'),
+    `import all from '${pathToFileURL(EXAMPLE).href}'\nexport default { ${members} }`,
+  )
   setKeys(join(folder, 'config.ini'), { 'parts.module': 'parts.mjs' })
-  if (names.includes('engine')) setKeys(join(folder, 'conf', 'group.1.genesis'), { 'consensus.engine': 'notary' })
+  if (names.includes('engine'))
+    setKeys(join(folder, 'conf', 'group.1.genesis'), { 'consensus.engine': 'notary' })
 }
 
 /** Runs the commands of a node, and compares each outcome with the table. */
 function commandsOf(setup: Setup, { folder }: NodeProcess) {
   return async (command: Command, args: readonly string[], output: RegExp): Promise<void> => {
     const reason = refusalOn(setup, command)
-    const expected = reason === undefined ? { exitCode: 0, out: expect.stringMatching(output) } : { exitCode: 1, err: expect.stringContaining(REASONS[reason]) }
+    const expected =
+      reason === undefined
+        ? { exitCode: 0, out: expect.stringMatching(output) }
+        : { exitCode: 1, err: expect.stringContaining(REASONS[reason]) }
     expect(await bcosTs([command, folder, ...args]), command).toMatchObject(expected)
   }
 }
 
 async function expectQueryServer(setup: Setup, node: NodeProcess): Promise<void> {
-  const starting = startQueryServer({ configFile: join(node.folder, 'config.ini'), host: '127.0.0.1', port: 0 })
+  const starting = startQueryServer({
+    configFile: join(node.folder, 'config.ini'),
+    host: '127.0.0.1',
+    port: 0,
+  })
   const reason = refusalOn(setup, 'query-server')
   if (reason !== undefined) return expect(starting).rejects.toThrow(REASONS[reason])
   const server = await starting
-  const client = new Client({ transport: httpTransport({ url: `http://127.0.0.1:${server.port}` }) })
-  const block = await client.getBlockByNumber(2).finally(() => server.stop())
-  expect(block).toEqual(await node.client.getBlockByNumber(2))
+  const client = new Client({
+    transport: httpTransport({ url: `http://127.0.0.1:${server.port}` }),
+  })
+  try {
+    expect(await client.getBlockByNumber(2)).toEqual(await node.client.getBlockByNumber(2))
+  } finally {
+    await server.stop()
+  }
 }
 
 async function run(setup: Setup): Promise<void> {
   const system = systemOf(setup)
   if (system !== undefined && !servers.has(system)) servers.set(system, startDatabaseServer(system))
-  const { node, parent, account } = await prepare(setup, (system && (await servers.get(system))) ?? NO_SERVER)
+  const { node, parent, account } = await prepare(
+    setup,
+    (system && (await servers.get(system))) ?? NO_SERVER,
+  )
   const command = commandsOf(setup, node)
   const [backups, copy] = [join(parent, 'backups'), join(parent, 'copy')]
   await startNodes([node])
@@ -116,7 +171,10 @@ async function run(setup: Setup): Promise<void> {
   let rows = 0
   await until('blocks, and a snapshot', 60_000, async () => {
     await tables.insert('t_fruit', `fruit ${rows}`, { price: String(rows) })
-    return (rows += 1) > 3 && (!setup.includes('snapshots') || logOf(node).includes('Snapshot for new members complete'))
+    return (
+      (rows += 1) > 3 &&
+      (!setup.includes('snapshots') || logOf(node).includes('Snapshot for new members complete'))
+    )
   })
   const first = await node.client.getBlockByNumber(1)
   await command('backup', ['--to', backups], /up to block/)
@@ -141,13 +199,15 @@ describe('a node with', () => {
   for (const setup of coveringSetups()) {
     const system = systemOf(setup)
     const missing = system && whyNoDatabaseServer(system)
-    const title = `${setup.join(', ')} runs, and so do its commands${missing === undefined ? '' : ` (skipped: ${missing})`}`
-    it.skipIf(missing !== undefined)(title, { tags: 'long' }, () => run(setup))
+    const note = missing === undefined ? '' : ` (skipped: ${missing})`
+    it.skipIf(missing !== undefined)(`${setup.join(', ')} runs, and so do its commands${note}`, { tags: 'long' }, () => run(setup))
   }
 
   it.each(REFUSED_PAIRS)('%s and %s does not start', async (a, b) => {
     const { node } = await prepare(setupWith(a, b), NO_SERVER)
-    await expect(startNode(join(node.folder, 'config.ini'))).rejects.toThrow(REASONS[refusalOf(a, b)!])
+    await expect(startNode(join(node.folder, 'config.ini'))).rejects.toThrow(
+      REASONS[refusalOf(a, b)!],
+    )
   })
 })
 

@@ -1,6 +1,14 @@
 // @module-tag long
 /** Four processes whose parts come from one module outside the checkout, with packages from archives. */
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { bytesToBigInt, fromHex } from '@bcos-ts/common'
@@ -41,7 +49,10 @@ const ABI = [
   {
     type: 'function',
     name: 'add',
-    inputs: [{ name: 'name', type: 'string' }, { name: 'by', type: 'uint256' }],
+    inputs: [
+      { name: 'name', type: 'string' },
+      { name: 'by', type: 'uint256' },
+    ],
     outputs: [{ name: 'total', type: 'uint256' }],
     stateMutability: 'nonpayable',
   },
@@ -55,8 +66,10 @@ let added: NodeProcess | undefined
 /** By role. The leader is the sealer with the lowest id. */
 let leader: NodeProcess, withLanes: NodeProcess, withThread: NodeProcess, plain: NodeProcess
 
-const idOf = ({ folder }: Pick<NodeProcess, 'folder'>): string => readFileSync(join(folder, 'conf', 'node.nodeid'), 'utf8').trim()
-const counterAt = ({ client }: NodeProcess) => new Contract(nativeAddress(0x5100), { client, account, abi: ABI })
+const idOf = ({ folder }: Pick<NodeProcess, 'folder'>): string =>
+  readFileSync(join(folder, 'conf', 'node.nodeid'), 'utf8').trim()
+const counterAt = ({ client }: NodeProcess) =>
+  new Contract(nativeAddress(0x5100), { client, account, abi: ABI })
 const heightOf = async (node: NodeProcess): Promise<number> => (await node.height()) ?? 0
 
 function rpcPortOf({ folder }: Pick<NodeProcess, 'folder'>): number {
@@ -97,7 +110,8 @@ afterAll(async () => {
 describe('four nodes with own parts', () => {
   it('agree on blocks of the own contract, with lanes and on an own thread', async () => {
     const names = Array.from({ length: 40 }, (_, i) => `name ${i}`)
-    const hasRunOnThread = ({ folder }: NodeProcess): boolean => existsSync(join(folder, 'ran-on-a-thread'))
+    const hasRunOnThread = ({ folder }: NodeProcess): boolean =>
+      existsSync(join(folder, 'ran-on-a-thread'))
     await until('a lane has executed', 120_000, async () => {
       await Promise.all(names.map((name) => counterAt(leader).send('add', name, 1n)))
       return hasRunOnThread(withLanes)
@@ -106,10 +120,15 @@ describe('four nodes with own parts', () => {
     await allReach(chain, height)
     await expectEqualBlocks(chain, height)
     expect([withThread, plain].map(hasRunOnThread)).toEqual([true, false])
-    await expect(counterAt(withThread).send('add', '', 1n)).rejects.toThrow('a counter needs a name')
+    await expect(counterAt(withThread).send('add', '', 1n)).rejects.toThrow(
+      'a counter needs a name',
+    )
     for (const node of chain.nodes) {
       expect(await node.client.request('getLeader', [1])).toBe(idOf(leader))
-      expect(await node.client.request('getConsensusStatus', [1])).toMatchObject([{ engine: 'notary' }, []])
+      expect(await node.client.request('getConsensusStatus', [1])).toMatchObject([
+        { engine: 'notary' },
+        [],
+      ])
       expect(readdirSync(join(node.folder, 'data', 'group1', 'block'))).toEqual(['batches.log'])
       expect(logOf(node)).not.toMatch(/A feature is off|^(?:error|fatal)/m)
     }
@@ -120,7 +139,11 @@ describe('four nodes with own parts', () => {
     const data = fromHex(`60${size}80600b6000396000f3${CLOCK}`)
     const { contractAddress, blockNumber } = await leader.client.send(account, { data })
     await allReach(chain, blockNumber)
-    for (const [node, rounds] of [[plain, 1], [plain, 3_000_000], [withThread, 3_000_000]] as const) {
+    for (const [node, rounds] of [
+      [plain, 1],
+      [plain, 3_000_000],
+      [withThread, 3_000_000],
+    ] as const) {
       const argument = fromHex(rounds.toString(16).padStart(64, '0'))
       const time = bytesToBigInt(await node.client.read(account.address, contractAddress, argument))
       expect(String(time)).toHaveLength(10)
@@ -139,12 +162,19 @@ describe('four nodes with own parts', () => {
   it('are backed up while they run, and restored', async () => {
     const backups = join(project, 'backups')
     const height = await heightOf(withThread)
-    expect(await bcosTs('backup', withThread.folder, '--to', backups)).toMatchObject({ exitCode: 0 })
+    expect(await bcosTs('backup', withThread.folder, '--to', backups)).toMatchObject({
+      exitCode: 0,
+    })
     const early = await bcosTs('restore', plain.folder, '--from', backups)
-    expect(early).toMatchObject({ exitCode: 1, err: expect.stringContaining('stop the node first') })
+    expect(early).toMatchObject({
+      exitCode: 1,
+      err: expect.stringContaining('stop the node first'),
+    })
     await plain.stop()
     rmSync(join(plain.folder, 'data', 'group1', 'block'), { recursive: true })
-    expect((await bcosTs('restore', plain.folder, '--from', backups)).out).toContain('all blocks are valid')
+    expect((await bcosTs('restore', plain.folder, '--from', backups)).out).toContain(
+      'all blocks are valid',
+    )
     expect(await bcosTs('verify', plain.folder)).toMatchObject({ exitCode: 0 })
     plain.start()
     await allReach(chain, height)
@@ -158,8 +188,10 @@ describe('four nodes with own parts', () => {
     do {
       height = (await counterAt(leader).send('add', 'blocks', 1n)).receipt.blockNumber
       await allReach(chain, height)
-      const isAnswered = (node: NodeProcess): boolean => new RegExp(`[Ss]napshot.*number=${height}\\b`).test(logOf(node))
-      if (height % INTERVAL === 0) await until('the snapshots', 60_000, () => chain.nodes.every(isAnswered))
+      const isAnswered = (node: NodeProcess): boolean =>
+        new RegExp(`[Ss]napshot.*number=${height}\\b`).test(logOf(node))
+      if (height % INTERVAL === 0)
+        await until('the snapshots', 60_000, () => chain.nodes.every(isAnswered))
     } while (!chain.nodes.every(hasSnapshot(height)))
     expect(await bcosTs('add-node', chain.folder, '--no-start')).toMatchObject({ exitCode: 0 })
     const folder = join(chain.folder, '127.0.0.1', 'node4')
@@ -175,7 +207,9 @@ describe('four nodes with own parts', () => {
       progress: () => {},
     })
     expect(logOf(added)).toMatch(new RegExp(`Snapshot confirmed by sealers.*number=${height}\\b`))
-    await until('the older blocks are there', 60_000, () => /Older blocks complete/.test(logOf(added!)))
+    await until('the older blocks are there', 60_000, () =>
+      /Older blocks complete/.test(logOf(added!)),
+    )
     expect(await added.client.getBlockByNumber(1)).toEqual(await leader.client.getBlockByNumber(1))
     expect(await counterAt(added).call('add', 'while away', 0n)).toEqual([7n])
     expect(readdirSync(join(folder, 'data', 'group1', 'block'))).toEqual(['batches.log'])

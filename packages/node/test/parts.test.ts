@@ -5,14 +5,23 @@ import { join } from 'node:path'
 import { createDataEncryption } from '@bcos-ts/chain-data'
 import { utf8 } from '@bcos-ts/common'
 import { createPbftEngine } from '@bcos-ts/consensus'
-import { chainContracts, type LoadedParts, loadParts, memoryNodes, type MemoryNodesInit, type Parts } from '@bcos-ts/node'
+import {
+  chainContracts,
+  type LoadedParts,
+  loadParts,
+  memoryNodes,
+  type MemoryNodesInit,
+  type Parts,
+} from '@bcos-ts/node'
 import type { StorageEngine } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { Cluster, suites, until } from './cluster.ts'
 
 const DAG_TRANSFER = '5002'.padStart(40, '0')
-const example = await loadParts(new URL('../../../examples/04-own-node/dist/parts.js', import.meta.url))
+const example = await loadParts(
+  new URL('../../../examples/04-own-node/dist/parts.js', import.meta.url),
+)
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-parts-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
@@ -29,7 +38,10 @@ describe('an own engine', () => {
     cluster.nodes[0]!.submit(1, DAG_TRANSFER, utf8('\0\0\0\0'))
     // Only the leader commits. The other node downloads the block.
     await cluster.allReach(1, 1)
-    expect(await cluster.nodes[1]!.result('getConsensusStatus', 1)).toMatchObject([{ engine: 'notary' }, []])
+    expect(await cluster.nodes[1]!.result('getConsensusStatus', 1)).toMatchObject([
+      { engine: 'notary' },
+      [],
+    ])
   })
 
   it('can refuse a block that the built-in check accepts, also as a function', async () => {
@@ -55,11 +67,17 @@ describe('own JSON-RPC methods', () => {
   it('check their parameters, and turn exceptions and results that are no JSON into errors', async () => {
     const rpcMethods: Parts['rpcMethods'] = {
       greet: { params: ['string'], run: (_, [name]) => ({ name }) },
-      height: { isOfGroup: true, params: ['integer'], run: async ({ group }, [plus]) => group.chain.height() + Number(plus) },
+      height: {
+        isOfGroup: true,
+        params: ['integer'],
+        run: async ({ group }, [plus]) => group.chain.height() + Number(plus),
+      },
       nothing: { params: [], run: () => {} },
       large: { params: [], run: () => 1n },
     }
-    const [node] = (await started({ size: 1, groups: { 1: [0] }, parts: { module: '', rpcMethods } })).nodes
+    const [node] = (
+      await started({ size: 1, groups: { 1: [0] }, parts: { module: '', rpcMethods } })
+    ).nodes
     expect(await node!.result('greet', 'you')).toEqual({ name: 'you' })
     expect(await node!.result('height', 1, 7)).toBe(7)
     expect(await node!.result('nothing')).toBeNull()
@@ -76,17 +94,29 @@ describe('a module of parts is refused', () => {
     ['export default { storge: {} }', '"storge" is no part'],
     ['export default { storage: () => {} }', 'storage must be an object with a name'],
     ['export default { storage: { name: "leveldb", open() {} } }', 'that of a built-in storage'],
-    ['export default { storage: { name: "a", can: ["fly"], open() {} } }', 'storage.can must be a list of'],
-    ['export default { engine: { name: "My Engine", create() {} } }', 'engine.name must have small letters'],
+    [
+      'export default { storage: { name: "a", can: ["fly"], open() {} } }',
+      'storage.can must be a list of',
+    ],
+    [
+      'export default { engine: { name: "My Engine", create() {} } }',
+      'engine.name must have small letters',
+    ],
     ['export default { virtualMachine: {} }', 'virtualMachine must be a function'],
     ['export default { contracts: [null] }', 'a list of native contracts'],
-    ['export default { rpcMethods: { call: { params: [], run() {} } } }', 'the name of a built-in method'],
+    [
+      'export default { rpcMethods: { call: { params: [], run() {} } } }',
+      'the name of a built-in method',
+    ],
     ['export default { rpcMethods: { one: () => 1 } }', 'an object with a function "run"'],
     ['export default { rpcMethods: { one: { params: ["int"], run() {} } } }', 'needs "params"'],
   ])('for %j', async (text, reason) => {
     const file = join(mkdtempSync(join(folder, 'module ')), 'parts.mjs')
     writeFileSync(file, text)
-    await expect(loadParts(file)).rejects.toMatchObject({ code: 'NODE_INVALID_PARTS', message: expect.stringContaining(reason) })
+    await expect(loadParts(file)).rejects.toMatchObject({
+      code: 'NODE_INVALID_PARTS',
+      message: expect.stringContaining(reason),
+    })
   })
 
   it('when it is missing, or an object instead of a path', async () => {
@@ -122,21 +152,56 @@ describe('a group does not start', () => {
     }
   }
   const key = (section: string, line: string): Setup => ({
-    alterSettings: (text) => (text.includes(section) ? text.replace(section, `${section}\n${line}`) : `${text}${section}\n${line}`),
+    alterSettings: (text) =>
+      text.includes(section)
+        ? text.replace(section, `${section}\n${line}`)
+        : `${text}${section}\n${line}`,
   })
 
   it.each<[string, Setup, string]>([
     ['NODE_ENCRYPTION_NOT_OFFERED', { encryption }, 'the storage "simple" does not have "encrypt"'],
-    ['NODE_FEATURE_NOT_OFFERED', key('[tx_execute]', 'lanes=4'), '"openReader"; remove tx_execute.lanes'],
+    [
+      'NODE_FEATURE_NOT_OFFERED',
+      key('[tx_execute]', 'lanes=4'),
+      '"openReader"; remove tx_execute.lanes',
+    ],
     ['NODE_OWN_THREAD_NOT_OFFERED', key('[tx_execute]', 'own_thread=true'), '"openReader"'],
-    ['NODE_FEATURE_NOT_OFFERED', key('[sync]', 'snapshot_interval=5'), 'remove sync.snapshot_interval'],
-    ['NODE_FEATURE_NOT_OFFERED', key('[sync]', 'snapshot_from=5'), '"load"; remove sync.snapshot_from'],
-    ['NODE_FEATURE_NOT_OFFERED', key('[storage]', 'archive=old'), '"rewrite"; remove storage.archive'],
-    ['NODE_ENCRYPTION_NOT_OFFERED', { parts: undefined, storage: () => createMemoryStorage(), encryption }, 'with a function'],
-    ['NODE_INVALID_PARTS', { parts: of({ storage: { ...simple, can: ['load'] } }) }, 'declares "load", but has no such method'],
+    [
+      'NODE_FEATURE_NOT_OFFERED',
+      key('[sync]', 'snapshot_interval=5'),
+      'remove sync.snapshot_interval',
+    ],
+    [
+      'NODE_FEATURE_NOT_OFFERED',
+      key('[sync]', 'snapshot_from=5'),
+      '"load"; remove sync.snapshot_from',
+    ],
+    [
+      'NODE_FEATURE_NOT_OFFERED',
+      key('[storage]', 'archive=old'),
+      '"rewrite"; remove storage.archive',
+    ],
+    [
+      'NODE_ENCRYPTION_NOT_OFFERED',
+      { parts: undefined, storage: () => createMemoryStorage(), encryption },
+      'with a function',
+    ],
+    [
+      'NODE_INVALID_PARTS',
+      { parts: of({ storage: { ...simple, can: ['load'] } }) },
+      'declares "load", but has no such method',
+    ],
     ['NODE_INVALID_PARTS', { storage: () => createMemoryStorage() }, 'also passes "storage"'],
-    ['NODE_INVALID_PARTS', { parts: example, contracts: () => chainContracts(suites) }, 'also passes "contracts"'],
-    ['NODE_INVALID_PARTS', { parts: of({ engine: { name: 'lazy', create: () => ({}) as never } }) }, 'no method "start"'],
+    [
+      'NODE_INVALID_PARTS',
+      { parts: example, contracts: () => chainContracts(suites) },
+      'also passes "contracts"',
+    ],
+    [
+      'NODE_INVALID_PARTS',
+      { parts: of({ engine: { name: 'lazy', create: () => ({}) as never } }) },
+      'no method "start"',
+    ],
   ])('with %s when its parts lack what it needs (%#)', async (code, setup, text) => {
     const start = nodeOn({ parts: of({ storage: simple }), ...setup })
     await expect(start()).rejects.toMatchObject({ code, message: expect.stringContaining(text) })
@@ -144,7 +209,9 @@ describe('a group does not start', () => {
 
   it('but does with the defaults, and with functions as before', async () => {
     await expect(nodeOn({ parts: of({ storage: simple }) })()).resolves.toBeUndefined()
-    await expect(nodeOn({ storage: () => createMemoryStorage(), ...key('[tx_execute]', 'lanes=4') })()).resolves.toBeUndefined()
+    await expect(
+      nodeOn({ storage: () => createMemoryStorage(), ...key('[tx_execute]', 'lanes=4') })(),
+    ).resolves.toBeUndefined()
   })
 
   it.each([
@@ -162,7 +229,9 @@ describe('a group does not start', () => {
   it('with an own storage on the data of LevelDB', async () => {
     const start = nodeOn({})
     await start()
-    await expect(start({ parts: of({ storage: example.storage }) })).rejects.toThrow('are those of LevelDB')
+    await expect(start({ parts: of({ storage: example.storage }) })).rejects.toThrow(
+      'are those of LevelDB',
+    )
     await start({ parts: undefined })
   })
 })

@@ -1,6 +1,12 @@
 import { join } from 'node:path'
 import { systemRandom } from '@bcos-ts/common'
-import { defaultComponents, encryptNode, groupRegistryOf, readNodeFiles, renewCipher } from '@bcos-ts/node'
+import {
+  defaultComponents,
+  encryptNode,
+  groupRegistryOf,
+  readNodeFiles,
+  renewCipher,
+} from '@bcos-ts/node'
 import { EXIT_OK } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
 
@@ -45,7 +51,9 @@ export function addEncrypt({ program, terminal, action }: CommandContext): void 
         for (const groupId of registry.ids()) {
           const { archive } = registry.read(groupId).config.storage
           if (archive === undefined) continue
-          terminal.say(`group ${groupId}: blocks that were archived without encryption stay readable in ${archive}`)
+          terminal.say(
+            `group ${groupId}: blocks that were archived without encryption stay readable in ${archive}`,
+          )
         }
         return EXIT_OK
       }),

@@ -13,7 +13,18 @@ export type Choice = (typeof DIMENSIONS)[keyof typeof DIMENSIONS][number]
 /** One choice of each dimension. */
 export type Setup = readonly Choice[]
 
-export const COMMANDS = ['backup', 'verify', 'export', 'restore', 'archive', 'encrypt', 'difference', 'doctor', 'why-stuck', 'query-server'] as const
+export const COMMANDS = [
+  'backup',
+  'verify',
+  'export',
+  'restore',
+  'archive',
+  'encrypt',
+  'difference',
+  'doctor',
+  'why-stuck',
+  'query-server',
+] as const
 export type Command = (typeof COMMANDS)[number]
 
 /** Parts of the messages. The page numbers them in this order. */
@@ -25,30 +36,60 @@ export const REASONS = {
 } as const
 export type Reason = keyof typeof REASONS
 
-type Refusal = readonly [choices: readonly Choice[], others: readonly (Choice | Command)[], reason: Reason]
+type Refusal = readonly [
+  choices: readonly Choice[],
+  others: readonly (Choice | Command)[],
+  reason: Reason,
+]
 
 const REFUSALS: readonly Refusal[] = [
-  [['MySQL', 'PostgreSQL'], ['encrypted', 'lanes', 'own thread', 'snapshots', 'backup', 'verify', 'export', 'restore', 'archive', 'encrypt', 'difference'], 'server'],
+  [
+    ['MySQL', 'PostgreSQL'],
+    [
+      'encrypted',
+      'lanes',
+      'own thread',
+      'snapshots',
+      'backup',
+      'verify',
+      'export',
+      'restore',
+      'archive',
+      'encrypt',
+      'difference',
+    ],
+    'server',
+  ],
   [['Raft'], ['snapshots'], 'unsigned'],
-  [['LevelDB', 'own storage', 'encrypted', 'lanes', 'own thread', 'snapshots'], ['query-server'], 'embedded'],
+  [
+    ['LevelDB', 'own storage', 'encrypted', 'lanes', 'own thread', 'snapshots'],
+    ['query-server'],
+    'embedded',
+  ],
   [['Raft', 'own engine'], ['why-stuck'], 'progress'],
 ]
 
+const has = (list: readonly string[], one: string): boolean => list.includes(one)
+
 /** Why a pair is refused; `undefined` when it works. */
 export function refusalOf(a: Choice, b: Choice | Command): Reason | undefined {
-  const has = (list: readonly string[], one: string): boolean => list.includes(one)
-  return REFUSALS.find(([first, second]) => (has(first, a) && has(second, b)) || (has(first, b) && has(second, a)))?.[2]
+  return REFUSALS.find(
+    ([first, second]) => (has(first, a) && has(second, b)) || (has(first, b) && has(second, a)),
+  )?.[2]
 }
 
 const GROUPS: readonly (readonly Choice[])[] = Object.values(DIMENSIONS)
 export const CHOICES: readonly Choice[] = GROUPS.flat()
 
-export const isPair = (a: Choice, b: Choice): boolean => !GROUPS.some((group) => group.includes(a) && group.includes(b))
+export const isPair = (a: Choice, b: Choice): boolean =>
+  !GROUPS.some((group) => group.includes(a) && group.includes(b))
 
 const pairsOf = (setup: Setup): (readonly [Choice, Choice])[] =>
   setup.flatMap((a, index) => setup.slice(index + 1).map((b) => [a, b] as const))
 
-export const REFUSED_PAIRS: readonly (readonly [Choice, Choice])[] = pairsOf(CHOICES).filter(([a, b]) => refusalOf(a, b) !== undefined)
+export const REFUSED_PAIRS: readonly (readonly [Choice, Choice])[] = pairsOf(CHOICES).filter(
+  ([a, b]) => refusalOf(a, b) !== undefined,
+)
 
 /** The first choice of each dimension, except for these. */
 export const setupWith = (...choices: readonly Choice[]): Setup =>
@@ -61,14 +102,25 @@ export const refusalOn = (setup: Setup, command: Command): Reason | undefined =>
 /** The working pairs that a node shows: of two choices, and of a choice and a command. */
 function shownBy(setup: Setup): string[] {
   const commands = COMMANDS.filter((command) => refusalOn(setup, command) === undefined)
-  return [...pairsOf(setup), ...setup.flatMap((choice) => commands.map((command) => [choice, command]))].map(String)
+  return [
+    ...pairsOf(setup),
+    ...setup.flatMap((choice) => commands.map((command) => [choice, command])),
+  ].map(String)
 }
 
 /** Few nodes that together show every working pair. Throws for a pair that no node can show. */
 export function coveringSetups(): readonly Setup[] {
-  const all = GROUPS.reduce<Setup[]>((setups, group) => setups.flatMap((setup) => group.map((choice) => [...setup, choice])), [[]])
-  const candidates = all.filter((setup) => pairsOf(setup).every(([a, b]) => refusalOf(a, b) === undefined))
-  const wanted = [...pairsOf(CHOICES).filter(([a, b]) => isPair(a, b)), ...CHOICES.flatMap((choice) => COMMANDS.map((command) => [choice, command] as const))]
+  const all = GROUPS.reduce<Setup[]>(
+    (setups, group) => setups.flatMap((setup) => group.map((choice) => [...setup, choice])),
+    [[]],
+  )
+  const candidates = all.filter((setup) =>
+    pairsOf(setup).every(([a, b]) => refusalOf(a, b) === undefined),
+  )
+  const wanted = [
+    ...pairsOf(CHOICES).filter(([a, b]) => isPair(a, b)),
+    ...CHOICES.flatMap((choice) => COMMANDS.map((command) => [choice, command] as const)),
+  ]
   const missing = new Set(wanted.filter(([a, b]) => refusalOf(a, b) === undefined).map(String))
   const gain = (setup: Setup): number => shownBy(setup).filter((pair) => missing.has(pair)).length
   const setups: Setup[] = []
@@ -89,6 +141,10 @@ export function tableOf(columns: readonly (Choice | Command)[]): string {
     const reason = refusalOf(row, column)
     return reason === undefined ? 'yes' : `**no** (${Object.keys(REASONS).indexOf(reason) + 1})`
   }
-  const lines = [['', ...columns], ['---', ...columns.map(() => '---')], ...CHOICES.map((row) => [row, ...columns.map((column) => cell(row, column))])]
+  const lines = [
+    ['', ...columns],
+    ['---', ...columns.map(() => '---')],
+    ...CHOICES.map((row) => [row as string].concat(columns.map((column) => cell(row, column)))),
+  ]
   return lines.map((cells) => `| ${cells.join(' | ')} |\n`).join('')
 }

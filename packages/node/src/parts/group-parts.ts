@@ -90,7 +90,10 @@ function engineOf(settings: GroupSettings, { engine, parts }: GivenParts): Engin
 }
 
 /** Throws `NODE_INVALID_PARTS` when a node has groups, and none of them would use the engine or storage of its module. */
-export function assertUsed(parts: LoadedParts | undefined, registry: { ids(): readonly number[]; read(groupId: number): GroupSettings }): void {
+export function assertUsed(
+  parts: LoadedParts | undefined,
+  registry: { ids(): readonly number[]; read(groupId: number): GroupSettings },
+): void {
   if (parts === undefined || registry.ids().length === 0) return
   const { storage, engine, module } = parts
   const groups = registry.ids().map((id) => registry.read(id))
