@@ -180,7 +180,7 @@ async function run(setup: Setup): Promise<void> {
   await command('backup', ['--to', backups], /up to block/)
   await command('export', ['--to', join(parent, 'tables')], new RegExp(`t_fruit\\D+${rows}\\b`))
   await command('doctor', [], /group 1: height/)
-  await command('why-stuck', [], /block/i)
+  await command('why-stuck', [], /no transaction is pending/)
   await expectQueryServer(setup, node)
   await node.stop()
   await command('restore', ['--from', backups], /all blocks are valid/)

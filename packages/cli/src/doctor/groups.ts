@@ -248,7 +248,7 @@ async function checkConsensus(
   check: string,
   {
     members,
-    genesis: { groupId, consensusType },
+    genesis: { groupId, consensusType, engine },
     nodeId,
   }: {
     readonly members: Members
@@ -257,6 +257,7 @@ async function checkConsensus(
   },
   ask: Ask,
 ): Promise<Finding> {
+  if (engine !== undefined) return skipped(check, `the engine "${engine}" may rest while no transaction comes`)
   if (!members.sealers.includes(nodeId)) {
     return skipped(check, 'only sealers see views pass while no transaction comes')
   }
