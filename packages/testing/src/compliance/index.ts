@@ -3,4 +3,5 @@
  * @module
  */
 export { type ByteStoreSetup, describeByteStore } from './byte-store.ts'
+export { describeStorageEngine } from './storage-engine.ts'
 export { describeTableStorage, type TableStorageSetup } from './table-storage.ts'
