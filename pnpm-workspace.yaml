@@ -52,6 +52,7 @@ catalog:
   # The compilers of contracts with an older pragma; other names, so that they can stand side by side.
   solc-0.4: npm:solc@0.4.25
   solc-0.5: npm:solc@0.5.2
+  solc-0.6: npm:solc@0.6.10
   solc-0.8: npm:solc@0.8.19
   solc-latest: npm:solc@0.8.39
   uplot: 1.6.32

@@ -42,9 +42,10 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   ],
   alliance: ['common', 'crypto', 'protocol', 'secure-link'],
   shell: ['common', 'crypto', 'protocol', 'sdk', 'secure-link'],
-  console: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'shell'],
+  solidity: ['common', 'crypto', 'protocol', 'sdk', 'shell'],
+  console: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'shell', 'solidity'],
   relay: ['common', 'crypto', 'light-client', 'protocol', 'sdk', 'console'],
-  web: ['common', 'crypto', 'protocol', 'sdk', 'shell', 'console', 'alliance'],
+  web: ['common', 'crypto', 'protocol', 'sdk', 'shell', 'solidity', 'alliance'],
   cli: [
     'alliance',
     'common',
@@ -60,6 +61,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'storage-crud',
     'node',
     'simulation',
+    'solidity',
     'web',
   ],
 }

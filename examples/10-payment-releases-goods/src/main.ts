@@ -1,9 +1,9 @@
 // A payment in one group releases goods in another. If the goods are not released, the buyer gets the money back.
 import { readFileSync } from 'node:fs'
-import { compileContract } from '@bcos-ts/console/solidity'
 import { startDevNode } from '@bcos-ts/node'
 import { compiledContract, connectChains, Relay } from '@bcos-ts/relay'
 import { accountOf, Client, Contract, GroupManagement, httpTransport } from '@bcos-ts/sdk'
+import { compileContract } from '@bcos-ts/solidity'
 
 // One node with two groups. Payments are in group 1, goods in group 2.
 const node = await startDevNode()

@@ -1,5 +1,4 @@
 import { systemRandom } from '@bcos-ts/common'
-import { type CompiledContract, compileText } from '@bcos-ts/console/solidity'
 import { guomiSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { chainContracts, openChain } from '@bcos-ts/node'
@@ -12,6 +11,7 @@ import {
   encodeCall,
 } from '@bcos-ts/protocol/abi'
 import { accountOf } from '@bcos-ts/sdk'
+import { type CompiledContract, compileText } from '@bcos-ts/solidity'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { describe, expect, it } from 'vitest'
 

@@ -1,7 +1,11 @@
 /**
- * Parts of the console that web pages use: compiling without Node.js, and the functions of native contracts.
+ * @deprecated Import from `@bcos-ts/solidity/browser`, and `nativeAbi` from `@bcos-ts/sdk`.
  * @module
  */
-export { nativeAbi } from './native-abi.ts'
-export { type CompileRequest, type CompilerRun, compileSteps } from './solidity/compile.ts'
-export type { CompiledContract } from './solidity/output.ts'
+export { nativeAbi } from '@bcos-ts/sdk'
+export {
+  type CompiledContract,
+  type CompileRequest,
+  type CompilerRun,
+  compileSteps,
+} from '@bcos-ts/solidity/browser'

@@ -9,12 +9,8 @@ import { basename, dirname, extname, join, relative, resolve, sep } from 'node:p
 import { fromHex, isHex, LruMap, textOfFile } from '@bcos-ts/common'
 import { parseAbi } from '@bcos-ts/protocol/abi'
 import { readBytes } from '@bcos-ts/shell'
+import { collectSources, compileContract, type CompiledContract, type CompileRequest, INCLUDED_FOLDER, SourceNotFoundError, sourceReader } from '@bcos-ts/solidity'
 import { ConsoleStateError } from './errors.ts'
-import { compileContract, type CompileRequest } from './solidity/compile.ts'
-import { SourceNotFoundError } from './solidity/errors.ts'
-import type { CompiledContract } from './solidity/output.ts'
-import { collectSources } from './solidity/sources.ts'
-import { SHIPPED, sourceReader } from './source-reader.ts'
 
 const DEPTH_MAX = 6
 const FILES_MAX = 10_000
@@ -42,7 +38,7 @@ export class ContractFolder {
   ) {
     this.#folder = resolve(folder)
     this.#compile = compile
-    this.#included = [SHIPPED, ...included]
+    this.#included = [INCLUDED_FOLDER, ...included]
   }
 
   /** Names of all contracts, for completion. */

@@ -5,13 +5,12 @@
 import { createHash } from 'node:crypto'
 import { concatBytes, fromHex } from '@bcos-ts/common'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
+import { type CompiledContract, linkCode } from '@bcos-ts/solidity'
 import { parseAbiValues } from './abi-value.ts'
 import { ConsoleStateError } from './errors.ts'
 import type { TypedValues } from './line.ts'
 import type { Json, JsonObject } from './output.ts'
 import type { Session } from './session.ts'
-import { linkCode } from './solidity/libraries.ts'
-import type { CompiledContract } from './solidity/output.ts'
 
 export interface DeployedContract {
   /** 0x hex. */

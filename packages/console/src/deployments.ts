@@ -14,7 +14,7 @@ import {
   UnreadableFileError,
   UnwritableFileError,
 } from '@bcos-ts/shell'
-import { errorsOf } from './solidity/abi-errors.ts'
+import { errorsOf } from '@bcos-ts/solidity'
 
 /** A group of a chain. Addresses are valid only within it. */
 export interface ChainGroup {

@@ -3,12 +3,11 @@
  * @module
  */
 import type { AbiItem } from '@bcos-ts/protocol/abi'
-import type { Client, ContractPlace } from '@bcos-ts/sdk'
+import { type Client, type ContractPlace, nativeAbi } from '@bcos-ts/sdk'
 import type { Arguments } from './arguments.ts'
 import type { ContractCall } from './contract-call.ts'
 import { ConsoleStateError } from './errors.ts'
 import { isOtherChain } from './forms.ts'
-import { nativeAbi } from './native-abi.ts'
 import type { Session } from './session.ts'
 
 /** A call of a contract on another chain. */

@@ -9,6 +9,7 @@ import {
   NodeApi,
   type SigningAccount,
 } from '@bcos-ts/sdk'
+import { type CompiledContract, CompilerThread } from '@bcos-ts/solidity'
 import { AccountStore, type LoadedAccount } from './account-store.ts'
 import type { Connection } from './connection.ts'
 import { type Compile, ContractFolder } from './contract-folder.ts'
@@ -16,8 +17,6 @@ import { type ChainGroup, Deployments } from './deployments.ts'
 import { ConsoleStateError } from './errors.ts'
 import type { Output } from './output.ts'
 import { readChains } from './read-chains.ts'
-import { CompilerThread } from './solidity/compiler-thread.ts'
-import type { CompiledContract } from './solidity/output.ts'
 
 export interface SessionInit {
   readonly connection: Connection

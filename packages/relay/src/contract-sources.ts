@@ -1,8 +1,8 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
-import { type CompiledContract, compileContract } from '@bcos-ts/console/solidity'
 import type { SuiteName } from '@bcos-ts/crypto'
+import { compileContract, type CompiledContract } from '@bcos-ts/solidity'
 
 /** Folder of the Solidity sources, next to the code. */
 export const CONTRACT_FOLDER: string = join(import.meta.dirname, '..', 'contracts')

@@ -1,10 +1,10 @@
 import { concatBytes, fromHex } from '@bcos-ts/common'
-import { type CompiledContract, compileContract, COMPILERS } from '@bcos-ts/console/solidity'
 import { type CryptoSuite, guomiSuite, standardSuite, type SuiteName } from '@bcos-ts/crypto'
 import { type DevNode, startDevNode } from '@bcos-ts/node'
 import { type BlockHeader, decodeHeader, decodeList } from '@bcos-ts/protocol'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import { accountOf, Client, Contract, httpTransport } from '@bcos-ts/sdk'
+import { compileContract, type CompiledContract, COMPILERS } from '@bcos-ts/solidity'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import {
   largeCase,

@@ -7,7 +7,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { randomBelow, systemRandom, toHex } from '@bcos-ts/common'
-import type { CompiledContract } from '@bcos-ts/console/solidity'
 import { guomiSuite, standardSuite, type SuiteName } from '@bcos-ts/crypto'
 import { startDevNode, startMemoryChain } from '@bcos-ts/node'
 import {
@@ -18,6 +17,7 @@ import {
   generateAccount,
   httpTransport,
 } from '@bcos-ts/sdk'
+import type { CompiledContract } from '@bcos-ts/solidity'
 import { compileBetweenRequests } from '../src/contract-sources.ts'
 import { type ConnectedChain, connectChains, contractSources } from '../src/index.ts'
 

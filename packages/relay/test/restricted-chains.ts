@@ -2,7 +2,6 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
-import type { CompiledContract } from '@bcos-ts/console/solidity'
 import { standardSuite } from '@bcos-ts/crypto'
 import { startDevNode } from '@bcos-ts/node'
 import { type AbiValue, encodeAbi, encodeCall } from '@bcos-ts/protocol/abi'
@@ -14,6 +13,7 @@ import {
   Governance,
   httpTransport,
 } from '@bcos-ts/sdk'
+import type { CompiledContract } from '@bcos-ts/solidity'
 import { vi } from 'vitest'
 import { type Carried, carry } from '../src/carry.ts'
 import { ChainPort } from '../src/chain-port.ts'

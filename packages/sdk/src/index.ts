@@ -68,6 +68,7 @@ export {
   type FunctionName,
   type FunctionResults,
 } from './contract/abi-types.ts'
+export type { CompiledContract, LibraryLink } from './contract/compiled-contract.ts'
 export { type ContractError, decodeContractError } from './contract/contract-error.ts'
 export { type DecodedInput, decodeInput } from './contract/decode-input.ts'
 export {
@@ -148,6 +149,7 @@ export {
   type NewGroupInit,
 } from './services/group-management.ts'
 export { KvTables } from './services/kv-tables.ts'
+export { nativeAbi } from './services/native-abi.ts'
 export {
   NativeAddress,
   type NativeCall,

@@ -83,6 +83,12 @@ const GUIDE = {
     remedy:
       'Allow one of these versions in the pragma, or use another compiler and give its ABI and bytecode to the console.',
   },
+  CLI_SOLIDITY_NOT_INSTALLED: {
+    cause:
+      'The contract needs a compiler before 0.8. These are optional packages of `@bcos-ts/solidity`.',
+    evidence: 'The message names the version and its package.',
+    remedy: 'Run the `npm install` command of the message, or allow Solidity 0.8 in the pragma.',
+  },
   CONSOLE_UNKNOWN_COMMAND: {
     cause: 'The console has no command of that name.',
     evidence: 'The console prints the most similar names; exit code 2 with `-c`.',

@@ -1,8 +1,13 @@
+/**
+ * Errors of command-line programs. This entry also runs in browsers.
+ * @module
+ */
 import { BcosError, type ErrorDetails, isBcosError } from '@bcos-ts/common'
 import type { CliErrorCode } from './error-guide.ts'
 
 export type { CliErrorCode }
 
+/** The base of all errors of the command and the console. */
 export class CliError<
   TCode extends CliErrorCode = CliErrorCode,
   TDetails extends ErrorDetails = ErrorDetails,
@@ -43,6 +48,7 @@ export class OutputExistsError extends CliError<'CLI_OUTPUT_EXISTS', { readonly 
   }
 }
 
+/** A port of a local chain is taken. */
 export class PortInUseError extends CliError<
   'CLI_PORT_IN_USE',
   { readonly port: number; readonly folder: string }
@@ -66,6 +72,7 @@ export class NodeNotAddedError extends CliError<'CLI_NODE_NOT_ADDED', { readonly
   }
 }
 
+/** A file is missing, too large or not accessible. */
 export class UnreadableFileError extends CliError<
   'CLI_FILE_UNREADABLE',
   { readonly file: string; readonly reason: string }
@@ -78,6 +85,7 @@ export class UnreadableFileError extends CliError<
   }
 }
 
+/** The system refuses to write a file. */
 export class UnwritableFileError extends CliError<
   'CLI_FILE_UNWRITABLE',
   { readonly file: string; readonly reason: string }
@@ -137,8 +145,11 @@ const USAGE_CODES: ReadonlySet<string> = new Set([
   'CONSOLE_SQL_SYNTAX',
 ])
 
+/** Exit code of success. */
 export const EXIT_OK = 0
+/** Exit code of a failure. */
 export const EXIT_FAILURE = 1
+/** Exit code of invalid arguments. */
 export const EXIT_USAGE = 2
 
 /** The exit code for an error. */

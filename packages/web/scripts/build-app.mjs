@@ -7,8 +7,7 @@ const ROOT = join(import.meta.dirname, '..')
 await build({
   configFile: false,
   root: join(ROOT, 'src', 'app'),
-  // Warnings only say that the console's functions for Node.js are left out.
-  logLevel: 'error',
+  logLevel: 'warn',
   base: './',
   build: {
     outDir: join(ROOT, 'dist', 'app'),

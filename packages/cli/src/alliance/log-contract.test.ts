@@ -1,5 +1,5 @@
 import { toHex } from '@bcos-ts/common'
-import { compileText } from '@bcos-ts/console/solidity'
+import { compileText } from '@bcos-ts/solidity'
 import { expect, it } from 'vitest'
 import { LOG_CODE, LOG_SOURCE } from './log-contract.ts'
 

@@ -3,11 +3,11 @@
  * @module
  */
 import { concatBytes } from '@bcos-ts/common'
-import { compileText } from '@bcos-ts/console/solidity'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import type { Address } from '@bcos-ts/protocol'
 import { type AbiItem, encodeAbi, encodeCall, selectorOf } from '@bcos-ts/protocol/abi'
 import { type Account, type Client, Contract, Tables } from '@bcos-ts/sdk'
+import { compileText } from '@bcos-ts/solidity'
 import { BENCH_SOURCE } from './contracts.ts'
 
 /** One unsigned transaction. */

@@ -3,8 +3,8 @@
  * @module
  */
 import { messageOf, systemClock, systemRandom } from '@bcos-ts/common'
-import { compileText } from '@bcos-ts/console/solidity'
 import { type Account, accountOf, Contract, Tables } from '@bcos-ts/sdk'
+import { compileText } from '@bcos-ts/solidity'
 import { startWebConsole, type WebConsole } from '@bcos-ts/web'
 import { examineNode } from '../doctor/node-doctor.ts'
 import { type LocalChain, prepareChain } from '../local-chain/local-chain.ts'

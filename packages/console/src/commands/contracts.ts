@@ -4,6 +4,8 @@
  */
 import { isBcosError, to0x, utf8 } from '@bcos-ts/common'
 import { type AbiItem, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
+import { nativeAbi } from '@bcos-ts/sdk'
+import { errorsOf } from '@bcos-ts/solidity'
 import { isReadOnly } from '../abi-value.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { callContract } from '../contract-call.ts'
@@ -11,12 +13,10 @@ import { deployContract, librariesField } from '../deploy.ts'
 import type { Deployment } from '../deployments.ts'
 import { ConsoleStateError } from '../errors.ts'
 import { isOtherChain } from '../forms.ts'
-import { nativeAbi } from '../native-abi.ts'
 import { otherCallOf } from '../other-chain.ts'
 import { fields, type Output, table } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
-import { errorsOf } from '../solidity/abi-errors.ts'
 
 export const CONTRACT: Parameter = {
   name: 'contract',

@@ -10,16 +10,14 @@ import {
   decodeResult,
   signatureOf,
 } from '@bcos-ts/protocol/abi'
-import { decodeContractError, decodeInput, type TransactionReceipt } from '@bcos-ts/sdk'
+import { decodeContractError, decodeInput, nativeAbi, type TransactionReceipt } from '@bcos-ts/sdk'
+import { type CompiledContract, linkCode } from '@bcos-ts/solidity'
 import { decodedToJson, namedJson } from '../abi-value.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { ConsoleStateError, NotFoundError } from '../errors.ts'
 import { eventsToJson } from '../event-json.ts'
-import { nativeAbi } from '../native-abi.ts'
 import { fields, type Json, type Output } from '../output.ts'
 import type { Session } from '../session.ts'
-import { linkCode } from '../solidity/libraries.ts'
-import type { CompiledContract } from '../solidity/output.ts'
 import { abiOf, CONTRACT } from './contracts.ts'
 
 type Field = readonly [name: string, value: Json]

@@ -1,5 +1,5 @@
 import { concatBytes } from '@bcos-ts/common'
-import { compileText } from '@bcos-ts/console/solidity'
+import { compileText } from '@bcos-ts/solidity'
 /** What the application's transactions do, and what must be true of the sum of them. */
 import type { Address } from '@bcos-ts/protocol'
 import { type AbiValue, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'

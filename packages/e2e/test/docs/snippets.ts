@@ -1,6 +1,6 @@
 /** The tests of the TypeScript snippets, for the workspace and for installed archives. */
 import { toHex } from '@bcos-ts/common'
-import { compileText } from '@bcos-ts/console/solidity'
+import { compileText } from '@bcos-ts/solidity'
 import { afterAll, beforeAll, describe, it } from 'vitest'
 import { SOFTHSM } from '../../../crypto/test/soft-token.ts'
 import { testAuthority, testMember } from '../../../secure-link/test/tlcp-certificates.ts'

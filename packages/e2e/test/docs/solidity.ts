@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { compileContract } from '@bcos-ts/console/solidity'
+import { compileContract } from '@bcos-ts/solidity'
 import { ROOT } from './blocks.ts'
 
 /** Compiles a source, which may import the contracts of the relay. Throws the errors of the compiler. */

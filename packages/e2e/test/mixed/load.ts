@@ -1,4 +1,4 @@
-import { compileText } from '@bcos-ts/console/solidity'
+import { compileText } from '@bcos-ts/solidity'
 /** Applications that send to every node alike, whatever becomes of it. */
 import {
   type Abi,

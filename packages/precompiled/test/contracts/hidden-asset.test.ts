@@ -114,7 +114,7 @@ describe('the contracts for hidden transfers', () => {
   })
 
   it('have the Solidity interface that the console ships', () => {
-    const file = new URL('../../../console/contracts/HiddenTransfers.sol', import.meta.url)
+    const file = new URL('../../../solidity/contracts/HiddenTransfers.sol', import.meta.url)
     const extra = hiddenTransferContracts(createHiddenTransferVerifier())
     expect(solidityOf(...extra)).toBe(readFileSync(file, 'utf8'))
   })

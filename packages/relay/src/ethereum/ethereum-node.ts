@@ -7,7 +7,6 @@ import {
   to0x,
   toHex,
 } from '@bcos-ts/common'
-import type { CompiledContract } from '@bcos-ts/console/solidity'
 import { type Signer, signWith, standardSuite } from '@bcos-ts/crypto'
 import { type Address, encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol'
 import {
@@ -18,6 +17,7 @@ import {
   encodeCall,
 } from '@bcos-ts/protocol/abi'
 import { InvalidAnswerError, type Transport } from '@bcos-ts/sdk'
+import type { CompiledContract } from '@bcos-ts/solidity'
 import { EthereumTransactionError } from '../errors.ts'
 import { functionOf, type Reader } from '../target-port.ts'
 

@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { isBcosError, parseJsonText, to0x } from '@bcos-ts/common'
-import { compilerFile, COMPILERS, CompilerThread, includedSources } from '@bcos-ts/console/solidity'
+import { type CompileRequest, compilerFile, COMPILERS, CompilerThread, includedSources } from '@bcos-ts/solidity'
 import { type Exchange, readBody, sendJson, sendStream } from './exchange.ts'
 
 const PATH = /^\/solidity\/(\d+\.\d+\.\d+)\.js$/
@@ -60,8 +60,6 @@ export class ServerCompiler {
     this.#thread?.cancel()
   }
 }
-
-type CompileRequest = Parameters<CompilerThread['compile']>[0]
 
 /** `undefined` for anything else than sources with the name of the main one. */
 function requestOf(body: string | undefined): CompileRequest | undefined {

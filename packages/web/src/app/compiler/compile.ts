@@ -2,12 +2,18 @@
  * Compiles Solidity in this browser. Loaded with the first contract.
  * @module
  */
-import { fromHex } from '@bcos-ts/common'
-import { type CompiledContract, type CompileRequest, compileSteps } from '@bcos-ts/console/browser'
+import { fromHex, messageOf, WorkerChannel } from '@bcos-ts/common'
 import type { AbiErrorItem, AnyAbi } from '@bcos-ts/sdk'
+import { type CompileRequest, type CompilerRun, compileWith } from '@bcos-ts/solidity/browser'
 import { askServer } from '../net/server.ts'
 
-const threads = new Map<string, Worker>()
+interface CompilerWorker {
+  readonly worker: Worker
+  readonly channel: WorkerChannel<{ compile(input: string): string }>
+}
+
+/** By the version of their compiler. */
+const workers = new Map<string, CompilerWorker>()
 
 /** A contract that can be deployed, unless it needs libraries or has no code. */
 export interface Compiled {
@@ -21,22 +27,12 @@ export interface Compiled {
 /** Throws an error with the messages of the compiler. */
 export async function compile(request: CompileRequest): Promise<Compiled> {
   try {
-    const { name, abi, errors = [], code, libraries = [] } = await compileHere(request)
+    const { name, abi, errors = [], code, libraries = [] } = await compileWith(request, run)
     return { name, abi: [...abi, ...errors], code, needsLibraries: libraries.length > 0 }
   } catch (error) {
     if (error instanceof ThreadError) return compileOnServer(request)
     throw error
   }
-}
-
-async function compileHere(request: CompileRequest): Promise<CompiledContract> {
-  const steps = compileSteps(request)
-  let step = steps.next()
-  while (step.done !== true) {
-    const { compiler, input } = step.value
-    step = steps.next(await run(compiler.version, input))
-  }
-  return step.value
 }
 
 interface ServerAnswer extends Omit<Compiled, 'code'> {
@@ -56,32 +52,26 @@ async function compileOnServer({ main, sources, suite }: CompileRequest): Promis
 /** The browser cannot run a compiler: Solidity 0.4 needs more stack than its threads have. */
 class ThreadError extends Error {}
 
-function run(version: string, input: string): Promise<string> {
-  const thread = threads.get(version) ?? start(version)
-  return new Promise((resolve, reject) => {
-    const once = new AbortController()
-    const { signal } = once
-    const onMessage = ({ data }: MessageEvent): void => {
-      once.abort()
-      resolve(String(data))
-    }
-    const onError = ({ message }: ErrorEvent): void => {
-      once.abort()
-      threads.delete(version)
-      thread.terminate()
-      reject(new ThreadError(message))
-    }
-    thread.addEventListener('message', onMessage, { signal })
-    thread.addEventListener('error', onError, { signal })
-    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread is no window
-    thread.postMessage(input)
-  })
+async function run({ compiler: { version }, input }: CompilerRun): Promise<string> {
+  const { worker, channel } = workers.get(version) ?? start(version)
+  try {
+    return await channel.call('compile', input)
+  } catch (error) {
+    const failure = new ThreadError(messageOf(error))
+    if (workers.get(version)?.worker === worker) workers.delete(version)
+    worker.terminate()
+    channel.close(failure)
+    throw failure
+  }
 }
 
-function start(version: string): Worker {
-  const thread = new Worker(new URL('./compiler-worker.ts', import.meta.url), { name: version })
-  threads.set(version, thread)
-  return thread
+function start(version: string): CompilerWorker {
+  const worker = new Worker(new URL('./compiler-worker.ts', import.meta.url), { name: version })
+  const channel: CompilerWorker['channel'] = new WorkerChannel(worker.postMessage.bind(worker))
+  worker.addEventListener('message', ({ data }) => channel.receive(data))
+  worker.addEventListener('error', ({ message }) => channel.close(new Error(message)))
+  workers.set(version, { worker, channel })
+  return { worker, channel }
 }
 
 const IMPORT = /^\s*import\b[^'"]*['"]([^'"]+)['"]/gm

@@ -2,6 +2,7 @@
  * Thread of one Solidity compiler. Its name is the version.
  * @module
  */
+import { type ChannelMessage, WorkerChannel } from '@bcos-ts/common'
 
 type Call = (
   name: string,
@@ -21,8 +22,8 @@ interface Thread {
   readonly name: string
   readonly Module: Solidity
   importScripts(url: string): void
-  postMessage(message: string): void
-  addEventListener(type: 'message', listener: (event: { readonly data: string }) => void): void
+  postMessage(message: ChannelMessage): void
+  addEventListener(type: 'message', listener: (event: { readonly data: ChannelMessage }) => void): void
 }
 
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the types of pages and threads exclude each other
@@ -46,7 +47,5 @@ function call(name: string, input: string, ...pointers: readonly number[]): stri
   )
 }
 
-thread.addEventListener('message', ({ data }) => {
-  // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread is no window
-  thread.postMessage(compile(data))
-})
+const channel = new WorkerChannel(thread.postMessage.bind(thread), { compile })
+thread.addEventListener('message', ({ data }) => channel.receive(data))

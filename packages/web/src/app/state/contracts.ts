@@ -2,9 +2,8 @@
  * Contracts whose functions this browser knows, and values as text.
  * @module
  */
-import { nativeAbi } from '@bcos-ts/console/browser'
 import type { DecodedAbiValue } from '@bcos-ts/protocol/abi'
-import { type AnyAbi, NativeAddress } from '@bcos-ts/sdk'
+import { type AnyAbi, nativeAbi, NativeAddress } from '@bcos-ts/sdk'
 import type { Chain } from './chain.ts'
 import { readStored, store } from './storage.ts'
 

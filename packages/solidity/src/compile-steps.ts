@@ -1,10 +1,11 @@
 import type { SuiteName } from '@bcos-ts/crypto'
 import type { VersionRules } from '@bcos-ts/protocol'
+import type { CompiledContract } from '@bcos-ts/sdk'
 import { errorsOf } from './abi-errors.ts'
-import { type CompilerChoice, COMPILERS, loadCompiler } from './compilers.ts'
+import { type CompilerChoice, COMPILERS } from './compilers.ts'
 import { CompilationError, NoCompilerError, SourceNotFoundError } from './errors.ts'
 import { linkedLibraries, unlinkedCode } from './libraries.ts'
-import type { CompiledContract, ContractOutput } from './output.ts'
+import type { ContractOutput } from './output.ts'
 import { outlineOf } from './scan.ts'
 import { withSm3Selectors } from './sm3-selectors.ts'
 import { satisfiesPragma } from './versions.ts'
@@ -22,6 +23,7 @@ const PLAIN = { enabled: false, runs: 1 }
 /** Message of a compiler that does not match a pragma. */
 const OTHER_VERSION = 'requires different compiler version'
 
+/** A contract to compile, and the chain that it is for. */
 export interface CompileRequest {
   /** Source text by unit name, including imports. */
   readonly sources: ReadonlyMap<string, string>
@@ -48,23 +50,22 @@ export interface CompileRequest {
 export interface CompilerRun {
   readonly compiler: CompilerChoice
   readonly input: string
+  /** The message of a newer compiler that has refused the sources. */
+  readonly refusal?: string | undefined
 }
 
-/**
- * Compiles a contract with the newest compiler that its pragmas allow and that accepts it. Throws
- * `CLI_SOLIDITY_FAILED`, `CLI_SOLIDITY_VERSION` or `CLI_SOLIDITY_NOT_FOUND`.
- */
-export function compileContract(request: CompileRequest): CompiledContract {
+/** Compiles with a function that runs the compilers, such as in a worker. Throws the errors of `compileContract`. */
+export async function compileWith(
+  request: CompileRequest,
+  run: (run: CompilerRun) => Promise<string>,
+): Promise<CompiledContract> {
   const steps = compileSteps(request)
   let step = steps.next()
-  while (step.done !== true) {
-    const { compiler, input } = step.value
-    step = steps.next(loadCompiler(compiler)(input))
-  }
+  while (step.done !== true) step = steps.next(await run(step.value))
   return step.value
 }
 
-/** The same as {@link compileContract} for callers that run the compilers: yields each run and receives its output. */
+/** A compilation for callers that run the compilers: yields each run and receives its output. */
 export function* compileSteps(
   request: CompileRequest,
 ): Generator<CompilerRun, CompiledContract, string> {
@@ -75,12 +76,6 @@ export function* compileSteps(
   const toCode = (unit: string, output: ContractOutput): Uint8Array =>
     codeFor(request, units, { unit, code: unlinkedCode(output) })
   return toContract({ unit: main, name }, units, toCode)
-}
-
-/** Compiles one contract of a source without imports. */
-export function compileText(source: string, contract: string, suite?: SuiteName): CompiledContract {
-  const main = `${contract}.sol`
-  return compileContract({ sources: new Map([[main, source]]), main, contract, suite })
 }
 
 function toContract(
@@ -121,7 +116,7 @@ function* compileUnits(request: CompileRequest): Generator<CompilerRun, Compiled
   const candidates = fittingCompilers(request.sources)
   for (const compiler of candidates) {
     const output: CompilerOutput = JSON.parse(
-      yield { compiler, input: inputFor(compiler, request) },
+      yield { compiler, input: inputFor(compiler, request), refusal: failures[0] },
     )
     const { contracts = {}, errors = [] } = output
     const refusals = errors.filter(({ severity }) => severity === 'error')

@@ -5,16 +5,16 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { basename, dirname, join, resolve, sep } from 'node:path'
 import { textOfFile } from '@bcos-ts/common'
-import type { ReadSource, SourceFile } from './solidity/sources.ts'
+import type { ReadSource, SourceFile } from './sources.ts'
 
-/** Contracts included in the console, used when the user's folder does not contain them. */
-export const SHIPPED: string = join(import.meta.dirname, '..', 'contracts')
+/** Folder of the included contracts, which sources can import without having them. */
+export const INCLUDED_FOLDER: string = join(import.meta.dirname, '..', 'contracts')
 
 /** The included contracts by unit name, such as `Table.sol`. */
 export async function includedSources(): Promise<ReadonlyMap<string, string>> {
-  const names = await readdir(SHIPPED)
+  const names = await readdir(INCLUDED_FOLDER)
   const files = names.map(
-    async (name) => [name, (await readSource(join(SHIPPED, name)))?.text ?? ''] as const,
+    async (name) => [name, (await readSource(join(INCLUDED_FOLDER, name)))?.text ?? ''] as const,
   )
   return new Map(await Promise.all(files))
 }
@@ -26,7 +26,7 @@ export async function includedSources(): Promise<ReadonlyMap<string, string>> {
 export function sourceReader(
   root: string,
   folders: readonly string[],
-  included: readonly string[] = [SHIPPED],
+  included: readonly string[] = [INCLUDED_FOLDER],
 ): ReadSource {
   return async (unit, importer) => {
     const beside = importer === undefined ? [] : [dirname(importer)]

@@ -3,7 +3,7 @@
  * @module
  */
 import type { AbiItem, AbiParameter } from '@bcos-ts/protocol/abi'
-import { NativeAddress, type NativeContractName } from '@bcos-ts/sdk'
+import { NativeAddress, type NativeContractName } from './native-contract.ts'
 
 /** Functions with the names of their arguments. They return a number, which is an error code when it is negative. */
 const FUNCTIONS: Readonly<Record<NativeContractName, string>> = {

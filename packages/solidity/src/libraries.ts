@@ -3,7 +3,8 @@
  * @module
  */
 import { fromHex } from '@bcos-ts/common'
-import type { CompiledContract, ContractOutput, LibraryLink } from './output.ts'
+import type { CompiledContract, LibraryLink } from '@bcos-ts/sdk'
+import type { ContractOutput } from './output.ts'
 
 const ADDRESS_DIGITS = 40
 /** Placeholder for a library address: its name or a hash of it. */

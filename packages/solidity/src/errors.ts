@@ -1,4 +1,5 @@
-import { CliError } from '@bcos-ts/shell'
+import { CliError } from '@bcos-ts/shell/errors'
+import type { CompilerChoice } from './compilers.ts'
 
 /** The compiler reported errors, which are in the message. */
 export class CompilationError extends CliError<'CLI_SOLIDITY_FAILED', { readonly source: string }> {
@@ -32,6 +33,21 @@ export class NoCompilerError extends CliError<
       'CLI_SOLIDITY_VERSION',
       `${source} asks for Solidity ${wanted}, and there are ${offered.join(', ')}: change its pragma, or give it compiled as .abi and .bin`,
       { details: { source, wanted } },
+    )
+  }
+}
+
+/** The sources need a compiler whose optional package is missing. */
+export class MissingCompilerError extends CliError<
+  'CLI_SOLIDITY_NOT_INSTALLED',
+  { readonly version: string; readonly packageName: string }
+> {
+  constructor({ version, packageName }: CompilerChoice, refusal?: string, cause?: unknown) {
+    const reason = refusal === undefined ? '' : `; a newer compiler refuses the source: ${refusal}`
+    super(
+      'CLI_SOLIDITY_NOT_INSTALLED',
+      `Solidity ${version} is not installed: npm install ${packageName}@npm:solc@${version}${reason}`,
+      { details: { version, packageName }, cause },
     )
   }
 }

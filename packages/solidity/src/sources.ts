@@ -2,6 +2,7 @@ import { posix } from 'node:path'
 import { CompilationError, SourceNotFoundError } from './errors.ts'
 import { outlineOf, unreadableTextIn } from './scan.ts'
 
+/** A source that was found. */
 export interface SourceFile {
   /** Identifies the file, independent of the import path. */
   readonly path: string

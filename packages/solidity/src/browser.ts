@@ -1,0 +1,11 @@
+/**
+ * Compiles without Node.js. The caller runs the compilers, such as the `soljson.js` of each in a web worker.
+ * @module
+ */
+export type { CompiledContract } from '@bcos-ts/sdk'
+export {
+  type CompileRequest,
+  type CompilerRun,
+  compileSteps,
+  compileWith,
+} from './compile-steps.ts'

@@ -1,0 +1,75 @@
+import { existsSync } from 'node:fs'
+import { isBcosError, messageOf } from '@bcos-ts/common'
+import { Thread } from '@bcos-ts/common/threads'
+import type { CompiledContract } from '@bcos-ts/sdk'
+import { type CompileRequest, type CompilerRun, compileWith } from './compile-steps.ts'
+import { CompilationError } from './errors.ts'
+import { runCompiler } from './run-compiler.ts'
+
+/** The thread's program exists only in the built package. */
+const PROGRAM = new URL('serve-compiler.js', import.meta.url)
+const TICK_MS = 1000
+
+/** Reports the current contract every second; `undefined` at the end. */
+export type CompileProgress = (text: string | undefined) => void
+
+/**
+ * Runs compilers on a separate thread. Old ones take minutes for large contracts, and connections, progress messages
+ * and Ctrl-C must work in the meantime. The thread stays alive with its loaded compilers.
+ */
+export class CompilerThread {
+  readonly #onProgress: CompileProgress
+  #thread: Thread<{ runCompiler: typeof runCompiler }> | undefined
+
+  constructor(onProgress: CompileProgress) {
+    this.#onProgress = onProgress
+  }
+
+  /** Throws the errors of `compileContract`, and `CLI_SOLIDITY_FAILED` after {@link cancel}. */
+  compile(request: CompileRequest): Promise<CompiledContract> {
+    return compileWith(request, (run) => this.#runWithProgress(request.main, run))
+  }
+
+  /** Cancels the current compilation. */
+  cancel(): void {
+    void this.close()
+  }
+
+  async close(): Promise<void> {
+    const thread = this.#thread
+    this.#thread = undefined
+    await thread?.stop(0)
+  }
+
+  async #runWithProgress(main: string, run: CompilerRun): Promise<string> {
+    const text = `compiling ${main} with Solidity ${run.compiler.version}`
+    let seconds = 0
+    this.#onProgress(text)
+    const timer = setInterval(() => {
+      seconds += TICK_MS / 1000
+      this.#onProgress(`${text}: ${seconds} s`)
+    }, TICK_MS)
+    try {
+      return await this.#run(main, run)
+    } finally {
+      clearInterval(timer)
+      this.#onProgress(undefined)
+    }
+  }
+
+  async #run(main: string, run: CompilerRun): Promise<string> {
+    if (!existsSync(PROGRAM)) return runCompiler(run)
+    // The flag hides V8's warnings about the code of old compilers.
+    this.#thread ??= new Thread({ entry: PROGRAM, name: 'compiler', execArgv: ['--no-warnings'] })
+    const thread = this.#thread
+    try {
+      return await thread.call('runCompiler', run)
+    } catch (error) {
+      if (this.#thread !== thread) throw new CompilationError(main, 'the compiler was stopped')
+      if (isBcosError(error) && error.code !== 'THREAD_ENDED') throw error
+      // A compiler that has crashed cannot be used again.
+      await this.close()
+      throw new CompilationError(main, `the compiler failed: ${messageOf(error)}`)
+    }
+  }
+}

@@ -1,0 +1,17 @@
+/** A release of the Solidity compiler. */
+export interface CompilerChoice {
+  readonly version: string
+  /** Name of the installed package. */
+  readonly packageName: string
+  /** The newest EVM revision that both this compiler and all chains support. */
+  readonly evmVersion: string
+}
+
+/** Newest first. The newest compiler that accepts a source is used. */
+export const COMPILERS: readonly CompilerChoice[] = [
+  // Compilers that no longer support Istanbul cannot be added, because chains do not support PUSH0 and BASEFEE.
+  { version: '0.8.39', packageName: 'solc-latest', evmVersion: 'istanbul' },
+  { version: '0.6.10', packageName: 'solc-0.6', evmVersion: 'istanbul' },
+  { version: '0.5.2', packageName: 'solc-0.5', evmVersion: 'byzantium' },
+  { version: '0.4.25', packageName: 'solc-0.4', evmVersion: 'byzantium' },
+]

@@ -1,0 +1,27 @@
+/**
+ * Compiles Solidity contracts for chains of both suites.
+ *
+ * @example
+ * ```ts
+ * import { compileText } from '@bcos-ts/solidity'
+ *
+ * const { abi, code } = compileText('pragma solidity ^0.8.0; contract Empty {}', 'Empty', 'guomi')
+ * ```
+ * @module
+ */
+export type { CompiledContract } from '@bcos-ts/sdk'
+export { errorsOf } from './abi-errors.ts'
+export type { CompileRequest } from './compile-steps.ts'
+export { compileContract, compileText } from './compile.ts'
+export { CompilerThread } from './compiler-thread.ts'
+export { COMPILERS } from './compilers.ts'
+export {
+  CompilationError,
+  MissingCompilerError,
+  NoCompilerError,
+  SourceNotFoundError,
+} from './errors.ts'
+export { linkCode } from './libraries.ts'
+export { compilerFile } from './run-compiler.ts'
+export { INCLUDED_FOLDER, includedSources, sourceReader } from './source-reader.ts'
+export { collectSources } from './sources.ts'

@@ -1,0 +1,8 @@
+/**
+ * Program of the compiler thread.
+ * @module
+ */
+import { serveThread } from '@bcos-ts/common/threads'
+import { runCompiler } from './run-compiler.ts'
+
+await serveThread(() => ({ runCompiler }))
