@@ -15,7 +15,7 @@ const FILES = {
   e2e: ['packages/e2e/test/**/*.test.ts'],
   simulation: ['packages/{simulation,consensus,ledger}/test/**/*.test.ts'],
   integration: [
-    'packages/{alliance,cli,network,node,relay,rpc,sdk,web}/test/**/*.test.ts',
+    'packages/{alliance,cli,network,node,provision,relay,rpc,sdk,web}/test/**/*.test.ts',
     'packages/storage-crud/test/sql/*.test.ts',
   ],
   unit: ['{packages/*/{src,test},scripts}/**/*.test.ts'],

@@ -24,7 +24,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'light-client': ['common', 'protocol'],
   sdk: ['common', 'crypto', 'light-client', 'secure-link', 'protocol'],
   testing: ['common', 'protocol'],
-  simulation: ['common', 'protocol', 'consensus', 'ledger', 'testing'],
+  simulation: ['common', 'protocol', 'consensus', 'ledger', 'shell', 'testing'],
   node: [
     'common',
     'crypto',
@@ -46,8 +46,11 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   console: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'shell', 'solidity'],
   relay: ['common', 'crypto', 'light-client', 'protocol', 'sdk', 'console'],
   web: ['common', 'crypto', 'protocol', 'sdk', 'shell', 'solidity', 'alliance'],
+  provision: ['alliance', 'common', 'crypto', 'node', 'protocol', 'sdk', 'secure-link', 'shell'],
+  bench: ['common', 'crypto', 'protocol', 'provision', 'sdk', 'shell', 'solidity'],
   cli: [
     'alliance',
+    'bench',
     'common',
     'console',
     'crypto',
@@ -56,6 +59,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'relay',
     'secure-link',
     'protocol',
+    'provision',
     'sdk',
     'shell',
     'storage-crud',

@@ -2,9 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
+import { type ChainPlan, writeChain } from '@bcos-ts/provision'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type ChainPlan, writeChain } from '../src/index.ts'
-import { bcosTs, planChain, textOf } from './support.ts'
+import { planChain, textOf } from '../../provision/test/support.ts'
+import { bcosTs } from './support.ts'
 
 let folder: string
 let plan: ChainPlan

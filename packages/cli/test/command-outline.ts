@@ -17,7 +17,7 @@ export async function commandOutline(): Promise<readonly Lines[]> {
   // Commands are only added; none runs.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   const context = { program, action: () => async () => {} } as unknown as CommandContext
-  for (const file of readdirSync(folder).filter((name) => !name.endsWith('.test.ts'))) {
+  for (const file of readdirSync(folder).filter((name) => /(?<!\.test)\.ts$/.test(name))) {
     const exported: Readonly<Record<string, unknown>> = await import(
       pathToFileURL(join(folder, file)).href
     )

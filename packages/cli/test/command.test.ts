@@ -3,9 +3,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { parseNodeConfig } from '@bcos-ts/node'
+import { writeChain } from '@bcos-ts/provision'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { writeChain } from '../src/index.ts'
-import { bcosTs, planChain } from './support.ts'
+import { planChain } from '../../provision/test/support.ts'
+import { bcosTs } from './support.ts'
 
 let folder: string
 let output: string

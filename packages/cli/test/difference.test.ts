@@ -2,9 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ExecutionDifference } from '@bcos-ts/protocol/ports'
+import { parseHostList, writeChain } from '@bcos-ts/provision'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { parseHostList, writeChain } from '../src/index.ts'
-import { bcosTs, planChain } from './support.ts'
+import { planChain } from '../../provision/test/support.ts'
+import { bcosTs } from './support.ts'
 
 const HASHES = ['a1'.repeat(32), 'b2'.repeat(32)] as const
 

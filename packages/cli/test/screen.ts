@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
+import { until } from '../../provision/src/local-chain/node-process.ts'
 import { main, Terminal } from '../src/index.ts'
-import { until } from '../src/local-chain/node-process.ts'
 
 export interface Typing {
   readonly url: string

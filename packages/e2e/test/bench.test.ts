@@ -3,11 +3,11 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { BenchResult } from '../../cli/src/bench/bench.ts'
+import type { BenchResult } from '../../bench/src/bench.ts'
 import {
   type MemoryChainProcess,
   startMemoryChainProcess,
-} from '../../cli/src/bench/memory-chain-process.ts'
+} from '../../bench/src/memory-chain-process.ts'
 import { COMMAND } from './chain-kit.ts'
 
 interface Ended {

@@ -2,11 +2,11 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { reservePorts } from '@bcos-ts/testing/servers'
-import type { Ports } from '../../cli/src/build-chain/host-list.ts'
-import type { ChainOptions } from '../../cli/src/build-chain/options.ts'
-import { type LocalChain, prepareChain } from '../../cli/src/local-chain/local-chain.ts'
-import { startNodes } from '../../cli/src/local-chain/node-process.ts'
-import { sharedRsaKey } from '../../cli/test/support.ts'
+import type { Ports } from '../../provision/src/build-chain/host-list.ts'
+import type { ChainOptions } from '../../provision/src/build-chain/options.ts'
+import { type LocalChain, prepareChain } from '../../provision/src/local-chain/local-chain.ts'
+import { startNodes } from '../../provision/src/local-chain/node-process.ts'
+import { sharedRsaKey } from '../../provision/test/support.ts'
 
 /** The built command: nodes run as processes, as users run them. */
 export const BUILT_COMMAND = join(import.meta.dirname, '..', '..', 'cli', 'bin', 'bcos-ts.js')

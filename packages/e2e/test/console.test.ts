@@ -7,9 +7,9 @@ import { PassThrough } from 'node:stream'
 import { text } from 'node:stream/consumers'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { main, Terminal } from '../../cli/src/index.ts'
-import { until } from '../../cli/src/local-chain/node-process.ts'
 import { typeAt } from '../../cli/test/screen.ts'
 import { bcosTs, type Outcome } from '../../cli/test/support.ts'
+import { until } from '../../provision/src/local-chain/node-process.ts'
 import { COMMAND, startTestChain, type TestChain } from './chain-kit.ts'
 
 let chain: TestChain

@@ -18,9 +18,10 @@ import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
 import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { parseHostList } from '../../cli/src/build-chain/host-list.ts'
-import { writeChain } from '../../cli/src/build-chain/write-chain.ts'
-import { bcosTs, planChain } from '../../cli/test/support.ts'
+import { bcosTs } from '../../cli/test/support.ts'
+import { parseHostList } from '../../provision/src/build-chain/host-list.ts'
+import { writeChain } from '../../provision/src/build-chain/write-chain.ts'
+import { planChain } from '../../provision/test/support.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'bcos-ts-data-'))
 const blank = join(root, 'nodes', '127.0.0.1', 'node0')

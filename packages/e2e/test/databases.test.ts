@@ -14,7 +14,7 @@ import {
   whyNoDatabaseServer,
 } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { allConnected, NodeProcess, until } from '../../cli/src/local-chain/node-process.ts'
+import { allConnected, NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
 import { COMMAND, startTestChain, type TestChain } from './chain-kit.ts'
 import { account, allReach, DAG_TRANSFER, expectEqualBlocks, heightOf, Load } from './load.ts'
 import { useDatabase } from './use-database.ts'

@@ -3,8 +3,8 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { freePorts, prepareChain } from '../../cli/src/local-chain/local-chain.ts'
-import { sharedRsaKey } from '../../cli/test/support.ts'
+import { freePorts, prepareChain } from '../../provision/src/local-chain/local-chain.ts'
+import { sharedRsaKey } from '../../provision/test/support.ts'
 import { testPorts } from './chain-kit.ts'
 
 const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-demo-'))

@@ -6,8 +6,8 @@ import { accountOf, Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type KeyManager, startKeyManager } from '../../cli/src/key-manager/server.ts'
 import { SuperKeys } from '../../cli/src/key-manager/super-keys.ts'
-import { allConnected, until } from '../../cli/src/local-chain/node-process.ts'
 import { bcosTs } from '../../cli/test/support.ts'
+import { allConnected, until } from '../../provision/src/local-chain/node-process.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 
 let keys = new SuperKeys('guomi', 'super key')

@@ -1,6 +1,6 @@
 // @module-tag long
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { allConnected, until } from '../../cli/src/local-chain/node-process.ts'
+import { allConnected, until } from '../../provision/src/local-chain/node-process.ts'
 import { account, allReach, DAG_TRANSFER, expectEqualBlocks, heightOf, Load } from './load.ts'
 import { startGroup, type TestGroup } from './shared-chain.ts'
 

@@ -7,8 +7,8 @@ import { readSdkFiles } from '@bcos-ts/shell'
 import { compileText } from '@bcos-ts/solidity'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { COUNTER_SOURCE } from '../../cli/src/demo/counter-contract.ts'
-import { until } from '../../cli/src/local-chain/node-process.ts'
 import { bcosTs } from '../../cli/test/support.ts'
+import { until } from '../../provision/src/local-chain/node-process.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 
 let chain: TestChain

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { parseHostFile } from '../../cli/src/build-chain/host-list.ts'
+import { parseHostFile } from '../../provision/src/build-chain/host-list.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 import { Journal, Member, mine } from './scenario/network.ts'
 

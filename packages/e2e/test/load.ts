@@ -2,8 +2,7 @@ import { systemRandom } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { accountOf } from '@bcos-ts/sdk'
 import { expect } from 'vitest'
-import type { NodeProcess } from '../../cli/src/local-chain/node-process.ts'
-import { until } from '../../cli/src/local-chain/node-process.ts'
+import { type NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
 
 export const DAG_TRANSFER = '5002'.padStart(40, '0')
 export const account = accountOf(systemRandom.bytes(32), standardSuite)

@@ -3,9 +3,8 @@ import { join } from 'node:path'
 import { utf8 } from '@bcos-ts/common'
 import { ChannelType } from '@bcos-ts/protocol/channel'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { ChannelClient } from '../../cli/src/doctor/channel-client.ts'
-import { until } from '../../cli/src/local-chain/node-process.ts'
-import { allConnected } from '../../cli/src/local-chain/node-process.ts'
+import { allConnected, until } from '../../provision/src/local-chain/node-process.ts'
+import { ChannelClient } from '../../shell/src/probe/channel-client.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 
 /** The first node limits requests and bandwidth; the second compresses nothing. */

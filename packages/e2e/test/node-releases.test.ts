@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { standardSuite } from '@bcos-ts/crypto'
 import { generateAccount, Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { prepareChain } from '../../cli/src/local-chain/local-chain.ts'
-import { until } from '../../cli/src/local-chain/node-process.ts'
 import { runProgram } from '../../cli/test/support.ts'
+import { prepareChain } from '../../provision/src/local-chain/local-chain.ts'
+import { until } from '../../provision/src/local-chain/node-process.ts'
 import { BUILT_COMMAND, startTestChain, testPorts } from './chain-kit.ts'
 
 /** A folder with the programs of other releases of Node.js, such as `22/bin/node`; `.ci/run` fills it. */

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import type { Span } from '@bcos-ts/telemetry'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { until } from '../../cli/src/local-chain/node-process.ts'
+import { until } from '../../provision/src/local-chain/node-process.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 import { account, allReach, DAG_TRANSFER } from './load.ts'
 

@@ -8,7 +8,7 @@ import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { exit, stdout } from 'node:process'
 import { parseArgs } from 'node:util'
-import type { Measurement } from '../../cli/src/bench/measurement.ts'
+import type { Measurement } from '../../bench/src/measurement.ts'
 import { measure, median } from './others/measure.ts'
 
 const write = (line: string): void => void stdout.write(`${line}\n`)

@@ -2,9 +2,10 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { parseHostList, writeChain } from '@bcos-ts/provision'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { parseHostList, writeChain } from '../../cli/src/index.ts'
-import { planChain, runProgram } from '../../cli/test/support.ts'
+import { runProgram } from '../../cli/test/support.ts'
+import { planChain } from '../../provision/test/support.ts'
 
 /** Stands in the place of bcos-ts: says that it runs, takes signal files, ends on SIGTERM. */
 const PROGRAM = `

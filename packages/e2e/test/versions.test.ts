@@ -5,7 +5,7 @@ import { bytesToBigInt, fromHex } from '@bcos-ts/common'
 import { Client, Tables } from '@bcos-ts/sdk'
 import { channelTransport } from '@bcos-ts/sdk/channel'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { allConnected, until } from '../../cli/src/local-chain/node-process.ts'
+import { allConnected, until } from '../../provision/src/local-chain/node-process.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 import { account, allReach, DAG_TRANSFER, expectEqualBlocks, heightOf, Load } from './load.ts'
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { until } from '../../cli/src/local-chain/node-process.ts'
 import { bcosTs } from '../../cli/test/support.ts'
+import { until } from '../../provision/src/local-chain/node-process.ts'
 import { startGroup, type TestGroup } from './shared-chain.ts'
 
 let group: TestGroup

@@ -1,4 +1,4 @@
-import { open, readFile } from 'node:fs/promises'
+import { open, readFile, writeFile } from 'node:fs/promises'
 import { messageOf } from '@bcos-ts/common'
 import { OutputExistsError, UnreadableFileError, UnwritableFileError } from './errors.ts'
 
@@ -60,4 +60,11 @@ export async function writeNew(
     if (systemCodeOf(error) === 'EEXIST') throw new OutputExistsError(file)
     throw new UnwritableFileError(file, systemReasonOf(error), error)
   }
+}
+
+/** Writes or replaces a file with indented JSON. Throws `CLI_FILE_UNWRITABLE`. */
+export async function writeJson(file: string, value: unknown): Promise<void> {
+  await writeFile(file, `${JSON.stringify(value, undefined, 2)}\n`).catch((error: unknown) => {
+    throw new UnwritableFileError(file, systemReasonOf(error), error)
+  })
 }

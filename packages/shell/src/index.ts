@@ -33,7 +33,7 @@ export {
   UnwritableFileError,
   UsageError,
 } from './errors.ts'
-export { readBytes, readText, systemCodeOf, systemReasonOf, writeNew } from './files.ts'
+export { readBytes, readText, systemCodeOf, systemReasonOf, writeJson, writeNew } from './files.ts'
 export { keyOfFile, nodeIdOfFile, openAccountFile, readAccount } from './key-material.ts'
 export { managingWebSocket, nodeTransport } from './node-transport.ts'
 export { existingPassword, newPassword } from './password.ts'
@@ -50,3 +50,4 @@ export {
 } from './terminal.ts'
 export { openTokenKey } from './token-key.ts'
 export { visible } from './visible.ts'
+export { parseCount, wholeNumber } from './whole-number.ts'

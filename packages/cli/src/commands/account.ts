@@ -21,7 +21,7 @@ import {
   UsageError,
 } from '@bcos-ts/shell'
 import { Option } from 'commander'
-import { addAccountCommands } from '../alliance/account-commands.ts'
+import { addAccountCommands } from './alliance/account-commands.ts'
 import type { CommandContext } from './context.ts'
 import { tokenPin } from './token-pin.ts'
 

@@ -1,11 +1,8 @@
 import { join } from 'node:path'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { parseIni } from '@bcos-ts/node'
-import { EXIT_OK, readText, UsageError } from '@bcos-ts/shell'
-import { joinGroups, startScript } from '../add-node/join-groups.ts'
-import { type NewNode, planNode } from '../add-node/plan-node.ts'
-import { parseCount } from '../build-chain/host-list.ts'
-import { writeChain } from '../build-chain/write-chain.ts'
+import { joinGroups, type NewNode, planNode, startScript, writeChain } from '@bcos-ts/provision'
+import { EXIT_OK, parseCount, readText, UsageError } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
 
 interface AddNodeFlags {

@@ -11,21 +11,20 @@ import {
   RefusedError,
   type RequestView,
 } from '@bcos-ts/alliance'
-import { createLogger } from '@bcos-ts/common'
-import { askYesNo, EXIT_OK, isTty, type Terminal, UsageError } from '@bcos-ts/shell'
-import { connectAgent } from '../alliance/connect-agent.ts'
-import { followAgent } from '../alliance/follow-agent.ts'
+import type { OrganisationRequest } from '@bcos-ts/provision'
+import { type AllianceSettings, connectAgent, filesOf, FOLDER_DEFAULT, followAgent, readSettings } from '@bcos-ts/provision/organisation'
+import { askYesNo, EXIT_OK, isTty, parseCount, type Terminal, UsageError } from '@bcos-ts/shell'
+import { MAIN_FILE } from '../main-file.ts'
+import { stopSignal } from '../stop-signal.ts'
 import {
   addMemberCommands,
   type AllianceParts as Parts,
   FOLDER_OPTION,
   type FolderFlag,
-} from '../alliance/member-commands.ts'
-import { printRequests, requestText } from '../alliance/print-view.ts'
-import { filesOf, FOLDER_DEFAULT, readSettings } from '../alliance/settings.ts'
-import { parseCount } from '../build-chain/host-list.ts'
-import { stopSignal } from '../stop-signal.ts'
+} from './alliance/member-commands.ts'
+import { printRequests, requestReporter, requestText } from './alliance/print-view.ts'
 import type { CommandContext } from './context.ts'
+import { printLogger } from './print-logger.ts'
 
 interface NetworkFlags extends FolderFlag {
   readonly host?: string
@@ -57,6 +56,15 @@ export function addAlliance({ program, ...context }: CommandContext): void {
 }
 
 // Modules that create keys or run an agent are loaded when they are needed, so that short commands start quickly.
+
+async function create(
+  request: OrganisationRequest,
+  { terminal, clock }: Pick<Parts, 'terminal' | 'clock'>,
+): Promise<AllianceSettings> {
+  const { createOrganisation } = await import('@bcos-ts/provision')
+  const command = [process.execPath, MAIN_FILE]
+  return createOrganisation(request, { command, clock, onProgress: (text) => terminal.status(text) })
+}
 
 function addCreate({ alliance, terminal, clock, action }: Parts): void {
   alliance
@@ -92,8 +100,7 @@ function addCreate({ alliance, terminal, clock, action }: Parts): void {
           } as const
           const protection = flags.cppNodes === true ? 'committee' : 'closed'
           const request = { folder, name, host, ports, isGuomi: guomi, origin, protection } as const
-          const { createOrganisation } = await import('../alliance/create-organisation.ts')
-          const settings = await createOrganisation(request, { terminal, clock })
+          const settings = await create(request, { terminal, clock })
           terminal.status('creating the alliance')
           await followAgent(folder, ({ phase }) => phase === 'member')
           terminal.clearStatus()
@@ -158,16 +165,15 @@ function addJoin({ alliance, terminal, clock, action }: Parts): void {
         const { folder, host, ports } = flags
         const invitation = decodeInvitation(text)
         const origin = { kind: 'candidate', invitation: text } as const
-        const { createOrganisation, followRequest } =
-          await import('../alliance/create-organisation.ts')
+        const { followRequest } = await import('@bcos-ts/provision')
         if (!isSameRequest(folder, text)) {
           if (invitation.untilMs < clock.nowMs()) throw new InvitationError('it has expired')
           const { name, suite } = invitation
           const isGuomi = suite.name === 'guomi'
           const request = { folder, name, host, ports, isGuomi, origin }
-          await createOrganisation(request, { terminal, clock })
+          await create(request, { terminal, clock })
         }
-        const { self, title, members } = await followRequest(folder, terminal)
+        const { self, title, members } = await followRequest(folder, requestReporter(terminal))
         terminal.clearStatus()
         terminal.print(
           `${self} is a member of ${title}, with ${counted(members.length - 1, 'other')}.`,
@@ -265,15 +271,8 @@ function addAgent({ alliance, terminal, clock, action }: Parts): void {
       action(async (settings: string) => {
         // Continues after the end of the terminal, because Node.js resets the effect of nohup.
         process.on('SIGHUP', () => {})
-        const logger = createLogger({
-          isOn: (level) => level !== 'trace' && level !== 'debug',
-          write: ({ message, fields }) => {
-            const rest = Object.entries(fields).map(([name, value]) => `${name}=${String(value)}`)
-            const time = new Date(clock.nowMs()).toISOString()
-            terminal.print([`[${time}]`, message, ...rest].join(' '))
-          },
-        })
-        const { runAgent } = await import('../alliance/run-agent.ts')
+        const logger = printLogger(terminal, clock)
+        const { runAgent } = await import('@bcos-ts/provision')
         for (let isReplaced = true; isReplaced;) {
           const replaced = new AbortController()
           const onReplaced = (): void => replaced.abort()
@@ -295,7 +294,7 @@ function approvalsOf(text: string): Approvals {
 function printPlaces(
   terminal: Terminal,
   folder: string,
-  { host, ports }: ReturnType<typeof readSettings>,
+  { host, ports }: AllianceSettings,
 ): void {
   terminal.print(
     `Other members must reach ${host} on the ports ${ports.p2p} and ${ports.reception}. JSON-RPC: http://127.0.0.1:${ports.rpc}`,

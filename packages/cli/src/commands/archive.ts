@@ -1,10 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { archiveGroup, isBucketAddress, replaceFile, withKeys } from '@bcos-ts/node'
-import { EXIT_OK } from '@bcos-ts/shell'
+import { EXIT_OK, wholeNumber } from '@bcos-ts/shell'
 import { groupsOnDisk, openNodeFolder } from '../ledger-life/node-folder.ts'
 import { prepareTarget } from '../ledger-life/target-folder.ts'
-import { wholeNumber } from '../whole-number.ts'
 import type { CommandContext } from './context.ts'
 
 interface ArchiveOptions {

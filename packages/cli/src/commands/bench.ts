@@ -1,20 +1,8 @@
-import { writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { bench, type BenchChain, ownChain, printResult, runningChain, type Workload, WORKLOADS } from '@bcos-ts/bench'
 import { systemRandom, toHex } from '@bcos-ts/common'
-import {
-  EXIT_OK,
-  fieldsOf,
-  systemReasonOf,
-  tableOf,
-  type Terminal,
-  UnwritableFileError,
-  UsageError,
-} from '@bcos-ts/shell'
-import { bench, type BenchResult } from '../bench/bench.ts'
-import type { Measurement, Tenth } from '../bench/measurement.ts'
-import { type BenchChain, ownChain, runningChain } from '../bench/target.ts'
-import { type Workload, WORKLOADS } from '../bench/workload.ts'
-import { wholeNumber } from '../whole-number.ts'
+import { EXIT_OK, UsageError, wholeNumber, writeJson } from '@bcos-ts/shell'
+import { MAIN_FILE } from '../main-file.ts'
 import type { CommandContext } from './context.ts'
 
 interface BenchOptions {
@@ -37,12 +25,8 @@ interface BenchOptions {
   readonly output?: string
 }
 
-/** The command with which the nodes are started. */
-const COMMAND = join(import.meta.dirname, '..', '..', 'bin', 'bcos-ts.js')
 const NODES_MAX = 64
 const COUNT_MAX = 100_000_000
-/** Minimum duration in seconds for a report by tenths. */
-const LONG_S = 60
 /** Number of transactions after which the hot paths of a node are compiled. */
 const WARM_UP_MAX = 10_000
 const SEED_BYTES = 8
@@ -106,8 +90,8 @@ export function addBench({ program, terminal, clock, action }: CommandContext): 
           clock.nowMs(),
         )
         terminal.clearStatus()
-        report(terminal, result)
-        if (options.output !== undefined) write(resolve(options.output), result)
+        printResult(terminal, result)
+        if (options.output !== undefined) await writeJson(resolve(options.output), result)
         return EXIT_OK
       }),
     )
@@ -162,7 +146,7 @@ function chainOpener(options: BenchOptions): (workload: string) => Promise<Bench
     return (workload) =>
       ownChain({
         nodeCount,
-        command: COMMAND,
+        command: MAIN_FILE,
         isProfiled: profile !== undefined,
         keptProfiles: kept === undefined ? undefined : join(kept, workload),
         isOneProcess: options.oneProcess === true,
@@ -190,94 +174,4 @@ function urlOf(text: string): string {
     '--rpc',
     `${text} is not an address such as 127.0.0.1:8545 or http://127.0.0.1:8545`,
   )
-}
-
-function write(file: string, result: BenchResult): void {
-  try {
-    writeFileSync(file, `${JSON.stringify(result, undefined, 2)}\n`)
-  } catch (error) {
-    throw new UnwritableFileError(file, systemReasonOf(error), error)
-  }
-}
-
-function report(terminal: Terminal, { measurements, versions, machine, seed }: BenchResult): void {
-  terminal.print(
-    fieldsOf(terminal, [
-      ['machine', `${machine.processor}, ${machine.cores} cores, ${machine.memoryGiB} GiB`],
-      ['versions', `chain ${versions.chain}, Node ${versions.node}`],
-      ['seed', seed],
-    ]),
-  )
-  terminal.print(
-    tableOf(
-      terminal,
-      [
-        'workload',
-        'tx/s',
-        'CPU a tx and node',
-        'load',
-        'p50',
-        'p99',
-        'longest gap',
-        'memory',
-        'not good',
-      ],
-      measurements.map(rowOf),
-    ),
-  )
-  for (const { workload, seconds, tenths, stagesUs } of measurements) {
-    if (seconds >= LONG_S) printTenths(terminal, workload, tenths)
-    if (stagesUs !== null) printStages(terminal, workload, stagesUs)
-  }
-}
-
-function rowOf(one: Measurement): readonly string[] {
-  const { cpuUsPerTransaction: cpu, latencyMs, memoryMiB, refused, failed, viewChanges } = one
-  const refusals = Object.entries(refused).map(([words, count]) => `${count} ${words}`)
-  const bad = [
-    ...refusals,
-    ...(failed > 0 ? [`${failed} failed`] : []),
-    ...(viewChanges > 0 ? [`${viewChanges} view changes`] : []),
-  ]
-  return [
-    one.workload,
-    String(one.perSecond),
-    cpu.node === null ? '-' : `${cpu.node} µs`,
-    `${cpu.load} µs`,
-    `${latencyMs.p50} ms`,
-    `${latencyMs.p99} ms`,
-    `${one.longestGapMs} ms`,
-    memoryMiB === null ? '-' : `${memoryMiB.before} → ${memoryMiB.after} MiB`,
-    bad.join(', '),
-  ]
-}
-
-function printTenths(terminal: Terminal, workload: string, tenths: readonly Tenth[]): void {
-  terminal.print(`\nBy tenths: ${workload}`)
-  const rows = tenths.map(({ perSecond, latencyMs, cpuUs, memoryMiB }, index) => [
-    String(index + 1),
-    String(perSecond),
-    cpuUs === null ? '-' : `${cpuUs} µs`,
-    `${latencyMs.p50} ms`,
-    `${latencyMs.p99} ms`,
-    memoryMiB === null ? '-' : `${memoryMiB} MiB`,
-  ])
-  const titles = ['tenth', 'tx/s', 'CPU a tx and node', 'p50', 'p99', 'memory']
-  terminal.print(tableOf(terminal, titles, rows))
-}
-
-function printStages(
-  terminal: Terminal,
-  workload: string,
-  stages: Readonly<Record<string, number>>,
-): void {
-  terminal.print(`\nCPU time of a node for one transaction: ${workload}`)
-  const total = Object.values(stages).reduce((sum, us) => sum + us, 0)
-  const rows = Object.entries(stages).map(([stage, us]) => [
-    stage,
-    us.toFixed(1),
-    `${Math.round((PERCENT * us) / total)} %`,
-  ])
-  rows.push([terminal.colors.bold('all'), total.toFixed(1), '100 %'])
-  terminal.print(tableOf(terminal, ['stage', 'µs', 'share'], rows))
 }

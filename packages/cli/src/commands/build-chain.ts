@@ -1,26 +1,8 @@
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import type { StorageType } from '@bcos-ts/node'
-import {
-  EXIT_OK,
-  readText,
-  tableOf,
-  type Terminal,
-  UnsupportedFlagError,
-  UsageError,
-} from '@bcos-ts/shell'
-import { buildChain, type ChainPlan } from '../build-chain/build-chain.ts'
-import { readGivenAuthority } from '../build-chain/given-authority.ts'
-import {
-  type HostShare,
-  parseCount,
-  parseHostFile,
-  parseHostList,
-  parsePorts,
-} from '../build-chain/host-list.ts'
-import { endpointText } from '../build-chain/node-ini.ts'
-import type { ChainOptions } from '../build-chain/options.ts'
-import { writeChain } from '../build-chain/write-chain.ts'
+import { buildChain, type ChainOptions, type ChainPlan, endpointText, type HostShare, parseHostFile, parseHostList, parsePorts, readGivenAuthority, writeChain } from '@bcos-ts/provision'
+import { EXIT_OK, parseCount, readText, tableOf, type Terminal, UnsupportedFlagError, UsageError } from '@bcos-ts/shell'
+import { MAIN_FILE } from '../main-file.ts'
 import type { CommandContext } from './context.ts'
 
 /** Flags from the command line. Letters are those of `build_chain.sh`. */
@@ -59,8 +41,6 @@ interface BuildChainFlags {
 const DAYS_MAX = 365_000
 const NODE_ID_SHOWN = 8
 
-/** The file behind the bcos-ts command, which generated scripts call with Node. */
-const MAIN_FILE = fileURLToPath(new URL('../../bin/bcos-ts.js', import.meta.url))
 
 export function addBuildChain({ program, terminal, clock, action }: CommandContext): void {
   program

@@ -8,11 +8,8 @@ import {
 } from '@bcos-ts/crypto/certificate'
 import { rsaVerifier } from '@bcos-ts/crypto/node'
 import { sdkKeyOf } from '@bcos-ts/node'
-import { EXIT_OK, fieldsOf, readText, type Terminal, UsageError } from '@bcos-ts/shell'
-import { parseCount } from '../build-chain/host-list.ts'
-import { issueFiles } from '../build-chain/issue-files.ts'
-import { renewCertificates } from '../build-chain/renew.ts'
-import { writeChain } from '../build-chain/write-chain.ts'
+import { issueFiles, renewCertificates, writeChain } from '@bcos-ts/provision'
+import { EXIT_OK, fieldsOf, parseCount, readText, type Terminal, UsageError } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
 
 const ALGORITHMS: Readonly<Record<string, string>> = {

@@ -1,8 +1,8 @@
 import { type ConsoleOptions, runConsole } from '@bcos-ts/console'
+import { registerOwnAccount } from '@bcos-ts/provision/organisation'
 import { CONTRACT_FOLDER } from '@bcos-ts/relay'
 import { ACCOUNT_FOLDER_DEFAULT } from '@bcos-ts/shell'
 import { InvalidArgumentError } from 'commander'
-import { registerOwnAccount } from '../alliance/own-accounts.ts'
 import type { CommandContext } from './context.ts'
 import { tokenPin } from './token-pin.ts'
 
@@ -45,7 +45,7 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
           ...options,
           includedContracts: [CONTRACT_FOLDER],
           ...(pin !== undefined && { pin }),
-          beforeFirstWrite: (signer) => registerOwnAccount(terminal, signer),
+          beforeFirstWrite: (signer) => registerOwnAccount(signer, (line) => terminal.say(line)),
         })
       }),
     )

@@ -1,6 +1,7 @@
-import { join, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import { EXIT_OK } from '@bcos-ts/shell'
 import { runDemo } from '../demo/demo.ts'
+import { MAIN_FILE } from '../main-file.ts'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
 
@@ -10,8 +11,6 @@ interface DemoOptions {
   readonly output?: string
 }
 
-/** The command with which the nodes are started. */
-const COMMAND = join(import.meta.dirname, '..', '..', 'bin', 'bcos-ts.js')
 
 export function addDemo({ program, terminal, action }: CommandContext): void {
   program
@@ -26,7 +25,7 @@ export function addDemo({ program, terminal, action }: CommandContext): void {
         await runDemo({
           folder: resolve(options.output ?? (isGuomi ? 'demo-chain-guomi' : 'demo-chain')),
           isGuomi,
-          command: COMMAND,
+          command: MAIN_FILE,
           once: options.once === true,
           print: (line) => terminal.print(line),
           stopped: stopSignal(),

@@ -1,7 +1,6 @@
 import { toHex } from '@bcos-ts/common'
 import { startDevNode } from '@bcos-ts/node'
-import { EXIT_FAILURE, EXIT_OK, reportError } from '@bcos-ts/shell'
-import { parseCount } from '../build-chain/host-list.ts'
+import { EXIT_FAILURE, EXIT_OK, parseCount, reportError } from '@bcos-ts/shell'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
 

@@ -1,10 +1,9 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { compareWithData, type DataFolder, readDifference } from '@bcos-ts/node'
-import { EXIT_FAILURE, EXIT_OK, ProbeFailedError } from '@bcos-ts/shell'
+import { EXIT_FAILURE, EXIT_OK, ProbeFailedError, wholeNumber } from '@bcos-ts/shell'
 import { comparisonText, differenceText } from '../difference.ts'
 import { openNodeFolder } from '../ledger-life/node-folder.ts'
-import { wholeNumber } from '../whole-number.ts'
 import type { CommandContext } from './context.ts'
 
 interface DifferenceOptions {

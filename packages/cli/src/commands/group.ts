@@ -1,9 +1,8 @@
 import { type AllianceControl, type Role, stopText } from '@bcos-ts/alliance'
+import { connectAgent, groupNumber, namesIn } from '@bcos-ts/provision/organisation'
 import { EXIT_OK, type Terminal } from '@bcos-ts/shell'
-import { connectAgent } from '../alliance/connect-agent.ts'
-import { groupNumber, namesIn } from '../alliance/group-names.ts'
-import { FOLDER_OPTION, type FolderFlag } from '../alliance/member-commands.ts'
-import { printGroups, roleText } from '../alliance/print-view.ts'
+import { FOLDER_OPTION, type FolderFlag } from './alliance/member-commands.ts'
+import { printGroups, roleText } from './alliance/print-view.ts'
 import type { CommandContext } from './context.ts'
 
 type Parts = Omit<CommandContext, 'program' | 'clock'> & {

@@ -1,9 +1,8 @@
 import { join } from 'node:path'
 import { createLogger } from '@bcos-ts/common'
 import { startQueryServer } from '@bcos-ts/node'
-import { EXIT_OK } from '@bcos-ts/shell'
+import { EXIT_OK, wholeNumber } from '@bcos-ts/shell'
 import { stopSignal } from '../stop-signal.ts'
-import { wholeNumber } from '../whole-number.ts'
 import type { CommandContext } from './context.ts'
 
 interface QueryServerOptions {

@@ -1,15 +1,15 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
-import { createLogger, createMetrics, listenAdvice, type Metrics } from '@bcos-ts/common'
+import { createMetrics, listenAdvice, type Metrics } from '@bcos-ts/common'
 import { describeChannels, explainMessage, Relay } from '@bcos-ts/relay'
-import { EXIT_OK, ProbeFailedError } from '@bcos-ts/shell'
-import { FILE_OPTION, type FileFlag, messageNameOf, type RelayContext } from '../relay/arguments.ts'
-import { addConnect, addConnectEthereum, warnOfOldContracts } from '../relay/connect-commands.ts'
-import { addGuardianCommands } from '../relay/guardian-commands.ts'
+import { EXIT_OK, ProbeFailedError, wholeNumber } from '@bcos-ts/shell'
 import { ethereumChainsIn, relayChainsIn } from '../relay/relay-file.ts'
 import { stopSignal } from '../stop-signal.ts'
-import { wholeNumber } from '../whole-number.ts'
 import type { CommandContext } from './context.ts'
+import { printLogger } from './print-logger.ts'
+import { FILE_OPTION, type FileFlag, messageNameOf, type RelayContext } from './relay/arguments.ts'
+import { addConnect, addConnectEthereum, warnOfOldContracts } from './relay/connect-commands.ts'
+import { addGuardianCommands } from './relay/guardian-commands.ts'
 
 const PORT_MAX = 65_535
 
@@ -39,14 +39,7 @@ function addStart({ relay, terminal, clock, action }: RelayContext): void {
         const metrics = createMetrics()
         const stopMetrics =
           flags.metrics === undefined ? undefined : await serve(metrics, flags.metrics)
-        const logger = createLogger({
-          isOn: (level) => level !== 'trace' && level !== 'debug',
-          write: ({ message, fields }) => {
-            const rest = Object.entries(fields).map(([name, value]) => `${name}=${String(value)}`)
-            const time = new Date(clock.nowMs()).toISOString()
-            terminal.print([`[${time}]`, message, ...rest].join(' '))
-          },
-        })
+        const logger = printLogger(terminal, clock)
         const end = new AbortController()
         const running = new Relay({ chains, ethereumChains, logger, metrics, clock }).run(
           end.signal,

@@ -1,8 +1,7 @@
 import { type LaterBlocks, restoreGroup, settleLaterBlocks } from '@bcos-ts/node'
-import { EXIT_OK } from '@bcos-ts/shell'
+import { EXIT_OK, wholeNumber } from '@bcos-ts/shell'
 import { nodeIdOfPem } from '../doctor/certificates.ts'
 import { backupSeries, groupsOnDisk, openNodeFolder } from '../ledger-life/node-folder.ts'
-import { wholeNumber } from '../whole-number.ts'
 import type { CommandContext } from './context.ts'
 
 interface RestoreOptions {

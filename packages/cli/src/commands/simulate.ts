@@ -1,23 +1,8 @@
-import { writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
-import {
-  EXIT_FAILURE,
-  EXIT_OK,
-  systemReasonOf,
-  type Terminal,
-  UnwritableFileError,
-} from '@bcos-ts/shell'
-import { ADVERSARIES, ENGINES, FAULT_MIXES, runGroups, summarize } from '@bcos-ts/simulation'
-import { printSummary } from '../simulate/print-summary.ts'
-import { runSeeds } from '../simulate/run-seeds.ts'
-import {
-  jobsOf,
-  seedOf,
-  seedsOf,
-  type Setting,
-  settingOf,
-  type SimulateOptions,
-} from '../simulate/setting.ts'
+import { EXIT_FAILURE, EXIT_OK, writeJson } from '@bcos-ts/shell'
+import { ADVERSARIES, ENGINES, FAULT_MIXES, summarize } from '@bcos-ts/simulation'
+import { jobsOf, printSummary, runSeeds, seedOf, seedsOf, settingOf, type SimulateOptions, traceSeed } from '@bcos-ts/simulation/seeds'
+import { MAIN_FILE } from '../main-file.ts'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
 
@@ -49,13 +34,14 @@ export function addSimulate({ program, terminal, clock, action }: CommandContext
       action(async (options: SimulateOptions) => {
         const setting = settingOf(options)
         if (options.trace !== undefined) {
-          return traceSeed(terminal, setting, seedOf('--trace', options.trace))
+          const isGood = await traceSeed(terminal, setting, seedOf('--trace', options.trace))
+          return isGood ? EXIT_OK : EXIT_FAILURE
         }
         const seeds = seedsOf(options.seeds)
         const startedMs = clock.nowMs()
         const jobs = jobsOf(options.jobs)
         const reports = await untilStopped((signal) =>
-          runSeeds({ terminal, clock, options, setting, seeds, jobs, signal }),
+          runSeeds({ terminal, clock, options, setting, seeds, jobs, signal, command: MAIN_FILE }),
         )
         const summary = summarize(reports)
         const realSeconds = Math.max(0.001, (clock.nowMs() - startedMs) / MS)
@@ -64,7 +50,7 @@ export function addSimulate({ program, terminal, clock, action }: CommandContext
         }
         printSummary(terminal, summary, { realSeconds, options })
         if (options.output !== undefined) {
-          write(resolve(options.output), {
+          await writeJson(resolve(options.output), {
             format: 1,
             options,
             realSeconds,
@@ -98,28 +84,4 @@ function listsHelp(): string {
   const adversaries = ADVERSARIES.map(({ name, idea }) => [name, idea] as const)
   const mixes = FAULT_MIXES.map(({ name, description }) => [name, description] as const)
   return `\nAdversaries:\n${list(adversaries)}\n\nFaults:\n${list(mixes)}`
-}
-
-async function traceSeed(terminal: Terminal, setting: Setting, seed: number): Promise<number> {
-  const report = await runGroups({ ...setting, seed, onTrace: (line) => terminal.print(line) })
-  const { violation, blocks, longestStuckMs, adversaries } = report
-  terminal.print('')
-  terminal.print(`adversaries: ${adversaries.length === 0 ? 'none' : adversaries.join(', ')}`)
-  if (violation === undefined) {
-    const seconds = (longestStuckMs / MS).toFixed(1)
-    terminal.print(
-      terminal.colors.green(`${blocks} blocks, nothing wrong; at most ${seconds} s to go on`),
-    )
-    return EXIT_OK
-  }
-  terminal.print(terminal.colors.red(`${violation.invariant}: ${violation.message}`))
-  return EXIT_FAILURE
-}
-
-function write(file: string, result: unknown): void {
-  try {
-    writeFileSync(file, `${JSON.stringify(result, undefined, 2)}\n`)
-  } catch (error) {
-    throw new UnwritableFileError(file, systemReasonOf(error), error)
-  }
 }

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { startNode } from '@bcos-ts/node'
+import { HEAP_GROWTH, LESS_INLINING, STAY_YOUNG, YOUNG_ALONE } from '@bcos-ts/provision/process-options'
 import { EXIT_FAILURE, EXIT_OK, reportError } from '@bcos-ts/shell'
-import { HEAP_GROWTH, LESS_INLINING, STAY_YOUNG, YOUNG_ALONE } from '../process-options.ts'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
 

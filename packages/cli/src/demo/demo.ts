@@ -3,12 +3,11 @@
  * @module
  */
 import { messageOf, systemClock, systemRandom } from '@bcos-ts/common'
+import { type LocalChain, type NodeProcess, prepareChain, startNodes, until } from '@bcos-ts/provision'
 import { type Account, accountOf, Contract, Tables } from '@bcos-ts/sdk'
 import { compileText } from '@bcos-ts/solidity'
 import { startWebConsole, type WebConsole } from '@bcos-ts/web'
 import { examineNode } from '../doctor/node-doctor.ts'
-import { type LocalChain, prepareChain } from '../local-chain/local-chain.ts'
-import { type NodeProcess, startNodes, until } from '../local-chain/node-process.ts'
 import { COUNTER_SOURCE } from './counter-contract.ts'
 
 export interface DemoInit {

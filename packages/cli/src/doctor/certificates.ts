@@ -11,8 +11,8 @@ import {
   verifyChain,
 } from '@bcos-ts/crypto/certificate'
 import { rsaVerifier } from '@bcos-ts/crypto/node'
+import type { Credentials } from '@bcos-ts/secure-link'
 import { failed, type Finding, ok, warning, wrong } from './finding.ts'
-import type { Credentials } from './tls-probe.ts'
 
 const DAY_MS = 86_400_000
 /** Warning period before a certificate expires. */

@@ -4,11 +4,11 @@
  */
 import { networkInterfaces } from 'node:os'
 import type { NodeFiles } from '@bcos-ts/node'
-import type { SecureLink } from '@bcos-ts/protocol/ports'
+import type { LinkTarget, SecureLink } from '@bcos-ts/protocol/ports'
+import { attemptTls, type PeerCertificates, type TlsAttempt, type TlsFacts } from '@bcos-ts/shell/probe'
 import { nodeIdOfCertificate, nodeIdOfPem } from './certificates.ts'
 import { type Finding, ok, skipped, warning, wrong } from './finding.ts'
 import type { RunningNodeView } from './node-rpc.ts'
-import { attemptTls, type Shown, type Target, type TlsAttempt, type TlsFacts } from './tls-probe.ts'
 
 /** A node that accepts a session immediately sends a heartbeat with its topics (protocol/p2p §12). */
 const GREETING_MS = 3000
@@ -38,7 +38,7 @@ interface Circumstances {
 
 /** `undefined` for this node itself. */
 async function checkPeer(
-  peer: Target,
+  peer: LinkTarget,
   { files, running, own }: Circumstances,
 ): Promise<Finding | undefined> {
   const check = `peer ${peer.host.includes(':') ? `[${peer.host}]` : peer.host}:${peer.port}`
@@ -62,7 +62,7 @@ async function checkPeer(
 }
 
 /** A stopped node does not answer at its own address. */
-function isOwnAddress({ host, port }: Target, { config }: NodeFiles): boolean {
+function isOwnAddress({ host, port }: LinkTarget, { config }: NodeFiles): boolean {
   const { listen } = config.p2p
   if (port !== listen.port) return false
   if (host === listen.host) return true
@@ -93,7 +93,7 @@ function unreachable(
 const COMPARE =
   'Compare ca.crt and the certificates of both nodes, and the lists of that node; check that the port is the P2P port of a node.'
 
-function distrusted(check: string, { distrust, chain }: Shown): Finding | undefined {
+function distrusted(check: string, { distrust, chain }: PeerCertificates): Finding | undefined {
   const [leaf] = chain
   if (distrust !== undefined) {
     const issuer = leaf?.issuer.oneLine ?? 'nobody'
@@ -161,7 +161,7 @@ function describe({ protocol, curve, chain }: TlsFacts): string {
   return `${subject?.commonName ?? '?'} of ${issuer?.commonName ?? '?'}, ${protocol} on ${curve}`
 }
 
-function idOf({ chain }: Shown): string | undefined {
+function idOf({ chain }: PeerCertificates): string | undefined {
   const [leaf] = chain
   return leaf === undefined ? undefined : nodeIdOfCertificate(leaf)
 }

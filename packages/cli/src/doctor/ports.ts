@@ -1,12 +1,12 @@
 import { createServer } from 'node:net'
 import { listenAdvice } from '@bcos-ts/common'
 import type { NodeFiles } from '@bcos-ts/node'
+import type { LinkTarget } from '@bcos-ts/protocol/ports'
 import { type Finding, ok, warning, wrong } from './finding.ts'
-import type { Target } from './tls-probe.ts'
 
 /** Whether each port belongs to the node while it runs, or is free while it is stopped. */
 export async function checkPorts({ config }: NodeFiles, isRunning: boolean): Promise<Finding[]> {
-  const ports: readonly (readonly [name: string, target: Target])[] = [
+  const ports: readonly (readonly [name: string, target: LinkTarget])[] = [
     ['P2P', config.p2p.listen],
     ['Channel', config.rpc.channel],
     ['JSON-RPC', config.rpc.http],
@@ -18,7 +18,7 @@ export async function checkPorts({ config }: NodeFiles, isRunning: boolean): Pro
   return findings
 }
 
-async function checkPort(check: string, target: Target, isRunning: boolean): Promise<Finding> {
+async function checkPort(check: string, target: LinkTarget, isRunning: boolean): Promise<Finding> {
   const obstacle = await listenObstacle(target)
   if (isRunning) {
     return obstacle === undefined
@@ -48,7 +48,7 @@ const FREE =
   'Change the address or the port in config.ini; the node.N lines of the others name the P2P port too. "ss -ltnp" shows which process holds a port, "ip addr" which addresses this machine has.'
 
 /** Why the port cannot be opened, if it cannot. */
-function listenObstacle({ host, port }: Target): Promise<string | undefined> {
+function listenObstacle({ host, port }: LinkTarget): Promise<string | undefined> {
   return new Promise((resolve) => {
     const server = createServer()
     server.once('error', (error) => resolve(listenAdvice(error)))

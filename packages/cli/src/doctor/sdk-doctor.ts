@@ -1,19 +1,13 @@
 import { type Clock, isBcosError, utf8 } from '@bcos-ts/common'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { ChannelType } from '@bcos-ts/protocol/channel'
+import type { LinkTarget } from '@bcos-ts/protocol/ports'
+import type { Credentials } from '@bcos-ts/secure-link'
 import { readSdkFiles } from '@bcos-ts/shell'
+import { attemptTls, ChannelClient, type PeerCertificates, type TlsAttempt, type TlsFacts } from '@bcos-ts/shell/probe'
 import { checkCertificates } from './certificates.ts'
-import { ChannelClient } from './channel-client.ts'
 import { failed, type Finding, ok, warning, wrong } from './finding.ts'
 import { listOf, numberOf, parseAnswer, recordOf, textOf } from './node-rpc.ts'
-import {
-  attemptTls,
-  type Credentials,
-  type Shown,
-  type Target,
-  type TlsAttempt,
-  type TlsFacts,
-} from './tls-probe.ts'
 
 const SDK_FOLDER =
   'Use the folder sdk next to the nodes, which build-chain created. It contains ca.crt, sdk.crt and sdk.key.'
@@ -23,7 +17,7 @@ const CLOCK_AHEAD_MS = 5000
 /** Connects to a Channel port with the SDK files of this folder and checks each step. */
 export async function examineSdk(
   folder: string,
-  target: Target,
+  target: LinkTarget,
   clock: Clock,
 ): Promise<readonly Finding[]> {
   let files: Credentials
@@ -75,7 +69,7 @@ function checkTls(facts: TlsFacts): Finding[] {
   return [ok('TLS', `${protocol}, ${cipher}, ${curve}`), checkTrust(facts)]
 }
 
-function checkTrust({ chain, distrust }: Shown): Finding {
+function checkTrust({ chain, distrust }: PeerCertificates): Finding {
   const check = 'certificate of the node'
   const subject = chain[0]?.subject.oneLine ?? 'none'
   if (distrust === undefined) return ok(check, subject)
@@ -88,7 +82,7 @@ function checkTrust({ chain, distrust }: Shown): Finding {
 
 /** The two agencies, if they differ and the node may check them (protocol/channel §5). */
 function compareAgencies(
-  { chain: [node] }: Shown,
+  { chain: [node] }: PeerCertificates,
   { certificate }: Credentials,
 ): string | undefined {
   if (node === undefined) return undefined

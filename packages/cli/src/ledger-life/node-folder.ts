@@ -13,8 +13,7 @@ import {
   type UnlockedFiles,
   unlockFiles,
 } from '@bcos-ts/node'
-import { ProbeFailedError } from '@bcos-ts/shell'
-import { wholeNumber } from '../whole-number.ts'
+import { ProbeFailedError, wholeNumber } from '@bcos-ts/shell'
 
 /** The files of a node, its groups, and what is needed to read its data. */
 export interface NodeFolder extends UnlockedFiles {

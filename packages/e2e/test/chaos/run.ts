@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { standardSuite } from '@bcos-ts/crypto'
 import { generateAccount } from '@bcos-ts/sdk'
-import { startNodes, until } from '../../../cli/src/local-chain/node-process.ts'
+import { startNodes, until } from '../../../provision/src/local-chain/node-process.ts'
 import { Load } from './load.ts'
 import { type Logs, logsOf } from './logs.ts'
 import type { ChaosNetwork } from './network.ts'

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { Client, httpTransport } from '@bcos-ts/sdk'
-import type { NodeProcess } from '../../../cli/src/local-chain/node-process.ts'
+import type { NodeProcess } from '../../../provision/src/local-chain/node-process.ts'
 
 const KILOBYTES = 1024
 const PATIENCE_MS = 60_000

@@ -7,7 +7,7 @@ import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol'
 import { type AbiValue, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { compileText } from '@bcos-ts/solidity'
-import { BENCH_SOURCE } from '../../../cli/src/bench/contracts.ts'
+import { BENCH_SOURCE } from '../../../bench/src/contracts.ts'
 import { ask, LOAD, type OtherChain, until } from './load.ts'
 import { NODES, portOf, type Programs, URLS } from './programs.ts'
 

@@ -1,8 +1,8 @@
 import { join } from 'node:path'
-import { bench } from '../../../cli/src/bench/bench.ts'
-import type { Measurement } from '../../../cli/src/bench/measurement.ts'
-import { ownChain } from '../../../cli/src/bench/target.ts'
-import { WORKLOADS } from '../../../cli/src/bench/workload.ts'
+import { bench } from '../../../bench/src/bench.ts'
+import type { Measurement } from '../../../bench/src/measurement.ts'
+import { ownChain } from '../../../bench/src/target.ts'
+import { WORKLOADS } from '../../../bench/src/workload.ts'
 import { LOAD } from './load.ts'
 
 export const median = (all: readonly number[]): number =>

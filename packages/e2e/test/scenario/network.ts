@@ -6,7 +6,7 @@ import { standardSuite } from '@bcos-ts/crypto'
 import { generateAccount } from '@bcos-ts/sdk'
 import { type ChannelTransport, channelTransport } from '@bcos-ts/sdk/channel'
 import { expect } from 'vitest'
-import type { NodeProcess } from '../../../cli/src/local-chain/node-process.ts'
+import type { NodeProcess } from '../../../provision/src/local-chain/node-process.ts'
 import { allowManagement, setBlockInterval, startTestChain, type TestChain } from '../chain-kit.ts'
 
 export type Json = Readonly<Record<string, unknown>>

@@ -1,0 +1,10 @@
+/**
+ * Sends load to a new or a running chain, and measures it.
+ * @module
+ */
+export { bench, type BenchInit, type BenchResult } from './bench.ts'
+export type { Measurement } from './measurement.ts'
+export { printResult } from './print-result.ts'
+export type { LoadPlan } from './run.ts'
+export { type BenchChain, ownChain, runningChain } from './target.ts'
+export { type Workload, WORKLOADS } from './workload.ts'

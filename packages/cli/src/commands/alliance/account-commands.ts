@@ -1,0 +1,82 @@
+/**
+ * Commands for the accounts that may write for an organisation.
+ * @module
+ */
+import type { AccountRight } from '@bcos-ts/protocol'
+import { connectAgent, groupNumber, namesIn } from '@bcos-ts/provision/organisation'
+import { EXIT_OK, tableOf } from '@bcos-ts/shell'
+import type { CommandContext } from '../context.ts'
+import { FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
+
+interface Flags extends FolderFlag {
+  readonly groups?: string
+  readonly vote?: boolean
+}
+
+const GROUPS_OPTION = [
+  '-g, --groups <groups>',
+  'names or numbers, separated by commas (default: all that this organisation seals, except group 1)',
+] as const
+
+const RIGHTS: Readonly<Record<AccountRight, string>> = {
+  write: 'may write',
+  vote: 'may write and vote',
+  none: 'is not registered any more',
+}
+
+/** `program` is the command `account`. */
+export function addAccountCommands({
+  program,
+  terminal,
+  action,
+}: Omit<CommandContext, 'clock'>): void {
+  const set = async (
+    accounts: readonly string[],
+    flags: Flags,
+    right: AccountRight,
+  ): Promise<number> => {
+    const control = connectAgent(flags.folder)
+    const view = await control.view()
+    const groups = namesIn(flags.groups ?? '').map((name) => groupNumber(view, name))
+    const done = await control.register({ accounts, right, ...(groups.length > 0 && { groups }) })
+    if (done.length === 0) terminal.print('These groups are open: every account may write.')
+    for (const { account, group } of done)
+      terminal.print(`${group}: 0x${account} ${RIGHTS[right]}.`)
+    return EXIT_OK
+  }
+  program
+    .command('register')
+    .description('let accounts write for this organisation in the groups of its alliance')
+    .argument('<addresses...>', 'addresses of the accounts')
+    .option(...GROUPS_OPTION)
+    .option('--vote', 'let them also vote on settings, permissions and frozen states')
+    .option(...FOLDER_OPTION)
+    .action(
+      action((accounts: readonly string[], flags: Flags) =>
+        set(accounts, flags, flags.vote === true ? 'vote' : 'write'),
+      ),
+    )
+  program
+    .command('unregister')
+    .description('take back the registration of accounts')
+    .argument('<addresses...>', 'addresses of the accounts')
+    .option(...GROUPS_OPTION)
+    .option(...FOLDER_OPTION)
+    .action(action((accounts: readonly string[], flags: Flags) => set(accounts, flags, 'none')))
+  program
+    .command('registered')
+    .description('list the accounts of this organisation in closed groups')
+    .option(...FOLDER_OPTION)
+    .action(
+      action(async ({ folder }: FolderFlag) => {
+        const accounts = await connectAgent(folder).accounts()
+        const rows = accounts.map(({ group, account, right }) => [
+          group,
+          `0x${account}`,
+          RIGHTS[right],
+        ])
+        terminal.print(tableOf(terminal, ['group', 'account', 'right'], rows))
+        return EXIT_OK
+      }),
+    )
+}

@@ -1,0 +1,119 @@
+import type { MemberView } from '@bcos-ts/alliance'
+import { connectAgent, filesOf, FOLDER_DEFAULT, followAgent } from '@bcos-ts/provision/organisation'
+import { EXIT_OK } from '@bcos-ts/shell'
+import type { CommandContext } from '../context.ts'
+import { printMembers, printTrouble } from './print-view.ts'
+
+export interface FolderFlag {
+  readonly folder: string
+}
+
+export type AllianceParts = Omit<CommandContext, 'program'> & {
+  readonly alliance: CommandContext['program']
+}
+
+export const FOLDER_OPTION: readonly [flags: string, description: string, value: string] = [
+  '-d, --folder <folder>',
+  'folder of the organisation',
+  FOLDER_DEFAULT,
+]
+
+/** Commands that show and change the members. */
+export function addMemberCommands(parts: AllianceParts): void {
+  addMembers(parts)
+  addRemoval(parts)
+  addRevocation(parts)
+  addLeaving(parts)
+}
+
+function addMembers({ alliance, terminal, action }: AllianceParts): void {
+  alliance
+    .command('members')
+    .description('show members, requests and invitations')
+    .option(...FOLDER_OPTION)
+    .action(
+      action(async ({ folder }: FolderFlag) => {
+        printMembers(terminal, await connectAgent(folder).view())
+        return EXIT_OK
+      }),
+    )
+  alliance
+    .command('move')
+    .description('announce a new address of this organisation')
+    .argument('<address>', 'host name or IP address')
+    .option(...FOLDER_OPTION)
+    .action(
+      action(async (host: string, { folder }: FolderFlag) => {
+        await connectAgent(folder).move({ host })
+        terminal.print(`The other members now use ${host}.`)
+        return EXIT_OK
+      }),
+    )
+}
+
+function addRemoval({ alliance, terminal, action }: AllianceParts): void {
+  alliance
+    .command('remove')
+    .description('vote to remove a member')
+    .argument('<organisation>', 'its name')
+    .option(...FOLDER_OPTION)
+    .action(
+      action(async (member: string, { folder }: FolderFlag) => {
+        const control = connectAgent(folder)
+        await control.remove({ member })
+        const view = await control.view()
+        const still = view.members.find(({ name }) => name.toLowerCase() === member.toLowerCase())
+        terminal.print(
+          still === undefined
+            ? `${member} is no longer a member.`
+            : `${still.removalVotes.length} of ${still.removalVotesNeeded} members want to remove ${still.name}.`,
+        )
+        printTrouble(terminal, view)
+        return EXIT_OK
+      }),
+    )
+}
+
+function addRevocation({ alliance, terminal, action }: AllianceParts): void {
+  alliance
+    .command('revoke')
+    .description('revoke the certificate of a node, which then gets a new key and certificate')
+    .argument('<node>', 'name of its organisation, or node id')
+    .option(...FOLDER_OPTION)
+    .action(
+      action(async (node: string, { folder }: FolderFlag) => {
+        const control = connectAgent(folder)
+        const before = (await control.view()).members
+        await control.revoke({ node })
+        const { members } = await control.view()
+        const isIt = ({ name, nodeId }: MemberView): boolean =>
+          name.toLowerCase() === node.toLowerCase() || nodeId === node.toLowerCase()
+        const { name = node, id } = before.find(isIt) ?? {}
+        const { revocationVotes = [], removalVotesNeeded = 0 } =
+          members.find((member) => member.id === id) ?? {}
+        terminal.print(
+          revocationVotes.length === 0
+            ? `The certificate is revoked. All nodes refuse it within a minute. The node of ${name} restarts with a new one.`
+            : `${revocationVotes.length} of ${removalVotesNeeded} members want to revoke the certificate of ${name}.`,
+        )
+        return EXIT_OK
+      }),
+    )
+}
+
+function addLeaving({ alliance, terminal, action }: AllianceParts): void {
+  alliance
+    .command('leave')
+    .description('end the membership of this organisation')
+    .option(...FOLDER_OPTION)
+    .action(
+      action(async ({ folder }: FolderFlag) => {
+        await connectAgent(folder).leave()
+        terminal.status('waiting until no group counts on this node')
+        await followAgent(folder, ({ phase }) => phase === 'former')
+        terminal.clearStatus()
+        terminal.print(`You have left. Stop node and agent with: sh ${filesOf(folder).stopAll}`)
+        return EXIT_OK
+      }),
+    )
+}

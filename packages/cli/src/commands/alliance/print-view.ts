@@ -1,0 +1,174 @@
+import {
+  type AllianceView,
+  type ChainView,
+  type GroupView,
+  type MemberView,
+  type ParticipantView,
+  type RequestView,
+  type Role,
+  type RunningView,
+  stopText,
+} from '@bcos-ts/alliance'
+import { tableOf, type Terminal } from '@bcos-ts/shell'
+
+/** Members and pending decisions. */
+export function printMembers(terminal: Terminal, view: AllianceView): void {
+  terminal.print(`${view.title}, version ${view.version} of the list of members`)
+  const rows = view.members.map((member) => [
+    member.isSelf ? `${member.name} (you)` : member.name,
+    member.isObserver === true ? 'observer' : 'votes',
+    member.isOnline === undefined ? 'unknown' : member.isOnline ? 'online' : 'offline',
+    member.endpoint,
+    `${member.nodeId.slice(0, 8)}…`,
+    openVotes(member),
+  ])
+  terminal.print(tableOf(terminal, ['member', 'role', 'node', 'P2P', 'node id', ''], rows))
+  printTrouble(terminal, view)
+  printRequests(terminal, view)
+  for (const { name, by, untilMs } of view.invitations) {
+    const until = new Date(untilMs).toISOString().slice(0, 16).replace('T', ' ')
+    terminal.print(`Invited by ${by} until ${until} UTC: ${name}`)
+  }
+  const { phase, problem } = view
+  if (phase !== 'member') terminal.say(`This organisation is not a member at present: ${phase}`)
+  if (problem !== undefined) terminal.say(`Problem: ${problem}`)
+}
+
+function openVotes(member: MemberView): string {
+  const { removalVotes, revocationVotes, removalVotesNeeded, isRevoked } = member
+  const votes = (names: readonly string[]): string =>
+    `${names.join(', ')} (${names.length} of ${removalVotesNeeded} votes)`
+  return [
+    removalVotes.length === 0 ? '' : `to be removed: ${votes(removalVotes)}`,
+    revocationVotes.length === 0 ? '' : `certificate to be revoked: ${votes(revocationVotes)}`,
+    isRevoked ? 'certificate revoked' : '',
+  ]
+    .filter(Boolean)
+    .join('; ')
+}
+
+export function printRequests(terminal: Terminal, { requests }: AllianceView): void {
+  for (const request of requests) terminal.print(requestText(request))
+}
+
+export function requestText(request: RequestView): string {
+  const { name, invitedBy, phrase, votesFor, votesAgainst, votesNeeded } = request
+  const role = request.isObserver === true ? ' as observer' : ''
+  const declined = votesAgainst.length === 0 ? '' : `; declined by ${votesAgainst.join(', ')}`
+  return `${name} asks to join${role}, invited by ${invitedBy}. Its words: ${phrase}. ${votesFor.length} of ${votesNeeded} approvals${declined}`
+}
+
+/** All groups with the roles on their chains, and what is wrong with them. */
+export function printGroups(terminal: Terminal, view: AllianceView): void {
+  const { ledger = {}, groups } = view
+  const rows = groups
+    .filter(({ status }) => status !== 'ended')
+    .map((group) => [
+      group.name,
+      group.number === undefined ? '' : String(group.number),
+      group.status === 'running' ? statusText(group, isOwn(group, view)) : group.status,
+      protectionText(group),
+      group.chain === undefined ? listText(group.members) : nodesText(group.chain),
+      [...openChanges(group), closingText(group)].filter(Boolean).join('; '),
+    ])
+  const nodes = ledger.chain === undefined ? '' : nodesText(ledger.chain)
+  const first = [
+    '(the alliance)',
+    '1',
+    statusText(ledger, true),
+    protectionText(ledger),
+    nodes,
+    closingText(ledger),
+  ]
+  const head = ['group', 'number', 'status', 'access', 'members', 'open']
+  terminal.print(tableOf(terminal, head, [first, ...rows]))
+  printTrouble(terminal, view)
+  if ([ledger, ...groups].some(({ protection }) => protection === 'open')) {
+    terminal.say(
+      'In an open group, every account can write and change roles. See: bcos-ts group close --help',
+    )
+  }
+}
+
+function isOwn({ members }: GroupView, { self }: AllianceView): boolean {
+  return members.some(({ name }) => name === self)
+}
+
+/** A node knows only the groups that it runs. */
+function statusText({ chain }: RunningView, takesPart: boolean): string {
+  if (chain !== undefined) return chain.stop === undefined ? 'running' : 'stopped'
+  return takesPart ? 'not on this node yet' : 'of other members'
+}
+
+function protectionText({ chain, protection }: RunningView): string {
+  const real = chain?.protection ?? protection
+  return real === protection ? (real ?? '') : `${real} (agreed: ${protection})`
+}
+
+function nodesText({ nodes }: ChainView): string {
+  return nodes
+    .map(({ name, role, agreedRole, isOnline }) => {
+      const notes = [
+        role === 'sealer' && agreedRole === role ? '' : roleText(role),
+        agreedRole === role ? '' : `agreed: ${roleText(agreedRole)}`,
+        isOnline ? '' : 'offline',
+      ].filter(Boolean)
+      return notes.length === 0 ? name : `${name} (${notes.join('; ')})`
+    })
+    .join(', ')
+}
+
+export function roleText(role: Role): string {
+  return role === 'none' ? 'no member' : role
+}
+
+function openChanges({ waiting, changes }: GroupView): readonly string[] {
+  return [
+    waiting.length === 0 ? '' : `${listText(waiting)} to accept`,
+    ...changes.map(
+      ({ name, role, votes, votesNeeded }) =>
+        `${name} as ${roleText(role)}: ${votes.length} of ${votesNeeded} votes`,
+    ),
+  ]
+}
+
+function closingText({ closingVotes = [], chain, protection }: RunningView): string {
+  const isDone = protection !== 'open' && (chain?.protection ?? protection) === protection
+  return isDone || closingVotes.length === 0 ? '' : `to be closed: ${closingVotes.join(', ')}`
+}
+
+function listText(members: readonly ParticipantView[]): string {
+  return members
+    .map(({ name, role }) => (role === 'observer' ? `${name} (observer)` : name))
+    .join(', ')
+}
+
+/** Groups that have stopped, or that refuse an agreed change. */
+export function printTrouble(terminal: Terminal, { ledger, groups }: AllianceView): void {
+  for (const { name, chain } of [{ name: 'Group 1', ...ledger }, ...groups]) {
+    const stop = chain && stopText(chain)
+    if (stop !== undefined) terminal.print(`${name} has stopped: ${stop}.`)
+    else if (chain?.refusal !== undefined) {
+      terminal.print(`${name} differs from what was agreed: ${chain.refusal}`)
+    }
+  }
+}
+
+/** Shows the words of an own request once, and each change of its state. */
+export function requestReporter(terminal: Terminal): (view: AllianceView) => void {
+  let [shownPhrase, shownStatus] = ['', '']
+  return ({ phase, phrase = shownPhrase, problem }) => {
+    if (phrase !== shownPhrase) {
+      terminal.clearStatus()
+      terminal.print(`Your words: ${phrase}`)
+      terminal.say(
+        'Read them to a member, who approves when it sees the same words. You can stop this command; the agent continues.',
+      )
+      shownPhrase = phrase
+    }
+    const state = phase === 'asking' ? 'waiting for approval' : 'approved; fetching the ledger'
+    const status = problem ?? state
+    if (phase !== 'declined' && status !== shownStatus) terminal.status(status)
+    shownStatus = status
+  }
+}

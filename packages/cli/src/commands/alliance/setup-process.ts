@@ -1,0 +1,96 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import { existsSync } from 'node:fs'
+import type { AllianceView } from '@bcos-ts/alliance'
+import { messageOf } from '@bcos-ts/common'
+import { readNodeFiles } from '@bcos-ts/node'
+import { connectAgent, filesOf } from '@bcos-ts/provision/organisation'
+import type { Setup, SetupRequest, SetupState } from '@bcos-ts/web'
+import { urlOfNode } from '../../doctor/node-rpc.ts'
+import { MAIN_FILE } from '../../main-file.ts'
+
+const FAILURE = /^error: (.*?)(?: \([A-Z_]+\))?$/m
+const JOIN_COMMAND = /^\s*(?:npx\s+)?bcos-ts\s+alliance\s+join\s+/
+
+/**
+ * Creates an organisation with the commands `alliance create` and `alliance join`. They run in a session of their own, so
+ * that Ctrl-C ends the web console only, and not the node.
+ */
+export class SetupProcess implements Setup {
+  readonly #folder: string
+  #child: ChildProcess | undefined
+  #problem: string | undefined
+  #isMember = false
+  #url: string | undefined
+
+  constructor(folder: string) {
+    this.#folder = folder
+  }
+
+  get nodeUrl(): string {
+    if (this.#isMember) this.#url ??= urlOfNode(readNodeFiles(filesOf(this.#folder).config))
+    return this.#url ?? ''
+  }
+
+  /** Lets this process end. What has been created continues without it. */
+  release(): void {
+    this.#child?.unref()
+    this.#child?.stderr?.destroy()
+  }
+
+  async state(): Promise<SetupState> {
+    if (this.#isMember) return { stage: 'member' }
+    const view = await this.#view()
+    if (this.#child === undefined && view?.phase === 'member') {
+      this.#isMember = true
+      return { stage: 'member' }
+    }
+    return this.#child === undefined && view === undefined
+      ? { stage: 'new', problem: this.#problem }
+      : { stage: 'working', phrase: view?.phrase, problem: view?.problem }
+  }
+
+  start(request: SetupRequest): void {
+    if (this.#child !== undefined) return
+    const words = wordsOf(request, this.#folder)
+    const child = spawn(process.execPath, [MAIN_FILE, ...words], {
+      detached: true,
+      stdio: ['ignore', 'ignore', 'pipe'],
+    })
+    let messages = ''
+    child.stderr.setEncoding('utf8').on('data', (piece: string) => (messages += piece))
+    const end = (problem: string | undefined): void => {
+      this.#child = undefined
+      this.#problem = problem
+    }
+    child.once('error', (error) => end(messageOf(error)))
+    child.once('close', (code) => end(code === 0 ? undefined : reasonIn(messages)))
+    this.#child = child
+  }
+
+  /** `undefined` while no agent answers. */
+  async #view(): Promise<AllianceView | undefined> {
+    if (!existsSync(filesOf(this.#folder).settings)) return undefined
+    try {
+      return await connectAgent(this.#folder).view()
+    } catch (error) {
+      if (this.#child === undefined) this.#problem = messageOf(error)
+      return undefined
+    }
+  }
+}
+
+/** Neither after an equals sign nor after two hyphens, a text of the page becomes an option. */
+function wordsOf(request: SetupRequest, folder: string): readonly string[] {
+  const common = [`--folder=${folder}`, ...(request.host === '' ? [] : [`--host=${request.host}`])]
+  if (request.kind === 'join') {
+    const invitation = request.invitation.replace(JOIN_COMMAND, '').replaceAll(/\s/g, '')
+    return ['alliance', 'join', ...common, '--', invitation]
+  }
+  const { name, title, isGuomi } = request
+  const own = [`--title=${title}`, ...(isGuomi ? ['--guomi'] : [])]
+  return ['alliance', 'create', ...common, ...own, '--', name]
+}
+
+function reasonIn(messages: string): string {
+  return FAILURE.exec(messages)?.[1] ?? messages.trim()
+}

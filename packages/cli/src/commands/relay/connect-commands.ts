@@ -1,0 +1,212 @@
+import { dirname, relative } from 'node:path'
+import {
+  type ChainToConnect,
+  connectAccounts,
+  connectChains,
+  type ConnectedChain,
+  connectToEthereum,
+  type DeployedMessenger,
+  findOldContracts,
+} from '@bcos-ts/relay'
+import { EXIT_OK, openChainSettings, type Terminal, UsageError } from '@bcos-ts/shell'
+import {
+  type NamedSetting,
+  openEthereumChain,
+  readAccountKey,
+  readRelayFile,
+  type RelayChainSetting,
+  relayAccountOf,
+  withAccounts,
+  writeRelayFile,
+} from '../../relay/relay-file.ts'
+import {
+  FILE_OPTION,
+  type FileFlag,
+  type RelayContext,
+  type TrustFlags,
+  trustOptionsOf,
+  withTrustOptions,
+} from './arguments.ts'
+
+interface ConnectFlags extends FileFlag, TrustFlags {
+  readonly deployer?: readonly string[]
+}
+
+const NAME_AND_URL = /^([\w-]+)=(https?:\/\/.+)$/
+
+const DEPLOYER_OPTION = [
+  '--deployer <name=file>',
+  'key (PEM) that deploys on this chain and guards the channel; it is not stored (repeatable)',
+  (text: string, before: readonly string[] = []) => [...before, text],
+] as const
+
+export function addConnect({ relay, terminal, action }: RelayContext): void {
+  const command = relay
+    .command('connect')
+    .description('deploy the contracts on two chains and open a channel between them')
+    .argument('<first>', 'name and JSON-RPC address, such as bank=http://127.0.0.1:8545/1')
+    .argument('<second>', 'the other chain; the number at the end is the group')
+    .option(...FILE_OPTION)
+    .option(...DEPLOYER_OPTION)
+  withTrustOptions(command).action(
+    action(async (first: string, second: string, flags: ConnectFlags) => {
+      const { file } = flags
+      const trust = trustOptionsOf(flags)
+      const before = await readRelayFile(file)
+      const known = before?.chains ?? []
+      const wanted = [chainOf(first, known), chainOf(second, known)] as const
+      if (wanted[0].name === wanted[1].name) {
+        throw new UsageError(second, 'name two different chains')
+      }
+      const deployers = deployersOf(flags, wanted)
+      const settings = await withAccounts(wanted, file)
+      const [one, other] = await openToConnect(settings, deployers, file)
+      if (one === undefined || other === undefined) throw new RangeError('two chains are opened')
+      terminal.status('compiling and deploying the contracts')
+      const connected = await connectChains(one, other, trust)
+      const remote = await connectAccounts(...connected)
+      terminal.clearStatus()
+      let chains = known
+      for (const [index, setting] of settings.entries()) {
+        const { messenger, courier } = connected[index] ?? {}
+        const accounts = new Map(Object.entries(setting.remoteAccounts ?? {}))
+        accounts.set(settings[1 - index]?.name ?? '', remote[index] ?? '')
+        const remoteAccounts = Object.fromEntries(accounts)
+        chains = withChain(chains, { ...setting, messenger, courier, remoteAccounts })
+      }
+      writeRelayFile(file, { ...before, chains })
+      terminal.print(summaryOf(connected, file))
+      await warnOfOldContracts(terminal, connected)
+      return EXIT_OK
+    }),
+  )
+}
+
+export function addConnectEthereum({ relay, terminal, action }: RelayContext): void {
+  const command = relay
+    .command('connect-ethereum')
+    .description('open a channel on which a chain sends to an Ethereum chain; nothing returns')
+    .argument('<source>', 'name and JSON-RPC address, such as bank=http://127.0.0.1:8545/1')
+    .argument('<target>', 'the Ethereum chain, such as hardhat=http://127.0.0.1:9545')
+    .requiredOption('--key <file>', 'key of the account that pays there: PEM or 64 digits')
+    .option(...FILE_OPTION)
+    .option(...DEPLOYER_OPTION)
+  withTrustOptions(command).action(
+    action(
+      async (first: string, second: string, flags: ConnectFlags & { readonly key: string }) => {
+        const { file, key } = flags
+        const trust = trustOptionsOf(flags)
+        const { chains = [], ethereumChains = [] } = (await readRelayFile(file)) ?? {}
+        const wanted = chainOf(first, chains)
+        const [, name, url = ''] = NAME_AND_URL.exec(second) ?? []
+        if (name === undefined || [wanted, ...chains].some((one) => one.name === name)) {
+          throw new UsageError(
+            second,
+            'write a name of its own and an address: hardhat=http://127.0.0.1:9545',
+          )
+        }
+        const deployers = deployersOf(flags, [wanted])
+        const target = { name, url, account: relative(dirname(file), key) }
+        const access = await openEthereumChain(target, file)
+        const settings = await withAccounts([wanted], file)
+        const [[setting], [source]] = [settings, await openToConnect(settings, deployers, file)]
+        if (setting === undefined || source === undefined)
+          throw new RangeError('one chain is opened')
+        terminal.status('compiling and deploying the contracts')
+        const known = ethereumChains.find((one) => one.name === name)
+        const ends = await connectToEthereum(
+          source,
+          { ...access, messenger: known?.messenger },
+          trust,
+        )
+        terminal.clearStatus()
+        const [{ messenger, courier }, there] = ends
+        writeRelayFile(file, {
+          chains: withChain(chains, { ...setting, messenger, courier }),
+          ethereumChains: withChain(ethereumChains, { ...target, messenger: there.messenger }),
+        })
+        terminal.print(summaryOf(ends, file))
+        await warnOfOldContracts(terminal, [ends[0]])
+        return EXIT_OK
+      },
+    ),
+  )
+}
+
+export async function warnOfOldContracts(
+  terminal: Terminal,
+  chains: readonly DeployedMessenger[],
+): Promise<void> {
+  for (const { message, code } of await findOldContracts(chains)) {
+    terminal.say(`warning: ${message}. See: bcos-ts explain ${code}`)
+  }
+}
+
+/** `bank=http://127.0.0.1:8545/1`, or the name of a chain in the settings. A new chain has no account yet. */
+function chainOf(text: string, known: readonly RelayChainSetting[]): NamedSetting {
+  const [, name = text, url] = NAME_AND_URL.exec(text) ?? []
+  const found = known.find((chain) => chain.name === name)
+  if (url === undefined) {
+    if (found !== undefined) return found
+    throw new UsageError(text, 'write a name and an address: bank=http://127.0.0.1:8545/1')
+  }
+  const [, address = url, group = '1'] = /^(https?:\/\/[^/]+)\/(\d+)$/.exec(url) ?? []
+  return { ...found, name, url: address.replace(/\/$/, ''), group: Number(group) }
+}
+
+/** Key files by the name of their chain. */
+function deployersOf(
+  { deployer = [] }: ConnectFlags,
+  chains: readonly NamedSetting[],
+): ReadonlyMap<string, string> {
+  return new Map(
+    deployer.map((text) => {
+      const [, name = '', file = ''] = /^([\w-]+)=(.+)$/.exec(text) ?? []
+      if (chains.some((chain) => chain.name === name)) return [name, file]
+      const example = `${chains[0]?.name}=operator.pem`
+      throw new UsageError('--deployer', `write a chain and a key file, such as ${example}`)
+    }),
+  )
+}
+
+async function openToConnect(
+  settings: readonly RelayChainSetting[],
+  deployers: ReadonlyMap<string, string>,
+  file: string,
+): Promise<readonly ChainToConnect[]> {
+  const chains: ChainToConnect[] = []
+  for (const setting of settings) {
+    const key = deployers.get(setting.name)
+    const deployer = key === undefined ? undefined : await readAccountKey(key)
+    const relays = [(await relayAccountOf(setting, file)).address]
+    for (const chain of await openChainSettings({ chains: [setting] }, file)) {
+      chains.push({ ...chain, deployer, relays })
+    }
+  }
+  return chains
+}
+
+function withChain<T extends { readonly name: string }>(known: readonly T[], chain: T): T[] {
+  return [...known.filter(({ name }) => name !== chain.name), chain]
+}
+
+function summaryOf(
+  ends: readonly Pick<ConnectedChain, 'name' | 'channel' | 'messenger' | 'lightClient'>[],
+  file: string,
+): string {
+  const channels = ends.map(
+    (end) => `${end.name}: messenger 0x${end.messenger}, channel ${end.channel}`,
+  )
+  const clients = ends.flatMap(({ name, lightClient }, index) => {
+    if (lightClient === undefined) return []
+    const { address, height, hash } = lightClient
+    return `${name}: light client 0x${address} trusts block ${height} of ${ends[1 - index]?.name}, ${hash}`
+  })
+  return [
+    ...channels,
+    ...clients,
+    '',
+    `Let each member check the channel with: bcos-ts relay status --file ${file}`,
+    `Start a relay with: bcos-ts relay start --file ${file}`,
+  ].join('\n')
+}

@@ -1,0 +1,124 @@
+/**
+ * Creates the folder of an organisation, starts its node and its agent, and follows their progress.
+ * @module
+ */
+import { spawnSync } from 'node:child_process'
+import { existsSync, rmSync } from 'node:fs'
+import {
+  type AllianceView,
+  decodeInvitation,
+  InvitationError,
+  isHost,
+  isName,
+  isTitle,
+  NAME_RULE,
+  TITLE_RULE,
+} from '@bcos-ts/alliance'
+import { checkInvitation } from '@bcos-ts/alliance/agent'
+import { type Clock, isBcosError, systemTimers } from '@bcos-ts/common'
+import { OutputExistsError, UsageError } from '@bcos-ts/shell'
+import { startScript } from '../add-node/join-groups.ts'
+import type { PlannedFile } from '../build-chain/planned-file.ts'
+import { writeChain } from '../build-chain/write-chain.ts'
+import { choosePorts, parseAlliancePorts } from './choose-ports.ts'
+import { followAgent } from './follow-agent.ts'
+import { issueNodeCertificates } from './node-certificates.ts'
+import { nodeCredentials } from './node-credentials.ts'
+import { localAddresses, publicAddress } from './own-address.ts'
+import { planOrganisation, textOf } from './plan-organisation.ts'
+import { type AllianceSettings, filesOf } from './settings.ts'
+
+/** A new organisation. Without host and ports, the address of this machine and free ports are used. */
+export interface OrganisationRequest extends Pick<
+  AllianceSettings,
+  'name' | 'isGuomi' | 'origin' | 'protection'
+> {
+  readonly folder: string
+  readonly host: string | undefined
+  readonly ports: string | undefined
+}
+
+/** What the creation of an organisation needs from its caller. */
+export interface OrganisationParts {
+  /** The words that run `bcos-ts`, for the scripts. */
+  readonly command: readonly string[]
+  readonly clock: Clock
+  readonly onProgress: (text: string) => void
+}
+
+/**
+ * Creates the folder, and starts node and agent. Throws `CLI_USAGE`, `CLI_OUTPUT_EXISTS`, file errors, or
+ * `CLI_NODE_NOT_ADDED` when a process does not start.
+ */
+export async function createOrganisation(
+  request: OrganisationRequest,
+  { command, clock, onProgress }: OrganisationParts,
+): Promise<AllianceSettings> {
+  const { folder, name, isGuomi, origin, protection } = request
+  if (!isName(name)) throw new UsageError(name, NAME_RULE)
+  if (origin.kind === 'founder' && !isTitle(origin.title))
+    throw new UsageError('--title', TITLE_RULE)
+  if (existsSync(folder)) throw new OutputExistsError(folder, '--folder')
+  const host = request.host ?? publicAddress()
+  if (host === undefined) {
+    throw new UsageError('--host', 'this machine has no network address; name one')
+  }
+  if (!isHost(host)) throw new UsageError('--host', `"${host}" is not a host name or IP address`)
+  const { ports: given } = request
+  const ports = given === undefined ? await choosePorts(host) : parseAlliancePorts(given)
+  const isLocalHost = localAddresses().includes(host)
+  const settings = { name, host, isLocalHost, ports, isGuomi, origin, protection }
+  onProgress('creating keys and certificates')
+  const nowMs = clock.nowMs()
+  const files = await planOrganisation({ settings, command, nowMs })
+  if (origin.kind === 'candidate') {
+    onProgress('connecting to the member')
+    const credentials = nodeCredentials((file) => contentOf(files, `node0/conf/${file}`), settings)
+    const invitation = decodeInvitation(origin.invitation)
+    await checkInvitation({ invitation, credentials, timers: systemTimers })
+  }
+  await writeChain({ files }, folder)
+  await issueNodeCertificates(folder, { isGuomi, nowMs })
+  onProgress('starting the node and the agent')
+  start(filesOf(folder).startAll)
+  return settings
+}
+
+function contentOf(files: readonly PlannedFile[], path: string): string {
+  return textOf(files.find((file) => file.path === path)?.content ?? '')
+}
+
+/** A node that is slow to start is running at the second attempt. */
+function start(script: string): void {
+  try {
+    startScript(script)
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    startScript(script)
+  }
+}
+
+/** Waits until the members have decided. A refused organisation leaves nothing behind. */
+export async function followRequest(
+  folder: string,
+  report?: (view: AllianceView) => void,
+): Promise<AllianceView> {
+  const isDecided = ({ phase }: AllianceView): boolean => phase !== 'asking' && phase !== 'joining'
+  const view = await followAgent(folder, isDecided, report)
+  if (view.phase === 'member') return view
+  if (view.phase !== 'declined') {
+    throw new InvitationError('this organisation has used it, and is no longer a member')
+  }
+  removeOrganisation(folder)
+  throw new InvitationError(withoutPrefix(view.problem ?? 'the members have declined it'))
+}
+
+function withoutPrefix(problem: string): string {
+  return problem.replace(/^[^:]*(?:cannot be used|does not accept this|do not join): /, '')
+}
+
+/** Stops node and agent, and removes the folder. */
+function removeOrganisation(folder: string): void {
+  spawnSync('sh', [filesOf(folder).stopAll])
+  rmSync(folder, { recursive: true, force: true })
+}

@@ -1,0 +1,59 @@
+/**
+ * Registers the account of a console that the operator of an organisation runs beside its folder.
+ * @module
+ */
+import { existsSync, readdirSync } from 'node:fs'
+import { isBcosError, messageOf } from '@bcos-ts/common'
+import { connectAgent } from './connect-agent.ts'
+import { localAddresses } from './own-address.ts'
+import { filesOf, readSettings } from './settings.ts'
+
+interface Signer {
+  readonly address: string
+  readonly groupId: number
+  /** `HOST:PORT` of the node. */
+  readonly endpoint: string
+}
+
+/**
+ * Lets an account write, if its node belongs to an organisation in the current folder. Needs the token of the agent, which
+ * only its user can read. A failure is only reported, because the account may have its right from another member.
+ */
+export async function registerOwnAccount(signer: Signer, say: (line: string) => void): Promise<void> {
+  try {
+    const folder = organisationAt(signer.endpoint)
+    if (folder === undefined) return
+    const request = { accounts: [signer.address], groups: [signer.groupId], isNewOnly: true }
+    for (const { account, group } of await connectAgent(folder).register({
+      ...request,
+      right: 'write',
+    })) {
+      say(`registered the account 0x${account} in ${group}`)
+    }
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    say(`the account is not registered now: ${messageOf(error)}`)
+  }
+}
+
+/** The current folder, or one in it, if its node listens at this address. */
+function organisationAt(endpoint: string): string | undefined {
+  const [, host = '', port] = /^\[?(.*?)\]?:(\d+)$/.exec(endpoint) ?? []
+  const isLocal =
+    /^(?:localhost|::1|127(?:\.\d+){3})$/.test(host) || localAddresses().includes(host)
+  if (!isLocal) return undefined
+  return ['.', ...entriesHere()].find((folder) => {
+    if (!existsSync(filesOf(folder).control)) return false
+    const { ports } = readSettings(folder)
+    return [ports.rpc, ports.channel].includes(Number(port))
+  })
+}
+
+function entriesHere(): readonly string[] {
+  try {
+    return readdirSync('.')
+  } catch {
+    // A folder that cannot be listed shows no organisation.
+    return []
+  }
+}

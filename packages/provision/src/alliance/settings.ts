@@ -1,0 +1,76 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Approvals, Protection } from '@bcos-ts/alliance'
+import { messageOf } from '@bcos-ts/common'
+import { UnreadableFileError } from '@bcos-ts/shell'
+import type { Ports } from '../build-chain/host-list.ts'
+
+/** Ports of an organisation. */
+export interface AlliancePorts extends Ports {
+  /** Where the agent accepts candidates. */
+  readonly reception: number
+}
+
+/** `agent/settings.json`: how an organisation was created. Its folder has the same form for all members. */
+export interface AllianceSettings {
+  readonly name: string
+  /** Address at which the other members reached it first. The log contains later ones. */
+  readonly host: string
+  /** Whether the address is one of this machine, and changes with it. */
+  readonly isLocalHost: boolean
+  readonly ports: AlliancePorts
+  readonly isGuomi: boolean
+  /** Of the alliance that it has created. @default 'open' */
+  readonly protection?: Protection | undefined
+  readonly origin:
+    | { readonly kind: 'founder'; readonly title: string; readonly approvals: Approvals }
+    | { readonly kind: 'candidate'; readonly invitation: string }
+}
+
+/** Folder of an organisation, unless another one is named. */
+export const FOLDER_DEFAULT = 'alliance'
+
+/** Files in the folder of an organisation. */
+export interface OrganisationFiles {
+  readonly node: string
+  /** `config.ini` of the node. */
+  readonly config: string
+  /** Certificates and groups of the node. */
+  readonly conf: string
+  readonly settings: string
+  readonly memory: string
+  readonly control: string
+  readonly startAll: string
+  readonly stopAll: string
+}
+
+/** The paths in the folder of an organisation. */
+export function filesOf(folder: string): OrganisationFiles {
+  const node = join(folder, 'node0')
+  const agent = join(folder, 'agent')
+  return {
+    node,
+    config: join(node, 'config.ini'),
+    conf: join(node, 'conf'),
+    settings: join(agent, 'settings.json'),
+    memory: join(agent, 'memory.json'),
+    control: join(agent, 'control.json'),
+    startAll: join(folder, 'start_all.sh'),
+    stopAll: join(folder, 'stop_all.sh'),
+  }
+}
+
+/** The settings in the folder of an organisation. Throws `CLI_FILE_UNREADABLE`. */
+export function readSettings(folder: string): AllianceSettings {
+  return readJson<AllianceSettings>(filesOf(folder).settings)
+}
+
+/** Reads a file that this program wrote. Throws `CLI_FILE_UNREADABLE`. */
+export function readJson<T>(file: string): T {
+  try {
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- written by this program
+    return JSON.parse(readFileSync(file, 'utf8')) as T
+  } catch (error) {
+    throw new UnreadableFileError(file, messageOf(error), error)
+  }
+}

@@ -1,0 +1,140 @@
+/**
+ * Plans a complete chain: all files and their content. Does not access the disk.
+ * @module
+ */
+import { genesisText } from '@bcos-ts/node'
+import { type Authorities, makeAuthorities, makeCredentials } from './authorities.ts'
+import { authorityFiles, channelAuthorityFiles, opensslFiles } from './authority-files.ts'
+import { type Credentials, nodeFiles, nodeIdOf, sdkFiles } from './node-files.ts'
+import { nodeIni } from './node-ini.ts'
+import { type ChainOptions, type ChainSettings, chainSettings } from './options.ts'
+import { type NodePlace, placeNodes } from './places.ts'
+import { type PlannedFile, programFile, secretFile, within } from './planned-file.ts'
+import { allScript, launcherScript } from './scripts.ts'
+import { tarGzip } from './tar.ts'
+
+const LAUNCHER = 'bcos-ts'
+
+/** A node of a planned chain. */
+export interface PlannedNode extends NodePlace {
+  /** 128 lower-case hexadecimal digits. */
+  readonly nodeId: string
+}
+
+/** The files and nodes of a new chain, not yet written. */
+export interface ChainPlan {
+  /** The paths determine the folders. */
+  readonly files: readonly PlannedFile[]
+  readonly nodes: readonly PlannedNode[]
+  /** @deprecated Always empty. */
+  readonly warnings: readonly string[]
+}
+
+/** A place and its keys. */
+interface Member {
+  readonly place: NodePlace
+  readonly credentials: Credentials
+}
+
+/**
+ * Creates keys and certificates, and plans the files of a chain like `build_chain.sh` (protocol/files §9). Deterministic
+ * apart from the random source and the RSA keys, which `options` can provide. Throws `CLI_USAGE` or
+ * `PROTOCOL_UNSUPPORTED_VERSION`.
+ */
+export async function buildChain(options: ChainOptions): Promise<ChainPlan> {
+  const settings = chainSettings(options)
+  const places = placeNodes(settings)
+  const authorities = await makeAuthorities(places, settings)
+  const members = await Promise.all(
+    places.map(async (place) => ({
+      place,
+      credentials: await makeCredentials(authorities, place, 'node', settings),
+    })),
+  )
+  const hosts = await Promise.all(
+    [...new Set(places.map(({ host }) => host))].map(async (host) =>
+      hostFiles(host, { members, authorities, settings }),
+    ),
+  )
+  return {
+    files: [...authorityTree(authorities), ...hosts.flat()],
+    nodes: members.map(plannedNode),
+    warnings: [],
+  }
+}
+
+function plannedNode({ place, credentials }: Member): PlannedNode {
+  return { ...place, nodeId: nodeIdOf(credentials) }
+}
+
+function authorityTree({ standard, guomi, channel }: Authorities): readonly PlannedFile[] {
+  return [
+    ...opensslFiles(standard),
+    ...authorityFiles(standard),
+    ...[...channel].flatMap(([name, authority]) => channelAuthorityFiles(name, authority)),
+    ...(guomi === undefined ? [] : authorityFiles(guomi)),
+  ]
+}
+
+/** The folder of a host, and its archive. */
+async function hostFiles(
+  host: string,
+  chain: {
+    readonly members: readonly Member[]
+    readonly authorities: Authorities
+    readonly settings: ChainSettings
+  },
+): Promise<readonly PlannedFile[]> {
+  const { members, authorities, settings } = chain
+  const here = members.filter(({ place }) => place.host === host)
+  // The SDK files of a host belong to its first agency.
+  const agency = here[0]?.place.agency ?? ''
+  const sdk = sdkFiles(await makeCredentials(authorities, { name: 'sdk', agency }, 'sdk', settings))
+  const launcher = programFile(LAUNCHER, launcherScript(settings.command))
+  const shared = [
+    ...(settings.isDeployment ? [] : [launcher]),
+    programFile('start_all.sh', allScript('start')),
+    programFile('stop_all.sh', allScript('stop')),
+    ...within('sdk', sdk),
+  ]
+  const own = [
+    ...(settings.isDeployment ? [launcher] : []),
+    ...(settings.copiesSdk ? within('sdk', sdk) : []),
+  ]
+  const nodes = here.flatMap((member) =>
+    within(member.place.folder, [...memberFiles(member, members, settings), ...own]),
+  )
+  const files = [...within(host, shared), ...nodes]
+  if (!settings.hasArchives && !settings.isDeployment) return files
+  // The archive contains the private keys of the host.
+  return [...files, secretFile(`${host}.tar.gz`, tarGzip(files, settings.nowMs))]
+}
+
+function memberFiles(
+  { place, credentials }: Member,
+  members: readonly Member[],
+  settings: ChainSettings,
+): readonly PlannedFile[] {
+  const genesis = place.groups.map((groupId): [number, string] => {
+    const sealers = members
+      .filter((member) => member.place.groups.includes(groupId))
+      .map((member) => nodeIdOf(member.credentials))
+    const text = genesisText({
+      groupId,
+      sealers,
+      consensus: settings.consensus,
+      timestamp: BigInt(settings.nowMs),
+      isFreeStorage: settings.isFreeStorage,
+    })
+    return [groupId, text]
+  })
+  const all = members.map((member) => member.place)
+  const contents = {
+    place,
+    configIni: nodeIni(place, all, settings),
+    genesis: new Map(genesis),
+    storage: settings.storage,
+    launcher: settings.isDeployment ? `./${LAUNCHER}` : `../${LAUNCHER}`,
+  }
+  return nodeFiles(contents, credentials)
+}

@@ -1,0 +1,9 @@
+/**
+ * Reads the folder of an existing organisation, and talks to its agent. Loads faster than the main entry.
+ * @module
+ */
+export { connectAgent } from './alliance/connect-agent.ts'
+export { followAgent } from './alliance/follow-agent.ts'
+export { groupNumber, namesIn } from './alliance/group-names.ts'
+export { registerOwnAccount } from './alliance/own-accounts.ts'
+export { type AllianceSettings, filesOf, FOLDER_DEFAULT, readSettings } from './alliance/settings.ts'
