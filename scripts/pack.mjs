@@ -63,7 +63,7 @@ function assemble(name, packages, into) {
   for (const neighbour of neighbours) {
     const from = packages.get(neighbour)
     const to = join(into, 'dist', 'node_modules', neighbour)
-    for (const part of ['package.json', 'dist', 'contracts', 'prebuilds']) {
+    for (const part of ['package.json', 'dist', 'artifacts', 'contracts', 'prebuilds']) {
       const source = join(from.folder, part)
       if (existsSync(source)) cpSync(source, join(to, part), { recursive: true })
     }

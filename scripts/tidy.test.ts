@@ -44,7 +44,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   shell: ['common', 'crypto', 'protocol', 'sdk', 'secure-link'],
   solidity: ['common', 'crypto', 'protocol', 'sdk', 'shell'],
   console: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'shell', 'solidity'],
-  relay: ['common', 'crypto', 'light-client', 'protocol', 'sdk', 'console'],
+  relay: ['common', 'crypto', 'light-client', 'protocol', 'sdk', 'shell'],
   web: ['common', 'crypto', 'protocol', 'sdk', 'shell', 'solidity', 'alliance'],
   provision: ['alliance', 'common', 'crypto', 'node', 'protocol', 'sdk', 'secure-link', 'shell'],
   bench: ['common', 'crypto', 'protocol', 'provision', 'sdk', 'shell', 'solidity'],

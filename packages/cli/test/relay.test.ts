@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { startDevNode, startNode } from '@bcos-ts/node'
 import { Relay, type RelayChain } from '@bcos-ts/relay'
+import { relayChainsIn } from '@bcos-ts/relay/settings'
 import { createAccountFile } from '@bcos-ts/shell'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { startChain, withOldContracts } from '../../relay/test/old-chains.ts'
 import { reservePorts } from '../../testing/src/servers/ports.ts'
-import { relayChainsIn } from '../src/relay/relay-file.ts'
 import { bcosTs } from './support.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-relay-'))

@@ -10,8 +10,7 @@ import {
   type ReceiptLog,
   type SigningAccount,
 } from '@bcos-ts/sdk'
-import { COURIER_ABI, MESSENGER_ABI } from './abi.ts'
-import { CONTROL_ABI } from './control-abi.ts'
+import { CONTROL_ABI, COURIER_ABI, MESSENGER_ABI } from './abi.ts'
 import { encodeProof, integerBytes } from './encode.ts'
 import { AccountHasRightsError, MissingEventError } from './errors.ts'
 import { isOldMessenger } from './old-contracts.ts'

@@ -1,7 +1,7 @@
 import type { Address } from '@bcos-ts/protocol'
 import { Contract } from '@bcos-ts/sdk'
+import { compiledContract } from './artifacts.ts'
 import { asDeployer, type ConnectedChain } from './connect.ts'
-import { compiledContract } from './contract-sources.ts'
 
 /**
  * Deploys `RemoteAccount` on two connected chains. With it, the account of each chain can call contracts of the other one.

@@ -1,5 +1,5 @@
+import { CONTROL_ABI, TRUST_ABI } from './abi.ts'
 import { ChainPort, type RelayChain } from './chain-port.ts'
-import { CONTROL_ABI, TRUST_ABI } from './control-abi.ts'
 import { type EthereumChain, EthereumPort } from './ethereum/ethereum-port.ts'
 import { isFollowedBy } from './follow.ts'
 import type { ChannelState, TargetPort } from './target-port.ts'

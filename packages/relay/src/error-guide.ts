@@ -64,6 +64,11 @@ const GUIDE = {
     evidence: 'In the log of the relay, with chain, channel and number of the message.',
     remedy: 'Use a node that has all blocks of its group.',
   },
+  RELAY_UNKNOWN_CONTRACT: {
+    cause: 'A program has asked for a contract that `@bcos-ts/relay` does not contain.',
+    evidence: 'Thrown by `compiledContract`. The message lists the contracts.',
+    remedy: 'Use one of these names, or compile your own contract with `@bcos-ts/solidity`.',
+  },
 }
 
 export type RelayErrorCode = keyof typeof GUIDE

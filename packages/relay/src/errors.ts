@@ -121,3 +121,15 @@ export class EthereumTransactionError extends RelayError<
     })
   }
 }
+
+/** This package has no contract of that name. */
+export class UnknownContractError extends RelayError<
+  'RELAY_UNKNOWN_CONTRACT',
+  { readonly contract: string }
+> {
+  constructor(contract: string, known: readonly string[]) {
+    super('RELAY_UNKNOWN_CONTRACT', `there is no contract ${contract}, only ${known.join(', ')}`, {
+      details: { contract },
+    })
+  }
+}

@@ -3,6 +3,7 @@
  * @module
  */
 export { COURIER_ABI, LIGHT_CLIENT_ABI, MESSENGER_ABI } from './abi.ts'
+export { compiledContract } from './artifacts.ts'
 export type { RelayChain } from './chain-port.ts'
 export { ChannelControl } from './channel-control.ts'
 export { connectAccounts } from './connect-accounts.ts'
@@ -13,7 +14,7 @@ export {
   type LightClientStart,
   type TrustOptions,
 } from './connect.ts'
-export { compiledContract, CONTRACT_FOLDER, contractSources } from './contract-sources.ts'
+export { CONTRACT_FOLDER, contractSources } from './contract-sources.ts'
 export { describeChannels } from './describe-channels.ts'
 export { encodeHeaders, encodeProof, encodeSealers, encodeSigners } from './encode.ts'
 export { relayErrorGuide } from './error-guide.ts'
@@ -28,6 +29,7 @@ export {
   OldContractsError,
   RelayError,
   type RelayErrorCode,
+  UnknownContractError,
   UnsupportedSuiteError,
 } from './errors.ts'
 export { connectToEthereum } from './ethereum/connect-to-ethereum.ts'

@@ -5,7 +5,7 @@
 import { type Address, TransactionStatus, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { encodeCall } from '@bcos-ts/protocol/abi'
 import type { Client } from '@bcos-ts/sdk'
-import { CONTROL_ABI } from './control-abi.ts'
+import { CONTROL_ABI } from './abi.ts'
 import { OldContractsError } from './errors.ts'
 import { functionOf } from './target-port.ts'
 

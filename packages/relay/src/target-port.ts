@@ -1,8 +1,7 @@
 import type { Address, CryptoSuite } from '@bcos-ts/protocol'
 import { type AbiItem, type AbiValue, encodeCall } from '@bcos-ts/protocol/abi'
 import type { Contract } from '@bcos-ts/sdk'
-import { LIGHT_CLIENT_ABI, MESSENGER_ABI } from './abi.ts'
-import { CONTROL_ABI } from './control-abi.ts'
+import { CONTROL_ABI, LIGHT_CLIENT_ABI, MESSENGER_ABI } from './abi.ts'
 
 /** One call of a relay. */
 export interface ContractCall {

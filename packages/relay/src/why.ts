@@ -1,6 +1,6 @@
 import { bytesToBigInt } from '@bcos-ts/common'
+import { CONTROL_ABI } from './abi.ts'
 import { ChainPort, type RelayChain } from './chain-port.ts'
-import { CONTROL_ABI } from './control-abi.ts'
 import { type EthereumChain, EthereumPort } from './ethereum/ethereum-port.ts'
 import { followCalls, verifiedHeight } from './follow.ts'
 import { findWays, type Way } from './ways.ts'

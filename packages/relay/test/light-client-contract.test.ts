@@ -13,7 +13,7 @@ import {
   randomCases,
 } from '../../light-client/test/cases.ts'
 import vectors from '../../light-client/vectors/light-client.json' with { type: 'json' }
-import { neededFor } from '../src/contract-sources.ts'
+import { neededFor } from './compile.ts'
 import { NATIONAL_LIMITS } from '../src/ethereum/ethereum-port.ts'
 import {
   compiledContract,

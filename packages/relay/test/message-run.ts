@@ -18,8 +18,8 @@ import {
   httpTransport,
 } from '@bcos-ts/sdk'
 import type { CompiledContract } from '@bcos-ts/solidity'
-import { compileBetweenRequests } from '../src/contract-sources.ts'
 import { type ConnectedChain, connectChains, contractSources } from '../src/index.ts'
+import { compileBetweenRequests } from './compile.ts'
 
 export interface TestChain extends ConnectedChain {
   readonly url: string

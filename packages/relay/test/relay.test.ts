@@ -2,10 +2,10 @@ import { readdir } from 'node:fs/promises'
 import { type AbiValue, signatureOf } from '@bcos-ts/protocol/abi'
 import { REMOTE_ACCOUNT_ABI } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { CONTROL_ABI, TRUST_ABI } from '../src/abi.ts'
 import { hashesOf } from '../src/backlog.ts'
 import { carry } from '../src/carry.ts'
 import { ChainPort } from '../src/chain-port.ts'
-import { CONTROL_ABI, TRUST_ABI } from '../src/control-abi.ts'
 import {
   compiledContract,
   contractSources,

@@ -17,7 +17,6 @@ import type { CompiledContract } from '@bcos-ts/solidity'
 import { vi } from 'vitest'
 import { type Carried, carry } from '../src/carry.ts'
 import { ChainPort } from '../src/chain-port.ts'
-import { compileBetweenRequests } from '../src/contract-sources.ts'
 import {
   ChannelControl,
   compiledContract,
@@ -26,6 +25,7 @@ import {
 } from '../src/index.ts'
 import { functionOf } from '../src/target-port.ts'
 import { findWays, type Way } from '../src/ways.ts'
+import { compileBetweenRequests } from './compile.ts'
 
 /** Of `Hostile.sol`. */
 export const Mode = { works: 0, fails: 1, creates: 2, createsAndFails: 3, runsOutOfGas: 4 } as const

@@ -1,6 +1,6 @@
 import { findOldContracts, relayErrorGuide } from '@bcos-ts/relay'
+import { readRelayFile, type RelayChainSetting } from '@bcos-ts/relay/settings'
 import { Client, httpTransport } from '@bcos-ts/sdk'
-import { readRelayFile, type RelayChainSetting } from '../relay/relay-file.ts'
 import { failed, type Finding, ok, warning, wrong } from './finding.ts'
 
 const TIMEOUT_MS = 5000

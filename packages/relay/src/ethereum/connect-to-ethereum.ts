@@ -1,6 +1,8 @@
 import { standardSuite } from '@bcos-ts/crypto'
 import type { Address } from '@bcos-ts/protocol'
 import { encodeCall } from '@bcos-ts/protocol/abi'
+import { TRUST_ABI } from '../abi.ts'
+import { compiledContract } from '../artifacts.ts'
 import {
   asDeployer,
   type ChainToConnect,
@@ -12,8 +14,6 @@ import {
   trustIn,
   type TrustOptions,
 } from '../connect.ts'
-import { compiledContract } from '../contract-sources.ts'
-import { TRUST_ABI } from '../control-abi.ts'
 import { NotVerifiableError } from '../errors.ts'
 import { functionOf } from '../target-port.ts'
 import { NO_CLIENT } from '../ways.ts'

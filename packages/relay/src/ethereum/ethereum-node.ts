@@ -16,8 +16,7 @@ import {
   encodeAbi,
   encodeCall,
 } from '@bcos-ts/protocol/abi'
-import { InvalidAnswerError, type Transport } from '@bcos-ts/sdk'
-import type { CompiledContract } from '@bcos-ts/solidity'
+import { type CompiledContract, InvalidAnswerError, type Transport } from '@bcos-ts/sdk'
 import { EthereumTransactionError } from '../errors.ts'
 import { functionOf, type Reader } from '../target-port.ts'
 

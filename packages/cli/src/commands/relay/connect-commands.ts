@@ -1,37 +1,13 @@
-import { dirname, relative } from 'node:path'
-import {
-  type ChainToConnect,
-  connectAccounts,
-  connectChains,
-  type ConnectedChain,
-  connectToEthereum,
-  type DeployedMessenger,
-  findOldContracts,
-} from '@bcos-ts/relay'
-import { EXIT_OK, openChainSettings, type Terminal, UsageError } from '@bcos-ts/shell'
-import {
-  type NamedSetting,
-  openEthereumChain,
-  readAccountKey,
-  readRelayFile,
-  type RelayChainSetting,
-  relayAccountOf,
-  withAccounts,
-  writeRelayFile,
-} from '../../relay/relay-file.ts'
-import {
-  FILE_OPTION,
-  type FileFlag,
-  type RelayContext,
-  type TrustFlags,
-  trustOptionsOf,
-  withTrustOptions,
-} from './arguments.ts'
+import { type ConnectedChain, type DeployedMessenger, findOldContracts } from '@bcos-ts/relay'
+import { connectAndSave, connectEthereumAndSave, type NamedSetting, readRelayFile, type RelayChainSetting } from '@bcos-ts/relay/settings'
+import { EXIT_OK, type Terminal, UsageError } from '@bcos-ts/shell'
+import { FILE_OPTION, type FileFlag, type RelayContext, type TrustFlags, trustOptionsOf, withTrustOptions } from './arguments.ts'
 
 interface ConnectFlags extends FileFlag, TrustFlags {
   readonly deployer?: readonly string[]
 }
 
+const DEPLOYING = 'deploying the contracts'
 const NAME_AND_URL = /^([\w-]+)=(https?:\/\/.+)$/
 
 const DEPLOYER_OPTION = [
@@ -52,29 +28,15 @@ export function addConnect({ relay, terminal, action }: RelayContext): void {
     action(async (first: string, second: string, flags: ConnectFlags) => {
       const { file } = flags
       const trust = trustOptionsOf(flags)
-      const before = await readRelayFile(file)
-      const known = before?.chains ?? []
+      const known = (await readRelayFile(file))?.chains ?? []
       const wanted = [chainOf(first, known), chainOf(second, known)] as const
       if (wanted[0].name === wanted[1].name) {
         throw new UsageError(second, 'name two different chains')
       }
       const deployers = deployersOf(flags, wanted)
-      const settings = await withAccounts(wanted, file)
-      const [one, other] = await openToConnect(settings, deployers, file)
-      if (one === undefined || other === undefined) throw new RangeError('two chains are opened')
-      terminal.status('compiling and deploying the contracts')
-      const connected = await connectChains(one, other, trust)
-      const remote = await connectAccounts(...connected)
+      const onDeploy = (): void => terminal.status(DEPLOYING)
+      const connected = await connectAndSave(wanted, { file, deployers, trust, onDeploy })
       terminal.clearStatus()
-      let chains = known
-      for (const [index, setting] of settings.entries()) {
-        const { messenger, courier } = connected[index] ?? {}
-        const accounts = new Map(Object.entries(setting.remoteAccounts ?? {}))
-        accounts.set(settings[1 - index]?.name ?? '', remote[index] ?? '')
-        const remoteAccounts = Object.fromEntries(accounts)
-        chains = withChain(chains, { ...setting, messenger, courier, remoteAccounts })
-      }
-      writeRelayFile(file, { ...before, chains })
       terminal.print(summaryOf(connected, file))
       await warnOfOldContracts(terminal, connected)
       return EXIT_OK
@@ -96,7 +58,7 @@ export function addConnectEthereum({ relay, terminal, action }: RelayContext): v
       async (first: string, second: string, flags: ConnectFlags & { readonly key: string }) => {
         const { file, key } = flags
         const trust = trustOptionsOf(flags)
-        const { chains = [], ethereumChains = [] } = (await readRelayFile(file)) ?? {}
+        const chains = (await readRelayFile(file))?.chains ?? []
         const wanted = chainOf(first, chains)
         const [, name, url = ''] = NAME_AND_URL.exec(second) ?? []
         if (name === undefined || [wanted, ...chains].some((one) => one.name === name)) {
@@ -106,25 +68,10 @@ export function addConnectEthereum({ relay, terminal, action }: RelayContext): v
           )
         }
         const deployers = deployersOf(flags, [wanted])
-        const target = { name, url, account: relative(dirname(file), key) }
-        const access = await openEthereumChain(target, file)
-        const settings = await withAccounts([wanted], file)
-        const [[setting], [source]] = [settings, await openToConnect(settings, deployers, file)]
-        if (setting === undefined || source === undefined)
-          throw new RangeError('one chain is opened')
-        terminal.status('compiling and deploying the contracts')
-        const known = ethereumChains.find((one) => one.name === name)
-        const ends = await connectToEthereum(
-          source,
-          { ...access, messenger: known?.messenger },
-          trust,
-        )
+        const onDeploy = (): void => terminal.status(DEPLOYING)
+        const options = { file, deployers, trust, onDeploy }
+        const ends = await connectEthereumAndSave(wanted, { name, url, key }, options)
         terminal.clearStatus()
-        const [{ messenger, courier }, there] = ends
-        writeRelayFile(file, {
-          chains: withChain(chains, { ...setting, messenger, courier }),
-          ethereumChains: withChain(ethereumChains, { ...target, messenger: there.messenger }),
-        })
         terminal.print(summaryOf(ends, file))
         await warnOfOldContracts(terminal, [ends[0]])
         return EXIT_OK
@@ -167,27 +114,6 @@ function deployersOf(
       throw new UsageError('--deployer', `write a chain and a key file, such as ${example}`)
     }),
   )
-}
-
-async function openToConnect(
-  settings: readonly RelayChainSetting[],
-  deployers: ReadonlyMap<string, string>,
-  file: string,
-): Promise<readonly ChainToConnect[]> {
-  const chains: ChainToConnect[] = []
-  for (const setting of settings) {
-    const key = deployers.get(setting.name)
-    const deployer = key === undefined ? undefined : await readAccountKey(key)
-    const relays = [(await relayAccountOf(setting, file)).address]
-    for (const chain of await openChainSettings({ chains: [setting] }, file)) {
-      chains.push({ ...chain, deployer, relays })
-    }
-  }
-  return chains
-}
-
-function withChain<T extends { readonly name: string }>(known: readonly T[], chain: T): T[] {
-  return [...known.filter(({ name }) => name !== chain.name), chain]
 }
 
 function summaryOf(

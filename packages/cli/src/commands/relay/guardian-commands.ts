@@ -3,9 +3,9 @@
  * @module
  */
 import { ChannelControl, type MessageName } from '@bcos-ts/relay'
+import { chainNamed, guardianIn, readAccountKey, relayChainsIn } from '@bcos-ts/relay/settings'
 import { EXIT_OK, UsageError, wholeNumber } from '@bcos-ts/shell'
 import type { Command } from 'commander'
-import { chainNamed, guardianIn, readAccountKey, relayChainsIn } from '../../relay/relay-file.ts'
 import {
   addressOf,
   channelNameOf,

@@ -4,12 +4,6 @@ import { utf8 } from '@bcos-ts/common'
 import { type Signer, signerOf, standardSuite } from '@bcos-ts/crypto'
 import { openKeyFile } from '@bcos-ts/crypto/key-file'
 import {
-  type EthereumAccess,
-  type EthereumChain,
-  InvalidSettingsError,
-  type RelayChain,
-} from '@bcos-ts/relay'
-import {
   accountFromPem,
   type ChainSetting,
   Client,
@@ -23,6 +17,10 @@ import {
   readText,
   UsageError,
 } from '@bcos-ts/shell'
+import type { RelayChain } from '../chain-port.ts'
+import { InvalidSettingsError } from '../errors.ts'
+import type { EthereumAccess } from '../ethereum/ethereum-node.ts'
+import type { EthereumChain } from '../ethereum/ethereum-port.ts'
 
 const ETHEREUM_KEYS = ['name', 'url', 'account', 'messenger'] as const
 /** An estimate of gas runs a transaction many times. */
@@ -35,6 +33,7 @@ const RELAY_ACCOUNT_FOLDER = 'relay-account'
 /** Another key in an existing folder of accounts could become the signer of the console. */
 const OTHER_ACCOUNT_FOLDER = 'chain-account'
 
+/** A chain of 2.x in the settings. */
 export interface RelayChainSetting extends ChainSetting {
   /**
    * Key file of the account that relays. Receivers of messages run with its permissions.
@@ -53,7 +52,7 @@ export interface RelaySettings {
   readonly ethereumChains?: readonly EthereumSetting[]
 }
 
-/** `undefined` for a missing file. Throws `RELAY_INVALID_SETTINGS`. */
+/** The settings of a relay; `undefined` for a missing file. Throws `RELAY_INVALID_SETTINGS`. */
 export async function readRelayFile(file: string): Promise<RelaySettings | undefined> {
   if (!existsSync(file)) return undefined
   const settings = await readChainSettings(
@@ -147,6 +146,7 @@ async function readSigner(file: string): Promise<Signer> {
   return signerOf(standardSuite.keyPair(key.secretKey), standardSuite)
 }
 
+/** The Ethereum chains of a relay, with their keys. */
 export async function ethereumChainsIn(file: string): Promise<readonly EthereumChain[]> {
   const chains: EthereumChain[] = []
   for (const chain of (await readRelayFile(file))?.ethereumChains ?? []) {
@@ -176,7 +176,7 @@ export async function guardianIn(file: string, name: string, key?: string): Prom
   return chainOf(chain, await readAccountKey(key ?? resolve(dirname(file), chain.account)))
 }
 
-/** Throws `CLI_USAGE`. */
+/** The chain with this name. Throws `CLI_USAGE`. */
 export function chainNamed<TChain extends { readonly name: string }>(
   chains: readonly TChain[],
   name: string,

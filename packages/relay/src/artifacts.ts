@@ -1,0 +1,27 @@
+import { readdir, readFile } from 'node:fs/promises'
+import { basename, join } from 'node:path'
+import { fromHex } from '@bcos-ts/common'
+import type { SuiteName } from '@bcos-ts/crypto'
+import type { CompiledContract } from '@bcos-ts/sdk'
+import { UnknownContractError } from './errors.ts'
+
+const FOLDER = join(import.meta.dirname, '..', 'artifacts')
+
+/** A file in `artifacts`, with hexadecimal code for each suite. */
+export interface Artifact extends Pick<CompiledContract, 'name' | 'abi'> {
+  readonly code: Readonly<Record<SuiteName, string>>
+}
+
+/**
+ * A contract of this package, such as `BridgedToken`, for chains of a suite. Ethereum runs the standard code. Throws
+ * `RELAY_UNKNOWN_CONTRACT`.
+ */
+export async function compiledContract(
+  name: string,
+  suite: SuiteName = 'standard',
+): Promise<CompiledContract> {
+  const names = (await readdir(FOLDER)).map((file) => basename(file, '.json'))
+  if (!names.includes(name)) throw new UnknownContractError(name, names)
+  const artifact: Artifact = JSON.parse(await readFile(join(FOLDER, `${name}.json`), 'utf8'))
+  return { ...artifact, code: fromHex(artifact.code[suite]) }
+}

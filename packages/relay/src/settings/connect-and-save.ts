@@ -1,0 +1,89 @@
+/**
+ * Connects chains, and records their accounts and contracts in the settings of a relay.
+ * @module
+ */
+import { dirname, relative } from 'node:path'
+import { openChainSettings } from '@bcos-ts/shell'
+import { connectAccounts } from '../connect-accounts.ts'
+import { type ChainToConnect, connectChains, type ConnectedChain, type TrustOptions } from '../connect.ts'
+import { connectToEthereum } from '../ethereum/connect-to-ethereum.ts'
+import { type NamedSetting, openEthereumChain, readAccountKey, readRelayFile, relayAccountOf, type RelayChainSetting, withAccounts, writeRelayFile } from './relay-file.ts'
+
+/** How chains are connected, and where that is saved. */
+export interface ConnectOptions {
+  /** The settings. New keys are created beside them. */
+  readonly file: string
+  /** Key files of the accounts that deploy, by the name of their chain. */
+  readonly deployers: ReadonlyMap<string, string>
+  readonly trust: TrustOptions
+  /** Called when the accounts are ready and the deployment begins. */
+  readonly onDeploy: () => void
+}
+
+/** Opens a channel between two chains, with a `RemoteAccount` on each. Throws the errors of `connectChains` and of files. */
+export async function connectAndSave(
+  wanted: readonly [NamedSetting, NamedSetting],
+  { file, deployers, trust, onDeploy }: ConnectOptions,
+): Promise<readonly [ConnectedChain, ConnectedChain]> {
+  const before = await readRelayFile(file)
+  const settings = await withAccounts(wanted, file)
+  const [one, other] = await openToConnect(settings, deployers, file)
+  if (one === undefined || other === undefined) throw new RangeError('two chains are opened')
+  onDeploy()
+  const connected = await connectChains(one, other, trust)
+  const remote = await connectAccounts(...connected)
+  let chains = before?.chains ?? []
+  for (const [index, setting] of settings.entries()) {
+    const { messenger, courier } = connected[index] ?? {}
+    const accounts = new Map(Object.entries(setting.remoteAccounts ?? {}))
+    accounts.set(settings[1 - index]?.name ?? '', remote[index] ?? '')
+    const remoteAccounts = Object.fromEntries(accounts)
+    chains = withChain(chains, { ...setting, messenger, courier, remoteAccounts })
+  }
+  writeRelayFile(file, { ...before, chains })
+  return connected
+}
+
+/** Opens a channel to an Ethereum chain. `key` is the key file of the account that pays there. */
+export async function connectEthereumAndSave(
+  wanted: NamedSetting,
+  { name, url, key }: Readonly<Record<'name' | 'url' | 'key', string>>,
+  { file, deployers, trust, onDeploy }: ConnectOptions,
+): ReturnType<typeof connectToEthereum> {
+  const { chains = [], ethereumChains = [] } = (await readRelayFile(file)) ?? {}
+  const target = { name, url, account: relative(dirname(file), key) }
+  const access = await openEthereumChain(target, file)
+  const settings = await withAccounts([wanted], file)
+  const [[setting], [source]] = [settings, await openToConnect(settings, deployers, file)]
+  if (setting === undefined || source === undefined) throw new RangeError('one chain is opened')
+  onDeploy()
+  const known = ethereumChains.find((one) => one.name === name)
+  const ends = await connectToEthereum(source, { ...access, messenger: known?.messenger }, trust)
+  const [{ messenger, courier }, there] = ends
+  writeRelayFile(file, {
+    chains: withChain(chains, { ...setting, messenger, courier }),
+    ethereumChains: withChain(ethereumChains, { ...target, messenger: there.messenger }),
+  })
+  return ends
+}
+
+async function openToConnect(
+  settings: readonly RelayChainSetting[],
+  deployers: ReadonlyMap<string, string>,
+  file: string,
+): Promise<readonly ChainToConnect[]> {
+  const chains: ChainToConnect[] = []
+  for (const setting of settings) {
+    const key = deployers.get(setting.name)
+    const deployer = key === undefined ? undefined : await readAccountKey(key)
+    const relays = [(await relayAccountOf(setting, file)).address]
+    for (const chain of await openChainSettings({ chains: [setting] }, file)) {
+      chains.push({ ...chain, deployer, relays })
+    }
+  }
+  return chains
+}
+
+function withChain<T extends { readonly name: string }>(known: readonly T[], chain: T): T[] {
+  return [...known.filter(({ name }) => name !== chain.name), chain]
+}

@@ -1,0 +1,6 @@
+/**
+ * The settings file of a relay, `relay.json`, and the keys that it names.
+ * @module
+ */
+export { connectAndSave, connectEthereumAndSave, type ConnectOptions } from './connect-and-save.ts'
+export { chainNamed, ethereumChainsIn, guardianIn, type NamedSetting, readAccountKey, readRelayFile, type RelayChainSetting, relayChainsIn } from './relay-file.ts'
