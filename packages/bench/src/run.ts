@@ -6,8 +6,8 @@ import { BenchWatch, type SeenBlock } from './block-watch.ts'
 import { type Measurement, percentilesOf } from './measurement.ts'
 import { cpuUs, mostMemory, type ProcessUse } from './processes.ts'
 import { RpcSender } from './rpc-sender.ts'
-import { type SignedCall, Supply } from './supply.ts'
 import { Tenths } from './tenths.ts'
+import { type SignedCall, TransactionSource } from './transaction-source.ts'
 import type { BenchCall, Workload } from './workload.ts'
 
 /** Amount and rate of the load. */
@@ -118,7 +118,7 @@ class Bench {
     )
     this.#watch = watch
     watch.start()
-    const supply = new Supply({
+    const source = new TransactionSource({
       ...this.#run,
       chainId: await client.chainId(),
       groupId,
@@ -129,23 +129,23 @@ class Bench {
       ...this.#run,
       ...target,
       conflicts: plan.conflicts,
-      sendAll: (calls) => this.#sendAll(calls, supply),
+      sendAll: (calls) => this.#sendAll(calls, source),
     })
     const { warmUp, transactions } = plan
-    const warming = this.#signAhead(supply, { count: warmUp, callAt })
+    const warming = this.#signAhead(source, { count: warmUp, callAt })
     await this.#load(warmUp, warming)
-    const next = this.#signAhead(supply, {
+    const next = this.#signAhead(source, {
       count: transactions,
       callAt: (index) => callAt(warmUp + index),
     })
-    const before = await this.#standing()
+    const before = await this.#counters()
     const cpu = process.cpuUsage()
     const fromMs = performance.now()
     this.#tenths = new Tenths({ count: transactions, fromMs, use: target.use })
     await this.#load(transactions, next)
     const toMs = this.#lastMinedMs
     const load = process.cpuUsage(cpu)
-    const after = await this.#standing()
+    const after = await this.#counters()
     return {
       fromMs,
       toMs,
@@ -156,14 +156,14 @@ class Bench {
 
   /** Signs transactions before the start, within the limit. Returns the signed call of each index. */
   #signAhead(
-    supply: Supply,
+    source: TransactionSource,
     { count, callAt }: { readonly count: number; readonly callAt: (index: number) => BenchCall },
   ): (index: number) => SignedCall {
     const { plan, onProgress } = this.#run
     const signedCount = plan.rate === undefined ? Math.min(count, SIGNED_AHEAD_MAX) : 0
     if (signedCount > 0) onProgress(`signing ${signedCount} transactions`)
-    const ahead = Array.from({ length: signedCount }, (_, index) => supply.sign(callAt(index)))
-    return (index) => ahead[index] ?? supply.sign(callAt(index))
+    const ahead = Array.from({ length: signedCount }, (_, index) => source.sign(callAt(index)))
+    return (index) => ahead[index] ?? source.sign(callAt(index))
   }
 
   /** Sends the planned number of transactions and waits for all of them. Resets earlier counts. */
@@ -186,17 +186,17 @@ class Bench {
     this.#lastMinedMs = performance.now()
   }
 
-  async #standing() {
+  async #counters() {
     const { client, use } = this.#run.target
     const { failedTxSum } = await client.getTotalTransactionCount()
     return { failed: failedTxSum, use: use() }
   }
 
   /** Sends everything at once and waits for it. Used to prepare a measurement. */
-  async #sendAll(calls: readonly BenchCall[], supply: Supply): Promise<void> {
+  async #sendAll(calls: readonly BenchCall[], source: TransactionSource): Promise<void> {
     this.#reset()
     for (let at = 0; at < calls.length; at += SETUP_BATCH) {
-      await this.#deliver(calls.slice(at, at + SETUP_BATCH).map((call) => supply.sign(call)))
+      await this.#deliver(calls.slice(at, at + SETUP_BATCH).map((call) => source.sign(call)))
     }
     await this.#allMined()
     const [refusal] = this.#refused.keys()
@@ -311,8 +311,8 @@ class Bench {
     window: {
       readonly fromMs: number
       readonly toMs: number
-      readonly before: Standing
-      readonly after: Standing
+      readonly before: Counters
+      readonly after: Counters
     },
     load: NodeJS.CpuUsage,
   ): Measurement {
@@ -359,7 +359,7 @@ class Bench {
   }
 }
 
-interface Standing {
+interface Counters {
   readonly failed: number
   readonly use: readonly ProcessUse[]
 }

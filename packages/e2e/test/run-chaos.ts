@@ -1,5 +1,5 @@
 /**
- * Real nodes through random accidents: killed, frozen, cut off from each other, under load; then everything is compared.
+ * Real nodes through random faults: killed, frozen, cut off from each other, under load; then everything is compared.
  * Needs a built command:
  *
  *     pnpm build

@@ -169,8 +169,8 @@ async function send({ sender }: Direction): Promise<void> {
     await sender.send('send', Math.min(left, SENT_AT_ONCE))
 }
 
-/** A relay that has carried something is killed at a random moment. */
-async function carryAll(directions: readonly Direction[]): Promise<boolean> {
+/** A relay that has delivered something is killed at a random moment. */
+async function relayAll(directions: readonly Direction[]): Promise<boolean> {
   for (let [kills, idleLooks, before] = [0, 0, 0]; ; idleLooks++) {
     relay ??= spawn(execPath, [COMMAND, 'relay', 'start', '--file', file], { stdio: 'inherit' })
     await sleep(LOOK_MS)
@@ -199,7 +199,7 @@ process.on('exit', () => {
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => exit(1))
 
 const all = await connectAll()
-const [isGood] = await Promise.all([carryAll(all), ...all.map(send)])
+const [isGood] = await Promise.all([relayAll(all), ...all.map(send)])
 for (const { title, channel } of all) {
   write(
     `${title}, the last message: ${(await command('why', `${channel}/${count - 1}`)).replaceAll('\n', ' ')}`,

@@ -5,8 +5,8 @@
 import { concatBytes, fromHex } from '@bcos-ts/common'
 import { sha256 } from '@bcos-ts/crypto'
 import type { ContentRange } from './chain-port.ts'
+import type { ChannelEnd } from './routes.ts'
 import type { ContractCall } from './target-port.ts'
-import type { ChannelEnd } from './ways.ts'
 
 export function hashesOf(contents: readonly Uint8Array[]): Uint8Array {
   return concatBytes(...contents.map(sha256))

@@ -11,7 +11,7 @@ import { deployLightClient, messengerOf, type TrustOptions } from './connect.ts'
 import { NotRepairableError, OldContractsError } from './errors.ts'
 import { isFollowedBy } from './follow.ts'
 import { isOldMessenger } from './old-contracts.ts'
-import { findWays } from './ways.ts'
+import { findRoutes } from './routes.ts'
 
 /** What `decideAnswer` can decide: handled or failed, with an empty result. */
 const DECIDED_ANSWERS = [0, 1].map((status) =>
@@ -108,7 +108,7 @@ export class ChannelControl {
   ): AsyncGenerator<Uint8Array> {
     yield* DECIDED_ANSWERS
     const ports = others.filter(({ name }) => name !== port.name).map((one) => new ChainPort(one))
-    for (const { source, target } of await findWays([port, ...ports])) {
+    for (const { source, target } of await findRoutes([port, ...ports])) {
       if (target.port !== port || target.channel !== this.#channel) continue
       yield (await source.port.answerTo(source.channel, sequence))[1]
     }

@@ -5,8 +5,8 @@
 import { isBcosError } from '@bcos-ts/common'
 import { TransactionStatus } from '@bcos-ts/protocol'
 import { encodeContents } from './encode.ts'
+import type { ChannelEnd } from './routes.ts'
 import type { ChannelState } from './target-port.ts'
-import type { ChannelEnd } from './ways.ts'
 
 /** The transaction has no receipt. Nodes drop one that needs too much work. */
 const DROPPED = 'dropped'

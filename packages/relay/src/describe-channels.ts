@@ -2,8 +2,8 @@ import { CONTROL_ABI, TRUST_ABI } from './abi.ts'
 import { ChainPort, type RelayChain } from './chain-port.ts'
 import { type EthereumChain, EthereumPort } from './ethereum/ethereum-port.ts'
 import { isFollowedBy } from './follow.ts'
+import { channelsOf, type KnownChannel, NO_CLIENT } from './routes.ts'
 import type { ChannelState, TargetPort } from './target-port.ts'
-import { channelsOf, type KnownChannel, NO_CLIENT } from './ways.ts'
 
 const DATE_MAX = 8.64e15
 

@@ -4,19 +4,19 @@ import type { Address } from '@bcos-ts/protocol'
 import { TRUST_ABI } from './abi.ts'
 import type { ChainPort } from './chain-port.ts'
 import { encodeHeaders, encodeSigners } from './encode.ts'
+import type { Route } from './routes.ts'
 import type { ContractCall, Limits, TargetPort } from './target-port.ts'
-import type { Way } from './ways.ts'
 
 const REQUESTS_MAX = 20
 /** A light client gets new headers this often, so that it does not expire on a quiet channel. */
 const REFRESH_MS = 86_400_000
 
-export async function limitsOf({ source, target }: Way): Promise<Limits> {
+export async function limitsOf({ source, target }: Route): Promise<Limits> {
   return target.port.limitsFor(await source.port.client.suite())
 }
 
 /** The newest block of the source that the target has verified. */
-export async function verifiedHeight({ target, client }: Way): Promise<number> {
+export async function verifiedHeight({ target, client }: Route): Promise<number> {
   const [height] = await target.port.lightClient(client).call('height')
   return Number(height)
 }
@@ -26,7 +26,7 @@ export async function verifiedHeight({ target, client }: Way): Promise<number> {
  * after the last one must exist.
  */
 export async function followCalls(
-  { source, target, client }: Way,
+  { source, target, client }: Route,
   height: number,
   block: number,
 ): Promise<readonly ContractCall[]> {
@@ -52,35 +52,35 @@ export async function followCalls(
 }
 
 /** The calls that remain to be made, or the reasons for which the target has refused earlier ones. */
-export type Progressed =
+export type HeaderUpdate =
   | { readonly calls: readonly ContractCall[] }
   | { readonly refusals: readonly string[] }
 
 /** Lets the target verify `block`, except for the calls of the last transaction. */
-export async function followUpTo(way: Way, block: number): Promise<Progressed> {
-  const { source, target } = way
-  let height = await verifiedHeight(way)
+export async function followUpTo(route: Route, block: number): Promise<HeaderUpdate> {
+  const { source, target } = route
+  let height = await verifiedHeight(route)
   if (height < block && (await source.port.client.getBlockNumber()) <= block) {
     await source.port.makeBlock()
   }
   // After a long pause, the headers need several transactions.
-  const { headers } = await limitsOf(way)
+  const { headers } = await limitsOf(route)
   while (block - height >= headers) {
-    const refusals = await target.port.run(await followCalls(way, height, block))
-    const reached = await verifiedHeight(way)
+    const refusals = await target.port.run(await followCalls(route, height, block))
+    const reached = await verifiedHeight(route)
     if (reached === height) return { refusals }
     height = reached
   }
-  return { calls: height < block ? await followCalls(way, height, block) : [] }
+  return { calls: height < block ? await followCalls(route, height, block) : [] }
 }
 
 /**
  * Sends headers without a message, if the sealers have changed or the last ones are a day old. Otherwise the target would
  * go on trusting sealers that have left. Returns the reasons of refusals. Throws `RELAY_ACCOUNT_HAS_RIGHTS`.
  */
-export async function refresh(way: Way, nowMs: number): Promise<readonly string[]> {
-  const { port } = way.source
-  const height = await verifiedHeight(way)
+export async function refresh(route: Route, nowMs: number): Promise<readonly string[]> {
+  const { port } = route.source
+  const height = await verifiedHeight(route)
   const newest = await port.client.getBlockNumber()
   const [known, last] = await Promise.all([
     port.header(Math.min(height + 1, newest)),
@@ -89,9 +89,9 @@ export async function refresh(way: Way, nowMs: number): Promise<readonly string[
   const isStale = nowMs - Number(known.header.timestamp) > REFRESH_MS
   if (!isStale && sealersOf(known) === sealersOf(last)) return []
   // Anybody can open a channel with any contract as its light client.
-  if (!(await way.target.port.isOld())) await way.target.port.checkAccount()
-  const progressed = await followUpTo(way, newest)
-  return 'calls' in progressed ? way.target.port.run(progressed.calls) : progressed.refusals
+  if (!(await route.target.port.isOld())) await route.target.port.checkAccount()
+  const update = await followUpTo(route, newest)
+  return 'calls' in update ? route.target.port.run(update.calls) : update.refusals
 }
 
 /** Whether a light client has a block of the source, and trusts the sealers of that block or of the next one. */

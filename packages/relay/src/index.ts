@@ -1,5 +1,5 @@
 /**
- * Contracts that verify other chains, and the relay that carries messages between chains.
+ * Contracts that verify other chains, and the relay that forwards messages between chains.
  * @module
  */
 export { COURIER_ABI, LIGHT_CLIENT_ABI, MESSENGER_ABI } from './abi.ts'

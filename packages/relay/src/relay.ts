@@ -11,21 +11,21 @@ import {
   systemTimers,
   type Timers,
 } from '@bcos-ts/common'
-import { type Carried, carry } from './carry.ts'
 import { ChainPort, type RelayChain } from './chain-port.ts'
 import { OldContractsError } from './errors.ts'
 import { type EthereumChain, EthereumPort } from './ethereum/ethereum-port.ts'
 import { refresh } from './follow.ts'
+import { type RelayResult, relay } from './relay-round.ts'
 import { isManagerOf } from './rights.ts'
+import { findRoutes, type Route } from './routes.ts'
 import type { TargetPort } from './target-port.ts'
-import { findWays, type Way } from './ways.ts'
 
 export interface RelayInit {
   readonly chains: readonly RelayChain[]
   /** Chains that only receive. */
   readonly ethereumChains?: readonly EthereumChain[]
   /**
-   * Pause when there is nothing to carry.
+   * Pause when there is nothing to relay.
    * @default 1000
    */
   readonly pollMs?: number
@@ -45,14 +45,14 @@ const REFUSED_MS_MAX = 30_000
 const LOOK_MS = 60_000
 
 /**
- * Carries everything between its chains. It stores nothing: after a crash, or on another machine, a relay continues where
+ * Relays everything between its chains. It stores nothing: after a crash, or on another machine, a relay continues where
  * the chains are. Several relays can work at the same time.
  */
 export class Relay {
   readonly #ports: readonly TargetPort[]
   readonly #chains: readonly RelayChain[]
-  /** By name. A way changes when its light client is replaced, and is missing when that follows another chain. */
-  #ways: ReadonlyMap<string, Way> = new Map()
+  /** By name. A route changes when its light client is replaced, and is missing when that follows another chain. */
+  #routes: ReadonlyMap<string, Route> = new Map()
   readonly #pollMs: number
   readonly #logger: Logger
   readonly #metrics: Metrics
@@ -75,15 +75,15 @@ export class Relay {
 
   /** Runs until the signal is aborted. */
   async run(signal: AbortSignal): Promise<void> {
-    // Each way that pauses listens to it, and Node.js warns about more than ten.
+    // Each route that pauses listens to it, and Node.js warns about more than ten.
     setMaxListeners(Infinity, signal)
     const served = new Map<string, Promise<void>>()
     let hasWarned = false
     while (!signal.aborted) {
       hasWarned ||= (await this.#attempt('contracts', () => this.#warn())) === true
-      const ways = await this.#attempt('channels', () => findWays(this.#ports))
-      if (ways !== undefined) this.#update(ways)
-      for (const name of this.#ways.keys()) {
+      const routes = await this.#attempt('channels', () => findRoutes(this.#ports))
+      if (routes !== undefined) this.#update(routes)
+      for (const name of this.#routes.keys()) {
         if (!served.has(name)) served.set(name, this.#serve(name, signal))
       }
       await this.#pause(REST_MS, signal)
@@ -107,13 +107,13 @@ export class Relay {
     return true
   }
 
-  #update(ways: readonly Way[]): void {
-    const found = new Map(ways.map((way) => [nameOf(way), way]))
-    for (const way of this.#ways.keys()) {
-      if (found.has(way)) continue
-      this.#logger.warn('The light client no longer follows its chain', { way })
+  #update(routes: readonly Route[]): void {
+    const found = new Map(routes.map((route) => [nameOf(route), route]))
+    for (const route of this.#routes.keys()) {
+      if (found.has(route)) continue
+      this.#logger.warn('The light client no longer follows its chain', { way: route })
     }
-    this.#ways = found
+    this.#routes = found
   }
 
   async #serve(name: string, signal: AbortSignal): Promise<void> {
@@ -121,44 +121,44 @@ export class Relay {
     let refusedRounds = 0
     let lookAt = 0
     while (!signal.aborted) {
-      const way = this.#ways.get(name)
-      if (way !== undefined && this.#clock.nowMs() >= lookAt) {
+      const route = this.#routes.get(name)
+      if (route !== undefined && this.#clock.nowMs() >= lookAt) {
         lookAt = this.#clock.nowMs() + LOOK_MS
-        this.#noteRefusals(name, await this.#attempt(name, () => refresh(way, this.#clock.nowMs())))
+        this.#noteRefusals(name, await this.#attempt(name, () => refresh(route, this.#clock.nowMs())))
       }
-      const carried = way && (await this.#attempt(name, () => this.#carry(name, way)))
-      if (carried === 'stopped') return
-      if (carried === undefined) {
+      const result = route && (await this.#attempt(name, () => this.#relay(name, route)))
+      if (result === 'stopped') return
+      if (result === undefined) {
         await this.#pause(REST_MS, signal)
-      } else if (carried.messages + carried.answers > 0) {
+      } else if (result.messages + result.answers > 0) {
         refusedRounds = 0
       } else {
         const longerMs = Math.min(this.#pollMs * 2 ** refusedRounds, REFUSED_MS_MAX)
-        refusedRounds = carried.refusals.length > 0 ? refusedRounds + 1 : 0
+        refusedRounds = result.refusals.length > 0 ? refusedRounds + 1 : 0
         await this.#pause(Math.max(this.#pollMs, refusedRounds > 0 ? longerMs : 0), signal)
       }
     }
   }
 
   /** Returns 'stopped' when another try would do harm. */
-  async #carry(name: string, way: Way): Promise<Carried | 'stopped'> {
-    let carried: Carried
+  async #relay(name: string, route: Route): Promise<RelayResult | 'stopped'> {
+    let result: RelayResult
     try {
-      carried = await carry(way)
+      result = await relay(route)
     } catch (error) {
       if (!isBcosError(error, 'RELAY_DELIVERY_UNDONE')) throw error
       this.#metrics.count('relay_errors_total')
       this.#logger.error('Stops carrying', { way: name, reason: error.message, code: error.code })
       return 'stopped'
     }
-    const { messages, answers, refusals } = carried
+    const { messages, answers, refusals } = result
     if (messages + answers + refusals.length > 0) this.#metrics.count('relay_transactions_total')
     this.#noteRefusals(name, refusals)
-    if (messages + answers === 0) return carried
+    if (messages + answers === 0) return result
     this.#metrics.count('relay_messages_total', messages)
     this.#metrics.count('relay_answers_total', answers)
     this.#logger.info('Carried', { way: name, messages, answers })
-    return carried
+    return result
   }
 
   #noteRefusals(name: string, refusals: readonly string[] = []): void {
@@ -195,6 +195,6 @@ export class Relay {
 }
 
 /** `bank/0 → shop/0`. */
-function nameOf({ source, target }: Way): string {
+function nameOf({ source, target }: Route): string {
   return `${source.port.name}/${source.channel} → ${target.port.name}/${target.channel}`
 }

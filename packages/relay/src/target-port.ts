@@ -48,7 +48,7 @@ export interface Limits {
 
 export type Reader<TAbi extends readonly AbiItem[]> = Pick<Contract<TAbi>, 'address' | 'call'>
 
-/** A chain to which a relay can carry: one of 2.x or of Ethereum. */
+/** A chain to which a relay can deliver: one of 2.x or of Ethereum. */
 export abstract class TargetPort {
   abstract readonly name: string
   abstract readonly limits: Limits

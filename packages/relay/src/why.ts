@@ -3,7 +3,7 @@ import { CONTROL_ABI } from './abi.ts'
 import { ChainPort, type RelayChain } from './chain-port.ts'
 import { type EthereumChain, EthereumPort } from './ethereum/ethereum-port.ts'
 import { followCalls, verifiedHeight } from './follow.ts'
-import { findWays, type Way } from './ways.ts'
+import { findRoutes, type Route } from './routes.ts'
 
 /** Names a message: the chain and the channel that it was sent on, and its number there, from 0 on. */
 export interface MessageName {
@@ -27,18 +27,18 @@ export async function explainMessage(
   { chain, channel, sequence }: MessageName,
   ethereumChains: readonly EthereumChain[] = [],
 ): Promise<readonly string[]> {
-  const ways = await findWays([
+  const routes = await findRoutes([
     ...chains.map((one) => new ChainPort(one)),
     ...ethereumChains.map((one) => new EthereumPort(one)),
   ])
-  const way = ways.find(({ source }) => source.port.name === chain && source.channel === channel)
-  const back = ways.find(({ target }) => target.port.name === chain && target.channel === channel)
-  if (way === undefined) {
+  const route = routes.find(({ source }) => source.port.name === chain && source.channel === channel)
+  const back = routes.find(({ target }) => target.port.name === chain && target.channel === channel)
+  if (route === undefined) {
     return [
       `Chain ${chain} has no channel ${channel} that another chain in the settings follows. See: bcos-ts relay status`,
     ]
   }
-  const { source, target } = way
+  const { source, target } = route
   const [there, here] = await Promise.all([
     source.port.progress(channel),
     target.port.progress(target.channel),
@@ -54,8 +54,8 @@ export async function explainMessage(
     return [
       sent,
       ...(before > 0 ? [`${before} messages before it have not arrived either.`] : []),
-      ...(await deadlineOf(way, sequence)),
-      ...(await obstaclesOf(way, false, sentAt)),
+      ...(await deadlineOf(route, sequence)),
+      ...(await obstaclesOf(route, false, sentAt)),
     ]
   }
   const [handledAt, content] = await target.port.answerTo(target.channel, sequence)
@@ -81,7 +81,7 @@ export async function explainMessage(
   ]
 }
 
-async function deadlineOf({ source }: Way, first: number): Promise<readonly string[]> {
+async function deadlineOf({ source }: Route, first: number): Promise<readonly string[]> {
   const [content = new Uint8Array()] = await source.port.contents(source.channel, {
     isAnswers: false,
     first,
@@ -94,7 +94,7 @@ async function deadlineOf({ source }: Way, first: number): Promise<readonly stri
 }
 
 /** Why the messenger of the target takes no further message or answer, if it does not. */
-async function holdOf({ target }: Way, isAnswers: boolean): Promise<string | undefined> {
+async function suspensionOf({ target }: Route, isAnswers: boolean): Promise<string | undefined> {
   const { port, channel } = target
   const state = await port.stateOf(channel)
   if (state === undefined) return undefined
@@ -117,17 +117,17 @@ async function holdOf({ target }: Way, isAnswers: boolean): Promise<string | und
 
 /** What is missing for a message or answer of this block. */
 async function obstaclesOf(
-  way: Way,
+  route: Route,
   isAnswers: boolean,
   block: number,
 ): Promise<readonly string[]> {
-  const { source, target } = way
-  const hold = await holdOf(way, isAnswers)
-  if (hold !== undefined) return [hold]
+  const { source, target } = route
+  const suspension = await suspensionOf(route, isAnswers)
+  if (suspension !== undefined) return [suspension]
   const advice = 'A running relay carries it: bcos-ts relay start'
   const [{ changedAt }, height, newest] = await Promise.all([
     source.port.progress(source.channel),
-    verifiedHeight(way),
+    verifiedHeight(route),
     source.port.client.getBlockNumber(),
   ])
   const needed = Math.max(changedAt, block)
@@ -136,7 +136,7 @@ async function obstaclesOf(
   if (newest <= needed) {
     return [known, `Block ${needed} is the newest one. The next block proves it.`, advice]
   }
-  const [update] = await followCalls(way, height, needed)
+  const [update] = await followCalls(route, height, needed)
   const refusal = update && (await target.port.refusalOf(update))
   if (refusal === undefined) return [known, advice]
   return [known, `It refuses the next blocks: ${refusal}. See: bcos-ts explain ${refusal}`]

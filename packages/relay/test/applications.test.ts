@@ -3,8 +3,8 @@ import { standardSuite } from '@bcos-ts/crypto'
 import { Chains, Cns, Consensus, Contract, generateAccount } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { compiledContract, connectAccounts, Relay } from '../src/index.ts'
-import { carryAll } from './carry-all.ts'
 import { startTwoChains, type TwoChains } from './message-run.ts'
+import { relayAll } from './relay-all.ts'
 
 let setting: TwoChains
 beforeAll(async () => {
@@ -32,13 +32,13 @@ it('a token moves to the other chain, or comes back', async () => {
 
   await here.send('transferAcross', receiver, 300, 0)
   expect(await balances()).toEqual([700n, 0n, 0n])
-  expect(await carryAll(setting.chains)).toEqual([])
+  expect(await relayAll(setting.chains)).toEqual([])
   expect(await balances()).toEqual([700n, 300n, 300n])
 
   // The deadline has passed before the message arrives.
   await here.send('transferAcross', receiver, 200, 1)
   expect(await balances()).toEqual([500n, 300n, 300n])
-  expect(await carryAll(setting.chains)).toEqual([])
+  expect(await relayAll(setting.chains)).toEqual([])
   expect(await balances()).toEqual([700n, 300n, 300n])
 }, 200_000)
 
@@ -102,7 +102,7 @@ it('messages arrive after the chain has changed its sealers', async () => {
     await one.recorder.send('send', 1)
   }
   const [before] = await other.recorder.call('received')
-  expect(await carryAll(setting.chains)).toEqual([])
+  expect(await relayAll(setting.chains)).toEqual([])
   const [after] = await other.recorder.call('received')
   expect(Number(after) - Number(before)).toBe(3)
 }, 200_000)

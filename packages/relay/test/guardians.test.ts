@@ -4,9 +4,9 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { ChainPort } from '../src/chain-port.ts'
 import { refresh } from '../src/follow.ts'
 import { ChannelControl, connectChains, describeChannels, explainMessage } from '../src/index.ts'
-import { carryAll } from './carry-all.ts'
+import { relayAll } from './relay-all.ts'
 import {
-  carryAs,
+  relayAs,
   DAY_MS,
   FUNDS,
   inMs,
@@ -21,7 +21,7 @@ import {
   startRestrictedChains,
   stranger,
   user,
-  wayOf,
+  routeOf,
 } from './restricted-chains.ts'
 
 let setting: RestrictedChains
@@ -33,7 +33,7 @@ beforeAll(async () => {
 }, 300_000)
 afterAll(() => setting.stop())
 
-const drain = () => carryAll([a.chain, b.chain])
+const drain = () => relayAll([a.chain, b.chain])
 const transfer = async (amount: number): Promise<number> =>
   Number((await a.token.send('transferAcross', user.address, amount, 0)).values[0])
 const balances = () =>
@@ -78,9 +78,9 @@ it('messages above the limit of a channel wait, and amounts above that of a toke
 })
 
 it('a light client expires unless a relay refreshes it, and guardians replace it after a day', async () => {
-  const [there, back] = [await wayOf(a, b), await wayOf(b, a)]
+  const [there, back] = [await routeOf(a, b), await routeOf(b, a)]
   setting.wait(20 * DAY_MS)
-  await expect(refresh(await wayOf(b, a, operator), inMs(0))).rejects.toMatchObject({
+  await expect(refresh(await routeOf(b, a, operator), inMs(0))).rejects.toMatchObject({
     code: 'RELAY_ACCOUNT_HAS_RIGHTS',
   })
   expect(await refresh(back, inMs(0))).toEqual([])
@@ -89,7 +89,7 @@ it('a light client expires unless a relay refreshes it, and guardians replace it
   expect(await b.chain.client.getBlockNumber()).toBe(blocks)
   setting.wait(20 * DAY_MS)
   await transfer(5)
-  expect((await carryAs(relay, a, b)).refusals).toContain('LIGHT_EXPIRED')
+  expect((await relayAs(relay, a, b)).refusals).toContain('LIGHT_EXPIRED')
 
   await expect(b.control.replaceClient(b.token.address, a.chain)).rejects.toMatchObject({
     code: 'RELAY_NOT_REPAIRABLE',
@@ -110,7 +110,7 @@ it('a light client expires unless a relay refreshes it, and guardians replace it
 it('the proofs of a replaced light client no longer count', async () => {
   await b.control.setLimit(0, DAY_MS)
   await sendTo(a, b, Mode.works)
-  await carryAs(relay, a, b)
+  await relayAs(relay, a, b)
   expect(await numberOf(b.messenger, 'provenNext', 0, false, 1)).toBe(1)
   await b.control.replaceClient(await b.control.deployClient(a.chain), a.chain)
   expect(await numberOf(b.messenger, 'provenNext', 0, false, 1)).toBe(0)
@@ -134,7 +134,7 @@ it('a day after a channel was closed, a payment returns once and the token uses 
   expect(await balances()).toEqual([FUNDS - 115, FUNDS + 115])
 
   await transfer(1)
-  await carryAs(relay, { ...a, chain: here }, { ...b, chain: there })
+  await relayAs(relay, { ...a, chain: here }, { ...b, chain: there })
   expect(await balances()).toEqual([FUNDS - 116, FUNDS + 116])
   expect(await new ChainPort(b.chain).stateOf(0)).toMatchObject({ phase: 'closed' })
 })

@@ -12,15 +12,15 @@ import {
   TransactionRefusedError,
 } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { carry } from '../src/carry.ts'
 import { ChainPort } from '../src/chain-port.ts'
 import { encodeContents } from '../src/encode.ts'
 import { followUpTo, isFollowedBy, verifiedHeight } from '../src/follow.ts'
 import { compiledContract, connectAccounts, explainMessage } from '../src/index.ts'
+import { relay } from '../src/relay-round.ts'
 import type { ContractCall } from '../src/target-port.ts'
-import { carryAll } from './carry-all.ts'
+import { relayAll } from './relay-all.ts'
 import {
-  carryAs,
+  relayAs,
   committee,
   dataOf,
   DAY_MS,
@@ -34,7 +34,7 @@ import {
   newTag,
   numberOf,
   operator,
-  relay,
+  relayer,
   type RestrictedChains,
   sendTo,
   type Side,
@@ -42,7 +42,7 @@ import {
   Status,
   stranger,
   user,
-  wayOf,
+  routeOf,
 } from './restricted-chains.ts'
 
 let setting: RestrictedChains
@@ -54,7 +54,7 @@ beforeAll(async () => {
 }, 300_000)
 afterAll(() => setting.stop())
 
-const drain = async () => expect(await carryAll([a.chain, b.chain])).toEqual([])
+const drain = async () => expect(await relayAll([a.chain, b.chain])).toEqual([])
 
 async function owned({ address }: { readonly address: string }): Promise<number> {
   const [here, there] = await Promise.all(
@@ -96,14 +96,14 @@ describe('a user without permissions', () => {
     'cannot damage a light client by keeping only the first writes of an update',
     { tags: 'long' },
     async () => {
-      const way = await wayOf(a, b)
-      await way.source.port.makeBlock()
+      const route = await routeOf(a, b)
+      await route.source.port.makeBlock()
       const newest = await a.chain.client.getBlockNumber()
-      const progressed = await followUpTo(way, newest)
-      const [{ to, data }] = (progressed as unknown as { calls: [ContractCall] }).calls
-      for (let kept = 1; (await verifiedHeight(way)) < newest; kept++) {
+      const update = await followUpTo(route, newest)
+      const [{ to, data }] = (update as unknown as { calls: [ContractCall] }).calls
+      for (let kept = 1; (await verifiedHeight(route)) < newest; kept++) {
         await b.hostile.send('cut', kept, to, data)
-        expect(await isFollowedBy(way.source.port, way.target.port, to)).toBe(true)
+        expect(await isFollowedBy(route.source.port, route.target.port, to)).toBe(true)
       }
     },
   )
@@ -180,11 +180,11 @@ describe('a receiver', () => {
         await sendTo(a, b, Mode.works, 3_000_000),
         await sendTo(a, b, Mode.works),
       ]
-      expect(await carryAs(relay, a, b)).toMatchObject({ refusals: ['MESSENGER_WAITS'] })
+      expect(await relayAs(relayer, a, b)).toMatchObject({ refusals: ['MESSENGER_WAITS'] })
       const name = { chain: 'a', channel: 0, sequence: next.sequence }
       expect((await explainMessage([a.chain, b.chain], name)).join()).toMatch(/not be delivered/)
       setting.wait(MINUTE_MS)
-      expect(await carryAs(stranger, a, b)).toMatchObject({ refusals: ['MESSENGER_WAITS'] })
+      expect(await relayAs(stranger, a, b)).toMatchObject({ refusals: ['MESSENGER_WAITS'] })
       await drain()
       await config.setValueByKey('tx_gas_limit', '300000000')
       expect([await fateOf(b, large), await fateOf(b, next)]).toEqual([
@@ -217,11 +217,11 @@ describe('a receiver', () => {
       }
     }
     const port = new Dropping({ ...b.chain, account: stranger })
-    const way = { ...(await wayOf(a, b, stranger)), target: { port, channel: 0 } }
-    expect(await carry(way)).toMatchObject({ messages: 1 })
-    expect(await carry(way)).toMatchObject({ messages: 0, refusals: ['MESSENGER_WAITS'] })
+    const route = { ...(await routeOf(a, b, stranger)), target: { port, channel: 0 } }
+    expect(await relay(route)).toMatchObject({ messages: 1 })
+    expect(await relay(route)).toMatchObject({ messages: 0, refusals: ['MESSENGER_WAITS'] })
     setting.wait(DAY_MS)
-    expect(await carry(way)).toMatchObject({ messages: 1, refusals: [] })
+    expect(await relay(route)).toMatchObject({ messages: 1, refusals: [] })
     expect([await fateOf(b, first), await fateOf(b, heavy)]).toEqual([
       [Status.done, 1],
       [Status.failed, 0],
@@ -257,7 +257,7 @@ it('an answer that no transaction can pass on is left for settle', { tags: 'long
   const before = await owned(user)
   const { values } = await a.token.send('transferAcross', user.address, 9, 1)
   await config.setValueByKey('tx_gas_limit', '1000000')
-  expect(await carryAll([a.chain, b.chain])).toContain('MESSENGER_WAITS')
+  expect(await relayAll([a.chain, b.chain])).toContain('MESSENGER_WAITS')
   setting.wait(MINUTE_MS)
   await drain()
   await config.setValueByKey('tx_gas_limit', '300000000')
@@ -270,7 +270,7 @@ describe('a relay', () => {
   it('does not deliver with an account that has permissions', async () => {
     const sent = await sendTo(a, b, Mode.creates)
     for (const account of [operator, committee]) {
-      await expect(carryAs(account, a, b)).rejects.toMatchObject({
+      await expect(relayAs(account, a, b)).rejects.toMatchObject({
         code: 'RELAY_ACCOUNT_HAS_RIGHTS',
       })
     }
@@ -280,13 +280,13 @@ describe('a relay', () => {
 
   it('without write permission cannot make a message fail', async () => {
     const permission = new Permission({ client: b.chain.client, account: operator })
-    await permission.grantContractWrite(b.hostile.address, relay.address)
+    await permission.grantContractWrite(b.hostile.address, relayer.address)
     const sent = await sendTo(a, b, Mode.works)
-    await carryAs(stranger, a, b)
+    await relayAs(stranger, a, b)
     setting.wait(10 * MINUTE_MS)
-    expect(await carryAs(stranger, a, b)).toMatchObject({ refusals: ['MESSENGER_WAITS'] })
+    expect(await relayAs(stranger, a, b)).toMatchObject({ refusals: ['MESSENGER_WAITS'] })
     await drain()
-    await permission.revokeContractWrite(b.hostile.address, relay.address)
+    await permission.revokeContractWrite(b.hostile.address, relayer.address)
     expect(await fateOf(b, sent)).toEqual([Status.done, 1])
   })
 
@@ -295,12 +295,12 @@ describe('a relay', () => {
     { tags: 'long' },
     async () => {
       const [first, second] = [await sendTo(a, b, Mode.works), await sendTo(a, b, Mode.fails)]
-      expect(await carryAs(relay, a, b)).toMatchObject({ messages: 1 })
+      expect(await relayAs(relayer, a, b)).toMatchObject({ messages: 1 })
       expect(await fateOf(b, first)).toEqual([Status.done, 1])
       const range = { isAnswers: false, first: second.sequence, count: 1 }
       const contents = encodeContents(await new ChainPort(a.chain).contents(0, range))
       const data = await dataOf('Messenger', 'deliver', 0, contents)
-      await expect(b.hostile.as(relay).send('forward', b.messenger.address, data)).rejects.toThrow(
+      await expect(b.hostile.as(relayer).send('forward', b.messenger.address, data)).rejects.toThrow(
         /NOT_DIRECT/,
       )
       await drain()
@@ -340,7 +340,7 @@ describe('JointWrite', () => {
     await a.control.resume()
     await life.freeze(b.joint.address)
     await a.joint.as(stranger).send('resend', number)
-    await carryAs(relay, a, b)
+    await relayAs(relayer, a, b)
     expect(await commitsOf(tag)).toEqual([1, 0])
     await life.unfreeze(b.joint.address)
     await drain()

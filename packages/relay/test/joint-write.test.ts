@@ -8,7 +8,6 @@ import { Contract, generateAccount } from '@bcos-ts/sdk'
 import { compileContract } from '@bcos-ts/solidity'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { compiledContract } from '../src/index.ts'
-import { carryAll } from './carry-all.ts'
 import {
   killRelay,
   startRelay,
@@ -16,6 +15,7 @@ import {
   type TestChain,
   type TwoChains,
 } from './message-run.ts'
+import { relayAll } from './relay-all.ts'
 
 const HERE = 2n ** 256n - 1n
 const COMMITTED = 3n
@@ -100,10 +100,10 @@ it('everybody can cancel a write after its deadline, when the other chain does n
   expect(await stateOf(number)).toBe(CANCELLED)
   expect(await reserved()).toEqual([0, 0])
   // The other chain learns about it when it is reached again.
-  expect(await carryAll(setting.chains)).toEqual([])
+  expect(await relayAll(setting.chains)).toEqual([])
   expect(await reserved()).toEqual([0, 0])
   expect(await book(20, 20)).toBe(number + 1n)
-  expect(await carryAll(setting.chains)).toEqual([])
+  expect(await relayAll(setting.chains)).toEqual([])
   expect(await stateOf(number + 1n)).toBe(COMMITTED)
 }, 300_000)
 
@@ -122,7 +122,7 @@ it('a write has four parts at most, and its decision reaches all of them', async
   await expect(add(44)).rejects.toThrow(/too many parts/)
   await joint.send('complete', BigInt(String(values[0])))
   const before = await count(other, 'booked')
-  expect(await carryAll(setting.chains)).toEqual([])
+  expect(await relayAll(setting.chains)).toEqual([])
   expect((await count(other, 'booked')) - before).toBe(4)
 }, 300_000)
 
@@ -150,7 +150,7 @@ it('only the writer changes a write, and only before its decision', async () => 
   await one.joint.send('cancel', number)
   await expect(one.joint.send('cancel', number)).rejects.toThrow(/decided already/)
   // The other chain prepares, and then learns the decision.
-  expect(await carryAll(setting.chains)).toEqual([])
+  expect(await relayAll(setting.chains)).toEqual([])
   expect(await reserved()).toEqual([0, 0])
   expect(await other.seats.call('isBooked', 30)).toEqual([false])
   await expect(one.seats.send('commitWrite', new Uint8Array(32))).rejects.toThrow(/not reserved/)

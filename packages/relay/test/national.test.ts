@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { carryAll } from './carry-all.ts'
 import { numbersOf, startTwoChains } from './message-run.ts'
+import { relayAll } from './relay-all.ts'
 
 it.each([
   ['standard', 'guomi'],
@@ -11,7 +11,7 @@ it.each([
     const setting = await startTwoChains(1, suites)
     const { chains } = setting
     for (const { recorder } of chains) await recorder.send('send', 10)
-    expect(await carryAll(chains)).toEqual([])
+    expect(await relayAll(chains)).toEqual([])
     const expected = { sent: 10, received: 9, answered: 10, refunded: 1, disorder: 0 }
     expect(await Promise.all(chains.map(numbersOf))).toEqual([expected, expected])
     await setting.stop()

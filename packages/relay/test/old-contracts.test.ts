@@ -4,8 +4,8 @@ import { encodeAbi } from '@bcos-ts/protocol/abi'
 import { expect, it, onTestFinished } from 'vitest'
 import { messengerOf } from '../src/connect.ts'
 import { ChannelControl, connectChains, findOldContracts, Relay } from '../src/index.ts'
-import { carryAll } from './carry-all.ts'
 import { connectOldChains, startChain } from './old-chains.ts'
+import { relayAll } from './relay-all.ts'
 import {
   compiledHostile,
   deploy,
@@ -27,7 +27,7 @@ it(
       messengerOf(a).send('send', 0, receiver.address, payloadOf(mode, tag), 0, 300_000)
     await send(Mode.works, 1)
     await send(Mode.fails, 2)
-    expect(await carryAll([a, b])).toEqual([])
+    expect(await relayAll([a, b])).toEqual([])
     expect(await messengerOf(a).call('progressOf', 0)).toMatchObject([
       2n,
       0n,
@@ -67,7 +67,7 @@ it(
     expect(await findOldContracts(ends)).toMatchObject([{ details: { chain: 'old' } }])
     for (const end of ends)
       await messengerOf(end).send('send', end.channel, relay.address, '0x', 0, 0)
-    expect(await carryAll(ends)).toEqual([])
+    expect(await relayAll(ends)).toEqual([])
     for (const end of ends) {
       expect((await messengerOf(end).call('progressOf', end.channel)).slice(0, 3)).toEqual([
         1n,

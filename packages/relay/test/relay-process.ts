@@ -1,4 +1,4 @@
-/** Carries messages until it is killed. */
+/** Relays messages until it is killed. */
 import { fromHex } from '@bcos-ts/common'
 import { accountOf, Client, httpTransport } from '@bcos-ts/sdk'
 import { Relay } from '../src/index.ts'

@@ -4,7 +4,6 @@ import { REMOTE_ACCOUNT_ABI } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { CONTROL_ABI, TRUST_ABI } from '../src/abi.ts'
 import { hashesOf } from '../src/backlog.ts'
-import { carry } from '../src/carry.ts'
 import { ChainPort } from '../src/chain-port.ts'
 import {
   compiledContract,
@@ -15,9 +14,10 @@ import {
   MESSENGER_ABI,
   Relay,
 } from '../src/index.ts'
-import { findWays } from '../src/ways.ts'
-import { carryAll } from './carry-all.ts'
+import { relay } from '../src/relay-round.ts'
+import { findRoutes } from '../src/routes.ts'
 import { numbersOf, sendMessages, startTwoChains, type TwoChains } from './message-run.ts'
+import { relayAll } from './relay-all.ts'
 
 describe('messages between two chains', () => {
   let setting: TwoChains
@@ -35,10 +35,10 @@ describe('messages between two chains', () => {
     await one.recorder.send('send', 10)
     expect((await explain(9)).join(' ')).toMatch(/9 messages before it.*the other chain refuses it/)
     const end = new AbortController()
-    const relay = new Relay({ chains, pollMs: 20 }).run(end.signal)
+    const running = new Relay({ chains, pollMs: 20 }).run(end.signal)
     await expect.poll(async () => (await numbersOf(one))['answered'], { timeout: 150_000 }).toBe(10)
     end.abort()
-    await relay
+    await running
     expect((await explain(0)).join(' ')).toMatch(/has handled it.*The answer has returned/)
     expect((await explain(9)).join(' ')).toMatch(/deadline had passed.*The answer has returned/)
     const elsewhere = await explainMessage(chains, { chain: 'one', channel: 7, sequence: 0 })
@@ -50,7 +50,7 @@ describe('messages between two chains', () => {
     const port = new ChainPort(one)
     for (let blocks = 0; blocks < 320; blocks++) await port.makeBlock()
     await one.recorder.send('send', 10)
-    expect(await carryAll(setting.chains)).toEqual([])
+    expect(await relayAll(setting.chains)).toEqual([])
     expect(await numbersOf(other)).toMatchObject({ received: 18, disorder: 0 })
   }, 300_000)
 
@@ -65,10 +65,10 @@ describe('messages between two chains', () => {
     const [one, other] = setting.chains
     const target = new ChainPort(other)
     Object.assign(target.limits, { backlog: 2, part: 2, receiptBytes: 1500 })
-    const way = (await findWays([new ChainPort(one), target])).at(-1)!
+    const route = (await findRoutes([new ChainPort(one), target])).at(-1)!
     await one.recorder.send('send', 5)
     for (const messages of [2, 2, 1])
-      expect(await carry(way)).toMatchObject({ messages, refusals: [] })
+      expect(await relay(route)).toMatchObject({ messages, refusals: [] })
   }, 200_000)
 
   it('cannot be forged with an earlier head', async () => {
@@ -76,7 +76,7 @@ describe('messages between two chains', () => {
     const [source, target] = [new ChainPort(one), new ChainPort(other)]
     Object.assign(target.limits, { part: 1 })
     await one.recorder.send('send', 2)
-    await carry((await findWays([source, target])).at(-1)!)
+    await relay((await findRoutes([source, target])).at(-1)!)
     const { received: first } = await target.progress(0)
     const [head] = await target.messenger.call('inboxHead', 0, false)
     const hashes = hashesOf(await source.contents(0, { isAnswers: false, first, count: 1 }))
@@ -103,7 +103,7 @@ describe('messages between two chains', () => {
       await messenger.send('open', here.courier, there.messenger)
       await messenger.send('connect', 1, 1)
     }
-    expect(await carryAll(setting.chains)).toEqual([])
+    expect(await relayAll(setting.chains)).toEqual([])
   }, 200_000)
 
   it('are explained when their deadline is no date', async () => {

@@ -15,7 +15,6 @@ import {
 } from '@bcos-ts/sdk'
 import type { CompiledContract } from '@bcos-ts/solidity'
 import { vi } from 'vitest'
-import { type Carried, carry } from '../src/carry.ts'
 import { ChainPort } from '../src/chain-port.ts'
 import {
   ChannelControl,
@@ -23,8 +22,9 @@ import {
   connectChains,
   type ConnectedChain,
 } from '../src/index.ts'
+import { type RelayResult, relay } from '../src/relay-round.ts'
+import { findRoutes, type Route } from '../src/routes.ts'
 import { functionOf } from '../src/target-port.ts'
-import { findWays, type Way } from '../src/ways.ts'
 import { compileBetweenRequests } from './compile.ts'
 
 /** Of `Hostile.sol`. */
@@ -39,7 +39,7 @@ export const FUNDS = 100_000
 /** The same accounts on both chains. Only `operator` and `committee` have permissions. */
 export const operator: Account = generateAccount(standardSuite)
 export const committee: Account = generateAccount(standardSuite)
-export const relay: Account = generateAccount(standardSuite)
+export const relayer: Account = generateAccount(standardSuite)
 export const stranger: Account = generateAccount(standardSuite)
 export const user: Account = generateAccount(standardSuite)
 
@@ -75,7 +75,7 @@ export async function startRestrictedChains(): Promise<RestrictedChains> {
   const nodes = [await startDevNode(), await startDevNode()] as const
   const chainAt = (name: string, { url }: { readonly url: string }) => {
     const client = new Client({ transport: httpTransport({ url }) })
-    return { name, client, account: relay, deployer: operator }
+    return { name, client, account: relayer, deployer: operator }
   }
   const ends = await connectChains(chainAt('a', nodes[0]), chainAt('b', nodes[1]))
   const sides = [await sideOf(ends[0]), await sideOf(ends[1])] as const
@@ -177,17 +177,17 @@ export async function fateOf(
 }
 
 /** The direction from one side to the other, for a relay with this account. */
-export async function wayOf(from: Side, to: Side, account: Account = relay): Promise<Way> {
-  const ways = await findWays([from, to].map(({ chain }) => new ChainPort({ ...chain, account })))
-  const way = ways.find(
+export async function routeOf(from: Side, to: Side, account: Account = relayer): Promise<Route> {
+  const routes = await findRoutes([from, to].map(({ chain }) => new ChainPort({ ...chain, account })))
+  const route = routes.find(
     ({ source }) => source.port.name === from.chain.name && source.channel === from.chain.channel,
   )
-  if (way === undefined) throw new Error('the chains are connected')
-  return way
+  if (route === undefined) throw new Error('the chains are connected')
+  return route
 }
 
-export async function carryAs(account: Account, from: Side, to: Side): Promise<Carried> {
-  return carry(await wayOf(from, to, account))
+export async function relayAs(account: Account, from: Side, to: Side): Promise<RelayResult> {
+  return relay(await routeOf(from, to, account))
 }
 
 export const inMs = (ms: number): number => Math.floor(systemClock.nowMs()) + ms

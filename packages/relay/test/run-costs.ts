@@ -1,9 +1,9 @@
 // Gas and time of messages between two chains of four sealers: pnpm --filter @bcos-ts/relay costs
 import { performance } from 'node:perf_hooks'
 import type { Client } from '@bcos-ts/sdk'
-import { carry } from '../src/carry.ts'
 import { ChainPort } from '../src/chain-port.ts'
-import { findWays } from '../src/ways.ts'
+import { relay } from '../src/relay-round.ts'
+import { findRoutes } from '../src/routes.ts'
 import { startTwoChains } from './message-run.ts'
 
 /** The gas that a chain uses during some work. */
@@ -20,18 +20,18 @@ async function gasOf(client: Client, work: () => Promise<unknown>): Promise<numb
 
 const setting = await startTwoChains(4)
 const [one, other] = setting.chains
-const ways = await findWays(setting.chains.map((chain) => new ChainPort(chain)))
-const there = ways.find(({ source }) => source.port.name === 'one')
-const back = ways.find(({ source }) => source.port.name === 'other')
+const routes = await findRoutes(setting.chains.map((chain) => new ChainPort(chain)))
+const there = routes.find(({ source }) => source.port.name === 'one')
+const back = routes.find(({ source }) => source.port.name === 'other')
 if (there === undefined || back === undefined) throw new Error('the chains are connected')
 
 for (const count of [1, 1, 1, 200]) {
   const startMs = performance.now()
   const sent = await gasOf(one.client, () => one.recorder.send('send', count))
-  const delivered = await gasOf(other.client, () => carry(there))
+  const delivered = await gasOf(other.client, () => relay(there))
   const arrivedMs = performance.now()
   const answered = await gasOf(one.client, async () => {
-    for (let left = count; left > 0;) left -= (await carry(back)).answers
+    for (let left = count; left > 0;) left -= (await relay(back)).answers
   })
   const endMs = performance.now()
   const seconds = [arrivedMs - startMs, endMs - startMs].map((ms) => (ms / 1000).toFixed(1))

@@ -3,10 +3,10 @@ import { bytesToBigInt, isBcosError, utf8 } from '@bcos-ts/common'
 import { sha256 } from '@bcos-ts/crypto'
 import { type AbiValue, encodeAbi } from '@bcos-ts/protocol/abi'
 import { ContractLifeCycle } from '@bcos-ts/sdk'
-import { carry } from '../src/carry.ts'
 import { encodeContents } from '../src/encode.ts'
-import type { Way } from '../src/ways.ts'
-import { carryAll } from './carry-all.ts'
+import { relay } from '../src/relay-round.ts'
+import type { Route } from '../src/routes.ts'
+import { relayAll } from './relay-all.ts'
 import {
   dataOf,
   DAY_MS,
@@ -16,14 +16,14 @@ import {
   newTag,
   numberOf,
   operator,
-  relay,
+  relayer,
   type RestrictedChains,
   sendTo,
   type Sent,
   type Side,
   stranger,
   user,
-  wayOf,
+  routeOf,
 } from './restricted-chains.ts'
 
 export interface Write {
@@ -41,7 +41,7 @@ export class Story {
   cuts = 0
   readonly #setting: RestrictedChains
   readonly #seed: number
-  readonly #ways = new Map<string, Way>()
+  readonly #routes = new Map<string, Route>()
   #draws = 0
 
   constructor(setting: RestrictedChains, seed: number) {
@@ -62,8 +62,8 @@ export class Story {
       () => this.#sendAsHostile(here),
       () => this.#beginWrite(here, there),
       () => this.#endWrite(),
-      async () => carry(await this.#way(here, there, false)),
-      async () => carry(await this.#way(here, there, false)),
+      async () => relay(await this.#route(here, there, false)),
+      async () => relay(await this.#route(here, there, false)),
       () => this.#cheatAsRelay(here, there),
       () => this.#disturb(here, there),
     ])
@@ -75,7 +75,7 @@ export class Story {
     const { sides } = this.#setting
     const chains = sides.map(({ chain }) => chain)
     for (const { hostile } of sides) await hostile.send('setAnswerMode', Mode.works)
-    await carryAll(chains)
+    await relayAll(chains)
     for (const { chain, messenger, control } of sides) {
       const sent = await numberOf(messenger, 'progressOf', chain.channel)
       for (let sequence = 0; sequence < sent; sequence++) {
@@ -88,7 +88,7 @@ export class Story {
       await tolerate(side.joint.as(operator).send('cancel', number))
       await side.joint.as(stranger).send('resend', number)
     }
-    await carryAll(chains)
+    await relayAll(chains)
     for (const { tag } of this.writes) {
       for (const { hostile, joint } of sides) {
         const [id = '', , isReserved] = await hostile.call('parts', tag)
@@ -139,18 +139,18 @@ export class Story {
     await side.hostile.send(how, ...(how === 'cut' ? [this.#below(20), ...args] : args))
   }
 
-  /** Carries, and then offers contents that are old, out of order or changed. */
+  /** Relays, and then offers contents that are old, out of order or changed. */
   async #cheatAsRelay(here: Side, there: Side): Promise<void> {
-    const way = await this.#way(here, there, true)
-    await carry(way)
-    const { sent, received } = await way.source.port.progress(0)
+    const route = await this.#route(here, there, true)
+    await relay(route)
+    const { sent, received } = await route.source.port.progress(0)
     const isAnswers = this.#below(2) === 0
     const known = isAnswers ? received : sent
     if (known === 0) return
     const range = { isAnswers, first: this.#below(known), count: 1 }
-    const contents = encodeContents(await way.source.port.contents(0, range))
+    const contents = encodeContents(await route.source.port.contents(0, range))
     contents[contents.length - 1]! ^= this.#below(2)
-    const { port } = way.target
+    const { port } = route.target
     await port.run([port.messengerCall(isAnswers ? 'acknowledge' : 'deliver', 0, contents)])
     await port.run([port.messengerCall('skip', 0, isAnswers, contents)])
   }
@@ -161,15 +161,15 @@ export class Story {
     const frozen = this.#pick([here.token, here.joint, here.hostile, undefined])
     await (frozen === undefined ? here.control.pause() : life.freeze(frozen.address))
     await this.#endWrite().catch(rethrowUnlessFailed)
-    await carry(await this.#way(there, here, false))
+    await relay(await this.#route(there, here, false))
     await (frozen === undefined ? here.control.resume() : life.unfreeze(frozen.address))
   }
 
-  async #way(from: Side, to: Side, isStranger: boolean): Promise<Way> {
+  async #route(from: Side, to: Side, isStranger: boolean): Promise<Route> {
     const key = `${from.chain.name} ${isStranger}`
-    const way = this.#ways.get(key) ?? (await wayOf(from, to, isStranger ? stranger : relay))
-    this.#ways.set(key, way)
-    return way
+    const route = this.#routes.get(key) ?? (await routeOf(from, to, isStranger ? stranger : relayer))
+    this.#routes.set(key, route)
+    return route
   }
 
   #below(limit: number): number {

@@ -3,13 +3,13 @@ import { signerOf, standardSuite } from '@bcos-ts/crypto'
 import { startDevNode } from '@bcos-ts/node'
 import { Client, generateAccount, httpTransport } from '@bcos-ts/sdk'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { carry } from '../src/carry.ts'
 import { ChainPort } from '../src/chain-port.ts'
 import { integerBytes } from '../src/encode.ts'
 import { EthereumNode } from '../src/ethereum/ethereum-node.ts'
 import { EthereumPort, NATIONAL_LIMITS } from '../src/ethereum/ethereum-port.ts'
 import { type ChainToConnect, connectToEthereum, explainMessage } from '../src/index.ts'
-import { findWays } from '../src/ways.ts'
+import { relay } from '../src/relay-round.ts'
+import { findRoutes } from '../src/routes.ts'
 import { recordersToEthereum } from './ethereum-recorder.ts'
 import { ethereumTransport } from './ethereum-transport.ts'
 
@@ -39,9 +39,9 @@ it.each(['standard', 'guomi'])(
     expect(await explain()).toMatch(/2 messages before it/)
 
     const [here, there] = [new ChainPort(source), new EthereumPort(target)]
-    const ways = await findWays([here, there])
-    expect(ways).toHaveLength(1)
-    expect(await carry(ways[0]!)).toEqual({ messages: 3, answers: 0, refusals: [] })
+    const routes = await findRoutes([here, there])
+    expect(routes).toHaveLength(1)
+    expect(await relay(routes[0]!)).toEqual({ messages: 3, answers: 0, refusals: [] })
     expect(await explain()).toMatch(/has handled it.*No answer returns/)
 
     const contents = await here.contents(0, { isAnswers: false, first: 0, count: 3 })

@@ -21,7 +21,7 @@ export interface AdversaryInit {
   readonly character: Character
 }
 
-interface Heard {
+interface ReceivedPacket {
   readonly packetId: number
   readonly body: SignedBody
 }
@@ -44,7 +44,7 @@ export class Adversary {
   readonly environment: NodeEnvironment<ModelMessage>
   readonly #init: AdversaryInit
   readonly #tools: Toolbox
-  #heard: Heard[] = []
+  #heard: ReceivedPacket[] = []
 
   constructor(init: AdversaryInit) {
     this.#init = init

@@ -16,7 +16,7 @@ const PORT_MAX = 65_535
 export function addRelay({ program, ...context }: CommandContext): void {
   const relay = program
     .command('relay')
-    .description('carry messages between chains, whose contracts verify each other')
+    .description('relay messages between chains, whose contracts verify each other')
   const parts: RelayContext = { ...context, relay }
   addConnect(parts)
   addConnectEthereum(parts)
@@ -29,7 +29,7 @@ export function addRelay({ program, ...context }: CommandContext): void {
 function addStart({ relay, terminal, clock, action }: RelayContext): void {
   relay
     .command('start')
-    .description('carry messages until Ctrl-C; several relays can run at the same time')
+    .description('relay messages until Ctrl-C; several relays can run at the same time')
     .option('--metrics <port>', 'port on 127.0.0.1 for Prometheus')
     .option(...FILE_OPTION)
     .action(

@@ -17,7 +17,7 @@ async function governance(session: Session): Promise<Governance> {
   return new Governance(await session.user())
 }
 
-interface About {
+interface CommandHelp {
   readonly name: string
   readonly summary: string
   readonly details?: string
@@ -25,7 +25,7 @@ interface About {
 
 /** A command with one account as argument. */
 function aboutAccount(
-  about: About,
+  about: CommandHelp,
   run: (governance: Governance, account: string) => Promise<Output>,
 ): ConsoleCommand {
   return {

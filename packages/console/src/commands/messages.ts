@@ -17,7 +17,7 @@ const MESSAGE: Parameter = { name: 'message', kind: 'text', help: 'the text, in 
 const PUSH_DETAILS = 'Needs a connection by --channel or --websocket.'
 
 /** Ends after a number of messages. */
-class Arrivals {
+class MessageCounter {
   readonly done: Promise<void>
   readonly #wanted: number
   #count = 0
@@ -63,7 +63,7 @@ export const MESSAGE_COMMANDS: readonly ConsoleCommand[] = [
     run: async (session, args) => {
       const topic = args.get('topic')
       const count = args.optionalNumber('count', 0)
-      const arrivals = new Arrivals(count)
+      const arrivals = new MessageCounter(count)
       const stop = session.client.amop.subscribe(topic, ({ payload, isBroadcast }) => {
         session.announce(
           `subscribeTopic ${topic}`,

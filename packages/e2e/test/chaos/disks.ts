@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { join } from 'node:path'
-import type { Draw } from './draw.ts'
+import type { SeededRandom } from './seeded-random.ts'
 
 const DISK_MEGABYTES = 1500
 const PIECE_BYTES = 1_048_576
@@ -42,7 +42,7 @@ export function freeDisk(nodeFolder: string): void {
 }
 
 /** Changes one bit of what the node has on disk, and tells where. */
-export function flipBit(nodeFolder: string, draw: Draw): string {
+export function flipBit(nodeFolder: string, draw: SeededRandom): string {
   const group = join(nodeFolder, 'data', 'group1')
   const files = readdirSync(group, { recursive: true, encoding: 'utf8' })
     .map((name) => join(group, name))

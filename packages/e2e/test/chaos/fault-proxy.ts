@@ -1,8 +1,8 @@
 /** The way from one node to the address of another, on which bytes may be late, few, lost or refused. */
 import { connect, createServer, type Server, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { LinkFaults } from './link-faults.ts'
 import type { Flow } from './plan.ts'
-import type { Weather } from './weather.ts'
 
 const HOST = '127.0.0.1'
 const LATE_MS = 400
@@ -13,7 +13,7 @@ export interface FaultProxyInit {
   /** Who dials, and who is dialled. */
   readonly flow: Flow
   readonly targetPort: number
-  readonly weather: Weather
+  readonly linkFaults: LinkFaults
 }
 
 /** Listens in place of a node, for one other node. */
@@ -26,7 +26,7 @@ export class FaultProxy {
   constructor(init: FaultProxyInit) {
     this.#init = init
     this.#server = createServer({ allowHalfOpen: true }, (socket) => this.#accept(socket))
-    this.#stopHearing = init.weather.onChange(() => {
+    this.#stopHearing = init.linkFaults.onChange(() => {
       if (this.#isCut) for (const tunnel of this.#tunnels) tunnel.reset()
     })
   }
@@ -49,8 +49,8 @@ export class FaultProxy {
   }
 
   get #isCut(): boolean {
-    const { weather, flow } = this.#init
-    return weather.of(flow) === 'cut' || weather.of(reverse(flow)) === 'cut'
+    const { linkFaults, flow } = this.#init
+    return linkFaults.of(flow) === 'cut' || linkFaults.of(reverse(flow)) === 'cut'
   }
 
   #accept(socket: Socket): void {
@@ -123,7 +123,7 @@ class Tunnel {
     let rest = piece
     while (rest.length > 0 && !this.#isOver) {
       if ((await this.#admission(flow)) === 'lost') return false
-      const isDripping = this.#init.weather.of(flow) === 'trickle'
+      const isDripping = this.#init.linkFaults.of(flow) === 'trickle'
       const part = isDripping ? rest.subarray(0, DRIP_BYTES) : rest
       rest = rest.subarray(part.length)
       await written(target, part)
@@ -134,17 +134,17 @@ class Tunnel {
 
   /** Waits as long as nothing gets through. */
   async #admission(flow: Flow): Promise<'pass' | 'lost'> {
-    const { weather } = this.#init
-    if (weather.of(flow) === 'delay') await sleep(LATE_MS)
-    while (weather.of(flow) === 'stall' && !this.#isOver) {
+    const { linkFaults } = this.#init
+    if (linkFaults.of(flow) === 'delay') await sleep(LATE_MS)
+    while (linkFaults.of(flow) === 'stall' && !this.#isOver) {
       await new Promise<void>((resolve) => {
-        const stop = weather.onChange(() => {
+        const stop = linkFaults.onChange(() => {
           stop()
           resolve()
         })
       })
     }
-    return weather.of(flow) === 'blackhole' ? 'lost' : 'pass'
+    return linkFaults.of(flow) === 'blackhole' ? 'lost' : 'pass'
   }
 }
 

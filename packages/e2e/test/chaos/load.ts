@@ -4,10 +4,10 @@ import { isBcosError, systemRandom, bytesToBigInt, to0x } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import type { Transaction } from '@bcos-ts/protocol'
 import { type Account, generateAccount } from '@bcos-ts/sdk'
-import { type Deed, type DeedKind, Deeds } from './deeds.ts'
-import { Draw } from './draw.ts'
+import type { HeightMonitor } from './height-monitor.ts'
+import { SeededRandom } from './seeded-random.ts'
 import type { Victim } from './victim.ts'
-import type { Watch } from './watch.ts'
+import { type Operation, type OperationKind, Workload } from './workload.ts'
 
 const GAS = 300_000_000n
 const NONCE_BYTES = 31
@@ -21,7 +21,7 @@ const OPEN_MAX = 400
 /** What became of a transaction, as far as the application knows. */
 export interface Sent {
   readonly hash: string
-  readonly kind: DeedKind
+  readonly kind: OperationKind
   /** What it adds to the contract's count. */
   readonly amount: bigint
   readonly blockLimit: number
@@ -40,7 +40,7 @@ export interface Receipt {
 
 export interface LoadInit {
   readonly victims: readonly Victim[]
-  readonly watch: Watch
+  readonly watch: HeightMonitor
   /** Transactions a second. */
   readonly rate: number
   readonly seed: number
@@ -51,21 +51,21 @@ export class Load {
   /** With a code that says why. */
   refused = 0
   acknowledged = 0
-  readonly deeds: Deeds
+  readonly workload: Workload
   readonly #init: LoadInit
   readonly #account: Account
-  readonly #draw: Draw
+  readonly #draw: SeededRandom
   #isSending = true
   #isCollecting = true
   #open = 0
   #nextBlock: number
   #loops: readonly Promise<void>[] = []
 
-  private constructor(init: LoadInit, account: Account, deeds: Deeds) {
+  private constructor(init: LoadInit, account: Account, workload: Workload) {
     this.#init = init
     this.#account = account
-    this.deeds = deeds
-    this.#draw = new Draw(init.seed, 'load')
+    this.workload = workload
+    this.#draw = new SeededRandom(init.seed, 'load')
     this.#nextBlock = init.watch.highest
   }
 
@@ -74,7 +74,7 @@ export class Load {
     const [first] = init.victims
     if (first === undefined) throw new Error('there are no nodes')
     const account = generateAccount(standardSuite)
-    const load = new Load(init, account, await Deeds.prepare(first.node.client, account))
+    const load = new Load(init, account, await Workload.prepare(first.node.client, account))
     load.#loops = [load.#send(), load.#collect()]
     return load
   }
@@ -116,12 +116,12 @@ export class Load {
     this.#open += 1
     const index = this.#draw.below(this.#init.victims.length)
     const { node, kills } = this.#init.victims[index]!
-    const deed = this.deeds.next(this.#draw)
-    const transaction = this.#sign(deed)
+    const operation = this.workload.next(this.#draw)
+    const transaction = this.#sign(operation)
     const sent: Sent = {
       hash: to0x(transaction.hash),
-      kind: deed.kind,
-      amount: deed.amount,
+      kind: operation.kind,
+      amount: operation.amount,
       blockLimit: Number(transaction.blockLimit),
       node: index,
       acceptedAtKills: undefined,
@@ -140,7 +140,7 @@ export class Load {
     }
   }
 
-  #sign({ to, data }: Deed): Transaction {
+  #sign({ to, data }: Operation): Transaction {
     return this.#account.sign({
       nonce: bytesToBigInt(systemRandom.bytes(NONCE_BYTES)),
       gasPrice: GAS,

@@ -7,13 +7,13 @@ import { parseHostList } from '../../../provision/src/build-chain/host-list.ts'
 import { type LocalChain, prepareChain } from '../../../provision/src/local-chain/local-chain.ts'
 import { startNodes } from '../../../provision/src/local-chain/node-process.ts'
 import { COMMAND, testPorts } from '../chain-kit.ts'
+import type { AbusiveClients } from './abusive-clients.ts'
 import { fillDisk, flipBit, freeDisk, mountDisk } from './disks.ts'
-import { Draw } from './draw.ts'
 import { FaultProxy } from './fault-proxy.ts'
+import { LinkFaults } from './link-faults.ts'
 import { type Fault, isClientFault, isLinkFault } from './plan.ts'
-import type { RoughClients } from './rough-clients.ts'
+import { SeededRandom } from './seeded-random.ts'
 import { Victim } from './victim.ts'
-import { Weather } from './weather.ts'
 
 const SKEWED_CLOCK = join(import.meta.dirname, 'skewed-clock.mjs')
 const SKEW_MS_MAX = 7_200_000
@@ -28,17 +28,17 @@ export interface NetworkInit {
 export class ChaosNetwork {
   readonly folder: string
   readonly victims: readonly Victim[]
-  readonly #weather: Weather
+  readonly #linkFaults: LinkFaults
   readonly #proxies: readonly FaultProxy[]
   readonly #unmounts: (() => void)[]
   readonly #ends = new Map<Fault, () => void>()
   /** Before they are there, clients are kind. */
-  clients: RoughClients | undefined
+  clients: AbusiveClients | undefined
 
   private constructor(init: {
     readonly folder: string
     readonly chain: LocalChain
-    readonly weather: Weather
+    readonly linkFaults: LinkFaults
     readonly proxies: readonly FaultProxy[]
     readonly unmounts: (() => void)[]
   }) {
@@ -46,7 +46,7 @@ export class ChaosNetwork {
     this.victims = init.chain.nodes.map(
       (node, index) => new Victim(node, init.chain.endpoints[index]!.rpc),
     )
-    this.#weather = init.weather
+    this.#linkFaults = init.linkFaults
     this.#proxies = init.proxies
     this.#unmounts = init.unmounts
   }
@@ -69,10 +69,10 @@ export class ChaosNetwork {
         consensus,
       },
     })
-    const weather = new Weather()
-    const proxies = await connectByProxies(chain, weather)
+    const linkFaults = new LinkFaults()
+    const proxies = await connectByProxies(chain, linkFaults)
     const unmounts = hasOwnDisks ? chain.nodes.map((node) => mountDisk(node.folder)) : []
-    return new ChaosNetwork({ folder, chain, weather, proxies, unmounts })
+    return new ChaosNetwork({ folder, chain, linkFaults, proxies, unmounts })
   }
 
   async start(): Promise<void> {
@@ -81,7 +81,7 @@ export class ChaosNetwork {
 
   async begin(fault: Fault): Promise<void> {
     const { kind, nodes, flows } = fault
-    if (isLinkFault(kind)) return this.#weather.begin(kind, flows)
+    if (isLinkFault(kind)) return this.#linkFaults.begin(kind, flows)
     const victims = nodes.map((index) => this.victims[index]!)
     const ends = await Promise.all(victims.map((victim) => this.#trouble(fault, victim)))
     this.#ends.set(fault, () => {
@@ -90,7 +90,7 @@ export class ChaosNetwork {
   }
 
   end(fault: Fault): void {
-    if (isLinkFault(fault.kind)) return this.#weather.end(fault.kind, fault.flows)
+    if (isLinkFault(fault.kind)) return this.#linkFaults.end(fault.kind, fault.flows)
     this.#ends.get(fault)?.()
     this.#ends.delete(fault)
   }
@@ -112,14 +112,14 @@ export class ChaosNetwork {
           victim.unburden()
         }
       case 'wrong clock': {
-        const offset = new Draw(atMs, `clock ${lastsMs}`).fraction() * 2 - 1
+        const offset = new SeededRandom(atMs, `clock ${lastsMs}`).fraction() * 2 - 1
         const file = join(folder, 'clock-offset')
         writeFileSync(file, String(Math.round(offset * SKEW_MS_MAX)))
         return () => writeFileSync(file, '0')
       }
       case 'flipped bit':
         await victim.kill()
-        flipBit(folder, new Draw(atMs, `bit ${lastsMs}`))
+        flipBit(folder, new SeededRandom(atMs, `bit ${lastsMs}`))
         return () => victim.revive()
       default:
         await victim.kill()
@@ -149,13 +149,13 @@ export class ChaosNetwork {
 }
 
 /** A proxy from each node to each other, in place of the addresses of the nodes. */
-async function connectByProxies(chain: LocalChain, weather: Weather): Promise<FaultProxy[]> {
+async function connectByProxies(chain: LocalChain, linkFaults: LinkFaults): Promise<FaultProxy[]> {
   const proxies: FaultProxy[] = []
   for (const [from, node] of chain.nodes.entries()) {
     const lines: string[] = []
     for (const [to, { p2p }] of chain.endpoints.entries()) {
       if (to === from) continue
-      const proxy = new FaultProxy({ flow: [from, to], targetPort: p2p, weather })
+      const proxy = new FaultProxy({ flow: [from, to], targetPort: p2p, linkFaults })
       proxies.push(proxy)
       lines.push(`    node.${to}=127.0.0.1:${await proxy.listen()}`)
     }

@@ -1,5 +1,5 @@
 /** What befalls a network: decided by the seed alone, so that a run can be repeated. */
-import { Draw } from './draw.ts'
+import { SeededRandom } from './seeded-random.ts'
 
 /** What happens to bytes on their way. Of several at once the first of this list counts. */
 export const LINK_FAULTS = ['cut', 'blackhole', 'stall', 'trickle', 'delay'] as const
@@ -65,7 +65,7 @@ const BEGIN_MS_MAX = 10_000
 const EXTRAS_MAX = 2
 
 export function phaseOf(init: PlanInit, number: number): Phase {
-  const draw = new Draw(init.seed, `phase ${number}`)
+  const draw = new SeededRandom(init.seed, `phase ${number}`)
   const inTurn = Array.from({ length: init.kindsInTurn }, (_, index) => {
     return init.kinds[(number * init.kindsInTurn + index) % init.kinds.length]!
   })
@@ -74,7 +74,7 @@ export function phaseOf(init: PlanInit, number: number): Phase {
   return { number, faults: [...inTurn, ...extras].map((kind) => faultOf(kind, init, draw)) }
 }
 
-function faultOf(kind: FaultKind, { nodeCount, pace }: PlanInit, draw: Draw): Fault {
+function faultOf(kind: FaultKind, { nodeCount, pace }: PlanInit, draw: SeededRandom): Fault {
   const { min, max } = boundsOf(kind)
   // Short ones are more frequent: what happens at the edges matters, not how long it is quiet between.
   const lastsMs = (min + (max - min) * draw.fraction() ** 2) * pace
@@ -108,7 +108,7 @@ function victimsOf(kind: FaultKind, nodeCount: number): number {
 function placeOf(
   kind: LinkFault,
   nodeCount: number,
-  draw: Draw,
+  draw: SeededRandom,
 ): { readonly flows: readonly Flow[]; readonly title: string } {
   const order = draw.some(indexes(nodeCount), nodeCount)
   const [first = 0, second = 1] = order

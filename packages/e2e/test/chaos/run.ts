@@ -3,14 +3,14 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { standardSuite } from '@bcos-ts/crypto'
 import { generateAccount } from '@bcos-ts/sdk'
 import { startNodes, until } from '../../../provision/src/local-chain/node-process.ts'
+import { AbusiveClients } from './abusive-clients.ts'
+import { HeightMonitor } from './height-monitor.ts'
 import { Load } from './load.ts'
 import { type Logs, logsOf } from './logs.ts'
 import type { ChaosNetwork } from './network.ts'
 import { type Fault, type FaultKind, type Phase, phaseOf, type PlanInit } from './plan.ts'
-import { RoughClients } from './rough-clients.ts'
 import { judge, type Verdict } from './verdict.ts'
 import type { Usage } from './victim.ts'
-import { Watch } from './watch.ts'
 
 const SECOND_MS = 1000
 const MINUTE_MS = 60_000
@@ -89,14 +89,14 @@ export class ChaosRun {
   async run(): Promise<ChaosReport> {
     const { victims } = this.#network
     await this.#network.start()
-    const watch = new Watch(victims)
+    const watch = new HeightMonitor(victims)
     const { rate, seed } = this.#options
     const load = await Load.start({ victims, watch, rate, seed })
     await until('the first blocks', MINUTE_MS, () => watch.highest >= 3)
     const [first] = victims
     const account = generateAccount(standardSuite)
     if (first !== undefined) {
-      this.#network.clients = await RoughClients.prepare(first, account, seed)
+      this.#network.clients = await AbusiveClients.prepare(first, account, seed)
     }
     const usageAtBegin = this.#measure()
     try {
@@ -143,7 +143,7 @@ export class ChaosRun {
     }
   }
 
-  async #goThrough(watch: Watch, load: Load): Promise<void> {
+  async #goThrough(watch: HeightMonitor, load: Load): Promise<void> {
     const endMs = this.#begunMs + this.#options.minutes * MINUTE_MS
     const { firstPhase, phasesMax } = this.#options
     for (let number = firstPhase; number < firstPhase + phasesMax; number++) {
@@ -174,7 +174,7 @@ export class ChaosRun {
 
   /** Everything is whole again: how long until a new block, and until all have it. */
   async #heal(
-    watch: Watch,
+    watch: HeightMonitor,
     number: number,
   ): Promise<{ readonly healedMs: number; readonly togetherMs: number }> {
     const { healMs } = this.#options
@@ -204,7 +204,7 @@ export class ChaosRun {
   }
 
   /** Waits until all nodes are at one height and no pool holds anything. */
-  async #even(watch: Watch): Promise<number> {
+  async #even(watch: HeightMonitor): Promise<number> {
     const clients = this.#network.victims.map(({ patient }) => patient)
     await until('all nodes are at one height with empty pools', EVEN_MS, async () => {
       const sizes = await Promise.all(clients.map((client) => client.getPendingTxSize()))
@@ -243,7 +243,7 @@ export class ChaosRun {
   }
 }
 
-/** Far above what nodes of this size use: what is lost with every accident comes here in an hour. */
+/** Far above what nodes of this size use: what is lost with every fault comes here in an hour. */
 function excesses(usages: readonly (Usage | undefined)[]): readonly string[] {
   return usages.flatMap((usage, index) => {
     if (usage === undefined) return []

@@ -1,8 +1,8 @@
 /** What must be true when all is over, looked at on every node. */
 import type { Client } from '@bcos-ts/sdk'
-import { Deeds, type Sums } from './deeds.ts'
 import type { Load, Receipt, Sent } from './load.ts'
 import type { Victim } from './victim.ts'
+import { Workload, type Sums } from './workload.ts'
 
 /** What a block is, apart from who signed it: each node keeps the first quorum that it saw. */
 const FACTS = [
@@ -35,8 +35,8 @@ export async function judge(
   const [first] = victims
   if (first === undefined) throw new Error('there are no nodes')
   const mined = await minedBy(first.patient, height, complaints)
-  complaints.push(...brokenPromises(load.sent.values(), mined))
-  complaints.push(...(await unlikeReceipts(victims, load)))
+  complaints.push(...brokenInvariants(load.sent.values(), mined))
+  complaints.push(...(await differingReceipts(victims, load)))
   const unmined = [...load.sent.values()].filter(
     ({ hash, acceptedAtKills }) => acceptedAtKills !== undefined && !mined.has(hash),
   )
@@ -48,7 +48,7 @@ export async function judge(
     )
   }
   for (const { node, patient } of victims) {
-    complaints.push(...wrongSums(node.name, await load.deeds.sums(patient), load, mined))
+    complaints.push(...wrongSums(node.name, await load.workload.sums(patient), load, mined))
   }
   return {
     blocks: height,
@@ -105,7 +105,7 @@ async function minedBy(
 }
 
 /** Receipts that were given, and are not true. */
-function* brokenPromises(sent: Iterable<Sent>, mined: Map<string, Receipt>): Generator<string> {
+function* brokenInvariants(sent: Iterable<Sent>, mined: Map<string, Receipt>): Generator<string> {
   for (const { hash, receipt } of sent) {
     if (receipt === undefined) continue
     const kept = mined.get(hash)
@@ -117,7 +117,7 @@ function* brokenPromises(sent: Iterable<Sent>, mined: Map<string, Receipt>): Gen
 }
 
 /** Every receipt that was given is asked for once more, of all nodes in turn. */
-async function unlikeReceipts(victims: readonly Victim[], { sent }: Load): Promise<string[]> {
+async function differingReceipts(victims: readonly Victim[], { sent }: Load): Promise<string[]> {
   const given = [...sent.values()].filter(({ receipt }) => receipt !== undefined)
   const complaints: string[] = []
   for (let from = 0; from < given.length; from += BATCH) {
@@ -143,8 +143,8 @@ function* wrongSums(
   const good = [...sent.values()].filter(({ hash }) => mined.get(hash)?.status === 0)
   const count = good.reduce((sum, { amount }) => sum + amount, 0n)
   const rows = good.filter(({ kind }) => kind === 'table').length
-  if (sums.money !== Deeds.money)
-    yield `${name}: there are ${sums.money} of ${Deeds.money} of money`
+  if (sums.money !== Workload.money)
+    yield `${name}: there are ${sums.money} of ${Workload.money} of money`
   if (sums.count !== count) yield `${name}: the contract counts ${sums.count}, blocks say ${count}`
   if (sums.rows !== rows) yield `${name}: the table has ${sums.rows} rows, blocks say ${rows}`
 }

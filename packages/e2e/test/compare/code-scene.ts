@@ -55,10 +55,10 @@ export class CodeScene implements Scene {
     return this.#signed('call', to, data)
   }
 
-  #signed(deed: string, to: string | undefined, data: Uint8Array): PlannedTransaction {
+  #signed(operation: string, to: string | undefined, data: Uint8Array): PlannedTransaction {
     const { name, keys } = this.#chance.of(this.#accounts)
     const gas = this.#chance.of(GAS_FIELDS)
-    const label = `${name}: ${deed} ${to ?? ''} ${toHex(data)} gas ${gas}`
+    const label = `${name}: ${operation} ${to ?? ''} ${toHex(data)} gas ${gas}`
     return { label, to, data, signer: keys, gas }
   }
 }

@@ -102,11 +102,11 @@ export class GasScene implements Scene {
       const who = chance.of(['member', 'charger', 'rich', 'nobody'])
       return this.#by(who, CHARGING, 'queryRemainGas(address)', this.#anybody())
     }
-    return this.#deed(chance.of(ACCOUNTS))
+    return this.#operation(chance.of(ACCOUNTS))
   }
 
   /** Any transaction at all. */
-  #deed(who: string): PlannedTransaction {
+  #operation(who: string): PlannedTransaction {
     const chance = this.#chance
     const { keys: signer } = this.#account(who)
     const gas = chance.of([0n, 1000n, 300_000_000n, 2n ** 250n])

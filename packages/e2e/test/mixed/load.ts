@@ -19,7 +19,7 @@ const PAUSE_MS = 200
 /** Applications of each kind at each node. */
 const LANES = 2
 
-type Deed = (client: Client, count: number) => Promise<TransactionReceipt>
+type Operation = (client: Client, count: number) => Promise<TransactionReceipt>
 
 export class Load {
   /** Transactions whose receipts were delivered, and the number of the block that each said. */
@@ -37,10 +37,10 @@ export class Load {
   /** Deploys a contract and makes a table, and begins to use both, and a native contract, through all nodes. */
   static async start(network: MixedNetwork): Promise<Load> {
     const load = new Load(network)
-    const deeds = await load.#prepare()
+    const operations = await load.#prepare()
     load.#lanes = network.nodes.flatMap(({ member }) =>
-      deeds.flatMap((deed) =>
-        Array.from({ length: LANES }, () => load.#run(member.process.client, deed)),
+      operations.flatMap((operation) =>
+        Array.from({ length: LANES }, () => load.#run(member.process.client, operation)),
       ),
     )
     return load
@@ -51,7 +51,7 @@ export class Load {
     await Promise.all(this.#lanes)
   }
 
-  async #prepare(): Promise<readonly Deed[]> {
+  async #prepare(): Promise<readonly Operation[]> {
     const [first] = this.#network.alive
     if (first === undefined) throw new Error('nobody runs')
     const account = this.#account
@@ -72,12 +72,12 @@ export class Load {
     ]
   }
 
-  async #run(client: Client, deed: Deed): Promise<void> {
+  async #run(client: Client, operation: Operation): Promise<void> {
     let count = 0
     while (this.#isOn) {
       count += 1
       try {
-        const { transactionHash, blockNumber } = await deed(client, count)
+        const { transactionHash, blockNumber } = await operation(client, count)
         this.delivered.set(transactionHash, blockNumber)
       } catch {
         // The node is gone, or just back and not yet ready: the application tries again.

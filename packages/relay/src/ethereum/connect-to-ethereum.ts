@@ -15,8 +15,8 @@ import {
   type TrustOptions,
 } from '../connect.ts'
 import { NotVerifiableError } from '../errors.ts'
+import { NO_CLIENT } from '../routes.ts'
 import { functionOf } from '../target-port.ts'
-import { NO_CLIENT } from '../ways.ts'
 import { type EthereumAccess, EthereumNode } from './ethereum-node.ts'
 import { type EthereumChain, EthereumPort, NATIONAL_LIMITS } from './ethereum-port.ts'
 

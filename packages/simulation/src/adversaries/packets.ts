@@ -76,7 +76,7 @@ export const badTransactions: AdversaryKind = {
       const isAnswer =
         module === P2pModule.pbft && message.packetType === PbftPacketType.transactions
       if (isAnswer || tools.syncPacketOf(message)?.type === 'transactions') {
-        return tools.prng.chance(0.3) ? [] : [{ ...message, payload: bent(tools, message.payload) }]
+        return tools.prng.chance(0.3) ? [] : [{ ...message, payload: corrupted(tools, message.payload) }]
       }
       return undefined
     },
@@ -84,7 +84,7 @@ export const badTransactions: AdversaryKind = {
 }
 
 /** Changes a few random bytes. */
-function bent({ prng }: Toolbox, bytes: Uint8Array): Uint8Array {
+function corrupted({ prng }: Toolbox, bytes: Uint8Array): Uint8Array {
   const copy = bytes.slice()
   for (let i = 0; i < 4; i++) copy[prng.below(copy.length)] = prng.below(256)
   return copy

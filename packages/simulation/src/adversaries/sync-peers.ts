@@ -48,12 +48,12 @@ function badBlocks(tools: Toolbox, blocks: readonly Uint8Array[]) {
     case 3:
       return [tools.sync({ type: 'blocks', blocks: [...blocks, ...blocks, prng.bytes(500)] })]
     default:
-      return [tools.sync({ type: 'blocks', blocks: blocks.map((one) => bent(one, tools)) })]
+      return [tools.sync({ type: 'blocks', blocks: blocks.map((one) => corrupted(one, tools)) })]
   }
 }
 
 /** Changes a few random bytes. */
-function bent(bytes: Uint8Array, { prng }: Toolbox): Uint8Array {
+function corrupted(bytes: Uint8Array, { prng }: Toolbox): Uint8Array {
   const copy = bytes.slice()
   for (let i = 0; i < 4; i++) copy[prng.below(copy.length)] = prng.below(256)
   return copy

@@ -17,7 +17,7 @@ const KEPT_MAX = 64
  * Blocks with secretly collected sign votes. In the wire format of 2.x a sign vote and a commit vote contain the same
  * signature, so such a block looks like a committed one.
  */
-class Hoard {
+class SignedBlocks {
   readonly #tools: Toolbox
   /** Execution results of its own proposals. */
   readonly #executed = new Map<HashText, Block>()
@@ -32,7 +32,7 @@ class Hoard {
     forgetOldest(this.#executed)
   }
 
-  note({ body }: HeardVote): void {
+  note({ body }: ReceivedVote): void {
     const { hash, index, signature } = body
     const signs = this.#signs.get(hash) ?? new Map<number, Uint8Array>()
     signs.set(index, signature)
@@ -83,7 +83,7 @@ export const unfinishedBlocks: AdversaryKind = {
   does: 'As leader it shows its proposal to just as many sealers as give it a quorum of signs together with its own, which it shows to nobody: nobody can lock the block, and the group goes on to another one. To those that it left out it claims to have committed its block, and serves it with the signs.',
   companion: 'shipping',
   behave: (tools) => {
-    const hoard = new Hoard(tools)
+    const signedBlocks = new SignedBlocks(tools)
     /** Other receivers at each height, never all. */
     const isChosen = (to: number, height: number): boolean => {
       const place = (to - tools.self - 1 + tools.size) % tools.size
@@ -96,31 +96,31 @@ export const unfinishedBlocks: AdversaryKind = {
         if (packet?.type === 'status') {
           const { status } = packet
           if (isChosen(to, nextHeight())) return undefined
-          return [tools.sync({ type: 'status', status: { ...status, ...hoard.tip(nextHeight()) } })]
+          return [tools.sync({ type: 'status', status: { ...status, ...signedBlocks.tip(nextHeight()) } })]
         }
         const found = tools.proposalOf(message)
         if (found !== undefined) return isChosen(to, found.body.height) ? undefined : NONE
         const vote = voteOf(tools, message)
         if (vote === undefined) return undefined
-        hoard.note(vote)
-        return hoard.isOwn(vote.body.hash) ? NONE : undefined
+        signedBlocks.note(vote)
+        return signedBlocks.isOwn(vote.body.hash) ? NONE : undefined
       },
       hear: (message, from) => {
         const vote = voteOf(tools, message)
         if (vote !== undefined) {
-          hoard.note(vote)
+          signedBlocks.note(vote)
           // Otherwise the honest engine would lock the block and send its lock.
-          return !hoard.isOwn(vote.body.hash)
+          return !signedBlocks.isOwn(vote.body.hash)
         }
         const packet = tools.syncPacketOf(message)
         if (packet?.type !== 'blocksRequest') return true
-        const bytes = hoard.blockAt(packet.from)
+        const bytes = signedBlocks.blockAt(packet.from)
         if (bytes === undefined || isChosen(from, packet.from)) return true
         tools.send(tools.sync({ type: 'blocks', blocks: [bytes] }), [from])
         return false
       },
       act: () => {
-        const tip = hoard.tip(nextHeight())
+        const tip = signedBlocks.tip(nextHeight())
         const { chain } = tools.node ?? {}
         if (tip === undefined || chain === undefined) return
         const genesisHash = chain.hashTextOf(0)
@@ -135,7 +135,7 @@ export const unfinishedBlocks: AdversaryKind = {
           execute: (block) => {
             const executed = host.executor.execute(block)
             const isOwn = Number(block.header.sealer) === tools.self
-            if (isOwn) hoard.noteExecuted(toHex(executed.hash), executed.block)
+            if (isOwn) signedBlocks.noteExecuted(toHex(executed.hash), executed.block)
             return executed
           },
         },
@@ -144,12 +144,12 @@ export const unfinishedBlocks: AdversaryKind = {
   },
 }
 
-interface HeardVote {
+interface ReceivedVote {
   readonly packetId: number
   readonly body: SignedBody
 }
 
-function voteOf(tools: Toolbox, message: ModelMessage): HeardVote | undefined {
+function voteOf(tools: Toolbox, message: ModelMessage): ReceivedVote | undefined {
   const envelope = tools.envelope(message)
   if (envelope === undefined) return undefined
   const { packetId, data } = envelope

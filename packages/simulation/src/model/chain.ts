@@ -32,7 +32,7 @@ import type { NodeDisk } from '@bcos-ts/testing/simulator'
 import { ENDLESS_GAS } from './transaction.ts'
 
 /** Members for the block after this height. */
-export type Membering = (height: number) => {
+export type MembershipSchedule = (height: number) => {
   readonly sealers: readonly NodeId[]
   readonly observers?: readonly NodeId[]
   /** rPBFT: the working sealers; otherwise all. */
@@ -110,7 +110,7 @@ export function executeModel(parent: BlockHeader, block: Block, suite: CryptoSui
 export interface ModelChainInit {
   readonly disk: NodeDisk
   readonly suite: CryptoSuite
-  readonly membering: Membering
+  readonly membering: MembershipSchedule
   readonly epoch?: ModelEpoch | undefined
   /** Distinguishes groups by their genesis blocks and file names. Default 1. */
   readonly groupId?: number

@@ -23,7 +23,7 @@ const BLOCKS_MAX = 8
 const UNDECIDED_MS = 20_000
 
 /** The last block of a peer's chain, according to the peer. */
-interface Said {
+interface PeerStatus {
   readonly number: number
   readonly hash: HashText
 }
@@ -35,7 +35,7 @@ export class SimpleSync implements Companion {
   readonly commit: CommitBlock
   readonly #init: CompanionInit
   /** Announced height of each machine; 0 before the first message. */
-  readonly #said: Said[]
+  readonly #said: PeerStatus[]
   #advancedAtMs = 0
   /** A block that may not be committed. */
   #undecided: { readonly hash: HashText; readonly sinceMs: number } | undefined

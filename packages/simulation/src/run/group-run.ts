@@ -8,17 +8,17 @@ import {
   Prng,
   SimulatedCluster,
 } from '@bcos-ts/testing/simulator'
-import { Interposed } from '../adversaries/interposed.ts'
+import { ByzantineNode } from '../adversaries/byzantine-node.ts'
 import { Checker } from '../checker.ts'
 import { workersAt } from '../model/epoch.ts'
 import { identitiesOf } from '../model/identity.ts'
 import type { ModelMessage } from '../model/message.ts'
 import { type ModelIdentity, ModelNode, type ModelNodeInit } from '../model/node.ts'
 import { describeMessage, voteKindOf } from '../model/trace.ts'
-import { type Cast, castOf } from './cast.ts'
 import { Clients } from './clients.ts'
 import { type GroupMessage, Machine } from './machine.ts'
 import type { RunOptions, RunReport, Violation } from './options.ts'
+import { type Roles, rolesOf } from './roles.ts'
 
 /** Maximum time without progress after the end of faults. */
 const STUCK_MAX_MS = 60_000
@@ -33,7 +33,7 @@ class GroupRun {
   readonly #options: RunOptions
   readonly #prng: Prng
   readonly #suite: CryptoSuite = createSimulatedSuite()
-  readonly #cast: Cast
+  readonly #roles: Roles
   readonly #identities: readonly ModelIdentity[]
   readonly #cluster: SimulatedCluster<GroupMessage, Machine>
   readonly #checkers: readonly Checker[]
@@ -49,15 +49,15 @@ class GroupRun {
   constructor(options: RunOptions) {
     this.#options = options
     this.#prng = new Prng(options.seed)
-    this.#cast = castOf(options, this.#prng)
+    this.#roles = rolesOf(options, this.#prng)
     const sealers = identitiesOf(options.size, this.#suite)
-    const identities = this.#cast.identityOf.map((index) => sealers[index])
+    const identities = this.#roles.identityOf.map((index) => sealers[index])
     this.#identities = identities.filter((identity) => identity !== undefined)
     this.#cluster = new SimulatedCluster<GroupMessage, Machine>({
       seed: this.#prng.word(),
       size: this.#identities.length,
-      skews: this.#cast.skews,
-      disks: this.#cast.disks,
+      skews: this.#roles.skews,
+      disks: this.#roles.disks,
       createNode: (environment) => this.#createMachine(environment),
     })
     const sealerIds = sealers.map(({ nodeId }) => nodeId)
@@ -69,9 +69,9 @@ class GroupRun {
       suite: this.#suite,
       prng: this.#prng.fork(),
       checkers: this.#checkers,
-      companion: this.#cast.companion,
+      companion: this.#roles.companion,
       perSecond: options.transactionsPerSecond ?? 1,
-      isHonest: this.#cast.isHonest,
+      isHonest: this.#roles.isHonest,
     })
     if (options.onTrace !== undefined) this.#cluster.startTracing(options.onTrace)
     this.#watch()
@@ -79,7 +79,7 @@ class GroupRun {
 
   #judge(group: number, sealers: readonly string[]): Checker {
     const { engine } = this.#options
-    const isShipping = this.#cast.companion === 'shipping'
+    const isShipping = this.#roles.companion === 'shipping'
     const latestTimeMs = (): number => this.#cluster.world.nowMs() + this.#clockLeadMs
     return new Checker({
       suite: this.#suite,
@@ -87,7 +87,7 @@ class GroupRun {
       nodeIds: this.#identities.map(({ nodeId }) => nodeId),
       nowMs: () => this.#cluster.world.nowMs(),
       voteRecord: (machine) => this.#cluster.disk(machine).durable(`${group}/votes`),
-      isHonest: this.#cast.isHonest,
+      isHonest: this.#roles.isHonest,
       isOnceOnly: isShipping,
       content: isShipping && engine.isSigned ? { groupId: group + 1, latestTimeMs } : undefined,
       isVoteJudged: engine.isVoteJudged,
@@ -217,7 +217,7 @@ class GroupRun {
     return this.#cluster
       .nodes()
       .map(({ groups }) => groups[group])
-      .filter((node) => node !== undefined && this.#cast.isHonest(node.index))
+      .filter((node) => node !== undefined && this.#roles.isHonest(node.index))
       .filter((node) => node !== undefined)
   }
 
@@ -237,7 +237,7 @@ class GroupRun {
       seed: this.#options.seed,
       nodes: this.#identities.length,
       groups: this.#checkers.length,
-      adversaries: this.#cast.names,
+      adversaries: this.#roles.names,
       simulatedMs: world.nowMs(),
       events: world.events,
       faults: {
@@ -257,7 +257,7 @@ class GroupRun {
   // Nodes
 
   #createMachine(environment: NodeEnvironment<GroupMessage>): Machine {
-    if (this.#cast.isHonest(environment.index))
+    if (this.#roles.isHonest(environment.index))
       this.#clocks.set(environment.index, environment.clock)
     const machine = new Machine(environment, this.#options.groups ?? 1, (inner, group) =>
       this.#createNode(inner, group),
@@ -271,27 +271,27 @@ class GroupRun {
   #createNode(environment: NodeEnvironment<ModelMessage>, group: number): ModelNode {
     const { index } = environment
     const { engine, plant, pbft } = this.#options
-    const kinds = this.#cast.kindsOf(index)
+    const kinds = this.#roles.kindsOf(index)
     const identities = this.#identities
     const groupId = group + 1
-    const interposed =
+    const byzantine =
       kinds.length === 0
         ? undefined
-        : new Interposed(kinds, { environment, identities, suite: this.#suite, groupId })
+        : new ByzantineNode(kinds, { environment, identities, suite: this.#suite, groupId })
     const sealers = [...new Set(identities.map(({ nodeId }) => nodeId))]
-    const options = { ...this.#cast.pbft, ...pbft }
+    const options = { ...this.#roles.pbft, ...pbft }
     const node = new ModelNode({
-      environment: interposed?.environment ?? environment,
+      environment: byzantine?.environment ?? environment,
       identities,
       suite: this.#suite,
       ...this.#membershipOf(sealers),
       groupId,
-      companion: this.#cast.companion,
+      companion: this.#roles.companion,
       logger: this.#logger(index, group),
       isLedgerHasty: plant?.isLedgerHasty ?? false,
       isSyncCredulous: plant?.isSyncCredulous ?? false,
       alterHost: (host) => {
-        const altered = interposed?.alterHost(host) ?? host
+        const altered = byzantine?.alterHost(host) ?? host
         return plant?.alterHost?.(altered) ?? altered
       },
       options,
@@ -310,12 +310,12 @@ class GroupRun {
         if (checker.height() > before) this.#transactions += block.transactions.length
       },
       onFailure: (error) => {
-        const isConcerned = environment.isAlive() && this.#cast.isHonest(index)
+        const isConcerned = environment.isAlive() && this.#roles.isHonest(index)
         const text = error.stack ?? error.message
         if (isConcerned) this.#checkers[group]?.fail(index, `assertion: ${text}`)
       },
     })
-    interposed?.attach(node)
+    byzantine?.attach(node)
     return node
   }
 

@@ -13,7 +13,7 @@ export interface ChannelEnd<TPort extends TargetPort = TargetPort> {
 }
 
 /** A direction between two chains. */
-export interface Way {
+export interface Route {
   readonly source: ChannelEnd<ChainPort>
   readonly target: ChannelEnd
   /** The contract on the target that follows the source. */
@@ -27,9 +27,9 @@ export interface KnownChannel extends ChannelEnd {
 }
 
 /** The directions of all channels between the chains in which the target verifies the source. */
-export async function findWays(ports: readonly TargetPort[]): Promise<readonly Way[]> {
+export async function findRoutes(ports: readonly TargetPort[]): Promise<readonly Route[]> {
   const channels = (await Promise.all(ports.map(channelsOf))).flat()
-  const ways = await Promise.all(
+  const routes = await Promise.all(
     channels.map(async (target) => {
       for (const source of channels) {
         const { port, channel } = source
@@ -42,7 +42,7 @@ export async function findWays(ports: readonly TargetPort[]): Promise<readonly W
       return undefined
     }),
   )
-  return ways.filter((way) => way !== undefined)
+  return routes.filter((route) => route !== undefined)
 }
 
 function leadsTo(one: KnownChannel, other: KnownChannel): boolean {

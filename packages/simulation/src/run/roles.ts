@@ -6,7 +6,7 @@ import type { CompanionKind } from '../model/companion.ts'
 import type { RunOptions } from './options.ts'
 
 /** Roles of the nodes for one seed. */
-export interface Cast {
+export interface Roles {
   /** The sealer of each machine. Two machines with the same key share one. */
   readonly identityOf: readonly number[]
   readonly kindsOf: (machine: number) => readonly AdversaryKind[]
@@ -23,7 +23,7 @@ const FAST_DISK: DiskOptions = { latencyMs: { min: 0.5, max: 8 } }
 /** Slow enough that crashes often happen during writes. */
 const SLOW_DISK: DiskOptions = { latencyMs: { min: 20, max: 250 } }
 
-export function castOf(options: RunOptions, prng: Prng): Cast {
+export function rolesOf(options: RunOptions, prng: Prng): Roles {
   const { size } = options
   const liarsMax = options.engine.liarsMax(size)
   const kinds = kindsOf(options, liarsMax, prng)

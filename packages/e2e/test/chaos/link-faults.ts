@@ -2,7 +2,7 @@ import { Emitter } from '@bcos-ts/common'
 import { type Flow, LINK_FAULTS, type LinkFault } from './plan.ts'
 
 /** What happens now to the bytes between nodes. */
-export class Weather {
+export class LinkFaults {
   readonly #faults = new Map<string, LinkFault[]>()
   readonly #changes = new Emitter<undefined>()
 

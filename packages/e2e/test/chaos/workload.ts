@@ -13,7 +13,7 @@ import {
   Tables,
 } from '@bcos-ts/sdk'
 import { COUNTER_SOURCE } from '../../../cli/src/demo/counter-contract.ts'
-import type { Draw } from './draw.ts'
+import type { SeededRandom } from './seeded-random.ts'
 
 const USERS = 8
 const MONEY = 1_000_000_000n
@@ -26,10 +26,10 @@ const BATCH = 20
 const SIGNATURE_OF_INSERT = 'insert(string,string,string,string)'
 const SIGNATURE_OF_TRANSFER = 'userTransfer(string,string,uint256)'
 
-export type DeedKind = 'transfer' | 'contract' | 'table'
+export type OperationKind = 'transfer' | 'contract' | 'table'
 
-export interface Deed {
-  readonly kind: DeedKind
+export interface Operation {
+  readonly kind: OperationKind
   readonly to: Address
   readonly data: Uint8Array
   /** What it adds to the contract's count. */
@@ -43,7 +43,7 @@ export interface Sums {
   readonly rows: number
 }
 
-export class Deeds {
+export class Workload {
   readonly #account: Account
   readonly #contract: Contract
   readonly #abi: Abi
@@ -55,20 +55,20 @@ export class Deeds {
     this.#abi = abi
   }
 
-  static async prepare(client: Client, account: Account): Promise<Deeds> {
+  static async prepare(client: Client, account: Account): Promise<Workload> {
     const { abi, code } = compileText(COUNTER_SOURCE, 'Counter')
     const contract = await Contract.deploy<Abi>({ client, account, abi }, code, ['chaos'])
     const { code: made, message } = await new Tables(client, account).create(TABLE, 'k', ['v'])
     if (made !== 0) throw new Error(`no table: ${message}`)
     const users = new DagTransfer({ client, account })
     await Promise.all(userNames().map((name) => users.userAdd(name, MONEY)))
-    return new Deeds(account, contract, abi)
+    return new Workload(account, contract, abi)
   }
 
   /** What there must be of money at any time. */
   static readonly money: bigint = MONEY * BigInt(USERS)
 
-  next(draw: Draw): Deed {
+  next(draw: SeededRandom): Operation {
     this.#made += 1
     const amount = BigInt(1 + draw.below(AMOUNT_MAX))
     switch (draw.below(3)) {
@@ -108,7 +108,7 @@ export class Deeds {
     }
   }
 
-  #transfer(draw: Draw, amount: bigint): Pick<Deed, 'data' | 'amount'> {
+  #transfer(draw: SeededRandom, amount: bigint): Pick<Operation, 'data' | 'amount'> {
     const [from = '', to = ''] = draw.some(userNames(), 2)
     const types = ['string', 'string', 'uint256']
     return { data: this.#call(SIGNATURE_OF_TRANSFER, types, [from, to, amount]), amount: 0n }

@@ -10,7 +10,7 @@ export interface SignedCall {
   readonly hash: string
 }
 
-export interface SupplyInit {
+export interface TransactionSourceInit {
   readonly accounts: readonly Account[]
   readonly chainId: bigint
   readonly groupId: number
@@ -25,12 +25,12 @@ const NOTHING = new Uint8Array(0)
 const COUNTER_BITS = 64n
 
 /** Signs each call once, with a unique nonce. */
-export class Supply {
-  readonly #init: SupplyInit
+export class TransactionSource {
+  readonly #init: TransactionSourceInit
   readonly #nonceBase: bigint
   #signed = 0
 
-  constructor(init: SupplyInit) {
+  constructor(init: TransactionSourceInit) {
     this.#init = init
     this.#nonceBase = bytesToBigInt(init.nonceSeed) << COUNTER_BITS
   }

@@ -3,8 +3,8 @@ import { connect, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fromHex, isBcosError } from '@bcos-ts/common'
 import type { Account } from '@bcos-ts/sdk'
-import { Draw } from './draw.ts'
 import type { ClientFault } from './plan.ts'
+import { SeededRandom } from './seeded-random.ts'
 import type { Victim } from './victim.ts'
 
 const MEGABYTE = 1_000_000
@@ -17,21 +17,21 @@ const NOBODY = '99'.padStart(40, '0')
 /** Hashes a kilobyte for ever: `while (true) keccak256(…)`. */
 const BURNER = '600b600c600039600b6000f35b61040060002050600056'
 
-export class RoughClients {
+export class AbusiveClients {
   readonly #account: Account
   readonly #burner: string
-  readonly #draw: Draw
+  readonly #draw: SeededRandom
 
   private constructor(account: Account, burner: string, seed: number) {
     this.#account = account
     this.#burner = burner
-    this.#draw = new Draw(seed, 'rough clients')
+    this.#draw = new SeededRandom(seed, 'rough clients')
   }
 
-  static async prepare({ patient }: Victim, account: Account, seed: number): Promise<RoughClients> {
+  static async prepare({ patient }: Victim, account: Account, seed: number): Promise<AbusiveClients> {
     const data = fromHex(BURNER)
     const { contractAddress } = await patient.send(account, { data })
-    return new RoughClients(account, `0x${contractAddress.replace(/^0x/, '')}`, seed)
+    return new AbusiveClients(account, `0x${contractAddress.replace(/^0x/, '')}`, seed)
   }
 
   /** Until the function that it gives is called. */

@@ -1,5 +1,5 @@
 /**
- * Carries messages and answers on one way. Everything that it needs is in the two chains, so it can end at any moment
+ * One round of a relay: delivers the messages and answers of a route. Everything that it needs is in the two chains, so it can end at any moment
  * and start elsewhere.
  * @module
  */
@@ -9,11 +9,11 @@ import type { ContentRange, HeadsPlace, ProvenReceipt } from './chain-port.ts'
 import { deliverPart, type Part } from './deliver.ts'
 import { encodeContents } from './encode.ts'
 import { DeliveryUndoneError } from './errors.ts'
-import { followUpTo, limitsOf, type Progressed, verifiedHeight } from './follow.ts'
+import { followUpTo, limitsOf, type HeaderUpdate, verifiedHeight } from './follow.ts'
+import type { Route } from './routes.ts'
 import type { ChannelState, ContractCall, Limits, Progress } from './target-port.ts'
-import type { Way } from './ways.ts'
 
-export interface Carried {
+export interface RelayResult {
   readonly messages: number
   readonly answers: number
   /** Reasons for which the target has refused calls. After another relay was faster, there are some. */
@@ -27,11 +27,11 @@ const GAS_LIMIT_AT = 96
 const WORD = 32
 
 /**
- * Carries as much as one delivery allows. Throws `RELAY_ACCOUNT_HAS_RIGHTS`, and `RELAY_DELIVERY_UNDONE` for a messenger of
+ * Relays as much as one delivery allows. Throws `RELAY_ACCOUNT_HAS_RIGHTS`, and `RELAY_DELIVERY_UNDONE` for a messenger of
  * version 1.
  */
-export async function carry(way: Way): Promise<Carried> {
-  const { source, target } = way
+export async function relay(route: Route): Promise<RelayResult> {
+  const { source, target } = route
   const [there, here] = await Promise.all([
     source.port.progress(source.channel),
     target.port.progress(target.channel),
@@ -46,18 +46,18 @@ export async function carry(way: Way): Promise<Carried> {
     if (state.phase !== 'open') return nothing([`MESSENGER_${state.phase.toUpperCase()}`])
     await target.port.checkAccount()
   }
-  const ranges = await Promise.all(waiting.map((range) => provenPart(way, range)))
+  const ranges = await Promise.all(waiting.map((range) => provenPart(route, range)))
   const unproven = waiting.filter((_, index) => ranges[index]?.count === 0)
-  const heads = unproven.length > 0 ? await headsFor(way, unproven, there.changedAt) : undefined
-  const proof = await proofCalls(way, heads)
+  const heads = unproven.length > 0 ? await headsFor(route, unproven, there.changedAt) : undefined
+  const proof = await proofCalls(route, heads)
   if ('refusals' in proof) return nothing(proof.refusals)
   const planned = ranges.map((range) => upTo(heads, range)).filter(({ count }) => count > 0)
-  const plans = await Promise.all(planned.map((range) => planPart(way, range)))
-  const refusals = await runPlans(way, proof.calls, plans, state)
-  return outcomeOf(way, { plans, refusals, before: here })
+  const plans = await Promise.all(planned.map((range) => planPart(route, range)))
+  const refusals = await runPlans(route, proof.calls, plans, state)
+  return outcomeOf(route, { plans, refusals, before: here })
 }
 
-function nothing(refusals: readonly string[]): Carried {
+function nothing(refusals: readonly string[]): RelayResult {
   return { messages: 0, answers: 0, refusals }
 }
 
@@ -68,21 +68,21 @@ interface Attempt {
 }
 
 /** A delivery can succeed without moving the channel, so the state of the target decides what has arrived. */
-async function outcomeOf({ target }: Way, { plans, refusals, before }: Attempt): Promise<Carried> {
+async function outcomeOf({ target }: Route, { plans, refusals, before }: Attempt): Promise<RelayResult> {
   const after = await target.port.progress(target.channel)
   const moved = (isAnswers: boolean): number => {
     const planned = plans.find((plan) => plan.isAnswers === isAnswers)?.contents.length ?? 0
     const key = isAnswers ? 'answered' : 'received'
     return Math.min(planned, after[key] - before[key])
   }
-  const carried = { messages: moved(false), answers: moved(true), refusals }
-  if (refusals.length > 0 || plans.every(({ isAnswers }) => moved(isAnswers) > 0)) return carried
+  const result = { messages: moved(false), answers: moved(true), refusals }
+  if (refusals.length > 0 || plans.every(({ isAnswers }) => moved(isAnswers) > 0)) return result
   if (await target.port.isOld()) throw new DeliveryUndoneError(target.port.name, target.channel)
-  return { ...carried, refusals: ['MESSENGER_WAITS'] }
+  return { ...result, refusals: ['MESSENGER_WAITS'] }
 }
 
 /** The start of a range that needs no new proof. */
-async function provenPart({ target }: Way, range: ContentRange): Promise<ContentRange> {
+async function provenPart({ target }: Route, range: ContentRange): Promise<ContentRange> {
   const { messenger, limits } = target.port
   const within = async (limit: number): Promise<number> => {
     const most = Math.min(limit, range.count)
@@ -108,12 +108,12 @@ interface ProvableHeads extends HeadsPlace {
  * too old, or when they do not cover what waits.
  */
 async function headsFor(
-  way: Way,
+  route: Route,
   waiting: readonly ContentRange[],
   latest: number,
 ): Promise<ProvableHeads> {
-  const { source } = way
-  const { backlog, receiptBytes } = await limitsOf(way)
+  const { source } = route
+  const { backlog, receiptBytes } = await limitsOf(route)
   // Only version 1 emits heads in the block of each message.
   const isOld = await source.port.isOld()
   const long = waiting.filter(({ isAnswers, count }) => count > backlog && (isAnswers || isOld))
@@ -130,7 +130,7 @@ async function headsFor(
     const heads = await source.port.headsIn(block, source.channel)
     if (waiting.some((range) => upTo(heads, { ...range, count: 0 }).count <= 0)) continue
     const provable = await withReceipt(heads)
-    if (provable.receipt[2].length <= receiptBytes && (await canVerify(way, provable)))
+    if (provable.receipt[2].length <= receiptBytes && (await canVerify(route, provable)))
       return provable
   }
   const { receipt } = await source.port.messenger.send('publish', source.channel)
@@ -139,9 +139,9 @@ async function headsFor(
 }
 
 /** A light client that has replaced another one lacks the blocks before its start. */
-async function canVerify(way: Way, { block, receipt }: ProvableHeads): Promise<boolean> {
-  if (block > (await verifiedHeight(way))) return true
-  return (await way.target.port.lightClient(way.client).call('isReceipt', ...receipt))[0]
+async function canVerify(route: Route, { block, receipt }: ProvableHeads): Promise<boolean> {
+  if (block > (await verifiedHeight(route))) return true
+  return (await route.target.port.lightClient(route.client).call('isReceipt', ...receipt))[0]
 }
 
 interface Plan extends Part {
@@ -152,7 +152,7 @@ interface Plan extends Part {
 }
 
 /** Plans the delivery of the start of a range, whose end has a proven head. */
-async function planPart({ source, target }: Way, range: ContentRange): Promise<Plan> {
+async function planPart({ source, target }: Route, range: ContentRange): Promise<Plan> {
   const { isAnswers } = range
   const { port, channel } = target
   const all = await source.port.contents(source.channel, range)
@@ -168,7 +168,7 @@ async function planPart({ source, target }: Way, range: ContentRange): Promise<P
 
 /** Returns the refusals of the first transaction with proofs that has some, or those of the deliveries. */
 async function runPlans(
-  { target }: Way,
+  { target }: Route,
   proof: readonly ContractCall[],
   plans: readonly Plan[],
   state: ChannelState | undefined,
@@ -204,10 +204,10 @@ function partOf(contents: readonly Uint8Array[], isAnswers: boolean, limits: Lim
 }
 
 /** The calls that prove the heads, if there are new ones. */
-async function proofCalls(way: Way, heads: ProvableHeads | undefined): Promise<Progressed> {
+async function proofCalls(route: Route, heads: ProvableHeads | undefined): Promise<HeaderUpdate> {
   if (heads === undefined) return { calls: [] }
-  const { port, channel } = way.target
-  const progressed = await followUpTo(way, heads.block)
-  if ('refusals' in progressed) return progressed
-  return { calls: [...progressed.calls, port.messengerCall('prove', channel, ...heads.receipt)] }
+  const { port, channel } = route.target
+  const update = await followUpTo(route, heads.block)
+  if ('refusals' in update) return update
+  return { calls: [...update.calls, port.messengerCall('prove', channel, ...heads.receipt)] }
 }

@@ -4,7 +4,7 @@ import type { Victim } from './victim.ts'
 const POLL_MS = 200
 
 /** The heights that nodes tell, all the time. */
-export class Watch {
+export class HeightMonitor {
   /** -1 while a node does not answer. */
   readonly heights: number[]
   /** Of all that were ever told. */

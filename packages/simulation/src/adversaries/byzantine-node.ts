@@ -8,7 +8,7 @@ import { Toolbox, type ToolboxInit } from './toolbox.ts'
 const ACT_EVERY_MS = 400
 
 /** One run of a malicious node: an honest engine with the behaviours of several adversaries around it. */
-export class Interposed {
+export class ByzantineNode {
   readonly environment: NodeEnvironment<ModelMessage>
   readonly #tools: Toolbox
   readonly #behaviours: readonly Behaviour[]

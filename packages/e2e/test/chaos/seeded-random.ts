@@ -5,7 +5,7 @@ const DRAWN_BYTES = 6
 const DRAWN_LIMIT = 2 ** (8 * DRAWN_BYTES)
 
 /** Chance that a seed and a name decide: the same choices in every run. */
-export class Draw {
+export class SeededRandom {
   readonly #name: string
   #count = 0
 
