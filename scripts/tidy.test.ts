@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
+import { basename, dirname, join, sep } from 'node:path'
 import { describe, expect, it } from 'vitest'
 
 const ROOT = join(import.meta.dirname, '..')
@@ -122,16 +122,20 @@ function importsOf(file: string): string[] {
 function findCircle(
   file: string,
   { done, path }: { readonly done: Set<string>; readonly path: readonly string[] },
+  nextOf: (file: string) => readonly string[] = importsOf,
 ): readonly string[] | undefined {
   if (path.includes(file)) return [...path.slice(path.indexOf(file)), file]
   if (done.has(file)) return undefined
-  for (const next of importsOf(file)) {
-    const circle = findCircle(next, { done, path: [...path, file] })
+  for (const next of nextOf(file)) {
+    const circle = findCircle(next, { done, path: [...path, file] }, nextOf)
     if (circle !== undefined) return circle
   }
   done.add(file)
   return undefined
 }
+
+/** The folder or file directly below `src` that contains a file. */
+const topOf = (file: string): string => file.split(sep)[2] ?? ''
 
 describe('the repository', () => {
   it('has a rule for every package', () => {
@@ -154,6 +158,18 @@ describe('the repository', () => {
     expect(sourcesOf(name).map((file) => findCircle(file, { done, path: [] }))).toEqual(
       sourcesOf(name).map(() => undefined),
     )
+  })
+
+  it.each(['cli', 'provision'])('%s has no circular imports between its folders', (name) => {
+    const sources = sourcesOf(name)
+    const nextOf = (top: string): readonly string[] =>
+      sources
+        .filter((file) => topOf(file) === top)
+        .flatMap((file) => importsOf(file).map(topOf))
+        .filter((next) => next !== top)
+    const done = new Set<string>()
+    const circles = sources.map((file) => findCircle(topOf(file), { done, path: [] }, nextOf))
+    expect(circles.find((circle) => circle !== undefined)).toBeUndefined()
   })
 
   it.each(names)('%s declares exactly the packages it may build on', (name) => {

@@ -49,5 +49,6 @@ export {
   type TerminalInit,
 } from './terminal.ts'
 export { openTokenKey } from './token-key.ts'
+export { utcTime } from './utc-time.ts'
 export { visible } from './visible.ts'
 export { parseCount, wholeNumber } from './whole-number.ts'
