@@ -126,6 +126,9 @@ catalogs:
     solc-0.5:
       specifier: npm:solc@0.5.2
       version: 0.5.2
+    solc-0.6:
+      specifier: npm:solc@0.6.10
+      version: 0.6.10
     solc-0.8:
       specifier: npm:solc@0.8.19
       version: 0.8.19
@@ -293,9 +296,6 @@ importers:
 
   examples/10-payment-releases-goods:
     dependencies:
-      '@bcos-ts/console':
-        specifier: workspace:^
-        version: link:../../packages/console
       '@bcos-ts/node':
         specifier: workspace:^
         version: link:../../packages/node
@@ -305,6 +305,12 @@ importers:
       '@bcos-ts/sdk':
         specifier: workspace:^
         version: link:../../packages/sdk
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../../packages/solidity
+      solc-0.6:
+        specifier: 'catalog:'
+        version: solc@0.6.10
 
   packages/alliance:
     dependencies:
@@ -331,11 +337,45 @@ importers:
         specifier: 'catalog:'
         version: 20.19.25
 
+  packages/bench:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+      '@bcos-ts/provision':
+        specifier: workspace:^
+        version: link:../provision
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../sdk
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../shell
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../solidity
+      solc-0.6:
+        specifier: 'catalog:'
+        version: solc@0.6.10
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.25
+
   packages/cli:
     dependencies:
       '@bcos-ts/alliance':
         specifier: workspace:^
         version: link:../alliance
+      '@bcos-ts/bench':
+        specifier: workspace:^
+        version: link:../bench
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
@@ -357,6 +397,9 @@ importers:
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
+      '@bcos-ts/provision':
+        specifier: workspace:^
+        version: link:../provision
       '@bcos-ts/relay':
         specifier: workspace:^
         version: link:../relay
@@ -372,6 +415,9 @@ importers:
       '@bcos-ts/simulation':
         specifier: workspace:^
         version: link:../simulation
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../solidity
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud
@@ -384,6 +430,9 @@ importers:
       hyparquet-writer:
         specifier: 'catalog:'
         version: 0.17.0
+      solc-0.6:
+        specifier: 'catalog:'
+        version: solc@0.6.10
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
@@ -449,28 +498,22 @@ importers:
       '@bcos-ts/shell':
         specifier: workspace:^
         version: link:../shell
-      semver:
-        specifier: 'catalog:'
-        version: 7.7.3
-      solc:
-        specifier: 'catalog:'
-        version: 0.6.10
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../solidity
       solc-0.4:
         specifier: 'catalog:'
         version: solc@0.4.25
       solc-0.5:
         specifier: 'catalog:'
         version: solc@0.5.2
-      solc-latest:
+      solc-0.6:
         specifier: 'catalog:'
-        version: solc@0.8.39
+        version: solc@0.6.10
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.25
-      '@types/semver':
-        specifier: 'catalog:'
-        version: 7.7.1
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
@@ -517,6 +560,9 @@ importers:
       '@bcos-ts/alliance':
         specifier: workspace:^
         version: link:../alliance
+      '@bcos-ts/bench':
+        specifier: workspace:^
+        version: link:../bench
       '@bcos-ts/cli':
         specifier: workspace:^
         version: link:../cli
@@ -559,6 +605,9 @@ importers:
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
+      '@bcos-ts/provision':
+        specifier: workspace:^
+        version: link:../provision
       '@bcos-ts/relay':
         specifier: workspace:^
         version: link:../relay
@@ -571,9 +620,15 @@ importers:
       '@bcos-ts/secure-link':
         specifier: workspace:^
         version: link:../secure-link
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../shell
       '@bcos-ts/simulation':
         specifier: workspace:^
         version: link:../simulation
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../solidity
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud
@@ -890,14 +945,48 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
 
+  packages/provision:
+    dependencies:
+      '@bcos-ts/alliance':
+        specifier: workspace:^
+        version: link:../alliance
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/node':
+        specifier: workspace:^
+        version: link:../node
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../sdk
+      '@bcos-ts/secure-link':
+        specifier: workspace:^
+        version: link:../secure-link
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../shell
+    devDependencies:
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../solidity
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../storage-crud
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.25
+
   packages/relay:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
-      '@bcos-ts/console':
-        specifier: workspace:^
-        version: link:../console
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../crypto
@@ -910,10 +999,16 @@ importers:
       '@bcos-ts/sdk':
         specifier: workspace:^
         version: link:../sdk
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../shell
     devDependencies:
       '@bcos-ts/node':
         specifier: workspace:^
         version: link:../node
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../solidity
       '@ethereumjs/common':
         specifier: 'catalog:'
         version: 10.1.3
@@ -1086,6 +1181,9 @@ importers:
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../shell
       '@bcos-ts/testing':
         specifier: workspace:^
         version: link:../testing
@@ -1111,6 +1209,49 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
+
+  packages/solidity:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../sdk
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../shell
+      semver:
+        specifier: 'catalog:'
+        version: 7.7.3
+      solc-latest:
+        specifier: 'catalog:'
+        version: solc@0.8.39
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.25
+      '@types/semver':
+        specifier: 'catalog:'
+        version: 7.7.1
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+      solc-0.4:
+        specifier: 'catalog:'
+        version: solc@0.4.25
+      solc-0.5:
+        specifier: 'catalog:'
+        version: solc@0.5.2
+      solc-0.6:
+        specifier: 'catalog:'
+        version: solc@0.6.10
 
   packages/storage-crud:
     dependencies:
@@ -1192,9 +1333,6 @@ importers:
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
-      '@bcos-ts/console':
-        specifier: workspace:^
-        version: link:../console
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../crypto
@@ -1207,6 +1345,18 @@ importers:
       '@bcos-ts/shell':
         specifier: workspace:^
         version: link:../shell
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../solidity
+      solc-0.4:
+        specifier: 'catalog:'
+        version: solc@0.4.25
+      solc-0.5:
+        specifier: 'catalog:'
+        version: solc@0.5.2
+      solc-0.6:
+        specifier: 'catalog:'
+        version: solc@0.6.10
     devDependencies:
       '@bcos-ts/node':
         specifier: workspace:^

@@ -63,7 +63,14 @@ function makeInstallable() {
   const modules = join(ROOT, '.modules')
   copyFiles(join(ROOT, 'node_modules'), modules)
   for (const name of neighboursOf('cli')) {
-    for (const part of ['package.json', 'dist', 'artifacts', 'contracts', 'prebuilds', 'node_modules']) {
+    for (const part of [
+      'package.json',
+      'dist',
+      'artifacts',
+      'contracts',
+      'prebuilds',
+      'node_modules',
+    ]) {
       const from = join(PACKAGES, name, part)
       if (existsSync(from)) copyFiles(from, join(modules, SCOPE, name, part))
     }

@@ -7,7 +7,10 @@ const LONG_S = 60
 const PERCENT = 100
 
 /** Prints a table of the workloads, and the details of long or profiled ones. */
-export function printResult(terminal: Terminal, { measurements, versions, machine, seed }: BenchResult): void {
+export function printResult(
+  terminal: Terminal,
+  { measurements, versions, machine, seed }: BenchResult,
+): void {
   terminal.print(
     fieldsOf(terminal, [
       ['machine', `${machine.processor}, ${machine.cores} cores, ${machine.memoryGiB} GiB`],

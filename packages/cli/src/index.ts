@@ -3,7 +3,21 @@
  * @module
  */
 /** @deprecated Import from `@bcos-ts/provision`. */
-export { buildChain, type ChainOptions, type ChainPlan, type GivenAuthority, type HostShare, type NodePlace, parseHostFile, parseHostList, parsePorts, type PlannedFile, type PlannedNode, type Ports, writeChain } from '@bcos-ts/provision'
+export {
+  buildChain,
+  type ChainOptions,
+  type ChainPlan,
+  type GivenAuthority,
+  type HostShare,
+  type NodePlace,
+  parseHostFile,
+  parseHostList,
+  parsePorts,
+  type PlannedFile,
+  type PlannedNode,
+  type Ports,
+  writeChain,
+} from '@bcos-ts/provision'
 export {
   CliError,
   type CliErrorCode,

@@ -9,7 +9,15 @@ import { basename, dirname, extname, join, relative, resolve, sep } from 'node:p
 import { fromHex, isHex, LruMap, textOfFile } from '@bcos-ts/common'
 import { parseAbi } from '@bcos-ts/protocol/abi'
 import { readBytes } from '@bcos-ts/shell'
-import { collectSources, compileContract, type CompiledContract, type CompileRequest, INCLUDED_FOLDER, SourceNotFoundError, sourceReader } from '@bcos-ts/solidity'
+import {
+  collectSources,
+  compileContract,
+  type CompiledContract,
+  type CompileRequest,
+  INCLUDED_FOLDER,
+  SourceNotFoundError,
+  sourceReader,
+} from '@bcos-ts/solidity'
 import { ConsoleStateError } from './errors.ts'
 
 const DEPTH_MAX = 6

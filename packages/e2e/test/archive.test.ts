@@ -3,7 +3,11 @@ import { join } from 'node:path'
 import { Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
-import { allConnected, type NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
+import {
+  allConnected,
+  type NodeProcess,
+  until,
+} from '../../provision/src/local-chain/node-process.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 import { account } from './load.ts'
 import { findRclone, type ObjectServer, startObjectServer } from './object-server.ts'

@@ -6,7 +6,11 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Client } from '@bcos-ts/sdk'
-import { allConnected, type NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
+import {
+  allConnected,
+  type NodeProcess,
+  until,
+} from '../../provision/src/local-chain/node-process.ts'
 import { allowManagement, startTestChain, type TestChain } from './chain-kit.ts'
 
 /** A node process whose client and height are those of one group. */

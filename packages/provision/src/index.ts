@@ -16,12 +16,22 @@
  */
 export { joinGroups, startScript } from './add-node/join-groups.ts'
 export { type NewNode, planNode } from './add-node/plan-node.ts'
-export { createOrganisation, followRequest, type OrganisationRequest } from './alliance/create-organisation.ts'
+export {
+  createOrganisation,
+  followRequest,
+  type OrganisationRequest,
+} from './alliance/create-organisation.ts'
 export { runAgent } from './alliance/run-agent.ts'
 export { buildChain, type ChainPlan, type PlannedNode } from './build-chain/build-chain.ts'
 export { describeCertificate, describeChain } from './build-chain/describe-certificate.ts'
 export { readGivenAuthority } from './build-chain/given-authority.ts'
-export { type HostShare, parseHostFile, parseHostList, parsePorts, type Ports } from './build-chain/host-list.ts'
+export {
+  type HostShare,
+  parseHostFile,
+  parseHostList,
+  parsePorts,
+  type Ports,
+} from './build-chain/host-list.ts'
 export { issueFiles } from './build-chain/issue-files.ts'
 export { endpointText } from './build-chain/node-ini.ts'
 export type { ChainOptions, GivenAuthority } from './build-chain/options.ts'

@@ -6,4 +6,9 @@ export { connectAgent } from './alliance/connect-agent.ts'
 export { followAgent } from './alliance/follow-agent.ts'
 export { groupNumber, namesIn } from './alliance/group-names.ts'
 export { registerOwnAccount } from './alliance/own-accounts.ts'
-export { type AllianceSettings, filesOf, FOLDER_DEFAULT, readSettings } from './alliance/settings.ts'
+export {
+  type AllianceSettings,
+  filesOf,
+  FOLDER_DEFAULT,
+  readSettings,
+} from './alliance/settings.ts'

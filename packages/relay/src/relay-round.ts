@@ -68,7 +68,10 @@ interface Attempt {
 }
 
 /** A delivery can succeed without moving the channel, so the state of the target decides what has arrived. */
-async function outcomeOf({ target }: Route, { plans, refusals, before }: Attempt): Promise<RelayResult> {
+async function outcomeOf(
+  { target }: Route,
+  { plans, refusals, before }: Attempt,
+): Promise<RelayResult> {
   const after = await target.port.progress(target.channel)
   const moved = (isAnswers: boolean): number => {
     const planned = plans.find((plan) => plan.isAnswers === isAnswers)?.contents.length ?? 0

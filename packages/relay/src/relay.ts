@@ -124,7 +124,10 @@ export class Relay {
       const route = this.#routes.get(name)
       if (route !== undefined && this.#clock.nowMs() >= lookAt) {
         lookAt = this.#clock.nowMs() + LOOK_MS
-        this.#noteRefusals(name, await this.#attempt(name, () => refresh(route, this.#clock.nowMs())))
+        this.#noteRefusals(
+          name,
+          await this.#attempt(name, () => refresh(route, this.#clock.nowMs())),
+        )
       }
       const result = route && (await this.#attempt(name, () => this.#relay(name, route)))
       if (result === 'stopped') return

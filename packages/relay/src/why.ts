@@ -31,7 +31,9 @@ export async function explainMessage(
     ...chains.map((one) => new ChainPort(one)),
     ...ethereumChains.map((one) => new EthereumPort(one)),
   ])
-  const route = routes.find(({ source }) => source.port.name === chain && source.channel === channel)
+  const route = routes.find(
+    ({ source }) => source.port.name === chain && source.channel === channel,
+  )
   const back = routes.find(({ target }) => target.port.name === chain && target.channel === channel)
   if (route === undefined) {
     return [

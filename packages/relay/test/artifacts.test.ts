@@ -15,7 +15,9 @@ it('has an artifact for each source, and no other', () => {
 for (const name of names) {
   const tags = name === 'Courier' ? [] : ['long']
   it(`the artifact ${name} is its compiled source`, { tags }, async () => {
-    expect(read(`../artifacts/${name}.json`), REMEDY).toBe(artifactText(await compileArtifact(name)))
+    expect(read(`../artifacts/${name}.json`), REMEDY).toBe(
+      artifactText(await compileArtifact(name)),
+    )
   })
 }
 

@@ -7,9 +7,7 @@ const IMPORT = /^import "\.\/(.*)";$/gm
  * The compiler blocks the thread, on a busy machine for so long that nodes close their idle connections. A whole turn of the
  * event loop notices this before the next request uses one.
  */
-export async function compileBetweenRequests(
-  input: CompileRequest,
-): Promise<CompiledContract> {
+export async function compileBetweenRequests(input: CompileRequest): Promise<CompiledContract> {
   const contract = compileContract(input)
   await setImmediate()
   await setImmediate()

@@ -23,7 +23,12 @@ const ABIS = {
     isTyped: true,
     names: `height hash update isReceipt`,
   },
-  COURIER_ABI: { contract: 'Courier', about: 'The function and the event', isTyped: true, names: `run Failed` },
+  COURIER_ABI: {
+    contract: 'Courier',
+    about: 'The function and the event',
+    isTyped: true,
+    names: `run Failed`,
+  },
   CONTROL_ABI: {
     contract: 'Messenger',
     about: 'The additions of version 2',

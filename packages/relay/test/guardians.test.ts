@@ -14,7 +14,7 @@ import {
   Mode,
   numberOf,
   operator,
-  relay,
+  relayer,
   type RestrictedChains,
   sendTo,
   type Side,
@@ -45,7 +45,7 @@ it('one guardian pauses a channel, and only a majority resumes it', async () => 
   const [second, third] = [1, 2].map(() => generateAccount(user.suite))
   const controlOf = (account = stranger) => new ChannelControl({ ...b.chain, account }, 0)
   await expect(controlOf().pause()).rejects.toThrow(/NOT_GUARDIAN/)
-  await expect(controlOf(relay).setLimit(0, 1)).rejects.toThrow(/NOT_GUARDIAN/)
+  await expect(controlOf(relayer).setLimit(0, 1)).rejects.toThrow(/NOT_GUARDIAN/)
   await b.control.setGuardians([operator.address, second!.address, third!.address])
   const sequence = await transfer(10)
   await controlOf(third).pause()
@@ -89,7 +89,7 @@ it('a light client expires unless a relay refreshes it, and guardians replace it
   expect(await b.chain.client.getBlockNumber()).toBe(blocks)
   setting.wait(20 * DAY_MS)
   await transfer(5)
-  expect((await relayAs(relay, a, b)).refusals).toContain('LIGHT_EXPIRED')
+  expect((await relayAs(relayer, a, b)).refusals).toContain('LIGHT_EXPIRED')
 
   await expect(b.control.replaceClient(b.token.address, a.chain)).rejects.toMatchObject({
     code: 'RELAY_NOT_REPAIRABLE',
@@ -110,7 +110,7 @@ it('a light client expires unless a relay refreshes it, and guardians replace it
 it('the proofs of a replaced light client no longer count', async () => {
   await b.control.setLimit(0, DAY_MS)
   await sendTo(a, b, Mode.works)
-  await relayAs(relay, a, b)
+  await relayAs(relayer, a, b)
   expect(await numberOf(b.messenger, 'provenNext', 0, false, 1)).toBe(1)
   await b.control.replaceClient(await b.control.deployClient(a.chain), a.chain)
   expect(await numberOf(b.messenger, 'provenNext', 0, false, 1)).toBe(0)
@@ -134,7 +134,7 @@ it('a day after a channel was closed, a payment returns once and the token uses 
   expect(await balances()).toEqual([FUNDS - 115, FUNDS + 115])
 
   await transfer(1)
-  await relayAs(relay, { ...a, chain: here }, { ...b, chain: there })
+  await relayAs(relayer, { ...a, chain: here }, { ...b, chain: there })
   expect(await balances()).toEqual([FUNDS - 116, FUNDS + 116])
   expect(await new ChainPort(b.chain).stateOf(0)).toMatchObject({ phase: 'closed' })
 })

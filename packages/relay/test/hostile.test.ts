@@ -300,9 +300,9 @@ describe('a relay', () => {
       const range = { isAnswers: false, first: second.sequence, count: 1 }
       const contents = encodeContents(await new ChainPort(a.chain).contents(0, range))
       const data = await dataOf('Messenger', 'deliver', 0, contents)
-      await expect(b.hostile.as(relayer).send('forward', b.messenger.address, data)).rejects.toThrow(
-        /NOT_DIRECT/,
-      )
+      await expect(
+        b.hostile.as(relayer).send('forward', b.messenger.address, data),
+      ).rejects.toThrow(/NOT_DIRECT/)
       await drain()
       expect(await fateOf(b, second)).toEqual([Status.failed, 0])
       await expect(b.messenger.send('deliver', 0, contents)).rejects.toThrow(/NOT_PROVEN/)

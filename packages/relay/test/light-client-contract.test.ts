@@ -13,7 +13,6 @@ import {
   randomCases,
 } from '../../light-client/test/cases.ts'
 import vectors from '../../light-client/vectors/light-client.json' with { type: 'json' }
-import { neededFor } from './compile.ts'
 import { NATIONAL_LIMITS } from '../src/ethereum/ethereum-port.ts'
 import {
   compiledContract,
@@ -23,6 +22,7 @@ import {
   encodeSealers,
   encodeSigners,
 } from '../src/index.ts'
+import { neededFor } from './compile.ts'
 import { OtherChain } from './other-evm.ts'
 
 const sources = await contractSources()

@@ -11,7 +11,7 @@ import {
   deploy,
   Mode,
   numberOf,
-  relay,
+  relayer,
   restrictDeployment,
 } from './restricted-chains.ts'
 
@@ -47,7 +47,7 @@ it(
       write: ({ fields }) => lines.push(String(fields['code'])),
     })
     const end = new AbortController()
-    const chains = [a, { ...b, account: relay }]
+    const chains = [a, { ...b, account: relayer }]
     const running = new Relay({ chains, logger, pollMs: 20 }).run(end.signal)
     onTestFinished(() => end.abort())
     await expect.poll(() => lines, { timeout: 50_000 }).toContain('RELAY_DELIVERY_UNDONE')
@@ -63,10 +63,10 @@ it(
   { tags: 'long' },
   async () => {
     const [old] = await connectOldChains(await startChain('old'), await startChain('other'))
-    const ends = await connectChains({ ...old, relays: [relay.address] }, await startChain('new'))
+    const ends = await connectChains({ ...old, relays: [relayer.address] }, await startChain('new'))
     expect(await findOldContracts(ends)).toMatchObject([{ details: { chain: 'old' } }])
     for (const end of ends)
-      await messengerOf(end).send('send', end.channel, relay.address, '0x', 0, 0)
+      await messengerOf(end).send('send', end.channel, relayer.address, '0x', 0, 0)
     expect(await relayAll(ends)).toEqual([])
     for (const end of ends) {
       expect((await messengerOf(end).call('progressOf', end.channel)).slice(0, 3)).toEqual([

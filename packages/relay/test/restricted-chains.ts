@@ -178,7 +178,9 @@ export async function fateOf(
 
 /** The direction from one side to the other, for a relay with this account. */
 export async function routeOf(from: Side, to: Side, account: Account = relayer): Promise<Route> {
-  const routes = await findRoutes([from, to].map(({ chain }) => new ChainPort({ ...chain, account })))
+  const routes = await findRoutes(
+    [from, to].map(({ chain }) => new ChainPort({ ...chain, account })),
+  )
   const route = routes.find(
     ({ source }) => source.port.name === from.chain.name && source.channel === from.chain.channel,
   )

@@ -167,7 +167,8 @@ export class Story {
 
   async #route(from: Side, to: Side, isStranger: boolean): Promise<Route> {
     const key = `${from.chain.name} ${isStranger}`
-    const route = this.#routes.get(key) ?? (await routeOf(from, to, isStranger ? stranger : relayer))
+    const route =
+      this.#routes.get(key) ?? (await routeOf(from, to, isStranger ? stranger : relayer))
     this.#routes.set(key, route)
     return route
   }

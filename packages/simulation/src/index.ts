@@ -11,7 +11,12 @@
  * @module
  */
 export { Checker, type CheckerInit } from './checker.ts'
-export { executeModel, type MembershipSchedule, ModelChain, type ModelChainInit } from './model/chain.ts'
+export {
+  executeModel,
+  type MembershipSchedule,
+  ModelChain,
+  type ModelChainInit,
+} from './model/chain.ts'
 /** @deprecated Use `MembershipSchedule`. */
 export type { MembershipSchedule as Membering } from './model/chain.ts'
 export type { Companion, CompanionInit, CompanionKind } from './model/companion.ts'

@@ -12,7 +12,14 @@ import {
   type RequestView,
 } from '@bcos-ts/alliance'
 import type { OrganisationRequest } from '@bcos-ts/provision'
-import { type AllianceSettings, connectAgent, filesOf, FOLDER_DEFAULT, followAgent, readSettings } from '@bcos-ts/provision/organisation'
+import {
+  type AllianceSettings,
+  connectAgent,
+  filesOf,
+  FOLDER_DEFAULT,
+  followAgent,
+  readSettings,
+} from '@bcos-ts/provision/organisation'
 import { askYesNo, EXIT_OK, isTty, parseCount, type Terminal, UsageError } from '@bcos-ts/shell'
 import { MAIN_FILE } from '../main-file.ts'
 import { stopSignal } from '../stop-signal.ts'
@@ -63,7 +70,11 @@ async function create(
 ): Promise<AllianceSettings> {
   const { createOrganisation } = await import('@bcos-ts/provision')
   const command = [process.execPath, MAIN_FILE]
-  return createOrganisation(request, { command, clock, onProgress: (text) => terminal.status(text) })
+  return createOrganisation(request, {
+    command,
+    clock,
+    onProgress: (text) => terminal.status(text),
+  })
 }
 
 function addCreate({ alliance, terminal, clock, action }: Parts): void {
@@ -291,11 +302,7 @@ function approvalsOf(text: string): Approvals {
   return parseCount(text, '--approvals', { min: 1, max: MEMBERS_MAX })
 }
 
-function printPlaces(
-  terminal: Terminal,
-  folder: string,
-  { host, ports }: AllianceSettings,
-): void {
+function printPlaces(terminal: Terminal, folder: string, { host, ports }: AllianceSettings): void {
   terminal.print(
     `Other members must reach ${host} on the ports ${ports.p2p} and ${ports.reception}. JSON-RPC: http://127.0.0.1:${ports.rpc}`,
   )

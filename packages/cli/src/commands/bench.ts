@@ -1,5 +1,13 @@
 import { join, resolve } from 'node:path'
-import { bench, type BenchChain, ownChain, printResult, runningChain, type Workload, WORKLOADS } from '@bcos-ts/bench'
+import {
+  bench,
+  type BenchChain,
+  ownChain,
+  printResult,
+  runningChain,
+  type Workload,
+  WORKLOADS,
+} from '@bcos-ts/bench'
 import { systemRandom, toHex } from '@bcos-ts/common'
 import { EXIT_OK, UsageError, wholeNumber, writeJson } from '@bcos-ts/shell'
 import { MAIN_FILE } from '../main-file.ts'

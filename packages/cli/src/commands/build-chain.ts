@@ -1,7 +1,26 @@
 import { join } from 'node:path'
 import type { StorageType } from '@bcos-ts/node'
-import { buildChain, type ChainOptions, type ChainPlan, endpointText, type HostShare, parseHostFile, parseHostList, parsePorts, readGivenAuthority, writeChain } from '@bcos-ts/provision'
-import { EXIT_OK, parseCount, readText, tableOf, type Terminal, UnsupportedFlagError, UsageError } from '@bcos-ts/shell'
+import {
+  buildChain,
+  type ChainOptions,
+  type ChainPlan,
+  endpointText,
+  type HostShare,
+  parseHostFile,
+  parseHostList,
+  parsePorts,
+  readGivenAuthority,
+  writeChain,
+} from '@bcos-ts/provision'
+import {
+  EXIT_OK,
+  parseCount,
+  readText,
+  tableOf,
+  type Terminal,
+  UnsupportedFlagError,
+  UsageError,
+} from '@bcos-ts/shell'
 import { MAIN_FILE } from '../main-file.ts'
 import type { CommandContext } from './context.ts'
 
@@ -40,7 +59,6 @@ interface BuildChainFlags {
 
 const DAYS_MAX = 365_000
 const NODE_ID_SHOWN = 8
-
 
 export function addBuildChain({ program, terminal, clock, action }: CommandContext): void {
   program

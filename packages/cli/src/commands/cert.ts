@@ -1,5 +1,11 @@
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
-import { describeCertificate, describeChain, issueFiles, renewCertificates, writeChain } from '@bcos-ts/provision'
+import {
+  describeCertificate,
+  describeChain,
+  issueFiles,
+  renewCertificates,
+  writeChain,
+} from '@bcos-ts/provision'
 import { EXIT_OK, fieldsOf, parseCount, readText, UsageError, utcTime } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
 

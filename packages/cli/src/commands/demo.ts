@@ -11,7 +11,6 @@ interface DemoOptions {
   readonly output?: string
 }
 
-
 export function addDemo({ program, terminal, action }: CommandContext): void {
   program
     .command('demo')

@@ -1,6 +1,15 @@
 import { appendFileSync, existsSync, writeFileSync } from 'node:fs'
 import { systemRandom, toHex } from '@bcos-ts/common'
-import { EXIT_OK, OutputExistsError, readText, systemReasonOf, type Terminal, UnwritableFileError, UsageError, wholeNumber } from '@bcos-ts/shell'
+import {
+  EXIT_OK,
+  OutputExistsError,
+  readText,
+  systemReasonOf,
+  type Terminal,
+  UnwritableFileError,
+  UsageError,
+  wholeNumber,
+} from '@bcos-ts/shell'
 import { startKeyManager } from '../key-manager/server.ts'
 import { SuperKeys } from '../key-manager/super-keys.ts'
 import { stopSignal } from '../stop-signal.ts'

@@ -1,7 +1,16 @@
 import { resolve } from 'node:path'
 import { EXIT_FAILURE, EXIT_OK, writeJson } from '@bcos-ts/shell'
 import { ADVERSARIES, ENGINES, FAULT_MIXES, summarize } from '@bcos-ts/simulation'
-import { jobsOf, printSummary, runSeeds, seedOf, seedsOf, settingOf, type SimulateOptions, traceSeed } from '@bcos-ts/simulation/seeds'
+import {
+  jobsOf,
+  printSummary,
+  runSeeds,
+  seedOf,
+  seedsOf,
+  settingOf,
+  type SimulateOptions,
+  traceSeed,
+} from '@bcos-ts/simulation/seeds'
 import { MAIN_FILE } from '../main-file.ts'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'

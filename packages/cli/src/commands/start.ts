@@ -1,7 +1,12 @@
 import { resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { startNode } from '@bcos-ts/node'
-import { HEAP_GROWTH, LESS_INLINING, STAY_YOUNG, YOUNG_ALONE } from '@bcos-ts/provision/process-options'
+import {
+  HEAP_GROWTH,
+  LESS_INLINING,
+  STAY_YOUNG,
+  YOUNG_ALONE,
+} from '@bcos-ts/provision/process-options'
 import { EXIT_FAILURE, EXIT_OK, reportError } from '@bcos-ts/shell'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'

@@ -3,7 +3,13 @@
  * @module
  */
 import { messageOf, systemClock, systemRandom } from '@bcos-ts/common'
-import { type LocalChain, type NodeProcess, prepareChain, startNodes, until } from '@bcos-ts/provision'
+import {
+  type LocalChain,
+  type NodeProcess,
+  prepareChain,
+  startNodes,
+  until,
+} from '@bcos-ts/provision'
 import { type Account, accountOf, Contract, Tables } from '@bcos-ts/sdk'
 import { compileText } from '@bcos-ts/solidity'
 import { startWebConsole, type WebConsole } from '@bcos-ts/web'

@@ -5,7 +5,12 @@
 import { networkInterfaces } from 'node:os'
 import type { NodeFiles } from '@bcos-ts/node'
 import type { LinkTarget, SecureLink } from '@bcos-ts/protocol/ports'
-import { attemptTls, type PeerCertificates, type TlsAttempt, type TlsFacts } from '@bcos-ts/shell/probe'
+import {
+  attemptTls,
+  type PeerCertificates,
+  type TlsAttempt,
+  type TlsFacts,
+} from '@bcos-ts/shell/probe'
 import { nodeIdOfCertificate, nodeIdOfPem } from './certificates.ts'
 import { type Finding, ok, skipped, warning, wrong } from './finding.ts'
 import type { RunningNodeView } from './node-rpc.ts'

@@ -4,7 +4,13 @@ import { ChannelType } from '@bcos-ts/protocol/channel'
 import type { LinkTarget } from '@bcos-ts/protocol/ports'
 import type { Credentials } from '@bcos-ts/secure-link'
 import { readSdkFiles } from '@bcos-ts/shell'
-import { attemptTls, ChannelClient, type PeerCertificates, type TlsAttempt, type TlsFacts } from '@bcos-ts/shell/probe'
+import {
+  attemptTls,
+  ChannelClient,
+  type PeerCertificates,
+  type TlsAttempt,
+  type TlsFacts,
+} from '@bcos-ts/shell/probe'
 import { checkCertificates } from './certificates.ts'
 import { failed, type Finding, ok, warning, wrong } from './finding.ts'
 import { listOf, numberOf, parseAnswer, recordOf, textOf } from './node-rpc.ts'

@@ -28,7 +28,11 @@ export class AbusiveClients {
     this.#draw = new SeededRandom(seed, 'rough clients')
   }
 
-  static async prepare({ patient }: Victim, account: Account, seed: number): Promise<AbusiveClients> {
+  static async prepare(
+    { patient }: Victim,
+    account: Account,
+    seed: number,
+  ): Promise<AbusiveClients> {
     const data = fromHex(BURNER)
     const { contractAddress } = await patient.send(account, { data })
     return new AbusiveClients(account, `0x${contractAddress.replace(/^0x/, '')}`, seed)

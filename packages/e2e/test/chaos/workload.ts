@@ -1,5 +1,4 @@
 import { concatBytes } from '@bcos-ts/common'
-import { compileText } from '@bcos-ts/solidity'
 /** What the application's transactions do, and what must be true of the sum of them. */
 import type { Address } from '@bcos-ts/protocol'
 import { type AbiValue, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
@@ -12,6 +11,7 @@ import {
   NativeAddress,
   Tables,
 } from '@bcos-ts/sdk'
+import { compileText } from '@bcos-ts/solidity'
 import { COUNTER_SOURCE } from '../../../cli/src/demo/counter-contract.ts'
 import type { SeededRandom } from './seeded-random.ts'
 

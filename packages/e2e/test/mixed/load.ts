@@ -1,4 +1,3 @@
-import { compileText } from '@bcos-ts/solidity'
 /** Applications that send to every node alike, whatever becomes of it. */
 import {
   type Abi,
@@ -10,6 +9,7 @@ import {
   Tables,
   type TransactionReceipt,
 } from '@bcos-ts/sdk'
+import { compileText } from '@bcos-ts/solidity'
 import { COUNTER_SOURCE } from '../../../cli/src/demo/counter-contract.ts'
 import type { MixedNetwork } from './network.ts'
 

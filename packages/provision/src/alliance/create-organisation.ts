@@ -103,7 +103,6 @@ export async function followRequest(
   folder: string,
   report?: (view: AllianceView) => void,
 ): Promise<AllianceView> {
-  const isDecided = ({ phase }: AllianceView): boolean => phase !== 'asking' && phase !== 'joining'
   const view = await followAgent(folder, isDecided, report)
   if (view.phase === 'member') return view
   if (view.phase !== 'declined') {
@@ -111,6 +110,10 @@ export async function followRequest(
   }
   removeOrganisation(folder)
   throw new InvitationError(withoutPrefix(view.problem ?? 'the members have declined it'))
+}
+
+function isDecided({ phase }: AllianceView): boolean {
+  return phase !== 'asking' && phase !== 'joining'
 }
 
 function withoutPrefix(problem: string): string {

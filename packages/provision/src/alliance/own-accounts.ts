@@ -19,7 +19,10 @@ interface Signer {
  * Lets an account write, if its node belongs to an organisation in the current folder. Needs the token of the agent, which
  * only its user can read. A failure is only reported, because the account may have its right from another member.
  */
-export async function registerOwnAccount(signer: Signer, say: (line: string) => void): Promise<void> {
+export async function registerOwnAccount(
+  signer: Signer,
+  say: (line: string) => void,
+): Promise<void> {
   try {
     const folder = organisationAt(signer.endpoint)
     if (folder === undefined) return

@@ -12,7 +12,9 @@ const ALGORITHMS: Readonly<Record<string, string>> = {
 }
 
 /** The fields of a certificate as names and texts. */
-export function describeCertificate(certificate: Certificate): readonly (readonly [string, string])[] {
+export function describeCertificate(
+  certificate: Certificate,
+): readonly (readonly [string, string])[] {
   const { subject, issuer, serialNumber, version, basicConstraints, keyUsage } = certificate
   const isSelfSigned = subject.oneLine === issuer.oneLine
   const name: readonly (readonly [string, string])[] =
@@ -20,23 +22,27 @@ export function describeCertificate(certificate: Certificate): readonly (readonl
       ? [['node id', certificate.key.nodeId]]
       : [['SDK key', sdkKeyOf(certificate)]]
   return [
-      ['subject', subject.oneLine],
-      ['issuer', isSelfSigned ? `${issuer.oneLine} (itself)` : issuer.oneLine],
-      ['serial number', `0x${serialNumber.toString(16)}`],
-      ['valid from', utcTime(certificate.notBeforeMs)],
-      ['valid to', utcTime(certificate.notAfterMs)],
-      ['version', String(version)],
-      ['key', keyText(certificate)],
-      ...name,
-      ['authority', basicConstraints === undefined ? 'not said' : yesNo(basicConstraints.isCa)],
-      ['key usage', keyUsage?.join(', ') ?? 'not said'],
-      ['signed with', ALGORITHMS[certificate.signatureAlgorithm] ?? certificate.signatureAlgorithm],
-      ['SHA-256', createHash('sha256').update(certificate.der).digest('hex')],
+    ['subject', subject.oneLine],
+    ['issuer', isSelfSigned ? `${issuer.oneLine} (itself)` : issuer.oneLine],
+    ['serial number', `0x${serialNumber.toString(16)}`],
+    ['valid from', utcTime(certificate.notBeforeMs)],
+    ['valid to', utcTime(certificate.notAfterMs)],
+    ['version', String(version)],
+    ['key', keyText(certificate)],
+    ...name,
+    ['authority', basicConstraints === undefined ? 'not said' : yesNo(basicConstraints.isCa)],
+    ['key usage', keyUsage?.join(', ') ?? 'not said'],
+    ['signed with', ALGORITHMS[certificate.signatureAlgorithm] ?? certificate.signatureAlgorithm],
+    ['SHA-256', createHash('sha256').update(certificate.der).digest('hex')],
   ]
 }
 
 /** Whether a certificate and those above it form a valid chain at this time, as a sentence. */
-export function describeChain(leaf: Certificate, above: readonly Certificate[], nowMs: number): string {
+export function describeChain(
+  leaf: Certificate,
+  above: readonly Certificate[],
+  nowMs: number,
+): string {
   const top = above.at(-1)
   if (top === undefined) return 'One certificate, without its issuer.'
   const verifiers = [...ecVerifiers, rsaVerifier]

@@ -5,9 +5,23 @@
 import { dirname, relative } from 'node:path'
 import { openChainSettings } from '@bcos-ts/shell'
 import { connectAccounts } from '../connect-accounts.ts'
-import { type ChainToConnect, connectChains, type ConnectedChain, type TrustOptions } from '../connect.ts'
+import {
+  type ChainToConnect,
+  connectChains,
+  type ConnectedChain,
+  type TrustOptions,
+} from '../connect.ts'
 import { connectToEthereum } from '../ethereum/connect-to-ethereum.ts'
-import { type NamedSetting, openEthereumChain, readAccountKey, readRelayFile, relayAccountOf, type RelayChainSetting, withAccounts, writeRelayFile } from './relay-file.ts'
+import {
+  type NamedSetting,
+  openEthereumChain,
+  readAccountKey,
+  readRelayFile,
+  relayAccountOf,
+  type RelayChainSetting,
+  withAccounts,
+  writeRelayFile,
+} from './relay-file.ts'
 
 /** How chains are connected, and where that is saved. */
 export interface ConnectOptions {

@@ -3,4 +3,13 @@
  * @module
  */
 export { connectAndSave, connectEthereumAndSave, type ConnectOptions } from './connect-and-save.ts'
-export { chainNamed, ethereumChainsIn, guardianIn, type NamedSetting, readAccountKey, readRelayFile, type RelayChainSetting, relayChainsIn } from './relay-file.ts'
+export {
+  chainNamed,
+  ethereumChainsIn,
+  guardianIn,
+  type NamedSetting,
+  readAccountKey,
+  readRelayFile,
+  type RelayChainSetting,
+  relayChainsIn,
+} from './relay-file.ts'

@@ -59,7 +59,10 @@ const TLS_REASONS: Readonly<Partial<Record<LinkFailureKind, string>>> = {
 }
 
 /** Connects and completes the handshake, whatever certificate the peer has. */
-export async function attemptTls(target: LinkTarget, credentials: Credentials): Promise<TlsAttempt> {
+export async function attemptTls(
+  target: LinkTarget,
+  credentials: Credentials,
+): Promise<TlsAttempt> {
   try {
     const links = secureLinks({ credentials, handshakeMs: TIMEOUT_MS, trustsAnybody: true })
     const link = await links.dial(target)

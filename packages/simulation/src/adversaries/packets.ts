@@ -76,7 +76,9 @@ export const badTransactions: AdversaryKind = {
       const isAnswer =
         module === P2pModule.pbft && message.packetType === PbftPacketType.transactions
       if (isAnswer || tools.syncPacketOf(message)?.type === 'transactions') {
-        return tools.prng.chance(0.3) ? [] : [{ ...message, payload: corrupted(tools, message.payload) }]
+        return tools.prng.chance(0.3)
+          ? []
+          : [{ ...message, payload: corrupted(tools, message.payload) }]
       }
       return undefined
     },

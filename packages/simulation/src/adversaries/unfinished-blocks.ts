@@ -96,7 +96,12 @@ export const unfinishedBlocks: AdversaryKind = {
         if (packet?.type === 'status') {
           const { status } = packet
           if (isChosen(to, nextHeight())) return undefined
-          return [tools.sync({ type: 'status', status: { ...status, ...signedBlocks.tip(nextHeight()) } })]
+          return [
+            tools.sync({
+              type: 'status',
+              status: { ...status, ...signedBlocks.tip(nextHeight()) },
+            }),
+          ]
         }
         const found = tools.proposalOf(message)
         if (found !== undefined) return isChosen(to, found.body.height) ? undefined : NONE

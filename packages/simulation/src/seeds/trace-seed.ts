@@ -3,7 +3,11 @@ import { runGroups } from '../run/group-run.ts'
 import type { Setting } from './setting.ts'
 
 /** Runs one seed and prints all its events. Returns whether every invariant has held. */
-export async function traceSeed(terminal: Terminal, setting: Setting, seed: number): Promise<boolean> {
+export async function traceSeed(
+  terminal: Terminal,
+  setting: Setting,
+  seed: number,
+): Promise<boolean> {
   const report = await runGroups({ ...setting, seed, onTrace: (line) => terminal.print(line) })
   const { violation, blocks, longestStuckMs, adversaries } = report
   terminal.print('')

@@ -1,7 +1,13 @@
 import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { isBcosError, parseJsonText, to0x } from '@bcos-ts/common'
-import { type CompileRequest, compilerFile, COMPILERS, CompilerThread, includedSources } from '@bcos-ts/solidity'
+import {
+  type CompileRequest,
+  compilerFile,
+  COMPILERS,
+  CompilerThread,
+  includedSources,
+} from '@bcos-ts/solidity'
 import { type Exchange, readBody, sendJson, sendStream } from './exchange.ts'
 
 const PATH = /^\/solidity\/(\d+\.\d+\.\d+)\.js$/

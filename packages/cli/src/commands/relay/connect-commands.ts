@@ -1,7 +1,20 @@
 import { type ConnectedChain, type DeployedMessenger, findOldContracts } from '@bcos-ts/relay'
-import { connectAndSave, connectEthereumAndSave, type NamedSetting, readRelayFile, type RelayChainSetting } from '@bcos-ts/relay/settings'
+import {
+  connectAndSave,
+  connectEthereumAndSave,
+  type NamedSetting,
+  readRelayFile,
+  type RelayChainSetting,
+} from '@bcos-ts/relay/settings'
 import { EXIT_OK, type Terminal, UsageError } from '@bcos-ts/shell'
-import { FILE_OPTION, type FileFlag, type RelayContext, type TrustFlags, trustOptionsOf, withTrustOptions } from './arguments.ts'
+import {
+  FILE_OPTION,
+  type FileFlag,
+  type RelayContext,
+  type TrustFlags,
+  trustOptionsOf,
+  withTrustOptions,
+} from './arguments.ts'
 
 interface ConnectFlags extends FileFlag, TrustFlags {
   readonly deployer?: readonly string[]

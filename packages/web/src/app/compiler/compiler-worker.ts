@@ -23,7 +23,10 @@ interface Thread {
   readonly Module: Solidity
   importScripts(url: string): void
   postMessage(message: ChannelMessage): void
-  addEventListener(type: 'message', listener: (event: { readonly data: ChannelMessage }) => void): void
+  addEventListener(
+    type: 'message',
+    listener: (event: { readonly data: ChannelMessage }) => void,
+  ): void
 }
 
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the types of pages and threads exclude each other
