@@ -1,3 +1,5 @@
+import { editDistance } from '@bcos-ts/shell'
+
 const SUGGESTIONS_MAX = 3
 
 /** Names that start with a mistyped one, otherwise similar names, most similar first. */
@@ -7,33 +9,9 @@ export function nearestNames(name: string, known: readonly string[]): readonly s
   const begun = known.filter((one) => wanted !== '' && one.toLowerCase().startsWith(wanted))
   if (begun.length > 0) return begun.slice(0, SUGGESTIONS_MAX)
   return known
-    .map((one) => ({ one, distance: distanceOf(wanted, one.toLowerCase()) }))
+    .map((one) => ({ one, distance: editDistance(wanted, one.toLowerCase()) }))
     .filter(({ distance }) => distance <= limit)
     .toSorted((a, b) => a.distance - b.distance)
     .slice(0, SUGGESTIONS_MAX)
     .map(({ one }) => one)
-}
-
-/** Edit distance with insertions, deletions, replacements and swaps of neighbours. */
-function distanceOf(a: string, b: string): number {
-  let before: readonly number[] = []
-  let last = Array.from({ length: b.length + 1 }, (_, index) => index)
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i]
-    for (let j = 1; j <= b.length; j++) {
-      const isSame = a[i - 1] === b[j - 1]
-      const isSwap = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1]
-      next.push(
-        Math.min(
-          (last[j] ?? 0) + 1,
-          (next[j - 1] ?? 0) + 1,
-          (last[j - 1] ?? 0) + (isSame ? 0 : 1),
-          isSwap ? (before[j - 2] ?? 0) + 1 : Infinity,
-        ),
-      )
-    }
-    before = last
-    last = next
-  }
-  return last[b.length] ?? 0
 }

@@ -14,11 +14,12 @@
  * ```
  * @module
  */
-export { joinGroups, startScript } from './add-node/join-groups.ts'
+export { joinGroups, startScript, suiteOfNode } from './add-node/join-groups.ts'
 export { type NewNode, planNode } from './add-node/plan-node.ts'
 export {
   createOrganisation,
   followRequest,
+  hasAskedWith,
   type OrganisationRequest,
 } from './alliance/create-organisation.ts'
 export { runAgent } from './alliance/run-agent.ts'

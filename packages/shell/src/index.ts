@@ -12,6 +12,8 @@ export {
 } from './account-files.ts'
 export { openChainSettings, readChainSettings } from './chain-settings-file.ts'
 export { askYesNo } from './confirm.ts'
+export { describeAccounts } from './describe-accounts.ts'
+export { editDistance } from './edit-distance.ts'
 export { parseEndpointText } from './endpoint.ts'
 export { cliErrorGuide } from './error-guide.ts'
 export {

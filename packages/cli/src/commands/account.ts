@@ -1,23 +1,19 @@
-import { basename, dirname, join } from 'node:path'
-import { isBcosError, toHex } from '@bcos-ts/common'
+import { toHex } from '@bcos-ts/common'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { curveOf } from '@bcos-ts/crypto/key-file'
 import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
 import {
   ACCOUNT_FOLDER_DEFAULT,
-  accountFilesIn,
   createAccountFile,
+  describeAccounts,
   existingPassword,
   EXIT_OK,
   fieldsOf,
   newPassword,
   type PrivateKeyFormat,
   readAccount,
-  readAccountFileName,
-  SUITE_FOLDERS,
   tableOf,
   type Terminal,
-  UnreadableFileError,
   UsageError,
 } from '@bcos-ts/shell'
 import { Option } from 'commander'
@@ -134,29 +130,7 @@ async function showAccount(
 }
 
 async function listAccounts(terminal: Terminal, folder: string): Promise<number> {
-  const folders = [folder, ...Object.values(SUITE_FOLDERS).map((name) => join(folder, name))]
-  const [own, ...inner] = await Promise.all(folders.map(accountFilesIn))
-  if (own === undefined) {
-    throw new UnreadableFileError(folder, 'the folder does not exist; "account new" creates it')
-  }
-  const files = [own, ...inner].flatMap((found) => found ?? [])
-  const rows = await Promise.all(files.map(describeAccount))
+  const rows = await describeAccounts(folder)
   terminal.print(tableOf(terminal, ['address', 'suite', 'format', 'file'], rows))
   return EXIT_OK
-}
-
-/** The key of a PEM file determines the suite. For a PKCS#12 file name and folder do, so that no password is needed. */
-async function describeAccount(file: string): Promise<readonly string[]> {
-  const { address: named = '', format = 'pem' } = readAccountFileName(file) ?? {}
-  const byFolder = basename(dirname(file)) === SUITE_FOLDERS.guomi ? 'guomi' : 'standard'
-  if (format === 'p12') return [named, byFolder, format, file]
-  try {
-    const { address, suite } = await readAccount(file, async () => '')
-    const note = address === named ? '' : ' (differs from the file name)'
-    return [`${address}${note}`, suite, format, file]
-  } catch (error) {
-    if (!isBcosError(error)) throw error
-    if (error.code === 'CRYPTO_WRONG_PASSWORD') return [named, byFolder, 'pem, encrypted', file]
-    return [`(${error.message})`, byFolder, format, file]
-  }
 }

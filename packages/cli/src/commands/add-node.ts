@@ -1,8 +1,6 @@
 import { join } from 'node:path'
-import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { parseIni } from '@bcos-ts/node'
-import { joinGroups, type NewNode, planNode, startScript, writeChain } from '@bcos-ts/provision'
-import { EXIT_OK, parseCount, readText, UsageError } from '@bcos-ts/shell'
+import { joinGroups, planNode, startScript, suiteOfNode, writeChain } from '@bcos-ts/provision'
+import { EXIT_OK, parseCount, UsageError } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
 
 interface AddNodeFlags {
@@ -49,23 +47,13 @@ export function addAddNode({ program, terminal, action }: CommandContext): void 
           url: `http://127.0.0.1:${node.ports.rpc}`,
           member: node.neighbour,
           role,
-          suite: await suiteOf(folder),
+          suite: await suiteOfNode(folder),
           progress: (text) => terminal.status(text),
         })
         terminal.clearStatus()
-        terminal.print(`It runs, and is ${role} of ${groupsText(node)}.`)
+        const groups = `${node.groups.length === 1 ? 'group' : 'groups'} ${node.groups.join(', ')}`
+        terminal.print(`It runs, and is ${role} of ${groups}.`)
         return EXIT_OK
       }),
     )
-}
-
-function groupsText({ groups }: NewNode): string {
-  return groups.length === 1 ? `group ${groups.join()}` : `groups ${groups.join(', ')}`
-}
-
-async function suiteOf(folder: string) {
-  const file = join(folder, 'config.ini')
-  const isGuomi = parseIni(await readText(file), file).boolean('chain.sm_crypto', false)
-  const suites = await createNodeSuites()
-  return isGuomi ? suites.guomi : suites.standard
 }

@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
 import {
   type Approvals,
@@ -176,8 +175,8 @@ function addJoin({ alliance, terminal, clock, action }: Parts): void {
         const { folder, host, ports } = flags
         const invitation = decodeInvitation(text)
         const origin = { kind: 'candidate', invitation: text } as const
-        const { followRequest } = await import('@bcos-ts/provision')
-        if (!isSameRequest(folder, text)) {
+        const { followRequest, hasAskedWith } = await import('@bcos-ts/provision')
+        if (!hasAskedWith(folder, text)) {
           if (invitation.untilMs < clock.nowMs()) throw new InvitationError('it has expired')
           const { name, suite } = invitation
           const isGuomi = suite.name === 'guomi'
@@ -193,13 +192,6 @@ function addJoin({ alliance, terminal, clock, action }: Parts): void {
         return EXIT_OK
       }),
     )
-}
-
-/** The command continues a request after it was interrupted. */
-function isSameRequest(folder: string, text: string): boolean {
-  if (!existsSync(filesOf(folder).settings)) return false
-  const { origin } = readSettings(folder)
-  return origin.kind === 'candidate' && origin.invitation === text
 }
 
 function addDecisions({ alliance, terminal, action }: Parts): void {

@@ -4,7 +4,7 @@ import { type ErrorStory, nodeErrorStories, storiesOf } from '@bcos-ts/node'
 import { relayErrorGuide } from '@bcos-ts/relay'
 import { sdkErrorGuide } from '@bcos-ts/sdk'
 import { secureLinkErrorGuide } from '@bcos-ts/secure-link'
-import { cliErrorGuide } from '@bcos-ts/shell'
+import { cliErrorGuide, editDistance } from '@bcos-ts/shell'
 
 /** All errors with a code or a number, by area. */
 export const errorStories: readonly ErrorStory[] = [
@@ -55,7 +55,7 @@ export function nearestCodes(query: string): readonly string[] {
   return errorStories
     .map((story) => ({
       code: story.code,
-      distance: Math.min(...namesOf(story).map((name) => distanceOf(wanted, name))),
+      distance: Math.min(...namesOf(story).map((name) => editDistance(wanted, name))),
     }))
     .toSorted((a, b) => a.distance - b.distance)
     .slice(0, SUGGESTIONS)
@@ -70,18 +70,4 @@ function namesOf({ code, alias }: ErrorStory): readonly string[] {
 
 function squeezed(text: string): string {
   return text.toUpperCase().replaceAll(/[^A-Z0-9]/g, '')
-}
-
-/** Edit distance between two words. */
-function distanceOf(from: string, to: string): number {
-  let row = Array.from({ length: to.length + 1 }, (_, index) => index)
-  for (const [i, letter] of Array.from(from).entries()) {
-    const next = [i + 1]
-    for (const [j, other] of Array.from(to).entries()) {
-      const change = (row[j] ?? 0) + (letter === other ? 0 : 1)
-      next.push(Math.min(change, (row[j + 1] ?? 0) + 1, (next[j] ?? 0) + 1))
-    }
-    row = next
-  }
-  return row.at(-1) ?? 0
 }

@@ -1,9 +1,12 @@
 import { spawnSync } from 'node:child_process'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { systemRandom } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
+import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { parseIni } from '@bcos-ts/node'
 import { accountOf, Client, Consensus, httpTransport } from '@bcos-ts/sdk'
-import { NodeNotAddedError } from '@bcos-ts/shell'
+import { NodeNotAddedError, readText } from '@bcos-ts/shell'
 
 const CONNECT_MS = 60_000
 const POLL_MS = 200
@@ -17,6 +20,14 @@ export interface JoinRequest {
   readonly role: 'sealer' | 'observer'
   readonly suite: CryptoSuite
   readonly progress: (text: string) => void
+}
+
+/** The cryptography of the node in a folder. Throws `CLI_FILE_UNREADABLE`. */
+export async function suiteOfNode(folder: string): Promise<CryptoSuite> {
+  const file = join(folder, 'config.ini')
+  const isGuomi = parseIni(await readText(file), file).boolean('chain.sm_crypto', false)
+  const suites = await createNodeSuites()
+  return isGuomi ? suites.guomi : suites.standard
 }
 
 /** Runs the start script of a node. Throws `CLI_NODE_NOT_ADDED` with its output. */

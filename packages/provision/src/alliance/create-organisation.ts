@@ -26,7 +26,7 @@ import { issueNodeCertificates } from './node-certificates.ts'
 import { nodeCredentials } from './node-credentials.ts'
 import { localAddresses, publicAddress } from './own-address.ts'
 import { planOrganisation, textOf } from './plan-organisation.ts'
-import { type AllianceSettings, filesOf } from './settings.ts'
+import { type AllianceSettings, filesOf, readSettings } from './settings.ts'
 
 /** A new organisation. Without host and ports, the address of this machine and free ports are used. */
 export interface OrganisationRequest extends Pick<
@@ -96,6 +96,13 @@ function start(script: string): void {
     if (!isBcosError(error)) throw error
     startScript(script)
   }
+}
+
+/** Whether the organisation in this folder was created with this invitation, so that its request can continue. */
+export function hasAskedWith(folder: string, text: string): boolean {
+  if (!existsSync(filesOf(folder).settings)) return false
+  const { origin } = readSettings(folder)
+  return origin.kind === 'candidate' && origin.invitation === text
 }
 
 /** Waits until the members have decided. A refused organisation leaves nothing behind. */
