@@ -7,6 +7,8 @@ export interface CompilerChoice {
   readonly evmVersion: string
 }
 
+export type CompilerPackage = Pick<CompilerChoice, 'version' | 'packageName'>
+
 /** Newest first. The newest compiler that accepts a source is used. */
 export const COMPILERS: readonly CompilerChoice[] = [
   // Compilers that no longer support Istanbul cannot be added, because chains do not support PUSH0 and BASEFEE.

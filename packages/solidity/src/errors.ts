@@ -1,5 +1,5 @@
 import { CliError } from '@bcos-ts/shell/errors'
-import type { CompilerChoice } from './compilers.ts'
+import type { CompilerPackage } from './compilers.ts'
 
 /** The compiler reported errors, which are in the message. */
 export class CompilationError extends CliError<'CLI_SOLIDITY_FAILED', { readonly source: string }> {
@@ -42,7 +42,7 @@ export class MissingCompilerError extends CliError<
   'CLI_SOLIDITY_NOT_INSTALLED',
   { readonly version: string; readonly packageName: string }
 > {
-  constructor({ version, packageName }: CompilerChoice, refusal?: string, cause?: unknown) {
+  constructor({ version, packageName }: CompilerPackage, refusal?: string, cause?: unknown) {
     const reason = refusal === undefined ? '' : `; a newer compiler refuses the source: ${refusal}`
     super(
       'CLI_SOLIDITY_NOT_INSTALLED',

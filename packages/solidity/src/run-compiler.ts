@@ -4,7 +4,7 @@
  */
 import { createRequire } from 'node:module'
 import type { CompilerRun } from './compile-steps.ts'
-import type { CompilerChoice } from './compilers.ts'
+import type { CompilerChoice, CompilerPackage } from './compilers.ts'
 import { MissingCompilerError } from './errors.ts'
 import { cachedOutput } from './output-cache.ts'
 
@@ -27,11 +27,11 @@ export function runCompiler({ compiler, input, refusal }: CompilerRun): string {
 }
 
 /** File of a compiler, which also runs in browsers. Throws `CLI_SOLIDITY_NOT_INSTALLED`. */
-export function compilerFile(compiler: CompilerChoice): string {
-  return resolveFile(compiler, 'soljson.js')
+export function compilerFile({ version, packageName }: CompilerChoice): string {
+  return resolveFile({ version, packageName }, 'soljson.js')
 }
 
-function resolveFile(compiler: CompilerChoice, name: string, refusal?: string): string {
+function resolveFile(compiler: CompilerPackage, name: string, refusal?: string): string {
   try {
     return createRequire(import.meta.url).resolve(`${compiler.packageName}/${name}`)
   } catch (error) {
