@@ -126,6 +126,9 @@ catalogs:
     solc-0.5:
       specifier: npm:solc@0.5.2
       version: 0.5.2
+    solc-0.6:
+      specifier: npm:solc@0.6.10
+      version: 0.6.10
     solc-0.8:
       specifier: npm:solc@0.8.19
       version: 0.8.19
@@ -194,15 +197,9 @@ importers:
 
   examples/04-own-node:
     dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../../packages/common
       '@bcos-ts/consensus':
         specifier: workspace:^
         version: link:../../packages/consensus
-      '@bcos-ts/evm-adapter':
-        specifier: workspace:^
-        version: link:../../packages/evm-adapter
       '@bcos-ts/node':
         specifier: workspace:^
         version: link:../../packages/node
@@ -215,9 +212,6 @@ importers:
       '@bcos-ts/sdk':
         specifier: workspace:^
         version: link:../../packages/sdk
-      '@bcos-ts/storage-crud':
-        specifier: workspace:^
-        version: link:../../packages/storage-crud
 
   examples/05-hidden-payments:
     dependencies:
@@ -302,9 +296,6 @@ importers:
 
   examples/10-payment-releases-goods:
     dependencies:
-      '@bcos-ts/console':
-        specifier: workspace:^
-        version: link:../../packages/console
       '@bcos-ts/node':
         specifier: workspace:^
         version: link:../../packages/node
@@ -314,6 +305,12 @@ importers:
       '@bcos-ts/sdk':
         specifier: workspace:^
         version: link:../../packages/sdk
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../../packages/solidity
+      solc-0.6:
+        specifier: 'catalog:'
+        version: solc@0.6.10
 
   packages/alliance:
     dependencies:
@@ -340,51 +337,45 @@ importers:
         specifier: 'catalog:'
         version: 20.19.25
 
-  packages/chain-data:
+  packages/bench:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
-      '@bcos-ts/consensus':
-        specifier: workspace:^
-        version: link:../consensus
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../crypto
-      '@bcos-ts/ledger':
-        specifier: workspace:^
-        version: link:../ledger
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
-      '@bcos-ts/storage-crud':
+      '@bcos-ts/provision':
         specifier: workspace:^
-        version: link:../storage-crud
-      aws4fetch:
+        version: link:../provision
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../sdk
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../shell
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../solidity
+      solc-0.6:
         specifier: 'catalog:'
-        version: 1.0.20
-      hyparquet-writer:
-        specifier: 'catalog:'
-        version: 0.17.0
+        version: solc@0.6.10
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.25
-      hyparquet:
-        specifier: 'catalog:'
-        version: 1.31.5
-      vitest:
-        specifier: 'catalog:'
-        version: 4.1.12(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
 
   packages/cli:
     dependencies:
       '@bcos-ts/alliance':
         specifier: workspace:^
         version: link:../alliance
-      '@bcos-ts/chain-data':
+      '@bcos-ts/bench':
         specifier: workspace:^
-        version: link:../chain-data
+        version: link:../bench
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
@@ -406,6 +397,9 @@ importers:
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
+      '@bcos-ts/provision':
+        specifier: workspace:^
+        version: link:../provision
       '@bcos-ts/relay':
         specifier: workspace:^
         version: link:../relay
@@ -421,6 +415,9 @@ importers:
       '@bcos-ts/simulation':
         specifier: workspace:^
         version: link:../simulation
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../solidity
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud
@@ -430,16 +427,19 @@ importers:
       commander:
         specifier: 'catalog:'
         version: 14.0.3
-      mysql2:
+      hyparquet-writer:
         specifier: 'catalog:'
-        version: 3.26.6(@types/node@20.19.25)
-      pg:
+        version: 0.17.0
+      solc-0.6:
         specifier: 'catalog:'
-        version: 8.23.1
+        version: solc@0.6.10
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.25
+      hyparquet:
+        specifier: 'catalog:'
+        version: 1.31.5
 
   packages/common:
     devDependencies:
@@ -498,28 +498,22 @@ importers:
       '@bcos-ts/shell':
         specifier: workspace:^
         version: link:../shell
-      semver:
-        specifier: 'catalog:'
-        version: 7.7.3
-      solc:
-        specifier: 'catalog:'
-        version: 0.6.10
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../solidity
       solc-0.4:
         specifier: 'catalog:'
         version: solc@0.4.25
       solc-0.5:
         specifier: 'catalog:'
         version: solc@0.5.2
-      solc-latest:
+      solc-0.6:
         specifier: 'catalog:'
-        version: solc@0.8.39
+        version: solc@0.6.10
     devDependencies:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.25
-      '@types/semver':
-        specifier: 'catalog:'
-        version: 7.7.1
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
@@ -566,9 +560,9 @@ importers:
       '@bcos-ts/alliance':
         specifier: workspace:^
         version: link:../alliance
-      '@bcos-ts/chain-data':
+      '@bcos-ts/bench':
         specifier: workspace:^
-        version: link:../chain-data
+        version: link:../bench
       '@bcos-ts/cli':
         specifier: workspace:^
         version: link:../cli
@@ -611,6 +605,9 @@ importers:
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
+      '@bcos-ts/provision':
+        specifier: workspace:^
+        version: link:../provision
       '@bcos-ts/relay':
         specifier: workspace:^
         version: link:../relay
@@ -623,15 +620,18 @@ importers:
       '@bcos-ts/secure-link':
         specifier: workspace:^
         version: link:../secure-link
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../shell
       '@bcos-ts/simulation':
         specifier: workspace:^
         version: link:../simulation
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../solidity
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud
-      '@bcos-ts/storage-sql':
-        specifier: workspace:^
-        version: link:../storage-sql
       '@bcos-ts/telemetry':
         specifier: workspace:^
         version: link:../telemetry
@@ -805,9 +805,6 @@ importers:
 
   packages/node:
     dependencies:
-      '@bcos-ts/chain-data':
-        specifier: workspace:^
-        version: link:../chain-data
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
@@ -844,15 +841,12 @@ importers:
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud
-      '@bcos-ts/storage-sql':
-        specifier: workspace:^
-        version: link:../storage-sql
       '@bcos-ts/telemetry':
         specifier: workspace:^
         version: link:../telemetry
-      '@bcos-ts/workers':
-        specifier: workspace:^
-        version: link:../workers
+      aws4fetch:
+        specifier: 'catalog:'
+        version: 1.0.20
     devDependencies:
       '@bcos-ts/testing':
         specifier: workspace:^
@@ -951,14 +945,48 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
 
+  packages/provision:
+    dependencies:
+      '@bcos-ts/alliance':
+        specifier: workspace:^
+        version: link:../alliance
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/node':
+        specifier: workspace:^
+        version: link:../node
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../sdk
+      '@bcos-ts/secure-link':
+        specifier: workspace:^
+        version: link:../secure-link
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../shell
+    devDependencies:
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../solidity
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../storage-crud
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.25
+
   packages/relay:
     dependencies:
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
-      '@bcos-ts/console':
-        specifier: workspace:^
-        version: link:../console
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../crypto
@@ -971,10 +999,16 @@ importers:
       '@bcos-ts/sdk':
         specifier: workspace:^
         version: link:../sdk
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../shell
     devDependencies:
       '@bcos-ts/node':
         specifier: workspace:^
         version: link:../node
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../solidity
       '@ethereumjs/common':
         specifier: 'catalog:'
         version: 10.1.3
@@ -1147,6 +1181,9 @@ importers:
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../shell
       '@bcos-ts/testing':
         specifier: workspace:^
         version: link:../testing
@@ -1173,6 +1210,49 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
 
+  packages/solidity:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../sdk
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../shell
+      semver:
+        specifier: 'catalog:'
+        version: 7.7.3
+      solc-latest:
+        specifier: 'catalog:'
+        version: solc@0.8.39
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.25
+      '@types/semver':
+        specifier: 'catalog:'
+        version: 7.7.1
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+      solc-0.4:
+        specifier: 'catalog:'
+        version: solc@0.4.25
+      solc-0.5:
+        specifier: 'catalog:'
+        version: solc@0.5.2
+      solc-0.6:
+        specifier: 'catalog:'
+        version: solc@0.6.10
+
   packages/storage-crud:
     dependencies:
       '@bcos-ts/common':
@@ -1181,40 +1261,15 @@ importers:
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
-      '@bcos-ts/storage-sql':
-        specifier: workspace:^
-        version: link:../storage-sql
       classic-level:
         specifier: 'catalog:'
         version: 3.0.0
-    devDependencies:
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
-      '@bcos-ts/testing':
-        specifier: workspace:^
-        version: link:../testing
-      '@types/node':
+      mysql2:
         specifier: 'catalog:'
-        version: 20.19.25
-      fast-check:
+        version: 3.26.6(@types/node@20.19.25)
+      pg:
         specifier: 'catalog:'
-        version: 4.10.2
-      vitest:
-        specifier: 'catalog:'
-        version: 4.1.12(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
-
-  packages/storage-sql:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      '@bcos-ts/storage-crud':
-        specifier: workspace:^
-        version: link:../storage-crud
+        version: 8.23.1
     devDependencies:
       '@bcos-ts/crypto':
         specifier: workspace:^
@@ -1231,12 +1286,6 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
-      mysql2:
-        specifier: 'catalog:'
-        version: 3.26.6(@types/node@20.19.25)
-      pg:
-        specifier: 'catalog:'
-        version: 8.23.1
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
@@ -1284,9 +1333,6 @@ importers:
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
-      '@bcos-ts/console':
-        specifier: workspace:^
-        version: link:../console
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../crypto
@@ -1299,6 +1345,18 @@ importers:
       '@bcos-ts/shell':
         specifier: workspace:^
         version: link:../shell
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../solidity
+      solc-0.4:
+        specifier: 'catalog:'
+        version: solc@0.4.25
+      solc-0.5:
+        specifier: 'catalog:'
+        version: solc@0.5.2
+      solc-0.6:
+        specifier: 'catalog:'
+        version: solc@0.6.10
     devDependencies:
       '@bcos-ts/node':
         specifier: workspace:^
@@ -1333,28 +1391,6 @@ importers:
       vite:
         specifier: 'catalog:'
         version: 8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1)
-
-  packages/workers:
-    dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/executor':
-        specifier: workspace:^
-        version: link:../executor
-      '@bcos-ts/ledger':
-        specifier: workspace:^
-        version: link:../ledger
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      '@bcos-ts/storage-crud':
-        specifier: workspace:^
-        version: link:../storage-crud
-    devDependencies:
-      '@types/node':
-        specifier: 'catalog:'
-        version: 20.19.25
 
   tools:
     devDependencies:

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
+import { basename, dirname, join, sep } from 'node:path'
 import { describe, expect, it } from 'vitest'
 
 const ROOT = join(import.meta.dirname, '..')
@@ -25,7 +25,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'light-client': ['common', 'protocol'],
   sdk: ['common', 'crypto', 'light-client', 'secure-link', 'protocol'],
   testing: ['common', 'protocol'],
-  simulation: ['common', 'protocol', 'consensus', 'ledger', 'testing'],
+  simulation: ['common', 'protocol', 'consensus', 'ledger', 'shell', 'testing'],
   workers: ['common', 'protocol', 'executor', 'ledger', 'storage-crud'],
   'chain-data': ['common', 'crypto', 'protocol', 'consensus', 'ledger', 'storage-crud'],
   node: [
@@ -48,12 +48,16 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   ],
   alliance: ['common', 'crypto', 'protocol', 'secure-link'],
   shell: ['common', 'crypto', 'protocol', 'sdk', 'secure-link'],
-  console: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'shell'],
-  relay: ['common', 'crypto', 'light-client', 'protocol', 'sdk', 'console'],
-  web: ['common', 'crypto', 'protocol', 'sdk', 'shell', 'console', 'alliance'],
+  solidity: ['common', 'crypto', 'protocol', 'sdk', 'shell'],
+  console: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'shell', 'solidity'],
+  relay: ['common', 'crypto', 'light-client', 'protocol', 'sdk', 'shell'],
+  web: ['common', 'crypto', 'protocol', 'sdk', 'shell', 'solidity', 'alliance'],
+  provision: ['alliance', 'common', 'crypto', 'node', 'protocol', 'sdk', 'secure-link', 'shell'],
+  bench: ['common', 'crypto', 'protocol', 'provision', 'sdk', 'shell', 'solidity'],
   cli: [
     'alliance',
     'chain-data',
+    'bench',
     'common',
     'console',
     'crypto',
@@ -62,11 +66,13 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'relay',
     'secure-link',
     'protocol',
+    'provision',
     'sdk',
     'shell',
     'storage-crud',
     'node',
     'simulation',
+    'solidity',
     'web',
   ],
 }
@@ -125,25 +131,21 @@ function importsOf(file: string): string[] {
 /** A path through imports that returns to its start. */
 function findCircle(
   file: string,
-  {
-    done,
-    path,
-    next: nextOf = importsOf,
-  }: {
-    readonly done: Set<string>
-    readonly path: readonly string[]
-    readonly next?: (from: string) => string[]
-  },
+  { done, path }: { readonly done: Set<string>; readonly path: readonly string[] },
+  nextOf: (file: string) => readonly string[] = importsOf,
 ): readonly string[] | undefined {
   if (path.includes(file)) return [...path.slice(path.indexOf(file)), file]
   if (done.has(file)) return undefined
   for (const next of nextOf(file)) {
-    const circle = findCircle(next, { done, path: [...path, file], next: nextOf })
+    const circle = findCircle(next, { done, path: [...path, file] }, nextOf)
     if (circle !== undefined) return circle
   }
   done.add(file)
   return undefined
 }
+
+/** The folder or file directly below `src` that contains a file. */
+const topOf = (file: string): string => file.split(sep)[2] ?? ''
 
 describe('the repository', () => {
   it('has a rule for every package', () => {
@@ -168,31 +170,25 @@ describe('the repository', () => {
     )
   })
 
-  it.each(['node', 'cli'])(
-    '%s only composes: it is small, without circles between its folders',
-    (name) => {
-      const files = sourcesOf(name)
-      const lines = files.map(
-        (file) => readFileSync(join(PACKAGES, file), 'utf8').split('\n').length - 1,
-      )
-      expect(lines.reduce((sum, count) => sum + count)).toBeLessThan(COMPOSITION_LINES_MAX)
-      const folderOf = (file: string): string => file.split('/')[2] ?? ''
-      const importsOfFolder = (folder: string): string[] =>
-        files
-          .filter((file) => folderOf(file) === folder)
-          .flatMap((file) => importsOf(file).map(folderOf))
-          .filter((other) => other !== folder)
-      const search = { done: new Set<string>(), path: [], next: importsOfFolder }
-      expect(
-        files.flatMap((file) => findCircle(folderOf(file), search)?.join(' > ') ?? []),
-      ).toEqual([])
-    },
-  )
+  it.each(['node', 'cli', 'provision'])('%s has no circular imports between its folders', (name) => {
+    const sources = sourcesOf(name)
+    const nextOf = (top: string): readonly string[] =>
+      sources
+        .filter((file) => topOf(file) === top)
+        .flatMap((file) => importsOf(file).map(topOf))
+        .filter((next) => next !== top)
+    const done = new Set<string>()
+    const circles = sources.map((file) => findCircle(topOf(file), { done, path: [] }, nextOf))
+    expect(circles.find((circle) => circle !== undefined)).toBeUndefined()
+  })
+
+  it.each(['node', 'cli'])('%s only composes, and stays small', (name) => {
+    const lines = sourcesOf(name).map((file) => readFileSync(join(PACKAGES, file), 'utf8').split('\n').length - 1)
+    expect(lines.reduce((sum, count) => sum + count)).toBeLessThan(COMPOSITION_LINES_MAX)
+  })
 
   it.each(names)('%s starts threads only with the typed channel', (name) => {
-    const starters = sourcesOf(name).filter((file) =>
-      readFileSync(join(PACKAGES, file), 'utf8').includes("'node:worker_threads'"),
-    )
+    const starters = sourcesOf(name).filter((file) => readFileSync(join(PACKAGES, file), 'utf8').includes("'node:worker_threads'"))
     expect(starters).toEqual(name === 'common' ? ['common/src/threads.ts'] : [])
   })
 

@@ -2,8 +2,12 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:f
 import { join } from 'node:path'
 import { Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { allConnected, type NodeProcess, until } from '../../cli/src/local-chain/node-process.ts'
 import { bcosTs } from '../../cli/test/support.ts'
+import {
+  allConnected,
+  type NodeProcess,
+  until,
+} from '../../provision/src/local-chain/node-process.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 import { account } from './load.ts'
 import { findRclone, type ObjectServer, startObjectServer } from './object-server.ts'

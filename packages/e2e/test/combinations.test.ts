@@ -13,12 +13,12 @@ import {
   whyNoDatabaseServer,
 } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { parseHostList } from '../../cli/src/build-chain/host-list.ts'
 import { type KeyManager, startKeyManager } from '../../cli/src/key-manager/server.ts'
 import { SuperKeys } from '../../cli/src/key-manager/super-keys.ts'
-import { prepareChain } from '../../cli/src/local-chain/local-chain.ts'
-import { type NodeProcess, startNodes, until } from '../../cli/src/local-chain/node-process.ts'
 import { bcosTs, sharedRsaKey } from '../../cli/test/support.ts'
+import { parseHostList } from '../../provision/src/build-chain/host-list.ts'
+import { prepareChain } from '../../provision/src/local-chain/local-chain.ts'
+import { type NodeProcess, startNodes, until } from '../../provision/src/local-chain/node-process.ts'
 import { COMMAND, testPorts } from './chain-kit.ts'
 import {
   CHOICES,

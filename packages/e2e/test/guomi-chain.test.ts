@@ -1,14 +1,14 @@
 import { join } from 'node:path'
 import { systemRandom } from '@bcos-ts/common'
-import { compileText } from '@bcos-ts/console/solidity'
 import { guomiSuite } from '@bcos-ts/crypto'
 import { accountOf, Client, Contract } from '@bcos-ts/sdk'
 import { channelTransport } from '@bcos-ts/sdk/channel'
 import { readSdkFiles } from '@bcos-ts/shell'
+import { compileText } from '@bcos-ts/solidity'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { COUNTER_SOURCE } from '../../cli/src/demo/counter-contract.ts'
-import { until } from '../../cli/src/local-chain/node-process.ts'
 import { bcosTs } from '../../cli/test/support.ts'
+import { until } from '../../provision/src/local-chain/node-process.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 
 let chain: TestChain

@@ -1,6 +1,6 @@
 import { concatBytes, toHex } from '@bcos-ts/common'
 import { createInterpreter, tableAccountState } from '@bcos-ts/evm-adapter'
-import { chainContracts, genesisText, parseGenesisFile } from '@bcos-ts/node'
+import { chainContracts, genesisText } from '@bcos-ts/node'
 import {
   type Address,
   type ClosedGroup,
@@ -13,6 +13,7 @@ import {
   versionRules,
   ZERO_ADDRESS,
 } from '@bcos-ts/protocol'
+import { parseGenesisFile } from '@bcos-ts/protocol/ini'
 import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import fc from 'fast-check'
 import { beforeEach, describe, expect, it } from 'vitest'

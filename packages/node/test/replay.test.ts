@@ -1,6 +1,7 @@
 import { join } from 'node:path'
+import { openRecordings } from '@bcos-ts/chain-data'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { chainContracts, openRecordings, replay } from '@bcos-ts/node'
+import { chainContracts, replay } from '@bcos-ts/node'
 import { describe, expect, it } from 'vitest'
 
 const RECORDINGS = join(import.meta.dirname, '..', 'vectors', 'recordings')

@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { openRecordings } from '@bcos-ts/chain-data'
 import { concatBytes, fromHex, systemRandom, toHex } from '@bcos-ts/common'
 import {
   checkSyncedBlock,
@@ -9,7 +10,7 @@ import {
   rotationTransaction,
 } from '@bcos-ts/consensus'
 import { vrfProve, vrfPublicKey, vrfVerify } from '@bcos-ts/crypto/vrf'
-import { chainContracts, openChain, openRecordings } from '@bcos-ts/node'
+import { chainContracts, openChain } from '@bcos-ts/node'
 import { decodeBlock, type Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import { decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'

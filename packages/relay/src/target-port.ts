@@ -1,8 +1,7 @@
 import type { Address, CryptoSuite } from '@bcos-ts/protocol'
 import { type AbiItem, type AbiValue, encodeCall } from '@bcos-ts/protocol/abi'
 import type { Contract } from '@bcos-ts/sdk'
-import { LIGHT_CLIENT_ABI, MESSENGER_ABI } from './abi.ts'
-import { CONTROL_ABI } from './control-abi.ts'
+import { CONTROL_ABI, LIGHT_CLIENT_ABI, MESSENGER_ABI } from './abi.ts'
 
 /** One call of a relay. */
 export interface ContractCall {
@@ -49,7 +48,7 @@ export interface Limits {
 
 export type Reader<TAbi extends readonly AbiItem[]> = Pick<Contract<TAbi>, 'address' | 'call'>
 
-/** A chain to which a relay can carry: one of 2.x or of Ethereum. */
+/** A chain to which a relay can deliver: one of 2.x or of Ethereum. */
 export abstract class TargetPort {
   abstract readonly name: string
   abstract readonly limits: Limits

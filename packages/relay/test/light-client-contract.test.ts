@@ -1,10 +1,10 @@
 import { concatBytes, fromHex } from '@bcos-ts/common'
-import { type CompiledContract, compileContract, COMPILERS } from '@bcos-ts/console/solidity'
 import { type CryptoSuite, guomiSuite, standardSuite, type SuiteName } from '@bcos-ts/crypto'
 import { type DevNode, startDevNode } from '@bcos-ts/node'
 import { type BlockHeader, decodeHeader, decodeList } from '@bcos-ts/protocol'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import { accountOf, Client, Contract, httpTransport } from '@bcos-ts/sdk'
+import { compileContract, type CompiledContract, COMPILERS } from '@bcos-ts/solidity'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import {
   largeCase,
@@ -13,7 +13,6 @@ import {
   randomCases,
 } from '../../light-client/test/cases.ts'
 import vectors from '../../light-client/vectors/light-client.json' with { type: 'json' }
-import { neededFor } from '../src/contract-sources.ts'
 import { NATIONAL_LIMITS } from '../src/ethereum/ethereum-port.ts'
 import {
   compiledContract,
@@ -23,6 +22,7 @@ import {
   encodeSealers,
   encodeSigners,
 } from '../src/index.ts'
+import { neededFor } from './compile.ts'
 import { OtherChain } from './other-evm.ts'
 
 const sources = await contractSources()

@@ -4,14 +4,14 @@ import { encodeAbi } from '@bcos-ts/protocol/abi'
 import { expect, it, onTestFinished } from 'vitest'
 import { messengerOf } from '../src/connect.ts'
 import { ChannelControl, connectChains, findOldContracts, Relay } from '../src/index.ts'
-import { carryAll } from './carry-all.ts'
 import { connectOldChains, startChain } from './old-chains.ts'
+import { relayAll } from './relay-all.ts'
 import {
   compiledHostile,
   deploy,
   Mode,
   numberOf,
-  relay,
+  relayer,
   restrictDeployment,
 } from './restricted-chains.ts'
 
@@ -27,7 +27,7 @@ it(
       messengerOf(a).send('send', 0, receiver.address, payloadOf(mode, tag), 0, 300_000)
     await send(Mode.works, 1)
     await send(Mode.fails, 2)
-    expect(await carryAll([a, b])).toEqual([])
+    expect(await relayAll([a, b])).toEqual([])
     expect(await messengerOf(a).call('progressOf', 0)).toMatchObject([
       2n,
       0n,
@@ -47,7 +47,7 @@ it(
       write: ({ fields }) => lines.push(String(fields['code'])),
     })
     const end = new AbortController()
-    const chains = [a, { ...b, account: relay }]
+    const chains = [a, { ...b, account: relayer }]
     const running = new Relay({ chains, logger, pollMs: 20 }).run(end.signal)
     onTestFinished(() => end.abort())
     await expect.poll(() => lines, { timeout: 50_000 }).toContain('RELAY_DELIVERY_UNDONE')
@@ -63,11 +63,11 @@ it(
   { tags: 'long' },
   async () => {
     const [old] = await connectOldChains(await startChain('old'), await startChain('other'))
-    const ends = await connectChains({ ...old, relays: [relay.address] }, await startChain('new'))
+    const ends = await connectChains({ ...old, relays: [relayer.address] }, await startChain('new'))
     expect(await findOldContracts(ends)).toMatchObject([{ details: { chain: 'old' } }])
     for (const end of ends)
-      await messengerOf(end).send('send', end.channel, relay.address, '0x', 0, 0)
-    expect(await carryAll(ends)).toEqual([])
+      await messengerOf(end).send('send', end.channel, relayer.address, '0x', 0, 0)
+    expect(await relayAll(ends)).toEqual([])
     for (const end of ends) {
       expect((await messengerOf(end).call('progressOf', end.channel)).slice(0, 3)).toEqual([
         1n,

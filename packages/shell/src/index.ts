@@ -12,6 +12,8 @@ export {
 } from './account-files.ts'
 export { openChainSettings, readChainSettings } from './chain-settings-file.ts'
 export { askYesNo } from './confirm.ts'
+export { describeAccounts } from './describe-accounts.ts'
+export { editDistance } from './edit-distance.ts'
 export { parseEndpointText } from './endpoint.ts'
 export { cliErrorGuide } from './error-guide.ts'
 export {
@@ -33,7 +35,7 @@ export {
   UnwritableFileError,
   UsageError,
 } from './errors.ts'
-export { readBytes, readText, systemCodeOf, systemReasonOf, writeNew } from './files.ts'
+export { readBytes, readText, systemCodeOf, systemReasonOf, writeJson, writeNew } from './files.ts'
 export { keyOfFile, nodeIdOfFile, openAccountFile, readAccount } from './key-material.ts'
 export { managingWebSocket, nodeTransport } from './node-transport.ts'
 export { existingPassword, newPassword } from './password.ts'
@@ -49,4 +51,6 @@ export {
   type TerminalInit,
 } from './terminal.ts'
 export { openTokenKey } from './token-key.ts'
+export { utcTime } from './utc-time.ts'
 export { visible } from './visible.ts'
+export { parseCount, wholeNumber } from './whole-number.ts'

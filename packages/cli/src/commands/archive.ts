@@ -2,10 +2,9 @@ import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { archiveGroup, isBucketAddress, replaceFile } from '@bcos-ts/chain-data'
 import { withKeys } from '@bcos-ts/protocol/ini'
-import { EXIT_OK } from '@bcos-ts/shell'
+import { EXIT_OK, wholeNumber } from '@bcos-ts/shell'
 import { groupsFor, openNode } from '../node-data/node-folder.ts'
 import { prepareTarget } from '../node-data/target-folder.ts'
-import { wholeNumber } from '../whole-number.ts'
 import type { CommandContext } from './context.ts'
 
 interface ArchiveOptions {

@@ -8,11 +8,11 @@ import {
   type Terminal,
   UnwritableFileError,
   UsageError,
+  wholeNumber,
 } from '@bcos-ts/shell'
 import { startKeyManager } from '../key-manager/server.ts'
 import { SuperKeys } from '../key-manager/super-keys.ts'
 import { stopSignal } from '../stop-signal.ts'
-import { wholeNumber } from '../whole-number.ts'
 import type { CommandContext } from './context.ts'
 
 interface KeyManagerOptions {

@@ -1,8 +1,7 @@
 import { type LaterBlocks, restoreGroup, settleLaterBlocks } from '@bcos-ts/chain-data'
-import { EXIT_OK } from '@bcos-ts/shell'
+import { EXIT_OK, wholeNumber } from '@bcos-ts/shell'
 import { nodeIdOfPem } from '../doctor/certificates.ts'
 import { backupSeries, groupsFor, openNode } from '../node-data/node-folder.ts'
-import { wholeNumber } from '../whole-number.ts'
 import type { CommandContext } from './context.ts'
 
 interface RestoreOptions {

@@ -4,7 +4,8 @@
  */
 import { existsSync, statSync } from 'node:fs'
 import { statfs } from 'node:fs/promises'
-import { type GroupSettings, whyNoRoom } from '@bcos-ts/node'
+import { whyNoRoom } from '@bcos-ts/chain-data'
+import type { GroupSettings } from '@bcos-ts/node'
 import { systemCodeOf, systemReasonOf } from '@bcos-ts/shell'
 import { type Finding, ok, skipped, warning, wrong } from './finding.ts'
 

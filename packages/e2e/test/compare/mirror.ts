@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { fromHex, to0x } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { type Chain, chainContracts, openChain, parseGenesisFile } from '@bcos-ts/node'
+import { type Chain, chainContracts, openChain } from '@bcos-ts/node'
 import {
   type Block,
   type Receipt,
@@ -13,6 +13,7 @@ import {
   versionRules,
   ZERO_HASH,
 } from '@bcos-ts/protocol'
+import { parseGenesisFile } from '@bcos-ts/protocol/ini'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import type { ChainKind, ToldBlock, ToldReceipt } from './reference-node.ts'
 

@@ -1,0 +1,184 @@
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { RefusedError } from '@bcos-ts/alliance'
+import type {
+  ActualRoles,
+  GroupPlan,
+  NetworkPlan,
+  NodeHost,
+  RoleStep,
+  StatementLog,
+} from '@bcos-ts/alliance/agent'
+import { replaceFile } from '@bcos-ts/chain-data'
+import { isBcosError, systemClock } from '@bcos-ts/common'
+import { genesisText, settingsText } from '@bcos-ts/node'
+import { Consensus, NativeAddress } from '@bcos-ts/sdk'
+import { ChainLog, createChainLog } from './chain-log.ts'
+import { ChainRules, type ChainRulesInit } from './chain-rules.ts'
+import { closedSection } from './closed-genesis.ts'
+import { writeNetworkFiles } from './network-files.ts'
+import { prepareNodeKeys, runScript, usePreparedKeys } from './next-node.ts'
+import { issueNodeCertificates } from './node-certificates.ts'
+import { filesOf } from './settings.ts'
+
+const ROLE_FUNCTIONS = { sealer: 'addSealer', observer: 'addObserver', none: 'remove' } as const
+
+/** `client` is that of the node, and `account` that of the organisation. */
+export interface FileNodeHostInit extends ChainRulesInit {
+  /** Folder of the organisation. */
+  readonly folder: string
+  readonly nodeId: string
+  readonly isGuomi: boolean
+}
+
+/** The node of an organisation: its files, its file signals and its JSON-RPC. */
+export class FileNodeHost implements NodeHost {
+  readonly rules: ChainRules
+  readonly #init: FileNodeHostInit
+  readonly #files: ReturnType<typeof filesOf>
+
+  constructor(init: FileNodeHostInit) {
+    this.rules = new ChainRules(init)
+    this.#init = init
+    this.#files = filesOf(init.folder)
+  }
+
+  createLog(): Promise<string> {
+    return createChainLog(this.#init)
+  }
+
+  openLog(address: string): StatementLog {
+    return new ChainLog(address, this.#init)
+  }
+
+  genesis(): Promise<string | undefined> {
+    const file = this.#genesisFile(1)
+    return Promise.resolve(existsSync(file) ? readFileSync(file, 'utf8') : undefined)
+  }
+
+  async startLedger(genesis: string): Promise<void> {
+    await this.#startGroup(1, genesis)
+  }
+
+  applyNetwork(plan: NetworkPlan): Promise<void> {
+    if (writeNetworkFiles(this.#init.folder, plan, this.#init)) {
+      this.signal('reload_network')
+      // The only part of these files that a running C++ node reads again.
+      this.signal('reset_certificate_whitelist')
+    }
+    return Promise.resolve()
+  }
+
+  async applyGroups(wanted: readonly GroupPlan[], ended: readonly number[]): Promise<void> {
+    for (const { number, genesis } of wanted) {
+      const text = genesisText({
+        groupId: number,
+        sealers: genesis.sealers,
+        timestamp: BigInt(genesis.timeMs),
+        consensus: 'pbft',
+        isFreeStorage: false,
+      })
+      await this.#startGroup(number, text + closedSection(genesis.closed))
+    }
+    for (const number of ended) if (existsSync(this.#genesisFile(number))) await this.#end(number)
+  }
+
+  async rolesOf(group: number): Promise<ActualRoles | undefined> {
+    const client = this.#init.client.group(group)
+    try {
+      // Alone, because it fails for every group of other members.
+      const sealers = await client.getSealerList()
+      const [observers, sync, connected, pending, protection] = await Promise.all([
+        client.getObserverList(),
+        client.getSyncStatus(),
+        client.node.getNodeIDList(),
+        client.getPendingTxSize(),
+        this.rules.protectionOf(group),
+      ])
+      const { blockNumber, knownHighestNumber, peers } = sync
+      const current = peers.filter((peer) => peer.blockNumber >= blockNumber)
+      const isCurrent = blockNumber >= knownHighestNumber
+      return {
+        sealers,
+        observers,
+        ...protection,
+        height: blockNumber,
+        pending,
+        connected: new Set([...connected, this.#init.nodeId]),
+        current: new Set([
+          ...current.map(({ nodeId }) => nodeId),
+          ...(isCurrent ? [this.#init.nodeId] : []),
+        ]),
+      }
+    } catch (error) {
+      // The node does not take part in the group, is starting, or is stopped.
+      if (!isBcosError(error)) throw error
+      return undefined
+    }
+  }
+
+  async changeRole(group: number, { nodeId, role }: RoleStep): Promise<void> {
+    const { client, account } = this.#init
+    await this.rules.check(group, [
+      NativeAddress.consensus,
+      `${ROLE_FUNCTIONS[role]}(string)`,
+      nodeId,
+    ])
+    const consensus = new Consensus({ client: client.group(group), account })
+    const change = {
+      sealer: () => consensus.addSealer(nodeId),
+      observer: () => consensus.addObserver(nodeId),
+      none: () => consensus.removeNode(nodeId),
+    }
+    const { code, message } = await change[role]()
+    if (code < 0) throw new RefusedError(`in group ${group}, ${message} (${code})`)
+  }
+
+  prepareNode(): Promise<string> {
+    return Promise.resolve(prepareNodeKeys(this.#init.folder, this.#init))
+  }
+
+  async replaceNode(): Promise<void> {
+    const { folder, isGuomi } = this.#init
+    const { node } = this.#files
+    await runScript(join(node, 'stop.sh'))
+    usePreparedKeys(folder, { isGuomi })
+    await issueNodeCertificates(folder, { isGuomi, nowMs: systemClock.nowMs() })
+    await runScript(join(node, 'start.sh'))
+  }
+
+  /** Makes the running node read files again. A stopped node reads them when it starts. */
+  signal(name: 'reload_network' | 'reset_certificate_whitelist' | 'append_group'): void {
+    writeFileSync(`${this.#files.config}.${name}`, '')
+  }
+
+  #genesisFile(group: number): string {
+    return join(this.#files.conf, `group.${group}.genesis`)
+  }
+
+  async #startGroup(group: number, genesis: string): Promise<void> {
+    const file = this.#genesisFile(group)
+    if (!existsSync(file)) {
+      const settings = join(this.#files.conf, `group.${group}.ini`)
+      if (!existsSync(settings)) replaceFile(settings, settingsText())
+      replaceFile(file, genesis)
+      this.signal('append_group')
+      return
+    }
+    // A group that the organisation had left.
+    const { node } = this.#init.client
+    if ((await node.queryGroupStatus(group)).status !== 'DELETED') return
+    await node.recoverGroup(group)
+    await node.startGroup(group)
+  }
+
+  /** Stops a group as soon as it no longer counts on this node. */
+  async #end(group: number): Promise<void> {
+    const { client, nodeId } = this.#init
+    if ((await client.node.queryGroupStatus(group)).status !== 'RUNNING') return
+    const roles = await this.rolesOf(group)
+    if (roles?.sealers.includes(nodeId) === true) return
+    await client.node.stopGroup(group)
+    await client.node.removeGroup(group)
+  }
+}

@@ -1,0 +1,59 @@
+/**
+ * Writes the list of members to the files of 2.x: authorities, peers and allowed nodes.
+ * @module
+ */
+import { readFileSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { endpointOf } from '@bcos-ts/alliance'
+import type { NetworkPlan } from '@bcos-ts/alliance/agent'
+import { replaceFile } from '@bcos-ts/chain-data'
+import { fromHex } from '@bcos-ts/common'
+import { certificatesToPem, parseCertificate } from '@bcos-ts/crypto/certificate'
+import { savePeers } from '@bcos-ts/node'
+import { UnwritableFileError } from '@bcos-ts/shell'
+import { filesOf } from './settings.ts'
+
+/** Returns whether a file has changed. Then the node must read them again. */
+export function writeNetworkFiles(
+  folder: string,
+  { authorities, nodeIds, revokedIds, peers }: NetworkPlan,
+  { isGuomi }: { readonly isGuomi: boolean },
+): boolean {
+  const { conf, config } = filesOf(folder)
+  const before = readFileSync(config, 'utf8')
+  const certificates = authorities.map((digits) => parseCertificate(fromHex(digits)))
+  const isRenewed = replaceIfNew(
+    join(conf, isGuomi ? 'gmca.crt' : 'ca.crt'),
+    certificatesToPem(...certificates),
+  )
+  const problem = savePeers(config, [...new Set(peers.map(endpointOf))])
+  if (problem !== undefined) throw new UnwritableFileError(config, problem)
+  const lists = [
+    { section: '[certificate_whitelist]', prefix: 'cal', nodeIds },
+    { section: '[certificate_blacklist]', prefix: 'crl', nodeIds: revokedIds },
+  ]
+  replaceIfNew(config, lists.reduce(withNodes, readFileSync(config, 'utf8')))
+  return isRenewed || readFileSync(config, 'utf8') !== before
+}
+
+function replaceIfNew(file: string, text: string): boolean {
+  if (readFileSync(file, 'utf8') === text) return false
+  replaceFile(file, text, statSync(file).mode)
+  return true
+}
+
+interface NodeSection {
+  readonly section: string
+  readonly prefix: string
+  readonly nodeIds: readonly string[]
+}
+
+/** The text with exactly these entries `PREFIX.N`. Comments and all other lines stay unchanged. */
+function withNodes(text: string, { section, prefix, nodeIds }: NodeSection): string {
+  const isEntry = new RegExp(String.raw`^\s*${prefix}\.\d+\s*=`)
+  const lines = text.split('\n').filter((line) => !isEntry.test(line))
+  const entries = nodeIds.map((id, index) => `    ${prefix}.${index}=${id}`)
+  const place = lines.findIndex((line) => line.trim() === section)
+  if (place >= 0) return lines.toSpliced(place + 1, 0, ...entries).join('\n')
+  return entries.length === 0 ? text : [...lines, section, ...entries, ''].join('\n')
+}

@@ -1,0 +1,164 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { createServer } from 'node:net'
+import { join } from 'node:path'
+import { systemClock } from '@bcos-ts/common'
+import { type CryptoSuite, guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import { type IniFile, parseIni } from '@bcos-ts/protocol/ini'
+import { PortInUseError } from '@bcos-ts/shell'
+import { buildChain } from '../build-chain/build-chain.ts'
+import { parseHostList, type Ports } from '../build-chain/host-list.ts'
+import type { ChainOptions } from '../build-chain/options.ts'
+import { writeChain } from '../build-chain/write-chain.ts'
+import { NodeProcess } from './node-process.ts'
+
+const HOST = '127.0.0.1'
+const NODES_DEFAULT = 4
+const DEFAULT_PORTS: Ports = { p2p: 30_300, channel: 20_200, rpc: 8545 }
+/** Number of port ranges to try. */
+const TRIES = 50
+/** Browsers and `fetch` of Node.js do not connect to this port. The other refused ports are outside the ranges below. */
+const REFUSED_PORT = 10_080
+
+export interface NodeEndpoints {
+  readonly name: string
+  readonly p2p: number
+  readonly channel: number
+  readonly rpc: number
+}
+
+/** Prepared nodes on this machine. */
+export interface LocalChain {
+  readonly folder: string
+  readonly sdkFolder: string
+  readonly suite: CryptoSuite
+  readonly nodes: readonly NodeProcess[]
+  readonly endpoints: readonly NodeEndpoints[]
+}
+
+/**
+ * Opens the chain in the folder, or creates one on free ports. Throws `CLI_PORT_IN_USE` when one of its ports is in
+ * use, for example because the chain is already running.
+ */
+export async function prepareChain(init: {
+  readonly folder: string
+  readonly command: string
+  readonly print: (line: string) => void
+  /**
+   * Nodes of a new chain.
+   * @default 4
+   */
+  readonly nodeCount?: number
+  /** Properties of a new chain. */
+  readonly options?: Partial<ChainOptions>
+  /** Options of Node for every node. */
+  readonly nodeFlags?: readonly string[]
+  /** Selects the Node.js executable of single nodes. */
+  readonly runtimeOf?: (index: number) => string | undefined
+  /** Selects another implementation for single nodes. */
+  readonly programOf?: (index: number) => string | undefined
+}): Promise<LocalChain> {
+  const { nodeCount = NODES_DEFAULT } = init
+  if (existsSync(init.folder)) {
+    init.print(`Using the chain in ${init.folder}`)
+  } else {
+    const ports = await freePorts({ nodeCount })
+    const plan = await buildChain({
+      hosts: parseHostList(`${HOST}:${nodeCount}`),
+      listenAddress: HOST,
+      ports,
+      command: [process.execPath, init.command],
+      nowMs: systemClock.nowMs(),
+      ...init.options,
+    })
+    await writeChain(plan, init.folder)
+    init.print(`Made a chain of ${nodeCount} nodes in ${init.folder}`)
+  }
+  const chain = openChain(init)
+  for (const { p2p, channel, rpc } of chain.endpoints) {
+    for (const port of [p2p, channel, rpc]) {
+      if (!(await isFree(port))) throw new PortInUseError(port, init.folder)
+    }
+  }
+  return chain
+}
+
+function openChain({
+  folder,
+  command,
+  nodeFlags = [],
+  runtimeOf,
+  programOf,
+}: {
+  readonly folder: string
+  readonly command: string
+  readonly nodeFlags?: readonly string[]
+  readonly runtimeOf?: (index: number) => string | undefined
+  readonly programOf?: (index: number) => string | undefined
+}): LocalChain {
+  const place = join(folder, HOST)
+  const names = readdirSync(place)
+    .filter((name) => /^node\d+$/.test(name))
+    .toSorted()
+  const configOf = (name: string): IniFile => {
+    const file = join(place, name, 'config.ini')
+    return parseIni(readFileSync(file, 'utf8'), file)
+  }
+  const endpoints = names.map((name) => readEndpoints(name, configOf(name)))
+  const isGuomi = configOf(names[0] ?? 'node0').boolean('chain.sm_crypto', false)
+  const nodes = endpoints.map(({ name, rpc }, index) => {
+    const program = programOf?.(index)
+    const runtime = runtimeOf?.(index)
+    return new NodeProcess({
+      name,
+      folder: join(place, name),
+      rpcPort: rpc,
+      command,
+      flags: nodeFlags,
+      ...(runtime !== undefined && { runtime }),
+      ...(program !== undefined && { program }),
+    })
+  })
+  const suite = isGuomi ? guomiSuite : standardSuite
+  return { folder, sdkFolder: join(place, 'sdk'), suite, nodes, endpoints }
+}
+
+function readEndpoints(name: string, ini: IniFile): NodeEndpoints {
+  return {
+    name,
+    p2p: Number(ini.text('p2p.listen_port', '')),
+    channel: Number(ini.text('rpc.channel_listen_port', '')),
+    rpc: Number(ini.text('rpc.jsonrpc_listen_port', '')),
+  }
+}
+
+/** The default ports of 2.x, or the next free range. Skips the first `skipped` ranges. */
+export async function freePorts({
+  nodeCount = NODES_DEFAULT,
+  skipped = 0,
+}: {
+  readonly nodeCount?: number
+  readonly skipped?: number
+} = {}): Promise<Ports> {
+  for (let shift = skipped; shift < skipped + TRIES; shift++) {
+    const ports: Ports = {
+      p2p: DEFAULT_PORTS.p2p + nodeCount * shift,
+      channel: DEFAULT_PORTS.channel + nodeCount * shift,
+      rpc: DEFAULT_PORTS.rpc + nodeCount * shift,
+    }
+    const wanted = Object.values(ports).flatMap((first: number) =>
+      Array.from({ length: nodeCount }, (_, index) => first + index),
+    )
+    if (wanted.includes(REFUSED_PORT)) continue
+    const free = await Promise.all(wanted.map(isFree))
+    if (free.every(Boolean)) return ports
+  }
+  throw new Error(`no free ports near ${Object.values(DEFAULT_PORTS).join(', ')}`)
+}
+
+function isFree(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const server = createServer()
+    server.once('error', () => resolve(false))
+    server.listen(port, HOST, () => server.close(() => resolve(true)))
+  })
+}

@@ -1,0 +1,216 @@
+/**
+ * One round of a relay: delivers the messages and answers of a route. Everything that it needs is in the two chains, so it can end at any moment
+ * and start elsewhere.
+ * @module
+ */
+import { bytesToBigInt } from '@bcos-ts/common'
+import { divideCalls, hashesOf } from './backlog.ts'
+import type { ContentRange, HeadsPlace, ProvenReceipt } from './chain-port.ts'
+import { deliverPart, type Part } from './deliver.ts'
+import { encodeContents } from './encode.ts'
+import { DeliveryUndoneError } from './errors.ts'
+import { followUpTo, limitsOf, type HeaderUpdate, verifiedHeight } from './follow.ts'
+import type { Route } from './routes.ts'
+import type { ChannelState, ContractCall, Limits, Progress } from './target-port.ts'
+
+export interface RelayResult {
+  readonly messages: number
+  readonly answers: number
+  /** Reasons for which the target has refused calls. After another relay was faster, there are some. */
+  readonly refusals: readonly string[]
+}
+
+const GAS_PER_BYTE = 150
+const GAS_PER_MESSAGE = 150_000
+const GAS_PER_ANSWER = 1_200_000
+const GAS_LIMIT_AT = 96
+const WORD = 32
+
+/**
+ * Relays as much as one delivery allows. Throws `RELAY_ACCOUNT_HAS_RIGHTS`, and `RELAY_DELIVERY_UNDONE` for a messenger of
+ * version 1.
+ */
+export async function relay(route: Route): Promise<RelayResult> {
+  const { source, target } = route
+  const [there, here] = await Promise.all([
+    source.port.progress(source.channel),
+    target.port.progress(target.channel),
+  ])
+  const waiting = [
+    { isAnswers: false, first: here.received, count: there.sent - here.received },
+    { isAnswers: true, first: here.answered, count: there.received - here.answered },
+  ].filter(({ count }) => count > 0)
+  if (waiting.length === 0) return nothing([])
+  const state = await target.port.stateOf(target.channel)
+  if (state !== undefined) {
+    if (state.phase !== 'open') return nothing([`MESSENGER_${state.phase.toUpperCase()}`])
+    await target.port.checkAccount()
+  }
+  const ranges = await Promise.all(waiting.map((range) => provenPart(route, range)))
+  const unproven = waiting.filter((_, index) => ranges[index]?.count === 0)
+  const heads = unproven.length > 0 ? await headsFor(route, unproven, there.changedAt) : undefined
+  const proof = await proofCalls(route, heads)
+  if ('refusals' in proof) return nothing(proof.refusals)
+  const planned = ranges.map((range) => upTo(heads, range)).filter(({ count }) => count > 0)
+  const plans = await Promise.all(planned.map((range) => planPart(route, range)))
+  const refusals = await runPlans(route, proof.calls, plans, state)
+  return outcomeOf(route, { plans, refusals, before: here })
+}
+
+function nothing(refusals: readonly string[]): RelayResult {
+  return { messages: 0, answers: 0, refusals }
+}
+
+interface Attempt {
+  readonly plans: readonly Plan[]
+  readonly refusals: readonly string[]
+  readonly before: Progress
+}
+
+/** A delivery can succeed without moving the channel, so the state of the target decides what has arrived. */
+async function outcomeOf(
+  { target }: Route,
+  { plans, refusals, before }: Attempt,
+): Promise<RelayResult> {
+  const after = await target.port.progress(target.channel)
+  const moved = (isAnswers: boolean): number => {
+    const planned = plans.find((plan) => plan.isAnswers === isAnswers)?.contents.length ?? 0
+    const key = isAnswers ? 'answered' : 'received'
+    return Math.min(planned, after[key] - before[key])
+  }
+  const result = { messages: moved(false), answers: moved(true), refusals }
+  if (refusals.length > 0 || plans.every(({ isAnswers }) => moved(isAnswers) > 0)) return result
+  if (await target.port.isOld()) throw new DeliveryUndoneError(target.port.name, target.channel)
+  return { ...result, refusals: ['MESSENGER_WAITS'] }
+}
+
+/** The start of a range that needs no new proof. */
+async function provenPart({ target }: Route, range: ContentRange): Promise<ContentRange> {
+  const { messenger, limits } = target.port
+  const within = async (limit: number): Promise<number> => {
+    const most = Math.min(limit, range.count)
+    return Number((await messenger.call('provenNext', target.channel, range.isAnswers, most))[0])
+  }
+  const near = await within(limits.part)
+  const isAll = near > 0 || range.count <= limits.part
+  return { ...range, count: isAll ? near : await within(limits.backlog) }
+}
+
+/** Extends an empty range to the heads. */
+function upTo(heads: HeadsPlace | undefined, range: ContentRange): ContentRange {
+  if (heads === undefined || range.count > 0) return range
+  return { ...range, count: (range.isAnswers ? heads.answered : heads.sent) - range.first }
+}
+
+interface ProvableHeads extends HeadsPlace {
+  readonly receipt: ProvenReceipt
+}
+
+/**
+ * The latest heads, or earlier ones when they cover too much. New ones are published when their receipt is too long or
+ * too old, or when they do not cover what waits.
+ */
+async function headsFor(
+  route: Route,
+  waiting: readonly ContentRange[],
+  latest: number,
+): Promise<ProvableHeads> {
+  const { source } = route
+  const { backlog, receiptBytes } = await limitsOf(route)
+  // Only version 1 emits heads in the block of each message.
+  const isOld = await source.port.isOld()
+  const long = waiting.filter(({ isAnswers, count }) => count > backlog && (isAnswers || isOld))
+  const blocks = await Promise.all(
+    long.map(({ isAnswers, first }) =>
+      source.port.blocksOf(source.channel, { isAnswers, first: first + backlog - 1, count: 1 }),
+    ),
+  )
+  const withReceipt = async (heads: HeadsPlace): Promise<ProvableHeads> => ({
+    ...heads,
+    receipt: await source.port.provenReceipt(heads.transactionHash),
+  })
+  for (const block of latest === 0 ? [] : new Set([Math.min(latest, ...blocks.flat()), latest])) {
+    const heads = await source.port.headsIn(block, source.channel)
+    if (waiting.some((range) => upTo(heads, { ...range, count: 0 }).count <= 0)) continue
+    const provable = await withReceipt(heads)
+    if (provable.receipt[2].length <= receiptBytes && (await canVerify(route, provable)))
+      return provable
+  }
+  const { receipt } = await source.port.messenger.send('publish', source.channel)
+  const { blockNumber, transactionHash } = receipt
+  return withReceipt(await source.port.headsIn(blockNumber, source.channel, transactionHash))
+}
+
+/** A light client that has replaced another one lacks the blocks before its start. */
+async function canVerify(route: Route, { block, receipt }: ProvableHeads): Promise<boolean> {
+  if (block > (await verifiedHeight(route))) return true
+  return (await route.target.port.lightClient(route.client).call('isReceipt', ...receipt))[0]
+}
+
+interface Plan extends Part {
+  /** These calls divide a long backlog before the others can run. */
+  readonly dividers: readonly ContractCall[]
+  /** These calls prove the head after the contents. */
+  readonly splits: readonly ContractCall[]
+}
+
+/** Plans the delivery of the start of a range, whose end has a proven head. */
+async function planPart({ source, target }: Route, range: ContentRange): Promise<Plan> {
+  const { isAnswers } = range
+  const { port, channel } = target
+  const all = await source.port.contents(source.channel, range)
+  const dividers = await divideCalls(target, range, all)
+  const proven = dividers.length > 0 ? all.slice(0, port.limits.backlog) : all
+  const contents = proven.slice(0, partOf(proven, isAnswers, port.limits))
+  const splits =
+    contents.length < proven.length
+      ? [port.messengerCall('split', channel, isAnswers, hashesOf(proven), contents.length)]
+      : []
+  return { isAnswers, contents, dividers, splits }
+}
+
+/** Returns the refusals of the first transaction with proofs that has some, or those of the deliveries. */
+async function runPlans(
+  { target }: Route,
+  proof: readonly ContractCall[],
+  plans: readonly Plan[],
+  state: ChannelState | undefined,
+): Promise<readonly string[]> {
+  const { port, channel } = target
+  const dividers = plans.flatMap((plan) => plan.dividers.map((call) => [call]))
+  const last = plans.flatMap(({ isAnswers, contents, splits }) => {
+    if (state !== undefined) return splits
+    // Version 1 takes proofs and contents in one transaction.
+    const name = isAnswers ? 'acknowledge' : 'deliver'
+    return splits.concat(port.messengerCall(name, channel, encodeContents(contents)))
+  })
+  for (const calls of dividers.length > 0 ? [proof, ...dividers, last] : [[...proof, ...last]]) {
+    const refusals = await port.run(calls)
+    if (refusals.length > 0) return refusals
+  }
+  if (state === undefined) return []
+  const refusals: string[] = []
+  for (const plan of plans) refusals.push(...(await deliverPart(target, plan, state)))
+  return refusals
+}
+
+/** How many fit into one transaction. At least one always does. */
+function partOf(contents: readonly Uint8Array[], isAnswers: boolean, limits: Limits): number {
+  let gas = 0
+  const end = contents.slice(0, limits.part).findIndex((content) => {
+    const limit = bytesToBigInt(content.subarray(GAS_LIMIT_AT, GAS_LIMIT_AT + WORD))
+    gas += GAS_PER_BYTE * content.length
+    gas += isAnswers ? GAS_PER_ANSWER : GAS_PER_MESSAGE + Number(limit)
+    return gas > limits.gas
+  })
+  return end < 0 ? Math.min(contents.length, limits.part) : Math.max(1, end)
+}
+
+/** The calls that prove the heads, if there are new ones. */
+async function proofCalls(route: Route, heads: ProvableHeads | undefined): Promise<HeaderUpdate> {
+  if (heads === undefined) return { calls: [] }
+  const { port, channel } = route.target
+  const update = await followUpTo(route, heads.block)
+  if ('refusals' in update) return update
+  return { calls: [...update.calls, port.messengerCall('prove', channel, ...heads.receipt)] }
+}

@@ -1,0 +1,200 @@
+import { existsSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, relative, resolve } from 'node:path'
+import { utf8 } from '@bcos-ts/common'
+import { type Signer, signerOf, standardSuite } from '@bcos-ts/crypto'
+import { openKeyFile } from '@bcos-ts/crypto/key-file'
+import {
+  accountFromPem,
+  type ChainSetting,
+  Client,
+  httpTransport,
+  type SigningAccount,
+} from '@bcos-ts/sdk'
+import {
+  ACCOUNT_FOLDER_DEFAULT,
+  createAccountFile,
+  readChainSettings,
+  readText,
+  UsageError,
+} from '@bcos-ts/shell'
+import type { RelayChain } from '../chain-port.ts'
+import { InvalidSettingsError } from '../errors.ts'
+import type { EthereumAccess } from '../ethereum/ethereum-node.ts'
+import type { EthereumChain } from '../ethereum/ethereum-port.ts'
+
+const ETHEREUM_KEYS = ['name', 'url', 'account', 'messenger'] as const
+/** An estimate of gas runs a transaction many times. */
+const ETHEREUM_TIMEOUT_MS = 60_000
+
+type EthereumSetting = Readonly<Record<(typeof ETHEREUM_KEYS)[number], string>>
+
+/** Not the folder of accounts, whose first key the console signs with. */
+const RELAY_ACCOUNT_FOLDER = 'relay-account'
+/** Another key in an existing folder of accounts could become the signer of the console. */
+const OTHER_ACCOUNT_FOLDER = 'chain-account'
+
+/** A chain of 2.x in the settings. */
+export interface RelayChainSetting extends ChainSetting {
+  /**
+   * Key file of the account that relays. Receivers of messages run with its permissions.
+   * @default account
+   */
+  readonly relayAccount?: string
+}
+
+/** A chain that may have no account yet. */
+export type NamedSetting = Omit<RelayChainSetting, 'account'> &
+  Partial<Pick<ChainSetting, 'account'>>
+
+export interface RelaySettings {
+  readonly chains: readonly RelayChainSetting[]
+  /** Chains that only receive. The console and the SDK ignore them. */
+  readonly ethereumChains?: readonly EthereumSetting[]
+}
+
+/** The settings of a relay; `undefined` for a missing file. Throws `RELAY_INVALID_SETTINGS`. */
+export async function readRelayFile(file: string): Promise<RelaySettings | undefined> {
+  if (!existsSync(file)) return undefined
+  const settings = await readChainSettings(
+    file,
+    (reason, cause) => new InvalidSettingsError(file, reason, cause),
+  )
+  if (!settings.chains.every(hasValidRelayAccount)) {
+    throw new InvalidSettingsError(file, 'relayAccount must be the path of a key file')
+  }
+  const others = 'ethereumChains' in settings ? settings.ethereumChains : []
+  if (Array.isArray(others) && others.every(isEthereumSetting)) return settings
+  throw new InvalidSettingsError(file, `each of ethereumChains needs ${ETHEREUM_KEYS.join(', ')}`)
+}
+
+function hasValidRelayAccount(chain: ChainSetting): boolean {
+  return !('relayAccount' in chain) || typeof chain.relayAccount === 'string'
+}
+
+function isEthereumSetting(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false
+  return ETHEREUM_KEYS.every((key) => typeof Reflect.get(value, key) === 'string')
+}
+
+export function writeRelayFile(file: string, settings: RelaySettings): void {
+  writeFileSync(file, textOf(settings))
+  rmSync(triedFileOf(file), { force: true })
+}
+
+const textOf = (settings: RelaySettings): string => `${JSON.stringify(settings, null, 2)}\n`
+
+/** The chains of a connection that is not complete. */
+const triedFileOf = (file: string): string => `${file}.partial`
+
+/**
+ * Creates missing accounts. A chain that has its contracts keeps the account with which it has relayed so far. New accounts
+ * are noted beside the settings, so that an operator can give them permissions and connect again.
+ */
+export async function withAccounts(
+  chains: readonly NamedSetting[],
+  file: string,
+): Promise<readonly RelayChainSetting[]> {
+  const tried = (await readRelayFile(triedFileOf(file)))?.chains ?? []
+  const hasOwnKeys = existsSync(resolve(dirname(file), ACCOUNT_FOLDER_DEFAULT))
+  const folder = hasOwnKeys ? OTHER_ACCOUNT_FOLDER : ACCOUNT_FOLDER_DEFAULT
+  const settings: RelayChainSetting[] = []
+  for (const chain of chains) {
+    const earlier = tried.find(({ name, url }) => name === chain.name && url === chain.url)
+    const account = chain.account ?? earlier?.account ?? (await createAccount(file, folder, chain))
+    if (chain.relayAccount !== undefined || chain.messenger !== undefined) {
+      settings.push({ ...chain, account })
+      continue
+    }
+    const relayAccount =
+      earlier?.relayAccount ?? (await createAccount(file, RELAY_ACCOUNT_FOLDER, chain))
+    settings.push({ ...chain, account, relayAccount })
+  }
+  writeFileSync(triedFileOf(file), textOf({ chains: settings }))
+  return settings
+}
+
+/** Creates an account for a chain, in a folder next to the settings. Returns its path from there. */
+async function createAccount(
+  file: string,
+  folder: string,
+  { url, group }: Pick<ChainSetting, 'url' | 'group'>,
+): Promise<string> {
+  const place = dirname(resolve(file))
+  const client = new Client({ transport: httpTransport({ url }), groupId: group })
+  const { name: suite } = await client.suite()
+  const created = await createAccountFile({
+    folder: resolve(place, folder),
+    suite,
+    format: 'pem',
+    askPassword: () => Promise.resolve(''),
+  })
+  return relative(place, created.file)
+}
+
+/** Throws `CLI_FILE_UNREADABLE`, and errors of key files. */
+export async function openEthereumChain(
+  { name, url, account }: Omit<EthereumSetting, 'messenger'>,
+  file: string,
+): Promise<EthereumAccess> {
+  const signer = await readSigner(resolve(dirname(file), account))
+  return { name, signer, transport: httpTransport({ url, timeoutMs: ETHEREUM_TIMEOUT_MS }) }
+}
+
+async function readSigner(file: string): Promise<Signer> {
+  const key = openKeyFile(utf8(await readText(file)), { curve: 'secp256k1' }).open()
+  if (key.curve !== 'secp256k1') throw new UsageError(file, 'Ethereum needs a key of secp256k1')
+  return signerOf(standardSuite.keyPair(key.secretKey), standardSuite)
+}
+
+/** The Ethereum chains of a relay, with their keys. */
+export async function ethereumChainsIn(file: string): Promise<readonly EthereumChain[]> {
+  const chains: EthereumChain[] = []
+  for (const chain of (await readRelayFile(file))?.ethereumChains ?? []) {
+    chains.push({ ...(await openEthereumChain(chain, file)), messenger: chain.messenger })
+  }
+  return chains
+}
+
+/** Reads a key in PEM without a password. Throws `CLI_FILE_UNREADABLE`, and errors of key files. */
+export async function readAccountKey(file: string): Promise<SigningAccount> {
+  return accountFromPem(await readText(file))
+}
+
+export function relayAccountOf(chain: RelayChainSetting, file: string): Promise<SigningAccount> {
+  return readAccountKey(resolve(dirname(file), chain.relayAccount ?? chain.account))
+}
+
+/** The chains of a relay. Only the keys that relay are read. Throws `CLI_USAGE` for a missing file. */
+export async function relayChainsIn(file: string): Promise<readonly RelayChain[]> {
+  const chains = await settingsIn(file)
+  return Promise.all(chains.map(async (one) => chainOf(one, await relayAccountOf(one, file))))
+}
+
+/** A chain with the key of a guardian, by default its `account`. */
+export async function guardianIn(file: string, name: string, key?: string): Promise<RelayChain> {
+  const chain = chainNamed(await settingsIn(file), name)
+  return chainOf(chain, await readAccountKey(key ?? resolve(dirname(file), chain.account)))
+}
+
+/** The chain with this name. Throws `CLI_USAGE`. */
+export function chainNamed<TChain extends { readonly name: string }>(
+  chains: readonly TChain[],
+  name: string,
+): TChain {
+  const found = chains.find((chain) => chain.name === name)
+  if (found !== undefined) return found
+  const names = chains.map((chain) => chain.name).join(', ')
+  throw new UsageError(name, `the chains of 2.x in the settings are: ${names}`)
+}
+
+async function settingsIn(file: string): Promise<readonly RelayChainSetting[]> {
+  const settings = await readRelayFile(file)
+  if (settings !== undefined) return settings.chains
+  throw new UsageError('--file', `${file} does not exist; create it with bcos-ts relay connect`)
+}
+
+function chainOf(setting: RelayChainSetting, account: SigningAccount): RelayChain {
+  const { name, url, group, messenger = '', courier = '' } = setting
+  const client = new Client({ transport: httpTransport({ url }), groupId: group })
+  return { name, client, account, messenger, courier }
+}

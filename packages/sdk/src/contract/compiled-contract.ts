@@ -1,0 +1,20 @@
+import type { AbiItem } from '@bcos-ts/protocol/abi'
+import type { AbiErrorItem } from './abi-types.ts'
+
+/** A contract as a compiler returns it. */
+export interface CompiledContract {
+  readonly name: string
+  readonly abi: readonly AbiItem[]
+  /** Without constructor arguments; empty for contracts that cannot be deployed, such as interfaces. */
+  readonly code: Uint8Array
+  /** Libraries that must be deployed first. `code` contains zeros in place of their addresses. */
+  readonly libraries?: readonly LibraryLink[]
+  /** Errors of other contracts in the sources, which this one may pass on. */
+  readonly errors?: readonly AbiErrorItem[]
+}
+
+/** A required library, and the positions of its address in the code. */
+export interface LibraryLink {
+  readonly library: CompiledContract
+  readonly positions: readonly number[]
+}

@@ -1,0 +1,59 @@
+/**
+ * Finds imported contracts.
+ * @module
+ */
+import { readdir, readFile } from 'node:fs/promises'
+import { basename, dirname, join, resolve, sep } from 'node:path'
+import { textOfFile } from '@bcos-ts/common'
+import type { ReadSource, SourceFile } from './sources.ts'
+
+/** Folder of the included contracts, which sources can import without having them. */
+export const INCLUDED_FOLDER: string = join(import.meta.dirname, '..', 'contracts')
+
+/** The included contracts by unit name, such as `Table.sol`. */
+export async function includedSources(): Promise<ReadonlyMap<string, string>> {
+  const names = await readdir(INCLUDED_FOLDER)
+  const files = names.map(
+    async (name) => [name, (await readSource(join(INCLUDED_FOLDER, name)))?.text ?? ''] as const,
+  )
+  return new Map(await Promise.all(files))
+}
+
+/**
+ * Reads units below `root`. Bare import paths are also searched in `folders`, next to the importing file, and in
+ * node_modules of these places and above. The files of `included` are always available.
+ */
+export function sourceReader(
+  root: string,
+  folders: readonly string[],
+  included: readonly string[] = [INCLUDED_FOLDER],
+): ReadSource {
+  return async (unit, importer) => {
+    const beside = importer === undefined ? [] : [dirname(importer)]
+    const places = [...new Set([root, ...folders, ...beside])]
+    const candidates = places.map((folder) => resolve(folder, unit)).filter(isSource)
+    const packages = places.flatMap(ancestorsOf).map((folder) => join(folder, 'node_modules', unit))
+    const last = included.map((folder) => join(folder, basename(unit)))
+    for (const file of [...candidates, ...packages, ...last]) {
+      const source = await readSource(file)
+      if (source !== undefined) return source
+    }
+    return undefined
+  }
+}
+
+/** Only contracts are read, because an import may contain any path. */
+function isSource(file: string): boolean {
+  return /\.sol$/i.test(file)
+}
+
+async function readSource(path: string): Promise<SourceFile | undefined> {
+  const bytes = await readFile(path).catch(() => undefined)
+  return bytes && { path, text: textOfFile(bytes) }
+}
+
+/** A folder and all its parents. */
+function ancestorsOf(folder: string): readonly string[] {
+  const parts = resolve(folder).split(sep)
+  return parts.map((_, index) => parts.slice(0, parts.length - index).join(sep) || sep)
+}
