@@ -9,7 +9,7 @@ const PACKAGES = join(ROOT, 'packages')
 const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   common: [],
   crypto: ['common'],
-  protocol: ['common', 'crypto'],
+  protocol: ['common'],
   'secure-link': ['common', 'crypto', 'protocol'],
   'storage-crud': ['common', 'protocol'],
   precompiled: ['common', 'protocol'],
@@ -90,12 +90,11 @@ function sourcesOf(name: string): string[] {
 }
 
 function* complaintsAboutImports(name: string, text: string): Generator<string> {
-  for (const [, type, from = ''] of text.matchAll(IMPORT)) {
+  for (const [, , from = ''] of text.matchAll(IMPORT)) {
     const target = /^@bcos-ts\/([^/]+)/.exec(from)?.[1]
     if (target !== undefined && target !== name && !MAY_IMPORT[name]?.includes(target)) {
       yield `may not import ${from}`
     }
-    if (name === 'protocol' && target === 'crypto' && type === undefined) yield 'crypto: types only'
     const isForeign = !from.startsWith('.') && target === undefined
     // The entry `@bcos-ts/common/threads` is only for Node.js.
     if (name === 'common' && from === 'node:worker_threads') continue

@@ -1,10 +1,10 @@
+import type { Curve } from '@bcos-ts/common/crypto'
 import { OID } from './der/oid.ts'
 import { portableEcdsa } from './secp256k1.ts'
 import { portableSm2 } from './sm2.ts'
 import type { SuiteName } from './suite.ts'
 
-/** The two curves of chain keys. */
-export type Curve = 'secp256k1' | 'sm2'
+export type { Curve }
 
 /** The curve of account and node keys of a suite. */
 export function curveOf(suite: SuiteName): Curve {

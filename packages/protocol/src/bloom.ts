@@ -1,5 +1,5 @@
 import { allocBytes, fromHex } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/crypto'
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import type { LogEntry } from './receipt.ts'
 
 const BLOOM_BYTES = 256

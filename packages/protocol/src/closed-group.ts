@@ -3,7 +3,7 @@
  * @module
  */
 import { utf8 } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/crypto'
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { type Address, type NodeId, ZERO_ADDRESS } from './primitives.ts'
 
 /** The native contract `GroupMembers`. Only closed groups have it. */

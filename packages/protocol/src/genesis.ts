@@ -1,5 +1,5 @@
 import { utf8 } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/crypto'
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import type { BlockHeader } from './block.ts'
 import { type ClosedGroup, decodeClosedGroup, encodeClosedGroup } from './closed-group.ts'
 import { hashHeader } from './codec/block.ts'

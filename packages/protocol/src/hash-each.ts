@@ -1,5 +1,5 @@
 import { rangeToHex } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/crypto'
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { RlpWriter } from './codec/rlp-writer.ts'
 import type { HashText } from './primitives.ts'
 

@@ -4,7 +4,7 @@
  * @module
  */
 /** Functions receive the chain's cryptography as a parameter of this type. */
-export type { CryptoSuite, KeyPair, SignatureBatches } from '@bcos-ts/crypto'
+export type { CryptoSuite, KeyPair, SignatureBatches } from '@bcos-ts/common/crypto'
 export { adoptClaims, batchOfClaims, recoverSenders, type SignerClaim } from './senders.ts'
 export { type Block, type BlockHeader, type BlockSignature } from './block.ts'
 export { logBloom } from './bloom.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import { concatBytes, EMPTY_BYTES, equalBytes } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/crypto'
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { RlpWriter } from './codec/rlp-writer.ts'
 
 const WIDTH = 16

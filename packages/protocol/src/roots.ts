@@ -3,7 +3,7 @@
  * @module
  */
 import { equalBytes } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/crypto'
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { hashReceipt, writeReceipt } from './codec/receipt.ts'
 import { RlpWriter } from './codec/rlp-writer.ts'
 import { encodeTransactionList } from './codec/transaction-list.ts'

@@ -8,7 +8,7 @@ import {
   rangeToHex,
   toHex,
 } from '@bcos-ts/common'
-import type { CryptoSuite, KeyPair, Signers, SuiteName } from '@bcos-ts/crypto'
+import type { CryptoSuite, KeyPair, Signers, SuiteName } from '@bcos-ts/common/crypto'
 import { AddressMemo } from './address-memo.ts'
 import { RlpCursor } from './codec/rlp-cursor.ts'
 import { RlpWriter } from './codec/rlp-writer.ts'

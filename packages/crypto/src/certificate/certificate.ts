@@ -3,8 +3,8 @@
  * @module
  */
 import { toHex } from '@bcos-ts/common'
+import type { Certificate, CertificateKey } from '@bcos-ts/common/crypto'
 import { nodeIdOf } from '../address.ts'
-import type { Curve } from '../curve.ts'
 import { curveOfOid } from '../curve.ts'
 import { OID } from '../der/oid.ts'
 import { decodePem, encodePem } from '../der/pem.ts'
@@ -13,53 +13,13 @@ import { TAG } from '../der/tag.ts'
 import { InvalidPemError } from '../errors.ts'
 import { decodeSpki } from '../key-file/ec-key.ts'
 import {
-  type BasicConstraints,
-  type Extension,
-  type KeyUse,
   readBasicConstraints,
   readExtensions,
   readKeyUsage,
 } from './extension.ts'
-import { type DistinguishedName, readName } from './name.ts'
+import { readName } from './name.ts'
 
-/** Public key of a certificate: `ec` on a curve of the chain, `rsa`, or `other`, which is kept as bytes. */
-export type CertificateKey =
-  | {
-      readonly kind: 'ec'
-      readonly curve: Curve
-      /** X || Y, 64 bytes. */
-      readonly publicKey: Uint8Array
-      /** 128 lower-case hexadecimal digits: the node id on the chain. */
-      readonly nodeId: string
-    }
-  | { readonly kind: 'rsa'; readonly bits: number }
-  | { readonly kind: 'other'; readonly algorithm: string }
-
-export interface Certificate {
-  /** DER of the complete certificate. */
-  readonly der: Uint8Array
-  /** The signed part. */
-  readonly tbs: Uint8Array
-  readonly version: 1 | 2 | 3
-  readonly serialNumber: bigint
-  readonly issuer: DistinguishedName
-  readonly subject: DistinguishedName
-  /** Milliseconds since 1970. */
-  readonly notBeforeMs: number
-  readonly notAfterMs: number
-  readonly key: CertificateKey
-  /** SubjectPublicKeyInfo. */
-  readonly publicKeyInfo: Uint8Array
-  readonly extensions: readonly Extension[]
-  /** `undefined` in version 1, which has no extensions. */
-  readonly basicConstraints: BasicConstraints | undefined
-  readonly keyUsage: readonly KeyUse[] | undefined
-  /** Whether basicConstraints contain CA:TRUE. The chain CA of version 1 has no basicConstraints. */
-  readonly isCa: boolean
-  /** Object identifier. */
-  readonly signatureAlgorithm: string
-  readonly signature: Uint8Array
-}
+export type { Certificate, CertificateKey }
 
 /** All certificates of a chain are far smaller. */
 const CERTIFICATE_BYTES_MAX = 65_536

@@ -2,39 +2,14 @@
  * Certificate extensions (RFC 5280 §4.2) that chains of 2.x use.
  * @module
  */
+import { type BasicConstraints, type Extension, KEY_USES, type KeyUse } from '@bcos-ts/common/crypto'
 import { sha1 } from '@noble/hashes/legacy.js'
 import { OID } from '../der/oid.ts'
 import { DerReader } from '../der/read.ts'
 import { implicitTag, TAG } from '../der/tag.ts'
 import * as der from '../der/write.ts'
 
-export interface Extension {
-  readonly oid: string
-  readonly isCritical: boolean
-  /** Content of the octet string: DER of the extension's type. */
-  readonly value: Uint8Array
-}
-
-export interface BasicConstraints {
-  readonly isCa: boolean
-  /** Maximum number of certificate authorities below; no limit when absent. */
-  readonly pathLength: number | undefined
-}
-
-/** Key uses in the order of their bits (RFC 5280 §4.2.1.3). */
-const KEY_USES = [
-  'digitalSignature',
-  'nonRepudiation',
-  'keyEncipherment',
-  'dataEncipherment',
-  'keyAgreement',
-  'keyCertSign',
-  'cRLSign',
-  'encipherOnly',
-  'decipherOnly',
-] as const
-
-export type KeyUse = (typeof KEY_USES)[number]
+export type { BasicConstraints, Extension, KeyUse }
 
 function extension(oid: string, value: Uint8Array, isCritical: boolean = false): Extension {
   return { oid, isCritical, value }

@@ -3,28 +3,13 @@
  * @module
  */
 import { bytesToText, fromUtf8 } from '@bcos-ts/common'
+import type { DistinguishedName, NameAttribute } from '@bcos-ts/common/crypto'
 import { OID } from '../der/oid.ts'
 import { DerReader } from '../der/read.ts'
 import { TAG } from '../der/tag.ts'
 import * as der from '../der/write.ts'
 
-/** One attribute of a name: `2.5.4.3` is the common name. */
-export interface NameAttribute {
-  readonly oid: string
-  readonly text: string
-}
-
-/** Subject or issuer of a certificate. */
-export interface DistinguishedName {
-  readonly attributes: readonly NameAttribute[]
-  readonly commonName: string | undefined
-  readonly organization: string | undefined
-  readonly organizationalUnit: string | undefined
-  /** `/CN=node0/O=fisco-bcos/OU=node`: the one-line form of OpenSSL. 2.x compares names in this form. */
-  readonly oneLine: string
-  /** DER of the name. Names are equal when their DER is equal. */
-  readonly der: Uint8Array
-}
+export type { DistinguishedName, NameAttribute }
 
 /** Subject of a new certificate. Attributes are written in this order, as the tools of 2.x do. */
 export interface NameInit {

@@ -1,5 +1,5 @@
 import { concatBytes, equalBytes, parseJsonText, toHex, utf8 } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/crypto'
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { InvalidAbiError } from '../errors.ts'
 import type { LogEntry } from '../receipt.ts'
 import { decodeAbi, type DecodedAbiValue } from './decode.ts'

@@ -1,5 +1,5 @@
 import { equalBytes, fromHex, toHex } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/crypto'
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import type { Block, BlockHeader, BlockSignature } from '../block.ts'
 import { InvalidBlockError } from '../errors.ts'
 import { DEFAULT_RULES, type VersionRules } from '../version.ts'

@@ -1,5 +1,5 @@
 import { toHex } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/crypto'
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { InvalidBlockError } from '../errors.ts'
 import type { LogEntry, Receipt } from '../receipt.ts'
 import { DEFAULT_RULES, type VersionRules } from '../version.ts'

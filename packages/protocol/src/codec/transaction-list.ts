@@ -4,7 +4,7 @@
  * @module
  */
 import { EMPTY_BYTES } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/crypto'
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { InvalidBlockError } from '../errors.ts'
 import { Transaction } from '../transaction.ts'
 

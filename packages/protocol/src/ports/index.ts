@@ -2,7 +2,7 @@
  * Interfaces between the packages of a node: types and a few related constants.
  * @module
  */
-export type { CryptoSuite, KeyPair, SuiteName } from '@bcos-ts/crypto'
+export type { CryptoSuite, KeyPair, SuiteName } from '@bcos-ts/common/crypto'
 export type * from './account-state.ts'
 export type * from './amop.ts'
 export type * from './block-store.ts'

@@ -1,4 +1,4 @@
-import type { Certificate } from '@bcos-ts/crypto/certificate'
+import type { Certificate } from '@bcos-ts/common/crypto'
 
 /** Receives the data of a link. */
 export interface SecureLinkHandler {

@@ -1,4 +1,4 @@
-import type { CryptoSuite } from '@bcos-ts/crypto'
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import type { Address } from '../primitives.ts'
 import type { LogEntry } from '../receipt.ts'
 import type { VersionRules } from '../version.ts'

@@ -1,0 +1,54 @@
+/**
+ * The interface between a chain and its cryptography. It is always passed as an argument; there is no global suite.
+ * @module
+ */
+
+import type { ManyAtOnce } from './batches.ts'
+
+/** The two suites of a chain. */
+export type SuiteName = 'standard' | 'guomi'
+
+/** `secretKey` is 32 bytes big-endian, `publicKey` is X || Y, 64 bytes without the `04` prefix. */
+export interface KeyPair {
+  readonly secretKey: Uint8Array
+  readonly publicKey: Uint8Array
+}
+
+/**
+ * Hash and signature of a chain: keccak256 with secp256k1 (`standard`), or SM3 with SM2 (`guomi`). All methods are
+ * synchronous. Invalid input returns `false` or `undefined` and never throws, except in {@link CryptoSuite.sign} and
+ * {@link CryptoSuite.keyPair}, which need a valid secret key.
+ *
+ * The suites of `@bcos-ts/crypto` also support batches ({@link BatchSuite}). A custom suite does not have to.
+ */
+export interface CryptoSuite extends Partial<ManyAtOnce> {
+  readonly name: SuiteName
+  /** Bytes of a signature in blocks and consensus messages: 65 (r, s, v) or 128 (r, s, public key). */
+  readonly signatureBytes: number
+  /** The suite hash `H`, 32 bytes (protocol/cryptography §1). */
+  readonly hash: (message: Uint8Array) => Uint8Array
+  /** Public key of a secret key of 32 bytes. Throws `CRYPTO_INVALID_KEY`. */
+  keyPair(secretKey: Uint8Array): KeyPair
+  /** Signs a digest of 32 bytes. The result has {@link signatureBytes} bytes, and low `s` for ECDSA. */
+  sign(digest: Uint8Array, keys: KeyPair): Uint8Array
+  /** Whether `signature` over `digest` was made by the owner of `publicKey` (64 bytes). */
+  verify(signature: Uint8Array, digest: Uint8Array, publicKey: Uint8Array): boolean
+  /**
+   * The public key of the signer: recovered (standard), or the included one after verification (guomi). `undefined` for
+   * an invalid signature.
+   */
+  recover(signature: Uint8Array, digest: Uint8Array): Uint8Array | undefined
+  /**
+   * Whether a signature has the required form for transactions, before any curve arithmetic. For example, only the
+   * lower of the two valid values of s is accepted (protocol/cryptography §3, §4). Every transaction from outside must pass this
+   * check. Blocks from storage are not checked.
+   */
+  isWellFormed(signature: Uint8Array): boolean
+  /** Last 20 bytes of the hash of a public key (protocol/cryptography §5). */
+  address(publicKey: Uint8Array): Uint8Array
+  /** The engine of each primitive, for the start-up log: `{ secp256k1: 'secp256k1 (native)', … }`. */
+  readonly engines: Readonly<Record<string, string>>
+}
+
+/** A suite with batch operations. */
+export type BatchSuite = CryptoSuite & ManyAtOnce
