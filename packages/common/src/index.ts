@@ -32,6 +32,7 @@ export {
   writeHex,
 } from './bytes.ts'
 export { allocBytes, ByteSlab } from './slab.ts'
+export { decodeSnappy } from './snappy.ts'
 export { SteadyClock } from './steady-clock.ts'
 export { ByteQueue } from './byte-queue.ts'
 export {

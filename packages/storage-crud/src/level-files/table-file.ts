@@ -1,11 +1,11 @@
-import { ByteCursor, uint32At } from '../byte-cursor.ts'
 /**
  * LevelDB's table files. Each block has a checksum. LevelDB verifies it only with options that its Node.js binding does
  * not offer.
  * @module
  */
+import { decodeSnappy } from '@bcos-ts/common'
+import { ByteCursor, uint32At } from '../byte-cursor.ts'
 import { maskedCrc32c } from '../crc.ts'
-import { unpackSnappy } from './snappy.ts'
 
 const FOOTER_BYTES = 48
 /** Trailer of each block: its compression, and a checksum over both. */
@@ -57,7 +57,7 @@ function checkedBlock(file: Uint8Array, handle: Handle): Uint8Array {
   checkBlock(file, handle)
   const end = handle.offset + handle.size
   const block = file.subarray(handle.offset, end)
-  return file[end] === 1 ? unpackSnappy(block) : block
+  return file[end] === 1 ? decodeSnappy(block) : block
 }
 
 /** The values of an index, which refer to blocks. Keys share prefixes with the previous key. */
