@@ -1,7 +1,8 @@
 /**
  * The pairing-friendly curve alt_bn128 (bn254): addition and multiplication (EIP-196) and pairing (EIP-197). Contracts
  * call them at addresses 6, 7 and 8. Inputs have the encoding of these contracts. `undefined` is a failure, which
- * consumes all gas.
+ * consumes all gas. This is the portable engine and the reference. The fast one in `@bcos-ts/privacy` reads its input
+ * and splits its scalars with the functions of this module.
  * @module
  */
 import { bigIntToBytes, bytesToBigInt, bytesToText, concatBytes, LruMap } from '@bcos-ts/common'
@@ -23,43 +24,46 @@ function wordAt(input: Uint8Array, at: number): bigint {
   return bytesToBigInt(word)
 }
 
-/** A coordinate, which must be below the field's modulus. */
-function isCoordinate(value: bigint): boolean {
-  return value < bn254.fields.Fp.ORDER
+/** The `count` coordinates of a point at `at`. Zeros are infinity. A coordinate must be below the field's modulus. */
+export function bn254Coordinates(
+  input: Uint8Array,
+  at: number,
+  count: number,
+): readonly bigint[] | 'infinity' | 'invalid' {
+  const parts = Array.from({ length: count }, (_, i) => wordAt(input, at + WORD * i))
+  if (parts.every((part) => part === 0n)) return 'infinity'
+  return parts.every((part) => part < bn254.fields.Fp.ORDER) ? parts : 'invalid'
 }
 
-/** A point of G1, (0, 0) being infinity, or `undefined` when it is not on the curve. */
+/** The factor in the input of {@link bn254Multiply}, modulo the order. */
+export function bn254Scalar(input: Uint8Array): bigint {
+  return wordAt(input, G1_BYTES) % ORDER
+}
+
+/** `undefined` unless the point is on its curve and in the subgroup of the right order. */
+function ifValid<T extends G1Point | G2Point>(create: () => T): T | undefined {
+  try {
+    const point = create()
+    point.assertValidity()
+    return point
+  } catch {
+    return undefined
+  }
+}
+
 function readG1(input: Uint8Array, at: number): G1Point | undefined {
-  const x = wordAt(input, at)
-  const y = wordAt(input, at + WORD)
-  if (x === 0n && y === 0n) return bn254.G1.Point.ZERO
-  if (!isCoordinate(x) || !isCoordinate(y)) return undefined
-  try {
-    const point = bn254.G1.Point.fromAffine({ x, y })
-    point.assertValidity()
-    return point
-  } catch {
-    return undefined
-  }
+  const parts = bn254Coordinates(input, at, 2)
+  if (typeof parts === 'string') return parts === 'infinity' ? bn254.G1.Point.ZERO : undefined
+  const [x = 0n, y = 0n] = parts
+  return ifValid(() => bn254.G1.Point.fromAffine({ x, y }))
 }
 
-/** A point of G2, imaginary parts first. It must be in the subgroup and not only on the curve. */
+/** Imaginary parts come first. */
 function readG2(input: Uint8Array, at: number): G2Point | undefined {
-  const parts = [0, 1, 2, 3].map((i) => wordAt(input, at + WORD * i))
-  const [xImaginary = 0n, xReal = 0n, yImaginary = 0n, yReal = 0n] = parts
-  if (parts.every((part) => part === 0n)) return bn254.G2.Point.ZERO
-  if (!parts.every(isCoordinate)) return undefined
-  try {
-    const point = bn254.G2.Point.fromAffine({
-      x: { c0: xReal, c1: xImaginary },
-      y: { c0: yReal, c1: yImaginary },
-    })
-    // On the curve and in the subgroup of the right order.
-    point.assertValidity()
-    return point
-  } catch {
-    return undefined
-  }
+  const parts = bn254Coordinates(input, at, 4)
+  if (typeof parts === 'string') return parts === 'infinity' ? bn254.G2.Point.ZERO : undefined
+  const [x1 = 0n, x0 = 0n, y1 = 0n, y0 = 0n] = parts
+  return ifValid(() => bn254.G2.Point.fromAffine({ x: { c0: x0, c1: x1 }, y: { c0: y0, c1: y1 } }))
 }
 
 function writeG1(point: G1Point): Uint8Array {
@@ -78,7 +82,7 @@ export function bn254Add(input: Uint8Array): Uint8Array | undefined {
 /** A point times an integer (address 7). Input is cut or filled with zeros to 96 bytes; output has 64. */
 export function bn254Multiply(input: Uint8Array): Uint8Array | undefined {
   const point = readG1(input, 0)
-  const scalar = wordAt(input, G1_BYTES) % ORDER
+  const scalar = bn254Scalar(input)
   if (point === undefined) return undefined
   return writeG1(point.is0() || scalar === 0n ? bn254.G1.Point.ZERO : multiple(point, scalar))
 }

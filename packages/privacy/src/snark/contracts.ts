@@ -2,8 +2,8 @@
  * The contracts at the addresses 6, 7 and 8 (EIP-196, EIP-197), with which verifiers of SNARKs compute.
  * @module
  */
-import { bigIntToBytes, bytesToBigInt, bytesToText, fromHex } from '@bcos-ts/common'
-import { bn254Add, bn254Halves, bn254Multiply, bn254Pairing } from '@bcos-ts/crypto/bn254'
+import { bigIntToBytes, bytesToText, fromHex } from '@bcos-ts/common'
+import { bn254Add, bn254Coordinates, bn254Halves, bn254Multiply, bn254Pairing, bn254Scalar } from '@bcos-ts/crypto/bn254'
 import { type PrimeField, withScratch } from '../arithmetic/field.ts'
 import { writePoint } from '../group/elements.ts'
 import type { CurvePoint } from '../pairing/curve.ts'
@@ -73,7 +73,7 @@ export class ContractsOver<T> implements Bn254Contracts {
     return withScratch(numbers, () => {
       const point = this.#pointAt(input, 0)
       if (point === 'invalid') return undefined
-      const { ofPoint, ofImage, beta } = bn254Halves(wordAt(input, FIRST_BYTES))
+      const { ofPoint, ofImage, beta } = bn254Halves(bn254Scalar(input))
       const image = point && { x: numbers.multiply(point.x, numbers.of(beta)), y: point.y }
       return fromHex(writePoint(first, first.sum([point, ofPoint], [image, ofImage])))
     })
@@ -117,36 +117,28 @@ export class ContractsOver<T> implements Bn254Contracts {
     })
   }
 
-  /** A point of the first group. Zeros are infinity. */
+  /** A point of the first group. */
   #pointAt(input: Uint8Array, at: number): CurvePoint<T> | 'invalid' {
-    const [x, y] = [wordAt(input, at), wordAt(input, at + WORD)]
-    if (x === 0n && y === 0n) return undefined
-    const point = { x: this.#numbers.of(x), y: this.#numbers.of(y) }
-    return x < MODULUS && y < MODULUS && this.#ate.first.has(point) ? point : 'invalid'
+    const parts = bn254Coordinates(input, at, 2)
+    if (typeof parts === 'string') return parts === 'infinity' ? undefined : parts
+    const point = { x: this.#numbers.of(parts[0]!), y: this.#numbers.of(parts[1]!) }
+    return this.#ate.first.has(point) ? point : 'invalid'
   }
 
   /** For a point of the second group; `undefined` for infinity. */
   #linesOf(bytes: Uint8Array): Lines<T> | 'invalid' | undefined {
-    if (bytes.every((byte) => byte === 0)) return undefined
     const key = bytesToText(bytes)
     const lines = this.#keptLines.get(key) ?? this.#computeLines(bytes)
-    this.#keptLines.set(key, lines)
+    if (lines !== undefined) this.#keptLines.set(key, lines)
     return lines
   }
 
-  #computeLines(bytes: Uint8Array): Lines<T> | 'invalid' {
-    const parts = [0, 1, 2, 3].map((i) => wordAt(bytes, i * WORD))
-    if (parts.some((part) => part >= MODULUS)) return 'invalid'
-    const part = (i: number): T => this.#numbers.of(parts[i] ?? 0n)
+  #computeLines(bytes: Uint8Array): Lines<T> | 'invalid' | undefined {
+    const parts = bn254Coordinates(bytes, 0, 4)
+    if (typeof parts === 'string') return parts === 'infinity' ? undefined : parts
+    const part = (i: number): T => this.#numbers.of(parts[i]!)
     const point = { x: { re: part(1), im: part(0) }, y: { re: part(3), im: part(2) } }
     if (!this.#ate.second.has(point)) return 'invalid'
     return this.#ate.linesOf(point) ?? 'invalid'
   }
-}
-
-/** Missing bytes at the end count as zeros. */
-function wordAt(input: Uint8Array, at: number): bigint {
-  const word = new Uint8Array(WORD)
-  word.set(input.subarray(at, at + WORD))
-  return bytesToBigInt(word)
 }
