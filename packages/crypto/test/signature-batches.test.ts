@@ -168,9 +168,8 @@ describe('threads', () => {
 
   it('may die at work: this one takes over', async () => {
     const dying = `
-      import { parentPort } from 'node:worker_threads'
-      parentPort.on('message', () => process.exit(1))
-      parentPort.postMessage('ready')`
+      import { serveThread } from '${new URL('../../common/dist/threads.js', import.meta.url).href}'
+      await serveThread(() => ({ compute: () => process.exit(1) }))`
     const suite = native.standard
     const batches = await threaded(suite, {
       workerFile: new URL(`data:text/javascript,${encodeURIComponent(dying)}`),

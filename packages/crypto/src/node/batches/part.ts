@@ -15,6 +15,11 @@ export interface PartResult extends Partial<Signers> {
   readonly spentMs: number
 }
 
+/** What a thread offers. */
+export interface BatchWorker {
+  compute(part: Part): PartResult
+}
+
 /** Minimum sizes of a part. Each part costs the calling thread two messages. */
 const SMALLEST_PARTS: Readonly<Record<SuiteName, Readonly<Record<Question, number>>>> = {
   // A client's batch of 50 stays whole. Joint verification is cheaper per signature in larger groups.

@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os'
 import { concatBytes } from '@bcos-ts/common'
+import { Thread } from '@bcos-ts/common/threads'
 import {
   assertBatch,
   type SignatureBatch,
@@ -9,6 +10,7 @@ import {
 import { inlineSignatureBatches, type SignatureBatches } from '../../signature-batches.ts'
 import type { BatchSuite } from '../../suite.ts'
 import {
+  type BatchWorker,
   computePart,
   inWholeVectors,
   type Part,
@@ -17,7 +19,6 @@ import {
   questionOf,
 } from './part.ts'
 import { type Question, Sharing } from './sharing.ts'
-import { Thread } from './thread.ts'
 
 /** More threads would only wait for the one that fills the batches. */
 const THREADS_MAX = 8
@@ -47,9 +48,16 @@ export function createSignatureBatches(
   return new ThreadedBatches(suite, { ...options, threads })
 }
 
+/** A thread has a queue, so it keeps working while its parent executes a block. */
+interface PooledThread {
+  readonly thread: Thread<BatchWorker>
+  /** Signatures in its queue. */
+  load: number
+}
+
 class ThreadedBatches implements SignatureBatches {
   readonly #suite: BatchSuite
-  readonly #threads: readonly Thread[]
+  readonly #threads: readonly PooledThread[]
   readonly #sharing: Sharing
   readonly #nowMs: () => number
 
@@ -57,15 +65,16 @@ class ThreadedBatches implements SignatureBatches {
     this.#suite = suite
     this.#nowMs = options.nowMs ?? (() => performance.now())
     this.#sharing = new Sharing(this.#nowMs)
-    const file = options.workerFile ?? new URL('batch-worker.js', import.meta.url)
-    this.#threads = Array.from(
-      { length: options.threads },
-      (_, i) => new Thread(file, suite.name, i + 1),
-    )
+    const entry = options.workerFile ?? new URL('batch-worker.js', import.meta.url)
+    this.#threads = Array.from({ length: options.threads }, (_, i) => ({
+      // A thread needs no flags of the process. Some of them would load uncompiled sources.
+      thread: new Thread({ entry, name: `signatures ${i + 1}`, data: suite.name, execArgv: [] }),
+      load: 0,
+    }))
   }
 
   get threads(): number {
-    return this.#threads.filter((thread) => thread.isReady).length
+    return this.#threads.filter(({ thread }) => thread.isReady).length
   }
 
   get isSharing(): boolean {
@@ -98,7 +107,7 @@ class ThreadedBatches implements SignatureBatches {
   }
 
   async close(): Promise<void> {
-    await Promise.all(this.#threads.map(async (thread) => thread.stop()))
+    await Promise.all(this.#threads.map(async ({ thread }) => thread.stop()))
   }
 
   #isShared(batch: SignatureBatch | SignedBatch): boolean {
@@ -124,8 +133,13 @@ class ThreadedBatches implements SignatureBatches {
   }
 
   async #compute(part: Part): Promise<PartResult> {
-    const ready = this.#threads.filter(({ isReady }) => isReady)
-    const result = await ready.toSorted((a, b) => a.load - b.load)[0]?.compute(part)
+    const ready = this.#threads.filter(({ thread }) => thread.isReady)
+    const [idlest] = ready.toSorted((a, b) => a.load - b.load)
+    if (idlest === undefined) return computePart(part, this.#suite)
+    idlest.load += part.count
+    const result = await idlest.thread.call('compute', part).catch(() => undefined)
+    idlest.load -= part.count
+    // The thread has failed or ended.
     if (result === undefined) return computePart(part, this.#suite)
     const question = questionOf(part)
     // Invalid signatures take longer. That does not mean that the cores are busy.
