@@ -55,7 +55,7 @@ export async function signWith(
 
 /**
  * Suite and keys for a node that signs its blocks and votes with a key elsewhere. Parts that need the secret key itself,
- * such as the lottery of rPBFT, fail with `CRYPTO_INVALID_KEY`.
+ * such as the VRF of rPBFT, fail with `CRYPTO_INVALID_KEY`.
  */
 export function nodeKeysOf(
   signer: BlockingSigner,

@@ -1,4 +1,4 @@
-interface Held<TValue> {
+interface CacheEntry<TValue> {
   readonly value: TValue
   bytes: number
   /** Whether the entry was used since it was last considered for removal. */
@@ -10,7 +10,7 @@ interface Held<TValue> {
  * no more than in a plain map. Flagged entries get a second chance when memory is needed.
  */
 export class SizedCache<TKey, TValue> {
-  readonly #held = new Map<TKey, Held<TValue>>()
+  readonly #held = new Map<TKey, CacheEntry<TValue>>()
   readonly #bytesMax: number
   #bytes = 0
 

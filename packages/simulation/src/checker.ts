@@ -14,13 +14,13 @@ import { decodeVoteRecord, type VoteRecord } from '@bcos-ts/consensus/wire'
 import { type Block, type HashText, hashHeader, type NodeId } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { ContentRules, type ContentRulesInit } from './content-rules.ts'
-import { executeModel, type Membering, type ModelChain, type ModelEpoch } from './model/chain.ts'
+import { executeModel, type MembershipSchedule, type ModelChain, type ModelEpoch } from './model/chain.ts'
 import type { ModelMessage } from './model/message.ts'
 import { isConsensusFrame } from './model/trace.ts'
 
 export interface CheckerInit {
   readonly suite: CryptoSuite
-  readonly membering: Membering
+  readonly membering: MembershipSchedule
   readonly epoch?: ModelEpoch | undefined
   /** Blocks contain signatures of a quorum, except those of Raft. Default true. */
   readonly isSigned?: boolean

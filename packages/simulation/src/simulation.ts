@@ -12,7 +12,7 @@ import {
 } from '@bcos-ts/testing/simulator'
 import { Adversary } from './adversary.ts'
 import { Checker } from './checker.ts'
-import type { Membering } from './model/chain.ts'
+import type { MembershipSchedule } from './model/chain.ts'
 import { workersAt } from './model/epoch.ts'
 import { identitiesOf } from './model/identity.ts'
 import type { ModelMessage } from './model/message.ts'
@@ -49,7 +49,7 @@ class Simulation {
   readonly #prng: Prng
   readonly #suite: CryptoSuite
   readonly #identities: readonly ModelIdentity[]
-  readonly #membering: Membering
+  readonly #membering: MembershipSchedule
   #transactions = 0
 
   constructor(options: SimulationOptions) {
@@ -105,7 +105,7 @@ class Simulation {
     return (host) => rpbftOn(host, prng, { options, step: plant?.step, skipsRotations })
   }
 
-  #memberAt(height: number): ReturnType<Membering> {
+  #memberAt(height: number): ReturnType<MembershipSchedule> {
     const { change, epoch } = this.#plan
     const isSealer = (node: number): boolean =>
       node !== change?.node || change.isJoining === height >= change.atHeight

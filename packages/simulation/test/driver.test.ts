@@ -1,6 +1,6 @@
 import { BcosError } from '@bcos-ts/common'
 import {
-  bondOf,
+  bindingOf,
   decodeBody,
   decodeEnvelope,
   decodeTransactionsAnswer,
@@ -534,7 +534,7 @@ describe('a block that cannot be executed', () => {
 
 describe('timestamps', () => {
   it('are bound to what a message means', async () => {
-    const bonds = (await timestamps(true)).map(bondOf)
+    const bonds = (await timestamps(true)).map(bindingOf)
     expect(bonds.length).toBeGreaterThan(0)
     expect(bonds).not.toContain(undefined)
   })

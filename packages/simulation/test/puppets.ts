@@ -18,11 +18,11 @@ import {
   completeProposal,
   encodeHashedProposal,
   encodeWholeProposal,
-  prepareBond,
+  prepareBinding,
   proposalBlock,
   Signer,
-  viewChangeBond,
-  voteBond,
+  viewChangeBinding,
+  voteBinding,
 } from '@bcos-ts/consensus/wire'
 import type { Block, BlockHeader, Transaction } from '@bcos-ts/protocol'
 import { type CryptoSuite, P2pModule, protocolIdOf } from '@bcos-ts/protocol/ports'
@@ -164,7 +164,7 @@ export class Puppets {
     const { suite } = this
     const height = this.node().chain.height() + 1
     const { hash } = proposal
-    const body = this.sign(index, { height, view, hash, bond: prepareBond(hash, suite) })
+    const body = this.sign(index, { height, view, hash, bond: prepareBinding(hash, suite) })
     const bytes =
       block ??
       (isByHashes ? encodeHashedProposal(proposal) : encodeWholeProposal(proposal.block, suite))
@@ -185,7 +185,7 @@ export class Puppets {
   voteBody(kind: VoteKind, index: number, proposal: CompleteProposal, view = 0): SignedBody {
     const height = this.node().chain.height() + 1
     const hash = this.executedHash(proposal)
-    const bond = voteBond(kind, { proposal: proposal.hash, executed: hash }, this.suite)
+    const bond = voteBinding(kind, { proposal: proposal.hash, executed: hash }, this.suite)
     return this.sign(index, { height, view, hash, bond })
   }
 
@@ -197,7 +197,7 @@ export class Puppets {
   viewChange(index: number, view: number): void {
     const { chain } = this.node()
     const hash = toHex(chain.headHash())
-    const bond = viewChangeBond(hash, this.suite)
+    const bond = viewChangeBinding(hash, this.suite)
     const body = this.sign(index, { height: chain.height(), view, hash, bond })
     this.packet(index, { packetId: PacketId.viewChange, data: encodeBody(body) })
   }

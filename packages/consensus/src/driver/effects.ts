@@ -4,7 +4,7 @@
  */
 import { type Clock, type Logger, toHex, unreachable } from '@bcos-ts/common'
 import { HostFailedError } from '../errors.ts'
-import { prepareBond, viewChangeBond } from '../pbft/bond.ts'
+import { prepareBinding, viewChangeBinding } from '../pbft/binding.ts'
 import { encodeBody, encodePrepare } from '../pbft/codec.ts'
 import { commitProofOf, encodeCommitProof } from '../pbft/commit-proof.ts'
 import { PacketId, PbftPacketType } from '../pbft/messages.ts'
@@ -112,7 +112,7 @@ export class Effects {
     const isByHashes =
       options.isPrepareByHashes && !isEmptyBlock && (!isAgain || isLarge(proposal.block))
     const packetType = isByHashes ? PbftPacketType.prepareWithHashes : PbftPacketType.packet
-    const bond = prepareBond(hash, host.suite)
+    const bond = prepareBinding(hash, host.suite)
     const body = signer.sign({ height, view, index: state.committee.self, hash, bond })
     const block =
       isByHashes || isEmptyBlock
@@ -199,7 +199,7 @@ export class Effects {
   #sendViewChange(effect: Effect<'sendViewChange'>, state: PbftState): undefined {
     const { signer, host } = this.#init
     const { height, view, hash } = effect.change
-    const bond = viewChangeBond(hash, host.suite)
+    const bond = viewChangeBinding(hash, host.suite)
     const body = signer.sign({ height, view, index: state.committee.self, hash, bond })
     return this.#say(PacketId.viewChange, encodeBody(body), { to: effect.to, state })
   }

@@ -1,7 +1,7 @@
 import { isBcosError, toHex } from '@bcos-ts/common'
 import type { HashText, VersionRules } from '@bcos-ts/protocol'
 import type { CryptoSuite, ExecutedBlock } from '@bcos-ts/protocol/ports'
-import { voteBond } from '../pbft/bond.ts'
+import { voteBinding } from '../pbft/binding.ts'
 import { type CompleteProposal, hasListRoot } from '../pbft/proposal.ts'
 import type { Execution } from '../pbft/state.ts'
 import { executeWithinLimit, type Refusal, type WorkLimitParts } from '../sealer/work-limit.ts'
@@ -45,8 +45,8 @@ export class Executions {
     const hash = toHex(kept.executed.hash)
     const hashes = { proposal: proposal.hash, executed: hash }
     const bonds = {
-      sign: voteBond('sign', hashes, suite),
-      commit: voteBond('commit', hashes, suite),
+      sign: voteBinding('sign', hashes, suite),
+      commit: voteBinding('commit', hashes, suite),
     }
     const reused = kept.signature === undefined ? {} : { signature: kept.signature }
     const body = signer.sign({ ...place, hash, bond: bonds.sign, ...reused })

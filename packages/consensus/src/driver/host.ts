@@ -84,7 +84,7 @@ export interface PbftOptions {
   /** `enable_prepare_with_txsHash`. Default true. All sealers need the same value. */
   readonly isPrepareByHashes: boolean
   /**
-   * Binds votes to their meaning (`bond.ts`). Default true. Without it, message timestamps are the plain clock as in
+   * Binds votes to their meaning (`binding.ts`). Default true. Without it, message timestamps are the plain clock as in
    * C++ nodes, and this node cannot prove its locks to others.
    */
   readonly isVoteBound: boolean

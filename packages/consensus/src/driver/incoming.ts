@@ -6,7 +6,7 @@
 import { isBcosError } from '@bcos-ts/common'
 import type { HashText, NodeId, Transaction, VersionRules } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
-import { bondOf, prepareBond, viewChangeBond } from '../pbft/bond.ts'
+import { bindingOf, prepareBinding, viewChangeBinding } from '../pbft/binding.ts'
 import {
   isBehind,
   judgePlace,
@@ -39,7 +39,7 @@ export interface ReadingContext {
   /** Synchronisation delivers blocks up to this height. */
   readonly deferUpTo: number
   /** Sealers known to be malicious at this height. This reader adds to the set. */
-  readonly liars: Set<number>
+  readonly faulty: Set<number>
   /** Prepares arrive through other nodes. A forwarding node can withhold a prepare but cannot change its content. */
   readonly isPrepareRelayed: boolean
   isConnected(nodeId: NodeId): boolean
@@ -122,21 +122,21 @@ function readPrepare(context: ReadingContext, envelope: Envelope, from: number):
   const body = decodePrepare(envelope.data)
   const verdict = judgePlace(state, body, deferUpTo)
   if (verdict.type === 'bad') return dropped(verdict.reason)
-  if (!isBoundTo(body, prepareBond(body.hash, suite))) return dropped('bound to another proposal')
+  if (!isBoundTo(body, prepareBinding(body.hash, suite))) return dropped('bound to another proposal')
   const isRelayed = context.isPrepareRelayed
   const refusal = refusesOrigin(context, body, { from, isRelayed })
   if (refusal !== undefined) return dropped(refusal)
   // A node checks a prepare before it forwards it, so it is as responsible for the content as the author.
   const blamed = isRelayed ? from : body.index
-  if (context.liars.has(blamed)) return dropped('the sealer is malicious')
+  if (context.faulty.has(blamed)) return dropped('the sealer is malicious')
   // Decoding a proposal is expensive. Proposals from a sealer that has already sent an invalid one are not decoded.
-  if (blamed === from) context.liars.add(from)
+  if (blamed === from) context.faulty.add(from)
   const proposal = decodeProposal(body.block, { hash: body.hash, txCountLimit, rules }, suite)
   // The flag is not signed: any forwarding node could set it (W6).
   if (envelope.isEmptyBlock && !isEmpty(proposal)) return dropped('marked as empty, but it is not')
   const checked = checkTransactions(context, proposal)
   if (checked === undefined) return dropped('a transaction has an invalid signature')
-  if (blamed === from) context.liars.delete(from)
+  if (blamed === from) context.faulty.delete(from)
   const { height, view, index } = body
   const signer = state.committee.sealers[index] ?? ''
   const prepare = { height, view, index, signer, proposal: checked }
@@ -181,7 +181,7 @@ function readVote(
   const refusal =
     refusesVote(state, kind, body, deferUpTo) ?? refusesOrigin(context, body, { from })
   if (refusal !== undefined) return dropped(refusal)
-  const vote = { ...body, bond: bondOf(body.timestamp) }
+  const vote = { ...body, bond: bindingOf(body.timestamp) }
   return { event: { type: 'vote', kind, vote, nowMs, deferUpTo }, envelope, body }
 }
 
@@ -193,7 +193,7 @@ function readViewChange(context: ReadingContext, envelope: Envelope, from: numbe
   const stale = refusesViewChange(state, index, change)
   const wantsAnswer = index === from && isBehind(state, { from, change }, nowMs)
   if (stale !== undefined && !wantsAnswer) return dropped(stale)
-  if (!isBoundTo(body, viewChangeBond(hash, suite))) return dropped('the bond does not match')
+  if (!isBoundTo(body, viewChangeBinding(hash, suite))) return dropped('the binding does not match')
   const refusal = refusesOrigin(context, body, { from })
   if (refusal !== undefined) return dropped(refusal)
   return { event: { type: 'viewChange', index, change, from, nowMs }, envelope, body }
@@ -204,12 +204,12 @@ function readLockProof(context: ReadingContext, envelope: Envelope, from: number
   const proof = decodeLockProof(envelope.data)
   const refusal = refusesLockProof(state, proof)
   if (refusal !== undefined) return dropped(refusal)
-  if (context.liars.has(from)) return dropped('the sealer is malicious')
-  context.liars.add(from)
+  if (context.faulty.has(from)) return dropped('the sealer is malicious')
+  context.faulty.add(from)
   const lock = lockOfProof(proof, suite)
   if (lock.proposal.header.number !== proof.height) return dropped('block of another height')
   if (!isLockProven(lock, state.committee, suite)) return dropped('proves nothing')
-  context.liars.delete(from)
+  context.faulty.delete(from)
   return { event: { type: 'lockProof', lock, from, nowMs }, envelope, body: undefined }
 }
 
@@ -218,12 +218,12 @@ function readHashedLockProof(context: ReadingContext, envelope: Envelope, from: 
   const proof = decodeLockProof(envelope.data)
   const refusal = refusesLockProof(state, proof)
   if (refusal !== undefined) return dropped(refusal)
-  if (context.liars.has(from)) return dropped('the sealer is malicious')
-  context.liars.add(from)
+  if (context.faulty.has(from)) return dropped('the sealer is malicious')
+  context.faulty.add(from)
   const lock = hashedLockOf(proof, { txCountLimit, rules }, suite)
   if (lock.proposal.header.number !== proof.height) return dropped('block of another height')
   if (!isLockProven(lock, state.committee, suite)) return dropped('proves nothing')
-  context.liars.delete(from)
+  context.faulty.delete(from)
   const { block, ...proposal } = checkTransactions(context, lock.proposal) ?? lock.proposal
   if (block === undefined) return { lock }
   const event = {

@@ -4,7 +4,7 @@
  */
 import type { VersionRules } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
-import { bondOf, voteBond } from '../pbft/bond.ts'
+import { bindingOf, voteBinding } from '../pbft/binding.ts'
 import { encodeLockProof } from '../pbft/codec.ts'
 import { type LockProof, PacketId, type Proposal } from '../pbft/messages.ts'
 import {
@@ -52,8 +52,8 @@ export function hashedLockOf(
     suite,
   )
   const hashes = { proposal: proposal.hash, executed: proof.executedHash }
-  const expected = voteBond('sign', hashes, suite)
-  const signs = proof.signs.map((sign) => ({ ...sign, bond: bondOf(sign.timestamp) }))
+  const expected = voteBinding('sign', hashes, suite)
+  const signs = proof.signs.map((sign) => ({ ...sign, bond: bindingOf(sign.timestamp) }))
   return {
     view: proof.view,
     proposal,

@@ -63,8 +63,8 @@ interface Running {
   /** When to check again whether a block can be closed. */
   sealAtMs: number
   /** Sealers that sent a message at this height that only a malicious node sends. */
-  readonly liars: Set<number>
-  readonly endings: readonly (() => void)[]
+  readonly faulty: Set<number>
+  readonly subscriptions: readonly (() => void)[]
 }
 
 /**
@@ -170,7 +170,7 @@ export class PbftDriver implements ConsensusEngine {
       clock: this.#clock,
       sequence,
     })
-    const endings = [
+    const subscriptions = [
       host.network.register(this.#outgoing.protocolId, (message, from) =>
         this.#receive({ message, from }),
       ),
@@ -192,8 +192,8 @@ export class PbftDriver implements ConsensusEngine {
       transactions,
       waitingLock: undefined,
       sealAtMs: Infinity,
-      liars: new Set(),
-      endings,
+      faulty: new Set(),
+      subscriptions,
     }
   }
 
@@ -204,7 +204,7 @@ export class PbftDriver implements ConsensusEngine {
   }
 
   #end(): void {
-    for (const end of this.#running?.endings ?? []) end()
+    for (const end of this.#running?.subscriptions ?? []) end()
     this.#running = undefined
     this.#outgoing.stop()
   }
@@ -374,7 +374,7 @@ export class PbftDriver implements ConsensusEngine {
         txCountLimit: running.txCountLimit,
         rules: host.rules,
         deferUpTo: this.#sync.deferUpTo(),
-        liars: running.liars,
+        faulty: running.faulty,
         isPrepareRelayed: this.#outgoing.isRelayed,
         isConnected: (id) => host.network.isConnected(id),
         known: (hash) => host.pool.get(hash),
@@ -478,7 +478,7 @@ export class PbftDriver implements ConsensusEngine {
     running.check.clear()
     running.transactions.clear()
     running.waitingLock = undefined
-    running.liars.clear()
+    running.faulty.clear()
     // A new committee has other connections.
     this.#arePeersDue = true
   }

@@ -81,13 +81,13 @@ function sealerProgress(state: PbftState, index: number, nowMs: number): SealerP
   }
 }
 
-interface Telling extends ProgressTerms {
+interface ProgressView extends ProgressTerms {
   readonly state: PbftState
   readonly stage: Stage
   readonly sealers: readonly SealerProgress[]
 }
 
-function sentenceOf(telling: Telling): string {
+function sentenceOf(telling: ProgressView): string {
   const { state, stage } = telling
   const { round, toView } = state
   switch (stage) {
@@ -115,7 +115,7 @@ function sentenceOf(telling: Telling): string {
   }
 }
 
-function missingProposal(telling: Telling): string {
+function missingProposal(telling: ProgressView): string {
   const { state, sealers, pending } = telling
   const leader = sealers.find(
     ({ nodeId }) => nodeId === state.committee.sealers[currentLeader(state)],
@@ -129,7 +129,7 @@ function missingProposal(telling: Telling): string {
 
 /** `2 of 3 signs; node 3f2a0c11… has been disconnected for 12 s`. */
 function missingVotes(
-  { state, sealers }: Telling,
+  { state, sealers }: ProgressView,
   what: string,
   isThere: (sealer: SealerProgress) => boolean,
 ): string {
@@ -140,7 +140,7 @@ function missingVotes(
   return [`${there} of ${state.committee.quorum} ${what}`, reasons.join(', ')].join('; ')
 }
 
-function missingSessions({ state, sealers }: Telling): string {
+function missingSessions({ state, sealers }: ProgressView): string {
   const there = sealers.filter(({ isConnected }) => isConnected).length
   const gone = sealers.filter(({ isConnected }) => !isConnected)
   const reasons = gone.map((sealer) => reasonOf(sealer, ''))

@@ -6,7 +6,7 @@ import { type Clock, fromHex } from '@bcos-ts/common'
 import type { HashText, NodeId } from '@bcos-ts/protocol'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'
-import { type Bond, bondOf, boundTimestamp } from '../pbft/bond.ts'
+import { type VoteBinding, bindingOf, boundTimestamp } from '../pbft/binding.ts'
 import { encodeSignedFields } from '../pbft/codec.ts'
 import type { SignedBody } from '../pbft/messages.ts'
 import type { Lock } from '../pbft/state.ts'
@@ -23,7 +23,7 @@ export interface Statement {
   readonly view: number
   readonly index: number
   readonly hash: HashText
-  readonly bond: Bond
+  readonly bond: VoteBinding
   /** The signature over `hash`, if it exists already. */
   readonly signature?: Uint8Array
 }
@@ -69,8 +69,8 @@ export function isSignedBy(body: SignedBody, signer: NodeId, suite: CryptoSuite)
 }
 
 /** Whether a message matches the meaning its signer bound it to. Messages of C++ nodes are not bound. */
-export function isBoundTo(body: SignedBody, expected: Bond): boolean {
-  const bond = bondOf(body.timestamp)
+export function isBoundTo(body: SignedBody, expected: VoteBinding): boolean {
+  const bond = bindingOf(body.timestamp)
   return bond === undefined || bond === expected
 }
 

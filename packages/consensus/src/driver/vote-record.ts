@@ -5,7 +5,7 @@
 import { EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
 import { decodeBlock, encodeBytes, encodeInteger } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
-import { bondOf, voteBond } from '../pbft/bond.ts'
+import { bindingOf, voteBinding } from '../pbft/binding.ts'
 import { decodeLockProof, lockProofPieces } from '../pbft/codec.ts'
 import type { LockProof } from '../pbft/messages.ts'
 import { completeProposal, encodeWholeProposal } from '../pbft/proposal.ts'
@@ -37,8 +37,8 @@ export function proofOf(height: number, lock: Lock, suite: CryptoSuite): LockPro
 export function lockOfProof(proof: LockProof, suite: CryptoSuite): Lock {
   const proposal = completeProposal(decodeBlock(proof.block, suite).block, suite)
   const hashes = { proposal: proposal.hash, executed: proof.executedHash }
-  const expected = voteBond('sign', hashes, suite)
-  const signs = proof.signs.map((sign) => ({ ...sign, bond: bondOf(sign.timestamp) }))
+  const expected = voteBinding('sign', hashes, suite)
+  const signs = proof.signs.map((sign) => ({ ...sign, bond: bindingOf(sign.timestamp) }))
   return {
     view: proof.view,
     proposal,

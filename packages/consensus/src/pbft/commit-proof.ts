@@ -1,6 +1,6 @@
 /**
  * Bound commit votes of a quorum. Nodes of this implementation send them to each other, because the signatures in a
- * block do not prove that it was committed. See `bond.ts`.
+ * block do not prove that it was committed. See `binding.ts`.
  * @module
  */
 import { fromHex, isBcosError, toHex } from '@bcos-ts/common'
@@ -8,7 +8,7 @@ import { encodeBytes, encodeList, type HashText } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'
 import { unwrap, wrap } from '../wrapped.ts'
-import { type Bond, bondOf, voteBond } from './bond.ts'
+import { type VoteBinding, bindingOf, voteBinding } from './binding.ts'
 import { decodeBody, encodeBody, encodeSignedFields, reading } from './codec.ts'
 import type { SignedBody } from './messages.ts'
 
@@ -17,7 +17,7 @@ const COMMITS_MAX = 10_000
 const HASH_BYTES = 32
 
 export interface CommitProof {
-  /** Hash of the header before execution. Bonds cover it too. */
+  /** Hash of the header before execution. Bindings cover it too. */
   readonly proposalHash: HashText
   /** Votes for one height, view and executed block. */
   readonly commits: readonly SignedBody[]
@@ -42,7 +42,7 @@ function decodeCommitProof(bytes: Uint8Array): CommitProof {
 /** The bound commit votes of a quorum; `undefined` when too many came from C++ nodes, which do not bind votes. */
 export function commitProofOf(
   proposalHash: HashText,
-  commits: readonly (SignedBody & { readonly bond: Bond | undefined })[],
+  commits: readonly (SignedBody & { readonly bond: VoteBinding | undefined })[],
   quorum: number,
 ): CommitProof | undefined {
   const bound = commits.filter(({ bond }) => bond !== undefined).slice(0, quorum)
@@ -65,14 +65,14 @@ export function provesCommit(
     if (!isBcosError(error)) throw error
     return false
   }
-  const expected = voteBond('commit', { proposal: proof.proposalHash, executed: hash }, suite)
+  const expected = voteBinding('commit', { proposal: proof.proposalHash, executed: hash }, suite)
   const view = proof.commits[0]?.view
   const signers = new Set<number>()
   for (const commit of proof.commits) {
     const { index, timestamp, signature2 } = commit
     const signer = committee.sealers[index]
     const isInPlace = commit.height === height && commit.view === view && commit.hash === hash
-    const isBound = bondOf(timestamp) === expected
+    const isBound = bindingOf(timestamp) === expected
     if (signer === undefined || !committee.working.includes(index)) return false
     if (!isInPlace || !isBound || signers.has(index)) return false
     if (!suite.verify(signature2, suite.hash(encodeSignedFields(commit)), fromHex(signer))) {

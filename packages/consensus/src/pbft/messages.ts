@@ -47,7 +47,7 @@ export interface SignedBody {
   readonly view: number
   /** Position of the signer in the list of sealers. */
   readonly index: number
-  /** Milliseconds, or a bound timestamp. See `bond.ts`. */
+  /** Milliseconds, or a bound timestamp. See `binding.ts`. */
   readonly timestamp: bigint
   /** Prepare: proposal hash. Votes: hash of the executed header. View change: hash of the committed block. */
   readonly hash: HashText

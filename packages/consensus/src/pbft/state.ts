@@ -4,7 +4,7 @@
  */
 import type { HashText, NodeId } from '@bcos-ts/protocol'
 import type { Committee } from '../committee.ts'
-import type { Bond } from './bond.ts'
+import type { VoteBinding } from './binding.ts'
 import type { Proposal, SignedBody, VoteKind } from './messages.ts'
 import type { CompleteProposal } from './proposal.ts'
 
@@ -26,8 +26,8 @@ export interface Prepare {
 
 /** A vote with verified signatures. */
 export interface Vote extends SignedBody {
-  /** The bond of the vote; `undefined` from a C++ node. */
-  readonly bond: Bond | undefined
+  /** The binding of the vote; `undefined` from a C++ node. */
+  readonly bond: VoteBinding | undefined
 }
 
 export interface ViewChange {
@@ -40,7 +40,7 @@ export interface ViewChange {
 export interface Execution {
   readonly hash: HashText
   readonly sign: Vote
-  readonly bonds: Readonly<Record<VoteKind, Bond>>
+  readonly bonds: Readonly<Record<VoteKind, VoteBinding>>
 }
 
 /** The proposal of the current view, from its arrival to its commit (protocol/pbft §5). */
@@ -253,7 +253,7 @@ export type PbftEffect =
       readonly height: number
       readonly view: number
       readonly executedHash: HashText
-      readonly bond: Bond
+      readonly bond: VoteBinding
       readonly signature: Uint8Array
     }
   | {

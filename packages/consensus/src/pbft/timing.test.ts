@@ -28,7 +28,7 @@ function withRound(change: Partial<Round>): PbftState {
   return { ...base, round }
 }
 
-describe('patience (protocol/pbft §7)', () => {
+describe('timeouts (protocol/pbft §7)', () => {
   it('lasts three seconds from the last commit, view change or timeout', () => {
     expect(deadlineMs(base)).toBe(4000)
   })

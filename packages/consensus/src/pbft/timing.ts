@@ -52,9 +52,9 @@ function absentDeadlineMs(state: PbftState): number {
   const leader = leaderOf(committee, state.view, state.head.number)
   if (round !== undefined || state.isLeaderFailed || leader === committee.self) return Infinity
   if (links.get(leader)?.isUp !== false || !isQuorumReachable(state)) return Infinity
-  const patienceMs = stretched(ABSENT_TIMEOUT_MS, changeCycle)
+  const timeoutMs = stretched(ABSENT_TIMEOUT_MS, changeCycle)
   const silentMs = (heardAtMs.get(leader) ?? -Infinity) + SILENT_AFTER_MS
-  return Math.max(state.lastConsensusMs + patienceMs, silentMs)
+  return Math.max(state.lastConsensusMs + timeoutMs, silentMs)
 }
 
 /** Whether this node and its connected sealers form a quorum. */

@@ -74,7 +74,7 @@ export class RaftDriver implements ConsensusEngine {
   readonly #synced: SyncedBlockCheck
   #state: RaftState | undefined
   #sequence = 0
-  #endings: readonly (() => void)[] = []
+  #subscriptions: readonly (() => void)[] = []
   #isHeadDue = false
   #isTickDue = false
   #sealAtMs = Infinity
@@ -112,7 +112,7 @@ export class RaftDriver implements ConsensusEngine {
     const { head, committee } = viewChain(host)
     this.#sequence = record?.sequence ?? 0
     this.#state = startRaft({ head, committee, restored: record?.kept, ...this.#moment() })
-    this.#endings = [
+    this.#subscriptions = [
       host.network.register(this.#protocolId, (message, from) => this.#receive({ message, from })),
       host.pool.onAdded(() => this.#tick()),
     ]
@@ -167,8 +167,8 @@ export class RaftDriver implements ConsensusEngine {
   }
 
   #end(): void {
-    for (const end of this.#endings) end()
-    this.#endings = []
+    for (const end of this.#subscriptions) end()
+    this.#subscriptions = []
     this.#state = undefined
   }
 

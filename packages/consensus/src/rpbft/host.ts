@@ -2,18 +2,21 @@ import type { RandomSource } from '@bcos-ts/common'
 import { PBFT_DEFAULTS, type PbftHost, type PbftOptions } from '../driver/host.ts'
 
 /** The verifiable random function of this node (protocol/rpbft §5). */
-export interface Lottery {
+export interface VrfProver {
   /** 64 hexadecimal digits. */
   readonly publicKey: string
   /** Proof of the random value for an input text. */
   prove(input: string): string
 }
 
+/** @deprecated Use {@link VrfProver}. */
+export type Lottery = VrfProver
+
 /** What rPBFT needs in addition to PBFT. */
 export interface RpbftHost extends PbftHost {
   readonly chainId: number
   readonly random: RandomSource
-  readonly lottery: Lottery
+  readonly lottery: VrfProver
 }
 
 /** Keys of section `[consensus]` in `group.N.ini`. */

@@ -7,8 +7,8 @@ import { decodePrepare, encodeEnvelope, encodePrepare } from '../pbft/codec.ts'
 import { type Envelope, PacketId, PbftPacketType, type SignedBody } from '../pbft/messages.ts'
 import { encodeWholeProposal } from '../pbft/proposal.ts'
 import { consensusHeight, type PbftState } from '../pbft/state.ts'
+import { decodeAnnouncement, encodeAnnouncement, type Announcement } from './announcement.ts'
 import type { RpbftHost, RpbftOptions } from './host.ts'
-import { decodeMention, encodeMention, type Mention } from './mention.ts'
 
 /** Number of prepares kept for requests, from the last few views. */
 const HELD_MAX = 8
@@ -32,7 +32,7 @@ export class PrepareTree implements Spreading {
   /** By proposal hash: the part that the leader signed, without the block. */
   readonly #held = new LruMap<HashText, SignedBody>(HELD_MAX)
   readonly #passedOn = new LruMap<string, true>(REMEMBERED_MAX)
-  readonly #askedFor = new LruMap<string, true>(REMEMBERED_MAX)
+  readonly #requestedFor = new LruMap<string, true>(REMEMBERED_MAX)
   readonly #waiting = new Set<() => void>()
 
   constructor(host: TreeHost, options: RpbftOptions, plain: Spreading) {
@@ -85,14 +85,14 @@ export class PrepareTree implements Spreading {
       const payload = encodeEnvelope(envelope)
       this.#sendToChildren({ committee, root: index, packetType, payload, from })
     }
-    if (!envelope.isEmptyBlock) this.#mention(committee, { height: number, view, index, hash })
+    if (!envelope.isEmptyBlock) this.#announce(committee, { height: number, view, index, hash })
   }
 
   hear(message: P2pMessage, from: NodeId, now: () => PbftState | undefined): void {
     try {
-      const mention = decodeMention(message.payload)
-      if (message.packetType === PbftPacketType.prepareWanted) this.#answer(mention, from, now())
-      else if (message.packetType === PbftPacketType.prepareMention) this.#chase(mention, from, now)
+      const announcement = decodeAnnouncement(message.payload)
+      if (message.packetType === PbftPacketType.prepareWanted) this.#answer(announcement, from, now())
+      else if (message.packetType === PbftPacketType.prepareMention) this.#onAnnouncement(announcement, from, now)
     } catch (error) {
       if (!isBcosError(error)) throw error
     }
@@ -130,10 +130,10 @@ export class PrepareTree implements Spreading {
   }
 
   /** Announces the proposal to randomly chosen sealers, so that those that the tree missed learn of it. */
-  #mention(committee: Committee, mention: Mention): void {
+  #announce(committee: Committee, announcement: Announcement): void {
     const others = this.#reachable(committee)
     const wanted = Math.ceil((committee.working.length * this.#options.mentionPercent) / 100)
-    const payload = encodeMention(mention)
+    const payload = encodeAnnouncement(announcement)
     for (let left = Math.min(wanted, others.length); left > 0; left--) {
       const [chosen] = others.splice(randomBelow(this.#host.random, others.length), 1)
       if (chosen !== undefined) this.send(chosen, PbftPacketType.prepareMention, payload)
@@ -141,38 +141,38 @@ export class PrepareTree implements Spreading {
   }
 
   /** Requests an announced proposal that the tree has not delivered. */
-  #chase(mention: Mention, from: NodeId, now: () => PbftState | undefined): void {
+  #onAnnouncement(announcement: Announcement, from: NodeId, now: () => PbftState | undefined): void {
     const state = now()
-    if (state === undefined || !isUnknown(state, mention)) return
+    if (state === undefined || !isUnknown(state, announcement)) return
     const { committee } = state
-    const { index } = mention
+    const { index } = announcement
     if (
       index === committee.self ||
-      index !== leaderOf(committee, mention.view, state.head.number)
+      index !== leaderOf(committee, announcement.view, state.head.number)
     ) {
       return
     }
     const [parent] = this.#place(committee, index).ancestors
     if (parent === undefined) {
-      this.#ask(mention, from)
+      this.#request(announcement, from)
       return
     }
     if (this.#waiting.size >= WAITING_MAX) return
     const cancel = this.#host.timers.after(this.#options.prepareWaitMs, () => {
       this.#waiting.delete(cancel)
       const later = now()
-      if (later !== undefined && isUnknown(later, mention)) this.#ask(mention, from)
+      if (later !== undefined && isUnknown(later, announcement)) this.#request(announcement, from)
     })
     this.#waiting.add(cancel)
   }
 
-  #ask(mention: Mention, from: NodeId): void {
-    const { hash, view } = mention
-    if (!this.#isFirst(this.#askedFor, `${from} ${hash} ${view}`)) return
-    this.send(from, PbftPacketType.prepareWanted, encodeMention(mention))
+  #request(announcement: Announcement, from: NodeId): void {
+    const { hash, view } = announcement
+    if (!this.#isFirst(this.#requestedFor, `${from} ${hash} ${view}`)) return
+    this.send(from, PbftPacketType.prepareWanted, encodeAnnouncement(announcement))
   }
 
-  #answer({ hash, view }: Mention, to: NodeId, state: PbftState | undefined): void {
+  #answer({ hash, view }: Announcement, to: NodeId, state: PbftState | undefined): void {
     const body = this.#held.get(hash)
     const block = state?.round?.proposal.hash === hash ? state.round.proposal.block : undefined
     if (body === undefined || body.view !== view || block === undefined) return
@@ -190,7 +190,7 @@ export class PrepareTree implements Spreading {
 }
 
 /** A proposal of the current height and view, or a later view, that this node does not have. */
-function isUnknown(state: PbftState, { height, view, hash }: Mention): boolean {
+function isUnknown(state: PbftState, { height, view, hash }: Announcement): boolean {
   const { round, future } = state
   if (!isSealer(state.committee) || height !== consensusHeight(state) || view < state.view) {
     return false

@@ -6,7 +6,7 @@ import { bytesToBigInt, concatBytes, EMPTY_BYTES, type RandomSource } from '@bco
 import { signTransaction, type Transaction } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/protocol/ports'
-import type { Lottery } from './host.ts'
+import type { VrfProver } from './host.ts'
 
 /** The contract of the working sealers, which executes the rotation. */
 const WORKING_SEALERS = '1011'.padStart(40, '0')
@@ -21,7 +21,7 @@ export interface RotationTerms {
   /** Keys of the leader's node. */
   readonly keys: KeyPair
   readonly random: RandomSource
-  readonly lottery: Lottery
+  readonly lottery: VrfProver
   readonly chainId: number
   readonly groupId: number
   /** Number of the last committed block. */

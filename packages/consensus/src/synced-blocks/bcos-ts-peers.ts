@@ -1,13 +1,13 @@
 import { isBcosError } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { P2pMessage } from '@bcos-ts/protocol/ports'
-import { bondOf } from '../pbft/bond.ts'
+import { bindingOf } from '../pbft/binding.ts'
 import { decodeBody, decodeEnvelope } from '../pbft/codec.ts'
 import { PacketId, PbftPacketType } from '../pbft/messages.ts'
 
 /**
- * Detects nodes of this implementation by the bonds in their messages. They can receive packets that 2.x does not have.
- * The bonds are not verified: a node that pretends only receives packets that it cannot use.
+ * Detects nodes of this implementation by the bindings in their messages. They can receive packets that 2.x does not have.
+ * The bindings are not verified: a node that pretends only receives packets that it cannot use.
  */
 export class BcosTsPeers {
   readonly #ids = new Set<NodeId>()
@@ -23,7 +23,7 @@ export class BcosTsPeers {
       const { packetId, data } = decodeEnvelope(payload)
       if (!VOTES.has(packetId)) return
       const body = decodeBody(data)
-      if (body.index === index && bondOf(body.timestamp) !== undefined) this.#ids.add(from)
+      if (body.index === index && bindingOf(body.timestamp) !== undefined) this.#ids.add(from)
     } catch (error) {
       if (!isBcosError(error)) throw error
     }

@@ -5,7 +5,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { committeeOf } from '../committee.ts'
 import { Signer } from '../driver/signatures.ts'
-import { voteBond } from '../pbft/bond.ts'
+import { voteBinding } from '../pbft/binding.ts'
 import { commitProofOf, encodeCommitProof } from '../pbft/commit-proof.ts'
 import type { VoteKind } from '../pbft/messages.ts'
 import { type Decision, decisionOn } from './decided.ts'
@@ -41,7 +41,7 @@ const claimed = (...claims: readonly (readonly [index: number, hash: Uint8Array]
 })
 
 describe('whether a signed block was committed: seven sealers, of whom two may lie', () => {
-  it('is open when nobody says so, and when those who do may all be liars', () => {
+  it('is open when nobody says so, and when those who do may all be faulty', () => {
     expect(decide({})).toBe('open')
     expect(decide(claimed([0, hash], [4, hash]))).toBe('open')
     expect(decide(claimed([0, hash], [4, hash], [1, other], [2, other]))).toBe('open')
@@ -107,7 +107,7 @@ describe('a proof of a commit', () => {
     const { kind = 'commit', view = 3, height = HEIGHT, isVoteBound = true } = said
     const executed = toHex(said.hash ?? hash)
     const clock = { nowMs: () => 1_600_000_000_000 }
-    const bond = voteBond(kind, { proposal: proposalHash, executed }, suite)
+    const bond = voteBinding(kind, { proposal: proposalHash, executed }, suite)
     const signer = new Signer({ suite, keys: keysOf(index), clock, isVoteBound })
     const body = signer.sign({ height, view, index, hash: executed, bond })
     return { ...body, bond: isVoteBound ? bond : undefined }

@@ -126,7 +126,7 @@ const mod: Rule = (writer, a, b) => {
   })
 }
 
-interface Ways {
+interface Variants {
   readonly max: number
   readonly ofNumber: (x: string) => string
   readonly ofWord: (x: string) => string
@@ -135,13 +135,13 @@ interface Ways {
 }
 
 /** Generates a fast path for numbers and a general one for possible bigints. */
-function perNumber(writer: Writer, a: Value, ways: Ways): Value {
-  if (isNumber(a)) return numberValue(ways.max, () => ways.ofNumber(writer.word(a)))
+function perNumber(writer: Writer, a: Value, variants: Variants): Value {
+  if (isNumber(a)) return numberValue(variants.max, () => variants.ofNumber(writer.word(a)))
   const express = (): string => {
     const x = writer.word(a)
-    return `typeof ${x} === "number" ? ${ways.ofNumber(x)} : ${ways.ofWord(x)}`
+    return `typeof ${x} === "number" ? ${variants.ofNumber(x)} : ${variants.ofWord(x)}`
   }
-  return ways.isNumber === true ? numberValue(ways.max, express) : wordValue(express)
+  return variants.isNumber === true ? numberValue(variants.max, express) : wordValue(express)
 }
 
 const and: Rule = (writer, a, b) => {

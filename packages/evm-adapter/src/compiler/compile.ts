@@ -44,13 +44,13 @@ function allowsNewCode(): boolean {
 function build(text: string, runtime: Runtime): (frame: Frame) => void {
   // oxlint-disable-next-line typescript/no-implied-eval, no-new-func -- this is what a compiler does
   const make: unknown = new Function('R', `"use strict"\n${text}`)
-  assert(isMaker(make), 'a function was made')
+  assert(isSegmentFactory(make), 'a function was made')
   return make(runtime)
 }
 
-type Maker = (runtime: Runtime) => (frame: Frame) => void
+type SegmentFactory = (runtime: Runtime) => (frame: Frame) => void
 
-function isMaker(made: unknown): made is Maker {
+function isSegmentFactory(made: unknown): made is SegmentFactory {
   return typeof made === 'function'
 }
 

@@ -90,18 +90,18 @@ function isWorthIt(
 
 /** Groups transactions by shared keys. */
 function unitsOf(calls: readonly PlannedCall[], { start, end }: Range): number[][] {
-  const leaders = new Leaders()
+  const sets = new DisjointSets()
   const lastOfKey = new Map<string, number>()
   for (let index = start; index < end; index++) {
     for (const key of calls[index]?.keys ?? []) {
       const before = lastOfKey.get(key)
-      if (before !== undefined) leaders.join(before, index)
+      if (before !== undefined) sets.join(before, index)
       lastOfKey.set(key, index)
     }
   }
   const units = new Map<number, number[]>()
   for (let index = start; index < end; index++) {
-    const leader = leaders.of(index)
+    const leader = sets.of(index)
     const unit = units.get(leader)
     if (unit === undefined) units.set(leader, [index])
     else unit.push(index)
@@ -110,7 +110,7 @@ function unitsOf(calls: readonly PlannedCall[], { start, end }: Range): number[]
 }
 
 /** Disjoint sets of indexes, each represented by one member. */
-class Leaders {
+class DisjointSets {
   readonly #parents = new Map<number, number>()
 
   of(index: number): number {

@@ -158,7 +158,7 @@ export class HiddenWallet<TResult = unknown> {
     return this.#isKnownAsV2
   }
 
-  async #transfer(order: Omit<Taking, 'receiver'>): Promise<TResult> {
+  async #transfer(order: Omit<Debit, 'receiver'>): Promise<TResult> {
     const account = await this.#account()
     const receiver = await readAccount(this.#contract, this.#asset, order.to)
     const taken = await this.#take(account, { ...order, receiver: receiver.viewingKey })
@@ -171,7 +171,7 @@ export class HiddenWallet<TResult = unknown> {
   /** The amounts, the proof and the note for the contract. */
   async #take(
     account: AccountView,
-    { to, memo, ...order }: Taking,
+    { to, memo, ...order }: Debit,
   ): Promise<readonly [Uint8Array, Uint8Array, Uint8Array]> {
     const auditor = await readAuditor(this.#contract, this.#asset)
     const balanceAmount = await this.#availableIn(account)
@@ -250,7 +250,7 @@ export class HiddenWallet<TResult = unknown> {
   }
 }
 
-interface Taking {
+interface Debit {
   readonly amount: bigint
   readonly to: string
   readonly memo: Uint8Array

@@ -180,8 +180,8 @@ export class Submitter {
     try {
       return await this.#parts.queries.getTransactionReceipt(hash)
     } catch (error) {
-      const isAway = isBcosError(error, 'SDK_NO_CONNECTION')
-      if (isAway && this.#parts.clock.nowMs() < deadlineMs) return undefined
+      const isUnreachable = isBcosError(error, 'SDK_NO_CONNECTION')
+      if (isUnreachable && this.#parts.clock.nowMs() < deadlineMs) return undefined
       const status = refusalStatus(error)
       throw status === undefined ? error : new TransactionRefusedError(hash, status)
     }

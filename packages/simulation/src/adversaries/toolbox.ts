@@ -17,10 +17,10 @@ import {
   encodeHashedProposal,
   encodeWholeProposal,
   lookInPool,
-  prepareBond,
+  prepareBinding,
   Signer,
-  viewChangeBond,
-  voteBond,
+  viewChangeBinding,
+  voteBinding,
 } from '@bcos-ts/consensus/wire'
 import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from '@bcos-ts/ledger'
 import { type BlockHeader, encodeHeader, type HashText } from '@bcos-ts/protocol'
@@ -106,13 +106,13 @@ export class Toolbox {
   // Signing
 
   vote(kind: VoteKind, place: Place, hashes: VoteHashes): ModelMessage {
-    const bond = voteBond(kind, hashes, this.suite)
+    const bond = voteBinding(kind, hashes, this.suite)
     const body = this.#signer.sign({ ...place, index: this.self, hash: hashes.executed, bond })
     return this.packet(PacketId[kind], encodeBody(body))
   }
 
   viewChange(height: number, view: number, hash: HashText): ModelMessage {
-    const bond = viewChangeBond(hash, this.suite)
+    const bond = viewChangeBinding(hash, this.suite)
     const body = this.#signer.sign({ height, view, index: this.self, hash, bond })
     return this.packet(PacketId.viewChange, encodeBody(body))
   }
@@ -120,7 +120,7 @@ export class Toolbox {
   /** A prepare for a proposal, complete when its transactions are known. */
   prepare(place: Place, proposal: Proposal): ModelMessage {
     const { hash, block } = proposal
-    const bond = prepareBond(hash, this.suite)
+    const bond = prepareBinding(hash, this.suite)
     const body = this.#signer.sign({ ...place, index: this.self, hash, bond })
     const bytes =
       block === undefined ? encodeHashedProposal(proposal) : encodeWholeProposal(block, this.suite)

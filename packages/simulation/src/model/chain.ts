@@ -32,12 +32,15 @@ import type { NodeDisk } from '@bcos-ts/testing/simulator'
 import { ENDLESS_GAS } from './transaction.ts'
 
 /** Members for the block after this height. */
-export type Membering = (height: number) => {
+export type MembershipSchedule = (height: number) => {
   readonly sealers: readonly NodeId[]
   readonly observers?: readonly NodeId[]
   /** rPBFT: the working sealers; otherwise all. */
   readonly workingSealers?: readonly NodeId[]
 }
+
+/** @deprecated Use {@link MembershipSchedule}. */
+export type Membering = MembershipSchedule
 
 /** Committee settings of an rPBFT chain. */
 export interface ModelEpoch {
@@ -110,7 +113,7 @@ export function executeModel(parent: BlockHeader, block: Block, suite: CryptoSui
 export interface ModelChainInit {
   readonly disk: NodeDisk
   readonly suite: CryptoSuite
-  readonly membering: Membering
+  readonly membering: MembershipSchedule
   readonly epoch?: ModelEpoch | undefined
   /** Distinguishes groups by their genesis blocks and file names. Default 1. */
   readonly groupId?: number

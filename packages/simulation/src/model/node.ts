@@ -3,7 +3,7 @@ import { PbftDriver, type PbftHost, type PbftOptions, type step } from '@bcos-ts
 import type { Block, NodeId, Transaction } from '@bcos-ts/protocol'
 import type { ConsensusEngine, CryptoSuite, KeyPair } from '@bcos-ts/protocol/ports'
 import type { NodeEnvironment } from '@bcos-ts/testing/simulator'
-import { type Membering, ModelChain, type ModelEpoch } from './chain.ts'
+import { type MembershipSchedule, ModelChain, type ModelEpoch } from './chain.ts'
 import type { Companion, CompanionInit, CompanionKind } from './companion.ts'
 import type { ModelMessage } from './message.ts'
 import { ModelNetwork } from './network.ts'
@@ -20,7 +20,7 @@ export interface ModelNodeInit {
   /** Node ids by machine index in the simulated network. */
   readonly identities: readonly ModelIdentity[]
   readonly suite: CryptoSuite
-  readonly membering: Membering
+  readonly membering: MembershipSchedule
   readonly epoch?: ModelEpoch | undefined
   /** Default 1. */
   readonly groupId?: number

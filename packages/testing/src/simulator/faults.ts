@@ -142,8 +142,8 @@ class FaultInjector {
     const isOneWay = this.#prng.chance(0.2)
     this.#cluster.trace(`partition ${sides.join('')}${isOneWay ? ', one way' : ''}`)
     network.partition((from, to) => {
-      const isApart = sides[from] !== sides[to]
-      return isApart && (!isOneWay || sides[from] === 0)
+      const isSeparated = sides[from] !== sides[to]
+      return isSeparated && (!isOneWay || sides[from] === 0)
     })
     world.after(this.#length(this.#profile.partitionMs), () => {
       this.#cluster.trace('partition heals')

@@ -4,7 +4,7 @@
  */
 import type { SignatureBatch, SignedBatch, Signers } from '../../signature-batch.ts'
 import type { BatchSuite, SuiteName } from '../../suite.ts'
-import type { Question } from './sharing.ts'
+import type { Operation } from './sharing.ts'
 
 /** With keys, its signatures are verified. Without, their signers are recovered. */
 export type Part = SignatureBatch | SignedBatch
@@ -21,7 +21,7 @@ export interface BatchWorker {
 }
 
 /** Minimum sizes of a part. Each part costs the calling thread two messages. */
-const SMALLEST_PARTS: Readonly<Record<SuiteName, Readonly<Record<Question, number>>>> = {
+const SMALLEST_PARTS: Readonly<Record<SuiteName, Readonly<Record<Operation, number>>>> = {
   // A client's batch of 50 stays whole. Joint verification is cheaper per signature in larger groups.
   standard: { recover: 64, verify: 256 },
   // As many signatures as share their inversions.
@@ -36,13 +36,13 @@ export function inWholeVectors(count: number): number {
   return LANES * Math.ceil(count / LANES)
 }
 
-export function questionOf(batch: Part): Question {
+export function operationOf(batch: Part): Operation {
   return 'publicKeys' in batch ? 'verify' : 'recover'
 }
 
 /** Divides a batch evenly. The parts are copies, because the caller may reuse its buffers. */
 export function partsOf(batch: Part, threads: number, suite: BatchSuite): readonly Part[] {
-  const least = SMALLEST_PARTS[suite.name][questionOf(batch)]
+  const least = SMALLEST_PARTS[suite.name][operationOf(batch)]
   const size = Math.max(least, inWholeVectors(batch.count / threads))
   const parts: Part[] = []
   for (let from = 0; from < batch.count; from += size) {

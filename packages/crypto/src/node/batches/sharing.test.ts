@@ -41,7 +41,7 @@ describe('sharing of signatures', () => {
     expect(rests).toEqual([1, 2, 4, 8, 16, 32, 60, 60, 60, 60])
   })
 
-  it('holds each question to its own cost', () => {
+  it('holds each operation to its own cost', () => {
     const sharing = measured()
     expect(sharing.isMeasured('verify')).toBe(false)
     for (let i = 0; i < MEASUREMENTS; i++) sharing.noteInline('verify', SIGNATURES, INLINE_MS / 5)

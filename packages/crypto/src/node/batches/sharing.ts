@@ -9,7 +9,7 @@ const REST_MAX_MS = 60_000
 export const MEASUREMENTS = 4
 
 /** Kind of work. Recovery can cost several times as much as verification. */
-export type Question = 'recover' | 'verify'
+export type Operation = 'recover' | 'verify'
 
 /** Measured cost of one kind of work. */
 interface InlineCost {
@@ -24,7 +24,7 @@ interface InlineCost {
  */
 export class Sharing {
   readonly #nowMs: () => number
-  readonly #costs: Readonly<Record<Question, InlineCost>> = {
+  readonly #costs: Readonly<Record<Operation, InlineCost>> = {
     recover: { leastMs: Infinity, measured: 0 },
     verify: { leastMs: Infinity, measured: 0 },
   }
@@ -42,20 +42,20 @@ export class Sharing {
   }
 
   /** The cost on this thread must be known first, for comparison. */
-  isMeasured(question: Question): boolean {
-    return this.#costs[question].measured >= MEASUREMENTS
+  isMeasured(operation: Operation): boolean {
+    return this.#costs[operation].measured >= MEASUREMENTS
   }
 
   /** This thread has computed `count` signatures in this many milliseconds. */
-  noteInline(question: Question, count: number, tookMs: number): void {
-    const cost = this.#costs[question]
+  noteInline(operation: Operation, count: number, tookMs: number): void {
+    const cost = this.#costs[operation]
     cost.leastMs = Math.min(cost.leastMs, tookMs / count)
     cost.measured += 1
   }
 
   /** Threads have computed `count` signatures in this total time. */
-  noteShared(question: Question, count: number, tookMs: number): void {
-    const allowedMs = PAYS_BELOW * this.#costs[question].leastMs * count
+  noteShared(operation: Operation, count: number, tookMs: number): void {
+    const allowedMs = PAYS_BELOW * this.#costs[operation].leastMs * count
     this.#delayMs = Math.max(0, this.#delayMs + tookMs - allowedMs)
     if (this.#delayMs === 0) this.#restMs = REST_FIRST_MS
     if (this.#delayMs <= GRACE_MS) return

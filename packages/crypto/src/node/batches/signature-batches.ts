@@ -16,9 +16,9 @@ import {
   type Part,
   type PartResult,
   partsOf,
-  questionOf,
+  operationOf,
 } from './part.ts'
-import { type Question, Sharing } from './sharing.ts'
+import { type Operation, Sharing } from './sharing.ts'
 
 /** More threads would only wait for the one that fills the batches. */
 const THREADS_MAX = 8
@@ -116,15 +116,15 @@ class ThreadedBatches implements SignatureBatches {
     return (
       batch.count >= SMALLEST_SHARED &&
       this.isSharing &&
-      this.#sharing.isMeasured(questionOf(batch))
+      this.#sharing.isMeasured(operationOf(batch))
     )
   }
 
-  #timed<T>(question: Question, count: number, run: () => T): T {
+  #timed<T>(operation: Operation, count: number, run: () => T): T {
     if (count < SMALLEST_SHARED) return run()
     const startMs = this.#nowMs()
     const result = run()
-    this.#sharing.noteInline(question, count, this.#nowMs() - startMs)
+    this.#sharing.noteInline(operation, count, this.#nowMs() - startMs)
     return result
   }
 
@@ -141,12 +141,12 @@ class ThreadedBatches implements SignatureBatches {
     idlest.load -= part.count
     // The thread has failed or ended.
     if (result === undefined) return computePart(part, this.#suite)
-    const question = questionOf(part)
+    const operation = operationOf(part)
     // Invalid signatures take longer. That does not mean that the cores are busy.
-    const isTypical = question === 'recover' || !result.valid.includes(0)
+    const isTypical = operation === 'recover' || !result.valid.includes(0)
     // Parts that were queued before a pause must not extend it.
     if (isTypical && this.#sharing.isOn)
-      this.#sharing.noteShared(question, inWholeVectors(part.count), result.spentMs)
+      this.#sharing.noteShared(operation, inWholeVectors(part.count), result.spentMs)
     return result
   }
 }

@@ -9,7 +9,7 @@ import { InvalidPacketError } from '../errors.ts'
 import { encodeLow32, safeInteger, unwrap, wrap } from '../wrapped.ts'
 
 /** Not signed: only a hint where a prepare is available. */
-export interface Mention {
+export interface Announcement {
   readonly height: number
   readonly view: number
   /** Index of the leader. */
@@ -20,7 +20,7 @@ export interface Mention {
 
 const HASH_BYTES = 32
 
-export function encodeMention({ height, view, index, hash }: Mention): Uint8Array {
+export function encodeAnnouncement({ height, view, index, hash }: Announcement): Uint8Array {
   return wrap(
     encodeLow32(height),
     encodeLow32(view),
@@ -30,7 +30,7 @@ export function encodeMention({ height, view, index, hash }: Mention): Uint8Arra
 }
 
 /** Throws {@link InvalidPacketError}. */
-export function decodeMention(bytes: Uint8Array): Mention {
+export function decodeAnnouncement(bytes: Uint8Array): Announcement {
   try {
     const list = unwrap(bytes)
     return {

@@ -13,47 +13,52 @@ import type { HashText } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import type { VoteKind } from './messages.ts'
 
-const BOND_BYTES = 24
+const BINDING_BYTES = 24
 const CLOCK_BITS = 64n
 
-/** 48 hex digits. Two votes with equal bonds have the same meaning. */
+/** 48 hex digits. Two votes with equal bindings have the same meaning. */
+export type VoteBinding = string
+
+/** @deprecated Use {@link VoteBinding}. */
 export type Bond = string
 
-function bond(
+function binding(
   meaning: string,
   hashes: readonly HashText[],
   suite: Pick<CryptoSuite, 'hash'>,
-): Bond {
+): VoteBinding {
   const digest = suite.hash(concatBytes(utf8(`bcos-ts/pbft/${meaning}`), ...hashes.map(fromHex)))
-  return toHex(digest.subarray(0, BOND_BYTES))
+  return toHex(digest.subarray(0, BINDING_BYTES))
 }
 
-/** The bond of a vote of this kind for this proposal, with the hash after its execution. */
-export function voteBond(
+/** The binding of a vote of this kind for this proposal, with the hash after its execution. */
+export function voteBinding(
   kind: VoteKind,
   hashes: { readonly proposal: HashText; readonly executed: HashText },
   suite: Pick<CryptoSuite, 'hash'>,
-): Bond {
-  return bond(kind, [hashes.proposal, hashes.executed], suite)
+): VoteBinding {
+  return binding(kind, [hashes.proposal, hashes.executed], suite)
 }
 
-export function prepareBond(proposal: HashText, suite: CryptoSuite): Bond {
-  return bond('prepare', [proposal], suite)
+/** The binding of a prepare for this proposal. */
+export function prepareBinding(proposal: HashText, suite: CryptoSuite): VoteBinding {
+  return binding('prepare', [proposal], suite)
 }
 
-export function viewChangeBond(headHash: HashText, suite: CryptoSuite): Bond {
-  return bond('view-change', [headHash], suite)
+/** The binding of a view change on top of this block. */
+export function viewChangeBinding(headHash: HashText, suite: CryptoSuite): VoteBinding {
+  return binding('view-change', [headHash], suite)
 }
 
-/** The timestamp to sign. Without a bond it is the plain clock, as in C++ nodes. */
-export function boundTimestamp(nowMs: number, bondOrNone: Bond | undefined): bigint {
+/** The timestamp to sign. Without a binding it is the plain clock, as in C++ nodes. */
+export function boundTimestamp(nowMs: number, bondOrNone: VoteBinding | undefined): bigint {
   const clock = BigInt(Math.floor(nowMs))
   if (bondOrNone === undefined) return clock
   return (bytesToBigInt(fromHex(bondOrNone)) << CLOCK_BITS) | clock
 }
 
-/** The bond in a timestamp; `undefined` for a plain one. */
-export function bondOf(timestamp: bigint): Bond | undefined {
+/** The binding in a timestamp; `undefined` for a plain one. */
+export function bindingOf(timestamp: bigint): VoteBinding | undefined {
   const high = timestamp >> CLOCK_BITS
-  return high === 0n ? undefined : high.toString(16).padStart(2 * BOND_BYTES, '0')
+  return high === 0n ? undefined : high.toString(16).padStart(2 * BINDING_BYTES, '0')
 }
