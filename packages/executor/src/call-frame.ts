@@ -14,8 +14,8 @@ import {
   TransactionStatus as Status,
 } from '@bcos-ts/protocol'
 import type {
+  Deadline,
   NestedResult,
-  Patience,
   VmCode,
   VmFrame,
   VmHost,
@@ -74,7 +74,9 @@ interface Activation {
 /** The frames of one transaction, in a list instead of the process stack. */
 export class CallFrames implements VmHost {
   readonly context: VmTransactionContext
-  readonly patience: Patience | undefined
+  readonly deadline: Deadline | undefined
+  /** For machines that do not know `deadline`. */
+  readonly patience: Deadline | undefined
   readonly countWork: ((work: number) => void) | undefined
   readonly substate: Substate = new Substate()
   readonly #world: World
@@ -85,7 +87,8 @@ export class CallFrames implements VmHost {
   constructor(world: World, context: VmTransactionContext) {
     this.#world = world
     this.context = context
-    this.patience = world.patience
+    this.deadline = world.deadline
+    this.patience = world.deadline
     this.countWork = world.work?.countInstructions
   }
 
@@ -109,7 +112,7 @@ export class CallFrames implements VmHost {
   #turn(open: Activation[]): Activation | Outcome {
     const innermost = open.at(-1)
     assert(innermost !== undefined, 'some frame is running')
-    this.patience?.ask()
+    this.deadline?.check()
     const turn = innermost.frame.run()
     if (turn.type === 'call') return this.#enter(turn.message)
     open.pop()
@@ -162,7 +165,7 @@ export class CallFrames implements VmHost {
     if (BigInt(gas) < cost) {
       return { status: Status.outOfGasBase, gasLeft: gas, output: EMPTY_BYTES }
     }
-    this.patience?.ask(Number(cost))
+    this.deadline?.check(Number(cost))
     this.#world.work?.count(ethereum.work?.(codeAddress, data) ?? Number(cost))
     const output = ethereum.run(codeAddress, data)
     return output === undefined

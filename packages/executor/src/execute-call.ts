@@ -1,5 +1,5 @@
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import type { CallRequest, CallResult, Patience } from '@bcos-ts/protocol/ports'
+import { type CallRequest, type CallResult, type Deadline, deadlineOf, type Patience, type VmHost } from '@bcos-ts/protocol/ports'
 import { executeTransaction } from './execute-transaction.ts'
 import { openWorld, type WorldComponents, type WorldPlace } from './open-world.ts'
 import type { World } from './world.ts'
@@ -16,11 +16,23 @@ export function executeCall(request: CallRequest, world: World): CallResult {
   return { status, output }
 }
 
-/** The same without a chain, such as in another thread. Errors of `patience` are rethrown. */
+/** The same without a chain, such as in another thread. Errors of `deadline` are rethrown. */
 export function callAt(
   request: CallRequest,
   components: WorldComponents,
-  { patience, ...place }: WorldPlace & { readonly patience: Patience },
+  place: WorldPlace & { readonly deadline: Deadline },
+): CallResult
+/** @deprecated Pass a `deadline`. */
+export function callAt(
+  request: CallRequest,
+  components: WorldComponents,
+  { patience }: WorldPlace & { readonly patience: Patience },
+): CallResult
+export function callAt(
+  request: CallRequest,
+  components: WorldComponents,
+  { deadline, patience, ...place }: WorldPlace & Pick<VmHost, 'deadline' | 'patience'>,
 ): CallResult {
-  return executeCall(request, { ...openWorld(components, place), patience })
+  const world = openWorld(components, place)
+  return executeCall(request, { ...world, deadline: deadline ?? deadlineOf(patience) })
 }

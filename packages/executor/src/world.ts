@@ -5,7 +5,7 @@ import type {
   AccountState,
   EthereumContracts,
   NativeSession,
-  Patience,
+  Deadline,
   StateTables,
   VirtualMachine,
 } from '@bcos-ts/protocol/ports'
@@ -31,7 +31,7 @@ export interface World {
   readonly isWithoutPlan: boolean
   readonly charging: GasCharging
   /** Limits the time of a read-only call. */
-  readonly patience?: Patience | undefined
+  readonly deadline?: Deadline | undefined
   /** Limits the work of a proposed block. */
   readonly work?: WorkMeter | undefined
 }

@@ -1,12 +1,5 @@
 import { assert, EMPTY_BYTES } from '@bcos-ts/common'
-import type {
-  NestedResult,
-  VmFrame,
-  VmHost,
-  VmMessage,
-  VmStatus,
-  VmTurn,
-} from '@bcos-ts/protocol/ports'
+import { type Deadline, deadlineOf, type NestedResult, type VmFrame, type VmHost, type VmMessage, type VmStatus, type VmTurn } from '@bcos-ts/protocol/ports'
 import { COUNTED_GAS_MAX, memoryGas, wordsOf } from './gas.ts'
 import { interpret } from './interpret.ts'
 import type { Environment, Frame, Program } from './machine.ts'
@@ -61,6 +54,7 @@ export class RunningFrame implements Frame, VmFrame {
   /** A contract creation has no call data: its message contains the code. */
   readonly callData: Uint8Array
   readonly #workspace: Workspace
+  readonly #deadline: Deadline | undefined
   #pending: PendingCall | undefined = undefined
   /** Gas at the last report of work. */
   #reportedAt = 0
@@ -72,6 +66,7 @@ export class RunningFrame implements Frame, VmFrame {
     this.environment = init.environment
     this.gas = init.message.gas
     this.spareGas = init.message.spareGas ?? 0n
+    this.#deadline = init.host.deadline ?? deadlineOf(init.host.patience)
     this.pauseAt = this.#nextPause()
     const { kind, data } = init.message
     this.callData = kind === 'create' || kind === 'create2' ? EMPTY_BYTES : data
@@ -101,14 +96,13 @@ export class RunningFrame implements Frame, VmFrame {
 
   #pause(): void {
     this.#reportWork()
-    this.host.patience?.ask()
+    this.#deadline?.check()
     this.pauseAt = this.#nextPause()
   }
 
   #nextPause(): number {
-    const { patience, countWork } = this.host
-    if (patience !== undefined) return this.gas - patience.gas
-    return countWork === undefined ? -1 : this.gas - REPORTED_GAS
+    if (this.#deadline !== undefined) return this.gas - this.#deadline.gas
+    return this.host.countWork === undefined ? -1 : this.gas - REPORTED_GAS
   }
 
   #reportWork(): void {

@@ -1,8 +1,8 @@
 import type { ByteText } from '@bcos-ts/common'
 import type { Block, BlockHeader } from '../block.ts'
 import type { Address } from '../primitives.ts'
+import type { Deadline, Patience } from './deadline.ts'
 import type { StateTables } from './state-tables.ts'
-import type { Patience } from './virtual-machine.ts'
 
 /** An executed block and its changes. */
 export interface ExecutedBlock {
@@ -74,10 +74,10 @@ export interface BlockExecutor {
   /** Which transactions can run at the same time, by the conflict keys that contracts declare now. */
   segments?(block: Block): readonly BlockSegment[]
   /**
-   * Executes on the state after the latest block, with the environment of that block. Errors of `patience` are
+   * Executes on the state after the latest block, with the environment of that block. Errors of `deadline` are
    * rethrown.
    */
-  call(request: CallRequest, patience?: Patience): CallResult
+  call(request: CallRequest, deadline?: Deadline | Patience): CallResult
 }
 
 /** Chain data that an executor reads in addition to its tables. */

@@ -2,6 +2,7 @@ import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import type { Address } from '../primitives.ts'
 import type { LogEntry } from '../receipt.ts'
 import type { VersionRules } from '../version.ts'
+import type { Deadline, Patience } from './deadline.ts'
 
 export type CallKind = 'call' | 'callcode' | 'delegatecall' | 'staticcall' | 'create' | 'create2'
 
@@ -69,18 +70,12 @@ export interface VmTransactionContext {
   readonly gasLimit: bigint
 }
 
-/** Limits the run time of code. Called at intervals; throws to stop the code. */
-export interface Patience {
-  /** Gas that a frame may use between two checks. */
-  readonly gas: number
-  /** `ahead` is the gas of the next operation, which cannot be interrupted. */
-  ask(ahead?: number): void
-}
-
 /** The environment of a frame. Every method is synchronous. Storage keys and values are 256-bit numbers. */
 export interface VmHost {
   readonly context: VmTransactionContext
   /** Only for read-only calls. */
+  readonly deadline?: Deadline | undefined
+  /** @deprecated Use {@link deadline}. */
   readonly patience?: Patience | undefined
   /**
    * Counts work for the limit of proposals; throws to stop the code. A frame reports the gas of its own instructions, at
