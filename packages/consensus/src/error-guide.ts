@@ -8,6 +8,13 @@ const GUIDE = {
     remedy:
       'Nothing on this node. If one sealer does this repeatedly, compare its release, `supported_version` and `[consensus]` keys with yours.',
   },
+  CONSENSUS_INVALID_ORDERER: {
+    cause:
+      'A program gave `createOrderer` a position that is no member, a key twice, a hash of another length than 32 bytes, or the store of another log.',
+    evidence: '`createOrderer` or `start` throws this error. Its message says which.',
+    remedy:
+      'Give all members the same list of distinct keys and the same `name`, and each its own position and its own store.',
+  },
   CONSENSUS_VOTES_CORRUPT: {
     cause:
       "Both records of this node's own votes (`data/groupN/pbft/votes.0` and `votes.1`, for Raft in `raft`) are unreadable. A node that votes without them could contradict its earlier votes.",

@@ -41,6 +41,18 @@ export class CorruptVotesError extends ConsensusError<
   }
 }
 
+/** The members, the hash or the store of `createOrderer` cannot be used. */
+export class InvalidOrdererError extends ConsensusError<
+  'CONSENSUS_INVALID_ORDERER',
+  { readonly reason: string }
+> {
+  constructor(reason: string) {
+    super('CONSENSUS_INVALID_ORDERER', `this member cannot order values: ${reason}`, {
+      details: { reason },
+    })
+  }
+}
+
 /** The disk or the ledger failed; the engine has stopped before it could say what it could not keep. */
 export class HostFailedError extends ConsensusError<
   'CONSENSUS_HOST_FAILED',

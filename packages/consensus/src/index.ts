@@ -16,8 +16,11 @@ export {
   type ConsensusErrorCode,
   CorruptVotesError,
   HostFailedError,
+  InvalidOrdererError,
   InvalidPacketError,
 } from './errors.ts'
+export type { Orderer, OrdererInit, OrdererStore } from './ordering/init.ts'
+export { createOrderer } from './ordering/orderer.ts'
 export * from './pbft/index.ts'
 export { maxFaulty, quorumOf } from './quorum.ts'
 export * from './raft/index.ts'

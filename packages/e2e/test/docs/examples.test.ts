@@ -10,11 +10,11 @@ const EXAMPLES = join(ROOT, 'examples')
 /** Runs against a network of processes, in ../scenario.test.ts. */
 const NEEDS_A_CHAIN = '03-events'
 
-/** Make proofs or compile many contracts, for features that the guides and the tests of their packages show too. */
-const SLOW = /^(?:0[5-9]|10)-/
+/** Make proofs, compile many contracts or wait for timeouts, for features that the guides and the tests of their packages show too. */
+const SLOW = /^(?:0[5-9]|1[01])-/
 
 /** Their verdicts matter, so the output is compared with the README. */
-const STATED = /^(?:0[89]|10)-/
+const STATED = /^(?:0[89]|1[01])-/
 
 const names = readdirSync(EXAMPLES).filter(
   (name) => existsSync(join(EXAMPLES, name, 'src/main.ts')) && name !== NEEDS_A_CHAIN,

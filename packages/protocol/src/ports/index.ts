@@ -21,6 +21,7 @@ export {
   type PeerInfo,
   protocolIdOf,
 } from './network.ts'
+export { NO_TABLES } from './no-tables.ts'
 export type * from './node-management.ts'
 export {
   type Condition,

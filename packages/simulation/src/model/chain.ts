@@ -16,18 +16,7 @@ import {
   type Receipt,
   ZERO_ADDRESS,
 } from '@bcos-ts/protocol'
-import type {
-  BlockCommitted,
-  BlockStore,
-  CryptoSuite,
-  ExecutedBlock,
-  ExecutionOptions,
-  Membership,
-  StateTables,
-  SystemConfigValue,
-  TransactionCount,
-  WriteBatch,
-} from '@bcos-ts/protocol/ports'
+import { type BlockCommitted, type BlockStore, type CryptoSuite, type ExecutedBlock, type ExecutionOptions, type Membership, NO_TABLES, type SystemConfigValue, type TransactionCount } from '@bcos-ts/protocol/ports'
 import type { NodeDisk } from '@bcos-ts/testing/simulator'
 import { ENDLESS_GAS } from './transaction.ts'
 
@@ -49,26 +38,6 @@ export interface ModelEpoch {
 }
 
 const NONE: never[] = []
-
-/** The model has no tables. */
-const NO_TABLES: StateTables = {
-  parentNumber: 0,
-  open: () => undefined,
-  create: () => 0,
-  newEntry: () => {
-    throw new Error('the model has no tables')
-  },
-  newCondition: () => {
-    throw new Error('the model has no tables')
-  },
-  committedRows: () => NONE,
-  savepoint: () => 0,
-  rollback: () => {},
-  endTransaction: () => {},
-  stateRoot: () => new Uint8Array(32),
-  hashedTables: () => NONE,
-  finish: (blockNumber): WriteBatch => ({ blockNumber, writes: [] }),
-}
 
 /** Shared by all transactions, because the model does not execute them. */
 const RECEIPT: Receipt = {

@@ -1,0 +1,224 @@
+import { concatBytes, fromUtf8, utf8 } from '@bcos-ts/common'
+import { decodeList, encodeBytes, encodeList } from '@bcos-ts/protocol'
+import {
+  createSimulatedSuite,
+  injectFaults,
+  type NodeEnvironment,
+  SimulatedCluster,
+} from '@bcos-ts/testing/simulator'
+import { describe, expect, it } from 'vitest'
+import {
+  boundTimestamp,
+  createOrderer,
+  decodeBody,
+  decodeEnvelope,
+  encodeBody,
+  encodeEnvelope,
+  encodeSignedFields,
+  type OrdererInit,
+  PacketId,
+} from '../src/index.ts'
+import { OrdererMessage } from '../src/ordering/orderer.ts'
+
+const suite = createSimulatedSuite()
+const KEYS = [1, 2, 3, 4].map((byte) => suite.keyPair(new Uint8Array(32).fill(byte)))
+
+const initOf = (self: number): OrdererInit => ({
+  members: KEYS.map(({ publicKey }) => publicKey),
+  self,
+  hash: suite.hash,
+  sign: (digest) => suite.sign(digest, KEYS[self]!),
+  verify: (...claim) => suite.verify(...claim),
+  send: () => {},
+  deliver: () => {},
+})
+
+type Change = (init: OrdererInit) => Partial<OrdererInit>
+
+function createMember(environment: NodeEnvironment<Uint8Array>, change: Change, disk: Disk) {
+  const { index, clock, timers, prng, network } = environment
+  const log: string[] = []
+  const failures: Error[] = []
+  const init: OrdererInit = {
+    ...initOf(index),
+    send: (to, message) => network.send(to, message),
+    deliver: (value, position) => void (log[position] = fromUtf8(value)),
+    store: {
+      get: (key) => disk.get(key),
+      // A crashed member's timers never fire.
+      put: (key, value) =>
+        new Promise((resolve) => timers.after(2, () => resolve(void disk.set(key, value)))),
+    },
+    clock,
+    timers,
+    random: prng,
+    onFailure: (error) => failures.push(error),
+  }
+  const orderer = createOrderer({ ...init, ...change(init) })
+  network.onMessage((message, from) => orderer.receive(message, from))
+  return { orderer, log, failures, start: () => orderer.start() }
+}
+
+type Disk = Map<string, Uint8Array>
+
+function startGroup(change: Change = () => ({}), seed = 1) {
+  const disks = KEYS.map((): Disk => new Map())
+  const cluster = new SimulatedCluster({
+    seed,
+    size: KEYS.length,
+    createNode: (environment: NodeEnvironment<Uint8Array>) =>
+      createMember(environment, change, disks[environment.index]!),
+  })
+  cluster.startAll()
+  const submit = (member: number, text: string) => cluster.node(member)?.orderer.submit(utf8(text))
+  const logs = () => cluster.nodes().map(({ log }) => log)
+  /** Submits values one after the other, so that each has a batch of its own. */
+  const order = async (member: number, ...texts: string[]): Promise<void> => {
+    for (const text of texts) {
+      submit(member, text)
+      await cluster.world.pass(5000)
+    }
+  }
+  return { cluster, disks, submit, logs, order }
+}
+
+describe('an orderer', () => {
+  it('delivers the values of all members once, equal ones too, in one order', async () => {
+    const { cluster, submit, logs } = startGroup()
+    const texts = ['a', 'a', '', 'b', 'c', 'd']
+    for (const [i, text] of texts.entries()) submit(i % 4, text)
+    await cluster.world.pass(5000)
+    const [first = []] = logs()
+    expect(first.toSorted()).toEqual(texts.toSorted())
+    expect(logs()).toEqual([first, first, first, first])
+  })
+
+  it('continues without one member, which catches up later, and not without two', async () => {
+    const { cluster, order, logs } = startGroup()
+    await order(0, 'a')
+    cluster.crash(1)
+    await order(0, 'b', 'c', 'd', 'e')
+    cluster.crash(2)
+    await order(0, 'f')
+    expect(logs().map((log) => log.join(''))).toEqual(['abcde', 'abcde'])
+    cluster.start(1)
+    await cluster.world.pass(15_000)
+    expect(logs().map((log) => log.join(''))).toEqual(['abcdef', 'abcdef', 'abcdef'])
+  })
+
+  it.each([1, 2, 3, 4])('agrees despite losses, partitions and crashes, seed %i', async (seed) => {
+    const seen: string[] = []
+    const conflicts: number[] = []
+    const { cluster, submit, order, logs } = startGroup(
+      (init) => ({
+        deliver: (value, position) => {
+          if ((seen[position] ??= fromUtf8(value)) !== fromUtf8(value)) conflicts.push(position)
+          init.deliver(value, position)
+        },
+      }),
+      seed,
+    )
+    injectFaults(cluster, { prng: cluster.prng.fork(), untilMs: 20_000 })
+    for (let i = 0; i < 40; i++) {
+      submit(i % 4, `v${i}`)
+      await cluster.world.pass(500)
+    }
+    await cluster.world.pass(30_000)
+    await order(0, 'last')
+    expect(conflicts).toEqual([])
+    expect(seen).toContain('last')
+    expect(new Set(seen).size).toBe(seen.length)
+    expect(logs()).toEqual([seen, seen, seen, seen])
+  })
+
+  it('orders no invalid value, whoever proposes it', async () => {
+    const { submit, order, logs } = startGroup(({ self }) => ({
+      isValid: (value) => self === 3 || fromUtf8(value) !== 'bad',
+    }))
+    expect([submit(0, 'bad'), submit(3, 'bad')]).toEqual([false, true])
+    await order(0, 'a', 'b', 'c', 'd', 'e')
+    expect(logs()[0]?.join('')).toBe('abcde')
+  })
+
+  it('limits the length of a value and the values that wait', () => {
+    const orderer = createOrderer(initOf(0))
+    expect(orderer.submit(new Uint8Array(2 ** 20 + 1))).toBe(false)
+    const answers = Array.from({ length: 32 }, () => orderer.submit(new Uint8Array(2 ** 20)))
+    expect(answers.indexOf(false)).toBe(31)
+  })
+
+  it('takes a batch of a peer only with the commit votes for it in this log', async () => {
+    const [ours, other] = [startGroup(), startGroup(() => ({ name: 'other' }))]
+    await ours.order(0, 'value')
+    await other.order(0, 'value')
+    const record = ours.disks[0]!.get('batch/1')!
+    const items = decodeList(record)
+    const changed = record.slice()
+    changed[new TextDecoder('latin1').decode(record).indexOf('value')]! ^= 1
+    const late = startGroup(() => ({ send: () => {} }))
+    const offer = async (bytes: Uint8Array) => {
+      const message = concatBytes(Uint8Array.of(OrdererMessage.batch), bytes)
+      late.cluster.node(0)?.orderer.receive(message, 1)
+      await late.cluster.world.pass(100)
+      return late.logs()[0]
+    }
+    const unproven = encodeList([items.raw(0), items.raw(1), encodeBytes(new Uint8Array())])
+    for (const bad of [unproven, changed, other.disks[0]!.get('batch/1')!]) {
+      expect(await offer(bad)).toEqual([])
+    }
+    expect(await offer(record)).toEqual(['value'])
+  })
+
+  it('counts no vote without a binding, which would spoil the proof of its batch', async () => {
+    const unbind = (message: Uint8Array): Uint8Array => {
+      const envelope = message[0] === 0 ? decodeEnvelope(message.subarray(1)) : undefined
+      if (envelope?.packetId !== PacketId.commit) return message
+      const body = { ...decodeBody(envelope.data), timestamp: boundTimestamp(1, undefined) }
+      const signature2 = suite.sign(suite.hash(encodeSignedFields(body)), KEYS[0]!)
+      const data = encodeBody({ ...body, signature2 })
+      return concatBytes(Uint8Array.of(0), encodeEnvelope({ ...envelope, data }))
+    }
+    const { cluster, order, logs } = startGroup((init) =>
+      init.self === 0
+        ? { send: (to, bytes) => bytes[0] !== OrdererMessage.batch && init.send(to, unbind(bytes)) }
+        : {},
+    )
+    cluster.crash(3)
+    await order(1, 'a')
+    expect(logs().slice(1)).toEqual([[], []])
+  })
+
+  it('drops malformed messages and those of strangers', async () => {
+    const { cluster, order, logs } = startGroup()
+    await order(0, 'a')
+    for (let i = 0; i < 400; i++) {
+      const message = concatBytes(Uint8Array.of(i % 20), cluster.prng.bytes(i % 70))
+      cluster.node(0)?.orderer.receive(message.subarray(0, i), (i % 7) - 1)
+    }
+    await order(0, 'b')
+    expect(logs()[0]).toEqual(['a', 'b'])
+  })
+
+  it.each([
+    ['deliver', { deliver: () => JSON.parse('{') }],
+    ['the store', { store: { get: () => undefined, put: () => Promise.reject(new Error('full')) } }],
+  ])('stops when %s fails', async (_, broken) => {
+    const { cluster, order, logs } = startGroup(({ self }) => (self === 0 ? broken : {}))
+    await order(1, 'a', 'b')
+    expect(cluster.node(0)?.failures).toMatchObject([{ code: 'CONSENSUS_HOST_FAILED' }])
+    expect(logs().map((log) => log.join(''))).toEqual(['', 'ab', 'ab', 'ab'])
+  })
+
+  it('refuses a wrong position, equal keys, a short hash and the store of another log', async () => {
+    const refusal = expect.objectContaining({ code: 'CONSENSUS_INVALID_ORDERER' })
+    const { publicKey } = KEYS[0]!
+    const changes = [{ self: 4 }, { members: [publicKey, publicKey] }, { hash: () => utf8('x') }]
+    for (const change of changes) {
+      expect(() => createOrderer({ ...initOf(0), ...change })).toThrow(refusal)
+    }
+    const { disks, order } = startGroup()
+    await order(0, 'a')
+    const store = { get: (key: string) => disks[0]?.get(key), put: async () => {} }
+    await expect(createOrderer({ ...initOf(0), name: 'x', store }).start()).rejects.toEqual(refusal)
+  })
+})

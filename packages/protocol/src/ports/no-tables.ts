@@ -1,0 +1,23 @@
+import { InvariantViolation } from '@bcos-ts/common'
+import { ZERO_HASH } from '../primitives.ts'
+import type { StateTables } from './state-tables.ts'
+
+function refuse(): never {
+  throw new InvariantViolation('this executor has no tables')
+}
+
+/** The `tables` of an executed block, for executors that keep their state elsewhere. */
+export const NO_TABLES: StateTables = {
+  parentNumber: 0,
+  open: () => undefined,
+  create: refuse,
+  newEntry: refuse,
+  newCondition: refuse,
+  committedRows: () => [],
+  savepoint: () => 0,
+  rollback: () => {},
+  endTransaction: () => {},
+  stateRoot: () => ZERO_HASH,
+  hashedTables: () => [],
+  finish: (blockNumber) => ({ blockNumber, writes: [] }),
+}
