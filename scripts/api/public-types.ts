@@ -136,17 +136,29 @@ class SourceReader {
     return undefined
   }
 
-  /** Types of the same package that a declaration names. */
+  /** Types of the same package that a declaration names, also where a file of the package only exports them again. */
   *#named({ file, declarations }: Found): Generator<Found> {
     const folder = packageOf(file)
     for (const name of new Set(declarations.flatMap((node) => [...typeNames(node)]))) {
       const found = this.#find(file, name)
-      if (found !== undefined && packageOf(found.file) === folder) yield found
+      if (found === undefined) continue
+      if (packageOf(found.file) === folder || isImportedByPath(file, name)) yield found
     }
   }
 }
 
 const packageOf = ({ fileName }: ts.SourceFile): string => fileName.split('/src/')[0]!
+
+function isImportedByPath(file: ts.SourceFile, name: string): boolean {
+  return file.statements
+    .filter(ts.isImportDeclaration)
+    .some(({ importClause, moduleSpecifier }) => {
+      const bindings = importClause?.namedBindings
+      if (bindings === undefined || !ts.isNamedImports(bindings)) return false
+      const isPath = ts.isStringLiteral(moduleSpecifier) && moduleSpecifier.text.startsWith('.')
+      return isPath && bindings.elements.some((one) => one.name.text === name)
+    })
+}
 
 function isExported(statement: ts.Statement): boolean {
   const modifiers = ts.canHaveModifiers(statement) ? ts.getModifiers(statement) : undefined
