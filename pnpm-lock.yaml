@@ -306,6 +306,12 @@ importers:
         specifier: workspace:^
         version: link:../../packages/sdk
 
+  examples/11-replicated-log:
+    dependencies:
+      '@bcos-ts/consensus':
+        specifier: workspace:^
+        version: link:../../packages/consensus
+
   packages/alliance:
     dependencies:
       '@bcos-ts/common':
@@ -614,6 +620,9 @@ importers:
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../testing
       '@ethereumjs/common':
         specifier: 'catalog:'
         version: 10.1.3
@@ -873,10 +882,10 @@ importers:
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
+    devDependencies:
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../crypto
-    devDependencies:
       '@ethereumjs/rlp':
         specifier: 'catalog:'
         version: 10.1.3
@@ -1170,6 +1179,9 @@ importers:
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol

@@ -17,13 +17,14 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'evm-adapter': ['common', 'protocol'],
   executor: ['common', 'protocol'],
   consensus: ['common', 'protocol'],
-  network: ['common', 'crypto', 'protocol', 'secure-link'],
+  // `testing` is an optional peer, for the deprecated entry `./compliance`.
+  network: ['common', 'crypto', 'protocol', 'secure-link', 'testing'],
   ledger: ['common', 'protocol'],
   rpc: ['common', 'crypto', 'protocol', 'secure-link'],
   telemetry: ['common', 'protocol'],
   'light-client': ['common', 'protocol'],
   sdk: ['common', 'crypto', 'light-client', 'secure-link', 'protocol'],
-  testing: ['common', 'protocol'],
+  testing: ['common', 'crypto', 'protocol'],
   simulation: ['common', 'protocol', 'consensus', 'ledger', 'testing'],
   node: [
     'common',

@@ -1,9 +1,10 @@
 /**
- * What every {@link CryptoSuite} must do, as a vitest suite. Apply it to an engine of your own:
+ * What every {@link CryptoSuite} must do, as a vitest suite. `@bcos-ts/testing/compliance` exports it with the suites of
+ * the other ports. Its code is here because the tests of `protocol`, on which that package builds, need this package.
  *
  * @example
  * ```ts
- * import { describeCryptoSuite } from '@bcos-ts/crypto/compliance'
+ * import { describeCryptoSuite } from '@bcos-ts/testing/compliance'
  *
  * describeCryptoSuite('my suite', () => mySuite)
  * ```

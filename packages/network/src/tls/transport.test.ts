@@ -1,10 +1,10 @@
 import { connect as connectTcp, createServer as createTcpServer, type Socket } from 'node:net'
 import { connect as connectTls } from 'node:tls'
+import type { Connection } from '@bcos-ts/protocol/ports'
+import { describeTransport } from '@bcos-ts/testing/compliance'
 import { afterEach, describe, expect, it } from 'vitest'
 import { certificateOf } from '../../test/certificates.ts'
-import { describeTransport } from '../compliance.ts'
 import { parseEndpoint } from '../endpoint.ts'
-import type { Connection } from '../transport.ts'
 import { type RenewableTransport, tlsTransport, type TlsTransportInit } from './index.ts'
 
 function transportOf(name: string, init: Partial<TlsTransportInit> = {}): RenewableTransport {

@@ -45,5 +45,6 @@ export {
 export type * from './secure-links.ts'
 export type * from './synchronizer.ts'
 export type * from './table-storage.ts'
+export type * from './transport.ts'
 export type * from './tx-pool.ts'
 export type * from './virtual-machine.ts'

@@ -1,6 +1,11 @@
 /**
- * Test suites for implementations of the ports.
+ * Test suites for vitest, one for each port that a program can replace.
  * @module
  */
+export { describeCryptoSuite, describeSigner } from '@bcos-ts/crypto/compliance'
 export { type ByteStoreSetup, describeByteStore } from './byte-store.ts'
+export { type ConsensusEngineOptions, describeConsensusEngine } from './consensus-engine.ts'
+export type { CreateTestedEngine, EngineTestHost } from './engine-node.ts'
 export { describeTableStorage, type TableStorageSetup } from './table-storage.ts'
+export { describeTransport, type TransportSetup } from './transport.ts'
+export { describeVirtualMachine, type VirtualMachineTestInit } from './virtual-machine.ts'
