@@ -26,7 +26,13 @@ export { maxFaulty, quorumOf } from './quorum.ts'
 export * from './raft/index.ts'
 export { rotationDue, type RotationDue } from './rpbft/due.ts'
 export { createRpbftEngine, rpbftParts } from './rpbft/engine.ts'
-export { type Lottery, RPBFT_DEFAULTS, type RpbftHost, type RpbftOptions, type VrfProver } from './rpbft/host.ts'
+export {
+  type Lottery,
+  RPBFT_DEFAULTS,
+  type RpbftHost,
+  type RpbftOptions,
+  type VrfProver,
+} from './rpbft/host.ts'
 export { Rotation } from './rpbft/rotation.ts'
 export {
   isRotation,

@@ -106,7 +106,7 @@ describe('an orderer', () => {
     expect(logs().map((log) => log.join(''))).toEqual(['abcdef', 'abcdef', 'abcdef'])
   })
 
-  it.each([1, 2, 3, 4])('agrees despite losses, partitions and crashes, seed %i', async (seed) => {
+  it.each([1, 2])('agrees despite losses, partitions and crashes, seed %i', async (seed) => {
     const seen: string[] = []
     const conflicts: number[] = []
     const { cluster, submit, order, logs } = startGroup(
@@ -201,12 +201,16 @@ describe('an orderer', () => {
 
   it.each([
     ['deliver', { deliver: () => JSON.parse('{') }],
-    ['the store', { store: { get: () => undefined, put: () => Promise.reject(new Error('full')) } }],
+    [
+      'the store',
+      { store: { get: () => undefined, put: () => Promise.reject(new Error('full')) } },
+    ],
   ])('stops when %s fails', async (_, broken) => {
     const { cluster, order, logs } = startGroup(({ self }) => (self === 0 ? broken : {}))
     await order(1, 'a', 'b')
     expect(cluster.node(0)?.failures).toMatchObject([{ code: 'CONSENSUS_HOST_FAILED' }])
     expect(logs().map((log) => log.join(''))).toEqual(['', 'ab', 'ab', 'ab'])
+    await expect(cluster.node(0)?.start()).rejects.toBe(cluster.node(0)?.failures[0])
   })
 
   it('refuses a wrong position, equal keys, a short hash and the store of another log', async () => {

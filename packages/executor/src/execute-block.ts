@@ -8,7 +8,20 @@ import {
   receiptsRoot,
   type Transaction,
 } from '@bcos-ts/protocol'
-import { type BlockExecutor, type BlockSegment, type BlockTrace, type CallRequest, type CallResult, type ChainHead, type Deadline, deadlineOf, type ExecutedBlock, type ExecutionOptions, type Patience, type TrackedTables } from '@bcos-ts/protocol/ports'
+import {
+  type BlockExecutor,
+  type BlockSegment,
+  type BlockTrace,
+  type CallRequest,
+  type CallResult,
+  type ChainHead,
+  type Deadline,
+  deadlineOf,
+  type ExecutedBlock,
+  type ExecutionOptions,
+  type Patience,
+  type TrackedTables,
+} from '@bcos-ts/protocol/ports'
 import { InvalidBlockError, WrongParentError } from './errors.ts'
 import { executeCall } from './execute-call.ts'
 import { type ExecutableTransaction, type UnrootedReceipt } from './execute-transaction.ts'
@@ -114,7 +127,10 @@ class TableBlockExecutor implements BlockExecutor {
   call(request: CallRequest, deadline?: Deadline | Patience): CallResult {
     const head = this.#components.chain.head()
     const place = this.#place(head, head.number)
-    return executeCall(request, { ...openWorld(this.#components, place), deadline: deadlineOf(deadline) })
+    return executeCall(request, {
+      ...openWorld(this.#components, place),
+      deadline: deadlineOf(deadline),
+    })
   }
 
   /** `header` is visible to contracts. `parentNumber` is the block whose state is used. */

@@ -1,5 +1,12 @@
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { type CallRequest, type CallResult, type Deadline, deadlineOf, type Patience, type VmHost } from '@bcos-ts/protocol/ports'
+import {
+  type CallRequest,
+  type CallResult,
+  type Deadline,
+  deadlineOf,
+  type Patience,
+  type VmHost,
+} from '@bcos-ts/protocol/ports'
 import { executeTransaction } from './execute-transaction.ts'
 import { openWorld, type WorldComponents, type WorldPlace } from './open-world.ts'
 import type { World } from './world.ts'

@@ -1,5 +1,10 @@
 import { toHex } from '@bcos-ts/common'
-import type { CryptoSuite, SignatureBatch, SignatureBatches, SignedBatch } from '@bcos-ts/common/crypto'
+import type {
+  CryptoSuite,
+  SignatureBatch,
+  SignatureBatches,
+  SignedBatch,
+} from '@bcos-ts/common/crypto'
 import { AddressMemo } from './address-memo.ts'
 import { Transaction } from './transaction.ts'
 

@@ -14,7 +14,12 @@ import { decodeVoteRecord, type VoteRecord } from '@bcos-ts/consensus/wire'
 import { type Block, type HashText, hashHeader, type NodeId } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { ContentRules, type ContentRulesInit } from './content-rules.ts'
-import { executeModel, type MembershipSchedule, type ModelChain, type ModelEpoch } from './model/chain.ts'
+import {
+  executeModel,
+  type MembershipSchedule,
+  type ModelChain,
+  type ModelEpoch,
+} from './model/chain.ts'
 import type { ModelMessage } from './model/message.ts'
 import { isConsensusFrame } from './model/trace.ts'
 

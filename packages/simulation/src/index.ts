@@ -11,7 +11,13 @@
  * @module
  */
 export { Checker, type CheckerInit } from './checker.ts'
-export { executeModel, type Membering, type MembershipSchedule, ModelChain, type ModelChainInit } from './model/chain.ts'
+export {
+  executeModel,
+  type Membering,
+  type MembershipSchedule,
+  ModelChain,
+  type ModelChainInit,
+} from './model/chain.ts'
 export type { Companion, CompanionInit, CompanionKind } from './model/companion.ts'
 export { identitiesOf } from './model/identity.ts'
 export type { FrameMessage, ModelMessage } from './model/message.ts'

@@ -122,7 +122,8 @@ function readPrepare(context: ReadingContext, envelope: Envelope, from: number):
   const body = decodePrepare(envelope.data)
   const verdict = judgePlace(state, body, deferUpTo)
   if (verdict.type === 'bad') return dropped(verdict.reason)
-  if (!isBoundTo(body, prepareBinding(body.hash, suite))) return dropped('bound to another proposal')
+  if (!isBoundTo(body, prepareBinding(body.hash, suite)))
+    return dropped('bound to another proposal')
   const isRelayed = context.isPrepareRelayed
   const refusal = refusesOrigin(context, body, { from, isRelayed })
   if (refusal !== undefined) return dropped(refusal)

@@ -42,7 +42,12 @@ export class BatchLog {
   constructor(init: BatchLogInit) {
     this.#init = init
     const sealers = init.members.map((_, member) => idOf(member))
-    this.#membership = { sealers, workingSealers: sealers, sealersInRowOrder: sealers, observers: [] }
+    this.#membership = {
+      sealers,
+      workingSealers: sealers,
+      sealersInRowOrder: sealers,
+      observers: [],
+    }
     const header = firstHeader([utf8(init.name ?? ''), ...init.members])
     const block = { header, transactions: [], receipts: [], signatures: [] }
     this.#last = { block, hash: hashHeader(header, init.suite), proof: undefined }
@@ -79,7 +84,7 @@ export class BatchLog {
 
   /** Advances through the stored batches. */
   replay(): void {
-    for (let record; (record = this.record(this.head().number + 1)); ) {
+    for (let record; (record = this.record(this.head().number + 1));) {
       const items = decodeList(record)
       const batch = { ...decodeBlock(items.bytes(1), this.#init.suite), proof: items.bytes(2) }
       if (!equalBytes(batch.block.header.parentHash, this.headHash())) {
@@ -101,7 +106,8 @@ export class BatchLog {
     if (!provesCommit(proof, { height, hash }, terms)) return undefined
     const { block } = decodeProposal(bytes, { hash, txCountLimit: terms.txCountLimit }, suite)
     // The same members may have committed it in a log of another name.
-    if (block === undefined || !equalBytes(block.header.parentHash, this.headHash())) return undefined
+    if (block === undefined || !equalBytes(block.header.parentHash, this.headHash()))
+      return undefined
     return { block, hash: fromHex(hash), proof }
   }
 

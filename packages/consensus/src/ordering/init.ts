@@ -39,7 +39,7 @@ export interface OrdererInit {
   readonly timers?: Timers
   readonly random?: RandomSource
   readonly logger?: Logger
-  /** The store or `deliver` has failed, and this member has stopped. @default an unhandled rejection */
+  /** The store or `deliver` has failed, and this member has stopped permanently. @default an unhandled rejection */
   onFailure?(error: Error): void
 }
 

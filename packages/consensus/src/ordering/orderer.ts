@@ -37,7 +37,12 @@ const NONCE_BYTES = 16
 const IN_SYNC: PbftHost['sync'] = {
   isSyncing: () => false,
   isFarBehind: () => false,
-  status: () => ({ isSyncing: false, knownHighestNumber: 0, knownLatestHash: ZERO_HASH, peers: [] }),
+  status: () => ({
+    isSyncing: false,
+    knownHighestNumber: 0,
+    knownLatestHash: ZERO_HASH,
+    peers: [],
+  }),
   hasten: () => {},
 }
 
@@ -66,6 +71,7 @@ class PbftOrderer implements Orderer {
   readonly #engine: ConsensusEngine
   #delivered = 0
   #isCatchingUp = false
+  #failure: Error | undefined
   /** Defined while this member runs. */
   #stopHeartbeat: (() => void) | undefined
 
@@ -81,6 +87,8 @@ class PbftOrderer implements Orderer {
   }
 
   async start(): Promise<void> {
+    // A part of a batch may not have been delivered.
+    if (this.#failure !== undefined) throw this.#failure
     if (this.#stopHeartbeat !== undefined) return
     this.#log.replay()
     this.#stopHeartbeat = every(this.#init.timers ?? systemTimers, HEARTBEAT_MS, () => {
@@ -167,10 +175,11 @@ class PbftOrderer implements Orderer {
     for (const { data } of batch) this.#init.deliver(new Uint8Array(data), this.#delivered++)
   }
 
-  #fail(error: Error): void {
+  #fail(failure: Error): void {
+    this.#failure = failure
     void this.stop()
-    if (this.#init.onFailure === undefined) void Promise.reject(error)
-    else this.#init.onFailure(error)
+    if (this.#init.onFailure === undefined) void Promise.reject(failure)
+    else this.#init.onFailure(failure)
   }
 
   #host(store: OrdererStore): PbftHost {

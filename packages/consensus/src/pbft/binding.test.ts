@@ -1,6 +1,12 @@
 import { standardSuite } from '@bcos-ts/crypto'
 import { describe, expect, it } from 'vitest'
-import { bindingOf, boundTimestamp, prepareBinding, viewChangeBinding, voteBinding } from './binding.ts'
+import {
+  bindingOf,
+  boundTimestamp,
+  prepareBinding,
+  viewChangeBinding,
+  voteBinding,
+} from './binding.ts'
 
 const NOW_MS = 1_600_000_000_000
 const hashes = { proposal: '11'.repeat(32), executed: '22'.repeat(32) }

@@ -91,8 +91,10 @@ export class PrepareTree implements Spreading {
   hear(message: P2pMessage, from: NodeId, now: () => PbftState | undefined): void {
     try {
       const announcement = decodeAnnouncement(message.payload)
-      if (message.packetType === PbftPacketType.prepareWanted) this.#answer(announcement, from, now())
-      else if (message.packetType === PbftPacketType.prepareMention) this.#onAnnouncement(announcement, from, now)
+      if (message.packetType === PbftPacketType.prepareWanted)
+        this.#answer(announcement, from, now())
+      else if (message.packetType === PbftPacketType.prepareMention)
+        this.#onAnnouncement(announcement, from, now)
     } catch (error) {
       if (!isBcosError(error)) throw error
     }
@@ -141,7 +143,11 @@ export class PrepareTree implements Spreading {
   }
 
   /** Requests an announced proposal that the tree has not delivered. */
-  #onAnnouncement(announcement: Announcement, from: NodeId, now: () => PbftState | undefined): void {
+  #onAnnouncement(
+    announcement: Announcement,
+    from: NodeId,
+    now: () => PbftState | undefined,
+  ): void {
     const state = now()
     if (state === undefined || !isUnknown(state, announcement)) return
     const { committee } = state

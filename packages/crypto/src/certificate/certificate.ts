@@ -12,11 +12,7 @@ import { DerReader } from '../der/read.ts'
 import { TAG } from '../der/tag.ts'
 import { InvalidPemError } from '../errors.ts'
 import { decodeSpki } from '../key-file/ec-key.ts'
-import {
-  readBasicConstraints,
-  readExtensions,
-  readKeyUsage,
-} from './extension.ts'
+import { readBasicConstraints, readExtensions, readKeyUsage } from './extension.ts'
 import { readName } from './name.ts'
 
 export type { Certificate, CertificateKey }

@@ -2,7 +2,12 @@
  * Certificate extensions (RFC 5280 §4.2) that chains of 2.x use.
  * @module
  */
-import { type BasicConstraints, type Extension, KEY_USES, type KeyUse } from '@bcos-ts/common/crypto'
+import {
+  type BasicConstraints,
+  type Extension,
+  KEY_USES,
+  type KeyUse,
+} from '@bcos-ts/common/crypto'
 import { sha1 } from '@noble/hashes/legacy.js'
 import { OID } from '../der/oid.ts'
 import { DerReader } from '../der/read.ts'

@@ -1,5 +1,14 @@
 import { assert, EMPTY_BYTES } from '@bcos-ts/common'
-import { type Deadline, deadlineOf, type NestedResult, type VmFrame, type VmHost, type VmMessage, type VmStatus, type VmTurn } from '@bcos-ts/protocol/ports'
+import {
+  type Deadline,
+  deadlineOf,
+  type NestedResult,
+  type VmFrame,
+  type VmHost,
+  type VmMessage,
+  type VmStatus,
+  type VmTurn,
+} from '@bcos-ts/protocol/ports'
 import { COUNTED_GAS_MAX, memoryGas, wordsOf } from './gas.ts'
 import { interpret } from './interpret.ts'
 import type { Environment, Frame, Program } from './machine.ts'

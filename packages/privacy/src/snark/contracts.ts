@@ -3,7 +3,14 @@
  * @module
  */
 import { bigIntToBytes, bytesToText, fromHex } from '@bcos-ts/common'
-import { bn254Add, bn254Coordinates, bn254Halves, bn254Multiply, bn254Pairing, bn254Scalar } from '@bcos-ts/crypto/bn254'
+import {
+  bn254Add,
+  bn254Coordinates,
+  bn254Halves,
+  bn254Multiply,
+  bn254Pairing,
+  bn254Scalar,
+} from '@bcos-ts/crypto/bn254'
 import { type PrimeField, withScratch } from '../arithmetic/field.ts'
 import { writePoint } from '../group/elements.ts'
 import type { CurvePoint } from '../pairing/curve.ts'

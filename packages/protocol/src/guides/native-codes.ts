@@ -112,7 +112,11 @@ export const nativeCodeGuide: Readonly<Record<keyof typeof ResultCode, ErrorGuid
     '`setValueByKey` of SystemConfig (0x1000)',
     'Correct the key or the value. Values are decimal text without spaces.',
   ),
-  invalidUserName: contractHelp('The name of a user is empty.', 'DagTransfer (0x5002)', 'Use a name.'),
+  invalidUserName: contractHelp(
+    'The name of a user is empty.',
+    'DagTransfer (0x5002)',
+    'Use a name.',
+  ),
   invalidAmount: contractHelp(
     'The amount is zero.',
     'DagTransfer (0x5002)',

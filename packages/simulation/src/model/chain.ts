@@ -16,7 +16,17 @@ import {
   type Receipt,
   ZERO_ADDRESS,
 } from '@bcos-ts/protocol'
-import { type BlockCommitted, type BlockStore, type CryptoSuite, type ExecutedBlock, type ExecutionOptions, type Membership, NO_TABLES, type SystemConfigValue, type TransactionCount } from '@bcos-ts/protocol/ports'
+import {
+  type BlockCommitted,
+  type BlockStore,
+  type CryptoSuite,
+  type ExecutedBlock,
+  type ExecutionOptions,
+  type Membership,
+  NO_TABLES,
+  type SystemConfigValue,
+  type TransactionCount,
+} from '@bcos-ts/protocol/ports'
 import type { NodeDisk } from '@bcos-ts/testing/simulator'
 import { ENDLESS_GAS } from './transaction.ts'
 
