@@ -4,8 +4,8 @@ import { createPbftEngine, createRaftEngine, createRpbftEngine } from '../src/in
 /** All four sealers work, so no rotation needs a proof. */
 const lottery = { publicKey: '00'.repeat(32), prove: (input: string) => input }
 
-describeConsensusEngine('PBFT', createPbftEngine, { hasSignedBlocks: true })
+describeConsensusEngine('PBFT', createPbftEngine, { signsBlocks: true })
 describeConsensusEngine('rPBFT', (host) => createRpbftEngine({ ...host, lottery }), {
-  hasSignedBlocks: true,
+  signsBlocks: true,
 })
 describeConsensusEngine('Raft', createRaftEngine)

@@ -69,7 +69,7 @@ function describePbft(name: string, change: (engine: ConsensusEngine) => Partial
     const engine = createPbftEngine(host)
     return changed(engine, change(engine))
   }
-  describeConsensusEngine(name, create, { hasSignedBlocks: true })
+  describeConsensusEngine(name, create, { signsBlocks: true })
 }
 
 describePbft('only counts signatures', () => ({
@@ -82,7 +82,7 @@ describePbft('reports a wrong height', (engine) => ({
   status: () => ({ ...engine.status(), consensusNumber: 1 }),
 }))
 describeConsensusEngine('claims signatures that it lacks', createRaftEngine, {
-  hasSignedBlocks: true,
+  signsBlocks: true,
 })
 
 // Each sealer believes that it is the only sealer.

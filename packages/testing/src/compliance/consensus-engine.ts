@@ -7,7 +7,7 @@ import type { CreateTestedEngine } from './engine-node.ts'
 /** What an engine promises beyond the port. */
 export interface ConsensusEngineOptions {
   /** Its blocks have signatures of sealers, and it refuses synchronised blocks without them. @default false */
-  readonly hasSignedBlocks?: boolean
+  readonly signsBlocks?: boolean
   /** How many of four sealers must sign a block. @default 3 */
   readonly quorum?: number
 }
@@ -18,13 +18,13 @@ export interface ConsensusEngineOptions {
  *
  * @example
  * ```ts
- * describeConsensusEngine('PBFT', (host) => createPbftEngine(host), { hasSignedBlocks: true })
+ * describeConsensusEngine('PBFT', (host) => createPbftEngine(host), { signsBlocks: true })
  * ```
  */
 export function describeConsensusEngine(
   name: string,
   create: CreateTestedEngine,
-  { hasSignedBlocks = false, quorum = 3 }: ConsensusEngineOptions = {},
+  { signsBlocks = false, quorum = 3 }: ConsensusEngineOptions = {},
 ): void {
   describe(`ConsensusEngine compliance: ${name}`, () => {
     it('commits the same blocks on all nodes, with each transaction once', async () => {
@@ -55,12 +55,12 @@ export function describeConsensusEngine(
         expect(verdict.isDecided).toBe(true)
         // The node stores these signatures, and serves the block with them.
         const signatures = verdict.refusal === undefined ? verdict.signatures : []
-        if (hasSignedBlocks) expect(signatures.length).toBeGreaterThanOrEqual(quorum)
+        if (signsBlocks) expect(signatures.length).toBeGreaterThanOrEqual(quorum)
         observer.commit(observer.execute(block), signatures)
       }
     })
 
-    if (hasSignedBlocks) testForgedBlocks(create, quorum)
+    if (signsBlocks) testForgedBlocks(create, quorum)
 
     it('reports the sealers, its place among them and the height in progress', async () => {
       const group = await started(create)
