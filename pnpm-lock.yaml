@@ -312,6 +312,12 @@ importers:
         specifier: 'catalog:'
         version: solc@0.6.10
 
+  examples/11-replicated-log:
+    dependencies:
+      '@bcos-ts/consensus':
+        specifier: workspace:^
+        version: link:../../packages/consensus
+
   packages/alliance:
     dependencies:
       '@bcos-ts/common':
@@ -669,6 +675,9 @@ importers:
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../testing
       '@ethereumjs/common':
         specifier: 'catalog:'
         version: 10.1.3
@@ -928,10 +937,10 @@ importers:
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
+    devDependencies:
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../crypto
-    devDependencies:
       '@ethereumjs/rlp':
         specifier: 'catalog:'
         version: 10.1.3
@@ -1311,6 +1320,9 @@ importers:
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol

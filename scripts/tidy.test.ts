@@ -9,7 +9,7 @@ const PACKAGES = join(ROOT, 'packages')
 const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   common: [],
   crypto: ['common'],
-  protocol: ['common', 'crypto'],
+  protocol: ['common'],
   'secure-link': ['common', 'crypto', 'protocol'],
   'storage-crud': ['common', 'protocol'],
   'storage-sql': ['common', 'protocol', 'storage-crud'],
@@ -18,13 +18,14 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'evm-adapter': ['common', 'protocol'],
   executor: ['common', 'protocol'],
   consensus: ['common', 'protocol'],
-  network: ['common', 'crypto', 'protocol', 'secure-link'],
+  // `testing` is an optional peer, for the deprecated entry `./compliance`.
+  network: ['common', 'crypto', 'protocol', 'secure-link', 'testing'],
   ledger: ['common', 'protocol'],
   rpc: ['common', 'crypto', 'protocol', 'secure-link'],
   telemetry: ['common', 'protocol'],
   'light-client': ['common', 'protocol'],
   sdk: ['common', 'crypto', 'light-client', 'secure-link', 'protocol'],
-  testing: ['common', 'protocol'],
+  testing: ['common', 'crypto', 'protocol'],
   simulation: ['common', 'protocol', 'consensus', 'ledger', 'shell', 'testing'],
   workers: ['common', 'protocol', 'executor', 'ledger', 'storage-crud'],
   'chain-data': ['common', 'crypto', 'protocol', 'consensus', 'ledger', 'storage-crud'],
@@ -108,12 +109,11 @@ function sourcesOf(name: string): string[] {
 }
 
 function* complaintsAboutImports(name: string, text: string): Generator<string> {
-  for (const [, type, from = ''] of text.matchAll(IMPORT)) {
+  for (const [, , from = ''] of text.matchAll(IMPORT)) {
     const target = /^@bcos-ts\/([^/]+)/.exec(from)?.[1]
     if (target !== undefined && target !== name && !MAY_IMPORT[name]?.includes(target)) {
       yield `may not import ${from}`
     }
-    if (name === 'protocol' && target === 'crypto' && type === undefined) yield 'crypto: types only'
     const isForeign = !from.startsWith('.') && target === undefined
     if (isForeign && isPure(name, from)) yield `is pure, may not import ${from}`
   }

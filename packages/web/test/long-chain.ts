@@ -11,7 +11,7 @@ import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { benchChain } from '../../node/bench/chain.ts'
 import { addUsers, transferMaker } from '../../node/bench/transfers.ts'
 import { FileGroupRegistry } from '../../node/src/groups/file-registry.ts'
-import { databaseOf } from '../../node/src/lanes/thread-data.ts'
+import { databaseOf } from '../../chain-data/src/group-data.ts'
 import { memoryNodes } from '../../node/src/memory-nodes.ts'
 
 /** Users, who are added by the first block. */

@@ -2,13 +2,14 @@
  * Interfaces between the packages of a node: types and a few related constants.
  * @module
  */
-export type { CryptoSuite, KeyPair, SuiteName } from '@bcos-ts/crypto'
+export type { CryptoSuite, KeyPair, SuiteName } from '@bcos-ts/common/crypto'
 export type * from './account-state.ts'
 export type * from './amop.ts'
 export type * from './block-store.ts'
 export type * from './byte-store.ts'
 export type * from './consensus-engine.ts'
 export type * from './consensus-progress.ts'
+export * from './deadline.ts'
 export type * from './execution-difference.ts'
 export type * from './executor.ts'
 export type * from './group-service.ts'
@@ -20,6 +21,7 @@ export {
   type PeerInfo,
   protocolIdOf,
 } from './network.ts'
+export { NO_TABLES } from './no-tables.ts'
 export type * from './node-management.ts'
 export {
   type Condition,
@@ -44,5 +46,6 @@ export type * from './secure-links.ts'
 export type * from './storage-engine.ts'
 export type * from './synchronizer.ts'
 export type * from './table-storage.ts'
+export type * from './transport.ts'
 export type * from './tx-pool.ts'
 export type * from './virtual-machine.ts'
