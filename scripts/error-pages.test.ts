@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { errorStories } from '../packages/cli/src/index.ts'
+import { errorHelp } from '../packages/cli/src/index.ts'
 import { ERROR_PAGES_FOLDER, errorPages } from './error-pages.ts'
 
 describe('the pages of errors', () => {
@@ -16,9 +16,9 @@ describe('the pages of errors', () => {
   })
 
   it('tell cause, evidence and remedy in sentences, under codes that are used once', () => {
-    const codes = errorStories.map(({ code }) => code)
+    const codes = errorHelp.map(({ code }) => code)
     expect(new Set(codes).size).toBe(codes.length)
-    const bad = errorStories.flatMap(({ code, cause, evidence, remedy }) =>
+    const bad = errorHelp.flatMap(({ code, cause, evidence, remedy }) =>
       [cause, evidence, remedy].filter((text) => !/^\S.*[.)]$/.test(text)).map(() => code),
     )
     expect(bad).toEqual([])

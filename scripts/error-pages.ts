@@ -3,9 +3,9 @@
  * @module
  */
 import { join } from 'node:path'
-import { errorStories, numberText, titleOf } from '../packages/cli/src/index.ts'
+import { errorHelp, numberText, titleOf } from '../packages/cli/src/index.ts'
 
-type Story = (typeof errorStories)[number]
+type Story = (typeof errorHelp)[number]
 
 export const ERROR_PAGES_FOLDER = join(import.meta.dirname, '..', 'docs', 'reference', 'errors')
 
@@ -27,33 +27,33 @@ and AMOP. The tables contain these numbers and their names.
 /** Text by file name. */
 export function errorPages(): ReadonlyMap<string, string> {
   const pages = new Map([['README.md', indexPage()]])
-  for (const story of errorStories) pages.set(`${story.code}.md`, pageOf(story))
+  for (const help of errorHelp) pages.set(`${help.code}.md`, pageOf(help))
   return pages
 }
 
-function pageOf(story: Story): string {
+function pageOf(help: Story): string {
   return `${REMARK}
 
-# ${story.code}
+# ${help.code}
 
-${titleOf(story)}
+${titleOf(help)}
 
-**Cause.** ${story.cause}
+**Cause.** ${help.cause}
 
-**Evidence.** ${story.evidence}
+**Evidence.** ${help.evidence}
 
-**Remedy.** ${story.remedy}
+**Remedy.** ${help.remedy}
 
 [All errors](README.md)
 `
 }
 
 function indexPage(): string {
-  const areas = new Set(errorStories.map(({ area }) => area))
+  const areas = new Set(errorHelp.map(({ area }) => area))
   const sections = Array.from(areas, (area) =>
     sectionOf(
       area,
-      errorStories.filter((story) => story.area === area),
+      errorHelp.filter((help) => help.area === area),
     ),
   )
   return `${REMARK}
@@ -62,14 +62,14 @@ ${INTRODUCTION}
 ${sections.join('\n')}`
 }
 
-function sectionOf(area: string, stories: readonly Story[]): string {
-  const hasNumbers = stories.some(({ number }) => number !== undefined)
+function sectionOf(area: string, entries: readonly Story[]): string {
+  const hasNumbers = entries.some(({ number }) => number !== undefined)
   const head = hasNumbers
     ? '| code | number | meaning |\n| --- | --- | --- |'
     : '| code | meaning |\n| --- | --- |'
-  const rows = stories.map((story) => {
-    const number = hasNumbers ? ` ${numberText(story) ?? ''} |` : ''
-    return `| [\`${story.code}\`](${story.code}.md) |${number} ${firstSentence(story.cause)} |`
+  const rows = entries.map((help) => {
+    const number = hasNumbers ? ` ${numberText(help) ?? ''} |` : ''
+    return `| [\`${help.code}\`](${help.code}.md) |${number} ${firstSentence(help.cause)} |`
   })
   return `## ${area}\n\n${head}\n${rows.join('\n')}\n`
 }

@@ -53,7 +53,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   console: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'shell', 'solidity'],
   relay: ['common', 'crypto', 'light-client', 'protocol', 'sdk', 'shell'],
   web: ['common', 'crypto', 'protocol', 'sdk', 'shell', 'solidity', 'alliance'],
-  provision: ['alliance', 'common', 'crypto', 'node', 'protocol', 'sdk', 'secure-link', 'shell'],
+  provision: ['alliance', 'chain-data', 'common', 'crypto', 'node', 'protocol', 'sdk', 'secure-link', 'shell'],
   bench: ['common', 'crypto', 'protocol', 'provision', 'sdk', 'shell', 'solidity'],
   cli: [
     'alliance',

@@ -30,6 +30,8 @@ export {
   UnwritableFileError,
   UsageError,
 } from '@bcos-ts/shell'
-export { errorStories, findStories, numberText, titleOf } from './explain/stories.ts'
+export { errorHelp, findHelp, numberText, titleOf } from './explain/error-help.ts'
+/** @deprecated Use `errorHelp` and `findHelp`. */
+export { errorHelp as errorStories, findHelp as findStories } from './explain/error-help.ts'
 export { main } from './main.ts'
 export { type InputStream, type OutputStream, Terminal, type TerminalInit } from '@bcos-ts/shell'

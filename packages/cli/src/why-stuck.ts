@@ -25,7 +25,7 @@ export function progressText(terminal: Terminal, answer: unknown): string {
       progress['lock'] === null ? '—' : `${short(lock['hash'])} of view ${shown(lock['view'])}`,
     ],
     ['transactions that wait', text('pendingTransactions')],
-    ['patience', seconds(progress['patienceMs'])],
+    ['view timeout', seconds(progress['patienceMs'])],
   ]
   const rows = listOf(progress['sealers']).map((one) => sealerRow(recordOf(one)))
   const head = ['sealer', 'session', 'heard', 'sign', 'commit', 'view', 'asks for']

@@ -14,14 +14,14 @@ describe('bcos-ts explain', () => {
     ['103', 'AMOP_OVER_BANDWIDTH'],
     ['-41006', 'EVENT_NOT_ALLOWED'],
     ['0xe', 'GROUP_NOT_DELETED'],
-  ])('tells the story of %s', async (query, code) => {
+  ])('tells the help of %s', async (query, code) => {
     const { exitCode, out, err } = await bcosTs(['explain', query])
     expect([exitCode, err]).toEqual([0, ''])
     expect(out).toContain(`${code}\n`)
     for (const heading of ['Cause', 'Evidence', 'Remedy']) expect(out).toContain(heading)
   })
 
-  it('tells every story of a number that several have', async () => {
+  it('tells every help of a number that several have', async () => {
     const { out } = await bcosTs(['explain', '-40009'])
     expect(out).toContain('RPC_NOT_A_MEMBER')
     expect(out).toContain('RPC_WRONG_CONSENSUS')

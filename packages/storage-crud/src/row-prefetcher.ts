@@ -130,7 +130,7 @@ export class RowPrefetcher implements TableStorage {
     }: { readonly suite: CryptoSuite; readonly rules?: VersionRules | undefined },
   ): BlockExecutor {
     return {
-      call: (request, patience) => inner.call(request, patience),
+      call: (request, deadline) => inner.call(request, deadline),
       ...(inner.trace !== undefined && { trace: inner.trace.bind(inner) }),
       execute: (block, options) => {
         for (let count = 0; count < PASSES_MAX; count++) {

@@ -1,6 +1,6 @@
-import type { ErrorStory } from '@bcos-ts/node'
+import type { ErrorHelp } from '@bcos-ts/node'
 import { EXIT_OK, type Terminal, UsageError } from '@bcos-ts/shell'
-import { errorStories, findStories, nearestCodes, numberText, titleOf } from '../explain/stories.ts'
+import { errorHelp, findHelp, nearestCodes, numberText, titleOf } from '../explain/error-help.ts'
 import type { CommandContext } from './context.ts'
 
 const QUERY_LENGTH_MAX = 200
@@ -22,41 +22,41 @@ export function addExplain({ program, terminal, action }: CommandContext): void 
 }
 
 function explain(terminal: Terminal, code: string): void {
-  const stories = code.length > QUERY_LENGTH_MAX ? [] : findStories(code)
-  if (stories.length === 0) {
+  const entries = code.length > QUERY_LENGTH_MAX ? [] : findHelp(code)
+  if (entries.length === 0) {
     const near = nearestCodes(code.slice(0, QUERY_LENGTH_MAX)).join(', ')
     throw new UsageError('code', `"${code}" is not known; near it are ${near}`)
   }
-  for (const [index, story] of stories.entries()) {
+  for (const [index, help] of entries.entries()) {
     if (index > 0) terminal.print('')
-    terminal.print(storyText(terminal, story))
+    terminal.print(storyText(terminal, help))
   }
 }
 
-function storyText(terminal: Terminal, story: ErrorStory): string {
+function storyText(terminal: Terminal, help: ErrorHelp): string {
   const { bold } = terminal.colors
   return [
-    bold(story.code),
-    titleOf(story),
+    bold(help.code),
+    titleOf(help),
     '',
-    `${bold('Cause')}     ${story.cause}`,
-    `${bold('Evidence')}  ${story.evidence}`,
-    `${bold('Remedy')}    ${story.remedy}`,
+    `${bold('Cause')}     ${help.cause}`,
+    `${bold('Evidence')}  ${help.evidence}`,
+    `${bold('Remedy')}    ${help.remedy}`,
   ].join('\n')
 }
 
 function listAll(terminal: Terminal): void {
   let area: string | undefined
-  for (const story of errorStories) {
-    if (story.area !== area) {
-      terminal.print(`${area === undefined ? '' : '\n'}${story.area}`)
-      area = story.area
+  for (const help of errorHelp) {
+    if (help.area !== area) {
+      terminal.print(`${area === undefined ? '' : '\n'}${help.area}`)
+      area = help.area
     }
-    terminal.print(`  ${story.code}${numberSuffix(story)}`)
+    terminal.print(`  ${help.code}${numberSuffix(help)}`)
   }
 }
 
-function numberSuffix(story: ErrorStory): string {
-  const number = numberText(story)
+function numberSuffix(help: ErrorHelp): string {
+  const number = numberText(help)
   return number === undefined ? '' : `  ${number}`
 }

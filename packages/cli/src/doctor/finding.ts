@@ -1,5 +1,5 @@
 import { isBcosError } from '@bcos-ts/common'
-import { findStories } from '../explain/stories.ts'
+import { findHelp } from '../explain/error-help.ts'
 
 /** Result of one check. */
 export interface Finding {
@@ -31,6 +31,6 @@ export function skipped(check: string, detail: string): Finding {
 /** Converts a typed error to a result with the remedy of its help text. Other errors are rethrown. */
 export function failed(check: string, error: unknown): Finding {
   if (!isBcosError(error)) throw error
-  const [story] = findStories(error.code)
-  return wrong(check, `${error.message} (${error.code})`, story?.remedy ?? 'See the message.')
+  const [help] = findHelp(error.code)
+  return wrong(check, `${error.message} (${error.code})`, help?.remedy ?? 'See the message.')
 }

@@ -3,7 +3,7 @@ import {
   createPbftEngine,
   createRaftEngine,
   createRpbftEngine,
-  type Lottery,
+  type VrfProver,
   type PbftOptions,
 } from '@bcos-ts/consensus'
 import type { KeyPair } from '@bcos-ts/crypto'
@@ -24,7 +24,7 @@ export const BUILT_IN_ENGINES: Readonly<Record<ConsensusType, EnginePart>> = {
     signsBlocks: true,
     create: (host, { config: { consensus } }) =>
       createRpbftEngine(
-        { ...host, lottery: lotteryOf(host.keys, host.random) },
+        { ...host, lottery: proverOf(host.keys, host.random) },
         {
           ...pbftOptions(consensus),
           isPrepareByTree: consensus.sendsPrepareByTree,
@@ -54,7 +54,7 @@ function pbftOptions(config: GroupConfig['consensus']): Partial<PbftOptions> {
  * The secret key in the text form that C++ nodes use. Proofs have the form of recorded chains, which is also shorter.
  * Both forms are accepted.
  */
-function lotteryOf({ secretKey }: KeyPair, random: RandomSource): Lottery {
+function proverOf({ secretKey }: KeyPair, random: RandomSource): VrfProver {
   const secret = toHex(secretKey)
   return {
     publicKey: vrfPublicKey(secret),

@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks'
 import { toHex } from '@bcos-ts/common'
 import { CallTooLongError } from '@bcos-ts/executor'
-import type { BlockExecutor, CallRequest, CallResult, Patience } from '@bcos-ts/protocol/ports'
+import { type BlockExecutor, type CallRequest, type CallResult, createDeadline } from '@bcos-ts/protocol/ports'
 import { CALL_LIMIT_KEY, type CallThread, NoThreadError } from './call-thread.ts'
 
 /** Time limit for a call on the consensus thread. */
@@ -58,13 +58,13 @@ export class CallScheduler {
   #tryHere(request: CallRequest, kind: string): CallResult | undefined {
     const startMs = performance.now()
     let looks = 0
-    const ask = (ahead = 0): void => {
+    const check = (ahead = 0): void => {
       looks += 1
       const isLong = looks >= HERE_LOOKS && performance.now() - startMs > HERE_MS
       if (isLong || ahead > PIECE_GAS_MAX) throw new TakesLong()
     }
     try {
-      const result = this.#init.executor.call(request, { gas: HERE_GAS, ask })
+      const result = this.#init.executor.call(request, createDeadline(HERE_GAS, check))
       this.#judge(kind, performance.now() - startMs)
       return result
     } catch (error) {
@@ -99,13 +99,10 @@ export class CallScheduler {
   #callToTheEnd(request: CallRequest): CallResult {
     const { executor, limitMs } = this.#init
     const endMs = performance.now() + limitMs
-    const patience: Patience = {
-      gas: HERE_GAS,
-      ask: () => {
-        if (performance.now() > endMs) throw new CallTooLongError(limitMs, CALL_LIMIT_KEY)
-      },
+    const check = (): void => {
+      if (performance.now() > endMs) throw new CallTooLongError(limitMs, CALL_LIMIT_KEY)
     }
-    return executor.call(request, patience)
+    return executor.call(request, createDeadline(HERE_GAS, check))
   }
 }
 

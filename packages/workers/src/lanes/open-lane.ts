@@ -7,7 +7,7 @@ import { fromHex, moved } from '@bcos-ts/common'
 import type { Served } from '@bcos-ts/common/threads'
 import { callAt, type LaneComponents, runLaneJob } from '@bcos-ts/executor'
 import { SystemTableName } from '@bcos-ts/protocol'
-import type { StorageReader, StorageSnapshot, TrackedTables } from '@bcos-ts/protocol/ports'
+import { createDeadline, type StorageReader, type StorageSnapshot, type TrackedTables } from '@bcos-ts/protocol/ports'
 import { createBlockTables } from '@bcos-ts/storage-crud'
 import { type CallAnswer, type CallJob, type Lane, takeUnit } from './lane.ts'
 
@@ -67,7 +67,7 @@ class LaneServer implements Lane {
   call({ request, state, limitMs }: CallJob): CallAnswer {
     const { header, hash } = state
     const start = performance.now()
-    const ask = (): void => {
+    const check = (): void => {
       if (performance.now() - start > limitMs) throw new Overdue()
     }
     try {
@@ -76,7 +76,7 @@ class LaneServer implements Lane {
         tables: this.#openTables(header.number),
         parentHash: hash,
         hashOf: (number: number) => this.#hashOf(number),
-        patience: { gas: DEADLINE_GAS, ask },
+        deadline: createDeadline(DEADLINE_GAS, check),
       }
       const result = callAt(request, this.#init.world, place)
       return { type: 'done', result, ms: performance.now() - start }

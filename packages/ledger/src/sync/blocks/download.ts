@@ -22,7 +22,7 @@ import { avoid, type Source } from './trust.ts'
 const ANSWER_MS = 6400
 const ANSWER_BLOCK_MS = 200
 /** The limit doubles after each unanswered request, up to this: a large block takes minutes on a slow link. */
-const PATIENCE_MAX = 16
+const BACKOFF_MAX = 16
 /** Target size of an answer. */
 const SHARD_BYTES = 8_388_608
 /** Weight of the latest block in the average size. */
@@ -108,8 +108,8 @@ export function deadline(
   { first, last }: Pick<Shard, 'first' | 'last'>,
   { nowMs }: Moment,
 ): number {
-  const patience = Math.min(2 ** unanswered, PATIENCE_MAX)
-  return nowMs + patience * (ANSWER_MS + ANSWER_BLOCK_MS * (last - first + 1))
+  const backoff = Math.min(2 ** unanswered, BACKOFF_MAX)
+  return nowMs + backoff * (ANSWER_MS + ANSWER_BLOCK_MS * (last - first + 1))
 }
 
 /** Cancels requests after their time limit. Smaller ones follow, to other peers first. */

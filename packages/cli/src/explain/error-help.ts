@@ -1,20 +1,20 @@
 import { allianceErrorGuide } from '@bcos-ts/alliance'
 import { lightErrorGuide } from '@bcos-ts/light-client'
-import { type ErrorStory, nodeErrorStories, storiesOf } from '@bcos-ts/node'
+import { type ErrorHelp, nodeErrorHelp, helpOf } from '@bcos-ts/node'
 import { relayErrorGuide } from '@bcos-ts/relay'
 import { sdkErrorGuide } from '@bcos-ts/sdk'
 import { secureLinkErrorGuide } from '@bcos-ts/secure-link'
 import { cliErrorGuide, editDistance } from '@bcos-ts/shell'
 
 /** All errors with a code or a number, by area. */
-export const errorStories: readonly ErrorStory[] = [
-  ...nodeErrorStories,
-  ...storiesOf('Secure links', secureLinkErrorGuide),
-  ...storiesOf('The client of bcos-ts', sdkErrorGuide),
-  ...storiesOf('Light clients', lightErrorGuide),
-  ...storiesOf('Messages between chains', relayErrorGuide),
-  ...storiesOf('Alliances', allianceErrorGuide),
-  ...storiesOf('The command line', cliErrorGuide),
+export const errorHelp: readonly ErrorHelp[] = [
+  ...nodeErrorHelp,
+  ...helpOf('Secure links', secureLinkErrorGuide),
+  ...helpOf('The client of bcos-ts', sdkErrorGuide),
+  ...helpOf('Light clients', lightErrorGuide),
+  ...helpOf('Messages between chains', relayErrorGuide),
+  ...helpOf('Alliances', allianceErrorGuide),
+  ...helpOf('The command line', cliErrorGuide),
 ]
 
 const HEX_AREAS: ReadonlySet<string> = new Set([
@@ -23,28 +23,28 @@ const HEX_AREAS: ReadonlySet<string> = new Set([
 ])
 
 /** The number of an error as users see it: `-40011`, `22 (0x16)`. */
-export function numberText({ area, number }: ErrorStory): string | undefined {
+export function numberText({ area, number }: ErrorHelp): string | undefined {
   if (number === undefined) return undefined
   return HEX_AREAS.has(area) ? `${number} (0x${number.toString(16)})` : String(number)
 }
 
 /** The area and number of an error: `Status of a transaction 22 (0x16), RevertInstruction`. */
-export function titleOf(story: ErrorStory): string {
-  const number = numberText(story)
-  const alias = story.alias === undefined ? '' : `, ${story.alias}`
-  return number === undefined ? story.area : `${story.area}: ${number}${alias}`
+export function titleOf(help: ErrorHelp): string {
+  const number = numberText(help)
+  const alias = help.alias === undefined ? '' : `, ${help.alias}`
+  return number === undefined ? help.area : `${help.area}: ${number}${alias}`
 }
 
 /** Finds errors by code, decimal or hexadecimal number, or name. Several errors may share a number. */
-export function findStories(query: string): readonly ErrorStory[] {
+export function findHelp(query: string): readonly ErrorHelp[] {
   const text = query.trim()
   if (/^(?:-?\d+|0x[0-9a-f]+)$/i.test(text)) {
-    return errorStories.filter(({ number }) => number === Number(text))
+    return errorHelp.filter(({ number }) => number === Number(text))
   }
   const wanted = squeezed(text)
-  const exact = errorStories.filter(({ code }) => squeezed(code) === wanted)
+  const exact = errorHelp.filter(({ code }) => squeezed(code) === wanted)
   if (exact.length > 0) return exact
-  return errorStories.filter((story) => namesOf(story).includes(wanted))
+  return errorHelp.filter((help) => namesOf(help).includes(wanted))
 }
 
 const SUGGESTIONS = 3
@@ -52,10 +52,10 @@ const SUGGESTIONS = 3
 /** The codes that are most similar to the query. */
 export function nearestCodes(query: string): readonly string[] {
   const wanted = squeezed(query)
-  return errorStories
-    .map((story) => ({
-      code: story.code,
-      distance: Math.min(...namesOf(story).map((name) => editDistance(wanted, name))),
+  return errorHelp
+    .map((help) => ({
+      code: help.code,
+      distance: Math.min(...namesOf(help).map((name) => editDistance(wanted, name))),
     }))
     .toSorted((a, b) => a.distance - b.distance)
     .slice(0, SUGGESTIONS)
@@ -63,7 +63,7 @@ export function nearestCodes(query: string): readonly string[] {
 }
 
 /** The complete code, the code without its prefix, and the name in receipts. */
-function namesOf({ code, alias }: ErrorStory): readonly string[] {
+function namesOf({ code, alias }: ErrorHelp): readonly string[] {
   const bare = code.slice(code.indexOf('_') + 1)
   return [code, bare, ...(alias === undefined ? [] : [alias])].map(squeezed)
 }
