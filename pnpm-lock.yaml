@@ -197,9 +197,15 @@ importers:
 
   examples/04-own-node:
     dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../../packages/common
       '@bcos-ts/consensus':
         specifier: workspace:^
         version: link:../../packages/consensus
+      '@bcos-ts/evm-adapter':
+        specifier: workspace:^
+        version: link:../../packages/evm-adapter
       '@bcos-ts/node':
         specifier: workspace:^
         version: link:../../packages/node
@@ -212,6 +218,9 @@ importers:
       '@bcos-ts/sdk':
         specifier: workspace:^
         version: link:../../packages/sdk
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../../packages/storage-crud
 
   examples/05-hidden-payments:
     dependencies:
@@ -374,6 +383,43 @@ importers:
         specifier: 'catalog:'
         version: 20.19.25
 
+  packages/chain-data:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/consensus':
+        specifier: workspace:^
+        version: link:../consensus
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/ledger':
+        specifier: workspace:^
+        version: link:../ledger
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../storage-crud
+      aws4fetch:
+        specifier: 'catalog:'
+        version: 1.0.20
+      hyparquet-writer:
+        specifier: 'catalog:'
+        version: 0.17.0
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.25
+      hyparquet:
+        specifier: 'catalog:'
+        version: 1.31.5
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
+
   packages/cli:
     dependencies:
       '@bcos-ts/alliance':
@@ -382,6 +428,9 @@ importers:
       '@bcos-ts/bench':
         specifier: workspace:^
         version: link:../bench
+      '@bcos-ts/chain-data':
+        specifier: workspace:^
+        version: link:../chain-data
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
@@ -433,9 +482,12 @@ importers:
       commander:
         specifier: 'catalog:'
         version: 14.0.3
-      hyparquet-writer:
+      mysql2:
         specifier: 'catalog:'
-        version: 0.17.0
+        version: 3.26.6(@types/node@20.19.25)
+      pg:
+        specifier: 'catalog:'
+        version: 8.23.1
       solc-0.6:
         specifier: 'catalog:'
         version: solc@0.6.10
@@ -443,9 +495,6 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.25
-      hyparquet:
-        specifier: 'catalog:'
-        version: 1.31.5
 
   packages/common:
     devDependencies:
@@ -569,6 +618,9 @@ importers:
       '@bcos-ts/bench':
         specifier: workspace:^
         version: link:../bench
+      '@bcos-ts/chain-data':
+        specifier: workspace:^
+        version: link:../chain-data
       '@bcos-ts/cli':
         specifier: workspace:^
         version: link:../cli
@@ -638,6 +690,9 @@ importers:
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud
+      '@bcos-ts/storage-sql':
+        specifier: workspace:^
+        version: link:../storage-sql
       '@bcos-ts/telemetry':
         specifier: workspace:^
         version: link:../telemetry
@@ -814,6 +869,9 @@ importers:
 
   packages/node:
     dependencies:
+      '@bcos-ts/chain-data':
+        specifier: workspace:^
+        version: link:../chain-data
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
@@ -850,12 +908,15 @@ importers:
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud
+      '@bcos-ts/storage-sql':
+        specifier: workspace:^
+        version: link:../storage-sql
       '@bcos-ts/telemetry':
         specifier: workspace:^
         version: link:../telemetry
-      aws4fetch:
-        specifier: 'catalog:'
-        version: 1.0.20
+      '@bcos-ts/workers':
+        specifier: workspace:^
+        version: link:../workers
     devDependencies:
       '@bcos-ts/testing':
         specifier: workspace:^
@@ -959,6 +1020,9 @@ importers:
       '@bcos-ts/alliance':
         specifier: workspace:^
         version: link:../alliance
+      '@bcos-ts/chain-data':
+        specifier: workspace:^
+        version: link:../chain-data
       '@bcos-ts/common':
         specifier: workspace:^
         version: link:../common
@@ -1270,15 +1334,40 @@ importers:
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
+      '@bcos-ts/storage-sql':
+        specifier: workspace:^
+        version: link:../storage-sql
       classic-level:
         specifier: 'catalog:'
         version: 3.0.0
-      mysql2:
+    devDependencies:
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../testing
+      '@types/node':
         specifier: 'catalog:'
-        version: 3.26.6(@types/node@20.19.25)
-      pg:
+        version: 20.19.25
+      fast-check:
         specifier: 'catalog:'
-        version: 8.23.1
+        version: 4.10.2
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
+
+  packages/storage-sql:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../storage-crud
     devDependencies:
       '@bcos-ts/crypto':
         specifier: workspace:^
@@ -1295,6 +1384,12 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+      mysql2:
+        specifier: 'catalog:'
+        version: 3.26.6(@types/node@20.19.25)
+      pg:
+        specifier: 'catalog:'
+        version: 8.23.1
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
@@ -1403,6 +1498,28 @@ importers:
       vite:
         specifier: 'catalog:'
         version: 8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1)
+
+  packages/workers:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/executor':
+        specifier: workspace:^
+        version: link:../executor
+      '@bcos-ts/ledger':
+        specifier: workspace:^
+        version: link:../ledger
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../storage-crud
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.25
 
   tools:
     devDependencies:

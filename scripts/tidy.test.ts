@@ -53,7 +53,17 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   console: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'shell', 'solidity'],
   relay: ['common', 'crypto', 'light-client', 'protocol', 'sdk', 'shell'],
   web: ['common', 'crypto', 'protocol', 'sdk', 'shell', 'solidity', 'alliance'],
-  provision: ['alliance', 'chain-data', 'common', 'crypto', 'node', 'protocol', 'sdk', 'secure-link', 'shell'],
+  provision: [
+    'alliance',
+    'chain-data',
+    'common',
+    'crypto',
+    'node',
+    'protocol',
+    'sdk',
+    'secure-link',
+    'shell',
+  ],
   bench: ['common', 'crypto', 'protocol', 'provision', 'sdk', 'shell', 'solidity'],
   cli: [
     'alliance',
@@ -170,25 +180,32 @@ describe('the repository', () => {
     )
   })
 
-  it.each(['node', 'cli', 'provision'])('%s has no circular imports between its folders', (name) => {
-    const sources = sourcesOf(name)
-    const nextOf = (top: string): readonly string[] =>
-      sources
-        .filter((file) => topOf(file) === top)
-        .flatMap((file) => importsOf(file).map(topOf))
-        .filter((next) => next !== top)
-    const done = new Set<string>()
-    const circles = sources.map((file) => findCircle(topOf(file), { done, path: [] }, nextOf))
-    expect(circles.find((circle) => circle !== undefined)).toBeUndefined()
-  })
+  it.each(['node', 'cli', 'provision'])(
+    '%s has no circular imports between its folders',
+    (name) => {
+      const sources = sourcesOf(name)
+      const nextOf = (top: string): readonly string[] =>
+        sources
+          .filter((file) => topOf(file) === top)
+          .flatMap((file) => importsOf(file).map(topOf))
+          .filter((next) => next !== top)
+      const done = new Set<string>()
+      const circles = sources.map((file) => findCircle(topOf(file), { done, path: [] }, nextOf))
+      expect(circles.find((circle) => circle !== undefined)).toBeUndefined()
+    },
+  )
 
   it.each(['node', 'cli'])('%s only composes, and stays small', (name) => {
-    const lines = sourcesOf(name).map((file) => readFileSync(join(PACKAGES, file), 'utf8').split('\n').length - 1)
+    const lines = sourcesOf(name).map(
+      (file) => readFileSync(join(PACKAGES, file), 'utf8').split('\n').length - 1,
+    )
     expect(lines.reduce((sum, count) => sum + count)).toBeLessThan(COMPOSITION_LINES_MAX)
   })
 
   it.each(names)('%s starts threads only with the typed channel', (name) => {
-    const starters = sourcesOf(name).filter((file) => readFileSync(join(PACKAGES, file), 'utf8').includes("'node:worker_threads'"))
+    const starters = sourcesOf(name).filter((file) =>
+      readFileSync(join(PACKAGES, file), 'utf8').includes("'node:worker_threads'"),
+    )
     expect(starters).toEqual(name === 'common' ? ['common/src/threads.ts'] : [])
   })
 

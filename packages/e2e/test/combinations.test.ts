@@ -15,10 +15,15 @@ import {
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { type KeyManager, startKeyManager } from '../../cli/src/key-manager/server.ts'
 import { SuperKeys } from '../../cli/src/key-manager/super-keys.ts'
-import { bcosTs, sharedRsaKey } from '../../cli/test/support.ts'
+import { bcosTs } from '../../cli/test/support.ts'
 import { parseHostList } from '../../provision/src/build-chain/host-list.ts'
 import { prepareChain } from '../../provision/src/local-chain/local-chain.ts'
-import { type NodeProcess, startNodes, until } from '../../provision/src/local-chain/node-process.ts'
+import {
+  type NodeProcess,
+  startNodes,
+  until,
+} from '../../provision/src/local-chain/node-process.ts'
+import { sharedRsaKey } from '../../provision/test/support.ts'
 import { COMMAND, testPorts } from './chain-kit.ts'
 import {
   CHOICES,
@@ -200,7 +205,11 @@ describe('a node with', () => {
     const system = systemOf(setup)
     const missing = system && whyNoDatabaseServer(system)
     const note = missing === undefined ? '' : ` (skipped: ${missing})`
-    it.skipIf(missing !== undefined)(`${setup.join(', ')} runs, and so do its commands${note}`, { tags: 'long' }, () => run(setup))
+    it.skipIf(missing !== undefined)(
+      `${setup.join(', ')} runs, and so do its commands${note}`,
+      { tags: 'long' },
+      () => run(setup),
+    )
   }
 
   it.each(REFUSED_PAIRS)('%s and %s does not start', async (a, b) => {

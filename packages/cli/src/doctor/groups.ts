@@ -257,7 +257,8 @@ async function checkConsensus(
   },
   ask: Ask,
 ): Promise<Finding> {
-  if (engine !== undefined) return skipped(check, `the engine "${engine}" may rest while no transaction comes`)
+  if (engine !== undefined)
+    return skipped(check, `the engine "${engine}" may rest while no transaction comes`)
   if (!members.sealers.includes(nodeId)) {
     return skipped(check, 'only sealers see views pass while no transaction comes')
   }

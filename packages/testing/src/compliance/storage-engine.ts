@@ -2,7 +2,13 @@ import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } 
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { concatBytes, type Startable } from '@bcos-ts/common'
-import type { RowsOfKey, StorageAbility, StorageEngine, StoreCipher, TableStorage } from '@bcos-ts/protocol/ports'
+import type {
+  RowsOfKey,
+  StorageAbility,
+  StorageEngine,
+  StoreCipher,
+  TableStorage,
+} from '@bcos-ts/protocol/ports'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { describeTableStorage } from './table-storage.ts'
 
@@ -11,7 +17,8 @@ const scramble = (bytes: Uint8Array): Uint8Array => bytes.map((byte) => byte ^ 0
 /** Not secure. It only shows whether an engine passes everything through it. */
 const CIPHER: StoreCipher = {
   hide: scramble,
-  seal: ({ name, value }) => scramble(concatBytes(Uint8Array.of(name.length >> 8, name.length), name, value)),
+  seal: ({ name, value }) =>
+    scramble(concatBytes(Uint8Array.of(name.length >> 8, name.length), name, value)),
   open: (sealed) => {
     const bytes = scramble(sealed)
     const end = 2 + new DataView(bytes.buffer, bytes.byteOffset).getUint16(0)
@@ -25,7 +32,8 @@ const fruit = (name: string): RowsOfKey => ({
   rows: [{ id: 1, blockNumber: 0, isRemoved: false, fields: new Map([['name', name]]) }],
 })
 
-const nameIn = (view: Pick<TableStorage, 'select'>): string | undefined => view.select('u_fruit', 'basket')[0]?.fields.get('name')
+const nameIn = (view: Pick<TableStorage, 'select'>): string | undefined =>
+  view.select('u_fruit', 'basket')[0]?.fields.get('name')
 
 /**
  * What a storage engine must do: everything of `describeTableStorage`, and each ability that it declares.
@@ -74,7 +82,10 @@ export function describeStorageEngine(engine: StorageEngine): void {
         const before = reader.latest()
         await storage.commit({ blockNumber: 1, writes: [fruit('pear')] })
         const views = [before, reader.latest()]
-        expect(views.map((view) => [view.committedBlock(), nameIn(view)])).toEqual([[0, 'apple'], [1, 'pear']])
+        expect(views.map((view) => [view.committedBlock(), nameIn(view)])).toEqual([
+          [0, 'apple'],
+          [1, 'pear'],
+        ])
         for (const view of views) await view.close()
       })
     }
@@ -102,7 +113,9 @@ export function describeStorageEngine(engine: StorageEngine): void {
     })
 
     can('rewrite', 'the height stays, also after a restart', async () => {
-      await (await withApple()).rewrite!([fruit('plum')])
+      await (
+        await withApple()
+      ).rewrite!([fruit('plum')])
       await stopAll()
       const storage = await start(engine.open({ path }))
       expect([storage.committedBlock(), nameIn(storage)]).toEqual([0, 'plum'])
@@ -111,10 +124,16 @@ export function describeStorageEngine(engine: StorageEngine): void {
     can('encrypt', 'no file is readable, and the data need the cipher', async () => {
       await withApple(CIPHER)
       await stopAll()
-      const files = readdirSync(path, { recursive: true, encoding: 'utf8' }).map((name) => join(path, name))
-      const texts = files.filter((file) => statSync(file).isFile()).map((file) => readFileSync(file, 'latin1'))
+      const files = readdirSync(path, { recursive: true, encoding: 'utf8' }).map((name) =>
+        join(path, name),
+      )
+      const texts = files
+        .filter((file) => statSync(file).isFile())
+        .map((file) => readFileSync(file, 'latin1'))
       expect(texts.filter((text) => /apple|basket|u_fruit/.test(text))).toEqual([])
-      await expect(start(engine.open({ path }))).rejects.toMatchObject({ code: 'STORAGE_ENCRYPTED' })
+      await expect(start(engine.open({ path }))).rejects.toMatchObject({
+        code: 'STORAGE_ENCRYPTED',
+      })
       expect(nameIn(await start(engine.open({ path, cipher: CIPHER })))).toBe('apple')
     })
   })

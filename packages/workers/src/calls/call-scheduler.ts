@@ -1,7 +1,12 @@
 import { performance } from 'node:perf_hooks'
 import { toHex } from '@bcos-ts/common'
 import { CallTooLongError } from '@bcos-ts/executor'
-import { type BlockExecutor, type CallRequest, type CallResult, createDeadline } from '@bcos-ts/protocol/ports'
+import {
+  type BlockExecutor,
+  type CallRequest,
+  type CallResult,
+  createDeadline,
+} from '@bcos-ts/protocol/ports'
 import { CALL_LIMIT_KEY, type CallThread, NoThreadError } from './call-thread.ts'
 
 /** Time limit for a call on the consensus thread. */

@@ -7,7 +7,12 @@ import { fromHex, moved } from '@bcos-ts/common'
 import type { Served } from '@bcos-ts/common/threads'
 import { callAt, type LaneComponents, runLaneJob } from '@bcos-ts/executor'
 import { SystemTableName } from '@bcos-ts/protocol'
-import { createDeadline, type StorageReader, type StorageSnapshot, type TrackedTables } from '@bcos-ts/protocol/ports'
+import {
+  createDeadline,
+  type StorageReader,
+  type StorageSnapshot,
+  type TrackedTables,
+} from '@bcos-ts/protocol/ports'
 import { createBlockTables } from '@bcos-ts/storage-crud'
 import { type CallAnswer, type CallJob, type Lane, takeUnit } from './lane.ts'
 
