@@ -42,7 +42,10 @@ const signedBlocks: Need = ({ engine }) =>
     ? undefined
     : `the blocks of the engine "${engine.name}" have no signatures`
 
-const NEEDS = {
+/** A feature of a running group, or a command on its data. */
+export type Feature = 'lanes' | 'own thread' | 'encryption' | 'offering snapshots' | 'joining by snapshot' | 'backup' | 'verify' | 'export' | 'restore' | 'archive' | 'encrypt' | 'comparing data'
+
+const NEEDS: Readonly<Record<Feature, readonly Need[]>> = {
   /** Also the thread for long calls. */
   lanes: [ofStorage('openReader'), inModules('virtualMachine', 'contracts')],
   'own thread': [
@@ -60,9 +63,6 @@ const NEEDS = {
   encrypt: [ofStorage('encrypt'), ofStorage('load')],
   'comparing data': [ofStorage('load')],
 }
-
-/** A feature of a running group, or a command on its data. */
-export type Feature = keyof typeof NEEDS
 
 /** Why the parts of a group do not allow a feature; `undefined` when they do. */
 export function whyNot(feature: Feature, parts: GroupParts): string | undefined {
