@@ -5,6 +5,7 @@ packages:
 
 catalog:
   # tools
+  '@arethetypeswrong/core': 0.18.5
   '@changesets/cli': 2.31.1
   '@types/node': 20.19.25
   '@types/pg': 8.23.1
@@ -20,8 +21,10 @@ catalog:
   oxlint: 1.93.0
   oxlint-tsgolint: 7.0.2007
   playwright-core: 1.64.1
+  publint: 0.3.25
   tsx: 4.23.15
   turbo: 2.11.11
+  typedoc: 0.28.20
   typescript: 6.0.3
   vite: 8.3.8
   vitest: 4.1.12
@@ -44,6 +47,7 @@ catalog:
   pg: 8.23.1
   picocolors: 1.1.1
   preact: 11.2.0
+  prom-client: 15.1.3
   secp256k1: 5.0.2
   semver: 7.7.3
   sm-crypto: 0.5.8
@@ -60,14 +64,17 @@ catalog:
 
 # Commands and modules that the scripts of the root use, although the root depends on nothing.
 publicHoistPattern:
+  - '@arethetypeswrong/core'
   - '@changesets/cli'
   - '@types/node'
   - 'knip'
   - 'oxfmt'
   - 'oxlint'
   - 'oxlint-tsgolint'
+  - 'publint'
   - 'tsx'
   - 'turbo'
+  - 'typedoc'
   - 'typescript'
   - 'vite'
   - 'vitest'

@@ -13,10 +13,12 @@ const manifest = {
   name: `@bcos-ts/${name}`,
   version: '0.1.0',
   description,
+  keywords: ['fisco-bcos', 'blockchain', name],
   license: 'Apache-2.0',
   files: ['dist', 'src', '!**/*.test.ts', '!**/*.bench.ts', '!**/*.tsbuildinfo'],
   type: 'module',
   sideEffects: false,
+  types: './dist/index.d.ts',
   exports: {
     '.': {
       '@bcos-ts/source': './src/index.ts',
