@@ -68,7 +68,15 @@ export {
   type LogSink,
   silentLogger,
 } from './logger.ts'
-export { createMetrics, type Metrics, noMetrics } from './metrics.ts'
+export {
+  createMetrics,
+  type Metrics,
+  noMetrics,
+  type Recorder,
+  recorderById,
+  recorderOf,
+  type Series,
+} from './metrics.ts'
 export { LruMap } from './lru.ts'
 export { Emitter } from './emitter.ts'
 export { type RateLimiter, TokenBucket, type TokenBucketOptions, unlimited } from './rate-limit.ts'

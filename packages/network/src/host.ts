@@ -26,6 +26,7 @@ import { PeerTable } from './peer-table.ts'
 import { Router } from './router.ts'
 import { Session, type SessionOptions } from './session.ts'
 import { Topics } from './topics.ts'
+import { type TrafficCounter, trafficCounter } from './traffic.ts'
 import type { Connection, Transport } from './transport.ts'
 
 const HEARTBEAT_MS = 5000
@@ -89,6 +90,8 @@ export class P2pHost implements P2pNetwork {
   readonly #router: Router
   readonly #topics: Topics
   readonly #dialer: Dialer
+  readonly #countIn: TrafficCounter
+  readonly #countOut: TrafficCounter
   readonly #connections = new Emitter<{ nodeId: NodeId; isConnected: boolean }>()
   #lastSeq = FIRST_SEQ
   #stops: (() => void)[] = []
@@ -109,6 +112,8 @@ export class P2pHost implements P2pNetwork {
       sendQueueBytesMax: init.sendQueueBytesMax ?? SEND_QUEUE_BYTES_MAX,
       idleMs: init.idleMs ?? SESSION_IDLE_MS,
     }
+    this.#countIn = trafficCounter(parts.metrics, 'in', (id) => this.#router.has(id))
+    this.#countOut = trafficCounter(parts.metrics, 'out', () => true)
     this.#outgoing = init.outgoing ?? (() => [])
     this.#lists = new NodeLists(init)
     this.#table = new PeerTable(this.self, parts)
@@ -193,7 +198,7 @@ export class P2pHost implements P2pNetwork {
     if (bytes === undefined) return
     for (const session of sessions) session.sendEncoded(bytes)
     const sent = bytes.length * sessions.length
-    this.#count('out', message.protocolId, sent)
+    this.#countOut(message.protocolId, sent)
     for (const limiter of this.#outgoing(message.protocolId >>> 16)) limiter.acquire(sent)
   }
 
@@ -287,7 +292,7 @@ export class P2pHost implements P2pNetwork {
   }
 
   #onRequest(frame: P2pFrame, session: Session): void {
-    this.#count('in', frame.protocolId, frame.payload.length)
+    this.#countIn(frame.protocolId, frame.payload.length)
     this.#router.dispatch(frame, session)
   }
 
@@ -308,12 +313,5 @@ export class P2pHost implements P2pNetwork {
   #report(): void {
     this.#log.info('heartBeat', { 'connected count': this.#table.size })
     this.#parts.metrics.gauge('p2p_sessions', this.#table.size)
-  }
-
-  /** Counts totals, and values per group and module (protocol/files §14). */
-  #count(direction: 'in' | 'out', protocolId: number, bytes: number): void {
-    const { metrics } = this.#parts
-    metrics.count(`p2p_bytes_${direction}`, bytes)
-    metrics.count(`p2p_bytes_${direction}_g${protocolId >>> 16}_m${protocolId & 0xffff}`, bytes)
   }
 }

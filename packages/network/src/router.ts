@@ -21,6 +21,10 @@ export class Router {
     }
   }
 
+  has(protocolId: number): boolean {
+    return this.#handlers.has(protocolId)
+  }
+
   dispatch(frame: P2pFrame, session: Session): void {
     const handler = this.#handlers.get(frame.protocolId)
     if (handler === undefined) {

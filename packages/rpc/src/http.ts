@@ -73,6 +73,8 @@ export interface HttpServerInit {
   readonly requestMs?: number
   /** The text for `GET /metrics`, in the format of Prometheus. @default nothing is served there */
   readonly metrics?: () => string
+  /** The same for an asynchronous source, such as `prom-client`. Takes the place of `metrics`. */
+  readonly scrape?: () => Promise<string>
   /**
    * Checks for load balancers and service managers, by path. They answer with status 200, or 503 when `isOk` is false.
    * @default none
@@ -239,13 +241,24 @@ export class HttpServer implements Startable {
     if (origin !== undefined) allowPage(response, origin)
     if (request.method === 'POST') this.#receive(request, response)
     else if (request.method === 'OPTIONS') respondToOptions(response)
-    else if (this.#isForMetrics(request)) respondWithMetrics(response, this.#init.metrics?.() ?? '')
+    else if (this.#isForMetrics(request)) void this.#serveMetrics(response)
     else if (request.method === 'GET') this.#serve(request, response)
     else this.#refuse(request, response)
   }
 
   #isForMetrics({ method, url }: IncomingMessage): boolean {
-    return this.#init.metrics !== undefined && method === 'GET' && url === '/metrics'
+    const { scrape, metrics } = this.#init
+    return (scrape ?? metrics) !== undefined && method === 'GET' && url === '/metrics'
+  }
+
+  async #serveMetrics(response: ServerResponse): Promise<void> {
+    try {
+      const text = await (this.#init.scrape ?? this.#init.metrics)?.()
+      response.writeHead(200, { 'Content-Type': 'text/plain; version=0.0.4' }).end(text)
+    } catch (error) {
+      this.#log.warn('Metrics cannot be collected', { reason: messageOf(error) })
+      respond(response, 500, '{}')
+    }
   }
 
   #serve(request: IncomingMessage, response: ServerResponse): void {
@@ -392,11 +405,6 @@ function remoteOf(socket: Socket | null): string {
 function respond(response: ServerResponse, status: number, body: string): void {
   response.writeHead(status, { ...JSON_TYPE, 'Content-Length': Buffer.byteLength(body) })
   response.end(body)
-}
-
-function respondWithMetrics(response: ServerResponse, text: string): void {
-  response.writeHead(200, { 'Content-Type': 'text/plain; version=0.0.4' })
-  response.end(text)
 }
 
 function tooLong(bytes: number, bytesMax: number): string {

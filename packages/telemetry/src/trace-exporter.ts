@@ -17,6 +17,7 @@ const BATCH = 512
 /** Spans that wait for a collector. When there are more, new ones are dropped. */
 const WAITING_MAX = 8192
 
+/** Where a {@link TraceExporter} sends traces, and how many. */
 export interface TraceExporterInit {
   /** Address of the collector without path, such as `http://127.0.0.1:4318`. */
   readonly endpoint: string

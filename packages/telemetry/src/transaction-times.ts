@@ -6,12 +6,13 @@ import type {
   GroupService,
   TransactionTimes as Times,
 } from '@bcos-ts/protocol/ports'
-import { RecentLog } from './recent-log.ts'
+import { RecentValues } from './recent-values.ts'
 
 /** Pending and recent transactions. A full pool has more; then only the newest can be asked for. */
 const COUNT_MAX = 10_000
 
-interface BlockTimes {
+/** When a block was executed and committed on this node, in ms since 1970. */
+export interface BlockTimes {
   readonly blockNumber: number
   readonly executionStartMs: number
   readonly executionEndMs: number
@@ -30,10 +31,11 @@ export interface TimedBlock {
  */
 export class TransactionTimes {
   readonly #now: () => number
-  readonly #arrivals = new RecentLog<Pick<Times, 'receivedMs' | 'from'>>(COUNT_MAX)
-  readonly #blocks = new RecentLog<BlockTimes>(COUNT_MAX)
+  readonly #arrivals = new RecentValues<Pick<Times, 'receivedMs' | 'from'>>(COUNT_MAX)
+  readonly #blocks = new RecentValues<BlockTimes>(COUNT_MAX)
   readonly #timed = new Emitter<TimedBlock>()
   #execution: Omit<BlockTimes, 'committedMs'> | undefined
+  #last: BlockTimes | undefined
 
   constructor(now: () => number) {
     this.#now = now
@@ -72,6 +74,11 @@ export class TransactionTimes {
     return (arrival ?? block) && { receivedMs: arrival?.receivedMs, from: arrival?.from, ...block }
   }
 
+  /** The times of the last block that this node has executed and committed. */
+  ofLastBlock(): BlockTimes | undefined {
+    return this.#last
+  }
+
   /** Registers a listener for committed blocks. The returned function removes it. */
   onCommit(listener: (block: TimedBlock) => void): () => void {
     return this.#timed.on(listener)
@@ -82,6 +89,7 @@ export class TransactionTimes {
     const execution = this.#execution
     if (execution?.blockNumber !== header.number) return
     const block = { ...execution, committedMs: this.#now() }
+    this.#last = block
     for (const { hashText } of transactions) this.#blocks.add(hashText, block)
     this.#timed.emit({ committed, timesOf: (hash) => this.of(hash) })
   }

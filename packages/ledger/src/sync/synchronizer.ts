@@ -39,6 +39,7 @@ import { BlockSyncDriver } from './blocks/driver.ts'
 import { importBlock } from './blocks/import-block.ts'
 import { BlockServer } from './blocks/server.ts'
 import { BLOCK_SYNC_DEFAULTS, type BlockSyncOptions } from './blocks/state.ts'
+import { type SyncCounters, syncCounters } from './counters.ts'
 import { type KeepDifference, MismatchReporter } from './difference/mismatch-reporter.ts'
 import { RowServer } from './difference/row-server.ts'
 import { WrittenBlocks } from './difference/written-blocks.ts'
@@ -147,7 +148,7 @@ type MembersPacket = Exclude<
 class GroupSynchronizer implements Synchronizer {
   readonly #components: SynchronizerComponents
   readonly #logger: Logger
-  readonly #metrics: Metrics
+  readonly #count: SyncCounters
   readonly #protocolId: number
   readonly #rules: VersionRules
   readonly #views: ViewSource
@@ -171,7 +172,7 @@ class GroupSynchronizer implements Synchronizer {
     const logger = (components.logger ?? silentLogger).child('SYNC')
     this.#components = components
     this.#logger = logger
-    this.#metrics = components.metrics ?? noMetrics
+    this.#count = syncCounters(components.metrics ?? noMetrics, init.groupId)
     this.#protocolId = protocolIdOf(init.groupId, P2pModule.sync)
     this.#rules = components.rules ?? DEFAULT_RULES
     this.#workReports = new WorkReports(components.pool, init.trustsSealers !== true)
@@ -349,19 +350,19 @@ class GroupSynchronizer implements Synchronizer {
 
   #send(to: readonly NodeId[], payload: Uint8Array, packetType: number = ORDINARY): void {
     if (to.length === 0) return
-    this.#metrics.count('sync_bytes_out', payload.length * to.length)
+    this.#count.bytesOut(payload.length * to.length)
     this.#components.network.multicast(to, { protocolId: this.#protocolId, packetType, payload })
   }
 
   /** Never throws for data of peers. Invalid packets have no effect. */
   #receive(message: P2pMessage, from: NodeId): void {
-    this.#metrics.count('sync_bytes_in', message.payload.length)
+    this.#count.bytesIn(message.payload.length)
     try {
       this.#dispatch(decodeSyncPacket(message.payload, this.#rules), message, from)
     } catch (error) {
       if (!isBcosError(error)) throw error
       const reason = messageOf(error)
-      this.#metrics.count('sync_packets_refused')
+      this.#count.refused(1)
       this.#logger.debug('invalid packet', { from, reason })
       if (message.payload[0] === BLOCKS_TYPE) this.#blocks.onMalformed(from, reason)
     }

@@ -1,5 +1,5 @@
 /**
- * A {@link Transport} over mutual TLS 1.2 with secp256k1 certificates, as the reference node speaks it
+ * A `Transport` over mutual TLS 1.2 with secp256k1 certificates, as the reference node speaks it
  * (protocol/p2p §1–1.3), or over national TLS on chains with national cryptography.
  *
  * @example

@@ -4,7 +4,6 @@ import {
   fromUtf8,
   type Logger,
   type Metrics,
-  noMetrics,
   type RandomSource,
   type RateLimiter,
   type Startable,
@@ -26,6 +25,7 @@ import {
 import { compactJson, type JsonValue, styledJson } from '@bcos-ts/protocol/json'
 import type { GroupService, NodeService } from '@bcos-ts/protocol/ports'
 import { answerMemory, type ClientMemory, requestMemory } from '../clients/client-memory.ts'
+import { type ClientMetrics, clientMetrics } from '../clients/client-metrics.ts'
 import { RpcError } from '../errors.ts'
 import { type EventLimits, EventPush, type EventSubscriber } from '../events/event-push.ts'
 import type { JsonRpc } from '../json-rpc.ts'
@@ -110,7 +110,7 @@ export class ChannelServer implements Startable {
   readonly #init: ChannelServerInit
   readonly #parts: ChannelServerComponents
   readonly #log: Logger
-  readonly #metrics: Metrics
+  readonly #metrics: ClientMetrics
   readonly #limits: ChannelSessionLimits
   readonly #requests: ClientMemory
   readonly #answers: ClientMemory
@@ -128,7 +128,7 @@ export class ChannelServer implements Startable {
     this.#init = init
     this.#parts = parts
     this.#log = parts.logger.child('CHANNEL')
-    this.#metrics = parts.metrics ?? noMetrics
+    this.#metrics = clientMetrics(parts.metrics)
     this.#limits = {
       frameBytesMax: init.frameBytesMax ?? FRAME_BYTES_MAX,
       sendQueueBytesMax: init.sendQueueBytesMax ?? SEND_QUEUE_BYTES_MAX,
@@ -197,7 +197,7 @@ export class ChannelServer implements Startable {
       mayRead: (groupId) => this.#isAllowed(session, groupId),
       push: (text, groupId) => {
         const data = utf8(text)
-        this.#metrics.count(`sdk_bytes_out_g${groupId}_event`, data.length)
+        this.#metrics.eventBytes(groupId, data.length)
         session.send({ type: ChannelType.eventPush, seq: PUSH_SEQ, result: 0, data })
       },
     }
@@ -235,11 +235,11 @@ export class ChannelServer implements Startable {
         this.#onSubscribe(frame, session)
         break
       case ChannelType.amopRequest:
-        this.#metrics.count('sdk_bytes_in_amop', frame.data.length)
+        this.#metrics.amopBytes(0, frame.data.length)
         void this.#relay.unicast(frame, session)
         break
       case ChannelType.amopMulticast:
-        this.#metrics.count('sdk_bytes_in_amop', frame.data.length)
+        this.#metrics.amopBytes(0, frame.data.length)
         this.#relay.multicast(frame, session)
         break
       case ChannelType.topicStatus:
@@ -279,7 +279,7 @@ export class ChannelServer implements Startable {
       },
       onReceipt: (receipt) => {
         const data = utf8(styledJson(receipt))
-        this.#metrics.count(`sdk_bytes_out_g${group}_receipt`, data.length)
+        this.#metrics.receiptBytes(group ?? 0, data.length)
         gate.pass(() => session.send({ type: ChannelType.receipt, seq, result: 0, data }))
       },
     })
@@ -336,9 +336,9 @@ export class ChannelServer implements Startable {
     const text = fromUtf8(splitTopic(frame.data)?.payload ?? frame.data)
     const isNew = frame.type === ChannelType.registerEvent
     const [, group] = /"groupID"\s*:\s*"?(\d{1,5})\b/.exec(text) ?? []
-    const kind = isNew ? 'register' : 'unregister'
+    const count = isNew ? this.#metrics.registerBytes : this.#metrics.unregisterBytes
     if (this.#parts.node.group(Number(group)) !== undefined) {
-      this.#metrics.count(`sdk_bytes_in_g${group}_${kind}`, frame.data.length)
+      count(Number(group), frame.data.length)
     }
     const result = isNew
       ? this.#events.register(text, client)

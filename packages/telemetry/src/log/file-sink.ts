@@ -14,6 +14,7 @@ import { deleteOldFiles, type KeptFiles } from './old-files.ts'
 const HOUR_MS = 3_600_000
 const BUFFER_LENGTH = 4096
 
+/** Where and what a {@link FileSink} writes. */
 export interface FileSinkInit {
   /** Directory. Created if missing. */
   readonly path: string

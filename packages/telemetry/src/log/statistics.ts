@@ -13,6 +13,7 @@ import {
 } from '@bcos-ts/common'
 import { type GroupService, type NodeService, P2pModule } from '@bcos-ts/protocol/ports'
 
+/** What {@link Statistics} reads, and where it writes. */
 export interface StatisticsParts {
   readonly node: NodeService
   readonly metrics: Metrics
@@ -40,6 +41,7 @@ const SDK_OUT = [
   ['SDK_EventLog_Out', 'event'],
 ] as const
 
+/** Writes the statistics log of 2.x: traffic at an interval, and the gas of each transaction and block. */
 export class Statistics implements Startable {
   readonly #parts: StatisticsParts
   readonly #watched = new Map<number, () => void>()

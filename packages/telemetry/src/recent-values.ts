@@ -13,7 +13,7 @@ class Page<T> {
 }
 
 /** The latest `count` to `2 * count` values by key. Most are never read, so only a read builds the index. */
-export class RecentLog<T> {
+export class RecentValues<T> {
   readonly #count: number
   #young = new Page<T>()
   #old = new Page<T>()

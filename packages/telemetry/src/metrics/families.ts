@@ -1,0 +1,56 @@
+import type { Series } from '@bcos-ts/common'
+
+/** A metric with all its series. */
+export interface Family {
+  readonly type: Series['type']
+  readonly help: string
+}
+
+/** Every metric of a node, by name. Prometheus expects the suffix `_total` for counters. */
+export const FAMILIES: Readonly<Record<string, Family>> = {
+  bcos_block_number: { type: 'gauge', help: 'Last committed block.' },
+  bcos_blocks_behind: { type: 'gauge', help: 'Blocks that other nodes have and this one has not.' },
+  bcos_transactions_total: { type: 'counter', help: 'Transactions in committed blocks.' },
+  bcos_transactions_failed_total: { type: 'counter', help: 'Those that failed.' },
+  bcos_pending_transactions: { type: 'gauge', help: 'Transactions in the pool.' },
+  bcos_view: { type: 'gauge', help: 'PBFT: changes of the leader since the last block.' },
+  bcos_halted: { type: 'gauge', help: '1 when execution on this node differs from its group.' },
+  bcos_clock_offset_seconds: {
+    type: 'gauge',
+    help: 'How far the clocks of the other members are ahead of this one.',
+  },
+  bcos_commit_seconds: {
+    type: 'gauge',
+    help: 'From the creation of the last block to its commit on this node.',
+  },
+  bcos_block_latency_seconds: {
+    type: 'histogram',
+    help: 'From the creation of a block to its commit on this node.',
+  },
+  bcos_block_execution_seconds: { type: 'histogram', help: 'Execution of a block.' },
+  bcos_block_commit_seconds: {
+    type: 'histogram',
+    help: 'From the end of the execution of a block to its commit: votes and storage.',
+  },
+  bcos_block_transactions: { type: 'histogram', help: 'Transactions of a block.' },
+  bcos_rpc_request_seconds: {
+    type: 'histogram',
+    help: 'From a JSON-RPC request or batch for a group to its result.',
+  },
+  bcos_connected_nodes: { type: 'gauge', help: 'Connected nodes.' },
+  bcos_p2p_bytes_total: { type: 'counter', help: 'Traffic with other nodes.' },
+  bcos_sync_bytes_total: {
+    type: 'counter',
+    help: 'Payload of synchronisation and transaction gossip, before compression.',
+  },
+  bcos_sync_packets_refused_total: { type: 'counter', help: 'Invalid synchronisation packets.' },
+  bcos_sdk_bytes_total: { type: 'counter', help: 'Traffic with clients.' },
+  bcos_event_loop_busy_seconds_total: { type: 'counter', help: 'Busy time of the main thread.' },
+  bcos_storage_reads_total: {
+    type: 'counter',
+    help: 'Reads of a group with a database server, from its cache or from the server.',
+  },
+  process_cpu_seconds_total: { type: 'counter', help: 'CPU time of all threads.' },
+  process_resident_memory_bytes: { type: 'gauge', help: 'Memory of the process.' },
+  process_start_time_seconds: { type: 'gauge', help: 'Start of the process since 1970.' },
+}
