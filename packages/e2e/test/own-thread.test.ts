@@ -90,6 +90,8 @@ describe('a group with its own thread', () => {
     expect(metrics).toMatch(
       /bcos_sdk_bytes_total\{direction="out",group="1",kind="receipt"\} [1-9]/,
     )
+    expect(metrics).toMatch(/bcos_block_execution_seconds_count\{group="1"\} [1-9]/)
+    expect(metrics).toMatch(/bcos_sync_bytes_total\{direction="in",group="1"\} [1-9]/)
     expect(metrics).toContain(`bcos_block_number{group="1"} ${sent.at(-1)}`)
   }, 120_000)
 

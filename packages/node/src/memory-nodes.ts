@@ -5,7 +5,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import {
-  createMetrics,
   Emitter,
   silentLogger,
   type Startable,
@@ -21,6 +20,7 @@ import { createNodeSuites, type NodeSuites } from '@bcos-ts/crypto/node'
 import { createMemoryHub, memoryTransport } from '@bcos-ts/network/memory'
 import { SUPPORTED_VERSION_DEFAULT } from '@bcos-ts/protocol'
 import { HttpServer } from '@bcos-ts/rpc/http'
+import { PrometheusMetrics } from '@bcos-ts/telemetry/prometheus'
 import { type ChainContracts, chainContracts } from './chain-crypto.ts'
 import { parseNodeConfig } from './config/node-config.ts'
 import { type BcosNode, createNode, type ServerServices } from './create-node.ts'
@@ -131,7 +131,7 @@ function createOne(
     timers: systemTimers,
     random: systemRandom,
     logger: silentLogger,
-    metrics: createMetrics(),
+    metrics: new PrometheusMetrics(),
     onFailure: init.onFailure,
   })
 }

@@ -3,7 +3,6 @@ import { hostname } from 'node:os'
 import { join, resolve } from 'node:path'
 import {
   createLogger,
-  createMetrics,
   Emitter,
   type Logger,
   silentLogger,
@@ -28,6 +27,7 @@ import { ChannelServer, TlsListener } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'
 import { FileSink, Statistics, TraceExporter } from '@bcos-ts/telemetry'
+import { PrometheusMetrics } from '@bcos-ts/telemetry/prometheus'
 import { reloadNodeLists, SdkAllowLists } from './access-lists.ts'
 import { certificateWatch } from './certificate-watch.ts'
 import { type ChainContracts, chainContracts } from './chain-crypto.ts'
@@ -117,7 +117,7 @@ async function start(
     timers: systemTimers,
     random: systemRandom,
     logger,
-    metrics: createMetrics(),
+    metrics: new PrometheusMetrics(),
     onFailure: (error) => {
       logger.log('fatal', 'The node is stopping', { reason: error.message })
       failures.emit(error)

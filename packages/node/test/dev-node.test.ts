@@ -54,6 +54,8 @@ describe('a chain for development', () => {
     )
     expect(text).toContain('bcos_halted{group="1"} 0\n')
     expect(text).toMatch(/^bcos_sdk_bytes_total\{direction="in",group="1",kind="rpc"\} 63$/m)
+    expect(text).toContain('bcos_rpc_request_seconds_count{group="1"} 1\n')
+    expect(text).toContain('bcos_sync_packets_refused_total{group="1"} 0\n')
     for (const line of text.trimEnd().split('\n')) {
       expect(line).toMatch(/^(?:# (?:HELP|TYPE) .+|[a-z_]+(?:\{[^}]+\})? [\d.e+-]+)$/)
     }

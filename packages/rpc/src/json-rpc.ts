@@ -6,11 +6,11 @@ import {
   messageOf,
   readyOf,
   type Metrics,
-  noMetrics,
   systemClock,
 } from '@bcos-ts/common'
 import { compactJson, isJsonObject, type JsonObject, type JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService } from '@bcos-ts/protocol/ports'
+import { type ClientMetrics, clientMetrics } from './clients/client-metrics.ts'
 import { RpcError } from './errors.ts'
 import type { Call, Method, MethodTable, RpcCaller, RpcServices } from './method.ts'
 import { groupMethods, methods, ownGroupMethods } from './methods/index.ts'
@@ -25,7 +25,7 @@ export interface JsonRpcOptions {
   readonly batchMax?: number
   /** @default the system's */
   readonly clock?: Clock
-  /** Counts `sdk_bytes_in_gN_rpc` and `sdk_bytes_out_gN_rpc` of each group. */
+  /** Receives the sizes and the duration of each request or batch for a group. */
   readonly metrics?: Metrics
 }
 
@@ -35,7 +35,7 @@ export class JsonRpc {
   readonly #log: Logger
   readonly #batchMax: number
   readonly #turns: Turns
-  readonly #metrics: Metrics
+  readonly #metrics: ClientMetrics
   readonly #methods: MethodTable = methods
 
   constructor(services: RpcServices, logger: Logger, options: JsonRpcOptions = {}) {
@@ -43,11 +43,12 @@ export class JsonRpc {
     this.#log = logger.child('RPC')
     this.#batchMax = options.batchMax ?? BATCH_MAX
     this.#turns = new Turns(options.clock ?? systemClock)
-    this.#metrics = options.metrics ?? noMetrics
+    this.#metrics = clientMetrics(options.metrics)
   }
 
   /** Answers a request or a batch. Never rejects for input of a client. */
   async handle(text: string, caller: RpcCaller): Promise<string> {
+    const startMs = performance.now()
     let request: JsonValue
     try {
       request = readJson(text)
@@ -62,8 +63,9 @@ export class JsonRpc {
     const answerText = compactJson(answer)
     const groupId = groupServed(request, answer)
     if (groupId !== undefined) {
-      this.#metrics.count(`sdk_bytes_in_g${groupId}_rpc`, text.length)
-      this.#metrics.count(`sdk_bytes_out_g${groupId}_rpc`, answerText.length)
+      this.#metrics.requestBytes(groupId, text.length)
+      this.#metrics.answerBytes(groupId, answerText.length)
+      this.#metrics.requestSeconds(groupId, (performance.now() - startMs) / 1000)
     }
     return answerText
   }

@@ -37,7 +37,7 @@ import type {
 import { type CacheCounts, cachedStorage } from '@bcos-ts/storage-crud'
 import { archivedStorage } from '@bcos-ts/storage-crud/archive'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
-import { type TraceExporter, TransactionTimes } from '@bcos-ts/telemetry'
+import { recordBlocks, type TraceExporter, TransactionTimes } from '@bcos-ts/telemetry'
 import { archiveOf } from '../archive/archive-of.ts'
 import { backupStream } from '../backup/backup-stream.ts'
 import { backupsInThreads } from '../backup/backups-in-threads.ts'
@@ -92,7 +92,7 @@ export interface GroupComponents extends ReplaceableParts {
  * chain, and `STORAGE_OPEN_FAILED` when another process uses it.
  */
 export async function openGroup(init: GroupSettings, components: GroupComponents): Promise<Group> {
-  const { suite, self, clock, contracts } = components
+  const { suite, self, clock, contracts, metrics } = components
   const { groupId, consensusType } = init.genesis
   const logger = components.logger.child(`g:${groupId}`)
   const opened = openStorage(init, components, logger)
@@ -105,9 +105,8 @@ export async function openGroup(init: GroupSettings, components: GroupComponents
   try {
     // Must be read before the genesis is written, because a new group has no blocks.
     const knownBlock = opened.readKnownBlock()
-    const chain = await openExecution(init, components, { ...opened, lanes })
+    const { store, ...chain } = await openExecution(init, components, { ...opened, lanes })
     const times = new TransactionTimes(() => performance.timeOrigin + performance.now())
-    const { store } = chain
     const executor = times.timed(chain.executor)
     const votesFrom = heightBeforeVoting({
       folder,
@@ -156,6 +155,7 @@ export async function openGroup(init: GroupSettings, components: GroupComponents
       },
     })
     times.watch(group)
+    if (metrics !== undefined) recordBlocks(group, { metrics, clock, times, reads: opened.counts })
     return group
   } catch (error) {
     await stopAll(disk)
@@ -166,8 +166,8 @@ export async function openGroup(init: GroupSettings, components: GroupComponents
 /** The chain of a started storage, and the executor of its blocks. */
 async function openExecution(
   { genesis, config, dataFolder }: GroupSettings,
-  { suite, contracts, virtualMachine, metrics, clock }: GroupComponents,
-  { storage, finder, counts, lanes }: OpenStorage & { readonly lanes: LanePool | undefined },
+  { suite, contracts, virtualMachine }: GroupComponents,
+  { storage, finder, lanes }: OpenStorage & { readonly lanes: LanePool | undefined },
 ): Promise<Chain> {
   if (storage.committedBlock() === undefined) assertNoFormerNode(dataFolder)
   const { store, executor } = await openChain({
@@ -180,14 +180,7 @@ async function openExecution(
     ...contracts,
     virtualMachine,
   })
-  const { rules, groupId } = genesis
-  store.onCommit(({ block }) => {
-    const commitMs = Math.max(0, clock.nowMs() - Number(block.header.timestamp))
-    metrics?.gauge(`commit_ms_g${groupId}`, commitMs)
-    const { hits, misses } = counts?.() ?? {}
-    if (hits !== undefined) metrics?.gauge(`storage_reads_cache_g${groupId}`, hits)
-    if (misses !== undefined) metrics?.gauge(`storage_reads_server_g${groupId}`, misses)
-  })
+  const { rules } = genesis
   return { store, executor: finder?.executor(executor, { suite, rules }) ?? executor }
 }
 

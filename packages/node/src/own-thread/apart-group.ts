@@ -9,6 +9,7 @@ import type {
   TxPool,
 } from '@bcos-ts/protocol/ports'
 import { createLevelReader } from '@bcos-ts/storage-crud/level'
+import { applyMetricChanges } from '@bcos-ts/telemetry'
 import { archiveOf } from '../archive/archive-of.ts'
 import { backupsInThreads } from '../backup/backups-in-threads.ts'
 import type { GroupBackups } from '../backup/group-backups.ts'
@@ -210,8 +211,7 @@ export class ApartGroup implements ManagedGroup {
         break
       }
       case 'metrics':
-        for (const [name, by] of message.counts) metrics?.count(name, by)
-        for (const [name, value] of message.gauges) metrics?.gauge(name, value)
+        if (metrics !== undefined) applyMetricChanges(metrics, message.changes)
         break
       case 'askPermits':
         this.#post({ type: 'permits', bytes: mayServe(message.bytes) ? message.bytes : 0 })

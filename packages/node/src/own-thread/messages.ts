@@ -14,6 +14,7 @@ import type {
   P2pMessage,
   PeerInfo,
 } from '@bcos-ts/protocol/ports'
+import type { MetricChanges } from '@bcos-ts/telemetry'
 import type { NodeConfig } from '../config/node-config.ts'
 import type { GroupSettings } from '../groups/group-settings.ts'
 import type { GroupState } from './group-state.ts'
@@ -110,11 +111,7 @@ export type FromGroup =
       readonly message: string
       readonly fields: LogFields
     }
-  | {
-      readonly type: 'metrics'
-      readonly counts: ReadonlyMap<string, number>
-      readonly gauges: ReadonlyMap<string, number>
-    }
+  | { readonly type: 'metrics'; readonly changes: MetricChanges }
   /** The data of the group are to be replaced while it is stopped. */
   | { readonly type: 'reopen' }
   | { readonly type: 'failure'; readonly error: PlainError }

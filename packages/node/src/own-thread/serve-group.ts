@@ -20,7 +20,7 @@ import type { NativeContract } from '@bcos-ts/precompiled'
 import { decodeTransaction } from '@bcos-ts/protocol'
 import type { Amop, ExecutionDifference, NodeService } from '@bcos-ts/protocol/ports'
 import { JsonRpc } from '@bcos-ts/rpc'
-import { TraceExporter } from '@bcos-ts/telemetry'
+import { MetricsBuffer, TraceExporter } from '@bcos-ts/telemetry'
 import { chainContracts } from '../chain-crypto.ts'
 import { createDataEncryption } from '../encryption/data-encryption.ts'
 import { openGroup } from '../groups/open-group.ts'
@@ -37,7 +37,6 @@ import {
 } from './messages.ts'
 import { Permits } from './permits.ts'
 import { plainErrorOf } from './plain-error.ts'
-import { SentMetrics } from './sent-metrics.ts'
 import { chainStateOf } from './shared-chain.ts'
 
 /** Interval of the state that the node shows of the group. */
@@ -68,7 +67,7 @@ class GroupServer {
   readonly #logger: Logger
   readonly #network: ApartNetwork
   readonly #permits: Permits
-  readonly #metrics = new SentMetrics()
+  readonly #metrics = new MetricsBuffer()
   /** Started before the group. */
   readonly #parts: Startable[] = []
   #group: Group | undefined
@@ -197,8 +196,8 @@ class GroupServer {
     const group = this.#group
     if (group === undefined) return
     this.#post({ type: 'state', state: stateOf(group) })
-    const metrics = this.#metrics.take()
-    if (metrics !== undefined) this.#post(metrics)
+    const changes = this.#metrics.take()
+    if (changes !== undefined) this.#post({ type: 'metrics', changes })
     const difference = group.sync.difference?.()
     if (difference === this.#difference) return
     this.#difference = difference

@@ -19,7 +19,7 @@ import { createNodeSuites, enginesInUse } from '@bcos-ts/crypto/node'
 import type { NodeService } from '@bcos-ts/protocol/ports'
 import { JsonRpc } from '@bcos-ts/rpc'
 import { HttpServer, type HttpServerInit } from '@bcos-ts/rpc/http'
-import { metricsText } from '@bcos-ts/telemetry'
+import { scrapeMetrics } from '@bcos-ts/telemetry/prometheus'
 import { chainContracts } from '../chain-crypto.ts'
 import { type NodeConfig, parseNodeConfig } from '../config/node-config.ts'
 import { versionOf } from '../create-node.ts'
@@ -78,7 +78,7 @@ export async function startQueryServer(init: QueryServerInit): Promise<QueryServ
       host,
       port,
       allowedOrigins: config.rpc.allowedOrigins,
-      metrics: () => metricsText(node, createMetrics()),
+      scrape: () => scrapeMetrics(node, createMetrics()),
       probes: probesOf(groups),
     },
     { rpc, logger },

@@ -1,5 +1,5 @@
 /**
- * {@link TableStorage} in MySQL or MariaDB, in the tables of C++ nodes.
+ * `TableStorage` in MySQL or MariaDB, in the tables of C++ nodes.
  *
  * @example
  * ```ts

@@ -1,5 +1,5 @@
 /**
- * {@link TableStorage} in PostgreSQL.
+ * `TableStorage` in PostgreSQL.
  *
  * @example
  * ```ts
