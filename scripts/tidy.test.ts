@@ -44,7 +44,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   shell: ['common', 'crypto', 'protocol', 'sdk', 'secure-link'],
   console: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'shell'],
   relay: ['common', 'crypto', 'light-client', 'protocol', 'sdk', 'console'],
-  web: ['common', 'crypto', 'protocol', 'sdk', 'shell', 'console', 'alliance'],
+  web: ['common', 'crypto', 'protocol', 'sdk', 'secure-link', 'shell', 'console', 'alliance'],
   cli: [
     'alliance',
     'common',

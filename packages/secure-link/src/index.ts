@@ -12,7 +12,7 @@
  * @module
  */
 export type { Credentials } from './credentials.ts'
-export { secureLinkErrorGuide } from './error-guide.ts'
+export { httpErrorGuide, secureLinkErrorGuide } from './error-guide.ts'
 export { LinkFailedError, type LinkFailureKind } from './failure.ts'
 export {
   createSecureLinks as secureLinks,

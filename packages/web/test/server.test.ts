@@ -231,6 +231,6 @@ describe('requests', () => {
 it('cannot listen on a port in use', async () => {
   const { port } = test.web
   await expect(startWebConsole({ nodeUrl: 'http://127.0.0.1:1', port })).rejects.toMatchObject({
-    code: 'CLI_PROBE_FAILED',
+    code: 'HTTP_LISTEN_FAILED',
   })
 })

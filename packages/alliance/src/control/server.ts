@@ -3,9 +3,7 @@
  * @module
  */
 import { createHash, timingSafeEqual } from 'node:crypto'
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import {
-  fromUtf8,
   isBcosError,
   isHex,
   messageOf,
@@ -15,6 +13,13 @@ import {
   toHex,
 } from '@bcos-ts/common'
 import { GROUP_ID_MAX } from '@bcos-ts/protocol'
+import {
+  type Exchange,
+  type HttpListener,
+  readBody,
+  sendJson,
+  serveHttp,
+} from '@bcos-ts/secure-link/http'
 import { Fields } from '../log/fields.ts'
 import type { AllianceControl } from './control.ts'
 
@@ -83,6 +88,7 @@ function isMethod(name: string): name is keyof AllianceControl {
   return Object.hasOwn(METHODS, name)
 }
 
+/** What a {@link ControlServer} serves, and who learns its address. */
 export interface ControlServerInit {
   readonly control: AllianceControl
   readonly random: RandomSource
@@ -94,63 +100,41 @@ export interface ControlServerInit {
 export class ControlServer implements Startable {
   readonly #init: ControlServerInit
   readonly #token: string
-  readonly #server: Server
+  #server: HttpListener | undefined
 
   constructor(init: ControlServerInit) {
     this.#init = init
     this.#token = toHex(init.random.bytes(TOKEN_BYTES))
-    this.#server = createServer((request, response) => void this.#answer(request, response))
   }
 
+  /** Throws `HTTP_LISTEN_FAILED`. */
   async start(): Promise<void> {
-    await new Promise<void>((resolve, reject) => {
-      this.#server.once('error', reject)
-      this.#server.listen(0, HOST, resolve)
-    })
-    const address = this.#server.address()
-    const port = typeof address === 'object' && address !== null ? address.port : 0
-    this.#init.onListening({ port, token: this.#token })
+    this.#server = await serveHttp({ host: HOST, port: 0 }, (exchange) => this.#answer(exchange))
+    this.#init.onListening({ port: this.#server.port, token: this.#token })
   }
 
   stop(): void {
-    this.#server.close()
-    this.#server.closeAllConnections()
+    void this.#server?.stop()
   }
 
-  async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const { status, body } = this.#isAllowed(request)
-      ? await this.#call(request)
-      : {
-          status: 401,
-          body: { error: { code: 'ALLIANCE_NO_AGENT', message: 'a token is needed' } },
-        }
-    response.writeHead(status, { 'Content-Type': 'application/json' })
-    response.end(JSON.stringify(body))
-  }
-
-  #isAllowed({ headers }: IncomingMessage): boolean {
-    const given = digestOf(headers.authorization ?? '')
-    return timingSafeEqual(given, digestOf(`Bearer ${this.#token}`))
-  }
-
-  async #call(request: IncomingMessage): Promise<{ status: number; body: unknown }> {
+  async #answer(exchange: Exchange): Promise<void> {
+    const { request } = exchange
+    const { control } = this.#init
+    const refuse = (status: number, message: string, code = 'ALLIANCE_REFUSED'): void =>
+      sendJson(exchange, status, { error: { code, message } })
+    const given = digestOf(request.headers.authorization ?? '')
+    if (!timingSafeEqual(given, digestOf(`Bearer ${this.#token}`))) {
+      return refuse(401, 'a token is needed', 'ALLIANCE_NO_AGENT')
+    }
+    const name = (request.url ?? '').slice(1)
+    const text = await readBody(request, BODY_BYTES_MAX)
+    if (text === undefined) return refuse(413, `a request has at most ${BODY_BYTES_MAX} bytes`)
+    if (!isMethod(name) || !(name in control)) return refuse(404, 'no such method')
     try {
-      const name = (request.url ?? '').slice(1)
-      const text = await bodyOf(request)
-      if (!isMethod(name) || !(name in this.#init.control)) {
-        return {
-          status: 404,
-          body: { error: { code: 'ALLIANCE_REFUSED', message: 'no such method' } },
-        }
-      }
       const fields = new Fields(parseJsonText(text === '' ? '{}' : text))
-      return {
-        status: 200,
-        body: { result: (await METHODS[name](this.#init.control, fields)) ?? null },
-      }
+      sendJson(exchange, 200, { result: (await METHODS[name](control, fields)) ?? null })
     } catch (error) {
-      const code = isBcosError(error) ? error.code : 'ALLIANCE_REFUSED'
-      return { status: 400, body: { error: { code, message: messageOf(error) } } }
+      refuse(400, messageOf(error), isBcosError(error) ? error.code : undefined)
     }
   }
 }
@@ -158,16 +142,4 @@ export class ControlServer implements Startable {
 /** Digests have equal lengths, which the comparison needs. */
 function digestOf(text: string): Uint8Array {
   return createHash('sha256').update(text).digest()
-}
-
-async function bodyOf(request: IncomingMessage): Promise<string> {
-  const pieces: string[] = []
-  let length = 0
-  for await (const piece of request) {
-    const text = piece instanceof Uint8Array ? fromUtf8(piece) : ''
-    length += text.length
-    if (length > BODY_BYTES_MAX) break
-    pieces.push(text)
-  }
-  return pieces.join('')
 }

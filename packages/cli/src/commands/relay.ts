@@ -1,8 +1,7 @@
-import { once } from 'node:events'
-import { createServer } from 'node:http'
-import { createLogger, createMetrics, listenAdvice, type Metrics } from '@bcos-ts/common'
+import { createLogger, createMetrics, type Metrics } from '@bcos-ts/common'
 import { describeChannels, explainMessage, Relay } from '@bcos-ts/relay'
-import { EXIT_OK, ProbeFailedError } from '@bcos-ts/shell'
+import { type HttpListener, serveHttp } from '@bcos-ts/secure-link/http'
+import { EXIT_OK } from '@bcos-ts/shell'
 import { FILE_OPTION, type FileFlag, messageNameOf, type RelayContext } from '../relay/arguments.ts'
 import { addConnect, addConnectEthereum, warnOfOldContracts } from '../relay/connect-commands.ts'
 import { addGuardianCommands } from '../relay/guardian-commands.ts'
@@ -37,8 +36,7 @@ function addStart({ relay, terminal, clock, action }: RelayContext): void {
         const chains = await relayChainsIn(flags.file)
         const ethereumChains = await ethereumChainsIn(flags.file)
         const metrics = createMetrics()
-        const stopMetrics =
-          flags.metrics === undefined ? undefined : await serve(metrics, flags.metrics)
+        const server = flags.metrics === undefined ? undefined : await serve(metrics, flags.metrics)
         const logger = createLogger({
           isOn: (level) => level !== 'trace' && level !== 'debug',
           write: ({ message, fields }) => {
@@ -54,7 +52,7 @@ function addStart({ relay, terminal, clock, action }: RelayContext): void {
         await stopSignal()
         end.abort()
         await running
-        stopMetrics?.()
+        await server?.stop()
         return EXIT_OK
       }),
     )
@@ -95,16 +93,10 @@ function addStatus({ relay, terminal, action }: RelayContext): void {
 }
 
 /** The counters in the text format of Prometheus. */
-async function serve(metrics: Metrics, port: string): Promise<() => void> {
-  const server = createServer((_, response) => {
+function serve(metrics: Metrics, flag: string): Promise<HttpListener> {
+  const port = wholeNumber('--metrics', flag, { max: PORT_MAX })
+  return serveHttp({ host: '127.0.0.1', port }, ({ response }) => {
     const lines = Object.entries(metrics.snapshot()).map(([name, value]) => `${name} ${value}\n`)
     response.setHeader('content-type', 'text/plain; version=0.0.4').end(lines.join(''))
   })
-  server.listen(wholeNumber('--metrics', port, { max: PORT_MAX }), '127.0.0.1')
-  try {
-    await once(server, 'listening')
-  } catch (error) {
-    throw new ProbeFailedError(`cannot listen on 127.0.0.1:${port}: ${listenAdvice(error)}`)
-  }
-  return () => server.close()
 }

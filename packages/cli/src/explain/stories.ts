@@ -3,13 +3,14 @@ import { lightErrorGuide } from '@bcos-ts/light-client'
 import { type ErrorStory, nodeErrorStories, storiesOf } from '@bcos-ts/node'
 import { relayErrorGuide } from '@bcos-ts/relay'
 import { sdkErrorGuide } from '@bcos-ts/sdk'
-import { secureLinkErrorGuide } from '@bcos-ts/secure-link'
+import { httpErrorGuide, secureLinkErrorGuide } from '@bcos-ts/secure-link'
 import { cliErrorGuide } from '@bcos-ts/shell'
 
 /** All errors with a code or a number, by area. */
 export const errorStories: readonly ErrorStory[] = [
   ...nodeErrorStories,
   ...storiesOf('Secure links', secureLinkErrorGuide),
+  ...storiesOf('HTTP servers', httpErrorGuide),
   ...storiesOf('The client of bcos-ts', sdkErrorGuide),
   ...storiesOf('Light clients', lightErrorGuide),
   ...storiesOf('Messages between chains', relayErrorGuide),

@@ -1,16 +1,12 @@
 import { createHash } from 'node:crypto'
-import { once } from 'node:events'
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
+import { type Clock, isBcosError, messageOf, parseJsonText } from '@bcos-ts/common'
 import {
-  type Clock,
-  concatBytes,
-  fromUtf8,
-  isBcosError,
-  listenAdvice,
-  messageOf,
-  parseJsonText,
-} from '@bcos-ts/common'
-import { ProbeFailedError } from '@bcos-ts/shell'
+  type Exchange,
+  type HttpListener,
+  readBody,
+  sendJson,
+  serveHttp,
+} from '@bcos-ts/secure-link/http'
 import type { SuperKeys } from './super-keys.ts'
 
 type Keys = Pick<SuperKeys, 'encryptDataKey' | 'decryptDataKey' | 'encryptWith'>
@@ -27,14 +23,10 @@ export interface KeyManagerInit {
   readonly audit: (line: string) => void
 }
 
-export interface KeyManager {
-  readonly port: number
-  stop(): Promise<void>
-}
+export type KeyManager = HttpListener
 
 /** Requests contain one key. */
 const BODY_BYTES_MAX = 65_536
-const REQUEST_MS = 10_000
 
 interface Answer {
   readonly dataKey: string
@@ -42,42 +34,15 @@ interface Answer {
   readonly info: string
 }
 
-/** Serves the protocol of the key manager of 2.x: JSON-RPC over HTTP. Throws `CLI_PROBE_FAILED`. */
-export async function startKeyManager(init: KeyManagerInit): Promise<KeyManager> {
-  const server = createServer(
-    { requestTimeout: REQUEST_MS, headersTimeout: REQUEST_MS },
-    (request, response) => void serve(init, request, response),
-  )
-  server.listen(init.port, init.host)
-  try {
-    await once(server, 'listening')
-  } catch (error) {
-    const place = `${init.host}:${init.port}`
-    throw new ProbeFailedError(
-      `cannot listen on ${place}: ${messageOf(error)}; ${listenAdvice(error)}`,
-    )
-  }
-  return { port: portOf(server), stop: () => stop(server) }
+/** Serves the protocol of the key manager of 2.x: JSON-RPC over HTTP. Throws `HTTP_LISTEN_FAILED`. */
+export function startKeyManager(init: KeyManagerInit): Promise<KeyManager> {
+  return serveHttp(init, (exchange) => serve(init, exchange))
 }
 
-function portOf(server: Server): number {
-  const address = server.address()
-  return typeof address === 'object' && address !== null ? address.port : 0
-}
-
-async function stop(server: Server): Promise<void> {
-  server.close()
-  server.closeAllConnections()
-  await once(server, 'close')
-}
-
-async function serve(
-  init: KeyManagerInit,
-  request: IncomingMessage,
-  response: ServerResponse,
-): Promise<void> {
+async function serve(init: KeyManagerInit, exchange: Exchange): Promise<void> {
+  const { request, response } = exchange
   const client = (request.socket.remoteAddress ?? '').replace(/^::ffff:/, '')
-  const body = await readBody(request)
+  const body = await readBody(request, BODY_BYTES_MAX)
   if (body === undefined || request.method !== 'POST') {
     response.writeHead(body === undefined ? 413 : 405).end()
     return
@@ -88,24 +53,7 @@ async function serve(
     ? answerTo(init.keys, method, params)
     : refusal(`${client} is not in the list of allowed addresses`)
   const answer = audited(init, { client, method, params }, result)
-  response.writeHead(200, { 'content-type': 'application/json' })
-  response.end(JSON.stringify({ id, jsonrpc: '2.0', result: answer }))
-}
-
-/** `undefined` for a body that is too long. */
-async function readBody(request: IncomingMessage): Promise<string | undefined> {
-  const pieces: Uint8Array[] = []
-  let length = 0
-  try {
-    for await (const piece of request as AsyncIterable<Uint8Array>) {
-      length += piece.length
-      if (length > BODY_BYTES_MAX) return undefined
-      pieces.push(piece)
-    }
-  } catch {
-    // The client has disconnected.
-  }
-  return fromUtf8(concatBytes(...pieces))
+  sendJson(exchange, 200, { id, jsonrpc: '2.0', result: answer })
 }
 
 interface Call {

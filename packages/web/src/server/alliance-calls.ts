@@ -61,7 +61,10 @@ const CALLS: ReadonlyMap<string, Call> = new Map<string, Call>([
 ])
 
 /** Passes a call of a user to the agent of the organisation. The agent receives only the members that were checked. */
-export async function passCall(exchange: Exchange, connect: () => AllianceControl): Promise<void> {
+export async function forwardCall(
+  exchange: Exchange,
+  connect: () => AllianceControl,
+): Promise<void> {
   const body = await readBody(exchange.request, BODY_BYTES_MAX)
   if (body === undefined) return sendJson(exchange, 413, { reason: 'the request is too long' })
   try {

@@ -1,5 +1,5 @@
 import { type Clock, every, type Timers } from '@bcos-ts/common'
-import type { NodeLink } from './node-link.ts'
+import type { NodeProxy } from './node-proxy.ts'
 
 const PERIOD_MS = 5000
 /** Samples of six hours. */
@@ -37,13 +37,13 @@ const OF_NODE: Readonly<Record<string, Column>> = {
 
 /** Measured values of the last hours, for charts. Memory is constant after them. */
 export class History {
-  readonly #node: NodeLink
+  readonly #node: NodeProxy
   readonly #clock: Clock
   readonly #groups = new Map<number, Samples>()
   #stop: (() => void) | undefined
   #isAsking = false
 
-  constructor(node: NodeLink, clock: Clock) {
+  constructor(node: NodeProxy, clock: Clock) {
     this.#node = node
     this.#clock = clock
   }
@@ -59,7 +59,7 @@ export class History {
 
   /** Values by column, oldest first. Missing ones are `null`. */
   columns(groupId: number): Readonly<Record<Column, readonly (number | null)[]>> {
-    const samples = this.#groups.get(groupId)?.thinned() ?? []
+    const samples = this.#groups.get(groupId)?.downsampled() ?? []
     const column = (name: Column): [Column, (number | null)[]] => [
       name,
       samples.map((sample) => (Number.isNaN(sample[name]) ? null : sample[name])),
@@ -123,7 +123,7 @@ class Samples {
     this.#next = (this.#next + 1) % SAMPLES_MAX
   }
 
-  thinned(): readonly Sample[] {
+  downsampled(): readonly Sample[] {
     const all = [...this.#ring.slice(this.#next), ...this.#ring.slice(0, this.#next)]
     const step = Math.ceil(all.length / ANSWERED_MAX)
     // Counted from the newest, so that it is always included.

@@ -1,7 +1,7 @@
 import { type Clock, isBcosError, parseJsonText, type RandomSource, toHex } from '@bcos-ts/common'
 import { type Exchange, readBody, sendJson } from './exchange.ts'
 import type { PasswordFile } from './password-file.ts'
-import { isSameSecret, LoginLimit, Sessions } from './sessions.ts'
+import { isSameSecret, LoginRateLimit, Sessions } from './sessions.ts'
 
 const TOKEN_BYTES = 24
 const BODY_BYTES_MAX = 4096
@@ -19,13 +19,13 @@ export class Login {
   readonly token: string
   readonly #passwords: PasswordFile | undefined
   readonly #sessions: Sessions
-  readonly #limit: LoginLimit
+  readonly #limit: LoginRateLimit
 
   constructor({ clock, random, passwords }: LoginInit) {
     this.token = toHex(random.bytes(TOKEN_BYTES))
     this.#passwords = passwords
     this.#sessions = new Sessions(clock, random)
-    this.#limit = new LoginLimit(clock)
+    this.#limit = new LoginRateLimit(clock)
   }
 
   get hasPasswords(): boolean {

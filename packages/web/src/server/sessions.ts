@@ -55,7 +55,7 @@ interface Failures {
 }
 
 /** Limits the failed logins of an address. */
-export class LoginLimit {
+export class LoginRateLimit {
   readonly #clock: Clock
   readonly #failures = new LruMap<string, Failures>(ADDRESSES_MAX)
 

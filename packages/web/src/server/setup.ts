@@ -23,6 +23,7 @@ export type SetupRequest = {
   | { readonly kind: 'join'; readonly invitation: string }
 )
 
+/** How far the creation of an organisation has come. */
 export interface SetupState {
   /** `new`: there is no organisation. `working`: it is being created or admitted. `member`: its node runs. */
   readonly stage: 'new' | 'working' | 'member'

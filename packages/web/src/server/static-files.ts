@@ -21,7 +21,7 @@ interface StaticFile {
   readonly type: string
   readonly bytes: Uint8Array
   /** Compressed on the first request. */
-  packed?: Promise<Uint8Array>
+  compressed?: Promise<Uint8Array>
 }
 
 const POLICY = [
@@ -39,7 +39,7 @@ const POLICY = [
 const COMPILER_POLICY = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'"
 
 /** Headers of all answers. */
-export const SAFE_HEADERS: Readonly<Record<string, string>> = {
+export const SECURITY_HEADERS: Readonly<Record<string, string>> = {
   'Content-Security-Policy': POLICY,
   'X-Content-Type-Options': 'nosniff',
   'Referrer-Policy': 'no-referrer',
@@ -77,16 +77,16 @@ export class StaticFiles {
     const path = url.pathname === '/' ? '/index.html' : url.pathname
     const file = this.#files.get(path)
     if (file === undefined) return false
-    const isPacked = /\bbr\b/.test(String(request.headers['accept-encoding']))
-    if (isPacked) file.packed ??= compress(file.bytes)
-    const body = (isPacked ? await file.packed : undefined) ?? file.bytes
+    const isCompressed = /\bbr\b/.test(String(request.headers['accept-encoding']))
+    if (isCompressed) file.compressed ??= compress(file.bytes)
+    const body = (isCompressed ? await file.compressed : undefined) ?? file.bytes
     response.writeHead(200, {
       'Content-Type': file.type,
       'Content-Length': body.length,
       Vary: 'Accept-Encoding',
       // The names of assets contain a hash of their content.
       'Cache-Control': path.startsWith('/assets/') ? 'max-age=31536000, immutable' : 'no-cache',
-      ...(isPacked && { 'Content-Encoding': 'br' }),
+      ...(isCompressed && { 'Content-Encoding': 'br' }),
       ...(path.includes('compiler') && { 'Content-Security-Policy': COMPILER_POLICY }),
     })
     response.end(request.method === 'HEAD' ? undefined : body)

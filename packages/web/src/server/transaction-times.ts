@@ -1,5 +1,5 @@
 import { type Exchange, sendJson } from './exchange.ts'
-import type { NodeLink } from './node-link.ts'
+import type { NodeProxy } from './node-proxy.ts'
 
 /** Other nodes may be stopped or slow, and the own one has answered long before. */
 const PATIENCE_MS = 3000
@@ -11,7 +11,7 @@ const HASH = /^0x[0-9a-f]{64}$/
  */
 export async function sendTransactionTimes(
   exchange: Exchange,
-  nodes: readonly NodeLink[],
+  nodes: readonly NodeProxy[],
 ): Promise<void> {
   const { searchParams } = exchange.url
   const [group, hash] = [Number(searchParams.get('group')), searchParams.get('hash') ?? '']

@@ -1,30 +1,27 @@
-import { once } from 'node:events'
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AllianceControl } from '@bcos-ts/alliance'
 import {
   type Clock,
-  listenAdvice,
-  messageOf,
   type RandomSource,
   systemClock,
   systemRandom,
   systemTimers,
 } from '@bcos-ts/common'
-import { ProbeFailedError } from '@bcos-ts/shell'
-import { passCall } from './alliance-calls.ts'
+import { type HttpHandler, serveHttp } from '@bcos-ts/secure-link/http'
+import { forwardCall } from './alliance-calls.ts'
 import { serveCompiler, ServerCompiler, serveSources } from './compilers.ts'
 import { type Exchange, readBody, sendJson } from './exchange.ts'
 import { History } from './history.ts'
 import { Login } from './login.ts'
-import { NodeLink } from './node-link.ts'
+import { NodeProxy } from './node-proxy.ts'
+import { OriginCheck } from './origin-check.ts'
 import { PasswordFile } from './password-file.ts'
 import type { Problem } from './problem.ts'
 import { checkRequests } from './requests.ts'
 import { type Setup, startSetup } from './setup.ts'
-import { SiteCheck } from './site-check.ts'
-import { SAFE_HEADERS, StaticFiles } from './static-files.ts'
+import { SECURITY_HEADERS, StaticFiles } from './static-files.ts'
 import { sendTransactionTimes } from './transaction-times.ts'
 
+/** The node, address and users of a web console. */
 export interface WebConsoleInit {
   /** JSON-RPC address of the node, such as `http://127.0.0.1:8545`. Not used with `setup`. */
   readonly nodeUrl: string
@@ -57,6 +54,7 @@ export interface WebConsoleInit {
   readonly random?: RandomSource
 }
 
+/** A running web console. */
 export interface WebConsole {
   readonly port: number
   /** Address of the console. */
@@ -67,27 +65,26 @@ export interface WebConsole {
 }
 
 const HOST = '127.0.0.1'
-const REQUEST_MS = 30_000
-const CONNECTIONS_MAX = 1000
+const DEADLINE_MS = 30_000
 /** Transactions have up to 8 MB, in hexadecimal digits. */
 const BODY_BYTES_MAX = 16_777_216
 
-type Handler = (exchange: Exchange) => void | Promise<void>
-
-/** Starts the server. Throws `CLI_PROBE_FAILED` when it cannot listen. */
+/** Starts the server. Throws `HTTP_LISTEN_FAILED` when it cannot listen. */
 export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole> {
   const { clock = systemClock, random = systemRandom, host = HOST, passwordFile } = init
-  const node = new NodeLink(() => init.setup?.nodeUrl ?? init.nodeUrl)
+  const node = new NodeProxy(() => init.setup?.nodeUrl ?? init.nodeUrl)
   const history = new History(node, clock)
   const passwords = passwordFile === undefined ? undefined : new PasswordFile(passwordFile)
   const login = new Login({ clock, random, passwords })
-  const site = new SiteCheck(init.allowedHosts)
+  const origins = new OriginCheck(init.allowedHosts)
   const files = await StaticFiles.read()
   const compiler = new ServerCompiler()
-  const others = (init.otherNodeUrls ?? []).map((url) => new NodeLink(() => url))
+  const others = (init.otherNodeUrls ?? []).map((url) => new NodeProxy(() => url))
   const routes = routesOf({ node, others, history, login, compiler, init })
   const answer = async (exchange: Exchange): Promise<void> => {
-    const refusal = site.refusalOf(exchange.request.headers)
+    for (const [name, value] of Object.entries(SECURITY_HEADERS))
+      exchange.response.setHeader(name, value)
+    const refusal = origins.refusalOf(exchange.request.headers)
     if (refusal !== undefined) return sendJson(exchange, 403, { reason: refusal })
     const { method } = exchange.request
     const route = routes.get(`${method} ${exchange.url.pathname}`)
@@ -100,14 +97,9 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
     const reason = files.areBuilt ? 'there is nothing here' : 'the pages are not built: pnpm build'
     return sendJson(exchange, 404, { reason })
   }
-  const server = createServer(
-    { requestTimeout: REQUEST_MS, headersTimeout: REQUEST_MS },
-    (request, response) => void serve(request, response, answer),
-  )
-  server.maxConnections = CONNECTIONS_MAX
-  await listen(server, host, init.port ?? 0)
+  const server = await serveHttp({ host, port: init.port ?? 0, deadlineMs: DEADLINE_MS }, answer)
   history.start(systemTimers)
-  const port = portOf(server)
+  const { port } = server
   const url = `http://${shownHost(host)}:${port}/`
   return {
     port,
@@ -116,16 +108,14 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
     stop: async () => {
       history.stop()
       compiler.stop()
-      server.close()
-      server.closeAllConnections()
-      await once(server, 'close')
+      await server.stop()
     },
   }
 }
 
 interface Parts {
-  readonly node: NodeLink
-  readonly others: readonly NodeLink[]
+  readonly node: NodeProxy
+  readonly others: readonly NodeProxy[]
   readonly history: History
   readonly login: Login
   readonly compiler: ServerCompiler
@@ -140,15 +130,15 @@ function routesOf({
   login,
   compiler,
   init: { examine, alliance, setup },
-}: Parts): ReadonlyMap<string, Handler> {
+}: Parts): ReadonlyMap<string, HttpHandler> {
   const forUsers =
-    (handler: Handler): Handler =>
+    (handler: HttpHandler): HttpHandler =>
     (exchange) =>
       login.userOf(exchange) === undefined
         ? sendJson(exchange, 401, { reason: 'login' })
         : handler(exchange)
-  const examineOnce = examine && shared(examine)
-  return new Map<string, Handler>([
+  const examineOnce = examine && singleFlight(examine)
+  return new Map<string, HttpHandler>([
     ['POST /api/login', (exchange) => login.open(exchange)],
     ['POST /api/logout', (exchange) => login.close(exchange)],
     [
@@ -162,7 +152,7 @@ function routesOf({
           isNew: setup !== undefined && (await setup.state()).stage !== 'member',
         }),
     ],
-    ['POST /api/rpc', forUsers((exchange) => passRequests(exchange, node))],
+    ['POST /api/rpc', forUsers((exchange) => forwardRequests(exchange, node))],
     ['GET /api/times', forUsers((exchange) => sendTransactionTimes(exchange, [node, ...others]))],
     ['GET /api/sources', forUsers(serveSources)],
     ['POST /api/compile', forUsers((exchange) => compiler.serve(exchange))],
@@ -189,42 +179,22 @@ function routesOf({
       forUsers((exchange) =>
         alliance === undefined
           ? sendJson(exchange, 404, { reason: 'the console was started without an organisation' })
-          : passCall(exchange, alliance),
+          : forwardCall(exchange, alliance),
       ),
     ],
   ])
 }
 
-async function passRequests(exchange: Exchange, node: NodeLink): Promise<void> {
+async function forwardRequests(exchange: Exchange, node: NodeProxy): Promise<void> {
   const body = await readBody(exchange.request, BODY_BYTES_MAX)
   if (body === undefined) return sendJson(exchange, 413, { reason: 'the request is too long' })
   const checked = checkRequests(body)
   if ('refusal' in checked) return sendJson(exchange, 403, { reason: checked.refusal })
-  return node.pass(exchange, checked.text)
-}
-
-async function serve(
-  request: IncomingMessage,
-  response: ServerResponse,
-  answer: Handler,
-): Promise<void> {
-  for (const [name, value] of Object.entries(SAFE_HEADERS)) response.setHeader(name, value)
-  const target = `http://localhost${request.url ?? '/'}`
-  const exchange = {
-    request,
-    response,
-    url: new URL(URL.canParse(target) ? target : 'http://localhost/'),
-  }
-  try {
-    await answer(exchange)
-  } catch (error) {
-    if (response.headersSent) response.destroy()
-    else sendJson(exchange, 500, { reason: messageOf(error) })
-  }
+  return node.forward(exchange, checked.text)
 }
 
 /** Callers at the same time share one run. */
-function shared<T>(run: () => Promise<T>): () => Promise<T> {
+function singleFlight<T>(run: () => Promise<T>): () => Promise<T> {
   let running: Promise<T> | undefined
   return () => {
     running ??= run().finally(() => {
@@ -232,21 +202,6 @@ function shared<T>(run: () => Promise<T>): () => Promise<T> {
     })
     return running
   }
-}
-
-async function listen(server: Server, host: string, port: number): Promise<void> {
-  server.listen(port, host)
-  try {
-    await once(server, 'listening')
-  } catch (error) {
-    const reason = `${messageOf(error)}; ${listenAdvice(error)}`
-    throw new ProbeFailedError(`cannot listen on ${host}:${port}: ${reason}`)
-  }
-}
-
-function portOf(server: Server): number {
-  const address = server.address()
-  return typeof address === 'object' && address !== null ? address.port : 0
 }
 
 /** The host for an address that a browser on this machine can open. */

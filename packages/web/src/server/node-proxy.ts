@@ -4,7 +4,7 @@ import { type Exchange, sendJson, sendStream } from './exchange.ts'
 const TIMEOUT_MS = 30_000
 
 /** The node behind the console. */
-export class NodeLink {
+export class NodeProxy {
   readonly #findUrl: () => string
 
   /** The address can change from '' to that of a new node. */
@@ -17,7 +17,7 @@ export class NodeLink {
   }
 
   /** Passes JSON-RPC text to the node, and its answer to the browser as it arrives. */
-  async pass(exchange: Exchange, text: string): Promise<void> {
+  async forward(exchange: Exchange, text: string): Promise<void> {
     let answer: Response
     try {
       answer = await this.#post(text)

@@ -5,7 +5,7 @@ const OWN: readonly string[] = ['localhost', '127.0.0.1', '[::1]']
 /**
  * Refuses requests under foreign host names, which a page can let point to this machine, and requests of foreign pages.
  */
-export class SiteCheck {
+export class OriginCheck {
   readonly #names: ReadonlySet<string>
 
   /** Names of this server in addition to those of the loopback address. */
