@@ -49,6 +49,8 @@ const GUIDE = {
   },
 }
 
+/** The codes of the errors of this package. */
 export type AllianceErrorCode = keyof typeof GUIDE
 
+/** Cause and remedy of each error of this package. */
 export const allianceErrorGuide: Readonly<Record<AllianceErrorCode, ErrorGuide>> = GUIDE

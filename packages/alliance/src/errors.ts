@@ -3,6 +3,7 @@ import type { AllianceErrorCode } from './error-guide.ts'
 
 export type { AllianceErrorCode }
 
+/** The base of all errors of this package. */
 export class AllianceError<
   TCode extends AllianceErrorCode = AllianceErrorCode,
   TDetails extends ErrorDetails = ErrorDetails,

@@ -22,6 +22,7 @@ import { isHost, isName } from './names.ts'
 declare function atob(text: string): string
 declare function btoa(text: string): string
 
+/** The content of an invitation. */
 export interface Invitation {
   /** Cryptography of the chain. */
   readonly suite: CryptoSuite
@@ -32,7 +33,7 @@ export interface Invitation {
   /** Where the agent of the member that invites accepts candidates. */
   readonly host: string
   readonly port: number
-  /** See {@link fingerprintOf}. */
+  /** See `fingerprintOf`. */
   readonly fingerprint: string
   /** Milliseconds since 1970. */
   readonly untilMs: number

@@ -13,9 +13,11 @@ const HOST_NAME = /^[A-Za-z0-9](?:[A-Za-z0-9-]*[A-Za-z0-9])?$/
 const HOST_LENGTH_MAX = 253
 const IPV6_GROUPS = 8
 
+/** The rule for names, in words for error messages. */
 export const NAME_RULE =
   'a name has up to 32 letters, digits, Chinese characters, dots and hyphens, and starts and ends with a letter or digit'
 
+/** The rule for the title of an alliance, in words for error messages. */
 export const TITLE_RULE =
   'a title has up to 64 letters, digits, Chinese characters, spaces, dots and hyphens, and starts and ends with a letter or digit'
 
@@ -24,6 +26,7 @@ export function isTitle(text: string): boolean {
   return TITLE.test(text)
 }
 
+/** Whether a text follows {@link NAME_RULE}. */
 export function isName(text: string): boolean {
   return NAME.test(text)
 }

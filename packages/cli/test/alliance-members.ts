@@ -12,7 +12,7 @@ import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { type BcosNode, memoryNodes } from '@bcos-ts/node'
 import { accountOf, Client, httpTransport, type Transport } from '@bcos-ts/sdk'
 import { expect } from 'vitest'
-import { NodeKeeper } from '../../alliance/src/agent/node-keeper.ts'
+import { NodeReconciler } from '../../alliance/src/agent/node-reconciler.ts'
 import { listsOf } from '../../alliance/src/control/view.ts'
 import type { TestLog, TestOrganisation } from '../../alliance/test/organisations.ts'
 import { HttpServer } from '../../rpc/src/http.ts'
@@ -35,7 +35,7 @@ class MemoryHost extends FileNodeHost {
 export interface Member {
   readonly client: Client
   readonly host: MemoryHost
-  readonly keeper: NodeKeeper
+  readonly reconciler: NodeReconciler
   start(): Promise<void>
   stop(): Promise<void>
 }
@@ -84,7 +84,7 @@ export class Members {
       this.#members.set(one, {
         client,
         host,
-        keeper: new NodeKeeper({ self, organisation, host, clock, logger: silentLogger }),
+        reconciler: new NodeReconciler({ self, organisation, host, clock, logger: silentLogger }),
         start: async () => {
           const node = nodes[position]!.create()
           await node.start()
@@ -106,14 +106,14 @@ export class Members {
 
   /** The lists that an organisation sees. */
   listsAt(organisation: TestOrganisation): ReturnType<typeof listsOf> {
-    return listsOf(this.#log.state, organisation.id, 0, this.of(organisation).keeper.statuses)
+    return listsOf(this.#log.state, organisation.id, 0, this.of(organisation).reconciler.statuses)
   }
 
   /** Lets this time pass for the agents, and each of them act once. */
   async pass(ms: number): Promise<void> {
     this.#nowMs += ms
     await Promise.all(
-      [...this.#running.keys()].map((one) => this.of(one).keeper.keep(this.#log.state)),
+      [...this.#running.keys()].map((one) => this.of(one).reconciler.reconcile(this.#log.state)),
     )
   }
 

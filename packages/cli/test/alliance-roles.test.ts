@@ -95,7 +95,7 @@ describe('agents', () => {
       const [account, stranger] = [generateAccount(suite), generateAccount(suite)]
       for (const one of [a, b])
         log.post(one, { kind: 'close', group: 1, protection: 'committee', signature: '' })
-      const actual = () => members.of(a).keeper.statuses.get(1)?.actual
+      const actual = () => members.of(a).reconciler.statuses.get(1)?.actual
       await members.until(actual, { committee: [a.id, b.id], hasOperators: true })
       await enrol(a, account)
       expect(await write(account)).toBe(0)

@@ -6,6 +6,7 @@ import type { Approvals, Organisation, Protection } from '../log/content.ts'
 import type { InviterLog } from './inviter-log.ts'
 import type { AgentMemory, MemoryStore, NodeHost } from './ports.ts'
 
+/** The organisation and the parts of an {@link AllianceAgent}. */
 export interface AgentInit {
   readonly organisation: Organisation
   /** Keys of its authority. */

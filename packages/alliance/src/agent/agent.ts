@@ -21,19 +21,20 @@ import { type AllianceState, NO_ALLIANCE } from '../log/state.ts'
 import { idOf, type LogEntry, proofDigest, signStatement, statementId } from '../log/statement.ts'
 import { type AgentInit, firstPhase } from './agent-init.ts'
 import { assertAlliance } from './check-invitation.ts'
-import { NodeKeeper } from './node-keeper.ts'
+import type { JoinEndpoint } from './join-server.ts'
+import { NodeReconciler } from './node-reconciler.ts'
 import type { AgentMemory, NodeHost, StatementLog } from './ports.ts'
-import type { ReceptionDesk } from './reception.ts'
 
 const PERIOD_MS = 500
 /** Others refuse a revoked certificate after this time, unless a group has no quorum without it. */
 const REPLACEMENT_MS = 60_000
 
-export class AllianceAgent implements Startable, ReceptionDesk {
+/** Acts for one organisation: founds or joins an alliance, follows its log, and reconciles the node with it. */
+export class AllianceAgent implements Startable, JoinEndpoint {
   /** Id of the organisation. */
   readonly self: string
   readonly #init: AgentInit
-  readonly #keeper: NodeKeeper
+  readonly #reconciler: NodeReconciler
   /** Outcomes of entries by id: the refusal, or `undefined`. */
   readonly #outcomes = new Map<string, string | undefined>()
   #state: AllianceState = NO_ALLIANCE
@@ -49,7 +50,7 @@ export class AllianceAgent implements Startable, ReceptionDesk {
   constructor(init: AgentInit) {
     this.#init = init
     this.self = idOf(init.keys.publicKey, init.suite)
-    this.#keeper = new NodeKeeper({ ...init, self: this.self })
+    this.#reconciler = new NodeReconciler({ ...init, self: this.self })
     this.#memory = init.memory.load()
     this.#phase = firstPhase(init, this.#memory)
   }
@@ -76,7 +77,7 @@ export class AllianceAgent implements Startable, ReceptionDesk {
 
   /** What the chains of its node said a few seconds ago, by group. */
   get statuses(): ReadonlyMap<number, GroupStatus> {
-    return this.#keeper.statuses
+    return this.#reconciler.statuses
   }
 
   /** Id of the own request while it is not decided. */
@@ -123,7 +124,7 @@ export class AllianceAgent implements Startable, ReceptionDesk {
         const problem = messageOf(error)
         if (problem !== this.#problem) this.#init.logger.warn(problem)
         this.#problem = problem
-        this.#keeper.forget()
+        this.#reconciler.forget()
         if (this.#phase === 'asking' && isFinal(error)) this.#phase = 'declined'
       }
       if (this.#phase === 'declined' || this.#phase === 'former') return
@@ -140,7 +141,7 @@ export class AllianceAgent implements Startable, ReceptionDesk {
       case 'joining':
         return this.#join()
       case 'member':
-        return this.#keep()
+        return this.#reconcile()
       case 'leaving':
         return this.#leave()
       default:
@@ -199,11 +200,11 @@ export class AllianceAgent implements Startable, ReceptionDesk {
     if (toHex(suite.hash(utf8(genesis))) !== this.#state.genesis) {
       throw new UntrustedError('the member sent the first block of another ledger')
     }
-    await this.#keeper.connect(this.#state)
+    await this.#reconciler.connect(this.#state)
     await host.startLedger(genesis)
     const log = host.openLog(this.#state.log)
     // Until the other members have added the node to the ledger, it answers with an error.
-    const entries = await readAll(log).catch(nothingYet)
+    const entries = await readAll(log).catch(emptyOnError)
     if (entries.length < this.#entries.length) {
       // The member may have news, such as a changed address.
       await this.#read()
@@ -219,7 +220,7 @@ export class AllianceAgent implements Startable, ReceptionDesk {
     this.#becomeMember()
   }
 
-  async #keep(): Promise<void> {
+  async #reconcile(): Promise<void> {
     const { host } = this.#init
     this.#log ??= host.openLog(this.#memory.log ?? '')
     if (this.#memory.nextNode !== undefined) return this.#replaceNode()
@@ -228,7 +229,7 @@ export class AllianceAgent implements Startable, ReceptionDesk {
     const own = this.#state.members.get(this.self)
     if (own !== undefined) {
       await this.#followNode(own.place)
-      return this.#keeper.keep(this.#state)
+      return this.#reconciler.reconcile(this.#state)
     }
     this.#phase = 'leaving'
     this.#remember({ isMember: false })
@@ -252,9 +253,9 @@ export class AllianceAgent implements Startable, ReceptionDesk {
     this.#replacingSinceMs ??= clock.nowMs()
     const isLate = clock.nowMs() - this.#replacingSinceMs > REPLACEMENT_MS
     // The first group does not answer after it has dropped the node.
-    await this.#readToEnd().catch(nothingYet)
-    if (this.#state.id !== '') await this.#keeper.keepRoles(this.#state)
-    const groups = await this.#keeper.groupsInNeed(this.#state)
+    await this.#readToEnd().catch(emptyOnError)
+    if (this.#state.id !== '') await this.#reconciler.reconcileRoles(this.#state)
+    const groups = await this.#reconciler.groupsInNeed(this.#state)
     const isHeard = groups.some(({ sealers, connected }) =>
       sealers.some((nodeId) => nodeId !== organisation.place.nodeId && connected.has(nodeId)),
     )
@@ -267,8 +268,8 @@ export class AllianceAgent implements Startable, ReceptionDesk {
 
   /** The others remove the node from all groups. Until then, the groups need its votes. */
   async #leave(): Promise<void> {
-    await this.#keeper.keepRoles(this.#state)
-    if ((await this.#keeper.groupsInNeed(this.#state)).length === 0) this.#phase = 'former'
+    await this.#reconciler.reconcileRoles(this.#state)
+    if ((await this.#reconciler.groupsInNeed(this.#state)).length === 0) this.#phase = 'former'
   }
 
   #becomeMember(): void {
@@ -338,7 +339,7 @@ export class AllianceAgent implements Startable, ReceptionDesk {
   }
 }
 
-function nothingYet(error: unknown): readonly LogEntry[] {
+function emptyOnError(error: unknown): readonly LogEntry[] {
   if (!isBcosError(error)) throw error
   return []
 }

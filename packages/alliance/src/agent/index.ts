@@ -18,4 +18,12 @@ export type {
   NodeHost,
   StatementLog,
 } from './ports.ts'
-export { Reception, type ReceptionDesk, type ReceptionInit } from './reception.ts'
+export {
+  /** @deprecated Use `JoinServer`. */
+  JoinServer as Reception,
+  /** @deprecated Use `JoinEndpoint`. */
+  type JoinEndpoint as ReceptionDesk,
+  /** @deprecated Use `JoinServerInit`. */
+  type JoinServerInit as ReceptionInit,
+} from './join-server.ts'
+export { type JoinEndpoint, JoinServer, type JoinServerInit } from './join-server.ts'

@@ -6,15 +6,16 @@ import { fingerprintOf, type Invitation, keysOfSecret } from '../invitation.ts'
 import { Fields } from '../log/fields.ts'
 import type { LogEntry } from '../log/statement.ts'
 import { endpointOf } from '../names.ts'
+import { ANSWER_BYTES_MAX, greetingDigest, nodeIdOf } from './join-server.ts'
 import { MessageLink } from './message-link.ts'
 import type { StatementLog } from './ports.ts'
-import { ANSWER_BYTES_MAX, greetingDigest, nodeIdOf } from './reception.ts'
 
 interface Waiting {
   readonly resolve: (value: unknown) => void
   readonly reject: (error: Error) => void
 }
 
+/** How an {@link InviterLog} reaches the inviting member. */
 export interface InviterLogInit {
   readonly invitation: Invitation
   /** Key and certificates of the candidate's node. */

@@ -79,6 +79,7 @@ export interface AgentMemory {
   readonly nextNode?: string | undefined
 }
 
+/** Stores what an agent remembers. */
 export interface MemoryStore {
   load(): AgentMemory
   /** Durable when the call returns. */

@@ -17,6 +17,7 @@ import { type AllianceView, listsOf } from './view.ts'
 const HOUR_MS = 3_600_000
 const NODE_ID_BYTES = 64
 
+/** The agent and the parts of an {@link AgentControl}. */
 export interface AgentControlInit {
   readonly agent: AllianceAgent
   readonly name: string

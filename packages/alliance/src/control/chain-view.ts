@@ -16,6 +16,7 @@ export interface GroupStatus {
   readonly refusal: string | undefined
 }
 
+/** A node of a group, with its actual and its agreed role. */
 export interface NodeView {
   /** Its organisation, or the start of its id. */
   readonly name: string
@@ -26,6 +27,7 @@ export interface NodeView {
   readonly isOnline: boolean
 }
 
+/** A group as the chain has it, beside what the log says. */
 export interface ChainView {
   /** The nodes on the chain, and the agreed ones that are missing there. */
   readonly nodes: readonly NodeView[]

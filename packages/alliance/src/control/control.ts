@@ -2,6 +2,7 @@ import type { AccountRight } from '@bcos-ts/protocol'
 import type { Protection, Role } from '../log/content.ts'
 import type { AllianceView } from './view.ts'
 
+/** An invitation that was just created. */
 export interface NewInvitation {
   readonly name: string
   /** What the invited organisation passes to `bcos-ts alliance join`. Not kept anywhere. */
@@ -9,6 +10,7 @@ export interface NewInvitation {
   readonly untilMs: number
 }
 
+/** Accounts, and the right that they get in groups. */
 export interface Registration {
   /** 40 hexadecimal digits each, with or without `0x`. */
   readonly accounts: readonly string[]
@@ -19,6 +21,7 @@ export interface Registration {
   readonly isNewOnly?: boolean
 }
 
+/** An account of the organisation, with its right in a group. */
 export interface AccountView {
   /** Name of the group. */
   readonly group: string

@@ -18,6 +18,7 @@ import { endpointOf } from '../names.ts'
 import { phraseOf } from '../phrase.ts'
 import { type ChainView, chainView, type GroupStatus } from './chain-view.ts'
 
+/** A member of the alliance. */
 export interface MemberView {
   readonly id: string
   readonly name: string
@@ -38,6 +39,7 @@ export interface MemberView {
   readonly isOnline?: boolean | undefined
 }
 
+/** The request of a candidate to join, with the votes on it. */
 export interface RequestView {
   readonly id: string
   readonly name: string
@@ -54,22 +56,26 @@ export interface RequestView {
   readonly isObserver?: boolean
 }
 
+/** An open invitation: who is invited, by whom, and until when. */
 export interface InvitationView {
   readonly name: string
   readonly by: string
   readonly untilMs: number
 }
 
+/** A member with its role in a group. */
 export interface ParticipantView {
   readonly name: string
   readonly role: Role
 }
 
+/** A proposed role of a member in a group, with the votes for it. */
 export interface GroupChangeView extends ParticipantView {
   readonly votes: readonly string[]
   readonly votesNeeded: number
 }
 
+/** A proposed or running group. */
 export interface GroupView {
   readonly name: string
   /** Number on the chain, once it has started. */
@@ -100,6 +106,7 @@ export type RunningView = Pick<GroupView, 'chain' | 'protection' | 'closingVotes
  */
 export type Phase = 'founding' | 'asking' | 'declined' | 'joining' | 'member' | 'leaving' | 'former'
 
+/** All that an agent shows of its alliance. */
 export interface AllianceView {
   readonly phase: Phase
   /** Why there is no progress at present. */

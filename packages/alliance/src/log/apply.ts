@@ -18,6 +18,7 @@ import type { Content } from './content.ts'
 import { type AllianceState, type Member, NO_ALLIANCE, withEntry } from './state.ts'
 import { type LogEntry, readStatement } from './statement.ts'
 
+/** The result of applying one entry of the log. */
 export interface Outcome {
   readonly state: AllianceState
   /** Why the entry changed nothing. */
@@ -42,6 +43,7 @@ export function applyEntry(state: AllianceState, entry: LogEntry, suite: CryptoS
   return { state: { ...next, lastAt, version: state.version + 1 } }
 }
 
+/** The state after these entries. Refused ones change nothing. */
 export function applyAll(
   entries: readonly LogEntry[],
   suite: CryptoSuite,
@@ -62,11 +64,11 @@ function refusalOf(
   if (isOpenToAll) return undefined
   const member = state.members.get(by)
   if (member === undefined) return 'only members can state this'
-  const isRefused = member.isObserver === true && !isOwnAffair(member, content)
+  const isRefused = member.isObserver === true && !concernsOnlySelf(member, content)
   return isRefused ? 'an observer of the alliance does not invite, propose or vote' : undefined
 }
 
-function isOwnAffair({ id, place }: Member, content: Content): boolean {
+function concernsOnlySelf({ id, place }: Member, content: Content): boolean {
   if (content.kind === 'revoke') return content.nodeId === place.nodeId
   if (content.kind === 'role') return content.member === id
   return content.kind === 'move' || content.kind === 'leave' || content.kind === 'answer'

@@ -18,6 +18,7 @@ export interface Place {
   readonly reception: number
 }
 
+/** A member or candidate: its name, its authority and its node. */
 export interface Organisation {
   readonly name: string
   /** Certificate of its authority, DER as hexadecimal digits. Its key signs the statements of the organisation. */
@@ -132,6 +133,7 @@ export interface ClosingVoted {
   readonly signature: string
 }
 
+/** What a statement says. */
 export type Content =
   | Founded
   | Invited

@@ -6,6 +6,7 @@ import type { ClosedGroup } from '@bcos-ts/protocol'
 import type { Place, Role } from './content.ts'
 import type { AllianceGroup, AllianceState, GroupGenesis, Member } from './state.ts'
 
+/** Whom the node must trust, admit and connect to. */
 export interface NetworkPlan {
   /** Certificates of the authorities, DER as hexadecimal digits. */
   readonly authorities: readonly string[]
@@ -36,6 +37,7 @@ export function networkPlan(state: AllianceState, leaving: ReadonlySet<string>):
   }
 }
 
+/** A group that the node must run. */
 export interface GroupPlan {
   readonly number: number
   readonly name: string
@@ -95,7 +97,7 @@ export function hasQuorum({ sealers, connected }: ActualRoles): boolean {
 /**
  * Which of these sealers the group can lose now without stopping. Only one goes at a time, and offline ones go first.
  */
-export function nextToGo(nodeIds: readonly string[], actual: ActualRoles): string | undefined {
+export function nextToRemove(nodeIds: readonly string[], actual: ActualRoles): string | undefined {
   const { sealers, connected } = actual
   return (
     nodeIds.find((nodeId) => !connected.has(nodeId)) ??
@@ -105,6 +107,7 @@ export function nextToGo(nodeIds: readonly string[], actual: ActualRoles): strin
   )
 }
 
+/** Gives a node a role in a group. */
 export interface RoleStep {
   readonly nodeId: string
   readonly role: Role
@@ -132,7 +135,7 @@ export function roleSteps(
   // The last sealer cannot be removed. Another one comes first.
   if (leaving.length === sealers.length) return steps
   const surplus = [
-    nextToGo(leaving, actual) ?? [],
+    nextToRemove(leaving, actual) ?? [],
     observers.filter((id) => !wanted.has(id)),
   ].flat()
   return [...surplus.map((nodeId) => ({ nodeId, role: wanted.get(nodeId) ?? 'none' })), ...steps]

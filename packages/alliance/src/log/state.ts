@@ -63,6 +63,7 @@ export interface AllianceGroup {
   readonly protection?: Protection
 }
 
+/** What the log says: members, invitations, requests and groups. */
 export interface AllianceState {
   /** Id of the alliance, 64 digits; empty before its first statement. */
   readonly id: string
@@ -95,6 +96,7 @@ export interface AllianceState {
   readonly closings?: ReadonlyMap<number, ReadonlyMap<string, ClosingVote>>
 }
 
+/** The state before the first statement. */
 export const NO_ALLIANCE: AllianceState = {
   id: '',
   title: '',

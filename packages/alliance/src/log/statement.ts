@@ -47,6 +47,7 @@ export function idOf(publicKey: Uint8Array, suite: CryptoSuite): string {
   return toHex(suite.address(publicKey))
 }
 
+/** The bytes of a statement for the log: its signature, then its JSON. */
 export function signStatement(
   { alliance, at, content }: Pick<Statement, 'alliance' | 'at' | 'content'>,
   keys: KeyPair,

@@ -5,7 +5,7 @@
 import type { ClosedGroup, GroupMember, GroupRole } from '@bcos-ts/protocol'
 import type { AgreedGroup } from './agreed-group.ts'
 import type { Role } from './content.ts'
-import { type ActualRoles, nextToGo, roleSteps } from './plan.ts'
+import { type ActualRoles, nextToRemove, roleSteps } from './plan.ts'
 
 /** A vote in a closed group. */
 export interface MemberStep {
@@ -103,7 +103,7 @@ function memberSteps(
     !present.some((one) => one.nodeId === nodeId && one.member !== member)
   const hasSealer = present.some((one) => one.role === 'sealer' && stays(one))
   const leaving = present.filter((one) => one.role === 'leaving' && !stays(one))
-  const next = nextToGo(
+  const next = nextToRemove(
     leaving.map(({ nodeId }) => nodeId),
     actual,
   )

@@ -12,7 +12,7 @@ import {
   AllianceAgent,
   ControlServer,
   InviterLog,
-  Reception,
+  JoinServer,
 } from '@bcos-ts/alliance/agent'
 import {
   type Clock,
@@ -88,7 +88,7 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
     onListening: (address) =>
       replaceFile(filesOf(folder).control, `${JSON.stringify(address)}\n`, SECRET_MODE),
   })
-  const reception = new Reception({
+  const reception = new JoinServer({
     ...common,
     host: listenHost(settings),
     port: settings.ports.reception,

@@ -28,7 +28,7 @@ const ENTRIES_MAX = 100
 export const ANSWER_BYTES_MAX = 4_000_000
 
 /** What a member shows to candidates. */
-export interface ReceptionDesk {
+export interface JoinEndpoint {
   readonly state: AllianceState
   readonly entries: readonly LogEntry[]
   genesis(): Promise<string | undefined>
@@ -36,8 +36,9 @@ export interface ReceptionDesk {
   publish(statement: Uint8Array): Promise<void>
 }
 
-export interface ReceptionInit extends LinkTarget {
-  readonly desk: ReceptionDesk
+/** Address, identity and parts of a {@link JoinServer}. */
+export interface JoinServerInit extends LinkTarget {
+  readonly desk: JoinEndpoint
   readonly suite: CryptoSuite
   /** Key and certificates of the node. Candidates compare the key with the fingerprint in the invitation. */
   readonly credentials: Credentials
@@ -56,13 +57,14 @@ export function nodeIdOf([{ key }]: SecureLink['certificates']): string {
   return key.kind === 'ec' ? key.nodeId : ''
 }
 
-export class Reception {
-  readonly #init: ReceptionInit
+/** Listens on the reception port of a member, and answers candidates that hold an invitation. */
+export class JoinServer {
+  readonly #init: JoinServerInit
   readonly #links: SecureLinks
   readonly #gate = new AcceptGate(LIMITS)
   readonly #open = new Set<MessageLink>()
 
-  constructor(init: ReceptionInit) {
+  constructor(init: JoinServerInit) {
     this.#init = init
     // Candidates have no certificate of the alliance yet. The invitation proves who they are.
     this.#links = secureLinks({ credentials: init.credentials, trustsAnybody: true })
@@ -78,7 +80,7 @@ export class Reception {
           const onClosed = this.#gate.enter(address)
           return onClosed && { onClosed }
         },
-        onLink: (link) => this.#welcome(link),
+        onLink: (link) => this.#accept(link),
       },
     )
   }
@@ -88,15 +90,15 @@ export class Reception {
     for (const link of this.#open) link.close()
   }
 
-  #welcome(link: SecureLink): void {
+  #accept(link: SecureLink): void {
     const member = nodeIdOf([this.#links.own])
-    const visit = new Visit(nodeIdOf(link.certificates), member, this.#init)
+    const session = new CandidateSession(nodeIdOf(link.certificates), member, this.#init)
     let turn = Promise.resolve()
     const messages = new MessageLink(link, {
       timers: this.#init.timers,
       bytesMax: QUESTION_BYTES_MAX,
       onMessage: (message) => {
-        turn = turn.then(async () => messages.send(await visit.answer(message)))
+        turn = turn.then(async () => messages.send(await session.answer(message)))
       },
       onClose: () => void this.#open.delete(messages),
     })
@@ -105,13 +107,13 @@ export class Reception {
 }
 
 /** One connected candidate. */
-class Visit {
+class CandidateSession {
   readonly #nodeId: string
   readonly #member: string
-  readonly #init: ReceptionInit
+  readonly #init: JoinServerInit
   #invitation: string | undefined
 
-  constructor(nodeId: string, member: string, init: ReceptionInit) {
+  constructor(nodeId: string, member: string, init: JoinServerInit) {
     this.#nodeId = nodeId
     this.#member = member
     this.#init = init

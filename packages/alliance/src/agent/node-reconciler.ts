@@ -5,13 +5,13 @@ import type { Organisation } from '../log/content.ts'
 import { type ActualRoles, groupPlans, hasQuorum, networkPlan } from '../log/plan.ts'
 import { ALLIANCE_GROUP, type AllianceState } from '../log/state.ts'
 import type { NodeHost } from './ports.ts'
-import { RoleKeeper } from './role-keeper.ts'
+import { RoleReconciler } from './role-reconciler.ts'
 
 /** Time for a removed sealer to vote on its own removal. Then it is refused, unless a group has no quorum without it. */
-const FAREWELL_MS = 30_000
+const REMOVAL_GRACE_MS = 30_000
 /** Time for a node with a revoked certificate to announce the next one through the ledger. */
 const RENEWAL_MS = 15_000
-/** The same as {@link FAREWELL_MS}, counted from a revocation. */
+/** The same as {@link REMOVAL_GRACE_MS}, counted from a revocation. */
 const REVOKED_MS = 45_000
 /** While all nodes have their roles, these are compared less often than the log is read. */
 const CHECK_MS = 3000
@@ -20,7 +20,7 @@ const CHECK_OPEN_MS = 1000
 /** A group has stopped when transactions wait this long without a new block. */
 const STALLED_MS = 30_000
 
-export interface NodeKeeperInit {
+export interface NodeReconcilerInit {
   readonly self: string
   readonly organisation: Organisation
   readonly host: NodeHost
@@ -29,9 +29,9 @@ export interface NodeKeeperInit {
 }
 
 /** Keeps the files of a node and the roles in its groups in accordance with the state of the alliance. */
-export class NodeKeeper {
-  readonly #init: NodeKeeperInit
-  readonly #roles = new Map<number, RoleKeeper>()
+export class NodeReconciler {
+  readonly #init: NodeReconcilerInit
+  readonly #roles = new Map<number, RoleReconciler>()
   /** Since when certificates are revoked, by the clock of this machine. */
   readonly #revokedSince = new Map<string, number>()
   /** Since when sealers belong to no member. */
@@ -43,7 +43,7 @@ export class NodeKeeper {
   /** When the groups were compared, and how long that holds. */
   #checked = { atMs: 0, forMs: 0 }
 
-  constructor(init: NodeKeeperInit) {
+  constructor(init: NodeReconcilerInit) {
     this.#init = init
   }
 
@@ -62,11 +62,11 @@ export class NodeKeeper {
     await this.#init.host.applyNetwork(networkPlan(state, new Set()))
   }
 
-  async keep(state: AllianceState): Promise<void> {
+  async reconcile(state: AllianceState): Promise<void> {
     const { host, self, clock } = this.#init
     const { atMs, forMs } = this.#checked
     if (state.version === this.#version && Math.abs(clock.nowMs() - atMs) < forMs) return
-    await this.keepRoles(state)
+    await this.reconcileRoles(state)
     await host.applyNetwork(networkPlan(state, this.#leavingNodes(state)))
     const plans = groupPlans(state, self)
     const kept = new Set(plans.map(({ number }) => number))
@@ -79,7 +79,7 @@ export class NodeKeeper {
   }
 
   /** Compares the groups with the log and starts the next steps. An organisation that leaves still votes on that. */
-  async keepRoles(state: AllianceState): Promise<void> {
+  async reconcileRoles(state: AllianceState): Promise<void> {
     const { host, self, clock, organisation } = this.#init
     const ages = this.#agesOfRevoked(state)
     const statuses = new Map<number, GroupStatus>()
@@ -94,7 +94,7 @@ export class NodeKeeper {
       const roles = this.#rolesOf(group.number)
       // A node that is behind shows an old log. Its agent would vote to undo the newest decisions.
       const ledger = group.number === ALLIANCE_GROUP ? actual : statuses.get(ALLIANCE_GROUP)?.actual
-      if (ledger?.current.has(own) ?? isLeaving) roles.keep({ ...group, members }, actual)
+      if (ledger?.current.has(own) ?? isLeaving) roles.reconcile({ ...group, members }, actual)
       isOpen ||= roles.isBusy
       const isStalled = this.#isStalled(group.number, actual)
       statuses.set(group.number, { actual, isStalled, refusal: roles.refusal })
@@ -114,11 +114,11 @@ export class NodeKeeper {
     return found
   }
 
-  #rolesOf(group: number): RoleKeeper {
+  #rolesOf(group: number): RoleReconciler {
     const onChange = (): void => void (this.#checked = { atMs: 0, forMs: 0 })
-    const keeper = this.#roles.get(group) ?? new RoleKeeper({ ...this.#init, onChange })
-    this.#roles.set(group, keeper)
-    return keeper
+    const reconciler = this.#roles.get(group) ?? new RoleReconciler({ ...this.#init, onChange })
+    this.#roles.set(group, reconciler)
+    return reconciler
   }
 
   #isStalled(group: number, { height, pending = 0 }: ActualRoles): boolean {
@@ -153,7 +153,7 @@ export class NodeKeeper {
     const isLate = (id: string): boolean =>
       ages.has(id)
         ? (ages.get(id) ?? 0) >= REVOKED_MS
-        : nowMs - (this.#removedSince.get(id) ?? nowMs) >= FAREWELL_MS
+        : nowMs - (this.#removedSince.get(id) ?? nowMs) >= REMOVAL_GRACE_MS
     for (const actual of groups) {
       const connected = new Set([...actual.connected].filter((id) => !isLate(id)))
       const needsAll = !hasQuorum({ ...actual, connected })

@@ -6,7 +6,7 @@ import type { Credentials } from '@bcos-ts/secure-link'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { checkInvitation } from '../src/agent/check-invitation.ts'
 import { InviterLog } from '../src/agent/inviter-log.ts'
-import { Reception } from '../src/agent/reception.ts'
+import { JoinServer } from '../src/agent/join-server.ts'
 import { RefusedError } from '../src/errors.ts'
 import { fingerprintOf, type Invitation, keysOfSecret, newSecret } from '../src/invitation.ts'
 import type { Organisation } from '../src/log/content.ts'
@@ -32,14 +32,14 @@ const [a, b] = [new TestOrganisation('bank-a'), new TestOrganisation('bank-b')]
 const member = nodeOf(a)
 const candidate = nodeOf(b)
 let log: TestLog
-let reception: Reception
+let server: JoinServer
 let port = 0
 const open: InviterLog[] = []
 
 beforeEach(async () => {
   log = new TestLog()
   log.found(a)
-  reception = new Reception({
+  server = new JoinServer({
     host: '127.0.0.1',
     port: 0,
     suite: a.suite,
@@ -61,12 +61,12 @@ beforeEach(async () => {
       },
     },
   })
-  port = await reception.start()
+  port = await server.start()
 })
 
 afterEach(() => {
   for (const one of open.splice(0)) one.close()
-  reception.stop()
+  server.stop()
 })
 
 function invite(hours = 24): Invitation {
@@ -146,7 +146,7 @@ describe('a candidate with an invitation', () => {
     expect(await check({ alliance: '00'.repeat(8) })).toMatch(/is for another alliance/)
     log.nowMs += 2 * HOUR_MS
     expect(await check({})).toMatch(/the invitation has expired/)
-    reception.stop()
+    server.stop()
     expect(await check({})).toMatch(/cannot be reached: .*ECONNREFUSED/)
   })
 })

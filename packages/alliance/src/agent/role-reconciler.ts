@@ -5,11 +5,11 @@ import { type MemberStep, type Step, stepsOf } from '../log/steps.ts'
 import { type NodeHost, rulesOf } from './ports.ts'
 
 /** Where one member can act for all, each waits longer than the one before it, so that usually only one does. */
-const PATIENCE_MS = 4000
+const STAGGER_MS = 4000
 /** The pause after an attempt doubles from the first to the last. */
 const PAUSE_MS = { first: 4000, last: 300_000 }
 
-export interface RoleKeeperInit {
+export interface RoleReconcilerInit {
   readonly self: string
   readonly host: NodeHost
   readonly clock: Clock
@@ -27,13 +27,13 @@ interface Attempts {
 }
 
 /** Sends the transactions that bring one group to what the log says, and pauses after each attempt. */
-export class RoleKeeper {
-  readonly #init: RoleKeeperInit
+export class RoleReconciler {
+  readonly #init: RoleReconcilerInit
   #open = new Map<string, Attempts>()
   /** Members on whose role this organisation may have an open vote. */
   readonly #voted = new Set<string>()
 
-  constructor(init: RoleKeeperInit) {
+  constructor(init: RoleReconcilerInit) {
     this.#init = init
   }
 
@@ -46,13 +46,13 @@ export class RoleKeeper {
     return [...this.#open.values()].find(({ refusal }) => refusal !== undefined)?.refusal
   }
 
-  keep(agreed: AgreedGroup, actual: ActualRoles): void {
+  reconcile(agreed: AgreedGroup, actual: ActualRoles): void {
     const { self, clock } = this.#init
     const nowMs = clock.nowMs()
     const steps = stepsOf(agreed, actual, self)
     const entries = steps.map((step): [string, Attempts] => {
       const key = JSON.stringify(step)
-      const nextMs = nowMs + PATIENCE_MS * turnOf(step, { agreed, steps, self })
+      const nextMs = nowMs + STAGGER_MS * turnOf(step, { agreed, steps, self })
       const first = { step, nextMs, pauseMs: PAUSE_MS.first, isRunning: false, refusal: undefined }
       return [key, this.#open.get(key) ?? first]
     })
