@@ -1,103 +1,87 @@
-// `npm run pack [FOLDER]`: writes an archive of each package that npm, pnpm and yarn install without a registry that has it.
-// A package cannot ask a registry for its neighbours, so their built files stand in its dist/node_modules, where its own
-// code finds them first. What they need from others becomes a dependency of the package itself.
-import { spawnSync } from 'node:child_process'
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
+// `npm run pack -- [FOLDER] [PACKAGE …] [--no-build]`: writes an archive of each package, or of some and of those that they need.
+// No registry has these packages, so an archive names the archives of its dependencies by path, and a project gets one copy
+// of each. npm reads such a path from the folder of the archive, pnpm from the project. `../FOLDER/NAME.tgz` suits both for a
+// project next to the folder. Other projects with pnpm, and all with yarn, run set-resolutions.mjs.
+import { execFileSync } from 'node:child_process'
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
-import { ensureBuilt, neighboursOf, pnpm, SCOPE } from './workspace.mjs'
+import { basename, join, resolve } from 'node:path'
+import { parseArgs } from 'node:util'
+import {
+  copyPackage,
+  ensureBuilt,
+  manifestOf,
+  neighboursOf,
+  publicPackages,
+  SCOPE,
+} from './workspace.mjs'
 
 const ROOT = join(import.meta.dirname, '..')
+const RESOLUTIONS = 'set-resolutions.mjs'
 
-/** Every package as pnpm publishes it, unpacked, by its name. */
-function publishedPackages(work) {
-  const archives = join(work, 'archives')
-  const code = pnpm(
-    [
-      '--recursive',
-      '--filter',
-      './packages/*',
-      '--filter',
-      '!@bcos-ts/e2e',
-      'exec',
-      'pnpm',
-      'pack',
-      '--pack-destination',
-      archives,
-    ],
-    {
-      stdio: ['ignore', 'ignore', 'inherit'],
-    },
-  )
-  if (code !== 0) throw new Error('pnpm cannot pack the packages; the lines above say why')
-  const packages = new Map()
-  for (const archive of readdirSync(archives)) {
-    const folder = join(work, archive.replace(/\.tgz$/, ''))
-    mkdirSync(folder)
-    tar(['-xzf', join(archives, archive), '-C', folder, '--strip-components=1'])
-    const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
-    packages.set(manifest.name, { folder, manifest, archive })
+const { values, positionals } = parseArgs({
+  options: { 'no-build': { type: 'boolean' } },
+  allowPositionals: true,
+})
+const [folder = join(ROOT, 'archives'), ...chosen] = positionals
+const output = resolve(folder)
+const workspace = readFileSync(join(ROOT, 'pnpm-workspace.yaml'), 'utf8')
+const [catalogText] = /^catalog:\r?\n(?:(?: .*)?\r?\n)*/m.exec(workspace)
+const catalog = new Map(
+  Array.from(catalogText.matchAll(/^ +'?([^\s'#]+)'?: '?([^\s']+)/gm), ([, name, version]) => [
+    name,
+    version,
+  ]),
+)
+
+const archiveOf = (name) => `bcos-ts-${name}-${manifestOf(name).version}.tgz`
+
+function specifierOf(dependency, specifier) {
+  if (dependency.startsWith(SCOPE))
+    return `../${basename(output)}/${archiveOf(dependency.slice(SCOPE.length))}`
+  if (specifier !== 'catalog:') return specifier
+  if (!catalog.has(dependency))
+    throw new Error(`the catalog of pnpm-workspace.yaml lacks ${dependency}`)
+  return catalog.get(dependency)
+}
+
+/**
+ * Optional peers are left out. pnpm would ask a registry for ours, and would copy a package for each set of peers. Node.js
+ * finds them when the project or another package has installed them.
+ */
+function packedManifest(name) {
+  const {
+    devDependencies: _,
+    scripts: __,
+    peerDependenciesMeta = {},
+    ...manifest
+  } = manifestOf(name)
+  const { peerDependencies: peers } = manifest
+  for (const [peer, { optional }] of Object.entries(peerDependenciesMeta))
+    if (optional) delete peers[peer]
+  for (const list of [manifest.dependencies, manifest.optionalDependencies, peers]) {
+    for (const [one, specifier] of Object.entries(list ?? {}))
+      list[one] = specifierOf(one, specifier)
   }
-  return packages
+  return manifest
 }
 
-function tar(args) {
-  const { status, error } = spawnSync('tar', args, { stdio: 'inherit' })
-  if (status !== 0) throw new Error(`tar failed: ${error?.message ?? `exit code ${status}`}`)
-}
-
-/** Puts a package and its neighbours into a folder named `package`, as archives have it. */
-function assemble(name, packages, into) {
-  const { folder, manifest } = packages.get(name)
-  const neighbours = [...neighboursOf(name.slice(SCOPE.length))].map((one) => SCOPE + one)
-  cpSync(folder, into, { recursive: true })
-  for (const neighbour of neighbours) {
-    const from = packages.get(neighbour)
-    const to = join(into, 'dist', 'node_modules', neighbour)
-    for (const part of ['package.json', 'dist', 'contracts', 'prebuilds']) {
-      const source = join(from.folder, part)
-      if (existsSync(source)) cpSync(source, join(to, part), { recursive: true })
-    }
-  }
-  const all = [name, ...neighbours].flatMap((one) =>
-    Object.entries(packages.get(one).manifest.dependencies ?? {}),
-  )
-  const dependencies = Object.fromEntries(
-    all
-      .filter(([dependency]) => !dependency.startsWith(SCOPE))
-      .toSorted(([a], [b]) => (a < b ? -1 : 1)),
-  )
-  const { devDependencies: _, scripts: __, ...rest } = manifest
-  writeFileSync(
-    join(into, 'package.json'),
-    `${JSON.stringify({ ...rest, dependencies }, null, 2)}\n`,
-  )
-}
-
-ensureBuilt()
-const output = resolve(process.argv[2] ?? join(ROOT, 'archives'))
+if (values['no-build'] !== true) ensureBuilt()
+const names = new Set(chosen.length === 0 ? publicPackages() : chosen)
+for (const name of chosen) neighboursOf(name, names)
 const work = mkdtempSync(join(tmpdir(), 'bcos-ts-pack-'))
 try {
-  console.log('Packing all packages, which takes a minute or two …')
-  mkdirSync(join(work, 'archives'))
-  const packages = publishedPackages(work)
   mkdirSync(output, { recursive: true })
-  for (const [name, { archive }] of packages) {
-    const stage = join(work, 'stage')
-    assemble(name, packages, join(stage, 'package'))
-    tar(['-czf', join(output, archive), '-C', stage, 'package'])
-    rmSync(stage, { recursive: true })
+  for (const name of names) {
+    const stage = join(work, name, 'package')
+    copyPackage(name, stage)
+    writeFileSync(join(stage, 'package.json'), `${JSON.stringify(packedManifest(name), null, 2)}\n`)
+    execFileSync('tar', ['-czf', join(output, archiveOf(name)), '-C', join(work, name), 'package'])
   }
-  console.log(`${packages.size} archives are in ${output}`)
+  copyFileSync(join(import.meta.dirname, RESOLUTIONS), join(output, RESOLUTIONS))
+  console.log(
+    `${names.size} archives are in ${output}. They need each other: keep the folder together, under this name.`,
+  )
 } finally {
   rmSync(work, { recursive: true, force: true })
 }

@@ -12,10 +12,9 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, join } from 'node:path'
-import { ensureBuilt, neighboursOf, pnpm, SCOPE } from './workspace.mjs'
+import { copyPackage, ensureBuilt, neighboursOf, PACKAGES, pnpm, SCOPE } from './workspace.mjs'
 
 const ROOT = join(import.meta.dirname, '..')
-const PACKAGES = join(ROOT, 'packages')
 const COMMAND = join(PACKAGES, 'cli')
 
 function linkCommand() {
@@ -63,10 +62,9 @@ function makeInstallable() {
   const modules = join(ROOT, '.modules')
   copyFiles(join(ROOT, 'node_modules'), modules)
   for (const name of neighboursOf('cli')) {
-    for (const part of ['package.json', 'dist', 'contracts', 'prebuilds', 'node_modules']) {
-      const from = join(PACKAGES, name, part)
-      if (existsSync(from)) copyFiles(from, join(modules, SCOPE, name, part))
-    }
+    const [from, to] = [join(PACKAGES, name, 'node_modules'), join(modules, SCOPE, name)]
+    copyPackage(name, to)
+    if (existsSync(from)) copyFiles(from, join(to, 'node_modules'))
   }
   // Versions of the command that differ from those of other packages. Its code finds them first.
   const own = join(COMMAND, 'node_modules')

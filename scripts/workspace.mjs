@@ -1,12 +1,23 @@
 // Brings a checkout into a state in which it runs, and says what it does on the way.
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
+import { dirname, join } from 'node:path'
 
 const ROOT = join(import.meta.dirname, '..')
 /** Of the packages of this repository. */
 export const SCOPE = '@bcos-ts/'
+export const PACKAGES = join(ROOT, 'packages')
+/** How an exclusion in `files` of a package.json starts. */
+const ANY = '!**/*'
 const STAMP = join(ROOT, 'node_modules', '.bcos-ts-installed')
 
 /** The tools send no usage data and print no notices about it or about newer versions of themselves. */
@@ -66,12 +77,46 @@ export function ensureBuilt() {
   must(pnpm(['exec', 'turbo', 'run', 'build', '--output-logs=errors-only']), 'the build')
 }
 
+/** The package.json of a package, by the name of its folder. */
+export function manifestOf(name) {
+  return JSON.parse(readFileSync(join(PACKAGES, name, 'package.json'), 'utf8'))
+}
+
+/** The folders of the packages that users can install. */
+export function publicPackages() {
+  return readdirSync(PACKAGES).filter(
+    (name) => existsSync(join(PACKAGES, name, 'package.json')) && manifestOf(name).private !== true,
+  )
+}
+
+/**
+ * What a package ships, as paths in its folder. An entry of `files` is a file or folder, or excludes names with a suffix.
+ * Throws when a file or folder is missing.
+ */
+function filesOf(name) {
+  const { files } = manifestOf(name)
+  const excluded = files.filter((one) => one.startsWith(ANY)).map((one) => one.slice(ANY.length))
+  const below = (path) =>
+    statSync(join(PACKAGES, name, path)).isDirectory()
+      ? readdirSync(join(PACKAGES, name, path)).flatMap((child) => below(`${path}/${child}`))
+      : [path]
+  return ['package.json', 'README.md', ...files.filter((one) => !one.startsWith(ANY))]
+    .flatMap(below)
+    .filter((path) => !excluded.some((suffix) => path.endsWith(suffix)))
+}
+
+/** Copies what a package ships into a folder, with the licence. */
+export function copyPackage(name, folder) {
+  for (const path of filesOf(name)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    copyFileSync(join(PACKAGES, name, path), join(folder, path))
+  }
+  copyFileSync(join(ROOT, 'LICENSE'), join(folder, 'LICENSE'))
+}
+
 /** The packages of this repository that one needs at run time, its own needs and those of its needs. */
 export function neighboursOf(name, found = new Set()) {
-  const { dependencies } = JSON.parse(
-    readFileSync(join(ROOT, 'packages', name, 'package.json'), 'utf8'),
-  )
-  for (const dependency of Object.keys(dependencies ?? {})) {
+  for (const dependency of Object.keys(manifestOf(name).dependencies ?? {})) {
     const neighbour = dependency.slice(SCOPE.length)
     if (!dependency.startsWith(SCOPE) || found.has(neighbour)) continue
     found.add(neighbour)

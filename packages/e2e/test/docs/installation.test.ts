@@ -21,20 +21,36 @@ const blocksFor = (page: string): readonly (readonly string[])[] =>
     .filter(({ marks }) => marks.get('run by') === 'installation.test.ts')
     .map(commandsOf)
 
-const [[fromGit = '', dev = ''] = [], [pack = ''] = [], withManagers = []] = blocksFor(
-  guide('install'),
-)
+const [
+  [fromGit = '', dev = ''] = [],
+  [pack = ''] = [],
+  withManagers = [],
+  [installGlobal = ''] = [],
+] = blocksFor(guide('install'))
 const [packOfGuide, createProject = []] = blocksFor(GETTING_STARTED)
 const [[installKoffi = ''] = []] = blocksFor(guide('keys-in-hardware'))
+
+/** Yarn 4 does not read the settings of npm. */
+const YARN_4 = [
+  `ca="$(npm config get cafile)"; [ "$ca" = null ] || export YARN_HTTPS_CA_FILE_PATH="$ca"`,
+  'export YARN_NPM_REGISTRY_SERVER="$(npm config get registry)"',
+  'export YARN_NODE_LINKER=node-modules YARN_ENABLE_TELEMETRY=0',
+  'npm exec --yes --package @yarnpkg/cli-dist@4.10.3 -- yarn',
+].join('\n')
 
 /** Versions of the package managers that the machine need not have. */
 const withVersions = (command: string): string =>
   command
     .replace(/^pnpm/, 'npm exec --yes --package pnpm@10.34.9 -- pnpm')
     .replace(
-      /^yarn add/,
+      /yarn add/,
       'npm exec --yes --package yarn@1.22.22 -- $& --registry "$(npm config get registry)"',
     )
+    .replace(/^yarn-4/, () => YARN_4)
+
+/** Prints the packages of which the project has several copies. */
+const DUPLICATES = `find node_modules -type f -path '*/@bcos-ts/*/package.json' | sed 's|.*/@bcos-ts/||' | sort | uniq -d`
+const IMPORT_SDK = `node --input-type=module -e "import { generateAccount } from '@bcos-ts/sdk'; import '@bcos-ts/sdk/channel'; console.log(typeof generateAccount)"`
 
 describe('an empty project', { timeout: TIMEOUT_MS }, () => {
   const shell = new Shell([])
@@ -44,7 +60,7 @@ describe('an empty project', { timeout: TIMEOUT_MS }, () => {
   const run = (folder: string, command: string): Promise<string> =>
     shell.run(`(export TURBO_CACHE_DIR='${cache}'; cd '${folder}' && ${command}\n)`)
   const project = async (name: string): Promise<void> => {
-    await shell.run(`mkdir ${name}`)
+    await shell.run(`mkdir -p ${name}`)
     await run(name, `echo '{"name":"app","version":"1.0.0","type":"module"}' >package.json`)
   }
 
@@ -64,17 +80,49 @@ describe('an empty project', { timeout: TIMEOUT_MS }, () => {
     test.expect(await reader.type(dev)).toContain('JSON-RPC')
   })
 
-  it.concurrent.for(withManagers)('takes one archive: %s', async (command, test) => {
-    const name = `with-${command.split(' ')[0]}`
-    await project(name)
-    await run(name, withVersions(command))
-    const program = `import { generateAccount } from '@bcos-ts/sdk'; import '@bcos-ts/sdk/channel'; console.log(typeof generateAccount)`
-    test.expect(await run(name, `node --input-type=module -e "${program}"`)).toBe('function\n')
+  it.concurrent.for(withManagers)(
+    'takes one archive, then more, with one copy of each package: %s',
+    async (command, test) => {
+      const name = `with-${command.split(' ')[0]}`
+      await project(name)
+      await run(name, withVersions(command))
+      test.expect(await run(name, IMPORT_SDK)).toBe('function\n')
+      for (const other of ['consensus', 'protocol'])
+        await run(name, withVersions(command.replaceAll('sdk', other)))
+      test.expect(await run(name, DUPLICATES)).toBe('')
+    },
+  )
+
+  it.concurrent.for(['npm', 'pnpm', 'yarn-4'])(
+    'takes archives from a folder inside it: %s',
+    async (manager, test) => {
+      const name = `inside/${manager}`
+      await project(name)
+      await run(name, 'mkdir vendor && cp -r ../../archives vendor')
+      if (manager !== 'npm') await run(name, 'node vendor/archives/set-resolutions.mjs')
+      const archives = ['sdk', 'protocol'].map(
+        (one) => `@bcos-ts/${one}@file:vendor/archives/bcos-ts-${one}-0.1.0.tgz`,
+      )
+      await run(name, withVersions(`${manager} add ${archives.join(' ')}`))
+      test.expect(await run(name, IMPORT_SDK)).toBe('function\n')
+      test.expect(await run(name, DUPLICATES)).toBe('')
+    },
+  )
+
+  it.concurrent('gets the command for all users from its archive', async (test) => {
+    await project('server')
+    // Another prefix would also change the place of the machine's settings.
+    const place = '--prefix global --globalconfig "$(npm config get globalconfig)"'
+    await run('server', `${installGlobal} ${place}`)
+    test
+      .expect(await run('server', 'global/bin/bcos-ts build-chain -l 127.0.0.1:1 && ls nodes'))
+      .toContain('127.0.0.1')
   })
 
   it.concurrent(`follows ${GETTING_STARTED} with only the archives that it names`, async (test) => {
     test.expect(packOfGuide).toEqual([pack])
     await run('archives', createProject.join(' && '))
+    test.expect(await run('counter', DUPLICATES)).toBe('')
     await (await Reader.during(test, modulesOf('counter'))).follow(blocksOf(GETTING_STARTED))
   })
 
