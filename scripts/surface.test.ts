@@ -1,14 +1,18 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { missingComments } from './api/missing-comments.ts'
 import { missingLines } from './api/outline.ts'
+import { publicSources } from './api/public-types.ts'
 import { publicSurface, SURFACE_FOLDER } from './api/surface.ts'
 
 const REMEDY =
   'These lines have changed. Keep old names, and make new members optional: see docs/reference/surface/README.md'
 
 const kept = readdirSync(SURFACE_FOLDER).filter((name) => name.endsWith('.txt'))
-const now = await publicSurface()
+const ROOT = join(import.meta.dirname, '..')
+const sources = publicSources(ROOT)
+const now = await publicSurface(sources)
 
 // Programs name these things. Keep an old name beside its new one, marked `@deprecated`. Where a line only says the same
 // in other words, write the pages anew: pnpm docs:surface
@@ -22,6 +26,10 @@ describe('what programs and files outside rely on', () => {
   it('has a page for everything', () => {
     expect(kept.toSorted()).toEqual([...now.keys()].toSorted())
   })
+})
+
+it('every export of an entry file has a doc comment: pnpm docs:comments lists the others', () => {
+  expect(Object.fromEntries(missingComments(sources, ROOT))).toEqual({})
 })
 
 describe('a changed surface', () => {

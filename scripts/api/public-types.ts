@@ -13,13 +13,25 @@ interface Found {
   readonly declarations: readonly ts.Node[]
 }
 
+/** The entry files of all packages, with the program of their sources. Reading them takes seconds, so do it once. */
+export interface PublicSources {
+  readonly modules: readonly PublicModule[]
+  readonly program: ts.Program
+}
+
+export function publicSources(root: string): PublicSources {
+  const modules = publicModules(root)
+  return { modules, program: sourceProgram(modules) }
+}
+
 /**
  * What each package exports, with the types that its signatures name without exporting them. Read from the sources
  * alone: every export says its type there.
  */
-export function publicTypes(root: string): ReadonlyMap<string, readonly Outline[]> {
-  const modules = publicModules(root)
-  const program = sourceProgram(modules)
+export function publicTypes({
+  modules,
+  program,
+}: PublicSources): ReadonlyMap<string, readonly Outline[]> {
   const reader = new SourceReader(program, modules)
   const packages = new Map<string, readonly Outline[]>()
   for (const packageName of new Set(modules.map((one) => one.packageName))) {

@@ -3,7 +3,7 @@ import { commandOutline, consoleOutline } from '../../packages/cli/test/command-
 import { methods } from '../../packages/rpc/src/methods/index.ts'
 import { configurationKeys } from './configuration-keys.ts'
 import { type Outline, outlineText } from './outline.ts'
-import { publicTypes } from './public-types.ts'
+import { type PublicSources, publicSources, publicTypes } from './public-types.ts'
 
 const ROOT = join(import.meta.dirname, '..', '..')
 /** What programs rely on, as it was when it was last written down. */
@@ -18,8 +18,10 @@ function rpcMethods(): readonly Outline[] {
 }
 
 /** Everything that programs and files outside can name, by the name of its page. */
-export async function publicSurface(): Promise<ReadonlyMap<string, string>> {
-  const types = [...publicTypes(ROOT)].map(([name, outline]): [string, readonly Outline[]] => [
+export async function publicSurface(
+  sources: PublicSources = publicSources(ROOT),
+): Promise<ReadonlyMap<string, string>> {
+  const types = [...publicTypes(sources)].map(([name, outline]): [string, readonly Outline[]] => [
     `package-${name}.txt`,
     outline,
   ])

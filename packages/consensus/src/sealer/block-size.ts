@@ -17,7 +17,7 @@ export interface BlockSize {
   /** Smallest block that timed out; `Infinity` for none. */
   readonly smallestBad: number
   /**
-   * Number of transactions that can be executed within {@link EXECUTION_MS}, as far as known; `Infinity` when no block
+   * Number of transactions that can be executed within `EXECUTION_MS`, as far as known; `Infinity` when no block
    * took longer.
    */
   readonly executable: number

@@ -60,7 +60,7 @@ export interface TxPoolComponents {
   readonly logger?: Logger
   /**
    * Called before a client's transaction is checked. A result refuses it, for example when this node is not a member
-   * ({@link PoolResult.notInGroup}) or far behind ({@link PoolResult.syncing}).
+   * (`PoolResult.notInGroup`) or far behind (`PoolResult.syncing`).
    */
   readonly admission?: (transaction: Transaction) => ImportResult | undefined
 }

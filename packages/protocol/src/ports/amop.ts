@@ -7,7 +7,7 @@ import type { NodeId } from '../primitives.ts'
 export interface Amop {
   /** Topics of the applications connected to this node. */
   topics(): readonly string[]
-  /** Replaces {@link topics} and announces a change to the neighbours, even for the same list. */
+  /** Replaces {@link Amop.topics} and announces a change to the neighbours, even for the same list. */
   publish(topics: readonly string[]): void
   /** Sets the handler for this node's applications. The returned function removes it. */
   attach(local: AmopLocal): () => void

@@ -1,0 +1,29 @@
+// `pnpm docs:api [FOLDER]`: writes the API reference of all entry files, by default into docs/api. Fails for a broken link.
+import { join } from 'node:path'
+import { Application } from 'typedoc'
+import { publicModules } from './api/modules.ts'
+
+const ROOT = join(import.meta.dirname, '..')
+const [folder = join(ROOT, 'docs', 'api')] = process.argv.slice(2)
+const modules = publicModules(ROOT)
+
+const app = await Application.bootstrap({
+  name: 'bcos-ts',
+  entryPoints: modules.map(({ source }) => source.replaceAll('\\', '/')),
+  tsconfig: join(import.meta.dirname, 'api', 'tsconfig.typedoc.json'),
+  readme: 'none',
+  // The linter checks the types.
+  skipErrorChecking: true,
+  disableSources: true,
+  excludeExternals: true,
+  validation: { invalidLink: true, notExported: false },
+})
+const entries = app.getEntryPoints() ?? []
+for (const entry of entries) {
+  // A page has the name that programs import.
+  entry.displayName = modules.find(({ source }) => source === join(entry.sourceFile.fileName))!.name
+}
+const project = app.converter.convert(entries)
+app.validate(project)
+await app.generateDocs(project, folder)
+process.exitCode = app.logger.hasErrors() || app.logger.hasWarnings() ? 1 : 0
