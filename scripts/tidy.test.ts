@@ -27,8 +27,8 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   sdk: ['common', 'crypto', 'light-client', 'secure-link', 'protocol'],
   testing: ['common', 'crypto', 'protocol'],
   simulation: ['common', 'protocol', 'consensus', 'ledger', 'shell', 'testing'],
-  workers: ['common', 'protocol', 'executor', 'ledger', 'storage-crud'],
-  'chain-data': ['common', 'crypto', 'protocol', 'consensus', 'ledger', 'storage-crud'],
+  workers: ['common', 'protocol', 'executor', 'ledger', 'storage-crud', 'telemetry'],
+  'chain-data': ['common', 'crypto', 'secure-link', 'protocol', 'consensus', 'ledger', 'storage-crud'],
   node: [
     'chain-data',
     'workers',
@@ -52,7 +52,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   solidity: ['common', 'crypto', 'protocol', 'sdk', 'shell'],
   console: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'shell', 'solidity'],
   relay: ['common', 'crypto', 'light-client', 'protocol', 'sdk', 'shell'],
-  web: ['common', 'crypto', 'protocol', 'sdk', 'shell', 'solidity', 'alliance'],
+  web: ['common', 'crypto', 'protocol', 'sdk', 'secure-link', 'shell', 'solidity', 'alliance'],
   provision: [
     'alliance',
     'chain-data',

@@ -6,11 +6,11 @@ import {
   messageOf,
   readyOf,
   type Metrics,
-  noMetrics,
   systemClock,
 } from '@bcos-ts/common'
 import { compactJson, isJsonObject, type JsonObject, type JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService } from '@bcos-ts/protocol/ports'
+import { type ClientMetrics, clientMetrics } from './clients/client-metrics.ts'
 import { RpcError } from './errors.ts'
 import type { Call, Method, MethodTable, RpcCaller, RpcServices } from './method.ts'
 import { groupMethods, methods, ownGroupMethods } from './methods/index.ts'
@@ -26,7 +26,7 @@ export interface JsonRpcOptions {
   readonly batchMax?: number
   /** @default the system's */
   readonly clock?: Clock
-  /** Counts `sdk_bytes_in_gN_rpc` and `sdk_bytes_out_gN_rpc` of each group. */
+  /** Receives the sizes and the duration of each request or batch for a group. */
   readonly metrics?: Metrics
   /** Further methods, by name. */
   readonly methods?: OwnMethods | undefined
@@ -38,7 +38,7 @@ export class JsonRpc {
   readonly #log: Logger
   readonly #batchMax: number
   readonly #turns: Turns
-  readonly #metrics: Metrics
+  readonly #metrics: ClientMetrics
   readonly #methods: MethodTable
   /** Own methods about one group. */
   readonly #ofGroup: ReadonlySet<string>
@@ -48,7 +48,7 @@ export class JsonRpc {
     this.#log = logger.child('RPC')
     this.#batchMax = options.batchMax ?? BATCH_MAX
     this.#turns = new Turns(options.clock ?? systemClock)
-    this.#metrics = options.metrics ?? noMetrics
+    this.#metrics = clientMetrics(options.metrics)
     const own = Object.entries(options.methods ?? {})
     this.#methods = new Map([
       ...own.map(([name, one]) => [name, methodOf(one)] as const),
@@ -59,6 +59,7 @@ export class JsonRpc {
 
   /** Answers a request or a batch. Never rejects for input of a client. */
   async handle(text: string, caller: RpcCaller): Promise<string> {
+    const startMs = performance.now()
     let request: JsonValue
     try {
       request = readJson(text)
@@ -73,8 +74,9 @@ export class JsonRpc {
     const answerText = compactJson(answer)
     const groupId = groupServed(request, answer)
     if (groupId !== undefined) {
-      this.#metrics.count(`sdk_bytes_in_g${groupId}_rpc`, text.length)
-      this.#metrics.count(`sdk_bytes_out_g${groupId}_rpc`, answerText.length)
+      this.#metrics.requestBytes(groupId, text.length)
+      this.#metrics.answerBytes(groupId, answerText.length)
+      this.#metrics.requestSeconds(groupId, (performance.now() - startMs) / 1000)
     }
     return answerText
   }

@@ -1,9 +1,8 @@
-import { once } from 'node:events'
-import { createServer } from 'node:http'
-import { createMetrics, listenAdvice, type Metrics } from '@bcos-ts/common'
+import { createMetrics, type Metrics } from '@bcos-ts/common'
 import { describeChannels, explainMessage, Relay } from '@bcos-ts/relay'
 import { ethereumChainsIn, relayChainsIn } from '@bcos-ts/relay/settings'
-import { EXIT_OK, ProbeFailedError, wholeNumber } from '@bcos-ts/shell'
+import { type HttpListener, serveHttp } from '@bcos-ts/secure-link/http'
+import { EXIT_OK, wholeNumber } from '@bcos-ts/shell'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
 import { printLogger } from './print-logger.ts'
@@ -37,8 +36,7 @@ function addStart({ relay, terminal, clock, action }: RelayContext): void {
         const chains = await relayChainsIn(flags.file)
         const ethereumChains = await ethereumChainsIn(flags.file)
         const metrics = createMetrics()
-        const stopMetrics =
-          flags.metrics === undefined ? undefined : await serve(metrics, flags.metrics)
+        const server = flags.metrics === undefined ? undefined : await serve(metrics, flags.metrics)
         const logger = printLogger(terminal, clock)
         const end = new AbortController()
         const running = new Relay({ chains, ethereumChains, logger, metrics, clock }).run(
@@ -47,7 +45,7 @@ function addStart({ relay, terminal, clock, action }: RelayContext): void {
         await stopSignal()
         end.abort()
         await running
-        stopMetrics?.()
+        await server?.stop()
         return EXIT_OK
       }),
     )
@@ -88,16 +86,10 @@ function addStatus({ relay, terminal, action }: RelayContext): void {
 }
 
 /** The counters in the text format of Prometheus. */
-async function serve(metrics: Metrics, port: string): Promise<() => void> {
-  const server = createServer((_, response) => {
+function serve(metrics: Metrics, flag: string): Promise<HttpListener> {
+  const port = wholeNumber('--metrics', flag, { max: PORT_MAX })
+  return serveHttp({ host: '127.0.0.1', port }, ({ response }) => {
     const lines = Object.entries(metrics.snapshot()).map(([name, value]) => `${name} ${value}\n`)
     response.setHeader('content-type', 'text/plain; version=0.0.4').end(lines.join(''))
   })
-  server.listen(wholeNumber('--metrics', port, { max: PORT_MAX }), '127.0.0.1')
-  try {
-    await once(server, 'listening')
-  } catch (error) {
-    throw new ProbeFailedError(`cannot listen on 127.0.0.1:${port}: ${listenAdvice(error)}`)
-  }
-  return () => server.close()
 }

@@ -3,13 +3,14 @@ import { lightErrorGuide } from '@bcos-ts/light-client'
 import { type ErrorHelp, nodeErrorHelp, helpOf } from '@bcos-ts/node'
 import { relayErrorGuide } from '@bcos-ts/relay'
 import { sdkErrorGuide } from '@bcos-ts/sdk'
-import { secureLinkErrorGuide } from '@bcos-ts/secure-link'
+import { httpErrorGuide, secureLinkErrorGuide } from '@bcos-ts/secure-link'
 import { cliErrorGuide, editDistance } from '@bcos-ts/shell'
 
 /** All errors with a code or a number, by area. */
 export const errorHelp: readonly ErrorHelp[] = [
   ...nodeErrorHelp,
   ...helpOf('Secure links', secureLinkErrorGuide),
+  ...helpOf('HTTP servers', httpErrorGuide),
   ...helpOf('The client of bcos-ts', sdkErrorGuide),
   ...helpOf('Light clients', lightErrorGuide),
   ...helpOf('Messages between chains', relayErrorGuide),

@@ -34,7 +34,7 @@ import type {
   TableStorage,
   TxPool,
 } from '@bcos-ts/protocol/ports'
-import { TransactionTimes } from '@bcos-ts/telemetry'
+import { recordBlocks, TransactionTimes } from '@bcos-ts/telemetry'
 import { createThreadLanes, openCalls } from '@bcos-ts/workers'
 import { stateHashOf } from '../chain-crypto.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
@@ -59,7 +59,7 @@ export async function openGroup(init: GroupSettings, components: GroupComponents
 }
 
 async function openWith(init: GroupSettings, components: GroupComponents): Promise<Group> {
-  const { self, clock, contracts, logger } = components
+  const { self, clock, contracts, logger, metrics } = components
   const { groupId, consensusType: type } = init.genesis
   const parts = groupPartsOf(init, components)
   checkFeatures(init, parts, { isEncrypted: components.encryption !== undefined, logger })
@@ -81,13 +81,12 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
   try {
     // Must be read before the genesis is written, because a new group has no blocks.
     const knownBlock = opened.readKnownBlock()
-    const chain = await openExecution(
+    const { store, ...chain } = await openExecution(
       init,
       { ...components, virtualMachine: parts.virtualMachine },
       { ...opened, lanes },
     )
     const times = new TransactionTimes(() => performance.timeOrigin + performance.now())
-    const { store } = chain
     const executor = times.timed(chain.executor)
     const terms = { ...components, type, folder: votesFolder(init.dataFolder, type) }
     const votesFrom = heightBeforeVoting({ ...terms, votes, chain: store, knownBlock })
@@ -121,6 +120,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
       },
     })
     times.watch(group)
+    if (metrics !== undefined) recordBlocks(group, { metrics, clock, times, reads: opened.counts })
     return group
   } catch (error) {
     await stopAll(disk)
@@ -131,8 +131,8 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
 /** The chain of a started storage, and the executor of its blocks. */
 async function openExecution(
   { genesis, config, dataFolder }: GroupSettings,
-  { suite, contracts, virtualMachine, metrics, clock }: GroupComponents,
-  { storage, prefetcher, counts, lanes }: OpenStorage & { readonly lanes: LanePool | undefined },
+  { suite, contracts, virtualMachine }: GroupComponents,
+  { storage, prefetcher, lanes }: OpenStorage & { readonly lanes: LanePool | undefined },
 ): Promise<Chain> {
   if (storage.committedBlock() === undefined) assertNoFormerNode(dataFolder)
   const { store, executor } = await openChain({
@@ -145,14 +145,7 @@ async function openExecution(
     ...contracts,
     virtualMachine,
   })
-  const { rules, groupId } = genesis
-  store.onCommit(({ block }) => {
-    const commitMs = Math.max(0, clock.nowMs() - Number(block.header.timestamp))
-    metrics?.gauge(`commit_ms_g${groupId}`, commitMs)
-    const { hits, misses } = counts?.() ?? {}
-    if (hits !== undefined) metrics?.gauge(`storage_reads_cache_g${groupId}`, hits)
-    if (misses !== undefined) metrics?.gauge(`storage_reads_server_g${groupId}`, misses)
-  })
+  const { rules } = genesis
   return { store, executor: prefetcher?.executor(executor, { suite, rules }) ?? executor }
 }
 

@@ -18,7 +18,7 @@ import {
 import { createNodeSuites, enginesInUse } from '@bcos-ts/crypto/node'
 import { JsonRpc } from '@bcos-ts/rpc'
 import { HttpServer, type HttpServerInit } from '@bcos-ts/rpc/http'
-import { metricsText } from '@bcos-ts/telemetry'
+import { scrapeMetrics } from '@bcos-ts/telemetry/prometheus'
 import { contractsOfParts } from '../chain-crypto.ts'
 import { parseNodeConfig } from '../config/node-config.ts'
 import { versionOf } from '../create-node.ts'
@@ -89,7 +89,7 @@ export async function startQueryServer(init: QueryServerInit): Promise<QueryServ
       host,
       port,
       allowedOrigins: config.rpc.allowedOrigins,
-      metrics: () => metricsText(node, createMetrics()),
+      scrape: () => scrapeMetrics(node, createMetrics()),
       probes: probesOf(groups),
     },
     { rpc, logger },

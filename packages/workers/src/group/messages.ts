@@ -12,8 +12,8 @@ import type {
   PeerInfo,
   RequestSender,
 } from '@bcos-ts/protocol/ports'
+import type { MetricChanges } from '@bcos-ts/telemetry'
 import type { GroupState } from './group-state.ts'
-import type { MetricsChanges } from './sent-metrics.ts'
 import type { ChainState } from './shared-chain.ts'
 
 /** Properties of the node that do not change. */
@@ -69,7 +69,7 @@ export interface GroupOwner {
   /** Takes permits for outgoing bytes. */
   mayServe(bytes: number): boolean
   log(record: LogRecord): void
-  metrics(changes: MetricsChanges): void
+  metrics(changes: MetricChanges): void
   /** The data of the group are to be replaced while it is stopped. */
   reopen(): void
   failure(error: PlainError): void

@@ -16,10 +16,10 @@ import {
 import type { Group } from '@bcos-ts/ledger'
 import { type CryptoSuite, decodeTransaction } from '@bcos-ts/protocol'
 import type { ExecutionDifference, P2pNetwork, PeerInfo } from '@bcos-ts/protocol/ports'
+import { MetricsBuffer } from '@bcos-ts/telemetry'
 import { Answers, type RequestHandler } from './answers.ts'
 import { stateOf } from './group-state.ts'
 import type { AboutNode, GroupOwner, GroupThread } from './messages.ts'
-import { SentMetrics } from './sent-metrics.ts'
 import { chainStateOf } from './shared-chain.ts'
 import { WorkerNetwork } from './worker-network.ts'
 
@@ -70,7 +70,7 @@ class GroupServer implements GroupThread {
   readonly #init: ServeGroupInit
   readonly #owner: WorkerChannel<GroupOwner>
   readonly #network: WorkerNetwork
-  readonly #metrics = new SentMetrics()
+  readonly #metrics = new MetricsBuffer()
   #opened: (OpenedGroup & { readonly answers: Answers }) | undefined
   #difference: ExecutionDifference | undefined
   /** Permits for outgoing bytes, which the thread of the node counts for all groups. */

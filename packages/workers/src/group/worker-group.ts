@@ -17,6 +17,7 @@ import type {
   SubmissionOutcome,
   TxPool,
 } from '@bcos-ts/protocol/ports'
+import { applyMetricChanges } from '@bcos-ts/telemetry'
 import { OwnThreadError } from '../errors.ts'
 import { consensusView, type GroupState, PASSED_ON, poolView, syncView } from './group-state.ts'
 import type { AboutNode, GroupOwner, GroupThread, SentReceipt } from './messages.ts'
@@ -207,10 +208,7 @@ export class WorkerGroup implements Group {
       mayServe,
       log: ({ badges, level, message, fields }) =>
         logger.child(...badges).log(level, message, fields),
-      metrics: ({ counts, gauges }) => {
-        for (const [name, by] of counts) metrics?.count(name, by)
-        for (const [name, value] of gauges) metrics?.gauge(name, value)
-      },
+      metrics: (changes) => metrics && applyMetricChanges(metrics, changes),
       reopen: () => void this.#reopen(),
       failure: (error) => onFailure(errorOf(error)),
     }
