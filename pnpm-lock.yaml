@@ -412,6 +412,9 @@ importers:
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
+      '@bcos-ts/secure-link':
+        specifier: workspace:^
+        version: link:../secure-link
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud
@@ -430,7 +433,7 @@ importers:
         version: 1.31.5
       vitest:
         specifier: 'catalog:'
-        version: 4.1.12(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
 
   packages/cli:
     dependencies:
@@ -1367,7 +1370,7 @@ importers:
         version: 4.10.2
       vitest:
         specifier: 'catalog:'
-        version: 4.1.12(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
 
   packages/storage-sql:
     dependencies:
@@ -1534,6 +1537,9 @@ importers:
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud
+      '@bcos-ts/telemetry':
+        specifier: workspace:^
+        version: link:../telemetry
     devDependencies:
       '@types/node':
         specifier: 'catalog:'

@@ -28,7 +28,15 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   testing: ['common', 'crypto', 'protocol'],
   simulation: ['common', 'protocol', 'consensus', 'ledger', 'shell', 'testing'],
   workers: ['common', 'protocol', 'executor', 'ledger', 'storage-crud', 'telemetry'],
-  'chain-data': ['common', 'crypto', 'secure-link', 'protocol', 'consensus', 'ledger', 'storage-crud'],
+  'chain-data': [
+    'common',
+    'crypto',
+    'secure-link',
+    'protocol',
+    'consensus',
+    'ledger',
+    'storage-crud',
+  ],
   node: [
     'chain-data',
     'workers',

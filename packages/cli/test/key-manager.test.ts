@@ -3,9 +3,13 @@ import { readFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import { systemClock, toHex, utf8 } from '@bcos-ts/common'
 import { afterEach, describe, expect, it } from 'vitest'
+import {
+  type KeyManager,
+  type KeyManagerInit,
+  startKeyManager,
+} from '../../chain-data/src/key-manager/server.ts'
+import { SuperKeys } from '../../chain-data/src/key-manager/super-keys.ts'
 import vectors from '../../crypto/vectors/disk-encryption.json' with { type: 'json' }
-import { type KeyManager, type KeyManagerInit, startKeyManager } from '../src/key-manager/server.ts'
-import { SuperKeys } from '../src/key-manager/super-keys.ts'
 
 let manager: KeyManager | undefined
 let log: string[] = []

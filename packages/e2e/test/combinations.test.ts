@@ -13,8 +13,8 @@ import {
   whyNoDatabaseServer,
 } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { type KeyManager, startKeyManager } from '../../cli/src/key-manager/server.ts'
-import { SuperKeys } from '../../cli/src/key-manager/super-keys.ts'
+import { type KeyManager, startKeyManager } from '../../chain-data/src/key-manager/server.ts'
+import { SuperKeys } from '../../chain-data/src/key-manager/super-keys.ts'
 import { bcosTs } from '../../cli/test/support.ts'
 import { parseHostList } from '../../provision/src/build-chain/host-list.ts'
 import { prepareChain } from '../../provision/src/local-chain/local-chain.ts'

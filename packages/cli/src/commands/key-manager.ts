@@ -1,4 +1,5 @@
 import { appendFileSync, existsSync, writeFileSync } from 'node:fs'
+import { startKeyManager, SuperKeys } from '@bcos-ts/chain-data/key-manager'
 import { systemRandom, toHex } from '@bcos-ts/common'
 import {
   EXIT_OK,
@@ -10,8 +11,6 @@ import {
   UsageError,
   wholeNumber,
 } from '@bcos-ts/shell'
-import { startKeyManager } from '../key-manager/server.ts'
-import { SuperKeys } from '../key-manager/super-keys.ts'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
 

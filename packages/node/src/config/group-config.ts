@@ -156,12 +156,14 @@ function requestedIn(
   { execution, sync }: Pick<GroupConfig, 'execution' | 'sync'>,
 ): string[] {
   const isOn = {
-    'tx_execute.lanes': execution.lanes > 1 && Number(ini.text('tx_execute.lanes', '0')) > 0,
+    'tx_execute.lanes': execution.lanes > 1 && Number(ini.entry('tx_execute.lanes')?.value) > 0,
     'sync.snapshot_interval': sync.snapshotInterval !== 0,
     'sync.snapshot_from': sync.snapshotFrom !== 0,
     'storage.archive': true,
   }
-  return Object.entries(isOn).flatMap(([key, on]) => (on && ini.text(key, '') !== '' ? [key] : []))
+  return Object.entries(isOn).flatMap(([key, on]) =>
+    on && (ini.entry(key)?.value ?? '') !== '' ? [key] : [],
+  )
 }
 
 /** Reads only the list of SDKs, after a change. Throws `CONFIG_SYNTAX` or `CONFIG_INVALID_VALUE`. */

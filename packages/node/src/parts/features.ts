@@ -43,7 +43,19 @@ const signedBlocks: Need = ({ engine }) =>
     : `the blocks of the engine "${engine.name}" have no signatures`
 
 /** A feature of a running group, or a command on its data. */
-export type Feature = 'lanes' | 'own thread' | 'encryption' | 'offering snapshots' | 'joining by snapshot' | 'backup' | 'verify' | 'export' | 'restore' | 'archive' | 'encrypt' | 'comparing data'
+export type Feature =
+  | 'lanes'
+  | 'own thread'
+  | 'encryption'
+  | 'offering snapshots'
+  | 'joining by snapshot'
+  | 'backup'
+  | 'verify'
+  | 'export'
+  | 'restore'
+  | 'archive'
+  | 'encrypt'
+  | 'comparing data'
 
 const NEEDS: Readonly<Record<Feature, readonly Need[]>> = {
   /** Also the thread for long calls. */
