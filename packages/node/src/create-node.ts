@@ -72,6 +72,7 @@ export interface ServerServices {
   readonly metrics: Metrics
 }
 
+/** A node that a program starts and stops. */
 export interface BcosNode extends Startable {
   readonly service: NodeService
   readonly groups: GroupManager

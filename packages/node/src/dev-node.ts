@@ -40,6 +40,7 @@ const ACCOUNTS = 10
 
 const HIDDEN_TRANSFERS = '\n[extensions]\n    hidden_transfers=true\n    hidden_assets_version=2\n'
 
+/** Options of a development chain. */
 export interface DevNodeInit extends StartOptions {
   /**
    * Port of JSON-RPC and WebSocket on 127.0.0.1. 0 selects a free one.
@@ -67,6 +68,7 @@ export interface DevAccount {
   readonly secretKey: Uint8Array
 }
 
+/** A running development chain. */
 export interface DevNode extends Pick<Startable, 'stop'> {
   /** Address of JSON-RPC, such as `http://127.0.0.1:8545`. */
   readonly url: string

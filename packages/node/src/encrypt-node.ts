@@ -29,6 +29,7 @@ import { groupPartsOf } from './parts/group-parts.ts'
 import { partsOfNode } from './parts/load-parts.ts'
 import { isEncryptedKey } from './unlock-files.ts'
 
+/** A stopped node, and the key manager for its data key. */
 export interface EncryptNodeInit {
   readonly configFile: string
   /** `host:port`, used when `config.ini` names none. */

@@ -1,5 +1,6 @@
 import { NodeError } from '@bcos-ts/protocol'
 
+/** A file or folder of a node is missing, or may not be read. */
 export class ConfigUnreadableError extends NodeError<
   'CONFIG_UNREADABLE',
   { readonly file: string; readonly reason: string }

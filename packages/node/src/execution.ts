@@ -25,6 +25,7 @@ import type {
 import { createBlockTables } from '@bcos-ts/storage-crud'
 import { stateHashOf } from './chain-crypto.ts'
 
+/** The storage, genesis and contracts of a chain. */
 export interface ChainInit {
   readonly suite: CryptoSuite
   /** Already started. */
@@ -42,6 +43,7 @@ export interface ChainInit {
   readonly isWithoutPlan?: boolean
 }
 
+/** The stored blocks of a group, and the executor of the next one. */
 export interface Chain {
   readonly store: BlockStore
   readonly executor: BlockExecutor

@@ -30,6 +30,7 @@ import { genesisText, settingsText } from './groups/group-template.ts'
 import type { LoadedParts } from './parts/load-parts.ts'
 import type { ReplaceableParts } from './parts/replaceable-parts.ts'
 
+/** The nodes of a chain in this process, and their groups. */
 export interface MemoryNodesInit extends ReplaceableParts {
   /** Own parts, from `loadParts`. The genesis files name their engine. */
   readonly parts?: LoadedParts | undefined
@@ -64,6 +65,7 @@ export interface MemoryNode {
 
 const GENESIS_MS = 1_795_327_204_000n
 
+/** Writes the files of nodes with new keys, which share a network in memory. */
 export function memoryNodes(init: MemoryNodesInit): readonly MemoryNode[] {
   const hub = createMemoryHub()
   const keys = Array.from({ length: init.size }, () => init.suite.keyPair(systemRandom.bytes(32)))

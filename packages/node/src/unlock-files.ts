@@ -10,6 +10,7 @@ import { decryptKeyFile, type DiskCipher } from '@bcos-ts/crypto/disk-encryption
 import { EncryptedKeyError } from './errors.ts'
 import type { CertificateSet, NodeFiles } from './node-files.ts'
 
+/** The files of a node after its key manager has answered. */
 export interface UnlockedFiles {
   /** With readable private keys. */
   readonly files: NodeFiles

@@ -5,6 +5,7 @@
 import type { ByteText } from '@bcos-ts/common'
 import type { VersionRules } from '@bcos-ts/protocol'
 
+/** A database on a server, and its user. */
 export interface DatabaseAddress {
   readonly host: string
   readonly port: number

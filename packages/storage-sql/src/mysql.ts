@@ -18,6 +18,7 @@ import { createSqlView, type SqlView, type SqlViewInit } from './sql-view.ts'
 
 export type { DatabaseAddress, DatabaseState, SqlStorage, SqlStorageInit, SqlView, SqlViewInit }
 
+/** The tables in a database of MySQL or MariaDB. Needs the package `mysql2`. */
 export function createMysqlStorage(init: SqlStorageInit): SqlStorage {
   return createSqlStorage('mysql', init)
 }

@@ -18,6 +18,7 @@ import { createSqlView, type SqlView, type SqlViewInit } from './sql-view.ts'
 
 export type { DatabaseAddress, DatabaseState, SqlStorage, SqlStorageInit, SqlView, SqlViewInit }
 
+/** The tables in a database of PostgreSQL. Needs the package `pg`. */
 export function createPostgresStorage(init: SqlStorageInit): SqlStorage {
   return createSqlStorage('postgres', init)
 }

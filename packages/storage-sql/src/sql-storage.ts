@@ -15,6 +15,7 @@ import type { DatabaseAddress, DatabaseSystem } from './dialect.ts'
 import type { BatchPacket, DatabaseHead, DatabaseThread, Place, ScanPosition } from './messages.ts'
 import { packRows, unpackRows } from './packets.ts'
 
+/** A database for one group of one node. */
 export interface SqlStorageInit extends DatabaseAddress {
   /**
    * Who the data belong to, such as a node id and a group. The database refuses every other owner, because it contains

@@ -7,6 +7,7 @@ import { DatabaseClient } from './database-client.ts'
 import type { DatabaseAddress, DatabaseSystem } from './dialect.ts'
 import { unpackRows } from './packets.ts'
 
+/** A database that another process writes. */
 export interface SqlViewInit extends DatabaseAddress {
   /** Rules of the chain's format version. @default those of 2.9 */
   readonly rules?: VersionRules | undefined

@@ -27,6 +27,7 @@ import { openArchive } from './open-archive.ts'
 const FILE_BLOCKS = 10_000
 const BATCH_BLOCKS = 500
 
+/** A stopped group, and which of its blocks go where. */
 export interface ArchiveGroupInit {
   readonly dataFolder: string
   readonly genesis: GenesisParameters

@@ -14,6 +14,7 @@ import {
 } from '@bcos-ts/storage-crud/backup'
 import { OtherHistoryError } from '../errors.ts'
 
+/** A backup in a folder, and the blocks that it covers. */
 export interface BackupFile {
   readonly path: string
   readonly header: BackupHeader

@@ -3,6 +3,7 @@ import type { BlockStore, StorageSnapshot, TableStorage } from '@bcos-ts/protoco
 import { type BackupCipher, encodeBackup } from '@bcos-ts/storage-crud/backup'
 import type { DataEncryption } from '../encryption/data-encryption.ts'
 
+/** The open data of a group. */
 export interface BackupSource {
   readonly groupId: number
   readonly storage: Pick<TableStorage, 'snapshot'>

@@ -15,12 +15,14 @@ import { votedBlocks } from '../votes/lost-votes.ts'
 import { VoteFile, votesFolder } from '../votes/vote-file.ts'
 import type { RestoreInit } from './restore-group.ts'
 
+/** A restored group, and the decision of its operator. */
 export interface LaterBlocksInit extends Omit<RestoreInit, 'series' | 'progress'> {
   readonly self: NodeId
   /** The operator knows that no member has later blocks. */
   readonly isAbandoning: boolean
 }
 
+/** What a node does about the blocks after its restored backup. */
 export interface LaterBlocks {
   /** The last block that this node has voted on; 0 when that is unknown. */
   readonly votedUpTo: number

@@ -23,6 +23,7 @@ import {
 } from '../group-data.ts'
 import { type BackupFile, rowsOfSeries } from './backup-series.ts'
 
+/** A stopped group, and the backups that replace its data. */
 export interface RestoreInit {
   /** From a full backup on, see `seriesOf`. */
   readonly series: readonly BackupFile[]

@@ -19,6 +19,7 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import { databaseOf, type GroupData, type OpenData, openData } from '../group-data.ts'
 
+/** Where the data of two nodes differ around a block. */
 export interface DataComparison {
   /** Height of the other database. */
   readonly height: number

@@ -10,6 +10,7 @@ import type { RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
 import { publishFile } from '../durable-file.ts'
 import { ParquetFile } from './parquet-file.ts'
 
+/** `jsonl` has one JSON object for each row. */
 export type ExportFormat = 'csv' | 'jsonl' | 'parquet'
 
 export interface ExportedTable {

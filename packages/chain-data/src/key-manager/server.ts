@@ -11,6 +11,7 @@ import type { SuperKeys } from './super-keys.ts'
 
 type Keys = Pick<SuperKeys, 'encryptDataKey' | 'decryptDataKey' | 'encryptWith'>
 
+/** Where a key manager listens, and its keys. */
 export interface KeyManagerInit {
   readonly host: string
   /** 0 for any free port. */
@@ -23,6 +24,7 @@ export interface KeyManagerInit {
   readonly audit: (line: string) => void
 }
 
+/** A running key manager. */
 export type KeyManager = HttpListener
 
 /** Requests contain one key. */

@@ -20,6 +20,7 @@ export interface Difference {
   readonly fields: readonly FieldDifference[]
 }
 
+/** The part of a recorded block that differs. */
 export type DifferenceKind =
   | 'genesis hash'
   | 'transaction hash'

@@ -46,6 +46,7 @@ export interface RecordedRows {
   readonly entries: readonly Readonly<Record<string, string | { readonly hex: string }>>[]
 }
 
+/** The genesis, blocks and rows of one group of a real chain. */
 export interface Recording {
   readonly folder: string
   readonly genesis: GenesisParameters

@@ -31,11 +31,13 @@ export interface ReplayChain {
   readonly executor: BlockExecutor
 }
 
+/** How many items equal their recording. */
 export interface ReplayCount {
   readonly equal: number
   readonly different: number
 }
 
+/** The result of a replay. */
 export interface ReplayReport {
   readonly folder: string
   readonly blocks: ReplayCount

@@ -81,7 +81,7 @@ export function refusalOf(a: Choice, b: Choice | Command): Reason | undefined {
 const GROUPS: readonly (readonly Choice[])[] = Object.values(DIMENSIONS)
 export const CHOICES: readonly Choice[] = GROUPS.flat()
 
-export const isPair = (a: Choice, b: Choice): boolean =>
+const isPair = (a: Choice, b: Choice): boolean =>
   !GROUPS.some((group) => group.includes(a) && group.includes(b))
 
 const pairsOf = (setup: Setup): (readonly [Choice, Choice])[] =>

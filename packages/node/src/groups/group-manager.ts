@@ -35,6 +35,7 @@ export interface ManagedGroup extends Group {
   readonly handOver?: () => Promise<readonly Transaction[]>
 }
 
+/** Where a manager finds its groups, and how it opens one. */
 export interface GroupManagerInit {
   readonly registry: GroupRegistry
   readonly self: NodeId

@@ -75,7 +75,7 @@ function storageOf(
 }
 
 /** The name of the engine that a group runs. */
-export const engineNameOf = ({ genesis }: GroupSettings): string =>
+const engineNameOf = ({ genesis }: GroupSettings): string =>
   genesis.engine ?? genesis.consensusType
 
 function engineOf(settings: GroupSettings, { engine, parts }: GivenParts): EnginePart {

@@ -32,6 +32,7 @@ import { QueryGroup } from './query-group.ts'
 /** Between two looks for a new block. */
 const REFRESH_MS = 250
 
+/** The node whose databases are read, and the address for clients. */
 export interface QueryServerInit {
   /** `config.ini` of the node. Only `conf/group.N.genesis` and `conf/group.N.ini` are needed beside it. */
   readonly configFile: string
@@ -41,6 +42,7 @@ export interface QueryServerInit {
   readonly logger?: Logger
 }
 
+/** A running server for queries. */
 export interface QueryServer {
   readonly port: number
   readonly groupIds: readonly number[]

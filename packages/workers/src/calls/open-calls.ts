@@ -7,6 +7,7 @@ import { CallThread } from './call-thread.ts'
 /** Less than the time limit of clients. */
 const LIMIT_MS = 8000
 
+/** The thread for long calls, and their time limit. */
 export interface CallsInit {
   readonly thread: LaneThreadData
   /** Module of the thread, which calls `serveLane`. Without it, calls run on the consensus thread. */
@@ -15,6 +16,7 @@ export interface CallsInit {
   readonly limitMs?: number | undefined
 }
 
+/** The chain on which calls run. */
 export interface CallsParts {
   readonly store: Pick<BlockStore, 'head' | 'headHash'>
   readonly executor: Pick<BlockExecutor, 'call'>

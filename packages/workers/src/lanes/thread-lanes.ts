@@ -9,6 +9,7 @@ import { type BlockingCall, Thread } from '@bcos-ts/common/threads'
 import type { LaneJob, LanePool, LaneWork } from '@bcos-ts/executor'
 import { type Lane, type LaneThreadData, sharedUnits, takeUnit } from './lane.ts'
 
+/** How many lanes there are, and how their threads start. */
 export interface ThreadLanesInit {
   /** Number of lanes in addition to the thread that executes blocks. */
   readonly count: number
