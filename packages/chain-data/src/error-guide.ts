@@ -55,7 +55,7 @@ const GUIDE = {
       'The data of a group were written by another storage, or with a virtual machine or native contracts that this node lacks. `parts.json` in the data folder of the group lists them.',
     evidence: `${NO_START} A command ends with exit code 1. Nothing was changed.`,
     remedy:
-      'Name the module as `parts.module` in `config.ini`, where the node and all commands find it. To move a group to another storage, back it up, remove `parts.json`, and restore it with the new parts.',
+      'Name the module as `parts.module` in `config.ini`, where the node and all commands find it. To move a group to another storage, back it up, stop the node, move `block` and `parts.json` out of that folder, and restore it with the new parts.',
   },
 }
 

@@ -94,6 +94,11 @@ describe('a thread', () => {
     expect(lost).toMatchObject([{ code: 'FULL' }])
   })
 
+  it('is lost when its module never finishes loading', async () => {
+    const entry = new URL('data:text/javascript,for (;;);')
+    await expect(start({ entry, openMs: 50 }).thread.opened()).rejects.toThrow('did not open within 0.05 s')
+  })
+
   it('rejects pending and later calls when it ends by itself', async () => {
     const { thread, lost } = start()
     await expect(thread.call('exit')).rejects.toThrow('the thread "test" ended with code 3')

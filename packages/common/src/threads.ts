@@ -31,6 +31,8 @@ import { type ChannelMessage, type Functions, WorkerChannel } from './worker-cha
 
 /** Time for a silent thread to end by itself. */
 const STOP_MS = 2000
+/** Time for a thread to load its modules and open, also on an overloaded machine. */
+const OPEN_MS = 120_000
 
 /** Every object has this function, so every thread answers it. */
 const PING = 'toString'
@@ -53,6 +55,8 @@ export interface ThreadInit {
   readonly keepsAlive?: boolean
   /** Flags of Node.js. @default those of the process */
   readonly execArgv?: readonly string[]
+  /** The thread is lost when it has not opened after this time. @default 120_000 */
+  readonly openMs?: number
   readonly timers?: Timers
 }
 
@@ -96,6 +100,7 @@ export class Thread<TRemote extends Functions<TRemote>> {
   readonly #channel: WorkerChannel<TRemote>
   readonly #sent = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
   readonly #exit: Promise<void>
+  readonly #opening: NodeJS.Timeout
   /** Messages that arrived while a caller was blocked. */
   readonly #deferred: FromThread[] = []
   #state: 'starting' | 'ready' | 'stopping' | 'ended' = 'starting'
@@ -103,7 +108,7 @@ export class Thread<TRemote extends Functions<TRemote>> {
   #onActivity = (): void => {}
 
   constructor(init: ThreadInit) {
-    const { entry, name, data, execArgv } = init
+    const { entry, name, data, execArgv, openMs = OPEN_MS } = init
     const { port1, port2 } = new MessageChannel()
     this.#init = init
     this.#port = port1
@@ -131,6 +136,7 @@ export class Thread<TRemote extends Functions<TRemote>> {
         this.#onExit(code)
       })
     })
+    this.#opening = setTimeout(() => this.#assertOpen(openMs), openMs).unref()
     this.#keepAlive()
   }
 
@@ -248,7 +254,16 @@ export class Thread<TRemote extends Functions<TRemote>> {
     }
   }
 
+  #assertOpen(openMs: number): void {
+    this.#drain()
+    this.#flush()
+    if (this.#state !== 'starting') return
+    this.#failure ??= new ThreadEndedError(this.#init.name, `did not open within ${openMs / 1000} s`)
+    void this.#worker.terminate()
+  }
+
   #onExit(code: number): void {
+    clearTimeout(this.#opening)
     this.#drain()
     this.#flush()
     const { name, onLost } = this.#init

@@ -46,7 +46,7 @@ export function openStorage(
   const { logger, onFailure: onWriteFailure } = components
   const { storage: engine, storageKind } = parts
   const cipher = components.encryption?.entries
-  const inner = engine.open({ path: databaseOf(dataFolder), cipher, logger, onWriteFailure })
+  const inner = engine.open({ path: databaseOf(dataFolder), cipher, logger, onWriteFailure, isShared: true })
   const missing = engine.can?.find(
     (ability) => ability !== 'encrypt' && inner[ability] === undefined,
   )

@@ -19,6 +19,8 @@ export interface StoragePlace {
   readonly logger?: Logger | undefined
   /** Call it when a block could not be written. The node then pauses the group, or stops. */
   readonly onWriteFailure?: ((error: Error) => void) | undefined
+  /** Whether other threads will open readers of it. @default false */
+  readonly isShared?: boolean
   /** `false` for a reader that reads everything once. @default true */
   readonly cachesViews?: boolean
 }

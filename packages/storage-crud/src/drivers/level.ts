@@ -82,7 +82,7 @@ export const levelEngine: StorageEngine = {
   name: 'leveldb',
   can: ['snapshot', 'load', 'rewrite', 'encrypt'],
   open: ({ onWriteFailure = () => {}, ...place }) =>
-    createLevelStorage({ ...place, onWriteFailure, isShared: true }),
+    createLevelStorage({ ...place, onWriteFailure }),
   openReader: createLevelReader,
 }
 

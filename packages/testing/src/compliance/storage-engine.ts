@@ -56,7 +56,7 @@ export function describeStorageEngine(engine: StorageEngine): void {
       for (const part of started.splice(0).toReversed()) await part.stop()
     }
     const withApple = async (cipher?: StoreCipher) => {
-      const storage = await start(engine.open({ path, cipher }))
+      const storage = await start(engine.open({ path, cipher, isShared: true }))
       await storage.commit({ blockNumber: 0, writes: [fruit('apple')] })
       return storage
     }
