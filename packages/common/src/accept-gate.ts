@@ -6,6 +6,7 @@ export interface AcceptLimits {
   readonly connectionsPerAddressMax: number
 }
 
+/** Applies to every limit that a listener's options leave out. */
 export const ACCEPT_LIMITS_DEFAULT: AcceptLimits = {
   connectionsMax: 1024,
   connectionsPerAddressMax: 128,

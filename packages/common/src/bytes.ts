@@ -17,6 +17,7 @@ export class InvalidHexError extends BcosError<'COMMON_INVALID_HEX', { readonly 
   }
 }
 
+/** One shared array of length 0, which saves an allocation. */
 export const EMPTY_BYTES: Uint8Array = new Uint8Array(0)
 
 const HEX_PAIRS: readonly string[] = Array.from({ length: 256 }, (_, i) =>
@@ -72,10 +73,12 @@ export function writeHex(bytes: Uint8Array, at: number, digits: string): number 
   return length
 }
 
+/** Whether the text is pairs of digits in either case, without `0x`; with `bytes`, exactly that many pairs. */
 export function isHex(text: string, bytes?: number): boolean {
   return (bytes === undefined || text.length === 2 * bytes) && /^(?:[0-9a-fA-F]{2})*$/.test(text)
 }
 
+/** Always copies, even a single part. */
 export function concatBytes(...parts: readonly Uint8Array[]): Uint8Array {
   let length = 0
   for (const part of parts) length += part.length
@@ -88,6 +91,7 @@ export function concatBytes(...parts: readonly Uint8Array[]): Uint8Array {
   return whole
 }
 
+/** Returns at the first difference, so it is not for secrets. */
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   if (a.length !== b.length) return false
   for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false

@@ -3,6 +3,7 @@ const BRAND = Symbol.for('@bcos-ts/error')
 /** Details are plain data: they are logged, sent over RPC and compared in tests. */
 export type ErrorDetails = Readonly<Record<string, string | number | bigint | boolean | null>>
 
+/** The facts that a program can read from an error, and the error that led to it. */
 export interface BcosErrorOptions<TDetails extends ErrorDetails> {
   readonly details: TDetails
   readonly cause?: unknown

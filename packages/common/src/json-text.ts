@@ -1,5 +1,6 @@
 import { BcosError } from './errors.ts'
 
+/** Bounds on the memory and stack that untrusted JSON can use. */
 export interface JsonLimits {
   /** Maximum nesting of arrays and objects. @default 64 */
   readonly depthMax?: number
@@ -12,6 +13,7 @@ export interface JsonLimits {
   readonly isLenient?: boolean
 }
 
+/** Tells malformed text from text that exceeds a limit. */
 export type JsonCode = 'COMMON_INVALID_JSON' | 'COMMON_JSON_LIMIT'
 
 /** Invalid JSON, or JSON that exceeds the limits of its reader. */
@@ -22,7 +24,9 @@ export class JsonTextError extends BcosError<JsonCode, { readonly reason: string
   }
 }
 
+/** Default of {@link JsonLimits.depthMax}. */
 export const JSON_DEPTH_MAX = 64
+/** Default of {@link JsonLimits.valuesMax}. */
 export const JSON_VALUES_MAX = 250_000
 
 /**

@@ -1,5 +1,7 @@
+/** Severity of a record; {@link LOG_LEVELS} has the order. */
 export type LogLevel = 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal'
 
+/** From the most verbose to the most severe. */
 export const LOG_LEVELS: readonly LogLevel[] = ['trace', 'debug', 'info', 'warn', 'error', 'fatal']
 
 /** Data of a log record. Never pass a secret, such as a key or a password. */
@@ -27,6 +29,7 @@ export interface LogSink {
   write(record: LogRecord): void
 }
 
+/** What a sink receives for one call of a logger, not yet formatted. */
 export interface LogRecord {
   readonly level: LogLevel
   readonly badges: readonly string[]
@@ -75,8 +78,10 @@ class SinkLogger implements Logger {
   }
 }
 
+/** The sink decides which levels are on, and where records go. */
 export function createLogger(sink: LogSink): Logger {
   return new SinkLogger(sink, [])
 }
 
+/** Discards everything: the default where a logger is optional. */
 export const silentLogger: Logger = createLogger({ isOn: () => false, write: () => {} })

@@ -9,6 +9,7 @@ export interface PlainError {
   readonly cause?: PlainError | undefined
 }
 
+/** Turns anything thrown into data that can be posted to another thread. The stack is lost. */
 export function plainErrorOf(error: unknown): PlainError {
   const message = messageOf(error)
   if (!(error instanceof Error)) return { message }
@@ -18,6 +19,7 @@ export function plainErrorOf(error: unknown): PlainError {
   return { message, code, cause }
 }
 
+/** Restores an error that came from another thread, with its code, details and causes, but not its subclass. */
 export function errorOf({ message, code, details, cause: plain }: PlainError): Error {
   const cause = plain && errorOf(plain)
   if (code !== undefined && details !== undefined) {

@@ -8,6 +8,7 @@ export interface RateLimiter {
   acquire(permits?: number): number
 }
 
+/** The sustained rate, and the burst that an idle time allows. */
 export interface TokenBucketOptions {
   readonly permitsPerSecond: number
   /** Maximum number of unused permits. Default: those of one second. */

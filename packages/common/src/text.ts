@@ -14,6 +14,7 @@ const CHUNK = 8192
 /** A string in which every character represents one byte. */
 export type ByteText = string
 
+/** One character for each byte (Latin-1), so that any bytes survive. It does not decode UTF-8. */
 export function bytesToText(bytes: Uint8Array): ByteText {
   if (latin1Slice !== undefined) return latin1Slice.call(bytes)
   let text = ''
@@ -29,6 +30,7 @@ function textOfChunk(bytes: Uint8Array): ByteText {
   return text
 }
 
+/** One byte for each character: the inverse of {@link bytesToText}. */
 export function textToBytes(text: ByteText): Uint8Array {
   const bytes = allocBytes(text.length)
   if (hostWrite(bytes, text, 'latin1') !== undefined) return bytes
@@ -59,6 +61,7 @@ export function textToUtf8(text: ByteText): string {
   return fromUtf8(textToBytes(text))
 }
 
+/** The order of the bytes, independent of any locale. */
 export function compareText(a: ByteText, b: ByteText): number {
   if (a === b) return 0
   return a < b ? -1 : 1

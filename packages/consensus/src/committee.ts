@@ -21,6 +21,7 @@ export interface Committee {
   readonly firstTurn?: number
 }
 
+/** Turns the node ids of a membership into the indexes that votes use, as seen by the node `self`. */
 export function committeeOf(
   membership: Pick<Membership, 'sealers' | 'workingSealers' | 'firstTurn'>,
   self: NodeId,
@@ -39,6 +40,7 @@ export function committeeOf(
   }
 }
 
+/** Whether this node is in the list of sealers. In rPBFT it need not be a working one. */
 export function isSealer(committee: Committee): boolean {
   return committee.self !== NOT_A_SEALER
 }

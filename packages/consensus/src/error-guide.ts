@@ -32,6 +32,8 @@ const GUIDE = {
   },
 }
 
+/** What `code` can be in the errors of this package. */
 export type ConsensusErrorCode = keyof typeof GUIDE
 
+/** Cause and remedy for each error code of this package. */
 export const consensusErrorGuide: Readonly<Record<ConsensusErrorCode, ErrorGuide>> = GUIDE

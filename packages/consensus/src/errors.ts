@@ -3,6 +3,7 @@ import type { ConsensusErrorCode } from './error-guide.ts'
 
 export type { ConsensusErrorCode }
 
+/** Base class of the errors of this package. Tell them apart by `code`. */
 export class ConsensusError<
   TCode extends ConsensusErrorCode = ConsensusErrorCode,
   TDetails extends ErrorDetails = ErrorDetails,

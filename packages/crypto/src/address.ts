@@ -1,6 +1,7 @@
 import { toHex } from '@bcos-ts/common'
 import type { HashFunction } from './hash.ts'
 
+/** The same in both suites: the end of the hash of a public key. */
 export const ADDRESS_BYTES = 20
 
 /** Last 20 bytes of the suite hash of X || Y (protocol/cryptography §5). */

@@ -37,6 +37,7 @@ const M_BYTES = 128
 const T_BYTES = 16
 const CONTRACT_INPUT_BYTES = 4 + H_BYTES + M_BYTES + T_BYTES + 1
 
+/** Arguments of the compression function of BLAKE2b, as in EIP-152. */
 export interface Blake2FInput {
   readonly rounds: number
   /** State, 64 bytes: eight words, little-endian. */

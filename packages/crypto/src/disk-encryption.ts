@@ -30,6 +30,7 @@ export interface DiskCipherEngines {
   readonly sm4Cbc: CbcEngine
 }
 
+/** In JavaScript only, for hosts without the ciphers of Node.js. */
 export const portableDiskCipherEngines: DiskCipherEngines = {
   aes256Cbc: portableAes256Cbc,
   sm4Cbc: portableSm4Cbc,

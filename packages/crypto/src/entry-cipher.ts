@@ -13,11 +13,13 @@ import { CipherError } from './errors.ts'
 import { sm4 } from './sm4.ts'
 import type { CryptoSuite } from './suite.ts'
 
+/** A key of a store with its value, before encryption. */
 export interface PlainEntry {
   readonly name: Uint8Array
   readonly value: Uint8Array
 }
 
+/** Encrypts the entries of a key-value store so that they can still be looked up by name. */
 export interface EntryCipher {
   /** 16 bytes that replace a name. Depends only on the name and the key. */
   hide(name: Uint8Array): Uint8Array
@@ -35,6 +37,7 @@ export interface BlockEngines {
   readonly sm4: (key: Uint8Array) => BlockEncryptor
 }
 
+/** AES-256 and SM4 on single blocks (ECB), in JavaScript only. */
 export const portableBlockEngines: BlockEngines = {
   aes256: (key) => (blocks) => ecb(key, { disablePadding: true }).encrypt(blocks),
   sm4: (key) => {

@@ -84,6 +84,8 @@ const GUIDE = {
   },
 }
 
+/** What `code` can be in the errors of this package. */
 export type CryptoErrorCode = keyof typeof GUIDE
 
+/** Cause and remedy for each error code of this package. */
 export const cryptoErrorGuide: Readonly<Record<CryptoErrorCode, ErrorGuide>> = GUIDE

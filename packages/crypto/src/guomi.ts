@@ -11,6 +11,7 @@ import type { BatchSuite, CryptoSuite } from './suite.ts'
 /** r (32), s (32), public key (64). SM2 signatures cannot recover the signer, so they include the key. */
 export const GUOMI_SIGNATURE_BYTES = 128
 
+/** The implementations that a suite of national cryptography is built from. */
 export interface GuomiEngines {
   readonly sm3: HashEngine
   /** Signs. Also verifies when there is no `verifier`. */
@@ -100,6 +101,7 @@ export function isValidGuomiSignature(signature: Uint8Array): boolean {
   return isInRange && signature.subarray(64).some((byte) => byte !== 0)
 }
 
+/** In JavaScript only: runs everywhere, and is the reference for faster engines. */
 export const portableSm3: HashEngine = { engine: '@bcos-ts/crypto', hash: (m) => sm3(m) }
 
 /** The guomi suite in portable code. */

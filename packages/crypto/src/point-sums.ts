@@ -10,6 +10,7 @@ import { secp256k1 } from '@noble/curves/secp256k1.js'
 export const POINT_SLOTS = 320
 /** A compressed point. Infinity is 33 zeros. */
 export const POINT_BYTES = 33
+/** Length of each scalar in a list of factors, big-endian. */
 export const FACTOR_BYTES = 32
 
 /** Holds points in slots, so that they are read once for many sums. */

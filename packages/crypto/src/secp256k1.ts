@@ -9,6 +9,7 @@ import { secp256k1 } from '@noble/curves/secp256k1.js'
 import { InvalidDigestError, InvalidKeyError } from './errors.ts'
 import type { SignatureBatch, SignedBatch, Signers } from './signature-batch.ts'
 
+/** r and s of 32 bytes each, then the recovery id. */
 export const ECDSA_SIGNATURE_BYTES = 65
 
 const N: bigint = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n
@@ -102,6 +103,7 @@ export function assertEcdsaSecretKey(secretKey: Uint8Array): void {
   }
 }
 
+/** Throws an `InvalidDigestError` unless it has 32 bytes. */
 export function assertDigest(digest: Uint8Array): void {
   if (digest.length !== 32) throw new InvalidDigestError(digest.length)
 }

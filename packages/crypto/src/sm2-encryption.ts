@@ -65,6 +65,7 @@ export function ephemeralSm2Keys(
   }
 }
 
+/** The source of the ephemeral key, and the engine for the curve. */
 export interface Sm2EncryptionOptions {
   readonly random: RandomSource
   /** @default portableSm2Multiplier */

@@ -23,6 +23,7 @@ export { signatureFromDer, signatureToDer } from './der/signature.ts'
 
 /** The user id of all chains and certificates. It is not configurable (protocol/cryptography §4). */
 export const SM2_USER_ID = '1234567812345678'
+/** r and s of 32 bytes each, without the public key that transactions append. */
 export const SM2_SIGNATURE_BYTES = 64
 
 /** Curve parameters, GB/T 32918.5-2017 §2. */
@@ -65,6 +66,7 @@ export interface Sm2Engine extends Sm2Verifier {
   sign(message: Uint8Array, keys: Sm2KeyPair): Uint8Array
 }
 
+/** A scalar of 32 bytes, and its point as X || Y. */
 export interface Sm2KeyPair {
   readonly secretKey: Uint8Array
   readonly publicKey: Uint8Array

@@ -79,11 +79,13 @@ export function firstCounter(nonce: Uint8Array): Uint8Array {
   return counter
 }
 
+/** Throws `CRYPTO_CIPHER` unless it has the 16 bytes of an SM4 key. */
 export function assertGcmKey(key: Uint8Array): void {
   if (key.length === GCM_KEY_BYTES) return
   throw new CipherError(`the key has ${key.length} bytes instead of ${GCM_KEY_BYTES}`)
 }
 
+/** The error that every engine of SM4-GCM throws when authentication fails. */
 export function invalidTag(): CipherError {
   return new CipherError('the tag is wrong: another key, or changed data')
 }

@@ -15,6 +15,7 @@ import {
 import type { BatchSuite, CryptoSuite } from './suite.ts'
 import { verifyTogether } from './together.ts'
 
+/** The implementations that a suite of Keccak-256 and secp256k1 is built from. */
 export interface StandardEngines {
   readonly keccak256: HashEngine
   /** Signs. Also recovers when there is no `verifier`. */
@@ -77,6 +78,7 @@ export function createStandardSuite(engines: StandardEngines): BatchSuite {
   }
 }
 
+/** In JavaScript only: runs everywhere, and is the reference for faster engines. */
 export const portableKeccak256: HashEngine = { engine: '@noble/hashes', hash: (m) => keccak256(m) }
 
 /** The standard suite in portable code. */

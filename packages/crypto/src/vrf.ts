@@ -148,6 +148,7 @@ export function isVrfPublicKey(publicKey: string): boolean {
   return pointOf(publicKey) !== undefined
 }
 
+/** The form of a proof, and the source of its nonce. */
 export interface VrfProveOptions {
   /** @default 'text' */
   readonly form?: VrfForm

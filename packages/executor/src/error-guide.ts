@@ -37,6 +37,8 @@ const GUIDE = {
   },
 }
 
+/** What `code` can be in the errors of this package. */
 export type ExecutorErrorCode = keyof typeof GUIDE
 
+/** Cause and remedy for each error code of this package. */
 export const executorErrorGuide: Readonly<Record<ExecutorErrorCode, ErrorGuide>> = GUIDE

@@ -4,6 +4,7 @@ import type { ExecutorErrorCode } from './error-guide.ts'
 
 export type { ExecutorErrorCode }
 
+/** Base class of the errors of this package. Tell them apart by `code`. */
 export class ExecutorError<
   TCode extends ExecutorErrorCode = ExecutorErrorCode,
   TDetails extends ErrorDetails = ErrorDetails,

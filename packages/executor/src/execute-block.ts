@@ -44,6 +44,7 @@ export interface ExecutorComponents extends WorldComponents {
   readonly parallel?: ParallelInit
 }
 
+/** Runs transactions on the tables of a block, with the given virtual machine and native contracts. */
 export function createBlockExecutor(components: ExecutorComponents): BlockExecutor {
   return new TableBlockExecutor(components)
 }

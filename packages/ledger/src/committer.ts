@@ -4,6 +4,7 @@ import type { BlockStore, ExecutedBlock, TxPool } from '@bcos-ts/protocol/ports'
 import { GroupStoppedError } from './errors.ts'
 import type { WrittenBlocks } from './sync/difference/written-blocks.ts'
 
+/** Adds an executed block to the chain, with the evidence that it was decided. */
 export type CommitBlock = (
   executed: ExecutedBlock,
   signatures: readonly BlockSignature[],
@@ -27,6 +28,7 @@ export interface BlockCommitter extends Startable {
   exclusively<T>(job: (commit: CommitBlock) => Promise<T>): Promise<T>
 }
 
+/** The parts of a group that must learn of each decided block. */
 export interface BlockCommitterComponents {
   readonly chain: Pick<BlockStore, 'commit'>
   readonly pool: Pick<TxPool, 'removeMined'>

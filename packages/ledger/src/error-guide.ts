@@ -5,6 +5,7 @@ import type { SyncErrorCode } from './sync/errors.ts'
 
 export type LedgerErrorCode = ChainErrorCode | SyncErrorCode | GroupStoppedError['code']
 
+/** Cause and remedy for each error code of this package. */
 export const ledgerErrorGuide: Readonly<Record<LedgerErrorCode, ErrorGuide>> = {
   LEDGER_OTHER_GENESIS: {
     cause:

@@ -32,6 +32,7 @@ export interface GroupParts {
   readonly consensus: ConsensusEngine
 }
 
+/** The parts that one ledger is assembled from. */
 export interface GroupInit {
   readonly id: number
   readonly self: NodeId

@@ -19,6 +19,7 @@ export function parseEndpoint(text: string): Endpoint {
   return { host, port }
 }
 
+/** `host:port`, with an IPv6 address in brackets. */
 export function formatEndpoint(host: string, port: number): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
 }

@@ -54,6 +54,8 @@ const GUIDE = {
   },
 }
 
+/** What `code` can be in the errors of this package. */
 export type NetworkErrorCode = keyof typeof GUIDE
 
+/** Cause and remedy for each error code of this package. */
 export const networkErrorGuide: Readonly<Record<NetworkErrorCode, ErrorGuide>> = GUIDE

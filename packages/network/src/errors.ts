@@ -3,6 +3,7 @@ import type { NetworkErrorCode } from './error-guide.ts'
 
 export type { NetworkErrorCode }
 
+/** Base class of the errors of this package. Tell them apart by `code`. */
 export class NetworkError<
   TCode extends NetworkErrorCode = NetworkErrorCode,
   TDetails extends ErrorDetails = ErrorDetails,

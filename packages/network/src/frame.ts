@@ -8,11 +8,13 @@ import { FRAME_BYTES_MAX } from '@bcos-ts/protocol'
 import { InvalidFrameError } from './errors.ts'
 import { snappyCompress, snappyUncompress } from './snappy.ts'
 
+/** What precedes the payload of every P2P frame. */
 export const FRAME_HEADER_BYTES = 16
 /** Larger payloads are compressed. */
 export const COMPRESS_ABOVE_BYTES = 1024
 const COMPRESSED_FLAG = 0x8000
 
+/** One message between nodes, with its payload uncompressed. */
 export interface P2pFrame {
   /** Positive for requests. A response has the negated id of its request. */
   readonly protocolId: number
@@ -22,6 +24,7 @@ export interface P2pFrame {
   readonly payload: Uint8Array
 }
 
+/** Settings of the sender that change how a frame is written. */
 export interface EncodeOptions {
   /** Whether long payloads are compressed (`p2p.enable_compress`). */
   readonly isCompressing: boolean

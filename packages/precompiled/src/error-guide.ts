@@ -9,6 +9,8 @@ const GUIDE = {
   },
 }
 
+/** What `code` can be in the errors of this package. */
 export type PrecompiledErrorCode = keyof typeof GUIDE
 
+/** Cause and remedy for each error code of this package. */
 export const precompiledErrorGuide: Readonly<Record<PrecompiledErrorCode, ErrorGuide>> = GUIDE

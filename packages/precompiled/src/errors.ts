@@ -3,6 +3,7 @@ import type { PrecompiledErrorCode } from './error-guide.ts'
 
 export type { PrecompiledErrorCode }
 
+/** Base class of the errors of this package. Tell them apart by `code`. */
 export class PrecompiledError<
   TCode extends PrecompiledErrorCode = PrecompiledErrorCode,
   TDetails extends ErrorDetails = ErrorDetails,

@@ -3,6 +3,8 @@
  * return `undefined` or `false` for invalid bytes and never throw.
  * @module
  */
+
+/** The cryptography that the contract of hidden assets needs. `@bcos-ts/privacy` has the proofs. */
 export interface NativeHiddenTransfers {
   /** The key that assets without an auditor use. */
   readonly noAuditor: Uint8Array

@@ -30,6 +30,8 @@ const GUIDE = {
   },
 }
 
+/** What `code` can be in the errors of this package. */
 export type PrivacyErrorCode = keyof typeof GUIDE
 
+/** Cause and remedy for each error code of this package. */
 export const privacyErrorGuide: Readonly<Record<PrivacyErrorCode, ErrorGuide>> = GUIDE

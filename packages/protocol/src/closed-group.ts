@@ -18,6 +18,7 @@ export type GroupRole = 'sealer' | 'leaving' | 'observer'
 /** What an account may do for the member that registered it. `vote` includes `write`. */
 export type AccountRight = 'write' | 'vote' | 'none'
 
+/** An organisation in a closed group, with its node. */
 export interface GroupMember {
   /** The account of the organisation. */
   readonly member: Address
@@ -25,6 +26,7 @@ export interface GroupMember {
   readonly nodeId: NodeId
 }
 
+/** The founding rules of a group in which only listed organisations write and vote. */
 export interface ClosedGroup {
   /** Votes that a decision needs. It always needs those of more than half of the sealers. */
   readonly approvals: 'majority' | 'all' | number
@@ -36,6 +38,7 @@ export interface ClosedGroup {
 const HEAD = /^(majority|all|[1-9]\d{0,3});([0-9a-f]{40});(.+)$/
 const MEMBER = /^([0-9a-f]{40}):(sealer|leaving|observer):([0-9a-f]{128})$/
 
+/** As one line: `approvals;contract;member:role:nodeId,…`. */
 export function encodeClosedGroup({ approvals, observerContract, members }: ClosedGroup): string {
   const list = members.map(({ member, role, nodeId }) => `${member}:${role}:${nodeId}`)
   return [approvals, observerContract, list.join(',')].join(';')

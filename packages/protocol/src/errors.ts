@@ -3,6 +3,7 @@ import type { ProtocolErrorCode } from './guides/errors.ts'
 
 export type { ProtocolErrorCode }
 
+/** Base class of the errors of this package. Tell them apart by `code`. */
 export class ProtocolError<
   TCode extends ProtocolErrorCode = ProtocolErrorCode,
   TDetails extends ErrorDetails = ErrorDetails,

@@ -8,6 +8,7 @@ import { GROUP_ID_MAX, TX_COUNT_LIMIT_DEFAULT, TX_GAS_LIMIT_DEFAULT } from './li
 import { type Address, type NodeId, sortNodeIds, ZERO_ADDRESS, ZERO_HASH } from './primitives.ts'
 import { DEFAULT_RULES, type VersionRules } from './version.ts'
 
+/** The engines that a genesis file can name. */
 export type ConsensusType = 'pbft' | 'rpbft' | 'raft'
 
 /** The form of the name of an own engine or storage. */
@@ -116,6 +117,7 @@ export function genesisHeader(genesis: GenesisParameters): BlockHeader {
   }
 }
 
+/** The hash of block 0. Nodes with different ones are not in the same group. */
 export function genesisHash(genesis: GenesisParameters, suite: CryptoSuite): Uint8Array {
   return hashHeader(genesisHeader(genesis), suite)
 }

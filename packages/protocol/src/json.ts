@@ -3,12 +3,16 @@
  * native contracts (protocol/json-rpc §2, protocol/pushes §1, protocol/system-contracts §3).
  * @module
  */
+
+/** Anything that JSON text can hold. */
 export type JsonValue = null | boolean | number | string | readonly JsonValue[] | JsonObject
 
+/** Members may be `undefined`, so that a missing one must be handled. */
 export interface JsonObject {
   readonly [key: string]: JsonValue | undefined
 }
 
+/** False for `null` and for arrays. */
 export function isJsonObject(value: JsonValue | undefined): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

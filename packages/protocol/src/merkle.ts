@@ -65,6 +65,7 @@ export function merkleProof(
   return proof
 }
 
+/** States that the item with this hash is at `index` in the tree with this root. */
 export interface MerkleClaim {
   readonly index: number
   readonly hash: Uint8Array
@@ -72,6 +73,7 @@ export interface MerkleClaim {
   readonly root: Uint8Array
 }
 
+/** Whether the proof leads from the item to the root. The caller must get the root from a trusted header. */
 export function verifyMerkleProof(claim: MerkleClaim, suite: CryptoSuite): boolean {
   let current = merkleLeaf(claim.index, claim.hash)
   for (const { left, right } of claim.proof) {

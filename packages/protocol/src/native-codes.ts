@@ -3,6 +3,8 @@
  * a success.
  * @module
  */
+
+/** What native contracts return in their output. It is not the status of the receipt. */
 export const ResultCode = {
   done: 0,
 

@@ -1,5 +1,6 @@
 import type { Address } from './primitives.ts'
 
+/** An event as a contract emitted it, not decoded. */
 export interface LogEntry {
   readonly address: Address
   /** Each 32 bytes. */

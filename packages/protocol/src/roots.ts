@@ -14,6 +14,7 @@ import { DEFAULT_RULES, type VersionRules } from './version.ts'
 
 const own = new RlpWriter()
 
+/** For the header: a Merkle root, or in old format versions the hash of the encoded list. */
 export function transactionsRoot(
   transactions: readonly Pick<Transaction, 'hash' | 'raw'>[],
   suite: CryptoSuite,
@@ -26,6 +27,7 @@ export function transactionsRoot(
   )
 }
 
+/** For the header: a Merkle root, or in old format versions the hash of the RLP list. */
 export function receiptsRoot(
   receipts: readonly Receipt[],
   suite: CryptoSuite,

@@ -2,6 +2,8 @@
  * Status codes of receipts and refused transactions (protocol/receipts §3, protocol/transactions §5).
  * @module
  */
+
+/** The numbers in `status` of a receipt, as in 2.x. `none` means success. */
 export const TransactionStatus = {
   none: 0,
   unknown: 1,
@@ -45,6 +47,7 @@ export const TransactionStatus = {
   overGroupMemoryLimit: 10_006,
 } as const
 
+/** One of the numbers of {@link TransactionStatus}. */
 export type StatusCode = (typeof TransactionStatus)[keyof typeof TransactionStatus]
 
 const MESSAGES: Readonly<Record<number, string>> = {

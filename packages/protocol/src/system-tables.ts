@@ -4,6 +4,7 @@
  */
 import { DEFAULT_RULES, type VersionRules } from './version.ts'
 
+/** The fixed columns of a table that the node itself maintains. */
 export interface SystemTable {
   readonly name: string
   readonly keyField: string
@@ -12,6 +13,7 @@ export interface SystemTable {
   readonly isHashed: boolean
 }
 
+/** The names under which 2.x stores its own tables. */
 export const SystemTableName = {
   tables: '_sys_tables_',
   consensus: '_sys_consensus_',
@@ -33,6 +35,7 @@ const define = (
   isHashed: boolean,
 ): [string, SystemTable] => [name, { name, keyField, valueFields, isHashed }]
 
+/** The tables that every group has without creating them, by name. */
 export const SYSTEM_TABLES: ReadonlyMap<string, SystemTable> = new Map([
   define(SystemTableName.tables, 'table_name', ['key_field', 'value_field'], true),
   define(SystemTableName.consensus, 'name', ['type', 'node_id', 'enable_num'], true),
@@ -57,6 +60,7 @@ export function userTable(name: string, rules: VersionRules = DEFAULT_RULES): st
   return rules.hasShortTableNames ? `u_${name}` : `_user_${name}`
 }
 
+/** Whether a stored name has the prefix of tables that contracts create: `u_`, or `_user_` on old chains. */
 export const isUserTable = (name: string): boolean =>
   name.startsWith('u_') || name.startsWith('_user_')
 

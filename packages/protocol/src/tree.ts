@@ -5,6 +5,7 @@
  */
 import type { NodeId } from './primitives.ts'
 
+/** Default number of children of a node in a broadcast tree. */
 export const TREE_WIDTH = 3
 
 /** A tree of positions, independent of the nodes at them. */
@@ -50,6 +51,7 @@ export interface ConsensusTree {
   readonly width?: number
 }
 
+/** The nodes below and above one node in a broadcast tree. */
 export interface TreePlace {
   readonly children: readonly NodeId[]
   /** All parents up to the root. */

@@ -139,6 +139,7 @@ export const rpcErrorGuide: Readonly<Record<RpcErrorCode, ErrorGuide>> = {
   },
 }
 
+/** Cause and remedy for each error code of this package. */
 export const rpcServerErrorGuide: Readonly<Record<RpcServerErrorCode, ErrorGuide>> = {
   RPC_LISTEN_FAILED: {
     cause:

@@ -39,6 +39,7 @@ const FAILURES = {
   RPC_MANAGEMENT_TOKEN: [-100_002, 'Groups and peers are changed with the token of this node'],
 } as const
 
+/** Failures that a client receives as a JSON-RPC error. */
 export type RpcErrorCode = keyof typeof FAILURES
 
 /** The number of an error in JSON-RPC. */
@@ -60,8 +61,10 @@ export class RpcError extends BcosError<RpcErrorCode> {
   }
 }
 
+/** Failures of the servers themselves, which the operator sees and clients do not. */
 export type RpcServerErrorCode = 'RPC_LISTEN_FAILED' | 'RPC_INVALID_CERTIFICATE'
 
+/** Base class of the errors that keep a server from starting. */
 export class RpcServerError<
   TCode extends RpcServerErrorCode = RpcServerErrorCode,
   TDetails extends ErrorDetails = ErrorDetails,

@@ -21,6 +21,7 @@ import { Turns } from './turns.ts'
 
 const BATCH_MAX = 1000
 
+/** Limits, measurement and extensions of the dispatcher, whatever the transport. */
 export interface JsonRpcOptions {
   /** Maximum number of requests per batch. Longer ones are invalid. @default 1000 */
   readonly batchMax?: number

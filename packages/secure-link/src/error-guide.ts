@@ -1,5 +1,6 @@
 import type { ErrorGuide } from '@bcos-ts/common'
 
+/** Cause and remedy for each error code of this package. */
 export const secureLinkErrorGuide: Readonly<Record<'LINK_FAILED', ErrorGuide>> = {
   LINK_FAILED: {
     cause:

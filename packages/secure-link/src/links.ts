@@ -11,6 +11,7 @@ import { TlsEngine } from './tls/tls-engine.ts'
 
 const HANDSHAKE_MS = 10_000
 
+/** The certificates of one side, and how its connections behave. */
 export interface SecureLinksInit {
   /** An encryption certificate and its key select national TLS, otherwise TLS 1.2 is used. */
   readonly credentials: Credentials

@@ -23,6 +23,7 @@ import {
 import type { ModelMessage } from './model/message.ts'
 import { isConsensusFrame } from './model/trace.ts'
 
+/** What the checker of invariants may see of a simulated group. */
 export interface CheckerInit {
   readonly suite: CryptoSuite
   readonly membering: MembershipSchedule

@@ -26,6 +26,7 @@ const epochOf = (size: number): ModelEpoch => ({
   blocks: EPOCH_BLOCKS,
 })
 
+/** PBFT, rPBFT and Raft, each with the number of liars that it tolerates. */
 export const ENGINES: readonly EngineKind[] = [
   {
     name: 'pbft',

@@ -32,6 +32,7 @@ export interface Plant {
   readonly isSyncCredulous?: boolean
 }
 
+/** A seed, and the choices that are not left to it. */
 export interface SimulationOptions {
   readonly seed: number
   readonly isTracing?: boolean
@@ -67,6 +68,7 @@ interface Change {
   readonly atHeight: number
 }
 
+/** What a seed decides before a run: size, liars, clocks, disks and faults. */
 export interface Plan {
   readonly size: number
   readonly byzantine: readonly number[]
@@ -100,6 +102,7 @@ const CALM: FaultProfile = {
   downMs: { min: 5000, max: 12_000 },
 }
 
+/** Draws the scenario of a run. The same options and generator state give the same plan. */
 export function planOf(options: SimulationOptions, prng: Prng): Plan {
   if (options.isRaft === true) return withoutLiars(options, prng)
   if (options.isRotating === true) return rotating(options, prng)

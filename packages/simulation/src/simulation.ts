@@ -23,6 +23,7 @@ import { modelTransaction } from './model/transaction.ts'
 import { type Plan, planOf, type SimulationOptions } from './plan.ts'
 import { RaftWatch } from './raft-watch.ts'
 
+/** How far one seed got, and the invariant that it broke, if any. */
 export interface SimulationResult {
   readonly seed: number
   /** Number of committed blocks. */
@@ -280,6 +281,7 @@ class Simulation {
   }
 }
 
+/** Runs one seed in virtual time. A broken invariant is returned in `violation`. */
 export function simulate(options: SimulationOptions): Promise<SimulationResult> {
   return new Simulation(options).run()
 }

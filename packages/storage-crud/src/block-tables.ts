@@ -34,6 +34,7 @@ import { Row } from './row.ts'
 import { type Hash, hashedRowsOf, hashTables, rootOf } from './state-hash.ts'
 import { Touches } from './touches.ts'
 
+/** The committed state that a block starts from, and how its changes are hashed. */
 export interface BlockTablesInit {
   readonly storage: Pick<TableStorage, 'select' | 'takesDeltas'>
   /** Number of the block before the current one; -1 for the genesis block. */

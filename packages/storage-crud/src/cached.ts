@@ -18,6 +18,7 @@ const BYTES_DEFAULT = 64 * 1024 * 1024
 /** Number of the largest cached values that fit into the cache. */
 const ENTRIES_MIN = 256
 
+/** The size of the row cache, and what may enter it. */
 export interface CachedStorageInit {
   /**
    * Approximate memory for rows.
@@ -37,6 +38,7 @@ export interface CachedStorageInit {
   readonly keepsWrites?: boolean
 }
 
+/** For the hit rate of the row cache. */
 export interface CacheCounts {
   /** Reads that the cache answered. */
   readonly hits: number
@@ -44,6 +46,7 @@ export interface CacheCounts {
   readonly misses: number
 }
 
+/** A storage with recently used rows in memory. */
 export interface CachedTableStorage extends TableStorage {
   /** Since the start. */
   counts(): CacheCounts

@@ -133,6 +133,8 @@ const GUIDE = {
   },
 }
 
+/** What `code` can be in the errors of this package. */
 export type StorageErrorCode = keyof typeof GUIDE
 
+/** Cause and remedy for each error code of this package. */
 export const storageErrorGuide: Readonly<Record<StorageErrorCode, ErrorGuide>> = GUIDE

@@ -3,6 +3,7 @@ import type { StorageErrorCode } from './error-guide.ts'
 
 export type { StorageErrorCode }
 
+/** Base class of the errors of this package. Tell them apart by `code`. */
 export class StorageError<
   TCode extends StorageErrorCode = StorageErrorCode,
   TDetails extends ErrorDetails = ErrorDetails,
@@ -10,6 +11,7 @@ export class StorageError<
   override readonly name = 'StorageError'
 }
 
+/** A storage was used before `start` or after `stop`. */
 export class StorageNotOpenError extends StorageError<
   'STORAGE_NOT_OPEN',
   { readonly driver: string }
@@ -21,6 +23,7 @@ export class StorageNotOpenError extends StorageError<
   }
 }
 
+/** A commit is not for the block after the latest one. */
 export class BlockGapError extends StorageError<
   'STORAGE_BLOCK_GAP',
   { readonly expected: number; readonly actual: number }
@@ -32,6 +35,7 @@ export class BlockGapError extends StorageError<
   }
 }
 
+/** Stored rows cannot be decoded, or fail their checksum. */
 export class CorruptStorageError extends StorageError<
   'STORAGE_CORRUPT',
   { readonly table: string; readonly reason: string }
@@ -46,6 +50,7 @@ export class CorruptStorageError extends StorageError<
   }
 }
 
+/** The database cannot be opened, for example because another process holds it. */
 export class StorageOpenError extends StorageError<
   'STORAGE_OPEN_FAILED',
   { readonly path: string; readonly reason: string }

@@ -5,6 +5,7 @@ export function placeOf(table: ByteText, key: ByteText): ByteText {
   return String.fromCharCode(table.length >> 8, table.length & 0xff) + table + key
 }
 
+/** Separates table and key again. The first two bytes are the length of the table's name. */
 export function splitPlace(place: ByteText): { readonly table: ByteText; readonly key: ByteText } {
   const end = 2 + (place.charCodeAt(0) << 8) + place.charCodeAt(1)
   return { table: place.slice(2, end), key: place.slice(end) }

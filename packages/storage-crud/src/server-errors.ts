@@ -28,6 +28,7 @@ export class LeaseLostError extends StorageError<
   }
 }
 
+/** Another process already writes to this database on the server. */
 export class DatabaseInUseError extends StorageError<
   'STORAGE_IN_USE',
   { readonly database: string; readonly holder: string }

@@ -90,6 +90,7 @@ export interface PbftOptions {
   readonly isVoteBound: boolean
 }
 
+/** Applies to every option that the caller of a PBFT engine leaves out. */
 export const PBFT_DEFAULTS: PbftOptions = {
   ttl: 2,
   minBlockGenerationMs: 500,

@@ -40,6 +40,7 @@ import { WorkLoop } from './work-loop.ts'
 /** Interval at which a synchronising leader checks whether it may seal. */
 const SYNC_POLL_MS = 200
 
+/** The node around the pure protocol, and changes to that protocol. */
 export interface PbftDriverInit {
   readonly host: PbftHost
   readonly options?: Partial<PbftOptions>

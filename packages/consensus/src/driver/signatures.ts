@@ -11,6 +11,7 @@ import { encodeSignedFields } from '../pbft/codec.ts'
 import type { SignedBody } from '../pbft/messages.ts'
 import type { Lock } from '../pbft/state.ts'
 
+/** The node's key, and whether timestamps bind a message to its meaning. */
 export interface SignerInit {
   readonly suite: CryptoSuite
   readonly keys: KeyPair
@@ -18,6 +19,7 @@ export interface SignerInit {
   readonly isVoteBound: boolean
 }
 
+/** What a sealer says about a block, before it has a timestamp and signatures. */
 export interface Statement {
   readonly height: number
   readonly view: number
@@ -28,6 +30,7 @@ export interface Statement {
   readonly signature?: Uint8Array
 }
 
+/** Makes both signatures of a PBFT message with the node's key, and sets its timestamp. */
 export class Signer {
   readonly #init: SignerInit
 

@@ -15,6 +15,7 @@ import { newestOf, openRecord, sealRecord } from './sealed-record.ts'
 
 const FORMAT = 1
 
+/** What a sealer writes to disk before it sends a vote, so that it keeps its word after a restart. */
 export interface VoteRecord {
   /** Increases with every record. The highest readable one is valid. */
   readonly sequence: number

@@ -48,6 +48,7 @@ export function reading<T>(part: string, read: () => T): T {
   }
 }
 
+/** The payload of a P2P message. The flag for an empty block shares a byte with `ttl`. */
 export function encodeEnvelope(envelope: Envelope): Uint8Array {
   const { packetId, ttl, isEmptyBlock, data, forward } = envelope
   const items = [
@@ -59,6 +60,7 @@ export function encodeEnvelope(envelope: Envelope): Uint8Array {
   return wrap(...items)
 }
 
+/** Reads the outer layer of a PBFT packet, and leaves its `data` encoded. */
 export function decodeEnvelope(bytes: Uint8Array): Envelope {
   return reading('envelope', () => {
     const list = unwrap(bytes)
@@ -103,6 +105,7 @@ export function encodeBody(body: SignedBody): Uint8Array {
   return wrap(...bodyItems(body))
 }
 
+/** The signed fields followed by the block: the `data` of an envelope. */
 export function encodePrepare(body: PrepareBody): Uint8Array {
   return wrap(...bodyItems(body), encodeBytes(body.block))
 }
@@ -119,10 +122,12 @@ function readBody(list: RlpList): SignedBody {
   }
 }
 
+/** Reads the signed fields of a vote or view change. It verifies no signature. */
 export function decodeBody(bytes: Uint8Array): SignedBody {
   return reading('body', () => readBody(unwrap(bytes)))
 }
 
+/** Reads a leader's proposal, and leaves its block encoded. */
 export function decodePrepare(bytes: Uint8Array): PrepareBody {
   return reading('prepare', () => {
     const list = unwrap(bytes)
@@ -143,6 +148,7 @@ export function encodeTransactionsRequest(request: TransactionsRequest): Uint8Ar
   ])
 }
 
+/** Reads which transactions of a proposal a peer lacks, by hash and position. */
 export function decodeTransactionsRequest(bytes: Uint8Array): TransactionsRequest {
   return reading('transactions request', () => {
     const list = decodeList(bytes)
@@ -167,6 +173,7 @@ export function encodeTransactionsAnswer(answer: TransactionsAnswer): Uint8Array
   ])
 }
 
+/** Splits the transactions without decoding them. */
 export function decodeTransactionsAnswer(bytes: Uint8Array): TransactionsAnswer {
   return reading('transactions answer', () => {
     const list = decodeList(bytes)
@@ -178,6 +185,7 @@ export function decodeTransactionsAnswer(bytes: Uint8Array): TransactionsAnswer 
   })
 }
 
+/** A block with the sign votes that locked it, as one array of bytes. */
 export function encodeLockProof(proof: LockProof): Uint8Array {
   return concatBytes(...lockProofPieces(proof))
 }
@@ -201,6 +209,7 @@ export function lockProofPieces(proof: LockProof): Pieces {
   )
 }
 
+/** Reads a block with the sign votes that locked it. It verifies no signature. */
 export function decodeLockProof(bytes: Uint8Array): LockProof {
   return reading('lock proof', () => {
     const list = unwrap(bytes)

@@ -9,6 +9,7 @@ import { FUTURE_PREPARES_MAX } from './round.ts'
 import type { PbftEffect, PbftState, Transition } from './state.ts'
 import { votesForRound } from './votes.ts'
 
+/** Throws when a step of PBFT breaks an invariant of its state, its promises or the order of its effects. */
 export function assertStep(before: PbftState, transition: Transition): void {
   const { state, effects } = transition
   assertState(state)

@@ -26,6 +26,7 @@ export const PacketId = {
   lockProofByHashes: 33,
 } as const
 
+/** The two rounds of PBFT. 2.x calls the first one "sign"; the paper calls it "prepare". */
 export type VoteKind = 'sign' | 'commit'
 
 /** The outer encoding of every PBFT packet (protocol/pbft §2). */
@@ -57,6 +58,7 @@ export interface SignedBody {
   readonly signature2: Uint8Array
 }
 
+/** A leader's signed proposal, with its block still encoded. */
 export interface PrepareBody extends SignedBody {
   readonly block: Uint8Array
 }
@@ -77,12 +79,14 @@ export interface MissingTransaction {
   readonly position: number
 }
 
+/** Asks for the transactions of a proposal that came as hashes and are not in the pool. */
 export interface TransactionsRequest {
   readonly height: number
   readonly hash: HashText
   readonly missing: readonly MissingTransaction[]
 }
 
+/** Supplies what a peer lacked of the proposal with this height and hash. */
 export interface TransactionsAnswer {
   readonly height: number
   readonly hash: HashText

@@ -41,6 +41,7 @@ export function completeProposal(block: Block, suite: CryptoSuite): CompleteProp
 /** Encoded proposals by block. One encoding is sent to several sealers, used in a lock proof and persisted. */
 const encoded = new WeakMap<Block, Uint8Array>()
 
+/** The block with its transactions, without receipts and signatures. Encoded once for each block object. */
 export function encodeWholeProposal(block: Block, suite: CryptoSuite): Uint8Array {
   const known = encoded.get(block)
   if (known !== undefined) return known

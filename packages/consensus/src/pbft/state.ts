@@ -30,6 +30,7 @@ export interface Vote extends SignedBody {
   readonly bond: VoteBinding | undefined
 }
 
+/** The view that a sealer asks for, with the latest block that it has. */
 export interface ViewChange {
   readonly height: number
   readonly view: number
@@ -85,6 +86,7 @@ export interface DurableVotes {
 /** Votes for one height: the latest of each sealer and kind. */
 export type HeightVotes = Readonly<Record<VoteKind, ReadonlyMap<number, Vote>>>
 
+/** All that one node knows about consensus. A step returns a new state and never changes the old one. */
 export interface PbftState {
   readonly committee: Committee
   readonly head: Head
@@ -198,6 +200,7 @@ interface TimerEvent extends Timed {
   readonly type: 'timer'
 }
 
+/** Every input of a step: messages of peers, results of effects, changes of the chain, and time. */
 export type PbftEvent =
   | PrepareEvent
   | VoteEvent
@@ -283,6 +286,7 @@ export type PbftEffect =
       readonly txCount: number | undefined
     }
 
+/** Result of a step of PBFT. The driver executes the effects in their order. */
 export interface Transition {
   readonly state: PbftState
   readonly effects: readonly PbftEffect[]

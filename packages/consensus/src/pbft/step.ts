@@ -33,6 +33,7 @@ import { fetchDeadlineMs, HEARD_EVERY_MS, repeatDeadlineMs, viewDeadlineMs } fro
 import { concludeViewChanges, currentLeader, onViewChange, timeOut } from './view-change.ts'
 import { votesAbove, withVote } from './votes.ts'
 
+/** What a node knows at its start, from which the first state is made. */
 export interface PbftInit {
   readonly committee: Committee
   readonly head: Head

@@ -48,6 +48,7 @@ function ownItems(message: RaftMessage): readonly Uint8Array[] {
   }
 }
 
+/** Throws an `InvalidPacketError` for anything malformed. */
 export function decodeRaftMessage(bytes: Uint8Array): RaftMessage {
   try {
     const packet = decodeSequence(bytes)

@@ -12,4 +12,5 @@ export interface RaftOptions {
   readonly minBlockGenerationMs: number
 }
 
+/** Applies to every option that the caller of a Raft engine leaves out. */
 export const RAFT_DEFAULTS: RaftOptions = { minBlockGenerationMs: 500 }

@@ -5,6 +5,7 @@
 import { assert } from '@bcos-ts/common'
 import type { RaftEffect, RaftState, RaftTransition } from './state.ts'
 
+/** Throws when a step breaks an invariant of Raft, such as one vote in a term. */
 export function assertRaftStep(before: RaftState, { state, effects }: RaftTransition): void {
   assert(state.term >= before.term, 'terms only grow')
   const isSameTerm = state.term === before.term

@@ -31,6 +31,7 @@ export interface Common {
   readonly blockHash: HashText
 }
 
+/** A candidate's bid for a term, with the progress by which others judge it. */
 export interface VoteRequest extends Common {
   readonly type: 'voteRequest'
   readonly candidate: number
@@ -43,12 +44,14 @@ export interface VoteRequest extends Common {
   readonly isTrial: boolean
 }
 
+/** A member's answer to a candidate. `flag` grants the vote or says why not. */
 export interface VoteResponse extends Common {
   readonly type: 'voteResponse'
   readonly flag: number
   readonly lastLeaderTerm: number
 }
 
+/** Keeps the leader in office, and also replicates its next block. */
 export interface Heartbeat extends Common {
   readonly type: 'heartbeat'
   readonly leader: number
@@ -57,12 +60,14 @@ export interface Heartbeat extends Common {
   readonly blockNumber: number
 }
 
+/** Tells the leader that a follower is alive, and which block it holds. */
 export interface HeartbeatResponse extends Common {
   readonly type: 'heartbeatResponse'
   /** Hash of the block accepted in this term; zero without one. */
   readonly acceptedHash: HashText
 }
 
+/** The four packets of Raft in 2.x, decoded. */
 export type RaftMessage = VoteRequest | VoteResponse | Heartbeat | HeartbeatResponse
 
 /** Stands for no block. */

@@ -53,6 +53,7 @@ interface Sealing {
   readonly untilMs: number
 }
 
+/** The node around the pure protocol, and changes to that protocol. */
 export interface RaftDriverInit {
   readonly host: RaftHost
   readonly options?: Partial<RaftOptions>

@@ -33,6 +33,7 @@ interface Member {
   readonly heardAtMs: number
 }
 
+/** All that one node knows about consensus. Only the part of {@link DurableRaft} survives a restart. */
 export interface RaftState extends DurableRaft {
   readonly committee: Committee
   readonly quorum: number
@@ -72,6 +73,7 @@ export interface HeartbeatEvent extends Chance {
   readonly proposal: CompleteProposal | undefined
 }
 
+/** Every input of a step. Time and chance come with the event, so that the step stays pure. */
 export type RaftEvent =
   | (Chance & { readonly type: 'timer' })
   | (Chance & {
@@ -122,6 +124,7 @@ export type RaftEffect =
       readonly expected: HashText | undefined
     }
 
+/** Result of a step of Raft. The driver executes the effects in their order. */
 export interface RaftTransition {
   readonly state: RaftState
   readonly effects: readonly RaftEffect[]

@@ -14,6 +14,7 @@ import { NO_HASH } from './messages.ts'
 import type { DurableRaft, HeartbeatEvent, RaftEvent, RaftState, RaftTransition } from './state.ts'
 import { electionTimeoutMs } from './timing.ts'
 
+/** What a node knows at its start, from which the first state is made. */
 export interface RaftInit {
   readonly committee: Committee
   readonly head: Head
@@ -28,6 +29,7 @@ export function raftQuorum(n: number): number {
   return n - Math.floor(Math.max(n - 1, 0) / 2)
 }
 
+/** The first state: a follower, which keeps its stored block only if that is the next one of the chain. */
 export function startRaft(init: RaftInit): RaftState {
   const { committee, head, restored, nowMs } = init
   const kept = restored?.entry

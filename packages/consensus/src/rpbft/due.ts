@@ -8,6 +8,7 @@ import type { BlockStore } from '@bcos-ts/protocol/ports'
 /** What the committed chain requires of the next block. */
 type ChainReader = Pick<BlockStore, 'head' | 'membership' | 'systemConfig'>
 
+/** Whether the next block should, or must, change the working sealers of rPBFT. */
 export interface RotationDue {
   /** The contract rotates the committee when the next block calls it. The leader adds the call. */
   readonly isDue: boolean

@@ -35,6 +35,7 @@ export interface RpbftOptions extends PbftOptions {
   readonly prepareWaitMs: number
 }
 
+/** Those of PBFT, with proposals sent along a tree. */
 export const RPBFT_DEFAULTS: RpbftOptions = {
   ...PBFT_DEFAULTS,
   isPrepareByTree: true,

@@ -16,6 +16,7 @@ const ROTATE = 'rotateWorkingSealer(std::string, std::string, std::string)'
 const BLOCKS_GOOD = 500
 const NONCE_BYTES = 32
 
+/** What a leader needs to prove its random choice and to sign the call. */
 export interface RotationTerms {
   readonly suite: CryptoSuite
   /** Keys of the leader's node. */
@@ -30,6 +31,7 @@ export interface RotationTerms {
   readonly parentHash: string
 }
 
+/** The leader's signed call that changes the working sealers, with a VRF proof over the parent's hash. */
 export function rotationTransaction(terms: RotationTerms): Transaction {
   const { suite, keys, random, lottery, chainId, groupId, height, parentHash } = terms
   const texts = [lottery.publicKey, parentHash, lottery.prove(parentHash)]
@@ -49,6 +51,7 @@ export function rotationTransaction(terms: RotationTerms): Transaction {
   return signTransaction(fields, keys, suite)
 }
 
+/** Whether a transaction goes to the contract of the working sealers. Only its address is checked. */
 export function isRotation(transaction: Pick<Transaction, 'to'>): boolean {
   return transaction.to === WORKING_SEALERS
 }

@@ -6,6 +6,7 @@
 /** Target for the execution time of a block, ms. All sealers execute the block after the leader. */
 const EXECUTION_MS = 1000
 
+/** What a sealer has learnt about how many transactions a block can have without a timeout. */
 export interface BlockSize {
   /** `tx_count_limit` of the system configuration. */
   readonly limit: number
@@ -28,6 +29,7 @@ export function nextBlockSize({ current, executable }: BlockSize): number {
   return Math.min(current, executable)
 }
 
+/** Starts at the configured limit, with nothing learnt yet. */
 export function initialBlockSize(limit: number): BlockSize {
   return {
     limit,

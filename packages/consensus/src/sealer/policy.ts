@@ -9,6 +9,7 @@ export const EMPTY_BLOCK_INTERVAL_MS = 1000
 /** Time that a new leader waits for lock proofs. */
 const EVIDENCE_MS = 150
 
+/** The facts from which a leader decides when to close a block. */
 export interface SealingView {
   readonly nowMs: number
   /** Time of the last commit or view change. */
@@ -24,6 +25,7 @@ export interface SealingView {
   readonly isAfterFullBlock?: boolean
 }
 
+/** Whether the leader closes a block now, or when it should decide again. */
 export type SealingDecision =
   | { readonly type: 'seal' }
   | { readonly type: 'wait'; readonly untilMs: number }

@@ -9,6 +9,7 @@ import {
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'
 
+/** What a leader makes the next block from, before execution. */
 export interface ProposalParts {
   readonly parent: BlockHeader
   readonly parentHash: Uint8Array

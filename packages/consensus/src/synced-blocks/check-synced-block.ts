@@ -5,6 +5,7 @@ import type { Committee } from '../committee.ts'
 import { type ChainSource, viewChain } from '../driver/chain-view.ts'
 import { decisionOn } from './decided.ts'
 
+/** What the sealers, signatures and size of a downloaded block are checked against. */
 export interface SyncedBlockTerms {
   /** Settings that apply to the block, taken from the chain below it. */
   readonly committee: Committee

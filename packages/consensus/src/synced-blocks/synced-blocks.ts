@@ -19,6 +19,7 @@ import { BcosTsPeers } from './bcos-ts-peers.ts'
 import { checkSyncedBlock, refusesSyncedHeader, syncedBlockTerms } from './check-synced-block.ts'
 import { CheckedSignatures } from './checked-signatures.ts'
 
+/** The chain whose settings decide whether a downloaded block was agreed. */
 export interface SyncedBlocksInit extends ChainSource {
   readonly chain: ChainSource['chain'] & Pick<BlockStore, 'commitProof'>
   readonly suite: CryptoSuite

@@ -20,11 +20,13 @@ function extension(oid: string, value: Uint8Array, isCritical: boolean = false):
   return { oid, isCritical, value }
 }
 
+/** Says whether the subject may issue certificates. It sets no path length. */
 export function basicConstraints(isCa: boolean, isCritical: boolean = false): Extension {
   const value = isCa ? der.sequence(der.boolean(true)) : der.sequence()
   return extension(OID.basicConstraints, value, isCritical)
 }
 
+/** Limits the subject's key to these uses. Not marked as critical. */
 export function keyUsage(...uses: readonly KeyUse[]): Extension {
   let bits = 0
   for (const use of uses) bits |= 1 << (15 - KEY_USES.indexOf(use))
@@ -41,10 +43,12 @@ function keyIdentifierOf(publicKeyInfo: Uint8Array): Uint8Array {
   return sha1(spki.bytesOfBits())
 }
 
+/** Names the subject's key by its SHA-1, given its SubjectPublicKeyInfo (RFC 5280 §4.2.1.2). */
 export function subjectKeyIdentifier(publicKeyInfo: Uint8Array): Extension {
   return extension(OID.subjectKeyIdentifier, der.octetString(keyIdentifierOf(publicKeyInfo)))
 }
 
+/** Names the issuer's key by its SHA-1, given its SubjectPublicKeyInfo (RFC 5280 §4.2.1.1). */
 export function authorityKeyIdentifier(issuerKeyInfo: Uint8Array): Extension {
   const identifier = der.element(implicitTag(0), keyIdentifierOf(issuerKeyInfo))
   return extension(OID.authorityKeyIdentifier, der.sequence(identifier))

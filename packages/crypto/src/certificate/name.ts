@@ -34,6 +34,7 @@ function attribute(oid: string, text: string): Uint8Array {
   return der.setOf(der.sequence(der.oid(oid), der.utf8String(text)))
 }
 
+/** DER of a subject or issuer: CN, O and OU in this order, as UTF8String. */
 export function encodeName(name: NameInit): Uint8Array {
   return der.sequence(
     attribute(OID.commonName, name.commonName),

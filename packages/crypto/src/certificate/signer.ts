@@ -29,6 +29,7 @@ export interface CertificateVerifier {
   verify(signed: SignedBytes, issuer: CertificateKey, issuerInfo: Uint8Array): boolean
 }
 
+/** The "to be signed" part of a certificate in DER, and the signature over it. */
 export interface SignedBytes {
   readonly tbs: Uint8Array
   readonly signature: Uint8Array

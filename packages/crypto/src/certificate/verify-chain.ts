@@ -25,6 +25,7 @@ const KNOWN_EXTENSIONS: ReadonlySet<string> = /* @__PURE__ */ new Set([
 const PURPOSES = { server: '1.3.6.1.5.5.7.3.1', client: '1.3.6.1.5.5.7.3.2' } as const
 const ANY_PURPOSE = '2.5.29.37.0'
 
+/** Whom to trust, at what time, and with which algorithms. */
 export interface ChainOptions {
   /** Certificates that the peer sent with the leaf, in any order. */
   readonly intermediates?: readonly Certificate[]

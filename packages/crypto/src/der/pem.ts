@@ -12,6 +12,7 @@ declare function btoa(text: string): string
 const TEXT_LENGTH_MAX = 1_048_576
 const LINE_LENGTH = 64
 
+/** What stands between one `BEGIN` line and its `END` line, with the Base64 decoded. */
 export interface PemBlock {
   /** `CERTIFICATE`, `PRIVATE KEY`, … */
   readonly label: string

@@ -17,6 +17,7 @@ export function element(tag: number, ...content: readonly Uint8Array[]): Uint8Ar
   return concatBytes(Uint8Array.of(tag), lengthOf(body.length), body)
 }
 
+/** Wraps elements that are already encoded, in the given order. */
 export function sequence(...content: readonly Uint8Array[]): Uint8Array {
   return element(TAG.sequence, ...content)
 }
@@ -41,10 +42,12 @@ export function boolean(value: boolean): Uint8Array {
   return element(TAG.boolean, Uint8Array.of(value ? 0xff : 0))
 }
 
+/** The NULL of ASN.1. */
 export function nothing(): Uint8Array {
   return element(TAG.null)
 }
 
+/** Wraps bytes that DER does not interpret. */
 export function octetString(bytes: Uint8Array): Uint8Array {
   return element(TAG.octetString, bytes)
 }

@@ -17,6 +17,7 @@ export interface EcKeyPair {
   readonly publicKey: Uint8Array
 }
 
+/** A point with its curve, as read from a key file or certificate. */
 export interface EcPublicKey {
   readonly curve: Curve
   /** X || Y, 64 bytes. */

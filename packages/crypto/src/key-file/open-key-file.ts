@@ -14,6 +14,7 @@ import { isEncryptedPem, privateKeyFromPem } from './pem-key.ts'
 import { decodePkcs12, decryptPrivateKeyInfo } from './pkcs12.ts'
 import { cryptoOf, openWeb3KeyStore } from './web3-keystore.ts'
 
+/** The kinds of files that an account's secret key is read from. */
 export type KeyFileFormat =
   | 'pem'
   | 'p12'
@@ -37,6 +38,7 @@ export interface KeyFile {
   open(password?: string): EcKeyPair
 }
 
+/** What to assume where a key file is silent. */
 export interface KeyFileOptions {
   /**
    * Curve for keys whose file contains neither a curve nor an address.

@@ -36,6 +36,7 @@ export interface Pkcs12Entry {
   readonly name: string | undefined
 }
 
+/** Choices for writing a `.p12` file. */
 export interface Pkcs12Options {
   /**
    * Alias of the key.

@@ -5,6 +5,7 @@ import { type BlockingSigner, ecdsaSignatureOf, type Signer } from '../signer.ts
 import { TokenSession } from './session.ts'
 import type { Pkcs11Key } from './uri.ts'
 
+/** A key in a hardware token, and the secret that unlocks it. */
 export interface Pkcs11SignerOptions extends Pkcs11Key {
   /** PIN of the token's user. */
   readonly pin: string

@@ -14,6 +14,7 @@ export interface Pkcs11Key {
   readonly key: string
 }
 
+/** What a `pkcs11:` URI (RFC 7512) says about a key. */
 export interface Pkcs11Uri extends Pkcs11Key {
   /** File with the PIN. */
   readonly pinFile?: string

@@ -7,6 +7,7 @@ import type { VersionRules } from '@bcos-ts/protocol'
 /** Largest gas amount stored as a number, with room for sums. The rest is kept separately. */
 export const COUNTED_GAS_MAX: number = 2 ** 52
 
+/** The prices, in gas, that can differ between chains. */
 export interface GasSchedule {
   readonly balance: number
   readonly extcodehash: number

@@ -15,6 +15,7 @@ import { Workspaces } from './workspace.ts'
 const PROGRAM_BYTES_MAX = 128 * 1024 * 1024
 const COMPILE_AFTER = 20_000
 
+/** The settings of a chain that change what its bytecode does or costs. */
 export interface InterpreterInit {
   /** Hash function for SHA3: the hash of the suite. */
   readonly hash: (message: Uint8Array) => Uint8Array

@@ -18,6 +18,7 @@ export interface LaneWork {
   finish(): readonly Uint8Array[]
 }
 
+/** The other threads that execute shares of a block. The node supplies them. */
 export interface LanePool {
   /** Number of other lanes that are ready. The first call starts them, so later calls may return more. */
   ready(): number

@@ -17,6 +17,7 @@ import { Merge } from './merge.ts'
 import { planBlock, type PlannedCall, type Segment } from './planner.ts'
 import { ExecutionProfile, kindOf, type Profile } from './profile.ts'
 
+/** The lanes of an executor, and how it measures whether to use them. */
 export interface ParallelInit {
   readonly pool: LanePool
   /** Clock in microseconds to measure blocks. Results do not depend on it. */
@@ -37,6 +38,7 @@ export interface ParallelInit {
   readonly payoff?: Pick<LanePayoff, 'mayTry' | 'note'>
 }
 
+/** Costs in microseconds, which decide whether parallel execution pays. */
 export interface Overhead {
   /** Overhead to start the lanes. */
   readonly segment: number

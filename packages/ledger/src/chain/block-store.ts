@@ -63,6 +63,7 @@ const COMMIT_PROOF = 'commit_proof'
 /** Below the first id of a table. */
 const COMMIT_PROOF_ID = 2
 
+/** Where a chain is stored, and how its blocks are hashed and encoded. */
 export interface BlockStoreComponents {
   readonly storage: TableStorage
   readonly suite: CryptoSuite

@@ -1,11 +1,13 @@
 import { BcosError, type ErrorDetails } from '@bcos-ts/common'
 
+/** Reasons why a block store refuses a block or its own data. */
 export type ChainErrorCode =
   | 'LEDGER_NOT_NEXT_BLOCK'
   | 'LEDGER_OTHER_GENESIS'
   | 'LEDGER_CORRUPT'
   | 'LEDGER_BLOCK_PENDING'
 
+/** Base class of the errors of the block store. */
 export class ChainError<
   TCode extends ChainErrorCode = ChainErrorCode,
   TDetails extends ErrorDetails = ErrorDetails,

@@ -17,6 +17,7 @@ import type { StateTables, TableStorage, WriteBatch } from '@bcos-ts/protocol/po
 import { workingSealersOfGenesis } from './genesis-sealers.ts'
 import { RowWriter } from './row-writer.ts'
 
+/** The empty storage that receives block 0. */
 export interface GenesisTarget {
   readonly storage: Pick<TableStorage, 'commit'>
   readonly suite: CryptoSuite

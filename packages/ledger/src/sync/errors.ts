@@ -1,5 +1,6 @@
 import { BcosError } from '@bcos-ts/common'
 
+/** Failures of synchronisation: a malformed packet, a different result, or a snapshot that is not the chain's. */
 export type SyncErrorCode = 'SYNC_INVALID_PACKET' | 'SYNC_EXECUTION_DIFFERS' | 'SYNC_FALSE_SNAPSHOT'
 
 /** Invalid packet of block or transaction synchronisation, or one beyond its limits. */

@@ -6,6 +6,7 @@ import type { MeasuringPeerClock } from './peer-clock.ts'
 const OFFSET_MIN_MS = 3000
 const SAMPLE_AGE_MAX_MS = 120_000
 
+/** The node's own clock, and the peers whose times it is aligned with. */
 export interface GroupClockInit {
   readonly clock: Clock
   readonly self: NodeId

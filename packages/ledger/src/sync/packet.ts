@@ -70,6 +70,7 @@ export interface SnapshotPoint {
   readonly digest: HashText
 }
 
+/** A decoded message of block synchronisation or transaction gossip. */
 export type SyncPacket =
   | { readonly type: 'status'; readonly status: NodeStatus }
   | {

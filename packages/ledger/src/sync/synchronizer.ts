@@ -71,6 +71,7 @@ export interface SynchronizerInit {
   readonly trustsSealers?: boolean
 }
 
+/** The parts of a group that downloads and gossip read from and write to. */
 export interface SynchronizerComponents {
   readonly suite: CryptoSuite
   /** Verifies signatures of transactions on other cores. Without it, this thread does. */
@@ -115,6 +116,7 @@ export interface SynchronizerComponents {
   readonly join?: JoinInit | undefined
 }
 
+/** Where a new node collects a snapshot, and when one is worth it. */
 export interface JoinInit {
   readonly draft: SnapshotDraft
   /** A group with fewer blocks is synchronised by execution. */

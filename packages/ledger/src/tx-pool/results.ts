@@ -1,6 +1,7 @@
 import { TRANSACTION_BYTES_MAX, TransactionStatus as Status } from '@bcos-ts/protocol'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
 
+/** What became of a transaction that was offered to the pool. All but `imported` are refusals. */
 export type PoolResultName =
   | 'imported'
   | 'overMemoryLimit'

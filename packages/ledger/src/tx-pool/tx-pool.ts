@@ -51,6 +51,7 @@ export interface TxPoolInit {
   readonly expirationMs?: number
 }
 
+/** What a pool needs to check transactions and to let them expire. */
 export interface TxPoolComponents {
   readonly suite: CryptoSuite
   readonly chain: Pick<BlockStore, 'height' | 'nonces' | 'onCommit'>
@@ -68,6 +69,7 @@ export interface TxPoolComponents {
 /** A pool that removes expired transactions from `start` to `stop`. It cannot be started again. */
 export type RunningTxPool = TxPool & Startable
 
+/** A pool that offers transactions for blocks in the order of their arrival. */
 export function createTxPool(init: TxPoolInit, components: TxPoolComponents): RunningTxPool {
   return new FifoTxPool(init, components)
 }

@@ -23,6 +23,7 @@ import { MemoryTransport } from './transport.ts'
 
 export { MemoryHub } from './hub.ts'
 
+/** How messages between the transports of a hub are delayed. */
 export interface MemoryHubInit {
   /** Latency in ms. @default 0 */
   readonly latencyMs?: number
@@ -47,6 +48,7 @@ export interface MemoryTransportInit {
   readonly limits?: Partial<AcceptLimits>
 }
 
+/** Connects nodes of one process through a hub, without sockets or TLS. For tests and simulations. */
 export function memoryTransport(init: MemoryTransportInit): Transport {
   return new MemoryTransport({ ...init, limits: { ...ACCEPT_LIMITS_DEFAULT, ...init.limits } })
 }

@@ -20,6 +20,7 @@ function openTable({ tables, rules, gas }: NativeFrame): Table {
   return ownTable(tables, definition)
 }
 
+/** The sample contract of 2.x at 0x5001, and a short model for a contract of your own. */
 export const helloWorld: NativeContract = {
   name: 'HelloWorld',
   address: 0x5001,

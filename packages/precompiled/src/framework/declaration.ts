@@ -109,6 +109,7 @@ export interface NativeFunction<TSelf = undefined> {
   run(call: NativeFrameInit<TSelf>, args: readonly ArgumentValue[]): NativeResult
 }
 
+/** What a function of a native contract may return; the framework encodes it. */
 export type NativeResult = ResultValue | readonly ResultValue[] | CodeWord | void
 
 /**

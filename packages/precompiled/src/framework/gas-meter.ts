@@ -29,8 +29,10 @@ const PRICES = {
   RingSigVerify: 20_000,
 } as const
 
+/** A kind of work that native contracts pay gas for. */
 export type Operation = keyof typeof PRICES
 
+/** Gas for one operation of each kind. */
 export type PriceList = Readonly<Record<Operation, number>>
 
 export const STANDARD_PRICES: PriceList = PRICES

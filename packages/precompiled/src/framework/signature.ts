@@ -18,6 +18,7 @@ const ELEMENTARY_TYPES = [
   'uint256',
 ] as const
 
+/** The ABI types that the signature of a native function may use. */
 export type ElementaryType = (typeof ELEMENTARY_TYPES)[number]
 
 /** Type of an argument in `run`. Strings are byte text. */
@@ -42,7 +43,9 @@ interface ResultValues {
   readonly uint256: bigint | number
 }
 
+/** A decoded argument, as a function of a native contract receives it. */
 export type ArgumentValue = ArgumentValues[ElementaryType]
+/** One result of a native function, before ABI encoding. */
 export type ResultValue = ResultValues[ElementaryType] | readonly ResultValues[ElementaryType][]
 
 type Trim<S extends string> = S extends ` ${infer Rest}`

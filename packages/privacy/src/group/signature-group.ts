@@ -13,6 +13,7 @@ export interface GroupTexts {
   readonly parameters: string
 }
 
+/** The public description of a new group, and the two secrets of its managers. */
 export interface CreatedGroup {
   readonly group: SignatureGroup
   /** Finds the signer of a signature. */
@@ -21,6 +22,7 @@ export interface CreatedGroup {
   readonly issuingKey: string
 }
 
+/** What the issuer hands to someone who joins a signature group. */
 export interface GroupMember {
   /** Signs. It is secret, but known to the owner of the issuing key. */
   readonly key: string

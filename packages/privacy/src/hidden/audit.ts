@@ -44,6 +44,7 @@ export function readHiddenPayment(
   return { asset, from, to, memo: to0x(word(3)), amount: readAmount(amounts, viewingKey, as) }
 }
 
+/** The key that reveals the amount of a payment, and the role of its holder. */
 export interface PaymentAccess {
   readonly viewingKey: Uint8Array
   readonly as: PaymentReader

@@ -28,6 +28,7 @@ export interface BlockRange {
   readonly toBlock?: number
 }
 
+/** The asset and the blocks whose payments an auditor reads. */
 export interface HiddenAudit extends BlockRange {
   readonly asset: string
   /** Of the auditor. With another key, the amounts of payments are `undefined`. */

@@ -29,6 +29,7 @@ import { type BlockRange, countRecords, type HiddenRecord, readOwnRecords } from
 import { AT, pointsOf, STATEMENT_POINTS } from './statement.ts'
 import { TransferProofs } from './transfer-proofs.ts'
 
+/** One account's access to one hidden asset. */
 export interface HiddenWalletInit<TResult = unknown> {
   readonly contract: HiddenAssetContract<TResult>
   readonly asset: string

@@ -39,6 +39,7 @@ export interface LinkableStatement {
   readonly ring: readonly Uint8Array[]
 }
 
+/** A ring signature whose tag shows when one member signs twice, but not who it is. */
 export interface LinkableSignature {
   /** 33 bytes. Store it to refuse a second signature of the same member. */
   readonly tag: Uint8Array

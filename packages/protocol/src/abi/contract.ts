@@ -27,6 +27,7 @@ export function selectorOf(signature: string, suite: CryptoSuite): Uint8Array {
   return suite.hash(utf8(signature)).subarray(0, 4)
 }
 
+/** The input of a call: selector and arguments. The selector depends on the suite's hash. */
 export function encodeCall(
   item: AbiItem,
   values: readonly AbiValue[],
@@ -35,10 +36,12 @@ export function encodeCall(
   return concatBytes(selectorOf(signatureOf(item), suite), encodeAbi(item.inputs ?? [], values))
 }
 
+/** Reads the output of a call as the function's `outputs`. */
 export function decodeResult(item: AbiItem, output: Uint8Array): DecodedAbiValue[] {
   return decodeAbi(item.outputs ?? [], output)
 }
 
+/** A log entry read with its ABI: the event's name and its arguments. */
 export interface DecodedEvent {
   readonly name: string
   readonly values: readonly { readonly name: string; readonly value: DecodedAbiValue }[]

@@ -6,10 +6,12 @@ import { ByteQueue, bytesToText, type ByteText, fromUtf8, textToBytes, utf8 } fr
 import { InvalidChannelFrameError } from '../errors.ts'
 import { FRAME_BYTES_MAX } from '../limits.ts'
 
+/** Length, type, `seq` and result, which precede the data of every frame. */
 export const CHANNEL_HEADER_BYTES = 42
 const SEQ_BYTES = 32
 const TOPIC_BYTES_MAX = 254
 
+/** The numbers in `type` of a frame, as the SDKs of 2.x use them. */
 export const ChannelType = {
   rpc: 0x12,
   heartbeat: 0x13,
@@ -69,6 +71,7 @@ export function blockTopicOf(groupId: number): string {
 /** Sequence number of pushed frames, which answer no request. */
 export const PUSH_SEQ: ByteText = '0'.repeat(SEQ_BYTES)
 
+/** One message between an SDK and a node. */
 export interface ChannelFrame {
   readonly type: number
   /** 32 bytes that match an answer to its request. Only copied, never interpreted. */

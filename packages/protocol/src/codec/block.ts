@@ -35,6 +35,7 @@ export function encodeHeader(header: BlockHeader): Uint8Array {
   return own.take()
 }
 
+/** The block hash. The signatures of the sealers are not part of it. */
 export function hashHeader(header: BlockHeader, suite: CryptoSuite): Uint8Array {
   return suite.hash(encodeHeader(header))
 }
@@ -67,6 +68,7 @@ export function encodeSignatures(signatures: readonly BlockSignature[]): Uint8Ar
   )
 }
 
+/** Reads the pairs of sealer index and signature of a block. It verifies none. */
 export function decodeSignatures(list: RlpList): BlockSignature[] {
   return list.items.map((_, i) => {
     const pair = list.list(i)
@@ -94,6 +96,7 @@ export function encodeBlock(
   return own.take()
 }
 
+/** A block with the hash of its header. */
 export interface DecodedBlock {
   readonly block: Block
   readonly hash: Uint8Array

@@ -157,6 +157,7 @@ export function enterList(at: RlpCursor, bytes: Uint8Array): void {
 
 const writer = new RlpWriter()
 
+/** An RLP string. A single byte below 0x80 is its own encoding, and is returned without a copy. */
 export function encodeBytes(bytes: Uint8Array): Uint8Array {
   if (bytes.length === 1 && (bytes[0] ?? 0) < STRING_OFFSET) return bytes
   writer.bytes(bytes)
@@ -195,5 +196,7 @@ export function wrapList(payload: Uint8Array): Uint8Array {
   return writer.take()
 }
 
+/** The single byte 0xc0. */
 export const EMPTY_LIST: Uint8Array = encodeList([])
+/** The single byte 0x80, which is also the number 0. */
 export const EMPTY_STRING: Uint8Array = encodeBytes(EMPTY_BYTES)

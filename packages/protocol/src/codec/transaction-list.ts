@@ -12,6 +12,7 @@ const WORD = 4
 /** Default limit. Each entry costs the sender five bytes and the receiver an object. */
 const COUNT_MAX = 1_048_576
 
+/** Not RLP: a count and offsets as little-endian words, then the raw transactions. An empty list has no bytes. */
 export function encodeTransactionList(
   transactions: readonly { readonly raw: Uint8Array }[],
 ): Uint8Array {
@@ -68,6 +69,7 @@ export function splitTransactionList(
   return parts
 }
 
+/** Reads the list of a block or a gossip packet. It verifies no signature. */
 export function decodeTransactionList(bytes: Uint8Array, suite: CryptoSuite): Transaction[] {
   return splitTransactionList(bytes).map((raw) => new Transaction(raw, suite))
 }

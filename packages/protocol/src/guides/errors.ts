@@ -59,6 +59,8 @@ const GUIDE = {
   },
 }
 
+/** What `code` can be in the errors of this package. */
 export type ProtocolErrorCode = keyof typeof GUIDE
 
+/** Cause and remedy for each error code of this package. */
 export const protocolErrorGuide: Readonly<Record<ProtocolErrorCode, ErrorGuide>> = GUIDE

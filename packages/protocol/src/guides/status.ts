@@ -1,6 +1,7 @@
 import type { ErrorGuide } from '@bcos-ts/common'
 import type { TransactionStatus } from '../status.ts'
 
+/** The word for a receipt's status, such as `outOfGas`. */
 export type StatusName = keyof typeof TransactionStatus
 
 const REFUSED = 'Not in a block. Over HTTP and channel versions 1 and 2: -32603 with'

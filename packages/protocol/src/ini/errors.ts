@@ -1,5 +1,6 @@
 import { NodeError } from '../node-error.ts'
 
+/** A line of an INI file cannot be parsed. */
 export class ConfigSyntaxError extends NodeError<
   'CONFIG_SYNTAX',
   { readonly file: string; readonly line: number; readonly reason: string }
@@ -35,6 +36,7 @@ export class InvalidValueError extends NodeError<
   }
 }
 
+/** A configuration file lacks a key that has no default. */
 export class MissingKeyError extends NodeError<
   'CONFIG_MISSING_KEY',
   { readonly file: string; readonly key: string; readonly expected: string }

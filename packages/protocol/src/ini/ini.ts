@@ -6,6 +6,7 @@
  */
 import { ConfigSyntaxError, InvalidValueError, MissingKeyError } from './errors.ts'
 
+/** One `key=value` of a file, with its line for error messages. */
 export interface IniEntry {
   readonly section: string
   readonly key: string
@@ -117,6 +118,7 @@ export class IniFile {
   }
 }
 
+/** `section.key`, as messages and docs name a setting. */
 export function nameOf(entry: IniEntry): string {
   return `${entry.section}.${entry.key}`
 }

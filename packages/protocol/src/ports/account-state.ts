@@ -44,4 +44,5 @@ export interface AccountState {
   kill(address: Address): void
 }
 
+/** Gives the view of accounts, code and slots over the tables of one block. */
 export type CreateAccountState = (tables: StateTables) => AccountState

@@ -37,6 +37,7 @@ export interface AmopLocal {
   requestCertificate(request: TopicCertificateRequest): void
 }
 
+/** A neighbour that claims a private topic and has not proved its key yet. */
 export interface TopicCertificateRequest {
   readonly nodeId: NodeId
   /** The private topic. */

@@ -5,6 +5,7 @@ import type { Transaction } from '../transaction.ts'
 import type { ChainHead, ExecutedBlock } from './executor.ts'
 import type { RowsOfKey } from './table-storage.ts'
 
+/** Sealers vote, observers only follow the chain, and free nodes are not in the group. */
 export type NodeRole = 'sealer' | 'observer' | 'free'
 
 /** Members of a group for the next block, from the rows of `_sys_consensus_`. */
@@ -20,6 +21,7 @@ export interface Membership {
   readonly sealersInRowOrder: readonly NodeId[]
 }
 
+/** A setting on the chain, and the number of the first block that it applies to. */
 export interface SystemConfigValue {
   readonly value: string
   readonly enableNumber: number
@@ -33,17 +35,20 @@ export interface MinedTransaction {
   readonly index: number
 }
 
+/** A transaction in the chain, with its result and its signer. */
 export interface MinedReceipt extends MinedTransaction {
   readonly receipt: Receipt
   readonly sender: Address
 }
 
+/** Totals of the whole chain up to `blockNumber`. `total` includes the failed ones. */
 export interface TransactionCount {
   readonly blockNumber: number
   readonly total: number
   readonly failed: number
 }
 
+/** What listeners receive once a block is stored. */
 export interface BlockCommitted {
   readonly block: Block
   readonly hash: Uint8Array

@@ -15,6 +15,7 @@ export interface ByteRange {
   readonly to?: Uint8Array | undefined
 }
 
+/** The reading half of a byte store or of a view of it. `get` is synchronous, because execution is. */
 export interface ByteReader {
   get(key: Uint8Array): Uint8Array | undefined
   range(range?: ByteRange): AsyncIterable<readonly [key: Uint8Array, value: Uint8Array]>

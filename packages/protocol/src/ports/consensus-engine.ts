@@ -75,6 +75,7 @@ export interface SyncedBlockCheck {
   isKin?(nodeId: NodeId): boolean
 }
 
+/** Decides the next block of a group, and checks downloaded ones. All nodes of a group run the same engine. */
 export interface ConsensusEngine extends Startable, SyncedBlockCheck {
   readonly type: 'pbft' | 'rpbft' | 'raft'
   /** Of an own engine. `type` is then that of the genesis file. */

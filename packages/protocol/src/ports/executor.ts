@@ -22,6 +22,7 @@ export interface CallRequest {
   readonly data: Uint8Array
 }
 
+/** Outcome of a call that stores nothing. `status` is that of a receipt. */
 export interface CallResult {
   readonly status: number
   readonly output: Uint8Array
@@ -43,6 +44,7 @@ export interface BlockSegment {
   readonly units: readonly (readonly number[])[] | undefined
 }
 
+/** Limits on one execution of a block. */
 export interface ExecutionOptions {
   /**
    * Throws `EXECUTOR_WORK_LIMIT`, with a {@link WorkExcess} as its details, when the block needs too much work. Only for

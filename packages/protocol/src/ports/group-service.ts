@@ -96,6 +96,7 @@ export interface NodeService {
   onGroupChange(listener: (event: GroupChange) => void): () => void
 }
 
+/** A group of this node has started or stopped. */
 export interface GroupChange {
   readonly group: GroupService
   readonly isRunning: boolean

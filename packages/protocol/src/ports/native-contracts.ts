@@ -16,6 +16,7 @@ export interface NativeContext {
   readonly isFreeStorage: boolean
 }
 
+/** What the executor hands to a native contract for one call. */
 export interface NativeCall {
   readonly address: Address
   readonly input: Uint8Array

@@ -9,12 +9,14 @@ export function protocolIdOf(groupId: number, moduleId: number): number {
   return ((groupId << 16) | moduleId) >>> 0
 }
 
+/** What a module sends to a peer. `protocolId` selects the handler that receives it. */
 export interface P2pMessage {
   readonly protocolId: number
   readonly packetType: number
   readonly payload: Uint8Array
 }
 
+/** A connected node, with the AMOP topics that it has announced. */
 export interface PeerInfo {
   readonly nodeId: NodeId
   /** Remote end, `host:port`. */

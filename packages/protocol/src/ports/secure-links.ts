@@ -53,6 +53,7 @@ export interface LinkAcceptor {
   onRefused?(remote: string, reason: string): void
 }
 
+/** The server that a client connects to. */
 export interface LinkTarget {
   readonly host: string
   readonly port: number

@@ -129,6 +129,7 @@ export interface StateTables {
   finish(blockNumber: number): WriteBatch
 }
 
+/** The name and the columns of a table to create. */
 export interface TableDefinition {
   readonly name: string
   readonly keyField: string

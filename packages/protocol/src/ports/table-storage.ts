@@ -33,6 +33,7 @@ export interface RowsDelta {
   readonly added: readonly StoredRow[]
 }
 
+/** The rows that one key has after a block. */
 export interface KeyWrite extends RowsOfKey {
   /**
    * The same as a difference, for storages with {@link TableStorage.takesDeltas}. `rows` is computed when it is read,

@@ -4,6 +4,7 @@ import type { LogEntry } from '../receipt.ts'
 import type { VersionRules } from '../version.ts'
 import type { Deadline, Patience } from './deadline.ts'
 
+/** The instruction that starts a new frame. */
 export type CallKind = 'call' | 'callcode' | 'delegatecall' | 'staticcall' | 'create' | 'create2'
 
 /** Parameters of one frame. Gas is a number of at most 2^53. */
@@ -42,6 +43,7 @@ export type VmStatus =
   | 'staticViolation'
   | 'permissionDenied'
 
+/** How a frame ended. */
 export interface VmResult {
   readonly status: VmStatus
   readonly gasLeft: number
@@ -109,6 +111,7 @@ export interface VmFrame {
   resume(result: NestedResult): void
 }
 
+/** Why a frame has stopped running: it has ended, or it waits for the executor to make a call. */
 export type VmTurn =
   | { readonly type: 'end'; readonly result: VmResult }
   | { readonly type: 'call'; readonly message: VmMessage }

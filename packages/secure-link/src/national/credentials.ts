@@ -49,6 +49,7 @@ export type TlcpCredentials = {
   readonly names?: CredentialNames | undefined
 }
 
+/** Parsed certificates and keys of one side. A client may have nothing but `trust`. */
 export interface LinkCredentials {
   readonly trust: readonly Certificate[]
   /** The signing certificate, those above it, and the encryption certificate at the end, as far as they exist. */
@@ -58,6 +59,7 @@ export interface LinkCredentials {
   readonly names?: CredentialNames | undefined
 }
 
+/** Credentials that are complete, with keys that match their certificates. */
 export interface ReadCredentials extends LinkCredentials {
   readonly trust: readonly Certificate[]
   readonly certificates: readonly [Certificate, ...Certificate[]]

@@ -39,6 +39,7 @@ const WARNING = 1
 /** Empty records and warnings that a peer may send one after another. */
 const IDLE_RECORDS_MAX = 32
 
+/** The role, identity and dialect of one end of a connection with national TLS. */
 export interface NationalLinkInit {
   readonly role: 'client' | 'server'
   readonly credentials: LinkCredentials

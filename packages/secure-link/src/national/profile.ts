@@ -35,6 +35,7 @@ export const SUITES: Readonly<Record<SuiteName, Suite>> = {
  */
 export type ProofForm = 'digest' | 'messages' | 'bare-digest'
 
+/** The points in which the dialects of national TLS differ. */
 export interface Profile {
   /** Name for logs: `TLCP 1.1`. */
   readonly protocol: string
@@ -58,6 +59,7 @@ export interface Profile {
   readonly sendsNeededCertificates: boolean
 }
 
+/** The national standard GB/T 38636, for peers other than 2.x nodes and SDKs. */
 export const TLCP: Profile = {
   protocol: 'TLCP 1.1',
   version: 0x0101,
@@ -80,6 +82,7 @@ export const TLCP_TO_GMSSL: Profile = {
   sendsNeededCertificates: true,
 }
 
+/** The dialect of 2.x nodes and SDKs: TLS 1.2 with SM2, SM3 and SM4. It is not TLCP. */
 export const CHAIN_TLS: Profile = {
   protocol: 'national TLS 1.2',
   version: 0x0303,

@@ -24,6 +24,7 @@ export interface SessionStore {
   delete(id: string): void
 }
 
+/** How many sessions a server keeps for resumption, and for how long. */
 export interface SessionCacheOptions {
   /** Maximum number of sessions. @default 10_000 */
   readonly limit?: number
@@ -66,6 +67,7 @@ export class SessionCache implements SessionStore {
   }
 }
 
+/** For resumption later. The bytes contain the master secret: keep them like a key. */
 export function encodeSession(session: LinkSession): Uint8Array {
   const { id, version, suite, master, certificates } = session
   const list = certificates.map((der) => vector(3, der))

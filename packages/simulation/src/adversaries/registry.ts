@@ -43,6 +43,7 @@ export const ADVERSARIES: readonly AdversaryKind[] = [
   twin,
 ]
 
+/** Looks up a kind of malicious node; `undefined` for an unknown name. */
 export function adversaryNamed(name: string): AdversaryKind | undefined {
   return ADVERSARIES.find((kind) => kind.name === name)
 }

@@ -33,6 +33,7 @@ import { envelopeOf } from '../model/trace.ts'
 
 const TX_COUNT_LIMIT = 1000
 
+/** What a malicious node needs to forge and send messages in one group. */
 export interface ToolboxInit {
   readonly environment: NodeEnvironment<ModelMessage>
   readonly identities: readonly ModelIdentity[]

@@ -89,6 +89,7 @@ export function executeModel(parent: BlockHeader, block: Block, suite: CryptoSui
   }
 }
 
+/** The disk and the members of one simulated node's chain. */
 export interface ModelChainInit {
   readonly disk: NodeDisk
   readonly suite: CryptoSuite

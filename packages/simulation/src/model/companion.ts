@@ -26,6 +26,7 @@ export interface Companion {
   onCommitted(block: Block, hash: Uint8Array): void
 }
 
+/** What the pool and the synchronisation of a simulated node get from it. */
 export interface CompanionInit {
   readonly environment: NodeEnvironment<ModelMessage>
   readonly suite: CryptoSuite

@@ -8,4 +8,5 @@ export type ModelMessage =
   | { readonly kind: 'request'; readonly first: number; readonly count: number }
   | { readonly kind: 'blocks'; readonly blocks: readonly Uint8Array[] }
 
+/** A simulated message that carries real P2P bytes. */
 export type FrameMessage = Extract<ModelMessage, { readonly kind: 'p2p' }>

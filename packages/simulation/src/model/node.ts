@@ -10,11 +10,13 @@ import { ModelNetwork } from './network.ts'
 import { ShippingLedger } from './shipping-ledger.ts'
 import { SimpleSync } from './simple-sync.ts'
 
+/** The key with which a simulated node signs, and its public name. */
 export interface ModelIdentity {
   readonly nodeId: NodeId
   readonly keys: KeyPair
 }
 
+/** One simulated node in one group, and the deliberate bugs that it has. */
 export interface ModelNodeInit {
   readonly environment: NodeEnvironment<ModelMessage>
   /** Node ids by machine index in the simulated network. */

@@ -114,6 +114,7 @@ export function blockKindOf(message: ModelMessage): VoteKind | undefined {
   return read.type === 'heartbeat' && read.block.length > 0 ? 'sign' : undefined
 }
 
+/** The round of a PBFT vote; `undefined` for every other message. */
 export function voteKindOf(message: ModelMessage): VoteKind | undefined {
   const packetId = envelopeOf(message)?.packetId
   if (packetId === PacketId.sign) return 'sign'

@@ -11,6 +11,7 @@ export interface FaultMix {
 const NO_LOSS = { sign: 0, commit: 0 }
 const CALM: FaultProfile = { ...MIXED_FAULTS, crash: 0, blackout: 0, partition: 0, storm: 0 }
 
+/** The named combinations of faults that a run can choose from. */
 export const FAULT_MIXES: readonly FaultMix[] = [
   {
     name: 'mixed',

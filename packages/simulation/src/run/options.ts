@@ -5,6 +5,7 @@ import type { CompanionKind } from '../model/companion.ts'
 import type { Plant } from '../plan.ts'
 import type { FaultMix } from './fault-mixes.ts'
 
+/** The size, adversaries and faults of one simulated run. */
 export interface RunOptions {
   /** Determines everything that the options do not specify. */
   readonly seed: number
@@ -37,12 +38,14 @@ export interface RunOptions {
   readonly onProgress?: (report: RunReport) => void
 }
 
+/** A guarantee of consensus that a run has broken. */
 export interface Violation {
   /** The violated property. */
   readonly invariant: string
   readonly message: string
 }
 
+/** What happened in one seed. Times are simulated. */
 export interface RunReport {
   readonly seed: number
   readonly nodes: number

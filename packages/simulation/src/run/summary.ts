@@ -18,6 +18,7 @@ export interface RunSummary {
   readonly violations: readonly (Violation & { readonly seed: number })[]
 }
 
+/** Adds up the reports of many seeds. */
 export function summarize(reports: readonly RunReport[]): RunSummary {
   const sum = (value: (report: RunReport) => number): number =>
     reports.reduce((total, report) => total + value(report), 0)

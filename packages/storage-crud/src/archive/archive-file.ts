@@ -35,6 +35,7 @@ const POSITION_BYTES = 8
 const DIGEST_BYTES = 32
 const PIECE_NAME = utf8('archive')
 
+/** The blocks `first` to `last`, both included, and the file that receives them. */
 export interface ArchiveInit {
   readonly path: string
   readonly groupId: number

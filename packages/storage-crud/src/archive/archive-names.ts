@@ -1,3 +1,4 @@
+/** An archive file and its blocks, `first` to `last` inclusive. */
 export interface ArchivedRange {
   readonly path: string
   readonly first: number

@@ -19,6 +19,7 @@ export function archivesIn(folder: string, groupId: number): readonly ArchivedRa
   }))
 }
 
+/** Where the old blocks of a group are, once they have left its database. */
 export interface BlockArchiveInit {
   /** `undefined` when the settings name none. */
   readonly folder: string | undefined

@@ -43,6 +43,7 @@ export interface BackupCipher {
   open(sealed: Uint8Array): { readonly value: Uint8Array }
 }
 
+/** An opened backup, whose rows are read as they are iterated. */
 export interface Backup {
   readonly header: BackupHeader
   /** Throws `STORAGE_INVALID_BACKUP` for damage, at the latest after the last row. */
@@ -57,6 +58,7 @@ const DIGEST_BYTES = 32
 const PIECE_BYTES = 1_048_576
 const PIECE_NAME = utf8('backup')
 
+/** Streams the bytes of a backup file. The header stays readable when the rows are encrypted. */
 export async function* encodeBackup(
   header: BackupHeader,
   rows: AsyncIterable<RowsOfKey>,

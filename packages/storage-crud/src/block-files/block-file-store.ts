@@ -12,6 +12,7 @@ import { BlockFolder, type Extent } from './block-folder.ts'
 import { type BlockRecord, BlockWriter, joined } from './block-writer.ts'
 import { filesOf, isBlockKey, isFileKey, recordOf } from './entries.ts'
 
+/** Where large blocks are kept outside the database, and how. */
 export interface BlockFileStoreInit {
   /** Folder of the files: that of the database. */
   readonly path: string
@@ -25,6 +26,7 @@ export interface BlockFileStoreInit {
   readonly logger?: Logger | undefined
 }
 
+/** A byte store that keeps large blocks in append-only files beside its database. */
 export interface BlockFileStore extends ByteStore {
   /**
    * Copies the remaining blocks of files that contain replaced ones. `stop` removes these files, because views can read

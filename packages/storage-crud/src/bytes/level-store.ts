@@ -13,6 +13,7 @@ import { cutLogs, damageOfOpenTable, examineLevelFolder } from '../level-files/c
 import { isInUse, isLockError } from '../level-files/lock.ts'
 import { assertKnownFiles } from '../level-files/unknown-files.ts'
 
+/** The folder of a LevelDB database, its cache, and its use by other threads. */
 export interface LevelByteStoreInit {
   /** Directory of the database. Created if missing. Only one process can use it at a time. */
   readonly path: string
@@ -63,6 +64,7 @@ export function createLevelByteStore(init: LevelByteStoreInit): LevelByteStore {
   return new LevelFolder(init)
 }
 
+/** Bytes in a LevelDB database on the local disk. */
 export interface LevelByteStore extends ByteStore {
   /** Frees the space of replaced values. */
   compact(): Promise<void>

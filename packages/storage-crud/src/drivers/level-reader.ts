@@ -26,6 +26,7 @@ export interface LevelReader extends Startable {
   latest(): StorageSnapshot
 }
 
+/** The database that another thread of this process has opened. */
 export interface LevelReaderInit {
   readonly path: string
   /** The one that the database was opened with. */

@@ -61,6 +61,7 @@ export interface LevelStorageInit extends Omit<LevelByteStoreInit, 'isGuest'> {
   readonly cipher?: StoreCipher | undefined
 }
 
+/** Rows in LevelDB, with the operations for maintenance that the port lacks. */
 export interface LevelStorage extends TableStorage {
   /**
    * The highest block that was ever committed, as far as known. Higher than {@link committedBlock} when the disk has
@@ -73,6 +74,7 @@ export interface LevelStorage extends TableStorage {
   compact(): Promise<void>
 }
 
+/** The default storage of a node: rows in LevelDB. `start` opens the database. */
 export function createLevelStorage(init: LevelStorageInit): LevelStorage {
   return new LevelTables(init)
 }

@@ -17,10 +17,12 @@ export function anyHash(): fc.Arbitrary<Uint8Array> {
   return anyBytes(32)
 }
 
+/** 40 lowercase hexadecimal digits, without `0x`. */
 export function anyAddress(): fc.Arbitrary<Address> {
   return anyBytes(20).map(toHex)
 }
 
+/** 128 hexadecimal digits, which need not be a point of a curve. */
 export function anyNodeId(): fc.Arbitrary<NodeId> {
   return anyBytes(64).map(toHex)
 }

@@ -2,6 +2,7 @@ import type { LogEntry, Receipt } from '@bcos-ts/protocol'
 import * as fc from 'fast-check'
 import { anyAddress, anyBytes, anyHash, anyUint } from './primitives.ts'
 
+/** With up to four topics and 100 bytes of data. */
 export function anyLogEntry(): fc.Arbitrary<LogEntry> {
   return fc.record({
     address: anyAddress(),
@@ -10,6 +11,7 @@ export function anyLogEntry(): fc.Arbitrary<LogEntry> {
   })
 }
 
+/** For tests of codecs: the fields are independent, so the bloom does not match the logs. */
 export function anyReceipt(): fc.Arbitrary<Receipt> {
   return fc.record({
     stateRoot: anyHash(),

@@ -2,6 +2,7 @@ import { compareBytes, fromUtf8, utf8 } from '@bcos-ts/common'
 import type { ByteRange, ByteReader, ByteStore, ByteWrite } from '@bcos-ts/protocol/ports'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 
+/** How the compliance suite gets and restarts the store under test. */
 export interface ByteStoreSetup {
   /** A new, empty, not yet started store. */
   create(): Promise<ByteStore>

@@ -1,6 +1,7 @@
 import type { RowsOfKey, StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 
+/** How the compliance suite gets, restarts and crashes the storage under test. */
 export interface TableStorageSetup {
   /** A new, empty, not yet started storage. */
   create(): Promise<TableStorage>

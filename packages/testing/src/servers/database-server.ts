@@ -26,6 +26,7 @@ export interface DatabaseServer {
   dispose(): Promise<void>
 }
 
+/** How a test's own database server differs from a plain one. */
 export interface DatabaseServerInit {
   /** Additional options of the server program. */
   readonly options?: readonly string[]

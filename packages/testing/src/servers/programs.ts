@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 
+/** The family of a server. MariaDB counts as `mysql`. */
 export type DatabaseSystem = 'mysql' | 'postgres'
 
 export interface Programs {

@@ -4,6 +4,7 @@ import { HEALTHY_LINKS, SimulatedNetwork } from './network.ts'
 import { Prng } from './prng.ts'
 import { NO_SKEW, type Skew, SkewedClock, World } from './world.ts'
 
+/** What a simulated node may do with its disk. Only the cluster can crash it. */
 export type NodeDisk = Pick<SimulatedDisk, 'read' | 'write'>
 
 /** Environment of a node between its start and its end. After a crash, nothing that it started has any effect. */
@@ -28,6 +29,7 @@ export interface SimulatedNode {
   start(): void | Promise<void>
 }
 
+/** The machines of a simulation, and the program that runs on each. */
 export interface ClusterInit<TMessage, TNode extends SimulatedNode> {
   readonly seed: number
   readonly size: number

@@ -8,6 +8,7 @@ interface Pending {
   isGone: boolean
 }
 
+/** How slow a simulated disk is. */
 export interface DiskOptions {
   /** Time until a write is durable. */
   readonly latencyMs: { readonly min: number; readonly max: number }

@@ -53,6 +53,7 @@ export interface FaultyCluster {
   trace(line: string): void
 }
 
+/** Which faults strike a cluster, and until when. */
 export interface FaultPlan {
   readonly prng: Prng
   readonly profile?: FaultProfile

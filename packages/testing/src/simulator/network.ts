@@ -1,18 +1,21 @@
 import type { Prng } from './prng.ts'
 import type { World } from './world.ts'
 
+/** What the simulated network does to each message. Probabilities are from 0 to 1. */
 export interface LinkFaults {
   readonly delayMs: { readonly min: number; readonly max: number }
   readonly lossProbability: number
   readonly duplicateProbability: number
 }
 
+/** Delays of 1 to 15 ms, without loss or duplicates. */
 export const HEALTHY_LINKS: LinkFaults = {
   delayMs: { min: 1, max: 15 },
   lossProbability: 0,
   duplicateProbability: 0,
 }
 
+/** Receives a message with the index of the machine that sent it. */
 export type Delivery<TMessage> = (message: TMessage, from: number) => void
 
 /** A message, for traces and checkers. */

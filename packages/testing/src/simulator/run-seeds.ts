@@ -1,5 +1,6 @@
 import { type Clock, messageOf, systemClock } from '@bcos-ts/common'
 
+/** A range of consecutive seeds, and the test to run for each. */
 export interface SeedRun {
   readonly first: number
   readonly count: number
@@ -10,11 +11,13 @@ export interface SeedRun {
   readonly clock?: Clock
 }
 
+/** A seed that reproduces a mistake, and what it threw. */
 export interface SeedFailure {
   readonly seed: number
   readonly message: string
 }
 
+/** The outcome of a range of seeds. No failures means that all passed. */
 export interface SeedReport {
   readonly failures: readonly SeedFailure[]
   readonly seedsPerSecond: number

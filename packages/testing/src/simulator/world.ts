@@ -11,6 +11,7 @@ interface Scheduled {
   isCancelled: boolean
 }
 
+/** Where virtual time starts, and how long the world waits for asynchronous code. */
 export interface WorldInit {
   /** @default 0 */
   readonly startMs?: number
@@ -155,8 +156,10 @@ export interface Skew {
   readonly drift: number
 }
 
+/** A clock that agrees with the simulated world. */
 export const NO_SKEW: Skew = { offsetMs: 0, drift: 0 }
 
+/** One machine's time of day: simulated time with an offset and a drift. */
 export class SkewedClock implements Clock {
   readonly #world: Clock
   readonly #skew: Skew

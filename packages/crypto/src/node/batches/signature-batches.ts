@@ -25,6 +25,7 @@ const THREADS_MAX = 8
 /** For fewer signatures, waking a thread costs more than it saves. */
 const SMALLEST_SHARED = 8
 
+/** The threads that share the verification of many signatures. */
 export interface SignatureBatchesOptions {
   /** Threads in addition to this one. Default: one per other core, at most 8. */
   readonly threads?: number

@@ -41,6 +41,7 @@ export interface BlockSyncOptions {
   readonly undecidedWaitMs: number
 }
 
+/** Applies to every option of block synchronisation that the caller leaves out. */
 export const BLOCK_SYNC_DEFAULTS: BlockSyncOptions = {
   isStatusByTree: true,
   gossipIntervalMs: 1000,

@@ -22,6 +22,7 @@ const ANSWER_MS = 3000
 /** Share of the reachable consensus nodes that receive an announcement. */
 const MENTION_SHARE = 0.25
 
+/** How widely a node spreads new transactions. */
 export interface GossipOptions {
   /** Sends transactions of clients along the tree; otherwise to all consensus nodes. PBFT and rPBFT only. */
   readonly isByTree: boolean
@@ -29,6 +30,7 @@ export interface GossipOptions {
   readonly mentionsMax: number
 }
 
+/** Applies to every option of transaction gossip that the caller leaves out. */
 export const GOSSIP_DEFAULTS: GossipOptions = { isByTree: true, mentionsMax: 5 }
 
 /** Transactions that arrived together and will be announced together. */

@@ -5,6 +5,7 @@
 import type { HashText } from '@bcos-ts/protocol'
 import type { SnapshotPoint } from '../packet.ts'
 
+/** An encoded block that a joining node keeps until its snapshot is complete. */
 export interface StoredBlock {
   readonly hash: HashText
   readonly bytes: Uint8Array

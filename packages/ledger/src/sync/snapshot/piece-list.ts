@@ -12,6 +12,7 @@ const HASH_BYTES = 32
 
 type Place = Pick<SnapshotPoint, 'height' | 'hash'>
 
+/** The height in 8 bytes and the hash of a snapshot's block, then the hashes of its pieces. */
 export function encodePieceList(place: Place, pieces: readonly HashText[]): Uint8Array {
   return concatBytes(headOf(place), ...pieces.map(fromHex))
 }
