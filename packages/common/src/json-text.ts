@@ -1,4 +1,4 @@
-import { BcosError } from './errors.ts'
+import { BcosError, messageOf } from './errors.ts'
 
 /** Bounds on the memory and stack that untrusted JSON can use. */
 export interface JsonLimits {
@@ -38,7 +38,7 @@ export function parseJsonText(text: string, limits: JsonLimits = {}): unknown {
   try {
     return JSON.parse(json)
   } catch (error) {
-    throw invalid(error instanceof Error ? error.message : String(error))
+    throw invalid(messageOf(error))
   }
 }
 

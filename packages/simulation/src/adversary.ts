@@ -1,14 +1,8 @@
 import { toHex } from '@bcos-ts/common'
-import {
-  decodeBody,
-  PacketId,
-  PbftPacketType,
-  type SignedBody,
-  type VoteKind,
-} from '@bcos-ts/consensus'
+import { PacketId, PbftPacketType, type VoteKind } from '@bcos-ts/consensus'
 import { type CryptoSuite, P2pModule } from '@bcos-ts/protocol/ports'
 import type { NodeEnvironment } from '@bcos-ts/testing/simulator'
-import { asPacket, Toolbox } from './adversaries/toolbox.ts'
+import { asPacket, type SignedPacket, signedPacketOf, Toolbox } from './adversaries/toolbox.ts'
 import type { ModelMessage } from './model/message.ts'
 import type { ModelIdentity, ModelNode } from './model/node.ts'
 import { envelopeOf } from './model/trace.ts'
@@ -19,11 +13,6 @@ export interface AdversaryInit {
   readonly identities: readonly ModelIdentity[]
   readonly suite: CryptoSuite
   readonly character: Character
-}
-
-interface ReceivedPacket {
-  readonly packetId: number
-  readonly body: SignedBody
 }
 
 const HEARD_MAX = 60
@@ -44,7 +33,7 @@ export class Adversary {
   readonly environment: NodeEnvironment<ModelMessage>
   readonly #init: AdversaryInit
   readonly #tools: Toolbox
-  #heard: ReceivedPacket[] = []
+  #heard: SignedPacket[] = []
 
   constructor(init: AdversaryInit) {
     this.#init = init
@@ -93,16 +82,13 @@ export class Adversary {
   }
 
   #hear(message: ModelMessage): void {
-    const envelope = envelopeOf(message)
-    if (envelope === undefined || envelope.packetId > PacketId.viewChange) return
-    const { packetId, data } = envelope
-    const body = this.#tools.reading(() => decodeBody(data))
-    if (body === undefined) return
-    this.#heard = [...this.#heard, { packetId, body }].slice(-HEARD_MAX)
+    const packet = signedPacketOf(this.#tools, message)
+    if (packet === undefined) return
+    this.#heard = [...this.#heard, packet].slice(-HEARD_MAX)
     const heard = this.#tools.proposalOf(message)
     if (heard !== undefined && heard.proposal.transactionHashes.length > 0) {
       // Ignores earlier signatures of itself and others.
-      this.#tools.voteFor(heard.proposal, body.view, this.#tools.others())
+      this.#tools.voteFor(heard.proposal, packet.body.view, this.#tools.others())
     }
   }
 

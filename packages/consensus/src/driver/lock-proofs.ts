@@ -4,7 +4,6 @@
  */
 import type { VersionRules } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
-import { bindingOf, voteBinding } from '../pbft/binding.ts'
 import { encodeLockProof } from '../pbft/codec.ts'
 import { type LockProof, PacketId, type Proposal } from '../pbft/messages.ts'
 import {
@@ -15,7 +14,7 @@ import {
   isLarge,
 } from '../pbft/proposal.ts'
 import type { Lock } from '../pbft/state.ts'
-import { proofOf } from './vote-record.ts'
+import { lockWith, proofOf } from './vote-record.ts'
 
 /** A lock as proof for a peer. Peers request the transactions of a large proposal separately. */
 export function lockProofPacket(
@@ -51,16 +50,7 @@ export function hashedLockOf(
     { ...terms, hash: announcedHash(proof.block) },
     suite,
   )
-  const hashes = { proposal: proposal.hash, executed: proof.executedHash }
-  const expected = voteBinding('sign', hashes, suite)
-  const signs = proof.signs.map((sign) => ({ ...sign, bond: bindingOf(sign.timestamp) }))
-  return {
-    view: proof.view,
-    proposal,
-    executedHash: proof.executedHash,
-    signs,
-    isProvable: signs.every((sign) => sign.bond === expected),
-  }
+  return lockWith(proposal, proof, suite)
 }
 
 export function withProposal(lock: HashedLock, proposal: CompleteProposal): Lock {

@@ -7,7 +7,7 @@ import { decodeBlock, encodeBytes, encodeInteger } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { bindingOf, voteBinding } from '../pbft/binding.ts'
 import { decodeLockProof, lockProofPieces } from '../pbft/codec.ts'
-import type { LockProof } from '../pbft/messages.ts'
+import type { LockProof, Proposal } from '../pbft/messages.ts'
 import { completeProposal, encodeWholeProposal } from '../pbft/proposal.ts'
 import type { DurableVotes, Lock } from '../pbft/state.ts'
 import { stringOf } from '../wrapped.ts'
@@ -36,7 +36,15 @@ export function proofOf(height: number, lock: Lock, suite: CryptoSuite): LockPro
 
 /** The lock in a proof. Does not check the signatures in it. */
 export function lockOfProof(proof: LockProof, suite: CryptoSuite): Lock {
-  const proposal = completeProposal(decodeBlock(proof.block, suite).block, suite)
+  return lockWith(completeProposal(decodeBlock(proof.block, suite).block, suite), proof, suite)
+}
+
+/** The same for a proposal that was already read from the proof, whole or as hashes. */
+export function lockWith<TProposal extends Proposal>(
+  proposal: TProposal,
+  proof: LockProof,
+  suite: CryptoSuite,
+): Omit<Lock, 'proposal'> & { readonly proposal: TProposal } {
   const hashes = { proposal: proposal.hash, executed: proof.executedHash }
   const expected = voteBinding('sign', hashes, suite)
   const signs = proof.signs.map((sign) => ({ ...sign, bond: bindingOf(sign.timestamp) }))

@@ -1,9 +1,10 @@
 import { Buffer } from 'node:buffer'
-import { createECDH, createPrivateKey, createPublicKey, getCurves } from 'node:crypto'
+import { createPrivateKey, createPublicKey, getCurves } from 'node:crypto'
 import { bigIntToBytes, equalBytes, fromHex } from '@bcos-ts/common'
 import * as der from '../der/write.ts'
 import type { Sm2Multiplier } from '../sm2-encryption.ts'
 import { assertSm2SecretKey, Sm2Point } from '../sm2.ts'
+import { opensslSm2PublicKey } from './openssl-sm2.ts'
 
 const PRIME_FIELD = '1.2.840.10045.1.1'
 const POINT_BYTES = 64
@@ -25,12 +26,7 @@ export function opensslSm2Multiplier(): Sm2Multiplier | undefined {
   const order = [der.integer(n), der.integer(1)]
 
   const multiplier: Sm2Multiplier = {
-    publicKey(secretKey) {
-      assertSm2SecretKey(secretKey)
-      const ecdh = createECDH('SM2')
-      ecdh.setPrivateKey(secretKey)
-      return new Uint8Array(ecdh.getPublicKey().subarray(1))
-    },
+    publicKey: opensslSm2PublicKey,
     multiply(publicKey, secretKey) {
       assertSm2SecretKey(secretKey)
       if (publicKey.length !== POINT_BYTES) return undefined

@@ -83,12 +83,7 @@ export function opensslSm2(): Sm2Engine | undefined {
 
   return {
     engine: 'node:crypto',
-    publicKey(secretKey) {
-      assertSm2SecretKey(secretKey)
-      const ecdh = createECDH('SM2')
-      ecdh.setPrivateKey(secretKey)
-      return new Uint8Array(ecdh.getPublicKey().subarray(1))
-    },
+    publicKey: opensslSm2PublicKey,
     sign(message, keys) {
       const { key, z } = signerOf(keys)
       const der = createSign('sm3').update(z).update(message).sign(key)
@@ -104,4 +99,11 @@ export function opensslSm2(): Sm2Engine | undefined {
       return createVerify('sm3').update(verifier.z).update(message).verify(verifier.key, der)
     },
   }
+}
+
+export function opensslSm2PublicKey(secretKey: Uint8Array): Uint8Array {
+  assertSm2SecretKey(secretKey)
+  const ecdh = createECDH('SM2')
+  ecdh.setPrivateKey(secretKey)
+  return new Uint8Array(ecdh.getPublicKey().subarray(1))
 }

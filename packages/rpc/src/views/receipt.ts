@@ -4,8 +4,13 @@ import type { JsonObject } from '@bcos-ts/protocol/json'
 import type { MinedReceipt } from '@bcos-ts/protocol/ports'
 import { addressText, logView, quantity } from './format.ts'
 
-/** Common members of single receipts and receipts in a batch. */
-function coreMembers({ transaction, receipt, sender, index }: MinedReceipt): JsonObject {
+/** A receipt in a batch (protocol/json-rpc §13). A single receipt has these members too. */
+export function batchReceiptView({
+  transaction,
+  receipt,
+  sender,
+  index,
+}: MinedReceipt): JsonObject {
   return {
     contractAddress: addressText(receipt.contractAddress),
     from: addressText(sender),
@@ -23,7 +28,7 @@ function coreMembers({ transaction, receipt, sender, index }: MinedReceipt): Jso
 export function receiptView(mined: MinedReceipt): JsonObject {
   const { transaction, receipt } = mined
   return {
-    ...coreMembers(mined),
+    ...batchReceiptView(mined),
     blockHash: to0x(mined.blockHash),
     blockNumber: quantity(mined.blockNumber),
     input: to0x(transaction.data),
@@ -32,11 +37,6 @@ export function receiptView(mined: MinedReceipt): JsonObject {
     root: to0x(receipt.stateRoot),
     statusMsg: statusMessage(receipt.status),
   }
-}
-
-/** A receipt in a batch (protocol/json-rpc §13). */
-export function batchReceiptView(mined: MinedReceipt): JsonObject {
-  return coreMembers(mined)
 }
 
 const NO_ADDRESS = addressText(ZERO_ADDRESS)

@@ -144,11 +144,10 @@ function certificatesOf(
   texts: TlcpCredentials,
   text: 'ca' | 'certificate' | 'encryptionCertificate',
 ): readonly [Certificate, ...Certificate[]] {
-  try {
-    return certificatesFromPem(texts[text] ?? '')
-  } catch (error) {
-    throw invalid(`${nameOf(texts.names, text)} cannot be read: ${messageOf(error)}`, error)
-  }
+  return attempt(
+    () => certificatesFromPem(texts[text] ?? ''),
+    (reason) => `${nameOf(texts.names, text)} cannot be read: ${reason}`,
+  )
 }
 
 function pairOf(

@@ -7,7 +7,7 @@ import { PacketId, PbftPacketType } from '@bcos-ts/consensus'
 import { P2pModule } from '@bcos-ts/protocol/ports'
 import type { ModelMessage } from '../model/message.ts'
 import type { AdversaryKind } from './adversary.ts'
-import type { Toolbox } from './toolbox.ts'
+import { corrupted, type Toolbox } from './toolbox.ts'
 
 const OVERSIZE_BYTES = 200_000
 const HEARD_MAX = 20
@@ -83,13 +83,6 @@ export const badTransactions: AdversaryKind = {
       return undefined
     },
   }),
-}
-
-/** Changes a few random bytes. */
-function corrupted({ prng }: Toolbox, bytes: Uint8Array): Uint8Array {
-  const copy = bytes.slice()
-  for (let i = 0; i < 4; i++) copy[prng.below(copy.length)] = prng.below(256)
-  return copy
 }
 
 export const slowDrip: AdversaryKind = {

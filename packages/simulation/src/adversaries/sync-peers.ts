@@ -1,5 +1,5 @@
 import type { AdversaryKind } from './adversary.ts'
-import type { Toolbox } from './toolbox.ts'
+import { corrupted, type Toolbox } from './toolbox.ts'
 
 /** Claimed distance from the chain: one that a node may believe, and one far beyond. */
 const CLAIMS = [2, 15, 30, 100_000] as const
@@ -48,13 +48,6 @@ function badBlocks(tools: Toolbox, blocks: readonly Uint8Array[]) {
     case 3:
       return [tools.sync({ type: 'blocks', blocks: [...blocks, ...blocks, prng.bytes(500)] })]
     default:
-      return [tools.sync({ type: 'blocks', blocks: blocks.map((one) => corrupted(one, tools)) })]
+      return [tools.sync({ type: 'blocks', blocks: blocks.map((one) => corrupted(tools, one)) })]
   }
-}
-
-/** Changes a few random bytes. */
-function corrupted(bytes: Uint8Array, { prng }: Toolbox): Uint8Array {
-  const copy = bytes.slice()
-  for (let i = 0; i < 4; i++) copy[prng.below(copy.length)] = prng.below(256)
-  return copy
 }

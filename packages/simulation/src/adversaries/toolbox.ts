@@ -1,5 +1,6 @@
 import { isBcosError, toHex } from '@bcos-ts/common'
 import {
+  decodeBody,
   decodePrepare,
   decodeProposal,
   encodeBody,
@@ -210,4 +211,24 @@ interface VoteHashes {
 /** The same signed record as another message kind. */
 export function asPacket(tools: Toolbox, packetId: number, body: SignedBody): ModelMessage {
   return tools.packet(packetId, encodeBody(body))
+}
+
+export interface SignedPacket {
+  readonly packetId: number
+  readonly body: SignedBody
+}
+
+/** The signed record of a prepare, vote or view change. */
+export function signedPacketOf(tools: Toolbox, message: ModelMessage): SignedPacket | undefined {
+  const envelope = envelopeOf(message)
+  if (envelope === undefined || envelope.packetId > PacketId.viewChange) return undefined
+  const body = tools.reading(() => decodeBody(envelope.data))
+  return body && { packetId: envelope.packetId, body }
+}
+
+/** Changes a few random bytes. */
+export function corrupted({ prng }: Toolbox, bytes: Uint8Array): Uint8Array {
+  const copy = bytes.slice()
+  for (let i = 0; i < 4; i++) copy[prng.below(copy.length)] = prng.below(256)
+  return copy
 }

@@ -3,11 +3,11 @@
  * @module
  */
 import { toHex } from '@bcos-ts/common'
-import { decodeBody, PacketId, quorumOf, type SignedBody } from '@bcos-ts/consensus'
+import { PacketId, quorumOf } from '@bcos-ts/consensus'
 import { type Block, encodeBlock, type HashText } from '@bcos-ts/protocol'
 import type { ModelMessage } from '../model/message.ts'
 import type { AdversaryKind } from './adversary.ts'
-import type { Toolbox } from './toolbox.ts'
+import { type SignedPacket, signedPacketOf, type Toolbox } from './toolbox.ts'
 
 const NONE: readonly never[] = []
 /** Number of execution results and blocks to remember. */
@@ -32,7 +32,7 @@ class SignedBlocks {
     forgetOldest(this.#executed)
   }
 
-  note({ body }: ReceivedVote): void {
+  note({ body }: SignedPacket): void {
     const { hash, index, signature } = body
     const signs = this.#signs.get(hash) ?? new Map<number, Uint8Array>()
     signs.set(index, signature)
@@ -149,16 +149,8 @@ export const unfinishedBlocks: AdversaryKind = {
   },
 }
 
-interface ReceivedVote {
-  readonly packetId: number
-  readonly body: SignedBody
-}
-
-function voteOf(tools: Toolbox, message: ModelMessage): ReceivedVote | undefined {
-  const envelope = tools.envelope(message)
-  if (envelope === undefined) return undefined
-  const { packetId, data } = envelope
-  if (packetId !== PacketId.sign && packetId !== PacketId.commit) return undefined
-  const body = tools.reading(() => decodeBody(data))
-  return body && { packetId, body }
+function voteOf(tools: Toolbox, message: ModelMessage): SignedPacket | undefined {
+  const packet = signedPacketOf(tools, message)
+  const isVote = packet?.packetId === PacketId.sign || packet?.packetId === PacketId.commit
+  return isVote ? packet : undefined
 }

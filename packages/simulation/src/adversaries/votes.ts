@@ -3,11 +3,11 @@ import { equalBytes, toHex } from '@bcos-ts/common'
  * Sealers with invalid or too many votes.
  * @module
  */
-import { decodeBody, PacketId, type SignedBody } from '@bcos-ts/consensus'
+import { PacketId, type SignedBody } from '@bcos-ts/consensus'
 import type { ModelMessage } from '../model/message.ts'
 import { isLockProof } from '../model/trace.ts'
 import type { AdversaryKind } from './adversary.ts'
-import { asPacket, type Toolbox } from './toolbox.ts'
+import { asPacket, signedPacketOf, type Toolbox } from './toolbox.ts'
 
 const HEARD_MAX = 200
 const FLOOD = 25
@@ -24,11 +24,8 @@ function listener(tools: Toolbox): {
   return {
     heard: () => heard,
     hear: (message) => {
-      const envelope = tools.envelope(message)
-      if (envelope !== undefined && envelope.packetId <= PacketId.viewChange) {
-        const body = tools.reading(() => decodeBody(envelope.data))
-        if (body !== undefined) heard = [...heard, body].slice(-HEARD_MAX)
-      }
+      const packet = signedPacketOf(tools, message)
+      if (packet !== undefined) heard = [...heard, packet.body].slice(-HEARD_MAX)
       return true
     },
   }

@@ -1,4 +1,4 @@
-import { equalBytes, isBcosError, messageOf, utf8 } from '@bcos-ts/common'
+import { compareBytes, equalBytes, isBcosError, messageOf, utf8 } from '@bcos-ts/common'
 import type {
   ByteRange,
   ByteReader,
@@ -63,8 +63,8 @@ function encryptedReader(inner: ByteReader, cipher: StoreCipher): ByteReader {
       for await (const [key, value] of inner.range()) {
         if (equalBytes(key, ENCRYPTION_MARK)) continue
         const entry = opened(value, cipher)
-        const isBefore = from !== undefined && isLess(entry.name, from)
-        if (isBefore || (to !== undefined && !isLess(entry.name, to))) continue
+        const isBefore = from !== undefined && compareBytes(entry.name, from) < 0
+        if (isBefore || (to !== undefined && compareBytes(entry.name, to) >= 0)) continue
         yield [entry.name, entry.value] as const
       }
     },
@@ -87,13 +87,4 @@ function* sealed(batch: Iterable<ByteWrite>, cipher: StoreCipher): Iterable<Byte
       value: value === undefined ? undefined : cipher.seal({ name: key, value }),
     }
   }
-}
-
-function isLess(a: Uint8Array, b: Uint8Array): boolean {
-  const length = Math.min(a.length, b.length)
-  for (let i = 0; i < length; i++) {
-    const difference = (a[i] ?? 0) - (b[i] ?? 0)
-    if (difference !== 0) return difference < 0
-  }
-  return a.length < b.length
 }

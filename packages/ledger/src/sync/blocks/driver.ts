@@ -14,6 +14,7 @@ import {
 import type { CryptoSuite, HashText, NodeId } from '@bcos-ts/protocol'
 import type { BlockStore, SyncStatus } from '@bcos-ts/protocol/ports'
 import { ExecutionDiffersError } from '../errors.ts'
+import type { EventWithout } from '../event.ts'
 import type { GroupView, Moment } from '../group-view.ts'
 import type { NodeStatus, SyncPacket } from '../packet.ts'
 import { markStatus } from '../status-mark.ts'
@@ -61,11 +62,7 @@ export interface BlockSyncHost {
 
 type ApplyEffect = Extract<BlockSyncEffect, { type: 'apply' }>
 
-type Happening = BlockSyncEvent extends infer E
-  ? E extends BlockSyncEvent
-    ? Omit<E, 'moment'>
-    : never
-  : never
+type Happening = EventWithout<BlockSyncEvent, 'moment'>
 
 /** Holds the state of block synchronisation and executes the effects of its steps. Contains no decisions. */
 export class BlockSyncDriver {

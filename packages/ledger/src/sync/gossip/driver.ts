@@ -22,6 +22,7 @@ import {
   TransactionStatus,
 } from '@bcos-ts/protocol'
 import type { BlockStore, TxPool } from '@bcos-ts/protocol/ports'
+import type { EventWithout } from '../event.ts'
 import { type GroupView, isMember, type Moment } from '../group-view.ts'
 import { encodeSyncPacket, type SyncPacket } from '../packet.ts'
 import { type Claim, claimantOf, SignerClaims, signerAt, takeSigners } from './claims.ts'
@@ -108,11 +109,7 @@ interface ReadPiece {
   readonly claims: readonly Claim[]
 }
 
-type Happening = GossipEvent extends infer E
-  ? E extends GossipEvent
-    ? Omit<E, 'moment'>
-    : never
-  : never
+type Happening = EventWithout<GossipEvent, 'moment'>
 
 /** Holds the state of transaction gossip and executes the effects of its steps. Contains no decisions. */
 export class GossipDriver {

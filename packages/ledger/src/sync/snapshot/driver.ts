@@ -16,6 +16,7 @@ import {
 } from '@bcos-ts/protocol'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { FalseSnapshotError } from '../errors.ts'
+import type { EventWithout } from '../event.ts'
 import type { SnapshotPoint, SyncPacket } from '../packet.ts'
 import { ChainProof } from './chain-proof.ts'
 import type { SnapshotDraft, StoredBlock } from './draft.ts'
@@ -49,11 +50,7 @@ export interface JoinComponents {
   readonly onGivenUp: () => void
 }
 
-type Happening = JoinEvent extends infer E
-  ? E extends JoinEvent
-    ? Omit<E, 'nowMs'>
-    : never
-  : never
+type Happening = EventWithout<JoinEvent, 'nowMs'>
 
 /** Holds the state of joining from a snapshot and executes the effects of its steps. */
 export class JoinDriver {

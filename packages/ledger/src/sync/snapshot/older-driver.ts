@@ -13,6 +13,7 @@ import { CorruptChainError } from '../../chain/errors.ts'
 import { readOlderBlock } from '../../chain/older-blocks.ts'
 import type { BlockCommitter } from '../../committer.ts'
 import { pointOfBlock } from '../blocks/synced-block.ts'
+import type { EventWithout } from '../event.ts'
 import type { SyncPacket } from '../packet.ts'
 import { type OlderPeer, type OlderState, startOlder, stepOlder } from './older-step.ts'
 
@@ -36,11 +37,7 @@ export interface OlderBlocksComponents {
   readonly send: (to: NodeId, packet: SyncPacket) => void
 }
 
-type Happening = Parameters<typeof stepOlder>[1] extends infer E
-  ? E extends { readonly type: string }
-    ? Omit<E, 'nowMs'>
-    : never
-  : never
+type Happening = EventWithout<Parameters<typeof stepOlder>[1], 'nowMs'>
 
 /**
  * Adds the blocks before a snapshot to the chain, in the background. Every block is checked by the hash in the block after

@@ -1,11 +1,8 @@
 import { describe, expect, it } from 'vitest'
+import type { EventWithout } from '../event.ts'
 import { type OlderEffect, type OlderEvent, startOlder, stepOlder } from './older-step.ts'
 
-type Happening = OlderEvent extends infer E
-  ? E extends OlderEvent
-    ? Omit<E, 'nowMs'>
-    : never
-  : never
+type Happening = EventWithout<OlderEvent, 'nowMs'>
 
 const PEERS = ['a', 'b'].map((nodeId) => ({ nodeId, blockNumber: 1000 }))
 

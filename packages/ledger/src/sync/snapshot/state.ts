@@ -11,8 +11,6 @@ export interface JoinOptions {
   readonly blocksMin: number
   /** Sealers of block 1. A snapshot is downloaded only when more nodes offer it than can be malicious among them. */
   readonly genesisSealers: readonly NodeId[]
-  /** Time to wait for enough offers. @default 30_000 */
-  readonly offersMs?: number
 }
 
 export interface JoinPeer {

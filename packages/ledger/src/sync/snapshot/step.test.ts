@@ -1,14 +1,11 @@
 import type { NodeId } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
+import type { EventWithout } from '../event.ts'
 import type { SnapshotPoint } from '../packet.ts'
 import { type JoinEffect, type JoinEvent, type JoinState, startJoin } from './state.ts'
 import { stepJoin } from './step.ts'
 
-type Happening = JoinEvent extends infer E
-  ? E extends JoinEvent
-    ? Omit<E, 'nowMs'>
-    : never
-  : never
+type Happening = EventWithout<JoinEvent, 'nowMs'>
 
 const SEALERS: readonly NodeId[] = ['a', 'b', 'c', 'd']
 const TRUE: SnapshotPoint = { height: 20_000, hash: 'hash', digest: 'true' }

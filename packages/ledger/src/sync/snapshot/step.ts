@@ -19,6 +19,7 @@ import {
   type Work,
 } from './state.ts'
 
+/** Time to wait for enough offers. */
 const OFFERS_MS = 30_000
 /** Interval of questions for offers. */
 const ASK_MS = 2000
@@ -106,7 +107,7 @@ function look(state: JoinState, nowMs: number): JoinTransition {
   const { options, peers, refused, sinceMs } = state
   const highest = Math.max(0, ...Array.from(peers.values(), ({ height }) => height))
   const isKnown = peers.size > faultyOf(options.genesisSealers)
-  const isOver = nowMs - sinceMs > (options.offersMs ?? OFFERS_MS)
+  const isOver = nowMs - sinceMs > OFFERS_MS
   if (highest === 0 && refused.size > 0 && isOver) {
     return giveUp(state, 'all members have sent false data')
   }
@@ -171,7 +172,7 @@ function askOffers(state: JoinState, nowMs: number): JoinTransition {
 
 /** At least one honest sealer of the checked chain must have the same digest. */
 function confirm(state: JoinState, nowMs: number): JoinTransition {
-  const { target, sealers, options } = state
+  const { target, sealers } = state
   if (target === undefined) return stay(state)
   const by = supporters(state, target).filter((id) => sealers.includes(id))
   if (by.length > faultyOf(sealers)) {
@@ -180,7 +181,7 @@ function confirm(state: JoinState, nowMs: number): JoinTransition {
       effects: [report({ type: 'confirmed', target, by }), prepare('pieces', target)],
     }
   }
-  if (nowMs - state.sinceMs > (options.offersMs ?? OFFERS_MS)) {
+  if (nowMs - state.sinceMs > OFFERS_MS) {
     const needed = faultyOf(sealers) + 1
     return giveUp(state, `${by.length} sealers confirm the snapshot, ${needed} are needed`)
   }
