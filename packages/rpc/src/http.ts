@@ -92,7 +92,7 @@ export interface HttpServerInit {
 
 /** Answers a health check over HTTP, given the query of its URL. */
 export type Probe = (query: URLSearchParams) => { readonly isOk: boolean; readonly details: object }
-/** Supplies the body of a streamed HTTP response; `undefined` if the query names nothing that exists. */
+/** Supplies the body of a streamed HTTP response; `undefined` for an invalid query. */
 export type Download = (query: URLSearchParams) => AsyncIterable<Uint8Array> | undefined
 
 /** Parts that the node provides. */
