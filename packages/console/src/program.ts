@@ -12,6 +12,7 @@ import { runScript } from './script.ts'
 import { type BeforeFirstWrite, Session } from './session.ts'
 import { welcome } from './welcome.ts'
 
+/** The flags of `bcos-ts console`, and what the program that runs the console adds to them. */
 export interface ConsoleOptions extends ConnectionOptions {
   readonly group: number
   /** File of the account that signs, an address in the folder `accounts`, or the PKCS#11 address of a key. */

@@ -8,6 +8,7 @@ import { NotFinalError, NotLinkedError, type LightClientError } from './errors.t
 import { type LightClientConfig, type LightClientState, step } from './step.ts'
 import type { TrustedBlock } from './trusted-block.ts'
 
+/** A header as a source delivers it, before its signatures are verified. */
 export interface SignedHeader {
   readonly header: BlockHeader
   readonly signatures: readonly BlockSignature[]
@@ -20,11 +21,13 @@ export interface HeaderSource {
   header(number: number): Promise<SignedHeader>
 }
 
+/** The block from which a follower starts, and the untrusted source of later headers. */
 export interface ChainFollowerInit extends LightClientConfig {
   readonly trusted: TrustedBlock
   readonly source: HeaderSource
 }
 
+/** How much proof {@link ChainFollower.header} requires. By default, the signatures of a quorum are enough. */
 export interface HeaderWish {
   /**
    * Also requires the next block, which proves that the group has committed this one.

@@ -49,6 +49,8 @@ const GUIDE = {
   },
 }
 
+/** The values of `code` in the errors of this package. */
 export type LightErrorCode = keyof typeof GUIDE
 
+/** Cause, evidence and remedy of each `LIGHT_` code, as `bcos-ts explain` prints them. */
 export const lightErrorGuide: Readonly<Record<LightErrorCode, ErrorGuide>> = GUIDE

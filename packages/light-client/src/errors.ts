@@ -11,6 +11,7 @@ export class LightClientError<
   override readonly name = 'LightClientError'
 }
 
+/** A header is not above the newest verified block. */
 export class OldHeaderError extends LightClientError<
   'LIGHT_OLD_HEADER',
   { readonly number: number; readonly verified: number }
@@ -22,6 +23,7 @@ export class OldHeaderError extends LightClientError<
   }
 }
 
+/** A header does not continue the verified chain: it may belong to another group. */
 export class NotLinkedError extends LightClientError<
   'LIGHT_NOT_LINKED',
   { readonly number: number }
@@ -42,6 +44,7 @@ export interface SignatureCount {
   readonly needed: number
 }
 
+/** The valid signatures of a header are fewer than a quorum of its sealers. */
 export class TooFewSignaturesError extends LightClientError<
   'LIGHT_TOO_FEW_SIGNATURES',
   SignatureCount & ErrorDetails
@@ -55,6 +58,7 @@ export class TooFewSignaturesError extends LightClientError<
   }
 }
 
+/** Too few of the known sealers have signed a header. Verify an earlier block first. */
 export class SealersReplacedError extends LightClientError<
   'LIGHT_SEALERS_REPLACED',
   SignatureCount & ErrorDetails
@@ -68,6 +72,7 @@ export class SealersReplacedError extends LightClientError<
   }
 }
 
+/** The block given as the start of trust cannot serve as one. */
 export class InvalidTrustError extends LightClientError<
   'LIGHT_INVALID_TRUST',
   { readonly number: number }
@@ -79,6 +84,7 @@ export class InvalidTrustError extends LightClientError<
   }
 }
 
+/** Finality was required of a block that has no successor yet. Ask again after the next block. */
 export class NotFinalError extends LightClientError<
   'LIGHT_NOT_FINAL',
   { readonly number: number }

@@ -23,6 +23,7 @@ import {
 import { faultyOf, knownNeeded, signersOf, type TrustLevel } from './signers.ts'
 import type { TrustedBlock } from './trusted-block.ts'
 
+/** The rules by which headers are accepted. They stay the same for the life of a client. */
 export interface LightClientConfig {
   readonly suite: CryptoSuite
   /**
@@ -35,6 +36,7 @@ export interface LightClientConfig {
   readonly trustLevel?: TrustLevel
 }
 
+/** All that a client has verified so far. A step returns a new state and leaves this one unchanged. */
 export interface LightClientState {
   readonly config: LightClientConfig
   /** The newest block that is proven to be committed. Store it to continue later. */
@@ -48,6 +50,7 @@ export interface HeadersEvent {
   readonly signatures: readonly BlockSignature[]
 }
 
+/** What a step has proven about a block, or why it has refused a header. */
 export type LightClientEffect =
   /** The group has committed this block. */
   | { readonly type: 'final'; readonly header: BlockHeader; readonly hash: Uint8Array }
@@ -55,6 +58,7 @@ export type LightClientEffect =
   | { readonly type: 'signed'; readonly header: BlockHeader; readonly hash: Uint8Array }
   | { readonly type: 'refused'; readonly error: LightClientError }
 
+/** The result of one step: the state for the next one, and what the caller should learn. */
 export interface LightClientTransition {
   readonly state: LightClientState
   readonly effects: readonly LightClientEffect[]

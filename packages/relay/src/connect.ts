@@ -55,6 +55,7 @@ export interface LightClientStart {
   readonly hash: string
 }
 
+/** One end of a channel that was just opened. */
 export interface ConnectedChain extends RelayChain {
   /** Number of the new channel on this chain. */
   readonly channel: number

@@ -35,6 +35,7 @@ export function encodeSealers(sealers: readonly NodeId[]): Uint8Array {
   return concatBytes(...sealers.map((id) => fromHex(`b840${id}`)))
 }
 
+/** Concatenates headers in the form that the light client contract reads. */
 export function encodeHeaders(headers: readonly BlockHeader[]): Uint8Array {
   return concatBytes(...headers.map(encodeHeader))
 }

@@ -71,6 +71,8 @@ const GUIDE = {
   },
 }
 
+/** The values of `code` in the errors of this package. */
 export type RelayErrorCode = keyof typeof GUIDE
 
+/** Cause, evidence and remedy of each `RELAY_` code, as `bcos-ts explain` prints them. */
 export const relayErrorGuide: Readonly<Record<RelayErrorCode, ErrorGuide>> = GUIDE

@@ -3,6 +3,7 @@ import type { RelayErrorCode } from './error-guide.ts'
 
 export type { RelayErrorCode }
 
+/** Base of all errors of this package. */
 export class RelayError<
   TCode extends RelayErrorCode = RelayErrorCode,
   TDetails extends ErrorDetails = ErrorDetails,
@@ -10,6 +11,7 @@ export class RelayError<
   override readonly name = 'RelayError'
 }
 
+/** The format of a chain is older than 2.8.0, which national cryptography between chains needs. */
 export class UnsupportedSuiteError extends RelayError<
   'RELAY_UNSUPPORTED_SUITE',
   { readonly chain: string; readonly version: string }
@@ -23,6 +25,7 @@ export class UnsupportedSuiteError extends RelayError<
   }
 }
 
+/** The file `relay.json` cannot be read, or lacks what the command needs. */
 export class InvalidSettingsError extends RelayError<
   'RELAY_INVALID_SETTINGS',
   { readonly file: string }
@@ -35,6 +38,7 @@ export class InvalidSettingsError extends RelayError<
   }
 }
 
+/** The node of the source chain has no event of a sent message, as when it lacks old blocks. */
 export class MissingEventError extends RelayError<
   'RELAY_MISSING_EVENT',
   { readonly chain: string; readonly message: string }
@@ -48,6 +52,7 @@ export class MissingEventError extends RelayError<
   }
 }
 
+/** A chain has the messenger of version 1, which is unsafe and cannot be paused or repaired. */
 export class OldContractsError extends RelayError<
   'RELAY_OLD_CONTRACTS',
   { readonly chain: string; readonly messenger: string }
@@ -61,6 +66,7 @@ export class OldContractsError extends RelayError<
   }
 }
 
+/** A messenger of version 1 has not counted a delivery. Another try would repeat its effects. */
 export class DeliveryUndoneError extends RelayError<
   'RELAY_DELIVERY_UNDONE',
   { readonly chain: string; readonly channel: number }
@@ -74,6 +80,7 @@ export class DeliveryUndoneError extends RelayError<
   }
 }
 
+/** The relay's account has permissions on a chain, which every receiver of a message could use. */
 export class AccountHasRightsError extends RelayError<
   'RELAY_ACCOUNT_HAS_RIGHTS',
   { readonly chain: string; readonly account: string }
@@ -87,6 +94,7 @@ export class AccountHasRightsError extends RelayError<
   }
 }
 
+/** A guardian's command was refused, and the channel is unchanged. */
 export class NotRepairableError extends RelayError<
   'RELAY_NOT_REPAIRABLE',
   { readonly channel: string }
@@ -98,6 +106,7 @@ export class NotRepairableError extends RelayError<
   }
 }
 
+/** The SM2 signatures of a chain's sealers are too many to verify in one Ethereum transaction. */
 export class NotVerifiableError extends RelayError<
   'RELAY_NOT_VERIFIABLE',
   { readonly source: string; readonly target: string }
@@ -111,6 +120,7 @@ export class NotVerifiableError extends RelayError<
   }
 }
 
+/** A transaction that the relay sent to an Ethereum chain did not succeed. */
 export class EthereumTransactionError extends RelayError<
   'RELAY_ETHEREUM_TRANSACTION',
   { readonly chain: string; readonly hash: string }

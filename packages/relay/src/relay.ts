@@ -20,6 +20,7 @@ import { isManagerOf } from './rights.ts'
 import { findRoutes, type Route } from './routes.ts'
 import type { TargetPort } from './target-port.ts'
 
+/** The connected chains that a relay serves, and how it runs. */
 export interface RelayInit {
   readonly chains: readonly RelayChain[]
   /** Chains that only receive. */

@@ -85,6 +85,7 @@ export function accountFromPkcs12(bytes: Uint8Array, password: string): Account 
   return accountOfKey(decodePkcs12(bytes, password).key)
 }
 
+/** What a key file may need besides its content: a password if it is encrypted, and the suite. */
 export interface AccountFileOptions {
   readonly password?: string
   /**

@@ -39,6 +39,7 @@ export interface ChannelCredentials {
   readonly encryptionKey?: string | undefined
 }
 
+/** The certificates of an SDK, and the Channel port of one node or of several. */
 export type ChannelTransportInit = ChannelCredentials &
   PushLinkOptions &
   (
@@ -47,6 +48,7 @@ export type ChannelTransportInit = ChannelCredentials &
     | { readonly endpoints: readonly string[] }
   )
 
+/** A TLS connection to a Channel port, on which the node also pushes receipts, events and messages. */
 export type ChannelTransport = PushingTransport
 
 /**

@@ -130,6 +130,8 @@ const GUIDE = {
   },
 }
 
+/** The values of `code` in the errors of this package. */
 export type SdkErrorCode = keyof typeof GUIDE
 
+/** Cause, evidence and remedy of each `SDK_` code, as `bcos-ts explain` prints them. */
 export const sdkErrorGuide: Readonly<Record<SdkErrorCode, ErrorGuide>> = GUIDE

@@ -6,6 +6,7 @@ import type { TransactionReceipt } from './receipt.ts'
 
 export type { SdkErrorCode }
 
+/** Base of all errors of this package. */
 export class SdkError<
   TCode extends SdkErrorCode = SdkErrorCode,
   TDetails extends ErrorDetails = ErrorDetails,
@@ -62,6 +63,7 @@ export class RequestTooLongError extends SdkError<
   }
 }
 
+/** A node has answered, but not in the form that the method has. */
 export class InvalidAnswerError extends SdkError<
   'SDK_INVALID_ANSWER',
   { readonly method: string }
@@ -74,6 +76,7 @@ export class InvalidAnswerError extends SdkError<
   }
 }
 
+/** A transaction was not in a block in time. It may still enter one, so ask for its receipt again. */
 export class ReceiptTimeoutError extends SdkError<
   'SDK_RECEIPT_TIMEOUT',
   { readonly hash: string; readonly waitedMs: number }
@@ -179,6 +182,7 @@ function withCode(reason: string, nativeCode: number | null): string {
     : `${reason}: ${resultCodeMessage(nativeCode)} (${nativeCode})`
 }
 
+/** The ABI has no entry with this name or signature. The message lists those that it has. */
 export class UnknownFunctionError extends SdkError<
   'SDK_UNKNOWN_FUNCTION',
   { readonly name: string }
@@ -190,6 +194,7 @@ export class UnknownFunctionError extends SdkError<
   }
 }
 
+/** Several overloads fit a call. Name one by its signature, such as `set(uint256)`. */
 export class AmbiguousFunctionError extends SdkError<
   'SDK_AMBIGUOUS_FUNCTION',
   { readonly name: string }
@@ -241,6 +246,7 @@ export class AmopFailedError extends SdkError<
   }
 }
 
+/** An AMOP topic is longer than 254 bytes. */
 export class InvalidTopicError extends SdkError<'SDK_INVALID_TOPIC', { readonly topic: string }> {
   constructor(topic: string) {
     super('SDK_INVALID_TOPIC', `a topic has at most 254 bytes, not ${topic.length} characters`, {
@@ -249,6 +255,7 @@ export class InvalidTopicError extends SdkError<'SDK_INVALID_TOPIC', { readonly 
   }
 }
 
+/** A feature needs messages from the node, which HTTP cannot carry. Use WebSocket or Channel. */
 export class NoPushError extends SdkError<'SDK_NO_PUSH', { readonly what: string }> {
   constructor(what: string) {
     super(
@@ -281,6 +288,7 @@ export class UnknownAddressError extends SdkError<
   }
 }
 
+/** The settings name no `RemoteAccount` from one chain to the other: they are not connected. */
 export class NoRemoteAccountError extends SdkError<
   'SDK_NO_REMOTE_ACCOUNT',
   { readonly from: string; readonly to: string }

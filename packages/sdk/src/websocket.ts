@@ -16,13 +16,16 @@ import { openWebSocket } from '#open-web-socket'
 import type { PushingTransport } from './transport.ts'
 import { PushLink, type PushLinkOptions } from './transports/frames/push-link.ts'
 
+/** The JSON-RPC port of one node, and the timing of the connection. */
 export interface WebSocketTransportInit extends PushLinkOptions {
   /** Such as `ws://127.0.0.1:8545`. */
   readonly url: string
 }
 
+/** A WebSocket to a JSON-RPC port, on which the node also pushes blocks and events. */
 export type WebSocketTransport = PushingTransport
 
+/** Connects to the JSON-RPC port of a node so that it can push blocks and events. Also runs in browsers. */
 export function webSocketTransport(init: WebSocketTransportInit): WebSocketTransport {
   return new PushLink({ ...init, dial: (handler) => openWebSocket(init.url, handler) })
 }

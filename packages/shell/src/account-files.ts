@@ -19,10 +19,12 @@ import { addressOf } from './key-material.ts'
 
 /** Folder of each suite within the accounts folder of SDKs of 2.x (protocol/key-files §1). */
 export const SUITE_FOLDERS: Readonly<Record<SuiteName, string>> = { standard: 'ecdsa', guomi: 'gm' }
+/** Where commands keep accounts unless another folder is named; relative to the current one. */
 export const ACCOUNT_FOLDER_DEFAULT = 'account'
 
 const ACCOUNT_FILE = /^(0x[0-9a-f]{40})\.(pem|p12)$/
 
+/** The extension of an account file. New `p12` files have a password, new `pem` files have none. */
 export type PrivateKeyFormat = 'pem' | 'p12'
 
 /** Information from the name of an account file; `undefined` for other files. */

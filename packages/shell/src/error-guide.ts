@@ -143,6 +143,8 @@ const GUIDE = {
   },
 }
 
+/** The values of `code` in the errors of the command and the console. */
 export type CliErrorCode = keyof typeof GUIDE
 
+/** Cause, evidence and remedy of each `CLI_` and `CONSOLE_` code, as `bcos-ts explain` prints them. */
 export const cliErrorGuide: Readonly<Record<CliErrorCode, ErrorGuide>> = GUIDE

@@ -9,8 +9,10 @@ export type InputStream = Readable & {
   setRawMode?(isRaw: boolean): unknown
 }
 
+/** Standard output or standard error. Progress is one changing line only where `isTTY` is true. */
 export type OutputStream = Writable & { readonly isTTY?: boolean }
 
+/** The three standard streams of a process, or those of a test. */
 export interface TerminalInit {
   readonly input: InputStream
   readonly output: OutputStream
@@ -64,6 +66,7 @@ export class Terminal {
   }
 }
 
+/** Whether a stream is an interactive terminal, not a pipe or a file. */
 export function isTty(stream: { readonly isTTY?: boolean }): boolean {
   return stream.isTTY === true
 }

@@ -21,6 +21,7 @@ import { QUERY_COMMANDS } from './queries.ts'
 import { STATUS_COMMANDS } from './status.ts'
 import { TABLE_COMMANDS } from './tables.ts'
 
+/** Every built-in command, including `help`. */
 export const COMMANDS: readonly ConsoleCommand[] = [
   helpCommand(() => COMMANDS),
   ...CONSOLE_COMMANDS,

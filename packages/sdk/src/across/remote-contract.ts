@@ -43,6 +43,7 @@ export const REMOTE_ACCOUNT_ABI = [
   },
 ] as const
 
+/** A contract on another chain, and the `RemoteAccount` through which it is called. */
 export interface RemoteContractInit {
   /** The chain that calls. Its account owns the `RemoteAccount`. */
   readonly source: NamedChain
@@ -55,6 +56,7 @@ export interface RemoteContractInit {
   readonly clock?: Clock
 }
 
+/** Limits of one call to a contract on another chain. */
 export interface RemoteCallOptions {
   /**
    * The other chain refuses the call after this time, measured by the timestamps of its blocks.

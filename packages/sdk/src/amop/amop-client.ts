@@ -17,8 +17,10 @@ export interface AmopMessage {
  * answer, and the node asks another subscriber after five seconds.
  */
 export type AmopHandler = (message: AmopMessage) => AmopReply | Promise<AmopReply>
+/** What a handler returns to the sender of a message. Text is sent as UTF-8. */
 export type AmopReply = Uint8Array | string | undefined | void
 
+/** How long a sender waits for the node's answer. */
 export interface AmopSendOptions {
   /**
    * @default 10_000

@@ -88,6 +88,7 @@ export interface OutgoingTransaction {
   readonly extraData?: Uint8Array
 }
 
+/** The undecoded result of a read-only call, and the height at which the node executed it. */
 export interface CallAnswer {
   /** 0 is success. */
   readonly status: number

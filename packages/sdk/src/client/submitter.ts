@@ -21,6 +21,7 @@ export interface SubmitterParts {
   readonly receiptTimeoutMs: number
 }
 
+/** How safely a transaction must be stored before its submission counts as done. */
 export interface SubmitOptions {
   /**
    * Waits until f + 1 nodes have the transaction, so that the failure of the first node does not lose it. Otherwise

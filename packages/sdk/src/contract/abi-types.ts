@@ -12,6 +12,7 @@ export interface AbiErrorItem {
   readonly inputs?: readonly AbiParameter[]
 }
 
+/** The entries of a contract's interface, without errors. Declare it `as const` to get typed arguments and results. */
 export type Abi = readonly AbiItem[]
 
 /** An ABI with errors. The ABI of a file may contain them even if its type does not. */
@@ -60,6 +61,7 @@ type ComponentsOf<T extends AbiParameter> = T extends {
 export type FunctionName<TAbi extends AnyAbi> =
   IsWide<TAbi> extends true ? string : NameOf<FunctionsOf<TAbi>> | SignatureOf<FunctionsOf<TAbi>>
 
+/** The events that an ABI declares; any text if the compiler does not know its entries. */
 export type EventName<TAbi extends AnyAbi> =
   IsWide<TAbi> extends true ? string : NameOf<EventsOf<TAbi>>
 

@@ -31,6 +31,7 @@ import { type DecodedInput, decodeInput } from './decode-input.ts'
 import { eventNamed, functionNamed } from './find-item.ts'
 import { toAbiValues } from './values.ts'
 
+/** What a contract needs besides its address. `account` signs its transactions and is the caller of its calls. */
 export interface ContractInit<TAbi extends AnyAbi = Abi> {
   readonly client: Client
   readonly account: SigningAccount
@@ -64,6 +65,7 @@ export interface ContractResult<TAbi extends AnyAbi = Abi, TName extends string 
   readonly events: readonly ContractEvent<TAbi, EventName<TAbi>>[]
 }
 
+/** Narrows a subscription to a range of blocks and to indexed values. */
 export interface ContractEventsOptions extends WatchOptions, Pick<WatchedLogs, 'from' | 'to'> {
   /** Filters for indexed values, in order: a topic of 32 bytes as `0x` text, several, or `null` for any. */
   readonly topics?: readonly (string | readonly string[] | null)[]

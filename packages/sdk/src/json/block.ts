@@ -1,6 +1,7 @@
 import { JsonReader, readBytes, readText } from './read.ts'
 import { type MinedTransaction, readMinedTransaction } from './transaction.ts'
 
+/** One sealer's signature of a block, as the node reports it and not verified. */
 export interface BlockSignatureView {
   /** Index of the sealer in the block's list. */
   readonly index: number

@@ -16,11 +16,13 @@ import { JsonReader, readBytes } from './read.ts'
 import { readReceipt } from './receipt.ts'
 import { type MinedTransaction, readMinedTransaction } from './transaction.ts'
 
+/** A transaction with its Merkle path to the transactions root of its block. */
 export interface ProvenTransaction {
   readonly transaction: MinedTransaction
   readonly proof: readonly MerkleLevel[]
 }
 
+/** A receipt with its Merkle path to the receipts root of its block. */
 export interface ProvenReceipt {
   readonly receipt: TransactionReceipt
   readonly proof: readonly MerkleLevel[]

@@ -7,8 +7,10 @@ import {
   type NativeUser,
 } from './native-contract.ts'
 
+/** Whether a contract can be called. `notContract`: the address exists, but has no code. */
 export type ContractState = 'available' | 'frozen' | 'nonexistent' | 'notContract'
 
+/** The state of a contract, and the node's sentence from which it was read. */
 export interface ContractStatus {
   readonly state: ContractState
   /** Text of the node. */

@@ -22,14 +22,17 @@ export interface Vote {
   readonly blockLimit: number
 }
 
+/** The open votes about one account: to add it to the committee, to remove it, or to change its weight. */
 export interface VotesOfMember {
   readonly grant: readonly Vote[]
   readonly revoke: readonly Vote[]
   readonly updateWeight: readonly (Vote & { readonly weight: string })[]
 }
 
+/** Whether an account can send transactions. `notAccount`: the address is that of a contract. */
 export type AccountState = 'available' | 'frozen' | 'nonexistent' | 'notAccount'
 
+/** The state of an account, and the node's sentence from which it was read. */
 export interface AccountStatus {
   readonly state: AccountState
   /** Text of the node. */

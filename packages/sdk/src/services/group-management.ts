@@ -15,8 +15,10 @@ export interface NewGroupInit {
   readonly isFreeStorage?: boolean
 }
 
+/** The life cycle of a group on one node, in the words of `queryGroupStatus`. */
 export type GroupState = 'INEXISTENT' | 'STOPPING' | 'RUNNING' | 'STOPPED' | 'DELETED' | 'UNKNOWN'
 
+/** The answer to `queryGroupStatus`. It is about the asked node only. */
 export interface GroupStatusAnswer extends ManagementAnswer {
   readonly status: GroupState
 }

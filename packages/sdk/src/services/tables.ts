@@ -27,6 +27,7 @@ export interface RowRange {
   readonly count: number
 }
 
+/** The names of a table's columns. Several rows can have the same key. */
 export interface TableDescription {
   readonly keyField: string
   readonly valueFields: readonly string[]

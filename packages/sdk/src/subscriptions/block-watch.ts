@@ -2,6 +2,7 @@ import type { Timers } from '@bcos-ts/common'
 import type { GroupQueries } from '../client/group-queries.ts'
 import { type Subscription, SubscriptionEnd, type WatchOptions } from './subscription.ts'
 
+/** Where a subscription to blocks starts, and who receives its errors. */
 export interface BlockWatchOptions extends WatchOptions {
   /** First block to report. Default: the next new one. */
   readonly from?: number

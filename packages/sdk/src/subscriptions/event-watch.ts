@@ -14,6 +14,7 @@ import {
 } from './log-filter.ts'
 import { type Subscription, SubscriptionEnd, type WatchOptions } from './subscription.ts'
 
+/** Who receives the errors of a subscription to logs. The filter is a separate argument. */
 export type EventWatchOptions = WatchOptions
 
 /** Logs of one or more blocks, in chain order. */

@@ -11,6 +11,7 @@ export interface Subscription {
   readonly ended: Promise<void>
 }
 
+/** What all kinds of subscription accept. */
 export interface WatchOptions {
   /**
    * Receives errors. The subscription continues after a lost connection and after an error of the listener. It ends

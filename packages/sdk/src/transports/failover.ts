@@ -6,6 +6,7 @@ import type { PushingTransport, PushTransport, Transport } from '../transport.ts
 import { FailoverPush } from './failover-push.ts'
 import { Member } from './member.ts'
 
+/** Lets a test replace the clock that measures the pause of a failed node. */
 export interface FailoverOptions {
   readonly clock?: Clock
 }

@@ -13,6 +13,7 @@ declare class AbortController {
   abort(): void
 }
 
+/** The JSON-RPC port of one node, and how long a request may take. */
 export interface HttpTransportInit {
   /** JSON-RPC address of a node, such as `http://127.0.0.1:8545`. */
   readonly url: string
