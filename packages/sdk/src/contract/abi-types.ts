@@ -119,11 +119,12 @@ type ResultsOf<T extends readonly AbiParameter[]> = {
 }
 
 type ArgumentOf<T extends AbiParameter> = ArgumentOfType<T['type'], ComponentsOf<T>>
+/** Each step removes one pair of brackets. Lengths are not part of the type, so their order does not matter. */
 type ArgumentOfType<
   TType extends string,
   TParts extends readonly AbiParameter[],
-> = TType extends `${infer TItem}[${string}]`
-  ? readonly ArgumentOfType<TItem, TParts>[]
+> = TType extends `${infer TItem}[${string}]${infer TDimensions}`
+  ? readonly ArgumentOfType<`${TItem}${TDimensions}`, TParts>[]
   : TType extends 'tuple'
     ?
         | ArgumentsOf<TParts>
@@ -140,8 +141,8 @@ type ResultOf<T extends AbiParameter> = ResultOfType<T['type'], ComponentsOf<T>>
 type ResultOfType<
   TType extends string,
   TParts extends readonly AbiParameter[],
-> = TType extends `${infer TItem}[${string}]`
-  ? readonly ResultOfType<TItem, TParts>[]
+> = TType extends `${infer TItem}[${string}]${infer TDimensions}`
+  ? readonly ResultOfType<`${TItem}${TDimensions}`, TParts>[]
   : TType extends 'tuple'
     ? ResultsOf<TParts>
     : TType extends `${'u' | ''}int${string}`
