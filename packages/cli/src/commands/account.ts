@@ -7,7 +7,6 @@ import {
   createAccountFile,
   describeAccounts,
   existingPassword,
-  EXIT_OK,
   fieldsOf,
   newPassword,
   type PrivateKeyFormat,
@@ -33,7 +32,7 @@ interface ShowOptions {
   readonly passwordFile?: string
 }
 
-export function addAccount({ program, terminal, action }: CommandContext): void {
+export function addAccount({ program, terminal }: CommandContext): void {
   const account = program.command('account').description('create, show, list and register accounts')
   account
     .command('new')
@@ -53,7 +52,7 @@ export function addAccount({ program, terminal, action }: CommandContext): void 
       'read the password of a p12 file from the first line of this file',
     )
     .option('-o, --output <folder>', 'folder with the accounts', ACCOUNT_FOLDER_DEFAULT)
-    .action(action(async (options: NewOptions) => makeAccount(terminal, options)))
+    .action(async (options: NewOptions) => makeAccount(terminal, options))
   account
     .command('show')
     .description('show the address and the public key of an account')
@@ -68,18 +67,16 @@ export function addAccount({ program, terminal, action }: CommandContext): void 
       ).choices(['standard', 'guomi']),
     )
     .option('--password-file <file>', 'read the password from the first line of this file')
-    .action(
-      action(async (file: string, options: ShowOptions) => showAccount(terminal, file, options)),
-    )
+    .action(async (file: string, options: ShowOptions) => showAccount(terminal, file, options))
   account
     .command('list')
     .description('list the accounts in a folder')
     .argument('[folder]', 'folder with the accounts', ACCOUNT_FOLDER_DEFAULT)
-    .action(action(async (folder: string) => listAccounts(terminal, folder)))
-  addAccountCommands({ program: account, terminal, action })
+    .action(async (folder: string) => listAccounts(terminal, folder))
+  addAccountCommands({ program: account, terminal })
 }
 
-async function makeAccount(terminal: Terminal, options: NewOptions): Promise<number> {
+async function makeAccount(terminal: Terminal, options: NewOptions): Promise<void> {
   const { suite, format, passwordFile, output } = options
   if (format === 'pem' && passwordFile !== undefined) {
     throw new UsageError('--password-file', 'PEM files have no password: add --format p12')
@@ -98,14 +95,13 @@ async function makeAccount(terminal: Terminal, options: NewOptions): Promise<num
       ['public key', `${file}.pub`],
     ]),
   )
-  return EXIT_OK
 }
 
 async function showAccount(
   terminal: Terminal,
   file: string,
   { passwordFile, suite }: ShowOptions,
-): Promise<number> {
+): Promise<void> {
   const found = await readAccount(
     file,
     async () =>
@@ -126,11 +122,9 @@ async function showAccount(
       'The file does not contain the suite. Use --suite guomi for the address on a chain with national cryptography.',
     )
   }
-  return EXIT_OK
 }
 
-async function listAccounts(terminal: Terminal, folder: string): Promise<number> {
+async function listAccounts(terminal: Terminal, folder: string): Promise<void> {
   const rows = await describeAccounts(folder)
   terminal.print(tableOf(terminal, ['address', 'suite', 'format', 'file'], rows))
-  return EXIT_OK
 }

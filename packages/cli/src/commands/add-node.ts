@@ -1,7 +1,8 @@
 import { join } from 'node:path'
 import { joinGroups, planNode, startScript, suiteOfNode, writeChain } from '@bcos-ts/provision'
-import { EXIT_OK, parseCount, UsageError } from '@bcos-ts/shell'
+import { UsageError } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
+import { daysOf } from './options.ts'
 
 interface AddNodeFlags {
   readonly host: string
@@ -11,9 +12,7 @@ interface AddNodeFlags {
   readonly days: string
 }
 
-const DAYS_MAX = 365_000
-
-export function addAddNode({ program, terminal, action }: CommandContext): void {
+export function addAddNode({ program, terminal }: CommandContext): void {
   program
     .command('add-node')
     .description('create a node for a chain, start it and add it to the groups')
@@ -23,37 +22,33 @@ export function addAddNode({ program, terminal, action }: CommandContext): void 
     .option('-r, --role <sealer|observer>', 'role in the groups of the existing node', 'sealer')
     .option('--no-start', 'only create the files')
     .option('-X, --days <number>', 'validity of its certificates in days', '36500')
-    .action(
-      action(async (chain: string, flags: AddNodeFlags) => {
-        const { host, agency, role } = flags
-        if (role !== 'sealer' && role !== 'observer') {
-          throw new UsageError('--role', `"${role}" is neither sealer nor observer`)
-        }
-        const days = parseCount(flags.days, '--days', { min: 1, max: DAYS_MAX })
-        const node = await planNode({ chain, host, agency, days })
-        const folder = join(chain, node.folder)
-        await writeChain(node, folder)
-        terminal.print(`Made ${folder}, node id ${node.nodeId}`)
-        if (!flags.start) {
-          terminal.print(
-            `Start it with ${folder}/start.sh; a member then calls addObserver and addSealer.`,
-          )
-          return EXIT_OK
-        }
-        terminal.status('starting the node')
-        startScript(join(folder, 'start.sh'))
-        await joinGroups({
-          ...node,
-          url: `http://127.0.0.1:${node.ports.rpc}`,
-          member: node.neighbour,
-          role,
-          suite: await suiteOfNode(folder),
-          progress: (text) => terminal.status(text),
-        })
-        terminal.clearStatus()
-        const groups = `${node.groups.length === 1 ? 'group' : 'groups'} ${node.groups.join(', ')}`
-        terminal.print(`It runs, and is ${role} of ${groups}.`)
-        return EXIT_OK
-      }),
-    )
+    .action(async (chain: string, flags: AddNodeFlags) => {
+      const { host, agency, role } = flags
+      if (role !== 'sealer' && role !== 'observer') {
+        throw new UsageError('--role', `"${role}" is neither sealer nor observer`)
+      }
+      const days = daysOf('--days', flags.days)
+      const node = await planNode({ chain, host, agency, days })
+      const folder = join(chain, node.folder)
+      await writeChain(node, folder)
+      terminal.print(`Made ${folder}, node id ${node.nodeId}`)
+      if (!flags.start) {
+        terminal.print(
+          `Start it with ${folder}/start.sh; a member then calls addObserver and addSealer.`,
+        )
+      }
+      terminal.status('starting the node')
+      startScript(join(folder, 'start.sh'))
+      await joinGroups({
+        ...node,
+        url: `http://127.0.0.1:${node.ports.rpc}`,
+        member: node.neighbour,
+        role,
+        suite: await suiteOfNode(folder),
+        progress: (text) => terminal.status(text),
+      })
+      terminal.clearStatus()
+      const groups = `${node.groups.length === 1 ? 'group' : 'groups'} ${node.groups.join(', ')}`
+      terminal.print(`It runs, and is ${role} of ${groups}.`)
+    })
 }

@@ -19,7 +19,7 @@ import {
   followAgent,
   readSettings,
 } from '@bcos-ts/provision/organisation'
-import { askYesNo, EXIT_OK, isTty, parseCount, type Terminal, UsageError } from '@bcos-ts/shell'
+import { askYesNo, isTty, parseCount, type Terminal, UsageError } from '@bcos-ts/shell'
 import { MAIN_FILE } from '../main-file.ts'
 import { stopSignal } from '../stop-signal.ts'
 import {
@@ -76,7 +76,7 @@ async function create(
   })
 }
 
-function addCreate({ alliance, terminal, clock, action }: Parts): void {
+function addCreate({ alliance, terminal, clock }: Parts): void {
   alliance
     .command('create')
     .description('create an alliance with this organisation as its first member')
@@ -92,38 +92,35 @@ function addCreate({ alliance, terminal, clock, action }: Parts): void {
     .option(...PORTS_OPTION)
     .option(...FOLDER_OPTION)
     .action(
-      action(
-        async (
-          name: string,
-          flags: NetworkFlags & {
-            readonly title: string
-            readonly approvals: string
-            readonly guomi?: boolean
-            readonly cppNodes?: boolean
-          },
-        ) => {
-          const { folder, host, ports, title, guomi = false } = flags
-          const origin = {
-            kind: 'founder',
-            title,
-            approvals: approvalsOf(flags.approvals),
-          } as const
-          const protection = flags.cppNodes === true ? 'committee' : 'closed'
-          const request = { folder, name, host, ports, isGuomi: guomi, origin, protection } as const
-          const settings = await create(request, { terminal, clock })
-          terminal.status('creating the alliance')
-          await followAgent(folder, ({ phase }) => phase === 'member')
-          terminal.clearStatus()
-          terminal.print(`${name} has created the alliance "${title}".`)
-          printPlaces(terminal, folder, settings)
-          terminal.print(`Invite others with: bcos-ts alliance invite NAME${folderHint(folder)}`)
-          return EXIT_OK
+      async (
+        name: string,
+        flags: NetworkFlags & {
+          readonly title: string
+          readonly approvals: string
+          readonly guomi?: boolean
+          readonly cppNodes?: boolean
         },
-      ),
+      ) => {
+        const { folder, host, ports, title, guomi = false } = flags
+        const origin = {
+          kind: 'founder',
+          title,
+          approvals: approvalsOf(flags.approvals),
+        } as const
+        const protection = flags.cppNodes === true ? 'committee' : 'closed'
+        const request = { folder, name, host, ports, isGuomi: guomi, origin, protection } as const
+        const settings = await create(request, { terminal, clock })
+        terminal.status('creating the alliance')
+        await followAgent(folder, ({ phase }) => phase === 'member')
+        terminal.clearStatus()
+        terminal.print(`${name} has created the alliance "${title}".`)
+        printPlaces(terminal, folder, settings)
+        terminal.print(`Invite others with: bcos-ts alliance invite NAME${folderHint(folder)}`)
+      },
     )
 }
 
-function addInvite({ alliance, terminal, action }: Parts): void {
+function addInvite({ alliance, terminal }: Parts): void {
   alliance
     .command('invite')
     .description('create an invitation for each organisation')
@@ -133,34 +130,31 @@ function addInvite({ alliance, terminal, action }: Parts): void {
     .option('--qr', 'show QR codes (default: on a terminal)')
     .option(...FOLDER_OPTION)
     .action(
-      action(
-        async (
-          names: readonly string[],
-          flags: FolderFlag & {
-            readonly hours: string
-            readonly qr?: boolean
-            readonly observer?: boolean
-          },
-        ) => {
-          const hours = parseCount(flags.hours, '--hours', { min: 1, max: HOURS_MAX })
-          for (const name of names) if (!isName(name)) throw new UsageError(name, NAME_RULE)
-          const { invite, inviteObserver } = connectAgent(flags.folder)
-          for (const name of names) {
-            const { text } = await (flags.observer === true ? inviteObserver : invite)({
-              name,
-              hours,
-            })
-            terminal.say(`Send this to ${name}. It is valid once, for ${counted(hours, 'hour')}:`)
-            terminal.print(`bcos-ts alliance join ${text}`)
-            if (flags.qr ?? isTty(terminal.output)) terminal.print(qrCodeOf(text))
-          }
-          return EXIT_OK
+      async (
+        names: readonly string[],
+        flags: FolderFlag & {
+          readonly hours: string
+          readonly qr?: boolean
+          readonly observer?: boolean
         },
-      ),
+      ) => {
+        const hours = parseCount(flags.hours, '--hours', { min: 1, max: HOURS_MAX })
+        for (const name of names) if (!isName(name)) throw new UsageError(name, NAME_RULE)
+        const { invite, inviteObserver } = connectAgent(flags.folder)
+        for (const name of names) {
+          const { text } = await (flags.observer === true ? inviteObserver : invite)({
+            name,
+            hours,
+          })
+          terminal.say(`Send this to ${name}. It is valid once, for ${counted(hours, 'hour')}:`)
+          terminal.print(`bcos-ts alliance join ${text}`)
+          if (flags.qr ?? isTty(terminal.output)) terminal.print(qrCodeOf(text))
+        }
+      },
     )
 }
 
-function addJoin({ alliance, terminal, clock, action }: Parts): void {
+function addJoin({ alliance, terminal, clock }: Parts): void {
   alliance
     .command('join')
     .description('join an alliance with an invitation')
@@ -169,73 +163,64 @@ function addJoin({ alliance, terminal, clock, action }: Parts): void {
     .option(...HOST_OPTION)
     .option(...PORTS_OPTION)
     .option(...FOLDER_OPTION)
-    .action(
-      action(async (first: string, rest: readonly string[], flags: NetworkFlags) => {
-        const text = [first, ...rest].join('')
-        const { folder, host, ports } = flags
-        const invitation = decodeInvitation(text)
-        const origin = { kind: 'candidate', invitation: text } as const
-        const { followRequest, hasAskedWith } = await import('@bcos-ts/provision')
-        if (!hasAskedWith(folder, text)) {
-          if (invitation.untilMs < clock.nowMs()) throw new InvitationError('it has expired')
-          const { name, suite } = invitation
-          const isGuomi = suite.name === 'guomi'
-          const request = { folder, name, host, ports, isGuomi, origin }
-          await create(request, { terminal, clock })
-        }
-        const { self, title, members } = await followRequest(folder, requestReporter(terminal))
-        terminal.clearStatus()
-        terminal.print(
-          `${self} is a member of ${title}, with ${counted(members.length - 1, 'other')}.`,
-        )
-        printPlaces(terminal, folder, readSettings(folder))
-        return EXIT_OK
-      }),
-    )
+    .action(async (first: string, rest: readonly string[], flags: NetworkFlags) => {
+      const text = [first, ...rest].join('')
+      const { folder, host, ports } = flags
+      const invitation = decodeInvitation(text)
+      const origin = { kind: 'candidate', invitation: text } as const
+      const { followRequest, hasAskedWith } = await import('@bcos-ts/provision')
+      if (!hasAskedWith(folder, text)) {
+        if (invitation.untilMs < clock.nowMs()) throw new InvitationError('it has expired')
+        const { name, suite } = invitation
+        const isGuomi = suite.name === 'guomi'
+        const request = { folder, name, host, ports, isGuomi, origin }
+        await create(request, { terminal, clock })
+      }
+      const { self, title, members } = await followRequest(folder, requestReporter(terminal))
+      terminal.clearStatus()
+      terminal.print(
+        `${self} is a member of ${title}, with ${counted(members.length - 1, 'other')}.`,
+      )
+      printPlaces(terminal, folder, readSettings(folder))
+    })
 }
 
-function addDecisions({ alliance, terminal, action }: Parts): void {
+function addDecisions({ alliance, terminal }: Parts): void {
   alliance
     .command('approve')
     .description('approve the request of an organisation, or show all requests')
     .argument('[organisation]', 'its name')
     .argument('[words...]', 'the words that the organisation has read to you')
     .option(...FOLDER_OPTION)
-    .action(
-      action(async (name: string | undefined, words: readonly string[], { folder }: FolderFlag) => {
-        const control = connectAgent(folder)
-        const view = await control.view()
-        if (name === undefined) {
-          if (view.requests.length === 0) terminal.print('There are no requests.')
-          printRequests(terminal, view)
-          return EXIT_OK
-        }
-        const request = await compared(terminal, requestOf(view.requests, name), words.join(' '))
-        await control.vote({ request: request.id, isFor: true })
-        const { requests } = await control.view()
-        const open = requests.find(({ id }) => id === request.id)
-        terminal.print(
-          open === undefined
-            ? `${request.name} is a member.`
-            : `${open.votesFor.length} of ${open.votesNeeded} members have approved ${open.name}.`,
-        )
-        return EXIT_OK
-      }),
-    )
+    .action(async (name: string | undefined, words: readonly string[], { folder }: FolderFlag) => {
+      const control = connectAgent(folder)
+      const view = await control.view()
+      if (name === undefined) {
+        if (view.requests.length === 0) terminal.print('There are no requests.')
+        printRequests(terminal, view)
+        return
+      }
+      const request = await compared(terminal, requestOf(view.requests, name), words.join(' '))
+      await control.vote({ request: request.id, isFor: true })
+      const { requests } = await control.view()
+      const open = requests.find(({ id }) => id === request.id)
+      terminal.print(
+        open === undefined
+          ? `${request.name} is a member.`
+          : `${open.votesFor.length} of ${open.votesNeeded} members have approved ${open.name}.`,
+      )
+    })
   alliance
     .command('decline')
     .description('decline the request of an organisation')
     .argument('<organisation>', 'its name')
     .option(...FOLDER_OPTION)
-    .action(
-      action(async (name: string, { folder }: FolderFlag) => {
-        const control = connectAgent(folder)
-        const request = requestOf((await control.view()).requests, name)
-        await control.vote({ request: request.id, isFor: false })
-        terminal.print(`You have declined ${request.name}.`)
-        return EXIT_OK
-      }),
-    )
+    .action(async (name: string, { folder }: FolderFlag) => {
+      const control = connectAgent(folder)
+      const request = requestOf((await control.view()).requests, name)
+      await control.vote({ request: request.id, isFor: false })
+      terminal.print(`You have declined ${request.name}.`)
+    })
 }
 
 function requestOf(requests: readonly RequestView[], name: string): RequestView {
@@ -266,27 +251,24 @@ async function compared(
 }
 
 /** Called by `agent/start.sh`. */
-function addAgent({ alliance, terminal, clock, action }: Parts): void {
+function addAgent({ alliance, terminal, clock }: Parts): void {
   alliance
     .command('agent', { hidden: true })
     .argument('<settings>', 'settings.json in the folder of the agent')
-    .action(
-      action(async (settings: string) => {
-        // Continues after the end of the terminal, because Node.js resets the effect of nohup.
-        process.on('SIGHUP', () => {})
-        const logger = printLogger(terminal, clock)
-        const { runAgent } = await import('@bcos-ts/provision')
-        for (let isReplaced = true; isReplaced;) {
-          const replaced = new AbortController()
-          const onReplaced = (): void => replaced.abort()
-          const agent = await runAgent(dirname(dirname(settings)), { clock, logger, onReplaced })
-          await stopSignal(replaced.signal)
-          await agent.stop()
-          isReplaced = replaced.signal.aborted
-        }
-        return EXIT_OK
-      }),
-    )
+    .action(async (settings: string) => {
+      // Continues after the end of the terminal, because Node.js resets the effect of nohup.
+      process.on('SIGHUP', () => {})
+      const logger = printLogger(terminal, clock)
+      const { runAgent } = await import('@bcos-ts/provision')
+      for (let isReplaced = true; isReplaced;) {
+        const replaced = new AbortController()
+        const onReplaced = (): void => replaced.abort()
+        const agent = await runAgent(dirname(dirname(settings)), { clock, logger, onReplaced })
+        await stopSignal(replaced.signal)
+        await agent.stop()
+        isReplaced = replaced.signal.aborted
+      }
+    })
 }
 
 function approvalsOf(text: string): Approvals {

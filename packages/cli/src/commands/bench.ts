@@ -9,9 +9,10 @@ import {
   WORKLOADS,
 } from '@bcos-ts/bench'
 import { systemRandom, toHex } from '@bcos-ts/common'
-import { EXIT_OK, UsageError, wholeNumber, writeJson } from '@bcos-ts/shell'
+import { UsageError, wholeNumber, writeJson } from '@bcos-ts/shell'
 import { MAIN_FILE } from '../main-file.ts'
 import type { CommandContext } from './context.ts'
+import { helpList } from './options.ts'
 
 interface BenchOptions {
   readonly nodes: string
@@ -40,7 +41,7 @@ const WARM_UP_MAX = 10_000
 const SEED_BYTES = 8
 const PERCENT = 100
 
-export function addBench({ program, terminal, clock, action }: CommandContext): void {
+export function addBench({ program, terminal, clock }: CommandContext): void {
   program
     .command('bench')
     .description('send load to a new or a running chain, and measure its speed')
@@ -83,32 +84,27 @@ export function addBench({ program, terminal, clock, action }: CommandContext): 
     )
     .option('-o, --output <file>', 'write the result as JSON')
     .addHelpText('after', workloadHelp())
-    .action(
-      action(async (options: BenchOptions) => {
-        const result = await bench(
-          {
-            openChain: chainOpener(options),
-            workloads: workloadsOf(options.workload),
-            plan: planOf(options),
-            accountCount: numberOf('--accounts', options.accounts, 1000),
-            seed: options.seed ?? toHex(systemRandom.bytes(SEED_BYTES)),
-            command: `bcos-ts ${process.argv.slice(2).join(' ')}`,
-            onProgress: (text) => terminal.status(text),
-          },
-          clock.nowMs(),
-        )
-        terminal.clearStatus()
-        printResult(terminal, result)
-        if (options.output !== undefined) await writeJson(resolve(options.output), result)
-        return EXIT_OK
-      }),
-    )
+    .action(async (options: BenchOptions) => {
+      const result = await bench(
+        {
+          openChain: chainOpener(options),
+          workloads: workloadsOf(options.workload),
+          plan: planOf(options),
+          accountCount: numberOf('--accounts', options.accounts, 1000),
+          seed: options.seed ?? toHex(systemRandom.bytes(SEED_BYTES)),
+          command: `bcos-ts ${process.argv.slice(2).join(' ')}`,
+          onProgress: (text) => terminal.status(text),
+        },
+        clock.nowMs(),
+      )
+      terminal.clearStatus()
+      printResult(terminal, result)
+      if (options.output !== undefined) await writeJson(resolve(options.output), result)
+    })
 }
 
 function workloadHelp(): string {
-  const width = Math.max(...WORKLOADS.map(({ name }) => name.length))
-  const lines = WORKLOADS.map(({ name, description }) => `  ${name.padEnd(width)}  ${description}`)
-  return `\nWorkloads:\n${lines.join('\n')}`
+  return `\nWorkloads:\n${helpList(WORKLOADS.map(({ name, description }) => [name, description]))}`
 }
 
 function numberOf(option: string, text: string, max = COUNT_MAX): number {

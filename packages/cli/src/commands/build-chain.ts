@@ -13,7 +13,6 @@ import {
   writeChain,
 } from '@bcos-ts/provision'
 import {
-  EXIT_OK,
   parseCount,
   readText,
   tableOf,
@@ -23,6 +22,7 @@ import {
 } from '@bcos-ts/shell'
 import { MAIN_FILE } from '../main-file.ts'
 import type { CommandContext } from './context.ts'
+import { daysOf } from './options.ts'
 
 /** Flags from the command line. Letters are those of `build_chain.sh`. */
 interface BuildChainFlags {
@@ -57,10 +57,9 @@ interface BuildChainFlags {
   readonly listReleases?: boolean
 }
 
-const DAYS_MAX = 365_000
 const NODE_ID_SHOWN = 8
 
-export function addBuildChain({ program, terminal, clock, action }: CommandContext): void {
+export function addBuildChain({ program, terminal, clock }: CommandContext): void {
   program
     .command('build-chain')
     .description('create the files of a chain: keys, certificates, configuration, scripts')
@@ -93,24 +92,21 @@ export function addBuildChain({ program, terminal, clock, action }: CommandConte
     .option('-d, --docker', 'not supported')
     .option('-e, --binary <path>', 'not supported')
     .option('-q, --list-releases', 'not supported')
-    .action(
-      action(async (flags: BuildChainFlags) => {
-        const options = await chainOptions(flags)
-        terminal.status('creating keys and certificates')
-        const plan = await buildChain({
-          ...options,
-          command: [process.execPath, MAIN_FILE],
-          nowMs: clock.nowMs(),
-        })
-        await writeChain(plan, flags.output)
-        terminal.clearStatus()
-        printSummary(terminal, plan, flags.output)
-        if (options.storage !== undefined && options.storage !== 'rocksdb') {
-          terminal.print(DATABASE_HINT)
-        }
-        return EXIT_OK
-      }),
-    )
+    .action(async (flags: BuildChainFlags) => {
+      const options = await chainOptions(flags)
+      terminal.status('creating keys and certificates')
+      const plan = await buildChain({
+        ...options,
+        command: [process.execPath, MAIN_FILE],
+        nowMs: clock.nowMs(),
+      })
+      await writeChain(plan, flags.output)
+      terminal.clearStatus()
+      printSummary(terminal, plan, flags.output)
+      if (options.storage !== undefined && options.storage !== 'rocksdb') {
+        terminal.print(DATABASE_HINT)
+      }
+    })
 }
 
 /** Converts flags of `build_chain.sh` to options. Throws `CLI_USAGE`, `CLI_UNSUPPORTED_FLAG` and file errors. */
@@ -131,7 +127,7 @@ async function chainOptions(
     ...(chainId !== undefined && {
       chainId: parseCount(chainId, '-C', { min: 0, max: Number.MAX_SAFE_INTEGER }),
     }),
-    ...(days !== undefined && { days: parseCount(days, '-X', { min: 1, max: DAYS_MAX }) }),
+    ...(days !== undefined && { days: daysOf('-X', days) }),
     ...(listenIp !== undefined && { listenAddress: listenIp }),
     ...(chainCa !== undefined && { chainCa }),
     ...(guomiChainCa !== undefined && { guomiChainCa }),

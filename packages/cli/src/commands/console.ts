@@ -4,6 +4,7 @@ import { CONTRACT_FOLDER } from '@bcos-ts/relay'
 import { ACCOUNT_FOLDER_DEFAULT } from '@bcos-ts/shell'
 import { InvalidArgumentError } from 'commander'
 import type { CommandContext } from './context.ts'
+import { append } from './options.ts'
 import { tokenPin } from './token-pin.ts'
 
 export function addConsole({ program, terminal, clock, action }: CommandContext): void {
@@ -55,8 +56,4 @@ function groupOf(text: string): number {
   const group = Number(text)
   if (Number.isSafeInteger(group) && group >= 1 && group <= 32_767) return group
   throw new InvalidArgumentError('it is a number from 1 to 32767.')
-}
-
-function append(text: string, before: readonly string[] = []): readonly string[] {
-  return [...before, text]
 }

@@ -7,7 +7,7 @@ export interface CommandContext {
   readonly program: Command
   readonly terminal: Terminal
   readonly clock: Clock
-  /** Wraps an action. Its result becomes the exit code. */
+  /** Wraps an action whose result is the exit code. Any other action exits with 0, unless it throws. */
   readonly action: <TArguments extends readonly unknown[]>(
     run: (...given: TArguments) => Promise<number>,
   ) => (...given: TArguments) => Promise<void>

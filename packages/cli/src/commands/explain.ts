@@ -1,24 +1,21 @@
 import type { ErrorHelp } from '@bcos-ts/node'
-import { EXIT_OK, type Terminal, UsageError } from '@bcos-ts/shell'
+import { type Terminal, UsageError } from '@bcos-ts/shell'
 import { errorHelp, findHelp, nearestCodes, numberText, titleOf } from '../explain/error-help.ts'
 import type { CommandContext } from './context.ts'
 
 const QUERY_LENGTH_MAX = 200
 
-export function addExplain({ program, terminal, action }: CommandContext): void {
+export function addExplain({ program, terminal }: CommandContext): void {
   program
     .command('explain')
     .description('explain an error code or number; without one, list all errors')
     .argument('[code]', 'CONFIG_SYNTAX, -40011, 0x16, RevertInstruction, …')
     // Negative numbers are codes, not options.
     .allowUnknownOption()
-    .action(
-      action(async (code: string | undefined) => {
-        if (code === undefined) listAll(terminal)
-        else explain(terminal, code)
-        return EXIT_OK
-      }),
-    )
+    .action(async (code: string | undefined) => {
+      if (code === undefined) listAll(terminal)
+      else explain(terminal, code)
+    })
 }
 
 function explain(terminal: Terminal, code: string): void {

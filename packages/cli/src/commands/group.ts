@@ -1,19 +1,19 @@
 import { type AllianceControl, type Role, stopText } from '@bcos-ts/alliance'
 import { connectAgent, groupNumber, namesIn } from '@bcos-ts/provision/organisation'
-import { EXIT_OK, type Terminal } from '@bcos-ts/shell'
+import type { Terminal } from '@bcos-ts/shell'
 import { FOLDER_OPTION, type FolderFlag } from './alliance/member-commands.ts'
 import { printGroups, roleText } from './alliance/print-view.ts'
 import type { CommandContext } from './context.ts'
 
-type Parts = Omit<CommandContext, 'program' | 'clock'> & {
+type Parts = Pick<CommandContext, 'terminal'> & {
   readonly group: CommandContext['program']
 }
 
-export function addGroup({ program, terminal, action }: CommandContext): void {
+export function addGroup({ program, terminal }: CommandContext): void {
   const group = program
     .command('group')
     .description('create groups with members of the alliance, and change who takes part')
-  const parts: Parts = { group, terminal, action }
+  const parts: Parts = { group, terminal }
   addCreate(parts)
   addAnswers(parts)
   addRoles(parts)
@@ -22,15 +22,12 @@ export function addGroup({ program, terminal, action }: CommandContext): void {
     .command('list')
     .description('show all groups, the roles on their chains, and why one has stopped')
     .option(...FOLDER_OPTION)
-    .action(
-      action(async ({ folder }: FolderFlag) => {
-        printGroups(terminal, await connectAgent(folder).view())
-        return EXIT_OK
-      }),
-    )
+    .action(async ({ folder }: FolderFlag) => {
+      printGroups(terminal, await connectAgent(folder).view())
+    })
 }
 
-function addCreate({ group, terminal, action }: Parts): void {
+function addCreate({ group, terminal }: Parts): void {
   group
     .command('create')
     .description('propose a group; it starts when all members have accepted')
@@ -39,36 +36,30 @@ function addCreate({ group, terminal, action }: Parts): void {
     .option('-o, --observers <organisations>', 'observers, separated by commas', '')
     .option(...FOLDER_OPTION)
     .action(
-      action(
-        async (
-          name: string,
-          flags: FolderFlag & { readonly with: string; readonly observers: string },
-        ) => {
-          const control = connectAgent(flags.folder)
-          const observers = namesIn(flags.observers)
-          await control.proposeGroup({ name, sealers: namesIn(flags.with), observers })
-          await printGroup(terminal, control, name)
-          return EXIT_OK
-        },
-      ),
+      async (
+        name: string,
+        flags: FolderFlag & { readonly with: string; readonly observers: string },
+      ) => {
+        const control = connectAgent(flags.folder)
+        const observers = namesIn(flags.observers)
+        await control.proposeGroup({ name, sealers: namesIn(flags.with), observers })
+        await printGroup(terminal, control, name)
+      },
     )
 }
 
-function addAnswers({ group, terminal, action }: Parts): void {
+function addAnswers({ group, terminal }: Parts): void {
   for (const isYes of [true, false]) {
     group
       .command(isYes ? 'accept' : 'decline')
       .description(isYes ? 'accept to take part in groups' : 'decline to take part in groups')
       .argument('<groups...>', 'names of the groups')
       .option(...FOLDER_OPTION)
-      .action(
-        action(async (groups: readonly string[], { folder }: FolderFlag) => {
-          const control = connectAgent(folder)
-          await control.answer({ groups, isYes })
-          for (const name of groups) await printGroup(terminal, control, name)
-          return EXIT_OK
-        }),
-      )
+      .action(async (groups: readonly string[], { folder }: FolderFlag) => {
+        const control = connectAgent(folder)
+        await control.answer({ groups, isYes })
+        for (const name of groups) await printGroup(terminal, control, name)
+      })
   }
 }
 
@@ -84,15 +75,14 @@ const ROLE_COMMANDS: readonly RoleCommand[] = [
   { name: 'remove', description: 'vote to remove a member from groups', role: 'none' },
 ]
 
-function addRoles({ group, terminal, action }: Parts): void {
+function addRoles({ group, terminal }: Parts): void {
   const change = async (
     init: Parameters<AllianceControl['changeRole']>[0],
     { folder }: FolderFlag,
-  ): Promise<number> => {
+  ): Promise<void> => {
     const control = connectAgent(folder)
     await control.changeRole(init)
     for (const name of init.groups) await printGroup(terminal, control, name)
-    return EXIT_OK
   }
   group
     .command('invite')
@@ -102,14 +92,11 @@ function addRoles({ group, terminal, action }: Parts): void {
     .option('--observer', 'as observer, for example a regulator')
     .option(...FOLDER_OPTION)
     .action(
-      action(
-        async (
-          member: string,
-          groups: readonly string[],
-          flags: FolderFlag & { readonly observer?: boolean },
-        ) =>
-          change({ member, groups, role: flags.observer === true ? 'observer' : 'sealer' }, flags),
-      ),
+      async (
+        member: string,
+        groups: readonly string[],
+        flags: FolderFlag & { readonly observer?: boolean },
+      ) => change({ member, groups, role: flags.observer === true ? 'observer' : 'sealer' }, flags),
     )
   for (const { name, description, role } of ROLE_COMMANDS) {
     group
@@ -118,10 +105,8 @@ function addRoles({ group, terminal, action }: Parts): void {
       .argument('<organisation>', 'its name')
       .argument('<groups...>', 'names of the groups')
       .option(...FOLDER_OPTION)
-      .action(
-        action(async (member: string, groups: readonly string[], flags: FolderFlag) =>
-          change({ member, groups, role }, flags),
-        ),
+      .action(async (member: string, groups: readonly string[], flags: FolderFlag) =>
+        change({ member, groups, role }, flags),
       )
   }
   group
@@ -129,15 +114,13 @@ function addRoles({ group, terminal, action }: Parts): void {
     .description('leave groups')
     .argument('<groups...>', 'names of the groups')
     .option(...FOLDER_OPTION)
-    .action(
-      action(async (groups: readonly string[], flags: FolderFlag) => {
-        const { self } = await connectAgent(flags.folder).view()
-        return change({ member: self, groups, role: 'none' }, flags)
-      }),
-    )
+    .action(async (groups: readonly string[], flags: FolderFlag) => {
+      const { self } = await connectAgent(flags.folder).view()
+      return change({ member: self, groups, role: 'none' }, flags)
+    })
 }
 
-function addClose({ group, terminal, action }: Parts): void {
+function addClose({ group, terminal }: Parts): void {
   group
     .command('close')
     .description(
@@ -150,24 +133,21 @@ function addClose({ group, terminal, action }: Parts): void {
     .option('--cpp-nodes', 'use only the committee of 2.x, so that C++ nodes can take part')
     .option(...FOLDER_OPTION)
     .action(
-      action(
-        async (names: readonly string[], flags: FolderFlag & { readonly cppNodes?: boolean }) => {
-          const control = connectAgent(flags.folder)
-          const protection = flags.cppNodes === true ? 'committee' : 'closed'
-          const before = await control.view()
-          for (const number of names.map((name) => groupNumber(before, name))) {
-            await control.closeGroup({ group: number, protection })
-            const { ledger, groups } = await control.view()
-            const now = number === 1 ? ledger : groups.find((one) => one.number === number)
-            terminal.print(
-              now?.protection === protection
-                ? `All sealers of group ${number} have voted. Register the accounts that write in it: bcos-ts account register`
-                : `Group ${number} changes when all its sealers have voted. So far: ${now?.closingVotes?.join(', ')}`,
-            )
-          }
-          return EXIT_OK
-        },
-      ),
+      async (names: readonly string[], flags: FolderFlag & { readonly cppNodes?: boolean }) => {
+        const control = connectAgent(flags.folder)
+        const protection = flags.cppNodes === true ? 'committee' : 'closed'
+        const before = await control.view()
+        for (const number of names.map((name) => groupNumber(before, name))) {
+          await control.closeGroup({ group: number, protection })
+          const { ledger, groups } = await control.view()
+          const now = number === 1 ? ledger : groups.find((one) => one.number === number)
+          terminal.print(
+            now?.protection === protection
+              ? `All sealers of group ${number} have voted. Register the accounts that write in it: bcos-ts account register`
+              : `Group ${number} changes when all its sealers have voted. So far: ${now?.closingVotes?.join(', ')}`,
+          )
+        }
+      },
     )
 }
 

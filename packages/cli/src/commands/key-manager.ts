@@ -2,17 +2,16 @@ import { appendFileSync, existsSync, writeFileSync } from 'node:fs'
 import { startKeyManager, SuperKeys } from '@bcos-ts/chain-data/key-manager'
 import { systemRandom, toHex } from '@bcos-ts/common'
 import {
-  EXIT_OK,
   OutputExistsError,
   readText,
   systemReasonOf,
   type Terminal,
   UnwritableFileError,
   UsageError,
-  wholeNumber,
 } from '@bcos-ts/shell'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
+import { append, portOf } from './options.ts'
 
 interface KeyManagerOptions {
   readonly superKey: string
@@ -27,9 +26,8 @@ interface KeyManagerOptions {
 
 const SUPER_KEY_BYTES = 32
 const OWNER_ONLY = 0o600
-const PORT_MAX = 65_535
 
-export function addKeyManager({ program, terminal, clock, action }: CommandContext): void {
+export function addKeyManager({ program, terminal, clock }: CommandContext): void {
   program
     .command('key-manager')
     .description('return data keys to the nodes of an organisation, for disk encryption')
@@ -38,37 +36,34 @@ export function addKeyManager({ program, terminal, clock, action }: CommandConte
     .option(
       '--former <file>',
       'former super key, which still decrypts; can be repeated',
-      (file: string, files: readonly string[]) => [...files, file],
-      [] as readonly string[],
+      append,
+      [],
     )
     .option('--host <address>', 'address to listen on', '127.0.0.1')
     .option('-p, --port <number>', 'port to listen on; 0: any free port', '20000')
     .option('--allow <addresses>', 'only these clients, separated by commas (default: all)')
     .option('--audit <file>', 'log of all requests', 'key-manager.log')
     .option('-g, --guomi', 'for chains with national cryptography')
-    .action(
-      action(async (options: KeyManagerOptions) => {
-        if (options.new === true) createSuperKey(options.superKey)
-        const keys = new SuperKeys(
-          options.guomi === true ? 'guomi' : 'standard',
-          await readSuperKey(options.superKey),
-          await Promise.all(options.former.map(readSuperKey)),
-        )
-        const { host, audit } = options
-        const manager = await startKeyManager({
-          host,
-          port: wholeNumber('--port', options.port, { min: 0, max: PORT_MAX }),
-          keys,
-          allowed: options.allow?.split(',').map((one) => one.trim()),
-          clock,
-          audit: (line) => appendFileSync(audit, line, { mode: OWNER_ONLY }),
-        })
-        printStart(terminal, { ...options, port: manager.port })
-        await stopSignal()
-        await manager.stop()
-        return EXIT_OK
-      }),
-    )
+    .action(async (options: KeyManagerOptions) => {
+      if (options.new === true) createSuperKey(options.superKey)
+      const keys = new SuperKeys(
+        options.guomi === true ? 'guomi' : 'standard',
+        await readSuperKey(options.superKey),
+        await Promise.all(options.former.map(readSuperKey)),
+      )
+      const { host, audit } = options
+      const manager = await startKeyManager({
+        host,
+        port: portOf('--port', options.port),
+        keys,
+        allowed: options.allow?.split(',').map((one) => one.trim()),
+        clock,
+        audit: (line) => appendFileSync(audit, line, { mode: OWNER_ONLY }),
+      })
+      printStart(terminal, { ...options, port: manager.port })
+      await stopSignal()
+      await manager.stop()
+    })
 }
 
 function createSuperKey(file: string): void {

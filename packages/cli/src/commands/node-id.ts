@@ -1,15 +1,12 @@
-import { EXIT_OK, nodeIdOfFile } from '@bcos-ts/shell'
+import { nodeIdOfFile } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
 
-export function addNodeId({ program, terminal, action }: CommandContext): void {
+export function addNodeId({ program, terminal }: CommandContext): void {
   program
     .command('node-id')
     .description('print the node id in a key, a certificate or a node.nodeid file')
     .argument('<file>', 'node.key, node.crt, gmnode.key, …')
-    .action(
-      action(async (file: string) => {
-        terminal.print(await nodeIdOfFile(file))
-        return EXIT_OK
-      }),
-    )
+    .action(async (file: string) => {
+      terminal.print(await nodeIdOfFile(file))
+    })
 }

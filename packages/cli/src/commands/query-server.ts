@@ -1,18 +1,16 @@
 import { join } from 'node:path'
 import { createLogger } from '@bcos-ts/common'
 import { startQueryServer } from '@bcos-ts/node'
-import { EXIT_OK, wholeNumber } from '@bcos-ts/shell'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
+import { portOf } from './options.ts'
 
 interface QueryServerOptions {
   readonly host: string
   readonly port: string
 }
 
-const PORT_MAX = 65_535
-
-export function addQueryServer({ program, terminal, action }: CommandContext): void {
+export function addQueryServer({ program, terminal }: CommandContext): void {
   program
     .command('query-server')
     .description('answer queries from the database server of a node, without load on the node')
@@ -22,24 +20,21 @@ export function addQueryServer({ program, terminal, action }: CommandContext): v
     )
     .option('--host <address>', 'address to listen on', '127.0.0.1')
     .option('-p, --port <number>', 'port of JSON-RPC; 0: any free port', '8645')
-    .action(
-      action(async (folder: string, { host, port }: QueryServerOptions) => {
-        const server = await startQueryServer({
-          configFile: join(folder, 'config.ini'),
-          host,
-          port: wholeNumber('--port', port, { min: 0, max: PORT_MAX }),
-          logger: createLogger({
-            isOn: (level) => level === 'warn' || level === 'error' || level === 'fatal',
-            write: ({ message, fields }) => terminal.say(`${message}: ${JSON.stringify(fields)}`),
-          }),
-        })
-        const groups = server.groupIds.join(', ')
-        terminal.print(
-          `JSON-RPC: http://${host}:${server.port}, groups: ${groups}. Press Ctrl-C to end it.`,
-        )
-        await stopSignal()
-        await server.stop()
-        return EXIT_OK
-      }),
-    )
+    .action(async (folder: string, { host, port }: QueryServerOptions) => {
+      const server = await startQueryServer({
+        configFile: join(folder, 'config.ini'),
+        host,
+        port: portOf('--port', port),
+        logger: createLogger({
+          isOn: (level) => level === 'warn' || level === 'error' || level === 'fatal',
+          write: ({ message, fields }) => terminal.say(`${message}: ${JSON.stringify(fields)}`),
+        }),
+      })
+      const groups = server.groupIds.join(', ')
+      terminal.print(
+        `JSON-RPC: http://${host}:${server.port}, groups: ${groups}. Press Ctrl-C to end it.`,
+      )
+      await stopSignal()
+      await server.stop()
+    })
 }

@@ -14,6 +14,7 @@ import {
 import { MAIN_FILE } from '../main-file.ts'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
+import { helpList } from './options.ts'
 
 const MS = 1000
 
@@ -84,13 +85,8 @@ async function untilStopped<T>(run: (signal: AbortSignal) => Promise<T>): Promis
   }
 }
 
-function list(entries: readonly (readonly [string, string])[]): string {
-  const width = Math.max(...entries.map(([name]) => name.length))
-  return entries.map(([name, text]) => `  ${name.padEnd(width)}  ${text}`).join('\n')
-}
-
 function listsHelp(): string {
   const adversaries = ADVERSARIES.map(({ name, idea }) => [name, idea] as const)
   const mixes = FAULT_MIXES.map(({ name, description }) => [name, description] as const)
-  return `\nAdversaries:\n${list(adversaries)}\n\nFaults:\n${list(mixes)}`
+  return `\nAdversaries:\n${helpList(adversaries)}\n\nFaults:\n${helpList(mixes)}`
 }

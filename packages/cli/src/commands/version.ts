@@ -1,6 +1,5 @@
 import { buildInfo } from '@bcos-ts/node/build-info'
 import { BINARY_VERSION } from '@bcos-ts/protocol'
-import { EXIT_OK } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
 
 /** Five lines in the form of the C++ node's `-v`, which scripts read (protocol/files §5). */
@@ -15,14 +14,11 @@ export function versionText(): string {
   ].join('\n')
 }
 
-export function addVersion({ program, terminal, action }: CommandContext): void {
+export function addVersion({ program, terminal }: CommandContext): void {
   program
     .command('version')
     .description('show the release, as -v does')
-    .action(
-      action(async () => {
-        terminal.print(versionText())
-        return EXIT_OK
-      }),
-    )
+    .action(async () => {
+      terminal.print(versionText())
+    })
 }

@@ -3,13 +3,14 @@ import { dirname, join, resolve } from 'node:path'
 import { type Clock, isBcosError } from '@bcos-ts/common'
 import { readNodeFiles } from '@bcos-ts/node'
 import { connectAgent, filesOf, FOLDER_DEFAULT } from '@bcos-ts/provision/organisation'
-import { EXIT_OK, newPassword, type Terminal, UsageError, wholeNumber } from '@bcos-ts/shell'
+import { newPassword, type Terminal, UsageError } from '@bcos-ts/shell'
 import { hasWebUsers, setWebPassword, startWebConsole, type WebConsoleInit } from '@bcos-ts/web'
 import { examineNode } from '../doctor/node-doctor.ts'
 import { urlOfNode } from '../doctor/node-rpc.ts'
 import { stopSignal } from '../stop-signal.ts'
 import { SetupProcess } from './alliance/setup-process.ts'
 import type { CommandContext } from './context.ts'
+import { append, portOf } from './options.ts'
 
 interface WebOptions {
   readonly url?: string
@@ -23,9 +24,7 @@ interface WebOptions {
   readonly passwordFile?: string
 }
 
-const PORT_MAX = 65_535
-
-export function addWeb({ program, terminal, clock, action }: CommandContext): void {
+export function addWeb({ program, terminal, clock }: CommandContext): void {
   program
     .command('web')
     .description('open a running node in the browser: blocks, contracts, tables, permissions')
@@ -34,8 +33,8 @@ export function addWeb({ program, terminal, clock, action }: CommandContext): vo
     .option(
       '--other-url <url>',
       'JSON-RPC address of another node, to see the way of transactions; can be repeated',
-      (url: string, urls: readonly string[]) => [...urls, url],
-      [] as readonly string[],
+      append,
+      [],
     )
     .option('--new', 'create an alliance or join one in the browser (default folder: alliance)')
     .option('--host <address>', 'address to listen on', '127.0.0.1')
@@ -43,49 +42,45 @@ export function addWeb({ program, terminal, clock, action }: CommandContext): vo
     .option(
       '--allow-host <name>',
       'host name under which browsers may open it; can be repeated',
-      (name: string, names: readonly string[]) => [...names, name],
-      [] as readonly string[],
+      append,
+      [],
     )
     .option('--users <file>', 'file with users, who log in with a password')
     .option('--add-user <name>', 'add a user to the file, or change the password, and exit')
     .option('--password-file <file>', 'with --add-user: read the password from its first line')
-    .action(
-      action(async (folder: string | undefined, options: WebOptions) => {
-        const { users, addUser } = options
-        if (addUser !== undefined) return addOne(terminal, { ...options, addUser })
-        if (users !== undefined && !(await hasWebUsers(users))) {
-          throw new UsageError('--users', `${users} has no users; add one with --add-user`)
-        }
-        const others = options.otherUrl.map((url) => addressOf('--other-url', url))
-        const { title, release, neighbours = [], ...target } = targetOf(folder, options, clock)
-        const web = await startWebConsole({
-          ...target,
-          otherNodeUrls: [...new Set([...neighbours, ...others])],
-          host: options.host,
-          port: wholeNumber('--port', options.port, { min: 0, max: PORT_MAX }),
-          allowedHosts: options.allowHost,
-          passwordFile: users,
-        })
-        terminal.print(`Web console of ${title}. This link logs you in:\n`)
-        terminal.print(`${web.loginUrl}\n`)
-        terminal.print('Press Ctrl-C to end it.')
-        await stopSignal()
-        await web.stop()
-        release?.()
-        return EXIT_OK
-      }),
-    )
+    .action(async (folder: string | undefined, options: WebOptions) => {
+      const { users, addUser } = options
+      if (addUser !== undefined) return addOne(terminal, { ...options, addUser })
+      if (users !== undefined && !(await hasWebUsers(users))) {
+        throw new UsageError('--users', `${users} has no users; add one with --add-user`)
+      }
+      const others = options.otherUrl.map((url) => addressOf('--other-url', url))
+      const { title, release, neighbours = [], ...target } = targetOf(folder, options, clock)
+      const web = await startWebConsole({
+        ...target,
+        otherNodeUrls: [...new Set([...neighbours, ...others])],
+        host: options.host,
+        port: portOf('--port', options.port),
+        allowedHosts: options.allowHost,
+        passwordFile: users,
+      })
+      terminal.print(`Web console of ${title}. This link logs you in:\n`)
+      terminal.print(`${web.loginUrl}\n`)
+      terminal.print('Press Ctrl-C to end it.')
+      await stopSignal()
+      await web.stop()
+      release?.()
+    })
 }
 
 async function addOne(
   terminal: Terminal,
   { users, addUser, passwordFile }: WebOptions & { readonly addUser: string },
-): Promise<number> {
+): Promise<void> {
   if (users === undefined) throw new UsageError('--add-user', 'name the file with --users')
   const password = await newPassword(terminal, addUser, passwordFile)
   await setWebPassword(users, { name: addUser, password })
   terminal.print(`${addUser} can log in with this password.`)
-  return EXIT_OK
 }
 
 interface Target extends Pick<WebConsoleInit, 'nodeUrl' | 'examine' | 'alliance' | 'setup'> {

@@ -2,12 +2,12 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { readNodeFiles } from '@bcos-ts/node'
 import { filesOf } from '@bcos-ts/provision/organisation'
-import { EXIT_OK, ProbeFailedError, UsageError } from '@bcos-ts/shell'
+import { ProbeFailedError, UsageError } from '@bcos-ts/shell'
 import { type Ask, listOf, numberOf, recordOf, viewRunningNode } from '../doctor/node-rpc.ts'
 import { progressText } from '../why-stuck.ts'
 import type { CommandContext } from './context.ts'
 
-export function addWhyStuck({ program, terminal, action }: CommandContext): void {
+export function addWhyStuck({ program, terminal }: CommandContext): void {
   const command = program.command('why-stuck')
   command
     .description('show why a running node has no new block')
@@ -17,26 +17,23 @@ export function addWhyStuck({ program, terminal, action }: CommandContext): void
       'group; without this option, every other one that waits is shown too',
       '1',
     )
-    .action(
-      action(async (given: string, { group }: { readonly group: string }) => {
-        const groupId = Number(group)
-        if (!Number.isInteger(groupId) || groupId < 1) {
-          throw new UsageError('--group', 'use the number of a group, such as 1')
-        }
-        const folder = existsSync(filesOf(given).settings) ? filesOf(given).node : given
-        const running = await viewRunningNode(readNodeFiles(join(folder, 'config.ini')))
-        if (running === undefined) {
-          throw new ProbeFailedError(`no node answers at the JSON-RPC port of ${folder}; start it`)
-        }
-        const { result, code } = await running.ask('getConsensusProgress', [groupId])
-        const isChosen = command.getOptionValueSource('group') !== 'default'
-        const others = isChosen ? [] : await waitingGroups(running.ask, groupId)
-        const all = [...(result === undefined || result === null ? [] : [result]), ...others]
-        if (all.length === 0) throw new ProbeFailedError(refusal(groupId, code))
-        terminal.print(all.map((one) => progressText(terminal, one)).join('\n\n'))
-        return EXIT_OK
-      }),
-    )
+    .action(async (given: string, { group }: { readonly group: string }) => {
+      const groupId = Number(group)
+      if (!Number.isInteger(groupId) || groupId < 1) {
+        throw new UsageError('--group', 'use the number of a group, such as 1')
+      }
+      const folder = existsSync(filesOf(given).settings) ? filesOf(given).node : given
+      const running = await viewRunningNode(readNodeFiles(join(folder, 'config.ini')))
+      if (running === undefined) {
+        throw new ProbeFailedError(`no node answers at the JSON-RPC port of ${folder}; start it`)
+      }
+      const { result, code } = await running.ask('getConsensusProgress', [groupId])
+      const isChosen = command.getOptionValueSource('group') !== 'default'
+      const others = isChosen ? [] : await waitingGroups(running.ask, groupId)
+      const all = [...(result === undefined || result === null ? [] : [result]), ...others]
+      if (all.length === 0) throw new ProbeFailedError(refusal(groupId, code))
+      terminal.print(all.map((one) => progressText(terminal, one)).join('\n\n'))
+    })
 }
 
 /** The progress of the other groups of a node in which transactions wait or a sealer is not connected. */

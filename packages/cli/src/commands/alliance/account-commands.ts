@@ -4,7 +4,7 @@
  */
 import type { AccountRight } from '@bcos-ts/protocol'
 import { connectAgent, groupNumber, namesIn } from '@bcos-ts/provision/organisation'
-import { EXIT_OK, tableOf } from '@bcos-ts/shell'
+import { tableOf } from '@bcos-ts/shell'
 import type { CommandContext } from '../context.ts'
 import { FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
 
@@ -28,13 +28,12 @@ const RIGHTS: Readonly<Record<AccountRight, string>> = {
 export function addAccountCommands({
   program,
   terminal,
-  action,
-}: Omit<CommandContext, 'clock'>): void {
+}: Pick<CommandContext, 'program' | 'terminal'>): void {
   const set = async (
     accounts: readonly string[],
     flags: Flags,
     right: AccountRight,
-  ): Promise<number> => {
+  ): Promise<void> => {
     const control = connectAgent(flags.folder)
     const view = await control.view()
     const groups = namesIn(flags.groups ?? '').map((name) => groupNumber(view, name))
@@ -42,7 +41,6 @@ export function addAccountCommands({
     if (done.length === 0) terminal.print('These groups are open: every account may write.')
     for (const { account, group } of done)
       terminal.print(`${group}: 0x${account} ${RIGHTS[right]}.`)
-    return EXIT_OK
   }
   program
     .command('register')
@@ -51,10 +49,8 @@ export function addAccountCommands({
     .option(...GROUPS_OPTION)
     .option('--vote', 'let them also vote on settings, permissions and frozen states')
     .option(...FOLDER_OPTION)
-    .action(
-      action((accounts: readonly string[], flags: Flags) =>
-        set(accounts, flags, flags.vote === true ? 'vote' : 'write'),
-      ),
+    .action((accounts: readonly string[], flags: Flags) =>
+      set(accounts, flags, flags.vote === true ? 'vote' : 'write'),
     )
   program
     .command('unregister')
@@ -62,21 +58,18 @@ export function addAccountCommands({
     .argument('<addresses...>', 'addresses of the accounts')
     .option(...GROUPS_OPTION)
     .option(...FOLDER_OPTION)
-    .action(action((accounts: readonly string[], flags: Flags) => set(accounts, flags, 'none')))
+    .action((accounts: readonly string[], flags: Flags) => set(accounts, flags, 'none'))
   program
     .command('registered')
     .description('list the accounts of this organisation in closed groups')
     .option(...FOLDER_OPTION)
-    .action(
-      action(async ({ folder }: FolderFlag) => {
-        const accounts = await connectAgent(folder).accounts()
-        const rows = accounts.map(({ group, account, right }) => [
-          group,
-          `0x${account}`,
-          RIGHTS[right],
-        ])
-        terminal.print(tableOf(terminal, ['group', 'account', 'right'], rows))
-        return EXIT_OK
-      }),
-    )
+    .action(async ({ folder }: FolderFlag) => {
+      const accounts = await connectAgent(folder).accounts()
+      const rows = accounts.map(({ group, account, right }) => [
+        group,
+        `0x${account}`,
+        RIGHTS[right],
+      ])
+      terminal.print(tableOf(terminal, ['group', 'account', 'right'], rows))
+    })
 }

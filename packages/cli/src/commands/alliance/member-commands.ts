@@ -1,6 +1,5 @@
 import type { MemberView } from '@bcos-ts/alliance'
 import { connectAgent, filesOf, FOLDER_DEFAULT, followAgent } from '@bcos-ts/provision/organisation'
-import { EXIT_OK } from '@bcos-ts/shell'
 import type { CommandContext } from '../context.ts'
 import { printMembers, printTrouble } from './print-view.ts'
 
@@ -26,94 +25,79 @@ export function addMemberCommands(parts: AllianceParts): void {
   addLeaving(parts)
 }
 
-function addMembers({ alliance, terminal, action }: AllianceParts): void {
+function addMembers({ alliance, terminal }: AllianceParts): void {
   alliance
     .command('members')
     .description('show members, requests and invitations')
     .option(...FOLDER_OPTION)
-    .action(
-      action(async ({ folder }: FolderFlag) => {
-        printMembers(terminal, await connectAgent(folder).view())
-        return EXIT_OK
-      }),
-    )
+    .action(async ({ folder }: FolderFlag) => {
+      printMembers(terminal, await connectAgent(folder).view())
+    })
   alliance
     .command('move')
     .description('announce a new address of this organisation')
     .argument('<address>', 'host name or IP address')
     .option(...FOLDER_OPTION)
-    .action(
-      action(async (host: string, { folder }: FolderFlag) => {
-        await connectAgent(folder).move({ host })
-        terminal.print(`The other members now use ${host}.`)
-        return EXIT_OK
-      }),
-    )
+    .action(async (host: string, { folder }: FolderFlag) => {
+      await connectAgent(folder).move({ host })
+      terminal.print(`The other members now use ${host}.`)
+    })
 }
 
-function addRemoval({ alliance, terminal, action }: AllianceParts): void {
+function addRemoval({ alliance, terminal }: AllianceParts): void {
   alliance
     .command('remove')
     .description('vote to remove a member')
     .argument('<organisation>', 'its name')
     .option(...FOLDER_OPTION)
-    .action(
-      action(async (member: string, { folder }: FolderFlag) => {
-        const control = connectAgent(folder)
-        await control.remove({ member })
-        const view = await control.view()
-        const still = view.members.find(({ name }) => name.toLowerCase() === member.toLowerCase())
-        terminal.print(
-          still === undefined
-            ? `${member} is no longer a member.`
-            : `${still.removalVotes.length} of ${still.removalVotesNeeded} members want to remove ${still.name}.`,
-        )
-        printTrouble(terminal, view)
-        return EXIT_OK
-      }),
-    )
+    .action(async (member: string, { folder }: FolderFlag) => {
+      const control = connectAgent(folder)
+      await control.remove({ member })
+      const view = await control.view()
+      const still = view.members.find(({ name }) => name.toLowerCase() === member.toLowerCase())
+      terminal.print(
+        still === undefined
+          ? `${member} is no longer a member.`
+          : `${still.removalVotes.length} of ${still.removalVotesNeeded} members want to remove ${still.name}.`,
+      )
+      printTrouble(terminal, view)
+    })
 }
 
-function addRevocation({ alliance, terminal, action }: AllianceParts): void {
+function addRevocation({ alliance, terminal }: AllianceParts): void {
   alliance
     .command('revoke')
     .description('revoke the certificate of a node, which then gets a new key and certificate')
     .argument('<node>', 'name of its organisation, or node id')
     .option(...FOLDER_OPTION)
-    .action(
-      action(async (node: string, { folder }: FolderFlag) => {
-        const control = connectAgent(folder)
-        const before = (await control.view()).members
-        await control.revoke({ node })
-        const { members } = await control.view()
-        const isIt = ({ name, nodeId }: MemberView): boolean =>
-          name.toLowerCase() === node.toLowerCase() || nodeId === node.toLowerCase()
-        const { name = node, id } = before.find(isIt) ?? {}
-        const { revocationVotes = [], removalVotesNeeded = 0 } =
-          members.find((member) => member.id === id) ?? {}
-        terminal.print(
-          revocationVotes.length === 0
-            ? `The certificate is revoked. All nodes refuse it within a minute. The node of ${name} restarts with a new one.`
-            : `${revocationVotes.length} of ${removalVotesNeeded} members want to revoke the certificate of ${name}.`,
-        )
-        return EXIT_OK
-      }),
-    )
+    .action(async (node: string, { folder }: FolderFlag) => {
+      const control = connectAgent(folder)
+      const before = (await control.view()).members
+      await control.revoke({ node })
+      const { members } = await control.view()
+      const isIt = ({ name, nodeId }: MemberView): boolean =>
+        name.toLowerCase() === node.toLowerCase() || nodeId === node.toLowerCase()
+      const { name = node, id } = before.find(isIt) ?? {}
+      const { revocationVotes = [], removalVotesNeeded = 0 } =
+        members.find((member) => member.id === id) ?? {}
+      terminal.print(
+        revocationVotes.length === 0
+          ? `The certificate is revoked. All nodes refuse it within a minute. The node of ${name} restarts with a new one.`
+          : `${revocationVotes.length} of ${removalVotesNeeded} members want to revoke the certificate of ${name}.`,
+      )
+    })
 }
 
-function addLeaving({ alliance, terminal, action }: AllianceParts): void {
+function addLeaving({ alliance, terminal }: AllianceParts): void {
   alliance
     .command('leave')
     .description('end the membership of this organisation')
     .option(...FOLDER_OPTION)
-    .action(
-      action(async ({ folder }: FolderFlag) => {
-        await connectAgent(folder).leave()
-        terminal.status('waiting until no group counts on this node')
-        await followAgent(folder, ({ phase }) => phase === 'former')
-        terminal.clearStatus()
-        terminal.print(`You have left. Stop node and agent with: sh ${filesOf(folder).stopAll}`)
-        return EXIT_OK
-      }),
-    )
+    .action(async ({ folder }: FolderFlag) => {
+      await connectAgent(folder).leave()
+      terminal.status('waiting until no group counts on this node')
+      await followAgent(folder, ({ phase }) => phase === 'former')
+      terminal.clearStatus()
+      terminal.print(`You have left. Stop node and agent with: sh ${filesOf(folder).stopAll}`)
+    })
 }

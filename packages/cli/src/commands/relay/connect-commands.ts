@@ -6,7 +6,8 @@ import {
   readRelayFile,
   type RelayChainSetting,
 } from '@bcos-ts/relay/settings'
-import { EXIT_OK, type Terminal, UsageError } from '@bcos-ts/shell'
+import { type Terminal, UsageError } from '@bcos-ts/shell'
+import { append } from '../options.ts'
 import {
   FILE_OPTION,
   type FileFlag,
@@ -26,10 +27,10 @@ const NAME_AND_URL = /^([\w-]+)=(https?:\/\/.+)$/
 const DEPLOYER_OPTION = [
   '--deployer <name=file>',
   'key (PEM) that deploys on this chain and guards the channel; it is not stored (repeatable)',
-  (text: string, before: readonly string[] = []) => [...before, text],
+  append,
 ] as const
 
-export function addConnect({ relay, terminal, action }: RelayContext): void {
+export function addConnect({ relay, terminal }: RelayContext): void {
   const command = relay
     .command('connect')
     .description('deploy the contracts on two chains and open a channel between them')
@@ -37,27 +38,24 @@ export function addConnect({ relay, terminal, action }: RelayContext): void {
     .argument('<second>', 'the other chain; the number at the end is the group')
     .option(...FILE_OPTION)
     .option(...DEPLOYER_OPTION)
-  withTrustOptions(command).action(
-    action(async (first: string, second: string, flags: ConnectFlags) => {
-      const { file } = flags
-      const trust = trustOptionsOf(flags)
-      const known = (await readRelayFile(file))?.chains ?? []
-      const wanted = [chainOf(first, known), chainOf(second, known)] as const
-      if (wanted[0].name === wanted[1].name) {
-        throw new UsageError(second, 'name two different chains')
-      }
-      const deployers = deployersOf(flags, wanted)
-      const onDeploy = (): void => terminal.status(DEPLOYING)
-      const connected = await connectAndSave(wanted, { file, deployers, trust, onDeploy })
-      terminal.clearStatus()
-      terminal.print(summaryOf(connected, file))
-      await warnOfOldContracts(terminal, connected)
-      return EXIT_OK
-    }),
-  )
+  withTrustOptions(command).action(async (first: string, second: string, flags: ConnectFlags) => {
+    const { file } = flags
+    const trust = trustOptionsOf(flags)
+    const known = (await readRelayFile(file))?.chains ?? []
+    const wanted = [chainOf(first, known), chainOf(second, known)] as const
+    if (wanted[0].name === wanted[1].name) {
+      throw new UsageError(second, 'name two different chains')
+    }
+    const deployers = deployersOf(flags, wanted)
+    const onDeploy = (): void => terminal.status(DEPLOYING)
+    const connected = await connectAndSave(wanted, { file, deployers, trust, onDeploy })
+    terminal.clearStatus()
+    terminal.print(summaryOf(connected, file))
+    await warnOfOldContracts(terminal, connected)
+  })
 }
 
-export function addConnectEthereum({ relay, terminal, action }: RelayContext): void {
+export function addConnectEthereum({ relay, terminal }: RelayContext): void {
   const command = relay
     .command('connect-ethereum')
     .description('open a channel on which a chain sends to an Ethereum chain; nothing returns')
@@ -67,29 +65,26 @@ export function addConnectEthereum({ relay, terminal, action }: RelayContext): v
     .option(...FILE_OPTION)
     .option(...DEPLOYER_OPTION)
   withTrustOptions(command).action(
-    action(
-      async (first: string, second: string, flags: ConnectFlags & { readonly key: string }) => {
-        const { file, key } = flags
-        const trust = trustOptionsOf(flags)
-        const chains = (await readRelayFile(file))?.chains ?? []
-        const wanted = chainOf(first, chains)
-        const [, name, url = ''] = NAME_AND_URL.exec(second) ?? []
-        if (name === undefined || [wanted, ...chains].some((one) => one.name === name)) {
-          throw new UsageError(
-            second,
-            'write a name of its own and an address: hardhat=http://127.0.0.1:9545',
-          )
-        }
-        const deployers = deployersOf(flags, [wanted])
-        const onDeploy = (): void => terminal.status(DEPLOYING)
-        const options = { file, deployers, trust, onDeploy }
-        const ends = await connectEthereumAndSave(wanted, { name, url, key }, options)
-        terminal.clearStatus()
-        terminal.print(summaryOf(ends, file))
-        await warnOfOldContracts(terminal, [ends[0]])
-        return EXIT_OK
-      },
-    ),
+    async (first: string, second: string, flags: ConnectFlags & { readonly key: string }) => {
+      const { file, key } = flags
+      const trust = trustOptionsOf(flags)
+      const chains = (await readRelayFile(file))?.chains ?? []
+      const wanted = chainOf(first, chains)
+      const [, name, url = ''] = NAME_AND_URL.exec(second) ?? []
+      if (name === undefined || [wanted, ...chains].some((one) => one.name === name)) {
+        throw new UsageError(
+          second,
+          'write a name of its own and an address: hardhat=http://127.0.0.1:9545',
+        )
+      }
+      const deployers = deployersOf(flags, [wanted])
+      const onDeploy = (): void => terminal.status(DEPLOYING)
+      const options = { file, deployers, trust, onDeploy }
+      const ends = await connectEthereumAndSave(wanted, { name, url, key }, options)
+      terminal.clearStatus()
+      terminal.print(summaryOf(ends, file))
+      await warnOfOldContracts(terminal, [ends[0]])
+    },
   )
 }
 

@@ -4,7 +4,7 @@
  */
 import { ChannelControl, type MessageName } from '@bcos-ts/relay'
 import { chainNamed, guardianIn, readAccountKey, relayChainsIn } from '@bcos-ts/relay/settings'
-import { EXIT_OK, UsageError, wholeNumber } from '@bcos-ts/shell'
+import { UsageError, wholeNumber } from '@bcos-ts/shell'
 import type { Command } from 'commander'
 import {
   addressOf,
@@ -34,35 +34,28 @@ export function addGuardianCommands(context: RelayContext): void {
 }
 
 function addPauseAndLimit(context: RelayContext): void {
-  const { terminal, action } = context
+  const { terminal } = context
   commandOf(context, 'pause', 'stop one end of a channel; one guardian is enough')
     .argument(...END)
-    .action(
-      action(async (end: string, flags: KeyFlags) => {
-        await (await controlOf(channelNameOf(end), flags)).pause()
-        terminal.print(`${end} is paused.`)
-        return EXIT_OK
-      }),
-    )
+    .action(async (end: string, flags: KeyFlags) => {
+      await (await controlOf(channelNameOf(end), flags)).pause()
+      terminal.print(`${end} is paused.`)
+    })
   commandOf(context, 'resume', 'vote to end the pause')
     .argument(...END)
-    .action(
-      action(async (end: string, flags: KeyFlags) =>
-        report(context, await (await controlOf(channelNameOf(end), flags)).resume()),
-      ),
+    .action(async (end: string, flags: KeyFlags) =>
+      report(context, await (await controlOf(channelNameOf(end), flags)).resume()),
     )
   commandOf(context, 'limit', 'vote for the most messages that arrive in a period')
     .argument(...END)
     .argument('<messages>', 'further ones wait')
     .argument('<seconds>', 'length of the period; 0 removes the limit')
-    .action(
-      action(async (end: string, messages: string, seconds: string, flags: KeyFlags) => {
-        const most = wholeNumber('messages', messages, { min: 0 })
-        const periodMs = 1000 * wholeNumber('seconds', seconds, { min: 0, max: SECONDS_MAX })
-        const control = await controlOf(channelNameOf(end), flags)
-        return report(context, await control.setLimit(most, periodMs))
-      }),
-    )
+    .action(async (end: string, messages: string, seconds: string, flags: KeyFlags) => {
+      const most = wholeNumber('messages', messages, { min: 0 })
+      const periodMs = 1000 * wholeNumber('seconds', seconds, { min: 0, max: SECONDS_MAX })
+      const control = await controlOf(channelNameOf(end), flags)
+      report(context, await control.setLimit(most, periodMs))
+    })
 }
 
 function addAccounts(context: RelayContext): void {
@@ -73,13 +66,11 @@ function addAccounts(context: RelayContext): void {
     commandOf(context, name, description)
       .argument(...END)
       .argument('<addresses...>', 'the whole new list, or none')
-      .action(
-        context.action(async (end: string, words: readonly string[], flags: KeyFlags) => {
-          const accounts = words.join() === 'none' ? [] : words.map(addressOf)
-          const control = await controlOf(channelNameOf(end), flags)
-          return report(context, await control[method](accounts))
-        }),
-      )
+      .action(async (end: string, words: readonly string[], flags: KeyFlags) => {
+        const accounts = words.join() === 'none' ? [] : words.map(addressOf)
+        const control = await controlOf(channelNameOf(end), flags)
+        report(context, await control[method](accounts))
+      })
   }
 }
 
@@ -91,69 +82,59 @@ function addReplaceClient(context: RelayContext): void {
     .option('--client <address>', 'the one that another guardian has deployed (default: a new one)')
     .option('--deployer <file>', 'key (PEM) that deploys it (default: that of the guardian)')
   type Flags = KeyFlags & TrustFlags & { readonly client?: string; readonly deployer?: string }
-  withTrustOptions(command).action(
-    context.action(async (end: string, sourceName: string, flags: Flags) => {
-      const name = channelNameOf(end)
-      const trust = trustOptionsOf(flags)
-      let client = flags.client === undefined ? undefined : addressOf(flags.client)
-      const source = chainNamed(await relayChainsIn(flags.file), sourceName)
-      if (client === undefined) {
-        const key = flags.deployer
-        const deployer = await controlOf(name, key === undefined ? flags : { ...flags, key })
-        client = await deployer.deployClient(source, trust)
-        context.terminal.print(`Other guardians vote with: --client 0x${client}`)
-      }
-      return report(context, await (await controlOf(name, flags)).replaceClient(client, source))
-    }),
-  )
+  withTrustOptions(command).action(async (end: string, sourceName: string, flags: Flags) => {
+    const name = channelNameOf(end)
+    const trust = trustOptionsOf(flags)
+    let client = flags.client === undefined ? undefined : addressOf(flags.client)
+    const source = chainNamed(await relayChainsIn(flags.file), sourceName)
+    if (client === undefined) {
+      const key = flags.deployer
+      const deployer = await controlOf(name, key === undefined ? flags : { ...flags, key })
+      client = await deployer.deployClient(source, trust)
+      context.terminal.print(`Other guardians vote with: --client 0x${client}`)
+    }
+    report(context, await (await controlOf(name, flags)).replaceClient(client, source))
+  })
 }
 
 function addClosing(context: RelayContext): void {
-  const { relay, terminal, action } = context
+  const { relay, terminal } = context
   commandOf(context, 'close', 'vote to stop one end of a channel for ever')
     .argument(...END)
     .option('--successor <channel>', 'number of the channel that tokens can use a day later')
-    .action(
-      action(async (end: string, flags: KeyFlags & { readonly successor?: string }) => {
-        const name = channelNameOf(end)
-        const { successor = String(name.channel) } = flags
-        const number = wholeNumber('--successor', successor, { min: 0 })
-        return report(context, await (await controlOf(name, flags)).close(number))
-      }),
-    )
+    .action(async (end: string, flags: KeyFlags & { readonly successor?: string }) => {
+      const name = channelNameOf(end)
+      const { successor = String(name.channel) } = flags
+      const number = wholeNumber('--successor', successor, { min: 0 })
+      report(context, await (await controlOf(name, flags)).close(number))
+    })
   commandOf(context, 'answer', 'vote for a missing answer, a day after its channel was closed')
     .argument(...MESSAGE)
     .argument('<outcome>', 'handled, or failed, which returns a payment')
-    .action(
-      action(async (message: string, outcome: string, flags: KeyFlags) => {
-        const name = messageNameOf(message)
-        if (outcome !== 'handled' && outcome !== 'failed') {
-          throw new UsageError(outcome, 'write handled or failed')
-        }
-        const control = await controlOf(name, flags)
-        const isDecided = await control.decideAnswer(name.sequence, outcome === 'handled')
-        const exitCode = report(context, isDecided)
-        if (isDecided) terminal.print(`Pass it to the sender with: bcos-ts relay settle ${message}`)
-        return exitCode
-      }),
-    )
+    .action(async (message: string, outcome: string, flags: KeyFlags) => {
+      const name = messageNameOf(message)
+      if (outcome !== 'handled' && outcome !== 'failed') {
+        throw new UsageError(outcome, 'write handled or failed')
+      }
+      const control = await controlOf(name, flags)
+      const isDecided = await control.decideAnswer(name.sequence, outcome === 'handled')
+      report(context, isDecided)
+      if (isDecided) terminal.print(`Pass it to the sender with: bcos-ts relay settle ${message}`)
+    })
   relay
     .command('settle')
     .description('pass an answer to a sender that has not accepted it; everybody can do this')
     .argument(...MESSAGE)
     .option('--key <file>', "key (PEM) whose permissions the sender gets (default: the relay's)")
     .option(...FILE_OPTION)
-    .action(
-      action(async (message: string, { file, key }: KeyFlags) => {
-        const { chain, channel, sequence } = messageNameOf(message)
-        const chains = await relayChainsIn(file)
-        const own = chainNamed(chains, chain)
-        const account = key === undefined ? own.account : await readAccountKey(key)
-        await new ChannelControl({ ...own, account }, channel).settle(sequence, chains)
-        terminal.print('The sender has accepted the answer.')
-        return EXIT_OK
-      }),
-    )
+    .action(async (message: string, { file, key }: KeyFlags) => {
+      const { chain, channel, sequence } = messageNameOf(message)
+      const chains = await relayChainsIn(file)
+      const own = chainNamed(chains, chain)
+      const account = key === undefined ? own.account : await readAccountKey(key)
+      await new ChannelControl({ ...own, account }, channel).settle(sequence, chains)
+      terminal.print('The sender has accepted the answer.')
+    })
 }
 
 function commandOf({ relay }: RelayContext, name: string, description: string): Command {
@@ -171,11 +152,10 @@ async function controlOf(
   return new ChannelControl(await guardianIn(file, chain, key), channel)
 }
 
-function report({ terminal }: RelayContext, isDecided: boolean): number {
+function report({ terminal }: RelayContext, isDecided: boolean): void {
   terminal.print(
     isDecided
       ? 'Decided.'
       : 'The vote is counted. More than half of the guardians must run the same command.',
   )
-  return EXIT_OK
 }

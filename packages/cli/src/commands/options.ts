@@ -1,0 +1,29 @@
+/**
+ * Readers of options that several commands have.
+ * @module
+ */
+import { parseCount, wholeNumber } from '@bcos-ts/shell'
+
+const PORT_MAX = 65_535
+const DAYS_MAX = 365_000
+
+/** Collects the values of an option that can be repeated. */
+export function append(text: string, before: readonly string[] = []): readonly string[] {
+  return [...before, text]
+}
+
+/** A port to listen on; 0 is any free one. Throws `CLI_USAGE`. */
+export function portOf(option: string, text: string, min = 0): number {
+  return wholeNumber(option, text, { min, max: PORT_MAX })
+}
+
+/** The validity of certificates. Throws `CLI_USAGE`. */
+export function daysOf(option: string, text: string): number {
+  return parseCount(text, option, { min: 1, max: DAYS_MAX })
+}
+
+/** Lines of a help text, with names on the left. */
+export function helpList(entries: readonly (readonly [name: string, text: string])[]): string {
+  const width = Math.max(...entries.map(([name]) => name.length))
+  return entries.map(([name, text]) => `  ${name.padEnd(width)}  ${text}`).join('\n')
+}
