@@ -1,9 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { createInterface } from 'node:readline'
+import { endProcess } from '@bcos-ts/provision'
 import { BenchFailedError } from '@bcos-ts/shell'
-
-const STOP_MS = 10_000
 
 /** A chain whose nodes share one separate process. */
 export interface MemoryChainProcess {
@@ -39,20 +37,11 @@ export async function startMemoryChainProcess(init: {
     throw new BenchFailedError('the nodes could not be started; their process has said why')
   }
   const urls: readonly string[] = JSON.parse(line)
-  return { urls, pid, stop: () => stop(child) }
+  return { urls, pid, stop: () => endProcess(child, 'SIGTERM') }
 }
 
 async function firstLine(child: ChildProcess): Promise<string | undefined> {
   if (child.stdout === null) return undefined
   for await (const line of createInterface({ input: child.stdout })) return line
   return undefined
-}
-
-async function stop(child: ChildProcess): Promise<void> {
-  if (child.exitCode !== null || child.signalCode !== null) return
-  const ended = once(child, 'exit')
-  child.kill('SIGTERM')
-  const timer = setTimeout(() => child.kill('SIGKILL'), STOP_MS)
-  await ended
-  clearTimeout(timer)
 }

@@ -6,7 +6,7 @@ import { concatBytes } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import type { Address } from '@bcos-ts/protocol'
 import { type AbiItem, encodeAbi, encodeCall, selectorOf } from '@bcos-ts/protocol/abi'
-import { type Account, type Client, Contract, Tables } from '@bcos-ts/sdk'
+import { type Account, type Client, Contract, NativeAddress, Tables } from '@bcos-ts/sdk'
 import { compileText } from '@bcos-ts/solidity'
 import { BENCH_SOURCE } from './contracts.ts'
 
@@ -37,8 +37,6 @@ export interface Workload {
   readonly prepare: (setup: WorkloadSetup) => Promise<(index: number) => BenchCall>
 }
 
-const DAG_TRANSFER: Address = '5002'.padStart(40, '0')
-const CRUD: Address = '1002'.padStart(40, '0')
 const USERS = 1000
 const RICH = 1_000_000_000n
 const HUNDRED = 100
@@ -50,9 +48,14 @@ export const WORKLOADS: readonly Workload[] = [
     description: 'native contract DagTransfer (0x5002), between 1000 users',
     prepare: async (setup) => {
       const { suite, sendAll } = setup
-      const save = plainCall(DAG_TRANSFER, 'userSave(string,uint256)', ['string', 'uint256'], suite)
+      const save = plainCall(
+        NativeAddress.dagTransfer,
+        'userSave(string,uint256)',
+        ['string', 'uint256'],
+        suite,
+      )
       await sendAll(range(USERS).map((user) => save([userName(user), RICH])))
-      return between(setup, DAG_TRANSFER, 'userTransfer(string,string,uint256)')
+      return between(setup, NativeAddress.dagTransfer, 'userTransfer(string,string,uint256)')
     },
   },
   {
@@ -107,7 +110,12 @@ export const WORKLOADS: readonly Workload[] = [
       const table = `t_bench_${label}`
       await new Tables(client, account).create(table, 'id', ['item', 'price'])
       const types = ['string', 'string', 'string', 'string']
-      const insert = plainCall(CRUD, 'insert(string,string,string,string)', types, suite)
+      const insert = plainCall(
+        NativeAddress.crud,
+        'insert(string,string,string,string)',
+        types,
+        suite,
+      )
       return (index) =>
         insert([table, `key ${index}`, JSON.stringify({ item: 'apple', price: `${index}` }), ''])
     },

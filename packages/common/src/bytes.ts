@@ -41,6 +41,11 @@ export function to0x(bytes: Uint8Array): string {
   return `0x${toHex(bytes)}`
 }
 
+/** An address or a hash in the form for comparisons: lower case, without `0x`. Does not check the digits. */
+export function bareHex(text: string): string {
+  return text.toLowerCase().replace(/^0x/, '')
+}
+
 /** Values of hexadecimal digits by character code, with a marker for other characters. */
 const NO_DIGIT = 0xff
 const DIGITS = Uint8Array.from({ length: 128 }, (_, code) => {

@@ -16,6 +16,7 @@ export {
 } from './errors.ts'
 export { readyOf, whenLoaded } from './loading.ts'
 export {
+  bareHex,
   bigIntToBytes,
   bigIntToMinimalBytes,
   bytesToBigInt,
@@ -56,7 +57,8 @@ export {
 } from './json-text.ts'
 export { textOfFile } from './text-file.ts'
 export { type Clock, systemClock } from './clock.ts'
-export { every, systemTimers, type Timers } from './timers.ts'
+export { recordOf } from './record.ts'
+export { every, sleep, systemTimers, type Timers } from './timers.ts'
 export { randomBelow, type RandomSource, systemRandom } from './random.ts'
 export { type Startable, startAll, stopAll } from './lifecycle.ts'
 export {

@@ -29,3 +29,8 @@ export function every(timers: Timers, periodMs: number, run: () => void): () => 
     cancel()
   }
 }
+
+/** Resolves after `delayMs` of these timers, which may be simulated. */
+export function sleep(timers: Timers, delayMs: number): Promise<void> {
+  return new Promise((resolve) => void timers.after(delayMs, resolve))
+}

@@ -3,6 +3,7 @@
  * @module
  */
 import { join } from 'node:path'
+import { bareHex } from '@bcos-ts/common'
 import type { CryptoSuite, SuiteName } from '@bcos-ts/crypto'
 import { curveOf } from '@bcos-ts/crypto/key-file'
 import { isPkcs11Uri, type Pkcs11Signer } from '@bcos-ts/crypto/pkcs11'
@@ -122,7 +123,7 @@ export class AccountStore {
 
   async #fileOf(fileOrAddress: string): Promise<string> {
     if (!/^(?:0x)?[0-9a-f]{40}$/i.test(fileOrAddress)) return fileOrAddress
-    const address = `0x${fileOrAddress.toLowerCase().replace(/^0x/, '')}`
+    const address = `0x${bareHex(fileOrAddress)}`
     const found = (await this.files()).find(
       (file) => readAccountFileName(file)?.address === address,
     )

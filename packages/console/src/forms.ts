@@ -2,6 +2,7 @@
  * Forms of arguments, with a description for error messages.
  * @module
  */
+import { bareHex } from '@bcos-ts/common'
 import { isChainAddress } from '@bcos-ts/sdk'
 import type { ParameterKind } from './parameter.ts'
 
@@ -18,7 +19,7 @@ function matching(expected: string, pattern: RegExp, tidy = (text: string) => te
 }
 
 function with0x(text: string): string {
-  return `0x${text.toLowerCase().replace(/^0x/, '')}`
+  return `0x${bareHex(text)}`
 }
 
 const NUMBER_MAX = 2 ** 31 - 1

@@ -2,6 +2,7 @@
  * What guardians do with their end of a channel (protocol/light-client §9).
  * @module
  */
+import { bareHex } from '@bcos-ts/common'
 import type { Address } from '@bcos-ts/protocol'
 import { type AbiValue, encodeAbi } from '@bcos-ts/protocol/abi'
 import { Contract } from '@bcos-ts/sdk'
@@ -134,5 +135,5 @@ export class ChannelControl {
 
 /** Guardians vote for the same list, however they write it. */
 function listOf(accounts: readonly Address[]): readonly Address[] {
-  return [...new Set(accounts.map((one) => one.toLowerCase().replace(/^0x/, '')))].toSorted()
+  return [...new Set(accounts.map(bareHex))].toSorted()
 }

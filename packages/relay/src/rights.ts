@@ -2,7 +2,7 @@
  * Permissions of 2.x belong to the account that signs a transaction. So every receiver of a message has those of the relay.
  * @module
  */
-import { isBcosError } from '@bcos-ts/common'
+import { bareHex, isBcosError } from '@bcos-ts/common'
 import type { Address } from '@bcos-ts/protocol'
 import {
   ContractLifeCycle,
@@ -41,7 +41,7 @@ export function isManagerOf(user: NativeUser, contract: Address): Promise<boolea
 }
 
 function isAmong({ account }: NativeUser, addresses: readonly string[]): boolean {
-  return addresses.some((one) => one.toLowerCase().replace(/^0x/, '') === account.address)
+  return addresses.some((one) => bareHex(one) === account.address)
 }
 
 /** Older chains lack some native contracts. */

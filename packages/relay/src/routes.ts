@@ -1,3 +1,4 @@
+import { bareHex } from '@bcos-ts/common'
 import type { Address } from '@bcos-ts/protocol'
 import { NoConnectionError } from '@bcos-ts/sdk'
 import { ChainPort } from './chain-port.ts'
@@ -78,11 +79,7 @@ export async function channelsOf(port: TargetPort): Promise<readonly KnownChanne
     )
     if (!isConnected) continue
     const end = { port, channel, remoteChannel: Number(remoteChannel) }
-    found.push({ ...end, client: bare(client), remote: bare(remote) })
+    found.push({ ...end, client: bareHex(client), remote: bareHex(remote) })
   }
   return found
-}
-
-function bare(address: string): Address {
-  return address.replace(/^0x/, '').toLowerCase()
 }

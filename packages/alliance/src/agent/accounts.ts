@@ -2,6 +2,7 @@
  * The accounts that may write for an organisation. The chain of each group stores them.
  * @module
  */
+import { bareHex } from '@bcos-ts/common'
 import type { AccountView, Registration } from '../control/control.ts'
 import { RefusedError } from '../errors.ts'
 import { type AgreedGroup, agreedGroups } from '../log/agreed-group.ts'
@@ -80,7 +81,7 @@ function ownGroups({ state, self }: Registrar): readonly AgreedGroup[] {
 }
 
 function accountOf(text: string): string {
-  const account = text.toLowerCase().replace(/^0x/, '')
+  const account = bareHex(text)
   if (/^[0-9a-f]{40}$/.test(account)) return account
   throw new RefusedError(`"${text}" is not an account, which has 40 hexadecimal digits`)
 }

@@ -7,6 +7,7 @@ import {
   InvariantViolation,
   isBcosError,
   messageOf,
+  sleep,
   type Startable,
   toHex,
   utf8,
@@ -128,7 +129,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
         if (this.#phase === 'asking' && isFinal(error)) this.#phase = 'declined'
       }
       if (this.#phase === 'declined' || this.#phase === 'former') return
-      await new Promise<void>((resolve) => void this.#init.timers.after(PERIOD_MS, resolve))
+      await sleep(this.#init.timers, PERIOD_MS)
     }
   }
 

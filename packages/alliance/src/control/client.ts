@@ -1,4 +1,4 @@
-import { BcosError, messageOf } from '@bcos-ts/common'
+import { BcosError, messageOf, recordOf } from '@bcos-ts/common'
 import { Fields } from '../log/fields.ts'
 import type { AllianceControl } from './control.ts'
 
@@ -34,7 +34,7 @@ export function agentClient({ url, token, noAnswer }: ControlTarget): Required<A
     const answer = await response.json().catch((error: unknown) => {
       throw noAnswer(messageOf(error))
     })
-    if (response.status === 200) return resultOf(answer)
+    if (response.status === 200) return recordOf(answer)['result']
     const error = new Fields(answer).inner('error')
     const [code, message] = [error.text('code', /./), error.text('message', /./)]
     throw response.status === 401
@@ -64,10 +64,4 @@ export function agentClient({ url, token, noAnswer }: ControlTarget): Required<A
     answer: act('answer'),
     changeRole: act('changeRole'),
   }
-}
-
-function resultOf(answer: unknown): unknown {
-  return typeof answer === 'object' && answer !== null && 'result' in answer
-    ? answer.result
-    : undefined
 }

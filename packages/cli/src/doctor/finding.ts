@@ -1,16 +1,9 @@
 import { isBcosError } from '@bcos-ts/common'
+import type { Problem } from '@bcos-ts/web'
 import { findHelp } from '../explain/error-help.ts'
 
 /** Result of one check. */
-export interface Finding {
-  /** The checked item, such as `peer 127.0.0.1:30301`. */
-  readonly check: string
-  /** `skipped`: the check was not possible because of another problem. */
-  readonly state: 'ok' | 'warning' | 'wrong' | 'skipped'
-  readonly detail: string
-  /** Recommended action, if any. */
-  readonly remedy?: string
-}
+export type Finding = Problem
 
 export function ok(check: string, detail: string): Finding {
   return { check, state: 'ok', detail }

@@ -3,12 +3,12 @@
  * @module
  */
 import { genesisHashOf, inspectGroup } from '@bcos-ts/chain-data'
-import type { Clock } from '@bcos-ts/common'
+import { type Clock, recordOf } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type GroupSettings, inspectDatabase, type StoredGroup } from '@bcos-ts/node'
 import type { ConsensusType } from '@bcos-ts/protocol'
 import { failed, type Finding, ok, skipped, warning, wrong } from './finding.ts'
-import { type Ask, listOf, numberOf, recordOf, type RunningNodeView, textOf } from './node-rpc.ts'
+import { type Ask, listOf, numberOf, type RunningNodeView, textOf } from './node-rpc.ts'
 
 const POLL_MS = 500
 /** A group with enough sealers changes its block or view at least this often (protocol/pbft §7). */

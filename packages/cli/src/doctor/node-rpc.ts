@@ -2,7 +2,8 @@
  * Requests information from a running node over JSON-RPC.
  * @module
  */
-import { isBcosError, parseJsonText } from '@bcos-ts/common'
+import { endpointOf } from '@bcos-ts/alliance'
+import { isBcosError, parseJsonText, recordOf } from '@bcos-ts/common'
 import type { NodeFiles } from '@bcos-ts/node'
 import { httpTransport } from '@bcos-ts/sdk'
 import { ProbeFailedError } from '@bcos-ts/shell'
@@ -33,7 +34,7 @@ export interface RunningNodeView {
 export function urlOfNode({ config }: NodeFiles): string {
   const { host, port } = config.rpc.http
   const address = host === '0.0.0.0' ? '127.0.0.1' : host === '::' ? '::1' : host
-  return `http://${address.includes(':') ? `[${address}]` : address}:${port}`
+  return `http://${endpointOf({ host: address, port })}`
 }
 
 /** The node at the configured JSON-RPC port, if one answers. */
@@ -55,10 +56,6 @@ export async function viewRunningNode(files: NodeFiles): Promise<RunningNodeView
     nodeId: textOf(recordOf(peer)['NodeID']) ?? '',
   }))
   return { nodeId, peers, ask }
-}
-
-export function recordOf(value: unknown): Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null ? { ...value } : {}
 }
 
 export function listOf(value: unknown): readonly unknown[] {

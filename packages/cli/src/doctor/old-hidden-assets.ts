@@ -2,12 +2,12 @@
  * Finds groups whose hidden assets can have the unsafe version 1 of the rules (protocol/hidden-transfers §10).
  * @module
  */
-import { concatBytes, to0x } from '@bcos-ts/common'
+import { concatBytes, recordOf, to0x } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type GenesisParameters, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { type Finding, ok, skipped, warning } from './finding.ts'
-import { numberOf, recordOf, type RunningNodeView, textOf } from './node-rpc.ts'
+import { numberOf, type RunningNodeView, textOf } from './node-rpc.ts'
 
 const HIDDEN_ASSET = `0x${'4002'.padStart(40, '0')}`
 /** `0x` and one word. */

@@ -3,6 +3,7 @@
  * @module
  */
 import { networkInterfaces } from 'node:os'
+import { endpointOf } from '@bcos-ts/alliance'
 import type { NodeFiles } from '@bcos-ts/node'
 import type { LinkTarget, SecureLink } from '@bcos-ts/protocol/ports'
 import {
@@ -46,7 +47,7 @@ async function checkPeer(
   peer: LinkTarget,
   { files, running, own }: Circumstances,
 ): Promise<Finding | undefined> {
-  const check = `peer ${peer.host.includes(':') ? `[${peer.host}]` : peer.host}:${peer.port}`
+  const check = `peer ${endpointOf(peer)}`
   const attempt = await attemptTls(peer, files.node)
   if (attempt.type === 'failed') {
     return isOwnAddress(peer, files) ? undefined : unreachable(check, attempt, files)

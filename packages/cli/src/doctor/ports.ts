@@ -1,7 +1,6 @@
-import { createServer } from 'node:net'
-import { listenAdvice } from '@bcos-ts/common'
 import type { NodeFiles } from '@bcos-ts/node'
 import type { LinkTarget } from '@bcos-ts/protocol/ports'
+import { listenObstacle } from '@bcos-ts/provision'
 import { type Finding, ok, warning, wrong } from './finding.ts'
 
 /** Whether each port belongs to the node while it runs, or is free while it is stopped. */
@@ -19,7 +18,7 @@ export async function checkPorts({ config }: NodeFiles, isRunning: boolean): Pro
 }
 
 async function checkPort(check: string, target: LinkTarget, isRunning: boolean): Promise<Finding> {
-  const obstacle = await listenObstacle(target)
+  const obstacle = await listenObstacle(target.host, target.port)
   if (isRunning) {
     return obstacle === undefined
       ? wrong(check, 'the node runs, but does not listen there', RESTART)
@@ -46,12 +45,3 @@ export function checkManagement({ config: { rpc } }: Pick<NodeFiles, 'config'>):
 const RESTART = 'config.ini was changed after the start: restart the node.'
 const FREE =
   'Change the address or the port in config.ini; the node.N lines of the others name the P2P port too. "ss -ltnp" shows which process holds a port, "ip addr" which addresses this machine has.'
-
-/** Why the port cannot be opened, if it cannot. */
-function listenObstacle({ host, port }: LinkTarget): Promise<string | undefined> {
-  return new Promise((resolve) => {
-    const server = createServer()
-    server.once('error', (error) => resolve(listenAdvice(error)))
-    server.listen(port, host, () => server.close(() => resolve(undefined)))
-  })
-}

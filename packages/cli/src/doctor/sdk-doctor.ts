@@ -1,4 +1,4 @@
-import { type Clock, isBcosError, utf8 } from '@bcos-ts/common'
+import { type Clock, isBcosError, recordOf, utf8 } from '@bcos-ts/common'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { ChannelType } from '@bcos-ts/protocol/channel'
 import type { LinkTarget } from '@bcos-ts/protocol/ports'
@@ -13,7 +13,7 @@ import {
 } from '@bcos-ts/shell/probe'
 import { checkCertificates } from './certificates.ts'
 import { failed, type Finding, ok, warning, wrong } from './finding.ts'
-import { listOf, numberOf, parseAnswer, recordOf, textOf } from './node-rpc.ts'
+import { listOf, numberOf, parseAnswer, textOf } from './node-rpc.ts'
 
 const SDK_FOLDER =
   'Use the folder sdk next to the nodes, which build-chain created. It contains ca.crt, sdk.crt and sdk.key.'

@@ -4,7 +4,7 @@
  */
 import { RefusedError } from '@bcos-ts/alliance'
 import type { AccountPlace, ActualRoles, GroupRules, RuleStep } from '@bcos-ts/alliance/agent'
-import { concatBytes, fromHex, isBcosError, toHex } from '@bcos-ts/common'
+import { bareHex, concatBytes, fromHex, isBcosError, toHex } from '@bcos-ts/common'
 import type { KeyPair } from '@bcos-ts/crypto'
 import {
   type AccountRight,
@@ -64,7 +64,9 @@ export class ChainRules implements GroupRules {
     const closed = decodeClosedGroup(text)
     if (closed !== undefined) return { closed }
     const governance = new Governance(this.#userOf(group))
-    const committee = (await governance.listCommitteeMembers()).map(({ address }) => bare(address))
+    const committee = (await governance.listCommitteeMembers()).map(({ address }) =>
+      bareHex(address),
+    )
     const hasOperators = committee.length > 0 && (await governance.listOperators()).length > 0
     return { committee, hasOperators }
   }
@@ -90,7 +92,7 @@ export class ChainRules implements GroupRules {
   async signClosing(group: number, closed: ClosedGroup): Promise<string> {
     const { account, nodeKeys } = this.#init
     const client = this.#clientOf(group)
-    const genesis = bare(await client.getBlockHashByNumber(0))
+    const genesis = bareHex(await client.getBlockHashByNumber(0))
     // Only bcos-ts has this method. A C++ node would stop at the block that closes the group.
     await client.request('getConsensusProgress').catch((error: unknown) => {
       if (!isBcosError(error, 'SDK_RPC_ERROR')) throw error
@@ -117,7 +119,7 @@ export class ChainRules implements GroupRules {
   async knows({ group, isClosed }: AccountPlace, account: string): Promise<boolean> {
     if (!isClosed) {
       const operators = await new Governance(this.#userOf(group)).listOperators()
-      return operators.some(({ address }) => bare(address) === account)
+      return operators.some(({ address }) => bareHex(address) === account)
     }
     return (await this.#read(group, 'rightsOf(address)', `0x${account}`)) !== ''
   }
@@ -194,8 +196,4 @@ function isAccepted(group: number, code: number): boolean {
   if (code >= 0 || code === ResultCode.voteCounted) return true
   if (NEEDLESS.has(code)) return false
   throw new RefusedError(`in group ${group}, ${resultCodeMessage(code)} (${code})`)
-}
-
-function bare(digits: string): string {
-  return digits.replace(/^0x/, '')
 }

@@ -1,5 +1,5 @@
-import { createServer } from 'node:net'
 import { UsageError } from '@bcos-ts/shell'
+import { isFree } from '../free-port.ts'
 import type { AlliancePorts } from './settings.ts'
 
 const FIRST: AlliancePorts = { p2p: 30_300, channel: 20_200, rpc: 8545, reception: 30_400 }
@@ -16,7 +16,7 @@ export async function choosePorts(host: string): Promise<AlliancePorts> {
       rpc: FIRST.rpc + shift,
       reception: FIRST.reception + shift,
     }
-    const free = await Promise.all(Object.values(ports).map((port) => isFree(port, host)))
+    const free = await Promise.all(Object.values(ports).map((port) => isFreeFor(host, port)))
     if (free.every(Boolean)) return ports
   }
   throw new UsageError('--ports', `none of ${TRIES} ranges is free; name four free ports`)
@@ -38,16 +38,8 @@ export function parseAlliancePorts(text: string): AlliancePorts {
 }
 
 /** JSON-RPC uses the loopback address, the others all addresses or the given loopback address. */
-async function isFree(port: number, host: string): Promise<boolean> {
+async function isFreeFor(host: string, port: number): Promise<boolean> {
   const hosts = host.startsWith('127.') ? [host, '127.0.0.1'] : ['0.0.0.0']
-  const free = await Promise.all(hosts.map((one) => canListen(port, one)))
+  const free = await Promise.all(hosts.map((one) => isFree(one, port)))
   return free.every(Boolean)
-}
-
-function canListen(port: number, host: string): Promise<boolean> {
-  return new Promise((resolve) => {
-    const server = createServer()
-    server.once('error', () => resolve(false))
-    server.listen(port, host, () => server.close(() => resolve(true)))
-  })
 }

@@ -1,5 +1,4 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
 import { type CryptoSuite, guomiSuite, standardSuite } from '@bcos-ts/crypto'
@@ -9,6 +8,7 @@ import { buildChain } from '../build-chain/build-chain.ts'
 import { parseHostList, type Ports } from '../build-chain/host-list.ts'
 import type { ChainOptions } from '../build-chain/options.ts'
 import { writeChain } from '../build-chain/write-chain.ts'
+import { isFree } from '../free-port.ts'
 import { NodeProcess } from './node-process.ts'
 
 const HOST = '127.0.0.1'
@@ -76,7 +76,7 @@ export async function prepareChain(init: {
   const chain = openChain(init)
   for (const { p2p, channel, rpc } of chain.endpoints) {
     for (const port of [p2p, channel, rpc]) {
-      if (!(await isFree(port))) throw new PortInUseError(port, init.folder)
+      if (!(await isFree(HOST, port))) throw new PortInUseError(port, init.folder)
     }
   }
   return chain
@@ -88,13 +88,7 @@ function openChain({
   nodeFlags = [],
   runtimeOf,
   programOf,
-}: {
-  readonly folder: string
-  readonly command: string
-  readonly nodeFlags?: readonly string[]
-  readonly runtimeOf?: (index: number) => string | undefined
-  readonly programOf?: (index: number) => string | undefined
-}): LocalChain {
+}: Parameters<typeof prepareChain>[0]): LocalChain {
   const place = join(folder, HOST)
   const names = readdirSync(place)
     .filter((name) => /^node\d+$/.test(name))
@@ -149,16 +143,8 @@ export async function freePorts({
       Array.from({ length: nodeCount }, (_, index) => first + index),
     )
     if (wanted.includes(REFUSED_PORT)) continue
-    const free = await Promise.all(wanted.map(isFree))
+    const free = await Promise.all(wanted.map((port) => isFree(HOST, port)))
     if (free.every(Boolean)) return ports
   }
   throw new Error(`no free ports near ${Object.values(DEFAULT_PORTS).join(', ')}`)
-}
-
-function isFree(port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const server = createServer()
-    server.once('error', () => resolve(false))
-    server.listen(port, HOST, () => server.close(() => resolve(true)))
-  })
 }

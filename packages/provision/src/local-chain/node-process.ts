@@ -78,22 +78,12 @@ export class NodeProcess {
 
   /** Kills the process with SIGKILL, without any cleanup. */
   async kill(): Promise<void> {
-    await this.#end('SIGKILL')
+    await endProcess(this.#process, 'SIGKILL')
   }
 
   /** Sends SIGTERM, and SIGKILL after ten seconds. */
   async stop(): Promise<void> {
-    await this.#end('SIGTERM')
-  }
-
-  async #end(signal: NodeJS.Signals): Promise<void> {
-    const running = this.#process
-    if (running === undefined || !this.isRunning) return
-    const ended = new Promise<void>((resolve) => running.once('exit', () => resolve()))
-    running.kill(signal)
-    const timer = setTimeout(() => running.kill('SIGKILL'), STOP_TIMEOUT_MS)
-    await ended
-    clearTimeout(timer)
+    await endProcess(this.#process, 'SIGTERM')
   }
 
   /** The height; `undefined` when the node does not answer. */
@@ -115,6 +105,19 @@ export class NodeProcess {
       return undefined
     }
   }
+}
+
+/** Sends a signal, and SIGKILL after ten seconds. Resolves when the process has ended, or if there is none. */
+export async function endProcess(
+  child: ChildProcess | undefined,
+  signal: NodeJS.Signals,
+): Promise<void> {
+  if (child === undefined || child.exitCode !== null || child.signalCode !== null) return
+  const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()))
+  child.kill(signal)
+  const timer = setTimeout(() => child.kill('SIGKILL'), STOP_TIMEOUT_MS)
+  await ended
+  clearTimeout(timer)
 }
 
 /** Starts nodes and waits until all of them answer and are connected. */

@@ -2,6 +2,8 @@ import {
   bytesToBigInt,
   concatBytes,
   fromHex,
+  recordOf,
+  sleep,
   systemTimers,
   type Timers,
   to0x,
@@ -78,7 +80,7 @@ export class EthereumNode {
   async deploy({ abi, code }: CompiledContract, args: readonly AbiValue[] = []): Promise<Address> {
     const inputs = abi.find(({ type }) => type === 'constructor')?.inputs ?? []
     const receipt = await this.send({ data: concatBytes(code, encodeAbi(inputs, args)) })
-    return toHex(bytesOf('eth_getTransactionReceipt', fieldOf(receipt, 'contractAddress')))
+    return toHex(bytesOf('eth_getTransactionReceipt', recordOf(receipt)['contractAddress']))
   }
 
   /**
@@ -122,9 +124,9 @@ export class EthereumNode {
     const { name } = this.#access
     for (let polls = 0; polls < POLLS_MAX; polls++) {
       const receipt = await this.request('eth_getTransactionReceipt', hash)
-      if (fieldOf(receipt, 'status') === '0x1') return receipt
+      if (recordOf(receipt)['status'] === '0x1') return receipt
       if (receipt !== null) throw new EthereumTransactionError(name, hash, 'has failed')
-      await new Promise<void>((resolve) => this.#timers.after(POLL_MS, resolve))
+      await sleep(this.#timers, POLL_MS)
     }
     throw new EthereumTransactionError(name, hash, 'is in no block after two minutes')
   }
@@ -142,10 +144,6 @@ export class EthereumNode {
       ...(to !== undefined && { to: to0x(fromHex(to)) }),
     }
   }
-}
-
-export function fieldOf(value: unknown, key: string | number): unknown {
-  return typeof value === 'object' && value !== null ? Reflect.get(value, key) : undefined
 }
 
 /** Throws `SDK_INVALID_ANSWER`. */

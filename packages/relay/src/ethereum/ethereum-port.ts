@@ -1,4 +1,4 @@
-import { type Timers, to0x } from '@bcos-ts/common'
+import { bareHex, recordOf, type Timers, to0x } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import type { Address, CryptoSuite } from '@bcos-ts/protocol'
 import type { AbiItem } from '@bcos-ts/protocol/abi'
@@ -8,7 +8,7 @@ import { ANSWER, contentOf } from '../chain-port.ts'
 import { integerBytes } from '../encode.ts'
 import { MissingEventError } from '../errors.ts'
 import { type ContractCall, type Limits, type Reader, TargetPort } from '../target-port.ts'
-import { bytesOf, type EthereumAccess, EthereumNode, fieldOf } from './ethereum-node.ts'
+import { bytesOf, type EthereumAccess, EthereumNode } from './ethereum-node.ts'
 
 /** An Ethereum chain with the contracts that `connectToEthereum` has deployed. */
 export interface EthereumChain extends EthereumAccess {
@@ -41,10 +41,7 @@ export class EthereumPort extends TargetPort {
     super()
     this.name = chain.name
     this.#node = new EthereumNode(chain, timers)
-    this.messenger = this.#node.reader(
-      chain.messenger.replace(/^0x/, '').toLowerCase(),
-      MESSENGER_ABI,
-    )
+    this.messenger = this.#node.reader(bareHex(chain.messenger), MESSENGER_ABI)
   }
 
   override limitsFor({ name }: CryptoSuite): Limits {
@@ -90,9 +87,9 @@ export class EthereumPort extends TargetPort {
       toBlock: at,
       topics: [`0x${ANSWER}`, ...[channel, sequence].map((one) => to0x(integerBytes(one, 32)))],
     })
-    const log = fieldOf(logs, 0)
+    const log = recordOf(logs)[0]
     if (log === undefined) throw new MissingEventError(this.name, `${channel}/${sequence}`)
-    return [Number(block), contentOf(bytesOf('eth_getLogs', fieldOf(log, 'data')))]
+    return [Number(block), contentOf(bytesOf('eth_getLogs', recordOf(log)['data']))]
   }
 }
 

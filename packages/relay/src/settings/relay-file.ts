@@ -1,6 +1,6 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
-import { utf8 } from '@bcos-ts/common'
+import { recordOf, utf8 } from '@bcos-ts/common'
 import { type Signer, signerOf, standardSuite } from '@bcos-ts/crypto'
 import { openKeyFile } from '@bcos-ts/crypto/key-file'
 import {
@@ -72,8 +72,7 @@ function hasValidRelayAccount(chain: ChainSetting): boolean {
 }
 
 function isEthereumSetting(value: unknown): boolean {
-  if (typeof value !== 'object' || value === null) return false
-  return ETHEREUM_KEYS.every((key) => typeof Reflect.get(value, key) === 'string')
+  return ETHEREUM_KEYS.every((key) => typeof recordOf(value)[key] === 'string')
 }
 
 export function writeRelayFile(file: string, settings: RelaySettings): void {

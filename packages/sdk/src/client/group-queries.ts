@@ -71,11 +71,11 @@ export class GroupQueries {
   }
 
   async getBlockNumber(): Promise<number> {
-    return this.#number('getBlockNumber')
+    return this.#ask('getBlockNumber', readNumber)
   }
 
   async getPbftView(): Promise<number> {
-    return this.#number('getPbftView')
+    return this.#ask('getPbftView', readNumber)
   }
 
   async getSealerList(): Promise<readonly string[]> {
@@ -97,21 +97,20 @@ export class GroupQueries {
   }
 
   async getConsensusStatus(): Promise<ConsensusStatusView> {
-    return readConsensusStatus('getConsensusStatus', await this.request('getConsensusStatus'))
+    return this.#ask('getConsensusStatus', readConsensusStatus)
   }
 
   async getSyncStatus(): Promise<SyncStatusView> {
-    return readSyncStatus('getSyncStatus', await this.request('getSyncStatus'))
+    return this.#ask('getSyncStatus', readSyncStatus)
   }
 
   /** The stored value; empty when it was never set. */
   async getSystemConfigByKey(key: string): Promise<string> {
-    return readText('getSystemConfigByKey', await this.request('getSystemConfigByKey', key))
+    return this.#ask('getSystemConfigByKey', readText, key)
   }
 
   async getTotalTransactionCount(): Promise<TransactionCount> {
-    const method = 'getTotalTransactionCount'
-    return readTransactionCount(method, await this.request(method))
+    return this.#ask('getTotalTransactionCount', readTransactionCount)
   }
 
   async getPendingTransactions(): Promise<readonly PendingTransaction[]> {
@@ -120,40 +119,39 @@ export class GroupQueries {
   }
 
   async getPendingTxSize(): Promise<number> {
-    return this.#number('getPendingTxSize')
+    return this.#ask('getPendingTxSize', readNumber)
   }
 
   /** Empty when there is no contract. */
   async getCode(address: Address): Promise<Uint8Array> {
-    return readBytes('getCode', await this.request('getCode', address0x(address)))
+    return this.#ask('getCode', readBytes, address0x(address))
   }
 
   getBlockByNumber(number: number): Promise<BlockView> {
-    return this.#block('getBlockByNumber', quantity(number))
+    return this.#ask('getBlockByNumber', readBlock, quantity(number), false)
   }
 
   getBlockByHash(hash: string): Promise<BlockView> {
-    return this.#block('getBlockByHash', hash0x(hash))
+    return this.#ask('getBlockByHash', readBlock, hash0x(hash), false)
   }
 
   /** With complete transactions and the signatures of the sealers. */
   async getFullBlock(block: BlockName): Promise<FullBlockView> {
     const [method, name] = named(block, 'getBlockByNumber', 'getBlockByHash')
-    return readFullBlock(method, await this.request(method, name, true))
+    return this.#ask(method, readFullBlock, name, true)
   }
 
   getBlockHeaderByNumber(number: number, withSignatures = false): Promise<BlockHeaderView> {
-    return this.#header('getBlockHeaderByNumber', quantity(number), withSignatures)
+    return this.#ask('getBlockHeaderByNumber', readHeader, quantity(number), withSignatures)
   }
 
   getBlockHeaderByHash(hash: string, withSignatures = false): Promise<BlockHeaderView> {
-    return this.#header('getBlockHeaderByHash', hash0x(hash), withSignatures)
+    return this.#ask('getBlockHeaderByHash', readHeader, hash0x(hash), withSignatures)
   }
 
   /** `0x` text. */
   async getBlockHashByNumber(number: number): Promise<string> {
-    const method = 'getBlockHashByNumber'
-    return readText(method, await this.request(method, quantity(number)))
+    return this.#ask('getBlockHashByNumber', readText, quantity(number))
   }
 
   /** `undefined` before the transaction is in a block. */
@@ -163,18 +161,23 @@ export class GroupQueries {
 
   /** An invalid position fails with -40005. */
   async getTransactionByBlockHashAndIndex(hash: string, index: number): Promise<MinedTransaction> {
-    const method = 'getTransactionByBlockHashAndIndex'
-    return readMinedTransaction(method, await this.request(method, hash0x(hash), quantity(index)))
+    return this.#ask(
+      'getTransactionByBlockHashAndIndex',
+      readMinedTransaction,
+      hash0x(hash),
+      quantity(index),
+    )
   }
 
   async getTransactionByBlockNumberAndIndex(
     number: number,
     index: number,
   ): Promise<MinedTransaction> {
-    const method = 'getTransactionByBlockNumberAndIndex'
-    return readMinedTransaction(
-      method,
-      await this.request(method, quantity(number), quantity(index)),
+    return this.#ask(
+      'getTransactionByBlockNumberAndIndex',
+      readMinedTransaction,
+      quantity(number),
+      quantity(index),
     )
   }
 
@@ -208,20 +211,12 @@ export class GroupQueries {
     return this.#receipts('getBatchReceiptsByBlockHashAndRange', hash0x(hash), range)
   }
 
-  async #number(method: string): Promise<number> {
-    return readNumber(method, await this.request(method))
+  async #ask<T>(method: string, read: Read<T>, ...params: readonly unknown[]): Promise<T> {
+    return read(method, await this.request(method, ...params))
   }
 
   async #texts(method: string): Promise<readonly string[]> {
     return readList(method, await this.request(method), readText)
-  }
-
-  async #block(method: string, name: string): Promise<BlockView> {
-    return readBlock(method, await this.request(method, name, false))
-  }
-
-  async #header(method: string, name: string, withSignatures: boolean): Promise<BlockHeaderView> {
-    return readHeader(method, await this.request(method, name, withSignatures))
   }
 
   async #receipts(
@@ -234,11 +229,7 @@ export class GroupQueries {
     return readBatchReceipts(method, readJson(method, text))
   }
 
-  async #perhaps<T>(
-    method: string,
-    hash: string,
-    read: (method: string, value: unknown) => T,
-  ): Promise<T | undefined> {
+  async #perhaps<T>(method: string, hash: string, read: Read<T>): Promise<T | undefined> {
     const found = await this.request(method, hash0x(hash))
     return found === null || found === undefined ? undefined : read(method, found)
   }
@@ -247,3 +238,5 @@ export class GroupQueries {
 function named(block: BlockName, byNumber: string, byHash: string): [string, string] {
   return typeof block === 'number' ? [byNumber, quantity(block)] : [byHash, hash0x(block)]
 }
+
+type Read<T> = (method: string, value: unknown) => T

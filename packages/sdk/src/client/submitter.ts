@@ -1,4 +1,4 @@
-import { type Clock, isBcosError, type Timers, to0x } from '@bcos-ts/common'
+import { type Clock, isBcosError, sleep, type Timers, to0x } from '@bcos-ts/common'
 import type { Transaction } from '@bcos-ts/protocol'
 import { type NoConnectionError, ReceiptTimeoutError, TransactionRefusedError } from '../errors.ts'
 import type { FullyProvenReceipt } from '../json/proof.ts'
@@ -127,7 +127,7 @@ export class Submitter {
       if (this.#parts.clock.nowMs() + RESEND_MS > deadlineMs) {
         throw new ReceiptTimeoutError(hash, this.#parts.receiptTimeoutMs)
       }
-      await this.#pause(RESEND_MS)
+      await sleep(this.#parts.timers, RESEND_MS)
     }
   }
 
@@ -169,7 +169,7 @@ export class Submitter {
       const receipt = await this.#receiptIfReachable(hash, deadlineMs)
       if (receipt !== undefined) return receipt
       if (clock.nowMs() >= deadlineMs) throw new ReceiptTimeoutError(hash, receiptTimeoutMs)
-      await this.#pause(pauseMs)
+      await sleep(this.#parts.timers, pauseMs)
     }
   }
 
@@ -199,9 +199,5 @@ export class Submitter {
       const cancel = this.#parts.timers.after(leftMs, () => resolve(undefined))
       promise.then(resolve, reject).finally(cancel)
     })
-  }
-
-  #pause(ms: number): Promise<void> {
-    return new Promise((resolve) => void this.#parts.timers.after(ms, resolve))
   }
 }

@@ -1,4 +1,4 @@
-import { isBcosError } from '@bcos-ts/common'
+import { isBcosError, sleep } from '@bcos-ts/common'
 import { EventCode } from '@bcos-ts/protocol/channel'
 import { EventRefusedError, type RpcError } from '../errors.ts'
 import { readList } from '../json/read.ts'
@@ -176,7 +176,7 @@ export class EventWatch implements Subscription {
         return
       } catch (error) {
         this.#end.report(error)
-        await new Promise<void>((resolve) => void this.#parts.timers.after(RETRY_MS, resolve))
+        await sleep(this.#parts.timers, RETRY_MS)
       }
     }
   }

@@ -1,9 +1,6 @@
 import type { AllianceControl } from '@bcos-ts/alliance'
-import { isBcosError, parseJsonText } from '@bcos-ts/common'
-import { type Exchange, readBody, sendJson } from './exchange.ts'
-import { Input } from './input.ts'
-
-const BODY_BYTES_MAX = 65_536
+import { type Exchange, sendJson } from './exchange.ts'
+import { answerInput, type Input } from './input.ts'
 
 type Call = (control: AllianceControl, input: Input) => Promise<unknown>
 
@@ -65,10 +62,7 @@ export async function forwardCall(
   exchange: Exchange,
   connect: () => AllianceControl,
 ): Promise<void> {
-  const body = await readBody(exchange.request, BODY_BYTES_MAX)
-  if (body === undefined) return sendJson(exchange, 413, { reason: 'the request is too long' })
-  try {
-    const request = new Input(parseJsonText(body))
+  await answerInput(exchange, async (request) => {
     const method = request.text('method')
     const call = CALLS.get(method)
     if (call === undefined) {
@@ -77,8 +71,5 @@ export async function forwardCall(
     }
     const result = await call(connect(), request.inner('input'))
     return sendJson(exchange, 200, { result: result ?? null })
-  } catch (error) {
-    if (!isBcosError(error)) throw error
-    return sendJson(exchange, 400, { reason: error.message })
-  }
+  })
 }

@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
-import { isBcosError, parseJsonText, to0x } from '@bcos-ts/common'
+import { isBcosError, to0x } from '@bcos-ts/common'
 import {
   type CompileRequest,
   compilerFile,
@@ -9,6 +9,7 @@ import {
   includedSources,
 } from '@bcos-ts/solidity'
 import { type Exchange, readBody, sendJson, sendStream } from './exchange.ts'
+import { membersOf } from './input.ts'
 
 const PATH = /^\/solidity\/(\d+\.\d+\.\d+)\.js$/
 
@@ -69,15 +70,7 @@ export class ServerCompiler {
 
 /** `undefined` for anything else than sources with the name of the main one. */
 function requestOf(body: string | undefined): CompileRequest | undefined {
-  let parsed: unknown
-  try {
-    parsed = parseJsonText(body ?? '')
-  } catch (error) {
-    if (!isBcosError(error)) throw error
-  }
-  const members: Readonly<Record<string, unknown>> =
-    typeof parsed === 'object' && parsed !== null ? { ...parsed } : {}
-  const { main, sources, suite } = members
+  const { main, sources, suite } = membersOf(body)
   if (typeof main !== 'string' || typeof sources !== 'object' || sources === null) return undefined
   const texts = Object.entries(sources).filter(
     (one): one is [string, string] => typeof one[1] === 'string',

@@ -1,4 +1,4 @@
-import { type Clock, every, type Timers } from '@bcos-ts/common'
+import { type Clock, every, recordOf, type Timers } from '@bcos-ts/common'
 import type { NodeProxy } from './node-proxy.ts'
 
 const PERIOD_MS = 5000
@@ -92,8 +92,7 @@ export class History {
     const found = ids.map(async (groupId): Promise<[number, Partial<Sample>]> => {
       const counts = await this.#node.ask('getTotalTransactionCount', [groupId])
       const pending = Number(await this.#node.ask('getPendingTxSize', [groupId]))
-      const members: Readonly<Record<string, unknown>> =
-        typeof counts === 'object' && counts !== null ? { ...counts } : {}
+      const members = recordOf(counts)
       const height = Number(members['blockNumber'])
       const transactions = Number(members['txSum'])
       return [groupId, { height, transactions, failed: Number(members['failedTxSum']), pending }]

@@ -1,16 +1,19 @@
 import { RefusedError } from '@bcos-ts/alliance'
+import { isBcosError, parseJsonText, recordOf } from '@bcos-ts/common'
+import { type Exchange, readBody, sendJson } from './exchange.ts'
+
+const BODY_BYTES_MAX = 65_536
 
 /** Members of a JSON object. Throws `ALLIANCE_REFUSED` for a missing one or one of another type. */
 export class Input {
-  readonly #members: ReadonlyMap<string, unknown>
+  readonly #members: Readonly<Record<string, unknown>>
 
   constructor(value: unknown) {
-    const isObject = typeof value === 'object' && value !== null
-    this.#members = new Map(isObject ? Object.entries(value) : [])
+    this.#members = recordOf(value)
   }
 
   inner(name: string): Input {
-    return new Input(this.#members.get(name))
+    return new Input(this.#members[name])
   }
 
   text(name: string): string {
@@ -37,7 +40,7 @@ export class Input {
   }
 
   #get<T>(name: string, isValid: (value: unknown) => value is T): T {
-    const value = this.#members.get(name)
+    const value = this.#members[name]
     if (isValid(value)) return value
     throw new RefusedError(`${name} is missing or has another type`)
   }
@@ -45,4 +48,29 @@ export class Input {
 
 function isText(value: unknown): value is string {
   return typeof value === 'string'
+}
+
+/** Passes the JSON of a request to `answer`. A request that is too long, or a typed error, is answered with its reason. */
+export async function answerInput(
+  exchange: Exchange,
+  answer: (input: Input) => Promise<void>,
+): Promise<void> {
+  const body = await readBody(exchange.request, BODY_BYTES_MAX)
+  if (body === undefined) return sendJson(exchange, 413, { reason: 'the request is too long' })
+  try {
+    return await answer(new Input(parseJsonText(body)))
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    return sendJson(exchange, 400, { reason: error.message })
+  }
+}
+
+/** The members of a body; none if it is missing or is no JSON object. */
+export function membersOf(body: string | undefined): Readonly<Record<string, unknown>> {
+  try {
+    return recordOf(parseJsonText(body ?? ''))
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    return {}
+  }
 }

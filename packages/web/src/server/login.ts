@@ -1,5 +1,6 @@
-import { type Clock, isBcosError, parseJsonText, type RandomSource, toHex } from '@bcos-ts/common'
+import { type Clock, type RandomSource, toHex } from '@bcos-ts/common'
 import { type Exchange, readBody, sendJson } from './exchange.ts'
+import { membersOf } from './input.ts'
 import type { PasswordFile } from './password-file.ts'
 import { isSameSecret, LoginRateLimit, Sessions } from './sessions.ts'
 
@@ -77,13 +78,7 @@ interface Credentials {
 
 /** Anything else than text becomes empty text. */
 function credentialsOf(body: string | undefined): Credentials {
-  let members: Readonly<Record<string, unknown>> = {}
-  try {
-    const parsed = parseJsonText(body ?? '')
-    if (typeof parsed === 'object' && parsed !== null) members = { ...parsed }
-  } catch (error) {
-    if (!isBcosError(error)) throw error
-  }
+  const members = membersOf(body)
   const text = (name: string): string => {
     const value = members[name]
     return typeof value === 'string' && value.length <= TEXT_MAX ? value : ''

@@ -1,4 +1,4 @@
-import { messageOf } from '@bcos-ts/common'
+import { messageOf, recordOf } from '@bcos-ts/common'
 import { type Exchange, sendJson, sendStream } from './exchange.ts'
 
 const TIMEOUT_MS = 30_000
@@ -47,10 +47,8 @@ export class NodeProxy {
   ): Promise<unknown> {
     try {
       const request = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params })
-      const answer: unknown = await (await this.#post(request, timeoutMs)).json()
-      return typeof answer === 'object' && answer !== null && 'result' in answer
-        ? answer.result
-        : undefined
+      const answer = await this.#post(request, timeoutMs)
+      return recordOf(await answer.json())['result']
     } catch {
       // A node that is stopped, or another server.
       return undefined

@@ -1,8 +1,10 @@
 /** Result of one check of a node, in the form of `bcos-ts doctor`. */
 export interface Problem {
-  /** The checked item. */
+  /** The checked item, such as `peer 127.0.0.1:30301`. */
   readonly check: string
+  /** `skipped`: the check was not possible because of another problem. */
   readonly state: 'ok' | 'warning' | 'wrong' | 'skipped'
   readonly detail: string
+  /** Recommended action, if any. */
   readonly remedy?: string
 }

@@ -2,7 +2,7 @@
  * The requests that the console passes to a node: reading ones, and transactions that are signed already.
  * @module
  */
-import { isBcosError, parseJsonText } from '@bcos-ts/common'
+import { isBcosError, parseJsonText, recordOf } from '@bcos-ts/common'
 
 const READING: readonly string[] = [
   'call',
@@ -79,7 +79,6 @@ interface Request {
 }
 
 function requestOf(value: unknown): Request {
-  const members: Partial<Request> = typeof value === 'object' && value !== null ? value : {}
-  const { id = null, method, params = [] } = members
+  const { id = null, method, params = [] } = recordOf(value)
   return { jsonrpc: '2.0', id, method, params }
 }

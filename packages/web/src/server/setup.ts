@@ -2,11 +2,8 @@
  * The first page of a console without a node: it creates an organisation, which then has one.
  * @module
  */
-import { isBcosError, parseJsonText } from '@bcos-ts/common'
-import { type Exchange, readBody, sendJson } from './exchange.ts'
-import { Input } from './input.ts'
-
-const BODY_BYTES_MAX = 65_536
+import { type Exchange, sendJson } from './exchange.ts'
+import { answerInput, type Input } from './input.ts'
 
 /** Either creates an alliance, or joins one with an invitation. */
 export type SetupRequest = {
@@ -44,16 +41,11 @@ export interface Setup {
 
 /** Starts the setup unless it runs already. */
 export async function startSetup(exchange: Exchange, setup: Setup): Promise<void> {
-  const body = await readBody(exchange.request, BODY_BYTES_MAX)
-  if (body === undefined) return sendJson(exchange, 413, { reason: 'the request is too long' })
-  try {
-    const request = requestOf(new Input(parseJsonText(body)))
+  await answerInput(exchange, async (input) => {
+    const request = requestOf(input)
     if ((await setup.state()).stage === 'new') setup.start(request)
     return sendJson(exchange, 200, {})
-  } catch (error) {
-    if (!isBcosError(error)) throw error
-    return sendJson(exchange, 400, { reason: error.message })
-  }
+  })
 }
 
 function requestOf(input: Input): SetupRequest {

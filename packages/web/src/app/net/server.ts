@@ -1,3 +1,5 @@
+import { recordOf } from '@bcos-ts/common'
+
 /** An answer of the console's server. */
 export interface ServerAnswer {
   readonly status: number
@@ -18,8 +20,6 @@ export async function askServer(path: string, request?: unknown): Promise<Server
 
 /** A member of an answer, as text. */
 export function memberOf(body: unknown, name: string): string {
-  const members: Readonly<Record<string, unknown>> =
-    typeof body === 'object' && body !== null ? { ...body } : {}
-  const value = members[name]
+  const value = recordOf(body)[name]
   return typeof value === 'string' ? value : ''
 }

@@ -1,3 +1,4 @@
+import { recordOf } from '@bcos-ts/common'
 import { useCallback, useEffect, useMemo, useState } from 'preact/hooks'
 import { askServer } from '../net/server.ts'
 import { Loading } from '../parts/layout.tsx'
@@ -58,9 +59,8 @@ export function App({ token }: { readonly token: string | undefined }) {
 
 async function stageOf(isRefused: boolean): Promise<Stage> {
   const { body } = await askServer('session')
-  const members: Readonly<Record<string, unknown>> =
-    typeof body === 'object' && body !== null ? { ...body } : {}
-  const { user, canExamine, hasAlliance, hasPasswords, isNew } = members
+
+  const { user, canExamine, hasAlliance, hasPasswords, isNew } = recordOf(body)
   if (typeof user === 'string') {
     if (isNew === true) return { type: 'new' }
     return { type: 'open', canExamine: canExamine === true, hasAlliance: hasAlliance === true }

@@ -1,3 +1,4 @@
+import { bareHex } from '@bcos-ts/common'
 import { useEffect, useState } from 'preact/hooks'
 import { Form, type FormValues } from '../parts/form.tsx'
 import { type Chain, useChain } from '../state/chain.ts'
@@ -49,7 +50,7 @@ async function placeOf(text: string, { client, groupId, height }: Chain): Promis
     if (number > height) return { problem: 'searchNoBlock' }
     return { place: linkTo(groupId, 'block', number) }
   }
-  const hex = `0x${text.toLowerCase().replace(/^0x/, '')}`
+  const hex = `0x${bareHex(text)}`
   if (ADDRESS.test(text)) return { place: linkTo(groupId, 'contract', hex) }
   if (!HASH.test(text)) return { problem: 'searchForms' }
   if ((await client.getTransactionByHash(hex)) !== undefined) {

@@ -2,6 +2,7 @@
  * Contracts whose functions this browser knows, and values as text.
  * @module
  */
+import { recordOf } from '@bcos-ts/common'
 import type { DecodedAbiValue } from '@bcos-ts/protocol/abi'
 import { type AnyAbi, nativeAbi, NativeAddress } from '@bcos-ts/sdk'
 import type { Chain } from './chain.ts'
@@ -64,8 +65,7 @@ function isContractList(value: unknown): value is readonly KnownContract[] {
 }
 
 function isContract(value: unknown): value is KnownContract {
-  if (typeof value !== 'object' || value === null) return false
-  const { address, name, abi }: Partial<Record<keyof KnownContract, unknown>> = value
+  const { address, name, abi } = recordOf(value)
   return typeof address === 'string' && typeof name === 'string' && Array.isArray(abi)
 }
 

@@ -2,7 +2,7 @@
  * Keys of users. They are stored in this browser, encrypted with a passphrase, and never sent.
  * @module
  */
-import { fromHex, toHex } from '@bcos-ts/common'
+import { fromHex, recordOf, toHex } from '@bcos-ts/common'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { readStored, store } from './storage.ts'
 
@@ -108,8 +108,7 @@ function isKeyList(value: unknown): value is readonly StoredKey[] {
 }
 
 function isKey(value: unknown): value is StoredKey {
-  if (typeof value !== 'object' || value === null) return false
-  const key: Partial<Record<keyof StoredKey, unknown>> = value
+  const key: Partial<Record<keyof StoredKey, unknown>> = recordOf(value)
   const texts = [key.name, key.address, key.suite, key.salt, key.nonce, key.sealed]
   return typeof key.rounds === 'number' && texts.every((one) => typeof one === 'string')
 }
