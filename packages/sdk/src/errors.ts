@@ -194,7 +194,7 @@ export class UnknownFunctionError extends SdkError<
   }
 }
 
-/** Several overloads fit a call. Name one by its signature, such as `set(uint256)`. */
+/** The arguments of a call do not select one overload. Name it by its signature, such as `set(uint256)`. */
 export class AmbiguousFunctionError extends SdkError<
   'SDK_AMBIGUOUS_FUNCTION',
   { readonly name: string }

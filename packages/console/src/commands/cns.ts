@@ -13,6 +13,7 @@ import { fields, table } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
 import { abiOf, ARGUMENTS, CONTRACT, FUNCTION, nameOf } from './contracts.ts'
+import { CONTRACT_ADDRESS } from './shared.ts'
 
 const VERSION: Parameter = {
   name: 'version',
@@ -24,14 +25,16 @@ async function cns(session: Session): Promise<Cns> {
   return new Cns(await session.user())
 }
 
+async function entriesOf(session: Session, name: string, version?: string) {
+  const registry = await cns(session)
+  if (version === undefined) return registry.selectByName(name)
+  return registry.selectByNameAndVersion(name, version)
+}
+
 /** The contract of `NAME:VERSION`. Without a version, the one registered last. */
 async function entryOf(session: Session, nameAndVersion: string): Promise<CnsEntry> {
   const [name = '', version] = nameAndVersion.split(':')
-  const registry = await cns(session)
-  const entries =
-    version === undefined
-      ? await registry.selectByName(name)
-      : await registry.selectByNameAndVersion(name, version)
+  const entries = await entriesOf(session, name, version)
   const last = entries.at(-1)
   if (last !== undefined) return last
   throw new NotFoundError(
@@ -79,11 +82,7 @@ export const CNS_COMMANDS: readonly ConsoleCommand[] = [
     name: 'registerCNS',
     theme: 'contracts',
     summary: 'register the name of a deployed contract (CNS)',
-    parameters: [
-      CONTRACT,
-      { name: 'contractAddress', kind: 'contractAddress', help: 'address of the contract' },
-      VERSION,
-    ],
+    parameters: [CONTRACT, CONTRACT_ADDRESS, VERSION],
     example: 'registerCNS HelloWorld 0xf19a7ec01f0b1adb16a033f0a30fb321ec6edcbf v1.0.0',
     run: async (session, args) => {
       const [contract, address] = [args.get('contract'), args.get('contractAddress')]
@@ -101,11 +100,7 @@ export const CNS_COMMANDS: readonly ConsoleCommand[] = [
     run: async (session, args) => {
       const name = nameOf(args.get('contract'))
       const version = args.optional('version')
-      const registry = await cns(session)
-      const entries =
-        version === undefined
-          ? await registry.selectByName(name)
-          : await registry.selectByNameAndVersion(name, version)
+      const entries = await entriesOf(session, name, version)
       const rows = entries.map((entry) => [entry.version, entry.address])
       return table(['version', 'address'], rows, `${name} is not registered.`)
     },

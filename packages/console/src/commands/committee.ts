@@ -7,13 +7,10 @@ import type { ConsoleCommand } from '../command.ts'
 import { ArgumentError, NotFoundError } from '../errors.ts'
 import { resultOutput, voteOutput } from '../native.ts'
 import { json, message, type Output, table, toJson } from '../output.ts'
-import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
+import { ACCOUNT, ACCOUNT_EXAMPLE } from './shared.ts'
 
-const ACCOUNT: Parameter = { name: 'account', kind: 'address', help: 'address of the account' }
-const ACCOUNT_EXAMPLE = '0x61d88abf7ce4a7f8479cff9cc1422bef2dac9b9a'
-
-async function governance(session: Session): Promise<Governance> {
+export async function governance(session: Session): Promise<Governance> {
   return new Governance(await session.user())
 }
 

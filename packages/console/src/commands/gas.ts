@@ -9,10 +9,9 @@ import { resultOutput } from '../native.ts'
 import { json, message } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
+import { ACCOUNT, ACCOUNT_EXAMPLE } from './shared.ts'
 
-const ACCOUNT: Parameter = { name: 'account', kind: 'address', help: 'address of the account' }
 const AMOUNT: Parameter = { name: 'gas', kind: 'amount', help: 'units of gas' }
-const ACCOUNT_EXAMPLE = '0x61d88abf7ce4a7f8479cff9cc1422bef2dac9b9a'
 const DETAILS =
   'Chains account for gas after setSystemConfigByKey enable_charge_mgr on; only chargers may charge and deduct.'
 

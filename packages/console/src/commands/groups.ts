@@ -11,6 +11,7 @@ import { formOf } from '../forms.ts'
 import { readGroupFile } from '../group-file.ts'
 import { json, type Json, type Output } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
+import { NODE_ID_EXAMPLE } from './shared.ts'
 
 const NODE: Parameter = {
   name: 'endPoint',
@@ -19,7 +20,6 @@ const NODE: Parameter = {
   isOptional: true,
 }
 const GROUP: Parameter = { name: 'groupId', kind: 'group', help: 'number of the group' }
-const NODE_ID_EXAMPLE = 'c1f0'.repeat(32)
 
 type Change = 'startGroup' | 'stopGroup' | 'removeGroup' | 'recoverGroup'
 

@@ -25,9 +25,9 @@ import { fields, type Output } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
 import { auditOutput, oldRulesWarning, recordsOutput } from './hidden-records.ts'
+import { ACCOUNT, ACCOUNT_EXAMPLE } from './shared.ts'
 
 const ASSET: Parameter = { name: 'asset', kind: 'name', help: 'name of the asset' }
-const ACCOUNT: Parameter = { name: 'account', kind: 'address', help: 'address of the account' }
 const AMOUNT: Parameter = { name: 'amount', kind: 'amount', help: 'number of units' }
 const KEY_FILE: Parameter = {
   name: 'viewingKeyFile',
@@ -38,7 +38,6 @@ const BLOCKS: readonly Parameter[] = [
   { name: 'fromBlock', kind: 'number', help: 'first block', isOptional: true },
   { name: 'toBlock', kind: 'number', help: 'last block', isOptional: true },
 ]
-const EXAMPLE_ACCOUNT = '0x61d88abf7ce4a7f8479cff9cc1422bef2dac9b9a'
 const THEME = 'hidden assets'
 const NEEDS =
   'Only groups have hidden assets whose genesis contains hidden_transfers=true in the section [extensions].'
@@ -147,7 +146,7 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
     theme: THEME,
     summary: 'give new units to an account; everyone can see the amount',
     parameters: [ASSET, ACCOUNT, AMOUNT],
-    example: `issueHiddenAsset gold ${EXAMPLE_ACCOUNT} 1000`,
+    example: `issueHiddenAsset gold ${ACCOUNT_EXAMPLE} 1000`,
     run: async (session, args) => {
       const order = { to: args.get('account'), amount: BigInt(args.get('amount')) }
       const issued = await issueHiddenAsset(await contract(session), args.get('asset'), order)
@@ -185,7 +184,7 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
     theme: THEME,
     summary: 'pay an account; only you, the receiver and the auditor can read the amount',
     parameters: [ASSET, ACCOUNT, AMOUNT, KEY_FILE],
-    example: `payHidden gold ${EXAMPLE_ACCOUNT} 250 viewing.pem`,
+    example: `payHidden gold ${ACCOUNT_EXAMPLE} 250 viewing.pem`,
     run: async (session, args) => {
       const payer = await wallet(session, args)
       const paid = await payer.pay(args.get('account'), BigInt(args.get('amount')))

@@ -11,6 +11,7 @@ import { json, message, type Output, value } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import { lossOfSealer } from '../quorum.ts'
 import type { Session } from '../session.ts'
+import { NODE_ID_EXAMPLE } from './shared.ts'
 
 const NODE_ID: Parameter = {
   name: 'nodeId',
@@ -33,7 +34,6 @@ const PEERS: Parameter = {
 
 const DETAILS_OF_LOSS =
   'The console asks for confirmation if the group would tolerate no failure or have too few votes; not in scripts and with --yes.'
-const NODE_ID_EXAMPLE = 'c1f0'.repeat(32)
 
 function member(
   name: string,

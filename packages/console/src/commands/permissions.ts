@@ -2,163 +2,108 @@
  * Commands for write permissions.
  * @module
  */
-import { Permission, type PermissionEntry, type PermissionKind } from '@bcos-ts/sdk'
+import {
+  type NativeResult,
+  Permission,
+  type PermissionEntry,
+  type PermissionKind,
+} from '@bcos-ts/sdk'
+import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { resultOutput } from '../native.ts'
-import { type Output, table } from '../output.ts'
+import { table } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
-import type { Session } from '../session.ts'
+import { ACCOUNT, CONTRACT_ADDRESS } from './shared.ts'
 
-const ACCOUNT: Parameter = { name: 'account', kind: 'address', help: 'address of the account' }
 const TABLE: Parameter = { name: 'tableName', kind: 'table', help: 'name of the table' }
-const CONTRACT: Parameter = {
-  name: 'contractAddress',
-  kind: 'contractAddress',
-  help: 'address of the contract',
-}
 
 const ACCOUNT_EXAMPLE = '0xc0d0e6ccc0b44c12196266548bec4a3616160e7d'
 const CONTRACT_EXAMPLE = '0xc0ce097a5757e2b6e189aa70c7d55770ace47767'
 
-/** A permission and the names of its three commands. */
+/** A permission, with its commands to grant, revoke and list. */
 interface Right {
-  /** Part of the names after `grant`, `list` and `revoke`. */
+  /** The end of the names of its commands. */
   readonly name: string
-  /** Text after "who may …". */
   readonly what: string
-  readonly kind: PermissionKind
+  /** What other accounts can no longer do after the first grant. */
+  readonly lost: string
+  /** The table or contract that it is about; missing for a permission of the whole group. */
+  readonly subject?: { readonly parameter: Parameter; readonly example: string }
+  grant(service: Permission, account: string, subject: string): Promise<NativeResult>
+  revoke(service: Permission, account: string, subject: string): Promise<NativeResult>
+  list(service: Permission, subject: string): Promise<readonly PermissionEntry[]>
+}
+
+function groupRight(name: string, what: string, kind: PermissionKind): Right {
+  return {
+    name,
+    what,
+    lost: 'do it',
+    grant: (service, account) => service.grant(kind, account),
+    revoke: (service, account) => service.revoke(kind, account),
+    list: (service) => service.list(kind),
+  }
 }
 
 const RIGHTS: readonly Right[] = [
+  groupRight('DeployAndCreateManager', 'deploy contracts and create tables', 'deployAndCreate'),
+  groupRight('PermissionManager', 'grant and revoke permissions', 'permission'),
+  groupRight('NodeManager', 'add and remove nodes', 'node'),
+  groupRight('CNSManager', 'register names of contracts', 'cns'),
+  groupRight('SysConfigManager', 'set parameters of the group', 'systemConfig'),
   {
-    name: 'DeployAndCreateManager',
-    what: 'deploy contracts and create tables',
-    kind: 'deployAndCreate',
-  },
-  { name: 'PermissionManager', what: 'grant and revoke permissions', kind: 'permission' },
-  { name: 'NodeManager', what: 'add and remove nodes', kind: 'node' },
-  { name: 'CNSManager', what: 'register names of contracts', kind: 'cns' },
-  { name: 'SysConfigManager', what: 'set parameters of the group', kind: 'systemConfig' },
-]
-
-async function permission(session: Session): Promise<Permission> {
-  return new Permission(await session.user())
-}
-
-function listOutput(entries: readonly PermissionEntry[]): Output {
-  return table(
-    ['address', 'enable_num'],
-    entries.map(({ address, enableNumber }) => [address, enableNumber]),
-    'No account has this permission, so everybody can do it.',
-  )
-}
-
-function commandsOf({ name, what, kind }: Right): readonly ConsoleCommand[] {
-  const theme = 'permissions' as const
-  return [
-    {
-      name: `grant${name}`,
-      theme,
-      summary: `allow an account to ${what}; accounts without this permission can no longer do it`,
-      parameters: [ACCOUNT],
-      example: `grant${name} ${ACCOUNT_EXAMPLE}`,
-      run: async (session, args) =>
-        resultOutput(
-          `grant${name}`,
-          await (await permission(session)).grant(kind, args.get('account')),
-        ),
-    },
-    {
-      name: `revoke${name}`,
-      theme,
-      summary: `revoke the permission of an account to ${what}`,
-      parameters: [ACCOUNT],
-      example: `revoke${name} ${ACCOUNT_EXAMPLE}`,
-      run: async (session, args) =>
-        resultOutput(
-          `revoke${name}`,
-          await (await permission(session)).revoke(kind, args.get('account')),
-        ),
-    },
-    {
-      name: `list${name}`,
-      theme,
-      summary: `list the accounts that can ${what}`,
-      parameters: [],
-      example: `list${name}`,
-      run: async (session) => listOutput(await (await permission(session)).list(kind)),
-    },
-  ]
-}
-
-export const PERMISSION_COMMANDS: readonly ConsoleCommand[] = [
-  ...RIGHTS.flatMap(commandsOf),
-  {
-    name: 'grantUserTableManager',
-    theme: 'permissions',
-    summary:
-      'allow an account to write a table; accounts without this permission can no longer write it',
-    parameters: [TABLE, ACCOUNT],
-    example: `grantUserTableManager t_test ${ACCOUNT_EXAMPLE}`,
-    run: async (session, args) => {
-      const [name, account] = [args.get('tableName'), args.get('account')]
-      const result = await (await permission(session)).grantUserTable(name, account)
-      return resultOutput('grantUserTableManager', result)
-    },
+    name: 'UserTableManager',
+    what: 'write a table',
+    lost: 'write it',
+    subject: { parameter: TABLE, example: 't_test' },
+    grant: (service, account, name) => service.grantUserTable(name, account),
+    revoke: (service, account, name) => service.revokeUserTable(name, account),
+    list: (service, name) => service.listUserTable(name),
   },
   {
-    name: 'revokeUserTableManager',
-    theme: 'permissions',
-    summary: 'revoke the permission of an account to write a table',
-    parameters: [TABLE, ACCOUNT],
-    example: `revokeUserTableManager t_test ${ACCOUNT_EXAMPLE}`,
-    run: async (session, args) => {
-      const [name, account] = [args.get('tableName'), args.get('account')]
-      const result = await (await permission(session)).revokeUserTable(name, account)
-      return resultOutput('revokeUserTableManager', result)
-    },
-  },
-  {
-    name: 'listUserTableManager',
-    theme: 'permissions',
-    summary: 'list the accounts that can write a table',
-    parameters: [TABLE],
-    example: 'listUserTableManager t_test',
-    run: async (session, args) =>
-      listOutput(await (await permission(session)).listUserTable(args.get('tableName'))),
-  },
-  {
-    name: 'grantContractWritePermission',
-    theme: 'permissions',
-    summary:
-      'allow an account to write to a contract; accounts without this permission can no longer write to it',
-    parameters: [CONTRACT, ACCOUNT],
-    example: `grantContractWritePermission ${CONTRACT_EXAMPLE} ${ACCOUNT_EXAMPLE}`,
-    run: async (session, args) => {
-      const [contract, account] = [args.get('contractAddress'), args.get('account')]
-      const result = await (await permission(session)).grantContractWrite(contract, account)
-      return resultOutput('grantContractWritePermission', result)
-    },
-  },
-  {
-    name: 'revokeContractWritePermission',
-    theme: 'permissions',
-    summary: 'revoke the permission of an account to write to a contract',
-    parameters: [CONTRACT, ACCOUNT],
-    example: `revokeContractWritePermission ${CONTRACT_EXAMPLE} ${ACCOUNT_EXAMPLE}`,
-    run: async (session, args) => {
-      const [contract, account] = [args.get('contractAddress'), args.get('account')]
-      const result = await (await permission(session)).revokeContractWrite(contract, account)
-      return resultOutput('revokeContractWritePermission', result)
-    },
-  },
-  {
-    name: 'listContractWritePermission',
-    theme: 'permissions',
-    summary: 'list the accounts that can write to a contract',
-    parameters: [CONTRACT],
-    example: `listContractWritePermission ${CONTRACT_EXAMPLE}`,
-    run: async (session, args) =>
-      listOutput(await (await permission(session)).listContractWrite(args.get('contractAddress'))),
+    name: 'ContractWritePermission',
+    what: 'write to a contract',
+    lost: 'write to it',
+    subject: { parameter: CONTRACT_ADDRESS, example: CONTRACT_EXAMPLE },
+    grant: (service, account, contract) => service.grantContractWrite(contract, account),
+    revoke: (service, account, contract) => service.revokeContractWrite(contract, account),
+    list: (service, contract) => service.listContractWrite(contract),
   },
 ]
+
+function commandsOf(right: Right): readonly ConsoleCommand[] {
+  const { name, what, lost, subject } = right
+  const parameters = subject === undefined ? [] : [subject.parameter]
+  const example = subject === undefined ? name : `${name} ${subject.example}`
+  const subjectIn = (args: Arguments): string => (subject ? args.get(subject.parameter.name) : '')
+  const change = (verb: 'grant' | 'revoke', summary: string): ConsoleCommand => ({
+    name: `${verb}${name}`,
+    theme: 'permissions',
+    summary,
+    parameters: [...parameters, ACCOUNT],
+    example: `${verb}${example} ${ACCOUNT_EXAMPLE}`,
+    run: async (session, args) => {
+      const service = new Permission(await session.user())
+      const result = await right[verb](service, args.get('account'), subjectIn(args))
+      return resultOutput(`${verb}${name}`, result)
+    },
+  })
+  const list: ConsoleCommand = {
+    name: `list${name}`,
+    theme: 'permissions',
+    summary: `list the accounts that can ${what}`,
+    parameters,
+    example: `list${example}`,
+    run: async (session, args) => {
+      const entries = await right.list(new Permission(await session.user()), subjectIn(args))
+      const rows = entries.map(({ address, enableNumber }) => [address, enableNumber])
+      const empty = 'No account has this permission, so everybody can do it.'
+      return table(['address', 'enable_num'], rows, empty)
+    },
+  }
+  const allow = `allow an account to ${what}; accounts without this permission can no longer ${lost}`
+  const revoke = `revoke the permission of an account to ${what}`
+  return [change('grant', allow), change('revoke', revoke), list]
+}
+
+export const PERMISSION_COMMANDS: readonly ConsoleCommand[] = RIGHTS.flatMap(commandsOf)

@@ -6,6 +6,7 @@ import type { ConsoleCommand } from '../command.ts'
 import { json, type Output, toJson, value } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
+import { CONTRACT_ADDRESS } from './shared.ts'
 
 const NODE: Parameter = {
   name: 'endPoint',
@@ -45,21 +46,18 @@ function nodeQuestion(
   }
 }
 
-/** JSON-RPC returns hexadecimal quantities. */
-async function quantity(
-  { client }: Session,
-  method: 'getBlockNumber' | 'getPbftView' | 'getPendingTxSize',
-): Promise<Output> {
-  return value(await client[method]())
+/** JSON-RPC returns hexadecimal quantities, which are shown as decimal numbers. */
+function numberQuestion(
+  name: 'getBlockNumber' | 'getPbftView' | 'getPendingTxSize',
+  summary: string,
+  more: Partial<Pick<ConsoleCommand, 'theme'>> = {},
+): ConsoleCommand {
+  return question(name, summary, more, async ({ client }) => value(await client[name]()))
 }
 
 export const QUERY_COMMANDS: readonly ConsoleCommand[] = [
-  question('getBlockNumber', 'show the number of the last block', {}, async (session) =>
-    quantity(session, 'getBlockNumber'),
-  ),
-  question('getPbftView', 'show the view of this node', {}, async (session) =>
-    quantity(session, 'getPbftView'),
-  ),
+  numberQuestion('getBlockNumber', 'show the number of the last block'),
+  numberQuestion('getPbftView', 'show the view of this node'),
   question('getConsensusStatus', 'show the state of consensus on this node'),
   question('getConsensusProgress', 'show what is missing for the next block, as this node sees it'),
   question(
@@ -83,12 +81,9 @@ export const QUERY_COMMANDS: readonly ConsoleCommand[] = [
   question('getPendingTransactions', 'list the transactions in the pool of this node', {
     theme: 'blocks and transactions',
   }),
-  question(
-    'getPendingTxSize',
-    'show the number of transactions in the pool of this node',
-    { theme: 'blocks and transactions' },
-    async (session) => quantity(session, 'getPendingTxSize'),
-  ),
+  numberQuestion('getPendingTxSize', 'show the number of transactions in the pool of this node', {
+    theme: 'blocks and transactions',
+  }),
   nodeQuestion('getNodeVersion', 'show the release of the node and the format of the chain', {
     method: 'getClientVersion',
     aliases: ['getClientVersion'],
@@ -102,9 +97,7 @@ export const QUERY_COMMANDS: readonly ConsoleCommand[] = [
     name: 'getCode',
     theme: 'contracts',
     summary: 'show the bytecode of a contract',
-    parameters: [
-      { name: 'contractAddress', kind: 'contractAddress', help: 'address of the contract' },
-    ],
+    parameters: [CONTRACT_ADDRESS],
     example: 'getCode 0x97b8c19598fd781aaeb53a1957ef9c8acc59f705',
     run: async (session, args) =>
       value(String(await session.ask('getCode', args.get('contractAddress')))),

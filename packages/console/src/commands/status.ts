@@ -2,20 +2,16 @@
  * Commands to freeze contracts and accounts.
  * @module
  */
-import { ContractLifeCycle, Governance, type NativeResult } from '@bcos-ts/sdk'
+import { ContractLifeCycle, type NativeResult } from '@bcos-ts/sdk'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { resultOutput } from '../native.ts'
 import { json, message, type Output } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
+import { governance } from './committee.ts'
+import { ACCOUNT, CONTRACT_ADDRESS } from './shared.ts'
 
-const CONTRACT: Parameter = {
-  name: 'contractAddress',
-  kind: 'contractAddress',
-  help: 'address of the contract',
-}
-const ACCOUNT: Parameter = { name: 'account', kind: 'address', help: 'address of the account' }
 const CONTRACT_EXAMPLE = '0x30d2a17b6819f0d77f26dd3a9711ae75c291f7f1'
 const ACCOUNT_EXAMPLE = '0x965ebffc38b309fa706b809017f360d4f6de909a'
 
@@ -29,10 +25,6 @@ async function lifeCycle(session: Session): Promise<ContractLifeCycle> {
   return new ContractLifeCycle(await session.user())
 }
 
-async function governance(session: Session): Promise<Governance> {
-  return new Governance(await session.user())
-}
-
 function ofContract(
   description: Description,
   run: (session: Session, args: Arguments) => Promise<Output>,
@@ -42,7 +34,7 @@ function ofContract(
   return {
     ...description,
     theme: 'status of contracts and accounts',
-    parameters: [CONTRACT, ...others],
+    parameters: [CONTRACT_ADDRESS, ...others],
     example: examples.join(' '),
     run,
   }
