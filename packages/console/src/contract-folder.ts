@@ -3,7 +3,8 @@
  * @module
  */
 import { createHash } from 'node:crypto'
-import { access, readdir } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { readdir } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path'
 import { fromHex, isHex, LruMap, textOfFile } from '@bcos-ts/common'
@@ -108,7 +109,7 @@ export class ContractFolder {
     const path = nameOrPath.replace(/^~(?=\/)/, homedir())
     const file = extname(path) === '' ? `${path}.sol` : path
     for (const place of isPath ? [resolve(file), resolve(this.#folder, file)] : []) {
-      if (await exists(place)) return place
+      if (existsSync(place)) return place
     }
     if (nameOrPath.includes('/')) return resolve(file)
     const name = basename(file, extname(file))
@@ -130,13 +131,6 @@ export class ContractFolder {
 /** Some programs on Windows write the extension in capital letters. */
 function isNamed(file: string, name: string, ending: string): boolean {
   return nameOf(file) === name && extname(file).toLowerCase() === ending
-}
-
-async function exists(file: string): Promise<boolean> {
-  return access(file).then(
-    () => true,
-    () => false,
-  )
 }
 
 function nameOf(file: string): string {

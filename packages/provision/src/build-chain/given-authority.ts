@@ -24,7 +24,7 @@ export async function readGivenAuthority(folder: string, curve: Curve): Promise<
   const authority = { certificate, signer }
   const root = await readRoot(place('root.crt'))
   if (root === undefined) return { authority }
-  await trying(place('root.crt'), () => verifyChain(certificate, { trust: [root] }))
+  parsed(place('root.crt'), () => verifyChain(certificate, { trust: [root] }))
   return { authority, root }
 }
 
@@ -33,18 +33,18 @@ async function readRoot(file: string): Promise<GivenAuthority['root']> {
     if (isBcosError(error)) return undefined
     throw error
   })
-  return text === undefined ? undefined : (await trying(file, () => certificatesFromPem(text)))[0]
+  return text === undefined ? undefined : parsed(file, () => certificatesFromPem(text))[0]
 }
 
-async function readPem<T>(file: string, parse: (text: string) => T): Promise<T> {
+export async function readPem<T>(file: string, parse: (text: string) => T): Promise<T> {
   const text = await readText(file)
-  return trying(file, () => parse(text))
+  return parsed(file, () => parse(text))
 }
 
 /** Adds the file name to errors about its content. */
-async function trying<T>(file: string, run: () => T): Promise<T> {
+export function parsed<T>(file: string, parse: () => T): T {
   try {
-    return run()
+    return parse()
   } catch (error) {
     if (!isBcosError(error)) throw error
     throw new UnreadableFileError(file, error.message, error)

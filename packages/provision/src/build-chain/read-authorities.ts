@@ -1,12 +1,13 @@
-import { access, readdir } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { readdir } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
-import { equalBytes, isBcosError } from '@bcos-ts/common'
+import { equalBytes } from '@bcos-ts/common'
 import { type Certificate, certificatesFromPem, ecSigner } from '@bcos-ts/crypto/certificate'
 import { type Curve, privateKeyFromPem } from '@bcos-ts/crypto/key-file'
 import { rsaKeyFromPem } from '@bcos-ts/crypto/node'
 import { readText, UnreadableFileError, UsageError } from '@bcos-ts/shell'
 import type { Authorities } from './authorities.ts'
-import { readGivenAuthority } from './given-authority.ts'
+import { parsed, readGivenAuthority, readPem } from './given-authority.ts'
 import { type ChannelAuthority, issueOptions, type IssueSettings, type Pki } from './pki.ts'
 
 /** Default agency name. */
@@ -31,7 +32,7 @@ export async function readAgency(
   if (place === undefined) return readDirect(folder, settings)
   const name = basename(place)
   const guomiPlace = join(dirname(place), '..', 'gmcert', `${name}-gm`)
-  const isGuomi = await exists(join(guomiPlace, 'gmagency.key'))
+  const isGuomi = existsSync(join(guomiPlace, 'gmagency.key'))
   return {
     name,
     authorities: {
@@ -47,7 +48,7 @@ async function agencyFolder(
   folder: string,
   wanted: string | undefined,
 ): Promise<string | undefined> {
-  if (await exists(join(folder, 'agency.key'))) {
+  if (existsSync(join(folder, 'agency.key'))) {
     const place = resolve(folder)
     if (wanted === undefined || wanted === basename(place)) return place
     throw new UsageError(folder, `it is the agency ${basename(place)}, and ${wanted} is needed`)
@@ -55,11 +56,11 @@ async function agencyFolder(
   const certificates = resolve(folder, 'cert')
   const names: string[] = []
   for (const name of await readdir(certificates).catch(() => [])) {
-    if (await exists(join(certificates, name, 'agency.key'))) names.push(name)
+    if (existsSync(join(certificates, name, 'agency.key'))) names.push(name)
   }
   const [only] = names
   if (only === undefined) {
-    if (await exists(join(certificates, 'ca.key'))) return undefined
+    if (existsSync(join(certificates, 'ca.key'))) return undefined
     throw new UsageError(
       folder,
       'it has no agency: the folder of a chain is expected, with cert/AGENCY/agency.key in it, or the folder of an agency',
@@ -85,7 +86,7 @@ async function readDirect(folder: string, settings: IssueSettings): Promise<Open
       issue: issueOptions(settings),
     }
   }
-  const isGuomi = await exists(join(folder, 'gmcert', 'gmca.key'))
+  const isGuomi = existsSync(join(folder, 'gmcert', 'gmca.key'))
   return {
     name: AGENCY_DEFAULT,
     authorities: {
@@ -134,7 +135,7 @@ async function chainCertificate(
   anchor: Certificate,
 ): Promise<Certificate> {
   const above = join(dirname(folder), name)
-  return (await exists(above)) ? readCertificate(above) : anchor
+  return existsSync(above) ? readCertificate(above) : anchor
 }
 
 async function readChannelAuthority(
@@ -142,31 +143,12 @@ async function readChannelAuthority(
   agency: string,
 ): Promise<ReadonlyMap<string, ChannelAuthority>> {
   const keyFile = join(folder, 'ca.key')
-  if (!(await exists(keyFile))) return new Map()
-  const keyText = await readText(keyFile)
-  const { pem, signer } = parsed(keyFile, () => rsaKeyFromPem(keyText))
+  if (!existsSync(keyFile)) return new Map()
+  const { pem, signer } = await readPem(keyFile, rsaKeyFromPem)
   const certificate = await readCertificate(join(folder, 'ca.crt'))
   return new Map([[agency, { certificate, signer, keyPem: pem }]])
 }
 
 async function readCertificate(file: string): Promise<Certificate> {
-  const text = await readText(file)
-  return parsed(file, () => certificatesFromPem(text)[0])
-}
-
-/** Adds the file name to errors about its content. */
-export function parsed<T>(file: string, parse: () => T): T {
-  try {
-    return parse()
-  } catch (error) {
-    if (!isBcosError(error)) throw error
-    throw new UnreadableFileError(file, error.message, error)
-  }
-}
-
-async function exists(file: string): Promise<boolean> {
-  return access(file).then(
-    () => true,
-    () => false,
-  )
+  return (await readPem(file, certificatesFromPem))[0]
 }

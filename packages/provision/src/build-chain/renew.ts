@@ -21,10 +21,10 @@ import {
   UnwritableFileError,
   UsageError,
 } from '@bcos-ts/shell'
-import { readGivenAuthority } from './given-authority.ts'
+import { parsed, readGivenAuthority, readPem } from './given-authority.ts'
 import { issueSettings } from './issue-files.ts'
 import { channelIdentityOf, identityOf, issueOptions } from './pki.ts'
-import { parsed, readAgency } from './read-authorities.ts'
+import { readAgency } from './read-authorities.ts'
 
 export interface RenewedCertificate {
   readonly file: string
@@ -85,8 +85,7 @@ async function ownCertificates(folder: string): Promise<readonly OwnCertificate[
     const keyName = name.replace(/\.crt$/, '.key')
     if (!names.includes(keyName)) continue
     const file = join(folder, name)
-    const text = await readText(file)
-    const [leaf] = parsed(file, () => certificatesFromPem(text))
+    const [leaf] = await readPem(file, certificatesFromPem)
     found.push({ file, leaf, keyPem: await readText(join(folder, keyName)) })
   }
   return found

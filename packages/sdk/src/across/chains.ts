@@ -1,6 +1,6 @@
+import { bareHex } from '@bcos-ts/common'
 import type { Address } from '@bcos-ts/protocol'
 import { parseAbi } from '@bcos-ts/protocol/abi'
-import { bareAddress } from '../client/hex.ts'
 import type { Abi, AnyAbi } from '../contract/abi-types.ts'
 import { Contract } from '../contract/contract.ts'
 import { NoRemoteAccountError, UnknownAddressError } from '../errors.ts'
@@ -96,7 +96,7 @@ export class Chains {
       if (!NATIVE.test(contract) && (await client.getCode(contract)).length === 0) {
         throw new UnknownAddressError(address, `there is no contract at this address of the group`)
       }
-      return { chain, client, account, address: bareAddress(contract), abi: undefined }
+      return { chain, client, account, address: bareHex(contract), abi: undefined }
     }
     const found = await registered({ client, account }, address, contract)
     return { chain, client, account, ...found }
@@ -124,7 +124,7 @@ async function registered(
   const [name = '', version] = nameAndVersion.split(':')
   const entries = await new Cns(user).selectByName(name)
   const found = entries.findLast((entry) => version === undefined || entry.version === version)
-  if (found !== undefined) return { address: bareAddress(found.address), abi: parseAbi(found.abi) }
+  if (found !== undefined) return { address: bareHex(found.address), abi: parseAbi(found.abi) }
   throw new UnknownAddressError(
     address,
     entries.length === 0

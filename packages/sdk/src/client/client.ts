@@ -1,4 +1,5 @@
 import {
+  bareHex,
   bytesToBigInt,
   type Clock,
   fromHex,
@@ -43,7 +44,7 @@ import { ChainInfo } from './chain-info.ts'
 import { reasonOf } from './failure.ts'
 import { GroupQueries } from './group-queries.ts'
 import { HeightTracker } from './height.ts'
-import { address0x, bareAddress } from './hex.ts'
+import { address0x } from './hex.ts'
 import { NodeApi } from './node-api.ts'
 import { type SubmitOptions, Submitter } from './submitter.ts'
 
@@ -190,7 +191,7 @@ export class Client extends GroupQueries {
       gasPrice: GAS,
       gas: GAS,
       blockLimit: BigInt(height + BLOCK_LIMIT_AHEAD),
-      to: transaction.to === undefined ? undefined : bareAddress(transaction.to),
+      to: transaction.to === undefined ? undefined : bareHex(transaction.to),
       value: 0n,
       data: transaction.data,
       chainId,

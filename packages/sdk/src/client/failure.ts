@@ -1,9 +1,8 @@
-import { bytesToBigInt, to0x } from '@bcos-ts/common'
+import { bareHex, bytesToBigInt, to0x } from '@bcos-ts/common'
 import { type Address, type CryptoSuite, statusMessage, TransactionStatus } from '@bcos-ts/protocol'
 import type { AnyAbi } from '../contract/abi-types.ts'
 import { decodeContractError } from '../contract/contract-error.ts'
 import type { FailureReason } from '../errors.ts'
-import { bareAddress } from './hex.ts'
 
 const WORD = 32
 const SELECTOR = 4
@@ -28,7 +27,7 @@ export function reasonOf(
   const contractError = decodeContractError(abi, output, suite)
   if (contractError !== undefined)
     return { reason: contractError.text, nativeCode: null, contractError }
-  const isNative = to !== undefined && NATIVE_ADDRESS.test(bareAddress(to))
+  const isNative = to !== undefined && NATIVE_ADDRESS.test(bareHex(to))
   const nativeCode = isNative && output.length === WORD ? codeOf(output) : null
   return { reason: `${statusMessage(status)}${unknownError(status, output)}`, nativeCode }
 }

@@ -1,3 +1,4 @@
+import { bareHex } from '@bcos-ts/common'
 import type { Address } from '@bcos-ts/protocol'
 
 /** `0x` and the minimum number of digits. */
@@ -7,12 +8,7 @@ export function quantity(value: number | bigint): string {
 
 /** An address for requests. Accepts it with or without `0x`. */
 export function address0x(address: Address): string {
-  return `0x${bareAddress(address)}`
-}
-
-/** An address for the packages of bcos-ts: 40 lower-case digits. */
-export function bareAddress(address: string): Address {
-  return address.replace(/^0x/, '').toLowerCase()
+  return `0x${bareHex(address)}`
 }
 
 /** A hash for requests. */

@@ -1,4 +1,4 @@
-import { concatBytes, fromHex, to0x, utf8 } from '@bcos-ts/common'
+import { bareHex, concatBytes, fromHex, to0x, utf8 } from '@bcos-ts/common'
 import type { Address, CryptoSuite } from '@bcos-ts/protocol'
 import {
   type AbiItem,
@@ -10,7 +10,6 @@ import {
 } from '@bcos-ts/protocol/abi'
 import type { SigningAccount } from '../account.ts'
 import type { Client } from '../client/client.ts'
-import { bareAddress } from '../client/hex.ts'
 import type { ReceiptLog, TransactionReceipt } from '../receipt.ts'
 import type { EventLog, WatchedLogs } from '../subscriptions/log-filter.ts'
 import type { Subscription, WatchOptions } from '../subscriptions/subscription.ts'
@@ -78,7 +77,7 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
   readonly #init: ContractInit<TAbi>
 
   constructor(address: Address, init: ContractInit<TAbi>) {
-    this.address = bareAddress(address)
+    this.address = bareHex(address)
     this.#init = init
   }
 

@@ -2,9 +2,8 @@
  * Filters and formats logs (protocol/pushes §3, §4). Pure functions.
  * @module
  */
-import { toHex } from '@bcos-ts/common'
+import { bareHex, toHex } from '@bcos-ts/common'
 import { EventCode } from '@bcos-ts/protocol/channel'
-import { bareAddress } from '../client/hex.ts'
 import { EventRefusedError } from '../errors.ts'
 import { JsonReader, readBytes } from '../json/read.ts'
 import type { BatchReceipts } from '../json/receipt.ts'
@@ -47,8 +46,8 @@ export function patternOf({ addresses = [], topics = [] }: LogFilter): LogPatter
     throw new EventRefusedError(EventCode.invalidRequest, `${topics.length} topics, a log has 4`)
   }
   return {
-    addresses: new Set(addresses.map(bareAddress)),
-    topics: topics.map((one) => new Set(alternatives(one).map(bareAddress))),
+    addresses: new Set(addresses.map(bareHex)),
+    topics: topics.map((one) => new Set(alternatives(one).map(bareHex))),
   }
 }
 
@@ -59,7 +58,7 @@ function alternatives(topic: string | readonly string[] | null): readonly string
 
 /** Whether a log matches. A missing topic does not match a condition. */
 function isWanted(log: ReceiptLog, { addresses, topics }: LogPattern): boolean {
-  if (addresses.size > 0 && !addresses.has(bareAddress(log.address))) return false
+  if (addresses.size > 0 && !addresses.has(bareHex(log.address))) return false
   return topics.every((wanted, position) => {
     const topic = log.topics[position]
     return wanted.size === 0 || (topic !== undefined && wanted.has(toHex(topic)))

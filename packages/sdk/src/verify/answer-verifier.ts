@@ -2,7 +2,7 @@
  * Verifies answers of a node with the headers of the chain (protocol/light-client).
  * @module
  */
-import { equalBytes, fromHex, messageOf, toHex } from '@bcos-ts/common'
+import { bareHex, equalBytes, fromHex, messageOf, toHex } from '@bcos-ts/common'
 import { ChainFollower, isIncluded, trustedBlock } from '@bcos-ts/light-client'
 import {
   type BlockHeader,
@@ -251,5 +251,5 @@ export class AnswerVerifier {
 }
 
 function bareHash(text: unknown): string {
-  return String(text).replace(/^0x/, '').toLowerCase()
+  return bareHex(String(text))
 }

@@ -1,4 +1,4 @@
-import { fromHex } from '@bcos-ts/common'
+import { bareHex, fromHex } from '@bcos-ts/common'
 /**
  * The chain's own data from answers of a node, so that their hashes can be computed.
  * @module
@@ -11,7 +11,6 @@ import {
   type Transaction,
   ZERO_ADDRESS,
 } from '@bcos-ts/protocol'
-import { bareAddress } from '../client/hex.ts'
 import type { BlockHeaderView } from '../json/block.ts'
 import type { PendingTransaction } from '../json/transaction.ts'
 
@@ -40,7 +39,7 @@ export function transactionOf(
   hash: string,
   suite: CryptoSuite,
 ): Transaction | undefined {
-  const to = bareAddress(view.to)
+  const to = bareHex(view.to)
   // JSON has the zero address for a creation.
   const receivers = to === ZERO_ADDRESS ? [undefined, to] : [to]
   return receivers

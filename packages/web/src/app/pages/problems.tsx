@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks'
+import type { Problem } from '../../server/problem.ts'
 import { askServer } from '../net/server.ts'
 import { Badge, Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { NodeLabel } from '../parts/references.tsx'
@@ -67,14 +68,7 @@ function NextBlockPanel() {
   )
 }
 
-type State = 'wrong' | 'warning' | 'skipped' | 'ok'
-
-interface Finding {
-  readonly check: string
-  readonly state: State
-  readonly detail: string
-  readonly remedy?: string
-}
+type State = Problem['state']
 
 const STATES: Readonly<
   Record<State, { readonly text: TextName; readonly tone: 'good' | 'bad' | 'warning' | 'plain' }>
@@ -92,7 +86,7 @@ function FindingsPanel() {
   const answer = useAnswer(async () => {
     const { body } = await askServer('examine', {})
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the server of this page answers
-    return Array.isArray(body) ? (body as readonly Finding[]) : []
+    return Array.isArray(body) ? (body as readonly Problem[]) : []
   }, [turn])
   const findings = (answer.value ?? []).toSorted(
     (a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state),

@@ -1,4 +1,10 @@
-import { type Account, Governance, type NativeResult, Permission } from '@bcos-ts/sdk'
+import {
+  type Account,
+  Governance,
+  type GovernanceMember,
+  type NativeResult,
+  Permission,
+} from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
@@ -10,11 +16,6 @@ import { Field, Loading, Panel } from './layout.tsx'
 import { AddressLink } from './references.tsx'
 import { Table } from './table.tsx'
 
-interface Member {
-  readonly address: string
-  readonly enableNumber: number
-}
-
 interface Services {
   readonly governance: Governance
   readonly permission: Permission
@@ -23,7 +24,7 @@ interface Services {
 /** A list of accounts on the chain, and how it changes. */
 interface Role {
   readonly title: TextName
-  list(services: Services): Promise<readonly Member[]>
+  list(services: Services): Promise<readonly GovernanceMember[]>
   grant(services: Services, address: string): Promise<NativeResult>
   revoke(services: Services, address: string): Promise<NativeResult>
 }
@@ -111,7 +112,7 @@ export function PermissionsPanel() {
 }
 
 function MemberTable(props: {
-  readonly members: readonly Member[]
+  readonly members: readonly GovernanceMember[]
   readonly title: TextName
   readonly isBusy: boolean
   readonly onRevoke: (address: string) => void
