@@ -12,6 +12,7 @@ export interface AbiErrorItem {
   readonly inputs?: readonly AbiParameter[]
 }
 
+/** The entries of a contract's interface, without errors. Declare it `as const` to get typed arguments and results. */
 export type Abi = readonly AbiItem[]
 
 /** An ABI with errors. The ABI of a file may contain them even if its type does not. */
@@ -60,6 +61,7 @@ type ComponentsOf<T extends AbiParameter> = T extends {
 export type FunctionName<TAbi extends AnyAbi> =
   IsWide<TAbi> extends true ? string : NameOf<FunctionsOf<TAbi>> | SignatureOf<FunctionsOf<TAbi>>
 
+/** The events that an ABI declares; any text if the compiler does not know its entries. */
 export type EventName<TAbi extends AnyAbi> =
   IsWide<TAbi> extends true ? string : NameOf<EventsOf<TAbi>>
 
@@ -117,11 +119,12 @@ type ResultsOf<T extends readonly AbiParameter[]> = {
 }
 
 type ArgumentOf<T extends AbiParameter> = ArgumentOfType<T['type'], ComponentsOf<T>>
+/** Each step removes one pair of brackets. Lengths are not part of the type, so their order does not matter. */
 type ArgumentOfType<
   TType extends string,
   TParts extends readonly AbiParameter[],
-> = TType extends `${infer TItem}[${string}]`
-  ? readonly ArgumentOfType<TItem, TParts>[]
+> = TType extends `${infer TItem}[${string}]${infer TDimensions}`
+  ? readonly ArgumentOfType<`${TItem}${TDimensions}`, TParts>[]
   : TType extends 'tuple'
     ?
         | ArgumentsOf<TParts>
@@ -138,8 +141,8 @@ type ResultOf<T extends AbiParameter> = ResultOfType<T['type'], ComponentsOf<T>>
 type ResultOfType<
   TType extends string,
   TParts extends readonly AbiParameter[],
-> = TType extends `${infer TItem}[${string}]`
-  ? readonly ResultOfType<TItem, TParts>[]
+> = TType extends `${infer TItem}[${string}]${infer TDimensions}`
+  ? readonly ResultOfType<`${TItem}${TDimensions}`, TParts>[]
   : TType extends 'tuple'
     ? ResultsOf<TParts>
     : TType extends `${'u' | ''}int${string}`

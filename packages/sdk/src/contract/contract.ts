@@ -1,4 +1,4 @@
-import { concatBytes, fromHex, to0x, utf8 } from '@bcos-ts/common'
+import { bareHex, concatBytes, fromHex, to0x, utf8 } from '@bcos-ts/common'
 import type { Address, CryptoSuite } from '@bcos-ts/protocol'
 import {
   type AbiItem,
@@ -10,7 +10,6 @@ import {
 } from '@bcos-ts/protocol/abi'
 import type { SigningAccount } from '../account.ts'
 import type { Client } from '../client/client.ts'
-import { bareAddress } from '../client/hex.ts'
 import type { ReceiptLog, TransactionReceipt } from '../receipt.ts'
 import type { EventLog, WatchedLogs } from '../subscriptions/log-filter.ts'
 import type { Subscription, WatchOptions } from '../subscriptions/subscription.ts'
@@ -31,6 +30,7 @@ import { type DecodedInput, decodeInput } from './decode-input.ts'
 import { eventNamed, functionNamed } from './find-item.ts'
 import { toAbiValues } from './values.ts'
 
+/** What a contract needs besides its address. `account` signs its transactions and is the caller of its calls. */
 export interface ContractInit<TAbi extends AnyAbi = Abi> {
   readonly client: Client
   readonly account: SigningAccount
@@ -64,6 +64,7 @@ export interface ContractResult<TAbi extends AnyAbi = Abi, TName extends string 
   readonly events: readonly ContractEvent<TAbi, EventName<TAbi>>[]
 }
 
+/** Narrows a subscription to a range of blocks and to indexed values. */
 export interface ContractEventsOptions extends WatchOptions, Pick<WatchedLogs, 'from' | 'to'> {
   /** Filters for indexed values, in order: a topic of 32 bytes as `0x` text, several, or `null` for any. */
   readonly topics?: readonly (string | readonly string[] | null)[]
@@ -76,7 +77,7 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
   readonly #init: ContractInit<TAbi>
 
   constructor(address: Address, init: ContractInit<TAbi>) {
-    this.address = bareAddress(address)
+    this.address = bareHex(address)
     this.#init = init
   }
 

@@ -1,4 +1,4 @@
-import { isBcosError } from '@bcos-ts/common'
+import { isBcosError, sleep } from '@bcos-ts/common'
 import { EventCode } from '@bcos-ts/protocol/channel'
 import { EventRefusedError, type RpcError } from '../errors.ts'
 import { readList } from '../json/read.ts'
@@ -14,6 +14,7 @@ import {
 } from './log-filter.ts'
 import { type Subscription, SubscriptionEnd, type WatchOptions } from './subscription.ts'
 
+/** Who receives the errors of a subscription to logs. The filter is a separate argument. */
 export type EventWatchOptions = WatchOptions
 
 /** Logs of one or more blocks, in chain order. */
@@ -175,7 +176,7 @@ export class EventWatch implements Subscription {
         return
       } catch (error) {
         this.#end.report(error)
-        await new Promise<void>((resolve) => void this.#parts.timers.after(RETRY_MS, resolve))
+        await sleep(this.#parts.timers, RETRY_MS)
       }
     }
   }
