@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { archiveGroup, isBucketAddress, replaceFile } from '@bcos-ts/chain-data'
 import { withKeys } from '@bcos-ts/protocol/ini'
-import { EXIT_OK, wholeNumber } from '@bcos-ts/shell'
+import { wholeNumber } from '@bcos-ts/shell'
 import { groupsFor, openNode } from '../node-data/node-folder.ts'
 import { prepareTarget } from '../node-data/target-folder.ts'
 import type { CommandContext } from './context.ts'
@@ -13,7 +13,7 @@ interface ArchiveOptions {
   readonly group?: string
 }
 
-export function addArchive({ program, terminal, action }: CommandContext): void {
+export function addArchive({ program, terminal }: CommandContext): void {
   program
     .command('archive')
     .description('move old blocks of a stopped node into files, which the node still reads')
@@ -24,27 +24,23 @@ export function addArchive({ program, terminal, action }: CommandContext): void 
       'folder for the files, or https://server/bucket/folder of an S3 storage',
     )
     .option('-g, --group <id>', 'only this group')
-    .action(
-      action(async (folder: string, { before, to, group }: ArchiveOptions) => {
-        const groups = groupsFor('archive', await openNode(folder), group)
-        if (!isBucketAddress(to)) prepareTarget(to)
-        for (const { settingsFile, ...settings } of groups) {
-          const { groupId } = settings.genesis
-          const last = await archiveGroup({
-            ...settings,
-            before: wholeNumber('--before', before, { min: 1 }),
-            to,
-            onRemoval: () =>
-              nameArchive(settingsFile, settings.config.storage.archive, placeOf(to)),
-            progress: (block) => terminal.status(`group ${groupId}: ${block} blocks`),
-          })
-          terminal.clearStatus()
-          const moved = last === 0 ? 'no block is' : `blocks 1 to ${last} are`
-          terminal.print(`group ${groupId}: ${moved} in ${placeOf(to)}`)
-        }
-        return EXIT_OK
-      }),
-    )
+    .action(async (folder: string, { before, to, group }: ArchiveOptions) => {
+      const groups = groupsFor('archive', await openNode(folder), group)
+      if (!isBucketAddress(to)) prepareTarget(to)
+      for (const { settingsFile, ...settings } of groups) {
+        const { groupId } = settings.genesis
+        const last = await archiveGroup({
+          ...settings,
+          before: wholeNumber('--before', before, { min: 1 }),
+          to,
+          onRemoval: () => nameArchive(settingsFile, settings.config.storage.archive, placeOf(to)),
+          progress: (block) => terminal.status(`group ${groupId}: ${block} blocks`),
+        })
+        terminal.clearStatus()
+        const moved = last === 0 ? 'no block is' : `blocks 1 to ${last} are`
+        terminal.print(`group ${groupId}: ${moved} in ${placeOf(to)}`)
+      }
+    })
 }
 
 const placeOf = (to: string): string => (isBucketAddress(to) ? to.replace(/\/+$/, '') : resolve(to))

@@ -11,7 +11,7 @@ import {
   seriesOf,
 } from '@bcos-ts/chain-data'
 import type { NodeFolder } from '@bcos-ts/node'
-import { EXIT_OK, type Terminal } from '@bcos-ts/shell'
+import { type Terminal } from '@bcos-ts/shell'
 import { groupsFor, openNode } from '../node-data/node-folder.ts'
 import { blockHashes, openBackup } from '../node-data/open-backup.ts'
 import { prepareTarget } from '../node-data/target-folder.ts'
@@ -25,7 +25,7 @@ interface BackupOptions {
   readonly full?: boolean
 }
 
-export function addBackup({ program, terminal, action }: CommandContext): void {
+export function addBackup({ program, terminal }: CommandContext): void {
   program
     .command('backup')
     .description('back up the groups of a node, running or stopped; later only the changes')
@@ -33,17 +33,14 @@ export function addBackup({ program, terminal, action }: CommandContext): void {
     .requiredOption('-t, --to <folder>', 'folder for the backups')
     .option('-g, --group <id>', 'only this group')
     .option('--full', 'everything again, not only the changes')
-    .action(
-      action(async (folder: string, { to, group, full = false }: BackupOptions) => {
-        const node = await openNode(folder)
-        const groups = groupsFor('backup', node, group)
-        prepareTarget(to)
-        for (const { genesis } of groups) {
-          await backUp(terminal, { node, to, groupId: genesis.groupId, full })
-        }
-        return EXIT_OK
-      }),
-    )
+    .action(async (folder: string, { to, group, full = false }: BackupOptions) => {
+      const node = await openNode(folder)
+      const groups = groupsFor('backup', node, group)
+      prepareTarget(to)
+      for (const { genesis } of groups) {
+        await backUp(terminal, { node, to, groupId: genesis.groupId, full })
+      }
+    })
 }
 
 interface BackupTask {

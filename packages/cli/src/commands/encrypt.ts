@@ -7,7 +7,6 @@ import {
   readNodeFiles,
   renewCipher,
 } from '@bcos-ts/node'
-import { EXIT_OK } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
 
 interface EncryptOptions {
@@ -15,7 +14,7 @@ interface EncryptOptions {
   readonly renew?: boolean
 }
 
-export function addEncrypt({ program, terminal, action }: CommandContext): void {
+export function addEncrypt({ program, terminal }: CommandContext): void {
   program
     .command('encrypt')
     .description('encrypt the data and the private keys of a stopped node')
@@ -25,37 +24,34 @@ export function addEncrypt({ program, terminal, action }: CommandContext): void 
       '--renew',
       'only encrypt the data key again, with the present super key; the node can run',
     )
-    .action(
-      action(async (folder: string, { keyManager, renew = false }: EncryptOptions) => {
-        const configFile = join(folder, 'config.ini')
-        if (renew) {
-          await renewCipher(configFile)
-          terminal.print(`${configFile} has a new cipher_data_key. The data key is the same.`)
-          return EXIT_OK
-        }
-        const files = readNodeFiles(configFile)
-        const { config } = files
-        const { suites } = await defaultComponents()
-        await encryptNode({
-          configFile,
-          keyManager,
-          suite: config.chain.isGuomi ? suites.guomi : suites.standard,
-          random: systemRandom,
-          progress: (path, entries) => terminal.status(`${path}: ${entries} entries`),
-        })
-        terminal.clearStatus()
-        terminal.print(
-          `The data and the private keys in ${folder} are encrypted. The node needs its key manager at every start.`,
+    .action(async (folder: string, { keyManager, renew = false }: EncryptOptions) => {
+      const configFile = join(folder, 'config.ini')
+      if (renew) {
+        await renewCipher(configFile)
+        terminal.print(`${configFile} has a new cipher_data_key. The data key is the same.`)
+        return
+      }
+      const files = readNodeFiles(configFile)
+      const { config } = files
+      const { suites } = await defaultComponents()
+      await encryptNode({
+        configFile,
+        keyManager,
+        suite: config.chain.isGuomi ? suites.guomi : suites.standard,
+        random: systemRandom,
+        progress: (path, entries) => terminal.status(`${path}: ${entries} entries`),
+      })
+      terminal.clearStatus()
+      terminal.print(
+        `The data and the private keys in ${folder} are encrypted. The node needs its key manager at every start.`,
+      )
+      const registry = groupRegistryOf(files)
+      for (const groupId of registry.ids()) {
+        const { archive } = registry.read(groupId).config.storage
+        if (archive === undefined) continue
+        terminal.say(
+          `group ${groupId}: blocks that were archived without encryption stay readable in ${archive}`,
         )
-        const registry = groupRegistryOf(files)
-        for (const groupId of registry.ids()) {
-          const { archive } = registry.read(groupId).config.storage
-          if (archive === undefined) continue
-          terminal.say(
-            `group ${groupId}: blocks that were archived without encryption stay readable in ${archive}`,
-          )
-        }
-        return EXIT_OK
-      }),
-    )
+      }
+    })
 }

@@ -1,5 +1,5 @@
 import { columnsOfTables, type ExportFormat, TableExport } from '@bcos-ts/chain-data/export'
-import { EXIT_OK, tableOf, UsageError } from '@bcos-ts/shell'
+import { tableOf, UsageError } from '@bcos-ts/shell'
 import { Option } from 'commander'
 import { openRows } from '../node-data/open-rows.ts'
 import { prepareTarget } from '../node-data/target-folder.ts'
@@ -13,7 +13,7 @@ interface ExportOptions {
   readonly backups?: string
 }
 
-export function addExport({ program, terminal, action }: CommandContext): void {
+export function addExport({ program, terminal }: CommandContext): void {
   program
     .command('export')
     .description('write the tables of a group as CSV, JSON or Parquet files')
@@ -25,28 +25,25 @@ export function addExport({ program, terminal, action }: CommandContext): void {
     )
     .option('-g, --group <id>', 'group', '1')
     .option('-b, --backups <folder>', 'read the backups in this folder instead')
-    .action(
-      action(async (folder: string, options: ExportOptions) => {
-        const { to, table, format } = options
-        prepareTarget(to)
-        // Definitions come in any order, so the tables are read twice.
-        const all = await columnsOfTables((await openRows('export', folder, options)).rows)
-        const columns = table === undefined ? all : chosen(all, table)
-        const { groupId, header, rows } = await openRows('export', folder, options)
-        const files = new TableExport(to, format, columns)
-        let written: Awaited<ReturnType<TableExport['finish']>>
-        try {
-          for await (const one of rows) files.add(one)
-          written = await files.finish()
-        } finally {
-          files.remove()
-        }
-        terminal.print(`Tables of group ${groupId} after block ${header.height}:`)
-        const lines = [...written].map(([name, one]) => [name, String(one.rows), one.file])
-        terminal.print(tableOf(terminal, ['table', 'rows', 'file'], lines))
-        return EXIT_OK
-      }),
-    )
+    .action(async (folder: string, options: ExportOptions) => {
+      const { to, table, format } = options
+      prepareTarget(to)
+      // Definitions come in any order, so the tables are read twice.
+      const all = await columnsOfTables((await openRows('export', folder, options)).rows)
+      const columns = table === undefined ? all : chosen(all, table)
+      const { groupId, header, rows } = await openRows('export', folder, options)
+      const files = new TableExport(to, format, columns)
+      let written: Awaited<ReturnType<TableExport['finish']>>
+      try {
+        for await (const one of rows) files.add(one)
+        written = await files.finish()
+      } finally {
+        files.remove()
+      }
+      terminal.print(`Tables of group ${groupId} after block ${header.height}:`)
+      const lines = [...written].map(([name, one]) => [name, String(one.rows), one.file])
+      terminal.print(tableOf(terminal, ['table', 'rows', 'file'], lines))
+    })
 }
 
 function chosen(

@@ -1,5 +1,5 @@
 import { type LaterBlocks, restoreGroup, settleLaterBlocks } from '@bcos-ts/chain-data'
-import { EXIT_OK, wholeNumber } from '@bcos-ts/shell'
+import { wholeNumber } from '@bcos-ts/shell'
 import { nodeIdOfPem } from '../doctor/certificates.ts'
 import { backupSeries, groupsFor, openNode } from '../node-data/node-folder.ts'
 import type { CommandContext } from './context.ts'
@@ -11,7 +11,7 @@ interface RestoreOptions {
   readonly abandonLaterBlocks?: boolean
 }
 
-export function addRestore({ program, terminal, action }: CommandContext): void {
+export function addRestore({ program, terminal }: CommandContext): void {
   program
     .command('restore')
     .description('restore the groups of a stopped node from backups')
@@ -20,27 +20,24 @@ export function addRestore({ program, terminal, action }: CommandContext): void 
     .option('-g, --group <id>', 'only this group')
     .option('-n, --height <number>', 'the backup that ends with this block (default: the latest)')
     .option('--abandon-later-blocks', 'continue after the backup; only when all members do this')
-    .action(
-      action(async (folder: string, options: RestoreOptions) => {
-        const { from, group, height, abandonLaterBlocks: isAbandoning = false } = options
-        const node = await openNode(folder)
-        const self = nodeIdOfPem(node.files.node.certificate) ?? ''
-        const last = height === undefined ? undefined : wholeNumber('--height', height, { min: 0 })
-        for (const data of groupsFor('restore', node, group)) {
-          const { groupId } = data.genesis
-          const restored = await restoreGroup({
-            ...data,
-            series: backupSeries(from, groupId, last),
-            progress: (keys) => terminal.status(`group ${groupId}: ${keys} keys`),
-          })
-          terminal.clearStatus()
-          terminal.print(`group ${groupId}: restored up to block ${restored}, all blocks are valid`)
-          const later = await settleLaterBlocks({ ...data, self, isAbandoning })
-          terminal.print(`group ${groupId}: ${whatFollows(restored, later)}`)
-        }
-        return EXIT_OK
-      }),
-    )
+    .action(async (folder: string, options: RestoreOptions) => {
+      const { from, group, height, abandonLaterBlocks: isAbandoning = false } = options
+      const node = await openNode(folder)
+      const self = nodeIdOfPem(node.files.node.certificate) ?? ''
+      const last = height === undefined ? undefined : wholeNumber('--height', height, { min: 0 })
+      for (const data of groupsFor('restore', node, group)) {
+        const { groupId } = data.genesis
+        const restored = await restoreGroup({
+          ...data,
+          series: backupSeries(from, groupId, last),
+          progress: (keys) => terminal.status(`group ${groupId}: ${keys} keys`),
+        })
+        terminal.clearStatus()
+        terminal.print(`group ${groupId}: restored up to block ${restored}, all blocks are valid`)
+        const later = await settleLaterBlocks({ ...data, self, isAbandoning })
+        terminal.print(`group ${groupId}: ${whatFollows(restored, later)}`)
+      }
+    })
 }
 
 function whatFollows(restored: number, { votedUpTo, isAbandoned }: LaterBlocks): string {

@@ -118,10 +118,16 @@ describe('every value', () => {
     )
 
   it('is used by the node', () => {
-    const root = join(import.meta.dirname, '..')
-    const sources = readdirSync(root, { recursive: true, encoding: 'utf8' })
-      .filter((file) => file.endsWith('.ts') && !file.includes('config') && !/test/.test(file))
-      .map((file) => readFileSync(join(root, file), 'utf8'))
+    // The log files are written by telemetry.
+    const roots = ['..', '../../../telemetry/src/log'].map((path) =>
+      join(import.meta.dirname, path),
+    )
+    const sources = roots
+      .flatMap((root) =>
+        readdirSync(root, { recursive: true, encoding: 'utf8' })
+          .filter((file) => file.endsWith('.ts') && !/config|test/.test(file))
+          .map((file) => readFileSync(join(root, file), 'utf8')),
+      )
       .join('\n')
     const { rules: _, ...config } = parseNodeConfig(recorded('node1.config.ini'), 'config.ini')
     const names = [...namesIn(config), ...namesIn(parseGroupConfig('', 'group.1.ini'))]
