@@ -171,10 +171,13 @@ describe('four nodes with own parts', () => {
       err: expect.stringContaining('stop the node first'),
     })
     await plain.stop()
-    rmSync(join(plain.folder, 'data', 'group1', 'block'), { recursive: true })
+    const data = join(plain.folder, 'data', 'group1')
+    const record = readFileSync(join(data, 'parts.json'), 'utf8')
+    for (const name of ['block', 'parts.json']) rmSync(join(data, name), { recursive: true })
     expect((await bcosTs('restore', plain.folder, '--from', backups)).out).toContain(
       'all blocks are valid',
     )
+    expect(readFileSync(join(data, 'parts.json'), 'utf8')).toBe(record)
     expect(await bcosTs('verify', plain.folder)).toMatchObject({ exitCode: 0 })
     plain.start()
     await allReach(chain, height)

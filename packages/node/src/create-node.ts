@@ -177,6 +177,7 @@ function serviceOf(init: NodeInit, network: P2pHost, groups: GroupManager) {
     engines: init.engines ?? suite.engines,
     groups: () => groups.groups(),
     group: (id) => groups.group(id),
+    waitingGroups: () => groups.waiting(),
     onGroupChange: (listener) => groups.onChange(listener),
   }
   return service

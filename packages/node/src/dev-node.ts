@@ -32,7 +32,7 @@ import { WebSocketListener } from '@bcos-ts/rpc/websocket'
 import type { ServerServices } from './create-node.ts'
 import { memoryNodes } from './memory-nodes.ts'
 import { observation } from './observation.ts'
-import { loadParts } from './parts/load-parts.ts'
+import { checkAtStart, loadParts } from './parts/load-parts.ts'
 import type { StartOptions } from './start-node.ts'
 
 const HOST = '127.0.0.1'
@@ -89,6 +89,7 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
     ...functions
   } = init
   const parts = module === undefined ? undefined : await loadParts(module)
+  await checkAtStart(parts, init)
   const suites = await createNodeSuites()
   const suite = isGuomi ? suites.guomi : suites.standard
   const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-dev-'))

@@ -24,6 +24,7 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import { createBlockTables } from '@bcos-ts/storage-crud'
 import { stateHashOf } from './chain-crypto.ts'
+import { InvalidPartsError } from './errors.ts'
 
 /** The storage, genesis and contracts of a chain. */
 export interface ChainInit {
@@ -63,12 +64,15 @@ export function worldOf(
   }: Pick<ChainInit, 'native' | 'ethereum' | 'virtualMachine'>,
 ): Omit<WorldComponents, 'isWithoutPlan'> {
   const { suite, rules } = chain
+  const vm = virtualMachine({ ...chain, hash: suite.hash })
+  if (typeof vm?.start !== 'function')
+    throw new InvalidPartsError('the virtual machine', 'it has no method "start"')
   return {
     ...chain,
     accounts: tableAccountState(suite.hash, rules),
     native,
     ethereum: ethereum.ofChain?.(suite, rules) ?? ethereum,
-    vm: virtualMachine({ ...chain, hash: suite.hash }),
+    vm,
   }
 }
 

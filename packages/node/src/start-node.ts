@@ -39,7 +39,7 @@ import { openManagement } from './management-token.ts'
 import { type NodeFiles, readNodeFiles } from './node-files.ts'
 import { observation } from './observation.ts'
 import { assertUsed } from './parts/group-parts.ts'
-import { partsOfNode } from './parts/load-parts.ts'
+import { checkAtStart, partsOfNode } from './parts/load-parts.ts'
 import type { ReplaceableParts } from './parts/replaceable-parts.ts'
 import { reloadNetwork, type ReloadNetworkParts } from './reload-network.ts'
 import { savePeers } from './save-peers.ts'
@@ -87,13 +87,13 @@ async function start(
   const registry = groupRegistryOf(storedFiles)
   const parts = await partsOfNode(storedFiles, module)
   assertUsed(parts, registry)
-  if (parts !== undefined) logger.info('Own parts in use', { module: parts.module })
+  await checkAtStart(parts, { contracts })
   const suites = await createNodeSuites()
   const suite = config.chain.isGuomi ? suites.guomi : suites.standard
   const { files, encryption } = await unlockFiles(storedFiles, suite, { logger })
   const engines = enginesInUse(suites)
   const batches = createSignatureBatches(suite)
-  logger.info('Engines in use', engines)
+  logger.info('Engines in use', { ...engines, ...(parts && { parts: parts.module }) })
   const failures = new Emitter<Error>()
   const failure = new Promise<Error>((resolveFailure) => void failures.on(resolveFailure))
   const keys = readKeys(files.node.key)

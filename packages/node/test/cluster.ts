@@ -140,6 +140,7 @@ export interface ClusterInit {
   readonly contracts?: (position: number) => ChainContracts
   /** Nodes whose groups run on their own threads, by position. */
   readonly ownThreads?: readonly number[]
+  readonly alterSettings?: (text: string) => string
   readonly parts?: MemoryNodesInit['parts']
   /** Replaces the consensus engine. */
   readonly engine?: MemoryNodesInit['engine']

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { utf8 } from '@bcos-ts/common'
 import { chainContracts, memoryNodes, type MemoryNodesInit } from '@bcos-ts/node'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
+import { type Health, healthOf } from '@bcos-ts/telemetry'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { Cluster, suites, until } from './cluster.ts'
 import { TROUBLE, trouble, troubleCall } from './trouble-contract.ts'
@@ -53,9 +54,16 @@ describe('a node with two groups on their own threads', () => {
     node.running.service.onGroupChange(({ group, isRunning }) =>
       changes.push([group.id, isRunning]),
     )
+    let health: Health | undefined
+    node.running.service.onGroupChange(() => (health ??= healthOf(node.running.service, 2)))
     const file = join(folder, 'ended')
     node.submit(2, TROUBLE, troubleCall('endThread', file))
     await until('the thread has ended', () => existsSync(file))
+    await until('group 2 is closed', () => changes.length > 0)
+    expect(health).toMatchObject({
+      isReady: false,
+      groups: [{ group: 2, problem: expect.stringContaining('failed') }],
+    })
     await mine(1)
     await until('group 2 is back', () => changes.length === 2)
     expect(changes).toEqual([

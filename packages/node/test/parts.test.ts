@@ -3,22 +3,30 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createDataEncryption } from '@bcos-ts/chain-data'
-import { utf8 } from '@bcos-ts/common'
+import { concatBytes, utf8 } from '@bcos-ts/common'
 import { createPbftEngine } from '@bcos-ts/consensus'
 import {
   chainContracts,
+  type EnginePart,
   type LoadedParts,
   loadParts,
   memoryNodes,
   type MemoryNodesInit,
   type Parts,
+  startDevNode,
 } from '@bcos-ts/node'
+import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import type { StorageEngine } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { Cluster, suites, until } from './cluster.ts'
+import { memoryChain } from './memory-chain.ts'
 
 const DAG_TRANSFER = '5002'.padStart(40, '0')
+const userSave = concatBytes(
+  selectorOf('userSave(string,uint256)', suites.standard),
+  encodeAbi(['string', 'uint256'], ['alice', 1n]),
+)
 const example = await loadParts(
   new URL('../../../examples/04-own-node/dist/parts.js', import.meta.url),
 )
@@ -60,6 +68,55 @@ describe('an own engine', () => {
     cluster.nodes.find((node) => node !== refuser)!.submit(1, DAG_TRANSFER, utf8('\0\0\0\0'))
     await until('the block is refused', () => refusals > 0)
     expect(refuser.heightOf(1)).toBe(0)
+  })
+})
+
+describe('a part that misbehaves', () => {
+  it('does not let a block pass when the engine answers false', async () => {
+    let checks = 0
+    const engine: EnginePart = {
+      name: 'careless',
+      create: (host, settings) =>
+        Object.assign(example.engine!.create(host, settings), {
+          checkSyncedBlock: () => ((checks += 1) < 0) as never,
+        }),
+    }
+    const alterSettings = (text: string): string =>
+      text.replace('[sync]', '[sync]\nundecided_wait=1')
+    const cluster = await started({
+      size: 2,
+      groups: { 1: [0, 1] },
+      parts: { ...example, engine },
+      alterSettings,
+    })
+    cluster.nodes[0]!.submit(1, DAG_TRANSFER, utf8('\0\0\0\0'))
+    await until('the engine was asked again', () => checks > 1)
+    expect(new Set(cluster.nodes.map((node) => node.heightOf(1)))).toEqual(new Set([0, 1]))
+  })
+
+  it('does not turn a failed read of its storage into a receipt', async () => {
+    const storage = createMemoryStorage()
+    const select = storage.select.bind(storage)
+    const chain = await memoryChain({ storage })
+    await chain.send(DAG_TRANSFER, userSave)
+    storage.select = (table, key) => {
+      if (key === 'alice') throw Object.assign(new Error('input/output error'), { code: 'EIO' })
+      return select(table, key)
+    }
+    await expect(chain.send(DAG_TRANSFER, userSave)).rejects.toMatchObject({
+      code: 'STORAGE_READ_FAILED',
+    })
+  })
+
+  it('stops the start when its module fails only on threads', async () => {
+    const parts = join(folder, 'main-only.mjs')
+    writeFileSync(
+      parts,
+      `import { isMainThread } from 'node:worker_threads'\nif (!isMainThread) throw new Error('no window')\nexport default {}`,
+    )
+    await expect(startDevNode({ parts })).rejects.toThrow(
+      'on a worker thread, it cannot be imported: no window',
+    )
   })
 })
 
@@ -190,6 +247,16 @@ describe('a group does not start', () => {
       'NODE_INVALID_PARTS',
       { parts: of({ storage: { ...simple, can: ['load'] } }) },
       'declares "load", but has no such method',
+    ],
+    [
+      'NODE_INVALID_PARTS',
+      { parts: of({ virtualMachine: () => ({}) as never }) },
+      'the virtual machine: it has no',
+    ],
+    [
+      'NODE_INVALID_PARTS',
+      { parts: of({ storage: { name: 'a', open: () => JSON.parse('') } }) },
+      'the storage "a": it has thrown',
     ],
     ['NODE_INVALID_PARTS', { storage: () => createMemoryStorage() }, 'also passes "storage"'],
     [

@@ -1,4 +1,4 @@
-import type { ByteText } from '@bcos-ts/common'
+import { type ByteText, InvariantViolation, isBcosError, messageOf } from '@bcos-ts/common'
 import {
   type Address,
   DEFAULT_RULES,
@@ -30,6 +30,7 @@ import { BlockTable, type BlockTableInit } from './block-table.ts'
 import { type PutRows, writesOf } from './block-writes.ts'
 import { ChangeLog } from './change-log.ts'
 import { TableCondition } from './condition.ts'
+import { StorageReadError } from './errors.ts'
 import { Row } from './row.ts'
 import { type Hash, hashedRowsOf, hashTables, rootOf } from './state-hash.ts'
 import { Touches } from './touches.ts'
@@ -105,7 +106,14 @@ class BlockTables implements TrackedTables {
   }
 
   committedRows(table: string, key: ByteText): readonly StoredRow[] {
-    return this.#storage.select(table, key)
+    try {
+      return this.#storage.select(table, key)
+    } catch (error) {
+      // Native contracts turn unknown errors into receipts, which no other node would have.
+      const isKnown = isBcosError(error) && error.code.startsWith('STORAGE_')
+      if (isKnown || error instanceof InvariantViolation) throw error
+      throw new StorageReadError(table, messageOf(error), error)
+    }
   }
 
   reportTo(meter: TableMeter): void {
@@ -248,7 +256,7 @@ class BlockTables implements TrackedTables {
       accessList,
       log: this.#log,
       findsChangedRows: this.#rules.findsChangedRows,
-      committed: (key) => this.#storage.select(name, key),
+      committed: (key) => this.committedRows(name, key),
     })
     this.#tables.set(name, table)
     return table
@@ -295,7 +303,7 @@ class BlockTables implements TrackedTables {
           accessList: [],
           log: this.#log,
           findsChangedRows: true,
-          committed: (key) => this.#storage.select(name, key),
+          committed: (key) => this.committedRows(name, key),
         }).select(name)
       : this.#system(SystemTableName.tableAccess).select(name)
     return rows

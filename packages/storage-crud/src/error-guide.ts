@@ -46,6 +46,14 @@ const GUIDE = {
     remedy:
       'Restore `cipher_data_key` in `config.ini`, and start the key manager with its former super key. Nothing was changed in the database.',
   },
+  STORAGE_READ_FAILED: {
+    cause:
+      'The storage failed during the execution of a transaction, for example with an error of the disk or of an own storage engine.',
+    evidence:
+      'The log has the table and the reason. The block is not committed on this node, and a call gets an error.',
+    remedy:
+      'Repair what the reason names, and start the node again. It continues with the same block.',
+  },
   STORAGE_WRITE_FAILED: {
     cause:
       'A block could not be written to the disk, because it is full (`No space left on device`), read-only (`Read-only file system`) or defective (`Input/output error`).',

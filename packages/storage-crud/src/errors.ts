@@ -50,6 +50,20 @@ export class CorruptStorageError extends StorageError<
   }
 }
 
+/** A storage has thrown something else than an error of this package. */
+export class StorageReadError extends StorageError<
+  'STORAGE_READ_FAILED',
+  { readonly table: string; readonly reason: string }
+> {
+  constructor(table: string, reason: string, cause?: unknown) {
+    super(
+      'STORAGE_READ_FAILED',
+      `the storage cannot read table ${table}: ${reason}; repair it, and start the node again`,
+      { details: { table, reason }, cause },
+    )
+  }
+}
+
 /** The database cannot be opened, for example because another process holds it. */
 export class StorageOpenError extends StorageError<
   'STORAGE_OPEN_FAILED',

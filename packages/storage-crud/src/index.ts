@@ -23,6 +23,7 @@ export {
   type StorageErrorCode,
   StorageNotOpenError,
   StorageOpenError,
+  StorageReadError,
   StorageWriteError,
   UndeclaredFieldError,
   UnknownDataError,

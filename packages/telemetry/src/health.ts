@@ -8,20 +8,26 @@ export interface Health {
 
 export interface GroupHealth {
   readonly group: number
+  /** -1 while the group is closed after a failure. */
   readonly block: number
   /** What prevents transactions at present; absent when nothing does. */
   readonly problem?: string | undefined
 }
 
+const WAITS = 'the group has failed or cannot write, and waits; the log says why'
+
 /** Checks all running groups of a node, or one. A node without the group is not ready. */
 export function healthOf(node: NodeService, groupId?: number): Health {
   const all = node.groups()
   const chosen = groupId === undefined ? all : all.filter(({ id }) => id === groupId)
+  const waiting = (node.waitingGroups?.() ?? []).filter((id) => id === (groupId ?? id))
   const groups = chosen.map((group): GroupHealth => ({
     group: group.id,
     block: group.chain.height(),
-    problem: problemOf(node, group),
+    problem: waiting.includes(group.id) ? WAITS : problemOf(node, group),
   }))
+  for (const id of waiting.filter((one) => node.group(one) === undefined))
+    groups.push({ group: id, block: -1, problem: WAITS })
   const isThere = groupId === undefined || groups.length > 0
   return { isReady: isThere && groups.every(({ problem }) => problem === undefined), groups }
 }

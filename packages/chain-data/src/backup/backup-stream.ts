@@ -2,12 +2,18 @@ import { assert, toHex } from '@bcos-ts/common'
 import type { BlockStore, StorageSnapshot, TableStorage } from '@bcos-ts/protocol/ports'
 import { type BackupCipher, encodeBackup } from '@bcos-ts/storage-crud/backup'
 import type { DataEncryption } from '../encryption/data-encryption.ts'
+import { recordedParts } from '../group-data.ts'
+
+/** The header of a backup has 4096 bytes at most. */
+const PARTS_MAX = 100
 
 /** The open data of a group. */
 export interface BackupSource {
   readonly groupId: number
   readonly storage: Pick<TableStorage, 'snapshot'>
   readonly chain: Pick<BlockStore, 'hashOf' | 'genesisHash'>
+  /** With it, the backup names the own parts that the folder has recorded. */
+  readonly dataFolder?: string | undefined
   /** Of an encrypted node. Its backups are encrypted too. */
   readonly encryption?: Pick<DataEncryption, 'entries'> | undefined
 }
@@ -17,29 +23,42 @@ export interface BackupSource {
  * the backup has the state of the block at its start. `undefined` when the storage has no snapshots.
  */
 export function backupStream(
-  { groupId, storage, chain, encryption }: BackupSource,
+  { groupId, storage, chain, encryption, dataFolder }: BackupSource,
   since = -1,
 ): AsyncIterable<Uint8Array> | undefined {
   const snapshot = storage.snapshot?.()
-  return snapshot && backupOf(snapshot, { groupId, chain, cipher: encryption?.entries }, since)
+  return (
+    snapshot &&
+    backupOf(snapshot, { groupId, chain, dataFolder, cipher: encryption?.entries }, since)
+  )
 }
 
 export interface BackupTerms {
   readonly groupId: number
   readonly chain: Pick<BlockStore, 'hashOf'>
   readonly cipher: BackupCipher | undefined
+  readonly dataFolder: string | undefined
 }
 
 /** The same of an open snapshot, which is closed at the end. */
 export function backupOf(
   snapshot: StorageSnapshot,
-  { groupId, chain, cipher }: BackupTerms,
+  { groupId, chain, cipher, dataFolder }: BackupTerms,
   since: number,
 ): AsyncIterable<Uint8Array> {
   const height = snapshot.committedBlock() ?? -1
   const [hash, genesisHash] = [chain.hashOf(height), chain.hashOf(0)]
   assert(hash !== undefined && genesisHash !== undefined, 'a committed block has a hash')
-  const header = { groupId, genesisHash: toHex(genesisHash), height, hash: toHex(hash), since }
+  const { execution = [] } = dataFolder === undefined ? {} : recordedParts(dataFolder)
+  const parts = execution.length > 0 && { parts: execution.slice(0, PARTS_MAX) }
+  const header = {
+    groupId,
+    genesisHash: toHex(genesisHash),
+    height,
+    hash: toHex(hash),
+    since,
+    ...parts,
+  }
   return (async function* () {
     try {
       yield* encodeBackup(header, snapshot.scan(), cipher)

@@ -48,8 +48,8 @@ export class BackupThreads implements Startable {
         yield part
       }
     } finally {
-      await thread.stop()
-      this.#running.delete(thread)
+      // The reader does not wait for the end of the thread.
+      void thread.stop().then(() => this.#running.delete(thread))
     }
   }
 }

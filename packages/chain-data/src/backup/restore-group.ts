@@ -63,7 +63,8 @@ export async function restoreGroup(init: RestoreInit): Promise<number> {
   const finish = (): void => check.finish(height, fromHex(hash))
   await writeDraft(storage, { path: draft, cipher }, { rows, height, check: finish })
   setAside(path)
-  recordParts(dataFolder, { storage: storage.name })
+  const { parts } = last.header
+  recordParts(dataFolder, { storage: storage.name, ...(parts && { execution: parts.map(String) }) })
   renameSync(draft, path)
   syncFolder(join(path, '..'))
   return height

@@ -1,3 +1,4 @@
+import { dirname } from 'node:path'
 import { fromHex, moved } from '@bcos-ts/common'
 import type { Served } from '@bcos-ts/common/threads'
 import { SystemTableName } from '@bcos-ts/protocol'
@@ -24,7 +25,7 @@ export interface BackupThread {
 export function serveBackup(
   job: BackupJob,
   reader: StorageReader,
-  { cipher }: StoragePlace,
+  { path, cipher }: StoragePlace,
 ): Served<BackupThread> {
   const { groupId, since } = job
   const archive = openArchive(job.archive, { groupId, cipher })
@@ -33,9 +34,11 @@ export function serveBackup(
     const [row] = snapshot.select(SystemTableName.numberToHash, String(number))
     return row && fromHex(row.fields.get('value') ?? '')
   }
-  const parts = backupOf(snapshot, { groupId, chain: { hashOf }, cipher }, since)[
-    Symbol.asyncIterator
-  ]()
+  const parts = backupOf(
+    snapshot,
+    { groupId, chain: { hashOf }, cipher, dataFolder: dirname(path) },
+    since,
+  )[Symbol.asyncIterator]()
   return {
     next: async () => {
       const part = await parts.next()

@@ -29,6 +29,10 @@ async function download(
   const token = existsSync(tokenFile) ? readFileSync(tokenFile, 'utf8').trim() : ''
   const response = await fetch(`${urlOfNode(files)}/backup?group=${groupId}&since=${since}`, {
     headers: { authorization: `Bearer ${token}` },
+  }).catch(() => {
+    throw new ProbeFailedError(
+      `the node has ended the backup of group ${groupId}: its log says why`,
+    )
   })
   if (!response.ok || response.body === null) {
     const reason = await response.text()
@@ -43,10 +47,12 @@ async function readStopped(
   since: number,
 ): Promise<AsyncIterable<Uint8Array>> {
   const { storage, openChain, stop } = await openStopped(node, groupId)
-  const { encryption } = node
+  const { encryption, dataFolder } = node.group(groupId)
   return (async function* () {
     try {
-      yield* backupStream({ groupId, storage, chain: openChain(), encryption }, since) ?? []
+      yield* (
+        backupStream({ groupId, storage, chain: openChain(), encryption, dataFolder }, since) ?? []
+      )
     } finally {
       await stop()
     }
@@ -56,6 +62,10 @@ async function readStopped(
 async function openStopped(node: NodeFolder, groupId: number) {
   const group = node.group(groupId)
   const open = await openData(group)
+  if (open.storage.committedBlock() === undefined) {
+    await open.stop()
+    throw new ProbeFailedError(`group ${groupId} has no blocks yet: start the node first`)
+  }
   const archive = archiveOf(group, node.encryption?.entries)
   const storage = archivedStorage(open.storage, archive)
   return {

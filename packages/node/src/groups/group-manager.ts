@@ -103,6 +103,11 @@ export class GroupManager implements GroupManagement, Startable {
     return this.#running.get(groupId)?.group
   }
 
+  /** Groups that have failed or are paused, and will continue by themselves. */
+  waiting(): readonly number[] {
+    return [...this.#waiting.keys()]
+  }
+
   /** Settings with which a running group was opened. */
   settingsOf(groupId: number): GroupSettings | undefined {
     return this.#running.get(groupId)?.settings

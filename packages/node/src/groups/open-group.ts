@@ -43,6 +43,7 @@ import { type Chain, openChain } from '../execution.ts'
 import type { EngineHost } from '../parts/define-parts.ts'
 import { checkFeatures, whyNot } from '../parts/features.ts'
 import { type GroupParts, groupPartsOf } from '../parts/group-parts.ts'
+import { ofPart } from '../parts/load-parts.ts'
 import type { GroupComponents } from './group-components.ts'
 import { backupsInThreads, threadProgramOf } from './group-threads.ts'
 import { keepParts, openStorage, type OpenStorage } from './open-storage.ts'
@@ -156,7 +157,13 @@ function openBackups(
 ): Startable & Pick<GroupBackups, 'read'> {
   if (parts.storage.openReader !== undefined) return backupsInThreads(init, components)
   const { groupId } = init.genesis
-  const source = { groupId, storage, chain: store, encryption: components.encryption }
+  const source = {
+    groupId,
+    storage,
+    chain: store,
+    dataFolder: init.dataFolder,
+    encryption: components.encryption,
+  }
   const backups = new GroupBackups(groupId, (since) => backupStream(source, since))
   return { start: () => {}, stop: () => {}, read: (since) => backups.read(since) }
 }
@@ -281,7 +288,7 @@ function createConsensus(
     executor,
     syncedBlocks: createSyncedBlocks(type, { chain: store, self, suite }),
   }
-  const engine = parts.engine.create(host, init)
+  const engine = ofPart(`the engine "${parts.engine.name}"`, () => parts.engine.create(host, init))
   const missing = ENGINE_METHODS.find((method) => typeof engine[method] !== 'function')
   if (missing !== undefined)
     throw new InvalidPartsError(

@@ -21,6 +21,7 @@ import { archivedStorage } from '@bcos-ts/storage-crud/archive'
 import type { GroupSettings } from '../config/group-settings.ts'
 import { InvalidPartsError } from '../errors.ts'
 import type { GroupParts } from '../parts/group-parts.ts'
+import { ofPart } from '../parts/load-parts.ts'
 import { archiveOf } from './archive-of.ts'
 import type { GroupComponents } from './group-components.ts'
 
@@ -46,7 +47,11 @@ export function openStorage(
   const { logger, onFailure: onWriteFailure } = components
   const { storage: engine, storageKind } = parts
   const cipher = components.encryption?.entries
-  const inner = engine.open({ path: databaseOf(dataFolder), cipher, logger, onWriteFailure, isShared: true })
+  const place = { path: databaseOf(dataFolder), cipher, logger, onWriteFailure, isShared: true }
+  const inner =
+    storageKind === 'function'
+      ? engine.open(place)
+      : ofPart(`the storage "${engine.name}"`, () => engine.open(place))
   const missing = engine.can?.find(
     (ability) => ability !== 'encrypt' && inner[ability] === undefined,
   )

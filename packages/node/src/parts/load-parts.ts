@@ -1,9 +1,11 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { messageOf } from '@bcos-ts/common'
+import { isBcosError, messageOf } from '@bcos-ts/common'
+import { Thread } from '@bcos-ts/common/threads'
 import { PART_NAME } from '@bcos-ts/protocol'
 import { flawOfMethod } from '@bcos-ts/rpc'
+import { THREAD_ENTRY } from '../chain-crypto.ts'
 import { InvalidPartsError } from '../errors.ts'
 import type { Parts } from './define-parts.ts'
 
@@ -12,6 +14,7 @@ export interface LoadedParts extends Parts {
   readonly module: string
 }
 
+const IMPORT_MS = 25_000
 const ABILITIES = ['snapshot', 'load', 'rewrite', 'encrypt']
 const BUILT_IN_STORAGES = new Set(['leveldb', 'rocksdb', 'mysql', 'postgres'])
 
@@ -28,14 +31,64 @@ export async function loadParts(module: string | URL): Promise<LoadedParts> {
   const name = nameOfModule(url.href)
   if (url.protocol === 'file:' && !existsSync(url))
     throw new InvalidPartsError(name, 'there is no such file')
-  const { default: parts }: { readonly default?: Parts } = await import(url.href).catch(
-    (error: unknown) => {
-      throw new InvalidPartsError(name, `it cannot be imported: ${messageOf(error)}`, error)
-    },
-  )
+  const parts = await importParts(url)
   const [flaw] = flawsOf(parts)
   if (flaw !== undefined) throw new InvalidPartsError(name, flaw)
   return { ...parts, module: url.href }
+}
+
+/** The timer also keeps the process alive, which would otherwise end without a word. */
+async function importParts({ href }: URL): Promise<Parts | undefined> {
+  let timer: NodeJS.Timeout | undefined
+  const late = new Promise<never>((_, reject) => {
+    timer = setTimeout(
+      () => reject(new Error(`it has not finished after ${IMPORT_MS / 1000} s`)),
+      IMPORT_MS,
+    )
+  })
+  try {
+    const exported: { readonly default?: Parts } = await Promise.race([import(href), late])
+    return exported.default
+  } catch (error) {
+    const hint = /\.[cm]?ts$/.test(href) ? '; compile it to JavaScript first' : ''
+    throw new InvalidPartsError(
+      nameOfModule(href),
+      `it cannot be imported: ${messageOf(error)}${hint}`,
+      error,
+    )
+  } finally {
+    clearTimeout(timer)
+  }
+}
+
+/** Throws `NODE_INVALID_PARTS` when a worker thread cannot load the module. Most threads start much later. */
+async function assertOnThreads({ module }: LoadedParts): Promise<void> {
+  const thread = new Thread({
+    entry: THREAD_ENTRY,
+    name: 'parts',
+    data: { parts: module, isProbe: true },
+    openMs: 2 * IMPORT_MS,
+  })
+  try {
+    await thread.opened()
+  } catch (error) {
+    const reason = isBcosError<InvalidPartsError>(error, 'NODE_INVALID_PARTS')
+      ? error.details.reason
+      : messageOf(error)
+    throw new InvalidPartsError(nameOfModule(module), `on a worker thread, ${reason}`, error)
+  } finally {
+    await thread.stop()
+  }
+}
+
+/** Runs code of an own part, and names the part when it throws. */
+export function ofPart<T>(part: string, run: () => T): T {
+  try {
+    return run()
+  } catch (error) {
+    if (isBcosError(error)) throw error
+    throw new InvalidPartsError(part, `it has thrown: ${messageOf(error)}`, error)
+  }
 }
 
 /** The module that `parts.module` in the `config.ini` of a folder names, unless another one is given. */
@@ -47,6 +100,20 @@ export async function partsOfNode(
   module: string | URL | undefined = config.parts && resolve(folder, config.parts),
 ): Promise<LoadedParts | undefined> {
   return module === undefined ? undefined : loadParts(module)
+}
+
+/** Checks the options of a node that starts. Throws `NODE_INVALID_PARTS`. */
+export async function checkAtStart(
+  parts: LoadedParts | undefined,
+  { contracts }: { readonly contracts?: unknown },
+): Promise<void> {
+  if (contracts !== undefined && !isFunction(contracts)) {
+    throw new InvalidPartsError(
+      'the option "contracts"',
+      'it takes a function; a list of contracts belongs into a module of parts',
+    )
+  }
+  if (parts !== undefined) await assertOnThreads(parts)
 }
 
 /** For messages. */
@@ -69,8 +136,11 @@ function* flawsOf(parts: Parts | undefined): Generator<string> {
   if (virtualMachine !== undefined && !isFunction(virtualMachine)) {
     yield 'virtualMachine must be a function that creates one'
   }
-  const isList = Array.isArray(contracts) && contracts.every((one) => Array.isArray(one?.functions))
-  if (!isList) yield 'contracts must be a list of native contracts'
+  const isList =
+    Array.isArray(contracts) &&
+    contracts.every((one) => Array.isArray(one?.functions) && Number.isInteger(one.address))
+  if (!isList)
+    yield 'contracts must be a list of native contracts, each with a number as its address'
   if (!isObject(rpcMethods)) return yield 'rpcMethods must be an object with a method for each name'
   for (const [name, method] of Object.entries(rpcMethods)) {
     const flaw = flawOfMethod(name, method)

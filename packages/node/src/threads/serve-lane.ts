@@ -19,6 +19,8 @@ import { loadParts } from '../parts/load-parts.ts'
 
 /** A thread is a lane, unless it has a job or a group. */
 interface ThreadData extends LaneThreadData {
+  /** It only loads the parts. */
+  readonly isProbe?: boolean
   readonly job?: DataJob
   readonly group?: GroupThreadData
   readonly own?: OwnThreadData
@@ -39,6 +41,7 @@ async function open(
 ): Promise<Served<object>> {
   const { path, dataKey, isFreeStorage, rules = DEFAULT_RULES, job, group, own } = data
   const parts = data.parts === undefined ? undefined : await loadParts(new URL(data.parts))
+  if (data.isProbe === true) return {}
   const suites = await createNodeSuites()
   const suite = suites[data.suiteName]
   const place = { path, cipher: dataKey && entryCipherOf(suite, dataKey) }

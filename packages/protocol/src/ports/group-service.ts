@@ -92,6 +92,8 @@ export interface NodeService {
   /** Running groups. */
   groups(): readonly GroupService[]
   group(id: number): GroupService | undefined
+  /** Groups that have failed or are paused, and will continue by themselves. */
+  waitingGroups?(): readonly number[]
   /** Registers a listener for started and stopped groups. The returned function removes it. */
   onGroupChange(listener: (event: GroupChange) => void): () => void
 }

@@ -35,6 +35,8 @@ export interface BackupHeader {
   readonly hash: string
   /** Only rows that were written after this block; -1 for a full backup. */
   readonly since: number
+  /** The own contracts and virtual machine without which a node cannot continue this chain. */
+  readonly parts?: readonly string[]
 }
 
 /** Encrypts the pieces of a backup. */
@@ -126,10 +128,16 @@ function headerOf(text: string | undefined, name: string): BackupHeader {
 }
 
 function isHeader(value: unknown): value is BackupHeader {
-  const { groupId, genesisHash, height, hash, since } = (value ?? {}) as Partial<
-    Record<keyof BackupHeader, unknown>
-  >
+  const {
+    groupId,
+    genesisHash,
+    height,
+    hash,
+    since,
+    parts = [],
+  } = (value ?? {}) as Partial<Record<keyof BackupHeader, unknown>>
   return (
+    Array.isArray(parts) &&
     [groupId, height, since].every(Number.isInteger) &&
     [genesisHash, hash].every((one) => typeof one === 'string')
   )

@@ -53,6 +53,8 @@ export interface ImportRules {
 }
 
 const refused = (reason: string): ImportOutcome => ({ type: 'refused', reason })
+const NO_VERDICT =
+  'checkSyncedBlock of the engine must return { refusal } or { signatures, isDecided }, and no promise'
 const failed = (reason: string): ImportOutcome => ({ type: 'failed', reason })
 
 /**
@@ -141,7 +143,9 @@ async function addToChain(
     return refused('its parent is another block')
   try {
     const verdict = consensus.checkSyncedBlock(block, hash, rules.evidence)
-    if (verdict.refusal !== undefined) return refused(verdict.refusal)
+    if (verdict?.refusal !== undefined) return refused(verdict.refusal)
+    // An own engine may be plain JavaScript. Its `false`, or a promise, must not count as consent.
+    if (!Array.isArray(verdict?.signatures)) return failed(NO_VERDICT)
     if (!verdict.isDecided && !rules.isOverdue) return { type: 'undecided' }
     const executed = components.executor.execute(block)
     if (!equalBytes(executed.hash, hash)) {
