@@ -8,7 +8,7 @@ import {
   type MemoryChainProcess,
   startMemoryChainProcess,
 } from '../../bench/src/memory-chain-process.ts'
-import { COMMAND } from './chain-kit.ts'
+import { BUILT_COMMAND, COMMAND } from './chain-kit.ts'
 
 interface Ended {
   readonly code: number | null
@@ -35,7 +35,9 @@ afterAll(async () => {
 })
 
 function runBench(...words: readonly string[]): Promise<Ended> {
-  const child = spawn(process.execPath, [COMMAND, 'bench', ...words])
+  // Stages are recognised by the paths of modules, which a bundle does not have.
+  const command = words.includes('--profile') ? BUILT_COMMAND : COMMAND
+  const child = spawn(process.execPath, [command, 'bench', ...words])
   let output = ''
   let errors = ''
   child.stdout.on('data', (piece: Uint8Array) => (output += String(piece)))
