@@ -5,7 +5,8 @@ import { publicModules } from './api/modules.ts'
 
 const ROOT = join(import.meta.dirname, '..')
 const [folder = join(ROOT, 'docs', 'api')] = process.argv.slice(2)
-const modules = publicModules(ROOT)
+// Entries that only have a declaration file are deprecated names of others.
+const modules = publicModules(ROOT).filter(({ source }) => !source.endsWith('.d.ts'))
 
 const app = await Application.bootstrap({
   name: 'bcos-ts',

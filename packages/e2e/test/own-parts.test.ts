@@ -124,8 +124,8 @@ describe('four nodes with own parts', () => {
       'a counter needs a name',
     )
     for (const node of chain.nodes) {
-      expect(await node.client.request('getLeader', [1])).toBe(idOf(leader))
-      expect(await node.client.request('getConsensusStatus', [1])).toMatchObject([
+      expect(await node.client.request('getLeader')).toBe(idOf(leader))
+      expect(await node.client.request('getConsensusStatus')).toMatchObject([
         { engine: 'notary' },
         [],
       ])
