@@ -96,7 +96,9 @@ describe('a thread', () => {
 
   it('is lost when its module never finishes loading', async () => {
     const entry = new URL('data:text/javascript,for (;;);')
-    await expect(start({ entry, openMs: 50 }).thread.opened()).rejects.toThrow('did not open within 0.05 s')
+    await expect(start({ entry, openMs: 50 }).thread.opened()).rejects.toThrow(
+      'did not open within 0.05 s',
+    )
   })
 
   it('rejects pending and later calls when it ends by itself', async () => {

@@ -258,7 +258,10 @@ export class Thread<TRemote extends Functions<TRemote>> {
     this.#drain()
     this.#flush()
     if (this.#state !== 'starting') return
-    this.#failure ??= new ThreadEndedError(this.#init.name, `did not open within ${openMs / 1000} s`)
+    this.#failure ??= new ThreadEndedError(
+      this.#init.name,
+      `did not open within ${openMs / 1000} s`,
+    )
     void this.#worker.terminate()
   }
 

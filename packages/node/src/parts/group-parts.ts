@@ -75,8 +75,7 @@ function storageOf(
 }
 
 /** The name of the engine that a group runs. */
-const engineNameOf = ({ genesis }: GroupSettings): string =>
-  genesis.engine ?? genesis.consensusType
+const engineNameOf = ({ genesis }: GroupSettings): string => genesis.engine ?? genesis.consensusType
 
 function engineOf(settings: GroupSettings, { engine, parts }: GivenParts): EnginePart {
   const { consensusType, groupId } = settings.genesis
