@@ -1,10 +1,10 @@
 import type { ByteText } from '@bcos-ts/common'
-import type { RowsOfKey } from '@bcos-ts/protocol/ports'
+import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
 import { DatabaseUnavailableError, StorageOpenError } from '@bcos-ts/storage-crud'
+import { persistently, reasonOf, type ThreadData } from '@bcos-ts/storage-crud/server'
 import type { SqlConnection, SqlDialect } from './dialect.ts'
 import { KnownTables } from './known-tables.ts'
-import { Link, persistently, reasonOf } from './link.ts'
-import type { Place, ThreadData } from './messages.ts'
+import { Link } from './link.ts'
 
 /** Waiting for a read blocks the process, so it is short. */
 const READ_RETRY_FOR_MS = 4000
@@ -59,7 +59,7 @@ export class DatabaseView {
   }
 
   /** The rows of some keys, in the same order. */
-  read(places: readonly Place[]): Promise<readonly RowsOfKey[]> {
+  read(places: readonly TableKey[]): Promise<readonly RowsOfKey[]> {
     return this.#link.use(async (connection) => {
       if (connection !== this.#snapshot || this.#tables === undefined) {
         throw new DatabaseUnavailableError(this.name, 'the connection was lost')

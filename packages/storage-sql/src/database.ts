@@ -1,35 +1,36 @@
-import type { ByteText, LogLevel } from '@bcos-ts/common'
+import type { ByteText } from '@bcos-ts/common'
 import { SystemTableName as Name, versionRules } from '@bcos-ts/protocol'
-import type { RowsOfKey } from '@bcos-ts/protocol/ports'
+import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
 import {
   DatabaseUnavailableError,
   StorageNotOpenError,
   StorageOpenError,
 } from '@bcos-ts/storage-crud'
+import {
+  DatabaseBehindError,
+  type DatabaseEvents,
+  type DatabaseHead,
+  persistently,
+  reasonOf,
+  type ScanPage,
+  type ServerDatabase,
+  type ThreadData,
+} from '@bcos-ts/storage-crud/server'
 import type { SqlConnection, SqlDialect } from './dialect.ts'
-import { DatabaseBehindError } from './errors.ts'
 import { KnownTables } from './known-tables.ts'
 import { Lease } from './lease.ts'
-import { Link, persistently, reasonOf } from './link.ts'
-import type { BatchPacket, Place, ScanPosition, ThreadData } from './messages.ts'
+import { Link } from './link.ts'
 import { OWN } from './names.ts'
-import { unpackRows } from './packets.ts'
-import { type DataRecord, readRecords, recordsOf, writeRecords } from './records.ts'
-import { type ScanPage, scanPage, tablesOf } from './scan.ts'
+import { readRecords, recordsOf, writeRecords } from './records.ts'
+import { scanPage, type ScanPosition, tablesOf } from './scan.ts'
 import { portions } from './statements.ts'
 import { planWrites, type Write } from './write-plan.ts'
 
 /** Waiting for a read blocks the node, so it is short. */
 const READ_RETRY_FOR_MS = 4000
 
-export interface DatabaseEvents {
-  log(level: LogLevel, message: string, fields?: Readonly<Record<string, string | number>>): void
-  /** Whether reads succeed. */
-  onReadable(isReadable: boolean): void
-}
-
 /** The data of one group in a database, and the right to write to it. */
-export class Database {
+export class Database implements ServerDatabase<ScanPosition> {
   readonly #data: ThreadData
   readonly #dialect: SqlDialect
   readonly #events: DatabaseEvents
@@ -116,7 +117,7 @@ export class Database {
   }
 
   /** Returns the last block, -1 for an empty database. */
-  async open(): Promise<{ readonly block: number; readonly oddTables: readonly ByteText[] }> {
+  async open(): Promise<DatabaseHead> {
     const { startTimeoutMs, version } = this.#data
     const { warnings, statementBytesMax, foldsTableNames } = await this.#persistently(
       () => this.#writer.use((connection) => this.#dialect.inspect(connection)),
@@ -159,7 +160,7 @@ export class Database {
   }
 
   /** The rows of some keys, in the same order. Never waits for a commit. */
-  async read(places: readonly Place[]): Promise<readonly RowsOfKey[]> {
+  async read(places: readonly TableKey[]): Promise<readonly RowsOfKey[]> {
     const read = (connection: SqlConnection): Promise<readonly RowsOfKey[]> => {
       if (this.#isSettled || connection === this.#snapshot) {
         return this.#open.read(connection, places)
@@ -176,12 +177,8 @@ export class Database {
     }
   }
 
-  /** Resolves when the block is durable. Returns all tables with rows in records. */
-  async commit({ blockNumber, deltas, rows }: BatchPacket): Promise<readonly ByteText[]> {
+  async commit(blockNumber: number, writes: readonly Write[]): Promise<DatabaseHead> {
     const tables = this.#open
-    const writes = Array.from(unpackRows(rows), (write, index): Write => {
-      return { ...write, isRaised: deltas.get(index) }
-    })
     await this.#persistently(async () => {
       await this.#createTables(writes)
       const plan = await this.#writer.use((connection) =>
@@ -197,7 +194,7 @@ export class Database {
         tables.lastId = Math.max(tables.lastId, write.rows.at(-1)?.id ?? 0)
       }
     }
-    return [...tables.odd]
+    return { block: blockNumber, oddTables: [...tables.odd] }
   }
 
   /** Tables are created before the transaction, because MySQL ends a transaction when it creates one. */
@@ -290,8 +287,8 @@ export class Database {
     this.#events.onReadable(true)
   }
 
-  async writeRecord(record: DataRecord): Promise<void> {
-    const statements = [this.#lease.beat, ...writeRecords(this.#dialect, [record])]
+  async writeRecord(name: string, bytes: Uint8Array): Promise<void> {
+    const statements = [this.#lease.beat, ...writeRecords(this.#dialect, [{ name, bytes }])]
     await this.#persistently(() => this.#write(statements), this.#data.retryMs)
   }
 
@@ -303,7 +300,7 @@ export class Database {
     return this.#persistently(() => this.#writer.use(read), READ_RETRY_FOR_MS)
   }
 
-  async scan(after: ScanPosition): Promise<ScanPage> {
+  async scan(after: ScanPosition = { table: 0 }): Promise<ScanPage<ScanPosition>> {
     const { odd, layouts } = this.#open
     return this.#reader.use(async (connection) => {
       if (after.table === 0 && after.key === undefined) {

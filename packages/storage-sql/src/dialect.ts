@@ -4,15 +4,7 @@
  */
 import type { ByteText } from '@bcos-ts/common'
 import type { VersionRules } from '@bcos-ts/protocol'
-
-/** A database on a server, and its user. */
-export interface DatabaseAddress {
-  readonly host: string
-  readonly port: number
-  readonly user: string
-  readonly password: string
-  readonly database: string
-}
+import type { DatabaseAddress } from '@bcos-ts/storage-crud/server'
 
 /** A value of a result as bytes; `null` for a missing one. */
 export type Cell = ByteText | null

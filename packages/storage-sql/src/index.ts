@@ -3,7 +3,15 @@
  * loaded when a database is opened.
  * @module
  */
-export type { DatabaseAddress, DatabaseSystem } from './dialect.ts'
-export { type DatabaseState, inspectDatabase } from './inspect.ts'
-export { createSqlStorage, type SqlStorage, type SqlStorageInit } from './sql-storage.ts'
-export { createSqlView, type SqlView, type SqlViewInit } from './sql-view.ts'
+export type { DatabaseAddress, DatabaseState, DatabaseTls } from '@bcos-ts/storage-crud/server'
+export type { DatabaseSystem } from './dialect.ts'
+export { inspectDatabase } from './inspect.ts'
+export {
+  createSqlStorage,
+  createSqlView,
+  sqlKind,
+  type SqlStorage,
+  type SqlStorageInit,
+  type SqlView,
+  type SqlViewInit,
+} from './sql-storage.ts'

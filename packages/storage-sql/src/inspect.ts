@@ -1,17 +1,13 @@
 import { DatabaseUnavailableError, StorageOpenError } from '@bcos-ts/storage-crud'
-import type { DatabaseAddress, DatabaseSystem } from './dialect.ts'
-import { reasonOf } from './link.ts'
-import { loadDialect, nameOf } from './load-dialect.ts'
+import {
+  type DatabaseAddress,
+  databaseNameOf,
+  type DatabaseState,
+  reasonOf,
+} from '@bcos-ts/storage-crud/server'
+import type { DatabaseSystem } from './dialect.ts'
+import { loadDialect } from './load-dialect.ts'
 import { OWN } from './names.ts'
-
-/** What a database contains. Everything is absent in an empty one. */
-export interface DatabaseState {
-  readonly height?: number
-  /** 64 hexadecimal digits. */
-  readonly genesisHash?: string
-  /** The process that uses it. */
-  readonly holder?: string
-}
 
 /**
  * Looks into a database without a change, also while a node uses it. Throws `STORAGE_OPEN_FAILED` for a wrong password
@@ -21,7 +17,7 @@ export async function inspectDatabase(
   system: DatabaseSystem,
   address: DatabaseAddress,
 ): Promise<DatabaseState> {
-  const name = nameOf(system, address)
+  const name = databaseNameOf(system, address)
   const dialect = await loadDialect(system, address)
   try {
     const connection = await dialect.connect(address)

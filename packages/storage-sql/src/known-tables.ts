@@ -1,9 +1,8 @@
 import { bytesToText, type ByteText } from '@bcos-ts/common'
 import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol'
-import type { RowsOfKey } from '@bcos-ts/protocol/ports'
+import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
 import type { SqlConnection, SqlDialect, TableLayout } from './dialect.ts'
 import { fits, Layouts } from './layouts.ts'
-import type { Place } from './messages.ts'
 import { OWN, recordOfKey } from './names.ts'
 import { rowsOfRecord } from './odd-rows.ts'
 import { listRecords, readRecords, recordsOf } from './records.ts'
@@ -77,7 +76,10 @@ export class KnownTables {
   }
 
   /** The rows of some keys, in the same order. */
-  async read(connection: SqlConnection, places: readonly Place[]): Promise<readonly RowsOfKey[]> {
+  async read(
+    connection: SqlConnection,
+    places: readonly TableKey[],
+  ): Promise<readonly RowsOfKey[]> {
     const keys = keysByTable(places)
     const layouts = await this.layouts.of(keys.keys(), connection)
     const statements: string[] = []
@@ -106,7 +108,7 @@ export class KnownTables {
   }
 }
 
-function keysByTable(places: readonly Place[]): ReadonlyMap<ByteText, ByteText[]> {
+function keysByTable(places: readonly TableKey[]): ReadonlyMap<ByteText, ByteText[]> {
   const keys = new Map<ByteText, ByteText[]>()
   for (const { table, key } of places) {
     // Their rows in MySQL are descriptions that other engines do not have.

@@ -1,14 +1,11 @@
 import { hostname } from 'node:os'
 import { pid } from 'node:process'
 import { DatabaseInUseError, LeaseLostError, OtherOwnerError } from '@bcos-ts/storage-crud'
+import { DatabaseBehindError, TERM_MS } from '@bcos-ts/storage-crud/server'
 import type { ResultRows, SqlConnection, SqlDialect } from './dialect.ts'
-import { DatabaseBehindError } from './errors.ts'
 import type { Link } from './link.ts'
 import { OWN } from './names.ts'
 
-/** A holder that has not written for this time has failed. */
-const TERM_MS = 12_000
-export const BEAT_MS = 3000
 /** A little longer than the term, so that a node can replace one whose machine has failed. */
 const WAIT_MS = TERM_MS + 3000
 const POLL_MS = 500

@@ -1,5 +1,3 @@
-import { messageOf } from '@bcos-ts/common'
-import { DatabaseUnavailableError, StorageError } from '@bcos-ts/storage-crud'
 import type { SqlConnection } from './dialect.ts'
 
 /** One connection that is opened when it is needed. Its jobs run one after the other. */
@@ -31,54 +29,4 @@ export class Link {
     this.#connection?.destroy()
     this.#connection = undefined
   }
-}
-
-const FIRST_PAUSE_MS = 50
-const PAUSE_MS = 1000
-
-export interface Persistence {
-  readonly database: string
-  readonly retryMs: number
-  /** Ends the attempts early. */
-  readonly isOver: () => boolean
-  readonly onTrouble: (reason: string) => void
-  readonly onEnd: (ms: number) => void
-}
-
-/**
- * Repeats an operation until the database accepts it. Throws `STORAGE_UNAVAILABLE` after the time limit, and typed
- * errors immediately.
- */
-export async function persistently<T>(
-  operate: () => Promise<T>,
-  { database, retryMs, isOver, onTrouble, onEnd }: Persistence,
-): Promise<T> {
-  const startMs = performance.now()
-  for (let attempt = 0; ; attempt++) {
-    try {
-      const result = await operate()
-      if (attempt > 0) onEnd(performance.now() - startMs)
-      return result
-    } catch (error) {
-      if (error instanceof StorageError && error.code !== 'STORAGE_UNAVAILABLE') throw error
-      const reason = reasonOf(error)
-      if (attempt === 0) onTrouble(reason)
-      if (isOver() || performance.now() - startMs >= retryMs) {
-        throw new DatabaseUnavailableError(database, reason)
-      }
-      const pauseMs = Math.min(PAUSE_MS, FIRST_PAUSE_MS * 2 ** attempt)
-      await new Promise((resolve) => void setTimeout(resolve, pauseMs))
-    }
-  }
-}
-
-const REASON_LENGTH_MAX = 300
-
-/** Messages of database systems can contain the statement, which can be megabytes long. */
-export function reasonOf(error: unknown): string {
-  if (error instanceof DatabaseUnavailableError) return error.details.reason
-  const [first] = error instanceof AggregateError ? error.errors : []
-  const code = error instanceof Error && 'code' in error ? String(error.code) : ''
-  const message = messageOf(first ?? error).slice(0, REASON_LENGTH_MAX)
-  return message === '' ? code || 'no connection' : message
 }

@@ -1,13 +1,9 @@
 import { StorageOpenError } from '@bcos-ts/storage-crud'
-import type { DatabaseAddress, DatabaseSystem, SqlDialect } from './dialect.ts'
+import { type DatabaseAddress, databaseNameOf } from '@bcos-ts/storage-crud/server'
+import type { DatabaseSystem, SqlDialect } from './dialect.ts'
 import { codeOf } from './driver-help.ts'
 
 const DRIVERS = { mysql: 'mysql2', postgres: 'pg' } as const
-
-/** For messages; without the password. */
-export function nameOf(system: DatabaseSystem, { host, port, database }: DatabaseAddress): string {
-  return `${system}://${host}:${port}/${database}`
-}
 
 /** Loads the driver of a system. Throws `STORAGE_OPEN_FAILED` when it is not installed. */
 export async function loadDialect(
@@ -21,6 +17,6 @@ export async function loadDialect(
   } catch (error) {
     if (codeOf(error) !== 'ERR_MODULE_NOT_FOUND') throw error
     const reason = `its driver is not installed; run "npm install ${DRIVERS[system]}"`
-    throw new StorageOpenError(nameOf(system, address), reason, error)
+    throw new StorageOpenError(databaseNameOf(system, address), reason, error)
   }
 }

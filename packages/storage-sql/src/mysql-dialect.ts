@@ -4,18 +4,18 @@
  */
 import { bytesToText, type ByteText, textToBytes, toHex } from '@bcos-ts/common'
 import type { VersionRules } from '@bcos-ts/protocol'
+import type { DatabaseAddress } from '@bcos-ts/storage-crud/server'
 import { type Connection, createConnection } from 'mysql2'
 import type {
   Cell,
   Column,
-  DatabaseAddress,
   NewTable,
   ResultRows,
   ServerTraits,
   SqlConnection,
   SqlDialect,
 } from './dialect.ts'
-import { CONNECT_MS, codeOf, plainLiteral, QUERY_MS } from './driver-help.ts'
+import { codeOf, CONNECT_MS, plainLiteral, QUERY_MS } from './driver-help.ts'
 import { mysqlSystemTables } from './mysql-system-tables.ts'
 import { OWN } from './names.ts'
 

@@ -12,17 +12,17 @@ import {
   utf8ToText,
 } from '@bcos-ts/common'
 import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol'
+import type { DatabaseAddress } from '@bcos-ts/storage-crud/server'
 import { Client } from 'pg'
 import type {
   Cell,
-  DatabaseAddress,
   NewTable,
   ResultRows,
   ServerTraits,
   SqlConnection,
   SqlDialect,
 } from './dialect.ts'
-import { CONNECT_MS, codeOf, plainLiteral, QUERY_MS } from './driver-help.ts'
+import { codeOf, CONNECT_MS, plainLiteral, QUERY_MS } from './driver-help.ts'
 import { isAscii, OWN } from './names.ts'
 
 const NAME_BYTES_MAX = 63

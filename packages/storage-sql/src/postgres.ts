@@ -11,10 +11,16 @@
  * ```
  * @module
  */
-import type { DatabaseAddress } from './dialect.ts'
-import { type DatabaseState, inspectDatabase } from './inspect.ts'
-import { createSqlStorage, type SqlStorage, type SqlStorageInit } from './sql-storage.ts'
-import { createSqlView, type SqlView, type SqlViewInit } from './sql-view.ts'
+import type { DatabaseAddress, DatabaseState } from '@bcos-ts/storage-crud/server'
+import { inspectDatabase } from './inspect.ts'
+import {
+  createSqlStorage,
+  createSqlView,
+  type SqlStorage,
+  type SqlStorageInit,
+  type SqlView,
+  type SqlViewInit,
+} from './sql-storage.ts'
 
 export type { DatabaseAddress, DatabaseState, SqlStorage, SqlStorageInit, SqlView, SqlViewInit }
 

@@ -4,10 +4,9 @@
  */
 import type { ByteText } from '@bcos-ts/common'
 import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol'
-import type { RowsOfKey } from '@bcos-ts/protocol/ports'
+import type { ScanPage } from '@bcos-ts/storage-crud/server'
 import type { SqlConnection, SqlDialect, TableLayout } from './dialect.ts'
 import type { Layouts } from './layouts.ts'
-import type { ScanPosition } from './messages.ts'
 import { rowsOfRecord } from './odd-rows.ts'
 import { listRecords, readRecords, recordsOf } from './records.ts'
 import { readStatement, rowsByKey } from './statements.ts'
@@ -22,9 +21,10 @@ export interface Scanner {
   readonly tables: readonly ByteText[]
 }
 
-export interface ScanPage {
-  readonly rows: readonly RowsOfKey[]
-  readonly next: ScanPosition | undefined
+export interface ScanPosition {
+  readonly table: number
+  /** Highest key so far; `undefined` at the start of a table. */
+  readonly key?: ByteText | undefined
 }
 
 /** First the tables, then the records. */
@@ -32,7 +32,7 @@ export async function scanPage(
   connection: SqlConnection,
   scanner: Scanner,
   { table: index, key: after }: ScanPosition,
-): Promise<ScanPage> {
+): Promise<ScanPage<ScanPosition>> {
   const table = scanner.tables[index]
   if (table === undefined) return recordPage(connection, index, after)
   const layout = (await scanner.layouts.of([table], connection)).get(table)
@@ -84,7 +84,7 @@ async function recordPage(
   connection: SqlConnection,
   index: number,
   after = ROWS,
-): Promise<ScanPage> {
+): Promise<ScanPage<ScanPosition>> {
   const [names = []] = await connection.run(listRecords(ROWS, after, PAGE_KEYS))
   const list = names.map(([name]) => name ?? '')
   const last = list.at(-1)

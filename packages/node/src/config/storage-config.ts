@@ -1,12 +1,10 @@
+import { dirname, resolve } from 'node:path'
 import type { IniEntry, IniFile } from '@bcos-ts/protocol/ini'
+import type { DatabaseAddress } from '@bcos-ts/storage-crud/server'
 
 /** A database server that contains the data of one group of one node. */
-export interface DatabaseConfig {
+export interface DatabaseConfig extends Omit<DatabaseAddress, 'database'> {
   readonly system: 'mysql' | 'postgres'
-  readonly host: string
-  readonly port: number
-  readonly user: string
-  readonly password: string
   readonly name: string
   /** Seconds for the server to become ready when the group starts. */
   readonly startSeconds: number
@@ -43,9 +41,40 @@ function readDatabase(ini: IniFile, system: DatabaseConfig['system']): DatabaseC
     port: ini.integer('storage.db_port', PORTS[system], { min: 1, max: 65_535 }),
     user: ini.required('storage.db_username', 'a user of the database server').value,
     password: readPassword(ini, ini.entry('storage.db_passwd')),
+    ...readSecrets(ini),
     name: ini.required('storage.db_name', 'a database for this group of this node').value,
     // As in 2.x.
     startSeconds: retries <= 1 ? RETRIES_DEFAULT : retries,
+  }
+}
+
+/** A relative file starts at the folder of `group.N.ini`. */
+function readSecrets(
+  ini: IniFile,
+): Pick<DatabaseAddress, 'passwordFile' | 'passwordVariable' | 'tls'> {
+  const given = (...keys: readonly string[]): IniEntry[] =>
+    keys.flatMap((key) => ini.entry(`storage.${key}`) ?? []).filter(({ value }) => value !== '')
+  const fileOf = (key: string): string | undefined =>
+    given(key).map(({ value }) => resolve(dirname(ini.file), value))[0]
+  const [, second] = given('db_passwd', 'db_passwd_file', 'db_passwd_env')
+  if (second !== undefined) {
+    throw ini.invalid(second, 'only one of db_passwd, db_passwd_file and db_passwd_env')
+  }
+  const [half, otherHalf] = given('db_cert', 'db_key')
+  if (half !== undefined && otherHalf === undefined)
+    throw ini.invalid(half, 'db_cert and db_key together')
+  const [certificate] = given('db_ca', 'db_cert')
+  const hasTls = ini.boolean('storage.db_tls', certificate !== undefined)
+  if (!hasTls && certificate !== undefined)
+    throw ini.invalid(certificate, 'no file while db_tls is false')
+  const passwordFile = fileOf('db_passwd_file')
+  const passwordVariable = given('db_passwd_env')[0]?.value
+  return {
+    ...(passwordFile !== undefined && { passwordFile }),
+    ...(passwordVariable !== undefined && { passwordVariable }),
+    ...(hasTls && {
+      tls: { caFile: fileOf('db_ca'), certFile: fileOf('db_cert'), keyFile: fileOf('db_key') },
+    }),
   }
 }
 

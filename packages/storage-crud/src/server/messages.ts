@@ -2,12 +2,15 @@
  * Messages between the thread of the node and the thread that owns the connections.
  * @module
  */
-import type { ByteText, LogLevel, PlainError } from '@bcos-ts/common'
-import type { DatabaseAddress, DatabaseSystem } from './dialect.ts'
+import type { LogLevel, PlainError } from '@bcos-ts/common'
+import type { TableKey } from '@bcos-ts/protocol/ports'
+import type { DatabaseAddress } from './address.ts'
 import type { RowsPacket } from './packets.ts'
+import type { DatabaseHead } from './server-database.ts'
 
-export interface ThreadData {
-  readonly system: DatabaseSystem
+/** What the thread gets at its start. */
+export interface ThreadData<TSystem extends string = string> {
+  readonly system: TSystem
   /** Only reads, while another process writes. */
   readonly isView?: boolean
   readonly address: DatabaseAddress
@@ -20,11 +23,6 @@ export interface ThreadData {
   readonly isReadable: Int32Array
 }
 
-export interface Place {
-  readonly table: string
-  readonly key: ByteText
-}
-
 export interface BatchPacket {
   readonly blockNumber: number
   readonly rows: RowsPacket
@@ -32,28 +30,14 @@ export interface BatchPacket {
   readonly deltas: ReadonlyMap<number, boolean>
 }
 
-export interface ScanPosition {
-  readonly table: number
-  /** Highest key so far; `undefined` at the start of a table. */
-  readonly key?: ByteText | undefined
-}
-
-/** The state of a database after its opening or a commit. */
-export interface DatabaseHead {
-  readonly block: number
-  readonly oddTables: readonly string[]
-}
-
 /** The functions of the thread. That of a view has only `open` and `read`. */
 export interface DatabaseThread {
   open(): Promise<DatabaseHead>
-  read(places: readonly Place[]): Promise<RowsPacket>
+  read(places: readonly TableKey[]): Promise<RowsPacket>
   commit(batch: BatchPacket): Promise<DatabaseHead>
   /** The other thread has seen the committed block. */
   settle(): Promise<void>
-  scan(
-    after: ScanPosition,
-  ): Promise<{ readonly rows: RowsPacket; readonly next: ScanPosition | undefined }>
+  scan(after: unknown): Promise<{ readonly rows: RowsPacket; readonly next: unknown }>
   writeRecord(name: string, bytes: Uint8Array): Promise<void>
   readRecord(name: string): Promise<Uint8Array | undefined>
 }

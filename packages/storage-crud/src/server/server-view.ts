@@ -1,14 +1,15 @@
 import { type ByteText, type Logger, LruMap, silentLogger, type Startable } from '@bcos-ts/common'
 import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
 import type { StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
-import { StorageNotOpenError } from '@bcos-ts/storage-crud'
-import { placeOf } from '@bcos-ts/storage-crud/driver'
+import { StorageNotOpenError } from '../errors.ts'
+import { placeOf } from '../place.ts'
+import { addressIn, type DatabaseAddress } from './address.ts'
 import { DatabaseClient } from './database-client.ts'
-import type { DatabaseAddress, DatabaseSystem } from './dialect.ts'
 import { unpackRows } from './packets.ts'
+import type { ServerKind } from './server-storage.ts'
 
 /** A database that another process writes. */
-export interface SqlViewInit extends DatabaseAddress {
+export interface ServerViewInit extends DatabaseAddress {
   /** Rules of the chain's format version. @default those of 2.9 */
   readonly rules?: VersionRules | undefined
   readonly logger?: Logger
@@ -18,12 +19,12 @@ export interface SqlViewInit extends DatabaseAddress {
   readonly startPatienceMs?: number
   /** Number of keys whose rows are kept in memory until the next block. @default 100_000 */
   readonly keysMax?: number
-  /** Module of the thread with the connection. @default the one of this package */
+  /** Module of the thread with the connection. @default the one of the system's package */
   readonly threadFile?: URL
 }
 
 /** The tables of a node's database for another process, which cannot change them. */
-export interface SqlView extends Startable, Pick<TableStorage, 'select' | 'committedBlock'> {
+export interface ServerView extends Startable, Pick<TableStorage, 'select' | 'committedBlock'> {
   /** Shows the latest block of the node. Resolves with `true` when it is another one. */
   refresh(): Promise<boolean>
 }
@@ -32,24 +33,26 @@ const START_TIMEOUT_MS = 60_000
 const KEYS_MAX = 100_000
 
 /** A view of a database of that system. */
-export function createSqlView(system: DatabaseSystem, init: SqlViewInit): SqlView {
+export function createServerView(
+  { system, threadFile: ownThreadFile }: ServerKind,
+  init: ServerViewInit,
+): ServerView {
   const { rules = DEFAULT_RULES, logger = silentLogger } = init
-  const { host, port, user, password, database } = init
   const data = {
     system,
     isView: true,
-    address: { host, port, user, password, database },
+    address: addressIn(init),
     version: rules.supported,
     owner: '',
     startTimeoutMs: init.startTimeoutMs ?? init.startPatienceMs ?? START_TIMEOUT_MS,
     retryMs: 0,
   }
-  const { threadFile } = init
+  const { threadFile = ownThreadFile } = init
   const connect = () => new DatabaseClient({ data, threadFile, logger, onLost: () => {} })
   return new TablesView(connect, init.keysMax ?? KEYS_MAX)
 }
 
-class TablesView implements SqlView {
+class TablesView implements ServerView {
   readonly #connect: () => DatabaseClient
   readonly #keysMax: number
   #rows: LruMap<string, readonly StoredRow[]>
@@ -79,7 +82,7 @@ class TablesView implements SqlView {
   }
 
   get #open(): DatabaseClient {
-    if (this.#client === undefined) throw new StorageNotOpenError('SQL')
+    if (this.#client === undefined) throw new StorageNotOpenError('database')
     return this.#client
   }
 

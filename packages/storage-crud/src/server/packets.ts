@@ -4,7 +4,7 @@
  */
 import type { ByteText } from '@bcos-ts/common'
 import type { RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
-import { decodeRows, RowEncoder } from '@bcos-ts/storage-crud/driver'
+import { decodeRows, RowEncoder } from '../drivers/row-codec.ts'
 
 export interface RowsPacket {
   readonly tables: readonly string[]

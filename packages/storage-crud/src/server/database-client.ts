@@ -1,8 +1,8 @@
 import { errorOf, type Logger } from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
-import { DatabaseUnavailableError } from '@bcos-ts/storage-crud'
+import { DatabaseUnavailableError } from '../server-errors.ts'
+import { databaseNameOf } from './address.ts'
 import { storageErrorOf } from './errors.ts'
-import { nameOf } from './load-dialect.ts'
 import type { DatabaseOwner, DatabaseThread, ThreadData } from './messages.ts'
 
 /** The thread answers a read after 4 s at the latest, unless the server does not answer at all. */
@@ -11,7 +11,7 @@ const CLOSE_MS = 5000
 
 export interface DatabaseClientInit {
   readonly data: Omit<ThreadData, 'isReadable'>
-  readonly threadFile: URL | undefined
+  readonly threadFile: URL
   readonly logger: Logger
   /** Another process has taken over the database, or it has lost commits. */
   readonly onLost: (error: Error) => void
@@ -26,9 +26,9 @@ export class DatabaseClient {
   readonly #name: string
 
   constructor({ data, threadFile, logger, onLost }: DatabaseClientInit) {
-    this.#name = nameOf(data.system, data.address)
+    this.#name = databaseNameOf(data.system, data.address)
     this.#thread = new Thread({
-      entry: threadFile ?? new URL('database-thread.js', import.meta.url),
+      entry: threadFile,
       name: 'database',
       data: { ...data, isReadable: this.#isReadable } satisfies ThreadData,
       offers: {

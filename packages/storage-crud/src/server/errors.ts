@@ -1,13 +1,11 @@
 import { isBcosError, messageOf } from '@bcos-ts/common'
+import { CorruptStorageError, type StorageError, StorageOpenError } from '../errors.ts'
 import {
-  CorruptStorageError,
   DatabaseInUseError,
   DatabaseUnavailableError,
   LeaseLostError,
   OtherOwnerError,
-  type StorageError,
-  StorageOpenError,
-} from '@bcos-ts/storage-crud'
+} from '../server-errors.ts'
 
 /** A replica that lacks commits of this process has replaced the server. It may still catch up. */
 export class DatabaseBehindError extends DatabaseUnavailableError {

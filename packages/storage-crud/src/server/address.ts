@@ -1,0 +1,94 @@
+import { readFileSync } from 'node:fs'
+import { env } from 'node:process'
+import { messageOf, textOfFile } from '@bcos-ts/common'
+import { StorageOpenError } from '../errors.ts'
+
+/** An encrypted connection. The certificate of the server is always verified, and must name its host. */
+export interface DatabaseTls {
+  /** PEM file of the authorities that may sign the server's certificate. @default those that Node.js trusts */
+  readonly caFile?: string | undefined
+  /** PEM file of a client certificate. */
+  readonly certFile?: string | undefined
+  /** PEM file of its private key. */
+  readonly keyFile?: string | undefined
+}
+
+/** A database on a server, and its user. */
+export interface DatabaseAddress {
+  readonly host: string
+  readonly port: number
+  readonly user: string
+  readonly password: string
+  readonly database: string
+  /** Replaces `password` with the first line of this file. */
+  readonly passwordFile?: string | undefined
+  /** Replaces `password` with the value of this environment variable. */
+  readonly passwordVariable?: string | undefined
+  /** @default no encryption */
+  readonly tls?: DatabaseTls | undefined
+  /** MongoDB: the database that contains the user. @default 'admin' */
+  readonly authSource?: string | undefined
+}
+
+/** What a database contains. Everything is absent in an empty one. */
+export interface DatabaseState {
+  readonly height?: number
+  /** 64 hexadecimal digits. */
+  readonly genesisHash?: string
+  /** The process that uses it. */
+  readonly holder?: string
+}
+
+/** The secrets of a connection. */
+export interface Credentials {
+  readonly password: string
+  /** PEM texts, as `node:tls` takes them. */
+  readonly tls: { readonly ca?: string; readonly cert?: string; readonly key?: string } | undefined
+}
+
+/** Only the members of an address, which another thread can receive. */
+export function addressIn(init: DatabaseAddress): DatabaseAddress {
+  const { host, port, user, password, database, passwordFile, passwordVariable, tls, authSource } =
+    init
+  return { host, port, user, password, database, passwordFile, passwordVariable, tls, authSource }
+}
+
+/** For messages; without the password. */
+export function databaseNameOf(system: string, { host, port, database }: DatabaseAddress): string {
+  return `${system}://${host}:${port}/${database}`
+}
+
+/**
+ * Call it for every new connection, so that a renewed password or certificate needs no restart. Throws
+ * `STORAGE_OPEN_FAILED`.
+ */
+export function readCredentials(system: string, address: DatabaseAddress): Credentials {
+  const { passwordFile, passwordVariable, tls } = address
+  const refusal = (reason: string) => new StorageOpenError(databaseNameOf(system, address), reason)
+  const read = (what: string, file: string): string => {
+    try {
+      return textOfFile(readFileSync(file))
+    } catch (error) {
+      throw refusal(`its ${what} ${file} cannot be read (${messageOf(error)})`)
+    }
+  }
+  const pem = (what: string, file: string): string => {
+    const text = read(what, file)
+    if (text.includes('-----BEGIN ')) return text
+    throw refusal(`its ${what} ${file} is not in the PEM format; convert it with openssl`)
+  }
+  let password: string | undefined = address.password
+  if (passwordFile !== undefined) [password] = read('password file', passwordFile).split(/\r?\n/)
+  else if (passwordVariable !== undefined) password = env[passwordVariable]
+  if (password === undefined) {
+    throw refusal(`the environment variable ${passwordVariable} for its password is not set`)
+  }
+  return {
+    password,
+    tls: tls && {
+      ...(tls.caFile !== undefined && { ca: pem('authority file', tls.caFile) }),
+      ...(tls.certFile !== undefined && { cert: pem('client certificate', tls.certFile) }),
+      ...(tls.keyFile !== undefined && { key: pem('client key', tls.keyFile) }),
+    },
+  }
+}

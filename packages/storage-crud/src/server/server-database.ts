@@ -1,0 +1,80 @@
+/**
+ * What a package for one kind of database server implements. Its objects live on the thread with the connections.
+ * @module
+ */
+import type { ByteText, LogLevel } from '@bcos-ts/common'
+import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
+
+/** The holder of a database extends its lease at this interval. */
+export const BEAT_MS = 3000
+/** A holder that has not written for this time has failed. */
+export const TERM_MS = 12_000
+
+/** The rows of a key after a block. */
+export interface ServerWrite extends RowsOfKey {
+  /**
+   * `undefined` when `rows` are all rows of the key. Otherwise they are only the changed and the added ones, and `true`
+   * gives the number of the block to all others too.
+   */
+  readonly isRaised: boolean | undefined
+}
+
+/** The state of a database after its opening or a write. */
+export interface DatabaseHead {
+  /** -1 for an empty database. */
+  readonly block: number
+  /** Tables whose writes must contain all rows of their keys. */
+  readonly oddTables: readonly string[]
+}
+
+/** Some rows of a scan. */
+export interface ScanPage<TPosition> {
+  readonly rows: readonly RowsOfKey[]
+  /** Plain data; `undefined` after the last page. */
+  readonly next: TPosition | undefined
+}
+
+/** What a database reports while it works. */
+export interface DatabaseEvents {
+  log(level: LogLevel, message: string, fields?: Readonly<Record<string, string | number>>): void
+  /** Whether reads succeed. */
+  onReadable(isReadable: boolean): void
+}
+
+/** Reads the state after one block. */
+export interface ServerReader<TPosition = unknown> {
+  /** The rows of some keys, in the same order. Never waits for a commit. */
+  read(places: readonly TableKey[]): Promise<readonly RowsOfKey[]>
+  /** All rows in any order. The first page has no position. */
+  scan?(after: TPosition | undefined): Promise<ScanPage<TPosition>>
+  close(): Promise<void>
+}
+
+/** The data of one group, and the right to write them. Every write throws `STORAGE_LEASE_LOST` after a takeover. */
+export interface ServerDatabase<TPosition = unknown> extends ServerReader<TPosition> {
+  /** Takes the lease. It removes the rows of a load that has not ended. */
+  open(): Promise<DatabaseHead>
+  /** Resolves when the block is durable. Reads show the state before it until {@link settle}. */
+  commit(blockNumber: number, writes: readonly ServerWrite[]): Promise<DatabaseHead>
+  /** The other thread has seen the committed block. */
+  settle(): Promise<void>
+  /** Replaces all rows of some keys, atomically and durably. The block stays the same. */
+  rewrite?(rows: readonly RowsOfKey[]): Promise<DatabaseHead>
+  /** Marks the database as empty and removes all rows. Records stay. Calls of {@link rewrite} then fill it. */
+  beginLoad?(): Promise<void>
+  /** The loaded rows are the state after this block. */
+  endLoad?(blockNumber: number): Promise<DatabaseHead>
+  /** Extends the lease. Throws `DatabaseBehindError` too. */
+  beat(): Promise<void>
+  /** Records are named values beside the rows, such as votes. */
+  writeRecord(name: string, bytes: Uint8Array): Promise<void>
+  readRecord(name: string): Promise<Uint8Array | undefined>
+}
+
+/** Reads a database to which another process or thread writes. */
+export interface ServerDatabaseView<TPosition = unknown> extends ServerReader<TPosition> {
+  /** Shows the latest committed block, until the next call. */
+  refresh(): Promise<DatabaseHead>
+  /** The next keys of a table in ascending order of their bytes, from a key on. No keys mean the end. */
+  rowsOf?(table: string, from: ByteText): Promise<readonly RowsOfKey[]>
+}

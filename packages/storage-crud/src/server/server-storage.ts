@@ -1,0 +1,248 @@
+import { type ByteText, type Logger, messageOf, silentLogger } from '@bcos-ts/common'
+import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
+import type {
+  KeyWrite,
+  RowsOfKey,
+  StoredRow,
+  TableKey,
+  TableStorage,
+  WriteBatch,
+} from '@bcos-ts/protocol/ports'
+import { isAscending } from '../delta.ts'
+import { HeadFile } from '../drivers/head-file.ts'
+import { BlockGapError, StorageNotOpenError } from '../errors.ts'
+import { placeOf } from '../place.ts'
+import { addressIn, type DatabaseAddress } from './address.ts'
+import { DatabaseClient } from './database-client.ts'
+import type { BatchPacket, DatabaseThread } from './messages.ts'
+import { packRows, unpackRows } from './packets.ts'
+import type { DatabaseHead } from './server-database.ts'
+
+/** One kind of database server. */
+export interface ServerKind {
+  readonly system: string
+  /** A module that calls `serveDatabase`. */
+  readonly threadFile: URL
+}
+
+/** A database for one group of one node. */
+export interface ServerStorageInit extends DatabaseAddress {
+  /**
+   * Who the data belong to, such as a node id and a group. The database refuses every other owner, because it contains
+   * votes.
+   */
+  readonly owner: string
+  /** Rules of the chain's format version, which determine the types of new columns. @default those of 2.9 */
+  readonly rules?: VersionRules | undefined
+  readonly logger?: Logger
+  /** Time for the server to become ready at the start. @default 60_000 */
+  readonly startTimeoutMs?: number
+  /** @deprecated Use {@link startTimeoutMs}. */
+  readonly startPatienceMs?: number
+  /** Time during which a write is repeated, before it fails with `STORAGE_UNAVAILABLE`. @default 15_000 */
+  readonly retryMs?: number
+  /** @deprecated Use {@link retryMs}. */
+  readonly patienceMs?: number
+  /** Called when a block cannot be written, another process has taken over the database, or it has lost blocks. */
+  readonly onWriteFailure?: (error: Error) => void
+  /** A local file that notes the height, so that a database that has lost blocks is noticed after a restart too. */
+  readonly headFile?: string
+  /** Module of the thread with the connections. @default the one of the system's package */
+  readonly threadFile?: URL
+}
+
+/** Tables in a database server, and the votes of the node beside them. */
+export interface ServerStorage extends TableStorage {
+  prefetch(keys: readonly TableKey[]): void
+  /** The highest block that was ever committed, as far as `headFile` knows. */
+  knownBlock?(): number | undefined
+  /** Has the form of `VoteStore` of `@bcos-ts/consensus`. */
+  readonly votes: {
+    persist(record: Uint8Array): Promise<void>
+    restore(): readonly Uint8Array[]
+  }
+}
+
+const START_TIMEOUT_MS = 60_000
+const RETRY_FOR_MS = 15_000
+const VOTES = 'votes'
+
+/** The tables in a database of that system. */
+export function createServerStorage(
+  { system, threadFile: ownThreadFile }: ServerKind,
+  { rules = DEFAULT_RULES, logger = silentLogger, ...init }: ServerStorageInit,
+): ServerStorage {
+  const { owner, threadFile = ownThreadFile } = init
+  const data = {
+    system,
+    address: addressIn(init),
+    version: rules.supported,
+    owner,
+    startTimeoutMs: init.startTimeoutMs ?? init.startPatienceMs ?? START_TIMEOUT_MS,
+    retryMs: init.retryMs ?? init.patienceMs ?? RETRY_FOR_MS,
+  }
+  const onLost = init.onWriteFailure ?? (() => {})
+  const connect = (): DatabaseClient => new DatabaseClient({ data, threadFile, logger, onLost })
+  const head = init.headFile === undefined ? undefined : new HeadFile(init.headFile)
+  return new ServerTables(connect, { onWriteFailure: onLost, head, logger })
+}
+
+interface ServerTablesParts {
+  readonly onWriteFailure: (error: Error) => void
+  readonly head: HeadFile | undefined
+  readonly logger: Logger
+}
+
+class ServerTables implements ServerStorage {
+  readonly takesDeltas = true
+  readonly #connect: () => DatabaseClient
+  readonly #parts: ServerTablesParts
+  #client: DatabaseClient | undefined
+  #committed = -1
+  #isCommitting = false
+  /** Tables whose writes must be complete. */
+  #oddTables: ReadonlySet<string> = new Set()
+  /** Rows that were read in advance, by place, until the next block. */
+  #fetched = new Map<string, readonly StoredRow[]>()
+
+  constructor(connect: () => DatabaseClient, parts: ServerTablesParts) {
+    this.#connect = connect
+    this.#parts = parts
+  }
+
+  async start(): Promise<void> {
+    const client = this.#connect()
+    try {
+      this.#take(await client.call('open'))
+      this.#startHead()
+      this.#client = client
+    } catch (error) {
+      await client.close()
+      throw error
+    }
+  }
+
+  #startHead(): void {
+    const { head, logger } = this.#parts
+    if (head === undefined) return
+    head.read()
+    head.start(this.#committed)
+    if (head.block <= this.#committed) return
+    logger.error('The database has lost the newest blocks; they are fetched from peers', {
+      lastBlock: this.#committed,
+      lostTo: head.block,
+    })
+  }
+
+  knownBlock(): number | undefined {
+    const block = Math.max(this.#committed, this.#parts.head?.block ?? -1)
+    return block < 0 ? undefined : block
+  }
+
+  async stop(): Promise<void> {
+    this.#parts.head?.stop()
+    const client = this.#client
+    this.#client = undefined
+    this.#fetched.clear()
+    await client?.close()
+  }
+
+  get #open(): DatabaseClient {
+    if (this.#client === undefined) throw new StorageNotOpenError('database')
+    return this.#client
+  }
+
+  #take(answer: DatabaseHead): void {
+    this.#committed = answer.block
+    this.#oddTables = new Set(answer.oddTables)
+    this.#fetched.clear()
+  }
+
+  select(table: string, key: ByteText): readonly StoredRow[] {
+    const fetched = this.#fetched.get(placeOf(table, key))
+    if (fetched !== undefined) return fetched
+    const [found] = this.#read([{ table, key }])
+    return found?.rows ?? []
+  }
+
+  prefetch(keys: readonly TableKey[]): void {
+    const missing = keys.filter(({ table, key }) => !this.#fetched.has(placeOf(table, key)))
+    if (missing.length === 0) return
+    for (const { table, key, rows } of this.#read(missing)) {
+      this.#fetched.set(placeOf(table, key), rows)
+    }
+  }
+
+  #read(places: readonly TableKey[]): Iterable<RowsOfKey> {
+    return unpackRows(this.#open.callNow('read', places))
+  }
+
+  async commit(batch: WriteBatch): Promise<void> {
+    const client = this.#open
+    const expected = this.#committed + (this.#isCommitting ? 2 : 1)
+    if (batch.blockNumber !== expected || this.#isCommitting) {
+      throw new BlockGapError(expected, batch.blockNumber)
+    }
+    this.#isCommitting = true
+    try {
+      this.#take(await client.call('commit', this.#packetOf(batch)))
+      // The next request reports a failure.
+      client.call('settle').catch(() => {})
+    } catch (error) {
+      if (error instanceof Error) this.#parts.onWriteFailure(error)
+      throw error
+    } finally {
+      this.#isCommitting = false
+    }
+    try {
+      this.#parts.head?.committed(batch.blockNumber)
+    } catch (error) {
+      // The block itself is durable.
+      this.#parts.logger.warn('The height cannot be noted', { reason: messageOf(error) })
+    }
+  }
+
+  #packetOf({ blockNumber, writes }: WriteBatch): BatchPacket {
+    const deltas = new Map<number, boolean>()
+    const rows = packRows(
+      writes.map((write, index) => {
+        const changes = this.#changesOf(write)
+        if (changes === undefined) return write
+        deltas.set(index, (write.delta?.changed.size ?? 0) > 0)
+        return { table: write.table, key: write.key, rows: changes }
+      }),
+    )
+    return { blockNumber, rows, deltas }
+  }
+
+  #changesOf({ table, delta }: KeyWrite): readonly StoredRow[] | undefined {
+    if (delta === undefined || this.#oddTables.has(table) || !isAscending(delta.added)) {
+      return undefined
+    }
+    return [...delta.changed.values(), ...delta.added]
+  }
+
+  committedBlock(): number | undefined {
+    if (this.#client === undefined) throw new StorageNotOpenError('database')
+    return this.#committed < 0 ? undefined : this.#committed
+  }
+
+  async *scan(): AsyncIterable<RowsOfKey> {
+    let after: unknown
+    do {
+      const page: Awaited<ReturnType<DatabaseThread['scan']>> = await this.#open.call('scan', after)
+      yield* unpackRows(page.rows)
+      after = page.next
+    } while (after !== undefined)
+  }
+
+  readonly votes: ServerStorage['votes'] = {
+    persist: async (record) => {
+      await this.#open.call('writeRecord', VOTES, record)
+    },
+    restore: () => {
+      const record = this.#open.callNow('readRecord', VOTES)
+      return record === undefined ? [] : [record]
+    },
+  }
+}
