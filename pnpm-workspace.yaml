@@ -43,6 +43,7 @@ catalog:
   commander: 14.0.3
   hyparquet: 1.31.5
   hyparquet-writer: 0.17.0
+  mongodb: 7.10.1
   mysql2: 3.26.6
   pg: 8.23.1
   picocolors: 1.1.1

@@ -15,7 +15,7 @@ const FILES = {
   e2e: ['packages/e2e/test/**/*.test.ts'],
   simulation: ['packages/{simulation,consensus,ledger}/test/**/*.test.ts'],
   integration: [
-    'packages/{alliance,cli,network,node,provision,relay,rpc,sdk,storage-sql,web}/test/**/*.test.ts',
+    'packages/{alliance,cli,network,node,provision,relay,rpc,sdk,storage-mongodb,storage-sql,web}/test/**/*.test.ts',
   ],
   unit: ['{packages/*/{src,test},scripts}/**/*.test.ts'],
 }

@@ -12,6 +12,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   protocol: ['common'],
   'secure-link': ['common', 'crypto', 'protocol'],
   'storage-crud': ['common', 'protocol'],
+  'storage-mongodb': ['common', 'protocol', 'storage-crud'],
   'storage-sql': ['common', 'protocol', 'storage-crud'],
   precompiled: ['common', 'protocol'],
   privacy: ['common', 'crypto', 'protocol'],
@@ -40,6 +41,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   node: [
     'chain-data',
     'workers',
+    'storage-mongodb',
     'storage-sql',
     'common',
     'crypto',

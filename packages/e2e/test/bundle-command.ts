@@ -15,11 +15,12 @@ const PROGRAMS = [
   'cli/bin/bcos-ts.js',
   'crypto/dist/node/batches/batch-worker.js',
   'node/dist/threads/thread.js',
+  'storage-mongodb/dist/mongo-thread.js',
   'storage-sql/dist/database-thread.js',
 ].map((file) => join(PACKAGES, file))
 
-/** Packages that load native code from their own folder. */
-const UNBUNDLED = /^(?:classic-level|koffi)$/
+/** Packages that load native code from their own folder, and a driver that few tests need. */
+const UNBUNDLED = /^(?:classic-level|koffi|mongodb)$/
 const FILE_URL = /new URL\('([^']+)', import\.meta\.url\)/g
 
 const urlOf = (file: string): string => JSON.stringify(pathToFileURL(file).href)

@@ -9,7 +9,7 @@ import { bcosTs } from '../../cli/test/support.ts'
 import { joinGroups } from '../../provision/src/add-node/join-groups.ts'
 import { NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
 import { COMMAND, startTestChain, type TestChain } from './chain-kit.ts'
-import { account } from './load.ts'
+import { account, allReach } from './load.ts'
 
 const INTERVAL = 10
 
@@ -105,6 +105,8 @@ describe('a fifth node', () => {
     // Five sealers need four votes, so this block has the vote of the new one.
     await chain.nodes[3]!.stop()
     await own.insert('t_fruit', 'last', { price: '1' })
+    // The receipt came from the new node, and the member may commit the block a moment later.
+    await allReach({ nodes: [member!] }, (await added.height()) ?? 0)
     expect(await tables.select('t_fruit', 'last')).toMatchObject([{ price: '1' }])
   }, 300_000)
 })

@@ -5,16 +5,18 @@ import type { DatabaseServer, DatabaseSystem } from '@bcos-ts/testing/servers'
 /** Changes the settings of a node as an operator does, so that it keeps its data in a database server. */
 export function useDatabase(
   folder: string,
-  system: DatabaseSystem,
+  system: DatabaseSystem | 'mongodb',
   { port, user, password }: Pick<DatabaseServer, 'port' | 'user' | 'password'>,
+  others: Readonly<Record<string, string>> = {},
 ): void {
   const file = join(folder, 'conf', 'group.1.ini')
   const changes: Readonly<Record<string, string>> = {
-    type: system === 'mysql' ? 'MySQL' : 'Postgres',
+    type: { mysql: 'MySQL', postgres: 'Postgres', mongodb: 'MongoDB' }[system],
     db_port: String(port),
     db_username: user,
     db_passwd: encodeURIComponent(password),
     db_name: 'node_group1',
+    ...others,
   }
   let text = readFileSync(file, 'utf8')
   for (const [key, value] of Object.entries(changes)) {

@@ -44,7 +44,7 @@ export class CorruptStorageError extends StorageError<
     super(
       'STORAGE_CORRUPT',
       `the rows of table ${table} cannot be read (${reason}): the disk or a copy of the database is damaged; stop the node, ` +
-        'rename its folder "block" in the data of the group and start it: it fetches the blocks from its peers',
+        'rename its folder "block" in the data of the group, or set a new db_name, and start it: it fetches the blocks from its peers',
       { details: { table, reason }, cause },
     )
   }

@@ -69,7 +69,10 @@ export function addBuildChain({ program, terminal, clock }: CommandContext): voi
     .option('-o, --output <folder>', 'folder to create', 'nodes')
     .option('-p, --ports <p2p,channel,rpc>', 'first ports (default: 30300,20200,8545)')
     .option('-i, --open-rpc', 'JSON-RPC listens on all addresses')
-    .option('-s, --storage <type>', 'rocksdb, the database inside the node; mysql or postgres')
+    .option(
+      '-s, --storage <type>',
+      'rocksdb, the database inside the node; mysql, postgres or mongodb',
+    )
     .option('-c, --consensus <type>', 'pbft, raft or rpbft')
     .option('-C, --chain-id <number>', 'id of the chain (default: 1)')
     .option('-g, --guomi', 'SM2, SM3 and SM4')
@@ -195,8 +198,9 @@ function consensusOf(text: string): NonNullable<ChainOptions['consensus']> {
 
 function storageOf(text: string): StorageType {
   const name = text.toLowerCase()
-  if (name === 'rocksdb' || name === 'mysql' || name === 'postgres') return name
-  throw new UnsupportedFlagError(`-s ${text}`, 'nodes support rocksdb, mysql and postgres')
+  if (name === 'rocksdb' || name === 'mysql' || name === 'postgres' || name === 'mongodb')
+    return name
+  throw new UnsupportedFlagError(`-s ${text}`, 'nodes support rocksdb, mysql, postgres and mongodb')
 }
 
 const DATABASE_HINT =

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
-import { startNode } from '@bcos-ts/node'
+import { startNode, waitAsStandby } from '@bcos-ts/node'
 import {
   HEAP_GROWTH,
   LESS_INLINING,
@@ -14,6 +14,7 @@ import type { CommandContext } from './context.ts'
 interface StartOptions {
   readonly config: string
   readonly parts?: string
+  readonly standby?: boolean
 }
 
 export function addStart({ program, terminal, clock, action }: CommandContext): void {
@@ -22,14 +23,20 @@ export function addStart({ program, terminal, clock, action }: CommandContext): 
     .description('start a node and run until SIGINT or SIGTERM')
     .option('-c, --config <file>', 'config.ini of the node', 'config.ini')
     .option('--parts <module>', 'module with own parts (default: parts.module of config.ini)')
+    .option('--standby', 'wait until no other process uses the database servers of this node')
     .action(
-      action(async ({ config, parts }: StartOptions) => {
+      action(async ({ config, parts, standby }: StartOptions) => {
         setFlagsFromString(HEAP_GROWTH)
         setFlagsFromString(YOUNG_ALONE)
         setFlagsFromString(STAY_YOUNG)
         setFlagsFromString(LESS_INLINING)
         // Ignores the end of the terminal when it runs in the background, because Node.js resets the effect of nohup.
         if (!process.stdout.isTTY) process.on('SIGHUP', () => {})
+        if (standby === true) {
+          await waitAsStandby(config, (reason) =>
+            terminal.print(`[${localTime(clock.nowMs())}] Standby: ${reason}`),
+          )
+        }
         // Scripts wait for this text (protocol/files §5).
         terminal.print(`[${localTime(clock.nowMs())}] Initializing...`)
         const node = await startNode(resolve(config), { parts })

@@ -4,7 +4,7 @@ import type { DatabaseAddress } from '@bcos-ts/storage-crud/server'
 
 /** A database server that contains the data of one group of one node. */
 export interface DatabaseConfig extends Omit<DatabaseAddress, 'database'> {
-  readonly system: 'mysql' | 'postgres'
+  readonly system: 'mysql' | 'postgres' | 'mongodb'
   readonly name: string
   /** Seconds for the server to become ready when the group starts. */
   readonly startSeconds: number
@@ -20,16 +20,16 @@ export interface StorageConfig {
 
 const MEGABYTE = 1024 * 1024
 const MEGABYTES = { min: 1, max: Number.MAX_SAFE_INTEGER / MEGABYTE }
-const PORTS = { mysql: 3306, postgres: 5432 } as const
+const PORTS = { mysql: 3306, postgres: 5432, mongodb: 27_017 } as const
 const RETRIES_DEFAULT = 60
 
 /** RocksDB is the default in 2.x files and means an embedded store. */
 export function readStorage(ini: IniFile): StorageConfig {
-  const types = ['rocksdb', 'leveldb', 'mysql', 'postgres'] as const
+  const types = ['rocksdb', 'leveldb', 'mysql', 'postgres', 'mongodb'] as const
   const type = ini.oneOf('storage.type', 'rocksdb', types)
   const cacheBytes = MEGABYTE * ini.integer('storage.max_capacity', 32, MEGABYTES)
   const archive = ini.text('storage.archive', '') || undefined
-  if (type !== 'mysql' && type !== 'postgres') return { cacheBytes, archive }
+  if (type === 'rocksdb' || type === 'leveldb') return { cacheBytes, archive }
   return { cacheBytes, database: readDatabase(ini, type) }
 }
 
@@ -39,7 +39,12 @@ function readDatabase(ini: IniFile, system: DatabaseConfig['system']): DatabaseC
     system,
     host: ini.text('storage.db_ip', '') || '127.0.0.1',
     port: ini.integer('storage.db_port', PORTS[system], { min: 1, max: 65_535 }),
-    user: ini.required('storage.db_username', 'a user of the database server').value,
+    ...(system === 'mongodb'
+      ? {
+          user: ini.text('storage.db_username', ''),
+          authSource: ini.text('storage.db_auth_source', '') || 'admin',
+        }
+      : { user: ini.required('storage.db_username', 'a user of the database server').value }),
     password: readPassword(ini, ini.entry('storage.db_passwd')),
     ...readSecrets(ini),
     name: ini.required('storage.db_name', 'a database for this group of this node').value,

@@ -43,10 +43,12 @@ ${sealers.map((id, index) => `    node.${index}=${id}`).join('\n')}
 }
 
 /** Where a group keeps its data: inside the node, or in a database server. */
-export type StorageType = 'rocksdb' | 'mysql' | 'postgres'
+export type StorageType = 'rocksdb' | 'mysql' | 'postgres' | 'mongodb'
+
+const PORTS = { rocksdb: 3306, mysql: 3306, postgres: 5432, mongodb: 27_017 } as const
 
 /** Creates `group.N.ini`, the settings of one node for a group. */
-export function settingsText(storage: StorageType = 'rocksdb'): string {
+export function settingsText(storage: StorageType = 'rocksdb', databaseName = ''): string {
   return `[consensus]
     ; over how many hops votes are passed on
     ttl=2
@@ -65,7 +67,7 @@ export function settingsText(storage: StorageType = 'rocksdb'): string {
     max_request_prepare_waitTime=100
 
 [storage]
-    ; rocksdb stands for a database inside the node; mysql and postgres for a server
+    ; rocksdb stands for a database inside the node; mysql, postgres and mongodb for a server
     type=${storage}
     binary_log=false
     scroll_threshold_multiple=2
@@ -73,16 +75,16 @@ export function settingsText(storage: StorageType = 'rocksdb'): string {
     ; of the cache, in MB
     max_capacity=32
     max_forward_block=10
-    ; for mysql and postgres: seconds to wait for the server at the start
+    ; seconds to wait for a server at the start
     max_retry=60
     topic=DB
     db_ip=127.0.0.1
-    db_port=${storage === 'postgres' ? 5432 : 3306}
+    db_port=${PORTS[storage]}
     db_username=
     ; encoded as in an URI: %25 for %
     db_passwd=
     ; one database for each group of each node
-    db_name=
+    db_name=${databaseName}
 
 [tx_pool]
     ; most transactions that wait

@@ -6,8 +6,10 @@ import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { StorageEngine } from '@bcos-ts/protocol/ports'
+import { createServerStorage, type ServerKind } from '@bcos-ts/storage-crud/server'
+import { inspectMongoDatabase, mongoKind } from '@bcos-ts/storage-mongodb'
 import {
-  createSqlStorage,
+  sqlKind,
   type DatabaseAddress,
   type DatabaseState,
   inspectDatabase as inspect,
@@ -25,7 +27,7 @@ export function databaseEngine(
     name: database.system,
     open: ({ logger, onWriteFailure }) => {
       mkdirSync(dataFolder, { recursive: true })
-      return createSqlStorage(database.system, {
+      return createServerStorage(kindOf(database), {
         ...addressOf(database),
         owner: `node ${self.slice(0, 16)} group ${genesis.groupId}`,
         rules: genesis.rules,
@@ -47,5 +49,11 @@ export function addressOf({
 
 /** Looks into the database of a group without a change. Throws errors of the storage. */
 export function inspectDatabase(database: DatabaseConfig): Promise<DatabaseState> {
-  return inspect(database.system, addressOf(database))
+  const { system } = database
+  const address = addressOf(database)
+  return system === 'mongodb' ? inspectMongoDatabase(address) : inspect(system, address)
+}
+
+export function kindOf({ system }: DatabaseConfig): ServerKind {
+  return system === 'mongodb' ? mongoKind() : sqlKind(system)
 }

@@ -16,7 +16,7 @@ export interface LoadedParts extends Parts {
 
 const IMPORT_MS = 25_000
 const ABILITIES = ['snapshot', 'load', 'rewrite', 'encrypt']
-const BUILT_IN_STORAGES = new Set(['leveldb', 'rocksdb', 'mysql', 'postgres'])
+const BUILT_IN_STORAGES = new Set(['leveldb', 'rocksdb', 'mysql', 'postgres', 'mongodb'])
 
 /** Imports a module by its path or URL, and checks its default export. Throws `NODE_INVALID_PARTS`. */
 export async function loadParts(module: string | URL): Promise<LoadedParts> {

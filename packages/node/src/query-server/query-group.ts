@@ -11,13 +11,13 @@ import type {
   TxPool,
 } from '@bcos-ts/protocol/ports'
 import { readOnlyStorage } from '@bcos-ts/storage-crud'
-import { createSqlView, type SqlView } from '@bcos-ts/storage-sql'
+import { createServerView, type ServerView } from '@bcos-ts/storage-crud/server'
 import type { ChainContracts } from '../chain-crypto.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { DatabaseConfig } from '../config/storage-config.ts'
 import { NothingToServeError } from '../errors.ts'
 import { type Chain, type ChainInit, openChain } from '../execution.ts'
-import { addressOf } from '../parts/database-storage.ts'
+import { addressOf, kindOf } from '../parts/database-storage.ts'
 
 const REFUSED = {
   status: TransactionStatus.transactionRefused,
@@ -38,7 +38,7 @@ export class QueryGroup implements GroupService, Startable {
   readonly id: number
   readonly #settings: GroupSettings
   readonly #parts: QueryGroupParts
-  readonly #view: SqlView
+  readonly #view: ServerView
   #open: Chain | undefined
 
   constructor(settings: GroupSettings, database: DatabaseConfig, parts: QueryGroupParts) {
@@ -46,7 +46,7 @@ export class QueryGroup implements GroupService, Startable {
     this.id = groupId
     this.#settings = settings
     this.#parts = parts
-    this.#view = createSqlView(database.system, {
+    this.#view = createServerView(kindOf(database), {
       ...addressOf(database),
       rules,
       logger: parts.logger,

@@ -3,8 +3,6 @@
  * machines too. They need no keys.
  * @module
  */
-import { existsSync } from 'node:fs'
-import { dirname, join, resolve } from 'node:path'
 import {
   createMetrics,
   every,
@@ -20,11 +18,9 @@ import { JsonRpc } from '@bcos-ts/rpc'
 import { HttpServer, type HttpServerInit } from '@bcos-ts/rpc/http'
 import { scrapeMetrics } from '@bcos-ts/telemetry/prometheus'
 import { contractsOfParts } from '../chain-crypto.ts'
-import { parseNodeConfig } from '../config/node-config.ts'
 import { versionOf } from '../create-node.ts'
 import { NothingToServeError } from '../errors.ts'
-import { FileGroupRegistry } from '../groups/file-registry.ts'
-import { readText } from '../node-files.ts'
+import { readNodeFolder } from '../groups/node-folder.ts'
 import { partsOfNode } from '../parts/load-parts.ts'
 import { serviceOfGroups } from '../service-of-groups.ts'
 import { QueryGroup } from './query-group.ts'
@@ -52,18 +48,9 @@ export interface QueryServer {
 /** Throws `NODE_NOTHING_TO_SERVE` when no group of the node uses a database server. */
 export async function startQueryServer(init: QueryServerInit): Promise<QueryServer> {
   const { configFile, host, port, logger = silentLogger } = init
-  const folder = dirname(resolve(configFile))
-  const hasGuomiKey = existsSync(join(folder, 'conf', 'gmnode.key'))
-  const config = parseNodeConfig(readText(configFile), configFile, hasGuomiKey)
+  const { folder, config, registry } = readNodeFolder(configFile)
   const suites = await createNodeSuites()
   const suite = config.chain.isGuomi ? suites.guomi : suites.standard
-  const registry = new FileGroupRegistry(
-    {
-      config: resolve(folder, config.group.configPath),
-      data: resolve(folder, config.group.dataPath),
-    },
-    config.rules,
-  )
   const parts = await partsOfNode({ folder, config })
   const execution = {
     suite,
@@ -77,7 +64,7 @@ export async function startQueryServer(init: QueryServerInit): Promise<QueryServ
     return database === undefined ? [] : [new QueryGroup(settings, database, ofGroup)]
   })
   if (groups.length === 0) {
-    const reason = 'no group of this node keeps its data in MySQL or PostgreSQL'
+    const reason = 'no group of this node keeps its data in MySQL, PostgreSQL or MongoDB'
     throw new NothingToServeError(configFile, reason)
   }
   const identity = { agency: '', nodeName: 'query server', endpoint: '' }

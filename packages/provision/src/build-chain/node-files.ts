@@ -49,9 +49,12 @@ export function nodeFiles(
   credentials: Credentials,
 ): readonly PlannedFile[] {
   const { configIni, genesis, launcher, storage } = contents
+  // MongoDB needs no user, so such a chain starts as it is.
+  const databaseOf = (groupId: number): string =>
+    storage === 'mongodb' ? `node_${nodeIdOf(credentials).slice(0, 8)}_group${groupId}` : ''
   const groups = [...genesis].flatMap(([groupId, text]) => [
     dataFile(`group.${groupId}.genesis`, text),
-    dataFile(`group.${groupId}.ini`, settingsText(storage)),
+    dataFile(`group.${groupId}.ini`, settingsText(storage, databaseOf(groupId))),
   ])
   return [
     dataFile('config.ini', configIni),

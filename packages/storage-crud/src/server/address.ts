@@ -55,7 +55,8 @@ export function addressIn(init: DatabaseAddress): DatabaseAddress {
 
 /** For messages; without the password. */
 export function databaseNameOf(system: string, { host, port, database }: DatabaseAddress): string {
-  return `${system}://${host}:${port}/${database}`
+  const hasPort = /[^:]:\d+$/.test(host)
+  return `${system}://${hasPort ? host : `${host}:${port}`}/${database}`
 }
 
 /**

@@ -1,0 +1,136 @@
+/**
+ * Reads rows from a snapshot.
+ * @module
+ */
+import { type ByteText, concatBytes } from '@bcos-ts/common'
+import type { RowsOfKey, StoredRow, TableKey } from '@bcos-ts/protocol/ports'
+import { CorruptStorageError } from '@bcos-ts/storage-crud'
+import { decodeRows } from '@bcos-ts/storage-crud/driver'
+import type { ScanPage } from '@bcos-ts/storage-crud/server'
+import {
+  headIdOf,
+  HEADS_FROM,
+  isLongId,
+  type KeyDocument,
+  type Page,
+  pageIdsOf,
+  rowOfDocument,
+  ROWS,
+  textOf,
+} from './documents.ts'
+import type { Snapshot } from './snapshot.ts'
+
+export type Documents = ReadonlyMap<string, KeyDocument>
+
+/** The longest ids then stay below the 16 MB of a command. */
+const QUERY_IDS = 4000
+const SCAN_KEYS = 2000
+const TABLE_KEYS = 200
+/** A page has 1 MB at most. */
+const SCAN_PAGES = 32
+
+export async function findDocuments(
+  snapshot: Snapshot,
+  ids: readonly string[],
+  projection?: object,
+): Promise<Documents> {
+  const found = new Map<string, KeyDocument>()
+  for (let at = 0; at < ids.length; at += QUERY_IDS) {
+    const filter = { _id: { $in: ids.slice(at, at + QUERY_IDS) } }
+    for (const one of await snapshot.find<KeyDocument>(ROWS, {
+      filter,
+      ...(projection && { projection }),
+    })) {
+      found.set(one._id, one)
+    }
+  }
+  return found
+}
+
+/** In the same order. One round trip, and a second one for keys with pages. */
+export async function readRows(
+  snapshot: Snapshot,
+  places: readonly TableKey[],
+): Promise<RowsOfKey[]> {
+  const ids = places.map(headIdOf)
+  const heads = await findDocuments(snapshot, ids)
+  const found = await rowsOfHeads(snapshot, [...heads.values()])
+  return places.map(({ table, key }, index) => ({
+    table,
+    key,
+    rows: found.get(ids[index] ?? '')?.rows ?? [],
+  }))
+}
+
+/** The position is the last id. */
+export async function scanRows(
+  snapshot: Snapshot,
+  after: string = HEADS_FROM,
+): Promise<ScanPage<string>> {
+  const found = await rowsInRange(snapshot, { $gt: after }, SCAN_KEYS)
+  return { rows: [...found.values()], next: [...found.keys()].at(-1) }
+}
+
+export async function rowsOfTable(
+  snapshot: Snapshot,
+  table: string,
+  from: ByteText,
+): Promise<RowsOfKey[]> {
+  const start = headIdOf({ table, key: from })
+  const range = { $gte: start, $lt: `${start.slice(0, start.indexOf('/'))}0` }
+  const found = await rowsInRange(snapshot, range, TABLE_KEYS)
+  // The ids of long keys have the order of their first bytes only.
+  return [...found.values()].filter((one) => one.table === table && one.key >= from)
+}
+
+async function rowsInRange(
+  snapshot: Snapshot,
+  _id: object,
+  limit: number,
+): Promise<Map<string, RowsOfKey>> {
+  const heads = await snapshot.find<KeyDocument>(ROWS, { filter: { _id }, sort: { _id: 1 }, limit })
+  let pages = 0
+  const end = heads.findIndex((head) => (pages += allPageIds(head).length) >= SCAN_PAGES)
+  return rowsOfHeads(snapshot, end < 0 ? heads : heads.slice(0, end + 1))
+}
+
+export function allPageIds({ _id, pages = [] }: KeyDocument): string[] {
+  return pages.flatMap((page) => pageIdsOf(_id, page))
+}
+
+/** By id, in the same order. */
+async function rowsOfHeads(
+  snapshot: Snapshot,
+  heads: readonly KeyDocument[],
+): Promise<Map<string, RowsOfKey>> {
+  const documents = await findDocuments(snapshot, heads.flatMap(allPageIds))
+  const rowsOfHead = (head: KeyDocument): RowsOfKey => {
+    const rows =
+      head.rows?.map((row) => rowOfDocument(row)) ??
+      (head.pages ?? []).flatMap((page) =>
+        rowsOfPage(head, page, { documents, database: snapshot.name }),
+      )
+    if (!isLongId(head._id)) return { table: textOf(head.table), key: textOf(head.key), rows }
+    const names = rows[0]?.fields
+    return { table: names?.get('table') ?? '', key: names?.get('key') ?? '', rows: rows.slice(1) }
+  }
+  return new Map(heads.map((head) => [head._id, rowsOfHead(head)]))
+}
+
+/** Throws `STORAGE_CORRUPT` when one of its documents is missing. */
+export function rowsOfPage(
+  { _id, raisedTo = 0 }: KeyDocument,
+  page: Page,
+  { documents, database }: { readonly documents: Documents; readonly database: string },
+): readonly StoredRow[] {
+  const found = pageIdsOf(_id, page).map((id) => {
+    const one = documents.get(id)
+    if (one === undefined)
+      throw new CorruptStorageError(database, `the document ${JSON.stringify(id)} is missing`)
+    return one
+  })
+  return (
+    found[0]?.rows?.map((row) => rowOfDocument(row, raisedTo)) ??
+    decodeRows(concatBytes(...found.flatMap(({ piece }) => piece ?? [])), { raisedTo })
+  )
+}

@@ -1,0 +1,139 @@
+import { CorruptStorageError } from '@bcos-ts/storage-crud'
+import type { ClientSession, Collection } from 'mongodb'
+import type { Connection } from './connection.ts'
+import { type KeyDocument, ROWS } from './documents.ts'
+import { Snapshot } from './snapshot.ts'
+import { idsIn, type Journal, NODE } from './state.ts'
+import type { Retry, Transactions } from './transactions.ts'
+import type { Portion } from './write-plan.ts'
+
+/** So much stays far below the 60 s of a transaction, and fits into the smallest cache of a server. */
+const PORTIONS_AT_ONCE = 2
+
+interface JournalEntry extends Portion {
+  readonly _id: string
+}
+
+const entryIdOf = (index: number): string => `journal/${index}`
+
+/**
+ * Writes rows atomically. Nearly every block is one transaction. A larger one first becomes durable in a journal, and
+ * then reaches the rows in several transactions. After a failure, this or the next holder completes it.
+ */
+export class RowWriter {
+  readonly #connection: Connection
+  readonly #transactions: Transactions
+  readonly #retry: Retry
+  readonly #rows: Collection<KeyDocument>
+  readonly #entries: Collection<JournalEntry>
+
+  constructor(connection: Connection, transactions: Transactions, retry: Retry) {
+    this.#connection = connection
+    this.#transactions = transactions
+    this.#retry = retry
+    this.#rows = connection.db.collection(ROWS)
+    this.#entries = connection.db.collection(NODE)
+  }
+
+  /** `block` is the last block after it. */
+  async write(block: number, portions: readonly Portion[]): Promise<void> {
+    if (portions.length <= PORTIONS_AT_ONCE) {
+      return this.#transactions.run({ block }, async (session) => {
+        for (const portion of portions) await this.#apply(portion, session)
+      })
+    }
+    const journal = { block, portions: portions.length, applied: 0 }
+    for (const [index, portion] of portions.entries()) {
+      await this.#transactions.run(index === portions.length - 1 ? { journal } : {}, (session) =>
+        this.#entries.replaceOne({ _id: entryIdOf(index) }, portion, { upsert: true, session }),
+      )
+    }
+    return this.#applyJournal(journal, async (index) => portions[index])
+  }
+
+  /** Completes or discards a write that has failed. Returns the present. */
+  async recover(): Promise<Snapshot> {
+    // No earlier transaction can end after this one.
+    await this.#transactions.run({})
+    const before = await this.present()
+    const { journal } = before.state ?? {}
+    const filter = { _id: idsIn('journal') }
+    if (journal) {
+      await this.#applyJournal(journal, (index) =>
+        this.#retry(
+          async () =>
+            (await this.#entries.findOne({ _id: entryIdOf(index) }, { promoteBuffers: true })) ??
+            undefined,
+        ),
+      )
+    }
+    for (const { _id } of await this.#retry(() =>
+      this.#entries.find(filter, { projection: { _id: 1 } }).toArray(),
+    )) {
+      await this.#transactions.run({}, (session) => this.#entries.deleteOne({ _id }, { session }))
+    }
+    return journal ? this.present() : before
+  }
+
+  /** Shows all writes that have ended. */
+  present(): Promise<Snapshot> {
+    return this.#retry(async () => {
+      const present = await Snapshot.take(this.#connection, this.#transactions.time)
+      await this.#transactions.lease.verify(present.state?.token)
+      return present
+    })
+  }
+
+  async #applyJournal(
+    journal: Journal,
+    portionOf: (index: number) => Promise<Portion | undefined>,
+  ): Promise<void> {
+    for (let index = journal.applied; index < journal.portions; index++) {
+      const portion = await portionOf(index)
+      if (portion === undefined)
+        throw new CorruptStorageError(
+          this.#connection.name,
+          `the document "${entryIdOf(index)}" is missing`,
+        )
+      const applied = index + 1
+      const change =
+        applied < journal.portions
+          ? { journal: { ...journal, applied } }
+          : { journal: null, block: journal.block }
+      await this.#transactions.run(change, async (session) => {
+        await this.#apply(portion, session)
+        await this.#entries.deleteOne({ _id: entryIdOf(index) }, { session })
+      })
+    }
+  }
+
+  async #apply({ inserted, replaced, deleted }: Portion, session: ClientSession): Promise<void> {
+    // In order, a router would send the documents one by one.
+    const options = { session, ordered: false }
+    if (deleted.length > 0) await this.#rows.deleteMany({ _id: { $in: deleted } }, { session })
+    if (inserted.length > 0) await this.#rows.insertMany(inserted, options)
+    if (replaced.length === 0) return
+    await this.#rows.bulkWrite(
+      replaced.map((replacement) => ({
+        replaceOne: { filter: { _id: replacement._id }, replacement },
+      })),
+      options,
+    )
+  }
+
+  /** Removes all rows. Only for a database whose state says that they belong to no block. */
+  async removeAll(): Promise<void> {
+    for (let after = ''; ;) {
+      const found = await this.#retry(() =>
+        this.#rows
+          .find({ _id: { $gt: after } }, { projection: { _id: 1 }, sort: { _id: 1 }, limit: 1000 })
+          .toArray(),
+      )
+      const deleted = found.map(({ _id }) => _id)
+      const last = deleted.at(-1)
+      if (last === undefined) return
+      await this.write(-1, [{ inserted: [], replaced: [], deleted }])
+      after = last
+    }
+  }
+}

@@ -1,0 +1,62 @@
+import { StorageOpenError } from '@bcos-ts/storage-crud'
+import { codeOf, type Connection } from './connection.ts'
+import { ROWS } from './documents.ts'
+import { assertKnownFormat, FORMAT, NODE, type State } from './state.ts'
+
+/** MongoDB 6.0. */
+const WIRE_VERSION_MIN = 17
+const SHARD_KEY = { _id: 'hashed' } as const
+const EXISTS = 48
+
+/** Throws `STORAGE_OPEN_FAILED` for a server without transactions and snapshots. Returns whether it is a router. */
+export async function assertUsable({
+  db,
+  name,
+}: Connection): Promise<{ readonly isSharded: boolean }> {
+  const { msg, setName, maxWireVersion } = await db.command({ hello: 1 })
+  if (maxWireVersion < WIRE_VERSION_MIN) {
+    throw new StorageOpenError(name, 'its server is too old; use MongoDB 6.0 or later')
+  }
+  if (msg !== 'isdbgrid' && setName === undefined) {
+    throw new StorageOpenError(
+      name,
+      'a standalone server has no transactions; start it with --replSet, and call rs.initiate()',
+    )
+  }
+  return { isSharded: msg === 'isdbgrid' }
+}
+
+/** Creates what is missing. Throws `STORAGE_OPEN_FAILED` for a database with data of another program. */
+export async function setUp(connection: Connection): Promise<void> {
+  const { db, client, name } = connection
+  const { isSharded } = await assertUsable(connection)
+  const node = db.collection<State>(NODE)
+  const state = (await node.findOne({ _id: 'state' })) ?? undefined
+  assertKnownFormat(connection, state)
+  if (state === undefined) {
+    const isUsed = (await db.collection(ROWS).findOne({}, { projection: { _id: 1 } })) !== null
+    // Another process may have set it up meanwhile.
+    if (isUsed && (await node.findOne({ _id: 'state' })) === null) {
+      throw new StorageOpenError(
+        name,
+        `it has a collection "${ROWS}" without a node's state; set another db_name`,
+      )
+    }
+    await db.createCollection(ROWS).catch((error: unknown) => {
+      if (codeOf(error) !== EXISTS) throw error
+    })
+  }
+  // Also for a database that was copied from a replica set.
+  if (
+    isSharded &&
+    (state === undefined || !(await db.collection(ROWS).indexExists('_id_hashed')))
+  ) {
+    await db.collection(ROWS).createIndex(SHARD_KEY)
+    await client
+      .db('admin')
+      .command({ shardCollection: `${db.databaseName}.${ROWS}`, key: SHARD_KEY })
+  }
+  const $setOnInsert = { format: FORMAT, block: -1, token: 0, job: 0 }
+  if (state === undefined)
+    await node.updateOne({ _id: 'state' }, { $setOnInsert }, { upsert: true })
+}

@@ -1,0 +1,94 @@
+import { DatabaseUnavailableError } from '@bcos-ts/storage-crud'
+import type { Timestamp } from 'mongodb'
+import { codeOf, type Connection } from './connection.ts'
+import { assertKnownFormat, NODE, type State } from './state.ts'
+
+/** SnapshotTooOld, SnapshotUnavailable, StaleChunkHistory, MigrationConflict, and a deleted range. */
+const EXPIRED: ReadonlySet<unknown> = new Set([239, 246, 250, 272, 175])
+
+export interface Query {
+  readonly filter: object
+  readonly sort?: object
+  readonly projection?: object
+  /** Returns fewer documents when they exceed 16 MB. */
+  readonly limit?: number
+}
+
+interface Moment {
+  readonly time: Timestamp
+  readonly state: State | undefined
+}
+
+/** The whole database at one time of its cluster. It has only what a majority has stored. */
+export class Snapshot {
+  readonly #connection: Connection
+  #moment: Moment
+
+  private constructor(connection: Connection, moment: Moment) {
+    this.#connection = connection
+    this.#moment = moment
+  }
+
+  /** The present, and no time before `after`, also when a former primary answers. */
+  static async take(connection: Connection, after?: Timestamp): Promise<Snapshot> {
+    return new Snapshot(connection, await momentOf(connection, after))
+  }
+
+  get name(): string {
+    return this.#connection.name
+  }
+
+  get time(): Timestamp {
+    return this.#moment.time
+  }
+
+  /** `undefined` in an empty database. */
+  get state(): State | undefined {
+    return this.#moment.state
+  }
+
+  async find<T>(collection: string, query: Query): Promise<T[]> {
+    try {
+      return await this.#find<T>(collection, query)
+    } catch (error) {
+      if (!EXPIRED.has(codeOf(error))) throw error
+    }
+    // The server keeps old versions for minutes only. Without a later block, the present has the same rows.
+    const now = await momentOf(this.#connection, this.time)
+    if (now.state?.block !== this.state?.block || isPartial(now.state)) {
+      const reason = `it no longer has the state after block ${this.state?.block}; for a long read, stop the node or raise minSnapshotHistoryWindowInSeconds on all shards`
+      throw new DatabaseUnavailableError(this.name, reason)
+    }
+    this.#moment = now
+    return this.#find<T>(collection, query)
+  }
+
+  #find<T>(find: string, query: Query): Promise<T[]> {
+    const { limit } = query
+    const command = {
+      find,
+      ...query,
+      ...(limit === undefined ? { batchSize: 100_000 } : { batchSize: limit, singleBatch: true }),
+      readConcern: { level: 'snapshot', atClusterTime: this.time },
+      maxTimeMS: READ_MS,
+    }
+    return this.#connection.db.runCursorCommand(command, { promoteBuffers: true }).toArray()
+  }
+}
+
+const READ_MS = 20_000
+
+/** Whether the rows are those of no block. */
+export const isPartial = (state: State | undefined): boolean => Boolean(state?.journal)
+
+async function momentOf(connection: Connection, after: Timestamp | undefined): Promise<Moment> {
+  const { cursor } = await connection.db.command({
+    find: NODE,
+    filter: { _id: 'state' },
+    readConcern: { level: 'snapshot', ...(after !== undefined && { afterClusterTime: after }) },
+    maxTimeMS: READ_MS,
+  })
+  const state: State | undefined = cursor.firstBatch[0]
+  assertKnownFormat(connection, state)
+  return { time: cursor.atClusterTime, state }
+}

@@ -1,0 +1,194 @@
+/** One server, with users and TLS as in a bank. */
+import { execFileSync } from 'node:child_process'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { utf8ToText } from '@bcos-ts/common'
+import { type DatabaseAddress, inspectMongoDatabase } from '@bcos-ts/storage-mongodb'
+import { MongoClient } from 'mongodb'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { Cluster, hasMongo, HOST, MONGO_NOTE, primaryOf, type Server } from './cluster.ts'
+import { addressAt, startStorage, startView } from './databases.ts'
+import { Model, rowOf } from './random-blocks.ts'
+
+const PASSWORD = 'p@ss:w/rd%ä'
+
+describe.skipIf(!hasMongo)(`a replica set with users and TLS${MONGO_NOTE}`, () => {
+  let cluster: Cluster
+  let server: Server
+  let admin: MongoClient
+  const file = (name: string): string => join(cluster.folder, name)
+
+  /** Signed by itself. */
+  function makeCertificate(name: string): void {
+    const key = [
+      '-newkey',
+      'ec',
+      '-pkeyopt',
+      'ec_paramgen_curve:P-256',
+      '-nodes',
+      '-keyout',
+      file(`${name}.key`),
+    ]
+    const names = ['-subj', `/CN=${name}`, '-addext', `subjectAltName=IP:${HOST}`]
+    execFileSync('openssl', ['req', '-x509', ...key, ...names, '-out', file(`${name}.crt`)], {
+      stdio: 'ignore',
+    })
+  }
+
+  const joined = (name: string, ...parts: readonly string[]): string => {
+    writeFileSync(file(name), parts.map((part) => readFileSync(file(part), 'utf8')).join(''))
+    return file(name)
+  }
+
+  const addressOf = (database: string, change: Partial<DatabaseAddress> = {}): DatabaseAddress => ({
+    ...addressAt([server], database),
+    user: 'node0',
+    password: PASSWORD,
+    tls: { caFile: file('server.crt'), certFile: file('client.crt'), keyFile: file('client.key') },
+    ...change,
+  })
+
+  beforeAll(async () => {
+    cluster = new Cluster()
+    for (const name of ['server', 'client', 'other']) makeCertificate(name)
+    writeFileSync(file('members'), 'secretofmembers', { mode: 0o600 })
+    const pem = joined('server.pem', 'server.crt', 'server.key')
+    const tls = [
+      '--tlsMode',
+      'requireTLS',
+      '--tlsCertificateKeyFile',
+      pem,
+      '--tlsCAFile',
+      joined('all.crt', 'server.crt', 'client.crt'),
+    ]
+    server = await cluster.server(['--replSet', 'one', '--keyFile', file('members'), ...tls])
+    const options = { tls: true, tlsCAFile: file('server.crt'), tlsCertificateKeyFile: pem }
+    await server.command(
+      { replSetInitiate: { _id: 'one', members: [{ _id: 0, host: server.address }] } },
+      options,
+    )
+    await primaryOf([server], options)
+    await server.command({ createUser: 'root', pwd: 'root', roles: ['root'] }, options)
+    admin = new MongoClient(`mongodb://root:root@${server.address}`, options)
+    for (const [createUser, role] of [
+      ['node0', 'readWrite'],
+      ['reader', 'read'],
+    ]) {
+      const roles = ['fruit', 'random', 'foreign'].map((db) => ({ role, db }))
+      await admin.db('admin').command({ createUser, pwd: PASSWORD, roles })
+    }
+  })
+
+  afterAll(async () => {
+    await admin?.close()
+    await cluster.dispose()
+  })
+
+  it('has readable rows, which a user who can only read sees block by block', async () => {
+    writeFileSync(file('password'), `\ufeff${PASSWORD}\r\n`)
+    const storage = await startStorage(
+      addressOf('fruit', { password: '', passwordFile: file('password') }),
+    )
+    const apple = (price: string) => ({
+      table: 'u_fruit',
+      key: utf8ToText('苹果'),
+      rows: [rowOf(1, 0, [['price', price]])],
+    })
+    await storage.commit({ blockNumber: 0, writes: [apple('5')] })
+    const found = await admin
+      .db('fruit')
+      .collection('rows')
+      .findOne({ table: 'u_fruit', key: '苹果' })
+    expect(found?.['rows']).toEqual([{ id: 1, block: 0, fields: { price: '5' } }])
+    const reader = addressOf('fruit', { user: 'reader' })
+    const view = await startView(reader)
+    await storage.commit({ blockNumber: 1, writes: [apple('6')] })
+    expect(view.select('u_fruit', apple('').key)).toEqual(apple('5').rows)
+    expect(await view.refresh()).toBe(true)
+    expect(view.select('u_fruit', apple('').key)).toEqual(apple('6').rows)
+    expect(await inspectMongoDatabase(reader)).toEqual({
+      height: 1,
+      holder: expect.stringContaining(`process ${process.pid}`),
+    })
+    await Promise.all([view.stop(), storage.stop()])
+    expect(await inspectMongoDatabase(reader)).toEqual({ height: 1 })
+    await expect(startStorage(addressOf('fruit'), { owner: 'node1' })).rejects.toMatchObject({
+      code: 'STORAGE_OTHER_OWNER',
+    })
+  })
+
+  it.each([
+    [
+      'a wrong password',
+      () => addressOf('fruit', { password: 'wrong secret' }),
+      /check db_username/,
+    ],
+    [
+      'a user without rights',
+      () => addressOf('fruit', { user: 'reader' }),
+      /give the user the roles/,
+    ],
+    ['no user', () => addressOf('fruit', { user: '' }), /give the user the roles/],
+    [
+      'another authority',
+      () => addressOf('fruit', { tls: { caFile: file('other.crt') } }),
+      /certificate.*check db_tls/,
+    ],
+    [
+      'another name of the server',
+      () => addressOf('fruit', { host: `localhost:${server.port}` }),
+      /certificate|altnames/,
+    ],
+    [
+      'a missing file',
+      () => addressOf('fruit', { tls: { caFile: file('none') } }),
+      /none cannot be read/,
+    ],
+    ['an impossible name', () => addressOf('node.0'), /does not allow this name/],
+    ['an URI as host', () => addressOf('fruit', { host: 'mongodb://a' }), /db_ip must list hosts/],
+  ])('refuses %s with the remedy', { tags: 'long' }, async (_, address, message) => {
+    const error = await startStorage(address()).catch((one: unknown) => one)
+    expect(error).toMatchObject({
+      code: 'STORAGE_OPEN_FAILED',
+      message: expect.stringMatching(message),
+    })
+    expect(String(error)).not.toMatch(/p@ss|wrong secret/)
+  })
+
+  it('names TLS when the server closes a plain connection', { tags: 'long' }, async () => {
+    await expect(inspectMongoDatabase(addressOf('fruit', { tls: undefined }))).rejects.toThrow(
+      /demands TLS/,
+    )
+  })
+
+  it(
+    'refuses data of another program, a later format, and a server without transactions',
+    { tags: 'long' },
+    async () => {
+      const foreign = admin.db('foreign')
+      await foreign.collection('rows').insertOne({ name: 'not ours' })
+      await expect(startStorage(addressOf('foreign'))).rejects.toThrow(/set another db_name/)
+      await foreign
+        .collection<{ _id: string; format: number }>('node')
+        .insertOne({ _id: 'state', format: 2 })
+      await expect(startStorage(addressOf('foreign'))).rejects.toThrow(/format 2/)
+      await expect(startStorage(addressAt([await cluster.server()], 'any'))).rejects.toThrow(
+        /--replSet/,
+      )
+    },
+  )
+
+  it('keeps random blocks and votes over a restart', { tags: 'long' }, async () => {
+    const model = new Model(1)
+    const storage = await startStorage(addressOf('random'))
+    for (let block = 0; block < 10; block++) await model.commit(storage)
+    await storage.votes.persist(new Uint8Array(20_000_000).fill(1))
+    expect(storage.votes.restore()[0]).toHaveLength(20_000_000)
+    await storage.votes.persist(Uint8Array.of(2, 3))
+    await storage.stop()
+    const again = await startStorage(addressOf('random'))
+    await model.expectEqual(again)
+    expect(again.votes.restore()).toEqual([Uint8Array.of(2, 3)])
+    await again.stop()
+  })
+})

@@ -1,0 +1,96 @@
+// @module-tag long
+/** Two shards behind a router. */
+import { PROPOSED_BYTES_MAX } from '@bcos-ts/protocol'
+import { describeTableStorage } from '@bcos-ts/testing/compliance'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { layCable } from './cable.ts'
+import { Cluster, hasMongo, MONGO_NOTE } from './cluster.ts'
+import { addressAt, openStorage, startStorage, startView } from './databases.ts'
+import { manyKeys, Model, rowOf } from './random-blocks.ts'
+
+describe.skipIf(!hasMongo)(`two shards${MONGO_NOTE}`, () => {
+  let cluster: Cluster
+  beforeAll(() => (cluster = new Cluster()).shard([1, 1]), 120_000)
+  afterAll(() => cluster.dispose())
+  let database = 0
+  const next = (): string => `test${(database += 1)}`
+
+  describeTableStorage('MongoDB', {
+    create: async () => openStorage(addressAt(cluster.routers, next())),
+    reopen: async () => openStorage(addressAt(cluster.routers, `test${database}`)),
+  })
+
+  it.each([2, 3, 4])('have the rows of random blocks (seed %i)', async (seed) => {
+    const model = new Model(seed)
+    const address = addressAt(cluster.routers, next())
+    for (let start = 0; start < 2; start++) {
+      const storage = await startStorage(address)
+      for (let block = 0; block < 12; block++) await model.commit(storage)
+      await model.expectEqual(storage)
+      await storage.stop()
+    }
+  })
+
+  it('take a block at the limits of a group, with rows above those of a document', async () => {
+    const model = new Model(0)
+    const storage = await startStorage(addressAt(cluster.routers, next()))
+    const large = (key: string, bytes: number) => ({
+      table: 't',
+      key,
+      rows: [rowOf(1, 0, [['value', '\xff'.repeat(bytes)]])],
+    })
+    await model.commit(storage, [
+      large('block', PROPOSED_BYTES_MAX),
+      large('value', 16_777_215),
+      ...manyKeys(10_000, 'a'),
+    ])
+    await model.commit(storage, [large('block', 1)])
+    await model.expectEqual(storage)
+    await storage.stop()
+  })
+
+  it('write a block once when the answers to its commit are lost', async () => {
+    const cable = await layCable(cluster.routers[0]!)
+    onTestFinished(() => cable.close())
+    const model = new Model(5)
+    const storage = await startStorage(addressAt([cable], next()))
+    await model.commit(storage, manyKeys(10, 'a'))
+    // The driver repeats a commit once by itself.
+    const losses = cable
+      .loseAnswerTo('commitTransaction')
+      .then(() => cable.loseAnswerTo('commitTransaction'))
+    await Promise.all([losses, model.commit(storage, manyKeys(50, 'b'))])
+    await model.expectEqual(storage)
+    await storage.stop()
+  })
+
+  it('let the next process complete a large block, and stop the former one', async () => {
+    const cable = await layCable(cluster.routers[0]!)
+    onTestFinished(() => cable.close())
+    const address = addressAt(cluster.routers, next())
+    const former = await startStorage(addressAt([cable], address.database), { retryMs: 120_000 })
+    await former.commit({ blockNumber: 0, writes: manyKeys(10, 'old') })
+    const view = await startView(address)
+    // Only the transactions after the journal delete something. The first one is then open, and locks its documents.
+    const cut = cable.loseAnswerTo('deletes').then(() => cable.cut())
+    const outcome = former
+      .commit({ blockNumber: 1, writes: manyKeys(20, 'n'.repeat(900_000)) })
+      .catch((error: unknown) => error)
+    await cut
+    expect(await view.refresh()).toBe(false)
+    expect(view.select('u_many', 'key 0')[0]?.fields.get('value')).toBe('old')
+    const successor = await startStorage(address, { startTimeoutMs: 1 })
+    expect(successor.committedBlock()).toBe(1)
+    expect(await view.refresh()).toBe(true)
+    for (const { table, key } of manyKeys(20, ''))
+      expect(view.select(table, key)[0]?.fields.get('value')).toHaveLength(900_000)
+    cable.mend()
+    expect(await outcome).toMatchObject({ code: 'STORAGE_LEASE_LOST' })
+    await expect(former.votes.persist(Uint8Array.of(1))).rejects.toMatchObject({
+      code: 'STORAGE_LEASE_LOST',
+    })
+    await former.stop()
+    await successor.commit({ blockNumber: 2, writes: [] })
+    await Promise.all([view.stop(), successor.stop()])
+  })
+})
