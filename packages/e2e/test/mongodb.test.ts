@@ -117,23 +117,28 @@ describe.skipIf(!hasMongo)(`a node on a MongoDB cluster${MONGO_NOTE}`, () => {
     await underLoad(async () => {
       const { client } = chain.nodes[3]!
       const send = () =>
-        client.submit(account, { to: DAG_TRANSFER, data: systemRandom.bytes(2000) })
-      for (let round = 0; round < 40; round++) {
+        client.submit(account, { to: DAG_TRANSFER, data: systemRandom.bytes(15_000) })
+      for (let round = 0; round < 24; round++) {
         const hashes = await Promise.all(Array.from({ length: 50 }, send))
         await client.waitForReceipt(hashes[0]!)
       }
     })
-    const { documents, bytes } = await shares()
+    const { documents } = await shares()
     expect(documents).toHaveLength(2)
     expect(Math.min(...documents)).toBeGreaterThan(0.4)
-    expect(Math.min(...bytes)).toBeGreaterThan(0.4)
+    // A few large blocks fall unevenly. The balancer accepts a difference of three chunks.
+    await cluster.routers[0]!.command({ configureCollectionBalancing: ROWS, chunkSize: 1 })
+    await until(
+      'each shard has 40 % of the bytes',
+      120_000,
+      async () => Math.min(...(await shares()).bytes) > 0.4,
+    )
   })
 
   it('gives a third shard its share', async () => {
     const router = cluster.routers[0]!
     await underLoad(async () => {
       await cluster.addShard()
-      await router.command({ configureCollectionBalancing: ROWS, chunkSize: 1 })
       await until('the third shard has a fifth', 240_000, async () => {
         const { bytes } = await shares()
         return bytes.length === 3 && Math.min(...bytes) > 0.2

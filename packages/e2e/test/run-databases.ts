@@ -1,54 +1,88 @@
 /**
- * Compares the speed of a node with each database. Database servers run on the same machine. Needs a build.
+ * Compares the speed of a chain with each database. All nodes share one server, or one MongoDB cluster of two shards,
+ * on the same machine. Needs a build and Linux.
  *
- *     pnpm --filter @bcos-ts/e2e databases [transactions]
+ *     pnpm --filter @bcos-ts/e2e databases [transactions] [nodes] [leveldb,mysql,postgres,mongodb]
  */
-import { execFileSync } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { promisify } from 'node:util'
 import { startDatabaseServer } from '@bcos-ts/testing/servers'
 import { prepareChain } from '../../provision/src/local-chain/local-chain.ts'
 import { startNodes } from '../../provision/src/local-chain/node-process.ts'
+import { Cluster } from '../../storage-mongodb/test/cluster.ts'
 import { COMMAND, testPorts } from './chain-kit.ts'
 import { useDatabase } from './use-database.ts'
 
-const ROUNDS = 2
-const [transactions = '15000'] = process.argv.slice(2)
+const ROUNDS = 3
+const TYPES = ['leveldb', 'mysql', 'postgres', 'mongodb'] as const
+const [transactions = '15000', nodes = '4', chosen = TYPES.join(',')] = process.argv.slice(2)
 
-/** Returns transactions per second of a chain with one node. */
-async function measure(type: 'leveldb' | 'mysql' | 'postgres'): Promise<number> {
+async function startServers(type: (typeof TYPES)[number]) {
+  if (type === 'leveldb') return undefined
+  if (type !== 'mongodb') {
+    const server = await startDatabaseServer(type)
+    return { system: type, address: server, pids: [server.pid], dispose: () => server.dispose() }
+  }
+  const cluster = await new Cluster(1).shard([1, 1])
+  const address = { port: cluster.routers[0]!.port, user: '', password: '' }
+  return { system: type, address, pids: cluster.pids, dispose: () => cluster.dispose() }
+}
+
+/** Processor time of processes and their children, in hundredths of a second. */
+function ticksOf(pids: readonly number[]): number {
+  return pids.reduce((sum, pid) => {
+    const [user, system] = readFileSync(`/proc/${pid}/stat`, 'utf8')
+      .split(' ')
+      .slice(13)
+      .map(Number)
+    const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? []
+    return sum + user! + system! + ticksOf(children.map(Number))
+  }, 0)
+}
+
+async function measure(type: (typeof TYPES)[number]): Promise<string> {
   const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-databases-'))
-  const server = type === 'leveldb' ? undefined : await startDatabaseServer(type)
+  const servers = await startServers(type)
+  const nodeCount = Number(nodes)
+  const options = { ports: await testPorts(nodeCount) }
   const chain = await prepareChain({
     folder: join(parent, 'nodes'),
     command: COMMAND,
     print: () => {},
-    nodeCount: 1,
-    options: { ports: await testPorts(1) },
+    nodeCount,
+    options,
   })
-  const [node] = chain.nodes
-  const [endpoint] = chain.endpoints
-  if (node === undefined || endpoint === undefined) throw new Error('the chain has a node')
-  if (type !== 'leveldb' && server !== undefined) useDatabase(node.folder, type, server)
+  for (const [index, { folder }] of chain.nodes.entries()) {
+    if (servers !== undefined)
+      useDatabase(folder, servers.system, servers.address, { db_name: `node${index}` })
+  }
   const result = join(parent, 'result.json')
   try {
     await startNodes(chain.nodes)
+    const ticks = (): [number, number] => [
+      ticksOf(servers?.pids ?? []),
+      ticksOf(chain.nodes.map(({ pid }) => pid!)),
+    ]
+    const before = ticks()
+    const rpc = chain.endpoints.map((one) => `127.0.0.1:${one.rpc}`).join(',')
     const load = ['--workload', 'transfer', '--transactions', transactions, '-o', result]
-    const args = [COMMAND, 'bench', '--rpc', `127.0.0.1:${endpoint.rpc}`, ...load]
-    execFileSync(process.execPath, args, { stdio: 'ignore' })
+    await promisify(execFile)(process.execPath, [COMMAND, 'bench', '--rpc', rpc, ...load])
+    const [ofServers = 0, ofNodes = 0] = ticks().map((after, index) => after - before[index]!)
     const [, rate] = /"perSecond": ([\d.]+)/.exec(readFileSync(result, 'utf8')) ?? []
-    return Number(rate)
+    const share = Math.round((100 * ofServers) / (ofServers + ofNodes))
+    return `${String(rate).padStart(6)} transactions/s; servers ${share} % of the time of nodes and servers`
   } finally {
-    await node.stop()
-    await server?.dispose()
+    await Promise.all(chain.nodes.map((node) => node.stop()))
+    await servers?.dispose()
     rmSync(parent, { recursive: true })
   }
 }
 
 for (let round = 0; round < ROUNDS; round++) {
-  for (const type of ['leveldb', 'mysql', 'postgres'] as const) {
-    const rate = await measure(type)
-    process.stdout.write(`${type.padStart(10)}  ${rate.toFixed(0).padStart(6)} transactions/s\n`)
+  for (const type of TYPES.filter((one) => chosen.includes(one))) {
+    process.stdout.write(`${type.padStart(10)}  ${await measure(type)}\n`)
   }
 }

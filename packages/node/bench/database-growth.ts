@@ -2,13 +2,17 @@
  * How the time of a native transfer grows with the rows of its table in a database server: executor, storage and server,
  * on one machine, without signatures.
  *
- *     pnpm --filter @bcos-ts/node bench:database-growth [largest] [mysql|postgres]
+ *     pnpm --filter @bcos-ts/node bench:database-growth [largest] [mysql|postgres|mongodb]
  */
+import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { cachedStorage } from '@bcos-ts/storage-crud'
-import { createMysqlStorage } from '@bcos-ts/storage-sql/mysql'
-import { createPostgresStorage } from '@bcos-ts/storage-sql/postgres'
+import { createSqlStorage } from '@bcos-ts/storage-sql'
 import { type DatabaseSystem, startDatabaseServer } from '@bcos-ts/testing/servers'
 import { RowPrefetcher } from '../../storage-crud/src/row-prefetcher.ts'
+import { createConnection } from '../../storage-mongodb/src/connection.ts'
+import { headIdOf, type KeyDocument, ROWS } from '../../storage-mongodb/src/documents.ts'
+import { Cluster } from '../../storage-mongodb/test/cluster.ts'
+import { addressAt, openStorage } from '../../storage-mongodb/test/databases.ts'
 import { mysqlDialect } from '../../storage-sql/src/mysql-dialect.ts'
 import { postgresDialect } from '../../storage-sql/src/postgres-dialect.ts'
 import { benchChain, suite } from './chain.ts'
@@ -38,23 +42,58 @@ const filling: Readonly<Record<DatabaseSystem, (from: number, to: number) => str
     `SELECT ${FIRST_ID} + n, 1, 0, LPAD(n::text, 12, '0'), '1000000000' FROM generate_series(${from}, ${to - 1}) n`,
 }
 
-async function run(system: DatabaseSystem): Promise<void> {
+/** A running database. */
+interface Subject {
+  open(): TableStorage
+  fill(from: number, to: number): Promise<unknown>
+  dispose(): Promise<void>
+}
+
+async function startSql(system: DatabaseSystem): Promise<Subject> {
   const server = await startDatabaseServer(system, { options: MEMORY[system] })
   const { host, port, user, password } = server
   const address = { host, port, user, password, database: 'bench' }
-  const create = system === 'mysql' ? createMysqlStorage : createPostgresStorage
   const dialect = system === 'mysql' ? mysqlDialect : postgresDialect
+  return {
+    open: () => createSqlStorage(system, { ...address, owner: 'bench' }),
+    fill: async (from, to) => {
+      const session = await dialect.connect(address)
+      await session.run(filling[system](from, to))
+      session.destroy()
+    },
+    dispose: () => server.dispose(),
+  }
+}
+
+/** Two shards with half a gigabyte each. */
+async function startMongo(): Promise<Subject> {
+  const cluster = await new Cluster(0.5).shard([1, 1])
+  const address = addressAt(cluster.routers, 'bench')
+  const { client, db } = await createConnection(address)
+  const user = (n: number) => {
+    const place = { table: 'u_dag_transfer', key: String(n).padStart(12, '0') }
+    const fields = { user_name: place.key, user_balance: '1000000000' }
+    return { _id: headIdOf(place), ...place, rows: [{ id: FIRST_ID + n, block: 1, fields }] }
+  }
+  return {
+    open: () => openStorage(address),
+    fill: (from, to) => {
+      const users = Array.from({ length: to - from }, (_, index) => user(from + index))
+      return db.collection<KeyDocument>(ROWS).insertMany(users, { ordered: false })
+    },
+    dispose: () => client.close().then(() => cluster.dispose()),
+  }
+}
+
+async function run(system: DatabaseSystem | 'mongodb'): Promise<void> {
+  const server = await (system === 'mongodb' ? startMongo() : startSql(system))
   let nonces = 0
   for (let rows = SMALLEST; rows <= largest; rows *= 10) {
-    if (rows > SMALLEST) {
-      const session = await dialect.connect(address)
-      for (let at = rows / 10; at < rows; at += 100_000) {
-        await session.run(filling[system](at, Math.min(rows, at + 100_000)))
-      }
-      session.destroy()
+    for (let at = Math.max(SMALLEST, rows / 10); at < rows; at += 100_000) {
+      await server.fill(at, Math.min(rows, at + 100_000))
     }
     // A new process has nothing in its cache.
-    const finder = new RowPrefetcher(create({ ...address, owner: 'bench' }))
+    const finder = new RowPrefetcher(server.open())
     const storage = cachedStorage(finder, { bytesMax: 32 * 2 ** 20, keepsWrites: true })
     const chain = await benchChain(storage, {
       readStorage: finder.tablesOn(storage),
@@ -84,6 +123,6 @@ async function run(system: DatabaseSystem): Promise<void> {
 }
 
 const only = process.argv[3]
-for (const system of ['mysql', 'postgres'] as const) {
+for (const system of ['mysql', 'postgres', 'mongodb'] as const) {
   if (only === undefined || only === system) await run(system)
 }

@@ -93,9 +93,14 @@ export class Lease {
       return undefined
     }
     if (holder !== '' && ageMs < TERM_MS) return holder
-    // The open transaction of a failed holder would lock the state for a minute.
-    if (holder !== '')
-      await client.db('admin').command({ killSessions: [{ id: new driver.UUID(session) }] })
+    if (holder !== '') {
+      // The open transaction of a failed holder would lock the state for a minute. The command goes to every member of
+      // every shard, so it takes effect although it hangs or fails while one of them is down.
+      client
+        .db('admin')
+        .command({ killSessions: [{ id: new driver.UUID(session) }] })
+        .catch(() => {})
+    }
     const $set = {
       token: token + 1,
       holder: `process ${pid} on ${hostname()}`,

@@ -125,13 +125,28 @@ export class Cluster {
   readonly routers: Server[] = []
   readonly shards: (readonly Server[])[] = []
   readonly #servers: Server[] = []
+  readonly #cacheGigabytes: number
+
+  constructor(cacheGigabytes = 0.25) {
+    this.#cacheGigabytes = cacheGigabytes
+  }
+
+  get pids(): readonly number[] {
+    return this.#servers.map(({ pid }) => pid)
+  }
 
   async server(options: readonly string[] = []): Promise<Server> {
     const port = await reservePorts(1)
     const data = join(this.folder, String(port))
     mkdirSync(data)
     return this.#start(
-      new Server('mongod', port, ['--dbpath', data, '--wiredTigerCacheSizeGB', '0.25', ...options]),
+      new Server('mongod', port, [
+        '--dbpath',
+        data,
+        '--wiredTigerCacheSizeGB',
+        String(this.#cacheGigabytes),
+        ...options,
+      ]),
     )
   }
 

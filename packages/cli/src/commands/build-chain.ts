@@ -107,7 +107,7 @@ export function addBuildChain({ program, terminal, clock }: CommandContext): voi
       terminal.clearStatus()
       printSummary(terminal, plan, flags.output)
       if (options.storage !== undefined && options.storage !== 'rocksdb') {
-        terminal.print(DATABASE_HINT)
+        terminal.print(options.storage === 'mongodb' ? MONGODB_HINT : DATABASE_HINT)
       }
     })
 }
@@ -203,6 +203,8 @@ function storageOf(text: string): StorageType {
   throw new UnsupportedFlagError(`-s ${text}`, 'nodes support rocksdb, mysql, postgres and mongodb')
 }
 
+const MONGODB_HINT =
+  'The nodes use the MongoDB at 127.0.0.1:27017. [storage] in conf/group.N.ini of each node can name another one.'
 const DATABASE_HINT =
   'Before the first start, set db_ip, db_username, db_passwd and db_name in conf/group.N.ini of each node. ' +
   'Each node needs its own database.'

@@ -8,7 +8,7 @@ import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
 /** The holder of a database extends its lease at this interval. */
 export const BEAT_MS = 3000
 /** A holder that has not written for this time has failed. */
-export const TERM_MS = 12_000
+export const TERM_MS = 9000
 
 /** The rows of a key after a block. */
 export interface ServerWrite extends RowsOfKey {
