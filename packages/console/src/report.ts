@@ -2,7 +2,8 @@
  * Prints results and errors of the console as text, or as one line of JSON per command.
  * @module
  */
-import { isBcosError, messageOf } from '@bcos-ts/common'
+import { isBcosError, messageOf, to0x } from '@bcos-ts/common'
+import { isOutcomeUnknown } from '@bcos-ts/sdk'
 import { reportError, systemCodeOf, type Terminal } from '@bcos-ts/shell'
 import { type Output, toJson } from './output.ts'
 import { dataOf, render } from './render.ts'
@@ -18,7 +19,12 @@ export function textReporter(terminal: Terminal, isVerbose: boolean): Reporter {
       const text = render(output, terminal)
       if (text !== '') terminal.print(text)
     },
-    failure: (_, error) => reportError(terminal, error, isVerbose),
+    failure: (_, error) => {
+      reportError(terminal, error, isVerbose)
+      if (!isOutcomeUnknown(error)) return
+      terminal.say(`to find out: getTransactionReceipt ${error.details.hash}`)
+      if (error.raw) terminal.say(`to send it again safely: resendTransaction ${to0x(error.raw)}`)
+    },
   }
 }
 
@@ -33,6 +39,7 @@ export function jsonReporter(terminal: Terminal): Reporter {
           code: isBcosError(error) ? error.code : (systemCodeOf(error) ?? 'INTERNAL'),
           message: messageOf(error),
           details: isBcosError(error) ? toJson(error.details) : {},
+          ...(isOutcomeUnknown(error) && error.raw && { raw: to0x(error.raw) }),
         },
       }),
   }

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { withUnknownOutcome } from '../../sdk/src/client/unknown-outcome.ts'
 import { Terminal } from '../../shell/src/terminal.ts'
 import { Arguments } from '../src/arguments.ts'
 import { THEMES } from '../src/command.ts'
@@ -16,6 +17,7 @@ import { splitCommands } from '../src/line.ts'
 import { fields, json, message, table, value } from '../src/output.ts'
 import { usageOf } from '../src/parameter.ts'
 import { dataOf, render } from '../src/render.ts'
+import { jsonReporter, textReporter } from '../src/report.ts'
 import { parseSql } from '../src/sql/parse.ts'
 import { nearestNames } from '../src/suggest.ts'
 
@@ -302,5 +304,19 @@ describe('the file of a new group', () => {
         message: expect.stringContaining(reason),
       }),
     )
+  })
+})
+
+it('a transaction with an unknown outcome is shown with the commands that settle it', () => {
+  const [output, errors] = [new PassThrough(), new PassThrough()]
+  const terminal = new Terminal({ input: new PassThrough(), output, errors, hasColors: false })
+  const error = withUnknownOutcome(new Error('cut'), { hash: '0x01', raw: Uint8Array.of(0xf8) })
+  textReporter(terminal, false).failure('call', error)
+  expect(String(errors.read())).toMatch(
+    /not known whether transaction 0x01[^]*getTransactionReceipt 0x01\n.*resendTransaction 0xf8\n/,
+  )
+  jsonReporter(terminal).failure('call', error)
+  expect(JSON.parse(String(output.read()))).toMatchObject({
+    error: { details: { hash: '0x01', isOutcomeUnknown: true }, raw: '0xf8' },
   })
 })

@@ -1,17 +1,19 @@
 import type { ErrorGuide } from '@bcos-ts/common'
 
+const IN_DOUBT =
+  'If `details.isOutcomeUnknown` is set, the transaction `details.hash` may be committed: ask for its receipt, or send the same signed bytes again.'
+
 const GUIDE = {
   SDK_NO_CONNECTION: {
     cause: 'The node did not answer in time, or refused the certificate of a Channel client.',
     evidence:
       'Thrown by the client, with the address and the reason. If the cause is a certificate, the message names its issuer.',
-    remedy:
-      'Follow the advice in the message. Check that the node runs, and that host and port are those of `[rpc]` in its `config.ini`. For Channel, use `ca.crt`, `sdk.crt` and `sdk.key` of the agency of the node.',
+    remedy: `Follow the advice in the message. Check that the node runs, and that host and port are those of \`[rpc]\` in its \`config.ini\`. For Channel, use \`ca.crt\`, \`sdk.crt\` and \`sdk.key\` of the agency of the node. ${IN_DOUBT}`,
   },
   SDK_RPC_ERROR: {
     cause: 'The node answered with a JSON-RPC error.',
     evidence: 'Thrown by the client. The number is in the message and in `details.rpcCode`.',
-    remedy: 'Run `bcos-ts explain` with the number.',
+    remedy: `Run \`bcos-ts explain\` with the number. ${IN_DOUBT}`,
   },
   SDK_REQUEST_TOO_LONG: {
     cause: 'The node accepts requests of up to 16 MiB over HTTP and WebSocket.',
@@ -22,7 +24,7 @@ const GUIDE = {
     cause:
       'The answer is not the JSON-RPC answer of a node. Another service may use the port, or a proxy answered.',
     evidence: 'Thrown by the client, with the name of the method.',
-    remedy: 'Check the port. Use `curl` to see what answers at the address.',
+    remedy: `Check the port. Use \`curl\` to see what answers at the address. ${IN_DOUBT}`,
   },
   SDK_UNVERIFIED: {
     cause:
@@ -33,10 +35,10 @@ const GUIDE = {
   },
   SDK_RECEIPT_TIMEOUT: {
     cause:
-      'The node accepted the transaction, but it is not in a block yet. The group is slow or produces no blocks.',
+      'The transaction was sent, but the client has no receipt. The group is slow or produces no blocks, or the connection was lost. It may be committed, now or later.',
     evidence: 'Thrown by the client, with the hash of the transaction.',
     remedy:
-      'Ask for the receipt of that hash again before you send another transaction. If there is no receipt, check with `bcos-ts doctor` whether the group produces blocks.',
+      'Ask for the receipt of that hash again, or send the same signed bytes with `client.resend` or `resendTransaction` of the console. Do not sign the transaction again. If there is no receipt, check with `bcos-ts doctor` whether the group produces blocks.',
   },
   SDK_TRANSACTION_FAILED: {
     cause: 'The transaction is in a block, but its execution failed.',

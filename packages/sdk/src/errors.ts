@@ -81,12 +81,11 @@ export class ReceiptTimeoutError extends SdkError<
   'SDK_RECEIPT_TIMEOUT',
   { readonly hash: string; readonly waitedMs: number }
 > {
-  constructor(hash: string, waitedMs: number) {
-    super(
-      'SDK_RECEIPT_TIMEOUT',
-      `transaction ${hash} was not in a block after ${waitedMs} ms; it may still be: ask for its receipt again`,
-      { details: { hash, waitedMs } },
-    )
+  constructor(hash: string, waitedMs: number, cause?: unknown) {
+    super('SDK_RECEIPT_TIMEOUT', `no receipt of transaction ${hash} after ${waitedMs} ms`, {
+      details: { hash, waitedMs },
+      cause,
+    })
   }
 }
 

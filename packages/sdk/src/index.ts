@@ -54,6 +54,7 @@ export {
   type OutgoingTransaction,
 } from './client/client.ts'
 export type { SubmitOptions } from './client/submitter.ts'
+export { isOutcomeUnknown, type UnknownOutcome } from './client/unknown-outcome.ts'
 export { type BlockName, GroupQueries, type ReceiptRange } from './client/group-queries.ts'
 export { NodeApi } from './client/node-api.ts'
 export {

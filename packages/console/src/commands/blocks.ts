@@ -2,6 +2,7 @@
  * Commands for blocks, transactions and receipts.
  * @module
  */
+import { to0x } from '@bcos-ts/common'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { NotFoundError } from '../errors.ts'
@@ -88,6 +89,19 @@ function paramsOf(parameter: Parameter, args: Arguments): readonly unknown[] {
   return [kind === 'boolean' ? args.flag(name) : args.get(name)]
 }
 
+const RESEND: ConsoleCommand = {
+  name: 'resendTransaction',
+  theme: 'blocks and transactions',
+  summary: 'send a transaction with an unknown outcome again; it is executed at most once',
+  parameters: [{ name: 'signedBytes', kind: 'name', help: 'as the error has shown them' }],
+  example: 'resendTransaction 0xf8d3a003…',
+  run: async ({ client }, args) => {
+    const receipt = await client.requireSuccess(await client.resend(args.get('signedBytes')))
+    const { transactionHash, blockNumber, contractAddress, output } = receipt
+    return json({ transactionHash, blockNumber, contractAddress, output: to0x(output) })
+  },
+}
+
 export const BLOCK_COMMANDS: readonly ConsoleCommand[] = [
   command('getBlockByHash', 'show a block by its hash', [BLOCK_HASH, FULL], HASH_EXAMPLE),
   command('getBlockByNumber', 'show a block by its number', [BLOCK_NUMBER, FULL], '1 true'),
@@ -152,4 +166,5 @@ export const BLOCK_COMMANDS: readonly ConsoleCommand[] = [
     [BLOCK_HASH, FROM, COUNT],
     `${HASH_EXAMPLE} 0 10`,
   ),
+  RESEND,
 ]

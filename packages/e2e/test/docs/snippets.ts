@@ -11,8 +11,10 @@ import { Reader } from './reader.ts'
 const TIMEOUT_MS = 180_000
 const IN_ORDER = { concurrent: false, timeout: TIMEOUT_MS }
 
-/** Guides that start several nodes and compile large contracts. */
-const WITH_CHAINS = new Set(['between-chains', 'national-cryptography'].map(guide))
+/** Guides that take long to start their chains or to compile their contracts. */
+const WITH_CHAINS = new Set(
+  ['between-chains', 'national-cryptography', 'unknown-outcome'].map(guide),
+)
 
 /** What the snippets of the SDK deploy. */
 const COUNTER = `pragma solidity ^0.6.0;

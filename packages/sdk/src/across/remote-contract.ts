@@ -1,6 +1,7 @@
 import { type Clock, fromHex, systemClock, to0x } from '@bcos-ts/common'
 import type { Address } from '@bcos-ts/protocol'
 import { type DecodedAbiValue, decodeResult, encodeAbi, encodeCall } from '@bcos-ts/protocol/abi'
+import { withUnknownOutcome } from '../client/unknown-outcome.ts'
 import type { AbiArgument, AnyAbi } from '../contract/abi-types.ts'
 import { decodeContractError } from '../contract/contract-error.ts'
 import { Contract } from '../contract/contract.ts'
@@ -114,7 +115,14 @@ export class RemoteContract {
       GAS_LIMIT,
     )
     const [sequence] = values
-    const { status, result } = await this.#answer(sequence, receipt, deadlineMs + RETURN_MS)
+    const { status, result } = await this.#answer(sequence, receipt, deadlineMs + RETURN_MS).catch(
+      (error: unknown) => {
+        // The message has left, so a failure of the connection must not invite a second one.
+        throw error instanceof NoAnswerError
+          ? error
+          : withUnknownOutcome(error, { hash: receipt.transactionHash })
+      },
+    )
     const output = fromHex(result)
     if (status === DONE) return { receipt, values: decodeResult(item, output) }
     const reason =

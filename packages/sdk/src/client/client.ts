@@ -60,7 +60,7 @@ export interface ClientInit {
   /** Default: requested from the node once. */
   readonly suite?: CryptoSuite
   /**
-   * Time limit for a receipt.
+   * Time limit for a receipt. Outages within it cause no error.
    * @default 30_000
    */
   readonly receiptTimeoutMs?: number
@@ -159,6 +159,7 @@ export class Client extends GroupQueries {
   async close(): Promise<void> {
     for (const client of this.#groups.values()) {
       client.#heights.stop()
+      client.#submitter.stop()
       for (const subscription of client.#subscriptions) subscription.stop()
     }
     await this.transport.close()
@@ -214,7 +215,8 @@ export class Client extends GroupQueries {
   /**
    * Signs and submits a transaction, and waits for the receipt of a success. Throws `SDK_TRANSACTION_FAILED` when it
    * failed in its block, `SDK_TRANSACTION_REFUSED` when it will never be in a block, and `SDK_RECEIPT_TIMEOUT` when it
-   * is not in a block yet. `abi` contains the errors of the contract.
+   * is not in a block yet. Test any error with `isOutcomeUnknown` before you send the payload again. `abi` contains the
+   * errors of the contract.
    */
   async send(
     account: SigningAccount,
@@ -240,6 +242,14 @@ export class Client extends GroupQueries {
   /** Submits a signed transaction and waits for its receipt, whatever its status. */
   async transactRaw(raw: Uint8Array | string): Promise<TransactionReceipt> {
     return this.#submitter.transact(await this.#decode(raw))
+  }
+
+  /**
+   * The same as {@link transactRaw} for a transaction whose outcome is unknown. It is executed at most once, and
+   * `SDK_TRANSACTION_REFUSED` also applies to the copies that were sent before.
+   */
+  async resend(raw: Uint8Array | string): Promise<TransactionReceipt> {
+    return this.#submitter.transact(await this.#decode(raw), true)
   }
 
   /** The same as {@link transactRaw}, with proofs that transaction and receipt are in their block. */

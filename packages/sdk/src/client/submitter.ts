@@ -1,25 +1,11 @@
-import { type Clock, isBcosError, sleep, type Timers, to0x } from '@bcos-ts/common'
+import { to0x } from '@bcos-ts/common'
 import type { Transaction } from '@bcos-ts/protocol'
-import { type NoConnectionError, ReceiptTimeoutError, TransactionRefusedError } from '../errors.ts'
-import type { FullyProvenReceipt } from '../json/proof.ts'
-import { readFullyProvenReceipt } from '../json/proof.ts'
+import { TransactionRefusedError } from '../errors.ts'
+import { type FullyProvenReceipt, readFullyProvenReceipt } from '../json/proof.ts'
 import type { TransactionReceipt } from '../receipt.ts'
-import type { SubmitMethod } from '../transport.ts'
-import type { GroupQueries } from './group-queries.ts'
-import { isDuplicate, readPushedReceipt, refusalStatus } from './refusal.ts'
-
-/** Intervals of requests for a receipt. The first is short, for chains that create blocks immediately. */
-const POLL_FIRST_MS = 10
-const POLL_MS = 100
-/** Pause after a lost connection before the transaction is sent again. */
-const RESEND_MS = 500
-
-export interface SubmitterParts {
-  readonly queries: GroupQueries
-  readonly timers: Timers
-  readonly clock: Clock
-  readonly receiptTimeoutMs: number
-}
+import { Delivery, type DeliveryParts } from './delivery.ts'
+import { isKnown, mayBeAccepted, readPushedReceipt, refusalStatus } from './refusal.ts'
+import { type KnownTransaction, withUnknownOutcome } from './unknown-outcome.ts'
 
 /** How safely a transaction must be stored before its submission counts as done. */
 export interface SubmitOptions {
@@ -31,23 +17,20 @@ export interface SubmitOptions {
   readonly isHeld?: boolean
 }
 
-/** Result of one attempt. */
-type Attempt =
-  | { readonly type: 'receipt'; readonly json: unknown }
-  /** The transaction is in the pool. Its receipt must be requested. */
-  | { readonly type: 'taken' }
-  | { readonly type: 'refused'; readonly status: number }
-  | { readonly type: 'lost'; readonly error: NoConnectionError }
+const HASH = /^(?:0x)?[0-9a-f]{64}$/i
 
-/**
- * Submits signed transactions until they are in a block. The same bytes can be sent again, because the nonce prevents a
- * second execution. After a lost connection, a refusal as duplicate therefore means success.
- */
+/** Submits signed transactions. Every error after which one may be committed passes `isOutcomeUnknown`. */
 export class Submitter {
-  readonly #parts: SubmitterParts
+  readonly #parts: DeliveryParts
+  #isClosed = false
 
-  constructor(parts: SubmitterParts) {
-    this.#parts = parts
+  constructor(parts: Omit<DeliveryParts, 'isClosed'>) {
+    this.#parts = { ...parts, isClosed: () => this.#isClosed }
+  }
+
+  /** Ends all waiting. */
+  stop(): void {
+    this.#isClosed = true
   }
 
   /** Submits once, without waiting for the result. Throws `SDK_TRANSACTION_REFUSED`. */
@@ -68,136 +51,62 @@ export class Submitter {
       // This method does not wait for the receipt.
       receipt.catch(() => {})
     } catch (error) {
+      const known = factsOf(transaction)
       const status = refusalStatus(error)
-      if (status === undefined) throw error
-      throw new TransactionRefusedError(to0x(transaction.hash), status)
+      const failure = status === undefined ? error : new TransactionRefusedError(known.hash, status)
+      const isInDoubt = status === undefined ? mayBeAccepted(error) : isKnown(status)
+      throw isInDoubt ? withUnknownOutcome(failure, known) : failure
     }
   }
 
-  /**
-   * The receipt, whatever its status. Throws `SDK_TRANSACTION_REFUSED`, `SDK_RECEIPT_TIMEOUT`, and `SDK_NO_CONNECTION`
-   * when no node can have received the transaction.
-   */
-  async transact(transaction: Transaction): Promise<TransactionReceipt> {
-    const deadlineMs = this.#deadline()
-    const json = await this.#deliver('sendRawTransaction', transaction, deadlineMs)
-    if (json !== undefined) return readPushedReceipt('sendRawTransaction', json).receipt
-    return this.#waitUntil(to0x(transaction.hash), deadlineMs)
+  /** The receipt, whatever its status. `wasSent`: an earlier call may have delivered the same bytes. */
+  transact(transaction: Transaction, wasSent = false): Promise<TransactionReceipt> {
+    return this.#receiptOf(factsOf(transaction), wasSent)
   }
 
   /** The same as {@link transact}, with proofs that transaction and receipt are in their block. */
-  async transactWithProof(transaction: Transaction): Promise<FullyProvenReceipt> {
+  transactWithProof(transaction: Transaction): Promise<FullyProvenReceipt> {
     const method = 'sendRawTransactionAndGetProof'
-    const deadlineMs = this.#deadline()
-    const json = await this.#deliver(method, transaction, deadlineMs)
-    if (json !== undefined) return readFullyProvenReceipt(method, json)
-    const hash = to0x(transaction.hash)
-    const receipt = await this.#waitUntil(hash, deadlineMs)
+    const known = factsOf(transaction)
+    return new Delivery(this.#parts, {
+      transaction: known,
+      wasSent: false,
+      method,
+      readPushed: (json) => readFullyProvenReceipt(method, json),
+      request: () => this.#provenReceipt(known.hash),
+    }).result()
+  }
+
+  /** Waits until the transaction is in a block. Throws `SDK_RECEIPT_TIMEOUT` and `SDK_TRANSACTION_REFUSED`. */
+  async waitForReceipt(hash: string): Promise<TransactionReceipt> {
+    // A node answers a malformed hash with the same code as an outage.
+    if (!HASH.test(hash)) await this.#parts.queries.getTransactionReceipt(hash)
+    return this.#receiptOf({ hash }, true)
+  }
+
+  #receiptOf(transaction: KnownTransaction, wasSent: boolean): Promise<TransactionReceipt> {
+    const method = 'sendRawTransaction'
+    return new Delivery(this.#parts, {
+      transaction,
+      wasSent,
+      method,
+      readPushed: (json) => readPushedReceipt(method, json).receipt,
+      request: () => this.#parts.queries.getTransactionReceipt(transaction.hash),
+    }).result()
+  }
+
+  async #provenReceipt(hash: string): Promise<FullyProvenReceipt | undefined> {
     const { queries } = this.#parts
+    const receipt = await queries.getTransactionReceipt(hash)
+    if (receipt === undefined) return undefined
     const [ofTransaction, ofReceipt] = await Promise.all([
       queries.getTransactionByHashWithProof(hash),
       queries.getTransactionReceiptByHashWithProof(hash),
     ])
     return { receipt, transactionProof: ofTransaction?.proof, receiptProof: ofReceipt?.proof }
   }
+}
 
-  /** Waits until the transaction is in a block. Throws `SDK_RECEIPT_TIMEOUT` and `SDK_TRANSACTION_REFUSED`. */
-  waitForReceipt(hash: string): Promise<TransactionReceipt> {
-    return this.#waitUntil(hash, this.#deadline())
-  }
-
-  /** The pushed receipt, or `undefined` when it must be requested. */
-  async #deliver(
-    method: SubmitMethod,
-    transaction: Transaction,
-    deadlineMs: number,
-  ): Promise<unknown> {
-    const hash = to0x(transaction.hash)
-    let mayBeKnown = false
-    for (;;) {
-      const attempt = await this.#attempt(method, transaction, deadlineMs)
-      if (attempt.type === 'receipt') return attempt.json
-      if (attempt.type === 'taken') return undefined
-      if (attempt.type === 'refused') {
-        if (await this.#isKnown(hash, attempt.status, mayBeKnown)) return undefined
-        throw new TransactionRefusedError(hash, attempt.status)
-      }
-      if (!mayBeKnown && !attempt.error.details.wasSent) throw attempt.error
-      mayBeKnown = true
-      if (this.#parts.clock.nowMs() + RESEND_MS > deadlineMs) {
-        throw new ReceiptTimeoutError(hash, this.#parts.receiptTimeoutMs)
-      }
-      await sleep(this.#parts.timers, RESEND_MS)
-    }
-  }
-
-  async #attempt(
-    method: SubmitMethod,
-    transaction: Transaction,
-    deadlineMs: number,
-  ): Promise<Attempt> {
-    const { queries } = this.#parts
-    const { push } = queries.transport
-    const params = [queries.groupId, to0x(transaction.raw)]
-    try {
-      if (push === undefined) {
-        await queries.transport.request(method, params)
-        return { type: 'taken' }
-      }
-      const submission = await push.submit(method, params)
-      const json = await this.#within(deadlineMs, submission.receipt)
-      if (json === undefined) return { type: 'taken' }
-      const { receipt, isRefusal } = readPushedReceipt(method, json)
-      return isRefusal ? { type: 'refused', status: receipt.status } : { type: 'receipt', json }
-    } catch (error) {
-      const status = refusalStatus(error)
-      if (status !== undefined) return { type: 'refused', status }
-      if (isBcosError<NoConnectionError>(error, 'SDK_NO_CONNECTION')) return { type: 'lost', error }
-      throw error
-    }
-  }
-
-  /** Whether a refusal only means that the same transaction was received before. */
-  async #isKnown(hash: string, status: number, mayBeKnown: boolean): Promise<boolean> {
-    if (!isDuplicate(status)) return false
-    return mayBeKnown || (await this.#parts.queries.getTransactionReceipt(hash)) !== undefined
-  }
-
-  async #waitUntil(hash: string, deadlineMs: number): Promise<TransactionReceipt> {
-    const { clock, receiptTimeoutMs } = this.#parts
-    for (let pauseMs = POLL_FIRST_MS; ; pauseMs = Math.min(2 * pauseMs, POLL_MS)) {
-      const receipt = await this.#receiptIfReachable(hash, deadlineMs)
-      if (receipt !== undefined) return receipt
-      if (clock.nowMs() >= deadlineMs) throw new ReceiptTimeoutError(hash, receiptTimeoutMs)
-      await sleep(this.#parts.timers, pauseMs)
-    }
-  }
-
-  /** Retries when a node is temporarily unavailable. */
-  async #receiptIfReachable(
-    hash: string,
-    deadlineMs: number,
-  ): Promise<TransactionReceipt | undefined> {
-    try {
-      return await this.#parts.queries.getTransactionReceipt(hash)
-    } catch (error) {
-      const isUnreachable = isBcosError(error, 'SDK_NO_CONNECTION')
-      if (isUnreachable && this.#parts.clock.nowMs() < deadlineMs) return undefined
-      const status = refusalStatus(error)
-      throw status === undefined ? error : new TransactionRefusedError(hash, status)
-    }
-  }
-
-  #deadline(): number {
-    return this.#parts.clock.nowMs() + this.#parts.receiptTimeoutMs
-  }
-
-  /** `undefined` after the time limit. */
-  #within(deadlineMs: number, promise: Promise<unknown>): Promise<unknown> {
-    return new Promise((resolve, reject) => {
-      const leftMs = Math.max(0, deadlineMs - this.#parts.clock.nowMs())
-      const cancel = this.#parts.timers.after(leftMs, () => resolve(undefined))
-      promise.then(resolve, reject).finally(cancel)
-    })
-  }
+function factsOf({ hash, blockLimit, raw }: Transaction): KnownTransaction {
+  return { hash: to0x(hash), blockLimit: Number(blockLimit), raw }
 }

@@ -9,7 +9,7 @@ declare function fetch(
 ): Promise<{ readonly status: number; text(): Promise<string> }>
 declare const AbortSignal: { timeout(ms: number): unknown; any(signals: unknown[]): unknown }
 declare class AbortController {
-  readonly signal: unknown
+  readonly signal: { readonly aborted: boolean }
   abort(): void
 }
 
@@ -52,6 +52,9 @@ export function httpTransport({
   let id = 0
   const closing = new AbortController()
   const post = async (body: string): Promise<string> => {
+    if (closing.signal.aborted) {
+      throw new NoConnectionError(url, 'the transport was closed', { wasSent: false })
+    }
     let answer: { readonly status: number; readonly text: string }
     try {
       const response = await fetch(url, {
@@ -63,7 +66,8 @@ export function httpTransport({
       answer = { status: response.status, text: await response.text() }
     } catch (error) {
       const reason = causeOf(error)
-      const wasSent = !UNSENT.has(reason.code)
+      // A route can also vanish under an open connection.
+      const wasSent = !UNSENT.has(reason.code) || /^(?:read|write) /.test(reason.text)
       throw new NoConnectionError(url, reason.text, {
         wasSent,
         cause: error,

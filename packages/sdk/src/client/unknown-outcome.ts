@@ -1,0 +1,51 @@
+/**
+ * Errors after which a transaction may or may not be committed. They keep the code and class of their failure, which
+ * programs test, and get the facts of the transaction in addition.
+ * @module
+ */
+import { BcosError, type ErrorDetails, isBcosError, messageOf } from '@bcos-ts/common'
+import { NoConnectionError } from '../errors.ts'
+
+/** An error of any code, after which a transaction may be committed. See {@link isOutcomeUnknown}. */
+export interface UnknownOutcome extends BcosError {
+  readonly details: ErrorDetails & {
+    readonly isOutcomeUnknown: true
+    readonly hash: string
+    /** No later block can contain the transaction. Absent after `waitForReceipt`. */
+    readonly blockLimit?: number
+  }
+  /** The signed bytes, for `Client.resend`. Absent after `waitForReceipt`. */
+  readonly raw?: Uint8Array
+}
+
+/**
+ * Whether the transaction of an error may be committed, now or later. Do not sign it again: use `Client.resend` with
+ * `error.raw`, or `Client.waitForReceipt` with `error.details.hash`.
+ */
+export function isOutcomeUnknown(error: unknown): error is UnknownOutcome {
+  return isBcosError(error) && error.details['isOutcomeUnknown'] === true
+}
+
+/** What the client knows of a transaction. */
+export interface KnownTransaction {
+  readonly hash: string
+  readonly blockLimit?: number
+  readonly raw?: Uint8Array
+}
+
+/** A copy of the error, because a lost connection rejects all its requests with the same one. */
+export function withUnknownOutcome(error: unknown, { raw, ...facts }: KnownTransaction): Error {
+  const failure = isBcosError(error)
+    ? error
+    : new NoConnectionError('the transport', messageOf(error), { wasSent: true, cause: error })
+  const message =
+    `${failure.message} - It is not known whether transaction ${facts.hash} is committed. ` +
+    'Ask for its receipt, or send the same signed bytes again; a newly signed one can be executed in addition'
+  // The last request may not have been sent, but the transaction was.
+  const sent = 'wasSent' in failure.details && { wasSent: true }
+  const details = { ...failure.details, ...sent, ...facts, isOutcomeUnknown: true }
+  const copy = new BcosError(failure.code, message, { details, cause: failure.cause })
+  Object.setPrototypeOf(copy, Object.getPrototypeOf(failure))
+  // Not enumerable, so that loggers do not print megabytes.
+  return Object.defineProperties(copy, { name: { value: failure.name }, raw: { value: raw } })
+}

@@ -1,0 +1,229 @@
+import { systemTimers, to0x } from '@bcos-ts/common'
+import { standardSuite } from '@bcos-ts/crypto'
+import { describe, expect, it } from 'vitest'
+import {
+  type Client,
+  failoverTransport,
+  generateAccount,
+  InvalidAnswerError,
+  isOutcomeUnknown,
+  NativeAddress,
+  NoConnectionError,
+  RpcError,
+  type Transport,
+  type UnknownOutcome,
+} from '../src/index.ts'
+import { atEnd, clientOf, setup, TRANSPORTS, until } from './support.ts'
+import { testGroup } from './test-chain.ts'
+import { startTestNode } from './test-node.ts'
+
+const account = generateAccount(standardSuite)
+const PAYMENT = { to: NativeAddress.dagTransfer, data: new Uint8Array(0) }
+const SEND = 'sendRawTransaction'
+
+type Fault = (method: string, pass: () => Promise<unknown>) => Promise<unknown>
+
+/** A client of a real node behind a fault. Its time passes only in its pauses, which end at once. */
+function behind({ transport }: Client, fault: Fault): Client {
+  let nowMs = 0
+  const after = (delayMs: number, run: () => void) => {
+    nowMs += delayMs
+    return systemTimers.after(0, run)
+  }
+  const faulty: Transport = {
+    request: (method, params) => fault(method, () => transport.request(method, params)),
+    close: () => Promise.resolve(),
+  }
+  return clientOf(faulty, { clock: { nowMs: () => nowMs }, timers: { after } })
+}
+
+async function unknownOf(sent: Promise<unknown>): Promise<UnknownOutcome> {
+  const error: unknown = await sent.catch((thrown: unknown) => thrown)
+  if (!isOutcomeUnknown(error)) throw new Error(`the outcome is known: ${String(error)}`)
+  expect(error.message).toContain(`not known whether transaction ${error.details.hash}`)
+  return error
+}
+
+async function expectOnce(client: Client, error: UnknownOutcome): Promise<void> {
+  expect(await client.resend(error.raw!)).toMatchObject({ transactionHash: error.details.hash })
+  expect(await client.getTotalTransactionCount()).toMatchObject({ txSum: 1 })
+}
+
+const refusal = (words: string) => new RpcError(SEND, -32_603, `INTERNAL_ERROR: ${words}`)
+const lost = new NoConnectionError('node', 'timeout', { wasSent: true })
+
+describe.each([
+  ['a database', new RpcError('getTransactionReceipt', -32_603, 'the database is away')],
+  ['a group', new RpcError('getTransactionReceipt', -40_001, 'GroupID does not exist')],
+  ['a node', new NoConnectionError('node', 'ECONNREFUSED', { wasSent: false })],
+  ['a proxy', new InvalidAnswerError('getTransactionReceipt', '502 Bad Gateway')],
+])('an outage of %s', (_, failure) => {
+  const failing = (count: number): Fault => {
+    let left = count
+    return (method, pass) =>
+      method === 'getTransactionReceipt' && left-- > 0 ? Promise.reject(failure) : pass()
+  }
+
+  it('is waited out when it is short', async () => {
+    const { client } = await setup()
+    expect(await behind(client, failing(20)).transact(account, PAYMENT)).toMatchObject({
+      blockNumber: 1,
+    })
+  })
+
+  it('ends in its own code and class, with the transaction', async () => {
+    const { client } = await setup()
+    const error = await unknownOf(behind(client, failing(Infinity)).send(account, PAYMENT))
+    expect(error).toBeInstanceOf(failure.constructor)
+    expect(error).toMatchObject({ code: failure.code, details: { blockLimit: 500 } })
+    expect(error.details['wasSent']).not.toBe(false)
+    expect(isOutcomeUnknown(failure)).toBe(false)
+    await expectOnce(client, error)
+  })
+})
+
+describe('a submission without a usable answer', () => {
+  /** The node gets the first submission, but the client gets errors for all of them. */
+  const answering = (first: Error, later: Error): Fault => {
+    let count = 0
+    return async (method, pass) => {
+      if (!method.startsWith(SEND)) return pass()
+      if (count++ > 0) throw later
+      await pass()
+      throw first
+    }
+  }
+
+  it.each(['TransactionPoolIsFull', 'NodeIsSyncing', 'BlockLimitCheckFailed', 'NonceCheckFail'])(
+    'is not called refused when its repetition gets %s',
+    async (words) => {
+      const { client, group } = await setup()
+      group.hold(true)
+      const sent = behind(client, answering(lost, refusal(words))).send(account, PAYMENT)
+      const error = await unknownOf(sent)
+      await group.mine()
+      await expectOnce(client, error)
+    },
+  )
+
+  it.each([lost, refusal('the thread has ended'), new InvalidAnswerError(SEND, '504')])(
+    'gets its receipt, or an unknown outcome from submit: $code',
+    async (failure) => {
+      const { client } = await setup()
+      const faulty = () => behind(client, answering(failure, failure))
+      const error = await unknownOf(faulty().submit(account, PAYMENT))
+      expect(error.code).toBe(failure.code)
+      await expectOnce(client, error)
+      expect(await faulty().transact(account, PAYMENT)).toMatchObject({ blockNumber: 2 })
+    },
+  )
+
+  it('is unknown after an abort of an own transport', async () => {
+    const { client, group } = await setup()
+    group.hold(true)
+    const cause = new Error('aborted')
+    const error = await unknownOf(behind(client, answering(cause, cause)).send(account, PAYMENT))
+    expect(error).toMatchObject({ code: 'SDK_NO_CONNECTION', cause })
+  })
+
+  it('is unknown when the next node cannot be reached either', async () => {
+    const { client, node, group } = await setup()
+    group.hold(true)
+    const { raw } = await client.sign(account, PAYMENT)
+    const first = behind(client, async (method, pass) => {
+      const answer = await pass()
+      if (method !== SEND) return answer
+      await node.stop()
+      throw lost
+    })
+    const transport = failoverTransport([first.transport, client.transport])
+    const both = behind(clientOf(transport), (_, pass) => pass())
+    expect((await unknownOf(both.transactRaw(raw))).code).toBe('SDK_RECEIPT_TIMEOUT')
+  })
+})
+
+describe('a transaction', () => {
+  it('is sent again to a node that has lost its pool', async () => {
+    const { client, node, group } = await setup()
+    group.hold(true)
+    let failures = 0
+    const request: Transport['request'] = (method, params) =>
+      client.transport.request(method, params).catch((error: unknown) => {
+        failures += 1
+        throw error
+      })
+    const sent = clientOf({ request, close: () => Promise.resolve() }).transact(account, PAYMENT)
+    await until('it waits', () => group.group.pool.size() === 1)
+    await node.stop()
+    await until('the client notices it', () => failures > 0)
+    const httpPort = Number(new URL(node.httpUrl).port)
+    const restarted = await startTestNode({ groups: [await testGroup()], httpPort })
+    atEnd(() => restarted.stop())
+    expect(await sent).toMatchObject({ blockNumber: 1 })
+  })
+
+  it('that no node has accepted has a known outcome', async () => {
+    const { client } = await setup()
+    for (const failure of [
+      new NoConnectionError('node', 'ECONNREFUSED', { wasSent: false }),
+      new RpcError(SEND, -40_011, 'over the limit'),
+      refusal('InvalidSignature'),
+      refusal('QueryServer: this server only answers queries, txHash=de0938e6...'),
+      refusal('TransactionPoolIsFull'),
+    ]) {
+      const faulty = behind(client, (method, pass) =>
+        method === SEND ? Promise.reject(failure) : pass(),
+      )
+      for (const send of ['send', 'submit'] as const) {
+        await expect(faulty[send](account, PAYMENT)).rejects.toSatisfy(
+          (error) => !isOutcomeUnknown(error),
+        )
+      }
+    }
+    await expect(client.waitForReceipt('zz')).rejects.toSatisfy((error) => !isOutcomeUnknown(error))
+  })
+
+  it('is refused for good after its block limit', async () => {
+    const { client } = await setup()
+    const { raw } = await client.sign(account, PAYMENT)
+    const late = behind(client, async (method, pass) => {
+      if (method === SEND) throw refusal('BlockLimitCheckFailed')
+      return method === 'getBlockNumber' ? '0x1f5' : pass()
+    })
+    await expect(late.resend(raw)).rejects.toMatchObject({ code: 'SDK_TRANSACTION_REFUSED' })
+  })
+})
+
+describe.each(TRANSPORTS)('waiting transactions over %s', (name) => {
+  it('have their own hashes when the client is closed', async () => {
+    const { client, group } = await setup(name, { receiptTimeoutMs: 600_000 })
+    group.hold(true)
+    const signed = [await client.sign(account, PAYMENT), await client.sign(account, PAYMENT)]
+    const errors = signed.map(({ raw }) => unknownOf(client.transactRaw(raw)))
+    await until('both wait', () => group.group.pool.size() === 2)
+    await client.close()
+    expect((await Promise.all(errors)).map(({ details }) => details.hash)).toEqual(
+      signed.map(({ hash }) => to0x(hash)),
+    )
+  })
+
+  it('get their receipt when they are sent again, also after a lost connection', async () => {
+    const { client, group, node } = await setup(name)
+    group.hold(true)
+    const { raw } = await client.sign(account, PAYMENT)
+    const first = client.transactRaw(raw)
+    await until('it waits', () => group.group.pool.size() === 1)
+    node.dropClients()
+    const second = client.resend(raw)
+    await until('the client is connected', () =>
+      client.getBlockNumber().then(
+        () => true,
+        () => false,
+      ),
+    )
+    const third = client.transactRaw(raw)
+    await client.getBlockNumber()
+    await group.mine()
+    expect([await second, await third]).toEqual([await first, await first])
+  })
+})
