@@ -1,17 +1,21 @@
 import {
-  every,
+  type Clock,
   type Logger,
-  messageOf,
+  randomBelow,
   type RandomSource,
   type Startable,
+  systemClock,
   type Timers,
 } from '@bcos-ts/common'
 import type { HashText } from '@bcos-ts/protocol'
+import { OtlpClient, type Outcome } from './otlp-client.ts'
 import { type Attribute, type Span, spansOf, text } from './spans.ts'
 import type { TimedBlock, TransactionTimes } from './transaction-times.ts'
 
 const PERIOD_MS = 5000
-const TIMEOUT_MS = 10_000
+/** Pauses after failures double up to this. */
+const BACKOFF_MAX_MS = 60_000
+const RETRY_AFTER_MAX_MS = 3_600_000
 /** Spans of one request. */
 const BATCH = 512
 /** Spans that wait for a collector. When there are more, new ones are dropped. */
@@ -19,8 +23,13 @@ const WAITING_MAX = 8192
 
 /** Where a {@link TraceExporter} sends traces, and how many. */
 export interface TraceExporterInit {
-  /** Address of the collector without path, such as `http://127.0.0.1:4318`. */
+  /** Address of the collector, such as `http://127.0.0.1:4318`. `/v1/traces` is appended unless it ends so. */
   readonly endpoint: string
+  /**
+   * Headers of each request, for authentication.
+   * @default those of `OTEL_EXPORTER_OTLP_TRACES_HEADERS`, or else of `OTEL_EXPORTER_OTLP_HEADERS`
+   */
+  readonly headers?: Readonly<Record<string, string>>
   /** Share of transactions, 0 to 1. All nodes select the same ones. */
   readonly share: number
   readonly node: { readonly name: string; readonly id: string }
@@ -30,6 +39,7 @@ export interface TraceExporterComponents {
   readonly timers: Timers
   readonly random: RandomSource
   readonly logger: Logger
+  readonly clock?: Clock
 }
 
 /** Sends traces of transactions to an OpenTelemetry collector (OTLP over HTTP, JSON). */
@@ -39,16 +49,24 @@ export class TraceExporter implements Startable {
   readonly #timers: Timers
   readonly #log: Logger
   readonly #resource: readonly Attribute[]
+  readonly #client: OtlpClient
   #waiting: Span[] = []
   #sending: Promise<void> | undefined
-  #isFailing = false
-  #stopSending = (): void => {}
+  #last: Outcome = { type: 'accepted' }
+  #backoffMs = PERIOD_MS
+  #isDropping = false
+  #isStarted = false
+  #cancelTimer = (): void => {}
 
-  constructor(init: TraceExporterInit, { timers, random, logger }: TraceExporterComponents) {
+  constructor(
+    init: TraceExporterInit,
+    { timers, random, logger, clock = systemClock }: TraceExporterComponents,
+  ) {
     this.#init = init
     this.#random = random
     this.#timers = timers
     this.#log = logger.child('TRACES')
+    this.#client = new OtlpClient(init.endpoint, init.headers, { clock, log: this.#log })
     this.#resource = [
       text('service.name', 'bcos-ts'),
       text('service.instance.id', init.node.id),
@@ -62,19 +80,26 @@ export class TraceExporter implements Startable {
   }
 
   start(): void {
-    this.#stopSending = every(this.#timers, PERIOD_MS, () => void this.#send())
+    this.#isStarted = true
+    this.#sendAfter(PERIOD_MS)
   }
 
   async stop(): Promise<void> {
-    this.#stopSending()
+    this.#isStarted = false
+    this.#cancelTimer()
     await this.#sending
-    if (!this.#isFailing) await this.#send()
+    if (this.#last.type !== 'later') await this.#sendAll()
   }
 
   #add(groupId: number, { committed, timesOf }: TimedBlock): void {
     const { transactions, receipts } = committed.block
     for (const [index, { hashText: hash }] of transactions.entries()) {
-      if (!this.#isSelected(hash) || this.#waiting.length >= WAITING_MAX) continue
+      if (!this.#isSelected(hash)) continue
+      if (this.#waiting.length >= WAITING_MAX) {
+        if (!this.#isDropping) this.#log.warn('Traces are dropped, because too many wait')
+        this.#isDropping = true
+        return
+      }
       const times = timesOf(hash)
       if (times === undefined) continue
       const status = receipts[index]?.status ?? 0
@@ -88,46 +113,52 @@ export class TraceExporter implements Startable {
     return Number.parseInt(hash.slice(-8), 16) < this.#init.share * 2 ** 32
   }
 
-  #send(): Promise<void> {
-    this.#sending ??= this.#sendAll().finally(() => (this.#sending = undefined))
-    return this.#sending
+  #sendAfter(delayMs: number): void {
+    if (!this.#isStarted) return
+    this.#cancelTimer = this.#timers.after(delayMs, () => {
+      this.#sending = this.#sendAll().then((pauseMs) => this.#sendAfter(pauseMs))
+    })
   }
 
-  async #sendAll(): Promise<void> {
+  /** Returns the pause until the next request. */
+  async #sendAll(): Promise<number> {
     while (this.#waiting.length > 0) {
       const spans = this.#waiting.slice(0, BATCH)
-      const failure = await this.#post(spans)
-      if (failure !== undefined) {
-        if (!this.#isFailing) {
-          this.#log.warn('The collector does not accept traces', {
-            endpoint: this.#init.endpoint,
-            reason: failure,
-          })
-        }
-        this.#isFailing = true
-        return
-      }
-      if (this.#isFailing) this.#log.info('The collector accepts traces again')
-      this.#isFailing = false
+      const scopeSpans = [{ scope: { name: 'bcos-ts' }, spans }]
+      const resourceSpans = [{ resource: { attributes: this.#resource }, scopeSpans }]
+      const outcome = await this.#client.post({ resourceSpans })
+      this.#note(outcome)
+      if (outcome.type === 'later') return this.#pause(outcome.retryAfterMs)
+      this.#backoffMs = PERIOD_MS
       this.#waiting = this.#waiting.slice(spans.length)
     }
+    return PERIOD_MS
   }
 
-  /** Returns the reason of a failure. */
-  async #post(spans: readonly Span[]): Promise<string | undefined> {
-    const scopeSpans = [{ scope: { name: 'bcos-ts' }, spans }]
-    const resourceSpans = [{ resource: { attributes: this.#resource }, scopeSpans }]
-    try {
-      const response = await fetch(new URL('/v1/traces', this.#init.endpoint), {
-        method: 'POST',
-        headers: { 'Content-Type': 'application/json' },
-        body: JSON.stringify({ resourceSpans }),
-        signal: AbortSignal.timeout(TIMEOUT_MS),
-      })
-      await response.body?.cancel()
-      return response.ok ? undefined : `HTTP status ${response.status}`
-    } catch (error) {
-      return messageOf(error instanceof Error ? (error.cause ?? error) : error)
+  /** The random part keeps the nodes of a chain from coming back together. */
+  #pause(retryAfterMs: number | undefined): number {
+    if (retryAfterMs !== undefined) {
+      return Math.min(Math.max(retryAfterMs, PERIOD_MS), RETRY_AFTER_MAX_MS)
     }
+    const pauseMs = this.#backoffMs
+    this.#backoffMs = Math.min(2 * pauseMs, BACKOFF_MAX_MS)
+    return pauseMs + randomBelow(this.#random, pauseMs / 2)
+  }
+
+  /** Logs changes only. */
+  #note(outcome: Outcome): void {
+    const isChange = outcome.type !== this.#last.type
+    this.#last = outcome
+    if (!isChange) return
+    if (outcome.type === 'accepted') {
+      this.#isDropping = false
+      this.#log.info('The collector accepts traces again')
+      return
+    }
+    this.#log.warn('The collector does not accept traces', {
+      endpoint: this.#client.place,
+      reason: outcome.reason,
+      spans: outcome.type === 'later' ? 'sent again later' : 'dropped',
+    })
   }
 }

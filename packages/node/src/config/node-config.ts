@@ -284,7 +284,7 @@ function readTelemetry(ini: IniFile): NodeConfig['telemetry'] {
   const entry = ini.entry('telemetry.trace_endpoint')
   const percent = ini.decimal('telemetry.trace_percent', 1, { min: 0, max: 100 })
   if (entry === undefined || entry.value === '') return undefined
-  if (!/^https?:\/\/[^/?#]+\/?$/i.test(entry.value) || !URL.canParse(entry.value)) {
+  if (!/^https?:\/\/[^/?#]/i.test(entry.value) || !URL.canParse(entry.value)) {
     throw ini.invalid(
       entry,
       'the address of an OpenTelemetry collector, such as http://127.0.0.1:4318',
