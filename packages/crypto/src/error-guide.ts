@@ -71,10 +71,10 @@ const GUIDE = {
   },
   CRYPTO_KEY_NOT_FOUND: {
     cause:
-      'No token or key has the label, several keys have it, or the token contains only one key of the pair.',
+      'No token or key matches the address, several do, or the token contains only one key of the pair.',
     evidence: '`cannot use the …` with the label; the message lists the tokens of the module.',
     remedy:
-      'List the keys with `pkcs11-tool --module PATH --token-label TOKEN --login --list-objects`. Both keys of the pair need the label.',
+      'List the keys with `pkcs11-tool --module PATH --token-label TOKEN --login --list-objects`. Both keys of the pair need the label, or the id.',
   },
   CRYPTO_WRONG_PIN: {
     cause: 'The PIN is wrong, locked, or not set.',

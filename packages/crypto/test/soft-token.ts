@@ -1,7 +1,7 @@
 /**
  * SoftHSM, a PKCS#11 module that keeps keys in files. Each use has a folder and a configuration of its own.
  */
-import { spawnSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -20,12 +20,19 @@ export const SOFTHSM: string | undefined = PLACES.find((path) => existsSync(path
 export const SOFTHSM_HINT: string =
   SOFTHSM === undefined ? ' (skipped: install the Debian package softhsm2)' : ''
 
+/** Whether `pkcs11-tool` is installed. */
+export const HAS_OPENSC: boolean = spawnSync('pkcs11-tool', ['--help']).error === undefined
+
 export interface SoftToken {
   readonly module: string
   readonly token: string
   readonly pin: string
   /** Stores a key pair, as text in PKCS#8. */
   addKey(label: string, pem: string): void
+  /** Creates a key pair that needs the PIN for each signature. Needs {@link HAS_OPENSC}. */
+  addCardKey(label: string): void
+  /** Compiles `wide-module.c` in front of this module, and returns its path. */
+  wideModule(): string
   dispose(): void
 }
 
@@ -58,6 +65,16 @@ export function createSoftToken(): SoftToken {
       const id = keys.toString(16).padStart(2, '0')
       run('--import', file, '--token', token, '--label', label, '--id', id, '--pin', pin)
       rmSync(file)
+    },
+    addCardKey(label) {
+      const login = ['--module', module, '--token-label', token, '--login', '--pin', pin]
+      const pair = ['--keypairgen', '--key-type', 'EC:secp256k1', '--label', label, '--always-auth']
+      execFileSync('pkcs11-tool', [...login, ...pair], { stdio: 'pipe' })
+    },
+    wideModule() {
+      const [source, path] = [join(import.meta.dirname, 'wide-module.c'), join(folder, 'wide.so')]
+      execFileSync('cc', ['-shared', '-fPIC', `-DREAL="${module}"`, '-o', path, source, '-ldl'])
+      return path
     },
     dispose: () => rmSync(folder, { recursive: true }),
   }

@@ -14,6 +14,9 @@ export async function openTokenKey(
   askPin: (token: string) => Promise<string>,
 ): Promise<Pkcs11Signer> {
   const { pinFile, ...place } = readPkcs11Uri(uri)
-  const pin = pinFile === undefined ? await askPin(place.token) : await passwordFromFile(pinFile)
+  const pin =
+    pinFile === undefined
+      ? await askPin(place.token || 'of the key')
+      : await passwordFromFile(pinFile)
   return openPkcs11Signer({ ...place, pin })
 }

@@ -12,6 +12,12 @@ type Koffi = typeof koffi
 /** Numbers of the type `CK_ULONG`, whose size depends on the platform. */
 export type Ulongs = BigUint64Array | Uint32Array
 
+/** Handles and slots can use all 64 bits, which a `number` does not have. */
+export const firstOf = (values: Ulongs): bigint => BigInt(values[0] ?? 0)
+
+/** PKCS#11 packs its structures on Windows, and only there (PKCS#11 2.40 §2.1). */
+const IS_PACKED = process.platform === 'win32'
+
 /** `CK_ATTRIBUTE` or `CK_MECHANISM`, which have the same layout. */
 export interface Item {
   readonly type: number
@@ -27,7 +33,9 @@ type Argument = number | bigint | null | Uint8Array | Ulongs | readonly Item[] |
  */
 const FUNCTIONS = {
   C_Initialize: [0, 's'],
+  C_GetInfo: [2, 'p'],
   C_GetSlotList: [4, 'bpp'],
+  C_GetSlotInfo: [5, 'up'],
   C_GetTokenInfo: [6, 'up'],
   C_OpenSession: [12, 'uuppp'],
   C_CloseSession: [13, 'u'],
@@ -80,6 +88,24 @@ export class Cryptoki {
     return this.#ulongBytes === 8 ? BigUint64Array.from(values, BigInt) : Uint32Array.from(values)
   }
 
+  /** Room for a list that a function returns. */
+  room(count: number): Ulongs {
+    return this.#ulongBytes === 8 ? new BigUint64Array(count) : new Uint32Array(count)
+  }
+
+  /** The `CK_ULONG` at this position of a structure. */
+  ulongAt(structure: Uint8Array, at: number): bigint {
+    const one = this.room(1)
+    new Uint8Array(one.buffer).set(structure.subarray(at, at + this.#ulongBytes))
+    return firstOf(one)
+  }
+
+  /** The position after a `CK_ULONG` that follows this many bytes of a structure. */
+  afterUlong(bytes: number): number {
+    const size = this.#ulongBytes
+    return (IS_PACKED ? bytes : Math.ceil(bytes / size) * size) + size
+  }
+
   /** Calls a function on another thread and returns its code. */
   async call(name: FunctionName, ...args: readonly Argument[]): Promise<number> {
     this.#inUse.add(args)
@@ -101,9 +127,14 @@ export class Cryptoki {
     if (code !== ReturnCode.ok) this.fail(name, code)
   }
 
+  /** The same as {@link call}, but blocks this thread. */
+  callNow(name: FunctionName, ...args: readonly Argument[]): number {
+    return this.#functions.get(name)?.(...args) ?? ReturnCode.ok
+  }
+
   /** The same as {@link run}, but blocks this thread. */
   runNow(name: FunctionName, ...args: readonly Argument[]): void {
-    const code = this.#functions.get(name)?.(...args) ?? ReturnCode.ok
+    const code = this.callNow(name, ...args)
     if (code !== ReturnCode.ok) this.fail(name, code)
   }
 
@@ -130,9 +161,7 @@ async function loadKoffi(path: string): Promise<Koffi> {
 }
 
 function functionsOf(native: Koffi, path: string): ReadonlyMap<string, NativeFunction> {
-  // PKCS#11 packs its structures on Windows, and only there (PKCS#11 2.40 §2.1).
-  const isPacked = process.platform === 'win32'
-  const struct = isPacked ? native.pack : native.struct
+  const struct = IS_PACKED ? native.pack : native.struct
   const item = struct({ type: 'ulong', value: 'void *', length: 'ulong' })
   const pointers = { create: 'void *', destroy: 'void *', lock: 'void *', unlock: 'void *' }
   const settings = struct({ ...pointers, flags: 'ulong', reserved: 'void *' })
@@ -145,7 +174,7 @@ function functionsOf(native: Koffi, path: string): ReadonlyMap<string, NativeFun
   ])
   const list = functionList(native, path)
   const pointerBytes = native.sizeof('void *')
-  const start = isPacked ? 2 : pointerBytes
+  const start = IS_PACKED ? 2 : pointerBytes
   const found = Object.entries(FUNCTIONS).map(([name, [position, letters]]) => {
     const types = Array.from(letters, (letter) => kinds.get(letter) ?? native.types.void)
     const pointer = native.decode(list, start + position * pointerBytes, 'void *')

@@ -13,4 +13,10 @@
  * @module
  */
 export { openPkcs11Signer, type Pkcs11Signer, type Pkcs11SignerOptions } from './signer.ts'
-export { isPkcs11Uri, type Pkcs11Key, type Pkcs11Uri, readPkcs11Uri } from './uri.ts'
+export {
+  isPkcs11Uri,
+  type Pkcs11Key,
+  type Pkcs11Uri,
+  readPkcs11Uri,
+  type TokenAttribute,
+} from './uri.ts'

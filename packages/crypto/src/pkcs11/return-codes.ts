@@ -7,6 +7,7 @@ export const ReturnCode = {
   pinLocked: 0xa4,
   userAlreadyLoggedIn: 0x100,
   userPinNotInitialized: 0x102,
+  bufferTooSmall: 0x150,
   alreadyInitialized: 0x191,
 } as const
 

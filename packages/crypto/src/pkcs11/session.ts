@@ -1,13 +1,11 @@
-import { fromUtf8, utf8 } from '@bcos-ts/common'
+import { toHex, utf8 } from '@bcos-ts/common'
 import { KeyNotFoundError, UnsupportedError, WrongPinError } from '../errors.ts'
 import { isSecp256k1PublicKey } from '../secp256k1.ts'
-import { Cryptoki, type Item } from './cryptoki.ts'
+import { Cryptoki, firstOf, type Item } from './cryptoki.ts'
 import { isAboutPin, meaningOf, ReturnCode } from './return-codes.ts'
+import { findToken } from './slots.ts'
+import type { Pkcs11Key } from './uri.ts'
 
-const SLOTS_MAX = 64
-const LABEL_BYTES = 32
-/** More than `CK_TOKEN_INFO` has on any platform. */
-const TOKEN_INFO_BYTES = 256
 /** More than the largest curve needs. */
 const EC_POINT_BYTES = 256
 const SIGNATURE_BYTES = 64
@@ -15,64 +13,112 @@ const SIGNATURE_BYTES = 64
 /** Constants of PKCS#11 2.40. */
 const SERIAL_SESSION = 4
 const USER = 1
-const Attribute = { class: 0, label: 3, ecPoint: 0x181 } as const
+const CONTEXT_SPECIFIC = 2
+const Attribute = {
+  class: 0,
+  label: 3,
+  id: 0x102,
+  ecPoint: 0x181,
+  alwaysAuthenticate: 0x202,
+} as const
 const KeyClass = { public: 2, private: 3 } as const
 const ECDSA: Item = { type: 0x1041, value: null, length: 0 }
+
+/** A key that signs. */
+export interface SecretKey {
+  readonly handle: bigint
+  /** Only for a key that needs it for each signature. */
+  readonly pin: Uint8Array | undefined
+}
+
+type KeyName = Pick<Pkcs11Key, 'key' | 'id'>
 
 /** A session with one token. It runs one operation at a time. */
 export class TokenSession {
   readonly #module: Cryptoki
   readonly #token: string
-  readonly #handle: number
+  readonly #handle: bigint
+  /** A refused PIN is not tried again, because the token would lock it. */
+  #refusal: WrongPinError | undefined
 
-  private constructor(module: Cryptoki, token: string, handle: number) {
+  private constructor(module: Cryptoki, token: string, handle: bigint) {
     this.#module = module
     this.#token = token
     this.#handle = handle
   }
 
-  /** Finds the token by its label. Throws `CRYPTO_KEY_MODULE` or `CRYPTO_KEY_NOT_FOUND`. */
-  static async open(modulePath: string, token: string): Promise<TokenSession> {
-    const module = await Cryptoki.load(modulePath)
-    const slot = await slotOf(module, token)
+  /** Throws `CRYPTO_KEY_MODULE` or `CRYPTO_KEY_NOT_FOUND`. */
+  static async open(place: Pkcs11Key): Promise<TokenSession> {
+    const module = await Cryptoki.load(place.module)
+    const { slot, label } = await findToken(module, place)
     const handle = module.ulongs(0)
     await module.run('C_OpenSession', slot, SERIAL_SESSION, null, null, handle)
-    return new TokenSession(module, token, Number(handle[0]))
+    return new TokenSession(module, label, firstOf(handle))
   }
 
   /** Throws `CRYPTO_WRONG_PIN`. */
   async logIn(pin: string): Promise<void> {
     const bytes = utf8(pin)
-    const code = await this.#module.call('C_Login', this.#handle, USER, bytes, bytes.length)
-    if (isAboutPin(code)) throw new WrongPinError(this.#token, meaningOf(code))
+    this.#assertLogin(await this.#module.call('C_Login', this.#handle, USER, bytes, bytes.length))
+  }
+
+  #assertLogin(code: number): void {
+    if (isAboutPin(code)) {
+      this.#refusal = new WrongPinError(this.#token, meaningOf(code))
+      throw this.#refusal
+    }
     // All sessions of a process with a token share the login.
     if (code !== ReturnCode.ok && code !== ReturnCode.userAlreadyLoggedIn) {
       this.#module.fail('C_Login', code)
     }
   }
 
-  /** Handle of the only key with this label. Throws `CRYPTO_KEY_NOT_FOUND`. */
-  async findKey(kind: keyof typeof KeyClass, label: string): Promise<number> {
+  /** Throws `CRYPTO_KEY_NOT_FOUND`. */
+  async findSecretKey(name: KeyName, pin: string): Promise<SecretKey> {
+    const handle = this.#only('private', name, await this.#find('private', name))
+    const value = new Uint8Array(1)
+    const flag: Item = { type: Attribute.alwaysAuthenticate, value, length: 1 }
+    // Old modules do not know the attribute.
+    const code = await this.#module.call('C_GetAttributeValue', this.#handle, handle, [flag], 1)
+    return { handle, pin: code === ReturnCode.ok && value[0] !== 0 ? utf8(pin) : undefined }
+  }
+
+  /** Throws `CRYPTO_KEY_NOT_FOUND`. */
+  async findPublicKey(name: KeyName): Promise<bigint> {
+    const found = await this.#find('public', name)
+    if (found.length > 0 || name.id === undefined) return this.#only('public', name, found)
+    // Cards give the keys of a pair the same id, but different labels.
+    const byId = { key: '', id: name.id }
+    return this.#only('public', byId, await this.#find('public', byId))
+  }
+
+  /** Up to two keys. */
+  async #find(kind: keyof typeof KeyClass, { key, id }: KeyName): Promise<readonly bigint[]> {
     const module = this.#module
-    const name = utf8(label)
-    const keyClass = module.ulongs(KeyClass[kind])
-    const wanted: readonly Item[] = [
-      { type: Attribute.class, value: keyClass, length: keyClass.byteLength },
-      { type: Attribute.label, value: name, length: name.length },
-    ]
-    const found = module.ulongs(0, 0)
+    const wanted = [itemOf(Attribute.class, module.ulongs(KeyClass[kind]))]
+    if (key !== '' || id === undefined) wanted.push(itemOf(Attribute.label, utf8(key)))
+    if (id !== undefined) wanted.push(itemOf(Attribute.id, id))
+    const found = module.room(2)
     const count = module.ulongs(0)
     await module.run('C_FindObjectsInit', this.#handle, wanted, wanted.length)
     await module.run('C_FindObjects', this.#handle, found, found.length, count)
     await module.run('C_FindObjectsFinal', this.#handle)
-    const what = `${kind} key ${label} in the token ${this.#token}`
-    if (Number(count[0]) === 0) throw new KeyNotFoundError(what, 'no key has this label')
-    if (Number(count[0]) > 1) throw new KeyNotFoundError(what, 'several keys have this label')
-    return Number(found[0])
+    return [...found].slice(0, Number(count[0])).map(BigInt)
+  }
+
+  #only(kind: keyof typeof KeyClass, { key, id }: KeyName, found: readonly bigint[]): bigint {
+    const [only] = found
+    if (only !== undefined && found.length === 1) return only
+    const name = id === undefined ? key : `${key} with the id ${toHex(id)}`.trim()
+    const mark = id === undefined ? 'label' : key === '' ? 'id' : 'label and id'
+    throw new KeyNotFoundError(
+      `${kind} key ${name} in the token ${this.#token}`,
+      `${only === undefined ? 'no key has' : 'several keys have'} this ${mark}`,
+    )
   }
 
   /** X || Y of a public key on secp256k1. Throws `CRYPTO_UNSUPPORTED` for other curves. */
-  async readPublicKey(key: number): Promise<Uint8Array> {
+  async readPublicKey(key: bigint): Promise<Uint8Array> {
     const value = new Uint8Array(EC_POINT_BYTES)
     const point: Item = { type: Attribute.ecPoint, value, length: value.length }
     await this.#module.run('C_GetAttributeValue', this.#handle, key, [point], 1)
@@ -85,23 +131,34 @@ export class TokenSession {
   }
 
   /** r || s with any s. */
-  async sign(key: number, digest: Uint8Array): Promise<Uint8Array> {
+  async sign({ handle, pin }: SecretKey, digest: Uint8Array): Promise<Uint8Array> {
+    if (this.#refusal !== undefined) throw this.#refusal
     const module = this.#module
     const signature = new Uint8Array(SIGNATURE_BYTES)
-    const length = module.ulongs(signature.length)
-    await module.run('C_SignInit', this.#handle, [ECDSA], key)
-    await module.run('C_Sign', this.#handle, digest, digest.length, signature, length)
+    const signing = [this.#handle, digest, digest.length, signature, module.ulongs(SIGNATURE_BYTES)]
+    await module.run('C_SignInit', this.#handle, [ECDSA], handle)
+    const login =
+      pin && (await module.call('C_Login', this.#handle, CONTEXT_SPECIFIC, pin, pin.length))
+    this.#assertSigned(await module.call('C_Sign', ...signing), login)
     return signature
   }
 
   /** The same as {@link sign}, but blocks this thread. */
-  signNow(key: number, digest: Uint8Array): Uint8Array {
+  signNow({ handle, pin }: SecretKey, digest: Uint8Array): Uint8Array {
+    if (this.#refusal !== undefined) throw this.#refusal
     const module = this.#module
     const signature = new Uint8Array(SIGNATURE_BYTES)
-    const length = module.ulongs(signature.length)
-    module.runNow('C_SignInit', this.#handle, [ECDSA], key)
-    module.runNow('C_Sign', this.#handle, digest, digest.length, signature, length)
+    const signing = [this.#handle, digest, digest.length, signature, module.ulongs(SIGNATURE_BYTES)]
+    module.runNow('C_SignInit', this.#handle, [ECDSA], handle)
+    const login = pin && module.callNow('C_Login', this.#handle, CONTEXT_SPECIFIC, pin, pin.length)
+    this.#assertSigned(module.callNow('C_Sign', ...signing), login)
     return signature
+  }
+
+  /** `C_Sign` is also called after a failed login, because only it ends the operation. */
+  #assertSigned(code: number, login: number = ReturnCode.ok): void {
+    this.#assertLogin(login)
+    if (code !== ReturnCode.ok) this.#module.fail('C_Sign', code)
   }
 
   async close(): Promise<void> {
@@ -110,19 +167,6 @@ export class TokenSession {
   }
 }
 
-async function slotOf(module: Cryptoki, token: string): Promise<number> {
-  const slots = module.ulongs(...Array.from({ length: SLOTS_MAX }, () => 0))
-  const count = module.ulongs(SLOTS_MAX)
-  await module.run('C_GetSlotList', 1, slots, count)
-  const labels: string[] = []
-  for (const slot of Array.from(slots, Number).slice(0, Number(count[0]))) {
-    const info = new Uint8Array(TOKEN_INFO_BYTES)
-    // A reader may contain a card that the module does not know.
-    if ((await module.call('C_GetTokenInfo', slot, info)) !== ReturnCode.ok) continue
-    const label = fromUtf8(info.subarray(0, LABEL_BYTES)).trimEnd()
-    if (label === token) return slot
-    if (label !== '') labels.push(label)
-  }
-  const others = labels.length === 0 ? 'the module has no token' : `it has ${labels.join(', ')}`
-  throw new KeyNotFoundError(`token ${token}`, others)
+function itemOf(type: number, value: NonNullable<Item['value']>): Item {
+  return { type, value, length: value.byteLength }
 }

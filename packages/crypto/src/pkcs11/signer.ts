@@ -2,12 +2,12 @@ import { ForeignSignatureError } from '../errors.ts'
 import { nativeEcdsa } from '../node/native-ecdsa.ts'
 import { assertDigest, portableEcdsa } from '../secp256k1.ts'
 import { type BlockingSigner, ecdsaSignatureOf, type Signer } from '../signer.ts'
-import { TokenSession } from './session.ts'
+import { type SecretKey, TokenSession } from './session.ts'
 import type { Pkcs11Key } from './uri.ts'
 
 /** A key in a hardware token, and the secret that unlocks it. */
 export interface Pkcs11SignerOptions extends Pkcs11Key {
-  /** PIN of the token's user. */
+  /** PIN of the token's user. It stays in memory only for a key with `CKA_ALWAYS_AUTHENTICATE`. */
   readonly pin: string
 }
 
@@ -21,16 +21,16 @@ export interface Pkcs11Signer extends Signer, BlockingSigner {
 }
 
 /**
- * Opens a key on secp256k1 in a token. The token needs both keys of the pair, with the same label. Throws
+ * Opens a key on secp256k1 in a token. The token needs both keys of the pair, with the same label or id. Throws
  * `CRYPTO_KEY_MODULE`, `CRYPTO_KEY_NOT_FOUND`, `CRYPTO_WRONG_PIN`, and `CRYPTO_UNSUPPORTED` for a key on another curve.
  */
 export async function openPkcs11Signer(options: Pkcs11SignerOptions): Promise<Pkcs11Signer> {
-  const { module, token, key, pin } = options
-  const session = await TokenSession.open(module, token)
+  const { pin } = options
+  const session = await TokenSession.open(options)
   try {
     await session.logIn(pin)
-    const secretKey = await session.findKey('private', key)
-    const publicKey = await session.readPublicKey(await session.findKey('public', key))
+    const secretKey = await session.findSecretKey(options, pin)
+    const publicKey = await session.readPublicKey(await session.findPublicKey(options))
     return new TokenSigner(session, { secretKey, publicKey })
   } catch (error) {
     await session.close()
@@ -39,15 +39,14 @@ export async function openPkcs11Signer(options: Pkcs11SignerOptions): Promise<Pk
 }
 
 interface TokenKeys {
-  /** Handle of the key in the session. */
-  readonly secretKey: number
+  readonly secretKey: SecretKey
   readonly publicKey: Uint8Array
 }
 
 class TokenSigner implements Pkcs11Signer {
   readonly publicKey: Uint8Array
   readonly #session: TokenSession
-  readonly #secretKey: number
+  readonly #secretKey: SecretKey
   readonly #verifier = nativeEcdsa() ?? portableEcdsa
   #last: Promise<unknown> = Promise.resolve()
 

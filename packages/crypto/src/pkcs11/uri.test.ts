@@ -19,13 +19,31 @@ describe('the address of a key in a PKCS#11 module', () => {
     expect(readPkcs11Uri(odd)).toEqual({ module: 'm.so', token: '银行', key: 'a;b?c=d' })
   })
 
+  it('takes the attributes that p11tool prints, and a key by its id', () => {
+    const path = 'model=SoftHSM%20v2;serial=01;slot-id=07;library-version=2;id=%FF%00a'
+    expect(readPkcs11Uri(`pkcs11:${path}?module-path=m.so&module-name=m&x-vendor=1`)).toEqual({
+      module: 'm.so',
+      token: '',
+      tokenAttributes: {
+        model: 'SoftHSM v2',
+        serial: '01',
+        'slot-id': '7',
+        'library-version': '2.0',
+      },
+      key: '',
+      id: Uint8Array.of(0xff, 0, 0x61),
+    })
+  })
+
   it.each([
     ['account/alice.pem', 'it does not start with pkcs11:'],
     ['pkcs11:', 'module-path is missing'],
     [`pkcs11:token=bank?module-path=${MODULE}`, 'object is missing'],
     [`pkcs11:token=;object=alice?module-path=${MODULE}`, 'token is missing'],
     [`pkcs11:token=bank;object=alice;type=cert?module-path=${MODULE}`, 'private'],
-    [`pkcs11:token=bank;object=alice;serial=1?module-path=${MODULE}`, 'serial is not one of'],
+    [`pkcs11:token=bank;object=alice;colour=1?module-path=${MODULE}`, 'colour is not one of'],
+    [`pkcs11:slot-id=0x1;object=alice?module-path=${MODULE}`, 'not a decimal number'],
+    [`pkcs11:id=%1?module-path=${MODULE}`, 'invalid % sequence'],
     [`pkcs11:token=%E9;object=alice?module-path=${MODULE}`, 'invalid % sequence'],
   ])('explains what is wrong with %s', (uri, reason) => {
     expect(() => readPkcs11Uri(uri)).toThrow(reason)

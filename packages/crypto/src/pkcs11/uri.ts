@@ -2,16 +2,36 @@
  * Addresses of keys in PKCS#11 modules (RFC 7512): `pkcs11:token=bank;object=alice?module-path=/usr/lib/module.so`.
  * @module
  */
+import { concatBytes, fromHex, utf8 } from '@bcos-ts/common'
 import { InvalidKeyUriError } from '../errors.ts'
+
+const TOKEN_ATTRIBUTES = [
+  'manufacturer',
+  'model',
+  'serial',
+  'slot-id',
+  'slot-description',
+  'slot-manufacturer',
+  'library-description',
+  'library-manufacturer',
+  'library-version',
+] as const
+
+/** What selects a token beside its label, with the names of RFC 7512. */
+export type TokenAttribute = (typeof TOKEN_ATTRIBUTES)[number]
 
 /** Where a key is. */
 export interface Pkcs11Key {
   /** Path of the PKCS#11 module of the vendor, such as `/usr/lib/softhsm/libsofthsm2.so`. */
   readonly module: string
-  /** Label of the token. */
+  /** Label of the token. Empty for the only token that matches `tokenAttributes`. */
   readonly token: string
-  /** Label of the key pair. */
+  /** All of them must match. `slot-id` is decimal, and `library-version` is `major.minor`. */
+  readonly tokenAttributes?: Readonly<Partial<Record<TokenAttribute, string>>>
+  /** Label of the key pair. It can be empty when there is an `id`. */
   readonly key: string
+  /** `CKA_ID` of the key pair. */
+  readonly id?: Uint8Array
 }
 
 /** What a `pkcs11:` URI (RFC 7512) says about a key. */
@@ -21,8 +41,13 @@ export interface Pkcs11Uri extends Pkcs11Key {
 }
 
 const SCHEME = 'pkcs11:'
-const PATH_NAMES: ReadonlySet<string> = new Set(['token', 'object', 'type'])
-const QUERY_NAMES: ReadonlySet<string> = new Set(['module-path', 'pin-source'])
+const PATH_NAMES: ReadonlySet<string> = new Set([
+  'token',
+  'object',
+  'type',
+  'id',
+  ...TOKEN_ATTRIBUTES,
+])
 
 /** Whether a text is the address of a key in a PKCS#11 module, and not the path of a file. */
 export function isPkcs11Uri(text: string): boolean {
@@ -33,31 +58,40 @@ export function isPkcs11Uri(text: string): boolean {
 export function readPkcs11Uri(uri: string): Pkcs11Uri {
   if (!isPkcs11Uri(uri)) throw new InvalidKeyUriError(`it does not start with ${SCHEME}`)
   const [path = '', query = ''] = uri.slice(SCHEME.length).split(/\?(.*)/s)
-  const parts = new Map([
-    ...attributesOf(path, ';', PATH_NAMES),
-    ...attributesOf(query, '&', QUERY_NAMES),
-  ])
-  const required = (name: string): string => {
-    const value = parts.get(name)
-    if (value === undefined || value === '') throw new InvalidKeyUriError(`${name} is missing`)
-    return value
+  const [selectors, options] = [attributesOf(path, ';'), attributesOf(query, '&')]
+  // An unknown selector matches nothing. Unknown options, such as those of vendors, have no effect.
+  const unknown = [...selectors.keys()].find((name) => !PATH_NAMES.has(name))
+  if (unknown !== undefined) {
+    throw new InvalidKeyUriError(`${unknown} is not one of ${[...PATH_NAMES].join(', ')}`)
   }
-  const kind = parts.get('type') ?? 'private'
-  if (kind !== 'private') throw new InvalidKeyUriError('the type of a key that signs is private')
-  const pinFile = parts.get('pin-source')?.replace(/^file:(?:\/\/(?=\/))?/, '')
+  const module = required(options, 'module-path')
+  if (decoded('type', selectors.get('type') ?? 'private') !== 'private') {
+    throw new InvalidKeyUriError('the type of a key that signs is private')
+  }
+  const id = selectors.get('id')
+  const source = options.get('pin-source')
+  const tokenAttributes = TOKEN_ATTRIBUTES.flatMap((name) => {
+    const value = selectors.get(name)
+    return value === undefined ? [] : [[name, normalised(name, decoded(name, value))] as const]
+  })
+  const hasOthers = tokenAttributes.length > 0
+  const token = selectors.get('token')
+  if (token === '' && !hasOthers) throw new InvalidKeyUriError('token is missing')
   return {
-    module: required('module-path'),
-    token: required('token'),
-    key: required('object'),
-    ...(pinFile !== undefined && { pinFile }),
+    module,
+    token: decoded('token', token ?? ''),
+    key: id ? decoded('object', selectors.get('object') ?? '') : required(selectors, 'object'),
+    ...(id && { id: bytesOf(id) }),
+    ...(hasOthers && { tokenAttributes: Object.fromEntries(tokenAttributes) }),
+    ...(source !== undefined && {
+      pinFile: decoded('pin-source', source).replace(/^file:(?:\/\/(?=\/))?/, ''),
+    }),
   }
 }
 
-function* attributesOf(
-  text: string,
-  separator: string,
-  known: ReadonlySet<string>,
-): Generator<readonly [string, string]> {
+/** The values are not decoded yet. */
+function attributesOf(text: string, separator: string): ReadonlyMap<string, string> {
+  const attributes = new Map<string, string>()
   for (const part of text.split(separator)) {
     if (part === '') continue
     const [name = '', value = ''] = part.split(/=(.*)/s)
@@ -66,11 +100,32 @@ function* attributesOf(
         'a PIN in the address can be seen by others: write it into a file, and name the file with pin-source',
       )
     }
-    if (!known.has(name)) {
-      throw new InvalidKeyUriError(`${name} is not one of ${[...known].join(', ')}`)
-    }
-    yield [name, decoded(name, value)]
+    attributes.set(name, value)
   }
+  return attributes
+}
+
+function required(attributes: ReadonlyMap<string, string>, name: string): string {
+  const value = attributes.get(name) ?? ''
+  if (value === '') throw new InvalidKeyUriError(`${name} is missing`)
+  return decoded(name, value)
+}
+
+/** Numbers in the form in which they are compared. A version without its minor part means 0. */
+function normalised(name: TokenAttribute, value: string): string {
+  if (name !== 'slot-id' && name !== 'library-version') return value
+  const [, first, minor = '0'] =
+    (name === 'slot-id' ? /^(\d+)$/ : /^(\d+)(?:\.(\d+))?$/).exec(value) ?? []
+  if (first === undefined) throw new InvalidKeyUriError(`${name} is not a decimal number`)
+  return name === 'slot-id' ? `${BigInt(first)}` : `${Number(first)}.${Number(minor)}`
+}
+
+/** An id is any bytes, not text. */
+function bytesOf(value: string): Uint8Array {
+  const pieces = value.split(/%([\da-f]{2})/i)
+  return concatBytes(
+    ...pieces.map((piece, i) => (i % 2 === 1 ? fromHex(piece) : utf8(decoded('id', piece)))),
+  )
 }
 
 function decoded(name: string, value: string): string {

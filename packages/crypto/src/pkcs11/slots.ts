@@ -1,0 +1,118 @@
+/**
+ * Finds a token among the slots of a module.
+ * @module
+ */
+import { fromUtf8 } from '@bcos-ts/common'
+import { KeyNotFoundError } from '../errors.ts'
+import type { Cryptoki } from './cryptoki.ts'
+import { ReturnCode } from './return-codes.ts'
+import type { Pkcs11Key, TokenAttribute } from './uri.ts'
+
+/** More than `CK_INFO`, `CK_SLOT_INFO` and `CK_TOKEN_INFO` have on any platform. */
+const INFO_BYTES = 256
+/** In `CK_TOKEN_INFO`, after its four texts. */
+const FLAGS_AT = 96
+const TOKEN_INITIALIZED = 0x400n
+
+type Attributes = Partial<Record<TokenAttribute, string>>
+
+export interface Token {
+  readonly slot: bigint
+  readonly label: string
+  readonly has: Readonly<Record<string, string>>
+}
+
+/** Throws `CRYPTO_KEY_NOT_FOUND`. Without a label only one token may match, because a wrong PIN can lock another. */
+export async function findToken(
+  module: Cryptoki,
+  { token, tokenAttributes = {} }: Pick<Pkcs11Key, 'token' | 'tokenAttributes'>,
+): Promise<Token> {
+  const wanted = Object.entries(tokenAttributes)
+  const tokens = await tokensOf(
+    module,
+    wanted.map(([name]) => name),
+  )
+  const found = tokens.filter(
+    ({ label, has }) =>
+      (token === '' || label === token) && wanted.every(([name, value]) => has[name] === value),
+  )
+  const [first] = found
+  if (first !== undefined && (token !== '' || found.length === 1)) return first
+  const what = ['token', token, shown(wanted)].filter((part) => part !== '').join(' ')
+  const names = (first === undefined ? tokens : found).map(({ label, has }) =>
+    wanted.length === 0 ? label : `${label} (${shown(wanted.map(([name]) => [name, has[name]]))})`,
+  )
+  if (names.length === 0) throw new KeyNotFoundError(what, 'the module has no token')
+  throw new KeyNotFoundError(
+    what,
+    `${first === undefined ? 'it has' : 'several match:'} ${names.join(', ')}`,
+  )
+}
+
+/** Initialised tokens, with at least these attributes. */
+async function tokensOf(module: Cryptoki, names: readonly string[]): Promise<readonly Token[]> {
+  const asks = (start: string): boolean => names.some((name) => name.startsWith(start))
+  const library = asks('library-') ? await libraryAttributes(module) : {}
+  const tokens: Token[] = []
+  for (const slot of await slotsOf(module)) {
+    const info = new Uint8Array(INFO_BYTES)
+    // A reader may contain a card that the module does not know.
+    if ((await module.call('C_GetTokenInfo', slot, info)) !== ReturnCode.ok) continue
+    const label = textAt(info, 0, 32)
+    if (label === '' && (module.ulongAt(info, FLAGS_AT) & TOKEN_INITIALIZED) === 0n) continue
+    const has = {
+      ...library,
+      ...(asks('slot-') && (await slotAttributes(module, slot))),
+      manufacturer: textAt(info, 32, 32),
+      model: textAt(info, 64, 16),
+      serial: textAt(info, 80, 16),
+    }
+    tokens.push({ slot, label, has })
+  }
+  return tokens
+}
+
+const shown = (pairs: readonly (readonly (string | undefined)[])[]): string =>
+  pairs.map((pair) => pair.join('=')).join(';')
+
+/** Slots with a token. Their number can grow between the two calls (PKCS#11 2.40 §5.5). */
+async function slotsOf(module: Cryptoki): Promise<readonly bigint[]> {
+  for (;;) {
+    const count = module.ulongs(0)
+    await module.run('C_GetSlotList', 1, null, count)
+    if (Number(count[0]) === 0) return []
+    const slots = module.room(Number(count[0]))
+    const code = await module.call('C_GetSlotList', 1, slots, count)
+    if (code === ReturnCode.ok) return [...slots].slice(0, Number(count[0])).map(BigInt)
+    if (code !== ReturnCode.bufferTooSmall) module.fail('C_GetSlotList', code)
+  }
+}
+
+async function slotAttributes(module: Cryptoki, slot: bigint): Promise<Attributes> {
+  const info = new Uint8Array(INFO_BYTES)
+  await module.run('C_GetSlotInfo', slot, info)
+  return {
+    'slot-id': String(slot),
+    'slot-description': textAt(info, 0, 64),
+    'slot-manufacturer': textAt(info, 64, 32),
+  }
+}
+
+async function libraryAttributes(module: Cryptoki): Promise<Attributes> {
+  const info = new Uint8Array(INFO_BYTES)
+  await module.run('C_GetInfo', info)
+  // A version of two bytes, the manufacturer and flags come first.
+  const at = module.afterUlong(34)
+  return {
+    'library-manufacturer': textAt(info, 2, 32),
+    'library-description': textAt(info, at, 32),
+    'library-version': `${info[at + 32]}.${info[at + 33]}`,
+  }
+}
+
+/** Texts are padded with spaces, and by some modules with zeros. */
+function textAt(info: Uint8Array, start: number, length: number): string {
+  return fromUtf8(info.subarray(start, start + length))
+    .replaceAll('\0', ' ')
+    .trimEnd()
+}
