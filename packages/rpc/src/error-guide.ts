@@ -35,7 +35,7 @@ export const rpcErrorGuide: Readonly<Record<RpcErrorCode, ErrorGuide>> = {
   RPC_INTERNAL: {
     cause:
       'The method failed, for example because a transaction was refused, or because a text is not a hash, address or number.',
-    evidence: 'Error -32603, `INTERNAL_ERROR: : INTERNAL_ERROR: : ` followed by the reason.',
+    evidence: 'Error -32603, `INTERNAL_ERROR: ` followed by the reason.',
     remedy:
       'Read the reason after the prefix. For a reason such as BlockLimitCheckFailed or TransactionNonceCheckFail, see the transaction status of that name.',
   },

@@ -19,8 +19,8 @@ const FAILURES = {
     -32_604,
     'PROCEDURE_IS_METHOD: The requested notification is declared as a method',
   ],
-  // SDKs search for text after this prefix, which C++ nodes write twice.
-  RPC_INTERNAL: [-32_603, 'INTERNAL_ERROR: : INTERNAL_ERROR: : '],
+  // SDKs search only the text after this prefix, which C++ nodes write twice.
+  RPC_INTERNAL: [-32_603, 'INTERNAL_ERROR: '],
   RPC_GROUP_NOT_FOUND: [-40_001, 'GroupID does not exist'],
   RPC_BLOCK_HASH_NOT_FOUND: [-40_003, 'BlockHash does not exist'],
   RPC_BLOCK_NUMBER_NOT_FOUND: [-40_004, 'BlockNumber does not exist'],

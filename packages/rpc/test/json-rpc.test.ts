@@ -312,7 +312,7 @@ describe('calls', () => {
     expect(await ask(rpc, 'getBlockNumber', [1])).toMatchObject({
       error: {
         code: -32_603,
-        message: 'INTERNAL_ERROR: : INTERNAL_ERROR: : the storage is not started',
+        message: 'INTERNAL_ERROR: the storage is not started',
       },
     })
     failWith(new TypeError('x is not a function'))

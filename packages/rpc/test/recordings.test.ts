@@ -125,7 +125,7 @@ describe('recorded exchanges', () => {
     const answer: Exchange['response'] = JSON.parse(text)
     if (response.error?.code === -32_603) {
       expect(answer).toMatchObject({ id: 1, error: { code: -32_603, data: null } })
-      expect(answer.error?.message).toMatch(/^INTERNAL_ERROR: : INTERNAL_ERROR: : ./)
+      expect(answer.error?.message).toMatch(/^INTERNAL_ERROR: (?!:|INTERNAL_ERROR)./)
       for (const word of words.filter((one) => response.error?.message.includes(one))) {
         expect(answer.error?.message).toContain(word)
       }

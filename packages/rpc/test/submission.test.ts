@@ -38,7 +38,7 @@ describe('a transaction that is refused', () => {
     expect(answer.error).toEqual({
       code: -32_603,
       data: null,
-      message: `INTERNAL_ERROR: : INTERNAL_ERROR: : ${words}`,
+      message: `INTERNAL_ERROR: ${words}`,
     })
     expect(receipts).toEqual([])
   })
@@ -84,7 +84,7 @@ describe('a transaction that is refused', () => {
     const now = submitter('now')
     now.service.isFarBehind = true
     expect(await ask(now.rpc, 'sendRawTransaction', [1, raw], now.caller)).toMatchObject({
-      error: { message: 'INTERNAL_ERROR: : INTERNAL_ERROR: : ImportResult::NodeIsSyncing' },
+      error: { message: 'INTERNAL_ERROR: ImportResult::NodeIsSyncing' },
     })
     const later = submitter('later')
     later.service.isFarBehind = true
