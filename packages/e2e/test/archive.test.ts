@@ -50,6 +50,13 @@ async function restart(node: NodeProcess): Promise<void> {
   await until('the node answers', 60_000, async () => (await node.height()) !== undefined)
 }
 
+async function expectExport({ folder }: NodeProcess): Promise<void> {
+  const tables = join(archive, '..', 'tables')
+  expect(await bcosTs(['export', folder, '--to', tables])).toMatchObject({ exitCode: 0 })
+  expect(readFileSync(join(tables, 't_fruit.csv'), 'utf8')).toContain('fruit 1,1')
+  rmSync(tables, { recursive: true })
+}
+
 const archiveTo = (node: NodeProcess, before: number) =>
   bcosTs(['archive', node.folder, '--before', String(before), '--to', archive])
 
@@ -91,6 +98,15 @@ describe('an archive of old blocks', { tags: 'long' }, () => {
     mkdirSync(archive)
     await restart(node)
     await expect(answersOf(node, 2)).rejects.toThrow(/archive/)
+    const backups = join(archive, '..', 'incomplete')
+    for (const args of [['verify'], ['backup', '--to', backups]]) {
+      const { err } = await bcosTs([...args, node.folder])
+      expect(err).toMatch(/^error: .* with block \d+ is missing.*STORAGE_ARCHIVE/)
+    }
+    await expectExport(node)
+    await node.stop()
+    await expectExport(node)
+    await restart(node)
     await new Tables(node.client, account).insert('t_fruit', 'last', { price: '1' })
     rmSync(archive, { recursive: true })
     renameSync(away, archive)

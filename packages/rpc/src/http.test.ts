@@ -128,6 +128,24 @@ describe('HTTP', () => {
     expect([answer.status, await answer.text()]).toEqual([409, 'another backup is running'])
   })
 
+  it('tells the client of a download why it ended early', async () => {
+    await server.stop()
+    async function* breakOff(): AsyncIterable<Uint8Array> {
+      yield new Uint8Array(1)
+      throw new BcosError('MISSING', 'a file is missing', { details: {} })
+    }
+    const management = { token: 'secret', file: '/node0/management.token' }
+    await serve({ management, downloads: { '/backup': breakOff } })
+    const get = async (path: string, id: string, token = 'secret') => {
+      const headers = { authorization: `Bearer ${token}`, 'download-id': id }
+      return (await fetch(`http://127.0.0.1:${server.port}${path}`, { headers })).text()
+    }
+    await expect(get('/backup', '1')).rejects.toThrow(TypeError)
+    expect(await get('/download-failure', '1')).toBe('a file is missing (MISSING)')
+    expect(await get('/download-failure', '2')).not.toContain('missing')
+    expect(await get('/download-failure', '1', 'wrong')).not.toContain('missing')
+  })
+
   it('answers on every path, and several requests on one connection', async () => {
     const body = '{"jsonrpc":"2.0","method":"getGroupList","params":[],"id":1}'
     expect((await send('POST', body, '/any/path?x=1')).status).toBe(200)

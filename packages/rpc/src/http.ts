@@ -32,6 +32,7 @@ import {
 import { answerMemory, type ClientMemory, requestMemory } from './clients/client-memory.ts'
 import { ConnectionShare, type Place } from './clients/connection-share.ts'
 import { writePieces } from './clients/write-pieces.ts'
+import { DownloadFailures, FAILURE_PATH } from './download-failures.ts'
 import { RpcError, RpcListenFailedError } from './errors.ts'
 import type { JsonRpc } from './json-rpc.ts'
 import { downloadRefusal, type ManagementAccess, managementRefusal } from './management-access.ts'
@@ -128,6 +129,7 @@ export class HttpServer implements Startable {
   readonly #places = new WeakMap<Duplex, Place>()
   /** Connections that switched to another protocol. */
   readonly #upgraded = new Set<Duplex>()
+  readonly #failures = new DownloadFailures()
   #stopCare: (() => void) | undefined
 
   constructor(init: HttpServerInit, { rpc, logger }: HttpServerComponents) {
@@ -265,7 +267,7 @@ export class HttpServer implements Startable {
 
   #serve(request: IncomingMessage, response: ServerResponse): void {
     const [path = '', query] = (request.url ?? '').split('?', 2)
-    const { probes = {}, downloads = {} } = this.#init
+    const { probes = {}, downloads = {}, management } = this.#init
     const probe = Object.hasOwn(probes, path) ? probes[path] : undefined
     const download = Object.hasOwn(downloads, path) ? downloads[path] : undefined
     const parameters = new URLSearchParams(query)
@@ -274,6 +276,9 @@ export class HttpServer implements Startable {
       respond(response, isOk ? 200 : 503, JSON.stringify(details))
     } else if (download !== undefined) {
       void this.#download(request, response, () => download(parameters))
+    } else if (path === FAILURE_PATH && downloadRefusal(request, management) === undefined) {
+      const reason = this.#failures.reasonFor(request)
+      respond(response, reason === undefined ? 404 : 200, reason ?? 'no such download has failed')
     } else this.#refuse(request, response)
   }
 
@@ -306,6 +311,7 @@ export class HttpServer implements Startable {
       await pipeline(bytes, response)
     } catch (error) {
       // The client detects the missing end.
+      this.#failures.note(request, error)
       this.#log.warn('A download ended early', { url: request.url, reason: messageOf(error) })
     }
     if (place !== undefined) place.isBusy = false

@@ -1,11 +1,15 @@
 import { assert, toHex } from '@bcos-ts/common'
-import type { BlockStore, StorageSnapshot, TableStorage } from '@bcos-ts/protocol/ports'
+import { SystemTableName } from '@bcos-ts/protocol'
+import type { BlockStore, RowsOfKey, StorageSnapshot, TableStorage } from '@bcos-ts/protocol/ports'
 import { type BackupCipher, encodeBackup } from '@bcos-ts/storage-crud/backup'
 import type { DataEncryption } from '../encryption/data-encryption.ts'
 import { recordedParts } from '../group-data.ts'
 
 /** The header of a backup has 4096 bytes at most. */
 const PARTS_MAX = 100
+
+/** As `since`: all rows except the blocks, so that no archive is read. Such a stream cannot be restored. */
+export const WITHOUT_BLOCKS = -2
 
 /** The open data of a group. */
 export interface BackupSource {
@@ -61,9 +65,16 @@ export function backupOf(
   }
   return (async function* () {
     try {
-      yield* encodeBackup(header, snapshot.scan(), cipher)
+      const rows = since === WITHOUT_BLOCKS ? withoutBlocks(snapshot) : snapshot.scan()
+      yield* encodeBackup(header, rows, cipher)
     } finally {
       await snapshot.close()
     }
   })()
+}
+
+async function* withoutBlocks(snapshot: StorageSnapshot): AsyncIterable<RowsOfKey> {
+  for await (const one of snapshot.scanWithoutArchive?.() ?? snapshot.scan()) {
+    if (one.table !== SystemTableName.hashToBlock) yield one
+  }
 }

@@ -1,4 +1,4 @@
-import { messageOf, type Startable, type Timers } from '@bcos-ts/common'
+import { isBcosError, messageOf, type Startable, type Timers } from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
 import { BackupFailedError } from '../errors.ts'
 import type { ThreadProgram } from '../thread-program.ts'
@@ -34,7 +34,7 @@ export class BackupThreads implements Startable {
       data: { ...data, job },
       timers: this.#timers,
     })
-    const ask = (): Promise<Uint8Array | string | undefined> => thread.call('next').catch(messageOf)
+    const ask = (): Promise<Uint8Array | string | undefined> => thread.call('next').catch(reasonOf)
     this.#running.add(thread)
     try {
       // The thread prepares the next part while this one is sent.
@@ -53,3 +53,6 @@ export class BackupThreads implements Startable {
     }
   }
 }
+
+const reasonOf = (error: unknown): string =>
+  isBcosError(error) ? `${error.message} (${error.code})` : messageOf(error)

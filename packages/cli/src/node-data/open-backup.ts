@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { backupStream, openData } from '@bcos-ts/chain-data'
+import { backupStream, downloadBackup, openData } from '@bcos-ts/chain-data'
 import { toHex } from '@bcos-ts/common'
 import { openBlockStore } from '@bcos-ts/ledger'
 import { archiveOf, type NodeFolder } from '@bcos-ts/node'
@@ -27,18 +27,11 @@ async function download(
 ): Promise<AsyncIterable<Uint8Array>> {
   const tokenFile = join(files.folder, 'management.token')
   const token = existsSync(tokenFile) ? readFileSync(tokenFile, 'utf8').trim() : ''
-  const response = await fetch(`${urlOfNode(files)}/backup?group=${groupId}&since=${since}`, {
-    headers: { authorization: `Bearer ${token}` },
-  }).catch(() => {
-    throw new ProbeFailedError(
-      `the node has ended the backup of group ${groupId}: its log says why`,
-    )
-  })
-  if (!response.ok || response.body === null) {
-    const reason = await response.text()
-    throw new ProbeFailedError(`the node does not return a backup of group ${groupId}: ${reason}`)
-  }
-  return response.body
+  const answer = await downloadBackup({ url: urlOfNode(files), token, groupId, since })
+  if ('bytes' in answer) return answer.bytes
+  throw new ProbeFailedError(
+    `the node does not return a backup of group ${groupId}: ${answer.refusal}`,
+  )
 }
 
 async function readStopped(

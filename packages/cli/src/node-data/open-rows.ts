@@ -1,4 +1,4 @@
-import { rowsOfSeries } from '@bcos-ts/chain-data'
+import { rowsOfSeries, WITHOUT_BLOCKS } from '@bcos-ts/chain-data'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
@@ -27,7 +27,8 @@ export async function openRows(
   const terms = { groupId, suite: node.suite, rules }
   const cipher = node.encryption?.entries
   if (backups === undefined) {
-    return { ...(await decodeBackup(await openBackup(node, groupId), folder, cipher)), ...terms }
+    const bytes = await openBackup(node, groupId, feature === 'export' ? WITHOUT_BLOCKS : -1)
+    return { ...(await decodeBackup(bytes, folder, cipher)), ...terms }
   }
   const series = backupSeries(backups, groupId)
   const { header } = series.at(-1) ?? series[0]

@@ -90,5 +90,7 @@ export interface StorageSnapshot extends Pick<TableStorage, 'select' | 'committe
   rowsOf?(table: string, from: ByteText): AsyncIterable<RowsOfKey>
   /** The rows outside of some tables, by ascending table and key. Absent where keys have no order. */
   scanInOrder?(without: readonly string[]): AsyncIterable<RowsOfKey>
+  /** The same as `scan`, but archived blocks stay empty. Absent without an archive. */
+  scanWithoutArchive?(): AsyncIterable<RowsOfKey>
   close(): Promise<void>
 }

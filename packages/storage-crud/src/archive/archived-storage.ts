@@ -41,6 +41,7 @@ export function archivedSnapshot(
     ...archivedReader(inner, archive, after),
     committedBlock: () => inner.committedBlock(),
     ...(inner.rowsOf && { rowsOf: inner.rowsOf.bind(inner) }),
+    scanWithoutArchive: () => inner.scanWithoutArchive?.() ?? inner.scan(),
     close: () => inner.close(),
   }
 }

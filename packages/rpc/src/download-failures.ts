@@ -1,0 +1,25 @@
+import type { IncomingMessage } from 'node:http'
+import { isBcosError, LruMap, messageOf } from '@bcos-ts/common'
+
+/** Where a client asks why its download ended early, with the same header `Download-Id`. */
+export const FAILURE_PATH = '/download-failure'
+const FAILURES_KEPT = 64
+
+/**
+ * Why the last downloads ended early. The answer itself cannot say it: its status has been sent, and only a broken
+ * connection keeps every client from taking it for complete.
+ */
+export class DownloadFailures {
+  readonly #reasons = new LruMap<string, string>(FAILURES_KEPT)
+
+  note({ headers: { 'download-id': id } }: IncomingMessage, error: unknown): void {
+    const message = messageOf(error)
+    // A reason that ends with a code names a more exact one.
+    const code = isBcosError(error) && !/\([A-Z_]+\)$/.test(message) ? ` (${error.code})` : ''
+    if (typeof id === 'string') this.#reasons.set(id, `${message}${code}`)
+  }
+
+  reasonFor({ headers: { 'download-id': id } }: IncomingMessage): string | undefined {
+    return typeof id === 'string' ? this.#reasons.get(id) : undefined
+  }
+}
