@@ -71,6 +71,7 @@ describe('a node is encrypted', () => {
     await victim.stop()
     const done = await bcosTs(['encrypt', folder, '--key-manager', `127.0.0.1:${manager.port}`])
     expect(done).toMatchObject({ exitCode: 0, out: expect.stringMatching(/are encrypted/) })
+    expect(readdirSync(join(folder, 'data/group1/block'))).toContain('000001.blocks')
     victim.start()
     await allConnected(chain.nodes)
     await tables.insert('t_patients', 'Li Lei', { illness: 'influenza' })
