@@ -36,8 +36,14 @@ const GUIDE = {
     cause:
       'The database or an archived block could not be read, or the group was stopped during the backup.',
     evidence:
-      '`A download ended early` in the log with the reason. The command reports an incomplete backup.',
+      '`A download ended early` in the log with the reason. The command shows that reason too.',
     remedy: 'Repair what the reason names, and repeat the command.',
+  },
+  NODE_TARGET_UNWRITABLE: {
+    cause: 'The disk to which `backup`, `export` or `archive` writes is full or read-only.',
+    evidence:
+      'The command names the folder and ends with exit code 1. Its unfinished files are removed, and earlier ones stay.',
+    remedy: 'Make room on that disk or choose another folder, and repeat the command.',
   },
   NODE_INVALID_DIFFERENCE: {
     cause: 'A file `difference-<height>.json` in the data folder of a group is damaged.',

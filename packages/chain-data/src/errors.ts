@@ -112,3 +112,16 @@ export class OtherPartsError extends NodeError<
     super('NODE_OTHER_PARTS', `the data in ${folder} ${reason}`, { details: { folder, reason } })
   }
 }
+
+/** The disk of a backup, export or archive is full or read-only. */
+export class TargetUnwritableError extends NodeError<
+  'NODE_TARGET_UNWRITABLE',
+  { readonly path: string; readonly reason: string }
+> {
+  constructor(path: string, reason: string, cause?: unknown) {
+    super('NODE_TARGET_UNWRITABLE', `cannot write to ${path}: ${reason}`, {
+      details: { path, reason },
+      cause,
+    })
+  }
+}

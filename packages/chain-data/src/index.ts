@@ -5,7 +5,7 @@
  */
 export { archiveGroup, type ArchiveGroupInit } from './archive/archive-group.ts'
 export { openArchive } from './archive/open-archive.ts'
-export { isBucketAddress } from './archive/s3-bucket.ts'
+export { isBucketAddress } from './archive/s3-address.ts'
 export {
   assertSameHistory,
   type BackupFile,
@@ -15,8 +15,9 @@ export {
   rowsOfSeries,
   seriesOf,
 } from './backup/backup-series.ts'
-export { type BackupSource, backupStream } from './backup/backup-stream.ts'
+export { type BackupSource, backupStream, WITHOUT_BLOCKS } from './backup/backup-stream.ts'
 export { BackupThreads } from './backup/backup-threads.ts'
+export { type BackupDownload, downloadBackup } from './backup/download-backup.ts'
 export { GroupBackups } from './backup/group-backups.ts'
 export { type LaterBlocks, type LaterBlocksInit, settleLaterBlocks } from './backup/later-blocks.ts'
 export { restoreGroup, type RestoreInit } from './backup/restore-group.ts'
@@ -46,6 +47,7 @@ export {
   KeyManagerError,
   OtherHistoryError,
   OtherPartsError,
+  TargetUnwritableError,
 } from './errors.ts'
 export { assertNoFormerNode } from './former-node.ts'
 export {
@@ -73,6 +75,7 @@ export {
 } from './replay/replay.ts'
 export { rowsOf } from './rows-of.ts'
 export { openSnapshots, type SnapshotsInit } from './snapshot/open-snapshots.ts'
+export { failedWrite, makeFolder } from './target-folder.ts'
 export type { ThreadProgram } from './thread-program.ts'
 export { type DataJob, serveDataJob } from './threads.ts'
 export { heightBeforeVoting, startsAt } from './votes/lost-votes.ts'

@@ -21,13 +21,17 @@ export function findRclone(): string | undefined {
   return status === 0 && stdout.includes('--auth-key') ? program : undefined
 }
 
-export async function startObjectServer(program: string, folder: string): Promise<ObjectServer> {
+export async function startObjectServer(
+  program: string,
+  folder: string,
+  flags: readonly string[] = [],
+): Promise<ObjectServer> {
   mkdirSync(join(folder, 'archive'), { recursive: true })
   const secret = 'a-secret-of-this-test'
   const key = 'test'
   const child = spawn(
     program,
-    ['serve', 's3', '--addr', '127.0.0.1:0', '--auth-key', `${key},${secret}`, folder],
+    ['serve', 's3', '--addr', '127.0.0.1:0', '--auth-key', `${key},${secret}`, ...flags, folder],
     { stdio: ['ignore', 'ignore', 'pipe'], env: { ...env, RCLONE_CONFIG: '/dev/null' } },
   )
   let origin: string | undefined

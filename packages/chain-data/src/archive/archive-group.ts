@@ -21,6 +21,7 @@ import {
 import type { DataEncryption } from '../encryption/data-encryption.ts'
 import { ArchiveCopyError } from '../errors.ts'
 import { assertStopped, openData } from '../group-data.ts'
+import { failedWrite } from '../target-folder.ts'
 import { type ArchiveTarget, archiveTarget } from './archive-target.ts'
 import { openArchive } from './open-archive.ts'
 
@@ -42,6 +43,8 @@ export interface ArchiveGroupInit {
   /** Called before blocks leave the database. From then on the node needs the archive. */
   readonly onRemoval?: () => void
   readonly progress?: (block: number) => void
+  /** Called while a large file goes into a bucket, with its bytes so far and its size. */
+  readonly uploadProgress?: (sent: number, size: number) => void
 }
 
 /**
@@ -130,7 +133,9 @@ async function addFile(
   try {
     const cipher = encryption?.entries
     writeArchive({ path, groupId, ...range, blockOf: (number) => blockOf(chain, number), cipher })
-    await target.add(path, name)
+    await target.add(path, name, init.uploadProgress)
+  } catch (error) {
+    failedWrite(target.drafts, error)
   } finally {
     rmSync(path, { force: true })
   }

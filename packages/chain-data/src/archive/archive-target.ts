@@ -1,8 +1,10 @@
-import { mkdirSync, renameSync, rmSync } from 'node:fs'
+import { renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { archivesAmong, type ArchivedRange, archivesIn } from '@bcos-ts/storage-crud/archive'
 import { syncFolder } from '../durable-file.ts'
-import { isBucketAddress, S3Bucket } from './s3-bucket.ts'
+import { failedWrite, makeFolder } from '../target-folder.ts'
+import { isBucketAddress } from './s3-address.ts'
+import { S3Bucket, type UploadProgress } from './s3-bucket.ts'
 
 /** Where complete archive files go. */
 export interface ArchiveTarget {
@@ -10,13 +12,17 @@ export interface ArchiveTarget {
   readonly drafts: string
   files(groupId: number): Promise<readonly ArchivedRange[]>
   /** Moves a file. It is durable when the call resolves. */
-  add(draft: string, name: string): Promise<void>
+  add(draft: string, name: string, progress?: UploadProgress): Promise<void>
 }
 
 /** `place`: a folder, or the address of a bucket. */
 export function archiveTarget(place: string, dataFolder: string): ArchiveTarget {
   if (!isBucketAddress(place)) {
-    mkdirSync(place, { recursive: true })
+    try {
+      makeFolder(place)
+    } catch (error) {
+      failedWrite(place, error)
+    }
     return {
       drafts: place,
       files: async (groupId) => archivesIn(place, groupId),
@@ -30,8 +36,8 @@ export function archiveTarget(place: string, dataFolder: string): ArchiveTarget 
   return {
     drafts: dataFolder,
     files: async (groupId) => archivesAmong(await bucket.names(), groupId),
-    add: async (draft, name) => {
-      await bucket.write(name, draft)
+    add: async (draft, name, progress) => {
+      await bucket.write(name, draft, progress)
       rmSync(draft)
     },
   }

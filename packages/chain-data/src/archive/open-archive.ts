@@ -1,6 +1,7 @@
 import { BlockArchive } from '@bcos-ts/storage-crud/archive'
 import type { BackupCipher } from '@bcos-ts/storage-crud/backup'
-import { isBucketAddress, S3Bucket } from './s3-bucket.ts'
+import { isBucketAddress } from './s3-address.ts'
+import { S3Bucket } from './s3-bucket.ts'
 
 /** The archived blocks of a group in a folder, or at the address of a bucket. */
 export function openArchive(

@@ -1,158 +1,182 @@
 /**
- * Files of an archive in an S3-compatible object storage, under the address `https://server/bucket/folder`.
+ * Files of an archive in an S3-compatible object storage.
  * @module
  */
-import { createHash } from 'node:crypto'
-import { createReadStream, existsSync, openAsBlob, readFileSync } from 'node:fs'
-import { env } from 'node:process'
-import { equalBytes } from '@bcos-ts/common'
-import { parseIni } from '@bcos-ts/protocol/ini'
+import { createReadStream, statSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
+import { buffer } from 'node:stream/consumers'
+import { equalBytes, fromUtf8, isBcosError, systemTimers, type Timers, utf8 } from '@bcos-ts/common'
 import { ArchiveError } from '@bcos-ts/storage-crud'
 import type { ArchiveBucket } from '@bcos-ts/storage-crud/archive'
-import { AwsV4Signer } from 'aws4fetch'
+import { readS3Address, type S3Address } from './s3-address.ts'
+import { S3Client, type S3Request } from './s3-client.ts'
+import { escaped, textsOf } from './s3-xml.ts'
 
-const READ_MS = 30_000
-const WRITE_MS = 3_600_000
-const REGION_DEFAULT = 'us-east-1'
-const IS_TRUNCATED = /<IsTruncated>true<\/IsTruncated>/
-const KEY = /<Key>([^<]+)<\/Key>/g
-const NEXT = /<NextContinuationToken>([^<]+)<\/NextContinuationToken>/
+const PART_BYTES = 33_554_432
+/** The limit of S3. */
+const PARTS_MAX = 10_000
+/** A slower transfer is started again. */
+const BYTES_PER_MS_MIN = 20
+/** S3 can take minutes to join the parts. */
+const COMPLETE_MS = 3_600_000
 
-/** Whether a place of an archive is an address and no folder. */
-export const isBucketAddress = (place: string): boolean => /^https?:\/\//.test(place)
-
-interface Credentials {
-  readonly accessKeyId: string
-  readonly secretAccessKey: string
-  readonly sessionToken?: string
+/** For tests. */
+export interface S3BucketOptions {
+  readonly timers?: Timers
+  /** Larger files are uploaded in parts. S3 needs at least 5 MiB. */
+  readonly partBytes?: number
 }
 
-interface Sent {
-  readonly method?: 'GET' | 'PUT'
-  readonly headers?: Readonly<Record<string, string>>
-  readonly body?: Blob
+/** Called with the bytes that were sent, and those of the whole file. */
+export type UploadProgress = (sent: number, size: number) => void
+
+interface FilePart {
+  readonly bytes: Uint8Array
+  readonly size: number
 }
 
-async function digestOf(parts: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
-  const digest = createHash('sha256')
-  for await (const part of parts) digest.update(part)
-  return digest.digest()
-}
-
-/** All methods throw `STORAGE_ARCHIVE`. Credentials come from the variables of AWS, and are in no message. */
+/** All methods throw `STORAGE_ARCHIVE`. */
 export class S3Bucket implements ArchiveBucket {
   readonly place: string
-  readonly #bucket: URL
-  /** `folder/`, or empty for files in the bucket itself. */
-  readonly #prefix: string
+  readonly #address: S3Address
+  readonly #client: S3Client
+  readonly #partBytes: number
 
-  constructor(address: string) {
-    if (!URL.canParse(address)) throw new ArchiveError(address, 'the address is invalid')
-    const { origin, pathname, username, password, search } = new URL(address)
-    this.place = `${origin}${pathname}`.replace(/\/+$/, '')
-    const [bucket = '', ...folders] = pathname.split('/').filter((part) => part !== '')
-    if (bucket === '') throw new ArchiveError(this.place, 'the address names no bucket')
-    if (username !== '' || password !== '' || search !== '') {
-      throw new ArchiveError(this.place, 'the address must not contain credentials or a query')
-    }
-    this.#bucket = new URL(`/${bucket}`, origin)
-    this.#prefix = folders.map((folder) => `${decodeURIComponent(folder)}/`).join('')
+  constructor(address: string, options: S3BucketOptions = {}) {
+    this.#address = readS3Address(address)
+    this.place = this.#address.place
+    this.#client = new S3Client(this.#address, options.timers ?? systemTimers)
+    this.#partBytes = options.partBytes ?? PART_BYTES
   }
 
   async names(): Promise<readonly string[]> {
+    const { prefix } = this.#address
     const names: string[] = []
     let token: string | undefined
     do {
-      const url = new URL(this.#bucket)
-      url.searchParams.set('list-type', '2')
-      url.searchParams.set('prefix', this.#prefix)
-      if (token !== undefined) url.searchParams.set('continuation-token', token)
-      const text = await (await this.#send(url)).text()
-      // Names of archives need no escapes. Others are ignored later.
-      for (const [, key = ''] of text.matchAll(KEY)) names.push(key.slice(this.#prefix.length))
-      token = IS_TRUNCATED.test(text) ? NEXT.exec(text)?.[1] : undefined
+      const next = token !== undefined && { 'continuation-token': token }
+      const query = { 'list-type': '2', prefix, ...next }
+      const { bytes } = await this.#client.send({ method: 'GET', role: 'reader', query })
+      const xml = fromUtf8(bytes)
+      for (const key of textsOf(xml, 'Key')) names.push(key.slice(prefix.length))
+      const isTruncated = textsOf(xml, 'IsTruncated')[0] === 'true'
+      token = isTruncated ? this.#required(xml, 'NextContinuationToken') : undefined
     } while (token !== undefined)
     return names
   }
 
-  async read(
-    name: string,
-    start: number,
-    length: number,
-  ): Promise<{ readonly bytes: Uint8Array; readonly size: number }> {
-    const range = `bytes=${start}-${start + length - 1}`
-    const response = await this.#send(this.#urlOf(name), { headers: { range } })
-    const bytes = new Uint8Array(await response.arrayBuffer())
-    // Some servers answer a part with status 200.
-    const size = Number(response.headers.get('content-range')?.split('/')[1])
-    if (Number.isNaN(size)) {
-      throw new ArchiveError(this.place, 'the server does not return parts of files')
-    }
-    return { bytes, size }
+  read(name: string, start: number, length: number): Promise<FilePart> {
+    return this.#read({ name, role: 'reader' }, start, length)
   }
 
   /** Copies a file into the bucket, and reads it again to make sure that it is complete. */
-  async write(name: string, path: string): Promise<void> {
-    const url = this.#urlOf(name)
-    await this.#send(url, { method: 'PUT', body: await openAsBlob(path) })
-    const expected = await digestOf(createReadStream(path))
-    const { body } = await this.#send(url)
-    if (body === null || !equalBytes(expected, await digestOf(body))) {
-      throw new ArchiveError(this.place, `${name} has another content after it was written`)
+  async write(name: string, path: string, progress?: UploadProgress): Promise<void> {
+    const { size } = statSync(path)
+    const partBytes = Math.max(this.#partBytes, Math.ceil(size / PARTS_MAX))
+    const parts = async function* (): AsyncIterable<Uint8Array> {
+      for (let start = 0; start < size; start += partBytes) {
+        yield await buffer(createReadStream(path, { start, end: start + partBytes - 1 }))
+      }
+    }
+    if (size > partBytes) await this.#putInParts(name, parts(), (sent) => progress?.(sent, size))
+    else await this.#put(await readFile(path), { name, headers: this.#address.encryption })
+    let start = 0
+    for await (const part of parts()) {
+      const copy = await this.#read({ name, role: 'writer' }, start, part.length)
+      if (copy.size !== size || !equalBytes(copy.bytes, part)) {
+        throw new ArchiveError(this.place, `${name} has another content after it was written`)
+      }
+      start += part.length
     }
   }
 
-  #urlOf(name: string): URL {
-    return new URL(`${this.#bucket.pathname}/${this.#prefix}${name}`, this.#bucket)
+  async #read(
+    of: Pick<S3Request, 'name' | 'role'>,
+    start: number,
+    length: number,
+  ): Promise<FilePart> {
+    const { bytes, headers } = await this.#client.send({
+      ...of,
+      method: 'GET',
+      headers: { range: `bytes=${start}-${start + length - 1}` },
+      extraMs: length / BYTES_PER_MS_MIN,
+    })
+    const size = Number(headers.get('content-range')?.split('/')[1])
+    if (Number.isNaN(size)) throw new ArchiveError(this.place, 'the server names no size of files')
+    return { bytes, size }
   }
 
-  async #send(url: URL, { method = 'GET', headers, body }: Sent = {}): Promise<Response> {
-    const region = env['AWS_REGION'] ?? env['AWS_DEFAULT_REGION'] ?? REGION_DEFAULT
-    const signer = new AwsV4Signer({
-      ...this.#credentials(),
-      method,
-      url: url.href,
-      service: 's3',
-      region,
-      ...(headers !== undefined && { headers }),
+  /** Returns the ETag. */
+  async #put(body: Uint8Array, to: Pick<S3Request, 'name' | 'query' | 'headers'>): Promise<string> {
+    const { headers } = await this.#client.send({
+      ...to,
+      method: 'PUT',
+      role: 'writer',
+      body,
+      extraMs: body.length / BYTES_PER_MS_MIN,
     })
-    const signed = await signer.sign()
-    const limitMs = method === 'PUT' || headers === undefined ? WRITE_MS : READ_MS
-    let response: Response
+    return headers.get('etag') ?? ''
+  }
+
+  async #putInParts(
+    name: string,
+    parts: AsyncIterable<Uint8Array>,
+    progress: (sent: number) => void,
+  ): Promise<void> {
+    const post = { method: 'POST', role: 'writer', name } as const
+    const { bytes } = await this.#client.send({
+      ...post,
+      query: { uploads: '' },
+      headers: this.#address.encryption,
+      result: 'UploadId',
+    })
+    const uploadId = this.#required(fromUtf8(bytes), 'UploadId')
     try {
-      response = await fetch(signed.url, {
-        method,
-        headers: signed.headers,
-        ...(body !== undefined && { body }),
-        redirect: 'error',
-        signal: AbortSignal.timeout(limitMs),
+      let [list, number, sent] = ['', 0, 0]
+      for await (const part of parts) {
+        number += 1
+        const tag = await this.#put(part, { name, query: { partNumber: `${number}`, uploadId } })
+        list += `<Part><PartNumber>${number}</PartNumber><ETag>${escaped(tag)}</ETag></Part>`
+        sent += part.length
+        progress(sent)
+      }
+      await this.#client.send({
+        ...post,
+        query: { uploadId },
+        headers: { 'content-type': 'application/xml' },
+        body: utf8(`<CompleteMultipartUpload>${list}</CompleteMultipartUpload>`),
+        result: 'ETag',
+        doneCode: 'NoSuchUpload',
+        extraMs: COMPLETE_MS,
       })
     } catch (error) {
-      const cause = error instanceof Error && error.cause !== undefined ? error.cause : error
-      throw new ArchiveError(this.place, `the server cannot be reached (${String(cause)})`, error)
+      throw await this.#abort(name, uploadId, error)
     }
-    if (response.ok) return response
-    const [, code = ''] = /<Code>(\w+)<\/Code>/.exec(await response.text()) ?? []
-    throw new ArchiveError(this.place, `the server answered ${response.status} ${code}`.trim())
   }
 
-  #credentials(): Credentials {
-    const { AWS_ACCESS_KEY_ID: accessKeyId, AWS_SECRET_ACCESS_KEY: secretAccessKey } = env
-    const token = env['AWS_SESSION_TOKEN']
-    if (accessKeyId !== undefined && secretAccessKey !== undefined) {
-      return { accessKeyId, secretAccessKey, ...(token !== undefined && { sessionToken: token }) }
+  /** The storage keeps and bills the parts of an upload until it is aborted. Returns the error to throw. */
+  async #abort(name: string, uploadId: string, error: unknown): Promise<unknown> {
+    try {
+      const query = { uploadId }
+      await this.#client.send({
+        method: 'DELETE',
+        role: 'reader',
+        name,
+        query,
+        doneCode: 'NoSuchUpload',
+      })
+      return error
+    } catch {
+      if (!isBcosError<ArchiveError>(error, 'STORAGE_ARCHIVE')) return error
+      const left = `parts of ${name} may be left: abort the multipart upload ${uploadId}`
+      return new ArchiveError(this.place, `${error.details.reason}; ${left}`, error)
     }
-    const file = env['AWS_SHARED_CREDENTIALS_FILE']
-    if (file === undefined || !existsSync(file)) {
-      const names = 'AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_SHARED_CREDENTIALS_FILE'
-      throw new ArchiveError(this.place, `there are no credentials: set ${names}`)
-    }
-    const ini = parseIni(readFileSync(file, 'utf8'), file)
-    const profile = env['AWS_PROFILE'] ?? 'default'
-    const valueOf = (key: string): string => ini.text(`${profile}.${key}`, '')
-    return {
-      accessKeyId: valueOf('aws_access_key_id'),
-      secretAccessKey: valueOf('aws_secret_access_key'),
-    }
+  }
+
+  #required(xml: string, element: string): string {
+    const [text = ''] = textsOf(xml, element)
+    if (text === '')
+      throw new ArchiveError(this.place, `the answer of the server has no ${element}`)
+    return text
   }
 }

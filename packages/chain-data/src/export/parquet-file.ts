@@ -3,7 +3,7 @@
  * temporary file first.
  * @module
  */
-import { appendFileSync, createReadStream, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, createReadStream, rmSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { fileWriter, ParquetWriter } from 'hyparquet-writer'
 import { ColumnType } from './column-type.ts'
@@ -22,7 +22,7 @@ export class ParquetFile {
     this.#path = path
     this.#draft = `${path}.rows`
     this.#columns = names.map((name) => ({ name, type: new ColumnType() }))
-    writeFileSync(this.#draft, '', { mode: 0o600 })
+    this.remove()
   }
 
   add(values: readonly string[]): void {
@@ -77,7 +77,7 @@ export class ParquetFile {
   }
 
   #flush(): void {
-    appendFileSync(this.#draft, this.#text)
+    appendFileSync(this.#draft, this.#text, { mode: 0o600 })
     this.#text = ''
   }
 }

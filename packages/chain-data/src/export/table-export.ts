@@ -8,6 +8,7 @@ import { type ByteText, textToBytes, toHex } from '@bcos-ts/common'
 import { SystemTableName as Name } from '@bcos-ts/protocol'
 import type { RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
 import { publishFile } from '../durable-file.ts'
+import { failedWrite } from '../target-folder.ts'
 import { ParquetFile } from './parquet-file.ts'
 
 /** `jsonl` has one JSON object for each row. */
@@ -58,8 +59,12 @@ interface TableOutput {
   remove(): void
 }
 
-/** One file for each table, in a folder. Former files stay until all new ones are complete. */
+/**
+ * One file for each table, in a folder. Former files stay until all new ones are complete. Throws
+ * `NODE_TARGET_UNWRITABLE`.
+ */
 export class TableExport {
+  readonly #folder: string
   readonly #open = new Map<string, OpenTable>()
 
   constructor(
@@ -67,6 +72,7 @@ export class TableExport {
     format: ExportFormat,
     columnsOf: ReadonlyMap<string, readonly string[]>,
   ) {
+    this.#folder = folder
     const taken = new Set<string>()
     for (const [table, columns] of columnsOf) {
       // Names of tables may contain characters that are not allowed in file names.
@@ -84,20 +90,28 @@ export class TableExport {
   add({ table, rows }: RowsOfKey): void {
     const open = this.#open.get(table)
     if (open === undefined) return
-    for (const row of rows) {
-      if (row.isRemoved) continue
-      open.output.add(valuesOf(row, open.columns))
-      open.rows += 1
+    try {
+      for (const row of rows) {
+        if (row.isRemoved) continue
+        open.output.add(valuesOf(row, open.columns))
+        open.rows += 1
+      }
+    } catch (error) {
+      failedWrite(this.#folder, error)
     }
   }
 
   /** The written tables, by name. */
   async finish(): Promise<ReadonlyMap<string, ExportedTable>> {
     const written = new Map<string, ExportedTable>()
-    for (const { output } of this.#open.values()) await output.finish()
-    for (const [table, { file, draft, rows }] of this.#open) {
-      publishFile(draft, file)
-      written.set(shown(table.slice(PREFIX.length)), { file, rows })
+    try {
+      for (const { output } of this.#open.values()) await output.finish()
+      for (const [table, { file, draft, rows }] of this.#open) {
+        publishFile(draft, file)
+        written.set(shown(table.slice(PREFIX.length)), { file, rows })
+      }
+    } catch (error) {
+      failedWrite(this.#folder, error)
     }
     return written
   }

@@ -35,6 +35,7 @@ export function addArchive({ program, terminal }: CommandContext): void {
           to,
           onRemoval: () => nameArchive(settingsFile, settings.config.storage.archive, placeOf(to)),
           progress: (block) => terminal.status(`group ${groupId}: ${block} blocks`),
+          uploadProgress: (sent, size) => terminal.status(`uploaded ${sent} of ${size} bytes`),
         })
         terminal.clearStatus()
         const moved = last === 0 ? 'no block is' : `blocks 1 to ${last} are`

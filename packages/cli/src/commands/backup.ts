@@ -7,6 +7,7 @@ import {
   backupFileName,
   backupsIn,
   checkBackup,
+  failedWrite,
   publishFile,
   seriesOf,
 } from '@bcos-ts/chain-data'
@@ -79,6 +80,8 @@ async function backUp(terminal: Terminal, { node, to, groupId, full }: BackupTas
     publishFile(draft, path)
     const { size } = statSync(path)
     terminal.print(`group ${groupId}: up to block ${header.height}, ${size} bytes in ${path}`)
+  } catch (error) {
+    failedWrite(to, error)
   } finally {
     rmSync(draft, { force: true })
   }

@@ -1,5 +1,6 @@
-import { existsSync, mkdirSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
+import { makeFolder } from '@bcos-ts/chain-data'
 import { assertWritable } from '@bcos-ts/chain-data/export'
 import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
 
@@ -11,7 +12,7 @@ export function prepareTarget(folder: string): void {
     throw new UnwritableFileError(folder, reason)
   }
   try {
-    mkdirSync(folder, { recursive: true })
+    makeFolder(folder)
     assertWritable(folder)
   } catch (error) {
     throw new UnwritableFileError(folder, systemReasonOf(error), error)

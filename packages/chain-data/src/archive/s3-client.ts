@@ -1,0 +1,196 @@
+/**
+ * Signs requests to an S3-compatible storage, and repeats them after temporary failures.
+ * @module
+ */
+import { createHash } from 'node:crypto'
+import { existsSync, readFileSync } from 'node:fs'
+import { env } from 'node:process'
+import { fromUtf8, randomBelow, sleep, systemRandom, type Timers } from '@bcos-ts/common'
+import { type IniFile, parseIni } from '@bcos-ts/protocol/ini'
+import { ArchiveError } from '@bcos-ts/storage-crud'
+import { AwsV4Signer } from 'aws4fetch'
+import type { S3Address } from './s3-address.ts'
+import { textsOf } from './s3-xml.ts'
+
+const REGION_DEFAULT = 'us-east-1'
+const TIMEOUT_MS = 30_000
+/** The pauses add up to 3 s at most for a reader, whose client waits, and to 85 s for a writer. */
+const ATTEMPTS = { reader: 6, writer: 12 } as const
+const PAUSE_FIRST_MS = 100
+const PAUSE_MAX_MS = 20_000
+const TEMPORARY_STATUSES: ReadonlySet<number> = new Set([408, 429, 500, 502, 503, 504])
+/** These also come with other statuses, such as 200 and 400. */
+const TEMPORARY_CODES: ReadonlySet<string> = new Set([
+  'InternalError',
+  'OperationAborted',
+  'RequestTimeout',
+  'ServiceUnavailable',
+  'SlowDown',
+])
+/** Of Alibaba OSS and Tencent COS. */
+const NEEDS_HOST_STYLE = /^(?:SecondLevel|PathStyle)DomainForbidden$/
+
+export interface S3Request {
+  readonly method: 'GET' | 'PUT' | 'POST' | 'DELETE'
+  readonly role: keyof typeof ATTEMPTS
+  /** Of a file in the folder; absent for the bucket itself. */
+  readonly name?: string
+  readonly query?: Readonly<Record<string, string>>
+  readonly headers?: Readonly<Record<string, string>>
+  readonly body?: Uint8Array
+  /** An element that a successful answer has. S3 sends status 200 before it knows the result of long work. */
+  readonly result?: string
+  /** A code that is no failure when an earlier attempt may have done the work. */
+  readonly doneCode?: string
+  /** Time for one attempt in addition to the usual. */
+  readonly extraMs?: number
+}
+
+export interface S3Answer {
+  readonly headers: Headers
+  readonly bytes: Uint8Array
+}
+
+interface Failure {
+  readonly reason: string
+  readonly isTemporary: boolean
+  readonly code?: string
+  readonly retryAfterMs?: number
+  readonly cause?: unknown
+}
+
+interface Credentials {
+  readonly accessKeyId: string
+  readonly secretAccessKey: string
+  readonly sessionToken: string
+}
+
+/** Credentials come from the variables of AWS, and are in no message. */
+export class S3Client {
+  readonly #address: S3Address
+  readonly #timers: Timers
+
+  constructor(address: S3Address, timers: Timers) {
+    this.#address = address
+    this.#timers = timers
+  }
+
+  /** Throws `STORAGE_ARCHIVE`. */
+  async send(request: S3Request): Promise<S3Answer> {
+    for (let attempt = 1; ; attempt++) {
+      const outcome = await this.#attempt(request)
+      if ('bytes' in outcome) return outcome
+      const { reason, isTemporary, code, retryAfterMs = 0, cause } = outcome
+      if (attempt > 1 && code !== undefined && code === request.doneCode) {
+        return { headers: new Headers(), bytes: new Uint8Array() }
+      }
+      if (!isTemporary || attempt === ATTEMPTS[request.role]) {
+        const count = attempt === 1 ? '' : `, after ${attempt} attempts`
+        throw new ArchiveError(this.#address.place, `${reason}${count}`, cause)
+      }
+      const half = Math.min(PAUSE_FIRST_MS * 2 ** (attempt - 1), PAUSE_MAX_MS) / 2
+      const pauseMs = half + randomBelow(systemRandom, half)
+      await sleep(this.#timers, Math.max(pauseMs, Math.min(retryAfterMs, PAUSE_MAX_MS)))
+    }
+  }
+
+  async #attempt(request: S3Request): Promise<S3Answer | Failure> {
+    const { method, body, result, extraMs = 0 } = request
+    const { url, headers } = await this.#signed(request)
+    let response: Response
+    let bytes: Uint8Array
+    try {
+      response = await fetch(url, {
+        method,
+        headers,
+        ...(body !== undefined && { body }),
+        redirect: 'manual',
+        signal: AbortSignal.timeout(TIMEOUT_MS + Math.ceil(extraMs)),
+      })
+      // The whole file instead of a part could be gigabytes.
+      if (response.ok && headers.has('range') && !response.headers.has('content-range')) {
+        await response.body?.cancel()
+        return { reason: 'the server does not return parts of files', isTemporary: false }
+      }
+      bytes = new Uint8Array(await response.arrayBuffer())
+    } catch (error) {
+      const cause = error instanceof Error && error.cause !== undefined ? error.cause : error
+      const reason = `the server cannot be reached (${String(cause)})`
+      return { reason, isTemporary: true, cause: error }
+    }
+    const isComplete = result === undefined || hasResult(fromUtf8(bytes), result)
+    return response.ok && isComplete
+      ? { headers: response.headers, bytes }
+      : failureOf(response, fromUtf8(bytes))
+  }
+
+  /** Each attempt gets a new signature, with the credentials of that moment. */
+  async #signed({ method, name, query = {}, headers, body }: S3Request) {
+    const { bucket, prefix, place } = this.#address
+    const key = name === undefined ? [] : `${prefix}${name}`.split('/')
+    const path = [bucket, ...key.map(encodeURIComponent)].join('/')
+    const pairs = Object.entries(query).map((pair) => pair.map(encodeURIComponent).join('='))
+    // The server checks the body with it. Buckets with Object Lock refuse files and parts without a checksum.
+    const checksum = body && { 'content-md5': createHash('md5').update(body).digest('base64') }
+    const credentials = credentialsFor(place)
+    try {
+      return await new AwsV4Signer({
+        ...credentials,
+        method,
+        url: pairs.length === 0 ? path : `${path}?${pairs.join('&')}`,
+        service: 's3',
+        region: env['AWS_REGION'] ?? env['AWS_DEFAULT_REGION'] ?? REGION_DEFAULT,
+        headers: { ...headers, ...checksum },
+      }).sign()
+    } catch {
+      // The error would quote the value.
+      throw new ArchiveError(place, 'the credentials or the region have invalid characters')
+    }
+  }
+}
+
+const hasResult = (xml: string, element: string): boolean =>
+  xml.includes(`</${element}>`) && !/<Error[ >]/.test(xml)
+
+function failureOf({ ok, status, headers }: Response, text: string): Failure {
+  const code = textsOf(text, 'Code').find((one) => /^[\w.]+$/.test(one)) ?? ''
+  const isCut = ok && code === ''
+  const hint = NEEDS_HOST_STYLE.test(code)
+    ? '; write the address as https://BUCKET.SERVER/FOLDER'
+    : ''
+  return {
+    reason: `the server answered ${status} ${isCut ? 'without a result' : code}`.trim() + hint,
+    isTemporary: isCut || TEMPORARY_STATUSES.has(status) || TEMPORARY_CODES.has(code),
+    code,
+    retryAfterMs: Number(headers.get('retry-after')) * 1000 || 0,
+  }
+}
+
+function credentialsFor(place: string): Credentials {
+  const { AWS_ACCESS_KEY_ID: accessKeyId, AWS_SECRET_ACCESS_KEY: secretAccessKey } = env
+  if (accessKeyId !== undefined && secretAccessKey !== undefined) {
+    return { accessKeyId, secretAccessKey, sessionToken: env['AWS_SESSION_TOKEN'] ?? '' }
+  }
+  const file = env['AWS_SHARED_CREDENTIALS_FILE']
+  if (file === undefined || !existsSync(file)) {
+    const names = 'AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_SHARED_CREDENTIALS_FILE'
+    throw new ArchiveError(place, `there are no credentials: set ${names}`)
+  }
+  let ini: IniFile
+  try {
+    ini = parseIni(readFileSync(file, 'utf8'), file)
+  } catch {
+    // The error would quote a line.
+    throw new ArchiveError(place, `${file} is not a readable file with credentials`)
+  }
+  const profile = env['AWS_PROFILE'] ?? 'default'
+  const valueOf = (key: string): string => ini.text(`${profile}.${key}`, '')
+  if (valueOf('aws_access_key_id') === '') {
+    throw new ArchiveError(place, `${file} has no aws_access_key_id in [${profile}]`)
+  }
+  return {
+    accessKeyId: valueOf('aws_access_key_id'),
+    secretAccessKey: valueOf('aws_secret_access_key'),
+    sessionToken: valueOf('aws_session_token'),
+  }
+}
