@@ -17,7 +17,7 @@ ngiAgiIVIeDnd+8aJFNGy6ZYhtUhN8B3lQLxxPopa6U9s9RYGEXLF25c
 -----END PRIVATE KEY-----
 `
 
-const HAS_CC = spawnSync('cc', ['--version']).error === undefined
+const HAS_CC = spawnSync('gcc', ['--version']).error === undefined
 const unless = (isThere: boolean, what: string) => (isThere ? '' : ` (skipped: install ${what})`)
 
 /** Signs in both ways, twice, and closes the signer. */

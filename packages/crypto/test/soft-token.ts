@@ -73,7 +73,7 @@ export function createSoftToken(): SoftToken {
     },
     wideModule() {
       const [source, path] = [join(import.meta.dirname, 'wide-module.c'), join(folder, 'wide.so')]
-      execFileSync('cc', ['-shared', '-fPIC', `-DREAL="${module}"`, '-o', path, source, '-ldl'])
+      execFileSync('gcc', ['-shared', '-fPIC', `-DREAL="${module}"`, '-o', path, source, '-ldl'])
       return path
     },
     dispose: () => rmSync(folder, { recursive: true }),
