@@ -65,20 +65,21 @@ async function startSql(system: DatabaseSystem): Promise<Subject> {
   }
 }
 
+function userDocument(n: number): KeyDocument {
+  const place = { table: 'u_dag_transfer', key: String(n).padStart(12, '0') }
+  const fields = { user_name: place.key, user_balance: '1000000000' }
+  return { _id: headIdOf(place), ...place, rows: [{ id: FIRST_ID + n, block: 1, fields }] }
+}
+
 /** Two shards with half a gigabyte each. */
 async function startMongo(): Promise<Subject> {
   const cluster = await new Cluster(0.5).shard([1, 1])
   const address = addressAt(cluster.routers, 'bench')
   const { client, db } = await createConnection(address)
-  const user = (n: number) => {
-    const place = { table: 'u_dag_transfer', key: String(n).padStart(12, '0') }
-    const fields = { user_name: place.key, user_balance: '1000000000' }
-    return { _id: headIdOf(place), ...place, rows: [{ id: FIRST_ID + n, block: 1, fields }] }
-  }
   return {
     open: () => openStorage(address),
     fill: (from, to) => {
-      const users = Array.from({ length: to - from }, (_, index) => user(from + index))
+      const users = Array.from({ length: to - from }, (_, index) => userDocument(from + index))
       return db.collection<KeyDocument>(ROWS).insertMany(users, { ordered: false })
     },
     dispose: () => client.close().then(() => cluster.dispose()),
