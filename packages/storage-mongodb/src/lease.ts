@@ -93,8 +93,8 @@ export class Lease {
       return undefined
     }
     if (holder !== '' && ageMs < TERM_MS) return holder
-    if (holder !== '') {
-      // The open transaction of a failed holder would lock the state for a minute. The command goes to every member of
+    if (session !== '') {
+      // The open transaction of the former holder would lock the state for a minute. The command goes to every member of
       // every shard, so it takes effect although it hangs or fails while one of them is down.
       client
         .db('admin')

@@ -1,5 +1,5 @@
 import { DatabaseUnavailableError } from '@bcos-ts/storage-crud'
-import type { Timestamp } from 'mongodb'
+import type { ClientSession, ClusterTime, Timestamp } from 'mongodb'
 import { codeOf, type Connection } from './connection.ts'
 import { assertKnownFormat, NODE, type State } from './state.ts'
 
@@ -14,8 +14,14 @@ export interface Query {
   readonly limit?: number
 }
 
-interface Moment {
-  readonly time: Timestamp
+/** A time of the cluster, as a session has it. */
+export interface Time {
+  readonly operationTime?: Timestamp | undefined
+  /** Signed by the cluster. Without it, a router whose clock is behind refuses the time. */
+  readonly clusterTime?: ClusterTime | undefined
+}
+
+interface Moment extends Time {
   readonly state: State | undefined
 }
 
@@ -30,7 +36,7 @@ export class Snapshot {
   }
 
   /** The present, and no time before `after`, also when a former primary answers. */
-  static async take(connection: Connection, after?: Timestamp): Promise<Snapshot> {
+  static async take(connection: Connection, after: Time = {}): Promise<Snapshot> {
     return new Snapshot(connection, await momentOf(connection, after))
   }
 
@@ -38,8 +44,8 @@ export class Snapshot {
     return this.#connection.name
   }
 
-  get time(): Timestamp {
-    return this.#moment.time
+  get time(): Time {
+    return this.#moment
   }
 
   /** `undefined` in an empty database. */
@@ -69,10 +75,12 @@ export class Snapshot {
       find,
       ...query,
       ...(limit === undefined ? { batchSize: 100_000 } : { batchSize: limit, singleBatch: true }),
-      readConcern: { level: 'snapshot', atClusterTime: this.time },
+      readConcern: { level: 'snapshot', atClusterTime: this.time.operationTime },
       maxTimeMS: READ_MS,
     }
-    return this.#connection.db.runCursorCommand(command, { promoteBuffers: true }).toArray()
+    return inSession(this.#connection, this.time, (session) =>
+      this.#connection.db.runCursorCommand(command, { promoteBuffers: true, session }).toArray(),
+    )
   }
 }
 
@@ -81,14 +89,25 @@ const READ_MS = 20_000
 /** Whether the rows are those of no block. */
 export const isPartial = (state: State | undefined): boolean => Boolean(state?.journal)
 
-async function momentOf(connection: Connection, after: Timestamp | undefined): Promise<Moment> {
-  const { cursor } = await connection.db.command({
-    find: NODE,
-    filter: { _id: 'state' },
-    readConcern: { level: 'snapshot', ...(after !== undefined && { afterClusterTime: after }) },
-    maxTimeMS: READ_MS,
+function inSession<T>(
+  { client }: Connection,
+  { clusterTime }: Time,
+  work: (session: ClientSession) => Promise<T>,
+): Promise<T> {
+  return client.withSession({ causalConsistency: false }, (session) => {
+    if (clusterTime !== undefined) session.advanceClusterTime(clusterTime)
+    return work(session)
   })
-  const state: State | undefined = cursor.firstBatch[0]
-  assertKnownFormat(connection, state)
-  return { time: cursor.atClusterTime, state }
+}
+
+function momentOf(connection: Connection, after: Time): Promise<Moment> {
+  const { operationTime: afterClusterTime } = after
+  const readConcern = { level: 'snapshot', ...(afterClusterTime && { afterClusterTime }) }
+  const command = { find: NODE, filter: { _id: 'state' }, readConcern, maxTimeMS: READ_MS }
+  return inSession(connection, after, async (session) => {
+    const { cursor } = await connection.db.command(command, { session })
+    const state: State | undefined = cursor.firstBatch[0]
+    assertKnownFormat(connection, state)
+    return { operationTime: cursor.atClusterTime, clusterTime: session.clusterTime, state }
+  })
 }

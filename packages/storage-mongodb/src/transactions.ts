@@ -1,7 +1,8 @@
 import { DatabaseBehindError } from '@bcos-ts/storage-crud/server'
-import type { ClientSession, Timestamp } from 'mongodb'
+import type { ClientSession } from 'mongodb'
 import type { Connection } from './connection.ts'
 import { Lease } from './lease.ts'
+import type { Time } from './snapshot.ts'
 import { NODE, type State } from './state.ts'
 
 export type StateChange = Partial<Pick<State, 'block' | 'isLoading' | 'journal'>>
@@ -37,8 +38,8 @@ export class Transactions {
   }
 
   /** A snapshot after this time shows all transactions that have ended. */
-  get time(): Timestamp | undefined {
-    return this.#session.operationTime
+  get time(): Time {
+    return this.#session
   }
 
   /** Resolves when a majority has it on disk. Throws `STORAGE_UNAVAILABLE`; it may have taken effect then. */
