@@ -5,7 +5,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { reservePorts } from './ports.ts'
-import { type DatabaseSystem, findPrograms, type Programs } from './programs.ts'
+import {
+  type DatabaseSystem,
+  findPrograms,
+  findRelease,
+  type MysqlRelease,
+  type Programs,
+} from './programs.ts'
 
 /** A database server on this machine with its data in a temporary folder. */
 export interface DatabaseServer {
@@ -30,6 +36,10 @@ export interface DatabaseServer {
 export interface DatabaseServerInit {
   /** Additional options of the server program. */
   readonly options?: readonly string[]
+  /** MySQL: this release instead of the system's server. */
+  readonly release?: MysqlRelease | undefined
+  /** Contents of files in `folder` that only the server may read, such as keys. Options name them as `../NAME`. */
+  readonly files?: Readonly<Record<string, string>>
   /** PostgreSQL: start as a standby of this server, with a copy of its data. */
   readonly primary?: DatabaseServer
   /** Megabytes of a disk in memory for the data. Needs the rights of root on Linux. @default the disk of the machine */
@@ -44,9 +54,9 @@ const START_MS = 60_000
 /** Starts a server on loopback. Throws when its programs are missing. */
 export async function startDatabaseServer(
   system: DatabaseSystem,
-  { options = [], primary, diskMegabytes }: DatabaseServerInit = {},
+  { options = [], primary, diskMegabytes, ...init }: DatabaseServerInit = {},
 ): Promise<DatabaseServer> {
-  const programs = findPrograms(system)
+  const programs = init.release === undefined ? findPrograms(system) : findRelease(init.release)
   if (typeof programs === 'string') throw new Error(programs)
   const folder = mkdtempSync(join(tmpdir(), `bcos-ts-${system}-`))
   const account = accountFor(system)
@@ -54,6 +64,10 @@ export async function startDatabaseServer(
     execFileSync('mount', ['-t', 'tmpfs', '-o', `size=${diskMegabytes}m`, 'tmpfs', folder])
   }
   if (account !== undefined) chownSync(folder, account.uid, account.gid)
+  for (const [name, content] of Object.entries(init.files ?? {})) {
+    writeFileSync(join(folder, name), content, { mode: 0o600 })
+    if (account !== undefined) chownSync(join(folder, name), account.uid, account.gid)
+  }
   const place = { system, programs, folder, account, port: await reservePorts(1), options }
   await (primary === undefined ? initialize(place) : copyData(place, primary))
   let server = await start(place)
@@ -121,7 +135,7 @@ async function initialize({ system, programs, folder, account }: Place): Promise
   writeFileSync(
     secret,
     system === 'mysql'
-      ? `CREATE USER IF NOT EXISTS '${USER}'@'%' IDENTIFIED BY '${quoted}';\nGRANT ALL ON *.* TO '${USER}'@'%';\n`
+      ? `CREATE USER IF NOT EXISTS '${USER}'@'%' IDENTIFIED BY '${quoted}';\nGRANT ALL ON *.* TO '${USER}'@'%' WITH GRANT OPTION;\n`
       : PASSWORD,
   )
   if (account !== undefined) chownSync(secret, account.uid, account.gid)
@@ -198,6 +212,7 @@ async function tryStart(place: Place): Promise<ChildProcess | string> {
           // The system keeps written data when only the server is killed.
           '--innodb-flush-method=nosync',
           `--init-file=${join(folder, 'secret')}`,
+          ...(programs.startWith ?? []),
           ...place.options,
         ]
       : [

@@ -8,4 +8,9 @@ export {
   startDatabaseServer,
 } from './database-server.ts'
 export { reservePorts } from './ports.ts'
-export { type DatabaseSystem, whyNoDatabaseServer } from './programs.ts'
+export {
+  type DatabaseSystem,
+  type MysqlRelease,
+  whyNoDatabaseServer,
+  whyNoMysqlRelease,
+} from './programs.ts'

@@ -4,10 +4,14 @@ import { delimiter, join } from 'node:path'
 /** The family of a server. MariaDB counts as `mysql`. */
 export type DatabaseSystem = 'mysql' | 'postgres'
 
+/** A release of MySQL itself. */
+export type MysqlRelease = '8.4' | '9'
+
 export interface Programs {
   readonly server: string
   readonly initialize: string
   readonly initializeWith: readonly string[]
+  readonly startWith?: readonly string[]
   /** PostgreSQL: copies the data of a running server. */
   readonly copy?: string | undefined
 }
@@ -19,6 +23,38 @@ const DEMANDED = 'BCOS_TS_DATABASES'
 export function whyNoDatabaseServer(system: DatabaseSystem): string | undefined {
   const programs = findPrograms(system)
   return typeof programs === 'string' && process.env[DEMANDED] === undefined ? programs : undefined
+}
+
+/** Names a folder with an installation of each release: `8.4/bin/mysqld` and `9/bin/mysqld`. */
+const RELEASES = 'BCOS_TS_MYSQL_RELEASES'
+
+/** Why tests with this release are skipped; `undefined` when they run. */
+export function whyNoMysqlRelease(release: MysqlRelease): string | undefined {
+  const programs = findRelease(release)
+  return typeof programs === 'string' ? programs : undefined
+}
+
+export function findRelease(release: MysqlRelease): Programs | string {
+  const folder = process.env[RELEASES]
+  const server = join(folder ?? '', release, 'bin', 'mysqld')
+  if (folder !== undefined && existsSync(server)) return programsOfMysql(server)
+  return `install mysql-server=${release} of conda-forge in $${RELEASES}/${release}`
+}
+
+function programsOfMysql(server: string): Programs {
+  const small = ['--loose-innodb-redo-log-capacity=32M', '--performance-schema=OFF']
+  return {
+    server,
+    initialize: server,
+    initializeWith: [
+      '--no-defaults',
+      '--initialize-insecure',
+      '--innodb-flush-method=nosync',
+      ...small,
+    ],
+    // Its second protocol would listen on a fixed port of all addresses.
+    startWith: ['--loose-mysqlx=OFF', ...small],
+  }
 }
 
 /** The programs in `PATH` and in the folders of Debian's packages, or why they are missing. */
@@ -42,10 +78,7 @@ export function findPrograms(system: DatabaseSystem): Programs | string {
     return { server: mariadb, initialize: install, initializeWith }
   }
   const mysql = find('mysqld')
-  if (mysql !== undefined) {
-    const initializeWith = ['--no-defaults', '--initialize-insecure']
-    return { server: mysql, initialize: mysql, initializeWith }
-  }
+  if (mysql !== undefined) return programsOfMysql(mysql)
   return 'mariadbd and mysqld are missing: apt-get install mariadb-server'
 }
 
