@@ -3,11 +3,11 @@ import type { ErrorGuide } from '@bcos-ts/common'
 const GUIDE = {
   STORAGE_OPEN_FAILED: {
     cause:
-      'The database of a group cannot be opened. In most cases another process uses it, because the same node is already running. Other causes are file permissions, a full disk or damaged files.',
+      'The database of a group cannot be opened. In most cases another process uses it, because the same node is already running. Other causes are file permissions, a full disk or damaged files. A database server refuses a wrong password, a user without rights, and TLS that does not match.',
     evidence:
       'The node does not start: `cannot open the database at data/groupN/block: …` in `nohup.out` and as `fatal` in the log, exit code 1.',
     remedy:
-      'If the message names a process, stop it. Otherwise check the owner and the permissions of `data/`, and the free disk space.',
+      'If the message names a process, stop it. For a database server, the message ends with what to change. Otherwise check the owner and the permissions of `data/`, and the free disk space.',
   },
   STORAGE_CORRUPT: {
     cause:

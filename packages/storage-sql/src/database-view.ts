@@ -1,7 +1,8 @@
 import type { ByteText } from '@bcos-ts/common'
 import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
-import { DatabaseUnavailableError, StorageOpenError } from '@bcos-ts/storage-crud'
-import { persistently, reasonOf, type ThreadData } from '@bcos-ts/storage-crud/server'
+import { DatabaseUnavailableError } from '@bcos-ts/storage-crud'
+import { persistently, type ThreadData } from '@bcos-ts/storage-crud/server'
+import { connect } from './connect.ts'
 import type { SqlConnection, SqlDialect } from './dialect.ts'
 import { KnownTables } from './known-tables.ts'
 import { Link } from './link.ts'
@@ -28,13 +29,8 @@ export class DatabaseView {
     this.#link = new Link(() => this.#connect())
   }
 
-  async #connect(): Promise<SqlConnection> {
-    try {
-      return await this.#dialect.connect(this.#data.address)
-    } catch (error) {
-      const isFinal = this.#dialect.isRefusal(error) || this.#dialect.isMissing(error)
-      throw isFinal ? new StorageOpenError(this.name, reasonOf(error)) : error
-    }
+  #connect(): Promise<SqlConnection> {
+    return connect(this.#dialect, this.#data.address)
   }
 
   /** Shows the latest committed block, and returns its number. */

@@ -1,4 +1,4 @@
-import type { ByteText } from '@bcos-ts/common'
+import { type ByteText, textToUtf8 } from '@bcos-ts/common'
 import { SystemTableName as Name, versionRules } from '@bcos-ts/protocol'
 import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
 import {
@@ -11,23 +11,27 @@ import {
   type DatabaseEvents,
   type DatabaseHead,
   persistently,
-  reasonOf,
   type ScanPage,
   type ServerDatabase,
   type ThreadData,
 } from '@bcos-ts/storage-crud/server'
-import type { SqlConnection, SqlDialect } from './dialect.ts'
+import { listBacklog, readBacklog } from './backlog.ts'
+import { connect } from './connect.ts'
+import type { ServerTraits, SqlConnection, SqlDialect } from './dialect.ts'
 import { KnownTables } from './known-tables.ts'
 import { Lease } from './lease.ts'
 import { Link } from './link.ts'
-import { OWN } from './names.ts'
-import { readRecords, recordsOf, writeRecords } from './records.ts'
+import { OWN, recordOfTable } from './names.ts'
+import { readRecords, recordsOf, removeRecords, writeRecords } from './records.ts'
 import { scanPage, type ScanPosition, tablesOf } from './scan.ts'
+import { createTables, prepareTables, progress, type SchemaParts } from './schema.ts'
 import { portions } from './statements.ts'
-import { planWrites, type Write } from './write-plan.ts'
+import { planWrites, type Write, type WritePlan } from './write-plan.ts'
 
 /** Waiting for a read blocks the node, so it is short. */
 const READ_RETRY_FOR_MS = 4000
+const LOOPBACK = /^(?:localhost|::1|127(?:\.\d+){3})$/
+const NAMES_LOGGED = 20
 
 /** The data of one group in a database, and the right to write to it. */
 export class Database implements ServerDatabase<ScanPosition> {
@@ -39,6 +43,11 @@ export class Database implements ServerDatabase<ScanPosition> {
   readonly #reader: Link
   readonly #name: string
   #tables: KnownTables | undefined
+  #traits: ServerTraits | undefined
+  /** Whether the database may have a backlog, or records of a write whose answer was lost. */
+  #isUnfinished = true
+  /** Tables about whose records the log has warned. */
+  #reported = new Set<ByteText>()
   /**
    * The session whose snapshot shows the state before a commit, until the other thread has seen the new block.
    * `undefined` when that session was lost: then nothing can be read.
@@ -57,11 +66,14 @@ export class Database implements ServerDatabase<ScanPosition> {
     this.#name = `${data.system}://${host}:${port}/${database}`
     this.#lease = new Lease(dialect, this.#name, data.owner)
     this.#reader = new Link(() => this.#connectToCurrent())
-    this.#writer = new Link(async () => {
-      const connection = await this.#connectToCurrent()
-      await this.#lease.lockSession(connection)
-      return connection
-    })
+    this.#writer = new Link(
+      async () => {
+        const connection = await this.#connectToCurrent()
+        await this.#lease.lockSession(connection)
+        return connection
+      },
+      (error) => dialect.failureOf(error) === 'content',
+    )
   }
 
   get name(): string {
@@ -73,14 +85,32 @@ export class Database implements ServerDatabase<ScanPosition> {
     return this.#tables
   }
 
+  get #parts(): SchemaParts {
+    if (this.#traits === undefined) throw new StorageNotOpenError(this.#name)
+    return this.#partsOf(this.#open, this.#traits)
+  }
+
+  #partsOf(tables: KnownTables, traits: ServerTraits): SchemaParts {
+    const rules = versionRules(this.#data.version)
+    const assertLease = (): Promise<void> => this.#write([this.#lease.beat])
+    return { tables, traits, rules, writer: this.#writer, events: this.#events, assertLease }
+  }
+
   /** A new connection may reach a replica, whose rows would be wrong for the next block. */
   async #connectToCurrent(): Promise<SqlConnection> {
-    const connection = await this.#connect()
+    const connection = await connect(this.#dialect, this.#data.address, { createsDatabase: true })
     const expected = this.#tables?.ownBlock
     if (expected === undefined) return connection
     try {
       const [rows] = await connection.run(`SELECT block FROM ${OWN}state_`)
       this.#assertHas(expected, Number(rows?.[0]?.[0]))
+      if (
+        !this.#isUnfinished &&
+        (await listBacklog(connection)).length > 0 &&
+        !this.#isUnfinished
+      ) {
+        throw new DatabaseBehindError(this.#name, `before the end of block ${expected}`)
+      }
       return connection
     } catch (error) {
       connection.destroy()
@@ -93,21 +123,14 @@ export class Database implements ServerDatabase<ScanPosition> {
     throw new DatabaseBehindError(this.#name, `block ${stored} instead of ${expected}`)
   }
 
-  async #connect(): Promise<SqlConnection> {
-    const { address } = this.#data
-    try {
-      return await this.#dialect.connect(address)
-    } catch (error) {
-      if (this.#dialect.isRefusal(error)) throw new StorageOpenError(this.#name, reasonOf(error))
-      if (!this.#dialect.isMissing(error)) throw error
-    }
-    await this.#dialect.createDatabase(address)
-    return this.#dialect.connect(address)
-  }
-
+  /** A refusal ends a start at once. An open database waits for the operator, as in an outage. */
   async #persistently<T>(operate: () => Promise<T>, retryMs: number): Promise<T> {
     const database = this.#name
-    return persistently(operate, {
+    const waitForOperator = (error: unknown): never => {
+      if (this.#tables === undefined || !(error instanceof StorageOpenError)) throw error
+      throw new DatabaseUnavailableError(database, error.details.reason)
+    }
+    return persistently(() => operate().catch(waitForOperator), {
       database,
       retryMs,
       isOver: () => this.#isClosed,
@@ -118,24 +141,30 @@ export class Database implements ServerDatabase<ScanPosition> {
 
   /** Returns the last block, -1 for an empty database. */
   async open(): Promise<DatabaseHead> {
-    const { startTimeoutMs, version } = this.#data
-    const { warnings, statementBytesMax, foldsTableNames } = await this.#persistently(
+    const { startTimeoutMs, system, address } = this.#data
+    const traits = await this.#persistently(
       () => this.#writer.use((connection) => this.#dialect.inspect(connection)),
       startTimeoutMs,
     )
+    const { warnings, statementBytesMax, foldsTableNames } = traits
     for (const warning of warnings) this.#events.log('warn', warning)
+    if (system === 'mysql' && address.tls === undefined && !LOOPBACK.test(address.host)) {
+      this.#events.log('warn', UNENCRYPTED, { database: this.#name })
+    }
     const tables = new KnownTables(this.#dialect, {
       statementBytesMax,
       foldsNames: foldsTableNames,
     })
     await this.#persistently(async () => {
-      await this.#writer.use((connection) => connection.run(this.#dialect.ownTables))
+      // The second statement shows a missing right before a block needs it.
+      const script = `${this.#dialect.ownTables}; DELETE FROM ${OWN}data_ WHERE 1 = 0`
+      await this.#writer.use((connection) => connection.run(script))
       await this.#lease.take(this.#writer)
     }, startTimeoutMs)
+    await this.#persistently(() => prepareTables(this.#partsOf(tables, traits)), startTimeoutMs)
     const block = await this.#persistently(
       () =>
         this.#writer.use(async (connection) => {
-          await connection.run(this.#dialect.systemTables(versionRules(version)))
           const last = await tables.load(connection)
           if (foldsTableNames && tables.isOfOtherNode) await this.#refuseFoldedNames(connection)
           return last
@@ -143,6 +172,14 @@ export class Database implements ServerDatabase<ScanPosition> {
       startTimeoutMs,
     )
     this.#tables = tables
+    this.#traits = traits
+    this.#reported = new Set(tables.odd)
+    await this.#persistently(() => this.#finish(), startTimeoutMs)
+    this.#reported = new Set(tables.odd)
+    if (tables.odd.size > 0) {
+      const names = [...tables.odd].slice(0, NAMES_LOGGED).map(textToUtf8).join(', ')
+      this.#events.log('warn', HIDDEN_ROWS, { count: tables.odd.size, tables: names })
+    }
     return { block, oddTables: [...tables.odd] }
   }
 
@@ -189,51 +226,82 @@ export class Database implements ServerDatabase<ScanPosition> {
   async #store(writes: readonly Write[], blockNumber: number | undefined): Promise<void> {
     const tables = this.#open
     await this.#persistently(async () => {
-      await this.#createTables(writes)
-      const plan = await this.#writer.use((connection) =>
-        planWrites(writes, { tables, connection, blockNumber }),
-      )
-      const setBlock = blockNumber === undefined ? '' : `, block = ${blockNumber}`
-      await this.#write([...plan.statements, this.#lease.beat + setBlock], blockNumber)
-      if (blockNumber !== undefined) tables.ownBlock = blockNumber
-      for (const table of plan.oddTables) tables.odd.add(table)
+      await this.#finish()
+      await createTables(writes, this.#parts)
+      const { postponed } = await this.#apply(writes, blockNumber)
+      this.#isUnfinished = postponed.size > 0
     }, this.#data.retryMs)
     if (tables.lastId !== undefined) {
       for (const write of writes) {
         tables.lastId = Math.max(tables.lastId, write.rows.at(-1)?.id ?? 0)
       }
     }
+    await this.#persistently(() => this.#finish(), this.#data.retryMs)
   }
 
-  /** Tables are created before the transaction, because MySQL ends a transaction when it creates one. */
-  async #createTables(writes: readonly Write[]): Promise<void> {
-    const rules = versionRules(this.#data.version)
-    const { layouts } = this.#open
-    const statements = writes
-      .filter(({ table }) => table === Name.tables)
-      .flatMap(({ rows }) => rows.map((row) => layouts.creationOf(row, rules)))
-      .filter((statement) => statement !== undefined)
-    if (statements.length === 0) return
-    await this.#write([])
-    try {
-      for (const script of portions(statements, ';')) {
-        await this.#writer.use((connection) => connection.run(script))
-      }
-    } catch (error) {
-      if (!this.#dialect.isImpossibleTable(error)) throw error
-      for (const statement of statements) await this.#createIfPossible(statement)
-    } finally {
-      layouts.created()
+  /** When the server refuses the content of the transaction, a second plan finds the rows that need records. */
+  async #apply(
+    writes: readonly Write[],
+    blockNumber: number | undefined,
+    endOf: (plan: WritePlan) => Iterable<string> = () => [],
+  ): Promise<WritePlan> {
+    const { tables, traits } = this.#parts
+    const setBlock = blockNumber === undefined ? '' : `, block = ${blockNumber}`
+    const attempt = async (isCareful: boolean): Promise<WritePlan> => {
+      const plan = await this.#writer.use((connection) =>
+        planWrites(writes, { tables, traits, connection, blockNumber, isCareful }),
+      )
+      this.#isUnfinished = true
+      const statements = [...plan.statements, ...endOf(plan), this.#lease.beat + setBlock]
+      await this.#write(statements, blockNumber)
+      return plan
     }
+    const plan = await attempt(false).catch((error: unknown) => {
+      if (this.#dialect.failureOf(error) !== 'content') throw error
+      return attempt(true)
+    })
+    if (blockNumber !== undefined) tables.ownBlock = blockNumber
+    for (const table of plan.oddTables) {
+      tables.odd.add(table)
+      if (plan.postponed.has(table) || this.#reported.has(table)) continue
+      this.#reported.add(table)
+      this.#events.log('warn', HIDDEN_ROWS, { table: textToUtf8(table) })
+    }
+    return plan
   }
 
-  /** The rows of other tables are stored in records. */
-  async #createIfPossible(statement: string): Promise<void> {
-    try {
-      await this.#writer.use((connection) => connection.run(statement))
-    } catch (error) {
-      if (!this.#dialect.isImpossibleTable(error)) throw error
+  /** Moves the rows of the backlog to their tables. No other write may come before that. */
+  async #finish(): Promise<void> {
+    if (!this.#isUnfinished) return
+    const tables = this.#open
+    const names = await this.#writer.use(async (connection) => {
+      await tables.loadOdd(connection)
+      return listBacklog(connection)
+    })
+    const count = progress(this.#events, 'Moving the rows of a block to their tables', names.length)
+    for (const name of names) {
+      const portion = await this.#writer.use((connection) => readBacklog(connection, name))
+      const places = portion.tables.flatMap(({ table, keys }) =>
+        keys.map((key) => ({ table, key })),
+      )
+      const found = await this.#writer.use((connection) => tables.read(connection, places))
+      const writes = found.map(({ table, key, rows }) => ({
+        table,
+        key,
+        rows,
+        isRaised: undefined,
+      }))
+      const emptiedBy = ({ oddTables }: WritePlan): readonly ByteText[] =>
+        portion.tables
+          .filter(({ table, wasOdd }) => !wasOdd && !oddTables.has(table))
+          .flatMap(({ table }) => (portion.block >= tables.ownBlock ? [table] : []))
+      const plan = await this.#apply(writes, undefined, (one) =>
+        removeRecords([name, ...emptiedBy(one).map(recordOfTable)]),
+      )
+      for (const table of emptiedBy(plan)) tables.odd.delete(table)
+      count(1)
     }
+    this.#isUnfinished = false
   }
 
   /** One transaction. Throws `STORAGE_LEASE_LOST`. */
@@ -256,7 +324,7 @@ export class Database implements ServerDatabase<ScanPosition> {
 
   /** Whether an earlier attempt has written the block, and its answer was lost. Otherwise its parent must be the last one. */
   #isWritten(stored: number, blockNumber: number | undefined): boolean {
-    const parent = this.#open.ownBlock
+    const parent = this.#tables?.ownBlock ?? -1
     this.#assertHas(parent, stored)
     if (blockNumber === undefined || stored === parent) return false
     if (stored === blockNumber) return true
@@ -315,7 +383,9 @@ export class Database implements ServerDatabase<ScanPosition> {
         this.#scanned = await tablesOf(connection, odd.has(Name.tables))
       }
       const scanner = { dialect: this.#dialect, layouts, tables: this.#scanned }
-      return scanPage(connection, scanner, after)
+      const page = await scanPage(connection, scanner, after)
+      if (after.table >= this.#scanned.length) return page
+      return { ...page, rows: await this.#open.withoutCopies(connection, page.rows) }
     })
   }
 
@@ -329,3 +399,7 @@ export class Database implements ServerDatabase<ScanPosition> {
 
 const TROUBLE = 'The database does not answer or refuses a write; trying again'
 const TROUBLE_IS_OVER = 'The database answers again'
+const HIDDEN_ROWS =
+  'Queries with SQL do not see all rows of a table, because the server cannot have them in its columns'
+const UNENCRYPTED =
+  'The connection to the database is not encrypted: whoever can change its traffic can get the password; set db_tls'

@@ -10,13 +10,34 @@ import type { DatabaseAddress } from '@bcos-ts/storage-crud/server'
 export type Cell = ByteText | null
 export type ResultRows = readonly (readonly Cell[])[]
 
-/** One session. After an error it must be destroyed, which rolls back its transaction. */
+/**
+ * What an error means. `content` is every answer of the server that is none of the others: it does not take this table
+ * or row. An `outage` ends by itself or with the server's trouble. The rest need another configuration.
+ */
+export type Failure =
+  | 'content'
+  | 'outage'
+  | 'missing'
+  | 'login'
+  | 'rights'
+  | 'tls'
+  | 'encoding'
+  | 'pooler'
+
+/** One session. After an error other than `content` it must be destroyed, which rolls back its transaction. */
 export interface SqlConnection {
   /**
    * Runs statements that are separated by semicolons, in one round trip. Returns the rows of each one, and no rows for
    * statements without a result.
    */
-  run(script: string): Promise<readonly ResultRows[]>
+  run(script: string, limitMs?: number): Promise<readonly ResultRows[]>
+  /** Throws when `columnsOf` hides one of these quoted tables, or some of its columns, from the user. */
+  assertReadable(tables: readonly string[]): Promise<void>
+  /**
+   * Acquires a lock of this session without waiting. Its result is `1` or `true` on success. `undefined` behind a
+   * pooler, where sessions change their clients.
+   */
+  readonly tryLock: string | undefined
   destroy(): void
 }
 
@@ -48,15 +69,13 @@ export interface NewTable {
 }
 
 export interface SqlDialect {
+  readonly system: DatabaseSystem
   /** Throws the error of the driver. */
   connect(address: DatabaseAddress): Promise<SqlConnection>
-  /** Whether an error of {@link connect} means that the database does not exist. */
-  isMissing(error: unknown): boolean
   createDatabase(address: DatabaseAddress): Promise<void>
-  /** Whether an error of {@link connect} needs an operator: a wrong password, a missing permission. */
-  isRefusal(error: unknown): boolean
-  /** Whether the database system cannot have such a table, for example because of too many columns. */
-  isImpossibleTable(error: unknown): boolean
+  failureOf(error: unknown): Failure
+  /** Names of the server's own columns. */
+  readonly reservedColumns: RegExp
   /** The name of a table or column in the database; `undefined` when it cannot have one that shows the original. */
   readonly nameOf: (original: string) => string | undefined
   /** The inverse. */
@@ -71,19 +90,26 @@ export interface SqlDialect {
   text(value: ByteText): string
   /** Ends an `insert` that replaces rows with the same primary key. */
   replacing(primary: string, columns: readonly string[]): string
+  /** Ends an `insert` that leaves rows with the same primary key as they are. */
+  readonly keeping: string
   /** A condition that compares byte by byte. */
   isExactly(column: string, values: readonly string[]): string
   /** Starts a transaction that sees the current state until its end. */
   readonly beginSnapshot: string
   /** The server's clock in milliseconds. */
   readonly nowMs: string
-  /** Acquires a lock of this session without waiting. Its result is `1` or `true` on success. */
-  readonly tryLock: string
   /** Creates the tables that only this implementation has. */
   readonly ownTables: string
-  /** Creates the system tables of a chain. */
-  systemTables(rules: VersionRules): string
-  createTable(table: NewTable, rules: VersionRules): string
+  /** Creates those system tables of a chain that do not exist. */
+  createSystemTables(
+    connection: SqlConnection,
+    rules: VersionRules,
+    traits: ServerTraits,
+  ): Promise<void>
+  /** Statements that give existing tables what they lack. */
+  repairsOf(connection: SqlConnection): Promise<readonly string[]>
+  /** `undefined` when the server would report its refusal as it reports an outage. */
+  createTable(table: NewTable, rules: VersionRules, traits: ServerTraits): string | undefined
   /** Table, column, type and maximum length of all columns, in their order. */
   columnsOf(tables: readonly string[]): string
   holds(type: string, charset: string): Column['holds']
@@ -97,6 +123,10 @@ export interface ServerTraits {
   readonly statementBytesMax: number
   /** Whether names of tables that differ only in the case of letters are equal. */
   readonly foldsTableNames: boolean
+  /** The number of tables that one transaction may use. */
+  readonly tablesMax: number
+  /** MySQL: whether tables can have the compressed format. */
+  readonly compresses: boolean
 }
 
 /** A kind of database server. `mysql` includes MariaDB. */

@@ -1,4 +1,4 @@
-import type { ByteText } from '@bcos-ts/common'
+import { type ByteText, messageOf } from '@bcos-ts/common'
 
 export const CONNECT_MS = 5000
 /** Limit of one round trip. A server that is frozen or unreachable does not answer at all. */
@@ -14,4 +14,14 @@ export function plainLiteral(value: ByteText): string | undefined {
 export function codeOf(error: unknown): string {
   if (typeof error !== 'object' || error === null || !('code' in error)) return ''
   return String(error.code)
+}
+
+const TLS_CODE =
+  /^(?:ERR_(?:TLS|SSL)_|HANDSHAKE_(?:NO_)?SSL|UNABLE_TO_|INVALID_(?:CA|PURPOSE)$)|CERT_|_CERT$/
+const LOST_CONNECTION = /ECONNRESET|EPIPE|ETIMEDOUT|socket disconnected|unexpected eof/
+
+/** Whether one side does not accept the TLS of the other. */
+export function isTlsRefusal(error: unknown): boolean {
+  const code = codeOf(error)
+  return !code.startsWith('ER_') && TLS_CODE.test(code) && !LOST_CONNECTION.test(messageOf(error))
 }

@@ -1,3 +1,4 @@
+import { textToUtf8 } from '@bcos-ts/common'
 import { DatabaseUnavailableError, StorageOpenError } from '@bcos-ts/storage-crud'
 import {
   type DatabaseAddress,
@@ -5,13 +6,15 @@ import {
   type DatabaseState,
   reasonOf,
 } from '@bcos-ts/storage-crud/server'
-import type { DatabaseSystem } from './dialect.ts'
+import { explained } from './connect.ts'
+import type { DatabaseSystem, SqlConnection, SqlDialect } from './dialect.ts'
+import { listOddTables } from './known-tables.ts'
 import { loadDialect } from './load-dialect.ts'
 import { OWN } from './names.ts'
 
 /**
- * Looks into a database without a change, also while a node uses it. Throws `STORAGE_OPEN_FAILED` for a wrong password
- * and `STORAGE_UNAVAILABLE` when the server does not answer.
+ * Looks into a database without a change, also while a node uses it. Throws `STORAGE_OPEN_FAILED` for a wrong password,
+ * missing rights or refused TLS, and `STORAGE_UNAVAILABLE` when the server does not answer.
  */
 export async function inspectDatabase(
   system: DatabaseSystem,
@@ -22,25 +25,33 @@ export async function inspectDatabase(
   try {
     const connection = await dialect.connect(address)
     try {
-      const tables = ["'_sys_number_2_hash_'", `'${OWN}state_'`]
-      const [columns = []] = await connection.run(dialect.columnsOf(tables))
-      if (new Set(columns.map(([table]) => table)).size < tables.length) return {}
-      const [state, hashes] = await connection.run(
-        `SELECT block, holder FROM ${OWN}state_; SELECT value FROM _sys_number_2_hash_ WHERE number = '0'`,
-      )
-      const [height, holder] = state?.[0] ?? []
-      const genesisHash = hashes?.[0]?.[0] ?? ''
-      return {
-        ...(Number(height) >= 0 && { height: Number(height) }),
-        ...(genesisHash !== '' && { genesisHash }),
-        ...(holder !== '' && typeof holder === 'string' && { holder }),
-      }
+      return await stateOf(dialect, connection)
     } finally {
       connection.destroy()
     }
   } catch (error) {
-    if (dialect.isMissing(error)) return {}
-    if (dialect.isRefusal(error)) throw new StorageOpenError(name, reasonOf(error))
+    if (dialect.failureOf(error) === 'missing') return {}
+    const refusal = explained(dialect, address, error)
+    if (refusal instanceof StorageOpenError) throw refusal
     throw new DatabaseUnavailableError(name, reasonOf(error))
+  }
+}
+
+async function stateOf(dialect: SqlDialect, connection: SqlConnection): Promise<DatabaseState> {
+  const tables = ['_sys_number_2_hash_', `${OWN}state_`]
+  await connection.assertReadable(tables)
+  const [columns = []] = await connection.run(dialect.columnsOf(tables.map((one) => `'${one}'`)))
+  if (new Set(columns.map(([table]) => table)).size < tables.length) return {}
+  const [state, hashes] = await connection.run(
+    `SELECT block, holder FROM ${OWN}state_; SELECT value FROM _sys_number_2_hash_ WHERE number = '0'`,
+  )
+  const [height, holder] = state?.[0] ?? []
+  const genesisHash = hashes?.[0]?.[0] ?? ''
+  const incompleteTables = (await listOddTables(connection)).map(textToUtf8).toSorted()
+  return {
+    ...(Number(height) >= 0 && { height: Number(height) }),
+    ...(genesisHash !== '' && { genesisHash }),
+    ...(holder !== '' && typeof holder === 'string' && { holder }),
+    ...(incompleteTables.length > 0 && { incompleteTables }),
   }
 }

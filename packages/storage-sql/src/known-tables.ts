@@ -1,15 +1,17 @@
 import { bytesToText, type ByteText } from '@bcos-ts/common'
 import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol'
-import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
+import type { RowsOfKey, StoredRow, TableKey } from '@bcos-ts/protocol/ports'
 import type { SqlConnection, SqlDialect, TableLayout } from './dialect.ts'
 import { fits, Layouts } from './layouts.ts'
 import { OWN, recordOfKey } from './names.ts'
 import { rowsOfRecord } from './odd-rows.ts'
-import { listRecords, readRecords, recordsOf } from './records.ts'
-import { readStatement, rowsByKey } from './statements.ts'
+import { findRecords, listRecords, readRecords, recordsOf } from './records.ts'
+import { KEYS_PER_STATEMENT, portions, readStatement, rowsByKey, slices } from './statements.ts'
 
 const TABLES = 'table '
 const NAMES_AT_ONCE = 1000
+/** A script is a transaction, which locks its tables. Every server has room for these. */
+const READS_AT_ONCE = 50
 
 /** What is known about the tables of an open database, and how their rows are read. */
 export class KnownTables {
@@ -59,20 +61,40 @@ export class KnownTables {
     this.isOfOtherNode = block > this.ownBlock
     const last = lastId?.[0]?.[0] ?? (block < 0 ? 0 : undefined)
     this.lastId = last === undefined ? undefined : Number(last)
-    await this.#loadOdd(connection)
+    await this.loadOdd(connection)
+    if (this.odd.has(Name.currentState)) this.lastId = undefined
     return block
   }
 
-  async #loadOdd(connection: SqlConnection): Promise<void> {
+  async loadOdd(connection: SqlConnection): Promise<void> {
+    const tables = await listOddTables(connection)
     this.odd.clear()
-    for (let after: string | undefined = TABLES; after !== undefined;) {
-      const [names = []] = await connection.run(listRecords(TABLES, after, NAMES_AT_ONCE))
-      const list = names.map(([name]) => name ?? '')
-      after = list.at(-1)
-      if (after === undefined) return
-      const [rows] = await connection.run(readRecords(list))
-      for (const bytes of recordsOf(rows).values()) this.odd.add(bytesToText(bytes))
+    for (const table of tables) this.odd.add(table)
+  }
+
+  /** Those keys whose rows are in a record. What their table has of them are only copies for readers with SQL. */
+  async inRecords<T extends TableKey>(
+    connection: SqlConnection,
+    places: readonly T[],
+  ): Promise<ReadonlySet<T>> {
+    const odd = places.filter(({ table }) => this.odd.has(table))
+    const found = new Set<T>()
+    for (const some of slices(odd, NAMES_AT_ONCE)) {
+      const names = some.map(({ table, key }) => recordOfKey(table, key))
+      const [rows = []] = await connection.run(findRecords(names))
+      const existing = new Set(rows.map(([name]) => name))
+      for (const [index, place] of some.entries()) if (existing.has(names[index])) found.add(place)
     }
+    return found
+  }
+
+  /** Every read of a table that does not use {@link read} needs this. */
+  async withoutCopies(
+    connection: SqlConnection,
+    ofTable: readonly RowsOfKey[],
+  ): Promise<readonly RowsOfKey[]> {
+    const recorded = await this.inRecords(connection, ofTable)
+    return ofTable.filter((one) => !recorded.has(one))
   }
 
   /** The rows of some keys, in the same order. */
@@ -87,25 +109,47 @@ export class KnownTables {
     for (const [table, ofTable] of keys) {
       const layout = layouts.get(table)
       const possible = layout === undefined ? [] : ofTable.filter((key) => fits(key, layout.key))
-      if (layout === undefined || possible.length === 0) continue
-      asked.push(layout)
-      statements.push(readStatement(this.dialect, layout, possible))
+      if (layout === undefined) continue
+      for (const some of slices(possible, KEYS_PER_STATEMENT)) {
+        asked.push(layout)
+        statements.push(readStatement(this.dialect, layout, some))
+      }
     }
     const odd = places.filter(({ table }) => this.odd.has(table))
-    if (odd.length > 0) {
-      statements.push(readRecords(odd.map(({ table, key }) => recordOfKey(table, key))))
+    const names = new Set(odd.map(({ table, key }) => recordOfKey(table, key)))
+    for (const some of slices([...names], NAMES_AT_ONCE)) statements.push(readRecords(some))
+    const results = []
+    for (const some of slices(statements, READS_AT_ONCE)) {
+      for (const script of portions(some, ';')) results.push(...(await connection.run(script)))
     }
-    const results = statements.length === 0 ? [] : await connection.run(statements.join(';'))
-    const found = new Map(
-      asked.map((layout, index) => [layout.name, rowsByKey(layout, results[index] ?? [])]),
-    )
-    const records = odd.length > 0 ? recordsOf(results.at(-1)) : undefined
+    const found = new Map<ByteText, Map<ByteText, StoredRow[]>>()
+    for (const [index, layout] of asked.entries()) {
+      const rows = rowsByKey(layout, results[index] ?? [])
+      const known = found.get(layout.name)
+      if (known === undefined) found.set(layout.name, rows)
+      else for (const [key, ofKey] of rows) known.set(key, ofKey)
+    }
+    const records = recordsOf(results.slice(asked.length).flat())
     return places.map(({ table, key }) => {
-      const record = records?.get(recordOfKey(table, key))
+      const record = records.size === 0 ? undefined : records.get(recordOfKey(table, key))
       if (record !== undefined) return rowsOfRecord(record)
       return { table, key, rows: found.get(table)?.get(key) ?? [] }
     })
   }
+}
+
+/** The tables with rows in records. */
+export async function listOddTables(connection: SqlConnection): Promise<readonly ByteText[]> {
+  const tables: ByteText[] = []
+  for (let after: string | undefined = TABLES; after !== undefined;) {
+    const [names = []] = await connection.run(listRecords(TABLES, after, NAMES_AT_ONCE))
+    const list = names.map(([name]) => name ?? '')
+    after = list.at(-1)
+    if (after === undefined) break
+    const [rows] = await connection.run(readRecords(list))
+    for (const bytes of recordsOf(rows).values()) tables.push(bytesToText(bytes))
+  }
+  return tables
 }
 
 function keysByTable(places: readonly TableKey[]): ReadonlyMap<ByteText, ByteText[]> {

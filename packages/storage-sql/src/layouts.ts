@@ -1,11 +1,21 @@
 import { type ByteText, LruMap, textToUtf8, utf8ToText } from '@bcos-ts/common'
-import { SYSTEM_TABLES, SystemTableName as Name, type VersionRules } from '@bcos-ts/protocol'
+import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
-import type { Column, ResultRows, SqlConnection, SqlDialect, TableLayout } from './dialect.ts'
+import type {
+  Column,
+  NewTable,
+  ResultRows,
+  SqlConnection,
+  SqlDialect,
+  TableLayout,
+} from './dialect.ts'
 import { isAscii, isValidUtf8, nameInDatabase, OWN } from './names.ts'
 
 const LAYOUTS_KEPT = 50_000
-const DECLARED_KEPT = 1000
+const ABSENT_KEPT = 1000
+const TABLES_PER_QUERY = 500
+/** No server takes more, and longer statements could exceed its packets. */
+const COLUMNS_MAX = 1600
 const IMPLICIT: ReadonlySet<string> = new Set(['_id_', '_num_', '_status_', '_hash_'])
 /** Tables whose text columns contain hexadecimal digits in databases of older releases. */
 const BLOCK_DATA: ReadonlySet<string> = new Set([Name.hashToBlock, Name.blockToNonces])
@@ -20,10 +30,10 @@ export class Layouts {
   readonly #readCatalogue: ReadCatalogue
   readonly #known = new LruMap<ByteText, TableLayout>(LAYOUTS_KEPT)
   /** Tables that do not exist. Emptied when tables are created. */
-  readonly #absent = new LruMap<ByteText, true>(DECLARED_KEPT)
+  readonly #absent = new LruMap<ByteText, true>(ABSENT_KEPT)
   #creations = 0
   /** Fields of new tables, which are not in the catalogue of the database yet. */
-  readonly #declared = new LruMap<ByteText, readonly ByteText[]>(DECLARED_KEPT)
+  #declared: ReadonlyMap<ByteText, readonly ByteText[]> = new Map()
 
   constructor(
     dialect: SqlDialect,
@@ -51,12 +61,25 @@ export class Layouts {
         missing.set(utf8ToText(this.#tableName(table)), table)
       }
     }
-    if (missing.size === 0) return found
+    const all = [...missing]
+    for (let at = 0; at < all.length; at += TABLES_PER_QUERY) {
+      await this.#find(all.slice(at, at + TABLES_PER_QUERY), connection, found)
+    }
+    return found
+  }
+
+  async #find(
+    missing: readonly (readonly [name: ByteText, table: ByteText])[],
+    connection: SqlConnection,
+    found: Map<ByteText, TableLayout>,
+  ): Promise<void> {
     const creations = this.#creations
-    const names = [...missing.keys()].map((name) => this.#dialect.text(name))
+    await connection.assertReadable(missing.map(([name]) => this.#dialect.quote(textToUtf8(name))))
+    const names = missing.map(([name]) => this.#dialect.text(name))
     const [columns = []] = await connection.run(this.#dialect.columnsOf(names))
+    const byTable = grouped(columns, ([owner]) => owner)
     for (const [name, table] of missing) {
-      const ofTable = columns.filter(([owner]) => owner === name)
+      const ofTable = byTable.get(name) ?? []
       if (ofTable.length === 0) {
         // It may have been created in the meantime.
         if (creations === this.#creations) this.#absent.set(table, true)
@@ -66,7 +89,6 @@ export class Layouts {
       this.#known.set(table, layout)
       found.set(table, layout)
     }
-    return found
   }
 
   async #layoutOf(
@@ -76,7 +98,7 @@ export class Layouts {
   ): Promise<TableLayout> {
     const hasShortNames = columns.some(([, name]) => name?.startsWith(OWN))
     const fields = hasShortNames ? await this.#fieldsOf(table, connection) : []
-    const fieldOf = new Map(fields.map((field) => [nameInDatabase(field, this.#dialect), field]))
+    const fieldOf = new Map(fields.map((field) => [this.#columnName(field), field]))
     const [key, ...values] = columns
       .filter(([, name]) => !IMPLICIT.has(name ?? ''))
       .map(([, column, type, length, charset]): Column => {
@@ -102,24 +124,40 @@ export class Layouts {
     return row === undefined ? [] : declaredFields(row)
   }
 
-  /** Statement that creates the table of a row of the catalogue; `undefined` when it is known to exist. */
-  creationOf(row: StoredRow, rules: VersionRules): string | undefined {
-    const name = row.fields.get('table_name') ?? ''
-    if (SYSTEM_TABLES.has(name) || this.#known.get(name) !== undefined) return undefined
-    const [key = '', ...values] = declaredFields(row)
-    this.#declared.set(name, [key, ...values])
-    const quote = (field: ByteText) => this.#dialect.quote(nameInDatabase(field, this.#dialect))
-    const sql = this.#dialect.quote(this.#tableName(name))
-    return this.#dialect.createTable(
-      { name, sql, key: quote(key), values: values.map(quote) },
-      rules,
+  /** Takes the new rows of the catalogue, and returns those of their tables that do not exist. */
+  async declare(
+    rows: readonly StoredRow[],
+    connection: SqlConnection,
+  ): Promise<readonly NewTable[]> {
+    const declared = new Map(
+      rows.map((row) => [row.fields.get('table_name') ?? '', declaredFields(row)]),
     )
+    for (const name of SYSTEM_TABLES.keys()) declared.delete(name)
+    this.#declared = declared
+    // An attempt that did not end can have left a table, whose short column names were unknown so far.
+    for (const name of declared.keys()) this.#known.delete(name)
+    const existing = await this.of(declared.keys(), connection)
+    const quote = (field: ByteText): string => this.#dialect.quote(this.#columnName(field))
+    return [...declared]
+      .filter(([name, fields]) => !existing.has(name) && fields.length <= COLUMNS_MAX)
+      .map(([name, [key = '', ...values]]) => ({
+        name,
+        sql: this.#dialect.quote(this.#tableName(name)),
+        key: quote(key),
+        values: values.map(quote),
+      }))
   }
 
   /** Call it after tables were created. */
   created(): void {
     this.#creations += 1
     this.#absent.clear()
+  }
+
+  #columnName(field: ByteText): string {
+    const { nameLengthMax, nameOf, reservedColumns } = this.#dialect
+    const isReserved = IMPLICIT.has(field) || reservedColumns.test(field)
+    return nameInDatabase(field, { nameLengthMax, nameOf: isReserved ? () => undefined : nameOf })
   }
 
   #tableName(table: ByteText): string {
@@ -143,4 +181,14 @@ export function fits(value: ByteText, { holds, bytesMax, isHex }: Column): boole
   if (holds === 'bytes') return true
   if (holds === 'ascii') return isAscii(value)
   return !value.includes('\u0000') && isValidUtf8(value)
+}
+
+export function grouped<T, TKey>(items: Iterable<T>, keyOf: (item: T) => TKey): Map<TKey, T[]> {
+  const groups = new Map<TKey, T[]>()
+  for (const item of items) {
+    const group = groups.get(keyOf(item))
+    if (group === undefined) groups.set(keyOf(item), [item])
+    else group.push(item)
+  }
+  return groups
 }

@@ -11,12 +11,15 @@ const WAIT_MS = TERM_MS + 3000
 const POLL_MS = 500
 
 const TABLE = `${OWN}state_`
+/** Ends the name of a holder without a lock. */
+const POOLED = ' through a pooler'
 
 /**
  * The right to write to a database. Every holder gets a higher number, and every transaction that writes first locks
  * and compares this number. A process that was replaced can therefore not write, even if it was only paused.
  *
- * A lock of the session shows at once that a process has ended. After a failure of its machine, the term does.
+ * A lock of the session shows at once that a process has ended. After a failure of its machine, and behind a pooler, the
+ * term does.
  */
 export class Lease {
   readonly #dialect: SqlDialect
@@ -44,19 +47,23 @@ export class Lease {
   /** Returns the present holder, if there is one. */
   async #tryTake(connection: SqlConnection): Promise<string | undefined> {
     const { nowMs } = this.#dialect
+    const { tryLock } = connection
     const [, rows, locks] = await connection.run(
-      `BEGIN; SELECT token, holder, owner, ${nowMs} - beat FROM ${TABLE} WHERE id = 1 FOR UPDATE; ${this.#dialect.tryLock}`,
+      `BEGIN; SELECT token, holder, owner, ${nowMs} - beat FROM ${TABLE} WHERE id = 1 FOR UPDATE; ${tryLock ?? 'SELECT 0'}`,
     )
     const [token, holder, owner, ageMs] = rows?.[0] ?? []
     if (owner !== '' && owner !== this.#owner) {
       throw new OtherOwnerError(this.#database, owner ?? '')
     }
-    if (!isLocked(locks) && holder !== '' && Number(ageMs) < TERM_MS) {
+    const hasEnded = isLocked(locks) && holder?.endsWith(POOLED) !== true
+    if (!hasEnded && holder !== '' && Number(ageMs) < TERM_MS) {
       await connection.run('ROLLBACK')
       return holder ?? ''
     }
     const next = Number(token) + 1
-    const name = this.#dialect.text(`process ${pid} on ${hostname()}`)
+    const name = this.#dialect.text(
+      `process ${pid} on ${hostname()}${tryLock === undefined ? POOLED : ''}`,
+    )
     await connection.run(
       `UPDATE ${TABLE} SET token = ${next}, holder = ${name}, owner = ${this.#dialect.text(this.#owner)}, beat = ${nowMs}; COMMIT`,
     )
@@ -86,7 +93,8 @@ export class Lease {
 
   /** After a new connection. Without the lock the holder would look dead. */
   async lockSession(connection: SqlConnection): Promise<void> {
-    if (this.#token >= 0) await connection.run(this.#dialect.tryLock)
+    if (this.#token >= 0 && connection.tryLock !== undefined)
+      await connection.run(connection.tryLock)
   }
 
   /** Lets the next process start without waiting. */

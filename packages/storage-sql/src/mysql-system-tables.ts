@@ -3,10 +3,13 @@
  * @module
  */
 import { SYSTEM_TABLES, SystemTableName as Name, type VersionRules } from '@bcos-ts/protocol'
+import type { SqlConnection } from './dialect.ts'
 
 const SHORT = "VARCHAR(128) DEFAULT ''"
 const LONGER = "VARCHAR(256) DEFAULT ''"
 const LONGEST = "VARCHAR(1024) DEFAULT ''"
+/** A collation that ignores the case of letters would replace a table by another with a similar name. */
+const EXACT = "VARCHAR(128) COLLATE utf8mb4_bin DEFAULT ''"
 const TEXT = 'LONGTEXT'
 
 interface Definition {
@@ -17,11 +20,14 @@ interface Definition {
   readonly isCompressed?: boolean
 }
 
-function definitions({ storesSqlBytes = false }: VersionRules): readonly Definition[] {
+function definitions(
+  { storesSqlBytes = false }: VersionRules,
+  compresses: boolean,
+): readonly Definition[] {
   const bytes = storesSqlBytes ? 'LONGBLOB' : TEXT
-  const isCompressed = storesSqlBytes
+  const isCompressed = storesSqlBytes && compresses
   return [
-    { name: Name.tables, types: [SHORT, LONGEST, LONGEST], firstId: 2 },
+    { name: Name.tables, types: [EXACT, LONGEST, LONGEST], firstId: 2 },
     {
       name: Name.consensus,
       types: ["VARCHAR(128) DEFAULT 'node'", SHORT, LONGER, LONGER],
@@ -39,17 +45,23 @@ function definitions({ storesSqlBytes = false }: VersionRules): readonly Definit
   ]
 }
 
-/**
- * Statements that create the tables and describe them in the catalogue. A catalogue with a collation that ignores the
- * case of letters would replace a table by another with a similar name, so C++ databases get a stricter one.
- */
-export function mysqlSystemTables(rules: VersionRules): readonly string[] {
+/** Only the catalogue of a C++ node needs a change, and so the right ALTER. */
+export async function catalogueRepairs(connection: SqlConnection): Promise<readonly string[]> {
+  const [rows] = await connection.run(
+    'SELECT COLLATION_NAME FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = DATABASE() ' +
+      `AND TABLE_NAME = '${Name.tables}' AND COLUMN_NAME = 'table_name'`,
+  )
+  if (rows?.[0]?.[0] === 'utf8mb4_bin') return []
+  return [`ALTER TABLE ${Name.tables} MODIFY table_name ${EXACT}`]
+}
+
+/** Statements that create the tables and describe them in the catalogue. */
+export function mysqlSystemTables(rules: VersionRules, compresses: boolean): readonly string[] {
   const catalogue = [...SYSTEM_TABLES.values()].map(
     ({ name, keyField, valueFields }) => `(0,0,'${name}','${keyField}','${valueFields.join()}')`,
   )
   return [
-    ...definitions(rules).map((one) => create(one, rules)),
-    `ALTER TABLE ${Name.tables} MODIFY table_name VARCHAR(128) COLLATE utf8mb4_bin DEFAULT ''`,
+    ...definitions(rules, compresses).map((one) => create(one, rules)),
     `INSERT IGNORE INTO ${Name.tables} (_num_,_status_,table_name,key_field,value_field) VALUES ${catalogue.join()}`,
   ]
 }

@@ -2,49 +2,26 @@
  * PostgreSQL. Its tables have the names and columns of those in MySQL. Values of applications are text.
  * @module
  */
-import {
-  bytesToText,
-  type ByteText,
-  fromHex,
-  textToBytes,
-  toHex,
-  utf8,
-  utf8ToText,
-} from '@bcos-ts/common'
+import { createHash } from 'node:crypto'
+import { textToBytes, textToUtf8, toHex, utf8 } from '@bcos-ts/common'
 import { SYSTEM_TABLES, SystemTableName as Name } from '@bcos-ts/protocol'
-import type { DatabaseAddress } from '@bcos-ts/storage-crud/server'
-import { Client } from 'pg'
-import type {
-  Cell,
-  NewTable,
-  ResultRows,
-  ServerTraits,
-  SqlConnection,
-  SqlDialect,
-} from './dialect.ts'
-import { codeOf, CONNECT_MS, plainLiteral, QUERY_MS } from './driver-help.ts'
-import { isAscii, OWN } from './names.ts'
+import type { NewTable, ServerTraits, SqlConnection, SqlDialect } from './dialect.ts'
+import { plainLiteral } from './driver-help.ts'
+import { OWN } from './names.ts'
+import { BEGIN_SNAPSHOT, failureOf, openPostgres } from './postgres-connection.ts'
 
 const NAME_BYTES_MAX = 63
 
-const SESSION =
-  "SET standard_conforming_strings = on; SET bytea_output = 'hex'; SET client_min_messages = error; " +
-  "SET synchronous_commit = on; SET lock_timeout = '20s'"
-
-const UNKNOWN_DATABASE = '3D000'
-/** Authentication, permissions. */
-const REFUSAL = /^(?:28|42501)/
-/** Duplicate column, too many columns, too large row. */
-const IMPOSSIBLE = /^(?:42701|54011|54000)$/
-const BYTEA = 17
-/** Any number: advisory locks belong to one database. */
-const LOCK = 20_261_224
+/** The condition for tables `c` of this chain. `information_schema` would hide those that the user cannot read. */
+const IS_OF_CHAIN =
+  "c.relkind IN ('r', 'p') AND pg_table_is_visible(c.oid) AND " +
+  `c.relnamespace = (SELECT relnamespace FROM pg_class WHERE oid = to_regclass('${OWN}state_'))`
 
 export const postgresDialect: SqlDialect = {
-  connect: open,
-  isMissing: (error) => codeOf(error) === UNKNOWN_DATABASE,
+  system: 'postgres',
+  connect: (address) => openPostgres(address, address.database),
   async createDatabase(address) {
-    const server = await open({ ...address, database: 'postgres' })
+    const server = await openPostgres(address, 'postgres')
     try {
       await server.run(
         `CREATE DATABASE ${quote(address.database)} ENCODING 'UTF8' TEMPLATE template0`,
@@ -53,8 +30,8 @@ export const postgresDialect: SqlDialect = {
       server.destroy()
     }
   },
-  isRefusal: (error) => REFUSAL.test(codeOf(error)),
-  isImpossibleTable: (error) => IMPOSSIBLE.test(codeOf(error)),
+  failureOf,
+  reservedColumns: /^(?:tableoid|[xc]min|[xc]max|ctid)$/,
   nameLengthMax: NAME_BYTES_MAX,
   nameOf: (original) => {
     const length = utf8(original).length
@@ -68,11 +45,10 @@ export const postgresDialect: SqlDialect = {
     plainLiteral(value) ?? `convert_from('\\x${toHex(textToBytes(value))}'::bytea,'UTF8')`,
   replacing: (primary, columns) =>
     ` ON CONFLICT (${primary}) DO UPDATE SET ${columns.map((column) => `${column}=EXCLUDED.${column}`).join()}`,
+  keeping: ' ON CONFLICT DO NOTHING',
   isExactly: (column, values) => `${column} IN (${values.join()})`,
-  // The first query takes the snapshot.
-  beginSnapshot: 'BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1',
+  beginSnapshot: BEGIN_SNAPSHOT,
   nowMs: '(extract(epoch FROM clock_timestamp()) * 1000)::bigint',
-  tryLock: `SELECT pg_try_advisory_lock(${LOCK})`,
   ownTables: [
     `CREATE TABLE IF NOT EXISTS ${OWN}state_ (id int PRIMARY KEY, format int NOT NULL, token bigint NOT NULL, ` +
       'holder text NOT NULL, owner text NOT NULL, beat bigint NOT NULL, block bigint NOT NULL)',
@@ -80,17 +56,33 @@ export const postgresDialect: SqlDialect = {
     `CREATE TABLE IF NOT EXISTS ${OWN}data_ (name varchar(80) NOT NULL, part int NOT NULL, data bytea NOT NULL, ` +
       'PRIMARY KEY (name, part))',
   ].join(';'),
-  systemTables: () => [...SYSTEM_TABLES.values()].map(createSystemTable).join(';'),
+  async createSystemTables(connection) {
+    const [columns = []] = await connection.run(
+      columnsOf([...SYSTEM_TABLES.keys()].map((name) => `'${name}'`)),
+    )
+    const existing = new Set(columns.map(([table]) => table))
+    const missing = [...SYSTEM_TABLES.values()].filter(({ name }) => !existing.has(name))
+    if (missing.length > 0) await connection.run(missing.map(createSystemTable).join(';'))
+  },
+  repairsOf,
   createTable,
-  columnsOf: (tables) =>
-    "SELECT table_name, column_name, data_type, character_maximum_length, 'utf8' FROM information_schema.columns " +
-    `WHERE table_schema = current_schema() AND table_name IN (${tables.join()}) ORDER BY table_name, ordinal_position`,
+  columnsOf,
   holds: (type) => (type === 'bytea' ? 'bytes' : 'utf8'),
   inspect,
 }
 
 function quote(name: string): string {
   return `"${name.replaceAll('"', '""')}"`
+}
+
+function columnsOf(tables: readonly string[]): string {
+  const length =
+    "CASE WHEN a.atttypid = 'varchar'::regtype AND a.atttypmod > 0 THEN a.atttypmod - 4 END"
+  return (
+    `SELECT c.relname, a.attname, a.atttypid::regtype, ${length}, 'utf8' FROM pg_class c ` +
+    'JOIN pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped ' +
+    `WHERE c.relname = ANY (ARRAY[${tables.join()}]::name[]) AND ${IS_OF_CHAIN} ORDER BY c.relname, a.attnum`
+  )
 }
 
 const BINARY: ReadonlySet<string> = new Set([
@@ -120,88 +112,68 @@ function createTable(table: NewTable): string {
 
 function createWith({ sql, key, values }: NewTable, type: string): string {
   const columns = [
-    '_id_ bigint PRIMARY KEY',
+    `_id_ bigint CONSTRAINT ${indexName('id', sql)} PRIMARY KEY`,
     '_num_ bigint NOT NULL',
     '_status_ int NOT NULL',
     `${key} varchar(255) COLLATE "C"`,
     ...values.map((value) => `${value} ${type}`),
   ]
-  const index = quote(`${OWN}${toHex(textToBytes(utf8ToText(sql))).slice(-40)}`)
-  return `CREATE TABLE IF NOT EXISTS ${sql} (${columns.join()}); CREATE INDEX IF NOT EXISTS ${index} ON ${sql} (${key})`
+  return `CREATE TABLE ${sql} (${columns.join()}); ${createIndex(sql, key)}`
 }
 
-async function inspect(connection: SqlConnection): Promise<ServerTraits> {
-  const [encoding, fsync] = await connection.run('SHOW server_encoding; SHOW fsync')
-  if (encoding?.[0]?.[0] !== 'UTF8') {
-    throw new Error(`the encoding of the database is ${encoding?.[0]?.[0]}, UTF8 is needed`)
-  }
-  const warnings =
-    fsync?.[0]?.[0] === 'on'
-      ? []
-      : ['fsync of the database server is off: a power failure can lose votes and blocks']
-  return { warnings, statementBytesMax: STATEMENT_BYTES_MAX, foldsTableNames: false }
+function createIndex(table: string, key: string): string {
+  return `CREATE INDEX ${indexName('key', table)} ON ${table} (${key})`
+}
+
+/** Indexes and tables share their names. No table gets one of this form. */
+function indexName(kind: 'id' | 'key', table: string): string {
+  return `${OWN}${kind}_${createHash('sha256').update(table).digest('hex').slice(0, 40)}`
+}
+
+/**
+ * Earlier releases gave the primary key a name that a table can need, and left a table without an index on its key when
+ * its name ended like that of another.
+ */
+async function repairsOf(connection: SqlConnection): Promise<readonly string[]> {
+  const hasIndex = 'EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indkey[0] = 4)'
+  const isNamed = `starts_with(i.relname, '${OWN}id_')`
+  const [rows = []] = await connection.run(
+    `SELECT c.relname, k.attname, i.relname, ${hasIndex}, ${isNamed} FROM pg_class c ` +
+      "JOIN pg_attribute s ON s.attrelid = c.oid AND s.attnum = 3 AND s.attname = '_status_' " +
+      'JOIN pg_attribute k ON k.attrelid = c.oid AND k.attnum = 4 ' +
+      'JOIN pg_index p ON p.indrelid = c.oid AND p.indisprimary JOIN pg_class i ON i.oid = p.indexrelid ' +
+      `WHERE ${IS_OF_CHAIN} AND pg_has_role(c.relowner, 'USAGE') AND NOT (${hasIndex} AND ${isNamed})`,
+  )
+  return rows.map((row) => {
+    const [table = '', key = '', primary] = row.map((name) => quote(textToUtf8(name ?? '')))
+    const statements = ['SET LOCAL statement_timeout = 0']
+    if (row[3] !== 't') statements.push(createIndex(table, key))
+    if (row[4] !== 't')
+      statements.push(`ALTER INDEX ${primary} RENAME TO ${indexName('id', table)}`)
+    return statements.join(';')
+  })
 }
 
 /** The server takes a gigabyte. Shorter statements need less memory. */
 const STATEMENT_BYTES_MAX = 64 * 1024 * 1024
+/** A table takes about four locks, and a transaction leaves three quarters of all to other sessions. */
+const LOCKS_PER_TABLE = 16
 
-async function open(address: DatabaseAddress): Promise<SqlConnection> {
-  const client = new Client({
-    ...address,
-    connectionTimeoutMillis: CONNECT_MS,
-    keepAlive: true,
-    application_name: 'bcos-ts',
-    types: { getTypeParser: (type: number) => (type === BYTEA ? textOfBytea : textOfValue) },
-  })
-  // Reported by the next query. Without a listener the event would end the thread.
-  client.on('error', () => {})
-  const session = new PostgresConnection(client)
-  try {
-    await client.connect()
-    await session.run(SESSION)
-  } catch (error) {
-    session.destroy()
-    throw error
-  }
-  return session
-}
-
-function textOfBytea(value: string): ByteText {
-  return bytesToText(fromHex(value.slice(2)))
-}
-
-function textOfValue(value: string): ByteText {
-  return isAscii(value) ? value : utf8ToText(value)
-}
-
-class PostgresConnection implements SqlConnection {
-  readonly #client: Client
-
-  constructor(client: Client) {
-    this.#client = client
-  }
-
-  async run(script: string): Promise<readonly ResultRows[]> {
-    let timer: NodeJS.Timeout | undefined
-    const overdue = new Promise<never>((_, reject) => {
-      timer = setTimeout(() => {
-        this.destroy()
-        reject(new Error(`no answer in ${QUERY_MS / 1000} s`))
-      }, QUERY_MS)
-    })
-    try {
-      const query = this.#client.query<Cell[]>({ text: script, rowMode: 'array' })
-      const result = await Promise.race([query, overdue])
-      const results = Array.isArray(result) ? result : [result]
-      return results.map(({ rows }: { readonly rows: ResultRows }) => rows)
-    } finally {
-      clearTimeout(timer)
-    }
-  }
-
-  /** `end` would wait for a server that does not answer. */
-  destroy(): void {
-    const { stream } = this.#client.connection
-    stream.destroy()
+async function inspect(connection: SqlConnection): Promise<ServerTraits> {
+  const [rows] = await connection.run(
+    "SELECT current_setting('fsync'), " +
+      "current_setting('max_locks_per_transaction')::int * current_setting('max_connections')::int",
+  )
+  const [fsync, locks] = rows?.[0] ?? []
+  const warnings =
+    fsync === 'on'
+      ? []
+      : ['fsync of the database server is off: a power failure can lose votes and blocks']
+  return {
+    warnings,
+    statementBytesMax: STATEMENT_BYTES_MAX,
+    foldsTableNames: false,
+    tablesMax: Math.ceil(Number(locks) / LOCKS_PER_TABLE),
+    compresses: false,
   }
 }

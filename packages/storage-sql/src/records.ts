@@ -20,12 +20,15 @@ export function* writeRecords(
   dialect: SqlDialect,
   records: readonly DataRecord[],
 ): Generator<string> {
-  if (records.length === 0) return
-  for (const names of portions(records.map(({ name }) => `'${name}'`))) {
-    yield `DELETE FROM ${TABLE} WHERE name IN (${names})`
-  }
+  yield* removeRecords(records.map(({ name }) => name))
   for (const rows of portions(partsOf(dialect, records))) {
     yield `INSERT INTO ${TABLE} (name,part,data) VALUES ${rows}`
+  }
+}
+
+export function* removeRecords(names: readonly string[]): Generator<string> {
+  for (const list of portions(names.map((name) => `'${name}'`))) {
+    yield `DELETE FROM ${TABLE} WHERE name IN (${list})`
   }
 }
 

@@ -8,8 +8,11 @@ import type { StoredRow } from '@bcos-ts/protocol/ports'
 import type { Cell, Column, ResultRows, SqlDialect, TableLayout } from './dialect.ts'
 import { fits } from './layouts.ts'
 
-const ROWS_PER_STATEMENT = 1000
+/** Keys have up to 255 bytes, and a statement has them twice in hexadecimal digits. */
+export const KEYS_PER_STATEMENT = 400
 const STATEMENT_LENGTH = 512 * 1024
+/** A statement has the name of a column three times. In the unit of values, which take two digits for a byte. */
+const NAME_WEIGHT = 5
 
 /** Every key of these tables is written once. */
 const WRITTEN_ONCE: ReadonlySet<string> = new Set([
@@ -33,21 +36,33 @@ export interface PlannedWrite {
   readonly isRaised: boolean | undefined
 }
 
-/** Whether the columns of a table can contain the rows of a key, so that they are read back as they are. */
+type KeyRows = Pick<PlannedWrite, 'key' | 'rows'>
+
+export function canHoldKey({ name, key: column }: TableLayout, key: ByteText): boolean {
+  // The unique index of the catalogue in MySQL ignores spaces at the end.
+  return fits(key, column) && !(name === Name.tables && key.endsWith(' '))
+}
+
+/**
+ * Whether the columns of a table can contain the rows of a key, so that they are read back as they are. Then their ids
+ * are added to `owners`, which has the key of each id.
+ */
 export function canHold(
-  { name, key: keyColumn, values }: TableLayout,
-  { key, rows }: Pick<PlannedWrite, 'key' | 'rows'>,
-  limits: { readonly valueBytesMax: number; readonly usedIds: Set<number> },
+  layout: TableLayout,
+  { key, rows }: KeyRows,
+  limits: { readonly valueBytesMax: number; readonly owners: Map<number, ByteText> },
 ): boolean {
-  const { valueBytesMax, usedIds } = limits
-  if (!fits(key, keyColumn)) return false
+  const { name, key: keyColumn, values } = layout
+  const { valueBytesMax, owners } = limits
+  if (!canHoldKey(layout, key)) return false
   const isPossible = rows.every(({ id, fields }, index) => {
-    if (id <= (rows[index - 1]?.id ?? -1) || usedIds.has(id)) return false
+    if (id <= (rows[index - 1]?.id ?? -1) || (owners.get(id) ?? key) !== key) return false
     if (fields.get(keyColumn.field) !== key) return false
     let found = 1
     let length = 0
     for (const column of values) {
       const value = fields.get(column.field)
+      length += NAME_WEIGHT * column.sql.length
       if (value === undefined) continue
       found += 1
       length += value.length
@@ -55,14 +70,14 @@ export function canHold(
     }
     return found === fields.size && length <= valueBytesMax
   })
-  if (isPossible) for (const { id } of rows) usedIds.add(id)
+  if (isPossible) for (const { id } of rows) owners.set(id, key)
   return isPossible
 }
 
 export interface TableWrites {
   readonly writes: readonly PlannedWrite[]
   readonly blockNumber: number
-  /** The highest id before the block, if it is known. */
+  /** The highest id before the block. Without it, a complete list first removes all rows of its key. */
   readonly lastId: number | undefined
 }
 
@@ -71,43 +86,79 @@ export function* writeStatements(
   layout: TableLayout,
   { writes, blockNumber, lastId }: TableWrites,
 ): Generator<string> {
-  if (!WRITTEN_ONCE.has(layout.name)) yield* removals(dialect, layout, { writes, lastId })
-  const raised = writes.filter(({ isRaised }) => isRaised === true)
-  if (raised.length > 0) {
-    const keys = raised.map(({ key }) => dialect.text(key))
-    yield `UPDATE ${layout.sql} SET _num_=${blockNumber} WHERE ${dialect.isExactly(layout.key.sql, keys)}`
+  const lists = writes.filter(({ isRaised }) => isRaised === undefined)
+  if (lastId === undefined) yield* removeStatements(dialect, layout, lists)
+  else if (!WRITTEN_ONCE.has(layout.name)) {
+    // A list that begins with a new row replaces all earlier ones. Other lists contain all earlier rows.
+    const replaced = lists.filter(({ rows: [first] }) => first === undefined || first.id > lastId)
+    yield* removeStatements(dialect, layout, replaced)
   }
-  const columns = [layout.key, ...layout.values]
-  const names = ['_num_', '_status_', ...columns.map(({ sql }) => sql)]
-  const start = `INSERT INTO ${layout.sql} (_id_,${names.join()}) VALUES `
-  const end = dialect.replacing('_id_', names)
-  for (const rows of portions(literalRows(dialect, layout, writes))) yield start + rows + end
+  const raised = writes.filter(({ isRaised }) => isRaised === true)
+  for (const isKey of conditions(dialect, layout, raised)) {
+    yield `UPDATE ${layout.sql} SET _num_=${blockNumber} WHERE ${isKey}`
+  }
+  const end = dialect.replacing('_id_', namesOf(layout))
+  for (const insert of inserts(dialect, layout, writes)) yield insert + end
 }
 
-/** A list that begins with a new row replaces all earlier ones. Other lists contain all earlier rows. */
-function* removals(
+/** Inserts rows, unless their id is in use. */
+export function* copyStatements(
   dialect: SqlDialect,
-  { sql, key }: TableLayout,
-  { writes, lastId }: Pick<TableWrites, 'writes' | 'lastId'>,
+  layout: TableLayout,
+  writes: readonly KeyRows[],
 ): Generator<string> {
-  const replaced = writes.filter(
-    ({ isRaised, rows: [first] }) =>
-      isRaised === undefined && (lastId === undefined || first === undefined || first.id > lastId),
-  )
-  for (let at = 0; at < replaced.length; at += ROWS_PER_STATEMENT) {
-    const some = replaced.slice(at, at + ROWS_PER_STATEMENT)
-    const keys = some.map((one) => dialect.text(one.key))
-    const ids = some.flatMap(({ rows }) => rows.map(({ id }) => id))
-    const isEarlier =
-      lastId === undefined ? `_id_ NOT IN (${[0, ...ids].join()})` : `_id_ <= ${lastId}`
-    yield `DELETE FROM ${sql} WHERE ${dialect.isExactly(key.sql, keys)} AND ${isEarlier}`
+  for (const insert of inserts(dialect, layout, writes)) yield insert + dialect.keeping
+}
+
+/** Removes all rows of some keys. */
+export function* removeStatements(
+  dialect: SqlDialect,
+  layout: TableLayout,
+  writes: readonly KeyRows[],
+): Generator<string> {
+  for (const isKey of conditions(dialect, layout, writes)) {
+    yield `DELETE FROM ${layout.sql} WHERE ${isKey}`
   }
+}
+
+/** Reads the rows with some ids, without their values. */
+export function* ownersStatements(
+  { sql, key }: TableLayout,
+  ids: readonly number[],
+): Generator<string> {
+  for (const list of portions(ids.map(String))) {
+    yield `SELECT _id_,_num_,_status_,${key.sql} FROM ${sql} WHERE _id_ IN (${list})`
+  }
+}
+
+function* conditions(
+  dialect: SqlDialect,
+  layout: TableLayout,
+  writes: readonly KeyRows[],
+): Generator<string> {
+  for (const some of slices(writes, KEYS_PER_STATEMENT)) {
+    const keys = some.map(({ key }) => dialect.text(key))
+    yield dialect.isExactly(layout.key.sql, keys)
+  }
+}
+
+function namesOf({ key, values }: TableLayout): readonly string[] {
+  return ['_num_', '_status_', key.sql, ...values.map(({ sql }) => sql)]
+}
+
+function* inserts(
+  dialect: SqlDialect,
+  layout: TableLayout,
+  writes: readonly KeyRows[],
+): Generator<string> {
+  const start = `INSERT INTO ${layout.sql} (_id_,${namesOf(layout).join()}) VALUES `
+  for (const rows of portions(literalRows(dialect, layout, writes))) yield start + rows
 }
 
 function* literalRows(
   dialect: SqlDialect,
   { name, key: keyColumn, values }: TableLayout,
-  writes: readonly PlannedWrite[],
+  writes: readonly KeyRows[],
 ): Generator<string> {
   for (const { key, rows } of writes) {
     const isProof = isCommitProof(name, key)
@@ -129,6 +180,10 @@ function* literalRows(
 
 function literal(dialect: SqlDialect, { holds }: Column, value: ByteText): string {
   return holds === 'bytes' ? dialect.bytes(value) : dialect.text(value)
+}
+
+export function* slices<T>(items: readonly T[], count: number): Generator<readonly T[]> {
+  for (let at = 0; at < items.length; at += count) yield items.slice(at, at + count)
 }
 
 /** Joins items to texts of limited length. */

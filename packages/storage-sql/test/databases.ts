@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto'
+import { readFileSync } from 'node:fs'
 import {
   createMysqlStorage,
   type SqlStorage,
@@ -12,6 +13,8 @@ import {
   whyNoDatabaseServer,
 } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, describe, inject } from 'vitest'
+import type { ResultRows } from '../src/dialect.ts'
+import { loadDialect } from '../src/load-dialect.ts'
 import type { ServerAddress } from './shared-servers.ts'
 
 /** The thread runs the built package. */
@@ -39,6 +42,36 @@ export function openDatabase(
   const create = system === 'mysql' ? createMysqlStorage : createPostgresStorage
   const address = { host, port, user, password, database }
   return create({ ...address, owner: 'node0 group1', threadFile: THREAD_FILE, ...init })
+}
+
+/** Runs statements as the administrator, and returns the rows of the last one. */
+export async function runSql(
+  { system, server }: Pick<TestDatabases, 'system' | 'server'>,
+  database: string | undefined,
+  ...statements: readonly string[]
+): Promise<ResultRows> {
+  const address = { ...server, database: database ?? system }
+  const connection = await (await loadDialect(system, address)).connect(address)
+  try {
+    let rows: ResultRows = []
+    for (const statement of statements) rows = (await connection.run(statement)).at(-1) ?? []
+    return rows
+  } finally {
+    connection.destroy()
+  }
+}
+
+/** The statements of the guide's block for this system that contains a text. */
+export function sqlOfGuide(system: DatabaseSystem, text: string): readonly string[] {
+  const guide = readFileSync(
+    new URL('../../../docs/guides/sql-storage.md', import.meta.url),
+    'utf8',
+  )
+  const block = [...guide.matchAll(/<!-- only: (\w+) -->\s+```sql\n(.+?)```/gs)].find(
+    ([, only, code]) => only === system && code?.includes(text),
+  )?.[2]
+  if (block === undefined) throw new Error(`the guide has no SQL with ${text}`)
+  return block.split(';\n').filter((statement) => statement.trim() !== '')
 }
 
 export interface DatabaseChoice {
@@ -100,7 +133,7 @@ export function withEachDatabase(
   describeEachDatabase(name, describeOne, choice)
 }
 
-function databasesOf(
+export function databasesOf(
   system: DatabaseSystem,
   server: DatabaseServer,
   prefix: string,

@@ -2,11 +2,12 @@
 /** Random blocks give the same rows in a database as in memory, whatever their names and values are. */
 import { utf8ToText } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
-import type { RowsOfKey, StateTables, TableStorage } from '@bcos-ts/protocol/ports'
+import type { StateTables, TableStorage } from '@bcos-ts/protocol/ports'
 import { cachedStorage, createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { withEachDatabase } from './databases.ts'
+import { allRows } from './twin.ts'
 
 const ALL_BYTES = Array.from({ length: 256 }, (_, i) => String.fromCharCode(i)).join('')
 
@@ -106,13 +107,6 @@ async function carryOut(
     await storage.commit(tables.finish(number))
   }
   return roots
-}
-
-async function allRows(storage: TableStorage): Promise<RowsOfKey[]> {
-  const found: RowsOfKey[] = []
-  for await (const one of storage.scan()) if (one.rows.length > 0) found.push(one)
-  const placeOf = ({ table, key }: RowsOfKey) => JSON.stringify([table, key])
-  return found.toSorted((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1))
 }
 
 withEachDatabase('rows of random blocks', (databases) => {

@@ -37,6 +37,8 @@ export interface DatabaseState {
   readonly genesisHash?: string
   /** The process that uses it. */
   readonly holder?: string
+  /** Tables with rows that only a node can read, because the server's own tables cannot contain them. */
+  readonly incompleteTables?: readonly string[]
 }
 
 /** The secrets of a connection. */

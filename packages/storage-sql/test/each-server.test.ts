@@ -1,0 +1,115 @@
+// @module-tag long
+/** All supported servers. MySQL takes seconds to set up, so these tests share one server of each kind. */
+import { readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { createSqlView } from '@bcos-ts/storage-sql'
+import { describeTableStorage } from '@bcos-ts/testing/compliance'
+import {
+  startDatabaseServer,
+  whyNoDatabaseServer,
+  whyNoMysqlRelease,
+} from '@bcos-ts/testing/servers'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { itChecksAccess, makeCertificates } from './access.ts'
+import { itStoresKnownCases, itStoresRandomBlocks } from './any-block.ts'
+import { databasesOf, type TestDatabases, THREAD_FILE } from './databases.ts'
+import { type Block, Twin } from './twin.ts'
+
+const SERVERS = [
+  ['MariaDB', 'mysql', undefined],
+  ['MySQL 8.4', 'mysql', '8.4'],
+  ['MySQL 9', 'mysql', '9'],
+  ['PostgreSQL', 'postgres', undefined],
+] as const
+
+const OPTIONS = {
+  mysql: ['--ssl-ca=../ca.crt', '--ssl-cert=../server.crt', '--ssl-key=../server.key'],
+  postgres: [
+    '--ssl=on',
+    '--ssl-ca-file=../ca.crt',
+    '--ssl-cert-file=../server.crt',
+    '--ssl-key-file=../server.key',
+    // Fewer locks, so that hundreds of tables show what thousands do by default.
+    '--max-locks-per-transaction=10',
+    '--max-connections=20',
+  ],
+}
+
+let certificates = ''
+beforeAll(() => {
+  certificates = makeCertificates()
+})
+afterAll(() => rmSync(certificates, { recursive: true }))
+const pem = (name: string): string => readFileSync(join(certificates, name), 'utf8')
+
+for (const [name, system, release] of SERVERS) {
+  const reason = release === undefined ? whyNoDatabaseServer(system) : whyNoMysqlRelease(release)
+  const note = reason === undefined ? '' : ` (skipped: ${reason})`
+  describe.skipIf(reason !== undefined)(`${name}${note}`, () => {
+    let databases: TestDatabases
+    beforeAll(async () => {
+      const files = {
+        'ca.crt': pem('ca.crt'),
+        'server.crt': pem('address.crt'),
+        'server.key': pem('address.key'),
+      }
+      const server = await startDatabaseServer(system, { release, files, options: OPTIONS[system] })
+      databases = databasesOf(system, server, 'test_')
+      return () => server.dispose()
+    }, 300_000)
+
+    // Other files run these on the servers of the system.
+    if (release !== undefined) {
+      let database = 1
+      describeTableStorage('SQL', {
+        create: async () => databases.open((database += 1)),
+        reopen: async () => databases.open(database),
+      })
+      itStoresKnownCases(() => databases)
+    }
+    itStoresRandomBlocks(() => databases)
+    if (system === 'postgres') itStoresManyTables(() => databases)
+    itChecksAccess(
+      () => databases,
+      () => certificates,
+    )
+  })
+}
+
+function itStoresManyTables(databases: () => TestDatabases): void {
+  it('creates, changes and reads more tables than the server can lock', async () => {
+    const twin = await Twin.start(databases(), { retryMs: 0 })
+    const tables = Array.from({ length: 700 }, (_, at) => `u_${at}`)
+    await twin.commit((block) => {
+      for (const table of tables) {
+        block.create(table, 'name', ['price'])
+        block.insert(table, 'apple', { price: table === 'u_98' ? '\u0000' : '1' })
+      }
+    })
+    expect(await twin.incompleteTables()).toEqual(['u_98'])
+    expect(twin.warnings.filter((line) => line.includes('u_'))).toHaveLength(1)
+    // The block is committed, but its last rows do not reach their table.
+    await twin.query(
+      "CREATE FUNCTION fail() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END'",
+      'CREATE TRIGGER full_disk BEFORE INSERT ON u_99 EXECUTE FUNCTION fail()',
+    )
+    const change = (block: Block): void => {
+      for (const table of tables) block.insert(table, 'apple', { price: '2' })
+    }
+    await expect(twin.commit(change)).rejects.toMatchObject({ code: 'STORAGE_UNAVAILABLE' })
+    expect(await twin.incompleteTables()).toContain('u_99')
+    const view = createSqlView('postgres', {
+      ...databases().server,
+      database: twin.name,
+      threadFile: THREAD_FILE,
+    })
+    onTestFinished(() => view.stop())
+    await view.start()
+    expect(tables.filter((table) => view.select(table, 'apple').length !== 2)).toEqual([])
+    await twin.query('DROP TRIGGER full_disk ON u_99')
+    await twin.restart()
+    expect(await twin.query('SELECT price FROM u_99 ORDER BY _id_')).toEqual([['1'], ['2']])
+    expect(await twin.incompleteTables()).toEqual(['u_98'])
+    await twin.expectSameRows()
+  })
+}
