@@ -1,5 +1,5 @@
 /** A group whose nodes keep their data in different databases. */
-import { spawn } from 'node:child_process'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { connect, createServer, type Socket } from 'node:net'
@@ -176,6 +176,34 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
       }
     },
     300_000,
+  )
+
+  it(
+    'let the doctor see hidden rows, and a database that went back while its node was stopped',
+    { tags: 'long' },
+    async () => {
+      const index = SYSTEMS.indexOf('postgres')
+      const node = chain.nodes[index]!
+      const { host, port, user, password } = servers[index]!
+      const env = { ...process.env, PGPASSWORD: password }
+      const options = ['-h', host, '-p', String(port), '-U', user, 'node_group1', '-c']
+      const run = (statement: string) => execFileSync('psql', [...options, statement], { env })
+      const doctor = (): string =>
+        spawnSync(process.execPath, [COMMAND, 'doctor', node.folder], { encoding: 'utf8' }).stdout
+      await node.stop()
+      expect(doctor()).not.toMatch(/has written block|does not see/)
+      run(
+        "UPDATE _bcos_ts_state_ SET block = block - 1; INSERT INTO _bcos_ts_data_ VALUES ('table x', 0, 'u_notes')",
+      )
+      const report = doctor()
+      run(
+        "UPDATE _bcos_ts_state_ SET block = block + 1; DELETE FROM _bcos_ts_data_ WHERE name = 'table x'",
+      )
+      node.start()
+      await allConnected(chain.nodes)
+      expect(report).toMatch(/but this node has written block \d+/)
+      expect(report).toContain('SQL does not see all rows of "u_notes"')
+    },
   )
 
   it.each(SYSTEMS)(

@@ -5,7 +5,7 @@
 import { genesisHashOf, inspectGroup } from '@bcos-ts/chain-data'
 import { type Clock, recordOf } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import { type GroupSettings, inspectDatabase, type StoredGroup } from '@bcos-ts/node'
+import { type GroupSettings, type StoredGroup } from '@bcos-ts/node'
 import type { ConsensusType } from '@bcos-ts/protocol'
 import { failed, type Finding, ok, skipped, warning, wrong } from './finding.ts'
 import { type Ask, listOf, numberOf, type RunningNodeView, textOf } from './node-rpc.ts'
@@ -41,36 +41,6 @@ export async function checkData(groups: readonly StoredGroup[]): Promise<Finding
   }
   return groups.length > 0 ? findings : [warning('groups', 'conf has no group.N.genesis', NO_FILES)]
 }
-
-/** Checks the database servers of groups, also while the node runs. */
-export async function checkDatabases(
-  groups: readonly GroupSettings[],
-  suite: CryptoSuite,
-): Promise<Finding[]> {
-  const findings: Finding[] = []
-  for (const { genesis, config } of groups) {
-    const { database } = config.storage
-    if (database === undefined) continue
-    const check = `group ${genesis.groupId}: database`
-    const { system, host, port, name } = database
-    const place = `${system} at ${host}:${port}, ${name}`
-    try {
-      const { height, genesisHash } = await inspectDatabase(database)
-      const isOther = genesisHash !== undefined && genesisHash !== genesisHashOf(genesis, suite)
-      if (isOther)
-        findings.push(wrong(check, `${place} has the chain of another genesis`, OWN_NAME))
-      else
-        findings.push(
-          ok(check, `${place}, ${height === undefined ? 'empty' : `up to block ${height}`}`),
-        )
-    } catch (error) {
-      findings.push(failed(check, error))
-    }
-  }
-  return findings
-}
-
-const OWN_NAME = 'Set another db_name in group.N.ini: each group of each node has its own database.'
 
 const NO_FILES = 'Put the genesis file of a group, the same as on its members, into conf.'
 
