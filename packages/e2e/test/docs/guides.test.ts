@@ -95,7 +95,7 @@ describe.concurrent('guides', () => {
             const code = block.code.replace('3306', String(port)).replace('=mysql', `=${system}`)
             return reader.perform({ ...block, code })
           }
-          const database = block.code.startsWith('SELECT') ? 'node0_group1' : ''
+          const database = /^CREATE \w+ '?node0/.test(block.code) ? '' : 'node0_group1'
           const rows = await reader.shell.run(client(database), { input: block.code })
           return rows.replaceAll('\t', ' ')
         })

@@ -104,6 +104,33 @@ describe('a key that changes nothing', () => {
   })
 })
 
+describe('the secrets of a database', () => {
+  const databaseOf = (lines: string) =>
+    parseGroupConfig(
+      `[storage]\ntype=mysql\ndb_username=u\ndb_name=n\n${lines}`,
+      '/conf/group.1.ini',
+    )
+
+  it('are files beside the settings, and an authority turns TLS on', () => {
+    const { storage, warnings } = databaseOf(
+      'db_passwd=\ndb_passwd_file=p\ndb_ca=a\ndb_cert=c\ndb_key=/k',
+    )
+    expect(warnings).toEqual([])
+    expect(storage.database).toMatchObject({
+      passwordFile: '/conf/p',
+      tls: { caFile: '/conf/a', certFile: '/conf/c', keyFile: '/k' },
+    })
+  })
+
+  it.each(['db_passwd=secret\ndb_passwd_env=P', 'db_cert=c', 'db_tls=false\ndb_ca=a'])(
+    'are refused as %j',
+    (lines) => {
+      expect(() => databaseOf(lines)).toThrow(/storage.db_/)
+      expect(() => databaseOf(lines)).not.toThrow(/secret/)
+    },
+  )
+})
+
 const VERSION = '[compatibility]\nsupported_version=2.9.0\n'
 
 describe('every value', () => {

@@ -121,6 +121,12 @@ const OF_SERVERS: readonly NoEffect[] = none('storage', EMBEDDED, {
   db_port: '3306',
   db_username: '',
   db_passwd: '',
+  db_passwd_file: '',
+  db_passwd_env: '',
+  db_tls: 'false',
+  db_ca: '',
+  db_cert: '',
+  db_key: '',
   db_name: '',
 })
 

@@ -81,6 +81,14 @@ export function settingsText(storage: StorageType = 'rocksdb'): string {
     db_username=
     ; encoded as in an URI: %25 for %
     db_passwd=
+    ; or the password from a file, or from an environment variable
+    ;db_passwd_file=db.password
+    ;db_passwd_env=BCOS_DB_PASSWORD
+    ; TLS: the authority of the server's certificate, and a client certificate if the server demands one
+    ;db_tls=true
+    ;db_ca=db-ca.crt
+    ;db_cert=db-client.crt
+    ;db_key=db-client.key
     ; one database for each group of each node
     db_name=
 
