@@ -17,6 +17,8 @@ const NAME_LENGTH_MAX = 64
 const TIDB_STATEMENT_BYTES_MAX = 8 * 1024 * 1024
 
 const COMPRESSED_PAGE_BYTES_MAX = 16_384
+/** Servers keep about 2,000 tables open. Beyond that, each statement takes milliseconds, and a script can time out. */
+const TABLES_MAX = 1000
 /** Statements are cut to half of this. */
 const PACKET_BYTES_MIN = 1024 * 1024
 /** Of the file of a table, without its extension. Most characters other than letters and digits take five. */
@@ -135,7 +137,7 @@ async function inspect(connection: SqlConnection): Promise<ServerTraits> {
     warnings,
     statementBytesMax: Math.min(Number(packet), isTidb ? TIDB_STATEMENT_BYTES_MAX : Infinity),
     foldsTableNames: folding !== '0',
-    tablesMax: Infinity,
+    tablesMax: TABLES_MAX,
     compresses:
       !setting.has('aurora_version') &&
       setting.get('innodb_read_only_compressed') !== 'ON' &&

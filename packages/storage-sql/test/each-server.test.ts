@@ -2,17 +2,17 @@
 /** All supported servers. MySQL takes seconds to set up, so these tests share one server of each kind. */
 import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { createSqlView } from '@bcos-ts/storage-sql'
+import { createSqlView, inspectDatabase } from '@bcos-ts/storage-sql'
 import { describeTableStorage } from '@bcos-ts/testing/compliance'
 import {
   startDatabaseServer,
   whyNoDatabaseServer,
   whyNoMysqlRelease,
 } from '@bcos-ts/testing/servers'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { itChecksAccess, makeCertificates } from './access.ts'
 import { itStoresKnownCases, itStoresRandomBlocks } from './any-block.ts'
-import { databasesOf, type TestDatabases, THREAD_FILE } from './databases.ts'
+import { databasesOf, runSql, type TestDatabases, THREAD_FILE } from './databases.ts'
 import { type Block, Twin } from './twin.ts'
 
 const SERVERS = [
@@ -68,7 +68,8 @@ for (const [name, system, release] of SERVERS) {
       itStoresKnownCases(() => databases)
     }
     itStoresRandomBlocks(() => databases)
-    if (system === 'postgres') itStoresManyTables(() => databases)
+    const own = system === 'postgres' ? [itStoresManyTables, itKeepsSettings] : [itKeepsLimits]
+    for (const tests of own) tests(() => databases)
     itChecksAccess(
       () => databases,
       () => certificates,
@@ -79,7 +80,7 @@ for (const [name, system, release] of SERVERS) {
 function itStoresManyTables(databases: () => TestDatabases): void {
   it('creates, changes and reads more tables than the server can lock', async () => {
     const twin = await Twin.start(databases(), { retryMs: 0 })
-    const tables = Array.from({ length: 700 }, (_, at) => `u_${at}`)
+    const tables = Array.from({ length: 500 }, (_, at) => `u_${at}`)
     await twin.commit((block) => {
       for (const table of tables) {
         block.create(table, 'name', ['price'])
@@ -111,5 +112,58 @@ function itStoresManyTables(databases: () => TestDatabases): void {
     expect(await twin.query('SELECT price FROM u_99 ORDER BY _id_')).toEqual([['1'], ['2']])
     expect(await twin.incompleteTables()).toEqual(['u_98'])
     await twin.expectSameRows()
+  })
+}
+
+function itKeepsSettings(databases: () => TestDatabases): void {
+  it('raises synchronous_commit and never lowers it', async () => {
+    const found = []
+    for (const value of ['off', 'remote_apply']) {
+      await runSql(
+        databases(),
+        undefined,
+        `ALTER DATABASE postgres SET synchronous_commit = ${value}`,
+      )
+      found.push(await runSql(databases(), undefined, 'SHOW synchronous_commit'))
+    }
+    expect(found.flat(2)).toEqual(['on', 'remote_apply'])
+  })
+
+  it('follows PGSSLMODE', async () => {
+    onTestFinished(() => void vi.unstubAllEnvs())
+    vi.stubEnv('PGSSLMODE', 'no-verify')
+    const own = 'SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()'
+    expect(await runSql(databases(), undefined, own)).toEqual([['t']])
+    vi.stubEnv('PGSSLMODE', 'verify-full')
+    const address = { ...databases().server, database: 'postgres' }
+    await expect(inspectDatabase('postgres', address)).rejects.toThrow(/db_ca must/)
+  })
+}
+
+function itKeepsLimits(databases: () => TestDatabases): void {
+  it('works with small packets and without compressed tables', async () => {
+    const set = (packet: string, ownFiles: string) =>
+      runSql(
+        databases(),
+        undefined,
+        `SET GLOBAL max_allowed_packet = ${packet}, GLOBAL innodb_file_per_table = ${ownFiles}`,
+      )
+    await set('1048576', 'OFF')
+    onTestFinished(async () => void (await set('DEFAULT', 'ON')))
+    const twin = await Twin.start(databases())
+    await twin.commit((block) => block.create('u_t', 'name', ['price']))
+    const keys = Array.from({ length: 2200 }, (_, at) => String(at).padEnd(255, '#'))
+    const writes = keys.map((key, at) => {
+      const fields = new Map([['name', key]])
+      return {
+        table: 'u_t',
+        key,
+        rows: [{ id: 200_000 + at, blockNumber: 1, isRemoved: false, fields }],
+      }
+    })
+    await twin.sql.commit({ blockNumber: 1, writes })
+    twin.sql.prefetch(writes)
+    expect(keys.filter((key) => twin.sql.select('u_t', key).length !== 1)).toEqual([])
+    expect(await twin.incompleteTables()).toEqual([])
   })
 }

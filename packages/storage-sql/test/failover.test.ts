@@ -4,8 +4,8 @@ import { appendFileSync, rmSync } from 'node:fs'
 import { connect, createServer, type Socket } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { StoredRow } from '@bcos-ts/protocol/ports'
-import type { SqlStorage } from '@bcos-ts/storage-sql/mysql'
+import type { RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
+import { inspectDatabase, type SqlStorage } from '@bcos-ts/storage-sql'
 import {
   type DatabaseServer,
   type DatabaseServerInit,
@@ -23,12 +23,25 @@ const TEXT_LENGTH = 2_000_000
 const canMount = process.platform === 'linux' && process.getuid?.() === 0
 const mountNote = canMount ? '' : ' (skipped: a small disk needs root on Linux)'
 
+/** The row of the catalogue for a new table, and a row of that table. */
+function newTable(blockNumber: number): readonly RowsOfKey[] {
+  const table = `u_${blockNumber}`
+  const rowsOf = (id: number, fields: Readonly<Record<string, string>>): readonly StoredRow[] => [
+    { id, blockNumber, isRemoved: false, fields: new Map(Object.entries(fields)) },
+  ]
+  const declared = { table_name: table, key_field: 'name', value_field: 'price' }
+  return [
+    { table: '_sys_tables_', key: table, rows: rowsOf(100_000 + blockNumber, declared) },
+    { table, key: 'apple', rows: rowsOf(1, { name: 'apple', price: '5' }) },
+  ]
+}
+
 const commit = (storage: SqlStorage, blockNumber: number, value = `${blockNumber}`) => {
   const fields = new Map([['value', value]])
   const row: StoredRow = { id: blockNumber + 1, blockNumber, isRemoved: false, fields }
   return storage.commit({
     blockNumber,
-    writes: [{ table: 't', key: `k${blockNumber}`, rows: [row] }],
+    writes: [{ table: 't', key: `k${blockNumber}`, rows: [row] }, ...newTable(blockNumber)],
   })
 }
 
@@ -199,6 +212,9 @@ describeEachDatabase(
         const after = storage.committedBlock() ?? 0
         expect(after).toBeGreaterThan(before)
         for (let block = 1; block <= after; block++) expect(valueOf(storage, block)).toBe(value)
+        // Only this table is not in the catalogue.
+        const state = await inspectDatabase(system, { ...server, database: 'chain' })
+        expect(state.incompleteTables).toEqual(['t'])
       },
     )
   },

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { createLogger } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import type { RowsOfKey, StateTables, TableStorage } from '@bcos-ts/protocol/ports'
@@ -111,8 +112,20 @@ export async function allRows(storage: TableStorage): Promise<RowsOfKey[]> {
 
 async function expectSameRows(sql: SqlStorage, memory: TableStorage): Promise<void> {
   const expected = await allRows(memory)
-  expect(await allRows(sql)).toEqual(expected)
+  expectEqual(await allRows(sql), expected)
   sql.prefetch(expected)
   const read = expected.map(({ table, key }) => ({ table, key, rows: sql.select(table, key) }))
-  expect(read).toEqual(expected)
+  expectEqual(read, expected)
 }
+
+/** `toEqual` needs seconds for maps with many fields, and explains a difference. */
+function expectEqual(found: readonly RowsOfKey[], expected: readonly RowsOfKey[]): void {
+  if (!isDeepStrictEqual(plain(found), plain(expected))) expect(found).toEqual(expected)
+}
+
+const plain = (keys: readonly RowsOfKey[]) =>
+  keys.map(({ table, key, rows }) => [
+    table,
+    key,
+    rows.map((row) => [row.id, row.blockNumber, row.isRemoved, new Map(row.fields)]),
+  ])
