@@ -94,6 +94,8 @@ const REMEDIES: ReadonlyMap<unknown, string> = new Map([
   [18, 'check db_username, the password and db_auth_source'],
   [13_297, 'write db_name with the same capital letters as the existing database'],
 ])
+/** The server quotes the whole command that it refuses. */
+const COMMAND = /(?<=command )\{ (\w+):.*/s
 const TLS_FAILURE = /certificate|\bSSL\b|\bTLS\b.*alert|PEM routines/i
 
 /** Names a refusal that waiting does not end as `STORAGE_OPEN_FAILED`. Other errors stay as they are. */
@@ -104,7 +106,8 @@ export function withRefusalNamed<T>({ name }: Connection, work: Promise<T>): Pro
     const remedy =
       REMEDIES.get(codeOf(error)) ??
       (TLS_FAILURE.test(reason) ? 'check db_tls, db_ca, db_cert and db_key' : undefined)
-    if (remedy !== undefined) throw new StorageOpenError(name, `${reason.trim()}; ${remedy}`)
+    if (remedy !== undefined)
+      throw new StorageOpenError(name, `${reason.replace(COMMAND, '$1').trim()}; ${remedy}`)
     if (!/^connection .* closed$|ECONNRESET/.test(reason)) throw error
     throw new DatabaseUnavailableError(
       name,

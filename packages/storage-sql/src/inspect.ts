@@ -5,6 +5,7 @@ import {
   databaseNameOf,
   type DatabaseState,
   reasonOf,
+  TERM_MS,
 } from '@bcos-ts/storage-crud/server'
 import { explained } from './connect.ts'
 import type { DatabaseSystem, SqlConnection, SqlDialect } from './dialect.ts'
@@ -43,15 +44,15 @@ async function stateOf(dialect: SqlDialect, connection: SqlConnection): Promise<
   const [columns = []] = await connection.run(dialect.columnsOf(tables.map((one) => `'${one}'`)))
   if (new Set(columns.map(([table]) => table)).size < tables.length) return {}
   const [state, hashes] = await connection.run(
-    `SELECT block, holder FROM ${OWN}state_; SELECT value FROM _sys_number_2_hash_ WHERE number = '0'`,
+    `SELECT block, holder, ${dialect.nowMs} - beat FROM ${OWN}state_; SELECT value FROM _sys_number_2_hash_ WHERE number = '0'`,
   )
-  const [height, holder] = state?.[0] ?? []
+  const [height, holder, ageMs] = state?.[0] ?? []
   const genesisHash = hashes?.[0]?.[0] ?? ''
   const incompleteTables = (await listOddTables(connection)).map(textToUtf8).toSorted()
   return {
     ...(Number(height) >= 0 && { height: Number(height) }),
     ...(genesisHash !== '' && { genesisHash }),
-    ...(holder !== '' && typeof holder === 'string' && { holder }),
+    ...(holder !== '' && typeof holder === 'string' && Number(ageMs) < TERM_MS && { holder }),
     ...(incompleteTables.length > 0 && { incompleteTables }),
   }
 }
