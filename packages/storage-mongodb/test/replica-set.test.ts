@@ -2,12 +2,14 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
 import { utf8ToText } from '@bcos-ts/common'
 import { type DatabaseAddress, inspectMongoDatabase } from '@bcos-ts/storage-mongodb'
-import { MongoClient } from 'mongodb'
+import { BSON, type Document, MongoClient } from 'mongodb'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { Cluster, hasMongo, HOST, MONGO_NOTE, primaryOf, type Server } from './cluster.ts'
 import { addressAt, startStorage, startView } from './databases.ts'
+import { FORMAT_1_FILE, FORMAT_1_ROWS } from './format-1.ts'
 import { Model, rowOf } from './random-blocks.ts'
 
 const PASSWORD = 'p@ss:w/rd%ä'
@@ -74,7 +76,7 @@ describe.skipIf(!hasMongo)(`a replica set with users and TLS${MONGO_NOTE}`, () =
       ['node0', 'readWrite'],
       ['reader', 'read'],
     ]) {
-      const roles = ['fruit', 'random', 'foreign'].map((db) => ({ role, db }))
+      const roles = ['fruit', 'random', 'foreign', 'former'].map((db) => ({ role, db }))
       await admin.db('admin').command({ createUser, pwd: PASSWORD, roles })
     }
   })
@@ -115,6 +117,21 @@ describe.skipIf(!hasMongo)(`a replica set with users and TLS${MONGO_NOTE}`, () =
     await expect(startStorage(addressOf('fruit'), { owner: 'node1' })).rejects.toMatchObject({
       code: 'STORAGE_OTHER_OWNER',
     })
+  })
+
+  it('opens a database of format 1', async () => {
+    const collections: Record<string, Document[]> = BSON.EJSON.parse(
+      String(gunzipSync(readFileSync(FORMAT_1_FILE))),
+    )
+    for (const [name, documents] of Object.entries(collections))
+      await admin.db('former').collection(name).insertMany(documents)
+    const storage = await startStorage(addressOf('former'))
+    const rows = []
+    for await (const one of storage.scan()) rows.push(one)
+    expect(rows).toEqual(FORMAT_1_ROWS)
+    expect(storage.votes.restore()).toEqual([Uint8Array.of(7)])
+    await storage.commit({ blockNumber: 2, writes: [] })
+    await storage.stop()
   })
 
   it.each([

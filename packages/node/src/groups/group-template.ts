@@ -66,34 +66,7 @@ export function settingsText(storage: StorageType = 'rocksdb', databaseName = ''
     max_request_missedTxs_waitTime=100
     max_request_prepare_waitTime=100
 
-[storage]
-    ; rocksdb stands for a database inside the node; mysql, postgres and mongodb for a server
-    type=${storage}
-    binary_log=false
-    scroll_threshold_multiple=2
-    cached_storage=true
-    ; of the cache, in MB
-    max_capacity=32
-    max_forward_block=10
-    ; seconds to wait for a server at the start
-    max_retry=60
-    topic=DB
-    db_ip=127.0.0.1
-    db_port=${PORTS[storage]}
-    db_username=
-    ; encoded as in an URI: %25 for %
-    db_passwd=
-    ; or the password from a file, or from an environment variable
-    ;db_passwd_file=db.password
-    ;db_passwd_env=BCOS_DB_PASSWORD
-    ; TLS: the authority of the server's certificate, and a client certificate if the server demands one
-    ;db_tls=true
-    ;db_ca=db-ca.crt
-    ;db_cert=db-client.crt
-    ;db_key=db-client.key
-    ; one database for each group of each node
-    db_name=${databaseName}
-
+${storageText(storage, databaseName)}
 [tx_pool]
     ; most transactions that wait
     limit=150000
@@ -126,5 +99,36 @@ export function settingsText(storage: StorageType = 'rocksdb', databaseName = ''
     ; with at least one entry, no other SDKs may use this group; an entry is the
     ; node id or SDK key that "bcos-ts cert show sdk.crt" prints
     ;public_key.0=
+`
+}
+
+function storageText(storage: StorageType, databaseName: string): string {
+  return `[storage]
+    ; rocksdb stands for a database inside the node; mysql, postgres and mongodb for a server
+    type=${storage}
+    binary_log=false
+    scroll_threshold_multiple=2
+    cached_storage=true
+    ; of the cache, in MB
+    max_capacity=32
+    max_forward_block=10
+    ; seconds to wait for a server at the start
+    max_retry=60
+    topic=DB
+    db_ip=127.0.0.1
+    db_port=${PORTS[storage]}
+    db_username=
+    ; encoded as in an URI: %25 for %
+    db_passwd=
+    ; or the password from a file, or from an environment variable
+    ;db_passwd_file=db.password
+    ;db_passwd_env=BCOS_DB_PASSWORD
+    ; TLS: the authority of the server's certificate, and a client certificate if the server demands one
+    ;db_tls=true
+    ;db_ca=db-ca.crt
+    ;db_cert=db-client.crt
+    ;db_key=db-client.key
+    ; one database for each group of each node
+    db_name=${databaseName}
 `
 }
