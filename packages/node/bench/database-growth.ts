@@ -78,9 +78,11 @@ async function startMongo(): Promise<Subject> {
   const { client, db } = await createConnection(address)
   return {
     open: () => openStorage(address),
-    fill: (from, to) => {
+    fill: async (from, to) => {
       const users = Array.from({ length: to - from }, (_, index) => userDocument(from + index))
-      return db.collection<KeyDocument>(ROWS).insertMany(users, { ordered: false })
+      await db.collection<KeyDocument>(ROWS).insertMany(users, { ordered: false })
+      // The measurement must not pay for the checkpoint of these rows.
+      if (Number.isInteger(Math.log10(to))) await client.db('admin').command({ fsync: 1 })
     },
     dispose: () => client.close().then(() => cluster.dispose()),
   }

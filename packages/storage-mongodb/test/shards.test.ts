@@ -49,6 +49,38 @@ describe.skipIf(!hasMongo)(`two shards${MONGO_NOTE}`, () => {
     await storage.stop()
   })
 
+  it('answer an idle node after its snapshot has expired, and give an outdated reader the remedy', async () => {
+    const setWindow = (minSnapshotHistoryWindowInSeconds: number) =>
+      Promise.all(
+        cluster.shards
+          .flat()
+          .map((one) => one.command({ setParameter: 1, minSnapshotHistoryWindowInSeconds })),
+      )
+    const idle = await startStorage(addressAt(cluster.routers, next()))
+    await idle.commit({ blockNumber: 0, writes: manyKeys(10, 'idle') })
+    const address = addressAt(cluster.routers, next())
+    const busy = await startStorage(address)
+    const commit = () =>
+      busy.commit({ blockNumber: (busy.committedBlock() ?? -1) + 1, writes: manyKeys(10, 'busy') })
+    await commit()
+    const view = await startView(address)
+    await setWindow(0)
+    onTestFinished(async () => void (await setWindow(300)))
+    let unread = 0
+    const outdate = async (): Promise<void> => {
+      for (;;) {
+        await commit()
+        view.select('u_many', `unread ${unread++}`)
+      }
+    }
+    await expect(outdate()).rejects.toThrow(/raise minSnapshotHistoryWindowInSeconds/)
+    await setWindow(300)
+    for (const { table, key, rows } of manyKeys(10, 'idle'))
+      expect(idle.select(table, key)).toEqual(rows)
+    await idle.commit({ blockNumber: 1, writes: manyKeys(10, 'again') })
+    await Promise.all([idle.stop(), busy.stop(), view.stop()])
+  })
+
   it('write a block once when the answers to its commit are lost', async () => {
     const cable = await layCable(cluster.routers[0]!)
     onTestFinished(() => cable.close())
