@@ -178,15 +178,24 @@ export class Database implements ServerDatabase<ScanPosition> {
   }
 
   async commit(blockNumber: number, writes: readonly Write[]): Promise<DatabaseHead> {
+    await this.#store(writes, blockNumber)
+    return { block: blockNumber, oddTables: [...this.#open.odd] }
+  }
+
+  /**
+   * Creates the tables of some writes, and stores them in one transaction. Without a block number the last block stays,
+   * every write must have all rows of its key, and reads show them at once.
+   */
+  async #store(writes: readonly Write[], blockNumber: number | undefined): Promise<void> {
     const tables = this.#open
     await this.#persistently(async () => {
       await this.#createTables(writes)
       const plan = await this.#writer.use((connection) =>
         planWrites(writes, { tables, connection, blockNumber }),
       )
-      const setBlock = `UPDATE ${OWN}state_ SET block = ${blockNumber}, beat = ${this.#dialect.nowMs}`
-      await this.#write([...plan.statements, setBlock], blockNumber)
-      tables.ownBlock = blockNumber
+      const setBlock = blockNumber === undefined ? '' : `, block = ${blockNumber}`
+      await this.#write([...plan.statements, this.#lease.beat + setBlock], blockNumber)
+      if (blockNumber !== undefined) tables.ownBlock = blockNumber
       for (const table of plan.oddTables) tables.odd.add(table)
     }, this.#data.retryMs)
     if (tables.lastId !== undefined) {
@@ -194,7 +203,6 @@ export class Database implements ServerDatabase<ScanPosition> {
         tables.lastId = Math.max(tables.lastId, write.rows.at(-1)?.id ?? 0)
       }
     }
-    return { block: blockNumber, oddTables: [...tables.odd] }
   }
 
   /** Tables are created before the transaction, because MySQL ends a transaction when it creates one. */
@@ -228,7 +236,7 @@ export class Database implements ServerDatabase<ScanPosition> {
     }
   }
 
-  /** One transaction. Without a block number it changes no chain table. Throws `STORAGE_LEASE_LOST`. */
+  /** One transaction. Throws `STORAGE_LEASE_LOST`. */
   async #write(statements: readonly string[], blockNumber?: number): Promise<void> {
     await this.#writer.use(async (connection) => {
       const scripts = portions(['BEGIN', this.#lease.guard, ...statements], ';')

@@ -31,13 +31,15 @@ export interface WritePlan {
 interface Parts {
   readonly tables: KnownTables
   readonly connection: SqlConnection
-  readonly blockNumber: number
+  /** `undefined` outside a block. Then no earlier row of a written key remains. */
+  readonly blockNumber: number | undefined
 }
 
 /** Writes to the columns of the tables where possible, and to records otherwise. */
 export async function planWrites(writes: readonly Write[], parts: Parts): Promise<WritePlan> {
-  const { tables, connection, blockNumber } = parts
-  const { dialect, lastId, valueBytesMax } = tables
+  const { tables, connection, blockNumber = 0 } = parts
+  const { dialect, valueBytesMax } = tables
+  const lastId = parts.blockNumber === undefined ? undefined : tables.lastId
   const byTable = new Map<ByteText, Write[]>()
   for (const write of writes) {
     const known = byTable.get(write.table)
@@ -84,7 +86,7 @@ async function recordsAmong(
 async function writeOdd(
   writes: readonly Write[],
   layouts: ReadonlyMap<ByteText, TableLayout>,
-  { tables, connection, blockNumber }: Parts,
+  { tables, connection, blockNumber = 0 }: Parts,
 ): Promise<readonly string[]> {
   const { dialect } = tables
   const statements: string[] = []
