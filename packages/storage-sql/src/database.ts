@@ -1,4 +1,3 @@
-import type { ByteText } from '@bcos-ts/common'
 import { SystemTableName as Name, versionRules } from '@bcos-ts/protocol'
 import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
 import {
@@ -20,9 +19,10 @@ import type { SqlConnection, SqlDialect } from './dialect.ts'
 import { KnownTables } from './known-tables.ts'
 import { Lease } from './lease.ts'
 import { Link } from './link.ts'
+import { Loader } from './load.ts'
 import { OWN } from './names.ts'
 import { readRecords, recordsOf, writeRecords } from './records.ts'
-import { scanPage, type ScanPosition, tablesOf } from './scan.ts'
+import { Scanner, type ScanPosition } from './scan.ts'
 import { portions } from './statements.ts'
 import { planWrites, type Write } from './write-plan.ts'
 
@@ -46,8 +46,16 @@ export class Database implements ServerDatabase<ScanPosition> {
   #snapshot: SqlConnection | undefined
   #isSettled = true
   #isClosed = false
-  /** Tables of the current scan. */
-  #scanned: readonly ByteText[] = []
+  #scanner: Scanner | undefined
+  readonly #loader = new Loader({
+    system: () => this.#data.system,
+    tables: () => this.#open,
+    use: (job) => this.#persistently(() => this.#writer.use(job), this.#data.retryMs),
+    write: (statements) =>
+      this.#persistently(() => this.#write([...statements, this.#lease.beat]), this.#data.retryMs),
+    store: (writes, blockNumber) => this.#store(writes, blockNumber),
+    settle: () => this.settle(),
+  })
 
   constructor(data: ThreadData, dialect: SqlDialect, events: DatabaseEvents) {
     const { host, port, database } = data.address
@@ -143,6 +151,7 @@ export class Database implements ServerDatabase<ScanPosition> {
       startTimeoutMs,
     )
     this.#tables = tables
+    await this.#loader.open(block)
     return { block, oddTables: [...tables.odd] }
   }
 
@@ -308,15 +317,21 @@ export class Database implements ServerDatabase<ScanPosition> {
     return this.#persistently(() => this.#writer.use(read), READ_RETRY_FOR_MS)
   }
 
-  async scan(after: ScanPosition = { table: 0 }): Promise<ScanPage<ScanPosition>> {
-    const { odd, layouts } = this.#open
-    return this.#reader.use(async (connection) => {
-      if (after.table === 0 && after.key === undefined) {
-        this.#scanned = await tablesOf(connection, odd.has(Name.tables))
-      }
-      const scanner = { dialect: this.#dialect, layouts, tables: this.#scanned }
-      return scanPage(connection, scanner, after)
-    })
+  scan(after: ScanPosition | undefined): Promise<ScanPage<ScanPosition>> {
+    const scanner = (this.#scanner ??= new Scanner(this.#open))
+    return this.#reader.use((connection) => scanner.page(connection, after))
+  }
+
+  rewrite(rows: readonly RowsOfKey[]): Promise<DatabaseHead> {
+    return this.#loader.rewrite(rows)
+  }
+
+  beginLoad(): Promise<void> {
+    return this.#loader.begin()
+  }
+
+  endLoad(blockNumber: number): Promise<DatabaseHead> {
+    return this.#loader.end(blockNumber)
   }
 
   async close(): Promise<void> {

@@ -8,6 +8,7 @@ withEachDatabase(
     describeTableStorage('SQL', {
       create: async () => databases().open((database += 1)),
       reopen: async () => databases().open(database),
+      isRemote: true,
     })
   },
   { long: 'postgres' },

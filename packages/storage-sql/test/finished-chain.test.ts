@@ -2,10 +2,11 @@
 import { bytesToText } from '@bcos-ts/common'
 import { versionRules } from '@bcos-ts/protocol'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
+import { serverEngine } from '@bcos-ts/storage-crud/server'
 import { type DatabaseServer, startDatabaseServer } from '@bcos-ts/testing/servers'
 import { type Connection, createConnection } from 'mysql2/promise'
 import { expect, it } from 'vitest'
-import { describeEachDatabase, openDatabase, withEachDatabase } from './databases.ts'
+import { describeEachDatabase, openDatabase, THREAD_FILE, withEachDatabase } from './databases.ts'
 
 const COMMON = `\`_id_\` BIGINT(10) unsigned NOT NULL AUTO_INCREMENT, \`_num_\` BIGINT(11) DEFAULT '0',
   \`_status_\` int(11) DEFAULT '0'`
@@ -55,6 +56,31 @@ const ONLY_MYSQL = { systems: ['mysql'] } as const
 withEachDatabase(
   'a chain of C++ nodes',
   (databases) => {
+    it('is read without a change', async () => {
+      const { server, nameOf } = databases()
+      const connection = await write(server, nameOf(2))
+      const kind = { system: 'mysql', threadFile: THREAD_FILE }
+      const engine = serverEngine(kind, { ...server, database: nameOf(2), owner: '' })
+      const reader = engine.openReader!({ path: '' })
+      await reader.start()
+      const view = reader.latest()
+      const found = new Map<string, string | undefined>()
+      for await (const { key, rows } of view.scan()) found.set(key, rows[0]?.fields.get('value'))
+      expect(view.committedBlock()).toBe(1)
+      await reader.stop()
+      expect([...found.keys()].toSorted()).toEqual([
+        'Apple',
+        'ab',
+        'apple',
+        'current_id',
+        'current_number',
+        'u_Fruit',
+      ])
+      expect(found.get('ab')).toBe('\u0000\u00ff')
+      expect((await connection.query('SHOW TABLES'))[0]).toHaveLength(4)
+      await connection.end()
+    }, 60_000)
+
     it('opens and continues', async () => {
       const { server, nameOf } = databases()
       const connection = await write(server, nameOf(1))

@@ -1,5 +1,5 @@
-import type { Logger, Startable } from '@bcos-ts/common'
-import type { StorageSnapshot, TableStorage } from './table-storage.ts'
+import type { ByteText, Logger, Startable } from '@bcos-ts/common'
+import type { RowsOfKey, StorageSnapshot, TableStorage } from './table-storage.ts'
 
 /** Encrypts entries. `createEntryCipher` of `@bcos-ts/crypto/entry-cipher` creates one. */
 export interface StoreCipher {
@@ -29,10 +29,20 @@ export interface StoragePlace {
  * What the storages of an engine can do beyond `TableStorage`'s required methods.
  *
  * - `snapshot`, `load`, `rewrite`: they have that method. With `load`, all their data are in `path`, because a node
- *   fills another folder and renames it.
+ *   fills another folder and renames it. Only a `remote` engine is filled in place.
  * - `encrypt`: with a `cipher`, they store nothing readable. Without it, encrypted data cause `STORAGE_ENCRYPTED`.
  */
 export type StorageAbility = 'snapshot' | 'load' | 'rewrite' | 'encrypt'
+
+/** What a node knows about its votes when it gets another storage. */
+export interface CarriedVotes {
+  /** The latest record. */
+  readonly record: Uint8Array | undefined
+  /** The highest block that the node ever had. */
+  readonly knownBlock: number
+  /** Whether it may have voted on the next block without a record. */
+  readonly isLost: boolean
+}
 
 /** The storage of a group, as its engine opens it. */
 export interface EngineStorage extends TableStorage {
@@ -42,7 +52,13 @@ export interface EngineStorage extends TableStorage {
   readonly votes?: {
     persist(record: Uint8Array): Promise<void>
     restore(): readonly Uint8Array[]
+    /** Why the node may have votes that are not stored here; `undefined` when it has none. */
+    loss?(): string | undefined
+    /** For commands that fill the storage with the data of another one. */
+    replace?(votes: CarriedVotes): Promise<void>
   }
+  /** The rows of a table by ascending key, from a key on, where a snapshot costs too much. Later keys may show later blocks. */
+  rowsOf?(table: string, from: ByteText): AsyncIterable<RowsOfKey>
   /** Frees the space of replaced values. */
   compact?(): Promise<void>
 }
@@ -59,6 +75,11 @@ export interface StorageEngine {
   readonly name: string
   /** @default nothing */
   readonly can?: readonly StorageAbility[]
+  /**
+   * The address of the database, without secrets, if the rows are on a server and not in `path`. Its readers then work in
+   * any process, and are too slow for lanes and `own_thread`. @default the rows are in `path`
+   */
+  readonly remote?: string
   /** The result is not started yet. */
   open(place: StoragePlace): EngineStorage
   /** Called on other threads while the storage is open. Lanes, `own_thread` and offered snapshots need it. */

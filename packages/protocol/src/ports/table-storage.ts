@@ -77,18 +77,25 @@ export interface TableStorage extends Startable {
   snapshot?(): StorageSnapshot
   /**
    * Fills an empty storage with the rows of a backup; later rows of a key replace earlier ones. The storage has a
-   * committed block only after the last row.
+   * committed block only after the last row. That of a `remote` engine may have block 0, which is replaced.
    */
   load?(rows: AsyncIterable<RowsOfKey>, blockNumber: number): Promise<void>
-  /** Writes rows of earlier blocks in one batch, which is durable when the call resolves. Not during a commit. */
+  /**
+   * Writes rows of earlier blocks in one batch, which is durable when the call resolves. Not during a commit. A database
+   * server writes a large batch in several transactions, in its order.
+   */
   rewrite?(writes: readonly RowsOfKey[]): Promise<void>
 }
 
 /** Unaffected by later commits. */
 export interface StorageSnapshot extends Pick<TableStorage, 'select' | 'committedBlock' | 'scan'> {
+  /** Reads the keys of the next calls of `select` at once. For storages where each read costs a round trip. */
+  prefetch?(keys: readonly TableKey[]): void
   /** The rows of a table by ascending key, from a key on. Absent where keys have no order. */
   rowsOf?(table: string, from: ByteText): AsyncIterable<RowsOfKey>
   /** The rows outside of some tables, by ascending table and key. Absent where keys have no order. */
   scanInOrder?(without: readonly string[]): AsyncIterable<RowsOfKey>
+  /** The rows outside of some tables, in any order. For storages that can skip tables, and have no order. */
+  scanWithout?(tables: readonly string[]): AsyncIterable<RowsOfKey>
   close(): Promise<void>
 }

@@ -62,6 +62,13 @@ export class HeadFile {
     this.#write()
   }
 
+  /** Sets the height durably, also to a lower one. */
+  replace(block: number): void {
+    this.#block = block
+    this.#write()
+    if (this.#file !== undefined) fsyncSync(this.#file)
+  }
+
   /**
    * Overwrites the line, which has a constant length. The data reach the system's cache and not the disk, so nothing
    * waits for them.

@@ -7,6 +7,8 @@ import type { DatabaseOwner, DatabaseThread, ThreadData } from './messages.ts'
 
 /** The thread answers a read after 4 s at the latest, unless the server does not answer at all. */
 const WAIT_MS = 8000
+/** For snapshots, which no block waits for. */
+const SNAPSHOT_WAIT_MS = 120_000
 const CLOSE_MS = 5000
 
 export interface DatabaseClientInit {
@@ -15,6 +17,8 @@ export interface DatabaseClientInit {
   readonly logger: Logger
   /** Another process has taken over the database, or it has lost commits. */
   readonly onLost: (error: Error) => void
+  /** Whether the process stays alive for an idle thread. @default true */
+  readonly keepsAlive?: boolean
 }
 
 type Result<TName extends keyof DatabaseThread> = Awaited<ReturnType<DatabaseThread[TName]>>
@@ -25,7 +29,7 @@ export class DatabaseClient {
   readonly #thread: Thread<DatabaseThread>
   readonly #name: string
 
-  constructor({ data, threadFile, logger, onLost }: DatabaseClientInit) {
+  constructor({ data, threadFile, logger, onLost, keepsAlive = true }: DatabaseClientInit) {
     this.#name = databaseNameOf(data.system, data.address)
     this.#thread = new Thread({
       entry: threadFile,
@@ -35,7 +39,7 @@ export class DatabaseClient {
         log: (level, message, fields) => logger.log(level, message, fields),
         lost: (error) => onLost(storageErrorOf(errorOf(error), this.#name)),
       } satisfies DatabaseOwner,
-      keepsAlive: true,
+      keepsAlive,
       // The thread needs no flags of the process. Some of them would load uncompiled sources.
       execArgv: [],
     })
@@ -68,6 +72,20 @@ export class DatabaseClient {
     }
     Atomics.store(this.#isReadable, 0, 0)
     throw new DatabaseUnavailableError(this.#name, `no answer in ${WAIT_MS / 1000} s`)
+  }
+
+  /** Blocks this thread too, for longer, and does not affect {@link callNow}. */
+  waitFor<TName extends keyof DatabaseThread>(
+    name: TName,
+    ...args: Parameters<DatabaseThread[TName]>
+  ): Result<TName> {
+    try {
+      const answer = this.#thread.begin(name, ...args).wait(SNAPSHOT_WAIT_MS)
+      if (answer !== undefined) return answer.result
+    } catch (error) {
+      throw storageErrorOf(error, this.#name)
+    }
+    throw new DatabaseUnavailableError(this.#name, `no answer in ${SNAPSHOT_WAIT_MS / 1000} s`)
   }
 
   /** Releases the database for the next process. */

@@ -2,7 +2,7 @@
  * Messages between the thread of the node and the thread that owns the connections.
  * @module
  */
-import type { LogLevel, PlainError } from '@bcos-ts/common'
+import type { ByteText, LogLevel, PlainError } from '@bcos-ts/common'
 import type { TableKey } from '@bcos-ts/protocol/ports'
 import type { DatabaseAddress } from './address.ts'
 import type { RowsPacket } from './packets.ts'
@@ -30,14 +30,32 @@ export interface BatchPacket {
   readonly deltas: ReadonlyMap<number, boolean>
 }
 
-/** The functions of the thread. That of a view has only `open` and `read`. */
-export interface DatabaseThread {
+export interface RowsPage {
+  readonly rows: RowsPacket
+  readonly next: unknown
+}
+
+/** Functions for snapshots, which have numbers. */
+export interface ViewCalls {
+  openView(): Promise<{ readonly id: number; readonly block: number }>
+  readView(id: number, places: readonly TableKey[]): Promise<RowsPacket>
+  scanView(id: number, after: unknown, without: readonly string[]): Promise<RowsPage>
+  /** Without a number, it shows the latest block. */
+  rowsOf(id: number | undefined, table: string, from: ByteText): Promise<RowsPacket>
+  closeView(id: number): Promise<void>
+}
+
+/** The functions of the thread. That of a view has only `open`, `read` and those for snapshots. */
+export interface DatabaseThread extends ViewCalls {
   open(): Promise<DatabaseHead>
   read(places: readonly TableKey[]): Promise<RowsPacket>
   commit(batch: BatchPacket): Promise<DatabaseHead>
   /** The other thread has seen the committed block. */
   settle(): Promise<void>
-  scan(after: unknown): Promise<{ readonly rows: RowsPacket; readonly next: unknown }>
+  scan(after: unknown): Promise<RowsPage>
+  rewrite(rows: RowsPacket): Promise<DatabaseHead>
+  beginLoad(): Promise<void>
+  endLoad(blockNumber: number): Promise<DatabaseHead>
   writeRecord(name: string, bytes: Uint8Array): Promise<void>
   readRecord(name: string): Promise<Uint8Array | undefined>
 }

@@ -5,8 +5,10 @@
 import { isBcosError, plainErrorOf, type WorkerChannel } from '@bcos-ts/common'
 import { type Served, serveThread } from '@bcos-ts/common/threads'
 import { DatabaseBehindError } from './errors.ts'
-import type { DatabaseOwner, DatabaseThread, ThreadData } from './messages.ts'
-import { packRows, unpackRows } from './packets.ts'
+import { withIndexId } from './index-ids.ts'
+import type { DatabaseOwner, DatabaseThread, ThreadData, ViewCalls } from './messages.ts'
+import { unpackRows } from './packets.ts'
+import { packRead, serveViews } from './serve-views.ts'
 import {
   BEAT_MS,
   type DatabaseEvents,
@@ -14,16 +16,26 @@ import {
   type ServerDatabaseView,
 } from './server-database.ts'
 
+/** Time for which the opening of a snapshot is repeated. */
+const VIEW_START_MS = 3000
+
 /** How a package opens its kind of database. */
 export interface DatabaseDriver<TSystem extends string> {
   database(data: ThreadData<TSystem>, events: DatabaseEvents): Promise<ServerDatabase>
   view(data: ThreadData<TSystem>): Promise<ServerDatabaseView>
 }
 
-function serveView(view: ServerDatabaseView): Served<Pick<DatabaseThread, 'open' | 'read'>> {
+function serveView(
+  view: ServerDatabaseView,
+  { isReadable }: ThreadData,
+): Served<Pick<DatabaseThread, 'open' | 'read'>> {
   return {
-    open: () => view.refresh(),
-    read: async (places) => packRows(await view.read(places)),
+    open: async () => {
+      const head = await view.refresh()
+      Atomics.store(isReadable, 0, 1)
+      return head
+    },
+    read: async (places) => packRead(await view.read(places)),
     close: () => view.close(),
   }
 }
@@ -32,7 +44,7 @@ function serveWriter(
   database: ServerDatabase,
   data: ThreadData,
   owner: WorkerChannel<DatabaseOwner>,
-): Served<DatabaseThread> {
+): Served<Omit<DatabaseThread, keyof ViewCalls>> {
   let behindMs = 0
   let timer: NodeJS.Timeout | undefined
   const beat = async (): Promise<void> => {
@@ -55,7 +67,7 @@ function serveWriter(
       timer = setTimeout(() => void beat(), BEAT_MS)
       return head
     },
-    read: async (places) => packRows(await database.read(places)),
+    read: async (places) => packRead(await database.read(places)),
     commit: ({ blockNumber, rows, deltas }) =>
       database.commit(
         blockNumber,
@@ -63,9 +75,12 @@ function serveWriter(
       ),
     settle: () => database.settle(),
     scan: async (after) => {
-      const { rows, next } = await database.scan!(after)
-      return { rows: packRows(rows), next }
+      const { rows, next } = await database.scan(after)
+      return { rows: packRead(rows), next }
     },
+    rewrite: (rows) => database.rewrite(Array.from(unpackRows(rows), withIndexId)),
+    beginLoad: () => database.beginLoad(),
+    endLoad: (blockNumber) => database.endLoad(blockNumber),
     writeRecord: (name, bytes) => database.writeRecord(name, bytes),
     readRecord: (name) => database.readRecord(name),
     close: async () => {
@@ -80,11 +95,20 @@ export function serveDatabase<TSystem extends string>(
   driver: DatabaseDriver<TSystem>,
 ): Promise<void> {
   return serveThread<ThreadData<TSystem>, DatabaseOwner>(async (data, owner) => {
-    if (data.isView === true) return serveView(await driver.view(data))
-    const database = await driver.database(data, {
+    const events: DatabaseEvents = {
       log: (level, message, fields = {}) => owner.send('log', level, message, fields),
       onReadable: (isReadable) => void Atomics.store(data.isReadable, 0, isReadable ? 1 : 0),
-    })
-    return serveWriter(database, data, owner)
+    }
+    const served =
+      data.isView === true
+        ? serveView(await driver.view(data), data)
+        : serveWriter(await driver.database(data, events), data, owner)
+    const views = serveViews(() =>
+      driver.view({ ...data, isView: true, startTimeoutMs: VIEW_START_MS, retryMs: 0 }),
+    )
+    const close = async (): Promise<void> => {
+      await Promise.allSettled([served.close?.(), views.close()])
+    }
+    return { ...served, ...views, close }
   })
 }

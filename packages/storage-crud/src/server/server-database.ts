@@ -45,8 +45,8 @@ export interface DatabaseEvents {
 export interface ServerReader<TPosition = unknown> {
   /** The rows of some keys, in the same order. Never waits for a commit. */
   read(places: readonly TableKey[]): Promise<readonly RowsOfKey[]>
-  /** All rows in any order. The first page has no position. */
-  scan?(after: TPosition | undefined): Promise<ScanPage<TPosition>>
+  /** All rows in any order. The first page has no position. The rows of the tables `without` may be left out. */
+  scan(after: TPosition | undefined, without?: readonly string[]): Promise<ScanPage<TPosition>>
   close(): Promise<void>
 }
 
@@ -59,11 +59,11 @@ export interface ServerDatabase<TPosition = unknown> extends ServerReader<TPosit
   /** The other thread has seen the committed block. */
   settle(): Promise<void>
   /** Replaces all rows of some keys, atomically and durably. The block stays the same. */
-  rewrite?(rows: readonly RowsOfKey[]): Promise<DatabaseHead>
+  rewrite(rows: readonly RowsOfKey[]): Promise<DatabaseHead>
   /** Marks the database as empty and removes all rows. Records stay. Calls of {@link rewrite} then fill it. */
-  beginLoad?(): Promise<void>
+  beginLoad(): Promise<void>
   /** The loaded rows are the state after this block. */
-  endLoad?(blockNumber: number): Promise<DatabaseHead>
+  endLoad(blockNumber: number): Promise<DatabaseHead>
   /** Extends the lease. Throws `DatabaseBehindError` too. */
   beat(): Promise<void>
   /** Records are named values beside the rows, such as votes. */
@@ -76,5 +76,5 @@ export interface ServerDatabaseView<TPosition = unknown> extends ServerReader<TP
   /** Shows the latest committed block, until the next call. */
   refresh(): Promise<DatabaseHead>
   /** The next keys of a table in ascending order of their bytes, from a key on. No keys mean the end. */
-  rowsOf?(table: string, from: ByteText): Promise<readonly RowsOfKey[]>
+  rowsOf(table: string, from: ByteText): Promise<readonly RowsOfKey[]>
 }

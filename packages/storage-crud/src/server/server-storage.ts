@@ -1,8 +1,21 @@
-import { type ByteText, type Logger, messageOf, silentLogger } from '@bcos-ts/common'
+import { tmpdir } from 'node:os'
+import { dirname } from 'node:path'
+import {
+  type ByteText,
+  EMPTY_BYTES,
+  fromUtf8,
+  type Logger,
+  messageOf,
+  silentLogger,
+  utf8,
+} from '@bcos-ts/common'
 import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
 import type {
+  CarriedVotes,
+  EngineStorage,
   KeyWrite,
   RowsOfKey,
+  StorageSnapshot,
   StoredRow,
   TableKey,
   TableStorage,
@@ -13,10 +26,12 @@ import { HeadFile } from '../drivers/head-file.ts'
 import { BlockGapError, StorageNotOpenError } from '../errors.ts'
 import { placeOf } from '../place.ts'
 import { addressIn, type DatabaseAddress } from './address.ts'
+import { batchesOf, definitionsFirst } from './batches.ts'
 import { DatabaseClient } from './database-client.ts'
-import type { BatchPacket, DatabaseThread } from './messages.ts'
+import type { BatchPacket } from './messages.ts'
 import { packRows, unpackRows } from './packets.ts'
 import type { DatabaseHead } from './server-database.ts'
+import { rowsOfPages, rowsOfTable, serverSnapshot } from './server-snapshot.ts'
 
 /** One kind of database server. */
 export interface ServerKind {
@@ -52,7 +67,7 @@ export interface ServerStorageInit extends DatabaseAddress {
 }
 
 /** Tables in a database server, and the votes of the node beside them. */
-export interface ServerStorage extends TableStorage {
+export interface ServerStorage extends TableStorage, Pick<EngineStorage, 'rowsOf'> {
   prefetch(keys: readonly TableKey[]): void
   /** The highest block that was ever committed, as far as `headFile` knows. */
   knownBlock?(): number | undefined
@@ -60,12 +75,18 @@ export interface ServerStorage extends TableStorage {
   readonly votes: {
     persist(record: Uint8Array): Promise<void>
     restore(): readonly Uint8Array[]
+    /** Why the node may have votes that are not stored here; `undefined` when it has none. */
+    loss?(): string | undefined
+    /** For commands that fill the database with the data of another one. */
+    replace?(votes: CarriedVotes): Promise<void>
   }
 }
 
 const START_TIMEOUT_MS = 60_000
 const RETRY_FOR_MS = 15_000
 const VOTES = 'votes'
+/** The record with the last block that the node had when its votes were lost. Empty without a loss. */
+const LOST = 'lost votes'
 
 /** The tables in a database of that system. */
 export function createServerStorage(
@@ -84,13 +105,16 @@ export function createServerStorage(
   const onLost = init.onWriteFailure ?? (() => {})
   const connect = (): DatabaseClient => new DatabaseClient({ data, threadFile, logger, onLost })
   const head = init.headFile === undefined ? undefined : new HeadFile(init.headFile)
-  return new ServerTables(connect, { onWriteFailure: onLost, head, logger })
+  const folder = init.headFile === undefined ? tmpdir() : dirname(init.headFile)
+  return new ServerTables(connect, { onWriteFailure: onLost, head, logger, folder })
 }
 
 interface ServerTablesParts {
   readonly onWriteFailure: (error: Error) => void
   readonly head: HeadFile | undefined
   readonly logger: Logger
+  /** For rows that wait during a load. */
+  readonly folder: string
 }
 
 class ServerTables implements ServerStorage {
@@ -100,6 +124,8 @@ class ServerTables implements ServerStorage {
   #client: DatabaseClient | undefined
   #committed = -1
   #isCommitting = false
+  /** See {@link LOST}. */
+  #lostAt: number | undefined
   /** Tables whose writes must be complete. */
   #oddTables: ReadonlySet<string> = new Set()
   /** Rows that were read in advance, by place, until the next block. */
@@ -114,6 +140,8 @@ class ServerTables implements ServerStorage {
     const client = this.#connect()
     try {
       this.#take(await client.call('open'))
+      const lost = fromUtf8((await client.call('readRecord', LOST)) ?? EMPTY_BYTES)
+      this.#lostAt = lost === '' ? undefined : Number(lost)
       this.#startHead()
       this.#client = client
     } catch (error) {
@@ -135,7 +163,7 @@ class ServerTables implements ServerStorage {
   }
 
   knownBlock(): number | undefined {
-    const block = Math.max(this.#committed, this.#parts.head?.block ?? -1)
+    const block = Math.max(this.#committed, this.#parts.head?.block ?? -1, this.#lostAt ?? -1)
     return block < 0 ? undefined : block
   }
 
@@ -227,13 +255,40 @@ class ServerTables implements ServerStorage {
     return this.#committed < 0 ? undefined : this.#committed
   }
 
-  async *scan(): AsyncIterable<RowsOfKey> {
-    let after: unknown
-    do {
-      const page: Awaited<ReturnType<DatabaseThread['scan']>> = await this.#open.call('scan', after)
-      yield* unpackRows(page.rows)
-      after = page.next
-    } while (after !== undefined)
+  scan(): AsyncIterable<RowsOfKey> {
+    return rowsOfPages((after) => this.#open.call('scan', after))
+  }
+
+  snapshot(): StorageSnapshot {
+    return serverSnapshot(this.#open)
+  }
+
+  rowsOf(table: string, from: ByteText): AsyncIterable<RowsOfKey> {
+    return rowsOfTable(this.#open, { table, from })
+  }
+
+  async rewrite(writes: readonly RowsOfKey[]): Promise<void> {
+    try {
+      await this.#write(writes)
+    } catch (error) {
+      if (error instanceof Error) this.#parts.onWriteFailure(error)
+      throw error
+    }
+  }
+
+  async load(rows: AsyncIterable<RowsOfKey>, blockNumber: number): Promise<void> {
+    if (this.#committed > 0) throw new BlockGapError(this.#committed + 1, blockNumber)
+    await this.#open.call('beginLoad')
+    this.#take({ block: -1, oddTables: [] })
+    await this.#write(definitionsFirst(rows, this.#parts.folder))
+    this.#take(await this.#open.call('endLoad', blockNumber))
+    this.#parts.head?.committed(blockNumber)
+  }
+
+  async #write(rows: AsyncIterable<RowsOfKey> | Iterable<RowsOfKey>): Promise<void> {
+    for await (const batch of batchesOf(rows)) {
+      this.#take(await this.#open.call('rewrite', packRows(batch)))
+    }
   }
 
   readonly votes: ServerStorage['votes'] = {
@@ -242,7 +297,17 @@ class ServerTables implements ServerStorage {
     },
     restore: () => {
       const record = this.#open.callNow('readRecord', VOTES)
-      return record === undefined ? [] : [record]
+      return record === undefined || record.length === 0 ? [] : [record]
+    },
+    loss: () =>
+      this.#lostAt !== undefined && this.#lostAt >= this.#committed
+        ? 'the database was restored, and a backup has no votes'
+        : undefined,
+    replace: async ({ record = EMPTY_BYTES, knownBlock, isLost }) => {
+      this.#parts.head?.replace(knownBlock)
+      await this.#open.call('writeRecord', VOTES, record)
+      await this.#open.call('writeRecord', LOST, utf8(isLost ? String(knownBlock) : ''))
+      this.#lostAt = isLost ? knownBlock : undefined
     },
   }
 }

@@ -62,7 +62,8 @@ async function* inOrder(held: Placed[]): AsyncIterable<RowsOfKey> {
   for (const { one } of held) yield one
 }
 
-function sizeOf({ rows, key }: RowsOfKey): number {
+/** Approximate bytes in memory. */
+export function sizeOf({ rows, key }: RowsOfKey): number {
   let bytes = ROW_OVERHEAD_BYTES + key.length
   for (const { fields } of rows) {
     bytes += ROW_OVERHEAD_BYTES

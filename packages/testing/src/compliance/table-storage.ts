@@ -1,5 +1,6 @@
 import type { RowsOfKey, StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { describeMaintenance } from './maintenance.ts'
 
 /** How the compliance suite gets, restarts and crashes the storage under test. */
 export interface TableStorageSetup {
@@ -12,6 +13,8 @@ export interface TableStorageSetup {
    * crash.
    */
   readonly crash?: () => Promise<TableStorage>
+  /** Whether it is a database on a server, which is loaded in place. Needs `reopen`. @default false */
+  readonly isRemote?: boolean
   /** Called at the end of each test, after the storage was stopped. */
   readonly dispose?: () => Promise<void>
 }
@@ -283,6 +286,11 @@ export function describeTableStorage(driver: string, setup: TableStorageSetup): 
       })
     })
 
+    describeMaintenance({
+      storage: () => bench.storage,
+      restart: async () => setup.reopen && bench.restart(setup.reopen),
+      isRemote: setup.isRemote === true,
+    })
     if (setup.reopen !== undefined) describeRestart(bench, setup.reopen)
     if (setup.crash !== undefined) describeCrash(bench, setup.crash)
   })

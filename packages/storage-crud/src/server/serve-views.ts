@@ -1,0 +1,91 @@
+/**
+ * The views of a thread with connections: one for each open snapshot, and one for all listings of tables.
+ * @module
+ */
+import type { RowsOfKey } from '@bcos-ts/protocol/ports'
+import { StorageNotOpenError } from '../errors.ts'
+import { withoutIndexId } from './index-ids.ts'
+import type { ViewCalls } from './messages.ts'
+import { packRows, type RowsPacket } from './packets.ts'
+import type { ServerDatabaseView } from './server-database.ts'
+
+/** A server keeps old versions of rows as long as a view is open. */
+const IDLE_MS = 1000
+
+/** Rows of a server for the other thread. */
+export const packRead = (rows: readonly RowsOfKey[]): RowsPacket =>
+  packRows(rows.map(withoutIndexId))
+
+export function serveViews(
+  open: () => Promise<ServerDatabaseView>,
+): ViewCalls & { close(): Promise<void> } {
+  const views = new Map<number, ServerDatabaseView>()
+  const listing = new Listing(open)
+  let last = 0
+  const viewOf = (id: number): ServerDatabaseView => {
+    const view = views.get(id)
+    if (view === undefined) throw new StorageNotOpenError('snapshot')
+    return view
+  }
+  const closeView = async (id: number): Promise<void> => {
+    const view = views.get(id)
+    views.delete(id)
+    await view?.close()
+  }
+  return {
+    openView: async () => {
+      const id = (last += 1)
+      views.set(id, await open())
+      try {
+        return { id, block: (await viewOf(id).refresh()).block }
+      } catch (error) {
+        await closeView(id)
+        throw error
+      }
+    },
+    readView: async (id, places) => packRead(await viewOf(id).read(places)),
+    scanView: async (id, after, without) => {
+      const { rows, next } = await viewOf(id).scan(after, without)
+      return { rows: packRead(rows.filter(({ table }) => !without.includes(table))), next }
+    },
+    rowsOf: async (id, table, from) =>
+      packRead(await (id === undefined ? listing : viewOf(id)).rowsOf(table, from)),
+    closeView,
+    close: async () => {
+      await Promise.all([listing.close(), ...Array.from(views.keys(), closeView)])
+    },
+  }
+}
+
+/** Any client can ask for a listing, so all of them take turns on one connection. */
+class Listing {
+  readonly #open: () => Promise<ServerDatabaseView>
+  #view: ServerDatabaseView | undefined
+  #turn: Promise<unknown> = Promise.resolve()
+  #idle: NodeJS.Timeout | undefined
+
+  constructor(open: () => Promise<ServerDatabaseView>) {
+    this.#open = open
+  }
+
+  rowsOf(table: string, from: string): Promise<readonly RowsOfKey[]> {
+    const rows = this.#turn.then(async () => {
+      clearTimeout(this.#idle)
+      try {
+        const view = (this.#view ??= await this.#open())
+        await view.refresh()
+        return await view.rowsOf(table, from)
+      } finally {
+        this.#idle = setTimeout(() => void this.close().catch(() => {}), IDLE_MS)
+      }
+    })
+    this.#turn = rows.catch(() => {})
+    return rows
+  }
+
+  async close(): Promise<void> {
+    const view = this.#view
+    this.#view = undefined
+    await view?.close()
+  }
+}

@@ -1,0 +1,72 @@
+import { mkdirSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { silentLogger } from '@bcos-ts/common'
+import { DEFAULT_RULES } from '@bcos-ts/protocol'
+import type { StorageEngine, StorageReader } from '@bcos-ts/protocol/ports'
+import { StorageNotOpenError } from '../errors.ts'
+import { addressIn, databaseNameOf } from './address.ts'
+import { DatabaseClient } from './database-client.ts'
+import { serverSnapshot } from './server-snapshot.ts'
+import { createServerStorage, type ServerKind, type ServerStorageInit } from './server-storage.ts'
+
+/** A database for one group of one node. The rest comes from the place at which the engine is opened. */
+export type ServerEngineInit = Omit<ServerStorageInit, 'logger' | 'onWriteFailure' | 'headFile'>
+
+/**
+ * The engine of one database. It notes its height in `sql.head`, beside the `path` of its place. Its readers work in any
+ * process, and need neither the lease nor the right to write.
+ */
+export function serverEngine(kind: ServerKind, init: ServerEngineInit): StorageEngine {
+  return {
+    name: kind.system,
+    remote: databaseNameOf(kind.system, init),
+    can: ['snapshot', 'load', 'rewrite'],
+    open: ({ path, logger = silentLogger, onWriteFailure = () => {} }) => {
+      mkdirSync(dirname(path), { recursive: true })
+      return createServerStorage(kind, {
+        ...init,
+        headFile: join(dirname(path), 'sql.head'),
+        logger: logger.child('STORAGE'),
+        onWriteFailure,
+      })
+    },
+    openReader: () => serverReader(kind, init),
+  }
+}
+
+function serverReader(kind: ServerKind, init: ServerEngineInit): StorageReader {
+  const { threadFile = kind.threadFile, rules = DEFAULT_RULES } = init
+  const data = {
+    system: kind.system,
+    isView: true,
+    address: addressIn(init),
+    version: rules.supported,
+    owner: '',
+    startTimeoutMs: 0,
+    retryMs: 0,
+  }
+  let client: DatabaseClient | undefined
+  const stop = async (): Promise<void> => {
+    const open = client
+    client = undefined
+    await open?.close()
+  }
+  return {
+    // Loads the driver, so that a later snapshot opens before the next block.
+    start: async () => {
+      const terms = { logger: silentLogger, onLost: () => {}, keepsAlive: false }
+      client = new DatabaseClient({ data, threadFile, ...terms })
+      try {
+        await client.call('closeView', (await client.call('openView')).id)
+      } catch (error) {
+        await stop()
+        throw error
+      }
+    },
+    stop,
+    latest: () => {
+      if (client === undefined) throw new StorageNotOpenError('database')
+      return serverSnapshot(client)
+    },
+  }
+}
