@@ -1,13 +1,13 @@
 import { rmSync } from 'node:fs'
 import { assert } from '@bcos-ts/common'
-import type { RowsOfKey, StorageEngine, StoragePlace, TableStorage } from '@bcos-ts/protocol/ports'
+import type { EngineStorage, RowsOfKey, StorageEngine, StoragePlace } from '@bcos-ts/protocol/ports'
 
 /** The state after a block. */
 export interface DraftContent {
   readonly rows: AsyncIterable<RowsOfKey>
   readonly height: number
   /** Throws when the filled storage is wrong. */
-  readonly check?: (storage: TableStorage) => void
+  readonly check?: (storage: EngineStorage) => void | Promise<void>
 }
 
 /** Fills a new folder that will replace a database. After a failure the folder is gone. */
@@ -23,7 +23,7 @@ export async function writeDraft(
   await storage.start()
   try {
     await storage.load(rows, height)
-    check?.(storage)
+    await check?.(storage)
     await storage.stop()
   } catch (error) {
     await storage.stop()

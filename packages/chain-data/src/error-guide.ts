@@ -50,6 +50,29 @@ const GUIDE = {
     evidence: '`… is not a recording that can be replayed: …`, exit code 2.',
     remedy: 'Use a folder that contains `blocks.jsonl.gz`.',
   },
+  NODE_DATABASE_NOT_EMPTY: {
+    cause:
+      '`bcos-ts restore` or `bcos-ts move` would fill a database on a server that has blocks. They may be the only copy, or old data from before a move.',
+    evidence:
+      'The command names the database and ends with exit code 1. Its rows stay as they are.',
+    remedy:
+      'Name a new database: `db_name` in `group.N.ini` for `restore`, `--db-name` for `move`. Drop the former one when you no longer need it.',
+  },
+  NODE_MOVE_FAILED: {
+    cause:
+      'The group has no blocks yet, or the new database returned other rows than `bcos-ts move` had written.',
+    evidence:
+      'The command names the reason and ends with exit code 1. The node still uses its former storage.',
+    remedy:
+      'For a group without blocks, change `[storage]` in `group.N.ini`. Otherwise drop the copy, make sure that no other program writes to that database, and repeat the command.',
+  },
+  NODE_DATA_MOVED: {
+    cause:
+      '`group.N.ini` names a database that `bcos-ts move` has left behind. With its old blocks and votes, the node could vote twice at one height. `moved-from` in the data folder of the group lists such databases.',
+    evidence: NO_START,
+    remedy:
+      'Name the new database in `group.N.ini`, and use `bcos-ts move` to go back. If the node has not run since the move, you can delete `moved-from` instead.',
+  },
   NODE_OTHER_PARTS: {
     cause:
       'The data of a group were written by another storage, or with a virtual machine or native contracts that this node lacks. `parts.json` in the data folder of the group lists them.',

@@ -112,3 +112,44 @@ export class OtherPartsError extends NodeError<
     super('NODE_OTHER_PARTS', `the data in ${folder} ${reason}`, { details: { folder, reason } })
   }
 }
+
+/** A database on a server has blocks, which a restore or a move would destroy. */
+export class DatabaseNotEmptyError extends NodeError<
+  'NODE_DATABASE_NOT_EMPTY',
+  { readonly database: string; readonly block: number }
+> {
+  constructor(database: string, block: number) {
+    super(
+      'NODE_DATABASE_NOT_EMPTY',
+      `the database ${database} already has blocks up to ${block}, and stays as it is; name a new database in db_name`,
+      { details: { database, block } },
+    )
+  }
+}
+
+/** A group stays in its storage. */
+export class MoveFailedError extends NodeError<
+  'NODE_MOVE_FAILED',
+  { readonly groupId: number; readonly reason: string }
+> {
+  constructor(groupId: number, reason: string) {
+    super('NODE_MOVE_FAILED', `group ${groupId} was not moved: ${reason}`, {
+      details: { groupId, reason },
+    })
+  }
+}
+
+/** The settings of a group name a database that it has moved out of. */
+export class DataMovedError extends NodeError<
+  'NODE_DATA_MOVED',
+  { readonly database: string; readonly file: string }
+> {
+  constructor(database: string, file: string) {
+    super(
+      'NODE_DATA_MOVED',
+      `the group has moved out of this database (${database}), whose blocks and votes are old; ` +
+        `name the new one in group.N.ini. If the node has not run since the move, you can delete ${file} instead`,
+      { details: { database, file } },
+    )
+  }
+}

@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { messageOf, type Startable, startAll, stopAll, textOfFile } from '@bcos-ts/common'
 import type { EngineStorage, StorageEngine, StoreCipher } from '@bcos-ts/protocol/ports'
-import { StorageOpenError } from '@bcos-ts/storage-crud'
+import { readOnlyStorage, StorageOpenError } from '@bcos-ts/storage-crud'
 import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
 import { isInUse, levelEngine } from '@bcos-ts/storage-crud/level'
 import { replaceFile } from './durable-file.ts'
@@ -29,7 +29,9 @@ const lockOf = (dataFolder: string): string => join(dataFolder, 'lock')
 
 /** Keeps other processes out while it is started. Throws `STORAGE_OPEN_FAILED`. */
 export function lockData({ dataFolder, storage = levelEngine }: GroupData): Startable {
-  if (storage.name === levelEngine.name) return { start: () => {}, stop: () => {} }
+  // A server has its lease.
+  if (storage.name === levelEngine.name || storage.remote !== undefined)
+    return { start: () => {}, stop: () => {} }
   return createLevelByteStore({ path: lockOf(dataFolder) })
 }
 
@@ -75,6 +77,7 @@ export function recordParts(dataFolder: string, change: RecordedParts): void {
 
 /** Throws `NODE_OTHER_PARTS` when another engine has written the data. */
 export function assertStorage({ dataFolder, storage = levelEngine }: GroupData): void {
+  if (storage.remote !== undefined) return
   const { storage: own } = recordedParts(dataFolder)
   if (own !== undefined && own !== storage.name) {
     const remedy = 'name the module of that storage as parts.module in config.ini'
@@ -96,12 +99,17 @@ export function assertStorage({ dataFolder, storage = levelEngine }: GroupData):
   }
 }
 
+/** Whether a group can have data. Those on a server are not in its folder. */
+export function hasDatabase({ dataFolder, storage }: GroupData): boolean {
+  return storage?.remote !== undefined || existsSync(databaseOf(dataFolder))
+}
+
 /** The storage of a stopped group, for a command. */
 export interface OpenData extends Pick<Startable, 'stop'> {
   readonly storage: EngineStorage
 }
 
-/** Opens the data of a stopped group. Throws `NODE_OTHER_PARTS`, and `STORAGE_OPEN_FAILED` when the node runs. */
+/** Opens the data of a stopped group. Throws `NODE_OTHER_PARTS`, and `STORAGE_OPEN_FAILED` or `STORAGE_IN_USE` when the node runs. */
 export async function openData(data: GroupData): Promise<OpenData> {
   const { dataFolder, storage: engine = levelEngine, encryption } = data
   assertStorage(data)
@@ -109,6 +117,30 @@ export async function openData(data: GroupData): Promise<OpenData> {
   const parts = [lockData(data), storage]
   await startAll(parts)
   return { storage, stop: () => stopAll(parts) }
+}
+
+/**
+ * The same for reading. A database server shows the state after its latest block, also while a node runs, and needs no
+ * right to write.
+ */
+export async function readData(data: GroupData): Promise<OpenData> {
+  const { dataFolder, storage: engine } = data
+  if (engine?.remote === undefined || engine.openReader === undefined) return openData(data)
+  const reader = engine.openReader({ path: databaseOf(dataFolder) })
+  await reader.start()
+  try {
+    const view = reader.latest()
+    const storage = { ...readOnlyStorage(view), scan: () => view.scan() }
+    const snapshot = () => ({ ...storage, close: async () => {} })
+    const stop = async (): Promise<void> => {
+      await view.close()
+      await reader.stop()
+    }
+    return { storage: { ...storage, snapshot }, stop }
+  } catch (error) {
+    await reader.stop()
+    throw error
+  }
 }
 
 /** Opens the data of a stopped group for one piece of work. */

@@ -41,9 +41,12 @@ export { requestCipher, requestDataKey } from './encryption/key-manager-client.t
 export { chainDataErrorGuide } from './error-guide.ts'
 export {
   ArchiveCopyError,
+  DatabaseNotEmptyError,
+  DataMovedError,
   InvalidDifferenceError,
   InvalidRecordingError,
   KeyManagerError,
+  MoveFailedError,
   OtherHistoryError,
   OtherPartsError,
 } from './errors.ts'
@@ -53,15 +56,20 @@ export {
   assertStorage,
   databaseOf,
   type GroupData,
+  hasDatabase,
   lockData,
   type OpenData,
   openData,
+  readData,
   type RecordedParts,
   recordedParts,
   recordParts,
   withData,
 } from './group-data.ts'
 export { genesisHashOf, inspectData, inspectGroup } from './inspect-data.ts'
+export { assertNotMoved } from './move/left-behind.ts'
+export { type Moved, moveGroup, type MoveInit } from './move/move-group.ts'
+export { type StorageChoice, withStorage } from './move/storage-keys.ts'
 export type { Difference, DifferenceKind, FieldDifference } from './replay/compare.ts'
 export { openRecordings, type Recording } from './replay/recording.ts'
 export {
@@ -75,5 +83,6 @@ export { rowsOf } from './rows-of.ts'
 export { openSnapshots, type SnapshotsInit } from './snapshot/open-snapshots.ts'
 export type { ThreadProgram } from './thread-program.ts'
 export { type DataJob, serveDataJob } from './threads.ts'
+export { groupVotes, type GroupVotesInit } from './votes/group-votes.ts'
 export { heightBeforeVoting, startsAt } from './votes/lost-votes.ts'
 export { VoteFile, votesFolder } from './votes/vote-file.ts'

@@ -1,12 +1,14 @@
 import type { ByteText } from '@bcos-ts/common'
-import type { RowsOfKey, TableStorage } from '@bcos-ts/protocol/ports'
+import type { EngineStorage, RowsOfKey, TableStorage } from '@bcos-ts/protocol/ports'
 
-/** The rows of a table from a key on, unaffected by later blocks. `undefined` when the storage does not support it. */
+/** The rows of a table from a key on. `undefined` when the storage does not support it. */
 export function rowsOf(
   storage: TableStorage,
   table: string,
   from: ByteText,
 ): AsyncIterable<RowsOfKey> | undefined {
+  const ofEngine: EngineStorage = storage
+  if (ofEngine.rowsOf !== undefined) return ofEngine.rowsOf(table, from)
   const snapshot = storage.snapshot?.()
   if (snapshot === undefined) return undefined
   const rows = snapshot.rowsOf?.(table, from)

@@ -35,7 +35,7 @@ describe('the help of bcos-ts', () => {
         ['Use a chain:', 'console web'],
         ['Work with other organisations and chains:', 'alliance group relay'],
         ['Manage keys and certificates:', 'account cert node-id encrypt key-manager'],
-        ['Back up and export data:', 'backup restore verify export archive'],
+        ['Back up and export data:', 'backup restore verify export archive move'],
         ['Find problems:', 'doctor why-stuck difference explain'],
         ['Test and measure:', 'bench simulate replay'],
         ['About this program:', 'version help'],

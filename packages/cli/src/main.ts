@@ -54,6 +54,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, LoadCommand>>>> = 
     verify: async () => (await import('./commands/verify.ts')).addVerify,
     export: async () => (await import('./commands/export.ts')).addExport,
     archive: async () => (await import('./commands/archive.ts')).addArchive,
+    move: async () => (await import('./commands/move.ts')).addMove,
   },
   'Find problems:': {
     doctor: async () => (await import('./commands/doctor.ts')).addDoctor,

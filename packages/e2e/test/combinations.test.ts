@@ -188,6 +188,10 @@ async function run(setup: Setup): Promise<void> {
   await command('why-stuck', [], /no transaction is pending/)
   await expectQueryServer(setup, node)
   await node.stop()
+  // A database on a server is restored into a new one.
+  if (system !== undefined) {
+    setKeys(join(node.folder, 'conf', 'group.1.ini'), { 'storage.db_name': `restored${databases}` })
+  }
   await command('restore', ['--from', backups], /all blocks are valid/)
   await command('archive', ['--before', '3', '--to', join(parent, 'archive')], /blocks 1 to 2/)
   await command('encrypt', encrypt('').slice(2), /are encrypted/)

@@ -26,7 +26,7 @@ export {
 } from './errors.ts'
 export { type Chain, type ChainInit, openChain } from './execution.ts'
 export { FileSignals, type SignalActions } from './file-signals.ts'
-export { archiveOf } from './groups/archive-of.ts'
+export { archiveOf, archivePlaceOf } from './groups/archive-of.ts'
 export { FileGroupRegistry, groupRegistryOf } from './groups/file-registry.ts'
 export type { GroupComponents } from './groups/group-components.ts'
 export { GroupManager, type GroupManagerInit } from './groups/group-manager.ts'
@@ -46,7 +46,12 @@ export {
   startMemoryChain,
 } from './memory-nodes.ts'
 export { type CertificateSet, type NodeFiles, readNodeFiles } from './node-files.ts'
-export { type NodeFolder, openNodeFolder, type StoredGroup } from './node-folder.ts'
+export {
+  type NodeFolder,
+  openNodeFolder,
+  storageAfterMove,
+  type StoredGroup,
+} from './node-folder.ts'
 export { inspectDatabase } from './parts/database-storage.ts'
 export { defineParts, type EngineHost, type EnginePart, type Parts } from './parts/define-parts.ts'
 export type { Feature } from './parts/features.ts'

@@ -3,13 +3,16 @@
  * @module
  */
 import type { DataEncryption } from '@bcos-ts/chain-data'
+import { isBcosError, silentLogger } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
+import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import type { StorageEngine } from '@bcos-ts/protocol/ports'
+import { parseGroupConfig } from './config/group-config.ts'
 import type { GroupSettings } from './config/group-settings.ts'
 import { type FileGroupRegistry, groupRegistryOf } from './groups/file-registry.ts'
-import { readNodeFiles } from './node-files.ts'
-import { assertOffered, type Feature } from './parts/features.ts'
+import { type NodeFiles, readNodeFiles } from './node-files.ts'
+import { assertOffered, checkFeatures, type Feature } from './parts/features.ts'
 import { groupPartsOf } from './parts/group-parts.ts'
 import { type LoadedParts, partsOfNode } from './parts/load-parts.ts'
 import { type UnlockedFiles, unlockFiles } from './unlock-files.ts'
@@ -40,9 +43,38 @@ export async function openNodeFolder(configFile: string): Promise<NodeFolder> {
   const registry = groupRegistryOf(stored)
   const group = (groupId: number, feature?: Feature): StoredGroup => {
     const settings = registry.read(groupId)
-    const ofGroup = groupPartsOf(settings, { parts })
+    const ofGroup = groupPartsOf(settings, { parts, self: selfOf(files) })
+    if (feature !== undefined && encryption !== undefined && ofGroup.storageKind === 'server') {
+      assertOffered('encryption', ofGroup, settings)
+    }
     if (feature !== undefined) assertOffered(feature, ofGroup, settings)
     return { ...settings, suite, encryption, storage: ofGroup.storage }
   }
   return { files, encryption, suite, registry, parts, group }
+}
+
+/** The engine of a group with another text of `group.N.ini`. Throws the error with which its node would not start. */
+export function storageAfterMove(node: NodeFolder, groupId: number, text: string): StorageEngine {
+  const before = node.registry.read(groupId)
+  const config = parseGroupConfig(text, before.settingsFile, before.genesis.rules)
+  const settings = { ...before, config }
+  const parts = groupPartsOf(settings, { parts: node.parts, self: selfOf(node.files) })
+  checkFeatures(settings, parts, {
+    isEncrypted: node.encryption !== undefined,
+    logger: silentLogger,
+  })
+  if (config.execution.hasOwnThread === true) assertOffered('own thread', parts, settings)
+  assertOffered('move', parts, settings)
+  return parts.storage
+}
+
+/** A database server knows its node by this id. The key may be in a hardware module, so it comes from the certificate. */
+function selfOf({ node }: NodeFiles): string {
+  try {
+    const [{ key }] = certificatesFromPem(node.certificate)
+    return key.kind === 'ec' ? key.nodeId : ''
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    return ''
+  }
 }

@@ -7,10 +7,11 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { openBlockStore } from '@bcos-ts/ledger'
 import type { NodeId } from '@bcos-ts/protocol'
+import type { EngineStorage } from '@bcos-ts/protocol/ports'
 import { setAside, syncFolder } from '../durable-file.ts'
-import { encryptedVotes } from '../encryption/data-encryption.ts'
 import { withData } from '../group-data.ts'
 import { SNAPSHOTS_FOLDER } from '../snapshot/piece-files.ts'
+import { groupVotes } from '../votes/group-votes.ts'
 import { votedBlocks } from '../votes/lost-votes.ts'
 import { VoteFile, votesFolder } from '../votes/vote-file.ts'
 import type { RestoreInit } from './restore-group.ts'
@@ -32,24 +33,29 @@ export interface LaterBlocks {
 
 /** Call it after `restoreGroup`. The only member of a group abandons later blocks without being asked. */
 export async function settleLaterBlocks(init: LaterBlocksInit): Promise<LaterBlocks> {
-  const { dataFolder, genesis, suite, encryption, self } = init
+  return withData(init, (storage) => settle(init, storage))
+}
+
+async function settle(init: LaterBlocksInit, storage: EngineStorage): Promise<LaterBlocks> {
+  const { dataFolder, genesis, suite, self } = init
   const type = genesis.consensusType
   const folder = votesFolder(dataFolder, type)
-  const file = new VoteFile(folder, self)
-  const votes = encryption === undefined ? file : encryptedVotes(file, encryption.entries)
-  const voted = votedBlocks({ votes, type, suite })
-  const { sealers, observers } = await withData(init, (storage) =>
-    openBlockStore({ storage, suite, rules: genesis.rules }).membership(),
-  )
+  const voted = votedBlocks({ votes: groupVotes(init, storage), type, suite })
+  const chain = openBlockStore({ storage, suite, rules: genesis.rules })
+  // The votes of a server are in its former database. Its height shows the blocks that the node had.
+  const known = storage.votes?.replace === undefined ? 0 : (storage.knownBlock?.() ?? 0)
+  const { sealers, observers } = chain.membership()
   const members = [...sealers, ...observers, ...voted.flatMap((block) => block.sealers ?? [])]
   const isAbandoned = init.isAbandoning || members.every((id) => id === self)
   if (isAbandoned) {
     rmSync(join(dataFolder, SNAPSHOTS_FOLDER), { recursive: true, force: true })
     setAside(folder)
     // Empty files mean that the node has not voted. Missing ones would mean lost votes.
+    const file = new VoteFile(folder, self)
     await file.start()
     await file.stop()
     syncFolder(dataFolder)
+    await storage.votes?.replace?.({ record: undefined, knownBlock: chain.height(), isLost: false })
   }
-  return { votedUpTo: Math.max(0, ...voted.map(({ height }) => height)), isAbandoned }
+  return { votedUpTo: Math.max(known, ...voted.map(({ height }) => height)), isAbandoned }
 }

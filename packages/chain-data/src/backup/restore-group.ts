@@ -8,7 +8,7 @@ import { fromHex, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { ChainCheck } from '@bcos-ts/ledger'
 import { DEFAULT_RULES, genesisHash, type GenesisParameters } from '@bcos-ts/protocol'
-import type { StorageEngine } from '@bcos-ts/protocol/ports'
+import type { RowsOfKey, StorageEngine } from '@bcos-ts/protocol/ports'
 import { InvalidBackupError } from '@bcos-ts/storage-crud'
 import { assertKnownFiles, levelEngine } from '@bcos-ts/storage-crud/level'
 import { counted, writeDraft } from '../draft.ts'
@@ -21,7 +21,9 @@ import {
   recordedParts,
   recordParts,
 } from '../group-data.ts'
+import { setLeftBehind } from '../move/left-behind.ts'
 import { type BackupFile, rowsOfSeries } from './backup-series.ts'
+import { restoreServer } from './restore-server.ts'
 
 /** A stopped group, and the backups that replace its data. */
 export interface RestoreInit {
@@ -40,7 +42,8 @@ export interface RestoreInit {
 /**
  * Replaces the database of a group. The former one stays beside it, as `block.former`. All
  * blocks are checked first. Throws `STORAGE_INVALID_BACKUP`, `LEDGER_CORRUPT`, and `STORAGE_OPEN_FAILED` when the node
- * runs. Returns the height.
+ * runs. A database on a server must have no block after block 0: it throws `NODE_DATABASE_NOT_EMPTY` and
+ * `STORAGE_IN_USE` too. Returns the height.
  */
 export async function restoreGroup(init: RestoreInit): Promise<number> {
   const { series, dataFolder, genesis, suite, encryption, storage = levelEngine } = init
@@ -51,21 +54,31 @@ export async function restoreGroup(init: RestoreInit): Promise<number> {
   if (last.header.genesisHash !== toHex(genesisHash(genesis, suite))) {
     throw new InvalidBackupError(last.path, 'it belongs to a chain with another genesis file')
   }
-  const path = databaseOf(dataFolder)
-  const draft = `${path}.restoring`
-  // Data of LevelDB may move to an own storage.
-  if (recordedParts(dataFolder).storage === undefined) assertKnownFiles(path)
-  else assertStorage(init)
-  await assertStopped(dataFolder)
-  const check = new ChainCheck({ suite, rules: genesis.rules ?? DEFAULT_RULES })
   const cipher = encryption?.entries
-  const rows = counted(rowsOfSeries(series, cipher), init.progress, (one) => check.add(one))
-  const finish = (): void => check.finish(height, fromHex(hash))
-  await writeDraft(storage, { path: draft, cipher }, { rows, height, check: finish })
-  setAside(path)
+  const rows = (async function* (): AsyncIterable<RowsOfKey> {
+    const check = new ChainCheck({ suite, rules: genesis.rules ?? DEFAULT_RULES })
+    yield* counted(rowsOfSeries(series, cipher), init.progress, (one) => check.add(one))
+    check.finish(height, fromHex(hash))
+  })()
   const { parts } = last.header
-  recordParts(dataFolder, { storage: storage.name, ...(parts && { execution: parts.map(String) }) })
-  renameSync(draft, path)
-  syncFolder(join(path, '..'))
+  const execution = parts && { execution: parts.map(String) }
+  if (storage.remote === undefined) {
+    const path = databaseOf(dataFolder)
+    const draft = `${path}.restoring`
+    // Data of LevelDB may move to an own storage.
+    if (recordedParts(dataFolder).storage === undefined) assertKnownFiles(path)
+    else assertStorage(init)
+    await assertStopped(dataFolder)
+    await writeDraft(storage, { path: draft, cipher }, { rows, height })
+    setAside(path)
+    recordParts(dataFolder, { storage: storage.name, ...execution })
+    renameSync(draft, path)
+    syncFolder(join(path, '..'))
+  } else {
+    await assertStopped(dataFolder)
+    await restoreServer(init, { rows, height })
+    recordParts(dataFolder, { ...execution })
+  }
+  setLeftBehind(init, false)
   return height
 }

@@ -1,9 +1,8 @@
 /**
  * Compares the databases of two nodes around a block with different results. For operators: both nodes must be stopped,
- * or the folders must be copies.
+ * or the folders must be copies. A database server can be read at any time.
  * @module
  */
-import { existsSync } from 'node:fs'
 import { bytesToText, compareText, fromHex, isBcosError, utf8ToText } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import type { EntryCipher } from '@bcos-ts/crypto/entry-cipher'
@@ -17,7 +16,7 @@ import type {
   TableStorage,
   WrittenRow,
 } from '@bcos-ts/protocol/ports'
-import { databaseOf, type GroupData, type OpenData, openData } from '../group-data.ts'
+import { type GroupData, hasDatabase, type OpenData, readData } from '../group-data.ts'
 
 /** Where the data of two nodes differ around a block. */
 export interface DataComparison {
@@ -61,7 +60,7 @@ export async function compareGroups(
   { own, other }: { readonly own: GroupData; readonly other: GroupData },
   suite: CryptoSuite,
 ): Promise<DataComparison> {
-  const theirs = await openData(other)
+  const theirs = await readData(other)
   try {
     const ours = await openIfFree(own)
     try {
@@ -80,9 +79,9 @@ function dataOf(data: DataFolder): GroupData {
 }
 
 async function openIfFree(data: GroupData): Promise<OpenData | undefined> {
-  if (!existsSync(databaseOf(data.dataFolder))) return undefined
+  if (!hasDatabase(data)) return undefined
   try {
-    return await openData(data)
+    return await readData(data)
   } catch (error) {
     if (!isBcosError(error, 'STORAGE_OPEN_FAILED')) throw error
     return undefined

@@ -15,7 +15,7 @@ export interface SnapshotsInit extends GroupData {
   readonly interval: number
   /** A new node starts from a snapshot when its group has this number of blocks; 0 for never. */
   readonly blocksMin: number
-  /** Closes the group, calls `replace`, and opens the group again. Without it, a new node executes all blocks. */
+  /** Closes the group, awaits `replace`, and opens the group again. Without it, a new node executes all blocks. */
   readonly reopen?: ((replace: () => void) => Promise<void>) | undefined
 }
 
@@ -24,7 +24,7 @@ export function openSnapshots(
   { dataFolder, storage, encryption, thread, interval, blocksMin, reopen }: SnapshotsInit,
   components: SnapshotMakerComponents & { readonly chain: BlockStore },
 ): Pick<SynchronizerComponents, 'snapshots' | 'join'> {
-  const { chain } = components
+  const { chain, logger } = components
   const database = databaseOf(dataFolder)
   const cipher = encryption?.entries
   const folder = join(dataFolder, SNAPSHOTS_FOLDER)
@@ -40,6 +40,15 @@ export function openSnapshots(
     return block
   }
   const genesisHash = toHex(chain.genesisHash())
-  const draft = new FolderDraft({ database, storage, cipher, genesis, genesisHash, reopen })
+  const progress = (keys: number): void => logger.info('The snapshot is loaded', { keys })
+  const draft = new FolderDraft({
+    database,
+    storage,
+    cipher,
+    genesis,
+    genesisHash,
+    reopen,
+    progress,
+  })
   return { snapshots, join: { blocksMin, draft } }
 }

@@ -1,4 +1,5 @@
-import { readdir, stat, statfs } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { mkdir, readdir, stat, statfs } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Served } from '@bcos-ts/common/threads'
 import type { SnapshotPoint } from '@bcos-ts/ledger'
@@ -42,10 +43,15 @@ export function serveSnapshots(
     try {
       if (view.committedBlock() !== block.height)
         throw new RangeError('the next block came too early')
-      await assertRoom(path)
+      await mkdir(folder, { recursive: true })
+      // For a database on a server, the former snapshots show the size.
+      await assertRoom(existsSync(path) ? path : folder)
       const state =
         view.scanInOrder?.(BLOCK_TABLES) ??
-        sortedRows(stateOf(view), { folder: `${folder}.sorting`, cipher })
+        sortedRows(view.scanWithout?.(BLOCK_TABLES) ?? stateOf(view), {
+          folder: `${folder}.sorting`,
+          cipher,
+        })
       const point = await writeSnapshot(files, block, { view, state })
       await files.prune(KEPT)
       return point

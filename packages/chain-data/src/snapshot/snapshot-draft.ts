@@ -1,5 +1,6 @@
 import { existsSync, renameSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
 import { assert, concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
 import {
   FalseSnapshotError,
@@ -9,7 +10,7 @@ import {
   type StoredBlock,
 } from '@bcos-ts/ledger'
 import { type HashText, SystemTableName } from '@bcos-ts/protocol'
-import type { ByteStore, RowsOfKey, StorageEngine, TableStorage } from '@bcos-ts/protocol/ports'
+import type { ByteStore, RowsOfKey, StorageEngine } from '@bcos-ts/protocol/ports'
 import { unpackPieceSync } from '@bcos-ts/storage-crud/backup'
 import {
   checkedStore,
@@ -19,8 +20,9 @@ import {
 } from '@bcos-ts/storage-crud/bytes'
 import { levelEngine } from '@bcos-ts/storage-crud/level'
 import { rowsOfPiece, withBlocks } from '@bcos-ts/storage-crud/snapshot'
-import { writeDraft } from '../draft.ts'
+import { counted, writeDraft } from '../draft.ts'
 import { syncFolder } from '../durable-file.ts'
+import { withData } from '../group-data.ts'
 import { openPiece } from './piece-files.ts'
 
 export interface FolderDraftInit {
@@ -33,7 +35,9 @@ export interface FolderDraftInit {
   readonly genesis: () => Uint8Array
   readonly genesisHash: HashText
   /** Closes the group, calls `replace`, and opens the group again. */
-  readonly reopen: (replace: () => void) => Promise<void>
+  readonly reopen: (replace: () => void | Promise<void>) => Promise<void>
+  /** Called with the number of keys so far, while a server is filled. */
+  readonly progress?: (keys: number) => void
 }
 
 const BLOCKS = utf8('b')
@@ -101,18 +105,16 @@ export class FolderDraft implements SnapshotDraft {
 
   async install({ height }: SnapshotPoint, pieces: readonly HashText[]): Promise<void> {
     const { database, cipher, reopen, storage = levelEngine } = this.#init
-    const draft = `${database}.joining`
-    const check = (filled: TableStorage): void => {
-      const [row] = filled.select(SystemTableName.currentState, 'current_number')
-      if (row?.fields.get('value') !== String(height)) {
-        throw new FalseSnapshotError('its state belongs to another block')
-      }
+    const genesis = this.#init.genesis()
+    const rows = () => this.#rows(pieces, { height, genesis })
+    if (storage.remote !== undefined) {
+      // A false snapshot must be found while the group can still choose another one.
+      for await (const _ of rows());
+      void reopen(() => this.#fillServer(rows(), height))
+      return
     }
-    await writeDraft(
-      storage,
-      { path: draft, cipher },
-      { rows: this.#rows(pieces, height), height, check },
-    )
+    const draft = `${database}.joining`
+    await writeDraft(storage, { path: draft, cipher }, { rows: rows(), height })
     // Not awaited: the group stops only after this call.
     void reopen(() => {
       rmSync(database, { recursive: true, force: true })
@@ -121,17 +123,43 @@ export class FolderDraft implements SnapshotDraft {
     })
   }
 
+  /** In place, while the group is closed. After an interruption the database is empty, and the node joins again. */
+  async #fillServer(rows: AsyncIterable<RowsOfKey>, height: number): Promise<void> {
+    const { database, storage, progress } = this.#init
+    await this.start()
+    try {
+      await withData({ dataFolder: dirname(database), storage }, (empty) => {
+        assert(empty.load !== undefined, 'the engine has declared that it can load')
+        return empty.load(counted(rows, progress), height)
+      })
+    } finally {
+      await this.stop()
+    }
+  }
+
   /** The group continues with them. It downloads the blocks below later. */
-  async *#rows(pieces: readonly HashText[], height: number): AsyncIterable<RowsOfKey> {
-    const { genesis, genesisHash } = this.#init
+  async *#rows(
+    pieces: readonly HashText[],
+    { height, genesis }: { readonly height: number; readonly genesis: Uint8Array },
+  ): AsyncIterable<RowsOfKey> {
     const blockOf = (hash: HashText): Uint8Array => {
-      const block = hash === genesisHash ? genesis() : this.block(hash)
+      const block = hash === this.#init.genesisHash ? genesis : this.block(hash)
       if (block === undefined) throw new FalseSnapshotError(`it has a row of block ${hash}`)
       return block
     }
+    let number: string | undefined
     for (const hash of pieces) {
-      for (const one of this.#rowsOf(hash)) yield withBlocks(one, blockOf)
+      for (const one of this.#rowsOf(hash)) {
+        if (one.table === SystemTableName.currentState && one.key === 'current_number') {
+          number = one.rows[0]?.fields.get('value')
+        }
+        yield withBlocks(one, blockOf)
+      }
+      // The node has other work too.
+      await setImmediate()
     }
+    if (number !== String(height))
+      throw new FalseSnapshotError('its state belongs to another block')
     yield firstBlockRow(height + 1, height)
   }
 

@@ -7,7 +7,7 @@ import type { PieceFiles } from './piece-files.ts'
 
 export interface SnapshotContent {
   /** The state after the snapshot's block. */
-  readonly view: Pick<TableStorage, 'select'>
+  readonly view: Pick<TableStorage, 'select' | 'prefetch'>
   /** The rows outside of `BLOCK_TABLES`, in the order of a database without encryption. */
   readonly state: AsyncIterable<RowsOfKey>
 }
@@ -35,9 +35,15 @@ export async function writeSnapshot(
 }
 
 function headersOf(view: SnapshotContent['view'], first: number, last: number): Uint8Array[] {
-  return Array.from({ length: last - first + 1 }, (_, i) => {
-    const [row] = view.select(Name.numberToHash, String(first + i))
-    const [header] = view.select(Name.hashToHeader, row?.fields.get('value') ?? '')
+  const firstRowsOf = (table: string, keys: readonly string[]) => {
+    view.prefetch?.(keys.map((key) => ({ table, key })))
+    return keys.map((key) => view.select(table, key)[0])
+  }
+  const numbers = Array.from({ length: last - first + 1 }, (_, i) => String(first + i))
+  const hashes = firstRowsOf(Name.numberToHash, numbers).map(
+    (row) => row?.fields.get('value') ?? '',
+  )
+  return firstRowsOf(Name.hashToHeader, hashes).map((header, i) => {
     if (header === undefined) {
       throw new RangeError(`block ${first + i} is not here yet: older blocks are still downloaded`)
     }

@@ -53,15 +53,21 @@ export function heightBeforeVoting(init: LostVotesInit): number {
 function heightOfLostVotes(init: LostVotesInit): number {
   const { folder, votes, knownBlock, logger } = init
   const marker = join(folder, MARKER)
-  if (existsSync(marker)) return heightIn(marker, knownBlock)
+  // The marker of an earlier loss stays until the next start, and must not hide a new one.
+  const held = existsSync(marker) ? heightIn(marker, knownBlock) : 0
   const reason = votes.loss?.()
-  if (knownBlock === undefined || reason === undefined) return 0
+  if (knownBlock === undefined || reason === undefined) return held
   logger.error('Votes of this node are lost', { reason })
-  if (!canGoOnWithout(init)) return 0
-  const height = knownBlock + 1
-  mkdirSync(folder, { recursive: true })
-  replaceFile(marker, `format ${FORMAT} height ${height}\n${EXPLANATION}`)
+  if (!canGoOnWithout(init)) return held
+  const height = Math.max(held, knownBlock + 1)
+  waitFor(folder, height)
   return height
+}
+
+/** The node does not vote before its chain has this height. */
+export function waitFor(folder: string, height: number): void {
+  mkdirSync(folder, { recursive: true })
+  replaceFile(join(folder, MARKER), `format ${FORMAT} height ${height}\n${EXPLANATION}`)
 }
 
 /** After damage of the marker file the wait starts again. */
@@ -100,6 +106,20 @@ export function votedBlocks({
     const { height = 0, lock } = decodeVoteRecord(bytes, suite)?.votes ?? {}
     return { height, sealers: lock?.proposal.header.sealerList }
   })
+}
+
+/** The record from which an engine would continue. */
+export function latestVotes({
+  votes,
+  type,
+  suite,
+}: Pick<LostVotesInit, 'votes' | 'type' | 'suite'>): Uint8Array | undefined {
+  const decode = type === 'raft' ? decodeRaftRecord : decodeVoteRecord
+  return votes
+    .restore()
+    .map((bytes) => ({ bytes, sequence: decode(bytes, suite)?.sequence ?? -1 }))
+    .filter(({ sequence }) => sequence >= 0)
+    .toSorted((a, b) => b.sequence - a.sequence)[0]?.bytes
 }
 
 interface VotedBlock {

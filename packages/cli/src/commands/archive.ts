@@ -3,7 +3,7 @@ import { resolve } from 'node:path'
 import { archiveGroup, isBucketAddress, replaceFile } from '@bcos-ts/chain-data'
 import { withKeys } from '@bcos-ts/protocol/ini'
 import { wholeNumber } from '@bcos-ts/shell'
-import { groupsFor, openNode } from '../node-data/node-folder.ts'
+import { assertNotServed, groupsFor, openNode } from '../node-data/node-folder.ts'
 import { prepareTarget } from '../node-data/target-folder.ts'
 import type { CommandContext } from './context.ts'
 
@@ -25,7 +25,9 @@ export function addArchive({ program, terminal }: CommandContext): void {
     )
     .option('-g, --group <id>', 'only this group')
     .action(async (folder: string, { before, to, group }: ArchiveOptions) => {
-      const groups = groupsFor('archive', await openNode(folder), group)
+      const node = await openNode(folder)
+      const groups = groupsFor('archive', node, group)
+      for (const one of groups) await assertNotServed(node, one)
       if (!isBucketAddress(to)) prepareTarget(to)
       for (const { settingsFile, ...settings } of groups) {
         const { groupId } = settings.genesis

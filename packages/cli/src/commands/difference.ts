@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { compareGroups, databaseOf, type GroupData, readDifference } from '@bcos-ts/chain-data'
+import { compareGroups, type GroupData, hasDatabase, readDifference } from '@bcos-ts/chain-data'
 import { EXIT_FAILURE, EXIT_OK, ProbeFailedError, wholeNumber } from '@bcos-ts/shell'
 import { comparisonText, differenceText } from '../difference.ts'
 import { openNode } from '../node-data/node-folder.ts'
@@ -51,7 +51,7 @@ async function otherDataOf(folder: string, groupId: number): Promise<GroupData> 
   const data = isNode
     ? (await openNode(folder)).group(groupId, 'comparing data')
     : { dataFolder: folder }
-  if (!existsSync(databaseOf(data.dataFolder))) {
+  if (!hasDatabase(data)) {
     throw new ProbeFailedError(
       `${data.dataFolder} has no database: name the folder of a node, or its data/group${groupId}`,
     )

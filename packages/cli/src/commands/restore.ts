@@ -1,7 +1,7 @@
 import { type LaterBlocks, restoreGroup, settleLaterBlocks } from '@bcos-ts/chain-data'
 import { wholeNumber } from '@bcos-ts/shell'
 import { nodeIdOfPem } from '../doctor/certificates.ts'
-import { backupSeries, groupsFor, openNode } from '../node-data/node-folder.ts'
+import { assertNotServed, backupSeries, groupsFor, openNode } from '../node-data/node-folder.ts'
 import type { CommandContext } from './context.ts'
 
 interface RestoreOptions {
@@ -27,6 +27,7 @@ export function addRestore({ program, terminal }: CommandContext): void {
       const last = height === undefined ? undefined : wholeNumber('--height', height, { min: 0 })
       for (const data of groupsFor('restore', node, group)) {
         const { groupId } = data.genesis
+        await assertNotServed(node, data)
         const restored = await restoreGroup({
           ...data,
           series: backupSeries(from, groupId, last),

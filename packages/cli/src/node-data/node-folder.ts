@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { type BackupFile, backupsIn, seriesOf } from '@bcos-ts/chain-data'
 import { type Feature, type NodeFolder, openNodeFolder, type StoredGroup } from '@bcos-ts/node'
 import { ProbeFailedError, wholeNumber } from '@bcos-ts/shell'
+import { viewRunningNode } from '../doctor/node-rpc.ts'
 
 /** Throws `CLI_PROBE_FAILED` for a folder without a node, and the errors of its files and its key manager. */
 export async function openNode(folder: string): Promise<NodeFolder> {
@@ -20,6 +21,17 @@ export function groupsFor(
   const ids = option === undefined ? node.registry.ids() : [wholeNumber('--group', option)]
   if (ids.length === 0) throw new ProbeFailedError('the node has no group')
   return ids.map((groupId) => node.group(groupId, feature))
+}
+
+/**
+ * Throws `CLI_PROBE_FAILED` when the node of this folder runs a group on a database server. Its lease protects only the
+ * database that it has opened, which its file may no longer name.
+ */
+export async function assertNotServed(node: NodeFolder, group: StoredGroup): Promise<void> {
+  const { groupId } = group.genesis
+  const running = group.storage.remote === undefined ? undefined : await viewRunningNode(node.files)
+  if ((await running?.ask('getBlockNumber', [groupId]))?.result === undefined) return
+  throw new ProbeFailedError(`group ${groupId} is running; stop the node first`)
 }
 
 /** The backups that contain a group up to a block, by default the latest one. Throws `CLI_PROBE_FAILED` without any. */

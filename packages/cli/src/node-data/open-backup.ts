@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { backupStream, openData } from '@bcos-ts/chain-data'
+import { backupStream, readData } from '@bcos-ts/chain-data'
 import { toHex } from '@bcos-ts/common'
 import { openBlockStore } from '@bcos-ts/ledger'
 import { archiveOf, type NodeFolder } from '@bcos-ts/node'
@@ -10,13 +10,18 @@ import { textOf, urlOfNode, viewRunningNode } from '../doctor/node-rpc.ts'
 
 const NO_SUCH_BLOCK = -40_004
 
-/** A backup of a group of a node: from the process, if it runs, and otherwise from its files. */
+/** The process that alone can read the data of a group. A database server is read directly. */
+async function holderOf(node: NodeFolder, groupId: number) {
+  return node.group(groupId).storage.remote === undefined ? viewRunningNode(node.files) : undefined
+}
+
+/** A backup of a group of a node: from the process, if it holds the data, and otherwise from its storage. */
 export async function openBackup(
   node: NodeFolder,
   groupId: number,
   since = -1,
 ): Promise<AsyncIterable<Uint8Array>> {
-  const isRunning = (await viewRunningNode(node.files)) !== undefined
+  const isRunning = (await holderOf(node, groupId)) !== undefined
   return isRunning ? download(node, groupId, since) : readStopped(node, groupId, since)
 }
 
@@ -61,7 +66,7 @@ async function readStopped(
 
 async function openStopped(node: NodeFolder, groupId: number) {
   const group = node.group(groupId)
-  const open = await openData(group)
+  const open = await readData(group)
   if (open.storage.committedBlock() === undefined) {
     await open.stop()
     throw new ProbeFailedError(`group ${groupId} has no blocks yet: start the node first`)
@@ -86,7 +91,7 @@ export async function blockHashes(
 ): Promise<ReadonlyMap<number, string | undefined>> {
   const hashes = new Map<number, string | undefined>()
   if (numbers.length === 0) return hashes
-  const running = await viewRunningNode(node.files)
+  const running = await holderOf(node, groupId)
   if (running !== undefined) {
     for (const number of numbers) {
       const { result, code } = await running.ask('getBlockHashByNumber', [groupId, String(number)])

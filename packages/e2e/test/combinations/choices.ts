@@ -43,29 +43,9 @@ type Refusal = readonly [
 ]
 
 const REFUSALS: readonly Refusal[] = [
-  [
-    ['MySQL', 'PostgreSQL'],
-    [
-      'encrypted',
-      'lanes',
-      'own thread',
-      'snapshots',
-      'backup',
-      'verify',
-      'export',
-      'restore',
-      'archive',
-      'encrypt',
-      'difference',
-    ],
-    'server',
-  ],
+  [['MySQL', 'PostgreSQL'], ['encrypted', 'lanes', 'own thread', 'encrypt'], 'server'],
   [['Raft'], ['snapshots'], 'unsigned'],
-  [
-    ['LevelDB', 'own storage', 'encrypted', 'lanes', 'own thread', 'snapshots'],
-    ['query-server'],
-    'embedded',
-  ],
+  [['LevelDB', 'own storage', 'encrypted', 'lanes', 'own thread'], ['query-server'], 'embedded'],
   [['Raft', 'own engine'], ['why-stuck'], 'progress'],
 ]
 

@@ -30,7 +30,7 @@ export function readStorage(ini: IniFile): StorageConfig {
   const cacheBytes = MEGABYTE * ini.integer('storage.max_capacity', 32, MEGABYTES)
   const archive = ini.text('storage.archive', '') || undefined
   if (type !== 'mysql' && type !== 'postgres') return { cacheBytes, archive }
-  return { cacheBytes, database: readDatabase(ini, type) }
+  return { cacheBytes, archive, database: readDatabase(ini, type) }
 }
 
 function readDatabase(ini: IniFile, system: DatabaseConfig['system']): DatabaseConfig {

@@ -239,10 +239,16 @@ export class GroupManager implements GroupManagement, Startable {
   /** Stops a running group, replaces its data, and starts it again. */
   async replaceData(groupId: number, replace: () => void | Promise<void>): Promise<void> {
     await this.#inTurn(groupId, async () => {
-      if (!this.#running.has(groupId)) return successOf('stop', groupId)
+      const settings = this.settingsOf(groupId)
+      if (settings === undefined) return successOf('stop', groupId)
       await this.#close(groupId)
-      await replace()
-      await this.#run(groupId)
+      try {
+        await replace()
+        await this.#run(groupId)
+      } catch (error) {
+        this.fail(settings, asError(error))
+        throw error
+      }
       return { code: GroupCode.success, message: 'The group continues from a snapshot' }
     })
   }

@@ -8,7 +8,7 @@ import type { GroupComponents } from './group-components.ts'
 
 /** How a thread finds the parts and the data of a group. */
 export function threadProgramOf(
-  { genesis: { isFreeStorage, rules }, dataFolder }: GroupSettings,
+  { genesis: { isFreeStorage, rules }, dataFolder, config }: GroupSettings,
   { suite, encryption, parts }: GroupComponents,
 ): ThreadProgram & { readonly data: LaneThreadData } {
   const path = databaseOf(dataFolder)
@@ -16,6 +16,7 @@ export function threadProgramOf(
     suiteName: suite.name,
     parts: parts?.module,
     path,
+    database: config.storage.database,
     dataKey: encryption?.dataKey,
     isFreeStorage,
     rules,

@@ -1,12 +1,12 @@
 import { performance } from 'node:perf_hooks'
 import {
   assertNoFormerNode,
+  assertNotMoved,
   backupStream,
   differenceKeeper,
   GroupBackups,
   heightBeforeVoting,
   openSnapshots,
-  rowsOf,
   startsAt,
   votesFolder,
 } from '@bcos-ts/chain-data'
@@ -80,6 +80,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
   ]
   await startAll(disk.slice(0, -1))
   try {
+    assertNotMoved({ ...init, storage: parts.storage }, storage.committedBlock())
     // Must be read before the genesis is written, because a new group has no blocks.
     const knownBlock = opened.readKnownBlock()
     const { store, ...chain } = await openExecution(
@@ -109,7 +110,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
       clockOffsetMs: () => peerClock.offsetMs(),
       timesOf: (hash) => times.of(hash),
       backup: (since) => backups.read(since),
-      rowsOf: (table, from) => rowsOf(storage, table, from),
+      rowsOf: opened.rowsOf,
       storage: { stop: () => stopAll(disk) },
       pool: ({ admission }) => createPool(base, admission),
       sync: (others) => createSync(base, others),

@@ -5,17 +5,16 @@
 import {
   assertStorage,
   databaseOf,
-  encryptedVotes,
+  groupVotes,
   lockData,
   OtherPartsError,
   recordedParts,
   recordParts,
-  VoteFile,
-  votesFolder,
+  rowsOf,
 } from '@bcos-ts/chain-data'
 import type { Startable } from '@bcos-ts/common'
 import type { VoteStore } from '@bcos-ts/consensus'
-import type { EngineStorage, TableStorage } from '@bcos-ts/protocol/ports'
+import type { GroupService, StorageEngine, TableStorage } from '@bcos-ts/protocol/ports'
 import { type CacheCounts, cachedStorage, RowPrefetcher } from '@bcos-ts/storage-crud'
 import { archivedStorage } from '@bcos-ts/storage-crud/archive'
 import type { GroupSettings } from '../config/group-settings.ts'
@@ -32,6 +31,7 @@ export interface OpenStorage {
   readonly votes: VoteStore & Startable
   /** The highest block that it ever had, after its start; `undefined` for a new one. */
   readonly readKnownBlock: () => number | undefined
+  readonly rowsOf: NonNullable<GroupService['rowsOf']>
   readonly prefetcher?: RowPrefetcher | undefined
   /** Of a storage where a read costs a round trip. */
   readonly counts?: (() => CacheCounts) | undefined
@@ -44,9 +44,9 @@ export function openStorage(
   components: GroupComponents,
 ): OpenStorage {
   const { dataFolder, config } = settings
-  const { logger, onFailure: onWriteFailure } = components
+  const { self, encryption, logger, onFailure: onWriteFailure } = components
   const { storage: engine, storageKind } = parts
-  const cipher = components.encryption?.entries
+  const cipher = encryption?.entries
   const place = { path: databaseOf(dataFolder), cipher, logger, onWriteFailure, isShared: true }
   const inner =
     storageKind === 'function'
@@ -63,7 +63,10 @@ export function openStorage(
   }
   const shared = {
     lock: storageKind === 'folder' ? [lockData({ dataFolder, storage: engine })] : [],
-    votes: components.voteStore?.(settings) ?? openVotes(settings, inner, components),
+    votes:
+      components.voteStore?.(settings) ??
+      groupVotes({ ...settings, self, encryption }, storageKind === 'function' ? undefined : inner),
+    rowsOf: (table: string, from: string) => rowsOf(inner, table, from),
     readKnownBlock: () =>
       inner.knownBlock === undefined ? inner.committedBlock() : inner.knownBlock(),
   }
@@ -72,8 +75,7 @@ export function openStorage(
     engine.can?.includes('rewrite') === true
       ? archivedStorage(inner, archiveOf(settings, cipher))
       : inner
-  // Lanes read rows one by one in any case.
-  const isRemote = inner.prefetch !== undefined && engine.openReader === undefined
+  const isRemote = isSlow(engine, inner)
   const prefetcher = isRemote ? new RowPrefetcher(rows) : undefined
   const storage = cachedStorage(prefetcher ?? rows, {
     bytesMax: config.storage.cacheBytes,
@@ -82,28 +84,12 @@ export function openStorage(
   return { ...shared, storage, prefetcher, counts: prefetcher && (() => storage.counts()) }
 }
 
-function openVotes(
-  { dataFolder, genesis }: GroupSettings,
-  storage: EngineStorage,
-  { self, encryption, storage: isFunction }: GroupComponents,
-): VoteStore & Startable & Pick<VoteFile, 'loss'> {
-  const file = new VoteFile(votesFolder(dataFolder, genesis.consensusType), self)
-  const { votes } = storage
-  if (votes === undefined || isFunction !== undefined) {
-    return encryption === undefined ? file : encryptedVotes(file, encryption.entries)
-  }
-  const isBehind = (): boolean => (storage.knownBlock?.() ?? -1) > (storage.committedBlock() ?? -1)
-  return {
-    loss: () => (isBehind() ? 'the database has gone back to an earlier block' : undefined),
-    start: () => {},
-    stop: () => {},
-    persist: (record) => votes.persist(record),
-    // A group that used files before has its last votes there. Its node must not vote again at the same height.
-    restore: () => {
-      const records = votes.restore()
-      return records.length > 0 ? records : file.restore()
-    },
-  }
+/** Whether a read costs a round trip, and blocks run on one thread. Lanes read rows one by one in any case. */
+function isSlow(engine: StorageEngine, storage: TableStorage): boolean {
+  return (
+    storage.prefetch !== undefined &&
+    (engine.remote !== undefined || engine.openReader === undefined)
+  )
 }
 
 /**

@@ -2,39 +2,33 @@
  * The data of a group in a database server.
  * @module
  */
-import { mkdirSync } from 'node:fs'
-import { join } from 'node:path'
-import type { NodeId } from '@bcos-ts/protocol'
+import type { NodeId, VersionRules } from '@bcos-ts/protocol'
 import type { StorageEngine } from '@bcos-ts/protocol/ports'
+import { serverEngine, type ServerKind } from '@bcos-ts/storage-crud/server'
 import {
-  createSqlStorage,
   type DatabaseAddress,
   type DatabaseState,
   inspectDatabase as inspect,
+  sqlKind,
 } from '@bcos-ts/storage-sql'
-import type { GroupSettings } from '../config/group-settings.ts'
 import type { DatabaseConfig } from '../config/storage-config.ts'
 
-/** The engine for the server of one group of one node. */
+/** The only place that chooses the package for a kind of server. */
+export function kindOf({ system }: DatabaseConfig): ServerKind {
+  return sqlKind(system)
+}
+
+/** The engine for the server of one group of one node. Readers need no owner. */
 export function databaseEngine(
-  { genesis, dataFolder }: GroupSettings,
   database: DatabaseConfig,
-  self: NodeId,
+  rules: VersionRules | undefined,
+  owner?: { readonly self: NodeId; readonly groupId: number },
 ): StorageEngine {
-  return {
-    name: database.system,
-    open: ({ logger, onWriteFailure }) => {
-      mkdirSync(dataFolder, { recursive: true })
-      return createSqlStorage(database.system, {
-        ...addressOf(database),
-        owner: `node ${self.slice(0, 16)} group ${genesis.groupId}`,
-        rules: genesis.rules,
-        headFile: join(dataFolder, 'sql.head'),
-        ...(logger !== undefined && { logger: logger.child('STORAGE') }),
-        ...(onWriteFailure !== undefined && { onWriteFailure }),
-      })
-    },
-  }
+  return serverEngine(kindOf(database), {
+    ...addressOf(database),
+    owner: owner === undefined ? '' : `node ${owner.self.slice(0, 16)} group ${owner.groupId}`,
+    rules,
+  })
 }
 
 export function addressOf({

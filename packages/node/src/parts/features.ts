@@ -16,13 +16,18 @@ import type { GroupParts } from './group-parts.ts'
 /** Returns the reason when the parts do not meet it. */
 type Need = (parts: GroupParts) => string | undefined
 
+const ON_SERVER = 'the data of the group are in a database server'
+
+/** Threads that execute read row by row. */
+const nearby: Need = ({ storage }) => (storage.remote === undefined ? undefined : ON_SERVER)
+
 const ofStorage =
   (ability: StorageAbility | 'openReader'): Need =>
   ({ storage, storageKind }) => {
     const has =
       ability === 'openReader' ? storage.openReader !== undefined : storage.can?.includes(ability)
     if (has === true) return undefined
-    if (storageKind === 'server') return 'the data of the group are in a database server'
+    if (storageKind === 'server') return ON_SERVER
     if (storageKind === 'function')
       return 'this program replaces a part with a function, and not with a module: storage'
     return `the storage "${storage.name}" does not have "${ability}"`
@@ -54,13 +59,15 @@ export type Feature =
   | 'export'
   | 'restore'
   | 'archive'
+  | 'move'
   | 'encrypt'
   | 'comparing data'
 
 const NEEDS: Readonly<Record<Feature, readonly Need[]>> = {
   /** Also the thread for long calls. */
-  lanes: [ofStorage('openReader'), inModules('virtualMachine', 'contracts')],
+  lanes: [nearby, ofStorage('openReader'), inModules('virtualMachine', 'contracts')],
   'own thread': [
+    nearby,
     ofStorage('openReader'),
     inModules('virtualMachine', 'contracts', 'engine', 'voteStore'),
   ],
@@ -72,6 +79,7 @@ const NEEDS: Readonly<Record<Feature, readonly Need[]>> = {
   export: [ofStorage('snapshot')],
   restore: [ofStorage('load')],
   archive: [ofStorage('rewrite')],
+  move: [ofStorage('load')],
   encrypt: [ofStorage('encrypt'), ofStorage('load')],
   'comparing data': [ofStorage('load')],
 }
@@ -92,10 +100,7 @@ export function assertOffered(
   if (feature === 'own thread') throw new OwnThreadNotOfferedError(settingsFile, reason)
   if (feature === 'encryption' || feature === 'encrypt')
     throw new EncryptionNotOfferedError(settingsFile, reason)
-  const remedy =
-    parts.storageKind === 'server'
-      ? 'use the backups and exports of the server'
-      : 'use a node with another storage'
+  const remedy = 'use a node with another storage'
   throw new FeatureNotOfferedError(settingsFile, { feature, reason, remedy })
 }
 

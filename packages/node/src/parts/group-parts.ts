@@ -66,12 +66,13 @@ function storageOf(
   { storage, parts, self = '' }: GivenParts,
 ): Pick<GroupParts, 'storage' | 'storageKind'> {
   const { database } = settings.config.storage
+  const { groupId, rules } = settings.genesis
   if (storage !== undefined) {
     return { storageKind: 'function', storage: { name: 'function', open: () => storage(settings) } }
   }
   return database === undefined
     ? { storageKind: 'folder', storage: parts?.storage ?? levelEngine }
-    : { storageKind: 'server', storage: databaseEngine(settings, database, self) }
+    : { storageKind: 'server', storage: databaseEngine(database, rules, { self, groupId }) }
 }
 
 /** The name of the engine that a group runs. */

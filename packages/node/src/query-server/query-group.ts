@@ -11,13 +11,15 @@ import type {
   TxPool,
 } from '@bcos-ts/protocol/ports'
 import { readOnlyStorage } from '@bcos-ts/storage-crud'
-import { createSqlView, type SqlView } from '@bcos-ts/storage-sql'
+import { archivedStorage, type BlockArchive } from '@bcos-ts/storage-crud/archive'
+import { createServerView, type ServerView } from '@bcos-ts/storage-crud/server'
 import type { ChainContracts } from '../chain-crypto.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { DatabaseConfig } from '../config/storage-config.ts'
 import { NothingToServeError } from '../errors.ts'
 import { type Chain, type ChainInit, openChain } from '../execution.ts'
-import { addressOf } from '../parts/database-storage.ts'
+import { archiveOf } from '../groups/archive-of.ts'
+import { addressOf, kindOf } from '../parts/database-storage.ts'
 
 const REFUSED = {
   status: TransactionStatus.transactionRefused,
@@ -38,7 +40,8 @@ export class QueryGroup implements GroupService, Startable {
   readonly id: number
   readonly #settings: GroupSettings
   readonly #parts: QueryGroupParts
-  readonly #view: SqlView
+  readonly #view: ServerView
+  readonly #archive: BlockArchive
   #open: Chain | undefined
 
   constructor(settings: GroupSettings, database: DatabaseConfig, parts: QueryGroupParts) {
@@ -46,7 +49,8 @@ export class QueryGroup implements GroupService, Startable {
     this.id = groupId
     this.#settings = settings
     this.#parts = parts
-    this.#view = createSqlView(database.system, {
+    this.#archive = archiveOf(settings)
+    this.#view = createServerView(kindOf(database), {
       ...addressOf(database),
       rules,
       logger: parts.logger,
@@ -65,6 +69,7 @@ export class QueryGroup implements GroupService, Startable {
   }
 
   stop(): void | Promise<void> {
+    this.#archive.close()
     return this.#view.stop()
   }
 
@@ -87,7 +92,7 @@ export class QueryGroup implements GroupService, Startable {
     const { genesis, config } = this.#settings
     this.#open = await openChain({
       suite,
-      storage: readOnlyStorage(this.#view),
+      storage: archivedStorage(readOnlyStorage(this.#view), this.#archive),
       genesis,
       isWithoutPlan: config.execution.isWithoutPlan === true,
       ...contracts,

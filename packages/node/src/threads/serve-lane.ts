@@ -13,6 +13,7 @@ import {
   openLane,
 } from '@bcos-ts/workers'
 import { chainContracts, stateHashOf } from '../chain-crypto.ts'
+import type { DatabaseConfig } from '../config/storage-config.ts'
 import { worldOf } from '../execution.ts'
 import type { OwnThreadData } from '../groups/open-worker-group.ts'
 import { loadParts } from '../parts/load-parts.ts'
@@ -21,6 +22,7 @@ import { loadParts } from '../parts/load-parts.ts'
 interface ThreadData extends LaneThreadData {
   /** It only loads the parts. */
   readonly isProbe?: boolean
+  readonly database?: DatabaseConfig | undefined
   readonly job?: DataJob
   readonly group?: GroupThreadData
   readonly own?: OwnThreadData
@@ -45,7 +47,11 @@ async function open(
   const suites = await createNodeSuites()
   const suite = suites[data.suiteName]
   const place = { path, cipher: dataKey && entryCipherOf(suite, dataKey) }
-  const { storage = levelEngine, virtualMachine } = parts ?? {}
+  const { virtualMachine } = parts ?? {}
+  const storage =
+    data.database === undefined
+      ? (parts?.storage ?? levelEngine)
+      : (await import('../parts/database-storage.ts')).databaseEngine(data.database, rules)
   const openReader = (at: StoragePlace): StorageReader => storage.openReader!(at)
   if (job !== undefined) return serveDataJob(job, place, openReader)
   const custom = [...new Set([...(parts?.contracts ?? []), ...extensions])]

@@ -1,0 +1,32 @@
+/**
+ * The databases that a group has moved out of. Their blocks and votes are old, so a node must not start on them.
+ * @module
+ */
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { replaceFile } from '../durable-file.ts'
+import { DataMovedError } from '../errors.ts'
+import type { GroupData } from '../group-data.ts'
+
+const fileOf = ({ dataFolder }: GroupData): string => join(dataFolder, 'moved-from')
+const lineOf = ({ storage }: GroupData): string => storage?.remote ?? 'embedded'
+
+function linesOf(data: GroupData): readonly string[] {
+  const text = existsSync(fileOf(data)) ? readFileSync(fileOf(data), 'utf8') : ''
+  return text.split(/\r?\n/).filter((line) => line !== '')
+}
+
+export function setLeftBehind(data: GroupData, isLeft: boolean): void {
+  const lines = linesOf(data)
+  const own = lineOf(data)
+  if (lines.includes(own) === isLeft) return
+  const next = isLeft ? [...lines, own] : lines.filter((line) => line !== own)
+  replaceFile(fileOf(data), next.map((line) => `${line}\n`).join(''))
+}
+
+/** Call it with the last block of a started storage. Throws `NODE_DATA_MOVED` when a move has left these blocks behind. */
+export function assertNotMoved(data: GroupData, committedBlock: number | undefined): void {
+  if (committedBlock === undefined) setLeftBehind(data, false)
+  else if (linesOf(data).includes(lineOf(data)))
+    throw new DataMovedError(lineOf(data), fileOf(data))
+}
