@@ -69,7 +69,7 @@ const GUIDE = {
   NODE_DATA_MOVED: {
     cause:
       '`group.N.ini` names a database that `bcos-ts move` has left behind. With its old blocks and votes, the node could vote twice at one height. `moved-from` in the data folder of the group lists such databases.',
-    evidence: NO_START,
+    evidence: `${NO_START} A move ends with exit code 1.`,
     remedy:
       'Name the new database in `group.N.ini`, and use `bcos-ts move` to go back. If the node has not run since the move, you can delete `moved-from` instead.',
   },
