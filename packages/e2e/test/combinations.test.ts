@@ -6,12 +6,6 @@ import { pathToFileURL } from 'node:url'
 import { systemClock } from '@bcos-ts/common'
 import { startNode, startQueryServer } from '@bcos-ts/node'
 import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
-import {
-  type DatabaseServer,
-  type DatabaseSystem,
-  startDatabaseServer,
-  whyNoDatabaseServer,
-} from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { type KeyManager, startKeyManager } from '../../chain-data/src/key-manager/server.ts'
 import { SuperKeys } from '../../chain-data/src/key-manager/super-keys.ts'
@@ -39,13 +33,19 @@ import {
   tableOf,
 } from './combinations/choices.ts'
 import { logOf, setKeys } from './node-files.ts'
-import { useDatabase } from './use-database.ts'
+import {
+  type AnyServer,
+  startServer,
+  type System,
+  useDatabase,
+  whyNoServer,
+} from './use-database.ts'
 
 const ROOT = join(import.meta.dirname, '..', '..', '..')
 const EXAMPLE = join(ROOT, 'examples', '04-own-node', 'dist', 'parts.js')
 const NO_SERVER = { port: 1, user: 'nobody', password: '' }
 
-const servers = new Map<DatabaseSystem, Promise<DatabaseServer>>()
+const servers = new Map<System, Promise<AnyServer>>()
 let manager: KeyManager
 let databases = 0
 
@@ -65,8 +65,9 @@ afterAll(async () => {
   for (const server of servers.values()) await (await server).dispose()
 })
 
-function systemOf(setup: Setup): DatabaseSystem | undefined {
+function systemOf(setup: Setup): System | undefined {
   if (setup.includes('MySQL')) return 'mysql'
+  if (setup.includes('MongoDB')) return 'mongodb'
   return setup.includes('PostgreSQL') ? 'postgres' : undefined
 }
 
@@ -163,7 +164,7 @@ async function expectQueryServer(setup: Setup, node: NodeProcess): Promise<void>
 
 async function run(setup: Setup): Promise<void> {
   const system = systemOf(setup)
-  if (system !== undefined && !servers.has(system)) servers.set(system, startDatabaseServer(system))
+  if (system !== undefined && !servers.has(system)) servers.set(system, startServer(system))
   const { node, parent, account } = await prepare(
     setup,
     (system && (await servers.get(system))) ?? NO_SERVER,
@@ -188,6 +189,10 @@ async function run(setup: Setup): Promise<void> {
   await command('why-stuck', [], /no transaction is pending/)
   await expectQueryServer(setup, node)
   await node.stop()
+  // A database on a server is restored into a new one.
+  if (system !== undefined) {
+    setKeys(join(node.folder, 'conf', 'group.1.ini'), { 'storage.db_name': `restored${databases}` })
+  }
   await command('restore', ['--from', backups], /all blocks are valid/)
   await command('archive', ['--before', '3', '--to', join(parent, 'archive')], /blocks 1 to 2/)
   await command('encrypt', encrypt('').slice(2), /are encrypted/)
@@ -203,7 +208,7 @@ async function run(setup: Setup): Promise<void> {
 describe('a node with', () => {
   for (const setup of coveringSetups()) {
     const system = systemOf(setup)
-    const missing = system && whyNoDatabaseServer(system)
+    const missing = system && whyNoServer(system)
     const note = missing === undefined ? '' : ` (skipped: ${missing})`
     it.skipIf(missing !== undefined)(
       `${setup.join(', ')} runs, and so do its commands${note}`,

@@ -1,11 +1,26 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { DatabaseServer, DatabaseSystem } from '@bcos-ts/testing/servers'
+import {
+  type DatabaseServer,
+  type DatabaseSystem,
+  startDatabaseServer,
+  whyNoDatabaseServer,
+} from '@bcos-ts/testing/servers'
+import { startMongoServer, WHY_NO_MONGO } from '../../storage-mongodb/test/cluster.ts'
+
+export type System = DatabaseSystem | 'mongodb'
+export type AnyServer = Pick<DatabaseServer, 'port' | 'user' | 'password' | 'dispose'>
+
+export const startServer = (system: System): Promise<AnyServer> =>
+  system === 'mongodb' ? startMongoServer() : startDatabaseServer(system)
+
+export const whyNoServer = (system: System): string | undefined =>
+  system === 'mongodb' ? WHY_NO_MONGO : whyNoDatabaseServer(system)
 
 /** Changes the settings of a node as an operator does, so that it keeps its data in a database server. */
 export function useDatabase(
   folder: string,
-  system: DatabaseSystem | 'mongodb',
+  system: System,
   { port, user, password }: Pick<DatabaseServer, 'port' | 'user' | 'password'>,
   others: Readonly<Record<string, string>> = {},
 ): void {

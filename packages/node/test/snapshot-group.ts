@@ -142,7 +142,7 @@ export class SnapshotGroup {
             reopen: async (replace) => {
               await node?.stop()
               await own.stop()
-              replace()
+              await replace()
               ends.emit()
             },
           }),

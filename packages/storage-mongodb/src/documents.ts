@@ -62,6 +62,12 @@ export function headIdOf(place: TableKey): string {
   )
 }
 
+/** The ids of a table's heads are from the first text on, and below the second. */
+export function idsOfTable(table: string): { readonly from: string; readonly to: string } {
+  const name = escapeName(table.slice(0, TABLE_BYTES_MAX))
+  return { from: `${name}/`, to: `${name}0` }
+}
+
 /** All ids of pages are below this text, and all ids of heads above it. */
 export const HEADS_FROM = '$'
 

@@ -2,7 +2,7 @@
  * Reads rows from a snapshot.
  * @module
  */
-import { type ByteText, concatBytes } from '@bcos-ts/common'
+import { type ByteText, compareText, concatBytes } from '@bcos-ts/common'
 import type { RowsOfKey, StoredRow, TableKey } from '@bcos-ts/protocol/ports'
 import { CorruptStorageError } from '@bcos-ts/storage-crud'
 import { decodeRows } from '@bcos-ts/storage-crud/driver'
@@ -10,6 +10,7 @@ import type { ScanPage } from '@bcos-ts/storage-crud/server'
 import {
   headIdOf,
   HEADS_FROM,
+  idsOfTable,
   isLongId,
   type KeyDocument,
   type Page,
@@ -62,13 +63,22 @@ export async function readRows(
   }))
 }
 
-/** The position is the last id. */
+/** The position is an id. */
 export async function scanRows(
   snapshot: Snapshot,
   after: string = HEADS_FROM,
+  without: readonly string[] = [],
 ): Promise<ScanPage<string>> {
-  const found = await rowsInRange(snapshot, { $gt: after }, SCAN_KEYS)
-  return { rows: [...found.values()], next: [...found.keys()].at(-1) }
+  const [gap] = without
+    .map(idsOfTable)
+    .filter(({ to }) => to > after)
+    .toSorted((a, b) => compareText(a.to, b.to))
+  const found = await rowsInRange(
+    snapshot,
+    { $gt: after, ...(gap && { $lt: gap.from }) },
+    SCAN_KEYS,
+  )
+  return { rows: [...found.values()], next: [...found.keys()].at(-1) ?? gap?.to }
 }
 
 export async function rowsOfTable(
@@ -76,8 +86,7 @@ export async function rowsOfTable(
   table: string,
   from: ByteText,
 ): Promise<RowsOfKey[]> {
-  const start = headIdOf({ table, key: from })
-  const range = { $gte: start, $lt: `${start.slice(0, start.indexOf('/'))}0` }
+  const range = { $gte: headIdOf({ table, key: from }), $lt: idsOfTable(table).to }
   const found = await rowsInRange(snapshot, range, TABLE_KEYS)
   // The ids of long keys have the order of their first bytes only.
   return [...found.values()].filter((one) => one.table === table && one.key >= from)

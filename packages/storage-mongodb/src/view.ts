@@ -61,8 +61,12 @@ export class MongoView implements ServerDatabaseView<string> {
   }
 
   /** A backup outlasts the election of a primary. */
-  scan(after: string | undefined): Promise<ScanPage<string>> {
-    return this.#read((shown) => scanRows(shown, after), { rows: [], next: undefined }, 30_000)
+  scan(after: string | undefined, without?: readonly string[]): Promise<ScanPage<string>> {
+    return this.#read(
+      (shown) => scanRows(shown, after, without),
+      { rows: [], next: undefined },
+      30_000,
+    )
   }
 
   rowsOf(table: string, from: ByteText): Promise<readonly RowsOfKey[]> {

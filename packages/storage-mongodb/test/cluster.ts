@@ -8,7 +8,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { reservePorts } from '@bcos-ts/testing/servers'
+import { type DatabaseServer, reservePorts } from '@bcos-ts/testing/servers'
 import { type Document, MongoClient, type MongoClientOptions } from 'mongodb'
 
 export const HOST = '127.0.0.1'
@@ -22,10 +22,11 @@ const FOLDER = [
 )
 
 export const hasMongo: boolean = FOLDER !== undefined
+export const WHY_NO_MONGO: string | undefined = hasMongo
+  ? undefined
+  : 'mongod and mongos are missing: install MongoDB, or name their folder in BCOS_TS_MONGODB'
 /** For the title of a test. */
-export const MONGO_NOTE: string = hasMongo
-  ? ''
-  : ' (skipped: mongod and mongos are missing: install MongoDB, or name their folder in BCOS_TS_MONGODB)'
+export const MONGO_NOTE: string = hasMongo ? '' : ` (skipped: ${WHY_NO_MONGO})`
 
 /** One process. */
 export class Server {
@@ -220,4 +221,13 @@ export async function primaryOf(
     }
     await sleep(100)
   }
+}
+
+/** A replica set of one member without users, for tests that treat all database servers alike. */
+export async function startMongoServer(): Promise<
+  Pick<DatabaseServer, 'port' | 'user' | 'password' | 'dispose'>
+> {
+  const cluster = new Cluster()
+  const [server] = await cluster.replicaSet('one')
+  return { port: server!.port, user: '', password: '', dispose: () => cluster.dispose() }
 }

@@ -18,6 +18,7 @@ describe.skipIf(!hasMongo)(`two shards${MONGO_NOTE}`, () => {
   describeTableStorage('MongoDB', {
     create: async () => openStorage(addressAt(cluster.routers, next())),
     reopen: async () => openStorage(addressAt(cluster.routers, `test${database}`)),
+    isRemote: true,
   })
 
   it.each([2, 3, 4])('have the rows of random blocks (seed %i)', async (seed) => {

@@ -21,9 +21,10 @@ import type { ServerTraits, SqlConnection, SqlDialect } from './dialect.ts'
 import { KnownTables } from './known-tables.ts'
 import { Lease } from './lease.ts'
 import { Link } from './link.ts'
+import { Loader } from './load.ts'
 import { OWN, recordOfTable } from './names.ts'
 import { readRecords, recordsOf, removeRecords, writeRecords } from './records.ts'
-import { scanPage, type ScanPosition, tablesOf } from './scan.ts'
+import { Scanner, type ScanPosition } from './scan.ts'
 import { createTables, prepareTables, progress, type SchemaParts } from './schema.ts'
 import { portions } from './statements.ts'
 import { planWrites, type Write, type WritePlan } from './write-plan.ts'
@@ -55,8 +56,16 @@ export class Database implements ServerDatabase<ScanPosition> {
   #snapshot: SqlConnection | undefined
   #isSettled = true
   #isClosed = false
-  /** Tables of the current scan. */
-  #scanned: readonly ByteText[] = []
+  #scanner: Scanner | undefined
+  readonly #loader = new Loader({
+    system: () => this.#data.system,
+    tables: () => this.#open,
+    use: (job) => this.#persistently(() => this.#writer.use(job), this.#data.retryMs),
+    write: (statements) =>
+      this.#persistently(() => this.#write([...statements, this.#lease.beat]), this.#data.retryMs),
+    store: (writes, blockNumber) => this.#store(writes, blockNumber),
+    settle: () => this.settle(),
+  })
 
   constructor(data: ThreadData, dialect: SqlDialect, events: DatabaseEvents) {
     const { host, port, database } = data.address
@@ -175,6 +184,7 @@ export class Database implements ServerDatabase<ScanPosition> {
     this.#traits = traits
     this.#reported = new Set(tables.odd)
     await this.#persistently(() => this.#finish(), startTimeoutMs)
+    await this.#loader.open(block)
     this.#reported = new Set(tables.odd)
     if (tables.odd.size > 0) {
       const names = [...tables.odd].slice(0, NAMES_LOGGED).map(textToUtf8).join(', ')
@@ -376,17 +386,21 @@ export class Database implements ServerDatabase<ScanPosition> {
     return this.#persistently(() => this.#writer.use(read), READ_RETRY_FOR_MS)
   }
 
-  async scan(after: ScanPosition = { table: 0 }): Promise<ScanPage<ScanPosition>> {
-    const { odd, layouts } = this.#open
-    return this.#reader.use(async (connection) => {
-      if (after.table === 0 && after.key === undefined) {
-        this.#scanned = await tablesOf(connection, odd.has(Name.tables))
-      }
-      const scanner = { dialect: this.#dialect, layouts, tables: this.#scanned }
-      const page = await scanPage(connection, scanner, after)
-      if (after.table >= this.#scanned.length) return page
-      return { ...page, rows: await this.#open.withoutCopies(connection, page.rows) }
-    })
+  scan(after: ScanPosition | undefined): Promise<ScanPage<ScanPosition>> {
+    const scanner = (this.#scanner ??= new Scanner(this.#open))
+    return this.#reader.use((connection) => scanner.page(connection, after))
+  }
+
+  rewrite(rows: readonly RowsOfKey[]): Promise<DatabaseHead> {
+    return this.#loader.rewrite(rows)
+  }
+
+  beginLoad(): Promise<void> {
+    return this.#loader.begin()
+  }
+
+  endLoad(blockNumber: number): Promise<DatabaseHead> {
+    return this.#loader.end(blockNumber)
   }
 
   async close(): Promise<void> {

@@ -88,15 +88,6 @@ export class KnownTables {
     return found
   }
 
-  /** Every read of a table that does not use {@link read} needs this. */
-  async withoutCopies(
-    connection: SqlConnection,
-    ofTable: readonly RowsOfKey[],
-  ): Promise<readonly RowsOfKey[]> {
-    const recorded = await this.inRecords(connection, ofTable)
-    return ofTable.filter((one) => !recorded.has(one))
-  }
-
   /** The rows of some keys, in the same order. */
   async read(
     connection: SqlConnection,

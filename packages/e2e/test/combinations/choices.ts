@@ -2,7 +2,7 @@
 
 export const DIMENSIONS = {
   suite: ['standard', 'national'],
-  storage: ['LevelDB', 'MySQL', 'PostgreSQL', 'own storage'],
+  storage: ['LevelDB', 'MySQL', 'PostgreSQL', 'MongoDB', 'own storage'],
   encryption: ['plain', 'encrypted'],
   consensus: ['PBFT', 'rPBFT', 'Raft', 'own engine'],
   threads: ['one thread', 'lanes', 'own thread'],
@@ -31,7 +31,7 @@ export type Command = (typeof COMMANDS)[number]
 export const REASONS = {
   server: 'the data of the group are in a database server',
   unsigned: 'have no signatures',
-  embedded: 'no group of this node keeps its data in MySQL or PostgreSQL',
+  embedded: 'no group of this node keeps its data in MySQL, PostgreSQL or MongoDB',
   progress: 'does not report its progress',
 } as const
 export type Reason = keyof typeof REASONS
@@ -43,29 +43,9 @@ type Refusal = readonly [
 ]
 
 const REFUSALS: readonly Refusal[] = [
-  [
-    ['MySQL', 'PostgreSQL'],
-    [
-      'encrypted',
-      'lanes',
-      'own thread',
-      'snapshots',
-      'backup',
-      'verify',
-      'export',
-      'restore',
-      'archive',
-      'encrypt',
-      'difference',
-    ],
-    'server',
-  ],
+  [['MySQL', 'PostgreSQL', 'MongoDB'], ['encrypted', 'lanes', 'own thread', 'encrypt'], 'server'],
   [['Raft'], ['snapshots'], 'unsigned'],
-  [
-    ['LevelDB', 'own storage', 'encrypted', 'lanes', 'own thread', 'snapshots'],
-    ['query-server'],
-    'embedded',
-  ],
+  [['LevelDB', 'own storage', 'encrypted', 'lanes', 'own thread'], ['query-server'], 'embedded'],
   [['Raft', 'own engine'], ['why-stuck'], 'progress'],
 ]
 
