@@ -80,7 +80,7 @@ export class MongoDatabase implements ServerDatabase<string> {
     const onWait = (holder: string): void =>
       this.#events.log('info', 'Waiting for the lease of the database to end', { holder })
     await this.#retry(async () => {
-      await setUp(this.#connection)
+      await setUp(this.#connection, (message) => this.#events.log('warn', message))
       await this.#transactions.lease.take(onWait)
     })
     // Completing a large write can take longer than the term.

@@ -7,8 +7,8 @@ import { idsIn, type Journal, NODE } from './state.ts'
 import type { Retry, Transactions } from './transactions.ts'
 import type { Portion } from './write-plan.ts'
 
-/** So much stays far below the 60 s of a transaction, and fits into the smallest cache of a server. */
-const PORTIONS_AT_ONCE = 2
+/** Enough for a block of a thousand transfers. */
+const PORTIONS_AT_ONCE = 4
 
 interface JournalEntry extends Portion {
   readonly _id: string
@@ -17,7 +17,7 @@ interface JournalEntry extends Portion {
 const entryIdOf = (index: number): string => `journal/${index}`
 
 /**
- * Writes rows atomically. Nearly every block is one transaction. A larger one first becomes durable in a journal, and
+ * Writes rows atomically. An ordinary block is one transaction. A larger one first becomes durable in a journal, and
  * then reaches the rows in several transactions. After a failure, this or the next holder completes it.
  */
 export class RowWriter {
@@ -26,6 +26,8 @@ export class RowWriter {
   readonly #retry: Retry
   readonly #rows: Collection<KeyDocument>
   readonly #entries: Collection<JournalEntry>
+  /** One at first and after a failure, so that a server with little memory gets past the block that it has refused. */
+  #portionsAtOnce = 1
 
   constructor(connection: Connection, transactions: Transactions, retry: Retry) {
     this.#connection = connection
@@ -37,11 +39,22 @@ export class RowWriter {
 
   /** `block` is the last block after it. */
   async write(block: number, portions: readonly Portion[]): Promise<void> {
-    if (portions.length <= PORTIONS_AT_ONCE) {
-      return this.#transactions.run({ block }, async (session) => {
-        for (const portion of portions) await this.#apply(portion, session)
-      })
+    const isSmall = portions.length <= this.#portionsAtOnce
+    this.#portionsAtOnce = 1
+    await (isSmall ? this.#writeAtOnce(block, portions) : this.#writeInSteps(block, portions))
+    this.#portionsAtOnce = PORTIONS_AT_ONCE
+  }
+
+  #writeAtOnce(block: number, portions: readonly Portion[]): Promise<void> {
+    const all = {
+      inserted: portions.flatMap(({ inserted }) => inserted),
+      replaced: portions.flatMap(({ replaced }) => replaced),
+      deleted: portions.flatMap(({ deleted }) => deleted),
     }
+    return this.#transactions.run({ block }, (session) => this.#apply(all, session))
+  }
+
+  async #writeInSteps(block: number, portions: readonly Portion[]): Promise<void> {
     const journal = { block, portions: portions.length, applied: 0 }
     for (const [index, portion] of portions.entries()) {
       await this.#transactions.run(index === portions.length - 1 ? { journal } : {}, (session) =>
@@ -132,7 +145,7 @@ export class RowWriter {
       const deleted = found.map(({ _id }) => _id)
       const last = deleted.at(-1)
       if (last === undefined) return
-      await this.write(-1, [{ inserted: [], replaced: [], deleted }])
+      await this.#writeAtOnce(-1, [{ inserted: [], replaced: [], deleted }])
       after = last
     }
   }

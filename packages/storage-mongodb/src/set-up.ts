@@ -8,6 +8,13 @@ const WIRE_VERSION_MIN = 17
 const SHARD_KEY = { _id: 'hashed' } as const
 const EXISTS = 48
 
+const pagesOf = (configString: string) => ({ storageEngine: { wiredTiger: { configString } } })
+/** A block changes rows all over the collection. With the usual pages of up to 128 KB, each change dirties that much cache. */
+const SMALL_PAGES = {
+  ...pagesOf('leaf_page_max=8KB,memory_page_image_max=16KB'),
+  indexOptionDefaults: pagesOf('leaf_page_max=8KB'),
+}
+
 /** Throws `STORAGE_OPEN_FAILED` for a server without transactions and snapshots. Returns whether it is a router. */
 export async function assertUsable({
   db,
@@ -27,7 +34,10 @@ export async function assertUsable({
 }
 
 /** Creates what is missing. Throws `STORAGE_OPEN_FAILED` for a database with data of another program. */
-export async function setUp(connection: Connection): Promise<void> {
+export async function setUp(
+  connection: Connection,
+  warn: (message: string) => void,
+): Promise<void> {
   const { db, client, name } = connection
   const { isSharded } = await assertUsable(connection)
   const node = db.collection<State>(NODE)
@@ -42,9 +52,7 @@ export async function setUp(connection: Connection): Promise<void> {
         `it has a collection "${ROWS}" without a node's state; set another db_name`,
       )
     }
-    await db.createCollection(ROWS).catch((error: unknown) => {
-      if (codeOf(error) !== EXISTS) throw error
-    })
+    await createRows(connection, warn)
   }
   // Also for a database that was copied from a replica set.
   if (
@@ -59,4 +67,18 @@ export async function setUp(connection: Connection): Promise<void> {
   const $setOnInsert = { format: FORMAT, block: -1, token: 0, job: 0 }
   if (state === undefined)
     await node.updateOne({ _id: 'state' }, { $setOnInsert }, { upsert: true })
+}
+
+async function createRows(
+  { db, driver }: Connection,
+  warn: (message: string) => void,
+): Promise<void> {
+  try {
+    await db.createCollection(ROWS, SMALL_PAGES)
+  } catch (error) {
+    if (codeOf(error) === EXISTS) return
+    if (!(error instanceof driver.MongoServerError)) throw error
+    await db.createCollection(ROWS)
+    warn('The server does not allow small pages: give each shard a cache of 4 GB or more')
+  }
 }

@@ -24,9 +24,12 @@ import type { Snapshot } from './snapshot.ts'
 const PAGE_BYTES = 65_536
 /** A larger row is stored in pieces of this size. */
 const PIECE_BYTES = 1_048_576
-/** A portion fits into one document of the journal, and takes a server a few seconds at most. */
-const PORTION_BYTES = 8 * 1_048_576
-const PORTION_CHANGES = 10_000
+/**
+ * A portion fits into one document of the journal, and into the smallest cache of a server. Each change keeps a whole
+ * page of the server dirty until its transaction ends, and a server whose cache is a fifth dirty stalls.
+ */
+const PORTION_BYTES = 4 * 1_048_576
+const PORTION_CHANGES = 1000
 
 export interface Portion {
   readonly inserted: KeyDocument[]

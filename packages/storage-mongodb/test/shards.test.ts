@@ -45,7 +45,7 @@ describe.skipIf(!hasMongo)(`two shards${MONGO_NOTE}`, () => {
       large('value', 16_777_215),
       ...manyKeys(10_000, 'a'),
     ])
-    await model.commit(storage, [large('block', 1)])
+    await model.commit(storage, [large('block', 1), ...manyKeys(3000, 'b')])
     await model.expectEqual(storage)
     await storage.stop()
   })

@@ -54,7 +54,7 @@ withEachDatabase(
       const read = { rows: 0, bytesMax: 0, keys: 0 }
       const connection: typeof session = {
         assertReadable: (tables) => session.assertReadable(tables),
-        tryLock: () => session.tryLock(),
+        tryLock: session.tryLock,
         destroy: () => session.destroy(),
         run: async (script: string) => {
           const results = await session.run(script)
