@@ -77,6 +77,11 @@ const COMMANDS = Object.entries(GROUPS).flatMap(([heading, commands]) =>
   Object.entries(commands).map(([name, load]) => ({ heading, name, load })),
 )
 
+/** The scripts of 2.x start a node with `-c config.ini` and no command. */
+function withCommand(args: readonly string[]): readonly string[] {
+  return /^(-c|--config(=|$))/.test(args[0] ?? '') ? ['start', ...args] : args
+}
+
 /** Adds the requested command, or all of them for help and suggestions. */
 async function addCommands(args: readonly string[], context: CommandContext): Promise<void> {
   const requested = args.find((arg) => !arg.startsWith('-'))
@@ -101,6 +106,7 @@ export async function main(
   terminal: Terminal,
   clock: Clock = systemClock,
 ): Promise<number> {
+  const line = withCommand(args)
   const outcome = { exitCode: EXIT_OK, isVerbose: false }
   const program = createProgram(terminal)
   program.hook('preAction', (_, command) => {
@@ -117,9 +123,9 @@ export async function main(
       },
   }
   try {
-    await addCommands(args, context)
+    await addCommands(line, context)
     addVerbose(program)
-    await program.parseAsync([...args], { from: 'user' })
+    await program.parseAsync([...line], { from: 'user' })
     return outcome.exitCode
   } catch (error) {
     terminal.clearStatus()

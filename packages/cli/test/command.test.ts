@@ -182,7 +182,7 @@ describe('the command line', () => {
         'Git Branch         : ',
         'Git Commit Hash    : ',
       ])
-      expect(lines[0]).toBe('FISCO-BCOS Version : 2.9.1')
+      expect(lines[0]).toBe('FISCO-BCOS Version : 2.11.1')
     },
   )
 

@@ -1,4 +1,14 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
@@ -25,7 +35,7 @@ describe('the built command', () => {
     expect([made.exitCode, made.err]).toEqual([0, 'creating keys and certificates\n'])
     const { out } = await runProgram('sh', [join(output, '127.0.0.1', 'bcos-ts'), '-v'])
     expect(out).toBe((await binary('-v')).out)
-    expect(out).toMatch(/^FISCO-BCOS Version : 2\.9\.1\n/)
+    expect(out).toMatch(/^FISCO-BCOS Version : 2\.11\.1\n/)
   })
 
   it('ends with 2 for wrong arguments and 1 for failures, and one line for each', async () => {
@@ -35,6 +45,46 @@ describe('the built command', () => {
     const failed = await binary('cert', 'show', join(folder, 'none'))
     expect([failed.exitCode, failed.out]).toEqual([1, ''])
     expect(failed.err).toMatch(/^error: .*CLI_FILE_UNREADABLE.*\nadd --verbose for details\n$/)
+  })
+
+  it('takes the place of fisco-bcos through a link, on a chain of 2.11', async (test) => {
+    const output = join(folder, 'nodes')
+    const ports = Object.values(await testPorts(1)).join(',')
+    await binary(
+      'build-chain',
+      '-R',
+      '-l',
+      '127.0.0.1:1',
+      '-o',
+      output,
+      '-p',
+      ports,
+      '-v',
+      '2.11.0',
+    )
+    const cwd = join(output, '127.0.0.1', 'node0')
+    const link = `${cwd}/../fisco-bcos`
+    symlinkSync(BUILT_COMMAND, link)
+    const node = spawn(link, ['-c', 'config.ini'], { cwd })
+    test.onTestFinished(() => void node.kill('SIGKILL'))
+    let out = ''
+    node.stdout.on('data', (text) => (out += String(text)))
+    await expect.poll(() => out, { timeout: 60_000 }).toContain('running')
+    // The scripts of 2.x search for this path.
+    expect((await runProgram('ps', ['-ww', '-o', 'args=', '-p', `${node.pid}`])).out).toContain(
+      link,
+    )
+    const config = join(cwd, 'config.ini')
+    writeFileSync(config, readFileSync(config, 'utf8').replace('level=info', 'level=debug'))
+    node.kill('SIGUSR2')
+    const logs = join(cwd, 'log')
+    const log = () =>
+      readdirSync(logs)
+        .map((name) => readFileSync(join(logs, name), 'utf8'))
+        .join('')
+    await expect.poll(log, { timeout: 60_000 }).toContain('Log level reloaded,level=debug')
+    node.kill()
+    expect(await once(node, 'exit')).toEqual([0, null])
   })
 
   it('starts a node that its scripts run, and that answers, also without the terminal', async () => {

@@ -190,7 +190,7 @@ function aboutNode({ nodeId, version, identity, chainId, engines }: NodeService)
 /** SDKs parse both version numbers strictly, and detect the suite from the first (protocol/json-rpc §8). */
 export function versionOf(config: NodeConfig): NodeVersion {
   return {
-    binary: config.chain.isGuomi ? `${BINARY_VERSION} gm` : BINARY_VERSION,
+    binary: `${config.rules.binaryVersion ?? BINARY_VERSION}${config.chain.isGuomi ? ' gm' : ''}`,
     supported: config.rules.supported,
     ...buildInfo(),
   }

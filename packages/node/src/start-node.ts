@@ -50,6 +50,8 @@ export interface RunningNode {
   stop(): Promise<void>
   /** Resolves with the reason when the node cannot continue. Stop it and end the process. */
   readonly failure: Promise<Error>
+  /** Reads `log.level` of `config.ini` again. Logs why it cannot. */
+  reloadLogLevel?(): void
 }
 
 /** Extensions and replaced parts of a node that starts from its files. */
@@ -135,6 +137,7 @@ async function start(
   await node.start()
   return {
     failure,
+    reloadLogLevel: () => reloadLogLevel(config.file, log),
     stop: async () => {
       await node.stop()
       await batches.close()
@@ -268,6 +271,7 @@ function readKeys(pem: string): KeyPair {
 
 interface OpenLog {
   readonly logger: Logger
+  readonly setLevel?: FileSink['setLevel']
   close(): void
 }
 
@@ -282,7 +286,21 @@ function openLog(folder: string, config: LogConfig): OpenLog {
     clock: systemClock,
     report: tellOperator,
   })
-  return { logger: createLogger(sink), close: () => sink.close() }
+  return {
+    logger: createLogger(sink),
+    setLevel: (level) => sink.setLevel(level),
+    close: () => sink.close(),
+  }
+}
+
+function reloadLogLevel(configFile: string, { logger, setLevel }: OpenLog): void {
+  try {
+    const { level } = readNodeFiles(configFile).config.log
+    setLevel?.(level)
+    logger.info('Log level reloaded', { level })
+  } catch (error) {
+    logger.error('Log level is unchanged', { reason: String(error) })
+  }
 }
 
 /** Reports to `nohup.out` when the log cannot be written. That file may be on a full disk too. */

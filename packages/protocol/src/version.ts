@@ -1,14 +1,17 @@
 import { UnsupportedVersionError } from './errors.ts'
 import { CODE_BYTES_MAX } from './limits.ts'
 
-/** Version of the C++ node whose behaviour this implementation reproduces. */
+/** Version of the C++ node whose behaviour this implementation reproduces on chains up to 2.9. */
 export const BINARY_VERSION = '2.9.1'
 
 /** Default of `build-chain`. */
 export const SUPPORTED_VERSION_DEFAULT = '2.9.0'
 
 /** Supported format versions: every release from the first to the last. */
-export const SUPPORTED_VERSIONS = { first: '2.0.0', last: '2.9.1' } as const
+export const SUPPORTED_VERSIONS = { first: '2.0.0', last: '2.11.1' } as const
+
+/** The last patch of the minor releases from 2.9 on. */
+const LAST_PATCHES: Readonly<Record<number, number>> = { 9: 1, 10: 3, 11: 1 }
 
 /** Native contracts by the minor release that introduced them. */
 const CONTRACTS_SINCE: readonly (readonly [minor: number, ...addresses: readonly number[]])[] = [
@@ -29,6 +32,8 @@ const HIDDEN_TRANSFER_CONTRACTS: readonly number[] = [0x4001, 0x4002]
 export interface VersionRules {
   /** As configured, such as `2.9.0`. */
   readonly supported: string
+  /** From 2.10 on, the C++ node of the chain's own version is the reference instead of {@link BINARY_VERSION}. */
+  readonly binaryVersion?: string
 
   // Configuration (protocol/cryptography §1, protocol/p2p §1)
 
@@ -104,7 +109,7 @@ export interface VersionRules {
   readonly hasManagers: boolean
   /** From 2.5 on, a committee governs the chain and may freeze accounts. */
   readonly hasCommittee: boolean
-  /** Before 2.3, `tx_execute.enable_parallel=false` changes state roots, because planning opens tables. */
+  /** Before 2.3 and from 2.10 on, `tx_execute.enable_parallel=false` can change results, because planning opens tables. */
   readonly mayExecuteWithoutPlan: boolean
   /** From 2.2 on, receipts of blocks without parallel planning contain the state root too. */
   readonly rootsReceiptsWithoutPlan: boolean
@@ -153,6 +158,10 @@ export interface VersionRules {
   readonly protectsCommittee: boolean
   /** From 2.9 on, accounts can be charged for gas. */
   readonly hasAccountGas: boolean
+  /** From 2.10 on, Consensus accepts only hexadecimal node ids. */
+  readonly checksNodeIds?: boolean
+  /** From 2.10 on, everybody may change permissions while the committee has fewer than two members. */
+  readonly needsTwoMembers?: boolean
 
   // Consensus (protocol/rpbft)
 
@@ -187,6 +196,7 @@ export function versionRules(supported: string): VersionRules {
     release.minor > minor || (release.minor === minor && release.patch >= patch)
   return {
     supported,
+    ...(isFrom(10) && { binaryVersion: supported, checksNodeIds: true, needsTwoMembers: true }),
     namesSuite: isFrom(5),
     hasRsaChannel: isFrom(9),
     sortsGenesisSealers: isFrom(9),
@@ -212,7 +222,7 @@ export function versionRules(supported: string): VersionRules {
     burnsForbiddenWrites: !isFrom(6),
     hasManagers: isFrom(3),
     hasCommittee: isFrom(5),
-    mayExecuteWithoutPlan: !isFrom(3),
+    mayExecuteWithoutPlan: !isFrom(3) || isFrom(10),
     rootsReceiptsWithoutPlan: isFrom(2),
     hasAllEthereumContracts: isFrom(5),
     revertsFailedEthereumContracts: isFrom(6),
@@ -261,10 +271,10 @@ interface Release {
 
 /** `undefined` outside {@link SUPPORTED_VERSIONS}. */
 function releaseOf(text: string): Release | undefined {
-  const [, minor, patch] = /^2\.(\d)\.(\d{1,2})$/.exec(text) ?? []
+  const [, minor, patch] = /^2\.(\d|1[01])\.(\d{1,2})$/.exec(text) ?? []
   if (minor === undefined || patch === undefined) return undefined
   const release = { minor: Number(minor), patch: Number(patch) }
-  return release.minor === 9 && release.patch > 1 ? undefined : release
+  return release.patch > (LAST_PATCHES[release.minor] ?? Infinity) ? undefined : release
 }
 
 function reasonAgainst(text: string): string {

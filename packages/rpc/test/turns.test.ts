@@ -1,5 +1,6 @@
 import { silentLogger } from '@bcos-ts/common'
 import { ChannelType } from '@bcos-ts/protocol/channel'
+import type { CallResult } from '@bcos-ts/protocol/ports'
 import { describe, expect, it } from 'vitest'
 import { JsonRpc } from '../src/json-rpc.ts'
 import { channelNodes } from './channel.ts'
@@ -72,6 +73,30 @@ describe('many requests', () => {
       Array.from({ length: 100 }, (_, i) => seqOf(i + 1)),
     )
     expect(order.indexOf('modest')).toBeLessThan(5)
+  })
+
+  it.each([
+    [255, 1],
+    [256, 0],
+  ])('of one session pass %i calls that wait: %i', async (count, passed) => {
+    const { time, nodes } = await channelNodes(1)
+    const { listener, service } = nodes[0]!
+    let finish: ((result: CallResult) => void) | undefined
+    const result = new Promise<CallResult>((resolve) => (finish = resolve))
+    const group = { ...service.group(1)!, callAsync: () => result }
+    service.group = () => group
+    const client = listener.connect()
+    const to = `0x${'1'.repeat(40)}`
+    const params = [1, { from: to, to, data: '0x' }]
+    const call = JSON.stringify({ jsonrpc: '2.0', method: 'call', params, id: 2 })
+    for (const text of [...Array.from({ length: count }, () => call), REQUEST]) {
+      client.send({ type: ChannelType.rpc, seq: '1'.repeat(32), result: 0, text })
+    }
+    await time.pass(1000)
+    expect(client.received).toHaveLength(passed)
+    finish?.({ status: 0, output: new Uint8Array(0) })
+    await time.pass(1000)
+    expect(client.received).toHaveLength(count + 1)
   })
 
   it('of one session that wait for too long end it', async () => {

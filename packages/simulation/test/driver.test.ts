@@ -62,6 +62,11 @@ describe('a round', () => {
       tx: 2,
       nodeIdx: 1,
     })
+    const counted = (line: string, field: string) =>
+      group.logs.filter(({ message }) => message === line).map(({ fields }) => fields[field])
+    expect(counted('handlePrepareMsg Succ', 'reqIdx')).toEqual([LEADER])
+    expect(counted('handleSignMsg Succ', 'GenIdx')).toContain(3)
+    expect(counted('handleCommitMsg Succ', 'GenIdx')).toContain(3)
   })
 
   it('seals when it leads, and says so in the line that operators look for', async () => {

@@ -306,6 +306,7 @@ class BlockTables implements TrackedTables {
           committed: (key) => this.committedRows(name, key),
         }).select(name)
       : this.#system(SystemTableName.tableAccess).select(name)
+    if (isItself && rows.length < 2 && this.#rules.needsTwoMembers === true) return []
     return rows
       .filter((row) => Number.parseInt(row.get('enable_num') ?? '', 10) <= this.parentNumber)
       .map((row) => addressOf(row.get('address') ?? ''))

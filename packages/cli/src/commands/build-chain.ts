@@ -65,7 +65,7 @@ export function addBuildChain({ program, terminal, clock }: CommandContext): voi
     .description('create the files of a chain: keys, certificates, configuration, scripts')
     .option('-l, --hosts <ip:n,…>', 'hosts, with the number of nodes on each')
     .option('-f, --hosts-file <file>', 'lines "ip:n agency groups p2p,channel,rpc"')
-    .option('-v, --supported-version <x.y.z>', 'format of the chain, from 2.0.0 to 2.9.1')
+    .option('-v, --supported-version <x.y.z>', 'format of the chain, from 2.0.0 to 2.11.1')
     .option('-o, --output <folder>', 'folder to create', 'nodes')
     .option('-p, --ports <p2p,channel,rpc>', 'first ports (default: 30300,20200,8545)')
     .option('-i, --open-rpc', 'JSON-RPC listens on all addresses')

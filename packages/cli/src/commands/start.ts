@@ -40,6 +40,7 @@ export function addStart({ program, terminal, clock, action }: CommandContext): 
         // Scripts wait for this text (protocol/files §5).
         terminal.print(`[${localTime(clock.nowMs())}] Initializing...`)
         const node = await startNode(resolve(config), { parts })
+        process.on('SIGUSR2', () => node.reloadLogLevel?.())
         terminal.print(`[${localTime(clock.nowMs())}] The FISCO-BCOS is running...`)
         const isOver = new AbortController()
         const failure = await Promise.race([node.failure, stopSignal(isOver.signal)])

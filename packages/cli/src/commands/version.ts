@@ -1,12 +1,12 @@
 import { buildInfo } from '@bcos-ts/node/build-info'
-import { BINARY_VERSION } from '@bcos-ts/protocol'
+import { SUPPORTED_VERSIONS } from '@bcos-ts/protocol'
 import type { CommandContext } from './context.ts'
 
-/** Five lines in the form of the C++ node's `-v`, which scripts read (protocol/files §5). */
+/** Five lines in the form of the C++ node's `-v`, which scripts compare with the version of a chain (protocol/files §5). */
 export function versionText(): string {
   const { buildTime, buildType, gitBranch, gitCommit } = buildInfo()
   return [
-    `FISCO-BCOS Version : ${BINARY_VERSION}`,
+    `FISCO-BCOS Version : ${SUPPORTED_VERSIONS.last}`,
     `Build Time         : ${buildTime}`,
     `Build Type         : ${buildType}`,
     `Git Branch         : ${gitBranch}`,

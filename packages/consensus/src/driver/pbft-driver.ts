@@ -28,7 +28,7 @@ import { MissingTransactions } from './missing-transactions.ts'
 import { Outgoing } from './outgoing.ts'
 import { progressOf } from './progress.ts'
 import { ProposalCheck } from './proposal-check.ts'
-import { reportCommit } from './report.ts'
+import { reportAccepted, reportCommit } from './report.ts'
 import { Sealer, type Sealing } from './sealing.ts'
 import { Signer } from './signatures.ts'
 import { statusOf } from './status.ts'
@@ -447,6 +447,7 @@ export class PbftDriver implements ConsensusEngine {
   #apply(running: Running, event: PbftEvent): Transition {
     const transition = this.#step(running.state, event)
     assertStep(running.state, transition)
+    reportAccepted(this.#logger, event, { before: running.state, after: transition.state })
     if (event.type === 'head') this.#onNewHeight(running)
     running.state = transition.state
     return transition

@@ -4,7 +4,8 @@
  */
 import type { Logger } from '@bcos-ts/common'
 import type { BlockHeader, HashText } from '@bcos-ts/protocol'
-import type { PbftState } from '../pbft/state.ts'
+import type { PbftEvent, PbftState } from '../pbft/state.ts'
+import { voteOf } from '../pbft/votes.ts'
 
 /** Shortened hash, as in the logs of 2.x. */
 export function shortHash(hash: HashText): string {
@@ -28,6 +29,28 @@ export function reportCommit(logger: Logger, block: CommittedBlock, state: PbftS
     tx: txCount,
     nodeIdx: state.committee.self,
   })
+}
+
+const VOTE_LINES = { sign: 'handleSignMsg Succ', commit: 'handleCommitMsg Succ' }
+
+/** One line for each proposal and vote of another sealer that a step accepted. `monitor.awk` counts them. */
+export function reportAccepted(
+  logger: Logger,
+  event: PbftEvent,
+  { before, after }: { readonly before: PbftState; readonly after: PbftState },
+): void {
+  const nodeIdx = after.committee.self
+  if (event.type === 'prepare' && after.round !== undefined) {
+    const { view, index, proposal } = after.round
+    if (proposal === before.round?.proposal) return
+    const reqNum = after.head.number + 1
+    logger.info('handlePrepareMsg Succ', { reqIdx: index, view, reqNum, nodeIdx })
+  } else if (event.type === 'vote') {
+    const { kind, vote } = event
+    if (vote.index === nodeIdx || voteOf(after, kind, vote) === voteOf(before, kind, vote)) return
+    const { height: num, index: GenIdx, view, hash } = vote
+    logger.info(VOTE_LINES[kind], { num, GenIdx, view, hash: shortHash(hash), nodeIdx })
+  }
 }
 
 /** Reports a failed view, except for a leader without transactions. */

@@ -1,4 +1,5 @@
 /** Applications that send to every node alike, whatever becomes of it. */
+import type { CryptoSuite } from '@bcos-ts/crypto'
 import {
   type Abi,
   type Account,
@@ -11,7 +12,6 @@ import {
 } from '@bcos-ts/sdk'
 import { compileText } from '@bcos-ts/solidity'
 import { COUNTER_SOURCE } from '../../../cli/src/demo/counter-contract.ts'
-import type { MixedNetwork } from './network.ts'
 
 /** Users of the native contract, and keys of the table. */
 const USERS = 7
@@ -21,26 +21,32 @@ const LANES = 2
 
 type Operation = (client: Client, count: number) => Promise<TransactionReceipt>
 
+interface Target {
+  readonly suite: CryptoSuite
+  /** One for each node. The first node runs. */
+  readonly clients: readonly Client[]
+}
+
 export class Load {
   /** Transactions whose receipts were delivered, and the number of the block that each said. */
   readonly delivered = new Map<string, number>()
   readonly #account: Account
-  readonly #network: MixedNetwork
+  readonly #suite: CryptoSuite
   #isOn = true
   #lanes: Promise<void>[] = []
 
-  private constructor(network: MixedNetwork) {
-    this.#network = network
-    this.#account = generateAccount(network.suite)
+  private constructor(suite: CryptoSuite) {
+    this.#suite = suite
+    this.#account = generateAccount(suite)
   }
 
   /** Deploys a contract and makes a table, and begins to use both, and a native contract, through all nodes. */
-  static async start(network: MixedNetwork): Promise<Load> {
-    const load = new Load(network)
-    const operations = await load.#prepare()
-    load.#lanes = network.nodes.flatMap(({ member }) =>
+  static async start({ suite, clients }: Target): Promise<Load> {
+    const load = new Load(suite)
+    const operations = await load.#prepare(clients[0]!)
+    load.#lanes = clients.flatMap((client) =>
       operations.flatMap((operation) =>
-        Array.from({ length: LANES }, () => load.#run(member.process.client, operation)),
+        Array.from({ length: LANES }, () => load.#run(client, operation)),
       ),
     )
     return load
@@ -51,12 +57,9 @@ export class Load {
     await Promise.all(this.#lanes)
   }
 
-  async #prepare(): Promise<readonly Operation[]> {
-    const [first] = this.#network.alive
-    if (first === undefined) throw new Error('nobody runs')
+  async #prepare(client: Client): Promise<readonly Operation[]> {
     const account = this.#account
-    const { client } = first.member.process
-    const { abi, code } = compileText(COUNTER_SOURCE, 'Counter', this.#network.suite.name)
+    const { abi, code } = compileText(COUNTER_SOURCE, 'Counter', this.#suite.name)
     const { address } = await Contract.deploy<Abi>({ client, account, abi }, code, ['mixed'])
     const table = `t_mixed_${await client.getBlockNumber()}`
     const { code: made, message } = await new Tables(client, account).create(table, 'k', ['v'])

@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { CryptoSuite } from '@bcos-ts/crypto'
+import type { Client } from '@bcos-ts/sdk'
 import { parseHostList, type Ports } from '../../../provision/src/build-chain/host-list.ts'
 import { type LocalChain, prepareChain } from '../../../provision/src/local-chain/local-chain.ts'
 import { startNodes, until } from '../../../provision/src/local-chain/node-process.ts'
@@ -99,6 +100,10 @@ export class MixedNetwork {
 
   async start(): Promise<void> {
     await startNodes(this.nodes.map(({ member }) => member.process))
+  }
+
+  get clients(): readonly Client[] {
+    return this.nodes.map(({ member }) => member.process.client)
   }
 
   /** The nodes that run. */

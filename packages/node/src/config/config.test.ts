@@ -27,6 +27,13 @@ describe('files of a real chain', () => {
     expect(config.warnings).toEqual([])
   })
 
+  it('enable_reconfirm_committee is refused where it would change results', () => {
+    const text = '[storage]\nenable_reconfirm_committee=true'
+    const parse = (version: string) => parseGroupConfig(text, 'group.1.ini', versionRules(version))
+    expect(parse('2.9.0').warnings).toHaveLength(1)
+    expect(() => parse('2.11.0')).toThrow(/enable_reconfirm_committee.*two members/)
+  })
+
   it('group.1.ini is read without a warning, for it says what is usual', () => {
     const config = parseGroupConfig(recorded('group.1.ini'), 'group.1.ini')
     expect(config.pool).toEqual({

@@ -103,15 +103,16 @@ const NO_EFFECT: readonly NoEffect[] = [
   }),
   {
     key: 'storage.enable_reconfirm_committee',
-    reason: 'it belongs to releases after 2.9',
+    reason: 'it belongs to chains after 2.9',
+    usual: 'false',
   },
   {
     key: 'tx_pool.notify_worker_num',
     reason: 'receipts are not delivered by threads here',
     usual: '2',
   },
-  { key: 'sync.allow_free_node', reason: 'it belongs to releases after 2.9' },
-  { key: 'sync.print_info_interval', reason: 'it belongs to releases after 2.9' },
+  { key: 'sync.allow_free_node', reason: 'only members get blocks', usual: 'false' },
+  { key: 'sync.print_info_interval', reason: 'getSyncStatus has this information', usual: '10' },
 ]
 
 /** Keys that only matter with a database server. */
@@ -140,6 +141,7 @@ export function parseGroupConfig(
   rules: VersionRules = DEFAULT_RULES,
 ): GroupConfig {
   const ini = parseIni(text, file)
+  if (rules.needsTwoMembers === true) refuseReconfirming(ini)
   const config: Omit<GroupConfig, 'warnings'> = {
     consensus: readConsensus(ini, rules),
     storage: readStorage(ini),
@@ -155,6 +157,14 @@ export function parseGroupConfig(
   }
   const noEffect = config.storage.database === undefined ? [...NO_EFFECT, ...OF_SERVERS] : NO_EFFECT
   return { ...config, requested: requestedIn(ini, config), warnings: configWarnings(ini, noEffect) }
+}
+
+/** The key changes the results of transactions, so this node would differ from its group. */
+function refuseReconfirming(ini: IniFile): void {
+  const key = 'storage.enable_reconfirm_committee'
+  const entry = ini.entry(key)
+  if (entry === undefined || !ini.boolean(key, false)) return
+  throw ini.invalid(entry, 'false; give the committee two members, then switch it off on all nodes')
 }
 
 function requestedIn(

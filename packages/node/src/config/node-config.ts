@@ -106,14 +106,14 @@ const LATER = 'log files are named and kept as in 2.9'
 const NO_EFFECT: readonly NoEffect[] = [
   { key: 'rpc.channel_thread_count', reason: THREADS },
   { key: 'rpc.jsonrpc_thread_count', reason: THREADS },
-  { key: 'rpc.act_as_group_member', reason: 'it belongs to releases after 2.9' },
+  { key: 'rpc.act_as_group_member', reason: 'only members answer for a group', usual: 'false' },
   { key: 'p2p.connection_warning', reason: 'failed connections are always logged' },
   { key: 'network_security.ca_path', reason: 'trust comes from ca_cert alone' },
   { key: 'network_security.crypto_provider', reason: HARDWARE },
   { key: 'network_security.key_id', reason: HARDWARE },
   { key: 'network_security.enckey_id', reason: HARDWARE },
+  { key: 'log.enable_console_output', reason: LATER, usual: 'false' },
   ...[
-    'enable_console_output',
     'format',
     'log_name_pattern',
     'compress_archive_file',

@@ -45,10 +45,11 @@ interface Request {
   readonly nodeId: ByteText
 }
 
-/** Accepts any 128 characters as a node id, hexadecimal or not. */
-function requestOf({ tables }: NativeFrame, text: ByteText): Request | undefined {
+/** Before 2.10, any 128 characters are a node id, hexadecimal or not. */
+function requestOf({ tables, rules }: NativeFrame, text: ByteText): Request | undefined {
   const table = systemTable(tables, SystemTableName.consensus)
   const nodeId = lowerCase(text)
+  if (rules.checksNodeIds === true && /[^0-9a-f]/.test(nodeId)) return undefined
   return nodeId.length === NODE_ID_LENGTH ? { table, nodeId } : undefined
 }
 

@@ -4,6 +4,7 @@ import { accountTable, ResultCode, SystemTableName, versionRules } from '@bcos-t
 import { describe, expect, it } from 'vitest'
 import { chainGovernance } from '../../src/contracts/chain-governance.ts'
 import { conditionObject } from '../../src/contracts/condition.ts'
+import { consensus } from '../../src/contracts/consensus.ts'
 import { contractLifeCycle } from '../../src/contracts/contract-life-cycle.ts'
 import { crud } from '../../src/contracts/crud.ts'
 import { permission } from '../../src/contracts/permission.ts'
@@ -61,6 +62,38 @@ describe('Permission', () => {
     calls.block.seed({ table: tableAccess, key: tableAccess, fields })
     const values = [SystemTableName.tables, `0x${BOB}`]
     expect(calls.contract(permission, 'insert(string,string)', values)).toBe(expected)
+  })
+})
+
+describe('from 2.10 on', () => {
+  it.each([
+    ['2.9.1', 1, ResultCode.noAuthorized],
+    ['2.10.0', 1, 1],
+    ['2.11.0', 2, ResultCode.noAuthorized],
+  ])('a stranger grants in %s with %i members: %i', async (version, count, expected) => {
+    const { tableAccess: table } = SystemTableName
+    const members = [ALICE, CONTRACT].slice(0, count)
+    const world = await new World({ rules: versionRules(version) }).start(
+      members.map((one) => ({
+        table,
+        key: table,
+        fields: { address: `0x${one}`, enable_num: '0' },
+      })),
+    )
+    const calls = new Calls(world.open(), world.suite)
+    const values = [SystemTableName.cns, `0x${BOB}`]
+    expect(calls.contract(permission, 'insert(string,string)', values, { origin: BOB })).toBe(
+      expected,
+    )
+  })
+
+  it.each([
+    ['2.9.1', 'g', 1],
+    ['2.10.0', 'g', ResultCode.invalidNodeId],
+    ['2.10.0', 'F', 1],
+  ])('%s answers a node id of 128 times %s with %i', async (version, letter, expected) => {
+    const calls = await chainOf(version)
+    expect(calls.contract(consensus, 'addObserver(string)', [letter.repeat(128)])).toBe(expected)
   })
 })
 

@@ -53,7 +53,7 @@ const GUIDE = {
   },
   PROTOCOL_UNSUPPORTED_VERSION: {
     cause:
-      '`compatibility.supported_version` is not from 2.0.0 to 2.9.1. Older and newer chains, and FISCO BCOS 3, have other rules.',
+      '`compatibility.supported_version` is not from 2.0.0 to 2.11.1. Older and newer chains, and FISCO BCOS 3, have other rules.',
     evidence: 'The node does not start, exit code 1; `build-chain -v` refuses it too.',
     remedy: 'Use the version of the other nodes. It cannot be changed later.',
   },

@@ -33,6 +33,7 @@ import { parseJson } from '../parse-json.ts'
 import { AmopRelay } from './amop-relay.ts'
 import { shakeHands } from './handshake.ts'
 import { ReceiptGate } from './receipt-gate.ts'
+import { RequestQueue } from './request-queue.ts'
 import { ChannelSession, type ChannelSessionLimits, type ClientConnection } from './session.ts'
 
 const IDLE_MS = 60_000
@@ -100,9 +101,7 @@ export interface ChannelServerComponents {
 /** A session and its state. */
 interface Client extends EventSubscriber {
   readonly session: ChannelSession
-  /** Requests are answered one after the other, so that clients get equal shares. */
-  lastAnswer: Promise<void>
-  waitingBytes: number
+  readonly requests: RequestQueue
 }
 
 /** Serves SDKs: requests, receipts, block and event notifications, AMOP (protocol/channel–12). */
@@ -186,8 +185,7 @@ export class ChannelServer implements Startable {
     })
     const client: Client = {
       session,
-      lastAnswer: Promise.resolve(),
-      waitingBytes: 0,
+      requests: new RequestQueue(this.#parts.timers),
       get isOpen() {
         return session.isOpen
       },
@@ -250,20 +248,11 @@ export class ChannelServer implements Startable {
     }
   }
 
-  #queueRpc(frame: ChannelFrame, client: Client): void {
-    client.waitingBytes += frame.data.length
-    if (client.waitingBytes > REQUESTS_BYTES_MAX) {
-      client.session.close('too many requests wait')
-      return
-    }
-    const before = client.lastAnswer
-    client.lastAnswer = this.#answerAfter(before, frame, client)
-  }
-
-  async #answerAfter(before: Promise<void>, frame: ChannelFrame, client: Client): Promise<void> {
-    await before
-    client.waitingBytes -= frame.data.length
-    if (client.isOpen) await this.#onRpc(frame, client.session)
+  #queueRpc(frame: ChannelFrame, { session, requests }: Client): void {
+    requests.add(frame.data.length, async () => {
+      if (session.isOpen) await this.#onRpc(frame, session)
+    })
+    if (requests.waitingBytes > REQUESTS_BYTES_MAX) session.close('too many requests wait')
   }
 
   async #onRpc(frame: ChannelFrame, session: ChannelSession): Promise<void> {

@@ -40,7 +40,7 @@ export interface FileSinkInit {
  */
 export class FileSink implements LogSink {
   readonly #init: FileSinkInit
-  readonly #threshold: number
+  #threshold: number
   readonly #file: LogFile
   #hour: number
   #part = 0
@@ -74,6 +74,11 @@ export class FileSink implements LogSink {
 
   isOn(level: LogLevel): boolean {
     return LOG_LEVELS.indexOf(level) >= this.#threshold
+  }
+
+  /** Changes the lowest level that is written. */
+  setLevel(level: LogLevel): void {
+    this.#threshold = LOG_LEVELS.indexOf(level)
   }
 
   /** Ignores records after {@link close}, such as that of a connection that ends late. */

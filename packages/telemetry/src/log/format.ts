@@ -26,6 +26,8 @@ export function formatRecord(record: LogRecord, nowMs: number): string {
   const fraction = String(time.getMilliseconds()).padStart(3, '0')
   let line = `${LEVEL_NAMES[record.level]}|${day(time)} ${clock}.${fraction}000|`
   for (const badge of record.badges) line += `[${badge}]`
+  // In 2.x, only this badge is followed by a blank.
+  if (record.badges.at(-1) === 'Service') line += ' '
   line += singleLine(record.message)
   for (const [key, value] of Object.entries(record.fields)) {
     if (value !== undefined) line += `,${key}=${singleLine(String(value))}`

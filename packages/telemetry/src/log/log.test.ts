@@ -53,6 +53,11 @@ describe('log file', () => {
     )
   })
 
+  it('has a blank after the badge Service', () => {
+    createLogger(sink).child('P2P', 'Service').info('heartBeat')
+    expect(read('log_2026112209.00.log')).toContain('|[P2P][Service] heartBeat\n')
+  })
+
   it('leaves out what is below its level, and fields without a value', () => {
     const logger = createLogger(sink)
     logger.debug('quiet')

@@ -9,11 +9,11 @@ import {
 } from '@bcos-ts/protocol/ports'
 import { CALL_LIMIT_KEY, type CallThread, NoThreadError } from './call-thread.ts'
 
-/** Time limit for a call on the consensus thread. */
+/** Limit for the processor time of a call on the consensus thread. */
 const HERE_MS = 5
 /** Gas between two checks of the clock. */
 const HERE_GAS = 50_000
-/** The clock is ignored before this check, because time also passes while a thread waits for a core. */
+/** The clock is ignored before this check, because the first runs of a function are slow. */
 const HERE_LOOKS = 4
 /** Operations with more gas than this, such as a pairing, run on the other thread immediately. */
 const PIECE_GAS_MAX = 20_000
@@ -61,16 +61,16 @@ export class CallScheduler {
   }
 
   #tryHere(request: CallRequest, kind: string): CallResult | undefined {
-    const startMs = performance.now()
+    const workMs = startWork()
     let looks = 0
     const check = (ahead = 0): void => {
       looks += 1
-      const isLong = looks >= HERE_LOOKS && performance.now() - startMs > HERE_MS
+      const isLong = looks >= HERE_LOOKS && workMs() > HERE_MS
       if (isLong || ahead > PIECE_GAS_MAX) throw new TakesLong()
     }
     try {
       const result = this.#init.executor.call(request, createDeadline(HERE_GAS, check))
-      this.#judge(kind, performance.now() - startMs)
+      this.#judge(kind, workMs())
       return result
     } catch (error) {
       if (!(error instanceof TakesLong)) throw error
@@ -108,6 +108,21 @@ export class CallScheduler {
       if (performance.now() > endMs) throw new CallTooLongError(limitMs, CALL_LIMIT_KEY)
     }
     return executor.call(request, createDeadline(HERE_GAS, check))
+  }
+}
+
+/**
+ * Measures the work of this thread from now on, in milliseconds. Elapsed time also passes while the thread waits for a
+ * core, and processor time includes other threads, so the smaller of both counts.
+ */
+function startWork(): () => number {
+  const startMs = performance.now()
+  const start = process.cpuUsage()
+  return () => {
+    const elapsedMs = performance.now() - startMs
+    if (elapsedMs < HERE_MS) return elapsedMs
+    const { user, system } = process.cpuUsage(start)
+    return Math.min(elapsedMs, (user + system) / 1000)
   }
 }
 

@@ -3,6 +3,7 @@
  * after an idle period.
  * @module
  */
+import { performance } from 'node:perf_hooks'
 import { type Logger, messageOf, type Startable, type Timers } from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
 import { CallsWaitError, CallTooLongError } from '@bcos-ts/executor'
@@ -10,7 +11,8 @@ import type { CallRequest, CallResult } from '@bcos-ts/protocol/ports'
 import type { CallAnswer, CallState, Lane, LaneThreadData } from '../lanes/lane.ts'
 
 export const CALL_LIMIT_KEY = 'tx_execute.call_time_limit'
-const IDLE_MS = 60_000
+/** A start costs more than most calls, and takes long on a busy machine. */
+const IDLE_MS = 3_600_000
 const WAITING_MAX = 100
 /**
  * Additional time for operations that cannot be interrupted, such as native contracts, before the thread is terminated.
@@ -18,7 +20,7 @@ const WAITING_MAX = 100
 const GRACE_MS = 2000
 /** Time until a committed block is visible to all threads. */
 const COMMIT_MS = 5
-/** Longer calls are logged. */
+/** Calls that run or wait longer are logged. */
 const LONG_MS = 1000
 
 export interface CallThreadInit {
@@ -28,7 +30,7 @@ export interface CallThreadInit {
   readonly limitMs: number
   /** The latest block. */
   readonly state: () => CallState
-  /** @default 60_000 */
+  /** @default 3_600_000 */
   readonly idleMs?: number
 }
 
@@ -77,10 +79,17 @@ export class CallThread implements Startable {
     if (this.#calls > WAITING_MAX) throw new CallsWaitError(WAITING_MAX)
     this.#calls += 1
     this.#cancelIdle()
+    const startMs = performance.now()
     const finished = this.#tail.then(() => this.#run(request))
     this.#tail = finished.catch(() => {})
     try {
-      return await finished
+      const call = await finished
+      const allMs = performance.now() - startMs
+      if (allMs >= LONG_MS) {
+        const [ms, waitedMs] = [call.ms, allMs - call.ms].map(Math.round)
+        this.#log.info('Slow call', { to: request.to, ms, waitedMs })
+      }
+      return call
     } finally {
       this.#calls -= 1
       if (this.#calls === 0 && this.#end === undefined) {
@@ -94,11 +103,7 @@ export class CallThread implements Startable {
     for (;;) {
       const answer = await this.#ask(await this.#readyThread(), request)
       if (answer.type === 'tooLong') throw new CallTooLongError(this.#init.limitMs, CALL_LIMIT_KEY)
-      if (answer.type === 'done') {
-        if (answer.ms >= LONG_MS)
-          this.#log.info('Slow call', { to: request.to, ms: Math.round(answer.ms) })
-        return answer
-      }
+      if (answer.type === 'done') return answer
       await new Promise<void>((resolve) => void this.#timers.after(COMMIT_MS, resolve))
     }
   }
