@@ -1396,9 +1396,6 @@ importers:
         specifier: workspace:^
         version: link:../storage-crud
     devDependencies:
-      '@bcos-ts/crypto':
-        specifier: workspace:^
-        version: link:../crypto
       '@bcos-ts/testing':
         specifier: workspace:^
         version: link:../testing
