@@ -161,7 +161,7 @@ export class DataMovedError extends NodeError<
     super(
       'NODE_DATA_MOVED',
       `the group has moved out of this database (${database}), whose blocks and votes are old; ` +
-        `name the new one in group.N.ini. If the node has not run since the move, you can delete ${file} instead`,
+        `name the new one in group.N.ini. If the node has not run since the move, you can delete ${file} instead, and start the node there`,
       { details: { database, file } },
     )
   }

@@ -2,10 +2,10 @@
 /** The commands on data, snapshots and listings on each engine with a server, beside a node with LevelDB. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { databaseOf, groupVotes, readData, withData } from '@bcos-ts/chain-data'
-import { openNodeFolder, startQueryServer } from '@bcos-ts/node'
+import { openNodeFolder, startNode, startQueryServer } from '@bcos-ts/node'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { Client, httpTransport, Tables } from '@bcos-ts/sdk'
 import { canonicalRows } from '@bcos-ts/storage-crud/snapshot'
@@ -203,6 +203,13 @@ describe.skipIf(reason !== undefined)(`engines with a server${note}`, () => {
       node.start()
       await until('the node ends', 60_000, () => !node.isRunning)
       expect(readFileSync(join(node.folder, 'nohup.out'), 'utf8')).toContain('NODE_DATA_MOVED')
+      const standby = `${node.folder}-standby`
+      for (const name of ['conf', 'config.ini']) {
+        cpSync(join(node.folder, name), join(standby, name), { recursive: true })
+      }
+      await expect(startNode(join(standby, 'config.ini'))).rejects.toMatchObject({
+        code: 'NODE_DATA_MOVED',
+      })
     })
   })
 

@@ -4,25 +4,41 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isBcosError, messageOf } from '@bcos-ts/common'
-import { BEAT_MS } from '@bcos-ts/storage-crud/server'
+import { BEAT_MS, noteHeight } from '@bcos-ts/storage-crud/server'
 import { FeatureNotOfferedError } from './errors.ts'
 import { readNodeFolder } from './groups/node-folder.ts'
+import type { NodeFiles } from './node-files.ts'
 import { inspectDatabase } from './parts/database-storage.ts'
 
 const POLL_MS = 500
 
 /**
- * Resolves when no process holds a database of this node. `report` gets each new reason to wait. Throws
- * `NODE_FEATURE_NOT_OFFERED` for a group with the embedded database, whose votes a second process would not know.
+ * Calls `start` when no process holds a database of this node, and again when another standby was faster. `report` gets
+ * each new reason to wait. Throws `NODE_FEATURE_NOT_OFFERED` for a group with the embedded database, whose votes a second
+ * process would not know.
  */
-export async function waitAsStandby(
+export async function startAsStandby<T>(
   configFile: string,
+  start: () => Promise<T>,
   report: (reason: string) => void,
-): Promise<void> {
+): Promise<T> {
+  for (;;) {
+    await waitForDatabases(configFile, report)
+    try {
+      return await start()
+    } catch (error) {
+      if (!isBcosError(error, 'STORAGE_IN_USE')) throw error
+    }
+  }
+}
+
+async function waitForDatabases(configFile: string, report: (reason: string) => void) {
   const { registry } = readNodeFolder(configFile)
   const databases = registry.ids().map((id) => {
-    const { config, settingsFile } = registry.read(id)
-    if (config.storage.database !== undefined) return config.storage.database
+    const { config, settingsFile, dataFolder } = registry.read(id)
+    const { database } = config.storage
+    if (database !== undefined)
+      return async () => noteHeight(dataFolder, await inspectDatabase(database))
     const reason = 'the data of the group are inside the node'
     throw new FeatureNotOfferedError(settingsFile, {
       feature: 'standby',
@@ -34,7 +50,7 @@ export async function waitAsStandby(
   for (let notBeforeMs = 0; ; await sleep(POLL_MS)) {
     let reason: string | undefined
     try {
-      const holder = (await Promise.all(databases.map(inspectDatabase))).find(
+      const holder = (await Promise.all(databases.map((inspect) => inspect()))).find(
         (one) => one.holder !== undefined,
       )?.holder
       if (holder === undefined && performance.now() >= notBeforeMs) return
@@ -47,4 +63,10 @@ export async function waitAsStandby(
     }
     if (reason !== undefined && reason !== reported) report((reported = reason))
   }
+}
+
+export function withFixedGroups({ config, ...files }: NodeFiles): NodeFiles {
+  const warnings = [...config.warnings, 'With a standby, groups cannot be managed at run time']
+  const rpc = { ...config.rpc, disableDynamicGroup: true }
+  return { ...files, config: { ...config, rpc, warnings } }
 }

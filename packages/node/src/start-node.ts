@@ -43,6 +43,7 @@ import { checkAtStart, partsOfNode } from './parts/load-parts.ts'
 import type { ReplaceableParts } from './parts/replaceable-parts.ts'
 import { reloadNetwork, type ReloadNetworkParts } from './reload-network.ts'
 import { savePeers } from './save-peers.ts'
+import { withFixedGroups } from './standby.ts'
 import { unlockFiles } from './unlock-files.ts'
 
 /** A running node. */
@@ -56,6 +57,8 @@ export interface RunningNode {
 export interface StartOptions extends ReplaceableParts {
   /** Path or URL of a module that exports `defineParts({ … })`. @default `parts.module` of `config.ini` */
   readonly parts?: string | URL | undefined
+  /** Refuses to manage groups at run time, because a second process of this node would not know the changes. */
+  readonly hasStandby?: boolean
   /** @default `chainContracts(suites)`: those of a 2.9 chain */
   readonly contracts?: (suites: NodeSuites) => ChainContracts
 }
@@ -63,9 +66,9 @@ export interface StartOptions extends ReplaceableParts {
 /** Starts a node from its `config.ini`. Resolves when it serves clients. Throws a typed error when it cannot start. */
 export async function startNode(
   configFile: string,
-  options: StartOptions = {},
+  { hasStandby = false, ...options }: StartOptions = {},
 ): Promise<RunningNode> {
-  const files = readNodeFiles(configFile)
+  const files = hasStandby ? withFixedGroups(readNodeFiles(configFile)) : readNodeFiles(configFile)
   const log = openLog(files.folder, files.config.log)
   try {
     return await start(files, log, options)

@@ -15,7 +15,7 @@ const GUIDE = {
     evidence:
       'The message names the table. It is in `nohup.out` if the node does not start, or in the log when the row is read.',
     remedy:
-      'Stop the node, rename `data/groupN/block`, keep the folder with the votes, and start the node. It downloads the blocks from its peers. A group with one node needs a backup instead.',
+      'Stop the node, rename `data/groupN/block`, keep the folder with the votes, and start the node. With a database server, drop the database instead. The node downloads the blocks from its peers. A group with one node needs a backup.',
   },
   STORAGE_DAMAGED: {
     cause:
@@ -79,7 +79,7 @@ const GUIDE = {
   },
   STORAGE_UNAVAILABLE: {
     cause:
-      'The database server of a group with `type=mysql` or `type=postgres` does not answer, is restarting, is full, or refuses a statement. Or a replica without the newest blocks has replaced it.',
+      'The database server of a group with `type=mysql`, `postgres` or `mongodb` does not answer, is restarting, is full, or refuses a statement. Or a replica without the newest blocks has replaced it.',
     evidence:
       'The log has `The database does not answer or refuses a write` with the reason. Clients get this error for data that are not in memory. The group makes no progress on this node, and the other nodes continue.',
     remedy:

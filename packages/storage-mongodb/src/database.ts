@@ -1,5 +1,10 @@
+import { SystemTableName } from '@bcos-ts/protocol'
 import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
-import { DatabaseUnavailableError, StorageNotOpenError } from '@bcos-ts/storage-crud'
+import {
+  CorruptStorageError,
+  DatabaseUnavailableError,
+  StorageNotOpenError,
+} from '@bcos-ts/storage-crud'
 import { isAscending } from '@bcos-ts/storage-crud/driver'
 import {
   BEAT_MS,
@@ -12,7 +17,7 @@ import {
   type ThreadData,
 } from '@bcos-ts/storage-crud/server'
 import { type Connection, withRefusalNamed } from './connection.ts'
-import { isLong } from './documents.ts'
+import { headIdOf, isLong } from './documents.ts'
 import { readRows, scanRows } from './read-rows.ts'
 import { readRecord, writeRecord } from './records.ts'
 import { RowWriter } from './row-writer.ts'
@@ -24,6 +29,8 @@ import { planWrites } from './write-plan.ts'
 
 /** Waiting for a read blocks the node, so it is short. */
 const READ_RETRY_FOR_MS = 4000
+/** Every block changes this document. */
+const HEIGHT = headIdOf({ table: SystemTableName.currentState, key: 'current_number' })
 
 /** The data of one group in MongoDB, and the right to write them. */
 export class MongoDatabase implements ServerDatabase<string> {
@@ -156,6 +163,10 @@ export class MongoDatabase implements ServerDatabase<string> {
     writes: readonly ServerWrite[],
   ): Promise<Snapshot> {
     const portions = await this.#retry(() => planWrites(present, block, writes))
+    const isNext = block > 0 && block !== this.#headOf(present).block
+    if (isNext && portions.some(({ inserted }) => inserted.some(({ _id }) => _id === HEIGHT))) {
+      throw new CorruptStorageError(this.#connection.name, 'its rows were deleted or dropped')
+    }
     await this.#markOddTables(writes)
     this.#present = undefined
     await this.#writer.write(block, portions)

@@ -123,7 +123,16 @@ async function rowsOfHeads(
     const names = rows[0]?.fields
     return { table: names?.get('table') ?? '', key: names?.get('key') ?? '', rows: rows.slice(1) }
   }
-  return new Map(heads.map((head) => [head._id, rowsOfHead(head)]))
+  const checked = (head: KeyDocument): RowsOfKey => {
+    try {
+      return rowsOfHead(head)
+    } catch (error) {
+      if (!(error instanceof TypeError)) throw error
+      const what = `the document ${JSON.stringify(head._id)} has another form than a node writes`
+      throw new CorruptStorageError(snapshot.name, what)
+    }
+  }
+  return new Map(heads.map((head) => [head._id, checked(head)]))
 }
 
 /** Throws `STORAGE_CORRUPT` when one of its documents is missing. */

@@ -76,7 +76,7 @@ describe.skipIf(!hasMongo)(`a replica set with users and TLS${MONGO_NOTE}`, () =
       ['node0', 'readWrite'],
       ['reader', 'read'],
     ]) {
-      const roles = ['fruit', 'random', 'foreign', 'former'].map((db) => ({ role, db }))
+      const roles = ['fruit', 'random', 'foreign', 'former', 'damaged'].map((db) => ({ role, db }))
       await admin.db('admin').command({ createUser, pwd: PASSWORD, roles })
     }
   })
@@ -117,6 +117,24 @@ describe.skipIf(!hasMongo)(`a replica set with users and TLS${MONGO_NOTE}`, () =
     await expect(startStorage(addressOf('fruit'), { owner: 'node1' })).rejects.toMatchObject({
       code: 'STORAGE_OTHER_OWNER',
     })
+  })
+
+  it('names a changed document, and writes no block after its rows were dropped', async () => {
+    const storage = await startStorage(addressOf('damaged'))
+    const place = { table: '_sys_current_state_', key: 'current_number' }
+    const commit = (blockNumber: number) => {
+      const rows = [rowOf(1, blockNumber, [['value', String(blockNumber)]])]
+      return storage.commit({ blockNumber, writes: [{ ...place, rows }] })
+    }
+    await commit(0)
+    const rows = admin.db('damaged').collection('rows')
+    await rows.updateOne(place, { $set: { 'rows.0.fields.value': 6 } })
+    await storage.stop()
+    await storage.start()
+    expect(() => storage.select(place.table, place.key)).toThrow(/current_number" has another form/)
+    await rows.drop()
+    await expect(commit(1)).rejects.toMatchObject({ code: 'STORAGE_CORRUPT' })
+    await storage.stop()
   })
 
   it('opens a database of format 1', async () => {

@@ -3,7 +3,9 @@
  * @module
  */
 import { existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { hostname } from 'node:os'
+import { join, resolve } from 'node:path'
+import type { EngineStorage } from '@bcos-ts/protocol/ports'
 import { replaceFile } from '../durable-file.ts'
 import { DataMovedError } from '../errors.ts'
 import type { GroupData } from '../group-data.ts'
@@ -24,9 +26,20 @@ export function setLeftBehind(data: GroupData, isLeft: boolean): void {
   replaceFile(fileOf(data), next.map((line) => `${line}\n`).join(''))
 }
 
-/** Call it with the last block of a started storage. Throws `NODE_DATA_MOVED` when a move has left these blocks behind. */
-export function assertNotMoved(data: GroupData, committedBlock: number | undefined): void {
-  if (committedBlock === undefined) setLeftBehind(data, false)
-  else if (linesOf(data).includes(lineOf(data)))
+const placeOf = (data: GroupData): string => `${resolve(fileOf(data))} on ${hostname()}`
+
+/** Also marks a database on a server, because a standby does not have the file. */
+export async function leaveBehind(data: GroupData, storage: EngineStorage): Promise<void> {
+  setLeftBehind(data, true)
+  await storage.movedBy?.write(placeOf(data))
+}
+
+/** Call it with a started storage. Throws `NODE_DATA_MOVED` when a move has left its blocks behind. */
+export async function assertNotMoved(data: GroupData, storage: EngineStorage): Promise<void> {
+  const mover = storage.movedBy?.read() ?? ''
+  if (storage.committedBlock() === undefined) setLeftBehind(data, false)
+  else if (linesOf(data).includes(lineOf(data))) {
     throw new DataMovedError(lineOf(data), fileOf(data))
+  } else if (mover !== '' && mover !== placeOf(data)) throw new DataMovedError(lineOf(data), mover)
+  if (mover !== '') await storage.movedBy?.write('')
 }

@@ -32,7 +32,7 @@ import { digestOf, RowsDigest } from '../rows-digest.ts'
 import { groupVotes } from '../votes/group-votes.ts'
 import { heightBeforeVoting, latestVotes, waitFor } from '../votes/lost-votes.ts'
 import { votesFolder } from '../votes/vote-file.ts'
-import { assertNotMoved, setLeftBehind } from './left-behind.ts'
+import { assertNotMoved, leaveBehind, setLeftBehind } from './left-behind.ts'
 
 /** A stopped group without encryption, and its next storage. One of the two engines must be `remote`. */
 export interface MoveInit {
@@ -81,7 +81,7 @@ export async function moveGroup(init: MoveInit): Promise<Moved> {
     if (height === undefined) {
       throw new MoveFailedError(groupId, 'it has no blocks yet; just change [storage] in its file')
     }
-    assertNotMoved(init, height)
+    await assertNotMoved(init, storage)
     const archive = openArchive(init.archive, { groupId, cipher: undefined })
     const digest = new RowsDigest()
     try {
@@ -103,7 +103,7 @@ export async function moveGroup(init: MoveInit): Promise<Moved> {
     }
     setLeftBehind({ dataFolder, storage: to }, false)
     init.onCopied()
-    setLeftBehind(init, true)
+    await leaveBehind(init, storage)
     return { height, keys: digest.keys }
   })
 }
@@ -203,6 +203,7 @@ async function assertEqual(init: MoveInit, source: Source, target: TableStorage)
 }
 
 async function keepVotes(init: MoveInit, { votes }: Source, target: EngineStorage): Promise<void> {
+  await target.movedBy?.write('')
   if (target.votes?.replace !== undefined) return target.votes.replace(votes)
   const store = groupVotes(init, target)
   await store.start()

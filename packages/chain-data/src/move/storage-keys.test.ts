@@ -21,6 +21,16 @@ it('has one source of the password', () => {
   )
 })
 
+it.each(['db_tls=true', 'db_ca=ca.crt'])(
+  'keeps TLS on after %s, unless it is switched off',
+  (line) => {
+    const moved = (keys: Record<string, string>) =>
+      withStorage(file('type=mysql', line), 'mysql', { type: 'postgres', keys })
+    expect(moved({})).toBe(file('type=postgres', 'db_tls=true'))
+    expect(moved({ db_tls: 'false' })).toBe(file('type=postgres', 'db_tls=false'))
+  },
+)
+
 it('takes no key to a server of another kind', () => {
   expect(withStorage(OF_MYSQL, 'mysql', { type: 'postgres', keys: { db_name: 'b' } })).toBe(
     file('type=postgres', 'db_name=b', 'archive=old'),

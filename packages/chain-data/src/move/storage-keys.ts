@@ -1,6 +1,8 @@
 import { type ByteText, utf8ToText } from '@bcos-ts/common'
 import { withKeys } from '@bcos-ts/protocol/ini'
 
+const TLS = /^\s*db_(?:tls[ \t]*=[ \t]*(?:true|1)|(?:ca|cert)[ \t]*=[ \t]*\S)/im
+
 /** Where a group moves to. */
 export interface StorageChoice {
   /** `embedded`, or a value of `storage.type`. */
@@ -11,7 +13,7 @@ export interface StorageChoice {
 
 /**
  * `group.N.ini` with another storage. Keys that are not given keep their values, unless they are those of another kind
- * of server. `system` is the kind of the present server.
+ * of server; TLS then stays on. `system` is the kind of the present server.
  */
 export function withStorage(
   text: ByteText,
@@ -28,7 +30,12 @@ export function withStorage(
     return hasPassword && key.startsWith('db_passwd')
   }
   const kept = text.split('\n').filter((line) => !isOutdated(line))
-  const values = Object.entries({ type: type === 'embedded' ? 'rocksdb' : type, ...keys })
+  const losesTls = type !== 'embedded' && TLS.test(text) && !TLS.test(kept.join('\n'))
+  const values = Object.entries({
+    type: type === 'embedded' ? 'rocksdb' : type,
+    ...(losesTls && { db_tls: 'true' }),
+    ...keys,
+  })
   const encoded = values.map(([key, value]) => [key, utf8ToText(value)] as const)
   return withKeys(kept.join('\n'), 'storage', Object.fromEntries(encoded))
 }

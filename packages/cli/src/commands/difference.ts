@@ -33,6 +33,7 @@ export function addDifference({ program, terminal, action }: CommandContext): vo
         const difference = readDifference(own.dataFolder, height, own.encryption?.entries)
         if (difference === undefined) {
           terminal.print(`No block of group ${groupId} is reported to have another result here.`)
+          if (options.with !== undefined) terminal.print('Without a report, no rows are compared.')
           return EXIT_OK
         }
         terminal.print(differenceText(terminal, difference))

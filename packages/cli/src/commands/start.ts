@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
-import { startNode, waitAsStandby } from '@bcos-ts/node'
+import { startAsStandby, startNode } from '@bcos-ts/node'
 import {
   HEAP_GROWTH,
   LESS_INLINING,
@@ -18,6 +18,7 @@ interface StartOptions {
 }
 
 export function addStart({ program, terminal, clock, action }: CommandContext): void {
+  const say = (text: string): void => terminal.print(`[${localTime(clock.nowMs())}] ${text}`)
   program
     .command('start')
     .description('start a node and run until SIGINT or SIGTERM')
@@ -32,15 +33,15 @@ export function addStart({ program, terminal, clock, action }: CommandContext): 
         setFlagsFromString(LESS_INLINING)
         // Ignores the end of the terminal when it runs in the background, because Node.js resets the effect of nohup.
         if (!process.stdout.isTTY) process.on('SIGHUP', () => {})
-        if (standby === true) {
-          await waitAsStandby(config, (reason) =>
-            terminal.print(`[${localTime(clock.nowMs())}] Standby: ${reason}`),
-          )
+        const start = () => {
+          // Scripts wait for these texts (protocol/files §5).
+          say('Initializing...')
+          return startNode(resolve(config), { parts, hasStandby: standby === true })
         }
-        // Scripts wait for this text (protocol/files §5).
-        terminal.print(`[${localTime(clock.nowMs())}] Initializing...`)
-        const node = await startNode(resolve(config), { parts })
-        terminal.print(`[${localTime(clock.nowMs())}] The FISCO-BCOS is running...`)
+        const node = await (standby === true
+          ? startAsStandby(config, start, (reason) => say(`Standby: ${reason}`))
+          : start())
+        say('The FISCO-BCOS is running...')
         const isOver = new AbortController()
         const failure = await Promise.race([node.failure, stopSignal(isOver.signal)])
         // Listeners of an IPC channel would keep this process alive.
@@ -50,7 +51,7 @@ export function addStart({ program, terminal, clock, action }: CommandContext): 
           reportError(terminal, failure, false)
           return EXIT_FAILURE
         }
-        terminal.print(`[${localTime(clock.nowMs())}] FISCO-BCOS program exit normally.`)
+        say('FISCO-BCOS program exit normally.')
         return EXIT_OK
       }),
     )

@@ -109,6 +109,7 @@ class TableBlockStore implements BlockStore {
     this.#rules = rules
     this.#first = Number(this.#value(Name.currentState, FIRST_BLOCK) ?? 1)
     const number = Number(this.#value(Name.currentState, Counter.number) ?? Number.NaN)
+    if (Number.isNaN(number)) throw new CorruptChainError('its height is missing')
     const decoded = this.#decoded(number)
     if (decoded === undefined) throw new CorruptChainError(`block ${number} is missing`)
     this.#head = { header: decoded.block.header, hash: decoded.hash }

@@ -27,6 +27,14 @@ describe('files of a real chain', () => {
     expect(config.warnings).toEqual([])
   })
 
+  it.each(['db_ip=mongodb://app:S3CRET@host', 'db_passwd S3CRET', 'db_passwd:S3CRET'])(
+    'the error for %s has no password',
+    (line) => {
+      const parse = () => parseGroupConfig(`[storage]\ntype=mongodb\ndb_name=a\n${line}`, 'g.ini')
+      expect(parse).toThrow(/^(?!.*S3CRET).*\*\*\*/s)
+    },
+  )
+
   it('group.1.ini is read without a warning, for it says what is usual', () => {
     const config = parseGroupConfig(recorded('group.1.ini'), 'group.1.ini')
     expect(config.pool).toEqual({

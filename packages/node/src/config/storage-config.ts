@@ -34,6 +34,10 @@ export function readStorage(ini: IniFile): StorageConfig {
 }
 
 function readDatabase(ini: IniFile, system: DatabaseConfig['system']): DatabaseConfig {
+  const host = ini.entry('storage.db_ip')
+  if (host !== undefined && /[@/]/.test(host.value.replace(/^\/[^@]*$/, ''))) {
+    throw ini.invalid({ ...host, value: '***' }, 'host names or addresses, not an URL')
+  }
   const retries = ini.integer('storage.max_retry', RETRIES_DEFAULT, { min: 0, max: 1_000_000 })
   return {
     system,

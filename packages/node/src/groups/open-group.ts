@@ -1,7 +1,6 @@
 import { performance } from 'node:perf_hooks'
 import {
   assertNoFormerNode,
-  assertNotMoved,
   backupStream,
   differenceKeeper,
   GroupBackups,
@@ -80,7 +79,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
   ]
   await startAll(disk.slice(0, -1))
   try {
-    assertNotMoved({ ...init, storage: parts.storage }, storage.committedBlock())
+    await opened.assertNotMoved()
     // Must be read before the genesis is written, because a new group has no blocks.
     const knownBlock = opened.readKnownBlock()
     const { store, ...chain } = await openExecution(

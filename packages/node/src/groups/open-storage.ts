@@ -3,6 +3,7 @@
  * @module
  */
 import {
+  assertNotMoved,
   assertStorage,
   databaseOf,
   groupVotes,
@@ -31,6 +32,7 @@ export interface OpenStorage {
   readonly votes: VoteStore & Startable
   /** The highest block that it ever had, after its start; `undefined` for a new one. */
   readonly readKnownBlock: () => number | undefined
+  readonly assertNotMoved: () => Promise<void>
   readonly rowsOf: NonNullable<GroupService['rowsOf']>
   readonly prefetcher?: RowPrefetcher | undefined
   /** Of a storage where a read costs a round trip. */
@@ -66,6 +68,7 @@ export function openStorage(
     votes:
       components.voteStore?.(settings) ??
       groupVotes({ ...settings, self, encryption }, storageKind === 'function' ? undefined : inner),
+    assertNotMoved: () => assertNotMoved({ dataFolder, storage: engine }, inner),
     rowsOf: (table: string, from: string) => rowsOf(inner, table, from),
     readKnownBlock: () =>
       inner.knownBlock === undefined ? inner.committedBlock() : inner.knownBlock(),

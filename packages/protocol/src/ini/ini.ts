@@ -163,7 +163,10 @@ function readEntry(
   { file, line, section }: { file: string; line: number; section: string },
 ): IniEntry {
   const at = content.indexOf('=')
-  if (at < 1) throw new ConfigSyntaxError(file, line, `expected key=value, found "${content}"`)
+  if (at < 1) {
+    const shown = content.replace(/(passw|secret|token|_key|pin)(\w*)\W.*/is, '$1$2 ***')
+    throw new ConfigSyntaxError(file, line, `expected key=value, found "${shown}"`)
+  }
   const key = content.slice(0, at).trim()
   return { section, key, value: content.slice(at + 1).trim(), line }
 }

@@ -77,6 +77,9 @@ export function readCredentials(system: string, address: DatabaseAddress): Crede
   }
   const pem = (what: string, file: string): string => {
     const text = read(what, file)
+    if (/^(?:-----BEGIN |Proc-Type: 4,)ENCRYPTED/m.test(text)) {
+      throw refusal(`its ${what} ${file} has a passphrase; remove it with "openssl pkey"`)
+    }
     if (text.includes('-----BEGIN ')) return text
     throw refusal(`its ${what} ${file} is not in the PEM format; convert it with openssl`)
   }
@@ -84,7 +87,8 @@ export function readCredentials(system: string, address: DatabaseAddress): Crede
   if (passwordFile !== undefined) [password] = read('password file', passwordFile).split(/\r?\n/)
   else if (passwordVariable !== undefined) password = env[passwordVariable]
   if (password === undefined) {
-    throw refusal(`the environment variable ${passwordVariable} for its password is not set`)
+    // The name may be the password itself.
+    throw refusal('the environment variable for its password (db_passwd_env) is not set')
   }
   return {
     password,

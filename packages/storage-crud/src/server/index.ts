@@ -26,7 +26,7 @@ export {
   type ServerWrite,
   TERM_MS,
 } from './server-database.ts'
-export { serverEngine, type ServerEngineInit } from './server-engine.ts'
+export { noteHeight, serverEngine, type ServerEngineInit } from './server-engine.ts'
 export {
   createServerStorage,
   type ServerKind,

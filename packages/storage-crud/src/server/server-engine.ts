@@ -3,11 +3,14 @@ import { dirname, join } from 'node:path'
 import { silentLogger } from '@bcos-ts/common'
 import { DEFAULT_RULES } from '@bcos-ts/protocol'
 import type { StorageEngine, StorageReader } from '@bcos-ts/protocol/ports'
+import { HeadFile } from '../drivers/head-file.ts'
 import { StorageNotOpenError } from '../errors.ts'
-import { addressIn, databaseNameOf } from './address.ts'
+import { addressIn, databaseNameOf, type DatabaseState } from './address.ts'
 import { DatabaseClient } from './database-client.ts'
 import { serverSnapshot } from './server-snapshot.ts'
 import { createServerStorage, type ServerKind, type ServerStorageInit } from './server-storage.ts'
+
+const HEAD_FILE = 'sql.head'
 
 /** A database for one group of one node. The rest comes from the place at which the engine is opened. */
 export type ServerEngineInit = Omit<ServerStorageInit, 'logger' | 'onWriteFailure' | 'headFile'>
@@ -25,13 +28,24 @@ export function serverEngine(kind: ServerKind, init: ServerEngineInit): StorageE
       mkdirSync(dirname(path), { recursive: true })
       return createServerStorage(kind, {
         ...init,
-        headFile: join(dirname(path), 'sql.head'),
+        headFile: join(dirname(path), HEAD_FILE),
         logger: logger.child('STORAGE'),
         onWriteFailure,
       })
     },
     openReader: () => serverReader(kind, init),
   }
+}
+
+/** For a process that waits for a database: its engine then notices at its start that blocks were lost. Returns `state`. */
+export function noteHeight(dataFolder: string, state: DatabaseState): DatabaseState {
+  const head = new HeadFile(join(dataFolder, HEAD_FILE))
+  head.read()
+  if (state.height === undefined || state.height <= head.block) return state
+  mkdirSync(dataFolder, { recursive: true })
+  head.start(state.height)
+  head.stop()
+  return state
 }
 
 function serverReader(kind: ServerKind, init: ServerEngineInit): StorageReader {

@@ -67,7 +67,7 @@ export interface ServerStorageInit extends DatabaseAddress {
 }
 
 /** Tables in a database server, and the votes of the node beside them. */
-export interface ServerStorage extends TableStorage, Pick<EngineStorage, 'rowsOf'> {
+export interface ServerStorage extends TableStorage, Pick<EngineStorage, 'rowsOf' | 'movedBy'> {
   prefetch(keys: readonly TableKey[]): void
   /** The highest block that was ever committed, as far as `headFile` knows. */
   knownBlock?(): number | undefined
@@ -87,6 +87,7 @@ const RETRY_FOR_MS = 15_000
 const VOTES = 'votes'
 /** The record with the last block that the node had when its votes were lost. Empty without a loss. */
 const LOST = 'lost votes'
+const MOVED_BY = 'moved by'
 
 /** The tables in a database of that system. */
 export function createServerStorage(
@@ -289,6 +290,11 @@ class ServerTables implements ServerStorage {
     for await (const batch of batchesOf(rows)) {
       this.#take(await this.#open.call('rewrite', packRows(batch)))
     }
+  }
+
+  readonly movedBy = {
+    read: (): string => fromUtf8(this.#open.callNow('readRecord', MOVED_BY) ?? EMPTY_BYTES),
+    write: (place: string): Promise<void> => this.#open.call('writeRecord', MOVED_BY, utf8(place)),
   }
 
   readonly votes: ServerStorage['votes'] = {
