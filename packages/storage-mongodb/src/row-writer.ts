@@ -126,12 +126,15 @@ export class RowWriter {
     if (deleted.length > 0) await this.#rows.deleteMany({ _id: { $in: deleted } }, { session })
     if (inserted.length > 0) await this.#rows.insertMany(inserted, options)
     if (replaced.length === 0) return
-    await this.#rows.bulkWrite(
+    const { matchedCount } = await this.#rows.bulkWrite(
       replaced.map((replacement) => ({
         replaceOne: { filter: { _id: replacement._id }, replacement },
       })),
       options,
     )
+    if (matchedCount < replaced.length) {
+      throw new CorruptStorageError(this.#connection.name, 'its rows were deleted or dropped')
+    }
   }
 
   /** Removes all rows. Only for a database whose state says that they belong to no block. */
