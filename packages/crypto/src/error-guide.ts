@@ -42,7 +42,7 @@ const GUIDE = {
     evidence:
       '`the certificate "…" is not trusted: …` names the invalid certificate and the reason.',
     remedy:
-      '`bcos-ts cert show FILE` shows dates and issuers. Expired: issue it again from the agency. Unknown issuer: use the `ca.crt` of this chain.',
+      '`bcos-ts cert show FILE` shows dates and issuers. Expired: issue it again from the agency. Unknown issuer: use the `ca.crt` of this chain. Empty SM2 id: let OpenSSL 3 sign it with `-sigopt distid:1234567812345678`.',
   },
   CRYPTO_CIPHER: {
     cause: 'The data cannot be decrypted, because the key is wrong or the data are damaged.',

@@ -180,9 +180,19 @@ export class CertificateChainError extends CryptoError<
   { readonly reason: ChainFailure; readonly subject: string }
 > {
   override readonly name = 'CertificateChainError'
-  constructor(reason: ChainFailure, subject: string) {
-    super('CRYPTO_CERTIFICATE_CHAIN', `the certificate "${subject}" is not trusted: ${reason}`, {
+  /** The cause and the remedy, where they are known. */
+  readonly advice?: string
+  /** `name` is the subject as people read it. */
+  constructor(
+    reason: ChainFailure,
+    subject: string,
+    said?: { readonly name: string; readonly advice?: string | undefined },
+  ) {
+    const { name = subject, advice } = said ?? {}
+    const why = advice === undefined ? reason : `${reason}: ${advice}`
+    super('CRYPTO_CERTIFICATE_CHAIN', `the certificate "${name}" is not trusted: ${why}`, {
       details: { reason, subject },
     })
+    if (advice !== undefined) this.advice = advice
   }
 }

@@ -87,6 +87,17 @@ export function sm2Z(publicKey: Uint8Array): Uint8Array {
   return sm3.create().update(Z_HEAD).update(publicKey).digest()
 }
 
+/** Whether r || s is valid with an empty user id, which OpenSSL 3.0 uses by default. Only to explain a refusal. */
+export function isSignedWithoutId(
+  signature: Uint8Array,
+  message: Uint8Array,
+  publicKey: Uint8Array,
+): boolean {
+  const curve = Z_HEAD.subarray(2 + SM2_USER_ID.length)
+  const z = sm3(concatBytes(Uint8Array.of(0, 0), curve, publicKey))
+  return verifySm2Digest(signature, sm3(concatBytes(z, message)), publicKey)
+}
+
 /** Validates the secret key. d = n-1 has no inverse of 1 + d (§6.1). */
 export function assertSm2SecretKey(secretKey: Uint8Array): void {
   if (secretKey.length !== 32) {

@@ -6,7 +6,7 @@ import {
   type Startable,
   type Timers,
 } from '@bcos-ts/common'
-import { type Certificate, certificatesFromPem } from '@bcos-ts/crypto/certificate'
+import { type Certificate, certificatesFromPem, nameText } from '@bcos-ts/crypto/certificate'
 import type { CertificateSet, NodeFiles } from './node-files.ts'
 
 const DAY_MS = 86_400_000
@@ -32,7 +32,7 @@ export function certificateWatch(
       if (leftMs > NOTICE_MS) continue
       const day = new Date(notAfterMs).toISOString().slice(0, 10)
       logger.warn(leftMs > 0 ? 'A certificate expires soon' : 'A certificate has expired', {
-        subject: subject.oneLine,
+        subject: nameText(subject),
         day,
         remedy: 'bcos-ts cert renew',
       })

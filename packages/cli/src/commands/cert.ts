@@ -1,4 +1,4 @@
-import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
+import { certificatesOfFile } from '@bcos-ts/crypto/certificate'
 import {
   describeCertificate,
   describeChain,
@@ -6,7 +6,7 @@ import {
   renewCertificates,
   writeChain,
 } from '@bcos-ts/provision'
-import { fieldsOf, readText, type Terminal, UsageError, utcTime } from '@bcos-ts/shell'
+import { fieldsOf, readBytes, type Terminal, UsageError, utcTime } from '@bcos-ts/shell'
 import type { Command } from 'commander'
 import type { CommandContext } from './context.ts'
 import { daysOf } from './options.ts'
@@ -17,10 +17,12 @@ export function addCert({ program, terminal, clock }: CommandContext): void {
   addRenew(cert, terminal)
   cert
     .command('show')
-    .description('show the certificates of a PEM file, and whether they form a chain')
+    .description(
+      'show the certificates of a file (PEM, DER, base64 or PKCS#7), and whether they form a chain',
+    )
     .argument('<file>', 'ca.crt, node.crt, …')
     .action(async (file: string) => {
-      const certificates = certificatesFromPem(await readText(file))
+      const certificates = certificatesOfFile(await readBytes(file))
       for (const [index, one] of certificates.entries()) {
         const position = ['certificate', String(index + 1)] as const
         terminal.print(fieldsOf(terminal, [position, ...describeCertificate(one)]))

@@ -7,10 +7,10 @@ import { type Clock, isBcosError, messageOf } from '@bcos-ts/common'
 import {
   type Certificate,
   certificatesFromPem,
-  ecVerifiers,
+  nameText,
   verifyChain,
 } from '@bcos-ts/crypto/certificate'
-import { rsaVerifier } from '@bcos-ts/crypto/node'
+import { allVerifiers as verifiers } from '@bcos-ts/crypto/node'
 import type { Credentials } from '@bcos-ts/secure-link'
 import { failed, type Finding, ok, warning, wrong } from './finding.ts'
 
@@ -53,9 +53,8 @@ function checkChain(check: string, set: Credentials, clock: Clock): Finding {
   try {
     const [leaf, ...intermediates] = certificatesFromPem(set.certificate)
     const trust = certificatesFromPem(set.ca)
-    const verifiers = [...ecVerifiers, rsaVerifier]
     const chain = verifyChain(leaf, { intermediates, trust, verifiers, atMs: clock.nowMs() })
-    return ok(check, `${chain.length} certificates lead to ${trust[0].subject.oneLine}`)
+    return ok(check, `${chain.length} certificates lead to ${nameText(trust[0].subject)}`)
   } catch (error) {
     if (!isBcosError(error, 'CRYPTO_CERTIFICATE_CHAIN')) return failed(check, error)
     return wrong(
@@ -80,7 +79,7 @@ function checkDates(name: string, set: Credentials, clock: Clock): Finding[] {
 const RENEW = 'Renew it with the authority that issued it, and restart.'
 
 function whose({ subject }: Certificate): string {
-  return `the certificate ${subject.oneLine}`
+  return `the certificate ${nameText(subject)}`
 }
 
 function day({ notAfterMs }: Certificate): string {

@@ -23,6 +23,7 @@ export {
   certificatesToPem,
   parseCertificate,
 } from './certificate.ts'
+export { certificatesOfFile, pemOfFile } from './certificate-file.ts'
 export {
   authorityKeyIdentifier,
   type BasicConstraints,
@@ -43,7 +44,13 @@ export {
   type LeafRole,
 } from './issue.ts'
 export { type CertificateInit, makeCertificate } from './make.ts'
-export { type DistinguishedName, encodeName, type NameAttribute, type NameInit } from './name.ts'
+export {
+  type DistinguishedName,
+  encodeName,
+  type NameAttribute,
+  type NameInit,
+  nameText,
+} from './name.ts'
 export {
   type CertificateSigner,
   type CertificateVerifier,

@@ -216,6 +216,8 @@ describe.each(['secp256k1', 'sm2'] as const)('a chain on %s', (curve) => {
     for (const random of [high, low]) {
       const { certificate } = issueChainCa('c', keyOf(curve, 1), { fromMs: FROM_MS, random })
       expect(certificate.serialNumber).toBeGreaterThan(0n)
+      // check_node_config.sh of 2.x needs 20 bytes.
+      expect(certificate.serialNumber.toString(16)).toMatch(/^[4-7][0-9a-f]{39}$/)
     }
   })
 })

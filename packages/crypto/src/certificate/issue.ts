@@ -19,7 +19,7 @@ import { type CertificateSigner, ecSigner } from './signer.ts'
 const ORGANIZATION = 'fisco-bcos'
 const DAYS = 36_500
 const DAY_MS = 86_400_000
-const SERIAL_BYTES = 8
+const SERIAL_BYTES = 20
 
 /** Validity of a certificate. */
 export interface IssueOptions {
@@ -53,9 +53,10 @@ interface Contents {
   readonly extensions: readonly Extension[]
 }
 
+/** Always of 20 bytes, like those of OpenSSL: scripts of 2.x cut fixed lines from the text form of a certificate. */
 function positiveSerial(random: RandomSource): bigint {
-  const serial = BigInt.asUintN(63, bytesToBigInt(random.bytes(SERIAL_BYTES)))
-  return serial === 0n ? 1n : serial
+  const bits = 8 * SERIAL_BYTES - 2
+  return (1n << BigInt(bits)) | BigInt.asUintN(bits, bytesToBigInt(random.bytes(SERIAL_BYTES)))
 }
 
 function issue(

@@ -2,7 +2,7 @@
  * Distinguished names (RFC 5280 §4.1.2.4).
  * @module
  */
-import { bytesToText, fromUtf8 } from '@bcos-ts/common'
+import { bytesToText, fromUtf8, textOfFile, textToBytes, utf8 } from '@bcos-ts/common'
 import type { DistinguishedName, NameAttribute } from '@bcos-ts/common/crypto'
 import { OID } from '../der/oid.ts'
 import { DerReader } from '../der/read.ts'
@@ -91,4 +91,19 @@ export function readName(reader: DerReader): DistinguishedName {
     oneLine,
     der: whole,
   }
+}
+
+/** The one-line form for people: `/O=茶厂/CN=node`, where `oneLine` has escaped bytes. Control characters stay escaped. */
+export function nameText({ attributes }: DistinguishedName): string {
+  return attributes
+    .map(({ oid, text }) => `/${SHORT_NAMES[oid] ?? oid}=${decodedOnce(text)}`)
+    .join('')
+    .replaceAll(/[\p{C}\p{Zl}\p{Zp}]/gu, (one) => escapeBytes(utf8(one)))
+}
+
+/** Older authorities put GBK or UTF-8 into strings of Latin-1, and so does OpenSSL without `-utf8`. */
+function decodedOnce(text: string): string {
+  if (!/^[ -\u00ff]*$/.test(text)) return text
+  const decoded = textOfFile(textToBytes(text))
+  return decoded.includes('\uFFFD') ? text : decoded
 }

@@ -9,8 +9,8 @@ import * as der from '../der/write.ts'
 import { sha256 } from '../hash.ts'
 import { type EcKeyPair, encodeSpki } from '../key-file/ec-key.ts'
 import { portableEcdsa } from '../secp256k1.ts'
-import { portableSm2 } from '../sm2.ts'
-import type { CertificateKey } from './certificate.ts'
+import { isSignedWithoutId, portableSm2, SM2_USER_ID } from '../sm2.ts'
+import type { Certificate, CertificateKey } from './certificate.ts'
 
 /** Signs certificates with the key of an authority. For RSA keys see `@bcos-ts/crypto/node`. */
 export interface CertificateSigner {
@@ -74,3 +74,14 @@ const sm2Verifier: CertificateVerifier = {
 
 /** The algorithms of EC chains, in portable code. */
 export const ecVerifiers: readonly CertificateVerifier[] = [ecdsaVerifier, sm2Verifier]
+
+/** Why the signature of an issuer is not accepted, if that is known. */
+export function signatureAdvice(
+  certificate: Certificate,
+  { key }: Certificate,
+): string | undefined {
+  const rs = signatureFromDer(certificate.signature)
+  if (rs === undefined || key.kind !== 'ec' || key.curve !== 'sm2') return undefined
+  if (!isSignedWithoutId(rs, certificate.tbs, key.publicKey)) return undefined
+  return `it is signed with the empty SM2 id, as OpenSSL 3 does by default, but nodes and SDKs need the standard id; sign it with -sigopt distid:${SM2_USER_ID}`
+}

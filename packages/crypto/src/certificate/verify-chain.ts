@@ -4,7 +4,8 @@ import { type ChainFailure, CertificateChainError } from '../errors.ts'
 import type { Certificate } from './certificate.ts'
 import { readPurposes } from './extension.ts'
 import { permitsNames } from './name-constraints.ts'
-import { type CertificateVerifier, ecVerifiers } from './signer.ts'
+import { nameText } from './name.ts'
+import { type CertificateVerifier, ecVerifiers, signatureAdvice } from './signer.ts'
 
 /** Maximum length. Chains of 2.x have three levels. */
 const CHAIN_LENGTH_MAX = 8
@@ -34,7 +35,7 @@ export interface ChainOptions {
   /** Time at which the chain must be valid, in milliseconds since 1970. Not checked when absent. */
   readonly atMs?: number
   /**
-   * Signature algorithms to accept. Add `rsaVerifier` of `@bcos-ts/crypto/node` for RSA.
+   * Signature algorithms to accept. `allVerifiers` of `@bcos-ts/crypto/node` has RSA and other curves too.
    * @default ecVerifiers
    */
   readonly verifiers?: readonly CertificateVerifier[]
@@ -81,11 +82,14 @@ function complete(
     }
   }
   if (fault !== undefined) throw fault
-  return fail('bad-signature', current)
+  const named = [...search.trust, ...(search.intermediates ?? [])].find((one) =>
+    equalBytes(one.subject.der, current.issuer.der),
+  )
+  return fail('bad-signature', current, named && signatureAdvice(current, named))
 }
 
-function fail(reason: ChainFailure, certificate: Certificate): never {
-  throw new CertificateChainError(reason, certificate.subject.oneLine)
+function fail(reason: ChainFailure, { subject }: Certificate, advice?: string): never {
+  throw new CertificateChainError(reason, subject.oneLine, { name: nameText(subject), advice })
 }
 
 function isSame(a: Certificate, b: Certificate): boolean {

@@ -14,14 +14,20 @@ import { type EcKeyPair, ecKeyPair } from './ec-key.ts'
 
 const DIGITS = 64
 const BASE64_TEXT = /^[A-Za-z0-9+/]{80,}={0,2}$/
+/** 32 bytes, or 33 that begin with zero. */
+const BASE64_KEY = /^(?:[A-Za-z0-9+/]{43}=|A[I-P][A-Za-z0-9+/]{42})$/
 
 /**
- * The bytes of a key in 64 hexadecimal digits, in decimal digits, or in base64 of hexadecimal digits. Returns
+ * The bytes of a key in 64 hexadecimal digits, in decimal digits, or in base64 of its bytes or digits. Returns
  * `undefined` for other text. Throws `CRYPTO_INVALID_KEY` for a number with missing digits.
  */
 export function secretKeyOfText(text: string): Uint8Array | undefined {
   const digits = text.trim().replace(/^(["'])(.*)\1$/, '$2')
-  const hex = digits.replace(/^0x/i, '')
+  // OpenSSL prints bytes with colons, on several lines. Java puts a zero byte before a number with its top bit set.
+  const hex = digits
+    .replace(/^0x/i, '')
+    .replaceAll(/[\s:]/g, '')
+    .replace(/^00(?=[0-9a-f]{64}$)/i, '')
   if (isHex(hex, DIGITS / 2)) return fromHex(hex)
   // The decimal form has more than 64 digits unless the key starts with about fifty zero bits.
   if (/^\d{65,78}$/.test(digits) && BigInt(digits) < 2n ** 256n) {
@@ -36,6 +42,9 @@ export function secretKeyOfText(text: string): Uint8Array | undefined {
       'secret',
       `it has ${hex.length} hexadecimal digits instead of ${DIGITS}; ${advice}`,
     )
+  }
+  if (BASE64_KEY.test(digits) && !/^[0-9a-f]+$/i.test(digits)) {
+    return fromBase64(digits).slice(-DIGITS / 2)
   }
   if (!BASE64_TEXT.test(digits)) return undefined
   const inner = bytesToText(fromBase64(digits)).replace(/^0x/i, '')

@@ -6,6 +6,7 @@ import { concatBytes, equalBytes } from '@bcos-ts/common'
 import { type Curve, curveOid, publicKeyOf } from '../curve.ts'
 import { OID } from '../der/oid.ts'
 import { DerReader } from '../der/read.ts'
+import { TAG } from '../der/tag.ts'
 import * as der from '../der/write.ts'
 import { InvalidKeyError, UnsupportedError } from '../errors.ts'
 import { readCurve, readPoint } from './ec-parameters.ts'
@@ -49,6 +50,8 @@ const OTHER_KEYS: Readonly<Record<string, string>> = {
 function readAlgorithm(reader: DerReader): Curve {
   const algorithm = reader.sequence()
   const name = algorithm.oid()
+  // Some national libraries name the curve as the algorithm.
+  if (name === OID.sm2) return 'sm2'
   if (name !== OID.ecPublicKey) {
     const shown = OTHER_KEYS[name] ?? name
     throw new UnsupportedError(
@@ -90,7 +93,9 @@ export function decodeSec1(bytes: Uint8Array, outer?: Curve): EcKeyPair {
   const body: DerReader = file.sequence()
   file.end()
   if (body.count() !== 1) body.fail('unknown version')
-  const scalar = body.octets()
+  // Java writes a zero before a number with its top bit set, and some of its libraries write an INTEGER.
+  const { content } = body.element(body.nextTag === TAG.integer ? TAG.integer : TAG.octetString)
+  const scalar = content.length === 33 && content[0] === 0 ? content.subarray(1) : content
   const parameters = body.optional(0)
   const inner = parameters === undefined ? undefined : readCurve(parameters)
   const curve = inner ?? outer
@@ -123,4 +128,11 @@ export function decodePkcs8(bytes: Uint8Array): EcKeyPair {
   const curve = readAlgorithm(body)
   // Ignores attributes and a second public key at the end.
   return decodeSec1(body.octets(), curve)
+}
+
+/** Reads PKCS#8 or SEC 1. Programs put each under the label of the other. */
+export function decodePrivateKey(bytes: Uint8Array): EcKeyPair {
+  const body = new DerReader(bytes, 'private key').sequence()
+  body.count()
+  return body.nextTag === TAG.sequence ? decodePkcs8(bytes) : decodeSec1(bytes)
 }

@@ -1,9 +1,11 @@
 import { bytesToBigInt, fromHex, isBcosError, toHex, utf8 } from '@bcos-ts/common'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { outsideFile } from '../../test/outside-files.ts'
 import vectors from '../../vectors/key-files-of-tools.json' with { type: 'json' }
 import type { Curve } from '../curve.ts'
-import { fromBase64, toBase64 } from '../der/pem.ts'
+import { encodePem, fromBase64, toBase64 } from '../der/pem.ts'
+import * as der from '../der/write.ts'
 import { guomiSuite } from '../guomi.ts'
 import { standardSuite } from '../standard.ts'
 import {
@@ -11,6 +13,7 @@ import {
   ecKeyPair,
   encodePkcs12,
   encodePkcs8,
+  encodeSec1,
   type KeyFileOptions,
   openKeyFile,
   privateKeyToPem,
@@ -185,5 +188,35 @@ describe('files that cannot be used say what they are', () => {
       }
     })
     fc.assert(property, { seed: 7, numRuns: 500 })
+  })
+})
+
+describe('further forms of one key', () => {
+  const key = openKeyFile(outsideFile('sm2.key')).open()
+  const hex = toHex(key.secretKey)
+  const sm2 = der.oid('1.2.156.10197.1.301')
+  const sec1 = (scalar: Uint8Array): Uint8Array =>
+    der.sequence(der.integer(1), scalar, der.explicit(0, sm2))
+
+  it.each([
+    ['digits after the zero byte of Java', utf8(`00${hex}`)],
+    [
+      'digits as OpenSSL prints them',
+      utf8(`00:${hex.replaceAll(/(..)(?=.)/g, '$1:').replace(/.{42}/, '$&\n    ')}`),
+    ],
+    ['its bytes in base64', utf8(toBase64(key.secretKey))],
+    ['SEC1 under the label of PKCS#8', utf8(encodePem('PRIVATE KEY', encodeSec1(key)))],
+    ['PKCS#8 under the label of SEC1', utf8(encodePem('EC PRIVATE KEY', encodePkcs8(key)))],
+    ['SEC1 in base64', utf8(toBase64(encodeSec1(key)))],
+    ['PKCS#8 in digits', utf8(toHex(encodePkcs8(key)))],
+    ['SEC1 with 33 bytes', sec1(der.octetString(fromHex(`00${hex}`)))],
+    ['SEC1 with an INTEGER', sec1(der.integer(bytesToBigInt(key.secretKey)))],
+    [
+      'PKCS#8 with SM2 as its algorithm',
+      der.sequence(der.integer(0), der.sequence(sm2), der.octetString(encodeSec1(key))),
+    ],
+    ['PKCS#12 with SM4 and SM3', outsideFile('sm2.p12')],
+  ])('%s', (_, bytes) => {
+    expect(openKeyFile(bytes, { curve: 'sm2' }).open('word')).toEqual(key)
   })
 })

@@ -1,4 +1,4 @@
-import { textOfFile } from '@bcos-ts/common'
+import { fromHex, textOfFile } from '@bcos-ts/common'
 import type { Curve } from '../curve.ts'
 import { fromBase64 } from '../der/pem.ts'
 import { TAG } from '../der/tag.ts'
@@ -9,7 +9,7 @@ import {
   WrongPasswordError,
 } from '../errors.ts'
 import { bareKeyPair, jsonKeyPair, secretKeyOfText } from './bare-key.ts'
-import { decodePkcs8, decodeSec1, type EcKeyPair } from './ec-key.ts'
+import { decodePkcs8, decodePrivateKey, type EcKeyPair } from './ec-key.ts'
 import { isEncryptedPem, privateKeyFromPem } from './pem-key.ts'
 import { decodePkcs12, decryptPrivateKeyInfo } from './pkcs12.ts'
 import { cryptoOf, openWeb3KeyStore } from './web3-keystore.ts'
@@ -51,7 +51,7 @@ const JAVA_KEY_STORES: ReadonlySet<string> = new Set(['254,237,254,237', '206,20
 
 /**
  * Detects the format of a private key file by its content: all PEM forms of OpenSSL, PKCS#12, DER, a number in digits,
- * the JSON of WeBASE, and key stores of Ethereum tools, as UTF-8 or UTF-16 text. Throws `CRYPTO_INVALID_PEM` for
+ * the JSON of WeBASE, and key stores of Ethereum tools, in any encoding. Throws `CRYPTO_INVALID_PEM` for
  * unknown formats, `CRYPTO_INVALID_KEY` for damaged JSON or numbers, and `CRYPTO_UNSUPPORTED` for known formats that
  * cannot be read.
  */
@@ -66,7 +66,7 @@ export function openKeyFile(bytes: Uint8Array, { curve }: KeyFileOptions = {}): 
   const text = textOfFile(bytes)
   if (text.trim() === '') throw new InvalidPemError('the file is empty')
   if (text.includes('-----BEGIN ')) return ofPem(text)
-  return ofJson(text, curve) ?? ofNumber(text, curve) ?? ofBase64(text) ?? fail()
+  return ofJson(text, curve) ?? ofHexDer(text) ?? ofNumber(text, curve) ?? ofBase64(text) ?? fail()
 }
 
 function fail(): never {
@@ -91,16 +91,15 @@ function ofPem(text: string): KeyFile {
 /** The first element identifies the structure: a version, or the encryption algorithm. */
 function ofDer(der: Uint8Array): KeyFile {
   const contentAt = (der[1] ?? 0) > 0x80 ? 2 + ((der[1] ?? 0) & 0x7f) : 2
-  const [tag, , version, next] = der.subarray(contentAt, contentAt + 4)
+  const [tag, , version] = der.subarray(contentAt, contentAt + 4)
   if (tag === TAG.sequence) {
     return encrypted('der', 'encrypted private key', (password) =>
       decodePkcs8(decryptPrivateKeyInfo(der, password)),
     )
   }
-  if (version === 0 || (version === 1 && next === TAG.sequence)) {
-    return { format: 'der', isEncrypted: false, open: () => decodePkcs8(der) }
+  if (version === 0 || version === 1) {
+    return { format: 'der', isEncrypted: false, open: () => decodePrivateKey(der) }
   }
-  if (version === 1) return { format: 'der', isEncrypted: false, open: () => decodeSec1(der) }
   return encrypted('p12', 'PKCS#12 key store', (password) => decodePkcs12(der, password).key)
 }
 
@@ -143,8 +142,15 @@ function ofNumber(text: string, curve: Curve | undefined): KeyFile | undefined {
   return { format: 'number', isEncrypted: false, open: () => bareKeyPair(secretKey, { curve }) }
 }
 
+/** DER in hexadecimal digits, as Java and Go programs print it. It has more digits than any number of a key. */
+function ofHexDer(text: string): KeyFile | undefined {
+  const hex = text.replaceAll(/[\s:]/g, '').replace(/^0x/i, '')
+  const isDer = /^30(?:81)?[0-9a-f]{2}02010[01](?:[0-9a-f]{2}){40,}$/i.test(hex)
+  return isDer ? ofDer(fromHex(hex)) : undefined
+}
+
 /** The content of a PEM file, copied without its first and last line. */
 function ofBase64(text: string): KeyFile | undefined {
-  const isBase64 = /^\s*MI[A-Za-z0-9+/\s]+={0,2}\s*$/.test(text)
+  const isBase64 = /^\s*M[C-I][A-Za-z0-9+/\s]+={0,2}\s*$/.test(text)
   return isBase64 ? ofDer(fromBase64(text)) : undefined
 }

@@ -28,8 +28,11 @@ const PURPOSE = { key: 1, iv: 2, mac: 3 } as const
 
 const HASHES: Readonly<Record<string, CHash>> = {
   [OID.sha1]: sha1,
+  [OID.sha224]: sha224,
   [OID.sha256]: sha256,
+  [OID.sha384]: sha384,
   [OID.sha512]: sha512,
+  [OID.sm3]: sm3,
 }
 const PSEUDO_RANDOM: Readonly<Record<string, CHash>> = {
   [OID.hmacSha1]: sha1,
@@ -38,6 +41,7 @@ const PSEUDO_RANDOM: Readonly<Record<string, CHash>> = {
   [OID.hmacSha384]: sha384,
   [OID.hmacSha512]: sha512,
   [OID.hmacSm3]: sm3,
+  [OID.hmacSm3OfOpenssl]: sm3,
 }
 /** PBES1 of PKCS#5 (RFC 8018 §6.1), the default of OpenSSL 1.0 for PKCS#8. */
 const PBES1: Readonly<Record<string, CHash>> = {

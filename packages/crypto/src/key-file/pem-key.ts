@@ -2,7 +2,7 @@ import { decodePem, encodePem, type PemBlock } from '../der/pem.ts'
 import { InvalidPemError, isCryptoError, UnsupportedError, WrongPasswordError } from '../errors.ts'
 import {
   decodePkcs8,
-  decodeSec1,
+  decodePrivateKey,
   decodeSpki,
   type EcKeyPair,
   type EcPublicKey,
@@ -56,6 +56,7 @@ const PRIVATE_LABELS: ReadonlySet<string> = new Set([
   'EC PRIVATE KEY',
   // Of OpenSSL 3 with the parameters of the curve written out.
   'SM2 PRIVATE KEY',
+  'ECDSA PRIVATE KEY',
   'RSA PRIVATE KEY',
   ENCRYPTED,
 ])
@@ -75,7 +76,7 @@ function readPrivate(block: PemBlock, password?: string): EcKeyPair {
     return decodePkcs8(decryptPrivateKeyInfo(der, password))
   }
   if (isLegacyEncrypted(block)) return readLegacy(block, password)
-  return label === 'PRIVATE KEY' ? decodePkcs8(der) : decodeSec1(der)
+  return decodePrivateKey(der)
 }
 
 function readLegacy(block: PemBlock, password: string | undefined): EcKeyPair {
@@ -83,7 +84,7 @@ function readLegacy(block: PemBlock, password: string | undefined): EcKeyPair {
   if (password === undefined) throw new WrongPasswordError(what)
   const der = decryptLegacyPem(block, password)
   try {
-    return decodeSec1(der)
+    return decodePrivateKey(der)
   } catch (error) {
     // One wrong password in 256 gives valid padding.
     if (isCryptoError(error, 'CRYPTO_INVALID_DER')) throw new WrongPasswordError(what)

@@ -27,4 +27,5 @@ export {
   opensslSm4Cbc,
 } from './openssl-ciphers.ts'
 export { nodeSm4Gcm } from './node-sm4-gcm.ts'
+export { allVerifiers, authoritySigner } from './outside-authority.ts'
 export { generateRsaKey, type RsaKey, rsaKeyFromPem, rsaVerifier } from './rsa.ts'

@@ -1,4 +1,5 @@
 import {
+  createPrivateKey,
   createSign,
   createVerify,
   generateKeyPair,
@@ -11,7 +12,7 @@ import { OID } from '../der/oid.ts'
 import { decodePem } from '../der/pem.ts'
 import * as der from '../der/write.ts'
 import { InvalidKeyError } from '../errors.ts'
-import { privateKeyObject, publicKeyObject } from './key-object.ts'
+import { publicKeyObject } from './key-object.ts'
 
 /** Key size of the channel certificates of 2.x. */
 const CHANNEL_KEY_BITS = 2048
@@ -43,18 +44,20 @@ export async function generateRsaKey(): Promise<RsaKey> {
   return keyOf(privateKey)
 }
 
-/** The RSA key of a PEM text with PKCS#8. Throws `CRYPTO_INVALID_PEM` or `CRYPTO_INVALID_KEY`. */
+/** The RSA key of a PEM text with PKCS#8 or PKCS#1. Throws `CRYPTO_INVALID_PEM` or `CRYPTO_INVALID_KEY`. */
 export function rsaKeyFromPem(text: string): RsaKey {
-  const key = importKey(decodePem(text)[0].der)
+  decodePem(text)
+  const key = importKey(text)
   if (key?.asymmetricKeyType !== 'rsa') {
-    throw new InvalidKeyError('RSA', 'the PEM text holds no PKCS#8 key of that kind')
+    throw new InvalidKeyError('RSA', 'the PEM text holds no key of that kind without a password')
   }
   return keyOf(key)
 }
 
-function importKey(pkcs8: Uint8Array): KeyObject | undefined {
+function importKey(pem: string): KeyObject | undefined {
   try {
-    return privateKeyObject(pkcs8)
+    // Without a passphrase, OpenSSL would ask the terminal for one.
+    return createPrivateKey({ key: pem, passphrase: '' })
   } catch {
     return undefined
   }

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { isBcosError } from '@bcos-ts/common'
-import { type Certificate, ecVerifiers, verifyChain } from '@bcos-ts/crypto/certificate'
-import { rsaVerifier } from '@bcos-ts/crypto/node'
+import { type Certificate, nameText, verifyChain } from '@bcos-ts/crypto/certificate'
+import { allVerifiers as verifiers } from '@bcos-ts/crypto/node'
 import { sdkKeyOf } from '@bcos-ts/node'
 import { utcTime } from '@bcos-ts/shell'
 
@@ -22,8 +22,8 @@ export function describeCertificate(
       ? [['node id', certificate.key.nodeId]]
       : [['SDK key', sdkKeyOf(certificate)]]
   return [
-    ['subject', subject.oneLine],
-    ['issuer', isSelfSigned ? `${issuer.oneLine} (itself)` : issuer.oneLine],
+    ['subject', nameText(subject)],
+    ['issuer', isSelfSigned ? `${nameText(issuer)} (itself)` : nameText(issuer)],
     ['serial number', `0x${serialNumber.toString(16)}`],
     ['valid from', utcTime(certificate.notBeforeMs)],
     ['valid to', utcTime(certificate.notAfterMs)],
@@ -45,7 +45,6 @@ export function describeChain(
 ): string {
   const top = above.at(-1)
   if (top === undefined) return 'One certificate, without its issuer.'
-  const verifiers = [...ecVerifiers, rsaVerifier]
   try {
     const options = { intermediates: above, trust: [top], atMs: nowMs, verifiers }
     return `A good chain of ${verifyChain(leaf, options).length} certificates.`

@@ -1,5 +1,6 @@
 import { isBcosError } from '@bcos-ts/common'
-import type { Certificate } from '@bcos-ts/crypto/certificate'
+import type { CertificateChainError } from '@bcos-ts/crypto'
+import { type Certificate, nameText } from '@bcos-ts/crypto/certificate'
 import { Alert } from './alert.ts'
 
 export interface ChainFault {
@@ -18,10 +19,10 @@ export function faultOf(
   certificates: readonly Certificate[],
   role: string = 'such peer',
 ): ChainFault | undefined {
-  if (!isBcosError(error, 'CRYPTO_CERTIFICATE_CHAIN')) return undefined
+  if (!isBcosError<CertificateChainError>(error, 'CRYPTO_CERTIFICATE_CHAIN')) return undefined
   const { subject, reason } = error.details
   const found = certificates.find((one) => one.subject.oneLine === subject)
-  const name = `"${String(subject)}"`
+  const name = `"${found === undefined ? subject : nameText(found.subject)}"`
   switch (reason) {
     case 'expired':
       return {
@@ -35,11 +36,14 @@ export function faultOf(
       }
     case 'unknown-issuer':
       return {
-        reason: `${name} was issued by "${found?.issuer.oneLine ?? '?'}", which is not trusted`,
+        reason: `${name} was issued by "${found === undefined ? '?' : nameText(found.issuer)}", which is not trusted`,
         alert: Alert.unknownCa,
       }
     case 'bad-signature':
-      return { reason: `${name} has an invalid signature`, alert: Alert.badCertificate }
+      return {
+        reason: [`${name} has an invalid signature`, error.advice].filter(Boolean).join(': '),
+        alert: Alert.badCertificate,
+      }
     case 'not-a-ca':
       return {
         reason: `${name} issued a certificate, but is not an authority`,

@@ -1,11 +1,6 @@
 import { isBcosError, systemClock } from '@bcos-ts/common'
-import {
-  type Certificate,
-  certificatesFromPem,
-  ecVerifiers,
-  verifyChain,
-} from '@bcos-ts/crypto/certificate'
-import { rsaVerifier } from '@bcos-ts/crypto/node'
+import { type Certificate, certificatesFromPem, verifyChain } from '@bcos-ts/crypto/certificate'
+import { allVerifiers } from '@bcos-ts/crypto/node'
 import type { LinkParameters, LinkTarget, SecureLink } from '@bcos-ts/protocol/ports'
 import {
   type Credentials,
@@ -104,7 +99,7 @@ function distrustOf(
   try {
     const trust = certificatesFromPem(ca)
     const atMs = systemClock.nowMs()
-    verifyChain(leaf, { intermediates, trust, atMs, verifiers: [...ecVerifiers, rsaVerifier] })
+    verifyChain(leaf, { intermediates, trust, atMs, verifiers: allVerifiers })
     return undefined
   } catch (error) {
     if (!isBcosError(error)) throw error
