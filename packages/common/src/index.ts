@@ -55,7 +55,7 @@ export {
   JsonTextError,
   parseJsonText,
 } from './json-text.ts'
-export { textOfFile } from './text-file.ts'
+export { editTextFile, type TextFileOptions, textOfFile, textOfStream } from './text-file.ts'
 export { type Clock, systemClock } from './clock.ts'
 export { recordOf } from './record.ts'
 export { every, sleep, systemTimers, type Timers } from './timers.ts'

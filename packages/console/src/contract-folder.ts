@@ -7,9 +7,9 @@ import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path'
-import { fromHex, isHex, LruMap, textOfFile } from '@bcos-ts/common'
+import { fromHex, isBcosError, isHex, LruMap } from '@bcos-ts/common'
 import { parseAbi } from '@bcos-ts/protocol/abi'
-import { readBytes } from '@bcos-ts/shell'
+import { readText } from '@bcos-ts/shell'
 import {
   collectSources,
   compileContract,
@@ -171,7 +171,7 @@ function isInside(folder: string, file: string): boolean {
 async function readCompiled(file: string): Promise<CompiledContract> {
   const stem = file.slice(0, -extname(file).length)
   const [abi, binary] = await Promise.all(
-    ['.abi', '.bin'].map(async (end) => textOfFile(await readBytes(stem + end)).trim()),
+    ['.abi', '.bin'].map(async (end) => (await readText(stem + end)).trim()),
   )
   const code = (binary ?? '').replace(/^0x/, '')
   const [, library] = /__(\$[0-9a-f]{34}\$|.{36})__/.exec(code) ?? []
@@ -182,5 +182,10 @@ async function readCompiled(file: string): Promise<CompiledContract> {
     )
   }
   if (!isHex(code)) throw new ConsoleStateError(`${stem}.bin`, 'it holds no hexadecimal byte code')
-  return { name: nameOf(file), abi: parseAbi(abi ?? ''), code: fromHex(code) }
+  try {
+    return { name: nameOf(file), abi: parseAbi(abi ?? ''), code: fromHex(code) }
+  } catch (error) {
+    if (isBcosError(error)) error.message = `${stem}.abi: ${error.message}`
+    throw error
+  }
 }

@@ -4,6 +4,7 @@ import { UnknownCommandError } from './errors.ts'
 import { helpOf } from './help.ts'
 import { nameOf } from './line.ts'
 import type { Output } from './output.ts'
+import { assertReadable } from './readable-text.ts'
 import type { Session } from './session.ts'
 import { nearestNames } from './suggest.ts'
 
@@ -34,6 +35,7 @@ export class Interpreter {
 
   /** Runs one command, without a `;` at its end. Rethrows the errors of the command. */
   async run(text: string): Promise<Output> {
+    assertReadable(text)
     const command = this.find(nameOf(text))
     const [first = ''] = text.slice(nameOf(text).length).trim().split(/\s/)
     if (HELP_FLAGS.has(first)) return helpOf(command)

@@ -1,5 +1,4 @@
-import { createInterface } from 'node:readline'
-import type { Clock } from '@bcos-ts/common'
+import { type Clock, textOfStream } from '@bcos-ts/common'
 import { askYesNo, existingPassword, isTty, newPassword, type Terminal } from '@bcos-ts/shell'
 import { COMMANDS } from './commands/index.ts'
 import { type ConnectionOptions, openConnection } from './connection.ts'
@@ -96,10 +95,8 @@ class ConsoleProgram {
     const terminal = this.#terminal
     const interpreter = new Interpreter(session, COMMANDS)
     const script = { session, interpreter, reporter, isKeptGoing: keepGoing === true }
-    if (command !== undefined) return runScript(script, command)
-    if (!isTty(terminal.input)) {
-      return runScript(script, createInterface({ input: terminal.input, crlfDelay: Infinity }))
-    }
+    if (command !== undefined) return runScript(script, [command])
+    if (!isTty(terminal.input)) return runScript(script, linesOf(terminal.input))
     terminal.say(await welcome(session))
     this.#repl = new Repl({
       terminal,
@@ -136,4 +133,8 @@ class ConsoleProgram {
     }
     return this.#repl === undefined ? ask() : this.#repl.withoutReading(ask)
   }
+}
+
+async function* linesOf(input: AsyncIterable<Uint8Array | string>): AsyncGenerator<string[]> {
+  for await (const text of textOfStream(input, { marksDoubt: true })) yield text.split(/\r\n?|\n/)
 }

@@ -1,6 +1,7 @@
 import { EXIT_OK, exitCodeOf } from '@bcos-ts/shell'
 import type { Interpreter } from './interpreter.ts'
 import { splitCommands } from './line.ts'
+import { assertReadable } from './readable-text.ts'
 import type { Reporter } from './report.ts'
 import type { Session } from './session.ts'
 
@@ -12,10 +13,13 @@ export interface ScriptInit {
   readonly isKeptGoing: boolean
 }
 
-/** Runs commands until one fails, or until `quit`. Resolves with the exit code of the first failure, or 0. */
+/**
+ * Runs commands until one fails, or until `quit`. Resolves with the exit code of the first failure, or 0. A batch has the
+ * lines that arrive together. None of them runs when one has garbled text.
+ */
 export async function runScript(
   { session, interpreter, reporter, isKeptGoing }: ScriptInit,
-  texts: AsyncIterable<string> | Iterable<string>,
+  batches: AsyncIterable<readonly string[]> | Iterable<readonly string[]>,
 ): Promise<number> {
   let exitCode = EXIT_OK
   const failed = (command: string, error: unknown): void => {
@@ -23,7 +27,16 @@ export async function runScript(
     if (exitCode === EXIT_OK) exitCode = exitCodeOf(error)
   }
   const isDone = (): boolean => session.isOver || (exitCode !== EXIT_OK && !isKeptGoing)
-  for await (const text of texts) {
+  const isReadable = (command: string): boolean => {
+    try {
+      assertReadable(command)
+      return true
+    } catch (error) {
+      failed(command, error)
+      return false
+    }
+  }
+  const run = async (text: string): Promise<void> => {
     for (const command of commandsOf(text, failed)) {
       if (isDone()) break
       try {
@@ -32,6 +45,10 @@ export async function runScript(
         failed(command, error)
       }
     }
+  }
+  for await (const texts of batches) {
+    if (!texts.flatMap((text) => commandsOf(text, () => {})).every(isReadable)) break
+    for (const text of texts) if (!isDone()) await run(text)
     if (isDone()) break
   }
   return exitCode

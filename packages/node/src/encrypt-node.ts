@@ -15,7 +15,7 @@ import {
   requestCipher,
   requestDataKey,
 } from '@bcos-ts/chain-data'
-import { bytesToText, fromUtf8, type RandomSource, textToBytes, toHex } from '@bcos-ts/common'
+import { editTextFile, fromUtf8, type RandomSource, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { encryptKeyFile } from '@bcos-ts/crypto/disk-encryption'
 import { parseEndpoint } from '@bcos-ts/network'
@@ -23,7 +23,7 @@ import { withKeys } from '@bcos-ts/protocol/ini'
 import { assertKnownFiles } from '@bcos-ts/storage-crud/level'
 import { parseNodeConfig } from './config/node-config.ts'
 import { groupRegistryOf } from './groups/file-registry.ts'
-import { type NodeFiles, readNodeFiles, readText } from './node-files.ts'
+import { type NodeFiles, readNodeFiles, readPem, readText } from './node-files.ts'
 import { assertOffered } from './parts/features.ts'
 import { groupPartsOf } from './parts/group-parts.ts'
 import { partsOfNode } from './parts/load-parts.ts'
@@ -104,10 +104,9 @@ async function enableEncryption(init: EncryptNodeInit): Promise<DataEncryption> 
 
 function writeSecurity(configFile: string, values: Readonly<Record<string, string>>): void {
   const file = resolve(configFile)
-  // One character per byte, so that comments in any encoding stay unchanged.
-  const text = bytesToText(readFileSync(file))
-  const section = /^\s*\[data_secure\]/m.test(text) ? 'data_secure' : 'storage_security'
-  replaceFile(file, textToBytes(withKeys(text, section, values)), statSync(file).mode)
+  const edit = (text: string): string =>
+    withKeys(text, /^\s*\[data_secure\]/m.test(text) ? 'data_secure' : 'storage_security', values)
+  replaceFile(file, editTextFile(readFileSync(file), edit), statSync(file).mode)
 }
 
 /** The files that C++ nodes encrypt too (protocol/key-files §2). */
@@ -116,7 +115,7 @@ function encryptKeys({ folder, config }: NodeFiles, { files }: DataEncryption): 
   const names = [config.certificates.key, ...(config.chain.isGuomi ? ['origin_cert/node.key'] : [])]
   for (const file of names.map((name) => join(certificates, name))) {
     if (!existsSync(file)) continue
-    const text = readText(file)
+    const text = readPem(file)
     if (!isEncryptedKey(text)) replaceFile(file, encryptKeyFile(files, text), statSync(file).mode)
   }
 }

@@ -5,6 +5,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { messageOf, textOfFile } from '@bcos-ts/common'
+import { pemOfFile } from '@bcos-ts/crypto/certificate'
 import { type NodeConfig, parseNodeConfig } from './config/node-config.ts'
 import { ConfigUnreadableError } from './errors.ts'
 
@@ -61,8 +62,8 @@ function readSecondPair(
   }: NodeConfig,
 ): Pick<CertificateSet, 'encryptionKey' | 'encryptionCertificate'> {
   return {
-    encryptionKey: readText(join(folder, encryptionKey)),
-    encryptionCertificate: readText(join(folder, encryptionCertificate)),
+    encryptionKey: readPem(join(folder, encryptionKey)),
+    encryptionCertificate: readPem(join(folder, encryptionCertificate)),
   }
 }
 
@@ -71,16 +72,19 @@ function readSet(
   names: { readonly key: string; readonly certificate: string; readonly authority: string },
 ): CertificateSet {
   return {
-    key: readText(join(folder, names.key)),
-    certificate: readText(join(folder, names.certificate)),
-    ca: readText(join(folder, names.authority)),
+    key: readPem(join(folder, names.key)),
+    certificate: readPem(join(folder, names.certificate)),
+    ca: readPem(join(folder, names.authority)),
   }
 }
 
-/** A text file in UTF-8 or UTF-16. Throws {@link ConfigUnreadableError}. */
-export function readText(file: string): string {
+/** A key or certificates in any form, as PEM text. */
+export const readPem = (file: string): string => readText(file, pemOfFile)
+
+/** A text file in UTF-8, UTF-16 or GBK. Throws {@link ConfigUnreadableError}. */
+export function readText(file: string, decode: (bytes: Uint8Array) => string = textOfFile): string {
   try {
-    return textOfFile(readFileSync(file))
+    return decode(readFileSync(file))
   } catch (error) {
     throw new ConfigUnreadableError(file, messageOf(error), error)
   }

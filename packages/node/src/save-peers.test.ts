@@ -122,3 +122,9 @@ describe('peers that are saved', () => {
     expect(read()).toContain('node.0=a:1')
   })
 })
+
+it('a file in UTF-16 stays so', () => {
+  writeFileSync(file, `\uFEFF[p2p]\n; 茶\n[compatibility]\nsupported_version=2.9.0`, 'utf16le')
+  expect(savePeers(file, ['10.0.0.1:30300'])).toBeUndefined()
+  expect(readFileSync(file, 'utf16le')).toContain('node.0=10.0.0.1:30300\n; 茶')
+})

@@ -4,7 +4,7 @@
  */
 import { readFileSync, realpathSync, statSync } from 'node:fs'
 import { replaceFile } from '@bcos-ts/chain-data'
-import { messageOf, textToBytes } from '@bcos-ts/common'
+import { editTextFile, messageOf, textOfFile } from '@bcos-ts/common'
 import { formatEndpoint } from '@bcos-ts/network'
 import { parseNodeConfig } from './config/node-config.ts'
 
@@ -24,13 +24,14 @@ export function savePeers(configFile: string, endpoints: readonly string[]): str
     if (bad !== undefined) return `${JSON.stringify(bad)} is not an address; nothing was saved`
     // Keeps a symbolic link.
     const file = realpathSync(configFile)
-    // One character per byte, so that comments in any encoding stay unchanged.
-    const text = readFileSync(file, 'latin1')
+    const bytes = readFileSync(file)
+    const text = textOfFile(bytes)
     parseNodeConfig(text, configFile)
     const next = withPeers(text, endpoints)
     const problem = problemOf(next, configFile, endpoints)
     if (problem !== undefined) return `${problem}; nothing was saved`
-    if (next !== text) replaceFile(file, textToBytes(next), statSync(file).mode)
+    const edited = editTextFile(bytes, () => next)
+    if (next !== text) replaceFile(file, edited, statSync(file).mode)
     return undefined
   } catch (error) {
     return `peers cannot be saved: ${messageOf(error)}`

@@ -1,5 +1,6 @@
 import { open, readFile, writeFile } from 'node:fs/promises'
-import { messageOf } from '@bcos-ts/common'
+import { messageOf, textOfFile } from '@bcos-ts/common'
+import { pemOfFile } from '@bcos-ts/crypto/certificate'
 import { OutputExistsError, UnreadableFileError, UnwritableFileError } from './errors.ts'
 
 /** Maximum size, far above that of keys, certificates and host lists. */
@@ -37,9 +38,14 @@ export async function readBytes(file: string): Promise<Uint8Array> {
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)
 }
 
-/** Reads a small text file in UTF-8. Throws {@link UnreadableFileError}. */
+/** Reads a small text file in UTF-8, UTF-16 or GBK. Throws {@link UnreadableFileError}. */
 export async function readText(file: string): Promise<string> {
-  return new TextDecoder().decode(await readBytes(file))
+  return textOfFile(await readBytes(file))
+}
+
+/** Reads certificates or a private key in PEM, DER, base64 or PKCS#7, as PEM text. Throws {@link UnreadableFileError}. */
+export async function readPemText(file: string): Promise<string> {
+  return pemOfFile(await readBytes(file))
 }
 
 /** Writes and syncs a new file. Throws `CLI_OUTPUT_EXISTS` or `CLI_FILE_UNWRITABLE`. */

@@ -2,7 +2,7 @@
  * Reads files with keys in different formats.
  * @module
  */
-import { isBcosError, textOfFile, toHex } from '@bcos-ts/common'
+import { isBcosError, toHex } from '@bcos-ts/common'
 import { guomiSuite, nodeIdOf, standardSuite, type SuiteName } from '@bcos-ts/crypto'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import {
@@ -18,7 +18,8 @@ import {
 } from '@bcos-ts/crypto/key-file'
 import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
 import { UnreadableFileError } from './errors.ts'
-import { readBytes } from './files.ts'
+import { readBytes, readPemText, readText } from './files.ts'
+import { formerReadingOf } from './password.ts'
 import { openTokenKey } from './token-key.ts'
 
 export interface AccountFile {
@@ -50,7 +51,15 @@ export async function keyOfFile(
   file: KeyFile,
   askPassword: () => Promise<string>,
 ): Promise<EcKeyPair> {
-  return file.open(file.isEncrypted ? await askPassword() : undefined)
+  if (!file.isEncrypted) return file.open()
+  const password = await askPassword()
+  try {
+    return file.open(password)
+  } catch (error) {
+    const former = formerReadingOf(password)
+    if (former === password || !isBcosError(error, 'CRYPTO_WRONG_PASSWORD')) throw error
+    return file.open(former)
+  }
 }
 
 /**
@@ -67,7 +76,7 @@ export async function readAccount(
     await key.close()
     return accountOf('PKCS#11', { curve: 'secp256k1', publicKey: key.publicKey })
   }
-  const text = textOfFile(await readBytes(file))
+  const text = await readText(file)
   if (text.includes('-----BEGIN PUBLIC KEY-----')) {
     return accountOf('public key', publicKeyFromPem(text))
   }
@@ -82,7 +91,7 @@ function accountOf(format: AccountFile['format'], key: EcPublicKey): AccountFile
 
 /** The node id of a key, a certificate or a `node.nodeid` file. Throws `CLI_FILE_UNREADABLE`. */
 export async function nodeIdOfFile(file: string): Promise<string> {
-  const text = textOfFile(await readBytes(file)).trim()
+  const text = (await readPemText(file)).trim()
   if (/^[0-9a-fA-F]{128}$/.test(text)) return text.toLowerCase()
   try {
     return nodeIdOfPem(text, file)

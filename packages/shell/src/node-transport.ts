@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { isBcosError } from '@bcos-ts/common'
+import { isBcosError, textOfFile } from '@bcos-ts/common'
 import {
   httpTransport,
   type HttpTransportInit,
@@ -77,7 +77,7 @@ function tokenFor(url: string, error: unknown): string | undefined {
 /** The server names the file, so the token is sent only to the node to which this port belongs. */
 function isOfNodeAt(file: string, port: number): boolean {
   if (basename(file) !== TOKEN_FILE) return false
-  const config = readFileSync(join(dirname(file), 'config.ini'), 'utf8')
+  const config = textOfFile(readFileSync(join(dirname(file), 'config.ini')))
   const [, configured = PORT_DEFAULT] = /^\s*jsonrpc_listen_port\s*=\s*(\d+)/m.exec(config) ?? []
   return Number(configured) === port
 }

@@ -1,4 +1,4 @@
-import { textOfFile } from '@bcos-ts/common'
+import { fromUtf8, textOfFile } from '@bcos-ts/common'
 import { NoPasswordError } from './errors.ts'
 import { readBytes } from './files.ts'
 import { isTty, type Terminal } from './terminal.ts'
@@ -13,6 +13,20 @@ const INTERRUPT = '\u0003'
 export async function passwordFromFile(file: string): Promise<string> {
   const [password = ''] = textOfFile(await readBytes(file)).split(/\r\n|\r|\n/)
   return password
+}
+
+/** What earlier releases, which knew no GBK, made of this password in a GBK file. They may have encrypted a key with it. */
+export function formerReadingOf(password: string): string {
+  if (!/\P{ASCII}/u.test(password)) return password
+  const decoder = new TextDecoder('gbk')
+  const bytesOf = new Map<string, readonly number[]>()
+  for (let lead = 0x81; lead < 0xff; lead++) {
+    for (let trail = 0x40; trail < 0xff; trail++) {
+      bytesOf.set(decoder.decode(Uint8Array.of(lead, trail)), [lead, trail])
+    }
+  }
+  const bytes = Array.from(password, (one) => bytesOf.get(one) ?? [one.charCodeAt(0)])
+  return fromUtf8(Uint8Array.from(bytes.flat()))
 }
 
 /** The password of an existing file, from `passwordFile` or the terminal. May be empty. */

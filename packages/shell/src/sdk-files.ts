@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { isBcosError } from '@bcos-ts/common'
 import type { LinkTarget } from '@bcos-ts/protocol/ports'
 import { type Credentials, type LinkFailedError, secureLinks } from '@bcos-ts/secure-link'
-import { readText } from './files.ts'
+import { readPemText } from './files.ts'
 
 /** Subfolder for national TLS in the SDK folder of `build-chain -g`. */
 const NATIONAL_FOLDER = 'gm'
@@ -36,8 +36,8 @@ async function readNational(folder: string): Promise<Credentials> {
   const set = await readSet(folder, ['gmca.crt', 'gmsdk.crt', NATIONAL_KEY])
   return {
     ...set,
-    encryptionCertificate: await readText(join(folder, 'gmensdk.crt')),
-    encryptionKey: await readText(join(folder, 'gmensdk.key')),
+    encryptionCertificate: await readPemText(join(folder, 'gmensdk.crt')),
+    encryptionKey: await readPemText(join(folder, 'gmensdk.key')),
   }
 }
 
@@ -46,8 +46,8 @@ async function readSet(
   [ca, certificate, key]: readonly [string, string, string],
 ): Promise<Credentials> {
   return {
-    ca: await readText(join(folder, ca)),
-    certificate: await readText(join(folder, certificate)),
-    key: await readText(join(folder, key)),
+    ca: await readPemText(join(folder, ca)),
+    certificate: await readPemText(join(folder, certificate)),
+    key: await readPemText(join(folder, key)),
   }
 }

@@ -49,7 +49,7 @@ function isSource(file: string): boolean {
 
 async function readSource(path: string): Promise<SourceFile | undefined> {
   const bytes = await readFile(path).catch(() => undefined)
-  return bytes && { path, text: textOfFile(bytes) }
+  return bytes && { path, text: textOfFile(bytes, { marksDoubt: true }) }
 }
 
 /** A folder and all its parents. */

@@ -5,7 +5,14 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import { env } from 'node:process'
-import { fromUtf8, randomBelow, sleep, systemRandom, type Timers } from '@bcos-ts/common'
+import {
+  fromUtf8,
+  randomBelow,
+  sleep,
+  systemRandom,
+  textOfFile,
+  type Timers,
+} from '@bcos-ts/common'
 import { type IniFile, parseIni } from '@bcos-ts/protocol/ini'
 import { ArchiveError } from '@bcos-ts/storage-crud'
 import { AwsV4Signer } from 'aws4fetch'
@@ -178,7 +185,7 @@ function credentialsFor(place: string): Credentials {
   }
   let ini: IniFile
   try {
-    ini = parseIni(readFileSync(file, 'utf8'), file)
+    ini = parseIni(textOfFile(readFileSync(file)), file)
   } catch {
     // The error would quote a line.
     throw new ArchiveError(place, `${file} is not a readable file with credentials`)

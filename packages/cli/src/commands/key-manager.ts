@@ -1,9 +1,9 @@
 import { appendFileSync, existsSync, writeFileSync } from 'node:fs'
 import { startKeyManager, SuperKeys } from '@bcos-ts/chain-data/key-manager'
-import { systemRandom, toHex } from '@bcos-ts/common'
+import { fromUtf8, systemRandom, textOfFile, toHex } from '@bcos-ts/common'
 import {
   OutputExistsError,
-  readText,
+  readBytes,
   systemReasonOf,
   type Terminal,
   UnwritableFileError,
@@ -48,8 +48,8 @@ export function addKeyManager({ program, terminal, clock }: CommandContext): voi
       if (options.new === true) createSuperKey(options.superKey)
       const keys = new SuperKeys(
         options.guomi === true ? 'guomi' : 'standard',
-        await readSuperKey(options.superKey),
-        await Promise.all(options.former.map(readSuperKey)),
+        await readSuperKey(options.superKey, terminal),
+        await Promise.all(options.former.map((file) => readSuperKey(file, terminal))),
       )
       const { host, audit } = options
       const manager = await startKeyManager({
@@ -75,8 +75,13 @@ function createSuperKey(file: string): void {
   }
 }
 
-async function readSuperKey(file: string): Promise<string> {
-  const [key = ''] = (await readText(file)).split(/\r?\n/)
+/** Always as UTF-8: with another reading of the same file, existing data keys would not open. */
+async function readSuperKey(file: string, terminal: Terminal): Promise<string> {
+  const bytes = await readBytes(file)
+  const [key = ''] = fromUtf8(bytes).split(/\r?\n/)
+  if (!textOfFile(bytes).startsWith(key)) {
+    terminal.say(`warning: ${file} is not in UTF-8, so the super key is not the text that it shows`)
+  }
   if (key === '')
     throw new UsageError(file, 'the first line is empty; it must contain the super key')
   return key

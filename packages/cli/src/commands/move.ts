@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { databaseOf, moveGroup, replaceFile, withStorage } from '@bcos-ts/chain-data'
-import { bytesToText, textOfFile, textToBytes } from '@bcos-ts/common'
+import { editTextFile, textOfFile, textToUtf8, utf8ToText } from '@bcos-ts/common'
 import { archivePlaceOf, storageAfterMove } from '@bcos-ts/node'
 import { UsageError, wholeNumber } from '@bcos-ts/shell'
 import { Option } from 'commander'
@@ -45,8 +45,9 @@ export function addMove({ program, terminal }: CommandContext): void {
     const group = node.group(groupId, 'move')
     const { settingsFile: file, storage, config, dataFolder } = group
     const read = (): Uint8Array => (existsSync(file) ? readFileSync(file) : new Uint8Array())
-    const changed = (): Uint8Array =>
-      textToBytes(withStorage(bytesToText(read()), config.storage.database?.system, choice))
+    const edit = (text: string): string =>
+      textToUtf8(withStorage(utf8ToText(text), config.storage.database?.system, choice))
+    const changed = (): Uint8Array => editTextFile(read(), edit)
     const to = storageAfterMove(node, groupId, textOfFile(changed()))
     const [source, target] = [storage, to].map(({ remote }) => remote ?? databaseOf(dataFolder))
     if (source === target) return terminal.print(`group ${groupId}: already in ${target}`)

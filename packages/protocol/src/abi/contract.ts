@@ -119,7 +119,21 @@ export function parseAbi(json: string): readonly AbiItem[] {
   if (!items.every(isItem)) {
     throw new InvalidAbiError('file', 'an entry of it has parameters without types')
   }
-  return items
+  return items.map(withType)
+}
+
+const ITEM_TYPES = ['function', 'event', 'error', 'constructor', 'fallback', 'receive']
+
+/** Old compilers leave out the type of a function. An entry of an unknown type would be overlooked. */
+function withType(item: AbiItem, index: number): AbiItem {
+  if (ITEM_TYPES.includes(item.type)) return item
+  const { type, name }: Partial<AbiItem> = item
+  if (type === undefined && name !== undefined && 'outputs' in item) {
+    return { ...item, type: 'function' }
+  }
+  const entry = `entry ${index + 1}${name === undefined ? '' : ` (${name})`}`
+  const found = type === undefined ? 'no type' : `the type ${JSON.stringify(type)}`
+  throw new InvalidAbiError('file', `${entry} has ${found}; expected ${ITEM_TYPES.join(', ')}`)
 }
 
 function isItem(value: unknown): value is AbiItem {

@@ -10,7 +10,7 @@ import type {
   StatementLog,
 } from '@bcos-ts/alliance/agent'
 import { replaceFile } from '@bcos-ts/chain-data'
-import { isBcosError, systemClock } from '@bcos-ts/common'
+import { isBcosError, systemClock, textOfFile } from '@bcos-ts/common'
 import { genesisText, settingsText } from '@bcos-ts/node'
 import { Consensus, NativeAddress } from '@bcos-ts/sdk'
 import { ChainLog, createChainLog } from './chain-log.ts'
@@ -53,7 +53,7 @@ export class FileNodeHost implements NodeHost {
 
   genesis(): Promise<string | undefined> {
     const file = this.#genesisFile(1)
-    return Promise.resolve(existsSync(file) ? readFileSync(file, 'utf8') : undefined)
+    return Promise.resolve(existsSync(file) ? textOfFile(readFileSync(file)) : undefined)
   }
 
   async startLedger(genesis: string): Promise<void> {

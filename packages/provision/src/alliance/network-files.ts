@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { endpointOf } from '@bcos-ts/alliance'
 import type { NetworkPlan } from '@bcos-ts/alliance/agent'
 import { replaceFile } from '@bcos-ts/chain-data'
-import { fromHex } from '@bcos-ts/common'
+import { editTextFile, equalBytes, fromHex } from '@bcos-ts/common'
 import { certificatesToPem, parseCertificate } from '@bcos-ts/crypto/certificate'
 import { savePeers } from '@bcos-ts/node'
 import { UnwritableFileError } from '@bcos-ts/shell'
@@ -20,10 +20,9 @@ export function writeNetworkFiles(
   { isGuomi }: { readonly isGuomi: boolean },
 ): boolean {
   const { conf, config } = filesOf(folder)
-  const before = readFileSync(config, 'utf8')
+  const before = readFileSync(config)
   const certificates = authorities.map((digits) => parseCertificate(fromHex(digits)))
-  const isRenewed = replaceIfNew(
-    join(conf, isGuomi ? 'gmca.crt' : 'ca.crt'),
+  const isRenewed = replaceIfNew(join(conf, isGuomi ? 'gmca.crt' : 'ca.crt'), () =>
     certificatesToPem(...certificates),
   )
   const problem = savePeers(config, [...new Set(peers.map(endpointOf))])
@@ -32,13 +31,15 @@ export function writeNetworkFiles(
     { section: '[certificate_whitelist]', prefix: 'cal', nodeIds },
     { section: '[certificate_blacklist]', prefix: 'crl', nodeIds: revokedIds },
   ]
-  replaceIfNew(config, lists.reduce(withNodes, readFileSync(config, 'utf8')))
-  return isRenewed || readFileSync(config, 'utf8') !== before
+  replaceIfNew(config, (text) => lists.reduce(withNodes, text))
+  return isRenewed || !equalBytes(readFileSync(config), before)
 }
 
-function replaceIfNew(file: string, text: string): boolean {
-  if (readFileSync(file, 'utf8') === text) return false
-  replaceFile(file, text, statSync(file).mode)
+function replaceIfNew(file: string, edit: (text: string) => string): boolean {
+  const before = readFileSync(file)
+  const after = editTextFile(before, edit)
+  if (equalBytes(before, after)) return false
+  replaceFile(file, after, statSync(file).mode)
   return true
 }
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Approvals, Protection } from '@bcos-ts/alliance'
-import { messageOf } from '@bcos-ts/common'
+import { messageOf, textOfFile } from '@bcos-ts/common'
 import { UnreadableFileError } from '@bcos-ts/shell'
 import type { Ports } from '../build-chain/host-list.ts'
 
@@ -69,7 +69,7 @@ export function readSettings(folder: string): AllianceSettings {
 export function readJson<T>(file: string): T {
   try {
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- written by this program
-    return JSON.parse(readFileSync(file, 'utf8')) as T
+    return JSON.parse(textOfFile(readFileSync(file))) as T
   } catch (error) {
     throw new UnreadableFileError(file, messageOf(error), error)
   }

@@ -1,6 +1,6 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
-import { recordOf, utf8 } from '@bcos-ts/common'
+import { recordOf } from '@bcos-ts/common'
 import { type Signer, signerOf, standardSuite } from '@bcos-ts/crypto'
 import { openKeyFile } from '@bcos-ts/crypto/key-file'
 import {
@@ -13,8 +13,9 @@ import {
 import {
   ACCOUNT_FOLDER_DEFAULT,
   createAccountFile,
+  readBytes,
   readChainSettings,
-  readText,
+  readPemText,
   UsageError,
 } from '@bcos-ts/shell'
 import type { RelayChain } from '../chain-port.ts'
@@ -140,7 +141,7 @@ export async function openEthereumChain(
 }
 
 async function readSigner(file: string): Promise<Signer> {
-  const key = openKeyFile(utf8(await readText(file)), { curve: 'secp256k1' }).open()
+  const key = openKeyFile(await readBytes(file), { curve: 'secp256k1' }).open()
   if (key.curve !== 'secp256k1') throw new UsageError(file, 'Ethereum needs a key of secp256k1')
   return signerOf(standardSuite.keyPair(key.secretKey), standardSuite)
 }
@@ -154,9 +155,9 @@ export async function ethereumChainsIn(file: string): Promise<readonly EthereumC
   return chains
 }
 
-/** Reads a key in PEM without a password. Throws `CLI_FILE_UNREADABLE`, and errors of key files. */
+/** Reads a key in PEM or DER without a password. Throws `CLI_FILE_UNREADABLE`, and errors of key files. */
 export async function readAccountKey(file: string): Promise<SigningAccount> {
-  return accountFromPem(await readText(file))
+  return accountFromPem(await readPemText(file))
 }
 
 export function relayAccountOf(chain: RelayChainSetting, file: string): Promise<SigningAccount> {

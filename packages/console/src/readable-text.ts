@@ -1,0 +1,14 @@
+import { LineSyntaxError } from './errors.ts'
+
+/** What decoders leave of bytes in another encoding. */
+const UNREADABLE = /[\uFFFD\0]/
+
+/** A chain keeps garbled text for good. Throws `CONSOLE_LINE_SYNTAX`. */
+export function assertReadable(command: string): void {
+  const at = command.search(UNREADABLE)
+  if (at < 0) return
+  throw new LineSyntaxError(
+    at + 1,
+    'the encoding of this text is not certain; save a script in UTF-8 with a byte-order mark (BOM), or set the terminal to UTF-8',
+  )
+}
