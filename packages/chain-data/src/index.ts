@@ -21,6 +21,7 @@ export { type BackupDownload, downloadBackup } from './backup/download-backup.ts
 export { GroupBackups } from './backup/group-backups.ts'
 export { type LaterBlocks, type LaterBlocksInit, settleLaterBlocks } from './backup/later-blocks.ts'
 export { restoreGroup, type RestoreInit } from './backup/restore-group.ts'
+export { configuredPath } from './configured-path.ts'
 export {
   compareGroups,
   compareStorages,

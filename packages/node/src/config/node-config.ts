@@ -1,4 +1,5 @@
 import { isIP } from 'node:net'
+import { configuredPath } from '@bcos-ts/chain-data'
 import type { LogLevel } from '@bcos-ts/common'
 import { type NodeId, versionRules, type VersionRules } from '@bcos-ts/protocol'
 import { type IniEntry, type IniFile, parseIni } from '@bcos-ts/protocol/ini'
@@ -141,8 +142,8 @@ export function parseNodeConfig(text: string, file: string, hasGuomiKey?: boolea
     p2p: readP2p(ini),
     ...readNodeLists(ini),
     group: {
-      dataPath: ini.text('group.group_data_path', 'data/'),
-      configPath: ini.text('group.group_config_path', 'conf/'),
+      dataPath: readPath(ini, 'group.group_data_path', 'data/'),
+      configPath: readPath(ini, 'group.group_config_path', 'conf/'),
     },
     certificates: readCertificates(ini, isGuomi),
     encryption: readEncryption(ini),
@@ -156,7 +157,7 @@ export function parseNodeConfig(text: string, file: string, hasGuomiKey?: boolea
     log: readLog(ini),
     flow: readFlow(ini),
     telemetry: readTelemetry(ini),
-    parts: ini.text('parts.module', '') || undefined,
+    parts: readPath(ini, 'parts.module', '') || undefined,
   }
   return { ...config, warnings: configWarnings(ini, NO_EFFECT) }
 }
@@ -168,6 +169,10 @@ function refuseLaterRelease(ini: IniFile): void {
   if (ini.entry('compatibility.supported_version') !== undefined) return
   const found = KEYS_OF_3.find((key) => ini.entry(key) !== undefined)
   if (found !== undefined) throw new LaterReleaseError(ini.file, found)
+}
+
+function readPath(ini: IniFile, name: string, fallback: string): string {
+  return configuredPath(ini, ini.entry(name)) ?? ini.text(name, fallback)
 }
 
 function readAddress(ini: IniFile, names: readonly string[], fallback: string): string {
@@ -250,7 +255,7 @@ function readNodeIds(ini: IniFile, sections: readonly string[], prefix: string):
 
 function readCertificates(ini: IniFile, isGuomi: boolean): CertificateConfig {
   const text = (key: string, fallback: string): string =>
-    ini.entry(`network_security.${key}`, `secure.${key}`)?.value || fallback
+    configuredPath(ini, ini.entry(`network_security.${key}`, `secure.${key}`)) ?? fallback
   const prefix = isGuomi ? 'gm' : ''
   return {
     path: text('data_path', './conf/'),
@@ -299,7 +304,7 @@ function readLog(ini: IniFile): LogConfig {
   const level = ini.oneOf('log.level', 'info', LEVELS)
   return {
     isOn: ini.boolean('log.enable', true),
-    path: ini.text('log.log_path', 'log'),
+    path: readPath(ini, 'log.log_path', 'log'),
     level: level === 'warning' ? 'warn' : level,
     fileBytesMax: MEGABYTE * ini.integer('log.max_log_file_size', 200, POSITIVE),
     isFlushed: ini.boolean('log.flush', true),

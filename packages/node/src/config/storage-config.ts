@@ -1,4 +1,5 @@
 import { dirname, resolve } from 'node:path'
+import { configuredPath } from '@bcos-ts/chain-data'
 import type { IniEntry, IniFile } from '@bcos-ts/protocol/ini'
 import type { DatabaseAddress } from '@bcos-ts/storage-crud/server'
 
@@ -28,7 +29,10 @@ export function readStorage(ini: IniFile): StorageConfig {
   const types = ['rocksdb', 'leveldb', 'mysql', 'postgres', 'mongodb'] as const
   const type = ini.oneOf('storage.type', 'rocksdb', types)
   const cacheBytes = MEGABYTE * ini.integer('storage.max_capacity', 32, MEGABYTES)
-  const archive = ini.text('storage.archive', '') || undefined
+  const archive =
+    ini.text('storage.archive', '') === ''
+      ? undefined
+      : configuredPath(ini, ini.entry('storage.archive'))
   if (type === 'rocksdb' || type === 'leveldb') return { cacheBytes, archive }
   return { cacheBytes, archive, database: readDatabase(ini, type) }
 }
@@ -60,7 +64,7 @@ function readSecrets(
   const given = (...keys: readonly string[]): IniEntry[] =>
     keys.flatMap((key) => ini.entry(`storage.${key}`) ?? []).filter(({ value }) => value !== '')
   const fileOf = (key: string): string | undefined =>
-    given(key).map(({ value }) => resolve(dirname(ini.file), value))[0]
+    given(key).map((entry) => resolve(dirname(ini.file), configuredPath(ini, entry) ?? ''))[0]
   const [, second] = given('db_passwd', 'db_passwd_file', 'db_passwd_env')
   if (second !== undefined) {
     throw ini.invalid(second, 'only one of db_passwd, db_passwd_file and db_passwd_env')

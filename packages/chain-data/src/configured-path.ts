@@ -1,0 +1,51 @@
+/**
+ * Paths as people type them into INI files, which have neither quotes nor comments after a value. Taken literally, such a
+ * path names a new folder, and the node begins again at block 0.
+ * @module
+ */
+import { existsSync, readdirSync, statSync } from 'node:fs'
+import { homedir } from 'node:os'
+import { dirname, resolve, sep } from 'node:path'
+import type { IniEntry, IniFile } from '@bcos-ts/protocol/ini'
+
+const QUOTED = /^(?:"([^"]*)"|'([^']*)'|[“‘]([^”’]*)[”’])\s*(?:[;#；].*)?$/
+const COMMENT = /\s*[;；].*|\s+(?:#|\/\/).*/
+const HOME = /^(?:~|\$HOME|\$\{HOME\})(?=\/|$)/
+
+/**
+ * The path of an entry without quotes and comment, and with the home folder for `~`. A relative one starts at the folder
+ * of the file. `undefined` for a missing or empty entry. Throws `CONFIG_INVALID_VALUE`.
+ */
+export function configuredPath(ini: IniFile, entry: IniEntry | undefined): string | undefined {
+  if (entry === undefined || entry.value === '') return undefined
+  const { value } = entry
+  const place = (path: string): string => resolve(dirname(ini.file), path)
+  // C++ nodes and earlier releases take every character literally, and may have data there.
+  if (existsSync(place(value))) return value
+  const quoted = QUOTED.exec(value)?.slice(1).join('')
+  const typed = quoted ?? value.replace(COMMENT, '')
+  const path = typed.replace(HOME, () => homedir())
+  if (/^https?:/.test(path) || (path !== '' && existsSync(place(path)))) return path
+  const expected = faultOf(typed.replace(HOME, '/')) ?? garbledFolderOf(place(path))
+  if (expected !== undefined) throw ini.invalid(entry, expected)
+  return path
+}
+
+function faultOf(path: string): string | undefined {
+  if (path === '' || /^["'“‘]|["”’]$/.test(path)) return 'a path, with both quotes or with none'
+  if (path.includes('\uFFFD')) return 'a path in UTF-8'
+  if (/^~|\$[{A-Za-z_]|%\w{3,}%/.test(path)) return 'a path without variables and without ~USER'
+  if (sep === '/' && /\\|^[A-Za-z]:\//.test(path)) return 'a path of this system, with slashes'
+  return undefined
+}
+
+/** A path in a GBK file was once used without decoding it. That folder may have the data. */
+function garbledFolderOf(path: string): string | undefined {
+  let parent = path
+  while (!existsSync(parent) && dirname(parent) !== parent) parent = dirname(parent)
+  if (!/\P{ASCII}/u.test(path.slice(parent.length)) || !statSync(parent).isDirectory()) {
+    return undefined
+  }
+  const garbled = readdirSync(parent).find((name) => name.includes('\uFFFD'))
+  return garbled && `a folder that exists: first rename ${resolve(parent, garbled)}, or remove it`
+}
