@@ -159,4 +159,7 @@ export async function runProcess(): Promise<void> {
     process.exit(systemCodeOf(error) === 'EPIPE' ? EXIT_OK : exitCodeOf(error))
   })
   process.exitCode = await main(process.argv.slice(2), processTerminal())
+  if (process.exitCode === EXIT_OK) return
+  // What a failure has left open, such as a timer of an own part, must not keep the process alive.
+  setTimeout(() => process.stdout.write('', () => process.exit()), 1000).unref()
 }

@@ -1,8 +1,12 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { once } from 'node:events'
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { parseHostList, writeChain } from '@bcos-ts/provision'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { runProgram } from '../../cli/test/support.ts'
+import { planChain } from '../../provision/test/support.ts'
 import { BUILT_COMMAND, testPorts } from './chain-kit.ts'
 
 const binary = async (...args: readonly string[]) =>
@@ -93,6 +97,23 @@ describe('the built command', () => {
     expect(err).toMatch(
       /^error: .*config\.ini.* \(CONFIG_UNREADABLE\)\nadd --verbose for details\n$/,
     )
+  })
+
+  it('ends after a failed start, whatever is still open', async () => {
+    const ports = await testPorts(1)
+    const holder = createServer().listen(ports.rpc, '127.0.0.1')
+    onTestFinished(() => void holder.close())
+    await once(holder, 'listening')
+    const output = join(folder, 'nodes')
+    await writeChain(await planChain({ hosts: parseHostList('127.0.0.1:1'), ports }), output)
+    const start = ['start', '-c', join(output, '127.0.0.1/node0/config.ini')]
+    expect(await binary(...start)).toMatchObject({
+      exitCode: 1,
+      err: expect.stringContaining('RPC_LISTEN_FAILED'),
+    })
+    const parts = join(folder, 'parts.mjs')
+    writeFileSync(parts, 'setInterval(() => {}, 1000)')
+    expect((await binary(...start, '--parts', parts)).exitCode).not.toBe(0)
   })
 
   it('makes accounts', async () => {

@@ -1,4 +1,4 @@
-import { writeSync } from 'node:fs'
+import { existsSync, writeSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { join, resolve } from 'node:path'
 import {
@@ -7,6 +7,7 @@ import {
   type Logger,
   silentLogger,
   type Startable,
+  startAll,
   systemClock,
   systemRandom,
   systemTimers,
@@ -84,6 +85,10 @@ async function start(
   const { config } = storedFiles
   const { logger } = log
   for (const warning of config.warnings) logger.warn(warning)
+  const data = resolve(storedFiles.folder, config.group.dataPath)
+  if (!existsSync(data) && existsSync(join(storedFiles.folder, 'data'))) {
+    logger.warn('The data folder is new, and the data in data/ are not used', { folder: data })
+  }
   const registry = groupRegistryOf(storedFiles)
   const parts = await partsOfNode(storedFiles, module)
   assertUsed(parts, registry)
@@ -132,7 +137,7 @@ async function start(
       failures.emit(error)
     },
   })
-  await node.start()
+  await startAll([{ start: () => {}, stop: () => batches.close() }, node])
   return {
     failure,
     stop: async () => {

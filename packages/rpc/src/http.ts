@@ -166,12 +166,14 @@ export class HttpServer implements Startable {
   /** Throws `RPC_LISTEN_FAILED`. */
   start(): Promise<void> {
     const { host, port } = this.#init
-    this.#stopCare = every(systemTimers, CARE_MS, () => this.#answers.dropStalled())
     return new Promise((resolve, reject) => {
       this.#server.once('error', (error) =>
         reject(new RpcListenFailedError(`${host}:${port}`, error.message, error)),
       )
-      this.#server.listen(port, host, resolve)
+      this.#server.listen(port, host, () => {
+        this.#stopCare = every(systemTimers, CARE_MS, () => this.#answers.dropStalled())
+        resolve()
+      })
     })
   }
 
