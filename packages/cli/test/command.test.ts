@@ -1,10 +1,11 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
 import { parseNodeConfig } from '@bcos-ts/node'
 import { writeChain } from '@bcos-ts/provision'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { outsideFile } from '../../crypto/test/outside-files.ts'
 import { planChain } from '../../provision/test/support.ts'
 import { bcosTs } from './support.ts'
 
@@ -97,6 +98,30 @@ describe('build-chain', () => {
     expect(out).toContain('A good chain of 4 certificates.')
   })
 
+  it.each([
+    ['RSA and a password', { 'ca.key': 'rsa.key', 'ca.crt': 'rsa.crt' }, 3],
+    [
+      'P-384 in DER, below a root',
+      { 'ca.key': 'p384.key', 'ca.crt': 'p384.crt', 'root.crt': 'rsa.crt' },
+      4,
+    ],
+  ] as const)('builds on an authority with %s', async (_, files, length) => {
+    for (const [name, source] of Object.entries(files)) {
+      writeFileSync(join(folder, name), outsideFile(source))
+    }
+    const password = join(folder, 'password')
+    writeFileSync(password, 'word\n')
+    if (length === 3) expect((await build('-k', folder)).err).toContain('use --password-file')
+    expect((await build('-R', '-k', folder, '--password-file', password)).exitCode).toBe(0)
+    const added = await bcosTs(['add-node', output, '--no-start'])
+    expect([added.exitCode, existsSync(join(output, '127.0.0.1/node1/nohup.out'))]).toEqual([
+      0,
+      false,
+    ])
+    const { out } = await bcosTs(['cert', 'show', join(output, '127.0.0.1/node1/conf/node.crt')])
+    expect(out).toContain(`A good chain of ${length} certificates.`)
+  })
+
   it('refuses an authority whose key is another one', async () => {
     await writeChain(await planChain(), join(folder, 'first'))
     await writeChain(await planChain(), join(folder, 'second'))
@@ -109,8 +134,6 @@ describe('build-chain', () => {
   })
 
   it.each([
-    ['-d', 'image'],
-    ['-e /usr/bin/fisco-bcos', 'BCOS_TS'],
     ['-q', 'bcos-ts -v'],
     ['-t cert.cnf', '-k'],
     ['-s scalable', 'rocksdb'],
@@ -120,6 +143,16 @@ describe('build-chain', () => {
     expect([exitCode, out]).toEqual([2, ''])
     expect(err).toMatch(/^error: -. ?.*is not supported: .*\(CLI_UNSUPPORTED_FLAG\)$/m)
     expect(err).toContain(word)
+  })
+
+  it.each([
+    ['-e /usr/bin/fisco-bcos', 'BCOS_TS'],
+    ['-G', '-g'],
+  ])('makes the chain, and says that %s has no effect', async (flags, word) => {
+    const { exitCode, err } = await build('-v', 'v2.9.1', ...flags.split(' '))
+    expect(exitCode).toBe(0)
+    expect(err).toMatch(new RegExp(`^warning: .*no effect.*${word}`, 'm'))
+    expect(read('127.0.0.1/node0/config.ini')).toContain('supported_version=2.9.1')
   })
 
   it.each(['mysql', 'Postgres'])('prepares nodes for a database server: -s %s', async (type) => {
@@ -136,7 +169,6 @@ describe('build-chain', () => {
     ['-C minus', 'integer'],
     ['-X 0', 'integer'],
     ['-p 30300', 'three ports'],
-    ['-G', '-g'],
     ['--no-such-flag', 'unknown option'],
     ['surplus', 'too many arguments'],
   ])('refuses %s', async (flags, word) => {

@@ -1,20 +1,35 @@
-import { spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import {
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseHostList, writeChain } from '@bcos-ts/provision'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { runProgram } from '../../cli/test/support.ts'
 import { planChain } from '../../provision/test/support.ts'
 
 /** Stands in the place of bcos-ts: says that it runs, takes signal files, ends on SIGTERM. */
 const PROGRAM = `
 import { existsSync, rmSync } from 'node:fs'
-const [command, flag, config] = process.argv.slice(2)
+const [command, flag] = process.argv.slice(2)
+const config = 'config.ini'
 console.log('called with', command, flag)
 console.log('allocator', process.env.MALLOC_ARENA_MAX, 'options', process.env.NODE_OPTIONS)
 if (existsSync('fail')) { console.log('cannot open the database'); process.exit(1) }
-setTimeout(() => console.log('The node is running...'), 100)
+if (existsSync('slow')) console.log('Initializing...')
+const starting = setInterval(() => {
+  if (existsSync('slow')) return
+  clearInterval(starting)
+  console.log('The node is running...')
+}, 100)
 process.on('SIGTERM', () => setTimeout(() => process.exit(0), 100))
 setInterval(() => {
   for (const name of ['append_group', 'reset_certificate_whitelist', 'reset_allowlist']) {
@@ -92,6 +107,8 @@ describe('the scripts of a chain', () => {
     const script = readFileSync(node('start.sh'), 'utf8')
     const ofScript = [...script.matchAll(/^export (\w+)="(?:\$\{\w+:-)?([^ }]+)/gm)]
     expect(ofScript.map(([, name, value]) => `${name}=${value}`)).toEqual(ofUnit)
+    const image = readFileSync(new URL('../../../Dockerfile', import.meta.url), 'utf8')
+    for (const variable of ofUnit) expect(image).toContain(variable)
   })
 
   it('say why a node does not start', async () => {
@@ -105,6 +122,49 @@ describe('the scripts of a chain', () => {
     writeFileSync(node('nohup.out'), 'The node is running...\n')
     writeFileSync(node('fail'), '')
     expect((await sh(node('start.sh'))).code).toBe(1)
+  })
+
+  it('show only the errors of this start', async () => {
+    writeFileSync(node('nohup.out'), 'error: of last week\n')
+    writeFileSync(node('fail'), '')
+    expect((await sh(node('start.sh'))).out).not.toContain('last week')
+  })
+
+  it('say that a node is still starting', async () => {
+    writeFileSync(node('slow'), '')
+    const start = () => runProgram('sh', ['-c', 'BCOS_TS_START_SECONDS=1 "$0"', node('start.sh')])
+    const starting = { exitCode: 3, out: expect.stringContaining('node0 is still starting') }
+    expect(await start()).toMatchObject(starting)
+    await expect.poll(start, { timeout: 30_000 }).toMatchObject(starting)
+    rmSync(node('slow'))
+    await expect
+      .poll(async () => (await start()).out, { timeout: 30_000 })
+      .toContain('runs already')
+  })
+
+  it.each([
+    ['a service manager', 'program.mjs', ['start', '--config=./config.ini']],
+    ['the scripts of 2.x', 'fisco-bcos', ['-c', 'config.ini']],
+  ])('find a node of %s', async (_, name, args) => {
+    const program = join(host, name)
+    symlinkSync(join(folder, 'program.mjs'), program)
+    const child = spawn(process.execPath, ['--no-warnings', program, ...args], { cwd: node('') })
+    onTestFinished(() => void child.kill())
+    await once(child.stdout, 'data')
+    expect((await sh(node('start.sh'))).out).toBe(` node0 runs already pid=${child.pid}\n`)
+    expect((await sh(join(host, 'node1', 'stop.sh'))).out).toBe(' node1 does not run\n')
+    expect((await sh(node('scripts/reload_whitelist.sh'))).code).toBe(0)
+    expect((await sh(node('stop.sh'))).out).toContain('node0 stopped; another program started it')
+    await expect.poll(() => child.exitCode ?? child.signalCode).not.toBeNull()
+  })
+
+  it('do not take other programs that name config.ini for a node', async () => {
+    const child = spawn('sh', ['-c', 'echo; read line', 'bcos-ts', 'start', '-c', 'config.ini'], {
+      cwd: node(''),
+    })
+    onTestFinished(() => void child.kill())
+    await once(child.stdout, 'data')
+    expect(await sh(node('stop.sh'))).toEqual({ code: 0, out: ' node0 does not run\n' })
   })
 
   it('do not stop a process that got the id of a node which has gone', async () => {
@@ -135,6 +195,16 @@ describe('the scripts of a chain', () => {
     expect(out).toContain('cal.0=not a node id')
   })
 
+  it('read a whitelist that was saved on Windows', async () => {
+    await sh(node('start.sh'))
+    const config = readFileSync(node('config.ini'), 'utf8')
+    const text = config.replace(';cal.0=', `\tcal.0=${'ab'.repeat(64)}`).replaceAll('\n', '\r\n')
+    for (const encoding of ['utf8', 'utf16le'] as const) {
+      writeFileSync(node('config.ini'), text, encoding)
+      expect((await sh(node('scripts/reload_whitelist.sh'))).code).toBe(0)
+    }
+  })
+
   it('bring back a node that has gone', async () => {
     const { out } = await sh(node('scripts/monitor.sh'))
     expect(out).toMatch(/node0: is not running/)
@@ -160,4 +230,36 @@ describe('the scripts of a chain', () => {
     })
     expect(named.stdout.toString()).toBe('-v\n')
   })
+})
+
+/** Stands in the place of a container engine: notes its arguments, and a container is a file. */
+const DOCKER = `#!/bin/sh
+echo "$BCOS_TS_USER $*" >>calls
+case $4 in
+up) touch container ;;
+stop) rm -f container ;;
+ps) [ ! -e container ] || echo 0123456789abcdef ;;
+logs) echo Initializing...; if [ -e fail ]; then echo 'error: no database'; else echo 'It is running...'; fi ;;
+esac
+`
+
+it('the scripts of a chain in containers call Docker Compose', async () => {
+  const plan = await planChain({ hosts: parseHostList('127.0.0.1:1'), hasContainers: true })
+  await writeChain(plan, join(folder, 'contained'))
+  writeFileSync(join(folder, 'docker'), DOCKER, { mode: 0o755 })
+  const at = (path: string): string => join(folder, 'contained/127.0.0.1/node0', path)
+  const run = (script: string) =>
+    runProgram('sh', ['-c', 'PATH="$1:$PATH" "$0"', at(script), folder])
+  expect((await run('start.sh')).out).toBe(' node0 start successfully pid=0123456789ab\n')
+  expect(readFileSync(at('calls'), 'utf8')).toContain(
+    `${process.getuid?.()}:${process.getgid?.()} compose -f ../compose.yaml up -d --force-recreate node0`,
+  )
+  expect((await run('start.sh')).out).toContain('runs already')
+  expect((await run('stop.sh')).out).toBe(' node0 stopped\n')
+  writeFileSync(at('fail'), '')
+  expect(await run('start.sh')).toMatchObject({
+    exitCode: 1,
+    out: expect.stringContaining('no database'),
+  })
+  expect(existsSync(at('container'))).toBe(false)
 })

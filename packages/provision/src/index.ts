@@ -15,7 +15,7 @@
  * @module
  */
 export { joinGroups, startScript, suiteOfNode } from './add-node/join-groups.ts'
-export { type NewNode, planNode } from './add-node/plan-node.ts'
+export { type NewNode, planNode, writeNode } from './add-node/plan-node.ts'
 export {
   createOrganisation,
   followRequest,

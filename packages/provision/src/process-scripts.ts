@@ -6,71 +6,110 @@
 
 export const HALF_A_SECOND = 'sleep 0.5 2>/dev/null || sleep 1'
 
+/** Of a start script whose process runs, but is not ready yet. */
+export const EXIT_STILL_STARTING = 3
+
 export interface BackgroundProcess {
   /** Its name in messages, as the shell reads it. */
   readonly name: string
   readonly pidFile: string
   /** A file in its folder that its command line names. */
   readonly file: string
+  /** Shell functions that replace find_other and is_starting. */
+  readonly functions?: string
 }
 
 /**
- * Changes to the folder of the process, which is `place` after that of the script. Sets name, folder and the function
- * is_running. A process id alone proves nothing: after a restart of the machine it may belong to another process, so the
- * command line must name this one.
+ * Changes to the folder of the process, which is `place` after that of the script. Sets name, folder and the functions
+ * is_running and is_starting. A process id alone proves nothing: after a restart of the machine it may belong to another
+ * process, so the command line must name this one.
  */
-export function processPrelude({ name, pidFile, file }: BackgroundProcess, place = ''): string {
+export function processPrelude(process: BackgroundProcess, place = ''): string {
+  const { name, pidFile, file, functions = NO_OTHER_STARTS } = process
   return `cd "$(dirname "$0")${place}" || exit 1
 folder=$(pwd -P)
 name=${name}
 
-is_running() {
-    pid=$(cat ${pidFile} 2>/dev/null) && kill -0 "$pid" 2>/dev/null || return 1
+is_own() {
+    pid=$(cat ${pidFile} 2>/dev/null) || return 1
     if [ -r "/proc/$pid/cmdline" ]; then
         tr '\\0' ' ' <"/proc/$pid/cmdline"
     else
         ps -p "$pid" -o args=
     fi 2>/dev/null | grep -qF -- "$folder/${file}"
 }
+
+${functions}
+is_running() {
+    is_own || find_other
+}
 `
 }
+
+const NO_OTHER_STARTS = `find_other() { false; }
+is_starting() { false; }
+`
 
 export interface StartSteps {
   readonly remark: string
   /** Lines before the start. */
   readonly prepare: string
   readonly command: string
-  /** Condition of the shell that holds when the process is ready. */
+  /** Condition of the shell that holds when the process is ready. The function output prints what it has said. */
   readonly isReady: string
-  /** How many half seconds it may need. */
-  readonly triesMax: number
+  /** How long the script waits for that, unless BCOS_TS_START_SECONDS says otherwise. */
+  readonly seconds: number
 }
 
 export function startProcessScript(started: BackgroundProcess, steps: StartSteps): string {
-  const { remark, prepare, command, isReady, triesMax } = steps
+  const { remark, prepare, command, isReady, seconds } = steps
   return `#!/bin/sh
 # ${remark}
 ${processPrelude(started)}
+${STILL_STARTING}
 if is_running; then
+    is_starting && still_starting
     echo " $name runs already pid=$pid"
     exit 0
 fi
+touch nohup.out
+before=$(wc -c <nohup.out)
+output() {
+    tail -c "+$((before + 1))" nohup.out
+}
 ${prepare}
 nohup ${command} >>nohup.out 2>&1 </dev/null &
-echo $! >${started.pidFile}
-tries=0
-while [ $tries -lt ${triesMax} ]; do
-    ${HALF_A_SECOND}
-    is_running || kill -0 $! 2>/dev/null || break
+pid=$!
+echo $pid >${started.pidFile}
+${waitForStart({ isAlive: 'kill -0 $pid 2>/dev/null', isReady, seconds })}echo " $name did not start; the end of nohup.out:"
+output | tail -n 20
+exit 1
+`
+}
+
+/** The shell function that ends a start script whose process needs more time. */
+export const STILL_STARTING: string = `still_starting() {
+    echo " $name is still starting pid=$pid; run this script again to see whether it is ready"
+    newest=$(ls -t log/*.log 2>/dev/null | head -n 1)
+    [ -z "$newest" ] || tail -n 3 "$newest"
+    exit ${EXIT_STILL_STARTING}
+}`
+
+/** A loop that only ends, without ending the script, when the process has gone. */
+export function waitForStart({
+  isAlive,
+  isReady,
+  seconds,
+}: Pick<StartSteps, 'isReady' | 'seconds'> & { readonly isAlive: string }): string {
+  return `tries=$((2 * \${BCOS_TS_START_SECONDS:-${seconds}}))
+while { ${HALF_A_SECOND}; } && ${isAlive}; do
     if ${isReady}; then
         echo " $name start successfully pid=$pid"
         exit 0
     fi
-    tries=$((tries + 1))
+    tries=$((tries - 1))
+    [ $tries -gt 0 ] || still_starting
 done
-echo " $name did not start; the end of nohup.out:"
-tail -n 20 nohup.out
-exit 1
 `
 }
 
@@ -82,13 +121,23 @@ export function stopProcessScript(
   return `#!/bin/sh
 # ${remark}
 ${processPrelude(stopped)}
-if ! is_running; then
+hidden=
+if is_own; then
+    other=
+elif find_other; then
+    other="; another program started it, and may start it again"
+else
     echo " $name does not run"
+    [ -z "$hidden" ] || echo " unless it is the process of another user, pid=$hidden: run this script as that user"
     exit 0
 fi
-kill "$pid"
+stopped=$pid
+if ! kill "$stopped" 2>/dev/null && is_running; then
+    echo " $name runs as another user, pid=$stopped: stop it as that user, or with its service manager"
+    exit 1
+fi
 tries=0
-while is_running; do
+while is_running && [ "$pid" = "$stopped" ]; do
     if [ $tries -ge 60 ]; then
         echo " $name does not stop pid=$pid"
         exit 1
@@ -97,6 +146,6 @@ while is_running; do
     tries=$((tries + 1))
 done
 rm -f ${[stopped.pidFile, ...leftovers].join(' ')}
-echo " $name stopped"
+echo " $name stopped$other"
 `
 }

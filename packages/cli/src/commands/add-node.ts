@@ -1,6 +1,7 @@
 import { join } from 'node:path'
-import { joinGroups, planNode, startScript, suiteOfNode, writeChain } from '@bcos-ts/provision'
+import { joinGroups, planNode, startScript, suiteOfNode, writeNode } from '@bcos-ts/provision'
 import { UsageError } from '@bcos-ts/shell'
+import { MAIN_FILE } from '../main-file.ts'
 import type { CommandContext } from './context.ts'
 import { daysOf } from './options.ts'
 
@@ -28,12 +29,16 @@ export function addAddNode({ program, terminal }: CommandContext): void {
         throw new UsageError('--role', `"${role}" is neither sealer nor observer`)
       }
       const days = daysOf('--days', flags.days)
-      const node = await planNode({ chain, host, agency, days })
+      const command = [process.execPath, MAIN_FILE]
+      const node = await planNode({ chain, host, agency, days, command })
       const folder = join(chain, node.folder)
-      await writeChain(node, folder)
+      await writeNode(node, chain)
       terminal.print(`Made ${folder}, node id ${node.nodeId}`)
-      if (!flags.start) {
-        terminal.print(
+      const { notes = [], steps = [], url = '' } = node
+      for (const note of notes) terminal.print(note)
+      for (const step of steps) terminal.print(`Before its first start, ${step}.`)
+      if (!flags.start || steps.length > 0) {
+        return terminal.print(
           `Start it with ${folder}/start.sh; a member then calls addObserver and addSealer.`,
         )
       }
@@ -41,7 +46,7 @@ export function addAddNode({ program, terminal }: CommandContext): void {
       startScript(join(folder, 'start.sh'))
       await joinGroups({
         ...node,
-        url: `http://127.0.0.1:${node.ports.rpc}`,
+        url,
         member: node.neighbour,
         role,
         suite: await suiteOfNode(folder),

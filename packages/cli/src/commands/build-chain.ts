@@ -13,6 +13,7 @@ import {
   writeChain,
 } from '@bcos-ts/provision'
 import {
+  existingPassword,
   parseCount,
   readText,
   tableOf,
@@ -44,6 +45,7 @@ interface BuildChainFlags {
   readonly listenIp?: string
   readonly ca?: string
   readonly guomiCa?: string
+  readonly passwordFile?: string
   readonly deploy?: boolean
   readonly days?: string
   readonly debugLog?: boolean
@@ -84,6 +86,7 @@ export function addBuildChain({ program, terminal, clock }: CommandContext): voi
     .option('--listen-ip <address>', 'address for other nodes and SDKs (default: all addresses)')
     .option('-k, --ca <folder>', 'chain CA to use: ca.key, ca.crt, and root.crt above it')
     .option('-K, --guomi-ca <folder>', 'SM chain CA to use: gmca.key, gmca.crt, gmroot.crt')
+    .option('--password-file <file>', 'password of an encrypted ca.key or gmca.key')
     .option('-D, --deploy', 'name the folders node_IP_PORT; with -z')
     .option('-X, --days <number>', 'validity of certificates in days (default: 36500)')
     .option('-T, --debug-log', 'log at level debug')
@@ -92,11 +95,11 @@ export function addBuildChain({ program, terminal, clock }: CommandContext): voi
     .option('-E, --free-storage', 'low gas prices for storage')
     .option('-N, --without-agencies', 'the chain CA signs the node certificates')
     .option('-Z, --copy-sdk', 'also copy the SDK files to each node folder')
-    .option('-d, --docker', 'not supported')
-    .option('-e, --binary <path>', 'not supported')
+    .option('-d, --docker', 'the nodes run in containers, with a Compose file for each host')
+    .option('-e, --binary <path>', 'has no effect')
     .option('-q, --list-releases', 'not supported')
     .action(async (flags: BuildChainFlags) => {
-      const options = await chainOptions(flags)
+      const options = await chainOptions(effectiveFlags(flags, terminal), terminal)
       terminal.status('creating keys and certificates')
       const plan = await buildChain({
         ...options,
@@ -106,6 +109,7 @@ export function addBuildChain({ program, terminal, clock }: CommandContext): voi
       await writeChain(plan, flags.output)
       terminal.clearStatus()
       printSummary(terminal, plan, flags.output)
+      if (flags.docker === true) terminal.print(DOCKER_HINT)
       if (options.storage !== undefined && options.storage !== 'rocksdb') {
         terminal.print(options.storage === 'mongodb' ? MONGODB_HINT : DATABASE_HINT)
       }
@@ -115,12 +119,15 @@ export function addBuildChain({ program, terminal, clock }: CommandContext): voi
 /** Converts flags of `build_chain.sh` to options. Throws `CLI_USAGE`, `CLI_UNSUPPORTED_FLAG` and file errors. */
 async function chainOptions(
   flags: BuildChainFlags,
+  terminal: Terminal,
 ): Promise<Omit<ChainOptions, 'command' | 'nowMs'>> {
   refuseUnsupported(flags)
   const { ports, storage, supportedVersion, consensus, chainId, days, ca, guomiCa, listenIp } =
     flags
-  const chainCa = ca === undefined ? undefined : await readGivenAuthority(ca, 'secp256k1')
-  const guomiChainCa = guomiCa === undefined ? undefined : await readGivenAuthority(guomiCa, 'sm2')
+  const ask = (file: string) => existingPassword(terminal, file, flags.passwordFile)
+  const chainCa = ca === undefined ? undefined : await readGivenAuthority(ca, 'secp256k1', ask)
+  const guomiChainCa =
+    guomiCa === undefined ? undefined : await readGivenAuthority(guomiCa, 'sm2', ask)
   return {
     hosts: await readHosts(flags),
     ...(ports !== undefined && { ports: parsePorts(ports, '-p') }),
@@ -148,6 +155,7 @@ function switches(flags: BuildChainFlags) {
     hasArchives: flags.archives === true,
     isIpv6: flags.ipv6 === true,
     isDeployment: flags.deploy === true,
+    hasContainers: flags.docker === true,
     isDebugLog: flags.debugLog === true,
     hasStatistics: flags.statistics === true,
     isLogFlushed: flags.bufferedLog !== true,
@@ -157,19 +165,18 @@ function switches(flags: BuildChainFlags) {
   }
 }
 
-function refuseUnsupported({ docker, binary, listReleases, certConfig }: BuildChainFlags): void {
-  if (docker === true) {
-    throw new UnsupportedFlagError(
-      '-d',
-      'there is no Docker image; install bcos-ts in your own image',
-    )
+/** Without the flags that would change nothing in the chain, which `build_chain.sh` accepts too. */
+function effectiveFlags(flags: BuildChainFlags, terminal: Terminal): BuildChainFlags {
+  const { guomiChannel, guomiCa, ...standard } = flags
+  if (flags.binary !== undefined) {
+    terminal.say('warning: -e has no effect: the nodes run bcos-ts, or the program in BCOS_TS')
   }
-  if (binary !== undefined) {
-    throw new UnsupportedFlagError(
-      '-e',
-      'the nodes run bcos-ts; set its path with the variable BCOS_TS',
-    )
-  }
+  if (flags.guomi === true || (guomiChannel ?? guomiCa) === undefined) return flags
+  terminal.say('warning: -G and -K have no effect without -g: this chain does not use SM2')
+  return standard
+}
+
+function refuseUnsupported({ listReleases, certConfig }: BuildChainFlags): void {
   if (listReleases === true) {
     throw new UnsupportedFlagError('-q', 'nothing is downloaded; "bcos-ts -v" shows this release')
   }
@@ -205,6 +212,7 @@ function storageOf(text: string): StorageType {
 
 const MONGODB_HINT =
   'The nodes use the MongoDB at 127.0.0.1:27017. [storage] in conf/group.N.ini of each node can name another one.'
+const DOCKER_HINT = 'Each host needs the image: "docker build -t bcos-ts ." in a clone of bcos-ts.'
 const DATABASE_HINT =
   'Before the first start, set db_ip, db_username, db_passwd and db_name in conf/group.N.ini of each node. ' +
   'Each node needs its own database.'

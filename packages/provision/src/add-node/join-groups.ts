@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { systemRandom } from '@bcos-ts/common'
@@ -7,6 +8,7 @@ import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { parseIni } from '@bcos-ts/protocol/ini'
 import { accountOf, Client, Consensus, httpTransport } from '@bcos-ts/sdk'
 import { NodeNotAddedError, readText } from '@bcos-ts/shell'
+import { EXIT_STILL_STARTING } from '../process-scripts.ts'
 
 const CONNECT_MS = 60_000
 const POLL_MS = 200
@@ -30,12 +32,18 @@ export async function suiteOfNode(folder: string): Promise<CryptoSuite> {
   return isGuomi ? suites.guomi : suites.standard
 }
 
-/** Runs the start script of a node. Throws `CLI_NODE_NOT_ADDED` with its output. */
+/** Runs the start script of a node, which may still be starting afterwards. Throws `CLI_NODE_NOT_ADDED` with its output. */
 export function startScript(file: string): void {
   // In a group of its own, the started process does not end with this command on Ctrl-C.
   const options = { encoding: 'utf8', detached: true } as const
-  const { status, stdout, stderr } = spawnSync('sh', [file], options)
-  if (status !== 0) throw new NodeNotAddedError(`it does not start: ${stdout}${stderr}`.trim())
+  const { status, stdout, stderr } = spawnSync(shellOf(file), [file], options)
+  if (status === 0 || status === EXIT_STILL_STARTING) return
+  throw new NodeNotAddedError(`it does not start: ${stdout}${stderr}`.trim())
+}
+
+/** The scripts of `build_chain.sh` need bash. */
+function shellOf(file: string): string {
+  return existsSync(file) && /^#!.*bash/.test(readFileSync(file, 'latin1')) ? 'bash' : 'sh'
 }
 
 /**

@@ -1,15 +1,29 @@
 /**
- * Plans the folder of an additional node: a copy of a neighbour's settings with new keys, name and ports.
+ * Plans the folder of an additional node, after the model of a neighbour.
  * @module
  */
-import { readdir, stat } from 'node:fs/promises'
-import { join } from 'node:path'
-import { parseIni } from '@bcos-ts/protocol/ini'
-import { readText, systemReasonOf, UnreadableFileError, UsageError } from '@bcos-ts/shell'
-import type { Ports } from '../build-chain/host-list.ts'
+import { existsSync } from 'node:fs'
+import { appendFile, stat } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { parseNodeConfig } from '@bcos-ts/node'
+import { readBytes, systemReasonOf, UnwritableFileError, UsageError } from '@bcos-ts/shell'
+import { COMPOSE_FILE, composeText, serviceText } from '../build-chain/containers.ts'
+import { parseAddress, type Ports } from '../build-chain/host-list.ts'
 import { issueFiles } from '../build-chain/issue-files.ts'
 import { endpointText } from '../build-chain/node-ini.ts'
 import { dataFile, type PlannedFile, programFile, within } from '../build-chain/planned-file.ts'
+import { hostScripts, LAUNCHER, launcherScript, nodeScripts } from '../build-chain/scripts.ts'
+import { writeChain } from '../build-chain/write-chain.ts'
+import {
+  isLoopback,
+  isThisMachine,
+  namesIn,
+  type Neighbour,
+  neighboursIn,
+  nextPorts,
+} from './neighbours.ts'
+import { withOwnDataKey } from './own-data-key.ts'
+import { type Draft, ownConfig, ownGroups } from './own-settings.ts'
 
 export interface NewNodeRequest {
   /** Folder of the chain. */
@@ -18,6 +32,8 @@ export interface NewNodeRequest {
   readonly host: string
   readonly agency?: string | undefined
   readonly days: number
+  /** How new scripts call bcos-ts. @default ['bcos-ts'] */
+  readonly command?: readonly string[]
 }
 
 /** The files of a further node, and what it needs to join its groups. */
@@ -30,116 +46,155 @@ export interface NewNode {
   /** JSON-RPC address of a neighbour that can add the new node. */
   readonly neighbour: string
   readonly files: readonly PlannedFile[]
+  /** JSON-RPC address of the new node. */
+  readonly url?: string
+  /** The other files in the folder of a new host: scripts, and certificates for SDKs. */
+  readonly hostFiles?: readonly PlannedFile[]
+  /** Sentences about what differs from its neighbour. */
+  readonly notes?: readonly string[]
+  /** What an operator must do before the node can start and join. */
+  readonly steps?: readonly string[]
 }
 
-interface Neighbour {
-  readonly folder: string
-  readonly position: number
-  readonly config: string
-  readonly ports: Ports
-}
-
-/** Plans a further node for the folder of a chain. Throws `CLI_USAGE` or `CLI_FILE_UNREADABLE`. */
+/**
+ * Plans a further node for the folder of a chain. Beside an encrypted node, it asks the key manager for a data key. Throws
+ * `CLI_USAGE`, `CLI_FILE_UNREADABLE` or `CONFIG_…`.
+ */
 export async function planNode(request: NewNodeRequest): Promise<NewNode> {
-  const { chain, host, agency, days } = request
-  const neighbours = await neighboursOn(join(chain, host))
-  const [model] = neighbours
-  if (model === undefined) {
-    throw new UsageError(join(chain, host), 'there is no node to go by, such as node0')
-  }
-  const name = `node${1 + Math.max(...neighbours.map(({ position }) => position))}`
-  const next = (port: keyof Ports): number =>
-    1 + Math.max(...neighbours.map(({ ports }) => ports[port]))
-  const ports = { p2p: next('p2p'), channel: next('channel'), rpc: next('rpc') }
-  const { files: keys, nodeId } = await issueFiles({
-    role: 'node',
-    name,
-    from: chain,
-    agency,
-    days,
-  })
-  const groups = await copied(join(model.folder, 'conf'), (file) => /^group\.\d+\./.test(file))
-  const folder = `${host}/${name}`
+  const { chain, agency, days } = request
+  const host = parseAddress(request.host, '--host')
+  const all = await neighboursIn(chain)
+  const beside = all.filter(
+    (one) => one.host === host || (isThisMachine(host) && isThisMachine(one.host)),
+  )
+  const model = modelOf({ chain, host }, { all, beside })
+  const ports = nextPorts(beside, model)
+  const commonName = nextName(all.filter((one) => one.host === host))
+  const name = isDeployed(model) ? `node_${host}_${ports.p2p}` : commonName
+  const issued = await issueFiles({ role: 'node', name: commonName, from: chain, agency, days })
+  const { nodeId } = issued
+  const folder = join(chain, host, name)
+  const draft: Draft = { model, host, name, folder, nodeId, ports, notes: [], steps: [] }
+  const plain = { config: ownConfig(draft, all), keys: issued.files }
+  const { config, keys } = await withOwnDataKey(draft, plain)
+  const groups = await ownGroups(draft)
+  const isNewHost = !existsSync(join(chain, host))
+  if (host !== model.host) draft.steps.unshift(...stepsOfHost(draft))
   return {
-    folder,
+    folder: `${host}/${name}`,
     nodeId,
     ports,
-    groups: groups.flatMap(({ path }) => (path.endsWith('.genesis') ? [groupOf(path)] : [])),
-    neighbour: `http://127.0.0.1:${model.ports.rpc}`,
+    groups: groups.flatMap(({ path }) => /(\d+)\.genesis$/.exec(path)?.slice(1).map(Number) ?? []),
+    neighbour: urlOf(model.config),
+    url: urlOf(parseNodeConfig(config, join(folder, 'config.ini'))),
     files: [
-      dataFile('config.ini', newConfig(model, { host, ports })),
-      ...(await copied(model.folder, (file) => file.endsWith('.sh'))),
-      ...within(
-        'scripts',
-        await copied(join(model.folder, 'scripts'), (file) => file.endsWith('.sh')),
-      ),
-      ...within('conf', [...keys, ...groups]),
+      dataFile('config.ini', config),
+      ...(await programsOf(draft, request)),
+      ...within('conf', keys),
+      ...groups,
     ],
+    ...(isNewHost && { hostFiles: await hostFilesOf(draft, request) }),
+    notes: draft.notes,
+    steps: draft.steps,
   }
 }
 
-function groupOf(genesisFile: string): number {
-  return Number(genesisFile.split('.')[1])
+/** Writes a planned node, and the folder of its host if that is new. Throws `CLI_OUTPUT_EXISTS` or `CLI_FILE_UNWRITABLE`. */
+export async function writeNode(node: NewNode, chain: string): Promise<void> {
+  const [host = '', name = ''] = node.folder.split('/')
+  if (node.hostFiles !== undefined) {
+    const files = [...node.hostFiles, ...within(name, node.files)]
+    return writeChain({ files }, join(chain, host))
+  }
+  await writeChain(node, join(chain, node.folder))
+  const compose = join(chain, host, COMPOSE_FILE)
+  if (!existsSync(compose)) return
+  await appendFile(compose, serviceText(name)).catch((error: unknown) => {
+    throw new UnwritableFileError(compose, systemReasonOf(error), error)
+  })
 }
 
-async function neighboursOn(hostFolder: string): Promise<readonly Neighbour[]> {
-  const names = await namesIn(hostFolder)
-  const positions = names.flatMap((name) => {
-    const [, digits] = /^node(\d+)$/.exec(name) ?? []
-    return digits === undefined ? [] : [Number(digits)]
-  })
+function modelOf(
+  { chain, host }: Pick<NewNodeRequest, 'chain' | 'host'>,
+  { all, beside }: Readonly<Record<'all' | 'beside', readonly Neighbour[]>>,
+): Neighbour {
+  const model = all.find((one) => one.host === host) ?? beside[0] ?? all[0]
+  if (model === undefined) {
+    throw new UsageError(chain, 'there is no node to go by, such as 127.0.0.1/node0')
+  }
+  if (!isLoopback(host) || all.some((one) => isLoopback(one.host))) return model
+  const hosts = [...new Set(all.map((one) => one.host))].join(', ')
+  throw new UsageError('--host', `name the host of the new node; the others are on ${hosts}`)
+}
+
+const isDeployed = ({ name }: Neighbour): boolean => name.startsWith('node_')
+
+function nextName(onHost: readonly Neighbour[]): string {
+  const numbers = onHost.map((one, index) => (isDeployed(one) ? index : Number(one.name.slice(4))))
+  return `node${1 + Math.max(-1, ...numbers)}`
+}
+
+/** The command can only start a node, and ask a member to add it, when both are on this machine. */
+function stepsOfHost({ model, host, ports }: Draft): readonly string[] {
+  if (isThisMachine(host)) {
+    return isThisMachine(model.host) ? [] : [`open the port ${ports.p2p} to the other hosts`]
+  }
+  const copy = `copy the folder ${host} to that host`
+  if (!isLoopback(model.host)) return [copy]
+  return [copy, `replace ${model.host} in [p2p] of config.ini by an address that ${host} can reach`]
+}
+
+function urlOf({ rpc: { http } }: Neighbour['config']): string {
+  const host = { '0.0.0.0': '127.0.0.1', '::': '::1' }[http.host] ?? http.host
+  return `http://${endpointText(host, http.port)}`
+}
+
+const hasCompose = (folder: string): boolean => existsSync(join(folder, COMPOSE_FILE))
+
+/** Copies of the model's scripts, which an operator may have changed, or new ones where those would not find the program. */
+async function programsOf(draft: Draft, request: NewNodeRequest): Promise<readonly PlannedFile[]> {
+  const { model, host, nodeId } = draft
+  const isOwn = isDeployed(model)
+  const home = isOwn ? model.folder : dirname(model.folder)
+  const own = isOwn ? await startersOf(home, { nodeId, folders: undefined }, request) : []
+  const fits =
+    (host === model.host && !isOwn) || hasCompose(home) || existsSync(join(home, LAUNCHER))
+  if (!fits) return [...own, ...nodeScripts(`${isOwn ? '.' : '..'}/${LAUNCHER}`)]
+  const scripts = await scriptsIn(join(model.folder, 'scripts'))
+  return [...own, ...(await scriptsIn(model.folder)), ...within('scripts', scripts)]
+}
+
+/** What the scripts of nodes call: the Compose file, or the launcher. */
+async function startersOf(
+  home: string,
+  { nodeId, folders }: { readonly nodeId: string; readonly folders: readonly string[] | undefined },
+  { command = [LAUNCHER] }: NewNodeRequest,
+): Promise<readonly PlannedFile[]> {
+  if (hasCompose(home)) return [dataFile(COMPOSE_FILE, composeText(nodeId, folders))]
+  const file = join(home, LAUNCHER)
+  const content = existsSync(file) ? await readBytes(file) : launcherScript(command)
+  return [programFile(LAUNCHER, content)]
+}
+
+async function hostFilesOf(draft: Draft, request: NewNodeRequest): Promise<readonly PlannedFile[]> {
+  const { model, name, nodeId } = draft
+  const { chain, agency, days } = request
+  const sdk = await issueFiles({ role: 'sdk', name: 'sdk', from: chain, agency, days })
+  const starters = isDeployed(model)
+    ? []
+    : await startersOf(dirname(model.folder), { nodeId, folders: [name] }, request)
+  return [...starters, ...hostScripts(), ...within('sdk', sdk.files)]
+}
+
+async function scriptsIn(folder: string): Promise<readonly PlannedFile[]> {
+  const names = existsSync(folder) ? await namesIn(folder) : []
   return Promise.all(
-    positions
-      .toSorted((a, b) => a - b)
-      .map(async (position) => {
-        const folder = join(hostFolder, `node${position}`)
-        const file = join(folder, 'config.ini')
-        const config = await readText(file)
-        const ini = parseIni(config, file)
-        const port = (key: string): number => ini.integer(key, 0, { min: 0, max: 65_535 })
-        const ports = {
-          p2p: port('p2p.listen_port'),
-          channel: port('rpc.channel_listen_port'),
-          rpc: port('rpc.jsonrpc_listen_port'),
-        }
-        return { folder, position, config, ports }
+    names
+      .filter((name) => name.endsWith('.sh'))
+      .map(async (name) => {
+        const file = join(folder, name)
+        const isProgram = ((await stat(file)).mode & 0o100) !== 0
+        return (isProgram ? programFile : dataFile)(name, await readBytes(file))
       }),
   )
-}
-
-/** The neighbour's file with new ports, and with the new node as an additional peer. */
-function newConfig(
-  { config, ports: old }: Neighbour,
-  { host, ports }: { readonly host: string; readonly ports: Ports },
-): string {
-  const lines = config
-    .replace(new RegExp(`^(\\s*listen_port\\s*=\\s*)${old.p2p}`, 'm'), `$1${ports.p2p}`)
-    .replace(/^(\s*channel_listen_port\s*=\s*)\d+/m, `$1${ports.channel}`)
-    .replace(/^(\s*jsonrpc_listen_port\s*=\s*)\d+/m, `$1${ports.rpc}`)
-    .split('\n')
-  const last = lines.findLastIndex((line) => /^\s*node\.\d+\s*=/.test(line))
-  const number = Number(/node\.(\d+)/.exec(lines[last] ?? '')?.[1] ?? -1) + 1
-  return lines
-    .toSpliced(last + 1, 0, `    node.${number}=${endpointText(host, ports.p2p)}`)
-    .join('\n')
-}
-
-async function copied(
-  folder: string,
-  isWanted: (name: string) => boolean,
-): Promise<readonly PlannedFile[]> {
-  const names = (await namesIn(folder)).filter(isWanted)
-  return Promise.all(
-    names.map(async (name) => {
-      const file = join(folder, name)
-      const isProgram = ((await stat(file)).mode & 0o100) !== 0
-      return (isProgram ? programFile : dataFile)(name, await readText(file))
-    }),
-  )
-}
-
-function namesIn(folder: string): Promise<string[]> {
-  return readdir(folder).catch((error: unknown) => {
-    throw new UnreadableFileError(folder, systemReasonOf(error), error)
-  })
 }

@@ -17,7 +17,7 @@ export function startAgentScript(): string {
     prepare: 'rm -f control.json',
     command: '../bcos-ts alliance agent "$folder/settings.json"',
     isReady: '[ -s control.json ]',
-    triesMax: 120,
+    seconds: 60,
   })
 }
 

@@ -9,7 +9,7 @@ import { systemRandom } from '@bcos-ts/common'
 import { certificatesFromPem, certificatesToPem, type LeafRole } from '@bcos-ts/crypto/certificate'
 import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
 import { generateRsaKey } from '@bcos-ts/crypto/node'
-import { identityOf } from '../build-chain/pki.ts'
+import { certify } from '../build-chain/pki.ts'
 import { readAgency } from '../build-chain/read-authorities.ts'
 import { filesOf } from './settings.ts'
 
@@ -56,7 +56,7 @@ export async function issueNodeCertificates(
   const pki = (isGuomi ? authorities.guomi : undefined) ?? authorities.standard
   for (const { name, role } of isGuomi ? GUOMI : STANDARD) {
     const keys = privateKeyFromPem(readFileSync(join(conf, `${name}.key`), 'utf8'))
-    const { certificate, chainPem } = identityOf(pki, agency, { name: 'node0', role, keys })
+    const { certificate, chainPem } = certify(pki, agency, { name: 'node0', role, key: keys })
     // The second certificate of national TLS stands alone in its file.
     const text = role === 'ennode' ? certificatesToPem(certificate) : chainPem
     replaceFile(join(conf, `${name}.crt`), text)

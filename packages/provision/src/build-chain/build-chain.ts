@@ -5,15 +5,14 @@
 import { genesisText } from '@bcos-ts/node'
 import { type Authorities, makeAuthorities, makeCredentials } from './authorities.ts'
 import { authorityFiles, channelAuthorityFiles, opensslFiles } from './authority-files.ts'
+import { COMPOSE_FILE, composeText } from './containers.ts'
 import { type Credentials, nodeFiles, nodeIdOf, sdkFiles } from './node-files.ts'
 import { nodeIni } from './node-ini.ts'
 import { type ChainOptions, type ChainSettings, chainSettings } from './options.ts'
 import { type NodePlace, placeNodes } from './places.ts'
-import { type PlannedFile, programFile, secretFile, within } from './planned-file.ts'
-import { allScript, launcherScript } from './scripts.ts'
+import { dataFile, type PlannedFile, programFile, secretFile, within } from './planned-file.ts'
+import { hostScripts, LAUNCHER, launcherScript } from './scripts.ts'
 import { tarGzip } from './tar.ts'
-
-const LAUNCHER = 'bcos-ts'
 
 /** A node of a planned chain. */
 export interface PlannedNode extends NodePlace {
@@ -90,19 +89,23 @@ async function hostFiles(
   // The SDK files of a host belong to its first agency.
   const agency = here[0]?.place.agency ?? ''
   const sdk = sdkFiles(await makeCredentials(authorities, { name: 'sdk', agency }, 'sdk', settings))
-  const launcher = programFile(LAUNCHER, launcherScript(settings.command))
+  // What the scripts of these nodes call.
+  const starter = ([first]: readonly Member[], folders?: readonly string[]): PlannedFile =>
+    settings.hasContainers && first !== undefined
+      ? dataFile(COMPOSE_FILE, composeText(nodeIdOf(first.credentials), folders))
+      : programFile(LAUNCHER, launcherScript(settings.command))
+  const names = here.map(({ place }) => place.name)
   const shared = [
-    ...(settings.isDeployment ? [] : [launcher]),
-    programFile('start_all.sh', allScript('start')),
-    programFile('stop_all.sh', allScript('stop')),
+    ...(settings.isDeployment ? [] : [starter(here, names)]),
+    ...hostScripts(),
     ...within('sdk', sdk),
   ]
-  const own = [
-    ...(settings.isDeployment ? [launcher] : []),
-    ...(settings.copiesSdk ? within('sdk', sdk) : []),
-  ]
   const nodes = here.flatMap((member) =>
-    within(member.place.folder, [...memberFiles(member, members, settings), ...own]),
+    within(member.place.folder, [
+      ...memberFiles(member, members, settings),
+      ...(settings.isDeployment ? [starter([member])] : []),
+      ...(settings.copiesSdk ? within('sdk', sdk) : []),
+    ]),
   )
   const files = [...within(host, shared), ...nodes]
   if (!settings.hasArchives && !settings.isDeployment) return files
@@ -134,7 +137,9 @@ function memberFiles(
     configIni: nodeIni(place, all, settings),
     genesis: new Map(genesis),
     storage: settings.storage,
-    launcher: settings.isDeployment ? `./${LAUNCHER}` : `../${LAUNCHER}`,
+    launcher: settings.hasContainers
+      ? undefined
+      : `${settings.isDeployment ? '.' : '..'}/${LAUNCHER}`,
   }
   return nodeFiles(contents, credentials)
 }

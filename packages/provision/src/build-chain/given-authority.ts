@@ -1,44 +1,82 @@
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { equalBytes, isBcosError } from '@bcos-ts/common'
-import { certificatesFromPem, ecSigner, verifyChain } from '@bcos-ts/crypto/certificate'
-import { type Curve, privateKeyFromPem } from '@bcos-ts/crypto/key-file'
-import { readText, UnreadableFileError, UsageError } from '@bcos-ts/shell'
+import {
+  type Certificate,
+  certificatesOfFile,
+  type CertificateSigner,
+  verifyChain,
+} from '@bcos-ts/crypto/certificate'
+import type { Curve } from '@bcos-ts/crypto/key-file'
+import { allVerifiers, authoritySigner } from '@bcos-ts/crypto/node'
+import { readBytes, readPemText, UnreadableFileError, UsageError } from '@bcos-ts/shell'
 import type { GivenAuthority } from './options.ts'
 
 /**
- * Reads a chain CA: `ca.crt` and `ca.key`, and `root.crt` for an intermediate CA; with the prefix `gm` on SM2. Throws
- * {@link UsageError} or {@link UnreadableFileError}.
+ * Reads a chain CA: `ca.crt` and `ca.key`, and `root.crt` for an intermediate CA; with the prefix `gm` on SM2. Outside of
+ * SM2, its key may also be one of RSA or of another curve. Throws {@link UsageError} or {@link UnreadableFileError}.
  */
-export async function readGivenAuthority(folder: string, curve: Curve): Promise<GivenAuthority> {
+export async function readGivenAuthority(
+  folder: string,
+  curve: Curve,
+  askPassword?: (file: string) => Promise<string>,
+): Promise<GivenAuthority> {
   const prefix = curve === 'sm2' ? 'gm' : ''
   const place = (name: string): string => join(folder, `${prefix}${name}`)
-  const [certificate] = await readPem(place('ca.crt'), certificatesFromPem)
-  const keys = await readPem(place('ca.key'), privateKeyFromPem)
-  const signer = ecSigner(keys)
-  if (keys.curve !== curve || !equalBytes(signer.publicKeyInfo, certificate.publicKeyInfo)) {
+  const certificates = await readCertificates(place('ca.crt'))
+  const signer = await readSigner(place('ca.key'), askPassword)
+  const certificate = certificates.find((one) =>
+    equalBytes(one.publicKeyInfo, signer.publicKeyInfo),
+  )
+  if (certificate === undefined) {
     throw new UsageError(
       place('ca.key'),
       `it is not the ${curve} key of ${place('ca.crt')}, but of another certificate`,
     )
   }
+  const { key } = certificate
+  if ((key.kind === 'ec' && key.curve === 'sm2') !== (curve === 'sm2')) {
+    throw new UsageError(
+      place('ca.key'),
+      'the authority of -K has an SM2 key, and that of -k another',
+    )
+  }
   const authority = { certificate, signer }
-  const root = await readRoot(place('root.crt'))
-  if (root === undefined) return { authority }
-  parsed(place('root.crt'), () => verifyChain(certificate, { trust: [root] }))
-  return { authority, root }
+  if (equalBytes(certificate.issuer.der, certificate.subject.der)) return { authority }
+  // The root may also follow in ca.crt.
+  const file = place(existsSync(place('root.crt')) ? 'root.crt' : 'ca.crt')
+  const trust = (await readCertificates(file)).filter(
+    ({ der }) => !equalBytes(der, certificate.der),
+  )
+  if (trust.length === 0) return { authority }
+  const [, root] = parsed(file, () => verifyChain(certificate, { trust, verifiers: allVerifiers }))
+  return { authority, ...(root && { root }) }
 }
 
-async function readRoot(file: string): Promise<GivenAuthority['root']> {
-  const text = await readText(file).catch((error: unknown) => {
-    if (isBcosError(error)) return undefined
-    throw error
-  })
-  return text === undefined ? undefined : parsed(file, () => certificatesFromPem(text))[0]
+/** The key of an authority. Throws {@link UnreadableFileError}. */
+export async function readSigner(
+  file: string,
+  askPassword?: (file: string) => Promise<string>,
+): Promise<CertificateSigner> {
+  const pem = await readPemText(file)
+  if (!hasPassword(pem)) return parsed(file, () => authoritySigner(pem))
+  if (askPassword === undefined) {
+    const remedy = 'remove it for this command with openssl pkey -in FILE -out NEW'
+    throw new UnreadableFileError(file, `the key is protected by a password; ${remedy}`)
+  }
+  const password = await askPassword(file)
+  return parsed(file, () => authoritySigner(pem, password))
 }
 
-export async function readPem<T>(file: string, parse: (text: string) => T): Promise<T> {
-  const text = await readText(file)
-  return parsed(file, () => parse(text))
+/** Whether a key in PEM is encrypted, in the form of PKCS#8 or in the older one of OpenSSL. */
+export const hasPassword = (pem: string): boolean => /ENCRYPTED PRIVATE KEY|DEK-Info:/.test(pem)
+
+/** Throws {@link UnreadableFileError}. */
+export async function readCertificates(
+  file: string,
+): Promise<readonly [Certificate, ...Certificate[]]> {
+  const bytes = await readBytes(file)
+  return parsed(file, () => certificatesOfFile(bytes))
 }
 
 /** Adds the file name to errors about its content. */

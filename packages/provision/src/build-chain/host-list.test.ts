@@ -17,15 +17,24 @@ describe('a list of hosts', () => {
   })
 
   it.each([
+    ['127.0.0.1:', ['127.0.0.1', 1]],
+    ['127.0.0.1:4,', ['127.0.0.1', 4]],
+    ['10.0.0.1:2 10.0.0.2：3，a', ['10.0.0.1', 2, '10.0.0.2', 3, 'a', 1]],
+    ['fe80::1:4', ['fe80::1', 4]],
+    ['::1:2,::1,[::1]', ['::1', 2, '::1', 1, '::1', 1]],
+    ['1:2:3:4:5:6:7:8,1:2:3:4:5:6:7:8:9', ['1:2:3:4:5:6:7:8', 1, '1:2:3:4:5:6:7:8', 9]],
+  ])('reads "%s" as build_chain.sh does', (text, expected) => {
+    expect(parseHostList(text).flatMap(({ host, count }) => [host, count])).toEqual(expected)
+  })
+
+  it.each([
     '',
     ':4',
-    '127.0.0.1:',
     '127.0.0.1:0',
     '127.0.0.1:-1',
     '127.0.0.1:1.5',
     '127.0.0.1:99999',
-    '127.0.0.1:4,',
-    'fe80::1:4',
+    'fe80::g:4',
     '[nowhere]:4',
     '../up:1',
     '.hidden:1',
@@ -59,11 +68,26 @@ describe('a file of hosts', () => {
     '10.0.0.1:2 agencyA 1,1',
     '10.0.0.1:2 agencyA 1 30300,20200',
     '10.0.0.1:2 agencyA 1 30300,20200,80',
-    '10.0.0.1:2 agencyA 1 30300,20200,8545 more',
+    '10.0.0.1:2 .. 1',
+    '10.0.0.1:2 ca.key 1',
+    '10.0.0.1:2 agencyA 1 2',
   ])('names the line of "%s"', (line) => {
     expect(() => parseHostFile(`10.0.0.9:1 agencyA 1\n${line}\n`, 'ipconf')).toThrow(
       usage('ipconf:2'),
     )
+  })
+
+  it.each([
+    '1,2 30300,20200,8545 # the test machine',
+    '1,2 30300,20200,8545 more words',
+    '1, 2\t30300, 20200, 8545',
+    '1,2, 30300,20200,8545',
+    '1，2\u300030300，20200，8545',
+  ])('reads groups and ports of "%s"', (rest) => {
+    const ports = { p2p: 30_300, channel: 20_200, rpc: 8545 }
+    expect(parseHostFile(`10.0.0.1:2 bank.example ${rest}`, 'ipconf')).toEqual([
+      { host: '10.0.0.1', count: 2, agency: 'bank.example', groups: [1, 2], ports },
+    ])
   })
 
   it('may not be empty', () => {

@@ -35,18 +35,17 @@ const RESERVED: ReadonlySet<string> = new Set(['cert', 'gmcert'])
 
 /** `ip:n,ip:n`: all nodes of one agency and in group 1. Throws {@link UsageError}. */
 export function parseHostList(text: string): readonly HostShare[] {
-  return text.split(',').map((part) => {
-    const { host, count } = parseHost(part.trim(), '-l')
+  return itemsOf(text).map((part) => {
+    const { host, count } = parseHost(part, '-l')
     return { host, count, agency: DEFAULT_AGENCY, groups: [1] }
   })
 }
 
 /** Lines `ip:n agency groups [p2p,channel,rpc]`. Ignores empty lines and `#` comments. Throws {@link UsageError}. */
 export function parseHostFile(text: string, file: string): readonly HostShare[] {
-  const shares = text.split(/\r?\n/).flatMap((line, index) => {
-    const content = line.trim()
-    const isShare = content !== '' && !content.startsWith('#')
-    return isShare ? [parseLine(content, `${file}:${index + 1}`)] : []
+  const shares = text.split(/\r\n?|\n/).flatMap((line, index) => {
+    const content = line.replace(/[#;；].*/, '').trim()
+    return content !== '' ? [parseLine(content, `${file}:${index + 1}`)] : []
   })
   if (shares.length === 0) {
     throw new UsageError(file, 'it names no host; a line is "ip:n agency groups p2p,channel,rpc"')
@@ -56,9 +55,9 @@ export function parseHostFile(text: string, file: string): readonly HostShare[] 
 
 /** `p2p,channel,rpc`. Throws {@link UsageError}. */
 export function parsePorts(text: string, place: string): Ports {
-  const numbers = text
-    .split(',')
-    .map((part) => parseCount(part.trim(), place, { min: PORT_MIN, max: PORT_MAX }))
+  const numbers = itemsOf(text).map((part) =>
+    parseCount(part, place, { min: PORT_MIN, max: PORT_MAX }),
+  )
   const [p2p, channel, rpc] = numbers
   if (numbers.length !== 3 || p2p === undefined || channel === undefined || rpc === undefined) {
     throw new UsageError(
@@ -69,9 +68,20 @@ export function parsePorts(text: string, place: string): Ports {
   return { p2p, channel, rpc }
 }
 
+/** Separated by commas or blanks. An empty text is one empty item, which its reader refuses. */
+function itemsOf(text: string): readonly string[] {
+  return text.match(/[^\s,，]+/g) ?? ['']
+}
+
+/** Like `build_chain.sh`, it ignores words after the ports. */
 function parseLine(content: string, place: string): HostShare {
-  const [hostAndCount = '', agency, groups, ports, ...rest] = content.split(/\s+/)
-  if (agency === undefined || groups === undefined || rest.length > 0) {
+  const [hostAndCount = '', agency, groups, ports] = content
+    .replaceAll('，', ',')
+    // Three ports would be valid as groups too.
+    .replace(/,\s+(?=\d{4,5}(?:,\s*\d{4,5}){2}(?:\s|$))/, ' ')
+    .replaceAll(/\s*,\s*/g, ',')
+    .split(/\s+/)
+  if (agency === undefined || groups === undefined) {
     throw new UsageError(place, `"${content}" is not "ip:n agency groups p2p,channel,rpc"`)
   }
   return {
@@ -82,30 +92,44 @@ function parseLine(content: string, place: string): HostShare {
   }
 }
 
-/** `ip`, `ip:n`, `[v6]` or `[v6]:n`. */
+/** `ip`, `ip:n`, `[v6]`, `[v6]:n` or `v6:n`. In the last form the number follows the last colon, as in `build_chain.sh`. */
 function parseHost(text: string, place: string): { readonly host: string; readonly count: number } {
-  const [, v6, name, digits = '1'] =
-    /^(?:\[([^\]]*)\]|([A-Za-z0-9][\w.-]{0,63}))(?::(.*))?$/.exec(text) ?? []
-  const host = v6 ?? name
-  if (host === undefined || (v6 !== undefined && !isIPv6(v6))) {
+  const [, before = '', digits = ''] = /^(.*)[:：]([^:\]]*)$/.exec(text) ?? []
+  const hasCount = before !== '' && (isIPv6(before) || !isIPv6(text))
+  return {
+    host: parseAddress(hasCount ? before : text, place),
+    count: hasCount && digits !== '' ? parseCount(digits, place, COUNT) : 1,
+  }
+}
+
+/** A host that can name a folder, without brackets. Throws {@link UsageError}. */
+export function parseAddress(text: string, place: string): string {
+  const v6 = text.replace(/^\[(.*)\]$/, '$1')
+  if (isIPv6(v6)) return v6
+  if (!/^[A-Za-z0-9][\w.-]{0,63}$/.test(text)) {
     throw new UsageError(
       place,
-      `"${text}" is not ip:n, such as 127.0.0.1:4, or [::1]:4 together with -6`,
+      `"${text}" is not a host, such as 127.0.0.1, node.example.org, or ::1 together with -6`,
     )
   }
-  if (RESERVED.has(host)) throw new UsageError(place, `a host may not have the name "${host}"`)
-  return { host, count: parseCount(digits, place, COUNT) }
+  if (RESERVED.has(text)) throw new UsageError(place, `a host may not have the name "${text}"`)
+  return text
 }
 
 function checkAgency(name: string, place: string): string {
-  if (/^[A-Za-z0-9][\w-]{0,63}$/.test(name)) return name
-  throw new UsageError(place, `the agency name "${name}" may have letters, digits, "_" and "-"`)
+  // Its folder lies beside the files of the chain's authority.
+  if (/^(?:\.+|(?:ca|root)\.(?:crt|key|srl)|cert\.cnf)$/.test(name)) {
+    throw new UsageError(place, `an agency may not have the name "${name}"`)
+  }
+  if (/^[\w.-]{1,64}$/.test(name)) return name
+  throw new UsageError(
+    place,
+    `the agency name "${name}" may have up to 64 Latin letters, digits, ".", "_" and "-"`,
+  )
 }
 
 function parseGroups(text: string, place: string): readonly number[] {
-  const groups = text
-    .split(',')
-    .map((part) => parseCount(part, place, { min: 1, max: GROUP_ID_MAX }))
+  const groups = itemsOf(text).map((part) => parseCount(part, place, { min: 1, max: GROUP_ID_MAX }))
   if (new Set(groups).size === groups.length) return groups
   throw new UsageError(place, `a group is named twice in "${text}"`)
 }

@@ -3,8 +3,8 @@ import { settingsText, type StorageType } from '@bcos-ts/node'
 import { anchorFile, filePrefix, opensslFiles, serialText } from './authority-files.ts'
 import type { ChannelAuthority, ChannelIdentity, Identity, Pki } from './pki.ts'
 import type { NodePlace } from './places.ts'
-import { dataFile, type PlannedFile, programFile, secretFile, within } from './planned-file.ts'
-import * as scripts from './scripts.ts'
+import { dataFile, type PlannedFile, secretFile, within } from './planned-file.ts'
+import { nodeScripts } from './scripts.ts'
 
 /** RSA key and certificate of a node or SDK. */
 export interface ChannelSet {
@@ -34,13 +34,18 @@ export interface NodeContents {
   readonly configIni: string
   /** Text of `group.N.genesis` by group. */
   readonly genesis: ReadonlyMap<number, string>
-  /** Path of the bcos-ts command, relative to the node's folder, for its scripts. */
-  readonly launcher: string
+  /** Path of the bcos-ts command, relative to the node's folder, for its scripts; `undefined` in a container. */
+  readonly launcher: string | undefined
 }
 
 /** The node id on the chain. */
 export function nodeIdOf({ identity, guomi }: Credentials): string {
   return (guomi?.signing ?? identity).nodeId
+}
+
+/** Each group of each node needs its own database. */
+export function databaseName(nodeId: string, groupId: number): string {
+  return `node_${nodeId.slice(0, 8)}_group${groupId}`
 }
 
 /** All files of a node's folder (protocol/files §9). */
@@ -51,22 +56,15 @@ export function nodeFiles(
   const { configIni, genesis, launcher, storage } = contents
   // MongoDB needs no user, so such a chain starts as it is.
   const databaseOf = (groupId: number): string =>
-    storage === 'mongodb' ? `node_${nodeIdOf(credentials).slice(0, 8)}_group${groupId}` : ''
+    storage === 'mongodb' ? databaseName(nodeIdOf(credentials), groupId) : ''
   const groups = [...genesis].flatMap(([groupId, text]) => [
     dataFile(`group.${groupId}.genesis`, text),
     dataFile(`group.${groupId}.ini`, settingsText(storage, databaseOf(groupId))),
   ])
   return [
     dataFile('config.ini', configIni),
-    programFile('start.sh', scripts.startScript(launcher)),
-    programFile('stop.sh', scripts.stopScript()),
+    ...nodeScripts(launcher),
     ...within('conf', [...nodeKeyFiles(credentials), ...groups]),
-    ...within('scripts', [
-      programFile('load_new_groups.sh', scripts.loadNewGroupsScript()),
-      programFile('reload_whitelist.sh', scripts.reloadWhitelistScript()),
-      programFile('reload_sdk_allowlist.sh', scripts.reloadSdkAllowlistScript()),
-      programFile('monitor.sh', scripts.monitorScript()),
-    ]),
   ]
 }
 

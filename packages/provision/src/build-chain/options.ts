@@ -52,6 +52,8 @@ export interface ChainOptions {
   readonly hasAgencies?: boolean
   /** Creates node folders that can be moved separately. */
   readonly isDeployment?: boolean
+  /** The nodes run in containers: creates a Compose file for each host, and scripts that use it. */
+  readonly hasContainers?: boolean
   /** Creates an archive for each host. */
   readonly hasArchives?: boolean
   /**
@@ -93,6 +95,7 @@ const DEFAULTS = {
   isIpv6: false,
   hasAgencies: true,
   isDeployment: false,
+  hasContainers: false,
   hasArchives: false,
   days: 36_500,
   isDebugLog: false,
@@ -107,7 +110,8 @@ const DEFAULTS = {
 
 /** Adds defaults and validates combinations. Throws `CLI_USAGE` or `PROTOCOL_UNSUPPORTED_VERSION`. */
 export function chainSettings(options: ChainOptions): ChainSettings {
-  const given = { ...DEFAULTS, ...options }
+  const version = (options.supportedVersion ?? DEFAULTS.supportedVersion).replace(/^v/i, '')
+  const given = { ...DEFAULTS, ...options, supportedVersion: version }
   const { hasRsaChannel } = versionRules(given.supportedVersion)
   // Nodes of older chains do not use these certificates.
   const settings = { ...given, isRsaChannel: given.isRsaChannel && hasRsaChannel }

@@ -13,11 +13,10 @@ import {
 } from '@bcos-ts/crypto/certificate'
 import {
   type Curve,
-  type EcKeyPair,
+  type EcPublicKey,
   generateNodeKey,
   privateKeyToPem,
 } from '@bcos-ts/crypto/key-file'
-import type { RsaKey } from '@bcos-ts/crypto/node'
 import type { ChainSettings, GivenAuthority } from './options.ts'
 
 const CHAIN_NAME = 'chain'
@@ -97,32 +96,27 @@ export function issueIdentity(
   subject: { readonly name: string; readonly role: LeafRole },
 ): Identity {
   const keys = generateNodeKey(pki.curve, pki.issue.random)
-  return identityOf(pki, agencyName, { ...subject, keys })
+  const certified = certify(pki, agencyName, { ...subject, key: keys })
+  return { ...certified, keyPem: privateKeyToPem(keys), nodeId: toHex(keys.publicKey) }
 }
 
-/** A new certificate for a key. */
-export function identityOf(
+/** A new certificate for a public key. */
+export function certify(
   pki: Pki,
   agencyName: string,
-  subject: { readonly name: string; readonly role: LeafRole; readonly keys: EcKeyPair },
-): Identity {
+  subject: { readonly name: string; readonly role: LeafRole; readonly key: EcPublicKey },
+): Pick<Identity, 'certificate' | 'chainPem'> {
   const { chain, anchor, issue } = pki
-  const { keys } = subject
   const agency = pki.agencies.get(agencyName)
   const issuer = agency ?? pki.direct
   assert(issuer !== undefined, `there is an agency ${agencyName}`)
-  const certificate = issueLeaf(subject, keys, issuer, issue)
+  const certificate = issueLeaf(subject, subject.key, issuer, issue)
   const above = [
     ...(agency === undefined ? [] : [agency.certificate]),
     chain.certificate,
     ...(anchor === chain.certificate ? [] : [anchor]),
   ]
-  return {
-    certificate,
-    chainPem: certificatesToPem(certificate, ...above),
-    keyPem: privateKeyToPem(keys),
-    nodeId: toHex(keys.publicKey),
-  }
+  return { certificate, chainPem: certificatesToPem(certificate, ...above) }
 }
 
 /** The RSA authority of an agency for SDKs. */
@@ -147,15 +141,7 @@ export async function issueChannelIdentity(
   authority: ChannelAuthority,
   settings: IssueSettings,
 ): Promise<ChannelIdentity> {
-  return channelIdentityOf(authority, await settings.newRsaKey(), settings)
-}
-
-/** A new certificate for an RSA key. */
-export function channelIdentityOf(
-  authority: ChannelAuthority,
-  key: RsaKey,
-  settings: IssueSettings,
-): ChannelIdentity {
+  const key = await settings.newRsaKey()
   const options = issueOptions(settings)
   const certificate = issueChannelLeaf(key.signer.publicKeyInfo, authority, options)
   return { certificatePem: certificatesToPem(certificate), keyPem: key.pem }

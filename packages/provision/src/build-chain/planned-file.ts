@@ -15,7 +15,7 @@ export function secretFile(path: string, content: string | Uint8Array): PlannedF
   return { path, content, mode: 0o600 }
 }
 
-export function programFile(path: string, content: string): PlannedFile {
+export function programFile(path: string, content: string | Uint8Array): PlannedFile {
   return { path, content, mode: 0o755 }
 }
 

@@ -2,12 +2,11 @@ import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { equalBytes } from '@bcos-ts/common'
-import { type Certificate, certificatesFromPem, ecSigner } from '@bcos-ts/crypto/certificate'
-import { type Curve, privateKeyFromPem } from '@bcos-ts/crypto/key-file'
-import { rsaKeyFromPem } from '@bcos-ts/crypto/node'
-import { readText, UnreadableFileError, UsageError } from '@bcos-ts/shell'
+import type { Certificate } from '@bcos-ts/crypto/certificate'
+import type { Curve } from '@bcos-ts/crypto/key-file'
+import { readPemText, UnreadableFileError, UsageError } from '@bcos-ts/shell'
 import type { Authorities } from './authorities.ts'
-import { parsed, readGivenAuthority, readPem } from './given-authority.ts'
+import { readCertificates, readGivenAuthority, readSigner } from './given-authority.ts'
 import { type ChannelAuthority, issueOptions, type IssueSettings, type Pki } from './pki.ts'
 
 /** Default agency name. */
@@ -109,8 +108,8 @@ async function readPki(
   const prefix = curve === 'sm2' ? 'gm' : ''
   const certificate = await readCertificate(join(folder, `${prefix}agency.crt`))
   const keyFile = join(folder, `${prefix}agency.key`)
-  const keyPem = await readText(keyFile)
-  const signer = ecSigner(parsed(keyFile, () => privateKeyFromPem(keyPem)))
+  const keyPem = await readPemText(keyFile)
+  const signer = await readSigner(keyFile)
   if (!equalBytes(signer.publicKeyInfo, certificate.publicKeyInfo)) {
     throw new UnreadableFileError(keyFile, 'it is not the key of agency.crt in the same folder')
   }
@@ -144,11 +143,11 @@ async function readChannelAuthority(
 ): Promise<ReadonlyMap<string, ChannelAuthority>> {
   const keyFile = join(folder, 'ca.key')
   if (!existsSync(keyFile)) return new Map()
-  const { pem, signer } = await readPem(keyFile, rsaKeyFromPem)
+  const signer = await readSigner(keyFile)
   const certificate = await readCertificate(join(folder, 'ca.crt'))
-  return new Map([[agency, { certificate, signer, keyPem: pem }]])
+  return new Map([[agency, { certificate, signer, keyPem: await readPemText(keyFile) }]])
 }
 
 async function readCertificate(file: string): Promise<Certificate> {
-  return (await readPem(file, certificatesFromPem))[0]
+  return (await readCertificates(file))[0]
 }

@@ -4,26 +4,34 @@
  */
 import { copyFile, readdir, rename, writeFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
+import { isHex } from '@bcos-ts/common'
 import {
   type Certificate,
   certificatesFromPem,
   certificatesToPem,
   issueAgency,
   issueChannelCa,
+  issueChannelLeaf,
   type LeafRole,
+  nameText,
 } from '@bcos-ts/crypto/certificate'
 import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
-import { rsaKeyFromPem } from '@bcos-ts/crypto/node'
 import {
-  readText,
+  readPemText,
   systemReasonOf,
   UnreadableFileError,
   UnwritableFileError,
   UsageError,
 } from '@bcos-ts/shell'
-import { parsed, readGivenAuthority, readPem } from './given-authority.ts'
+import {
+  hasPassword,
+  parsed,
+  readCertificates,
+  readGivenAuthority,
+  readSigner,
+} from './given-authority.ts'
 import { issueSettings } from './issue-files.ts'
-import { channelIdentityOf, identityOf, issueOptions } from './pki.ts'
+import { certify, issueOptions } from './pki.ts'
 import { readAgency } from './read-authorities.ts'
 
 export interface RenewedCertificate {
@@ -49,7 +57,9 @@ interface NewFile {
 interface OwnCertificate {
   readonly file: string
   readonly leaf: Certificate
-  readonly keyPem: string
+  readonly keyFile: string
+  /** `undefined` for an encrypted key. A node or an SDK only needs the public key, which is in its certificate. */
+  readonly keyPem: string | undefined
 }
 
 /**
@@ -85,22 +95,25 @@ async function ownCertificates(folder: string): Promise<readonly OwnCertificate[
     const keyName = name.replace(/\.crt$/, '.key')
     if (!names.includes(keyName)) continue
     const file = join(folder, name)
-    const [leaf] = await readPem(file, certificatesFromPem)
-    found.push({ file, leaf, keyPem: await readText(join(folder, keyName)) })
+    const [leaf] = await readCertificates(file)
+    const keyFile = join(folder, keyName)
+    const text = await readPemText(keyFile)
+    const isEncrypted = isHex(text.trim()) || hasPassword(text)
+    found.push({ file, leaf, keyFile, keyPem: isEncrypted ? undefined : text })
   }
   return found
 }
 
 /** The new certificate, and that of the authority next to it if it was renewed. */
 async function renew(own: OwnCertificate, request: RenewRequest): Promise<readonly NewFile[]> {
-  const { file, leaf, keyPem } = own
+  const { file, leaf, keyFile, keyPem } = own
   const { subject, issuer, key } = leaf
   const settings = issueSettings(request.days)
   if (key.kind === 'ec' && subject.organizationalUnit === 'agency') {
     return [{ file, text: await renewAgency(own, request) }]
   }
   if (key.kind !== 'ec' && subject.oneLine === issuer.oneLine) {
-    const { signer } = parsed(file, () => rsaKeyFromPem(keyPem))
+    const signer = await readSigner(keyFile)
     const options = issueOptions(settings)
     const { certificate } = issueChannelCa(subject.commonName ?? '', signer, options)
     return [{ file, text: certificatesToPem(certificate) }]
@@ -108,34 +121,36 @@ async function renew(own: OwnCertificate, request: RenewRequest): Promise<readon
   const wanted = request.agency ?? issuer.commonName
   const { name: agency, authorities } = await readAgency(request.from, wanted, settings)
   if (key.kind === 'ec') {
-    const keys = parsed(file, () => privateKeyFromPem(keyPem))
+    const keys = keyPem === undefined ? key : parsed(keyFile, () => privateKeyFromPem(keyPem))
     const pki = keys.curve === 'sm2' ? authorities.guomi : authorities.standard
     if (pki === undefined) throw new UsageError(request.from, `it has no SM2 authority for ${file}`)
     const role = roleOf(leaf, file)
-    const { chainPem } = identityOf(pki, agency, { name: subject.commonName ?? '', role, keys })
+    const { chainPem } = certify(pki, agency, { name: subject.commonName ?? '', role, key: keys })
     return [{ file, text: chainPem }]
   }
   const authority = authorities.channel.get(agency)
   if (authority === undefined) {
     throw new UsageError(request.from, `agency ${agency} has no channel/ca.key to sign ${file}`)
   }
-  const rsaKey = parsed(file, () => rsaKeyFromPem(keyPem))
-  const { certificatePem } = channelIdentityOf(authority, rsaKey, settings)
+  const { publicKeyInfo } = keyPem === undefined ? leaf : await readSigner(keyFile)
+  const certificate = issueChannelLeaf(publicKeyInfo, authority, issueOptions(settings))
   const anchor = certificatesToPem(authority.certificate)
   const anchorFile = join(dirname(file), 'ca.crt')
-  const isCurrent = (await readText(anchorFile)).trim() === anchor.trim()
+  const isCurrent = (await readPemText(anchorFile)).trim() === anchor.trim()
   return [
-    { file, text: certificatePem },
+    { file, text: certificatesToPem(certificate) },
     ...(isCurrent ? [] : [{ file: anchorFile, text: anchor }]),
   ]
 }
 
 /** The chain CA signs agencies. */
 async function renewAgency(
-  { file, leaf, keyPem }: OwnCertificate,
+  { leaf, keyFile, keyPem }: OwnCertificate,
   { from, days }: RenewRequest,
 ): Promise<string> {
-  const keys = parsed(file, () => privateKeyFromPem(keyPem))
+  if (keyPem === undefined)
+    throw new UnreadableFileError(keyFile, 'the key of the agency is encrypted')
+  const keys = parsed(keyFile, () => privateKeyFromPem(keyPem))
   const folder = keys.curve === 'sm2' ? 'gmcert' : 'cert'
   const { authority } = await readGivenAuthority(join(from, folder), keys.curve)
   const options = issueOptions(issueSettings(days))
@@ -148,7 +163,7 @@ const ROLES: readonly LeafRole[] = ['node', 'sdk', 'ennode', 'ensdk']
 function roleOf({ subject }: Certificate, file: string): LeafRole {
   const role = ROLES.find((one) => one === subject.organizationalUnit)
   if (role !== undefined) return role
-  throw new UsageError(file, `${subject.oneLine} is not a node, an SDK or an agency of a chain`)
+  throw new UsageError(file, `${nameText(subject)} is not a node, an SDK or an agency of a chain`)
 }
 
 async function replace(file: string, text: string): Promise<void> {

@@ -5,12 +5,23 @@
  */
 import { ALLOCATOR, YOUNG_ROOM } from '../process-options.ts'
 import {
-  type BackgroundProcess,
+  EXIT_STILL_STARTING,
   HALF_A_SECOND,
   processPrelude,
   startProcessScript,
   stopProcessScript,
 } from '../process-scripts.ts'
+import { containerPrelude, startContainerScript, stopContainerScript } from './containers.ts'
+import { NODE, RUNNING } from './find-node.ts'
+import { type PlannedFile, programFile, within } from './planned-file.ts'
+
+export const LAUNCHER = 'bcos-ts'
+
+/** Prints `config.ini` without the line ends of Windows and the zero bytes of UTF-16. */
+const CONFIG_TEXT = String.raw`export LC_ALL=C
+config_text() {
+    tr -d '\r\000' <config.ini
+}`
 
 /** Quotes a word for the shell. */
 function quote(word: string): string {
@@ -41,10 +52,28 @@ exit 127
 `
 }
 
-const NODE: BackgroundProcess = {
-  name: '$(basename "$folder")',
-  pidFile: 'node.pid',
-  file: 'config.ini',
+/** The scripts of a node. `launcher` is the path of the command from its folder; `undefined` for a node in a container. */
+export function nodeScripts(launcher: string | undefined): readonly PlannedFile[] {
+  const inContainer = launcher === undefined
+  const prelude = inContainer ? containerPrelude('/..') : processPrelude(NODE, '/..')
+  return [
+    programFile('start.sh', inContainer ? startContainerScript() : startScript(launcher)),
+    programFile('stop.sh', inContainer ? stopContainerScript() : stopScript()),
+    ...within('scripts', [
+      programFile('load_new_groups.sh', loadNewGroupsScript(prelude)),
+      programFile('reload_whitelist.sh', reloadWhitelistScript(prelude)),
+      programFile('reload_sdk_allowlist.sh', reloadSdkAllowlistScript(prelude)),
+      programFile('monitor.sh', monitorScript(prelude)),
+    ]),
+  ]
+}
+
+/** The scripts of a host. */
+export function hostScripts(): readonly PlannedFile[] {
+  return [
+    programFile('start_all.sh', allScript('start')),
+    programFile('stop_all.sh', allScript('stop')),
+  ]
 }
 
 /** Additional environment variables of a node: see `nodeEnvironment`. */
@@ -55,24 +84,22 @@ function environmentLines(): string {
   return [`export NODE_OPTIONS="${YOUNG_ROOM} $NODE_OPTIONS"`, ...allocator].join('\n')
 }
 
-export function startScript(launcher: string): string {
+function startScript(launcher: string): string {
   return startProcessScript(NODE, {
     remark: 'Starts this node in the background; does nothing when it runs already.',
-    prepare: `touch nohup.out
-before=$(wc -c <nohup.out)
-${environmentLines()}`,
+    prepare: environmentLines(),
     command: `${launcher} start -c "$folder/config.ini"`,
-    isReady: 'tail -c "+$((before + 1))" nohup.out | grep -q running',
-    triesMax: 60,
+    isReady: `output | grep -q '${RUNNING}'`,
+    seconds: 30,
   })
 }
 
-export function stopScript(): string {
+function stopScript(): string {
   return stopProcessScript(NODE, { remark: 'Stops this node and waits until it has gone.' })
 }
 
 /** `start_all.sh` and `stop_all.sh`: run the same script of every node in parallel. */
-export function allScript(verb: 'start' | 'stop'): string {
+function allScript(verb: 'start' | 'stop'): string {
   return `#!/bin/sh
 # Runs ${verb}.sh of every node in this folder, all at once.
 cd "$(dirname "$0")" || exit 1
@@ -83,37 +110,49 @@ for script in */${verb}.sh; do
 done
 code=0
 for id in $ids; do
-    wait "$id" || code=1
+    wait "$id"
+    case $? in
+    0) ;;
+    ${EXIT_STILL_STARTING}) [ $code = 1 ] || code=${EXIT_STILL_STARTING} ;;
+    *) code=1 ;;
+    esac
 done
 exit $code
 `
 }
 
 /** Creates a signal file for a running node (protocol/files §6) and waits until the node has removed it. */
-function signalScript({
-  remark,
-  file,
-  done,
-  check = '',
-}: {
-  readonly remark: string
-  readonly file: string
-  readonly done: string
-  readonly check?: string
-}): string {
+function signalScript(
+  prelude: string,
+  {
+    remark,
+    file,
+    done,
+    check = '',
+  }: {
+    readonly remark: string
+    readonly file: string
+    readonly done: string
+    readonly check?: string
+  },
+): string {
   return `#!/bin/sh
 # ${remark}
-${processPrelude(NODE, '/..')}
-${check}if ! is_running; then
-    echo " $name does not run: it will read its files when it starts"
-    exit 1
+${prelude}
+${check}# A node whose process cannot be seen from here takes the file too.
+tries_max=4
+problem='does not run: it will read its files when it starts'
+if is_running; then
+    tries_max=20
+    problem='did not react: it may be still starting; its log says more'
+    is_starting && problem='is still starting: run this script again when it is ready'
 fi
-touch ${file}
+touch ${file} || exit 1
 tries=0
 while [ -e ${file} ]; do
-    if [ $tries -ge 20 ]; then
+    if [ $tries -ge $tries_max ]; then
         rm -f ${file}
-        echo " $name did not react; its log may say why"
+        echo " $name $problem"
         exit 1
     fi
     ${HALF_A_SECOND}
@@ -123,21 +162,22 @@ echo " $name ${done}"
 `
 }
 
-export function loadNewGroupsScript(): string {
-  return signalScript({
+function loadNewGroupsScript(prelude: string): string {
+  return signalScript(prelude, {
     remark: 'Makes the running node load group.N.genesis files that are new in conf.',
     file: 'config.ini.append_group',
     done: 'is loading new groups; see its log',
   })
 }
 
-export function reloadWhitelistScript(): string {
-  return signalScript({
+function reloadWhitelistScript(prelude: string): string {
+  return signalScript(prelude, {
     remark:
       'Makes the running node read certificate_whitelist and certificate_blacklist of config.ini again.',
     file: 'config.ini.reset_certificate_whitelist',
     done: 'has read the lists of nodes; see its log',
-    check: `bad=$(grep -E '^ *(cal|crl)\\.' config.ini | grep -Ev '^ *(cal|crl)\\.[0-9]+ *= *[0-9A-Fa-f]{128} *$')
+    check: `${CONFIG_TEXT}
+bad=$(config_text | grep -E '^[[:space:]]*(cal|crl)\\.' | grep -Ev '^[^=]*=[[:space:]]*([0-9A-Fa-f]{128})?[[:space:]]*$')
 if [ -n "$bad" ]; then
     echo " not a node id of 128 hexadecimal digits in config.ini:"
     echo "$bad"
@@ -147,19 +187,19 @@ fi
   })
 }
 
-export function reloadSdkAllowlistScript(): string {
-  return signalScript({
+function reloadSdkAllowlistScript(prelude: string): string {
+  return signalScript(prelude, {
     remark: 'Makes the running node read sdk_allowlist of all conf/group.N.ini files again.',
     file: 'config.ini.reset_allowlist',
     done: 'has read the allow lists of SDKs; see its log',
   })
 }
 
-export function monitorScript(): string {
+function monitorScript(prelude: string): string {
   return `#!/bin/sh
 # For cron, once a minute: starts the node when it has gone, and says so when a group stands still. A group that
 # works moves its block number or, when it has nothing to do, its view. Needs curl to ask for them.
-${processPrelude(NODE, '/..')}
+${prelude}
 alarm() {
     echo "[$(date '+%Y-%m-%d %H:%M:%S')] $name: $1"
 }
@@ -169,15 +209,21 @@ if ! is_running; then
     sh ./start.sh
     exit
 fi
+if is_starting; then
+    alarm "is still starting"
+    exit 0
+fi
 command -v curl >/dev/null 2>&1 || exit 0
 
+${CONFIG_TEXT}
 setting() {
-    sed -n "s/^ *$1 *= *//p" config.ini | head -n 1
+    config_text | tr -d ' \\t' | sed -n "s/^$1=//p" | head -n 1
 }
 
 case $(setting jsonrpc_listen_ip) in
 '' | 0.0.0.0) host=127.0.0.1 ;;
 :: | ::1) host='[::1]' ;;
+*:*) host="[$(setting jsonrpc_listen_ip)]" ;;
 *) host=$(setting jsonrpc_listen_ip) ;;
 esac
 url="http://$host:$(setting jsonrpc_listen_port)"

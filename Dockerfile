@@ -1,0 +1,20 @@
+# The command bcos-ts, for the nodes of `bcos-ts build-chain -d`: docker build -t bcos-ts .
+ARG BASE=node:22-bookworm-slim
+
+FROM ${BASE} AS build
+WORKDIR /source
+COPY . .
+RUN npm run pack -- /archives cli
+RUN npm install --global --prefix /opt/bcos-ts /archives/bcos-ts-cli-*.tgz
+
+FROM ${BASE}
+COPY --from=build /opt/bcos-ts /opt/bcos-ts
+ENV PATH=/opt/bcos-ts/bin:$PATH
+# What start.sh sets to keep the memory of a node small.
+ENV NODE_OPTIONS=--max-semi-space-size=8
+ENV MALLOC_ARENA_MAX=1 MALLOC_MMAP_THRESHOLD_=524288 MALLOC_TRIM_THRESHOLD_=1048576
+USER node
+# The folder of a node is mounted here.
+WORKDIR /data
+ENTRYPOINT ["bcos-ts"]
+CMD ["start", "-c", "config.ini"]

@@ -1,0 +1,58 @@
+import { createDataEncryption, requestCipher, requestDataKey } from '@bcos-ts/chain-data'
+import { isBcosError, systemRandom, toHex } from '@bcos-ts/common'
+import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import { encryptKeyFile } from '@bcos-ts/crypto/disk-encryption'
+import { endpointText } from '../build-chain/node-ini.ts'
+import type { PlannedFile } from '../build-chain/planned-file.ts'
+import { isLoopback } from './neighbours.ts'
+import { type Draft, setKeys } from './own-settings.ts'
+
+const DATA_KEY_BYTES = 32
+
+/** The files that C++ nodes encrypt too (protocol/key-files §2). */
+const ENCRYPTED: ReadonlySet<string> = new Set(['node.key', 'gmnode.key', 'origin_cert/node.key'])
+
+interface NodeSecrets {
+  /** Text of `config.ini`. */
+  readonly config: string
+  /** Content of `conf`. */
+  readonly keys: readonly PlannedFile[]
+}
+
+/**
+ * Encrypts the new node if its model is encrypted, with a data key of its own and before any key reaches the disk. Where
+ * the key manager does not answer, that remains a step for the operator.
+ */
+export async function withOwnDataKey(draft: Draft, plain: NodeSecrets): Promise<NodeSecrets> {
+  const { model, host, notes, steps } = draft
+  const { encryption, chain } = model.config
+  if (encryption === undefined) return plain
+  const { keyManager } = encryption
+  const address = endpointText(keyManager.host, keyManager.port)
+  const section = /^\s*\[storage_security\]/m.test(plain.config)
+    ? 'storage_security'
+    : 'data_secure'
+  try {
+    const cipherDataKey = await requestCipher(keyManager, toHex(systemRandom.bytes(DATA_KEY_BYTES)))
+    const dataKey = await requestDataKey({ keyManager, cipherDataKey }, { waitMs: 0 })
+    const { files } = createDataEncryption(chain.isGuomi ? guomiSuite : standardSuite, dataKey)
+    notes.push(`It is encrypted with a data key of its own, from the key manager at ${address}.`)
+    if (isLoopback(keyManager.host) && host !== model.host && !isLoopback(host)) {
+      steps.push('set key_manager_ip in config.ini to an address that its host can reach')
+    }
+    return {
+      config: setKeys(plain.config, section, { cipher_data_key: cipherDataKey }),
+      keys: plain.keys.map((file) =>
+        ENCRYPTED.has(file.path) && typeof file.content === 'string'
+          ? { ...file, content: encryptKeyFile(files, file.content) }
+          : file,
+      ),
+    }
+  } catch (error) {
+    if (!isBcosError(error, 'NODE_KEY_MANAGER')) throw error
+    notes.push(`Unlike ${model.name}, it is not encrypted yet: ${error.message}`)
+    steps.push(`run "bcos-ts encrypt FOLDER --key-manager ${address}"`)
+    const off = { enable: 'false', cipher_data_key: '' }
+    return { ...plain, config: setKeys(plain.config, section, off) }
+  }
+}
