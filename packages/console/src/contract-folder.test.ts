@@ -1,7 +1,6 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { toHex, utf8 } from '@bcos-ts/common'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { ContractFolder } from './contract-folder.ts'
 
@@ -102,7 +101,9 @@ describe('contracts of a folder', () => {
     }
     const text = 'contract A { string s = "'
     writeFileSync(join(folder, 'A.sol'), `${text}\u00c4\u00e3"; }`, 'latin1')
-    expect(toHex((await new ContractFolder(folder).find('A')).code)).toContain(toHex(utf8('你')))
+    const ofGbk = await new ContractFolder(folder).find('A')
+    writeFileSync(join(folder, 'A.sol'), `${text}你"; }`)
+    expect(ofGbk.code).toEqual((await new ContractFolder(folder).find('A')).code)
     writeFileSync(join(folder, 'A.sol'), `${text}Müller"; }`, 'latin1')
     await expect(new ContractFolder(folder).find('A')).rejects.toThrow(
       /line 1 .* save the file in UTF-8/,

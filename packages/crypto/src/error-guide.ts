@@ -33,7 +33,8 @@ const GUIDE = {
   CRYPTO_WRONG_PASSWORD: {
     cause:
       'The password does not open the key store, or the file was changed after it was written.',
-    evidence: '`wrong password for the …, or the file is damaged`; exit code 1.',
+    evidence:
+      '`wrong password for the …, or the file is damaged`, or `… needs a password, and none was given`; exit code 1.',
     remedy: 'Try the password again. Without it, restore the account from a backup.',
   },
   CRYPTO_CERTIFICATE_CHAIN: {

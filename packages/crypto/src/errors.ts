@@ -75,16 +75,18 @@ export class UnsupportedError extends CryptoError<
   }
 }
 
-/** The password is wrong, or the file is damaged. */
+/** The password is wrong or missing, or the file is damaged. */
 export class WrongPasswordError extends CryptoError<
   'CRYPTO_WRONG_PASSWORD',
   { readonly file: string }
 > {
   override readonly name = 'WrongPasswordError'
-  constructor(file: string) {
-    super('CRYPTO_WRONG_PASSWORD', `wrong password for the ${file}, or the file is damaged`, {
-      details: { file },
-    })
+  constructor(file: string, isMissing?: boolean) {
+    const message =
+      isMissing === true
+        ? `the ${file} needs a password, and none was given; where none can be given, use a copy without it`
+        : `wrong password for the ${file}, or the file is damaged`
+    super('CRYPTO_WRONG_PASSWORD', message, { details: { file } })
   }
 }
 

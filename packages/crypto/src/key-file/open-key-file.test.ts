@@ -50,7 +50,7 @@ describe.each(['secp256k1', 'sm2'] as const)('key files of other tools on %s', (
     const key = file.open(sample.isEncrypted ? password : undefined)
     expect([key.curve, toHex(key.secretKey)]).toEqual([curve, secretKey])
     if (!sample.isEncrypted) return
-    expect(() => file.open()).toThrow(failure('CRYPTO_WRONG_PASSWORD'))
+    expect(() => file.open()).toThrow(failure('CRYPTO_WRONG_PASSWORD', 'none was given'))
     expect(() => file.open('other')).toThrow(failure('CRYPTO_WRONG_PASSWORD'))
   })
 

@@ -112,7 +112,7 @@ function encrypted(
     format,
     isEncrypted: true,
     open: (password) => {
-      if (password === undefined) throw new WrongPasswordError(what)
+      if (password === undefined) throw new WrongPasswordError(what, true)
       return open(password)
     },
   }

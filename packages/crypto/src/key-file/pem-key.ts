@@ -72,7 +72,7 @@ function readPrivate(block: PemBlock, password?: string): EcKeyPair {
     throw new UnsupportedError('the key algorithm', 'RSA; accounts have keys of elliptic curves')
   }
   if (label === ENCRYPTED) {
-    if (password === undefined) throw new WrongPasswordError('encrypted private key')
+    if (password === undefined) throw new WrongPasswordError('encrypted private key', true)
     return decodePkcs8(decryptPrivateKeyInfo(der, password))
   }
   if (isLegacyEncrypted(block)) return readLegacy(block, password)
@@ -81,7 +81,7 @@ function readPrivate(block: PemBlock, password?: string): EcKeyPair {
 
 function readLegacy(block: PemBlock, password: string | undefined): EcKeyPair {
   const what = 'encrypted PEM key'
-  if (password === undefined) throw new WrongPasswordError(what)
+  if (password === undefined) throw new WrongPasswordError(what, true)
   const der = decryptLegacyPem(block, password)
   try {
     return decodePrivateKey(der)

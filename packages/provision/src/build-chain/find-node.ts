@@ -25,7 +25,7 @@ const CONFIG_OF_ARGUMENTS = String.raw`
     END {
         is_ours = program ~ /^(bcos-ts|fisco-bcos)(\.[cm]?js)?$/
         if (command == "start" && config == "" && is_ours) config = "config.ini"
-        if (command == "start" ? is_ours || is_script : is_ours && command ~ /^-/) print config
+        if (command == "start" ? is_ours || is_script : is_ours && command ~ /^(-c|--config)/) print config
     }`
 
 export const NODE: BackgroundProcess = {

@@ -1,4 +1,5 @@
 import { lstat, mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises'
+import { homedir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
 import {
   OutputExistsError,
@@ -16,7 +17,8 @@ export async function writeChain(
   { files }: Pick<ChainPlan, 'files'>,
   folder: string,
 ): Promise<void> {
-  const target = resolve(folder)
+  // A shell leaves ~ as it is in quotes and after --output=.
+  const target = resolve(folder.replace(/^~(?=\/)/, () => homedir()))
   await refuseExisting(target, folder)
   const parent = dirname(target)
   // The topmost created folder, removed after a failure.
