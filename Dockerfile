@@ -5,7 +5,7 @@ FROM ${BASE} AS build
 WORKDIR /source
 COPY . .
 RUN npm run pack -- /archives cli
-RUN npm install --global --prefix /opt/bcos-ts /archives/bcos-ts-cli-*.tgz
+RUN npm install --global --ignore-scripts --prefix /opt/bcos-ts /archives/bcos-ts-cli-*.tgz
 
 FROM ${BASE}
 COPY --from=build /opt/bcos-ts /opt/bcos-ts
