@@ -101,6 +101,10 @@ describe('contracts of a folder', () => {
     }
     const text = 'contract A { string s = "'
     writeFileSync(join(folder, 'A.sol'), `${text}\u00c4\u00e3"; }`, 'latin1')
+    const ofGbk = await new ContractFolder(folder).find('A')
+    writeFileSync(join(folder, 'A.sol'), `${text}你"; }`)
+    expect(ofGbk.code).toEqual((await new ContractFolder(folder).find('A')).code)
+    writeFileSync(join(folder, 'A.sol'), `${text}Müller"; }`, 'latin1')
     await expect(new ContractFolder(folder).find('A')).rejects.toThrow(
       /line 1 .* save the file in UTF-8/,
     )

@@ -33,7 +33,8 @@ const GUIDE = {
   CRYPTO_WRONG_PASSWORD: {
     cause:
       'The password does not open the key store, or the file was changed after it was written.',
-    evidence: '`wrong password for the …, or the file is damaged`; exit code 1.',
+    evidence:
+      '`wrong password for the …, or the file is damaged`, or `… needs a password, and none was given`; exit code 1.',
     remedy: 'Try the password again. Without it, restore the account from a backup.',
   },
   CRYPTO_CERTIFICATE_CHAIN: {
@@ -42,7 +43,7 @@ const GUIDE = {
     evidence:
       '`the certificate "…" is not trusted: …` names the invalid certificate and the reason.',
     remedy:
-      '`bcos-ts cert show FILE` shows dates and issuers. Expired: issue it again from the agency. Unknown issuer: use the `ca.crt` of this chain.',
+      '`bcos-ts cert show FILE` shows dates and issuers. Expired: issue it again from the agency. Unknown issuer: use the `ca.crt` of this chain. Empty SM2 id: let OpenSSL 3 sign it with `-sigopt distid:1234567812345678`.',
   },
   CRYPTO_CIPHER: {
     cause: 'The data cannot be decrypted, because the key is wrong or the data are damaged.',

@@ -75,16 +75,18 @@ export class UnsupportedError extends CryptoError<
   }
 }
 
-/** The password is wrong, or the file is damaged. */
+/** The password is wrong or missing, or the file is damaged. */
 export class WrongPasswordError extends CryptoError<
   'CRYPTO_WRONG_PASSWORD',
   { readonly file: string }
 > {
   override readonly name = 'WrongPasswordError'
-  constructor(file: string) {
-    super('CRYPTO_WRONG_PASSWORD', `wrong password for the ${file}, or the file is damaged`, {
-      details: { file },
-    })
+  constructor(file: string, isMissing?: boolean) {
+    const message =
+      isMissing === true
+        ? `the ${file} needs a password, and none was given; where none can be given, use a copy without it`
+        : `wrong password for the ${file}, or the file is damaged`
+    super('CRYPTO_WRONG_PASSWORD', message, { details: { file } })
   }
 }
 
@@ -180,9 +182,19 @@ export class CertificateChainError extends CryptoError<
   { readonly reason: ChainFailure; readonly subject: string }
 > {
   override readonly name = 'CertificateChainError'
-  constructor(reason: ChainFailure, subject: string) {
-    super('CRYPTO_CERTIFICATE_CHAIN', `the certificate "${subject}" is not trusted: ${reason}`, {
+  /** The cause and the remedy, where they are known. */
+  readonly advice?: string
+  /** `name` is the subject as people read it. */
+  constructor(
+    reason: ChainFailure,
+    subject: string,
+    said?: { readonly name: string; readonly advice?: string | undefined },
+  ) {
+    const { name = subject, advice } = said ?? {}
+    const why = advice === undefined ? reason : `${reason}: ${advice}`
+    super('CRYPTO_CERTIFICATE_CHAIN', `the certificate "${name}" is not trusted: ${why}`, {
       details: { reason, subject },
     })
+    if (advice !== undefined) this.advice = advice
   }
 }
