@@ -162,6 +162,8 @@ export interface VersionRules {
   readonly checksNodeIds?: boolean
   /** From 2.10 on, everybody may change permissions while the committee has fewer than two members. */
   readonly needsTwoMembers?: boolean
+  /** From 2.11 on, most error codes of GasChargeManage have only 64 bits (protocol/system-contracts §10). */
+  readonly truncatesGasCodes?: boolean
 
   // Consensus (protocol/rpbft)
 
@@ -197,6 +199,7 @@ export function versionRules(supported: string): VersionRules {
   return {
     supported,
     ...(isFrom(10) && { binaryVersion: supported, checksNodeIds: true, needsTwoMembers: true }),
+    ...(isFrom(11) && { truncatesGasCodes: true }),
     namesSuite: isFrom(5),
     hasRsaChannel: isFrom(9),
     sortsGenesisSealers: isFrom(9),

@@ -30,7 +30,12 @@ function obstacle(call: NativeFrame, address: Address): number {
   return code === ResultCode.accountMissing ? ResultCode.done : code
 }
 
-type Balance = readonly [code: number, gas: bigint]
+/** The codes from -53002 on. Chains of 2.11 return only their low 64 bits. */
+function codeIn({ rules }: NativeFrame, code: number): bigint {
+  return rules.truncatesGasCodes === true ? BigInt.asUintN(64, BigInt(code)) : BigInt(code)
+}
+
+type Balance = readonly [code: number | bigint, gas: bigint]
 
 /** Gas before and after the change. `change` returns the new amount or an error code. */
 function changeGas(
@@ -44,7 +49,7 @@ function changeGas(
   if (!chargers(call.tables).has(call.origin)) return [ResultCode.notCharger, 0n]
   const account = viewAccount(call, address)
   const changed = change(remainGas(call, address, account.exists ? account.table : undefined))
-  if (typeof changed === 'number') return [changed, 0n]
+  if (typeof changed === 'number') return [codeIn(call, changed), 0n]
   setRemainGas(call, address, changed)
   return [ResultCode.done, changed]
 }
@@ -57,7 +62,7 @@ export const gasChargeManage: NativeContract = {
   address: 0x1009,
   summary: 'Gas given to accounts, by chargers whom the committee names.',
   memory: 'output',
-  unknown: ResultCode.undefinedGasFunction,
+  unknown: (call: NativeFrame) => codeIn(call, ResultCode.undefinedGasFunction),
   functions: [
     native('charge(address account, uint256 amount) returns (int256, uint256)', {
       permission: byCharger,
@@ -86,9 +91,9 @@ export const gasChargeManage: NativeContract = {
       run(call, address) {
         const code = obstacle(call, address)
         if (code !== ResultCode.done) return code
-        if (!isOfCommittee(call)) return ResultCode.grantChargerDenied
+        if (!isOfCommittee(call)) return codeIn(call, ResultCode.grantChargerDenied)
         const present = chargers(call.tables)
-        if (present.has(address)) return ResultCode.chargerExists
+        if (present.has(address)) return codeIn(call, ResultCode.chargerExists)
         writeChargers(call, [...present, address])
         return ResultCode.done
       },
@@ -96,9 +101,9 @@ export const gasChargeManage: NativeContract = {
     native('revokeCharger(address account) returns (int256)', {
       permission: byMember,
       run(call, address) {
-        if (!isOfCommittee(call)) return ResultCode.revokeChargerDenied
+        if (!isOfCommittee(call)) return codeIn(call, ResultCode.revokeChargerDenied)
         const present = chargers(call.tables)
-        if (!present.has(address)) return ResultCode.chargerMissing
+        if (!present.has(address)) return codeIn(call, ResultCode.chargerMissing)
         writeChargers(
           call,
           [...present].filter((one) => one !== address),

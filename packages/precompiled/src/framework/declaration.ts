@@ -116,7 +116,11 @@ export type NativeResult = ResultValue | readonly ResultValue[] | CodeWord | voi
  * Result for an unknown selector and for too short call data: no output, one word, or a function that always runs.
  * Never a failure (protocol/native-contracts §6).
  */
-export type UnknownFunction<TSelf> = 'empty' | number | ((call: NativeFrame<TSelf>) => number)
+export type UnknownFunction<TSelf> =
+  | 'empty'
+  | number
+  | ((call: NativeFrame<TSelf>) => number)
+  | ((call: NativeFrame<TSelf>) => bigint)
 
 /** Common properties of contracts and objects. */
 export interface FunctionTable<TSelf> {

@@ -1,16 +1,23 @@
 /** What native contracts of older chains do otherwise; recorded chains of each version are replayed in `node`. */
 import { EMPTY_BYTES, toHex } from '@bcos-ts/common'
-import { accountTable, ResultCode, SystemTableName, versionRules } from '@bcos-ts/protocol'
+import {
+  accountTable,
+  ResultCode,
+  SystemTableName,
+  versionRules,
+} from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
 import { chainGovernance } from '../../src/contracts/chain-governance.ts'
 import { conditionObject } from '../../src/contracts/condition.ts'
 import { consensus } from '../../src/contracts/consensus.ts'
 import { contractLifeCycle } from '../../src/contracts/contract-life-cycle.ts'
 import { crud } from '../../src/contracts/crud.ts'
+import { gasChargeManage } from '../../src/contracts/gas-charge-manage.ts'
 import { permission } from '../../src/contracts/permission.ts'
 import { systemConfig } from '../../src/contracts/system-config.ts'
 import { tableFactory } from '../../src/contracts/table-factory.ts'
 import { tableObject } from '../../src/contracts/table.ts'
+import { nativeAddress } from '../../src/index.ts'
 import { addressOf, ALICE, BOB, Calls } from '../calls.ts'
 import { World } from '../world.ts'
 
@@ -66,6 +73,16 @@ describe('Permission', () => {
 })
 
 describe('from 2.10 on', () => {
+  it.each([
+    ['2.10.3', `${'f'.repeat(60)}30f4`],
+    ['2.11.0', `${'0'.repeat(48)}ffffffffffff30f4`],
+  ])('%s refuses a charger with %s', async (version, word) => {
+    const calls = await chainOf(version)
+    const input = calls.input('grantCharger(address)', [`0x${BOB}`])
+    const outcome = calls.raw(nativeAddress(gasChargeManage.address), input, {})
+    expect(outcome.type === 'done' && toHex(outcome.output)).toBe(word)
+  })
+
   it.each([
     ['2.9.1', 1, ResultCode.noAuthorized],
     ['2.10.0', 1, 1],
