@@ -26,12 +26,24 @@ export function decodeSnappy(block: Uint8Array, bytesMax: number = Infinity): Ui
   let from = next
   let to = 0
   while (from < block.length) {
+    const tag = block[from]!
+    // Most elements are copies with an offset of one or two bytes.
+    if (((tag + 1) & 2) !== 0 && from + 2 < block.length) {
+      const isShort = (tag & 1) === 1
+      const count = isShort ? 4 + ((tag >>> 2) & 7) : (tag >>> 2) + 1
+      const offset = block[from + 1]! | ((isShort ? tag >>> 5 : block[from + 2]!) << 8)
+      if (to + count > length) throw new RangeError('more bytes than announced')
+      copyBack(output, to, offset, count)
+      to += count
+      from += isShort ? 2 : 3
+      continue
+    }
     element.read(block, from)
     if (to + element.length > length) throw new RangeError('more bytes than announced')
     if (element.isLiteral) {
       copyLiteral(output, to, block, element)
     } else {
-      copyBack(output, to, element)
+      copyBack(output, to, element.offset, element.length)
     }
     to += element.length
     from = element.next
@@ -94,11 +106,15 @@ function copyLiteral(output: Uint8Array, to: number, block: Uint8Array, element:
 }
 
 /** A copy may overlap its own output, which then repeats. */
-function copyBack(output: Uint8Array, to: number, { offset, length }: Element): void {
+function copyBack(output: Uint8Array, to: number, offset: number, length: number): void {
   if (offset === 0 || offset > to) throw new RangeError('a copy from before the beginning')
+  if (offset === 1 && length > LOOP_BYTES_MAX) {
+    output.fill(output[to - 1]!, to, to + length)
+    return
+  }
   if (offset >= length && length > LOOP_BYTES_MAX) {
     output.copyWithin(to, to - offset, to - offset + length)
     return
   }
-  for (let i = to; i < to + length; i++) output[i] = output[i - offset] ?? 0
+  for (let i = to; i < to + length; i++) output[i] = output[i - offset]!
 }
