@@ -1,10 +1,10 @@
 /** Reads numbers and byte strings of LevelDB's files. Throws a RangeError at the end. */
 export class ByteCursor {
-  readonly #bytes: Uint8Array
+  readonly bytes: Uint8Array
   #at: number
 
   constructor(bytes: Uint8Array, at = 0) {
-    this.#bytes = bytes
+    this.bytes = bytes
     this.#at = at
   }
 
@@ -13,11 +13,11 @@ export class ByteCursor {
   }
 
   get isAtEnd(): boolean {
-    return this.#at >= this.#bytes.length
+    return this.#at >= this.bytes.length
   }
 
   byte(): number {
-    const byte = this.#bytes[this.#at++]
+    const byte = this.bytes[this.#at++]
     if (byte === undefined) throw new RangeError('unexpected end of data')
     return byte
   }
@@ -35,12 +35,16 @@ export class ByteCursor {
     throw new RangeError('a number is too long')
   }
 
+  /** Returns the position before. */
+  skip(length: number): number {
+    const start = this.#at
+    if (start + length > this.bytes.length) throw new RangeError('unexpected end of data')
+    this.#at += length
+    return start
+  }
+
   take(length: number): Uint8Array {
-    const end = this.#at + length
-    if (end > this.#bytes.length) throw new RangeError('unexpected end of data')
-    const taken = this.#bytes.subarray(this.#at, end)
-    this.#at = end
-    return taken
+    return this.bytes.subarray(this.skip(length), this.#at)
   }
 
   /** Bytes with a length prefix. */

@@ -64,11 +64,11 @@ const GUIDE = {
   },
   STORAGE_UNKNOWN_DATA: {
     cause:
-      'The data folder of a group contains files of another program, usually the RocksDB of a C++ node. A new chain beside them would sign other blocks with the same key.',
+      'The data folder of a group contains files of another program, or data of a C++ node that are damaged, in an unknown format, or not imported yet. A new chain beside them would sign other blocks with the same key.',
     evidence:
       'The node does not start, and `doctor`, `backup` and `restore` refuse the folder. The message names what was found. Nothing was changed.',
     remedy:
-      'If other members have the chain, move `data/groupN` of the C++ node away and start the node: it downloads the blocks. If this is the only copy, keep running the C++ node, and let a new node join it.',
+      'Commands work after the first start of the node, which imports a RocksDB. If that start refuses it, start and stop the C++ node once. If other members have the chain, you can move `data/groupN` away and start the node: it downloads the blocks. If this is the only copy, keep running the C++ node, and let a new node join it.',
   },
   STORAGE_INVALID_BACKUP: {
     cause:

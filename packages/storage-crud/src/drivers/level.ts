@@ -41,7 +41,10 @@ import { HeadFile } from './head-file.ts'
 import { withLayers } from './layers.ts'
 import { createLevelReader } from './level-reader.ts'
 
+export { createLevelDraft, DraftBatch, type LevelDraft } from './level-draft.ts'
+export type { RawRow } from './row-codec.ts'
 export { isInUse } from '../level-files/lock.ts'
+export { type FolderReader, readLevelFolder } from '../level-files/read-folder.ts'
 export { assertKnownFiles } from '../level-files/unknown-files.ts'
 export { type DiskRefusal, diskRefusalOf } from '../disk-refusal.ts'
 export {

@@ -17,6 +17,14 @@ const INTEGER_BYTES = 8
 /** For shorter text a loop is faster than a call into native code. */
 const NATIVE_FROM = 128
 
+/** A row whose names and values are ranges of some bytes. */
+export interface RawRow extends Omit<StoredRow, 'fields'> {
+  readonly bytes: Uint8Array
+  readonly fieldCount: number
+  /** For each field: start and end of its name, start and end of its value. */
+  readonly spans: readonly number[]
+}
+
 /** Encodes the rows of many keys into one buffer. */
 export class RowEncoder {
   readonly #scratch: Scratch
@@ -46,6 +54,47 @@ export class RowEncoder {
     this.#at = 0
     for (const value of values) this.#integer(value)
     return this.#scratch.first(this.#at)
+  }
+
+  /** Of what was appended. */
+  get length(): number {
+    return this.#at
+  }
+
+  clear(): void {
+    this.#at = 0
+  }
+
+  /** Valid until the next change. */
+  appended(): Uint8Array {
+    return this.#scratch.first(this.#at)
+  }
+
+  /** Returns the new length. */
+  append(bytes: Uint8Array): number {
+    this.#scratch.reserve(this.#at + bytes.length).set(bytes, this.#at)
+    return (this.#at += bytes.length)
+  }
+
+  /** Appends the value of a key with one row. Returns the new length. */
+  appendRow({ id, blockNumber, isRemoved, bytes, fieldCount, spans }: RawRow): number {
+    this.#integer(VERSION)
+    this.#integer(1)
+    this.#integer(id)
+    this.#integer(blockNumber)
+    this.#integer(isRemoved ? 1 : 0)
+    this.#integer(fieldCount)
+    for (let span = 0; span < 4 * fieldCount; span += 2) {
+      const start = spans[span]!
+      const length = spans[span + 1]! - start
+      this.#integer(length)
+      const at = this.#at
+      const into = this.#scratch.reserve(at + length)
+      if (length < NATIVE_FROM) for (let i = 0; i < length; i++) into[at + i] = bytes[start + i]!
+      else into.set(bytes.subarray(start, start + length), at)
+      this.#at += length
+    }
+    return this.#at
   }
 
   readonly #field = (value: ByteText, name: string): void => {

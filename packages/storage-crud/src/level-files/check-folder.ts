@@ -17,7 +17,7 @@ import { fromUtf8, type Logger, messageOf } from '@bcos-ts/common'
 import { BLOCK_FILE } from '../block-files/block-folder.ts'
 import { DamagedDatabaseError } from '../errors.ts'
 import { scanLog } from './log-file.ts'
-import { type LevelVersion, readVersion } from './manifest.ts'
+import { type LevelTable, type LevelVersion, readVersion } from './manifest.ts'
 import { damageOfTable } from './table-file.ts'
 
 /** Number of tables checked before the database opens, newest first. The others are checked while it runs. */
@@ -74,7 +74,10 @@ export function cutLogs(cuts: readonly LogCut[], logger: Logger): void {
 }
 
 /** `undefined` for a database without data. */
-function readCurrentVersion(path: string, names: readonly string[]): LevelVersion | undefined {
+export function readCurrentVersion(
+  path: string,
+  names: readonly string[],
+): LevelVersion | undefined {
   if (!names.includes('CURRENT')) {
     const hasData = names.some((name) => [LOG, TABLE, BLOCK_FILE].some((kind) => kind.test(name)))
     if (!hasData) return undefined
@@ -83,23 +86,31 @@ function readCurrentVersion(path: string, names: readonly string[]): LevelVersio
   const manifest = /^(MANIFEST-\d+)\n$/.exec(fromUtf8(readFileSync(join(path, 'CURRENT'))))?.[1]
   if (manifest === undefined) throw new DamagedDatabaseError(path, 'the file CURRENT is damaged')
   const { records, isDamaged } = scanLog(readFileSync(join(path, manifest)))
-  const damaged = new DamagedDatabaseError(path, `the file ${manifest} is damaged`)
-  if (records.length === 0 || isDamaged) throw damaged
+  const damaged = `the file ${manifest} is damaged`
+  if (records.length === 0 || isDamaged) throw new DamagedDatabaseError(path, damaged)
   try {
     return readVersion(records)
   } catch (error) {
-    throw error instanceof RangeError ? damaged : error
+    if (!(error instanceof RangeError)) throw error
+    throw new DamagedDatabaseError(path, `${damaged} (${error.message})`)
   }
 }
 
 /** Logs whose batches are not in tables yet, in order. */
-function logsOf(path: string, names: readonly string[], version: LevelVersion): readonly string[] {
-  const { logNumber, previousLog } = version
-  const logs = names
+export function liveLogs(
+  names: readonly string[],
+  { logNumber, previousLog }: LevelVersion,
+): readonly { readonly name: string; readonly number: number }[] {
+  return names
     .filter((name) => LOG.test(name))
     .map((name) => ({ name, number: Number.parseInt(name, 10) }))
     .filter(({ number }) => number >= logNumber || number === previousLog)
     .toSorted((a, b) => a.number - b.number)
+}
+
+function logsOf(path: string, names: readonly string[], version: LevelVersion): readonly string[] {
+  const { logNumber } = version
+  const logs = liveLogs(names, version)
   if (logNumber > 0 && !logs.some(({ number }) => number === logNumber)) {
     throw new DamagedDatabaseError(path, `the log file number ${logNumber} is missing`)
   }
@@ -123,25 +134,37 @@ function cutsOf(logs: readonly string[]): readonly LogCut[] {
   return cuts
 }
 
-function checkTables(
+/** The tables with the names of their files. Throws `STORAGE_DAMAGED` when one is missing or has another size. */
+export function tableFiles(
   path: string,
   names: readonly string[],
   { tables }: LevelVersion,
-): readonly string[] {
+): readonly (LevelTable & { readonly name: string })[] {
   const files = new Map(
     names.filter((name) => TABLE.test(name)).map((name) => [Number.parseInt(name, 10), name]),
   )
+  return Array.from(tables.values(), (table) => {
+    const name = files.get(table.number)
+    if (name === undefined) {
+      throw new DamagedDatabaseError(path, `the table file number ${table.number} is missing`)
+    }
+    if (statSync(join(path, name)).size !== table.size) {
+      throw new DamagedDatabaseError(path, `the file ${name} does not have its ${table.size} bytes`)
+    }
+    return { ...table, name }
+  })
+}
+
+function checkTables(
+  path: string,
+  names: readonly string[],
+  version: LevelVersion,
+): readonly string[] {
   const unread: string[] = []
   let readBytes = 0
-  for (const [number, size] of [...tables].toSorted(([a], [b]) => b - a)) {
-    const name = files.get(number)
-    if (name === undefined) {
-      throw new DamagedDatabaseError(path, `the table file number ${number} is missing`)
-    }
+  const tables = tableFiles(path, names, version).toSorted((a, b) => b.number - a.number)
+  for (const { name, size } of tables) {
     const file = join(path, name)
-    if (statSync(file).size !== size) {
-      throw new DamagedDatabaseError(path, `the file ${name} does not have its ${size} bytes`)
-    }
     readBytes += size
     if (readBytes > CHECKED_FIRST_BYTES) unread.push(file)
     else assertWhole(path, name, readFileSync(file))

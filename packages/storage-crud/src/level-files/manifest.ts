@@ -1,9 +1,12 @@
 /**
- * Reads LevelDB's MANIFEST: the tables that contain the data, and the first log that is not in tables yet.
+ * Reads the MANIFEST of LevelDB or RocksDB: the tables that contain the data, and the first log that is not in tables yet.
  * @module
  */
+import { bytesToText, type ByteText } from '@bcos-ts/common'
 import { ByteCursor } from '../byte-cursor.ts'
+import { KEY_TAIL_BYTES } from './table-file.ts'
 
+/** Only RocksDB has those from 10 on. */
 const Tag = {
   comparator: 1,
   logNumber: 2,
@@ -13,67 +16,108 @@ const Tag = {
   deletedFile: 6,
   newFile: 7,
   previousLog: 9,
+  oldestKeptLog: 10,
+  newFileWithSequences: 100,
+  newFileWithFields: 103,
+  columnFamily: 200,
+  newColumnFamily: 201,
+  lastColumnFamily: 203,
 } as const
+
+/** Tags with one number that a reader does not need. */
+const UNUSED: ReadonlySet<number> = new Set([
+  Tag.lastSequence,
+  Tag.oldestKeptLog,
+  Tag.lastColumnFamily,
+])
+/** RocksDB marks the tags that a reader may skip, and the fields of a file that it may not. */
+const SKIPPABLE_TAG = 0x2000
+const NEEDED_FIELD = 0x40
+const LAST_FIELD = 1
+
+export interface LevelTable {
+  readonly number: number
+  readonly level: number
+  /** Bytes. */
+  readonly size: number
+  readonly firstKey: ByteText
+  readonly lastKey: ByteText
+  /** Orders the tables of level 0, which overlap: higher for a newer one. */
+  readonly recency: number
+}
 
 export interface LevelVersion {
   /** Batches of this log and later ones are not in tables; 0 for a database that was never opened. */
   readonly logNumber: number
   readonly previousLog: number
-  /** Sizes in bytes, by number. */
-  readonly tables: ReadonlyMap<number, number>
+  /** By number. */
+  readonly tables: ReadonlyMap<number, LevelTable>
 }
 
-/** Applies the edits in order. Throws a RangeError for invalid or missing edits. */
+/** Applies the edits in order. Throws a RangeError for invalid, unknown or missing edits. */
 export function readVersion(edits: readonly Uint8Array[]): LevelVersion {
-  const tables = new Map<number, number>()
-  let logNumber = 0
-  let previousLog = 0
-  let hasNextFile = false
+  const tables = new Map<number, LevelTable>()
+  const numbers = new Map<number, number>()
   for (const edit of edits) {
     const cursor = new ByteCursor(edit)
     // An edit may remove a table from one level and add it to another.
-    const added = new Map<number, number>()
+    const added: LevelTable[] = []
     while (!cursor.isAtEnd) {
       const tag = cursor.varint()
       switch (tag) {
-        case Tag.comparator:
-          cursor.slice()
-          break
         case Tag.logNumber:
-          logNumber = cursor.varint()
-          break
         case Tag.previousLog:
-          previousLog = cursor.varint()
-          break
         case Tag.nextFile:
-          hasNextFile = true
-          cursor.varint()
-          break
-        case Tag.lastSequence:
-          cursor.varint()
-          break
-        case Tag.compactPointer:
-          cursor.varint()
-          cursor.slice()
+          numbers.set(tag, cursor.varint())
           break
         case Tag.deletedFile:
           cursor.varint()
           tables.delete(cursor.varint())
           break
-        case Tag.newFile: {
-          cursor.varint()
-          const number = cursor.varint()
-          added.set(number, cursor.varint())
-          cursor.slice()
-          cursor.slice()
+        case Tag.newFile:
+        case Tag.newFileWithSequences:
+        case Tag.newFileWithFields:
+          added.push(readTable(cursor, tag))
           break
-        }
         default:
-          throw new RangeError(`an edit has the unknown tag ${tag}`)
+          skipValue(cursor, tag)
       }
     }
-    for (const [number, size] of added) tables.set(number, size)
+    for (const table of added) tables.set(table.number, table)
   }
-  if (!hasNextFile) throw new RangeError('edits are missing')
-  return { logNumber, previousLog, tables }
+  if (!numbers.has(Tag.nextFile)) throw new RangeError('edits are missing')
+  const logNumber = numbers.get(Tag.logNumber) ?? 0
+  return { logNumber, previousLog: numbers.get(Tag.previousLog) ?? 0, tables }
+}
+
+function skipValue(cursor: ByteCursor, tag: number): void {
+  if (UNUSED.has(tag)) cursor.varint()
+  else if (tag === Tag.comparator) {
+    const name = bytesToText(cursor.slice())
+    if (name !== 'leveldb.BytewiseComparator') throw new RangeError('its keys have another order')
+  } else if (tag === Tag.compactPointer) {
+    cursor.varint()
+    cursor.slice()
+  } else if (tag === Tag.columnFamily || tag === Tag.newColumnFamily) {
+    throw new RangeError('it has several column families')
+  } else if ((tag & SKIPPABLE_TAG) === 0) {
+    throw new RangeError(`an edit has the unknown tag ${tag}`)
+  } else cursor.slice()
+}
+
+function readTable(cursor: ByteCursor, tag: number): LevelTable {
+  const key = (): ByteText => bytesToText(cursor.slice().subarray(0, -KEY_TAIL_BYTES))
+  const [level, number, size] = [cursor.varint(), cursor.varint(), cursor.varint()]
+  const table = { level, number, size, firstKey: key(), lastKey: key() }
+  if (tag === Tag.newFile) return { ...table, recency: number }
+  const [, lastSequence] = [cursor.varint(), cursor.varint()]
+  if (tag === Tag.newFileWithFields) {
+    for (let field = cursor.varint(); field !== LAST_FIELD; field = cursor.varint()) {
+      if ((field & NEEDED_FIELD) !== 0) {
+        throw new RangeError(`a table has the unknown field ${field}`)
+      }
+      cursor.slice()
+    }
+  }
+  return { ...table, recency: lastSequence }
 }

@@ -13,7 +13,11 @@ export function assertKnownFiles(path: string): void {
   if (!existsSync(path) || !statSync(path).isDirectory()) return
   const names = readdirSync(path)
   const ofRocksDb = names.find((name) => OF_ROCKSDB.test(name))
-  if (ofRocksDb !== undefined) throw new UnknownDataError(path, `data of a C++ node (${ofRocksDb})`)
+  if (ofRocksDb !== undefined) {
+    const isImportable = /^(?:RocksDB|Scalable)$/.test(ofRocksDb) && !names.includes('CURRENT')
+    const state = isImportable ? ' that no start of the node has imported yet' : ''
+    throw new UnknownDataError(path, `data of a C++ node (${ofRocksDb})${state}`)
+  }
   if (names.includes('CURRENT')) return
   const other = names.find((name) => !KNOWN.test(name) && !BLOCK_FILE.test(name))
   if (other !== undefined) throw new UnknownDataError(path, `unknown files (${other})`)
