@@ -85,6 +85,8 @@ export interface VersionRules {
   readonly capsLimits: boolean
   /** Before 2.5 contract code and its hash are stored as hexadecimal text. */
   readonly storesCodeAsHex: boolean
+  /** Before 2.2, C++ nodes store and log blocks and nonces as hexadecimal text with `0x`. */
+  readonly storesBlocksAsHex?: boolean
 
   // Execution (protocol/contract-creation, protocol/execution)
 
@@ -204,6 +206,7 @@ export function versionRules(supported: string): VersionRules {
     comparesUnequalTexts: isFrom(3),
     capsLimits: isFrom(1),
     storesCodeAsHex: !isFrom(5),
+    storesBlocksAsHex: !isFrom(2),
     evm: isFrom(6) ? 'istanbul' : 'constantinople',
     codeBytesMax: isFrom(0, 1) ? CODE_BYTES_MAX : 0x6000,
     chargesNewAccounts: !isFrom(5),

@@ -27,7 +27,7 @@ import {
   type Writer,
 } from '@bcos-ts/protocol/ports'
 import { BlockTable, type BlockTableInit } from './block-table.ts'
-import { type PutRows, writesOf } from './block-writes.ts'
+import { type PutRows, batchOf } from './block-writes.ts'
 import { ChangeLog } from './change-log.ts'
 import { TableCondition } from './condition.ts'
 import { StorageReadError } from './errors.ts'
@@ -198,8 +198,7 @@ class BlockTables implements TrackedTables {
 
   finish(blockNumber: number): WriteBatch {
     const tables = [...this.#tables.values(), ...this.#put.splice(0)]
-    const writes = writesOf(tables, { storage: this.#storage, rules: this.#rules, blockNumber })
-    return { blockNumber, writes }
+    return batchOf(tables, { storage: this.#storage, rules: this.#rules, blockNumber })
   }
 
   #system(name: string): BlockTable {

@@ -3,8 +3,15 @@
  * @module
  */
 import { type ByteText, compareText } from '@bcos-ts/common'
-import { SystemTableName, type VersionRules } from '@bcos-ts/protocol'
-import type { KeyWrite, RowsOfKey, StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
+import { SYSTEM_TABLES, SystemTableName, type VersionRules } from '@bcos-ts/protocol'
+import type {
+  KeyWrite,
+  RowsOfKey,
+  StoredRow,
+  TableChanges,
+  TableStorage,
+  WriteBatch,
+} from '@bcos-ts/protocol/ports'
 import { BlockTable } from './block-table.ts'
 import { inOrder } from './row-order.ts'
 import { Row, sortedFields } from './row.ts'
@@ -22,7 +29,7 @@ export interface PutRows {
 }
 
 interface Target {
-  readonly storage: Pick<TableStorage, 'select' | 'takesDeltas'>
+  readonly storage: Pick<TableStorage, 'select' | 'takesDeltas' | 'takesChanges'>
   readonly rules: VersionRules
   readonly blockNumber: number
 }
@@ -31,7 +38,8 @@ interface Target {
  * Every insertion assigns the next id to its row, in the order of the tables' names. A row that was inserted several
  * times has its last id in all places, so all ids are assigned before the first write.
  */
-export function writesOf(tables: readonly (BlockTable | PutRows)[], target: Target): KeyWrite[] {
+export function batchOf(tables: readonly (BlockTable | PutRows)[], target: Target): WriteBatch {
+  const { blockNumber, storage } = target
   let lastId = currentId(target)
   const numbered = tables
     .toSorted((a, b) => compareText(a.name, b.name))
@@ -43,12 +51,48 @@ export function writesOf(tables: readonly (BlockTable | PutRows)[], target: Targ
       return { table, added, firstId }
     })
   const writes: KeyWrite[] = []
+  const changes: TableChanges[] | undefined = storage.takesChanges === true ? [] : undefined
+  const counter = currentIdRow(lastId, blockNumber)
   for (const { table, added, firstId } of numbered) {
-    if (table instanceof BlockTable) addTable(writes, table, added, target)
-    else addPutRows(writes, table, firstId, target)
+    const before = writes.length
+    if (table instanceof BlockTable) {
+      addTable(writes, table, added, target)
+      changes?.push(withCounter(changesOf(table, added, blockNumber), counter))
+    } else {
+      addPutRows(writes, table, firstId, target)
+      changes?.push(changesOfPut(table, writes.slice(before)))
+    }
   }
-  writes.push(currentIdRow(lastId, target.blockNumber))
-  return writes
+  writes.push(counter)
+  if (changes === undefined) return { blockNumber, writes }
+  const written = changes.filter(({ changed, added }) => changed.length + added.length > 0)
+  return { blockNumber, writes, changes: written }
+}
+
+/** Changed rows outside of the state have no defined order. This is the one that C++ nodes were seen to log. */
+function changesOf(table: BlockTable, added: readonly Row[], blockNumber: number): TableChanges {
+  const dirty = [...table.dirtyRows.values()].filter((row) => !row.isDiscarded)
+  const changed = table.isHashed ? dirty.toSorted((a, b) => a.id - b.id) : dirty.toReversed()
+  return {
+    table: table.name,
+    keyField: table.keyField,
+    valueFields: table.valueFields,
+    changed: changed.map((row) => row.store(row.id, blockNumber)),
+    added: added.map((row) => row.store(row.committedId, blockNumber)),
+  }
+}
+
+function changesOfPut({ name, keyField }: PutRows, writes: readonly KeyWrite[]): TableChanges {
+  const valueFields = SYSTEM_TABLES.get(name)?.valueFields ?? []
+  const added = writes.flatMap(({ rows }) => rows)
+  return { table: name, keyField, valueFields, changed: [], added }
+}
+
+function withCounter(changes: TableChanges, { table, rows }: RowsOfKey): TableChanges {
+  if (changes.table !== table) return changes
+  return rows[0]?.blockNumber === 0
+    ? { ...changes, added: [...changes.added, ...rows] }
+    : { ...changes, changed: [...changes.changed, ...rows] }
 }
 
 /** The last id in use. */

@@ -110,6 +110,7 @@ export class RowPrefetcher implements TableStorage {
   tablesOn(cache: TableStorage): Pick<TableStorage, 'select' | 'takesDeltas'> {
     return {
       takesDeltas: this.takesDeltas,
+      ...(cache.takesChanges === true && { takesChanges: true }),
       select: (table, key) => {
         try {
           return cache.select(table, key)

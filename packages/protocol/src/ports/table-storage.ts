@@ -42,10 +42,22 @@ export interface KeyWrite extends RowsOfKey {
   readonly delta?: RowsDelta
 }
 
+/** The rows of one table that a block has written, in the order of the state hash. */
+export interface TableChanges {
+  readonly table: string
+  readonly keyField: string
+  readonly valueFields: readonly string[]
+  /** Rows of earlier blocks that it has updated or removed, also with the same values. */
+  readonly changed: readonly StoredRow[]
+  readonly added: readonly StoredRow[]
+}
+
 /** The writes of one block: for each key, the complete new list of rows. */
 export interface WriteBatch {
   readonly blockNumber: number
   readonly writes: readonly KeyWrite[]
+  /** The same row by row, by ascending table, for storages with {@link TableStorage.takesChanges}. */
+  readonly changes?: readonly TableChanges[]
 }
 
 /**
@@ -60,6 +72,8 @@ export interface WriteBatch {
 export interface TableStorage extends Startable {
   /** Whether batches may contain only the changes for keys with many rows. @default false */
   readonly takesDeltas?: boolean
+  /** Whether batches must list their {@link WriteBatch.changes}. @default false */
+  readonly takesChanges?: boolean
   /** All rows of a key, including removed ones; empty when there are none. */
   select(table: string, key: ByteText): readonly StoredRow[]
   /**
