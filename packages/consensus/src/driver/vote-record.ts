@@ -53,7 +53,7 @@ export function lockWith<TProposal extends Proposal>(
     proposal,
     executedHash: proof.executedHash,
     signs,
-    isProvable: signs.every((sign) => sign.bond === expected),
+    isProvable: signs.length > 0 && signs.every((sign) => sign.bond === expected),
   }
 }
 

@@ -27,7 +27,8 @@ export function assertState(state: PbftState): void {
   assert(voted === undefined || voted.view <= view, 'no vote for a later view')
   if (lock !== undefined) {
     assert(lock.proposal.header.number === head.number + 1, 'a lock is for the next height')
-    assert(lock.signs.length >= state.committee.quorum, 'a lock has a quorum')
+    const isTakenOver = lock.signs.length === 0 && !lock.isProvable
+    assert(isTakenOver || lock.signs.length >= state.committee.quorum, 'a lock has a quorum')
   }
   if (round !== undefined) {
     assert(round.view === view, 'a round belongs to the current view')

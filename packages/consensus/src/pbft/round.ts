@@ -200,7 +200,10 @@ function lockRound(draft: Draft, round: Round): void {
   const { execution } = round
   if (made === undefined || execution === undefined) return
   const isLater = state.lock === undefined || made.view > state.lock.view
-  const lock = isLater ? made : state.lock
+  // A lock of a C++ node lacks the result of the execution, so a quorum of its own view completes it.
+  const completes =
+    state.lock?.signs.length === 0 && state.lock.proposal.hash === made.proposal.hash
+  const lock = isLater || completes ? made : state.lock
   // Proof of a later quorum for another proposal has arrived. This proposal must not be committed.
   if (lock?.proposal.hash !== made.proposal.hash) return
   const { sign, bonds } = execution

@@ -68,6 +68,7 @@ export interface Lock {
   readonly view: number
   readonly proposal: CompleteProposal
   readonly executedHash: HashText
+  /** Empty for a lock that was taken over from a C++ node, which stores neither them nor `executedHash`. */
   readonly signs: readonly Vote[]
   /** All sign votes are bound to this proposal, so the lock can be proven to others. */
   readonly isProvable: boolean

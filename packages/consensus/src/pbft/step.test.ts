@@ -128,8 +128,8 @@ const anyEvent = fc.oneof(
 )
 
 /** Runs events and checks every step. */
-function play(events: readonly PbftEvent[]): PbftState {
-  let { state } = firstState(1)
+function play(events: readonly PbftEvent[], restored?: DurableVotes): PbftState {
+  let { state } = firstState(1, restored)
   for (const event of events) {
     const transition = step(state, event)
     assertStep(state, transition)
@@ -205,6 +205,41 @@ describe('a node that is no sealer', () => {
     const event = { type: 'head', head, committee, consensusTimeoutMs: 3000, nowMs: 10 } as const
     const { state } = step(observer(), event)
     expect(deadlineMs(state)).toBe(3010)
+  })
+})
+
+describe('a lock that was taken over from a C++ node', () => {
+  const proposal = proposalNamed('A')
+  const lock = { view: 0, proposal, executedHash: '0'.repeat(64), signs: [], isProvable: false }
+  const restored = { height: 5, view: 0, signed: proposal.hash, lock }
+
+  it('stays until a quorum of a later view is proven', () => {
+    fc.assert(
+      fc.property(fc.array(anyEvent, { maxLength: 120 }), (events) => {
+        const withoutProofs = events.filter(({ type }) => type !== 'lockProof')
+        expect(play(withoutProofs, restored).lock?.proposal.hash).toBe(proposal.hash)
+        play(events, restored)
+      }),
+    )
+  })
+
+  it('gets the result of the execution from a quorum of its own view', () => {
+    const sign = (signer: number) =>
+      voteOf({ kind: 'sign', name: 'A', index: signer, view: 0, isBound: true })
+    const prepare = { height: 5, view: 0, index: 0, signer: SEALERS[0]!, proposal }
+    const bonds = { sign: 'sign-A', commit: 'commit-A' }
+    const execution = { hash: executed('A'), sign: sign(1), bonds }
+    const timed = { nowMs: 1, deferUpTo: -1 }
+    const { lock: completed, round } = play(
+      [
+        { type: 'prepare', prepare, ...timed },
+        { type: 'executed', proposalHash: proposal.hash, view: 0, execution, nowMs: 1 },
+        { type: 'vote', kind: 'sign', vote: sign(0), ...timed },
+        { type: 'vote', kind: 'sign', vote: sign(2), ...timed },
+      ],
+      restored,
+    )
+    expect([completed?.executedHash, round?.isCommitSent]).toEqual([executed('A'), true])
   })
 })
 
