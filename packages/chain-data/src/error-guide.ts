@@ -79,6 +79,13 @@ const GUIDE = {
     remedy:
       'Name the new database in `group.N.ini`, and use `bcos-ts move` to go back. If the node has not run since the move, you can delete `moved-from` instead.',
   },
+  NODE_IMPORT_FAILED: {
+    cause:
+      'The folder of a group has the RocksDB of a C++ node, which cannot be taken over. That node still runs, the disk is too small for the copy, the data key is missing or wrong, blocks are missing, or that node has continued with other blocks than this one.',
+    evidence: `${NO_START} The files of the C++ node are unchanged, and it can be started again.`,
+    remedy:
+      'Repair what the message names and start the node: the import continues. If other members have the chain, you can move `data/groupN` away instead, and the node downloads the blocks.',
+  },
   NODE_OTHER_PARTS: {
     cause:
       'The data of a group were written by another storage, or with a virtual machine or native contracts that this node lacks. `parts.json` in the data folder of the group lists them.',

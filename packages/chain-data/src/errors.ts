@@ -166,3 +166,15 @@ export class DataMovedError extends NodeError<
     )
   }
 }
+
+/** The data of the C++ node in the folder of a group cannot be taken over. They were not changed. */
+export class ImportFailedError extends NodeError<
+  'NODE_IMPORT_FAILED',
+  { readonly folder: string; readonly reason: string }
+> {
+  constructor(folder: string, reason: string) {
+    super('NODE_IMPORT_FAILED', `cannot import the data of the C++ node in ${folder}: ${reason}`, {
+      details: { folder, reason },
+    })
+  }
+}

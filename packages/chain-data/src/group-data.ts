@@ -11,6 +11,7 @@ import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
 import { isInUse, levelEngine } from '@bcos-ts/storage-crud/level'
 import { replaceFile } from './durable-file.ts'
 import { OtherPartsError } from './errors.ts'
+import { importNoteOf } from './former-node.ts'
 
 /** Where the data of a group are, and how they are read. */
 export interface GroupData {
@@ -21,8 +22,12 @@ export interface GroupData {
   readonly encryption?: { readonly entries: StoreCipher } | undefined
 }
 
-/** The folder of the storage engine. */
-export const databaseOf = (dataFolder: string): string => join(dataFolder, 'block')
+/** Not in `block`, where the files of the C++ node stay: restores and other commands replace the whole folder. */
+export const importedDatabaseOf = (dataFolder: string): string => join(dataFolder, 'database')
+
+/** The folder of the storage engine: `block`, or `database` after the import of a C++ node. */
+export const databaseOf = (dataFolder: string): string =>
+  existsSync(importNoteOf(dataFolder)) ? importedDatabaseOf(dataFolder) : join(dataFolder, 'block')
 
 /** Own engines need no lock of their own. An empty LevelDB is one that the system releases after a crash. */
 const lockOf = (dataFolder: string): string => join(dataFolder, 'lock')

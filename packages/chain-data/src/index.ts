@@ -1,6 +1,6 @@
 /**
  * The stored data of a group beside its rows: backups, snapshots, archives, encryption, votes, reports on differences,
- * and replay. Everything works on any storage engine that declares the needed abilities.
+ * replay, the binary log, and the import of a C++ node. Everything works on any storage engine that declares the needed abilities.
  * @module
  */
 export { archiveGroup, type ArchiveGroupInit } from './archive/archive-group.ts'
@@ -21,6 +21,7 @@ export { type BackupDownload, downloadBackup } from './backup/download-backup.ts
 export { GroupBackups } from './backup/group-backups.ts'
 export { type LaterBlocks, type LaterBlocksInit, settleLaterBlocks } from './backup/later-blocks.ts'
 export { restoreGroup, type RestoreInit } from './backup/restore-group.ts'
+export { type BinaryLogInit, withBinaryLog } from './binary-log/binary-log.ts'
 export {
   compareGroups,
   compareStorages,
@@ -44,6 +45,7 @@ export {
   ArchiveCopyError,
   DatabaseNotEmptyError,
   DataMovedError,
+  ImportFailedError,
   InvalidDifferenceError,
   InvalidRecordingError,
   KeyManagerError,
@@ -68,11 +70,14 @@ export {
   recordParts,
   withData,
 } from './group-data.ts'
+export { continueFormerNode, type ContinueInit } from './import/continue-group.ts'
+export { importFormerNode, type ImportInit } from './import/import-group.ts'
 export { genesisHashOf, inspectData, inspectGroup } from './inspect-data.ts'
 export { assertNotMoved } from './move/left-behind.ts'
 export { type Moved, moveGroup, type MoveInit } from './move/move-group.ts'
 export { type StorageChoice, withStorage } from './move/storage-keys.ts'
 export type { Difference, DifferenceKind, FieldDifference } from './replay/compare.ts'
+export { executeAgain, type ExecuteAgainInit } from './replay/execute-again.ts'
 export { openRecordings, type Recording } from './replay/recording.ts'
 export {
   type ReplayChain,

@@ -13,7 +13,8 @@ import { genesisHash, type GenesisParameters } from '@bcos-ts/protocol'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
 import { openVotes } from './encryption/data-encryption.ts'
 import { assertNoFormerNode } from './former-node.ts'
-import { databaseOf, type GroupData, withData } from './group-data.ts'
+import { databaseOf, type GroupData, importedDatabaseOf, withData } from './group-data.ts'
+import { openFormerChain } from './import/former-chain.ts'
 import { VoteFile, votesFolder } from './votes/vote-file.ts'
 
 /** Hash of block 0 for a genesis file, 64 hex digits. */
@@ -37,7 +38,7 @@ export function inspectData(
   return inspectGroup({ dataFolder, encryption: cipher && { entries: cipher } }, genesis, suite)
 }
 
-/** The same for any storage engine. Also throws `NODE_OTHER_PARTS`. */
+/** The same for any storage engine, and for the data of a C++ node before their import. Also throws `NODE_OTHER_PARTS`. */
 export async function inspectGroup(
   data: GroupData,
   genesis: GenesisParameters,
@@ -45,7 +46,12 @@ export async function inspectGroup(
 ): Promise<number | undefined> {
   const { dataFolder, encryption } = data
   const path = databaseOf(dataFolder)
-  if (!existsSync(join(path, 'CURRENT'))) assertNoFormerNode(dataFolder)
+  if (!existsSync(join(path, 'CURRENT'))) {
+    const isPending = !existsSync(importedDatabaseOf(dataFolder))
+    const former = isPending ? openFormerChain({ ...data, genesis, suite }) : undefined
+    if (former !== undefined) return Math.max(0, former.height)
+    assertNoFormerNode(dataFolder)
+  }
   if (!existsSync(path)) return undefined
   return withData(data, (storage) => {
     if (storage.committedBlock() === undefined) {

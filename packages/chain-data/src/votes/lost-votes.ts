@@ -79,7 +79,11 @@ function heightIn(marker: string, knownBlock = 0): number {
 }
 
 /** When every sealer is needed for a block, the other sealers prevent a second block of the same height. */
-function canGoOnWithout({ chain, self, type }: LostVotesInit): boolean {
+export function canGoOnWithout({
+  chain,
+  self,
+  type,
+}: Pick<LostVotesInit, 'chain' | 'self' | 'type'>): boolean {
   const { workingSealers } = chain.membership()
   return workingSealers.includes(self) && workingSealers.length > (type === 'raft' ? 2 : 3)
 }
