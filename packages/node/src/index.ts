@@ -62,7 +62,7 @@ export {
   type QueryServerInit,
   startQueryServer,
 } from './query-server/start-query-server.ts'
-export { defaultComponents, replay, type ReplayComponents } from './replay.ts'
+export { defaultComponents, executionOf, replay, type ReplayComponents } from './replay.ts'
 export { savePeers } from './save-peers.ts'
 export { type RunningNode, startNode, type StartOptions } from './start-node.ts'
 export { serveLane } from './threads/serve-lane.ts'

@@ -1,4 +1,5 @@
 import {
+  type ExecuteAgainInit,
   type Recording,
   type ReplayProgress,
   replayRecording,
@@ -9,6 +10,7 @@ import { createNodeSuites } from '@bcos-ts/crypto/node'
 import type { EthereumContracts, NativeContracts } from '@bcos-ts/protocol/ports'
 import { contractsOfParts } from './chain-crypto.ts'
 import { type ChainInit, openChain } from './execution.ts'
+import type { NodeFolder } from './node-folder.ts'
 import { loadParts } from './parts/load-parts.ts'
 
 /** The parts of a node that the replay uses. */
@@ -39,4 +41,17 @@ export function replay(
     async (storage) => ({ suite, ...(await openChain({ ...init, storage })) }),
     onProgress,
   )
+}
+
+/** How a group of a node executes its blocks, for `executeAgain` of `@bcos-ts/chain-data`. */
+export async function executionOf(
+  { suite, parts, registry, encryption }: NodeFolder,
+  groupId: number,
+): Promise<Pick<ExecuteAgainInit, 'openChain' | 'cipher'>> {
+  const { genesis, config } = registry.read(groupId)
+  const contracts = contractsOfParts(await createNodeSuites(), parts)
+  const init = { ...contracts, suite, genesis, virtualMachine: parts?.virtualMachine }
+  const isWithoutPlan = config.execution.isWithoutPlan === true
+  const open = (storage: ChainInit['storage']) => openChain({ ...init, storage, isWithoutPlan })
+  return { openChain: open, cipher: encryption?.entries }
 }

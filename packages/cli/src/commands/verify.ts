@@ -1,11 +1,14 @@
+import { executeAgain } from '@bcos-ts/chain-data'
 import { fromHex } from '@bcos-ts/common'
 import { ChainCheck } from '@bcos-ts/ledger'
+import { executionOf } from '@bcos-ts/node'
 import { openRows } from '../node-data/open-rows.ts'
 import type { CommandContext } from './context.ts'
 
 interface VerifyOptions {
   readonly group: string
   readonly backups?: string
+  readonly execute?: boolean
 }
 
 const PROGRESS_BLOCKS = 1000
@@ -17,6 +20,7 @@ export function addVerify({ program, terminal }: CommandContext): void {
     .argument('<folder>', 'folder of the node, running or stopped')
     .option('-g, --group <id>', 'group', '1')
     .option('-b, --backups <folder>', 'check the backups in this folder instead')
+    .option('--execute', 'also execute all blocks again, and compare the state')
     .action(async (folder: string, options: VerifyOptions) => {
       const { groupId, header, rows, ...terms } = await openRows('verify', folder, options)
       const check = new ChainCheck(terms)
@@ -34,5 +38,17 @@ export function addVerify({ program, terminal }: CommandContext): void {
         `group ${groupId}: blocks ${first} to ${header.height} with ${check.transactions} transactions are valid`,
       )
       if (first > 0) terminal.print('the node still downloads the blocks before them')
+      if (options.execute !== true) return
+      const again = await openRows('verify', folder, options)
+      const { height } = again.header
+      const progress = (block: number) => terminal.status(`${block} of ${height} blocks executed`)
+      await executeAgain({
+        ...again,
+        ...(await executionOf(again.node, groupId)),
+        height,
+        progress,
+      })
+      terminal.clearStatus()
+      terminal.print(`group ${groupId}: executing blocks 1 to ${height} gives the stored state`)
     })
 }

@@ -1,5 +1,6 @@
 import { rowsOfSeries, WITHOUT_BLOCKS } from '@bcos-ts/chain-data'
 import type { CryptoSuite } from '@bcos-ts/crypto'
+import type { NodeFolder } from '@bcos-ts/node'
 import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { type BackupHeader, decodeBackup } from '@bcos-ts/storage-crud/backup'
@@ -13,6 +14,7 @@ export interface GroupRows {
   readonly rows: AsyncIterable<RowsOfKey>
   readonly suite: CryptoSuite
   readonly rules: VersionRules
+  readonly node: NodeFolder
 }
 
 /** The rows of a group of a node, or those of its backups if `backups` is given. */
@@ -24,7 +26,7 @@ export async function openRows(
   const node = await openNode(folder)
   const [settings] = groupsFor(feature, node, group)
   const { groupId, rules = DEFAULT_RULES } = settings!.genesis
-  const terms = { groupId, suite: node.suite, rules }
+  const terms = { groupId, suite: node.suite, rules, node }
   const cipher = node.encryption?.entries
   if (backups === undefined) {
     const bytes = await openBackup(node, groupId, feature === 'export' ? WITHOUT_BLOCKS : -1)

@@ -94,7 +94,7 @@ describe('files of a chain of before 2.9', () => {
 
 describe('a key that changes nothing', () => {
   it.each([
-    ['[storage]\nbinary_log=true', 'group.1.ini:2: storage.binary_log has no effect'],
+    ['[storage]\ncached_storage=false', 'group.1.ini:2: storage.cached_storage has no effect'],
     ['[consensus]\n\nttl=1\ntypo=3', 'group.1.ini:4: consensus.typo has no effect: no such key'],
     ['[tx_pool]\nnotify_worker_num=8', 'tx_pool.notify_worker_num has no effect'],
   ])('%j is named with its place and reason', (text, expected) => {

@@ -90,7 +90,6 @@ const NO_EFFECT: readonly NoEffect[] = [
   },
   ...none('storage', CPP_STORAGE, {
     topic: 'DB',
-    binary_log: 'false',
     cached_storage: 'true',
     scroll_threshold_multiple: '2',
     max_forward_block: '10',

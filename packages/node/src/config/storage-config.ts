@@ -14,6 +14,8 @@ export interface StorageConfig {
   readonly cacheBytes: number
   /** Folder with the old blocks, see `bcos-ts archive`. */
   readonly archive?: string | undefined
+  /** Whether the group writes the binary log of 2.x. @default false */
+  readonly hasBinaryLog?: boolean
   /** Absent for the database inside the node. */
   readonly database?: DatabaseConfig
 }
@@ -23,14 +25,16 @@ const MEGABYTES = { min: 1, max: Number.MAX_SAFE_INTEGER / MEGABYTE }
 const PORTS = { mysql: 3306, postgres: 5432, mongodb: 27_017 } as const
 const RETRIES_DEFAULT = 60
 
-/** RocksDB is the default in 2.x files and means an embedded store. */
+/** RocksDB is the default in 2.x files and means an embedded store, as does `scalable`. */
 export function readStorage(ini: IniFile): StorageConfig {
-  const types = ['rocksdb', 'leveldb', 'mysql', 'postgres', 'mongodb'] as const
+  const types = ['rocksdb', 'leveldb', 'mysql', 'postgres', 'mongodb', 'scalable'] as const
   const type = ini.oneOf('storage.type', 'rocksdb', types)
   const cacheBytes = MEGABYTE * ini.integer('storage.max_capacity', 32, MEGABYTES)
   const archive = ini.text('storage.archive', '') || undefined
-  if (type === 'rocksdb' || type === 'leveldb') return { cacheBytes, archive }
-  return { cacheBytes, archive, database: readDatabase(ini, type) }
+  const log = ini.boolean('storage.binary_log', false) && { hasBinaryLog: true }
+  const shared = { cacheBytes, archive, ...log }
+  if (type === 'rocksdb' || type === 'leveldb' || type === 'scalable') return shared
+  return { ...shared, database: readDatabase(ini, type) }
 }
 
 function readDatabase(ini: IniFile, system: DatabaseConfig['system']): DatabaseConfig {

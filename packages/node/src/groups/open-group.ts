@@ -3,9 +3,11 @@ import {
   assertNoFormerNode,
   assertNotMoved,
   backupStream,
+  continueFormerNode,
   differenceKeeper,
   GroupBackups,
   heightBeforeVoting,
+  importFormerNode,
   openSnapshots,
   startsAt,
   votesFolder,
@@ -64,20 +66,16 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
   const { groupId, consensusType: type } = init.genesis
   const parts = groupPartsOf(init, components)
   checkFeatures(init, parts, { isEncrypted: components.encryption !== undefined, logger })
+  await importFormerNode({ ...init, ...components, storage: parts.storage })
   keepParts(init, parts, components)
   const opened = openStorage(init, parts, components)
-  const { storage, votes } = opened
+  const { storage, votes, lock } = opened
   const { data: thread } = threadProgramOf(init, components)
   const entry = whyNot('lanes', parts) === undefined ? contracts.laneEntry : undefined
   const count = init.config.execution.lanes - 1
   const lanes =
     entry && count > 0 ? createThreadLanes({ count, thread, entry }, components) : undefined
-  const disk: Startable[] = [
-    ...opened.lock,
-    storage,
-    ...(lanes === undefined ? [] : [lanes]),
-    votes,
-  ]
+  const disk: Startable[] = [...lock, storage, ...(lanes === undefined ? [] : [lanes]), votes]
   await startAll(disk.slice(0, -1))
   try {
     assertNotMoved({ ...init, storage: parts.storage }, storage.committedBlock())
@@ -88,6 +86,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
       { ...components, virtualMachine: parts.virtualMachine },
       { ...opened, lanes },
     )
+    await continueFormerNode({ ...init, ...components, ...chain, store, votes })
     const times = new TransactionTimes(() => performance.timeOrigin + performance.now())
     const executor = times.timed(chain.executor)
     const terms = { ...components, type, folder: votesFolder(init.dataFolder, type) }

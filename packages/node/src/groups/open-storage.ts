@@ -11,6 +11,7 @@ import {
   recordedParts,
   recordParts,
   rowsOf,
+  withBinaryLog,
 } from '@bcos-ts/chain-data'
 import type { Startable } from '@bcos-ts/common'
 import type { VoteStore } from '@bcos-ts/consensus'
@@ -70,7 +71,10 @@ export function openStorage(
     readKnownBlock: () =>
       inner.knownBlock === undefined ? inner.committedBlock() : inner.knownBlock(),
   }
-  if (storageKind === 'function') return { ...shared, storage: inner }
+  const log = { ...place, dataFolder, rules: settings.genesis.rules, isEncrypted: !!encryption }
+  const logged = (storage: TableStorage): TableStorage =>
+    config.storage.hasBinaryLog === true ? withBinaryLog(storage, log) : storage
+  if (storageKind === 'function') return { ...shared, storage: logged(inner) }
   const rows =
     engine.can?.includes('rewrite') === true
       ? archivedStorage(inner, archiveOf(settings, cipher))
@@ -81,7 +85,8 @@ export function openStorage(
     bytesMax: config.storage.cacheBytes,
     keepsWrites: isRemote,
   })
-  return { ...shared, storage, prefetcher, counts: prefetcher && (() => storage.counts()) }
+  const counts = prefetcher && (() => storage.counts())
+  return { ...shared, storage: logged(storage), prefetcher, counts }
 }
 
 /** Whether a read costs a round trip, and blocks run on one thread. Lanes read rows one by one in any case. */

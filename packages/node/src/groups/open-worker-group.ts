@@ -1,3 +1,4 @@
+import { importFormerNode } from '@bcos-ts/chain-data'
 import type { KeyPair } from '@bcos-ts/crypto'
 import type { VersionRules } from '@bcos-ts/protocol'
 import { type AboutNode, WorkerGroup } from '@bcos-ts/workers'
@@ -36,6 +37,9 @@ export async function openWorkerGroup(
   const { groupId, rules } = settings.genesis
   const parts = groupPartsOf(settings, components)
   assertOffered('own thread', parts, settings)
+  // It decides the folder of the database, which the threads get from here.
+  const logger = components.logger.child(`g:${groupId}`)
+  await importFormerNode({ ...settings, ...components, logger, storage: parts.storage })
   const { data, entry: plain } = threadProgramOf(settings, components)
   const { laneEntry: entry = plain } = contracts
   const own: OwnThreadData = {

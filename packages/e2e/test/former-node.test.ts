@@ -1,0 +1,148 @@
+/** A node starts in the folder of a real C++ node, and the commands work on it. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { standardSuite } from '@bcos-ts/crypto'
+import { startNode } from '@bcos-ts/node'
+import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
+import { reservePorts } from '@bcos-ts/testing/servers'
+import { afterAll, describe, expect, it } from 'vitest'
+import { filesOf, unpackSample } from '../../chain-data/test/former-files.ts'
+import { bcosTs } from '../../cli/test/support.ts'
+import { logOf, setKeys } from './node-files.ts'
+import { startServer, useDatabase, whyNoServer } from './use-database.ts'
+
+const root = mkdtempSync(join(tmpdir(), 'bcos-ts-former-'))
+const sample = unpackSample(root)
+const expected = JSON.parse(readFileSync(join(sample, 'expected.json'), 'utf8'))
+const account = generateAccount(standardSuite)
+let copies = 0
+
+afterAll(() => rmSync(root, { recursive: true }))
+
+async function formerNode(variant = '.', keys: Record<string, string | number> = {}) {
+  const folder = join(root, `copy${(copies += 1)}`)
+  const at = (...names: string[]): string => join(folder, ...names)
+  for (const name of ['config.ini', 'conf'])
+    cpSync(join(sample, name), at(name), { recursive: true })
+  cpSync(join(sample, variant, 'data'), at('data'), { recursive: true })
+  const port = await reservePorts(3)
+  setKeys(at('config.ini'), {
+    'p2p.listen_port': port,
+    'rpc.channel_listen_port': port + 1,
+    'rpc.jsonrpc_listen_port': port + 2,
+  })
+  const config = readFileSync(at('config.ini'), 'utf8')
+  writeFileSync(at('config.ini'), config.replace('127.0.0.1:21700', `127.0.0.1:${port}`))
+  setKeys(at('conf/group.1.ini'), keys)
+  const url = `http://127.0.0.1:${port + 2}`
+  const ask = async (method: string, ...params: unknown[]): Promise<unknown> => {
+    const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params })
+    const answer = await fetch(url, { method: 'POST', body })
+    return JSON.parse(await answer.text()).result
+  }
+  /** Starts the node, adds a block, and returns its number. */
+  const run = async (check = async (): Promise<void> => {}): Promise<number> => {
+    const node = await startNode(at('config.ini'))
+    try {
+      await check()
+      const client = new Client({ transport: httpTransport({ url }) })
+      await new Tables(client, account).create(`t${(copies += 1)}`, 'name', ['price'])
+      return await client.getBlockNumber()
+    } finally {
+      await node.stop()
+    }
+  }
+  const command = async (name: string, ...args: string[]): Promise<string> => {
+    const outcome = await bcosTs([name, folder, ...args])
+    expect(outcome, outcome.err).toMatchObject({ exitCode: 0 })
+    return outcome.out
+  }
+  const answersAsBefore = async (): Promise<void> => {
+    for (const { request, result } of expected.calls)
+      expect(await ask('call', 1, request)).toEqual(result)
+    expect(await ask('getTotalTransactionCount', 1)).toEqual(expected.totalTransactionCount)
+  }
+  return { folder, at, ask, run, command, answersAsBefore }
+}
+
+it('answers as the C++ node did, continues its chain, and leaves its files through a restore', async () => {
+  const node = await formerNode()
+  const theirs = () =>
+    ['block', 'pbftMsgBackup'].map((name) => filesOf(node.at('data/group1', name)))
+  const before = theirs()
+  expect((await bcosTs(['doctor', node.folder])).out).toContain('up to block 300')
+  expect((await bcosTs(['verify', node.folder])).err).toContain('has imported yet')
+  expect(await node.run(node.answersAsBefore)).toBe(301)
+  expect(await node.command('verify', '--execute')).toContain(
+    'blocks 1 to 301 gives the stored state',
+  )
+  await node.command('backup', '--to', node.at('backups'))
+  await node.command('restore', '--from', node.at('backups'))
+  expect(await node.run()).toBe(302)
+  expect(theirs()).toEqual(before)
+})
+
+it('continues the binary log of a scalable node, on an own thread, and offers snapshots', async () => {
+  const node = await formerNode('variants/scalable', {
+    'storage.type': 'scalable',
+    'storage.binary_log': 'true',
+    'tx_execute.own_thread': 'true',
+    'sync.snapshot_interval': 1,
+  })
+  expect(await node.run()).toBe(9)
+  expect(readdirSync(node.at('data/group1/BinaryLogs')).toSorted()).toEqual([
+    '0.binlog',
+    '5.binlog',
+    '9.binlog',
+  ])
+  expect(logOf(node)).not.toMatch(/^(?:error|warning)/m)
+})
+
+it('does not start while the C++ node runs', async () => {
+  const node = await formerNode()
+  // LevelDB locks its file in the same way.
+  const holder = `
+    import { ClassicLevel } from 'classic-level'
+    await new ClassicLevel(process.argv[1]).open().then(() => console.log('locked'))
+    setInterval(() => {}, 1000)`
+  rmSync(node.at('data/group1/pbftMsgBackup/RocksDB'), { recursive: true })
+  const args = ['--input-type=module', '-e', holder, node.at('data/group1/pbftMsgBackup/RocksDB')]
+  const child = spawn(process.execPath, args, {
+    cwd: join(import.meta.dirname, '../../storage-crud'),
+  })
+  try {
+    await once(child.stdout, 'data')
+    await expect(node.run()).rejects.toThrow('stop the C++ node first')
+  } finally {
+    child.kill()
+  }
+})
+
+describe.each(['mysql', 'postgres', 'mongodb'] as const)('with %s', { tags: 'long' }, (system) => {
+  const reason = whyNoServer(system)
+
+  it.skipIf(reason !== undefined)(
+    `imports into the server, and writes the binary log${reason === undefined ? '' : ` (skipped: ${reason})`}`,
+    async () => {
+      const server = await startServer(system)
+      try {
+        const node = await formerNode('.', { 'storage.binary_log': 'true' })
+        useDatabase(node.folder, system, server)
+        const before = filesOf(node.at('data/group1/block'))
+        expect(await node.run(node.answersAsBefore)).toBe(301)
+        expect(await node.run()).toBe(302)
+        expect(await node.command('verify')).toContain('blocks 0 to 302')
+        expect(readdirSync(node.at('data/group1/BinaryLogs')).toSorted()).toEqual([
+          '301.binlog',
+          '302.binlog',
+        ])
+        expect(filesOf(node.at('data/group1/block'))).toEqual(before)
+      } finally {
+        await server.dispose()
+      }
+    },
+  )
+})
