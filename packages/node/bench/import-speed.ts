@@ -13,7 +13,15 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { performance } from 'node:perf_hooks'
-import { argv, cpuUsage, execArgv, execPath, resourceUsage, stdout } from 'node:process'
+import {
+  argv,
+  cpuUsage,
+  execArgv,
+  execPath,
+  memoryUsage,
+  resourceUsage,
+  stdout,
+} from 'node:process'
 import { importFormerNode } from '@bcos-ts/chain-data'
 import { assert, equalBytes } from '@bcos-ts/common'
 import { createNodeSuites, createSignatureBatches } from '@bcos-ts/crypto/node'
@@ -90,6 +98,8 @@ interface Cost {
   readonly seconds: number
   readonly processorSeconds: number
   readonly megabytes: number
+  /** Megabytes of the program before its work. */
+  readonly loaded: number
 }
 
 function measure(job: string, folder: string, count: number): Cost {
@@ -98,7 +108,7 @@ function measure(job: string, folder: string, count: number): Cost {
   const { seconds, processorSeconds, megabytes } = cost
   stdout.write(
     `${job.padEnd(12)}${String(count).padStart(9)} transactions ${seconds.toFixed(1).padStart(7)} s ` +
-      `${(count / seconds).toFixed(0).padStart(7)}/s  processor ${processorSeconds.toFixed(1)} s  peak ${megabytes} MB\n`,
+      `${(count / seconds).toFixed(0).padStart(7)}/s  processor ${processorSeconds.toFixed(1)} s  peak ${megabytes} MB, from ${cost.loaded}\n`,
   )
   return cost
 }
@@ -119,6 +129,7 @@ if (given === undefined) {
     rmSync(folder, { recursive: true, force: true })
   }
 } else {
+  const loaded = Math.round(memoryUsage.rss() / 2 ** 20)
   const [startMs, before] = [performance.now(), cpuUsage()]
   if (job === 'make') await make(given, Number(givenCount))
   else if (job === 'synchronise') await synchronise(given)
@@ -126,5 +137,7 @@ if (given === undefined) {
   const { user, system } = cpuUsage(before)
   const seconds = (performance.now() - startMs) / 1000
   const megabytes = Math.round(resourceUsage().maxRSS / 1024)
-  stdout.write(JSON.stringify({ seconds, processorSeconds: (user + system) / 1e6, megabytes }))
+  stdout.write(
+    JSON.stringify({ seconds, processorSeconds: (user + system) / 1e6, megabytes, loaded }),
+  )
 }

@@ -2,22 +2,23 @@
  * The value of a key in the RocksDB of a C++ node: its rows as a binary archive of Boost (protocol/storage-engines §3).
  * @module
  */
-import { bytesToText, type ByteText } from '@bcos-ts/common'
+import { bytesToText, type ByteText, textToBytes } from '@bcos-ts/common'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import type { RawRow } from '@bcos-ts/storage-crud/level'
 
-const SIGNATURE = '\x16\0\0\0\0\0\0\0serialization::archive'
+const SIGNATURE = textToBytes('\x16\0\0\0\0\0\0\0serialization::archive')
 /** After the version of the library, which differs between releases: sizes of numbers, byte order, and a class header. */
-const PLATFORM = '\x04\x08\x04\x08\x01\0\0\0\0\0\0\0\0'
+const PLATFORM = textToBytes('\x04\x08\x04\x08\x01\0\0\0\0\0\0\0\0')
 const PLATFORM_AT = SIGNATURE.length + 2
 /** Before the first value of each class. */
 const CLASS_BYTES = 5
 /** After the number of items of a list. */
 const ITEM_VERSION_BYTES = 4
 
-function hasAt(bytes: Uint8Array, at: number, text: ByteText, from = 0): boolean {
-  for (let i = from; i < text.length; i++)
-    if (bytes[at + i - from] !== text.charCodeAt(i)) return false
+const [ID, NUMBER, STATUS] = [textToBytes('_id_'), textToBytes('_num_'), textToBytes('_status_')]
+
+function hasAt(bytes: Uint8Array, at: number, part: Uint8Array): boolean {
+  for (let i = 0; i < part.length; i++) if (bytes[at + i] !== part[i]) return false
   return true
 }
 
@@ -66,10 +67,10 @@ export class ArchiveReader implements RawRow {
       const name = this.#skipText()
       const nameBytes = this.#at - name
       const value = this.#skipText()
-      if (nameBytes === 4 && hasAt(bytes, name, '_id_')) this.id = this.#decimal(value)
-      else if (nameBytes === 5 && hasAt(bytes, name, '_num_'))
+      if (nameBytes === 4 && hasAt(bytes, name, ID)) this.id = this.#decimal(value)
+      else if (nameBytes === 5 && hasAt(bytes, name, NUMBER))
         this.blockNumber = this.#decimal(value)
-      else if (nameBytes === 8 && hasAt(bytes, name, '_status_')) status = this.#decimal(value)
+      else if (nameBytes === 8 && hasAt(bytes, name, STATUS)) status = this.#decimal(value)
       else {
         const first = 4 * this.fieldCount++
         spans[first] = name
@@ -87,16 +88,14 @@ export class ArchiveReader implements RawRow {
     }
   }
 
-  /** Whether a field of the row has the end of `text`, from `from` on, as its value. */
-  hasValue(field: string, text: ByteText, from: number): boolean {
-    const at = this.#spanOf(field)
-    if (at < 0 || this.spans[at + 1]! - this.spans[at]! !== text.length - from) return false
-    return hasAt(this.bytes, this.spans[at]!, text, from)
-  }
-
-  field(field: string): Uint8Array | undefined {
-    const at = this.#spanOf(field)
-    return at < 0 ? undefined : this.bytes.subarray(this.spans[at], this.spans[at + 1])
+  /** The value of a field of the row. */
+  field(name: Uint8Array): Uint8Array | undefined {
+    const { spans, bytes } = this
+    for (let at = 0; at < 4 * this.fieldCount; at += 4) {
+      const isIt = name.length === spans[at + 1]! - spans[at]! && hasAt(bytes, spans[at]!, name)
+      if (isIt) return bytes.subarray(spans[at + 2], spans[at + 3])
+    }
+    return undefined
   }
 
   /** A copy of the row. */
@@ -106,16 +105,6 @@ export class ArchiveReader implements RawRow {
     const fields = new Map<string, ByteText>()
     for (let at = 0; at < 4 * this.fieldCount; at += 4) fields.set(text(at), text(at + 2))
     return { id, blockNumber, isRemoved, fields }
-  }
-
-  /** The index of the start of a value in `spans`; -1 without this field. */
-  #spanOf(field: string): number {
-    const { spans } = this
-    for (let at = 0; at < 4 * this.fieldCount; at += 4) {
-      const start = spans[at]!
-      if (spans[at + 1]! - start === field.length && hasAt(this.bytes, start, field)) return at + 2
-    }
-    return -1
   }
 
   /** Returns its start. */

@@ -31,7 +31,17 @@ interface KnownTable {
   readonly name: string
   readonly prefix: string
   readonly keyField: string
+  readonly keyFieldBytes: Uint8Array
 }
+
+const knownTable = (name: string, keyField: string): KnownTable => ({
+  name,
+  prefix: `${name}_`,
+  keyField,
+  keyFieldBytes: textToBytes(keyField),
+})
+
+const VALUE = textToBytes('value')
 
 /** `undefined` for a folder without a database. Throws `STORAGE_UNKNOWN_DATA`. */
 export function openFormerDatabase(
@@ -53,7 +63,7 @@ export class FormerDatabase {
   readonly #cipher: DiskCipher | undefined
   readonly #archive = new ArchiveReader()
   /** That of the previous row. Keys are sorted, so it rarely changes. */
-  #table: KnownTable = { name: Name.tables, prefix: `${Name.tables}_`, keyField: 'table_name' }
+  #table: KnownTable = knownTable(Name.tables, 'table_name')
 
   constructor(path: string, files: FolderReader, cipher: DiskCipher | undefined) {
     this.path = path
@@ -100,18 +110,18 @@ export class FormerDatabase {
 
   #copyKey(place: ByteText, value: Uint8Array, target: RowTarget): void {
     const row = this.#archive
-    const { name, prefix, keyField } = this.#table
+    const { name, prefix, keyFieldBytes } = this.#table
     const archive = isArchive(value) ? value : this.#decrypted(place, value)
     // Nearly every key has one row, of the same table as the key before.
+    const key = this.#readSingle(archive) ? row.field(keyFieldBytes) : undefined
     const isUsual =
-      this.#readSingle(archive) &&
+      key !== undefined &&
       place.slice(0, prefix.length) === prefix &&
-      row.hasValue(keyField, place, prefix.length)
-    const bytes = isUsual && hasBlockBytes(name) ? row.field('value') : undefined
+      isRest(key, place, prefix.length)
+    const bytes = isUsual && hasBlockBytes(name) ? row.field(VALUE) : undefined
     if (!isUsual || bytes?.[0] === HEX_START) return this.#copyRows(place, archive, target)
     if (name === FOLDER_TABLE || row.blockNumber > target.height) return
-    const key = place.slice(prefix.length)
-    if (name === Name.hashToBlock) target.onBlock(key, bytes ?? EMPTY_BYTES)
+    if (name === Name.hashToBlock) target.onBlock(bytesToText(key), bytes ?? EMPTY_BYTES)
     target.addRow(name, key, row)
   }
 
@@ -151,7 +161,7 @@ export class FormerDatabase {
       const name = place.slice(0, at)
       const keyField = this.#keyFieldOf(name)
       if (keyField === undefined) continue
-      const table = { name, prefix: `${name}_`, keyField }
+      const table = knownTable(name, keyField)
       if (isRowOf(table, place, row)) return (this.#table = table)
       tables.push(table)
     }
@@ -200,6 +210,12 @@ function isRowOf({ prefix, keyField }: KnownTable, place: ByteText, row: StoredR
   const key = row.fields.get(keyField)
   if (key === undefined || place.length !== prefix.length + key.length) return false
   return place.slice(0, prefix.length) === prefix && place.slice(prefix.length) === key
+}
+
+function isRest(bytes: Uint8Array, text: ByteText, from: number): boolean {
+  if (bytes.length !== text.length - from) return false
+  for (let i = 0; i < bytes.length; i++) if (bytes[i] !== text.charCodeAt(from + i)) return false
+  return true
 }
 
 /** Keys can be long, and can contain data of users. */

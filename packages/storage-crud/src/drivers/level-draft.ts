@@ -8,7 +8,7 @@ import type { ByteWrite, RowsOfKey, StoreCipher, StoredRow } from '@bcos-ts/prot
 import { createLevelByteStore } from '../bytes/level-store.ts'
 import { ByteTables } from './byte-tables.ts'
 import { withLayers } from './layers.ts'
-import { COMMITTED_KEY, placeBytes, PlaceWriter, writeCommitted } from './places.ts'
+import { COMMITTED_KEY, placeBytes, writeCommitted } from './places.ts'
 import { type RawRow, RowEncoder } from './row-codec.ts'
 import { RowWriter } from './rows-at.ts'
 
@@ -47,7 +47,8 @@ export function createLevelDraft(path: string, cipher?: StoreCipher): LevelDraft
 
 /** The encoded rows of one write to a draft. It can be used again after that write has ended. */
 export class DraftBatch {
-  readonly #places = new PlaceWriter()
+  #table = ''
+  #prefix = placeBytes('', '')
   /** Keys and values, one after the other. */
   readonly #encoder = new RowEncoder()
   readonly #writer = new RowWriter({ get: () => undefined }, 0)
@@ -78,9 +79,11 @@ export class DraftBatch {
   }
 
   /** The only row of a key. */
-  addRow(table: string, key: ByteText, row: RawRow): void {
+  addRow(table: string, key: Uint8Array, row: RawRow): void {
     const start = this.bytes
-    const middle = this.#encoder.append(this.#places.at(table, key))
+    if (table !== this.#table) [this.#table, this.#prefix] = [table, placeBytes(table, '')]
+    this.#encoder.append(this.#prefix)
+    const middle = this.#encoder.append(key)
     this.#listOf(table).push(start, middle, this.#encoder.appendRow(row))
   }
 

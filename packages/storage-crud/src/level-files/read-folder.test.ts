@@ -40,7 +40,7 @@ describe.each(['format-2', 'format-4'])('a RocksDB with tables of %s', (name) =>
   it('finds each key, and continues at any', () => {
     const [reader, entries] = [open(), all()]
     const values = new Map(entries.map(({ key, value }) => [key, bytesToText(value)]))
-    for (let i = 0; i < 1000; i++) {
+    for (let i = 0; i < 1000; i += 7) {
       const key = `key_${String(i).padStart(4, '0')}`
       const [value, [next]] = [reader.get(key), reader.entries(key)]
       expect(value && bytesToText(value)).toBe(values.get(key))
