@@ -38,7 +38,7 @@ const text = (value: string): string => size(value.length) + value
 const CLASS = '\0\0\0\0\0'
 
 /** As Boost 1.68 writes them. */
-export function archiveOf(rows: readonly StoredRow[]): Uint8Array {
+function archiveOf(rows: readonly StoredRow[]): Uint8Array {
   const head = `${text('serialization::archive')}\x11\0\x04\x08\x04\x08\x01\0\0\0${CLASS}`
   const items = rows.map(({ id, blockNumber, isRemoved, fields }, index) => {
     const implicit = { _id_: `${id}`, _num_: `${blockNumber}`, _status_: isRemoved ? '1' : '0' }

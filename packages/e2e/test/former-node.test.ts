@@ -5,12 +5,14 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { standardSuite } from '@bcos-ts/crypto'
-import { startNode } from '@bcos-ts/node'
+import { parseGenesisFile, startNode } from '@bcos-ts/node'
 import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
+import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, describe, expect, it } from 'vitest'
-import { filesOf, unpackSample } from '../../chain-data/test/former-files.ts'
+import { entryOf, filesOf, unpackSample, writeEntries } from '../../chain-data/test/former-files.ts'
 import { bcosTs } from '../../cli/test/support.ts'
+import { benchChain } from '../../node/bench/chain.ts'
 import { logOf, setKeys } from './node-files.ts'
 import { startServer, useDatabase, whyNoServer } from './use-database.ts'
 
@@ -99,6 +101,21 @@ it('continues the binary log of a scalable node, on an own thread, and offers sn
     '9.binlog',
   ])
   expect(logOf(node)).not.toMatch(/^(?:error|warning)/m)
+})
+
+it('imports each of several groups', async () => {
+  const node = await formerNode('variants/scalable')
+  const text = readFileSync(node.at('conf/group.1.genesis'), 'utf8').replace(' id=1', ' id=2')
+  writeFileSync(node.at('conf/group.2.genesis'), text)
+  cpSync(node.at('conf/group.1.ini'), node.at('conf/group.2.ini'))
+  const { genesis } = parseGenesisFile(text, 'group.2.genesis')
+  const second = await benchChain(createMemoryStorage(), { genesis })
+  await second.mine([])
+  const entries = []
+  for await (const one of second.storage.scan()) entries.push(entryOf(one))
+  await writeEntries(node.at('data/group2/block/RocksDB'), entries)
+  const check = async () => expect(await node.ask('getBlockNumber', 2)).toBe('0x1')
+  expect(await node.run(check)).toBe(9)
 })
 
 it('does not start while the C++ node runs', async () => {
