@@ -70,24 +70,28 @@ async function formerNode(variant = '.', keys: Record<string, string | number> =
   return { folder, at, ask, run, command, answersAsBefore }
 }
 
-it('answers as the C++ node did, continues its chain, and leaves its files through a restore', async () => {
-  const node = await formerNode()
-  const theirs = () =>
-    ['block', 'pbftMsgBackup'].map((name) => filesOf(node.at('data/group1', name)))
-  const before = theirs()
-  expect((await bcosTs(['doctor', node.folder])).out).toContain('up to block 300')
-  expect((await bcosTs(['verify', node.folder])).err).toContain('has imported yet')
-  expect(await node.run(node.answersAsBefore)).toBe(301)
-  expect(await node.command('verify', '--execute')).toContain(
-    'blocks 1 to 301 gives the stored state',
-  )
-  await node.command('backup', '--to', node.at('backups'))
-  await node.command('restore', '--from', node.at('backups'))
-  expect(await node.run()).toBe(302)
-  expect(theirs()).toEqual(before)
-})
+it(
+  'answers as the C++ node did, continues its chain, and leaves its files through a restore',
+  { tags: 'long' },
+  async () => {
+    const node = await formerNode()
+    const theirs = () =>
+      ['block', 'pbftMsgBackup'].map((name) => filesOf(node.at('data/group1', name)))
+    const before = theirs()
+    expect((await bcosTs(['doctor', node.folder])).out).toContain('up to block 300')
+    expect((await bcosTs(['verify', node.folder])).err).toContain('has imported yet')
+    expect(await node.run(node.answersAsBefore)).toBe(301)
+    expect(await node.command('verify', '--execute')).toContain(
+      'blocks 1 to 301 gives the stored state',
+    )
+    await node.command('backup', '--to', node.at('backups'))
+    await node.command('restore', '--from', node.at('backups'))
+    expect(await node.run()).toBe(302)
+    expect(theirs()).toEqual(before)
+  },
+)
 
-it('continues the binary log of a scalable node, on an own thread, and offers snapshots', async () => {
+it('continues the binary log of a scalable node, on an own thread', { tags: 'long' }, async () => {
   const node = await formerNode('variants/scalable', {
     'storage.type': 'scalable',
     'storage.binary_log': 'true',
