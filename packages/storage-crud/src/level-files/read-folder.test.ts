@@ -19,6 +19,11 @@ beforeEach(() => {
 
 afterEach(() => rmSync(root, { recursive: true }))
 
+it('reads tables whose checksum is XXH3', () => {
+  const keys = Array.from(readLevelFolder(join(root, 'xxh3'))!.entries(), ({ key }) => key)
+  expect(keys.filter((key) => key.startsWith('_sys_hash_2_block_'))).toHaveLength(7)
+})
+
 describe.each(['format-2', 'format-4'])('a RocksDB with tables of %s', (name) => {
   const open = () => readLevelFolder(join(root, name))!
   const all = () => [...open().entries()]
@@ -59,7 +64,7 @@ describe.each(['format-2', 'format-4'])('a RocksDB with tables of %s', (name) =>
     ['is damaged after byte 0', /\.log$/, (bytes) => bytes.with(100, bytes[100]! ^ 1)],
     ['checksum of the block at byte 0', /\.sst$/, (bytes) => bytes.with(9, bytes[9]! ^ 1)],
     ['unknown table format 6', /\.sst$/, (bytes) => bytes.with(bytes.length - 12, 6)],
-    ['unknown type of checksum 4', /\.sst$/, (bytes) => bytes.with(bytes.length - 53, 4)],
+    ['unknown type of checksum 3', /\.sst$/, (bytes) => bytes.with(bytes.length - 53, 3)],
     ['does not end as a table does', /\.sst$/, (bytes) => bytes.with(bytes.length - 1, 0)],
     ['does not have its', /\.sst$/, (bytes) => bytes.subarray(1)],
     ['MANIFEST-', /^MANIFEST/, (bytes) => bytes.with(12, 0)],

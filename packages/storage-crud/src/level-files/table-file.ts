@@ -7,11 +7,22 @@
 import { bytesToText, type ByteText, decodeSnappy, toHex } from '@bcos-ts/common'
 import { ByteCursor, uint32At } from '../byte-cursor.ts'
 import { maskedCrc32c } from '../crc.ts'
+import { xxh3 } from './xxh3.ts'
 
 const LEVEL_FOOTER = { bytes: 48, magic: '57fb808b247547db' }
 const ROCKS_FOOTER = { bytes: 53, magic: 'f7cff485b741e288' }
 const FORMAT_MAX = 5
-const CRC32C = 1
+/** Of a block and the byte with its compression. */
+type Checksum = (bytes: Uint8Array) => number
+
+/** By their number in RocksDB's footer. */
+const CHECKSUMS: Readonly<Record<number, Checksum>> = {
+  1: maskedCrc32c,
+  4: (bytes) => {
+    const hash = Number(BigInt.asUintN(32, xxh3(bytes.subarray(0, -1))))
+    return (hash ^ Math.imul(bytes.at(-1) ?? 0, 0x6b9083d9)) >>> 0
+  },
+}
 /** Trailer of each block: its compression, and a checksum over both. */
 const TRAILER_BYTES = 5
 /** After the key of an entry: its type, and its sequence number. */
@@ -28,6 +39,7 @@ export interface TableBytes {
 interface Handle {
   readonly offset: number
   readonly size: number
+  readonly checksum: Checksum
 }
 
 /** A block of entries. */
@@ -63,7 +75,12 @@ export function readIndex(file: TableBytes): {
   readonly meta: ReadonlyMap<string, Handle>
   readonly index: readonly IndexEntry[]
 } {
-  const footer = readFooter(file)
+  const { footer, checksum } = readFooter(file)
+  const readHandle = (cursor: ByteCursor): Handle => ({
+    offset: cursor.varint(),
+    size: cursor.varint(),
+    checksum,
+  })
   const meta = new Map<string, Handle>()
   const metaBlock = readBlock(file, readHandle(footer))
   for (const [name, value] of namedValues(metaBlock)) {
@@ -76,40 +93,41 @@ export function readIndex(file: TableBytes): {
   const type = numberOf('block.based.table.index.type')
   if (type !== 0) throw new RangeError(`its index has the unknown type ${type}`)
   const index = indexEntries(readBlock(file, readHandle(footer)), {
+    checksum,
     tailBytes: numberOf('index.key.is.user.key') === 1 ? 0 : KEY_TAIL_BYTES,
     hasDeltas: numberOf('index.value.is.delta.encoded') === 1,
   })
   return { meta, index }
 }
 
-/** Returns a cursor at the two handles. */
-function readFooter(file: TableBytes): ByteCursor {
+/** The cursor is at the two handles. */
+function readFooter(file: TableBytes): {
+  readonly footer: ByteCursor
+  readonly checksum: Checksum
+} {
   const length = Math.min(file.size, ROCKS_FOOTER.bytes)
   const end = file.read(file.size - length, length)
   const magic = toHex(end.subarray(-8))
   if (magic === LEVEL_FOOTER.magic && length >= LEVEL_FOOTER.bytes) {
-    return new ByteCursor(end, length - LEVEL_FOOTER.bytes)
+    return { footer: new ByteCursor(end, length - LEVEL_FOOTER.bytes), checksum: maskedCrc32c }
   }
   if (magic !== ROCKS_FOOTER.magic || length < ROCKS_FOOTER.bytes) {
     throw new RangeError('it does not end as a table does')
   }
   const format = uint32At(end, length - 12)
   if (format > FORMAT_MAX) throw new RangeError(`it has the unknown table format ${format}`)
-  if (end[0] !== CRC32C) throw new RangeError(`it has the unknown type of checksum ${end[0]}`)
-  return new ByteCursor(end, 1)
-}
-
-function readHandle(cursor: ByteCursor): Handle {
-  return { offset: cursor.varint(), size: cursor.varint() }
+  const checksum = CHECKSUMS[end[0] ?? 0]
+  if (checksum === undefined) throw new RangeError(`it has the unknown type of checksum ${end[0]}`)
+  return { footer: new ByteCursor(end, 1), checksum }
 }
 
 /** With the trailer. */
-function checkedBytes(file: TableBytes, { offset, size }: Handle): Uint8Array {
+function checkedBytes(file: TableBytes, { offset, size, checksum }: Handle): Uint8Array {
   if (offset + size + TRAILER_BYTES > file.size) {
     throw new RangeError('a block lies outside of the file')
   }
   const bytes = file.read(offset, size + TRAILER_BYTES)
-  if (uint32At(bytes, size + 1) !== maskedCrc32c(bytes.subarray(0, size + 1))) {
+  if (uint32At(bytes, size + 1) !== checksum(bytes.subarray(0, size + 1))) {
     throw new RangeError(`the checksum of the block at byte ${offset} does not fit`)
   }
   return bytes
@@ -172,7 +190,11 @@ function namedValues(block: Uint8Array | undefined): ReadonlyMap<string, Uint8Ar
 /** With deltas (format 4), values have no length, and after a shared prefix only the change of the block's size. */
 function indexEntries(
   block: Uint8Array,
-  { tailBytes, hasDeltas }: { readonly tailBytes: number; readonly hasDeltas: boolean },
+  {
+    tailBytes,
+    hasDeltas,
+    checksum,
+  }: { readonly tailBytes: number; readonly hasDeltas: boolean; readonly checksum: Checksum },
 ): readonly IndexEntry[] {
   const entries: IndexEntry[] = []
   const [cursor, key] = [new ByteCursor(block), new KeyReader()]
@@ -190,7 +212,7 @@ function indexEntries(
       offset = cursor.varint()
       size = cursor.varint()
     }
-    entries.push({ limit: key.text(tailBytes), offset, size })
+    entries.push({ limit: key.text(tailBytes), offset, size, checksum })
   }
   return entries
 }
