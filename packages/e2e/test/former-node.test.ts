@@ -4,8 +4,10 @@ import { once } from 'node:events'
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { importFormerNode, withData } from '@bcos-ts/chain-data'
 import { standardSuite } from '@bcos-ts/crypto'
-import { parseGenesisFile, startNode } from '@bcos-ts/node'
+import { openBlockStore } from '@bcos-ts/ledger'
+import { defaultComponents, openChain, parseGenesisFile, startNode } from '@bcos-ts/node'
 import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { reservePorts } from '@bcos-ts/testing/servers'
@@ -120,6 +122,30 @@ it('imports each of several groups', async () => {
   await writeEntries(node.at('data/group2/block/RocksDB'), entries)
   const check = async () => expect(await node.ask('getBlockNumber', 2)).toBe('0x1')
   expect(await node.run(check)).toBe(9)
+})
+
+it('commits the block on which the C++ node was locked', { tags: 'long' }, async () => {
+  const [whole, node] = [await formerNode(), await formerNode()]
+  const { genesis } = parseGenesisFile(readFileSync(node.at('conf/group.1.genesis'), 'utf8'), '')
+  const group = { dataFolder: whole.at('data/group1'), genesis, suite: standardSuite }
+  await importFormerNode(group)
+  const storage = createMemoryStorage()
+  await storage.start()
+  const { store, executor } = await openChain({ ...(await defaultComponents()), ...group, storage })
+  await withData(group, async (imported) => {
+    const chain = openBlockStore({ storage: imported, suite: standardSuite })
+    for (let number = 1; number < 300; number++) {
+      await store.commit(executor.execute(chain.block(number)!), chain.signatures(number))
+    }
+  })
+  const entries = []
+  for await (const one of storage.scan()) entries.push(entryOf(one))
+  rmSync(node.at('data/group1/block/RocksDB'), { recursive: true })
+  await writeEntries(node.at('data/group1/block/RocksDB'), entries)
+  expect(await node.run()).toBe(301)
+  await node.run(async () => {
+    expect(await node.ask('getBlockHashByNumber', 1, '300')).toBe(expected.blocks[300].hash)
+  })
 })
 
 it('does not start while the C++ node runs', async () => {

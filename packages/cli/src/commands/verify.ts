@@ -41,7 +41,9 @@ export function addVerify({ program, terminal }: CommandContext): void {
       if (options.execute !== true) return
       const again = await openRows('verify', folder, options)
       const { height } = again.header
-      const progress = (block: number) => terminal.status(`${block} of ${height} blocks executed`)
+      const progress = (block: number): void => {
+        if (block % PROGRESS_BLOCKS === 0) terminal.status(`${block} of ${height} blocks executed`)
+      }
       await executeAgain({
         ...again,
         ...(await executionOf(again.node, groupId)),
