@@ -40,6 +40,7 @@ describe('a chain recorded from a real node', () => {
     ['tables', [164]],
     ['account-gas', [27]],
     ['border-numbers', [34]],
+    ['2.11.0', [27]],
     ['ethereum-contracts', [27]],
     ['tables-rules', [17, 27]],
   ])('%s replays to the last byte of blocks and receipts', async (name, blockCounts) => {
