@@ -63,7 +63,7 @@ async function swap(index: number, target: string): Promise<void> {
   await bash(join(node, 'start.sh'))
   await waitForBlocks()
   const version = Object(await clients[index]?.request('getClientVersion'))
-  assert.equal(/Node/.test(version['Build Type']), target === BUILT_COMMAND)
+  assert.equal(/node-/.test(version['Build Type']), target === BUILT_COMMAND)
   await bash(join(node, 'scripts', 'reload_whitelist.sh'))
 }
 
@@ -75,7 +75,7 @@ async function compare({ delivered }: Load): Promise<number> {
   const missing = new Map(delivered)
   for (let number = 0; number <= height; number++) {
     const asked = clients.map((client) =>
-      client.request('getBlockByNumber', [`0x${number.toString(16)}`, false]),
+      client.request('getBlockByNumber', `0x${number.toString(16)}`, false),
     )
     const blocks = (await Promise.all(asked)).map((block) => Object(block))
     assert.equal(new Set(blocks.map(({ hash }) => hash)).size, 1, `block ${number} differs`)
