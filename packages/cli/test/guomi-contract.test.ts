@@ -1,4 +1,4 @@
-import { systemRandom } from '@bcos-ts/common'
+import { systemRandom, to0x, utf8 } from '@bcos-ts/common'
 import { guomiSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { chainContracts, openChain } from '@bcos-ts/node'
@@ -160,14 +160,88 @@ it.each(['^0.4.25', '^0.5.0', '^0.6.0', '^0.8.0'])(
   },
 )
 
-it.each([
-  [
-    'type(I).interfaceId',
-    'contract A { function f() public pure returns (bytes4) { return type(I).interfaceId; } }',
-  ],
-])('what cannot be made for SM is refused: %s', (_, body) => {
-  const text = `pragma solidity ^0.6.7; interface I { function g() external; } ${body}`
-  expect(() => compileText(text, 'A', 'guomi')).toThrow(
-    expect.objectContaining({ code: 'CLI_SOLIDITY_FAILED' }),
+const hashOf = (text: string): string => to0x(guomiSuite.hash(utf8(text)))
+const selectorOf = (signature: string): string => hashOf(signature).slice(0, 10)
+
+/** The first result of each function, which has no parameters. */
+async function resultsOf(text: string, names: readonly string[]) {
+  const results = await run(
+    compileText(text, 'A', 'guomi'),
+    names.map((name) => [name] as const),
+  )
+  return Object.fromEntries(results.map(({ values }, index) => [names[index], values()[0]]))
+}
+
+it.each(['^0.4.25', '^0.5.0', '^0.6.0', '^0.8.0'])(
+  '%s leaves written constants alone, and hashes everything that it derives with SM3',
+  async (pragma) => {
+    const digest = '0x1c8aff950685c2ed4bc3174f3472287b56d9517b9c948127319a09a7a36deac8'
+    const text = `pragma solidity ${pragma}; contract A {
+      uint256[] private list;
+      mapping(uint256 => uint256) private map;
+      function transfer(address, uint256) public pure {}
+      function supportsInterface(bytes4) public pure {}
+      // Its Keccak selector begins with a zero byte.
+      function balanceOf(address, uint256) public pure returns (uint256) { return 7; }
+      function id() public pure returns (bytes4) { return 0x01ffc9a7; }
+      function number() public pure returns (uint256) { return 2835717307; }
+      function digits() public pure returns (bytes4) { return hex"a9059cbb"; }
+      function digest() public pure returns (bytes32) { return ${digest}; }
+      function hello() public pure returns (bytes32) { return keccak256("hello"); }
+      function zero() public view returns (uint256) { return this.balanceOf(address(0), 0); }
+      function selector() public view returns (bytes4) { return this.balanceOf.selector; }
+      function encoded() public pure returns (bytes memory) {
+        return abi.encodeWithSignature( // of another contract
+          "elsewhere()");
+      }
+      // The optimiser computes the slots of constant keys in advance.
+      function write() public returns (bool) { list.push(5); map[1] = 6; return true; }
+      function read() public view returns (uint256) { return list[list.length - 1] + map[list.length]; }
+    }`
+    const expected = {
+      id: '0x01ffc9a7',
+      number: 2_835_717_307n,
+      digits: '0xa9059cbb',
+      digest,
+      hello: hashOf('hello'),
+      zero: 7n,
+      selector: selectorOf('balanceOf(address,uint256)'),
+      encoded: selectorOf('elsewhere()'),
+      write: true,
+      read: 11n,
+    }
+    expect(await resultsOf(text, Object.keys(expected))).toEqual(expected)
+  },
+)
+
+it.each(['^0.6.7', '^0.8.0'])('an interface id of %s combines SM3 selectors', async (pragma) => {
+  const text = `pragma solidity ${pragma}; interface I { function g() external; function h() external; }
+    contract A { function id() public pure returns (uint32) { return uint32(type(I).interfaceId); } }`
+  const id = BigInt(selectorOf('g()')) ^ BigInt(selectorOf('h()'))
+  expect(await resultsOf(text, ['id'])).toEqual({ id })
+})
+
+it('errors, panics and indexed texts have hashes of SM3', async () => {
+  const text = `pragma solidity ^0.8.4; contract A {
+    error Low();
+    event Named(string indexed name);
+    function low() public pure { revert Low(); }
+    function divide(uint256 by) public pure returns (uint256) { return 1 / by; }
+    function caught() public view returns (uint256) {
+      try this.divide(0) { return 0; } catch Panic(uint256 code) { return code; }
+    }
+    function named() public { emit Named("me"); }
+  }`
+  const [low, divided, caught, named] = await run(compileText(text, 'A', 'guomi'), [
+    ['low'],
+    ['divide', 0n],
+    ['caught'],
+    ['named'],
+  ])
+  expect(to0x(low!.receipt.output)).toBe(selectorOf('Low()'))
+  expect(to0x(divided!.receipt.output.subarray(0, 4))).toBe(selectorOf('Panic(uint256)'))
+  expect(caught!.values()).toEqual([0x12n])
+  expect(named!.receipt.logs[0]!.topics.map((topic) => to0x(topic))).toEqual(
+    ['Named(string)', 'me'].map(hashOf),
   )
 })

@@ -1,10 +1,18 @@
+import { readFileSync } from 'node:fs'
 import { concatBytes, fromHex } from '@bcos-ts/common'
-import { type CryptoSuite, guomiSuite, standardSuite, type SuiteName } from '@bcos-ts/crypto'
+import { type CryptoSuite, guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { type DevNode, startDevNode } from '@bcos-ts/node'
 import { type BlockHeader, decodeHeader, decodeList } from '@bcos-ts/protocol'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import { accountOf, Client, Contract, httpTransport } from '@bcos-ts/sdk'
-import { compileContract, type CompiledContract, COMPILERS } from '@bcos-ts/solidity'
+import {
+  compileContract,
+  type CompiledContract,
+  type CompileRequest,
+  compilerFile,
+  COMPILERS,
+} from '@bcos-ts/solidity'
+import { compileWith, loadSm3Compiler } from '@bcos-ts/solidity/browser'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import {
   largeCase,
@@ -27,15 +35,11 @@ import { OtherChain } from './other-evm.ts'
 
 const sources = await contractSources()
 
-function compileWith(
-  version: string,
-  main = 'LightClient.sol',
-  suite?: SuiteName,
-): CompiledContract {
+function requestFor(version: string, main: string): CompileRequest {
   const needed = [...neededFor(main, sources)].map(([name, text]) => {
     return [name, text.replace(/pragma solidity .*;/, `pragma solidity ${version};`)] as const
   })
-  return compileContract({ sources: new Map(needed), main, suite })
+  return { sources: new Map(needed), main }
 }
 
 interface Deployed {
@@ -81,7 +85,7 @@ for (const [index, { version }] of COMPILERS.entries())
     () => {
       let compiled: CompiledContract
       beforeAll(() => {
-        compiled = compileWith(version)
+        compiled = compileContract(requestFor(version, 'LightClient.sol'))
       }, 200_000)
 
       it.each(named(vectors))('%s', async (_, one) => {
@@ -115,10 +119,16 @@ for (const [index, { version }] of COMPILERS.entries())
     },
   )
 
-// The code for national chains is not optimised, which is faster and needs more of the stack.
-it('the other contracts compile with the oldest compiler', { tags: 'long' }, () => {
+// Without the optimiser, which is faster and needs more of the stack.
+it('the other contracts compile with the oldest compiler', { tags: 'long' }, async () => {
+  const oldest = COMPILERS.at(-1)!
+  const compile = loadSm3Compiler(oldest, readFileSync(compilerFile(oldest), 'utf8'))
   for (const name of ['Messenger', 'BridgedToken', 'JointWrite', 'RemoteAccount', 'Swap']) {
-    expect(compileWith('0.4.25', `${name}.sol`, 'guomi').name).toBe(name)
+    const request = { ...requestFor(oldest.version, `${name}.sol`), suite: 'guomi' } as const
+    const compiled = await compileWith(request, async ({ input }) =>
+      compile(input.replace('"enabled":true', '"enabled":false')),
+    )
+    expect(compiled.name).toBe(name)
   }
 })
 

@@ -9,3 +9,4 @@ export {
   compileSteps,
   compileWith,
 } from './compile-steps.ts'
+export { loadSm3Compiler } from './sm3-compiler.ts'

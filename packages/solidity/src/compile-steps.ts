@@ -7,7 +7,7 @@ import { CompilationError, NoCompilerError, SourceNotFoundError } from './errors
 import { linkedLibraries, unlinkedCode } from './libraries.ts'
 import type { ContractOutput } from './output.ts'
 import { outlineOf } from './scan.ts'
-import { withSm3Selectors } from './sm3-selectors.ts'
+import { OTHER_HASH, sm3Source } from './sm3-source.ts'
 import { satisfiesPragma } from './versions.ts'
 
 interface CompilerOutput {
@@ -15,11 +15,8 @@ interface CompilerOutput {
   readonly contracts?: CompiledUnits
 }
 
-export type CompiledUnits = Readonly<Record<string, Readonly<Record<string, ContractOutput>>>>
+type CompiledUnits = Readonly<Record<string, Readonly<Record<string, ContractOutput>>>>
 
-const OPTIMIZED = { enabled: true, runs: 200 }
-/** One optimiser run: the code compares selectors one by one instead of a binary search. */
-const PLAIN = { enabled: false, runs: 1 }
 /** Message of a compiler that does not match a pragma. */
 const OTHER_VERSION = 'requires different compiler version'
 
@@ -50,6 +47,11 @@ export interface CompileRequest {
 export interface CompilerRun {
   readonly compiler: CompilerChoice
   readonly input: string
+  /**
+   * `guomi` needs a compiler that hashes with SM3, such as one of `loadSm3Compiler`.
+   * @default 'standard'
+   */
+  readonly suite?: SuiteName | undefined
   /** The message of a newer compiler that has refused the sources. */
   readonly refusal?: string | undefined
 }
@@ -73,19 +75,16 @@ export function* compileSteps(
   const units = yield* compileUnits(request)
   const made = units[main] ?? {}
   const name = chooseContract(made, { unit: main, wanted: contract, text: sources.get(main) ?? '' })
-  const toCode = (unit: string, output: ContractOutput): Uint8Array =>
-    codeFor(request, units, { unit, code: unlinkedCode(output) })
-  return toContract({ unit: main, name }, units, toCode)
+  return toContract({ unit: main, name }, units)
 }
 
 function toContract(
   { unit, name }: { readonly unit: string; readonly name: string },
   units: CompiledUnits,
-  toCode: (unit: string, output: ContractOutput) => Uint8Array,
 ): CompiledContract {
   const output = units[unit]?.[name]
   if (output === undefined) throw new SourceNotFoundError(name, `${unit} has no such contract`)
-  const libraries = linkedLibraries(output, (library) => toContract(library, units, toCode))
+  const libraries = linkedLibraries(output, (library) => toContract(library, units))
   const others = Object.values(units)
     .flatMap((one) => Object.values(one))
     .filter((one) => one !== output)
@@ -93,34 +92,28 @@ function toContract(
   return {
     name,
     abi: output.abi,
-    code: toCode(unit, output),
+    code: unlinkedCode(output),
     ...(libraries.length > 0 && { libraries }),
     ...(errors.length > 0 && { errors }),
   }
 }
 
-/** The compiled code, with SM3 selectors for a guomi chain. */
-function codeFor(
-  { suite, sources }: CompileRequest,
-  units: CompiledUnits,
-  { unit, code }: { readonly unit: string; readonly code: Uint8Array },
-): Uint8Array {
-  if (suite !== 'guomi' || code.length === 0) return code
-  const contracts = Object.values(units).flatMap((one) => Object.values(one))
-  return withSm3Selectors({ unit, code, contracts, sources })
-}
-
 function* compileUnits(request: CompileRequest): Generator<CompilerRun, CompiledUnits, string> {
-  const { main } = request
+  const { main, suite } = request
   const failures: string[] = []
   const candidates = fittingCompilers(request.sources)
   for (const compiler of candidates) {
     const output: CompilerOutput = JSON.parse(
-      yield { compiler, input: inputFor(compiler, request), refusal: failures[0] },
+      yield { compiler, input: inputFor(compiler, request), suite, refusal: failures[0] },
     )
     const { contracts = {}, errors = [] } = output
     const refusals = errors.filter(({ severity }) => severity === 'error')
     if (refusals.length === 0) return contracts
+    if (refusals.some(({ formattedMessage }) => formattedMessage.startsWith(OTHER_HASH))) {
+      const reason =
+        'this chain needs a compiler that hashes with SM3; load it with loadSm3Compiler'
+      throw new CompilationError(main, reason)
+    }
     failures.push(refusals.map(({ formattedMessage }) => formattedMessage.trim()).join('\n'))
   }
   // The newest compiler has the best error messages, except for a version mismatch.
@@ -135,18 +128,14 @@ function* compileUnits(request: CompileRequest): Generator<CompilerRun, Compiled
 }
 
 function inputFor(compiler: CompilerChoice, { sources, suite, evm }: CompileRequest): string {
-  const selected = [
-    'abi',
-    'evm.bytecode.object',
-    'evm.bytecode.linkReferences',
-    'evm.methodIdentifiers',
-  ]
+  const selected = ['abi', 'evm.bytecode.object', 'evm.bytecode.linkReferences']
+  const toSource = suite === 'guomi' ? sm3Source : (content: string) => ({ content })
   return JSON.stringify({
     language: 'Solidity',
-    sources: Object.fromEntries([...sources].map(([unit, content]) => [unit, { content }])),
+    sources: Object.fromEntries([...sources].map(([unit, text]) => [unit, toSource(text)])),
     settings: {
       evmVersion: compiler.evmVersion === 'istanbul' ? (evm ?? 'istanbul') : compiler.evmVersion,
-      optimizer: suite === 'guomi' ? PLAIN : OPTIMIZED,
+      optimizer: { enabled: true, runs: 200 },
       outputSelection: { '*': { '*': selected } },
     },
   })

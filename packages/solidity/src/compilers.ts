@@ -11,6 +11,7 @@ export type CompilerPackage = Pick<CompilerChoice, 'version' | 'packageName'>
 
 /** Newest first. The newest compiler that accepts a source is used. */
 export const COMPILERS: readonly CompilerChoice[] = [
+  // Each also needs its row in `sm3-compiler.ts`.
   // Compilers that no longer support Istanbul cannot be added, because chains do not support PUSH0 and BASEFEE.
   { version: '0.8.39', packageName: 'solc-latest', evmVersion: 'istanbul' },
   { version: '0.6.10', packageName: 'solc-0.6', evmVersion: 'istanbul' },

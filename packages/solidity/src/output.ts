@@ -8,7 +8,6 @@ export interface ContractOutput {
   readonly abi: readonly AbiItem[]
   readonly evm: {
     readonly bytecode: { readonly object: string; readonly linkReferences?: LinkReferences }
-    readonly methodIdentifiers?: Readonly<Record<string, string>>
   }
 }
 

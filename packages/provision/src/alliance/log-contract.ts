@@ -58,7 +58,7 @@ export const LOG_ABI = [
   },
 ] as const
 
-/** {@link LOG_SOURCE}, compiled. Function selectors depend on the hash of the suite. A test compiles it again. */
+/** {@link LOG_SOURCE}, compiled. Members of all releases accept only these bytes, so they must not change. A test compiles it again. */
 export const LOG_CODE: Readonly<Record<SuiteName, string>> = {
   standard: withoutSpace(`
     608060405234801561001057600080fd5b5061039d806100206000396000f3fe608060405234801561001057600080fd

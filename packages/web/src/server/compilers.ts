@@ -36,7 +36,7 @@ export async function serveSources(exchange: Exchange): Promise<void> {
 const SOURCES_BYTES_MAX = 1_048_576
 const COMPILE_MS = 120_000
 
-/** Compiles where a browser cannot: Solidity 0.4 needs more stack than its threads have. One contract at a time. */
+/** Compiles what a browser cannot: for national chains, and with Solidity 0.4, which needs more stack. One contract at a time. */
 export class ServerCompiler {
   #thread: CompilerThread | undefined
 

@@ -1,5 +1,5 @@
 /**
- * Compiles Solidity in this browser. Loaded with the first contract.
+ * Compiles Solidity in this browser, or else on its server. Loaded with the first contract.
  * @module
  */
 import { fromHex, messageOf, WorkerChannel } from '@bcos-ts/common'
@@ -26,6 +26,8 @@ export interface Compiled {
 
 /** Throws an error with the messages of the compiler. */
 export async function compile(request: CompileRequest): Promise<Compiled> {
+  // Loading a compiler with SM3 evaluates text, which the policy of this page forbids.
+  if (request.suite === 'guomi') return compileOnServer(request)
   try {
     const { name, abi, errors = [], code, libraries = [] } = await compileWith(request, run)
     return { name, abi: [...abi, ...errors], code, needsLibraries: libraries.length > 0 }
