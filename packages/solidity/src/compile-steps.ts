@@ -4,6 +4,7 @@ import type { CompiledContract } from '@bcos-ts/sdk'
 import { errorsOf } from './abi-errors.ts'
 import { type CompilerChoice, COMPILERS } from './compilers.ts'
 import { CompilationError, NoCompilerError, SourceNotFoundError } from './errors.ts'
+import { withSm3Selectors } from './keccak-fallback.ts'
 import { linkedLibraries, unlinkedCode } from './libraries.ts'
 import type { ContractOutput } from './output.ts'
 import { outlineOf } from './scan.ts'
@@ -17,6 +18,8 @@ interface CompilerOutput {
 
 type CompiledUnits = Readonly<Record<string, Readonly<Record<string, ContractOutput>>>>
 
+/** One optimiser run: the code compares selectors one by one instead of a binary search. */
+const PLAIN = { enabled: false, runs: 1 }
 /** Message of a compiler that does not match a pragma. */
 const OTHER_VERSION = 'requires different compiler version'
 
@@ -48,7 +51,7 @@ export interface CompilerRun {
   readonly compiler: CompilerChoice
   readonly input: string
   /**
-   * `guomi` needs a compiler that hashes with SM3, such as one of `loadSm3Compiler`.
+   * `guomi` wants a compiler that hashes with SM3, such as one of `loadSm3Compiler`.
    * @default 'standard'
    */
   readonly suite?: SuiteName | undefined
@@ -72,19 +75,27 @@ export function* compileSteps(
   request: CompileRequest,
 ): Generator<CompilerRun, CompiledContract, string> {
   const { sources, main, contract } = request
-  const units = yield* compileUnits(request)
+  const own = yield* compileUnits(request, false)
+  const units = own ?? (yield* compileUnits(request, true)) ?? {}
   const made = units[main] ?? {}
   const name = chooseContract(made, { unit: main, wanted: contract, text: sources.get(main) ?? '' })
-  return toContract({ unit: main, name }, units)
+  const toCode = (unit: string, output: ContractOutput): Uint8Array => {
+    const code = unlinkedCode(output)
+    if (own !== undefined || code.length === 0) return code
+    const contracts = Object.values(units).flatMap((one) => Object.values(one))
+    return withSm3Selectors({ unit, code, contracts, sources })
+  }
+  return toContract({ unit: main, name }, units, toCode)
 }
 
 function toContract(
   { unit, name }: { readonly unit: string; readonly name: string },
   units: CompiledUnits,
+  toCode: (unit: string, output: ContractOutput) => Uint8Array,
 ): CompiledContract {
   const output = units[unit]?.[name]
   if (output === undefined) throw new SourceNotFoundError(name, `${unit} has no such contract`)
-  const libraries = linkedLibraries(output, (library) => toContract(library, units))
+  const libraries = linkedLibraries(output, (library) => toContract(library, units, toCode))
   const others = Object.values(units)
     .flatMap((one) => Object.values(one))
     .filter((one) => one !== output)
@@ -92,28 +103,35 @@ function toContract(
   return {
     name,
     abi: output.abi,
-    code: unlinkedCode(output),
+    code: toCode(unit, output),
     ...(libraries.length > 0 && { libraries }),
     ...(errors.length > 0 && { errors }),
   }
 }
 
-function* compileUnits(request: CompileRequest): Generator<CompilerRun, CompiledUnits, string> {
-  const { main, suite } = request
+/** `undefined` when the compiler lacks SM3. `isFallback` then asks for code whose hashes can be replaced. */
+function* compileUnits(
+  request: CompileRequest,
+  isFallback: boolean,
+): Generator<CompilerRun, CompiledUnits | undefined, string> {
+  const { main } = request
+  const suite = isFallback ? 'standard' : request.suite
   const failures: string[] = []
   const candidates = fittingCompilers(request.sources)
   for (const compiler of candidates) {
     const output: CompilerOutput = JSON.parse(
-      yield { compiler, input: inputFor(compiler, request), suite, refusal: failures[0] },
+      yield {
+        compiler,
+        input: inputFor(compiler, { ...request, suite }, isFallback),
+        suite,
+        refusal: failures[0],
+      },
     )
     const { contracts = {}, errors = [] } = output
     const refusals = errors.filter(({ severity }) => severity === 'error')
     if (refusals.length === 0) return contracts
-    if (refusals.some(({ formattedMessage }) => formattedMessage.startsWith(OTHER_HASH))) {
-      const reason =
-        'this chain needs a compiler that hashes with SM3; load it with loadSm3Compiler'
-      throw new CompilationError(main, reason)
-    }
+    if (refusals.some(({ formattedMessage }) => formattedMessage.startsWith(OTHER_HASH)))
+      return undefined
     failures.push(refusals.map(({ formattedMessage }) => formattedMessage.trim()).join('\n'))
   }
   // The newest compiler has the best error messages, except for a version mismatch.
@@ -127,15 +145,20 @@ function* compileUnits(request: CompileRequest): Generator<CompilerRun, Compiled
   )
 }
 
-function inputFor(compiler: CompilerChoice, { sources, suite, evm }: CompileRequest): string {
+function inputFor(
+  compiler: CompilerChoice,
+  { sources, suite, evm }: CompileRequest,
+  isFallback: boolean,
+): string {
   const selected = ['abi', 'evm.bytecode.object', 'evm.bytecode.linkReferences']
+  if (isFallback) selected.push('evm.methodIdentifiers')
   const toSource = suite === 'guomi' ? sm3Source : (content: string) => ({ content })
   return JSON.stringify({
     language: 'Solidity',
     sources: Object.fromEntries([...sources].map(([unit, text]) => [unit, toSource(text)])),
     settings: {
       evmVersion: compiler.evmVersion === 'istanbul' ? (evm ?? 'istanbul') : compiler.evmVersion,
-      optimizer: { enabled: true, runs: 200 },
+      optimizer: isFallback ? PLAIN : { enabled: true, runs: 200 },
       outputSelection: { '*': { '*': selected } },
     },
   })

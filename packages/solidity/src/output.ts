@@ -8,6 +8,7 @@ export interface ContractOutput {
   readonly abi: readonly AbiItem[]
   readonly evm: {
     readonly bytecode: { readonly object: string; readonly linkReferences?: LinkReferences }
+    readonly methodIdentifiers?: Readonly<Record<string, string>>
   }
 }
 

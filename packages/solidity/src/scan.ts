@@ -3,6 +3,8 @@
  * @module
  */
 
+import { concatBytes, fromHex, isHex, utf8 } from '@bcos-ts/common'
+
 /** Information that is needed before compiling. */
 export interface SourceOutline {
   /** Content of each `pragma solidity`, without comments and quotes, with single blanks. */
@@ -38,6 +40,45 @@ export function outlineOf(source: string): SourceOutline {
     }
   }
   return { pragmas, imports, libraries }
+}
+
+/** The bytes of all quoted texts in a source. */
+export function textsIn(source: string): readonly Uint8Array[] {
+  const texts: Uint8Array[] = []
+  let before = ''
+  for (const token of tokensOf(source)) {
+    if (isText(token)) texts.push(bytesOf(unquoted(token.text), before === 'hex'))
+    before = token.text
+  }
+  return texts
+}
+
+const ESCAPE = /\\(?:x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|(\r\n|[\s\S]))/g
+const ESCAPES: Readonly<Record<string, string>> = {
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  b: '\b',
+  f: '\f',
+  v: '\v',
+  // A line continuation.
+  '\n': '',
+  '\r\n': '',
+}
+
+function bytesOf(text: string, isHexText: boolean): Uint8Array {
+  const digits = text.replaceAll('_', '')
+  if (isHexText && isHex(digits)) return fromHex(digits)
+  const parts: Uint8Array[] = []
+  let end = 0
+  for (const { 0: whole, 1: byte, 2: unit, 3: char = '', index } of text.matchAll(ESCAPE)) {
+    const isByte = byte !== undefined
+    const shown =
+      unit === undefined ? (ESCAPES[char] ?? char) : String.fromCharCode(parseInt(unit, 16))
+    parts.push(utf8(text.slice(end, index)), isByte ? fromHex(byte) : utf8(shown))
+    end = index + whole.length
+  }
+  return concatBytes(...parts, utf8(text.slice(end)))
 }
 
 /** Replaces each word, sign, comment and quoted text. */

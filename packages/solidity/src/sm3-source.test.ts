@@ -1,5 +1,5 @@
 import { toHex } from '@bcos-ts/common'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { compileWith } from './compile-steps.ts'
 import { compileText } from './compile.ts'
 import { runCompiler } from './run-compiler.ts'
@@ -30,13 +30,22 @@ it('changes addresses only in code', () => {
   expect(sm3Source(`${grouped} ${others}`).content).toBe(`${NATIONAL} ${others}`)
 })
 
-it.each(['^0.4.25', '^0.8.0'])(
-  'makes no code with a %s that hashes with Keccak',
-  async (pragma) => {
-    const sources = new Map([['A.sol', `pragma solidity ${pragma}; contract A {}`]])
-    const compiling = compileWith({ sources, main: 'A.sol', suite: 'guomi' }, async (run) =>
-      runCompiler({ ...run, suite: 'standard' }),
+describe.each(['^0.4.25', '^0.8.0'])('an ordinary compiler %s', (pragma) => {
+  const compile = (value: string) => {
+    const text = `pragma solidity ${pragma};
+      contract A { function transfer(address, uint256) public pure returns (uint256) { return ${value}; } }`
+    return compileWith(
+      { sources: new Map([['A.sol', text]]), main: 'A.sol', suite: 'guomi' },
+      async (run) => runCompiler({ ...run, suite: 'standard' }),
     )
-    await expect(compiling).rejects.toThrow('needs a compiler that hashes with SM3')
-  },
-)
+  }
+
+  it('makes code with the selectors of SM3', async () => {
+    const code = toHex((await compile('7')).code)
+    expect([code.includes('636904e965'), code.includes('a9059cbb')]).toEqual([true, false])
+  })
+
+  it.each(['0xa9059cbb', '2835717307'])('makes none that would change %s', async (value) => {
+    await expect(compile(value)).rejects.toThrow(/equals the hash of "transfer.*loadSm3Compiler/)
+  })
+})

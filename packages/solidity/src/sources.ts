@@ -92,6 +92,6 @@ function requireReadable(unit: string, text: string): void {
   const line = text.slice(0, text.indexOf(unreadable)).split('\n').length
   throw new CompilationError(
     unit,
-    `line ${line} has a text that is neither UTF-8 nor UTF-16: save the file in UTF-8`,
+    `line ${line} has a text whose encoding is not certain: save the file in UTF-8 with a byte-order mark`,
   )
 }

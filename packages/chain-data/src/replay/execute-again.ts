@@ -85,7 +85,7 @@ function visible(rows: readonly StoredRow[]): string {
   return JSON.stringify(rows.filter(({ isRemoved }) => !isRemoved).map(fieldsOf))
 }
 
-  const fieldsOf = ({ fields }: StoredRow) =>
-    [...fields]
-      .filter(([name]) => !/^_(?:id|num|status)_$/.test(name))
-      .toSorted(([a], [b]) => compareText(a, b))
+const fieldsOf = ({ fields }: StoredRow) =>
+  [...fields]
+    .filter(([name]) => !/^_(?:id|num|status)_$/.test(name))
+    .toSorted(([a], [b]) => compareText(a, b))
