@@ -89,11 +89,7 @@ async function start(
 ): Promise<RunningNode> {
   const { config } = storedFiles
   const { logger } = log
-  for (const warning of config.warnings) logger.warn(warning)
-  const data = resolve(storedFiles.folder, config.group.dataPath)
-  if (!existsSync(data) && existsSync(join(storedFiles.folder, 'data'))) {
-    logger.warn('The data folder is new, and the data in data/ are not used', { folder: data })
-  }
+  logWarnings(storedFiles, logger)
   const registry = groupRegistryOf(storedFiles)
   const parts = await partsOfNode(storedFiles, module)
   assertUsed(parts, registry)
@@ -151,6 +147,14 @@ async function start(
       await batches.close()
       log.close()
     },
+  }
+}
+
+function logWarnings({ config, folder }: NodeFiles, logger: Logger): void {
+  for (const warning of config.warnings) logger.warn(warning)
+  const data = resolve(folder, config.group.dataPath)
+  if (!existsSync(data) && existsSync(join(folder, 'data'))) {
+    logger.warn('The data folder is new, and the data in data/ are not used', { folder: data })
   }
 }
 
