@@ -113,6 +113,9 @@ describe('build-chain', () => {
     writeFileSync(password, 'word\n')
     if (length === 3) expect((await build('-k', folder)).err).toContain('use --password-file')
     expect((await build('-R', '-k', folder, '--password-file', password)).exitCode).toBe(0)
+    const renew = ['cert', 'renew', join(output, 'cert/agency'), '--password-file', password]
+    expect((await bcosTs([...renew, '--from', output])).err).toContain('with -k or -K')
+    expect((await bcosTs([...renew, '--from', folder])).out).toContain('agency.crt: valid until')
     const added = await bcosTs(['add-node', output, '--no-start'])
     expect([added.exitCode, existsSync(join(output, '127.0.0.1/node1/nohup.out'))]).toEqual([
       0,

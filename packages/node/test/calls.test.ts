@@ -1,10 +1,11 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { performance } from 'node:perf_hooks'
 import { setTimeout as pause } from 'node:timers/promises'
 import { bigIntToBytes, silentLogger, systemTimers } from '@bcos-ts/common'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { openCalls } from '../../workers/src/calls/open-calls.ts'
 import { LANE_THREAD } from './lane-thread.ts'
 import { deployer, memoryChain } from './memory-chain.ts'
@@ -82,6 +83,16 @@ describe('a read-only call', () => {
     const ends = await others
     const codes = ends.map((end) => (end.status === 'rejected' ? end.reason.code : 'done'))
     expect(new Set(codes)).toEqual(new Set(['EXECUTOR_CALL_TOO_LONG', 'EXECUTOR_CALLS_WAIT']))
+  })
+
+  it('does not run when it has waited longer than its client', async () => {
+    const { calls, hashing } = await open(LANE_THREAD, 20)
+    const endless = async () => calls.call(hashing(FOR_EVER))
+    await expect(endless()).rejects.toMatchObject({ code: 'EXECUTOR_CALL_TOO_LONG' })
+    const late = endless()
+    const now = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 9000)
+    cleanUp.push(() => now.mockRestore())
+    await expect(late).rejects.toMatchObject({ code: 'EXECUTOR_CALLS_WAIT' })
   })
 
   it.each([undefined, MISSING])('ends at the limit also where no thread helps', async (entry) => {

@@ -6,7 +6,14 @@ import {
   renewCertificates,
   writeChain,
 } from '@bcos-ts/provision'
-import { fieldsOf, readBytes, type Terminal, UsageError, utcTime } from '@bcos-ts/shell'
+import {
+  existingPassword,
+  fieldsOf,
+  readBytes,
+  type Terminal,
+  UsageError,
+  utcTime,
+} from '@bcos-ts/shell'
 import type { Command } from 'commander'
 import type { CommandContext } from './context.ts'
 import { daysOf } from './options.ts'
@@ -37,6 +44,7 @@ interface IssueFlags {
   readonly agency?: string
   readonly name?: string
   readonly output?: string
+  readonly passwordFile?: string
   readonly days: string
 }
 
@@ -72,11 +80,13 @@ function addRenew(cert: Command, terminal: Terminal): void {
     .argument('<folder>', 'folder of a node, an SDK or an agency')
     .requiredOption('--from <folder>', 'folder of the chain, or of the signing agency')
     .option('-a, --agency <name>', 'agency that signs (default: the same as before)')
+    .option('--password-file <file>', 'password of an encrypted ca.key or gmca.key')
     .option('-X, --days <number>', 'validity in days', DAYS_DEFAULT)
     .action(async (folder: string, flags: IssueFlags) => {
       const { from, agency } = flags
       const days = daysOf('--days', flags.days)
-      const renewed = await renewCertificates({ folder, from, agency, days })
+      const askPassword = (file: string) => existingPassword(terminal, file, flags.passwordFile)
+      const renewed = await renewCertificates({ folder, from, agency, days, askPassword })
       for (const { file, notAfterMs } of renewed) {
         terminal.print(`${file}: valid until ${utcTime(notAfterMs)}`)
       }

@@ -10,6 +10,7 @@ import {
   openSnapshots,
   startsAt,
   votesFolder,
+  warnOfOpenPermissions,
 } from '@bcos-ts/chain-data'
 import { type Startable, startAll, stopAll } from '@bcos-ts/common'
 import { createSyncedBlocks, type VoteStore } from '@bcos-ts/consensus'
@@ -86,6 +87,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
       { ...opened, lanes },
     )
     await continueFormerNode({ ...init, ...components, ...chain, store, votes })
+    warnOfOpenPermissions(storage, init.genesis, logger)
     const times = new TransactionTimes(() => performance.timeOrigin + performance.now())
     const executor = times.timed(chain.executor)
     const terms = { ...components, type, folder: votesFolder(init.dataFolder, type) }

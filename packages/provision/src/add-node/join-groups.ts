@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { stripVTControlCharacters } from 'node:util'
 import { systemRandom } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
@@ -38,7 +39,11 @@ export function startScript(file: string): void {
   const options = { encoding: 'utf8', detached: true } as const
   const { status, stdout, stderr } = spawnSync(shellOf(file), [file], options)
   if (status === 0 || status === EXIT_STILL_STARTING) return
-  throw new NodeNotAddedError(`it does not start: ${stdout}${stderr}`.trim())
+  // The script of 2.x waits only a few seconds.
+  if (/Exceed waiting time/.test(stdout) && !/^error: /m.test(stdout)) return
+  throw new NodeNotAddedError(
+    `it does not start: ${stripVTControlCharacters(stdout + stderr)}`.trim(),
+  )
 }
 
 /** The scripts of `build_chain.sh` need bash. */

@@ -2,6 +2,7 @@
  * Issues new certificates for existing keys: a node keeps its id, and an SDK stays on allow lists.
  * @module
  */
+import { existsSync } from 'node:fs'
 import { copyFile, readdir, rename, writeFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { isHex } from '@bcos-ts/common'
@@ -42,11 +43,13 @@ export interface RenewedCertificate {
 export interface RenewRequest {
   /** Folder of a node, an SDK or an agency. */
   readonly folder: string
-  /** Folder of a chain, or of an agency. */
+  /** Folder of a chain, of an agency, or of the outside authority of an agency. */
   readonly from: string
   /** @default the issuer of the certificates */
   readonly agency?: string | undefined
   readonly days: number
+  /** For an encrypted key of the chain's authority. */
+  readonly askPassword?: (file: string) => Promise<string>
 }
 
 interface NewFile {
@@ -146,13 +149,20 @@ async function renew(own: OwnCertificate, request: RenewRequest): Promise<readon
 /** The chain CA signs agencies. */
 async function renewAgency(
   { leaf, keyFile, keyPem }: OwnCertificate,
-  { from, days }: RenewRequest,
+  { from, days, askPassword }: RenewRequest,
 ): Promise<string> {
   if (keyPem === undefined)
     throw new UnreadableFileError(keyFile, 'the key of the agency is encrypted')
   const keys = parsed(keyFile, () => privateKeyFromPem(keyPem))
-  const folder = keys.curve === 'sm2' ? 'gmcert' : 'cert'
-  const { authority } = await readGivenAuthority(join(from, folder), keys.curve)
+  const prefix = keys.curve === 'sm2' ? 'gm' : ''
+  const folder = [join(from, `${prefix}cert`), from].find((one) =>
+    existsSync(join(one, `${prefix}ca.key`)),
+  )
+  if (folder === undefined) {
+    const remedy = 'name the folder that build-chain has got with -k or -K'
+    throw new UsageError(from, `it has no ${prefix}ca.key of the chain's authority; ${remedy}`)
+  }
+  const { authority } = await readGivenAuthority(folder, keys.curve, askPassword)
   const options = issueOptions(issueSettings(days))
   const name = leaf.subject.commonName ?? ''
   return certificatesToPem(issueAgency(name, keys, authority, options).certificate)

@@ -14,6 +14,8 @@ export const CALL_LIMIT_KEY = 'tx_execute.call_time_limit'
 /** A start costs more than most calls, and takes long on a busy machine. */
 const IDLE_MS = 3_600_000
 const WAITING_MAX = 100
+/** The client of a call that has waited longer has given up, or has gone. */
+const WAIT_MS = 8000
 /**
  * Additional time for operations that cannot be interrupted, such as native contracts, before the thread is terminated.
  */
@@ -80,7 +82,11 @@ export class CallThread implements Startable {
     this.#calls += 1
     this.#cancelIdle()
     const startMs = performance.now()
-    const finished = this.#tail.then(() => this.#run(request))
+    const finished = this.#tail.then(() => {
+      const isLate = performance.now() - startMs > Math.max(WAIT_MS, this.#init.limitMs)
+      if (isLate) throw new CallsWaitError(this.#calls)
+      return this.#run(request)
+    })
     this.#tail = finished.catch(() => {})
     try {
       const call = await finished

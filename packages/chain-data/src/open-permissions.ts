@@ -1,0 +1,16 @@
+import type { Logger } from '@bcos-ts/common'
+import { type GenesisParameters, SystemTableName } from '@bcos-ts/protocol'
+import type { TableStorage } from '@bcos-ts/protocol/ports'
+
+/** Warns of a committee that seems to protect a chain of 2.10 or later, but does not (protocol/permissions §2). */
+export function warnOfOpenPermissions(
+  storage: Pick<TableStorage, 'select'>,
+  { rules, closed }: Pick<GenesisParameters, 'rules' | 'closed'>,
+  logger: Logger,
+): void {
+  if (rules?.needsTwoMembers !== true || closed !== undefined) return
+  const { tableAccess } = SystemTableName
+  const members = storage.select(tableAccess, tableAccess).filter(({ isRemoved }) => !isRemoved)
+  if (members.length !== 1) return
+  logger.warn('The committee has one member, so everybody may change permissions: add a second one')
+}
