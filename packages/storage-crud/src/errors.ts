@@ -92,6 +92,9 @@ export class DamagedDatabaseError extends StorageError<
   }
 }
 
+/** Ends the description of data that only lack their import. */
+export const NOT_IMPORTED = ' that no start of the node has imported yet'
+
 /** A folder contains data of another program. They were not changed. */
 export class UnknownDataError extends StorageError<
   'STORAGE_UNKNOWN_DATA',
@@ -100,8 +103,10 @@ export class UnknownDataError extends StorageError<
   constructor(path: string, found: string) {
     super(
       'STORAGE_UNKNOWN_DATA',
-      `${path} contains ${found}, which this node cannot read. It does not begin a new chain beside them. ` +
-        'If other members have the chain, move these data away and start the node: it downloads the blocks',
+      found.endsWith(NOT_IMPORTED)
+        ? `${path} contains ${found}. Commands cannot read them before that: start the node once, which imports them`
+        : `${path} contains ${found}, which this node cannot read. It does not begin a new chain beside them. ` +
+            'If other members have the chain, move these data away and start the node: it downloads the blocks',
       { details: { path, found } },
     )
   }

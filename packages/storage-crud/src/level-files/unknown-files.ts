@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
+import { join } from 'node:path'
 import { BLOCK_FILE } from '../block-files/block-folder.ts'
-import { UnknownDataError } from '../errors.ts'
+import { NOT_IMPORTED, UnknownDataError } from '../errors.ts'
 
 /** The folders of a C++ node, and the files that RocksDB has and LevelDB has not. */
 const OF_ROCKSDB = /^(?:RocksDB|Scalable|IDENTITY|OPTIONS-\d+)$/i
@@ -14,8 +15,10 @@ export function assertKnownFiles(path: string): void {
   const names = readdirSync(path)
   const ofRocksDb = names.find((name) => OF_ROCKSDB.test(name))
   if (ofRocksDb !== undefined) {
-    const isImportable = /^(?:RocksDB|Scalable)$/.test(ofRocksDb) && !names.includes('CURRENT')
-    const state = isImportable ? ' that no start of the node has imported yet' : ''
+    const isImportable =
+      ['RocksDB', 'Scalable/state'].some((name) => existsSync(join(path, name, 'CURRENT'))) &&
+      (names.includes('HEAD') || !names.includes('CURRENT'))
+    const state = isImportable ? NOT_IMPORTED : ''
     throw new UnknownDataError(path, `data of a C++ node (${ofRocksDb})${state}`)
   }
   if (names.includes('CURRENT')) return
