@@ -72,6 +72,7 @@ export {
   withData,
 } from './group-data.ts'
 export { continueFormerNode, type ContinueInit } from './import/continue-group.ts'
+export { type PlainData, plainDataOf } from './import/former-leftovers.ts'
 export { importFormerNode, type ImportInit } from './import/import-group.ts'
 export { genesisHashOf, inspectData, inspectGroup } from './inspect-data.ts'
 export { assertNotMoved } from './move/left-behind.ts'

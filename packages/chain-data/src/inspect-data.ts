@@ -14,7 +14,9 @@ import type { StoreCipher } from '@bcos-ts/protocol/ports'
 import { openVotes } from './encryption/data-encryption.ts'
 import { assertNoFormerNode } from './former-node.ts'
 import { databaseOf, type GroupData, importedDatabaseOf, withData } from './group-data.ts'
+import { assertFormerAgrees } from './import/continue-group.ts'
 import { openFormerChain } from './import/former-chain.ts'
+import { sharesBlockFolder } from './import/own-database.ts'
 import { VoteFile, votesFolder } from './votes/vote-file.ts'
 
 /** Hash of block 0 for a genesis file, 64 hex digits. */
@@ -46,7 +48,7 @@ export async function inspectGroup(
 ): Promise<number | undefined> {
   const { dataFolder, encryption } = data
   const path = databaseOf(dataFolder)
-  if (!existsSync(join(path, 'CURRENT'))) {
+  if (!existsSync(join(path, 'CURRENT')) || sharesBlockFolder(data)) {
     const isPending = !existsSync(importedDatabaseOf(dataFolder))
     const former = isPending ? openFormerChain({ ...data, genesis, suite }) : undefined
     if (former !== undefined) return Math.max(0, former.height)
@@ -64,6 +66,7 @@ export async function inspectGroup(
       throw new OtherGenesisError(toHex(store.genesisHash()), toHex(configured))
     }
     assertReadable(genesis, dataFolder, encryption?.entries)
+    assertFormerAgrees({ ...data, genesis, suite, store })
     return store.height()
   })
 }

@@ -8,6 +8,7 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   statSync,
   truncateSync,
@@ -26,7 +27,10 @@ import {
   heightBeforeVoting,
   importFormerNode,
   type ImportInit,
+  inspectGroup,
   openRecordings,
+  plainDataOf,
+  settleLaterBlocks,
   withBinaryLog,
   withData,
 } from '@bcos-ts/chain-data'
@@ -235,6 +239,17 @@ describe('the files of a real node', () => {
     await expect(rowsOf(group)).rejects.toMatchObject({ code: 'STORAGE_UNKNOWN_DATA' })
     writeFileSync(file, bytes)
     expect((await start(group)).height).toBe(300)
+  })
+
+  it('are named when they stay readable after an encryption', () => {
+    const { names, stopsFormerNode } = plainDataOf(groupOf('scalable').dataFolder)
+    expect(names).toEqual(expect.arrayContaining(['block/Scalable', 'BinaryLogs']))
+    expect(stopsFormerNode).toBe(true)
+    expect(plainDataOf(groupOf().dataFolder).names).toEqual(['block/RocksDB', 'pbftMsgBackup'])
+    expect(plainDataOf(groupOf('encrypted').dataFolder)).toEqual({
+      names: [],
+      stopsFormerNode: false,
+    })
   })
 
   it('fill an own storage engine', async () => {
@@ -455,6 +470,66 @@ describe('a C++ node that has more than the imported rows', () => {
     remove(group, 'block')
     expect((await start(group)).height).toBe(8)
     expect(databaseOf(group.dataFolder)).toBe(at(group, 'database'))
+  })
+
+  /** A group that began under this program. */
+  async function ownGroup(blocks: readonly Block[]): Promise<ImportInit> {
+    const group = emptyGroup()
+    await start(group, async ({ store, executor }) => {
+      for (const block of blocks) await store.commit(executor.execute(block), block.signatures)
+    })
+    return group
+  }
+
+  it.each([
+    { height: 8, moved: [] },
+    { height: 2, moved: [] },
+    { height: 2, moved: ['CURRENT', 'HEAD'] },
+  ])('continues a group that began here: $height, interrupted at $moved', async (row) => {
+    const group = await ownGroup(eight.slice(0, 4))
+    await writeFormer(group, await upTo(row.height))
+    for (const name of row.moved) {
+      mkdirSync(at(group, 'database.leaving'), { recursive: true })
+      renameSync(at(group, `block/${name}`), at(group, `database.leaving/${name}`))
+    }
+    const before = filesOf(at(group, 'block/RocksDB'))
+    expect(await inspectGroup(group, genesis, suite)).toBe(row.height)
+    await expect(rowsOf(group)).rejects.toThrow('start the node once, which imports them')
+    await start(group)
+    expect(await rowsOf(group)).toEqual(mapOf(await upTo(Math.max(4, row.height))))
+    expect(readdirSync(at(group, 'block'))).toEqual(['RocksDB'])
+    expect(filesOf(at(group, 'block/RocksDB'))).toEqual(before)
+  })
+
+  it('is refused beside an own chain with other blocks', async () => {
+    const group = await ownGroup([{ ...eight[0]!, header: { ...eight[0]!.header, timestamp: 1n } }])
+    await writeFormer(group, rowsOfEight)
+    for (const _ of [1, 2]) await expect(start(group)).rejects.toThrow('has another block 1')
+    await expect(inspectGroup(group, genesis, suite)).rejects.toThrow('has another block 1')
+  })
+
+  it.each([
+    { height: 4, former: 3, moved: ['BinaryLogs.abandoned'] },
+    { height: 6, former: 6, moved: ['BinaryLogs.abandoned'] },
+    {
+      height: 2,
+      former: 3,
+      moved: ['pbftMsgBackup.former', 'block.former', 'BinaryLogs.abandoned'],
+    },
+  ])('does not bring back what a restore of block $height abandons', async (row) => {
+    const group = emptyGroup()
+    await writeFormer(group, await upTo(row.height))
+    await start(group)
+    await writeFormer(group, await upTo(row.former))
+    mkdirSync(at(group, 'pbftMsgBackup'))
+    cpSync(at(groupOf('scalable'), 'BinaryLogs'), at(group, 'BinaryLogs'), { recursive: true })
+    const { movedTo } = await settleLaterBlocks({ ...group, self, isAbandoning: true })
+    expect(movedTo).toEqual(row.moved.map((name) => at(group, name)))
+    await writeFormer(group, await upTo(1))
+    expect((await start(group)).height).toBe(row.height)
+    // What a C++ node finds in the log.
+    remove(group, 'database')
+    expect((await start(group)).height).toBe(row.height)
   })
 
   it('hands over its lock on the next block', async () => {

@@ -10,6 +10,7 @@ import type { NodeId } from '@bcos-ts/protocol'
 import type { EngineStorage } from '@bcos-ts/protocol/ports'
 import { setAside, syncFolder } from '../durable-file.ts'
 import { withData } from '../group-data.ts'
+import { abandonFormerBlocks } from '../import/former-leftovers.ts'
 import { SNAPSHOTS_FOLDER } from '../snapshot/piece-files.ts'
 import { groupVotes } from '../votes/group-votes.ts'
 import { votedBlocks } from '../votes/lost-votes.ts'
@@ -29,6 +30,8 @@ export interface LaterBlocks {
   readonly votedUpTo: number
   /** The group continues directly after the backup. */
   readonly isAbandoned: boolean
+  /** The folders that now have the abandoned blocks of the binary log and of a C++ node. */
+  readonly movedTo?: readonly string[]
 }
 
 /** Call it after `restoreGroup`. The only member of a group abandons later blocks without being asked. */
@@ -47,6 +50,7 @@ async function settle(init: LaterBlocksInit, storage: EngineStorage): Promise<La
   const { sealers, observers } = chain.membership()
   const members = [...sealers, ...observers, ...voted.flatMap((block) => block.sealers ?? [])]
   const isAbandoned = init.isAbandoning || members.every((id) => id === self)
+  const movedTo = isAbandoned ? abandonFormerBlocks(init, chain) : []
   if (isAbandoned) {
     rmSync(join(dataFolder, SNAPSHOTS_FOLDER), { recursive: true, force: true })
     setAside(folder)
@@ -57,5 +61,6 @@ async function settle(init: LaterBlocksInit, storage: EngineStorage): Promise<La
     syncFolder(dataFolder)
     await storage.votes?.replace?.({ record: undefined, knownBlock: chain.height(), isLost: false })
   }
-  return { votedUpTo: Math.max(known, ...voted.map(({ height }) => height)), isAbandoned }
+  const votedUpTo = Math.max(known, ...voted.map(({ height }) => height))
+  return { votedUpTo, isAbandoned, ...(movedTo.length > 0 && { movedTo }) }
 }

@@ -21,6 +21,7 @@ import {
   recordedParts,
   recordParts,
 } from '../group-data.ts'
+import { assertFormerStopped } from '../import/former-files.ts'
 import { setLeftBehind } from '../move/left-behind.ts'
 import { type BackupFile, rowsOfSeries } from './backup-series.ts'
 import { restoreServer } from './restore-server.ts'
@@ -54,6 +55,7 @@ export async function restoreGroup(init: RestoreInit): Promise<number> {
   if (last.header.genesisHash !== toHex(genesisHash(genesis, suite))) {
     throw new InvalidBackupError(last.path, 'it belongs to a chain with another genesis file')
   }
+  await assertFormerStopped(dataFolder)
   const cipher = encryption?.entries
   const rows = (async function* (): AsyncIterable<RowsOfKey> {
     const check = new ChainCheck({ suite, rules: genesis.rules ?? DEFAULT_RULES })

@@ -207,7 +207,7 @@ class BinaryLog {
   }
 }
 
-const hashIn = (tables: readonly TableChanges[]): string | undefined =>
+export const hashIn = (tables: readonly TableChanges[]): string | undefined =>
   tables.find(({ table }) => table === Name.numberToHash)?.added[0]?.fields.get('value')
 
 function asHex(changes: TableChanges): TableChanges {

@@ -42,6 +42,11 @@ export class LogFolder {
     return file === undefined ? undefined : this.#record(file, block - file)
   }
 
+  /** Where the record of a block ends in a file; `undefined` when the file ends before it. */
+  endOf(file: number, block: number): number | undefined {
+    return this.#offsetsOf(file)[block - file + 1]
+  }
+
   /** -1 for an empty log. */
   lastBlock(): number {
     return this.end().block

@@ -33,7 +33,7 @@ import { ImportFailedError } from '../errors.ts'
 import { binaryLogOf, importNoteOf, takeoverNoteOf } from '../former-node.ts'
 import { canGoOnWithout, waitFor } from '../votes/lost-votes.ts'
 import { votesFolder } from '../votes/vote-file.ts'
-import { type FormerChain, openFormerChain } from './former-chain.ts'
+import { type FormerChain, type FormerChainInit, openFormerChain } from './former-chain.ts'
 import { withBytes } from './former-database.ts'
 import { fingerprintOf, lockFolders, stateFolders } from './former-files.ts'
 import { keepLock, readFormerLock } from './former-lock.ts'
@@ -76,18 +76,38 @@ export async function continueFormerNode(init: ContinueInit): Promise<void> {
   replaceFile(file, `${fingerprint}\n`)
 }
 
-async function catchUp(init: ContinueInit, chain: FormerChain): Promise<void> {
-  const { dataFolder, store, executor, signatures, logger } = init
-  const otherChain = (number: number) =>
-    new ImportFailedError(
-      dataFolder,
-      `the C++ node has another block ${number} than this node. To continue its chain, move "database" and ` +
-        `"${votesFolder('', init.genesis.consensusType)}" out of that folder; to continue this one, move "block", ` +
-        '"pbftMsgBackup" and "BinaryLogs"',
-    )
+type ChainTerms = FormerChainInit & Pick<ContinueInit, 'store'>
+
+/** Throws `NODE_IMPORT_FAILED` when the next start would find that the C++ node has other blocks. */
+export function assertFormerAgrees(init: ChainTerms): void {
+  const { dataFolder } = init
+  const file = takeoverNoteOf(dataFolder)
+  if (!existsSync(importNoteOf(dataFolder)) || !existsSync(file)) return
+  const folders = [...stateFolders(dataFolder), ...lockFolders(dataFolder)]
+  if (readFileSync(file, 'utf8').trim() === fingerprintOf(dataFolder, folders)) return
+  const chain = openFormerChain(init)
+  if (chain !== undefined) assertSameChain(init, chain)
+}
+
+const otherChain = ({ dataFolder, genesis }: ChainTerms, number: number) =>
+  new ImportFailedError(
+    dataFolder,
+    `the C++ node has another block ${number} than this node. To continue its chain, move "database" and ` +
+      `"${votesFolder('', genesis.consensusType)}" out of that folder; to continue this one, move "block", ` +
+      '"pbftMsgBackup" and "BinaryLogs"',
+  )
+
+function assertSameChain(init: ChainTerms, chain: FormerChain): void {
+  const { store } = init
   const shared = Math.min(chain.height, store.height())
   const isKnown = shared > 0 && shared >= (store.firstBlock?.() ?? 1)
-  if (isKnown && chain.hashOf(shared) !== toHex(store.hashOf(shared)!)) throw otherChain(shared)
+  if (isKnown && chain.hashOf(shared) !== toHex(store.hashOf(shared)!))
+    throw otherChain(init, shared)
+}
+
+async function catchUp(init: ContinueInit, chain: FormerChain): Promise<void> {
+  const { dataFolder, store, executor, signatures, logger } = init
+  assertSameChain(init, chain)
   const log = new LogFolder(binaryLogOf(dataFolder))
   const last = Math.max(chain.height, log.lastBlock())
   let reportedMs = -Infinity
@@ -97,7 +117,7 @@ async function catchUp(init: ContinueInit, chain: FormerChain): Promise<void> {
       logger.info('Blocks that only the C++ node has are executed', { block: number, last })
     }
     const { block, hash } = decoded(init, number, chain.block(number) ?? loggedBlock(log, number))
-    if (!equalBytes(block.header.parentHash, store.headHash())) throw otherChain(number - 1)
+    if (!equalBytes(block.header.parentHash, store.headHash())) throw otherChain(init, number - 1)
     if (signatures?.isSharing === true) await recoverSenders(block.transactions, signatures)
     const executed = executor.execute(block)
     if (!equalBytes(executed.hash, hash)) {

@@ -19,6 +19,7 @@ import { type DraftInit, fillDraft } from './fill-draft.ts'
 import { openFormerChain } from './former-chain.ts'
 import { assertFormerStopped, stateFolders } from './former-files.ts'
 import { removePlace } from './import-place.ts'
+import { leaveBlockFolder, sharesBlockFolder } from './own-database.ts'
 
 /** A group whose storage is not open yet. */
 export interface ImportInit {
@@ -54,6 +55,13 @@ export async function importFormerNode(init: ImportInit): Promise<void> {
   const { dataFolder, storage = levelEngine, encryption, logger = silentLogger } = init
   await assertFormerStopped(dataFolder)
   const path = `${importedDatabaseOf(dataFolder)}.importing`
+  if (sharesBlockFolder(init)) {
+    // Refuses damaged data and another genesis before anything changes. `continueFormerNode` compares the chains.
+    openFormerChain(init)
+    await leaveBlockFolder(dataFolder)
+    logger.info('The own database has moved from "block" to "database"', { folder: dataFolder })
+    return finish(dataFolder, path)
+  }
   if (!(await isDue({ ...init, storage, logger }, path))) return
   const chain = openFormerChain(init)
   if (chain === undefined) return
@@ -84,7 +92,7 @@ async function isDue(
     return false
   }
   if (await isInUse(draft)) throw new ImportFailedError(dataFolder, 'another process imports them')
-  // An own chain that began beside that of the C++ node. The storage refuses such a folder.
+  // A LevelDB of another program beside the RocksDB. The storage refuses such a folder.
   if (!isRemote) return isNoted || !existsSync(join(dataFolder, 'block/CURRENT'))
   if (!(await withServer(init, hasBlocks))) return true
   if (existsSync(draft)) finish(dataFolder, draft)

@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { plainDataOf } from '@bcos-ts/chain-data'
 import { systemRandom } from '@bcos-ts/common'
 import {
   defaultComponents,
@@ -47,7 +48,16 @@ export function addEncrypt({ program, terminal }: CommandContext): void {
       )
       const registry = groupRegistryOf(files)
       for (const groupId of registry.ids()) {
-        const { archive } = registry.read(groupId).config.storage
+        const { dataFolder, config: ofGroup } = registry.read(groupId)
+        const { names, stopsFormerNode } = plainDataOf(dataFolder)
+        if (names.length > 0) {
+          terminal.say(
+            `group ${groupId}: this command does not encrypt ${names.join(', ')} in ${dataFolder}; plain data there stay readable until you delete them`,
+          )
+        }
+        if (stopsFormerNode)
+          terminal.say(`group ${groupId}: the C++ node can no longer start on its plain data`)
+        const { archive } = ofGroup.storage
         if (archive === undefined) continue
         terminal.say(
           `group ${groupId}: blocks that were archived without encryption stay readable in ${archive}`,

@@ -37,6 +37,8 @@ export function addRestore({ program, terminal }: CommandContext): void {
         terminal.print(`group ${groupId}: restored up to block ${restored}, all blocks are valid`)
         const later = await settleLaterBlocks({ ...data, self, isAbandoning })
         terminal.print(`group ${groupId}: ${whatFollows(restored, later)}`)
+        for (const path of later.movedTo ?? [])
+          terminal.print(`group ${groupId}: data with abandoned blocks are now in ${path}`)
       }
     })
 }
