@@ -42,7 +42,7 @@ import {
 import { encodePrepare } from '@bcos-ts/consensus/pbft'
 import { completeProposal, encodeWholeProposal, newestRecord } from '@bcos-ts/consensus/wire'
 import { type Chain, chainContracts, openChain } from '@bcos-ts/node'
-import { type Block, decodeBlock, SystemTableName as Name } from '@bcos-ts/protocol'
+import { type Block, decodeBlock, encodeBlock, SystemTableName as Name } from '@bcos-ts/protocol'
 import { parseGenesisFile } from '@bcos-ts/protocol/ini'
 import type { RowsOfKey, TableStorage } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
@@ -360,11 +360,25 @@ describe('made-up rows', () => {
   const swapped = (table: string) => () =>
     rowsOfEight.map((one) => (isOf(table, 3)(one) ? withValue(one, valueOf(table, 2)) : one))
 
+  function forged(one: RowsOfKey): RowsOfKey {
+    const signatures = eight[6]!.signatures
+    return withValue(one, bytesToText(encodeBlock({ ...eight[7]!, signatures }, suite)))
+  }
+
   it.each<[string, () => readonly RowsOfKey[]]>([
     ['block 3 is missing', () => rowsOfEight.filter((one) => !isOf(Name.hashToBlock, 3)(one))],
     ['block 3 is not the parent of block 4', swapped(Name.numberToHash)],
     ['block 3 has another header', swapped(Name.hashToHeader)],
     ['does not have that hash', swapped(Name.hashToBlock)],
+    ['nonces of block 3 are not', swapped(Name.blockToNonces)],
+    [
+      'nonces of block 8 are not',
+      () => rowsOfEight.filter((one) => !isOf(Name.blockToNonces, 8)(one)),
+    ],
+    [
+      'block 8 has valid signatures of 0',
+      () => rowsOfEight.map((one) => (isOf(Name.hashToBlock, 8)(one) ? forged(one) : one)),
+    ],
     [
       '"x_y" belongs to 0 tables',
       () => [...rowsOfEight, { table: 'x', key: 'y', rows: [rowOf(9, {})] }],

@@ -9,6 +9,7 @@ import type { StoreCipher } from '@bcos-ts/protocol/ports'
 import { createLevelDraft, DraftBatch, type LevelDraft } from '@bcos-ts/storage-crud/level'
 import { ImportFailedError } from '../errors.ts'
 import { checkHeaders, headerOf } from './check-headers.ts'
+import { LatestCheck } from './check-latest.ts'
 import { bytesIn, type ChainPart, type FormerChain, type FormerChainInit } from './former-chain.ts'
 import type { RowTarget } from './former-database.ts'
 import { fingerprintOf } from './former-files.ts'
@@ -99,10 +100,11 @@ interface Work {
 /** Yields each place that has been reached. */
 async function* steps(init: DraftInit, work: Work): AsyncIterable<ImportPlace> {
   const { draft, from } = work
+  const latest = new LatestCheck({ ...init, draft })
   let writing: Promise<ImportPlace> | undefined
   try {
     // The disk writes one batch while the next one is read.
-    for (const { batch, place } of batchesOf(init, work)) {
+    for (const { batch, place } of batchesOf(init, work, latest)) {
       if (writing !== undefined) yield await writing
       writing = draft.write(batch).then(() => place)
     }
@@ -112,12 +114,14 @@ async function* steps(init: DraftInit, work: Work): AsyncIterable<ImportPlace> {
   }
   const first = from.step === 'check' ? from.block : init.chain.height
   for await (const block of checkHeaders({ ...init, draft }, first)) yield { step: 'check', block }
+  latest.finish()
 }
 
 /** A batch is filled again when the one after the next is requested. */
 function* batchesOf(
   init: DraftInit,
   { parts, from }: Work,
+  latest: LatestCheck,
 ): Iterable<{ readonly batch: DraftBatch; readonly place: ImportPlace }> {
   if (from.step !== 'copy') return
   let [batch, other] = [new DraftBatch(), new DraftBatch()]
@@ -126,7 +130,10 @@ function* batchesOf(
     height: init.chain.height,
     add: (one) => batch.add(one),
     addRow: (table, key, row) => batch.addRow(table, key, row),
-    onBlock: (hash, block) => void headerOf(init, hash, block),
+    onBlock: (hash, block) => {
+      headerOf(init, hash, block)
+      latest.note(hash, block)
+    },
     isFull: () => batch.keys >= BATCH_KEYS || batch.bytes >= BATCH_BYTES,
   }
   const hand = function* (part: number, key: string) {

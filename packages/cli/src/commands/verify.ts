@@ -1,6 +1,4 @@
-import { executeAgain } from '@bcos-ts/chain-data'
-import { fromHex } from '@bcos-ts/common'
-import { ChainCheck } from '@bcos-ts/ledger'
+import { executeAgain, verifyRows } from '@bcos-ts/chain-data'
 import { executionOf } from '@bcos-ts/node'
 import { openRows } from '../node-data/open-rows.ts'
 import type { CommandContext } from './context.ts'
@@ -22,21 +20,27 @@ export function addVerify({ program, terminal }: CommandContext): void {
     .option('-b, --backups <folder>', 'check the backups in this folder instead')
     .option('--execute', 'also execute all blocks again, and compare the state')
     .action(async (folder: string, options: VerifyOptions) => {
-      const { groupId, header, rows, ...terms } = await openRows('verify', folder, options)
-      const check = new ChainCheck(terms)
-      for await (const one of rows) {
-        const { blocks } = check
-        check.add(one)
-        if (check.blocks > blocks && check.blocks % PROGRESS_BLOCKS === 0) {
-          terminal.status(`${check.blocks} of ${header.height + 1} blocks`)
-        }
-      }
-      terminal.clearStatus()
-      check.finish(header.height, fromHex(header.hash))
-      const first = check.first > 1 ? Math.min(check.first, header.height) : 0
+      const opened = await openRows('verify', folder, options)
+      const { groupId, header, genesis, node } = opened
+      const engine = node.parts?.engine?.name
+      const { first, transactions, areSignaturesChecked } = await verifyRows({
+        ...opened,
+        genesis: engine === genesis.consensusType ? { ...genesis, engine } : genesis,
+        reopen: async () => {
+          terminal.status('reading the rows again, to compare the places of transactions')
+          return (await openRows('verify', folder, options)).rows
+        },
+        progress: (read) => {
+          if (read % PROGRESS_BLOCKS === 0)
+            terminal.status(`${read} of ${header.height + 1} blocks`)
+        },
+      }).finally(() => terminal.clearStatus())
       terminal.print(
-        `group ${groupId}: blocks ${first} to ${header.height} with ${check.transactions} transactions are valid`,
+        `group ${groupId}: blocks ${first} to ${header.height} with ${transactions} transactions are valid`,
       )
+      if (!areSignaturesChecked && header.height > 0) {
+        terminal.print('signatures were not checked: the blocks have none of PBFT or rPBFT')
+      }
       if (first > 0) terminal.print('the node still downloads the blocks before them')
       if (options.execute !== true) return
       const again = await openRows('verify', folder, options)

@@ -1,7 +1,7 @@
 import { rowsOfSeries, WITHOUT_BLOCKS } from '@bcos-ts/chain-data'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import type { NodeFolder } from '@bcos-ts/node'
-import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
+import { DEFAULT_RULES, type GenesisParameters, type VersionRules } from '@bcos-ts/protocol'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { type BackupHeader, decodeBackup } from '@bcos-ts/storage-crud/backup'
 import { backupSeries, groupsFor, openNode } from './node-folder.ts'
@@ -10,6 +10,7 @@ import { openBackup } from './open-backup.ts'
 /** All rows of a group after one block. */
 export interface GroupRows {
   readonly groupId: number
+  readonly genesis: GenesisParameters
   readonly header: BackupHeader
   readonly rows: AsyncIterable<RowsOfKey>
   readonly suite: CryptoSuite
@@ -26,7 +27,7 @@ export async function openRows(
   const node = await openNode(folder)
   const [settings] = groupsFor(feature, node, group)
   const { groupId, rules = DEFAULT_RULES } = settings!.genesis
-  const terms = { groupId, suite: node.suite, rules, node }
+  const terms = { groupId, genesis: settings!.genesis, suite: node.suite, rules, node }
   const cipher = node.encryption?.entries
   if (backups === undefined) {
     const bytes = await openBackup(node, groupId, feature === 'export' ? WITHOUT_BLOCKS : -1)

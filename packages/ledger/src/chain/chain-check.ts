@@ -21,6 +21,7 @@ const HASH_BYTES = 32
 export class ChainCheck {
   readonly #suite: CryptoSuite
   readonly #rules: VersionRules
+  readonly #onBlock: ((decoded: DecodedBlock) => void) | undefined
   /** By number, 32 bytes each. */
   readonly #hashes = new HashList()
   readonly #parents = new HashList()
@@ -31,7 +32,12 @@ export class ChainCheck {
   #transactions = 0
   #first = 1
 
-  constructor({ suite, rules }: { readonly suite: CryptoSuite; readonly rules: VersionRules }) {
+  /** `onBlock` receives each block whose content is checked. */
+  constructor(
+    { suite, rules }: { readonly suite: CryptoSuite; readonly rules: VersionRules },
+    onBlock?: (decoded: DecodedBlock) => void,
+  ) {
+    this.#onBlock = onBlock
     this.#suite = suite
     this.#rules = rules
   }
@@ -79,6 +85,7 @@ export class ChainCheck {
     this.#sealers[number] = this.#shared(header.sealerList)
     this.#blocks += 1
     this.#transactions += transactions.length
+    this.#onBlock?.({ block, hash })
   }
 
   hashOf(number: number): Uint8Array | undefined {
