@@ -3,13 +3,17 @@
  * @module
  */
 import { createHash } from 'node:crypto'
-import { type ByteText, isBcosError, textToBytes } from '@bcos-ts/common'
+import { type ByteText, equalBytes, fromHex, isBcosError, textToBytes } from '@bcos-ts/common'
 import {
   BLOCK_LIMIT_WINDOW,
   decodeBlock,
+  type DecodedBlock,
+  decodeHeader,
   decodeList,
-  decodeTransactionList,
+  decodeSignatures,
+  encodeList,
   encodeNonces,
+  splitTransactionList,
   SystemTableName as Name,
 } from '@bcos-ts/protocol'
 import { ImportFailedError } from '../errors.ts'
@@ -17,6 +21,12 @@ import { SignatureCheck, signsBlocks } from '../verify/signature-check.ts'
 import type { HeaderCheckInit } from './check-headers.ts'
 
 const digestOf = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex')
+
+/** The first item of a transaction in its usual encoding. Decoding would hash it, which is too slow. */
+function nonceOf(transaction: Uint8Array): Uint8Array {
+  const at = 1 + Math.max(0, transaction[0]! - 0xf7)
+  return transaction.subarray(at, at + 1 + Math.max(0, (transaction[at] ?? 0) - 0x80))
+}
 
 /** Methods throw `NODE_IMPORT_FAILED`. */
 export class LatestCheck {
@@ -35,8 +45,10 @@ export class LatestCheck {
     this.#reading(hash, () => {
       const items = decodeList(block)
       if (items.list(0).number(6) < this.#first) return
-      const transactions = decodeTransactionList(items.bytes(1), this.#init.suite)
-      this.#nonces.set(hash, digestOf(encodeNonces(transactions)))
+      this.#nonces.set(
+        hash,
+        digestOf(encodeList(splitTransactionList(items.bytes(1)).map(nonceOf))),
+      )
     })
   }
 
@@ -46,16 +58,20 @@ export class LatestCheck {
     for (let number = this.#first; number <= chain.height; number++) {
       const hash = this.#value(Name.numberToHash, String(number)) ?? ''
       if (!this.#nonces.has(hash)) this.note(hash, this.#block(hash))
-      const stored = this.#value(Name.blockToNonces, String(number)) ?? '\xc0'
-      if (digestOf(textToBytes(stored)) === this.#nonces.get(hash)) continue
+      const stored = textToBytes(this.#value(Name.blockToNonces, String(number)) ?? '\xc0')
+      if (digestOf(stored) === this.#nonces.get(hash)) continue
+      if (equalBytes(stored, encodeNonces(this.#decoded(hash).block.transactions))) continue
       throw this.#failure(`the stored nonces of block ${number} are not those of its transactions`)
     }
     if (chain.height < 1 || !signsBlocks(genesis)) return
     const newest = this.#value(Name.numberToHash, String(chain.height)) ?? ''
-    const { block, hash } = this.#reading(newest, () => decodeBlock(this.#block(newest), suite))
+    const [header, signatures] = this.#reading(newest, () => {
+      const items = decodeList(this.#block(newest))
+      return [decodeHeader(items.list(0)), decodeSignatures(items.list(3))] as const
+    })
     // Whether a chain may be without signatures shows only in all its blocks, which `verify` reads.
-    if (block.signatures.length === 0) return
-    const refusal = new SignatureCheck(suite).refusal(block.header, hash, block.signatures)
+    if (signatures.length === 0) return
+    const refusal = new SignatureCheck(suite).refusal(header, fromHex(newest), signatures)
     if (refusal !== undefined) throw this.#failure(refusal)
   }
 
@@ -66,6 +82,10 @@ export class LatestCheck {
       if (!isBcosError(error)) throw error
       throw this.#failure(`the block ${hash} cannot be read (${error.message})`)
     }
+  }
+
+  #decoded(hash: string): DecodedBlock {
+    return this.#reading(hash, () => decodeBlock(this.#block(hash), this.#init.suite))
   }
 
   #block(hash: string): Uint8Array {
