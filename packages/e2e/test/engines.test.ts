@@ -30,6 +30,7 @@ async function killAndRestart(group: TestGroup, victims: readonly number[]): Pro
   const watched = other ?? 0
   const before = await heightOf(group, watched)
   await until('blocks come', 60_000, async () => (await heightOf(group, watched)) >= before + 2)
+  await until('a receipt is delivered', 60_000, () => load.delivered.size > 0)
   await Promise.all(victims.map((index) => group.nodes[index]!.kill()))
   if (other !== undefined) {
     const after = await heightOf(group, watched)

@@ -14,7 +14,7 @@ import { join } from 'node:path'
 import { bytesToBigInt, fromHex } from '@bcos-ts/common'
 import { nativeAddress } from '@bcos-ts/precompiled'
 import { parseIni } from '@bcos-ts/protocol/ini'
-import { Contract } from '@bcos-ts/sdk'
+import { Client, Contract, httpTransport } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { runProgram } from '../../cli/test/support.ts'
 import { joinGroups } from '../../provision/src/add-node/join-groups.ts'
@@ -139,13 +139,20 @@ describe('four nodes with own parts', () => {
     const data = fromHex(`60${size}80600b6000396000f3${CLOCK}`)
     const { contractAddress, blockNumber } = await leader.client.send(account, { data })
     await allReach(chain, blockNumber)
+    // The usual client of a node gives up before the node's own limit for a call and the start of its thread.
+    const callerOf = (node: NodeProcess): Client => {
+      const url = `http://127.0.0.1:${chain.endpoints[chain.nodes.indexOf(node)]!.rpc}`
+      return new Client({ transport: httpTransport({ url, timeoutMs: 30_000 }) })
+    }
     for (const [node, rounds] of [
       [plain, 1],
       [plain, 3_000_000],
       [withThread, 3_000_000],
     ] as const) {
       const argument = fromHex(rounds.toString(16).padStart(64, '0'))
-      const time = bytesToBigInt(await node.client.read(account.address, contractAddress, argument))
+      const time = bytesToBigInt(
+        await callerOf(node).read(account.address, contractAddress, argument),
+      )
       expect(String(time)).toHaveLength(10)
     }
   })

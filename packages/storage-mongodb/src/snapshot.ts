@@ -54,19 +54,25 @@ export class Snapshot {
   }
 
   async find<T>(collection: string, query: Query): Promise<T[]> {
-    try {
-      return await this.#find<T>(collection, query)
-    } catch (error) {
-      if (!EXPIRED.has(codeOf(error))) throw error
+    // With a very short history, the present can expire too before it is read.
+    for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+      try {
+        if (attempt > 0 && !(await this.#renew())) break
+        return await this.#find<T>(collection, query)
+      } catch (error) {
+        if (!EXPIRED.has(codeOf(error))) throw error
+      }
     }
-    // The server keeps old versions for minutes only. Without a later block, the present has the same rows.
+    const reason = `it no longer has the state after block ${this.state?.block}; for a long read, stop the node or raise minSnapshotHistoryWindowInSeconds on all shards`
+    throw new DatabaseUnavailableError(this.name, reason)
+  }
+
+  /** The server keeps old versions for minutes only. Without a later block, the present has the same rows. */
+  async #renew(): Promise<boolean> {
     const now = await momentOf(this.#connection, this.time)
-    if (now.state?.block !== this.state?.block || isPartial(now.state)) {
-      const reason = `it no longer has the state after block ${this.state?.block}; for a long read, stop the node or raise minSnapshotHistoryWindowInSeconds on all shards`
-      throw new DatabaseUnavailableError(this.name, reason)
-    }
+    if (now.state?.block !== this.state?.block || isPartial(now.state)) return false
     this.#moment = now
-    return this.#find<T>(collection, query)
+    return true
   }
 
   #find<T>(find: string, query: Query): Promise<T[]> {
@@ -85,6 +91,7 @@ export class Snapshot {
 }
 
 const READ_MS = 20_000
+const ATTEMPTS = 5
 
 /** Whether the rows are those of no block. */
 export const isPartial = (state: State | undefined): boolean => Boolean(state?.journal)
