@@ -4,6 +4,7 @@ import type { BlockHeader } from './block.ts'
 import { type ClosedGroup, decodeClosedGroup, encodeClosedGroup } from './closed-group.ts'
 import { hashHeader } from './codec/block.ts'
 import { InvalidGenesisError } from './errors.ts'
+import { ETHEREUM_CHAIN_ID_MAX, type EthereumGenesis } from './ethereum/extension.ts'
 import { GROUP_ID_MAX, TX_COUNT_LIMIT_DEFAULT, TX_GAS_LIMIT_DEFAULT } from './limits.ts'
 import { type Address, type NodeId, sortNodeIds, ZERO_ADDRESS, ZERO_HASH } from './primitives.ts'
 import { DEFAULT_RULES, type VersionRules } from './version.ts'
@@ -40,6 +41,8 @@ export interface GenesisParameters {
     /** The account of the owner of each sealer, in the order of `sealers`. */
     readonly members: readonly Address[]
   }
+  /** Switches the extension `ethereum` on, which no C++ node can run (protocol/ethereum). */
+  readonly ethereum?: EthereumGenesis
 }
 
 /** Defaults for optional values of a genesis file. */
@@ -94,7 +97,12 @@ export function genesisMark(genesis: GenesisParameters): string {
     ...(rules.hasHiddenAssetsV2 === true ? ['hidden_assets_v2'] : []),
     ...(genesis.closed === undefined ? [] : ['closed_group', genesisMembers(genesis)]),
     ...(genesis.engine === undefined ? [] : ['engine', genesis.engine]),
+    ...(genesis.ethereum === undefined ? [] : ['ethereum', ...ethereumMark(genesis.ethereum)]),
   ].join('-')
+}
+
+function ethereumMark({ chainId, balances }: EthereumGenesis): readonly (number | string)[] {
+  return [chainId, balances.map(([account, balance]) => `${account}:${balance},`).join('')]
 }
 
 /** Header of block 0 (protocol/blocks §5). Throws {@link InvalidGenesisError}. */
@@ -119,6 +127,9 @@ export function genesisHeader(genesis: GenesisParameters): BlockHeader {
 
 /** The hash of block 0. Nodes with different ones are not in the same group. */
 export function genesisHash(genesis: GenesisParameters, suite: CryptoSuite): Uint8Array {
+  if (genesis.ethereum !== undefined && suite.name !== 'standard') {
+    throw new InvalidGenesisError('ethereum', 'it needs the standard suite, not the national one')
+  }
   return hashHeader(genesisHeader(genesis), suite)
 }
 
@@ -142,6 +153,22 @@ function checkGenesis(genesis: GenesisParameters): void {
   }
   const problem = closingProblem(genesis)
   if (problem !== undefined) throw new InvalidGenesisError('closed group', problem)
+  const flaw = genesis.ethereum && ethereumProblem(genesis, genesis.ethereum)
+  if (flaw !== undefined) throw new InvalidGenesisError('ethereum', flaw)
+}
+
+function ethereumProblem(
+  { isFreeStorage, rules = DEFAULT_RULES }: GenesisParameters,
+  { chainId, balances }: EthereumGenesis,
+): string | undefined {
+  if (!rules.receiptHasRemainGas) return 'it needs supported_version 2.9.0 or later'
+  if (isFreeStorage) return "it has Ethereum's prices: remove evm.enable_free_storage"
+  if (!Number.isInteger(chainId) || chainId < 1 || chainId > ETHEREUM_CHAIN_ID_MAX) {
+    return `the chain id ${chainId} is not from 1 to ${ETHEREUM_CHAIN_ID_MAX}`
+  }
+  if (new Map(balances).size !== balances.length) return 'an account has two balances'
+  const supply = balances.reduce((sum, [, balance]) => sum + balance, 0n)
+  return supply < 2n ** 256n ? undefined : 'the sum of the balances has more than 256 bits'
 }
 
 function closingProblem(genesis: GenesisParameters): string | undefined {

@@ -14,6 +14,7 @@ import { RlpCursor } from './codec/rlp-cursor.ts'
 import { RlpWriter } from './codec/rlp-writer.ts'
 import { enterList } from './codec/rlp.ts'
 import { InvalidRlpError, InvalidTransactionError } from './errors.ts'
+import type { EthereumFields } from './ethereum/transaction-fields.ts'
 import { hashEach } from './hash-each.ts'
 import type { Address, HashText } from './primitives.ts'
 
@@ -95,7 +96,7 @@ export type CheckedSigners = Pick<Signers, 'valid' | 'addresses'> & Partial<Sign
  */
 export class Transaction implements TransactionFields {
   readonly hashText: HashText
-  /** Minimal big-endian bytes of the nonce in hex, the form in which nonces are stored. */
+  /** Minimal big-endian bytes of the nonce in hex, the form in which nonces are stored. Empty for Ethereum's kind. */
   readonly nonceText: string
   #raw: Uint8Array
   readonly #suite: CryptoSuite
@@ -114,17 +115,28 @@ export class Transaction implements TransactionFields {
   constructor(raw: Uint8Array, suite: CryptoSuite, rawHash?: Uint8Array | HashText) {
     this.#raw = raw
     this.#suite = suite
-    this.#isCanonical = checkItems(raw, suite.name)
+    const { isOf2x } = this
+    this.#isCanonical = !isOf2x || checkItems(raw, suite.name)
     this.#nonceAt = starts[Field.nonce] ?? 0
     this.#blockLimitAt = starts[Field.blockLimit] ?? 0
     this.#dataAt = starts[Field.data] ?? 0
     this.#headAt = starts[Field.head] ?? 0
-    const { payload, end } = this.#find(Field.nonce)
-    this.nonceText = rangeToHex(raw, payload, end)
+    const nonce = isOf2x ? this.#find(Field.nonce) : undefined
+    this.nonceText = nonce === undefined ? '' : rangeToHex(raw, nonce.payload, nonce.end)
     const hash = this.#isCanonical
       ? (rawHash ?? suite.hash(raw))
       : suite.hash(encodeSigned(this, this.signature))
     this.hashText = typeof hash === 'string' ? hash : toHex(hash)
+  }
+
+  /** A subclass for another encoding decodes the fields itself. */
+  protected get isOf2x(): boolean {
+    return true
+  }
+
+  /** The fields of a transaction in Ethereum's encoding; `undefined` for one of 2.x. */
+  get ethereum(): EthereumFields | undefined {
+    return undefined
   }
 
   /**
@@ -223,7 +235,7 @@ export class Transaction implements TransactionFields {
 
   /** The signed digest, 32 bytes. */
   get signingHash(): Uint8Array {
-    this.#writeUnsigned(writer)
+    this.writeUnsigned(writer)
     return writer.lend(this.#suite.hash)
   }
 
@@ -231,10 +243,10 @@ export class Transaction implements TransactionFields {
   static signingHashes(transactions: readonly Transaction[]): Uint8Array {
     const [first] = transactions
     if (first === undefined) return new Uint8Array(0)
-    return hashEach(transactions, (one, into) => one.#writeUnsigned(into), first.#suite)
+    return hashEach(transactions, (one, into) => one.writeUnsigned(into), first.#suite)
   }
 
-  #writeUnsigned(into: RlpWriter): void {
+  protected writeUnsigned(into: RlpWriter): void {
     // In a canonical encoding the signed fields are adjacent already. Only the list header differs.
     if (this.#isCanonical) into.list(this.#raw.subarray(this.#nonceAt, this.#headAt))
     else into.raw(encodeUnsigned(this))

@@ -1,5 +1,5 @@
 import type { HashText, NodeId, Transaction } from '@bcos-ts/protocol'
-import { decodeTransaction } from '@bcos-ts/protocol'
+import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 import type { CryptoSuite, TxPool } from '@bcos-ts/protocol/ports'
 import { decodeTransactionsAnswer, encodeTransactionsRequest } from '../pbft/codec.ts'
 import { PbftPacketType, type Proposal } from '../pbft/messages.ts'
@@ -39,7 +39,7 @@ export class MissingTransactions {
   receive(payload: Uint8Array, from: NodeId): void {
     const { pool, suite } = this.#init
     for (const raw of decodeTransactionsAnswer(payload).transactions) {
-      const transaction = decodeTransaction(raw, suite)
+      const transaction = decodeAnyTransaction(raw, suite)
       // Only requested transactions are worth a signature check.
       if (!this.#requested.has(transaction.hashText)) return
       if (!isSignedWell(transaction, suite)) return

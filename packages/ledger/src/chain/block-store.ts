@@ -29,7 +29,9 @@ import {
   SystemTableName as Name,
   type VersionRules,
 } from '@bcos-ts/protocol'
+import { ETHEREUM_ACCOUNTS, isSkipped } from '@bcos-ts/protocol/ethereum'
 import type {
+  AccountTotals,
   BlockCommitted,
   BlockStore,
   ExecutedBlock,
@@ -233,6 +235,13 @@ class TableBlockStore implements BlockStore {
     return this.#rules.storesCodeAsHex ? fromHex(code) : textToBytes(code)
   }
 
+  accountOf(address: Address): AccountTotals {
+    const row = this.#row(ETHEREUM_ACCOUNTS.name, address)
+    const read = (field: string): bigint =>
+      BigInt(row?.get(field) ?? this.#value(accountTable(address, this.#rules), field) ?? 0)
+    return { nonce: read('nonce'), balance: read('balance') }
+  }
+
   commitProof(): Uint8Array | undefined {
     const text = this.#value(Name.currentState, COMMIT_PROOF) ?? ''
     return text === '' ? undefined : textToBytes(text)
@@ -388,17 +397,25 @@ class TableBlockStore implements BlockStore {
 }
 
 /** Writes the place of each transaction under its hash. */
-function indexTransactions(tables: StateTables, { header, transactions }: Block): void {
-  const value = String(header.number)
-  const places = new Map<HashText, Map<string, ByteText>>()
-  transactions.forEach(({ hashText }, index) => {
-    places.set(hashText, new Map<string, ByteText>().set('value', value).set('index', `${index}`))
+function indexTransactions(tables: StateTables, block: Block): void {
+  const value = String(block.header.number)
+  const places = indexedTransactions(block).map(([hash, index]) => {
+    return [hash, new Map<string, ByteText>().set('value', value).set('index', `${index}`)] as const
   })
+  const byHash = new Map(places)
   // A transaction that is in a block twice has two rows, which use two ids.
-  const areDistinct = places.size === transactions.length
-  if (areDistinct && tables.putAll?.(Name.txHashToBlock, places) === true) return
+  if (byHash.size === places.length && tables.putAll?.(Name.txHashToBlock, byHash) === true) return
   const rows = new RowWriter(tables)
-  for (const [index, { hashText }] of transactions.entries()) {
-    rows.put(Name.txHashToBlock, hashText, { value, index: String(index) })
-  }
+  for (const [hash, place] of places) rows.put(Name.txHashToBlock, hash, Object.fromEntries(place))
+}
+
+/** Hashes and positions, without the transactions that were skipped and may succeed later. */
+function indexedTransactions({ transactions, receipts }: Block): (readonly [HashText, number])[] {
+  const indexed: (readonly [HashText, number])[] = []
+  transactions.forEach((transaction, index) => {
+    const receipt = receipts[index]
+    if (receipt === undefined || !isSkipped(transaction, receipt))
+      indexed.push([transaction.hashText, index])
+  })
+  return indexed
 }

@@ -8,11 +8,12 @@ import {
   genesisHeader,
   genesisMembers,
   type GenesisParameters,
-  hashHeader,
+  genesisHash,
   sortNodeIds,
   SystemTableName as Name,
   type VersionRules,
 } from '@bcos-ts/protocol'
+import { enableEthereum } from '@bcos-ts/protocol/ethereum'
 import type { StateTables, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { workingSealersOfGenesis } from './genesis-sealers.ts'
 import { RowWriter } from './row-writer.ts'
@@ -33,7 +34,7 @@ export function genesisBatch(
   const { rules = DEFAULT_RULES } = genesis
   const header = genesisHeader(genesis)
   const block: Block = { header, transactions: [], receipts: [], signatures: [] }
-  const hash = toHex(hashHeader(header, suite))
+  const hash = toHex(genesisHash(genesis, suite))
   const tables = openTables(-1)
   const rows = new RowWriter(tables)
   rows.put(Name.numberToHash, '0', { value: hash })
@@ -45,6 +46,7 @@ export function genesisBatch(
     const type = working.has(id) ? 'wSealer' : 'sealer'
     rows.add(Name.consensus, 'node', { type, node_id: id, enable_num: '0' })
   }
+  if (genesis.ethereum !== undefined) enableEthereum(tables, genesis.ethereum, 0)
   rows.put(Name.hashToBlock, hash, { value: bytesToText(encodeBlock(block, suite, rules)) })
   rows.put(Name.currentState, 'current_number', { value: '0' })
   return tables.finish(0)

@@ -6,7 +6,8 @@
 import { EMPTY_BYTES } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { InvalidBlockError } from '../errors.ts'
-import { Transaction } from '../transaction.ts'
+import { decodeAnyTransaction } from '../ethereum/transaction.ts'
+import type { Transaction } from '../transaction.ts'
 
 const WORD = 4
 /** Default limit. Each entry costs the sender five bytes and the receiver an object. */
@@ -71,5 +72,5 @@ export function splitTransactionList(
 
 /** Reads the list of a block or a gossip packet. It verifies no signature. */
 export function decodeTransactionList(bytes: Uint8Array, suite: CryptoSuite): Transaction[] {
-  return splitTransactionList(bytes).map((raw) => new Transaction(raw, suite))
+  return splitTransactionList(bytes).map((raw) => decodeAnyTransaction(raw, suite))
 }

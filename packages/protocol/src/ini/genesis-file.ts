@@ -1,3 +1,4 @@
+import { ETHEREUM_CHAIN_ID_MAX } from '../ethereum/extension.ts'
 import {
   GENESIS_DEFAULTS,
   type GenesisParameters,
@@ -49,6 +50,7 @@ export function parseGenesisFile(text: string, file: string, rules?: VersionRule
     rules: withExtensions(ini, rules),
     ...closedOf(ini),
     ...engineOf(ini),
+    ...ethereumOf(ini),
   }
   return {
     genesis,
@@ -77,6 +79,20 @@ function closedOf(ini: IniFile): Pick<GenesisParameters, 'closed'> {
     throw ini.invalid(entry, 'an account of 40 hexadecimal digits')
   })
   return { closed: { approvals, members } }
+}
+
+function ethereumOf(ini: IniFile): Pick<GenesisParameters, 'ethereum'> {
+  if (!ini.boolean('extensions.ethereum', false)) return {}
+  const key = 'extensions.ethereum_chain_id'
+  ini.required(key, 'a number that no other chain has')
+  const chainId = ini.integer(key, 1, { min: 1, max: ETHEREUM_CHAIN_ID_MAX })
+  const balances = ini.list('extensions', 'balance').map((entry) => {
+    const [, account, wei] = /^(?:0x)?([0-9a-f]{40})\s*:\s*(\d{1,78})$/i.exec(entry.value) ?? []
+    if (account !== undefined && wei !== undefined)
+      return [account.toLowerCase(), BigInt(wei)] as const
+    throw ini.invalid(entry, 'an account of 40 hexadecimal digits, a colon and an amount in wei')
+  })
+  return { ethereum: { chainId, balances } }
 }
 
 function engineOf(ini: IniFile): Pick<GenesisParameters, 'engine'> {

@@ -3,6 +3,7 @@ import type { Address, HashText, NodeId } from '../primitives.ts'
 import type { Receipt } from '../receipt.ts'
 import type { Transaction } from '../transaction.ts'
 import type { ChainHead, ExecutedBlock } from './executor.ts'
+import type { AccountTotals } from './state-inspector.ts'
 import type { RowsOfKey } from './table-storage.ts'
 
 /** Sealers vote, observers only follow the chain, and free nodes are not in the group. */
@@ -88,6 +89,8 @@ export interface BlockStore extends ChainHead {
   systemConfig(key: string): SystemConfigValue | undefined
   transactionCount(): TransactionCount
   codeOf(address: Address): Uint8Array
+  /** Nonce and balance after the latest block. */
+  accountOf?(address: Address): AccountTotals
   /**
    * Writes the next block in one batch. Resolves when it is durable. `proof` is stored with it and replaces the proof
    * of the previous block. Throws `LEDGER_NOT_NEXT_BLOCK` for another number or parent, without any change.

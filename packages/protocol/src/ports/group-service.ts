@@ -6,6 +6,7 @@ import type { BlockStore, NodeRole } from './block-store.ts'
 import type { ConsensusEngine } from './consensus-engine.ts'
 import type { BlockSegment, CallRequest, CallResult } from './executor.ts'
 import type { P2pNetwork } from './network.ts'
+import type { StateInspector } from './state-inspector.ts'
 import type { Synchronizer } from './synchronizer.ts'
 import type { RowsOfKey } from './table-storage.ts'
 import type { TxPool } from './tx-pool.ts'
@@ -25,6 +26,8 @@ export interface GroupService {
   callAsync?(request: CallRequest): CallResult | Promise<CallResult>
   /** @deprecated Use {@link callAsync}. */
   callApart?(request: CallRequest): CallResult | Promise<CallResult>
+  /** State, calls and traces at recent blocks. */
+  readonly inspector?: StateInspector | undefined
   role(): NodeRole
   /** How far the clocks of the other members are ahead of this node's (median), ms. */
   clockOffsetMs?(): number | undefined

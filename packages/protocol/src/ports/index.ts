@@ -43,6 +43,7 @@ export {
   type Writer,
 } from './state-tables.ts'
 export type * from './secure-links.ts'
+export type * from './state-inspector.ts'
 export type * from './storage-engine.ts'
 export type * from './synchronizer.ts'
 export type * from './table-storage.ts'

@@ -1,9 +1,9 @@
 import type { Block } from '../block.ts'
-import type { HashText, NodeId } from '../primitives.ts'
+import type { Address, HashText, NodeId } from '../primitives.ts'
 import type { Receipt } from '../receipt.ts'
 import type { Transaction } from '../transaction.ts'
 
-/** `status` is 0, or a code of protocol/transactions §5. `reason` is the name of that code in C++ nodes. */
+/** `status` is 0, or a code of protocol/transactions §5. `reason` is the name of that code in C++ nodes, or geth's text for an Ethereum transaction. */
 export interface ImportResult {
   readonly status: number
   readonly reason: string
@@ -31,6 +31,8 @@ export interface TxPool {
   has(hash: HashText): boolean
   get(hash: HashText): Transaction | undefined
   size(): number
+  /** The nonce for the next Ethereum transaction of an account: its counter, and those that wait without a gap. */
+  nextNonce?(account: Address): bigint
   /** Pending transactions in order of arrival, at most `limit`. */
   pending(limit?: number): readonly Transaction[]
   /**

@@ -14,7 +14,8 @@ import {
   type WorkerChannel,
 } from '@bcos-ts/common'
 import type { Group } from '@bcos-ts/ledger'
-import { type CryptoSuite, decodeTransaction } from '@bcos-ts/protocol'
+import { type CryptoSuite } from '@bcos-ts/protocol'
+import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 import type { ExecutionDifference, P2pNetwork, PeerInfo } from '@bcos-ts/protocol/ports'
 import { MetricsBuffer } from '@bcos-ts/telemetry'
 import { Answers, type RequestHandler } from './answers.ts'
@@ -126,11 +127,11 @@ class GroupServer implements GroupThread {
   readonly connection: GroupThread['connection'] = (change, peers) =>
     this.#network.connection(change, peers)
   readonly import: GroupThread['import'] = (raw, from) =>
-    void this.#opened?.group.pool.import(decodeTransaction(raw, this.#init.suite), from)
+    void this.#opened?.group.pool.import(decodeAnyTransaction(raw, this.#init.suite), from)
 
   submit(raw: Uint8Array): Promise<number | undefined> {
     return new Promise((resolve) => {
-      const transaction = decodeTransaction(raw, this.#init.suite)
+      const transaction = decodeAnyTransaction(raw, this.#init.suite)
       const { status } = this.#running.group.pool.submit(transaction, (outcome) =>
         resolve(outcome.type === 'dropped' ? outcome.status : undefined),
       )

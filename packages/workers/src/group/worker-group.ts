@@ -9,7 +9,8 @@ import {
 } from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
 import type { BlockCommitter, Group } from '@bcos-ts/ledger'
-import { decodeTransaction, type Transaction } from '@bcos-ts/protocol'
+import { type Transaction } from '@bcos-ts/protocol'
+import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 import type {
   ExecutionDifference,
   NodeRole,
@@ -124,7 +125,7 @@ export class WorkerGroup implements Group {
   /** The pending transactions. After a failure of the thread, other nodes still have them. */
   async handOver(): Promise<readonly Transaction[]> {
     const pending = await this.#thread.call('pending').catch(() => [])
-    return pending.map((raw) => decodeTransaction(raw, this.#init.suite))
+    return pending.map((raw) => decodeAnyTransaction(raw, this.#init.suite))
   }
 
   async handleInWorker(text: string, sender: RequestSender): Promise<string> {

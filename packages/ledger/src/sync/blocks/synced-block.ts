@@ -13,8 +13,8 @@ import {
   InvalidBlockError,
   type RlpList,
   splitTransactionList,
-  Transaction,
 } from '@bcos-ts/protocol'
+import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 import type { SuccessorClaim } from '@bcos-ts/protocol/ports'
 
 const BLOCK_ITEMS = 5
@@ -67,7 +67,7 @@ export function readSyncedBlock(
   }
   const signatures = decodeSignatures(bounded(list, 3, SIGNATURES_BYTES_MAX).list(3))
   const raws = splitTransactionList(list.bytes(1), transactionsMax)
-  const transactions = raws.map((raw) => new Transaction(raw, suite))
+  const transactions = raws.map((raw) => decodeAnyTransaction(raw, suite))
   return { block: { header, transactions, receipts: [], signatures }, hash }
 }
 

@@ -18,9 +18,10 @@ import {
   recoverSenders,
   type SignatureBatches,
   splitTransactionList,
-  Transaction,
+  type Transaction,
   TransactionStatus,
 } from '@bcos-ts/protocol'
+import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 import type { BlockStore, TxPool } from '@bcos-ts/protocol/ports'
 import type { EventWithout } from '../event.ts'
 import { type GroupView, isMember, type Moment } from '../group-view.ts'
@@ -300,7 +301,7 @@ export class GossipDriver {
       // It may have arrived in a proposal or a block in the meantime.
       if (pool.has(hashText) || this.#settled.has(hashText)) continue
       try {
-        const transaction = new Transaction(raw, suite, hashText)
+        const transaction = decodeAnyTransaction(raw, suite, hashText)
         decoded.push(transaction)
         if (signer !== undefined) claims.push({ transaction, signer, from, claimant })
       } catch (error) {

@@ -1,0 +1,77 @@
+/**
+ * Where a group stores the extension `ethereum` (protocol/ethereum §1). The state says whether it is on, so lanes, calls,
+ * snapshots and replays get the rules of their height.
+ * @module
+ */
+import { assert } from '@bcos-ts/common'
+import type { StateTables, TableDefinition } from '../ports/state-tables.ts'
+import type { Address } from '../primitives.ts'
+import type { Receipt } from '../receipt.ts'
+import { SystemTableName } from '../system-tables.ts'
+import type { Transaction } from '../transaction.ts'
+
+/** Key in `_sys_config_`. With it, the extension applies to all blocks after its `enable_num`. */
+export const ETHEREUM_CHAIN_ID_KEY = 'ethereum_chain_id'
+
+/** Key in `_sys_config_`: the base fee, in wei. Without it, gas is free. */
+export const GAS_PRICE_KEY = 'gas_price'
+
+/** Largest chain id; the smallest is 1. */
+export const ETHEREUM_CHAIN_ID_MAX: number = 2 ** 32 - 1
+
+/** Nonce and balance of accounts, in decimal digits. An account without a row has those of its `c_` table. */
+export const ETHEREUM_ACCOUNTS: TableDefinition = {
+  name: '_ethereum_accounts_',
+  keyField: 'address',
+  valueFields: 'nonce,balance',
+}
+
+/** Key in {@link ETHEREUM_ACCOUNTS} whose balance is the amount that was minted and not burnt. */
+export const TOTAL_SUPPLY_KEY = 'total_supply'
+
+/** Receiver of the 2.x transactions with which sealers make blocks while a group is idle. They cost and change nothing. */
+export const HEARTBEAT_ADDRESS: Address = '4004'.padStart(40, '0')
+
+/** The settings with which the extension starts. */
+export interface EthereumGenesis {
+  readonly chainId: number
+  /** In wei, each account once. */
+  readonly balances: readonly (readonly [account: Address, balance: bigint])[]
+}
+
+/** Switches the extension on for all blocks after `blockNumber`, to which the tables belong. */
+export function enableEthereum(
+  tables: StateTables,
+  { chainId, balances }: EthereumGenesis,
+  blockNumber: number,
+): void {
+  const insert = (name: string, key: string, values: Record<string, bigint | number>): void => {
+    const row = tables.newEntry({ replacesKey: true })
+    for (const [field, value] of Object.entries(values)) row.set(field, String(value))
+    const table = tables.open(name)
+    assert(table !== undefined, 'the table is a system table, or has just been created')
+    table.insert(key, row, undefined)
+  }
+  insert(SystemTableName.config, ETHEREUM_CHAIN_ID_KEY, { value: chainId, enable_num: blockNumber })
+  tables.create(ETHEREUM_ACCOUNTS, undefined)
+  const supply = balances.reduce((sum, [, balance]) => sum + balance, 0n)
+  for (const [key, balance] of [...balances, [TOTAL_SUPPLY_KEY, supply] as const]) {
+    insert(ETHEREUM_ACCOUNTS.name, key, { nonce: 0, balance })
+  }
+}
+
+/**
+ * Whether an Ethereum transaction was invalid at its turn. It has used no gas and changed nothing, and the same bytes can
+ * succeed in a later block.
+ */
+export function isSkipped(
+  transaction: Transaction,
+  { gasUsed }: Pick<Receipt, 'gasUsed'>,
+): boolean {
+  return transaction.ethereum !== undefined && gasUsed === 0n
+}
+
+/** Whether a transaction has the form of a heartbeat. Only in a group with the extension is it one. */
+export function isHeartbeat(transaction: Transaction): boolean {
+  return transaction.to === HEARTBEAT_ADDRESS && transaction.ethereum === undefined
+}

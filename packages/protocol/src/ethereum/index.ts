@@ -1,0 +1,18 @@
+/**
+ * The extension `ethereum`: Ethereum's transactions, and the place of its settings and accounts.
+ * @module
+ */
+export {
+  enableEthereum,
+  ETHEREUM_ACCOUNTS,
+  ETHEREUM_CHAIN_ID_KEY,
+  ETHEREUM_CHAIN_ID_MAX,
+  type EthereumGenesis,
+  GAS_PRICE_KEY,
+  HEARTBEAT_ADDRESS,
+  isHeartbeat,
+  isSkipped,
+  TOTAL_SUPPLY_KEY,
+} from './extension.ts'
+export type { AccessListEntry, Authorization, EthereumFields } from './transaction-fields.ts'
+export { decodeAnyTransaction, EthereumTransaction } from './transaction.ts'

@@ -1,0 +1,76 @@
+import type { AccessListEntry, Authorization } from '../ethereum/transaction-fields.ts'
+import type { JsonObject } from '../json.ts'
+import type { Address } from '../primitives.ts'
+
+/** The counter and the money of an account. */
+export interface AccountTotals {
+  readonly nonce: bigint
+  readonly balance: bigint
+}
+
+/** Replaces parts of an account, for one simulation or on a development chain. */
+export interface AccountOverride {
+  readonly address: Address
+  readonly nonce?: bigint | undefined
+  readonly balance?: bigint | undefined
+  readonly code?: Uint8Array | undefined
+  readonly storage?: ReadonlyMap<bigint, bigint> | undefined
+  /** Whether all other slots are 0. Only for simulations. @default false */
+  readonly replacesStorage?: boolean | undefined
+}
+
+/** An unsigned transaction whose effects are discarded. Its nonce is not checked. */
+export interface Simulation {
+  /** The block after which it runs. */
+  readonly block: number
+  /** Contracts see the following block with this time, ms. @default they see `block` */
+  readonly nextTimestamp?: bigint | undefined
+  readonly from: Address
+  /** `undefined` creates a contract. The output is its code. */
+  readonly to: Address | undefined
+  readonly value: bigint
+  readonly data: Uint8Array
+  /** @default `tx_gas_limit` */
+  readonly gas?: bigint | undefined
+  /** Without it, or with 0, no fee is paid. */
+  readonly maxFeePerGas?: bigint | undefined
+  readonly maxPriorityFeePerGas?: bigint | undefined
+  readonly accessList?: readonly AccessListEntry[] | undefined
+  readonly authorizations?: readonly Authorization[] | undefined
+  readonly overrides?: readonly AccountOverride[] | undefined
+}
+
+/** `status` is that of a receipt. */
+export interface SimulationResult {
+  readonly status: number
+  readonly output: Uint8Array
+  readonly gas: bigint
+}
+
+/** A tracer of geth, with its options. */
+export type TracerChoice =
+  | { readonly name: 'callTracer'; readonly onlyTopCall?: boolean; readonly withLog?: boolean }
+  | { readonly name: 'prestateTracer'; readonly diffMode?: boolean }
+
+/**
+ * Reads and executes on the state after recent blocks. Every method throws `EXECUTOR_NO_HISTORY`, which names the oldest
+ * block, for an older one. Long work runs outside of the consensus thread and ends with `EXECUTOR_CALL_TOO_LONG`.
+ */
+export interface StateInspector {
+  /** The oldest block whose state is known. */
+  oldestBlock(): number
+  /** Native contracts have one byte of code. */
+  account(address: Address, block: number): AccountTotals & { readonly code: Uint8Array }
+  storage(address: Address, slot: bigint, block: number): bigint
+  /** `gas` of the result is the gas used. */
+  simulate(simulation: Simulation): Promise<SimulationResult>
+  /** `gas` of the result is the lowest limit that succeeds. Without one, the result is the failure with the highest. */
+  estimateGas(simulation: Simulation): Promise<SimulationResult>
+  createAccessList(
+    simulation: Simulation,
+  ): Promise<SimulationResult & { readonly accessList: readonly AccessListEntry[] }>
+  /** The trace in geth's form. */
+  traceCall(simulation: Simulation, tracer: TracerChoice): Promise<JsonObject>
+  /** Executes a block again. Returns the trace of each transaction by position, or only that of position `only`. */
+  traceBlock(block: number, tracer: TracerChoice, only?: number): Promise<readonly JsonObject[]>
+}
