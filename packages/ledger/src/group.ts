@@ -68,6 +68,8 @@ export interface GroupInit {
     },
   ) => Synchronizer
   readonly consensus: (parts: Pick<GroupParts, 'pool' | 'committer' | 'sync'>) => ConsensusEngine
+  /** Components that use the pool, such as that of `createIdleBlocks`. Started last, stopped first. */
+  readonly clients?: (parts: Pick<GroupParts, 'pool'>) => readonly Startable[]
 }
 
 /** Can be started and stopped once. Create a new group to start again. */
@@ -105,6 +107,7 @@ export function createGroup(init: GroupInit): Group {
     committer,
     sync,
     consensus,
+    ...(init.clients?.({ pool }) ?? []),
   ]
   return {
     id,

@@ -61,3 +61,4 @@ export {
   type TxPoolInit,
 } from './tx-pool/tx-pool.ts'
 export { ledgerErrorGuide } from './error-guide.ts'
+export { createIdleBlocks, type IdleBlocksInit } from './idle-blocks.ts'

@@ -15,6 +15,7 @@ import {
   encodeNonces,
   SystemTableName as Name,
 } from '@bcos-ts/protocol'
+import { settledTransactions } from '@bcos-ts/protocol/ethereum'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 
 const DIGEST_BYTES = 6
@@ -57,11 +58,12 @@ export class IndexCheck {
     this.#suite = suite
   }
 
-  addBlock({ block: { header, transactions }, hash }: DecodedBlock): void {
+  addBlock({ block, hash }: DecodedBlock): void {
+    const { header, transactions } = block
     const { number } = header
     this.#hashes.ofBlock[number] = this.#digest(toHex(hash))
     this.#nonces.ofBlock[number] = this.#digest(bytesToText(encodeNonces(transactions)))
-    for (const [index, { hashText }] of transactions.entries()) {
+    for (const [hashText, index] of settledTransactions(block)) {
       this.#count(number, this.#digest(`${index} ${hashText}`))
     }
   }
@@ -94,22 +96,20 @@ export class IndexCheck {
 
   /** A row that points to a block outside of `hashes` is judged with that block. */
   async #comparePlaces(hashes: ReadonlySet<string>, range: IndexRange): Promise<void> {
-    const blocks = new Map<number, readonly string[]>()
+    const blocks = new Map<number, ReadonlyMap<number, string>>()
     for await (const { table, key, rows } of await range.reopen()) {
       if (table !== Name.hashToBlock || !hashes.has(key)) continue
       const bytes = textToBytes(rows.at(-1)?.fields.get('value') ?? '')
-      const { header, transactions } = decodeBlock(bytes, this.#suite).block
-      blocks.set(
-        header.number,
-        transactions.map(({ hashText }) => hashText),
-      )
+      const { block } = decodeBlock(bytes, this.#suite)
+      const places = settledTransactions(block).map(([hash, index]) => [index, hash] as const)
+      blocks.set(block.header.number, new Map(places))
     }
-    const unlisted = new Set([...blocks.values()].flat())
+    const unlisted = new Set([...blocks.values()].flatMap((places) => Array.from(places.values())))
     for await (const one of await range.reopen()) {
       const place = placeOf(one)
       if (place === undefined) continue
       const { number, index } = place
-      if (blocks.has(number) && blocks.get(number)?.[index] !== one.key) {
+      if (blocks.has(number) && blocks.get(number)?.get(index) !== one.key) {
         throw wrongRow(Name.txHashToBlock, `transaction ${JSON.stringify(one.key.slice(0, 64))}`)
       }
       const isJudged = Number.isInteger(number) && number >= range.first && number <= range.height

@@ -29,7 +29,7 @@ import {
   SystemTableName as Name,
   type VersionRules,
 } from '@bcos-ts/protocol'
-import { ETHEREUM_ACCOUNTS, isSkipped } from '@bcos-ts/protocol/ethereum'
+import { ETHEREUM_ACCOUNTS, settledTransactions } from '@bcos-ts/protocol/ethereum'
 import type {
   AccountTotals,
   BlockCommitted,
@@ -399,7 +399,7 @@ class TableBlockStore implements BlockStore {
 /** Writes the place of each transaction under its hash. */
 function indexTransactions(tables: StateTables, block: Block): void {
   const value = String(block.header.number)
-  const places = indexedTransactions(block).map(([hash, index]) => {
+  const places = settledTransactions(block).map(([hash, index]) => {
     return [hash, new Map<string, ByteText>().set('value', value).set('index', `${index}`)] as const
   })
   const byHash = new Map(places)
@@ -407,15 +407,4 @@ function indexTransactions(tables: StateTables, block: Block): void {
   if (byHash.size === places.length && tables.putAll?.(Name.txHashToBlock, byHash) === true) return
   const rows = new RowWriter(tables)
   for (const [hash, place] of places) rows.put(Name.txHashToBlock, hash, Object.fromEntries(place))
-}
-
-/** Hashes and positions, without the transactions that were skipped and may succeed later. */
-function indexedTransactions({ transactions, receipts }: Block): (readonly [HashText, number])[] {
-  const indexed: (readonly [HashText, number])[] = []
-  transactions.forEach((transaction, index) => {
-    const receipt = receipts[index]
-    if (receipt === undefined || !isSkipped(transaction, receipt))
-      indexed.push([transaction.hashText, index])
-  })
-  return indexed
 }

@@ -14,6 +14,7 @@ import {
   SystemTableName as Name,
   type VersionRules,
 } from '@bcos-ts/protocol'
+import { settledTransactions } from '@bcos-ts/protocol/ethereum'
 import type { OlderBlock, RowsOfKey } from '@bcos-ts/protocol/ports'
 import { assertContent } from './block-content.ts'
 import { CorruptChainError } from './errors.ts'
@@ -80,8 +81,8 @@ function rowsOf({ block, hash }: DecodedBlock, bytes: Uint8Array): readonly Rows
       value: bytesToText(items.raw(0)),
       sigs: bytesToText(items.raw(3)),
     }),
-    ...transactions.map((transaction, index) =>
-      row(Name.txHashToBlock, transaction.hashText, { value: number, index: String(index) }),
+    ...settledTransactions(block).map(([transaction, index]) =>
+      row(Name.txHashToBlock, transaction, { value: number, index: String(index) }),
     ),
     row(Name.blockToNonces, number, { value: bytesToText(encodeNonces(transactions)) }),
   ]

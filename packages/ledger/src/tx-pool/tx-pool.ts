@@ -13,6 +13,7 @@ import {
   type Timers,
 } from '@bcos-ts/common'
 import {
+  type Address,
   type Block,
   BLOCK_LIMIT_WINDOW,
   type CryptoSuite,
@@ -20,17 +21,18 @@ import {
   type NodeId,
   PROPOSED_BYTES_MAX,
   type Transaction,
-  TRANSACTION_BYTES_MAX,
   TransactionStatus,
 } from '@bcos-ts/protocol'
+import { type EthereumFields, isHeartbeat, isSkipped } from '@bcos-ts/protocol/ethereum'
 import type { BlockStore, ImportResult, SubmissionOutcome, TxPool } from '@bcos-ts/protocol/ports'
+import { type EthereumChain, EthereumRules, FULL, KNOWN, type LeastGas } from './ethereum-rules.ts'
+import { dataBytesOf, refusalOfLength } from './length.ts'
 import { NonceWindow } from './nonce-window.ts'
-import { PADDED, PoolResult, TOO_MUCH_WORK } from './results.ts'
+import { PoolResult, TOO_MUCH_WORK } from './results.ts'
+import { type Queued, SenderQueues } from './sender-queues.ts'
 
 /** Not a valid nonce: C++ nodes use this value for a field that they cannot read. */
 const INVALID_NONCE = 'f'.repeat(64)
-/** More than all fields of a transaction but its data and extra data. */
-const OTHER_BYTES_MAX = 1024
 const SWEEP_PERIOD_MS = 3000
 /**
  * Maximum step between two readings of the clock. A larger one is a manual change, which must not expire transactions.
@@ -38,6 +40,8 @@ const SWEEP_PERIOD_MS = 3000
 const LEAP_MAX_MS = 60_000
 /** Number of transactions that a sweep checks. */
 const SWEEP_COUNT = 10_000
+/** Senders outside of a block whose counters are read after it. A delegation can raise them. */
+const OTHER_SENDERS = 256
 
 /** Options of the operator. Defaults are those of C++ nodes. */
 export interface TxPoolInit {
@@ -54,7 +58,7 @@ export interface TxPoolInit {
 /** What a pool needs to check transactions and to let them expire. */
 export interface TxPoolComponents {
   readonly suite: CryptoSuite
-  readonly chain: Pick<BlockStore, 'height' | 'nonces' | 'onCommit'>
+  readonly chain: Pick<BlockStore, 'height' | 'nonces' | 'onCommit'> & EthereumChain
   /** Clock for the expiry of transactions. */
   readonly clock: Clock
   readonly timers: Timers
@@ -64,12 +68,14 @@ export interface TxPoolComponents {
    * (`PoolResult.notInGroup`) or far behind (`PoolResult.syncing`).
    */
   readonly admission?: (transaction: Transaction) => ImportResult | undefined
+  /** With it, Ethereum transactions with too little gas are refused at once. */
+  readonly leastGas?: LeastGas | undefined
 }
 
 /** A pool that removes expired transactions from `start` to `stop`. It cannot be started again. */
 export type RunningTxPool = TxPool & Startable
 
-/** A pool that offers transactions for blocks in the order of their arrival. */
+/** A pool that offers transactions for blocks in the order of their arrival, and Ethereum's also in that of their nonces. */
 export function createTxPool(init: TxPoolInit, components: TxPoolComponents): RunningTxPool {
   return new FifoTxPool(init, components)
 }
@@ -80,6 +86,9 @@ interface Waiting {
   readonly arrivedMs: number
   readonly blockLimit: number
   readonly onOutcome: ((outcome: SubmissionOutcome) => void) | undefined
+  /** Only for an Ethereum transaction. */
+  readonly queued: Queued | undefined
+  readonly isHeartbeat: boolean
 }
 
 class FifoTxPool implements RunningTxPool {
@@ -94,6 +103,8 @@ class FifoTxPool implements RunningTxPool {
   /** In order of arrival. */
   readonly #waiting = new Map<HashText, Waiting>()
   readonly #byNonce = new Map<string, HashText>()
+  readonly #ethereum: EthereumRules
+  readonly #queues = new SenderQueues()
   /** Total size of their encodings. */
   readonly #memory = new ByteSlab()
   readonly #time: Clock
@@ -117,9 +128,13 @@ class FifoTxPool implements RunningTxPool {
     this.#time = new SteadyClock(components.clock, { leapMaxMs: LEAP_MAX_MS })
     this.#dropped = new LruMap(Math.max(1, this.#countMax))
     this.#used = new NonceWindow(components.chain)
+    this.#ethereum = new EthereumRules(components)
     this.#unsubscribe = components.chain.onCommit(({ block }) => {
-      const nonces = block.transactions.map(({ nonceText }) => nonceText)
-      this.#used.add(block.header.number, nonces)
+      const own = block.transactions.filter(({ ethereum }) => ethereum === undefined)
+      this.#used.add(
+        block.header.number,
+        own.map(({ nonceText }) => nonceText),
+      )
     })
   }
 
@@ -151,7 +166,11 @@ class FifoTxPool implements RunningTxPool {
   }
 
   size(): number {
-    return this.#waiting.size
+    return this.#waiting.size - this.#queues.gappedCount
+  }
+
+  nextNonce(account: Address): bigint {
+    return this.#queues.nextNonce(account, this.#ethereum.accountOf(account).nonce)
   }
 
   pending(limit: number = this.#waiting.size): readonly Transaction[] {
@@ -171,18 +190,20 @@ class FifoTxPool implements RunningTxPool {
     const chosen: Transaction[] = []
     let bytes = 0
     const stale: Waiting[] = []
+    const counters = new Map<Address, bigint>()
     const height = this.#components.chain.height()
     const nowMs = this.#time.nowMs()
     for (const waiting of this.#waiting.values()) {
       if (chosen.length >= limit) break
-      const { transaction } = waiting
+      const { queued } = waiting
       // Mined, and about to be removed.
-      if (this.#used.has(transaction.nonceText)) continue
+      if (queued === undefined && this.#used.has(waiting.transaction.nonceText)) continue
       if (this.#isStale(waiting, height, nowMs)) {
         stale.push(waiting)
         continue
       }
-      if (except.has(transaction.hashText)) continue
+      const transaction = queued ? this.#nextInPlaceOf(queued, counters) : waiting.transaction
+      if (transaction === undefined || except.has(transaction.hashText)) continue
       bytes += transaction.raw.length
       if (bytes > bytesMax && chosen.length > 0) break
       chosen.push(transaction)
@@ -192,31 +213,47 @@ class FifoTxPool implements RunningTxPool {
   }
 
   removeMined(block: Block, blockHash: Uint8Array): void {
+    const used = this.#updateQueues(block)
     for (const [index, transaction] of block.transactions.entries()) {
       const waiting = this.#waiting.get(transaction.hashText)
       if (waiting === undefined) {
-        this.#dropRival(transaction)
+        if (transaction.ethereum === undefined) this.#dropRival(transaction)
         continue
       }
-      this.#forget(waiting)
       const receipt = block.receipts[index]
       assert(receipt !== undefined, 'a committed block has a receipt for each transaction')
-      this.#tell(waiting, { type: 'mined', transaction, receipt, block, blockHash, index })
+      if (!isSkipped(transaction, receipt)) {
+        this.#forget(waiting)
+        this.#tell(waiting, { type: 'mined', transaction, receipt, block, blockHash, index })
+      } else if (receipt.status !== TransactionStatus.invalidNonce) {
+        // One with a wrong nonce waits for the gap before it, or is among the used ones.
+        this.#drop(waiting, { status: receipt.status, reason: 'Skipped' })
+      }
     }
+    for (const queued of used) this.#dropQueued(queued)
   }
 
   checkProposal(transactions: readonly Transaction[], anyGroup?: Transaction): string | undefined {
     const nonces = new Set<string>()
+    const counters = new Map<Address, bigint>()
     let bytes = 0
-    for (const transaction of transactions) {
-      const { hashText, nonceText } = transaction
-      const refusal =
-        refusalOfLength(transaction) ??
-        (nonces.has(nonceText) ? PoolResult.nonceUsed : undefined) ??
+    const refusalOf2x = (transaction: Transaction): ImportResult | undefined => {
+      const { nonceText } = transaction
+      if (nonces.has(nonceText)) return PoolResult.nonceUsed
+      nonces.add(nonceText)
+      return (
         this.#refusalOfAge(nonceText, Number(transaction.blockLimit)) ??
         (transaction === anyGroup ? undefined : this.#refusalOfGroup(transaction))
+      )
+    }
+    for (const transaction of transactions) {
+      const { hashText, ethereum } = transaction
+      const refusal =
+        refusalOfLength(transaction) ??
+        (ethereum === undefined
+          ? refusalOf2x(transaction)
+          : this.#ethereum.refusalInProposal(transaction, ethereum, counters))
       if (refusal !== undefined) return `transaction ${hashText}: ${refusal.reason}`
-      nonces.add(nonceText)
       bytes += dataBytesOf(transaction)
     }
     return bytes > PROPOSED_BYTES_MAX ? `its transactions have ${bytes} bytes` : undefined
@@ -249,24 +286,66 @@ class FifoTxPool implements RunningTxPool {
     from: NodeId | undefined,
     onOutcome: Waiting['onOutcome'],
   ): ImportResult {
-    const bytes = transaction.poolBytes
-    const blockLimit = Number(transaction.blockLimit)
-    const refusal = this.#refusal(transaction, bytes, blockLimit)
-    if (refusal !== undefined) return refusal
+    const { hashText, nonceText, ethereum, poolBytes: bytes } = transaction
+    const blockLimit = ethereum === undefined ? Number(transaction.blockLimit) : Infinity
+    const verdict = ethereum
+      ? this.#admit(transaction, ethereum, bytes)
+      : this.#refusal(transaction, bytes, blockLimit)
+    if (verdict !== undefined && 'status' in verdict) return verdict
     // Copies the bytes, so that the packet or request can be freed.
     transaction.detach(this.#memory)
-    const { hashText, nonceText } = transaction
     this.#waiting.set(hashText, {
       transaction,
       bytes,
       arrivedMs: this.#time.nowMs(),
       blockLimit,
       onOutcome,
+      queued: verdict,
+      isHeartbeat: isHeartbeat(transaction),
     })
-    this.#byNonce.set(nonceText, hashText)
     this.#bytes += bytes
+    if (verdict === undefined) this.#byNonce.set(nonceText, hashText)
+    else this.#enqueue(verdict)
     this.#added.emit({ transaction, from })
     return PoolResult.imported
+  }
+
+  #admit(transaction: Transaction, fields: EthereumFields, bytes: number): ImportResult | Queued {
+    const { hashText } = transaction
+    return (
+      refusalOfLength(transaction) ??
+      (this.#waiting.has(hashText) ? KNOWN : this.workRefusalOf(hashText)) ??
+      (this.#refusalOfRoom(bytes) && FULL) ??
+      this.#ethereum.admit(transaction, fields, this.#queues)
+    )
+  }
+
+  #enqueue(queued: Queued): void {
+    const leaving = this.#queues.add(queued, this.#ethereum.accountOf(queued.sender).nonce)
+    if (leaving !== undefined) this.#dropQueued(leaving)
+  }
+
+  /** The arrival of a transaction gives its sender a place, which the next nonce takes. */
+  #nextInPlaceOf(queued: Queued, counters: Map<Address, bigint>): Transaction | undefined {
+    if (this.#queues.isGapped(queued)) return undefined
+    const { sender } = queued
+    const nonce = counters.get(sender) ?? this.#ethereum.accountOf(sender).nonce
+    const next = this.#queues.get(sender, nonce)
+    counters.set(sender, next === undefined ? nonce : nonce + 1n)
+    return next?.transaction
+  }
+
+  /** Returns the transactions whose nonces are used after the block. */
+  #updateQueues({ transactions }: Block): readonly Queued[] {
+    if (this.#queues.isEmpty) return []
+    const senders = new Set(this.#queues.someSenders(OTHER_SENDERS))
+    for (const transaction of transactions) {
+      const sender = transaction.sender(this.#components.suite)
+      if (sender !== undefined && this.#queues.has(sender)) senders.add(sender)
+    }
+    return [...senders].flatMap((sender) =>
+      this.#queues.update(sender, this.#ethereum.accountOf(sender).nonce),
+    )
   }
 
   /**
@@ -305,13 +384,15 @@ class FifoTxPool implements RunningTxPool {
     return isSigned ? undefined : PoolResult.malformed
   }
 
-  #refusalOfGroup({ chainId, groupId }: Transaction): ImportResult | undefined {
-    if (chainId !== this.#chainId) return PoolResult.invalidChainId
-    return groupId === this.#groupId ? undefined : PoolResult.invalidGroupId
+  #refusalOfGroup(transaction: Transaction): ImportResult | undefined {
+    if (transaction.chainId !== this.#chainId) return PoolResult.invalidChainId
+    if (transaction.groupId !== this.#groupId) return PoolResult.invalidGroupId
+    return isHeartbeat(transaction) ? this.#ethereum.refusalOfHeartbeat(transaction) : undefined
   }
 
-  #isStale({ blockLimit, arrivedMs }: Waiting, height: number, nowMs: number): boolean {
-    return blockLimit <= height || nowMs > arrivedMs + this.#expirationMs
+  #isStale(waiting: Waiting, height: number, nowMs: number): boolean {
+    if (waiting.blockLimit <= height || nowMs > waiting.arrivedMs + this.#expirationMs) return true
+    return waiting.isHeartbeat && this.#refusalOfGroup(waiting.transaction) !== undefined
   }
 
   /** Checks a few pending transactions at a time, all of them in turn. */
@@ -328,7 +409,7 @@ class FifoTxPool implements RunningTxPool {
       }
       if (!this.#isStale(next.value, height, nowMs)) continue
       this.#drop(next.value)
-      dropped += 1
+      if (!next.value.isHeartbeat) dropped += 1
     }
     if (dropped > 0) this.#logger.info('expired transactions dropped', { dropped })
   }
@@ -340,16 +421,25 @@ class FifoTxPool implements RunningTxPool {
     if (waiting !== undefined) this.#drop(waiting)
   }
 
+  #dropQueued({ transaction }: Queued): void {
+    const waiting = this.#waiting.get(transaction.hashText)
+    if (waiting !== undefined) this.#drop(waiting)
+  }
+
   #drop(waiting: Waiting, reason?: ImportResult): void {
     this.#forget(waiting)
-    this.#dropped.set(waiting.transaction.hashText, reason ?? PoolResult.alreadyInChain)
+    // A wallet that sends an Ethereum transaction again produces the same bytes.
+    if (waiting.queued === undefined || reason === TOO_MUCH_WORK) {
+      this.#dropped.set(waiting.transaction.hashText, reason ?? PoolResult.alreadyInChain)
+    }
     const status = reason?.status ?? TransactionStatus.transactionRefused
     this.#tell(waiting, { type: 'dropped', status })
   }
 
-  #forget({ transaction, bytes }: Waiting): void {
+  #forget({ transaction, bytes, queued }: Waiting): void {
     this.#waiting.delete(transaction.hashText)
-    this.#byNonce.delete(transaction.nonceText)
+    if (queued === undefined) this.#byNonce.delete(transaction.nonceText)
+    else this.#queues.remove(queued)
     this.#bytes -= bytes
   }
 
@@ -362,16 +452,4 @@ class FifoTxPool implements RunningTxPool {
       this.#logger.error('receipt callback threw', { hash: hashText, reason: messageOf(error) })
     }
   }
-}
-
-/** Unsigned items can follow the signature, so copies of one transaction can have different lengths. */
-function refusalOfLength(transaction: Transaction): ImportResult | undefined {
-  const { length } = transaction.raw
-  if (length > TRANSACTION_BYTES_MAX) return PoolResult.tooLong
-  const isPadded = length > OTHER_BYTES_MAX && length - dataBytesOf(transaction) > OTHER_BYTES_MAX
-  return isPadded ? PADDED : undefined
-}
-
-function dataBytesOf({ poolBytes, raw }: Transaction): number {
-  return poolBytes - raw.length
 }

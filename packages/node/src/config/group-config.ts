@@ -11,6 +11,8 @@ export interface GroupConfig {
   readonly consensus: {
     readonly ttl: number
     readonly minBlockGenerationMs: number
+    /** Longest time without a block in a group with the extension `ethereum`. 0: no limit. */
+    readonly heartbeatMs?: number
     readonly hasDynamicBlockSize: boolean
     readonly blockSizeIncreaseRatio: number
     readonly hasTtlOptimization: boolean
@@ -203,6 +205,7 @@ function readSdkAllowList(ini: IniFile): readonly NodeId[] {
 function readConsensus(ini: IniFile, { savesTraffic }: VersionRules): GroupConfig['consensus'] {
   return {
     ttl: ini.integer('consensus.ttl', 2, { min: 0, max: 5 }),
+    heartbeatMs: 1000 * ini.integer('consensus.heartbeat_interval', 0, { min: 0, max: 86_400 }),
     // C++ nodes change values of a second and more to 999 ms (protocol/pbft §4).
     minBlockGenerationMs: Math.min(
       999,

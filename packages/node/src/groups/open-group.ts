@@ -19,6 +19,7 @@ import {
   type BlockCommitter,
   createGroup,
   createGroupClock,
+  createIdleBlocks,
   createSynchronizer,
   createTxPool,
   engineOf,
@@ -114,6 +115,9 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
       storage: { stop: () => stopAll(disk) },
       pool: ({ admission }) => createPool(base, admission),
       sync: (others) => createSync(base, others),
+      clients: ({ pool }) => [
+        createIdleBlocks({ ...components, ...init.config.consensus, groupId, chain: store, pool }),
+      ],
       consensus: (others) => {
         const engine = createConsensus(base, { ...others, votes })
         return votesFrom === 0

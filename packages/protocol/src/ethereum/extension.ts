@@ -4,8 +4,9 @@
  * @module
  */
 import { assert } from '@bcos-ts/common'
+import type { Block } from '../block.ts'
 import type { StateTables, TableDefinition } from '../ports/state-tables.ts'
-import type { Address } from '../primitives.ts'
+import type { Address, HashText } from '../primitives.ts'
 import type { Receipt } from '../receipt.ts'
 import { SystemTableName } from '../system-tables.ts'
 import type { Transaction } from '../transaction.ts'
@@ -69,6 +70,20 @@ export function isSkipped(
   { gasUsed }: Pick<Receipt, 'gasUsed'>,
 ): boolean {
   return transaction.ethereum !== undefined && gasUsed === 0n
+}
+
+/** Hashes and positions of the transactions of a block that were not skipped. The index by hash lists them. */
+export function settledTransactions({
+  transactions,
+  receipts,
+}: Block): (readonly [hash: HashText, index: number])[] {
+  const settled: (readonly [HashText, number])[] = []
+  transactions.forEach((transaction, index) => {
+    const receipt = receipts[index]
+    if (receipt === undefined || !isSkipped(transaction, receipt))
+      settled.push([transaction.hashText, index])
+  })
+  return settled
 }
 
 /** Whether a transaction has the form of a heartbeat. Only in a group with the extension is it one. */

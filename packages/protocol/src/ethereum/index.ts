@@ -12,6 +12,7 @@ export {
   HEARTBEAT_ADDRESS,
   isHeartbeat,
   isSkipped,
+  settledTransactions,
   TOTAL_SUPPLY_KEY,
 } from './extension.ts'
 export type { AccessListEntry, Authorization, EthereumFields } from './transaction-fields.ts'

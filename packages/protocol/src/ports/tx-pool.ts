@@ -30,6 +30,7 @@ export interface TxPool {
   import(transaction: Transaction, from: NodeId): ImportResult
   has(hash: HashText): boolean
   get(hash: HashText): Transaction | undefined
+  /** Without Ethereum transactions that wait for an earlier nonce. */
   size(): number
   /** The nonce for the next Ethereum transaction of an account: its counter, and those that wait without a gap. */
   nextNonce?(account: Address): bigint

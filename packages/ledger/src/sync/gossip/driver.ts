@@ -21,7 +21,7 @@ import {
   type Transaction,
   TransactionStatus,
 } from '@bcos-ts/protocol'
-import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
+import { decodeAnyTransaction, settledTransactions } from '@bcos-ts/protocol/ethereum'
 import type { BlockStore, TxPool } from '@bcos-ts/protocol/ports'
 import type { EventWithout } from '../event.ts'
 import { type GroupView, isMember, type Moment } from '../group-view.ts'
@@ -86,7 +86,7 @@ export interface GossipHost {
   /** Verifies signatures on other cores. Without it, this thread does. */
   readonly signatures?: SignatureBatches | undefined
   readonly pool: Pick<TxPool, 'has' | 'get' | 'import' | 'pending' | 'onAdded'> &
-    Partial<Pick<TxPool, 'size'>>
+    Partial<Pick<TxPool, 'size' | 'nextNonce'>>
   readonly chain: Pick<BlockStore, 'height' | 'onCommit'>
   readonly clock: Clock
   readonly timers: Timers
@@ -158,10 +158,8 @@ export class GossipDriver {
       }),
       chain.onCommit(({ block }) => {
         this.#holders.committed(block.transactions.map(({ hashText }) => hashText))
-        for (const transaction of block.transactions) {
-          transaction.takeSigner()
-          this.#settled.add(transaction.hashText)
-        }
+        for (const transaction of block.transactions) transaction.takeSigner()
+        for (const [hash] of settledTransactions(block)) this.#settled.add(hash)
       }),
     ]
   }
@@ -320,13 +318,22 @@ export class GossipDriver {
     for (const transaction of transactions) {
       const { status } = this.#host.pool.import(transaction, from)
       if (status === 0) hashes.push(transaction.hashText)
-      else if (!PASSING.has(status)) this.#settled.add(transaction.hashText)
+      // Balances, nonces and prices change, so no refusal of an Ethereum transaction is permanent.
+      else if (!PASSING.has(status) && !transaction.ethereum)
+        this.#settled.add(transaction.hashText)
     }
     this.#submit({ type: 'imported', hashes, holders, isBacklog })
   }
 
   #remind(): void {
-    const first = this.#host.pool.pending(ROUND_MAX).map(({ hashText }) => hashText)
+    const { pool, suite } = this.#host
+    // Nodes would renew for each other a transaction that waits for a missing nonce, and it would never expire.
+    const isSealable = (one: Transaction): boolean =>
+      !one.ethereum || one.nonce < (pool.nextNonce?.(one.sender(suite) ?? '') ?? 0n)
+    const first = pool
+      .pending(ROUND_MAX)
+      .filter(isSealable)
+      .map(({ hashText }) => hashText)
     const hashes = first.filter((hash) => this.#waiting.has(hash))
     this.#waiting = new Set(first)
     if (hashes.length > 0) this.#submit({ type: 'waiting', hashes })

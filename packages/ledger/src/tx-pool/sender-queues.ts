@@ -1,0 +1,142 @@
+/**
+ * The waiting Ethereum transactions of each sender, by nonce (protocol/ethereum §3).
+ * @module
+ */
+import type { Address, Transaction } from '@bcos-ts/protocol'
+
+/** Transactions of one sender that may wait after a gap. */
+export const GAPPED_PER_SENDER_MAX = 64
+/** The same for all senders. Accounts are free, so these must not fill the pool. */
+const GAPPED_MAX = 8192
+
+/** A waiting transaction. */
+export interface Queued {
+  readonly transaction: Transaction
+  readonly sender: Address
+  /** The most that it takes from the balance of its sender. */
+  readonly cost: bigint
+}
+
+interface Queue {
+  readonly byNonce: Map<bigint, Queued>
+  /** The counter of the account at the last update. */
+  first: bigint
+  /** The first nonce from there on that no transaction has. */
+  next: bigint
+  cost: bigint
+}
+
+export class SenderQueues {
+  readonly #queues = new Map<Address, Queue>()
+  /** Transactions after a gap, the oldest first. */
+  readonly #gapped = new Set<Queued>()
+  #turn: Iterator<Address> | undefined
+
+  get isEmpty(): boolean {
+    return this.#queues.size === 0
+  }
+
+  get gappedCount(): number {
+    return this.#gapped.size
+  }
+
+  has(sender: Address): boolean {
+    return this.#queues.has(sender)
+  }
+
+  get(sender: Address, nonce: bigint): Queued | undefined {
+    return this.#queues.get(sender)?.byNonce.get(nonce)
+  }
+
+  isGapped(queued: Queued): boolean {
+    return this.#gapped.has(queued)
+  }
+
+  costOf(sender: Address): bigint {
+    return this.#queues.get(sender)?.cost ?? 0n
+  }
+
+  /** The first free nonce of an account with this counter. */
+  nextNonce(sender: Address, counter: bigint): bigint {
+    const queue = this.#queues.get(sender)
+    if (queue === undefined) return counter
+    let next = queue.next > counter ? queue.next : counter
+    while (queue.byNonce.has(next)) next += 1n
+    return next
+  }
+
+  hasRoomAfterGap(sender: Address): boolean {
+    const queue = this.#queues.get(sender)
+    if (queue === undefined) return true
+    return queue.byNonce.size - Number(queue.next - queue.first) < GAPPED_PER_SENDER_MAX
+  }
+
+  /** Takes the place of a transaction with the same nonce. Returns the one that must leave the pool for it, if any. */
+  add(queued: Queued, counter: bigint): Queued | undefined {
+    const { sender, transaction, cost } = queued
+    const { nonce } = transaction
+    let queue = this.#queues.get(sender)
+    if (queue === undefined) {
+      queue = { byNonce: new Map(), first: counter, next: counter, cost: 0n }
+      this.#queues.set(sender, queue)
+    }
+    const replaced = queue.byNonce.get(nonce)
+    queue.byNonce.set(nonce, queued)
+    queue.cost += cost - (replaced?.cost ?? 0n)
+    if (replaced !== undefined) this.#gapped.delete(replaced)
+    if (nonce > queue.next) this.#gapped.add(queued)
+    else this.#closeGap(queue)
+    return replaced ?? (this.#gapped.size > GAPPED_MAX ? first(this.#gapped) : undefined)
+  }
+
+  /** Later transactions of the sender are then after a gap. */
+  remove(queued: Queued): void {
+    const { sender, transaction, cost } = queued
+    const { nonce } = transaction
+    const queue = this.#queues.get(sender)
+    if (queue?.byNonce.get(nonce) !== queued) return
+    queue.byNonce.delete(nonce)
+    queue.cost -= cost
+    this.#gapped.delete(queued)
+    if (queue.byNonce.size === 0) this.#queues.delete(sender)
+    if (nonce < queue.first) return
+    for (; queue.next > nonce; queue.next -= 1n) {
+      const later = queue.byNonce.get(queue.next - 1n)
+      if (later !== undefined) this.#gapped.add(later)
+    }
+  }
+
+  /** Notes the counter after a block. Returns the transactions whose nonces are used, which must be removed. */
+  update(sender: Address, counter: bigint): readonly Queued[] {
+    const queue = this.#queues.get(sender)
+    if (queue === undefined || counter <= queue.first) return []
+    const used = [...queue.byNonce].flatMap(([nonce, queued]) => (nonce < counter ? queued : []))
+    queue.first = counter
+    if (queue.next < counter) queue.next = counter
+    this.#closeGap(queue)
+    return used
+  }
+
+  /** Some senders, all of them in turn. */
+  someSenders(count: number): readonly Address[] {
+    const senders: Address[] = []
+    while (senders.length < Math.min(count, this.#queues.size)) {
+      const next = (this.#turn ??= this.#queues.keys()).next()
+      if (next.done === true) this.#turn = undefined
+      else senders.push(next.value)
+    }
+    return senders
+  }
+
+  #closeGap(queue: Queue): void {
+    for (; ; queue.next += 1n) {
+      const queued = queue.byNonce.get(queue.next)
+      if (queued === undefined) return
+      this.#gapped.delete(queued)
+    }
+  }
+}
+
+function first<T>([one]: Iterable<T>): T | undefined {
+  return one
+}
