@@ -80,6 +80,7 @@ export { type Moved, moveGroup, type MoveInit } from './move/move-group.ts'
 export { type StorageChoice, withStorage } from './move/storage-keys.ts'
 export type { Difference, DifferenceKind, FieldDifference } from './replay/compare.ts'
 export { executeAgain, type ExecuteAgainInit } from './replay/execute-again.ts'
+export { type ChangedResult, previewEthereum } from './replay/preview-ethereum.ts'
 export { openRecordings, type Recording } from './replay/recording.ts'
 export {
   type ReplayChain,

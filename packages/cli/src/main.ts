@@ -39,6 +39,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, LoadCommand>>>> = 
   'Work with other organisations and chains:': {
     alliance: async () => (await import('./commands/alliance.ts')).addAlliance,
     group: async () => (await import('./commands/group.ts')).addGroup,
+    extension: async () => (await import('./commands/extension.ts')).addExtension,
     relay: async () => (await import('./commands/relay.ts')).addRelay,
   },
   'Manage keys and certificates:': {

@@ -101,6 +101,17 @@ export function genesisMark(genesis: GenesisParameters): string {
   ].join('-')
 }
 
+/** Two settings of the genesis that no row has, from the text of {@link genesisMark}. */
+export function settingsInMark(mark: string): {
+  isFreeStorage: boolean
+  hasHiddenTransfers: boolean
+} {
+  return {
+    isFreeStorage: mark.includes(`-storage-${FREE_STORAGE_FLAG}-`),
+    hasHiddenTransfers: mark.includes('-hidden_transfers'),
+  }
+}
+
 function ethereumMark({ chainId, balances }: EthereumGenesis): readonly (number | string)[] {
   return [chainId, balances.map(([account, balance]) => `${account}:${balance},`).join('')]
 }

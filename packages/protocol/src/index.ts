@@ -69,7 +69,21 @@ export {
   genesisMark,
   genesisMembers,
   type GenesisParameters,
+  settingsInMark,
 } from './genesis.ts'
+export {
+  decodeExtensionProposal,
+  ENABLE_EXTENSION,
+  encodeExtensionProposal,
+  EXTENSION_KEYS,
+  extensionDigest,
+  type ExtensionName,
+  type ExtensionProposal,
+  type ExtensionTerms,
+  hasExtension,
+  isExtensionName,
+  obstacleToExtension,
+} from './extensions.ts'
 export { hashTextsOf } from './hash-each.ts'
 export { GroupCode } from './group-codes.ts'
 export {

@@ -25,6 +25,7 @@ export {
 export { runAgent } from './alliance/run-agent.ts'
 export { buildChain, type ChainPlan, type PlannedNode } from './build-chain/build-chain.ts'
 export { describeCertificate, describeChain } from './build-chain/describe-certificate.ts'
+export { parseEthereum } from './build-chain/ethereum.ts'
 export { readGivenAuthority } from './build-chain/given-authority.ts'
 export {
   type HostShare,

@@ -12,3 +12,4 @@ export {
   FOLDER_DEFAULT,
   readSettings,
 } from './alliance/settings.ts'
+export { urlOfNode } from './url-of-node.ts'

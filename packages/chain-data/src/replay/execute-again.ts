@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { compareText, equalBytes, startAll, stopAll } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { CorruptChainError, openBlockStore } from '@bcos-ts/ledger'
-import type { VersionRules } from '@bcos-ts/protocol'
+import type { Block, VersionRules } from '@bcos-ts/protocol'
 import type {
   BlockExecutor,
   BlockStore,
@@ -33,6 +33,8 @@ export interface ExecuteAgainInit {
   readonly openChain: (
     storage: TableStorage,
   ) => Promise<{ readonly store: BlockStore; readonly executor: BlockExecutor }>
+  /** Receives each executed block with the state before it. */
+  readonly beforeCommit?: (block: Block, storage: TableStorage) => Promise<void>
   /** Called after each block. */
   readonly progress?: (block: number) => void
 }
@@ -58,6 +60,7 @@ export async function executeAgain(init: ExecuteAgainInit): Promise<void> {
       if (!equalBytes(executed.hash, chain.hashOf(number)!)) {
         throw new CorruptChainError(`block ${number}: its execution has another result`)
       }
+      await init.beforeCommit?.(executed.block, own)
       await store.commit(executed, block.signatures)
       init.progress?.(number)
     }

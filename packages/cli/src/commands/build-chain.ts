@@ -6,6 +6,7 @@ import {
   type ChainPlan,
   endpointText,
   type HostShare,
+  parseEthereum,
   parseHostFile,
   parseHostList,
   parsePorts,
@@ -23,10 +24,12 @@ import {
 } from '@bcos-ts/shell'
 import { MAIN_FILE } from '../main-file.ts'
 import type { CommandContext } from './context.ts'
-import { daysOf } from './options.ts'
+import { append, daysOf } from './options.ts'
 
 /** Flags from the command line. Letters are those of `build_chain.sh`. */
 interface BuildChainFlags {
+  readonly ethereum?: string
+  readonly balance?: readonly string[]
   readonly hosts?: string
   readonly hostsFile?: string
   readonly supportedVersion?: string
@@ -93,6 +96,8 @@ export function addBuildChain({ program, terminal, clock }: CommandContext): voi
     .option('-S, --statistics', 'write statistics about network and gas')
     .option('-F, --buffered-log', 'do not flush the log after each line')
     .option('-E, --free-storage', 'low gas prices for storage')
+    .option('--ethereum <chain id>', "Ethereum's transactions and rules; not with C++ nodes")
+    .option('--balance <account:amount>', 'with --ethereum: a first balance, in 10^18 wei', append)
     .option('-N, --without-agencies', 'the chain CA signs the node certificates')
     .option('-Z, --copy-sdk', 'also copy the SDK files to each node folder')
     .option('-d, --docker', 'the nodes run in containers, with a Compose file for each host')
@@ -141,6 +146,7 @@ async function chainOptions(
     ...(listenIp !== undefined && { listenAddress: listenIp }),
     ...(chainCa !== undefined && { chainCa }),
     ...(guomiChainCa !== undefined && { guomiChainCa }),
+    ...parseEthereum(flags),
     ...switches(flags),
   }
 }

@@ -2,9 +2,9 @@
  * Requests information from a running node over JSON-RPC.
  * @module
  */
-import { endpointOf } from '@bcos-ts/alliance'
 import { isBcosError, parseJsonText, recordOf } from '@bcos-ts/common'
 import type { NodeFiles } from '@bcos-ts/node'
+import { urlOfNode } from '@bcos-ts/provision/organisation'
 import { httpTransport } from '@bcos-ts/sdk'
 import { ProbeFailedError } from '@bcos-ts/shell'
 
@@ -28,13 +28,6 @@ export interface RunningNodeView {
   readonly nodeId: string
   readonly peers: readonly Peer[]
   readonly ask: Ask
-}
-
-/** Address of the node's JSON-RPC port, from this machine. */
-export function urlOfNode({ config }: NodeFiles): string {
-  const { host, port } = config.rpc.http
-  const address = host === '0.0.0.0' ? '127.0.0.1' : host === '::' ? '::1' : host
-  return `http://${endpointOf({ host: address, port })}`
 }
 
 /** The node at the configured JSON-RPC port, if one answers. */

@@ -4,9 +4,10 @@ import { backupStream, downloadBackup, readData } from '@bcos-ts/chain-data'
 import { toHex } from '@bcos-ts/common'
 import { openBlockStore } from '@bcos-ts/ledger'
 import { archiveOf, type NodeFolder } from '@bcos-ts/node'
+import { urlOfNode } from '@bcos-ts/provision/organisation'
 import { ProbeFailedError } from '@bcos-ts/shell'
 import { archivedStorage } from '@bcos-ts/storage-crud/archive'
-import { textOf, urlOfNode, viewRunningNode } from '../doctor/node-rpc.ts'
+import { textOf, viewRunningNode } from '../doctor/node-rpc.ts'
 
 const NO_SUCH_BLOCK = -40_004
 

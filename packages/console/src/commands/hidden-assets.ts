@@ -39,8 +39,7 @@ const BLOCKS: readonly Parameter[] = [
   { name: 'toBlock', kind: 'number', help: 'last block', isOptional: true },
 ]
 const THEME = 'hidden assets'
-const NEEDS =
-  'Only groups have hidden assets whose genesis contains hidden_transfers=true in the section [extensions].'
+const NEEDS = 'Only groups with the extension hidden_transfers have hidden assets.'
 
 const ALL_NODES =
   'Update all nodes of the group first: a node of an older release would compute other results.'
@@ -57,7 +56,7 @@ async function contract(session: Session, reader?: SigningAccount): Promise<Nati
   if (answer.status === 0) return new NativeContract({ client, account }, HIDDEN_ASSET_ADDRESS)
   throw new ConsoleStateError(
     `group ${session.groupId}`,
-    'its genesis does not contain hidden_transfers=true in the section [extensions]; this can only be chosen for a new group',
+    'its genesis does not contain hidden_transfers=true in the section [extensions]; a running group votes on it with "bcos-ts extension"',
   )
 }
 

@@ -2,7 +2,7 @@
  * Who may send transactions to a closed group, and how a running group becomes one (protocol/closed-groups §3, §6).
  * @module
  */
-import { equalBytes, fromHex, isHex } from '@bcos-ts/common'
+import { equalBytes, fromHex } from '@bcos-ts/common'
 import {
   type Address,
   CLOSED_GROUP_KEY,
@@ -11,20 +11,18 @@ import {
   decodeClosedGroup,
   DEFAULT_RULES,
   GROUP_MEMBERS_ADDRESS,
-  SystemTableName as Name,
   ZERO_ADDRESS,
 } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import type { GroupGate, NativeContext } from '@bcos-ts/protocol/ports'
-import { NODE_KEY, NodeType } from '../contracts/consensus.ts'
 import { committedConfig, ConfigKey } from '../contracts/system-config.ts'
+import { enableExtension, genesisOf, hasTheSealers } from '../extension-vote.ts'
 import { readArgument } from '../framework/decode-arguments.ts'
 import { argumentBytes, SELECTOR_BYTES } from '../framework/dispatch.ts'
 import { ADMINISTRATIVE } from './administration.ts'
 import { accountKey, readValue, rightsIn, writeGroup } from './stored.ts'
 
 const WORD = 32
-const NODE_ID_BYTES = 64
 
 /**
  * Decides by the state before the block, which is the same in every lane. It opens no table of an open group, because that
@@ -67,6 +65,7 @@ export class Gate implements GroupGate {
   }
 
   close(input: Uint8Array): boolean {
+    if (enableExtension(this.#context, input)) return true
     const group = this.isClosed ? undefined : this.#signedGroup(input)
     const { tables } = this.#context
     // An earlier transaction of this block may have closed it.
@@ -95,24 +94,15 @@ export class Gate implements GroupGate {
     const signatures = readArgument('bytes', argumentBytes(input), WORD)
     if (group === undefined || !(signatures instanceof Uint8Array)) return undefined
     const signers = group.members.flatMap(({ role, nodeId }) => (role === 'observer' ? [] : nodeId))
-    if (signers.toSorted().join() !== this.#sealers().toSorted().join()) return undefined
+    if (!hasTheSealers(tables, group)) return undefined
     const size = suite.signatureBytes
     if (signatures.length !== size * signers.length) return undefined
-    const [first] = tables.committedRows(Name.numberToHash, '0')
-    const digest = closingDigest(first?.fields.get('value') ?? '', group, suite)
+    const digest = closingDigest(genesisOf(tables), group, suite)
     const isSigned = signers.every((nodeId, index) => {
       const signature = signatures.slice(size * index, size * (index + 1))
       const key = suite.isWellFormed(signature) ? suite.recover(signature, digest) : undefined
       return key !== undefined && equalBytes(key, fromHex(nodeId))
     })
     return isSigned ? group : undefined
-  }
-
-  #sealers(): readonly string[] {
-    return this.#context.tables
-      .committedRows(Name.consensus, NODE_KEY)
-      .filter(({ isRemoved, fields }) => !isRemoved && fields.get('type') === NodeType.sealer)
-      .map(({ fields }) => fields.get('node_id') ?? '')
-      .filter((nodeId) => isHex(nodeId, NODE_ID_BYTES))
   }
 }

@@ -4,7 +4,7 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import { ResultCode, SystemTableName } from '@bcos-ts/protocol'
+import { type Address, ResultCode, SystemTableName } from '@bcos-ts/protocol'
 import type { Entry, StateTables, Table, TableDefinition } from '@bcos-ts/protocol/ports'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { accessTable, isCommitteeMember, prefixed } from './access-rows.ts'
@@ -134,6 +134,24 @@ function castVote({ tables, origin, blockNumber }: NativeFrame, { key, value }: 
   const expired = tables.newCondition()
   expired.le('block_limit', String(parent))
   table.remove(key, { condition: expired, writer: undefined })
+}
+
+/** The weights and the threshold before this block. It opens no table. */
+export function committedCommittee(tables: StateTables): {
+  readonly weights: ReadonlyMap<Address, number>
+  readonly threshold: number
+} {
+  const read = (table: string, key: ByteText, field: string): ByteText[] =>
+    tables
+      .committedRows(table, key)
+      .flatMap((row) => (row.isRemoved ? [] : (row.fields.get(field) ?? '')))
+  const value = (key: ByteText): ByteText | undefined => read(DEFINITION.name, key, 'value')[0]
+  const members = read(SystemTableName.tableAccess, SystemTableName.tableAccess, 'address')
+  const weights = members.map((member) => {
+    const weight = Number(value(weightKey(member)) ?? FIRST_WEIGHT)
+    return [member.toLowerCase().replace(/^0x/, ''), weight] as const
+  })
+  return { weights: new Map(weights), threshold: Number(value(THRESHOLD_KEY) ?? DEFAULT_THRESHOLD) }
 }
 
 /** Members added in this block count already. Votes of former members have no weight. */

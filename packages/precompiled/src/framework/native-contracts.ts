@@ -1,7 +1,8 @@
-import { type Address, DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
+import { type Address, type VersionRules } from '@bcos-ts/protocol'
 import type { NativeContext, NativeContracts, NativeSession } from '@bcos-ts/protocol/ports'
 import { Gate } from '../closed-group/gate.ts'
 import { InvalidDeclarationError } from '../errors.ts'
+import { rulesInForce } from '../extension-vote.ts'
 import { nativeAddress } from './address.ts'
 import type { NativeContract } from './declaration.ts'
 import { Dispatcher } from './dispatch.ts'
@@ -40,7 +41,7 @@ export function createNativeContracts(init: NativeContractsInit): NativeContract
         dispatcher = new Dispatcher(context.suite, byAddress.values())
         dispatchers.set(context.suite, dispatcher)
       }
-      const { rules = DEFAULT_RULES } = context
+      const rules = rulesInForce(context)
       let contracts = byRules.get(rules)
       if (contracts === undefined) {
         contracts = withoutLater(byAddress, rules, init.extensions ?? [])

@@ -57,8 +57,8 @@ export interface GroupGate {
   /** Whether transactions to this address are votes or registrations, which work without account gas. */
   isAdministrative(to: Address | undefined): boolean
   /**
-   * Closes the group from the next block on, if these call data have the signatures of all its sealers. Otherwise it
-   * returns `false` and leaves no trace.
+   * Closes the group, or switches another extension on, from the next block on, if these call data have the signatures
+   * that it needs (protocol/extensions). Otherwise it returns `false` and leaves no trace.
    */
   close(input: Uint8Array): boolean
 }

@@ -6,6 +6,7 @@ import { genesisText } from '@bcos-ts/node'
 import { type Authorities, makeAuthorities, makeCredentials } from './authorities.ts'
 import { authorityFiles, channelAuthorityFiles, opensslFiles } from './authority-files.ts'
 import { COMPOSE_FILE, composeText } from './containers.ts'
+import { ethereumSection } from './ethereum.ts'
 import { type Credentials, nodeFiles, nodeIdOf, sdkFiles } from './node-files.ts'
 import { nodeIni } from './node-ini.ts'
 import { type ChainOptions, type ChainSettings, chainSettings } from './options.ts'
@@ -129,7 +130,7 @@ function memberFiles(
       timestamp: BigInt(settings.nowMs),
       isFreeStorage: settings.isFreeStorage,
     })
-    return [groupId, text]
+    return [groupId, text + ethereumSection(settings.ethereum, groupId)]
   })
   const all = members.map((member) => member.place)
   const contents = {

@@ -4,7 +4,9 @@ import type { Authority, Certificate } from '@bcos-ts/crypto/certificate'
 import { generateRsaKey, type RsaKey } from '@bcos-ts/crypto/node'
 import type { StorageType } from '@bcos-ts/node'
 import { type ConsensusType, SUPPORTED_VERSION_DEFAULT, versionRules } from '@bcos-ts/protocol'
+import type { EthereumGenesis } from '@bcos-ts/protocol/ethereum'
 import { UsageError } from '@bcos-ts/shell'
+import { assertFitsEthereum } from './ethereum.ts'
 import type { HostShare, Ports } from './host-list.ts'
 
 /** An existing chain CA. `root` is its issuer when it is an intermediate CA. */
@@ -66,6 +68,8 @@ export interface ChainOptions {
   /** @default true */
   readonly isLogFlushed?: boolean
   readonly isFreeStorage?: boolean
+  /** Switches the extension `ethereum` on. The chain id is that of group 1, and counts up with the group id. */
+  readonly ethereum?: EthereumGenesis
   /** @default 'rocksdb' */
   readonly storage?: StorageType
   /** Copies the SDK's files into each node folder. */
@@ -81,7 +85,7 @@ export interface ChainOptions {
 /** {@link ChainOptions} with all defaults. */
 export type ChainSettings = Required<Omit<ChainOptions, Optional>> & Pick<ChainOptions, Optional>
 
-type Optional = 'chainCa' | 'guomiChainCa' | 'listenAddress'
+type Optional = 'chainCa' | 'guomiChainCa' | 'listenAddress' | 'ethereum'
 
 const DEFAULTS = {
   ports: { p2p: 30_300, channel: 20_200, rpc: 8545 },
@@ -121,6 +125,7 @@ export function chainSettings(options: ChainOptions): ChainSettings {
   if (!settings.isGuomi && settings.guomiChainCa !== undefined) {
     throw new UsageError('-K', 'an SM authority needs an SM chain: give -g too')
   }
+  if (settings.ethereum !== undefined) assertFitsEthereum(settings)
   const v6 = settings.hosts.find(({ host }) => host.includes(':'))
   if (v6 !== undefined && !settings.isIpv6) {
     throw new UsageError(v6.host, 'nodes listen on IPv6 addresses only with -6')

@@ -5,6 +5,7 @@
 import type { Method, MethodTable } from '../method.ts'
 import * as chain from './chain.ts'
 import * as execution from './execution.ts'
+import { getExtensions } from './extensions.ts'
 import * as groups from './groups.ts'
 import * as node from './node.ts'
 import * as peers from './peers.ts'
@@ -29,6 +30,7 @@ const OF_A_GROUP: Readonly<Record<string, Method>> = {
   getConsensusStatus: status.getConsensusStatus,
   getEpochSealersList: chain.getEpochSealersList,
   getExecutionDifference: status.getExecutionDifference,
+  getExtensions,
   getGroupPeers: chain.getGroupPeers,
   getObserverList: chain.getObserverList,
   getPbftView: status.getPbftView,

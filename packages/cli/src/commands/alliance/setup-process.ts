@@ -3,9 +3,8 @@ import { existsSync } from 'node:fs'
 import type { AllianceView } from '@bcos-ts/alliance'
 import { messageOf } from '@bcos-ts/common'
 import { readNodeFiles } from '@bcos-ts/node'
-import { connectAgent, filesOf } from '@bcos-ts/provision/organisation'
+import { connectAgent, filesOf, urlOfNode } from '@bcos-ts/provision/organisation'
 import type { Setup, SetupRequest, SetupState } from '@bcos-ts/web'
-import { urlOfNode } from '../../doctor/node-rpc.ts'
 import { MAIN_FILE } from '../../main-file.ts'
 
 const FAILURE = /^error: (.*?)(?: \([A-Z_]+\))?$/m

@@ -1,0 +1,92 @@
+import { previewEthereum } from '@bcos-ts/chain-data'
+import { executionOf } from '@bcos-ts/node'
+import {
+  applyProposal,
+  assertFitsEthereum,
+  proposeExtension,
+  type ProposeOptions,
+  signProposal,
+  type VoteOptions,
+} from '@bcos-ts/provision/extension'
+import { EXIT_FAILURE, EXIT_OK, wholeNumber } from '@bcos-ts/shell'
+import { openRows } from '../node-data/open-rows.ts'
+import type { CommandContext } from './context.ts'
+import { append } from './options.ts'
+
+const RPC = ['--rpc <url>', 'JSON-RPC of a node', 'http://127.0.0.1:8545'] as const
+const PASSWORD = ['--password-file <file>', 'password of the account'] as const
+
+export function addExtension(context: CommandContext): void {
+  const { program, terminal, action } = context
+  const extension = program.command('extension')
+  extension.description('switch ethereum, hidden_transfers or closed_group on in a running group')
+  extension
+    .command('propose <extension>')
+    .description('write the file that all nodes and the committee sign')
+    .option('-o, --output <file>', 'file to create', 'proposal.json')
+    .option('-g, --group <id>', 'group', '1')
+    .option('--chain-id <number>', 'for ethereum: an id that no other chain has')
+    .option('--member <account:node id>', 'for closed_group: once for each node', append)
+    .option('--first-block <number>', 'first block that may contain it (default: the next)')
+    .option('--last-block <number>', 'last block that may contain it (default: 100000 later)')
+    .option(...RPC)
+    .action(async (name: string, options: ProposeOptions) => {
+      await proposeExtension(name, options)
+      terminal.print(`Made ${options.output}. Next: bcos-ts extension sign`)
+    })
+  extension
+    .command('sign <file>')
+    .description('add the signature of a running node, or of a member of the committee')
+    .option('--node <folder>', 'folder of the node')
+    .option('--account <file>', 'key of the member')
+    .option(...PASSWORD)
+    .option(...RPC)
+    .action((file: string, options: VoteOptions) => signProposal(file, options, terminal))
+  addPreview({ ...context, program: extension })
+  for (const isSent of [false, true]) {
+    const command = extension.command(`${isSent ? 'apply' : 'status'} <files...>`).option(...RPC)
+    if (isSent) command.option('--account <file>', 'sender, in a closed group').option(...PASSWORD)
+    command.description(`${isSent ? 'send' : 'show'} the signatures in these copies of a proposal`)
+    command.action(
+      action(async (files: readonly string[], options: VoteOptions) =>
+        (await applyProposal(files, { ...options, isSent }, terminal)) ? EXIT_OK : EXIT_FAILURE,
+      ),
+    )
+  }
+}
+
+function addPreview({ program: extension, terminal }: CommandContext): void {
+  extension
+    .command('preview <folder>')
+    .description('list the recent transactions of a node that ethereum would have changed')
+    .option('-g, --group <id>', 'group', '1')
+    .option('--blocks <number>', 'how many of the latest blocks', '1000')
+    .action(
+      async (folder: string, options: { readonly group: string; readonly blocks: string }) => {
+        const blocks = wholeNumber('--blocks', options.blocks)
+        const rows = await openRows('verify', folder, options)
+        assertFitsEthereum({
+          ...rows.genesis,
+          isGuomi: rows.suite.name === 'guomi',
+          supportedVersion: rows.rules.supported,
+        })
+        const { height } = rows.header
+        const firstBlock = Math.max(1, height - blocks + 1)
+        const progress = (block: number): void => {
+          if (block % 1000 === 0) terminal.status(`${block} of ${height} blocks executed`)
+        }
+        const execution = await executionOf(rows.node, rows.groupId)
+        const changed = await previewEthereum({
+          ...rows,
+          ...execution,
+          height,
+          firstBlock,
+          progress,
+        })
+        terminal.clearStatus()
+        for (const { block, hash, change } of changed)
+          terminal.print(`${block} 0x${hash}: ${change}`)
+        terminal.print(`${changed.length} results differ in blocks ${firstBlock} to ${height}`)
+      },
+    )
+}

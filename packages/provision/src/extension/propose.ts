@@ -1,0 +1,121 @@
+/**
+ * Writes the proposal of an extension, after a node has confirmed that its group can have it.
+ * @module
+ */
+import { bareHex, isBcosError, recordOf } from '@bcos-ts/common'
+import {
+  decodeExtensionProposal,
+  encodeClosedGroup,
+  encodeExtensionProposal,
+  EXTENSION_KEYS,
+  type ExtensionName,
+  GROUP_ID_MAX,
+  type GroupMember,
+  isExtensionName,
+  ZERO_ADDRESS,
+} from '@bcos-ts/protocol'
+import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/ethereum'
+import { Client, httpTransport } from '@bcos-ts/sdk'
+import { ProbeFailedError, UsageError, wholeNumber, writeNew } from '@bcos-ts/shell'
+import { proposalJson, type SignedProposal } from './proposal-file.ts'
+
+/** Signatures cannot be withdrawn, so a proposal lapses. */
+const BLOCKS_DEFAULT = 100_000
+const BLOCKS = { min: 1, max: 10 ** 15 - 1 }
+
+/** The options of `bcos-ts extension propose`, as typed. */
+export interface ProposeOptions {
+  readonly output: string
+  readonly rpc: string
+  readonly group: string
+  readonly chainId?: string
+  /** `ACCOUNT:NODE ID`. */
+  readonly member?: readonly string[]
+  readonly firstBlock?: string
+  readonly lastBlock?: string
+}
+
+/** Throws `CLI_USAGE`, `CLI_OUTPUT_EXISTS`, and `CLI_PROBE_FAILED` when the group cannot have the extension. */
+export async function proposeExtension(
+  typedName: string,
+  options: ProposeOptions,
+): Promise<SignedProposal> {
+  const name = typedName.toLowerCase().replaceAll('-', '_')
+  if (!isExtensionName(name)) {
+    throw new UsageError(typedName, `the extensions are ${Object.keys(EXTENSION_KEYS).join(', ')}`)
+  }
+  const group = wholeNumber('--group', options.group, { min: 1, max: GROUP_ID_MAX })
+  return withClient(options.rpc, group, async (client) => {
+    await assertPossible(client, name)
+    const next = (await client.getBlockNumber()) + 1
+    const firstBlock = wholeNumber('--first-block', options.firstBlock ?? `${next}`, BLOCKS)
+    const from = Math.max(next, firstBlock)
+    const last = options.lastBlock ?? `${from + BLOCKS_DEFAULT}`
+    const lastBlock = wholeNumber('--last-block', last, { ...BLOCKS, min: from })
+    const proposal = { name, value: await valueOf(name, options, client), firstBlock, lastBlock }
+    if (decodeExtensionProposal(encodeExtensionProposal(proposal)) === undefined) {
+      throw new UsageError('--member', 'name every node and every account once')
+    }
+    const genesis = bareHex(await client.getBlockHashByNumber(0))
+    const signed = { group, genesis, proposal, signatures: [] }
+    await writeNew(options.output, `${JSON.stringify(proposalJson(signed), undefined, 2)}\n`, 0o644)
+    return signed
+  })
+}
+
+async function valueOf(
+  name: ExtensionName,
+  { chainId, member = [] }: ProposeOptions,
+  client: Client,
+): Promise<string> {
+  if (name === 'hidden_transfers') return '2'
+  if (name === 'ethereum') {
+    if (chainId === undefined) throw new UsageError('--chain-id', 'add one that no other chain has')
+    return String(wholeNumber('--chain-id', chainId, { min: 1, max: ETHEREUM_CHAIN_ID_MAX }))
+  }
+  const [sealers, nodes] = await Promise.all([client.getSealerList(), client.getGroupPeers()])
+  const members = member.map((text): GroupMember => {
+    const [, account, nodeId] = /^(?:0x)?(\w{40}):(\w{128})$/.exec(text.toLowerCase()) ?? []
+    if (account === undefined || nodeId === undefined || !nodes.includes(nodeId)) {
+      throw new UsageError('--member', `"${text}" is not ACCOUNT:NODE ID with a node of the group`)
+    }
+    return { member: account, nodeId, role: sealers.includes(nodeId) ? 'sealer' : 'observer' }
+  })
+  const missing = nodes.find((nodeId) => !members.some((one) => one.nodeId === nodeId))
+  if (missing !== undefined) throw new UsageError('--member', `add ACCOUNT:${missing}`)
+  return encodeClosedGroup({ approvals: 'majority', observerContract: ZERO_ADDRESS, members })
+}
+
+/** Uses a client of one group, and closes it. */
+export async function withClient<T>(
+  url: string,
+  groupId: number,
+  use: (client: Client) => Promise<T>,
+): Promise<T> {
+  const client = new Client({ transport: httpTransport({ url }), groupId })
+  try {
+    return await use(client)
+  } finally {
+    await client.close()
+  }
+}
+
+/** Throws `CLI_PROBE_FAILED` unless the node of the client knows the extension, and its group can have it. */
+export async function assertPossible(client: Client, name: ExtensionName): Promise<void> {
+  const known = await client.request('getExtensions').catch((error: unknown) => {
+    if (isBcosError(error, 'SDK_RPC_ERROR') && error.details['rpcCode'] === UNKNOWN_METHOD)
+      return {}
+    throw error
+  })
+  const found = recordOf(known)[name]
+  if (found === undefined) {
+    throw new ProbeFailedError(
+      `the node does not know the extension ${name}: it is a C++ node or an older release; run this release on it`,
+    )
+  }
+  const { obstacle } = recordOf(found)
+  if (typeof obstacle !== 'string') return
+  throw new ProbeFailedError(`the group cannot switch ${name} on: ${obstacle}`)
+}
+
+const UNKNOWN_METHOD = -32_601

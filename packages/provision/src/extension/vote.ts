@@ -1,0 +1,242 @@
+/**
+ * Signs the proposal of an extension, shows whose signatures are missing, and sends it (protocol/extensions).
+ * @module
+ */
+import { join } from 'node:path'
+import { bareHex, concatBytes, fromHex, toHex } from '@bcos-ts/common'
+import { type CryptoSuite, type Signer, signWith } from '@bcos-ts/crypto'
+import { curveOf, type EcKeyPair, privateKeyFromPem } from '@bcos-ts/crypto/key-file'
+import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
+import { openNodeFolder } from '@bcos-ts/node'
+import {
+  ENABLE_EXTENSION,
+  encodeExtensionProposal,
+  extensionDigest,
+  GROUP_MEMBERS_ADDRESS,
+} from '@bcos-ts/protocol'
+import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { accountOfSigner, type Client, generateAccount, Governance } from '@bcos-ts/sdk'
+import {
+  existingPassword,
+  keyOfFile,
+  openAccountFile,
+  openTokenKey,
+  ProbeFailedError,
+  tableOf,
+  type Terminal,
+  UsageError,
+  writeJson,
+} from '@bcos-ts/shell'
+import { urlOfNode } from '../url-of-node.ts'
+import { proposalJson, readProposal, type SignedProposal } from './proposal-file.ts'
+import { assertPossible, withClient } from './propose.ts'
+
+const NODE_ID_SHOWN = 16
+
+/** The options of `bcos-ts extension sign`, `status` and `apply`, as typed. */
+export interface VoteOptions {
+  readonly rpc: string
+  /** Folder of a running node. */
+  readonly node?: string
+  /** File of an account, or its PKCS#11 address. */
+  readonly account?: string
+  readonly passwordFile?: string
+}
+
+/** A node or a member of the committee. */
+interface Voter {
+  /** The node id, or the account. */
+  readonly id: string
+  readonly role: string
+  readonly signature: string | undefined
+}
+
+/** Adds the signature of a node or of an account to the file. Throws `CLI_USAGE`, `CLI_PROBE_FAILED` and errors of files. */
+export async function signProposal(
+  file: string,
+  options: VoteOptions,
+  terminal: Terminal,
+): Promise<void> {
+  if ((options.node === undefined) === (options.account === undefined)) {
+    throw new UsageError('--node or --account', 'give one of the two')
+  }
+  const signed = await readProposal([file])
+  const node = options.node === undefined ? undefined : await openNodeKey(options.node)
+  await withGroup(node?.url ?? options.rpc, signed, async (client, suite) => {
+    const digest = extensionDigest(signed.genesis, signed.proposal, suite)
+    const signature = await withSigner(
+      node?.keys ?? options,
+      { suite, terminal },
+      async (signer) => {
+        // The node that has answered knows the extension. Another node on its port would prove nothing.
+        if (node && (await client.node.getNodeInfo()).nodeId !== toHex(signer.publicKey)) {
+          throw new ProbeFailedError(
+            `another node answers at ${node.url}; start that of the folder`,
+          )
+        }
+        return toHex(await signWith(signer, digest, suite))
+      },
+    )
+    const voters = await votersOf(client, {
+      ...signed,
+      signatures: [...signed.signatures, signature],
+    })
+    if (!voters.some((voter) => voter.signature === signature)) {
+      throw new ProbeFailedError(
+        'the key belongs neither to a node of the group nor to its committee',
+      )
+    }
+    await writeJson(file, proposalJson({ ...signed, signatures: signaturesOf(voters) }))
+    printVoters(terminal, signed, voters)
+  })
+}
+
+/** Shows the signatures, and sends them if they are enough and `isSent` holds. Resolves with whether they are enough. */
+export async function applyProposal(
+  files: readonly string[],
+  options: VoteOptions & { readonly isSent: boolean },
+  terminal: Terminal,
+): Promise<boolean> {
+  const signed = await readProposal(files)
+  const { name, firstBlock } = signed.proposal
+  return withGroup(options.rpc, signed, async (client, suite) => {
+    const voters = await votersOf(client, signed)
+    printVoters(terminal, signed, voters)
+    const values = [
+      encodeExtensionProposal(signed.proposal),
+      fromHex(signaturesOf(voters).join('')),
+    ]
+    const data = concatBytes(
+      selectorOf(ENABLE_EXTENSION, suite),
+      encodeAbi(['string', 'bytes'], values),
+    )
+    const anybody = generateAccount(suite)
+    if (!isAccepted(await client.call(anybody.address, GROUP_MEMBERS_ADDRESS, data))) {
+      const isEarly = (await client.getBlockNumber()) + 1 < firstBlock
+      terminal.print(isEarly ? `The group has not reached block ${firstBlock}.` : MISSING)
+      return false
+    }
+    if (!options.isSent) {
+      terminal.print('The signatures are complete. Send them with: bcos-ts extension apply')
+      return true
+    }
+    const transaction = { to: GROUP_MEMBERS_ADDRESS, data }
+    const receipt = await (options.account === undefined
+      ? client.send(anybody, transaction)
+      : withSigner(options, { suite, terminal }, (signer) =>
+          client.send(accountOfSigner(signer, suite), transaction),
+        ))
+    if (!isAccepted(receipt)) throw new ProbeFailedError('the group has changed; try again')
+    terminal.print(`Group ${signed.group} has ${name} from block ${receipt.blockNumber + 1} on.`)
+    return true
+  })
+}
+
+const MISSING =
+  'Every node must sign, and members of the committee with more than its threshold: bcos-ts extension sign'
+
+const isAccepted = ({ status, output }: { status: number; output: Uint8Array }): boolean =>
+  status === 0 && output.length === 0
+
+const signaturesOf = (voters: readonly Voter[]): readonly string[] => [
+  ...new Set(voters.flatMap(({ signature }) => signature ?? [])),
+]
+
+/** Uses a client after it has confirmed that the proposal is for its group, and still possible. */
+function withGroup<T>(
+  url: string,
+  { group, genesis, proposal }: SignedProposal,
+  use: (client: Client, suite: CryptoSuite) => Promise<T>,
+): Promise<T> {
+  return withClient(url, group, async (client) => {
+    if (bareHex(await client.getBlockHashByNumber(0)) !== genesis) {
+      throw new ProbeFailedError(`the proposal is for another chain than group ${group} at ${url}`)
+    }
+    await assertPossible(client, proposal.name)
+    if ((await client.getBlockNumber()) >= proposal.lastBlock) {
+      throw new ProbeFailedError(
+        `the proposal lapsed with block ${proposal.lastBlock}; make a new one`,
+      )
+    }
+    return use(client, await client.suite())
+  })
+}
+
+/** Signatures of others are left out, because one of them would spoil the transaction. */
+async function votersOf(client: Client, signed: SignedProposal): Promise<readonly Voter[]> {
+  const suite = await client.suite()
+  const digest = extensionDigest(signed.genesis, signed.proposal, suite)
+  const byId = new Map<string, string>()
+  for (const text of signed.signatures) {
+    const signature = fromHex(text)
+    const key = suite.isWellFormed(signature) ? suite.recover(signature, digest) : undefined
+    if (key !== undefined) byId.set(toHex(key), text).set(toHex(suite.address(key)), text)
+  }
+  const voter = (id: string, role: string): Voter => ({ id, role, signature: byId.get(id) })
+  const sealers = await client.getSealerList()
+  const nodes = await client.getGroupPeers()
+  const committee = await committeeOf(client, suite)
+  return [
+    ...nodes.map((id) => voter(id, sealers.includes(id) ? 'sealer' : 'observer')),
+    ...committee.map(([id, weight]) => voter(id, `committee, weight ${weight}`)),
+  ]
+}
+
+/** In a closed group the committee has no power. */
+async function committeeOf(client: Client, suite: CryptoSuite): Promise<[string, number][]> {
+  const account = generateAccount(suite)
+  const describe = selectorOf('describe()', suite)
+  if ((await client.call(account.address, GROUP_MEMBERS_ADDRESS, describe)).status === 0) return []
+  const governance = new Governance({ client, account })
+  const members = (await governance.listCommitteeMembers()).map(({ address }) => bareHex(address))
+  return Promise.all(
+    members.map(async (id): Promise<[string, number]> => [
+      id,
+      (await governance.queryCommitteeMemberWeight(id)) ?? 0,
+    ]),
+  )
+}
+
+function printVoters(terminal: Terminal, signed: SignedProposal, voters: readonly Voter[]): void {
+  terminal.print(`Group ${signed.group}: ${encodeExtensionProposal(signed.proposal)}`)
+  const rows = voters.map(({ id, role, signature }) => [
+    role.startsWith('committee') ? `0x${id}` : `${id.slice(0, NODE_ID_SHOWN)}…`,
+    role,
+    signature === undefined ? 'missing' : 'signed',
+  ])
+  terminal.print(tableOf(terminal, ['node or account', 'role', 'signature'], rows))
+}
+
+async function openNodeKey(folder: string): Promise<{ url: string; keys: EcKeyPair }> {
+  const { files } = await openNodeFolder(join(folder, 'config.ini'))
+  return { url: urlOfNode(files), keys: privateKeyFromPem(files.node.key) }
+}
+
+async function withSigner<T>(
+  source: EcKeyPair | VoteOptions,
+  { suite, terminal }: { readonly suite: CryptoSuite; readonly terminal: Terminal },
+  use: (signer: Signer) => Promise<T>,
+): Promise<T> {
+  if ('secretKey' in source) {
+    if (source.curve !== curveOf(suite.name)) {
+      throw new UsageError('--account', `its key is not one of a ${suite.name} chain`)
+    }
+    return use({ publicKey: source.publicKey, sign: async (hash) => suite.sign(hash, source) })
+  }
+  const { account = '', passwordFile } = source
+  const ask = (): Promise<string> =>
+    existingPassword(terminal, account.split('?')[0]!, passwordFile)
+  if (!isPkcs11Uri(account)) {
+    return withSigner(
+      await keyOfFile(await openAccountFile(account), ask),
+      { suite, terminal },
+      use,
+    )
+  }
+  const token = await openTokenKey(account, ask)
+  try {
+    return await use(token)
+  } finally {
+    await token.close()
+  }
+}
