@@ -161,6 +161,7 @@ class TableAccountState implements AccountState {
 
   setCode(address: Address, code: Uint8Array): void {
     const { hash, toStored } = this.#shared
+    this.#ensure(address)
     this.#update(address, Key.code, toStored(code))
     this.#update(address, Key.codeHash, toStored(hash(code)))
   }
@@ -190,7 +191,6 @@ class TableAccountState implements AccountState {
   }
 
   setRemainGas(address: Address, gas: bigint): void {
-    if (!this.exists(address)) this.#create(address, { nonce: 0n })
     this.#put(address, Key.remainGas, String(gas))
     this.#tables.accountGas?.set(address, gas)
   }
@@ -201,6 +201,14 @@ class TableAccountState implements AccountState {
     this.#update(address, Key.code, '')
     this.#update(address, Key.codeHash, this.#shared.emptyHash)
     this.#update(address, Key.alive, 'false')
+  }
+
+  setBalance(address: Address, balance: bigint): void {
+    this.#put(address, Key.balance, String(balance))
+  }
+
+  setNonce(address: Address, nonce: bigint): void {
+    this.#put(address, Key.nonce, String(nonce))
   }
 
   #table(address: Address): Table | undefined {
@@ -246,6 +254,11 @@ class TableAccountState implements AccountState {
   }
 
   #put(address: Address, key: ByteText, value: ByteText): void {
+    this.#ensure(address)
     if (this.#update(address, key, value) === 0) this.#insert(address, key, value, true)
+  }
+
+  #ensure(address: Address): void {
+    if (!this.exists(address)) this.#create(address, { nonce: 0n })
   }
 }

@@ -12,6 +12,7 @@ import {
   ZERO_ADDRESS,
   ZERO_HASH,
 } from '@bcos-ts/protocol'
+import type { EthereumFields } from '@bcos-ts/protocol/ethereum'
 import type { VmMessage } from '@bcos-ts/protocol/ports'
 import { CallFrames, type Outcome } from './call-frame.ts'
 import { errorOutput, type World } from './world.ts'
@@ -36,7 +37,19 @@ export interface ExecutableTransaction {
   readonly gasPrice: bigint
   /** Only signed transactions are charged to an account. */
   readonly isSigned: boolean
+  /**
+   * Makes it an Ethereum transaction, whose limit is `gas`. An unsigned one is a simulation: nonce, chain id and the code of
+   * its sender are not checked, it pays no fee if it offers none, and the output of a creation is its code.
+   */
+  readonly ethereum?: EthereumTerms | undefined
 }
+
+/** The fields that only Ethereum's transactions have. */
+export type EthereumTerms = Pick<
+  EthereumFields,
+  'maxFeePerGas' | 'maxPriorityFeePerGas' | 'accessList' | 'authorizations'
+> &
+  Partial<Pick<EthereumFields, 'chainId' | 'nonce'>>
 
 /** Base gas of the transaction, with Ethereum's prices before Istanbul (protocol/execution §2). */
 export function intrinsicGas(data: Uint8Array, isCreation: boolean): number {

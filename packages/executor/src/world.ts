@@ -1,17 +1,23 @@
 import { EMPTY_BYTES, textToBytes } from '@bcos-ts/common'
-import type { Address, BlockHeader, CryptoSuite, VersionRules } from '@bcos-ts/protocol'
+import type { Address, BlockHeader, CryptoSuite, LogEntry, VersionRules } from '@bcos-ts/protocol'
 import { encodeErrorText } from '@bcos-ts/protocol/abi'
+import type { AccessListEntry } from '@bcos-ts/protocol/ethereum'
 import type {
   AccountState,
   EthereumContracts,
   NativeSession,
   Deadline,
+  EthereumBlock,
+  EthereumMachine,
   StateTables,
   VirtualMachine,
+  VmMessage,
 } from '@bcos-ts/protocol/ports'
 import type { WorkMeter } from './work.ts'
 
-export type SeenHeader = Pick<BlockHeader, 'number' | 'timestamp' | 'gasLimit'>
+/** Without its sealer, COINBASE is 0. */
+export type SeenHeader = Pick<BlockHeader, 'number' | 'timestamp' | 'gasLimit'> &
+  Partial<Pick<BlockHeader, 'sealer' | 'sealerList'>>
 
 /** Shared environment of the transactions in a block. */
 export interface World {
@@ -34,6 +40,52 @@ export interface World {
   readonly deadline?: Deadline | undefined
   /** Limits the work of a proposed block. */
   readonly work?: WorkMeter | undefined
+  readonly tracer?: CallTracer | undefined
+  /** Only in a group with the extension `ethereum`. Its transactions then follow the rules in `ethereum/`. */
+  readonly extension?: Extension | undefined
+}
+
+/** What differs between a group with the extension `ethereum` and Ethereum itself. */
+export interface EthereumParameters extends EthereumBlock {
+  readonly chainId: bigint
+  /** Largest gas limit of a transaction. */
+  readonly gasMax: bigint
+  readonly codeBytesMax: number
+  /** Whether every transaction may be signed without a chain id, and not only a creation without value. */
+  readonly takesUnprotected: boolean
+}
+
+/** The extension `ethereum` in one block. `baseFee` is the gas price of the group. */
+export interface Extension extends EthereumParameters {
+  readonly vm: EthereumMachine
+  /** Whether a vote switched it on, so that there may be older contracts. */
+  readonly hasOlderContracts: boolean
+  /** Native contracts without the objects of earlier transactions. */
+  readonly openNative: () => NativeSession
+}
+
+/** Learns of the frames of a transaction, also of those that run no code. */
+export interface CallTracer {
+  /** The recipient of a creation is the new address, if it has one. */
+  enter(message: VmMessage): void
+  exit(end: FrameEnd): void
+  /** Also logs that are reverted later. */
+  log(entry: LogEntry): void
+  /** SELFDESTRUCT, within its frame. */
+  destroy?(address: Address, beneficiary: Address, balance: bigint): void
+  /**
+   * At the end of a transaction under Ethereum's rules: the accounts and slots that were warm at some time, without
+   * precompiled and native contracts.
+   */
+  accessed?(list: readonly AccessListEntry[]): void
+}
+
+/** `status` is that of a receipt. The output of a creation is its code. */
+export interface FrameEnd {
+  readonly status: number
+  readonly gasLeft: number
+  readonly output: Uint8Array
+  readonly createdAddress?: Address | undefined
 }
 
 /** Who pays account gas (protocol/execution §14). */

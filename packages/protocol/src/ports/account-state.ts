@@ -42,6 +42,22 @@ export interface AccountState {
   setRemainGas(address: Address, gas: bigint): void
   /** SELFDESTRUCT at the end of a transaction: resets the account rows and keeps the storage. */
   kill(address: Address): void
+  /** For overrides and development chains. Like `setCode` and `setStorage`, it creates the account when needed. */
+  setBalance?(address: Address, balance: bigint): void
+  setNonce?(address: Address, nonce: bigint): void
+  /** The same tables as a group with the extension `ethereum` sees them. Without it, only other groups can run. */
+  ofEthereum?(): EthereumAccountState
+}
+
+/**
+ * Accounts in a group with the extension `ethereum` (protocol/ethereum-execution §5). Nonce and balance are in one table for
+ * all accounts, so `exists` says only whether there is a table for code and storage.
+ */
+export interface EthereumAccountState extends AccountState {
+  setBalance(address: Address, balance: bigint): void
+  setNonce(address: Address, nonce: bigint): void
+  /** Whether the account got its code before the extension was switched on. */
+  isOlder(address: Address): boolean
 }
 
 /** Gives the view of accounts, code and slots over the tables of one block. */

@@ -120,6 +120,44 @@ export type VmTurn =
 export interface VirtualMachine {
   readonly name: string
   start(code: VmCode, message: VmMessage, host: VmHost): VmFrame
+  /** The machine for groups with the extension `ethereum`. Without it, only other groups can run. */
+  ofEthereum?(): EthereumMachine
+}
+
+/** Creates frames with the instructions and prices of Osaka. Messages have no spare gas. */
+export interface EthereumMachine {
+  readonly name: string
+  start(code: VmCode, message: VmMessage, host: EthereumHost): VmFrame
+}
+
+/** What contracts see of the block in a group with the extension `ethereum`. */
+export interface EthereumBlock {
+  readonly coinbase: Address
+  readonly baseFee: bigint
+  readonly blobBaseFee: bigint
+  readonly prevRandao: bigint
+  /** Longer init code ends the frame that passes it to CREATE or CREATE2. */
+  readonly initCodeBytesMax: number
+}
+
+/**
+ * The environment of a frame under Osaka's rules. The host reverts warmth and transient storage with a frame. `addRefund`
+ * also takes negative amounts, and `selfDestruct` moves the balance.
+ */
+export interface EthereumHost extends VmHost {
+  readonly block: EthereumBlock
+  /** TIMESTAMP and CHAINID for code that uses the storage of this account. */
+  getTimestamp(address: Address): bigint
+  getChainId(address: Address): bigint
+  /** Both return whether it was cold (EIP-2929). */
+  warmAccount(address: Address): boolean
+  warmSlot(address: Address, slot: bigint): boolean
+  /** The value before the transaction. */
+  getOriginalStorage(address: Address, slot: bigint): bigint
+  getTransient(address: Address, slot: bigint): bigint
+  setTransient(address: Address, slot: bigint, value: bigint): void
+  /** The account whose code this one runs (EIP-7702). */
+  getDelegate(address: Address): Address | undefined
 }
 
 /** Code, and the hash under which an engine may cache its analysis. Init code has no hash. */
@@ -138,4 +176,6 @@ export interface EthereumContracts {
   run(address: Address, input: Uint8Array): Uint8Array | undefined
   /** The contracts of a format version. Absent when they are the same for all. */
   ofChain?(suite: CryptoSuite, rules: VersionRules): EthereumContracts
+  /** The contracts of Osaka, for groups with the extension `ethereum`. Without them, only other groups can run. */
+  ofEthereum?(): EthereumContracts
 }

@@ -1,0 +1,43 @@
+/**
+ * Gas of a transaction before any code runs, on Osaka.
+ * @module
+ */
+import type { Address } from '@bcos-ts/protocol'
+import type { EthereumFields } from '@bcos-ts/protocol/ethereum'
+
+const TRANSACTION = 21_000
+const CREATION = 32_000
+const INIT_CODE_WORD = 2
+/** A zero byte of data is one token, and every other byte four (EIP-7623). */
+const TOKEN = 4
+const FLOOR_TOKEN = 10
+const LISTED_ACCOUNT = 2400
+const LISTED_SLOT = 1900
+const AUTHORIZATION = 25_000
+
+interface Priced {
+  readonly data: Uint8Array
+  readonly to: Address | undefined
+  readonly ethereum?: Pick<EthereumFields, 'accessList' | 'authorizations'> | undefined
+}
+
+/** `intrinsic` is charged before the first frame. A transaction uses at least `floor`, even after refunds. */
+export function baseGas({ data, to, ethereum }: Priced): { intrinsic: number; floor: number } {
+  let tokens = 0
+  for (let i = 0; i < data.length; i++) tokens += data[i] === 0 ? 1 : 4
+  let intrinsic = TRANSACTION + TOKEN * tokens
+  if (to === undefined) intrinsic += CREATION + INIT_CODE_WORD * Math.ceil(data.length / 32)
+  if (ethereum !== undefined) {
+    for (const { slots } of ethereum.accessList) {
+      intrinsic += LISTED_ACCOUNT + LISTED_SLOT * slots.length
+    }
+    intrinsic += AUTHORIZATION * ethereum.authorizations.length
+  }
+  return { intrinsic, floor: TRANSACTION + FLOOR_TOKEN * tokens }
+}
+
+/** The lowest gas limit with which a transaction is valid in a group with the extension `ethereum`. */
+export function leastGas(transaction: Priced): bigint {
+  const { intrinsic, floor } = baseGas(transaction)
+  return BigInt(Math.max(intrinsic, floor))
+}
