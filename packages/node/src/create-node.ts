@@ -123,7 +123,7 @@ export function createNode(
       peerLimits: { perCall: config.p2p.peersParamLimit, inAll: config.p2p.maxNodesLimit },
     },
     logger,
-    { metrics, methods: init.parts?.rpcMethods },
+    { metrics, methods: init.parts?.rpcMethods, ethereum: config.rpc.ethereum },
   )
   const settingsOf = (groupId: number) => groups.settingsOf(groupId)
   const servers = init.servers({

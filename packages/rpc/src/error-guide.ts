@@ -19,7 +19,7 @@ export const rpcErrorGuide: Readonly<Record<RpcErrorCode, ErrorGuide>> = {
     cause: 'The node has no method of this name.',
     evidence: 'Error -32601.',
     remedy:
-      'Use the names of 2.9, which are case sensitive. The methods of Ethereum (`eth_…`) are not available.',
+      'Use the names of 2.9, which are case sensitive. The methods of Ethereum (`eth_…`) are served over HTTP and in text messages of WebSocket, not over the Channel protocol.',
   },
   RPC_INVALID_PARAMS: {
     cause:
@@ -38,6 +38,36 @@ export const rpcErrorGuide: Readonly<Record<RpcErrorCode, ErrorGuide>> = {
     evidence: 'Error -32603, `INTERNAL_ERROR: ` followed by the reason.',
     remedy:
       'Read the reason after the prefix. For a reason such as BlockLimitCheckFailed or TransactionNonceCheckFail, see the transaction status of that name.',
+  },
+  RPC_ETH_REVERTED: {
+    cause: 'The contract has reverted in `eth_call` or `eth_estimateGas`.',
+    evidence: 'Error 3, `execution reverted`, with the returned bytes in `data`.',
+    remedy:
+      'Decode `data` with the ABI of the contract. `debug_traceCall` shows the failing frame.',
+  },
+  RPC_ETH_REFUSED: {
+    cause:
+      'A method of Ethereum has failed: the pool refused a transaction, a call failed without a revert, or the group, block, state or filter is not on this node.',
+    evidence: 'Error -32000, with the reason in the words of geth.',
+    remedy:
+      'Read the reason. Only a group with the extension `ethereum` takes transactions. Create a filter again after `filter not found`.',
+  },
+  RPC_ETH_LIMIT: {
+    cause:
+      'A search for logs is too wide or has too many results, or there are too many filters or subscriptions.',
+    evidence: 'Error -32005, which names the limit.',
+    remedy: 'Use the block range of the message, and remove filters and subscriptions after use.',
+  },
+  RPC_ETH_UNAVAILABLE: {
+    cause: 'The node does not have this method of Ethereum, or it is switched off.',
+    evidence: 'Error -32601.',
+    remedy:
+      '`debug_…` needs `rpc.enable_debug=true` in `config.ini`, `txpool_…` needs `rpc.enable_txpool=true`, and `eth_subscribe` needs WebSocket.',
+  },
+  RPC_ETH_INVALID_PARAMS: {
+    cause: 'A parameter of a method of Ethereum is missing or has another form.',
+    evidence: 'Error -32602, which names the parameter.',
+    remedy: 'Write numbers, addresses and bytes in hexadecimal with `0x`. Do not pass a group id.',
   },
   RPC_GROUP_NOT_FOUND: {
     cause: 'This node does not run a group with that number.',

@@ -37,6 +37,12 @@ const FAILURES = {
   RPC_MANAGEMENT_DISABLED: [-100_001, 'Dynamic group related interfaces are forbidden to access'],
   RPC_NOT_HELD: [-100_003, 'The transaction waits in this node alone, as far as it knows'],
   RPC_MANAGEMENT_TOKEN: [-100_002, 'Groups and peers are changed with the token of this node'],
+  // Ethereum's methods (protocol/ethereum-rpc §5).
+  RPC_ETH_REVERTED: [3, 'execution reverted'],
+  RPC_ETH_REFUSED: [-32_000, ''],
+  RPC_ETH_LIMIT: [-32_005, ''],
+  RPC_ETH_UNAVAILABLE: [-32_601, ''],
+  RPC_ETH_INVALID_PARAMS: [-32_602, ''],
 } as const
 
 /** Failures that a client receives as a JSON-RPC error. */

@@ -105,7 +105,6 @@ export interface HttpServerComponents {
 /** Headers of a protocol upgrade. */
 const OFFER: ReadonlySet<string> = new Set(['upgrade', 'connection', 'http2-settings'])
 
-const CALLER: RpcCaller = { refusals: 'now' }
 const JSON_TYPE = { 'Content-Type': 'application/json' } as const
 
 /** A client that requests a protocol upgrade. `head` contains data that it has already sent. */
@@ -366,9 +365,10 @@ export class HttpServer implements Startable {
 
   #callerOf(request: IncomingMessage): RpcCaller {
     const { management } = this.#init
-    if (management === undefined) return CALLER
+    const caller: RpcCaller = { refusals: 'now', path: request.url ?? '/' }
+    if (management === undefined) return caller
     return {
-      ...CALLER,
+      ...caller,
       // Few requests need a permission.
       get managementRefusal() {
         return managementRefusal(request, management)

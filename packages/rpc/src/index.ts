@@ -24,7 +24,8 @@ export {
 export { compactJson, type JsonObject, type JsonValue, styledJson } from '@bcos-ts/protocol/json'
 export { JsonRpc, type JsonRpcOptions } from './json-rpc.ts'
 export { flawOfMethod, type GroupMethod, type NodeMethod, type OwnMethods } from './own-methods.ts'
-export type { RpcCaller, RpcServices } from './method.ts'
+export type { PushTarget, RpcCaller, RpcServices } from './method.ts'
+export type { EthereumOptions, OwnEthereumMethod } from './ethereum/context.ts'
 export {
   amopResultGuide,
   eventCodeGuide,

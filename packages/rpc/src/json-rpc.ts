@@ -12,6 +12,8 @@ import { compactJson, isJsonObject, type JsonObject, type JsonValue } from '@bco
 import type { GroupService } from '@bcos-ts/protocol/ports'
 import { type ClientMetrics, clientMetrics } from './clients/client-metrics.ts'
 import { RpcError } from './errors.ts'
+import type { EthereumOptions } from './ethereum/context.ts'
+import { EthereumRpc } from './ethereum/dispatcher.ts'
 import type { Call, Method, MethodTable, RpcCaller, RpcServices } from './method.ts'
 import { groupMethods, methods, ownGroupMethods } from './methods/index.ts'
 import { readAhead } from './methods/read-ahead.ts'
@@ -31,6 +33,8 @@ export interface JsonRpcOptions {
   readonly metrics?: Metrics
   /** Further methods, by name. */
   readonly methods?: OwnMethods | undefined
+  /** Options of the methods of Ethereum, which callers with a `path` can use. */
+  readonly ethereum?: EthereumOptions | undefined
 }
 
 /** Answers JSON-RPC requests (protocol/json-rpc). All transports of a node share one instance. */
@@ -43,6 +47,7 @@ export class JsonRpc {
   readonly #methods: MethodTable
   /** Own methods about one group. */
   readonly #ofGroup: ReadonlySet<string>
+  readonly #ethereum: EthereumRpc
 
   constructor(services: RpcServices, logger: Logger, options: JsonRpcOptions = {}) {
     this.#services = services
@@ -56,6 +61,19 @@ export class JsonRpc {
       ...methods,
     ])
     this.#ofGroup = new Set(own.flatMap(([name, one]) => (one.isOfGroup === true ? [name] : [])))
+    this.#ethereum = new EthereumRpc({
+      services,
+      options: options.ethereum ?? {},
+      log: this.#log,
+      clock: options.clock ?? systemClock,
+      turns: this.#turns,
+      metrics: this.#metrics,
+    })
+  }
+
+  /** Tells the filters and the index of logs that the blocks after `height` no longer exist. For development chains. */
+  rewind(groupId: number, height: number): void {
+    this.#ethereum.rewind(groupId, height)
   }
 
   /** Answers a request or a batch. Never rejects for input of a client. */
@@ -67,6 +85,8 @@ export class JsonRpc {
     } catch (error) {
       return compactJson(failure(this.#asRpcError(error, ''), null))
     }
+    const forEthereum = this.#answerEthereum(request, text, caller)
+    if (forEthereum !== undefined) return forEthereum
     const answer = await (Array.isArray(request)
       ? this.#answerBatch(request, text, caller)
       : this.#answerOne(request, text, caller))
@@ -80,6 +100,39 @@ export class JsonRpc {
       this.#metrics.requestSeconds(groupId, (performance.now() - startMs) / 1000)
     }
     return answerText
+  }
+
+  /** `undefined` when nothing in the request is for Ethereum's methods. */
+  #answerEthereum(
+    request: JsonValue,
+    text: string,
+    caller: RpcCaller,
+  ): Promise<string> | undefined {
+    const all: readonly JsonValue[] = Array.isArray(request) ? request : [request]
+    if (caller.path === undefined || all.length === 0 || all.length > this.#batchMax)
+      return undefined
+    const isEthereum = (one: JsonValue): boolean => {
+      const name = isJsonObject(one) ? one['method'] : undefined
+      return typeof name === 'string' && !this.#methods.has(name) && this.#ethereum.has(name)
+    }
+    if (this.#ethereum.isOwnPath(caller.path) || all.every(isEthereum)) {
+      return this.#ethereum.answer(request, caller, text)
+    }
+    return all.some(isEthereum) ? this.#answerMixed(all, isEthereum, caller) : undefined
+  }
+
+  /** Each dispatcher answers its part of the batch. */
+  async #answerMixed(
+    all: readonly JsonValue[],
+    isEthereum: (request: JsonValue) => boolean,
+    caller: RpcCaller,
+  ): Promise<string> {
+    const own = JSON.stringify(all.filter((one) => !isEthereum(one)))
+    const first: JsonValue[] = JSON.parse(await this.handle(own, caller))
+    const second: JsonValue[] = JSON.parse(
+      await this.#ethereum.answer(all.filter(isEthereum), caller),
+    )
+    return compactJson(all.map((one) => (isEthereum(one) ? second : first).shift() ?? null))
   }
 
   #answerOne(request: JsonValue, text: string, caller: RpcCaller): JsonValue | Promise<JsonValue> {

@@ -1,3 +1,4 @@
+import type { Timers } from '@bcos-ts/common'
 import {
   type CryptoSuite,
   DEFAULT_RULES,
@@ -46,6 +47,20 @@ export interface RpcCaller {
   readonly managementRefusal?: string | undefined
   /** Checks rate limits and permissions. Throws {@link RpcError}. Called before the method is looked up. */
   readonly admit?: ((method: string, groupId: number | undefined) => void) | undefined
+  /** Path of the URL of the request, which selects the group for Ethereum's methods. Without it they are not served. */
+  readonly path?: string | undefined
+  /** Receives the notifications of `eth_subscribe`. */
+  readonly socket?: PushTarget | undefined
+}
+
+/** The connection of a client that can have subscriptions. */
+export interface PushTarget extends Pick<Timers, 'after'> {
+  /** Whether the client has too much to read, or still waits for the id of a subscription. */
+  readonly isPaused: boolean
+  push(text: string, groupId: number): void
+  close(reason: string): void
+  /** Calls the listener once: at once for a closed connection. */
+  onClose(listener: () => void): void
 }
 
 export interface Call extends RpcServices {

@@ -106,7 +106,6 @@ describe('the channel over WebSocket', () => {
     expect(await exchange(dial(port), [two], 1)).toEqual([1008])
     expect(await exchange(dial(port), [frameOf(REQUEST).subarray(0, 50)], 1)).toEqual([1008])
     expect(await exchange(dial(port), [new Uint8Array(0)], 1)).toEqual([1008])
-    expect(await exchange(dial(port), [REQUEST], 1)).toEqual([1003])
     const empty = encodeChannelFrame({ type: 0x99, seq: '', result: 0, data: new Uint8Array(0) })
     const heartbeat = frameOf('0', ChannelType.heartbeat)
     expect(await exchange(dial(port), [empty, heartbeat], 1)).toEqual(['1'])

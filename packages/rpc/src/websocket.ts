@@ -1,6 +1,6 @@
 /**
  * Channel frames over WebSockets that come in on the HTTP port: what a browser, or anybody without certificates,
- * hears nodes say first. One binary message is one frame. The trust is that of the HTTP port: loopback only.
+ * hears nodes say first. One binary message is one frame, and a text message is JSON-RPC. The trust is that of the HTTP port: loopback only.
  *
  * @example
  * ```ts
@@ -17,7 +17,13 @@
  * @module
  */
 import type { Duplex } from 'node:stream'
-import { ACCEPT_LIMITS_DEFAULT, type AcceptLimits, type Logger, systemClock } from '@bcos-ts/common'
+import {
+  ACCEPT_LIMITS_DEFAULT,
+  type AcceptLimits,
+  concatBytes,
+  type Logger,
+  systemClock,
+} from '@bcos-ts/common'
 import { type WebSocket, WebSocketServer } from 'ws'
 import type { ClientListener } from './channel/server.ts'
 import type { ClientConnection, ClientHandler } from './channel/session.ts'
@@ -32,9 +38,9 @@ const MESSAGE_BYTES_MAX = 16_777_216
 const MESSAGES_BYTES_MAX = 268_435_456
 /** Time limit for a client to close its side. */
 const CLOSE_MS = 5000
+const KEEP_ALIVE_MS = 60_000
 
 const POLICY_VIOLATION = 1008
-const UNSUPPORTED_DATA = 1003
 const TOO_BIG = 1009
 
 /** Options of the caller. */
@@ -103,7 +109,7 @@ export class WebSocketListener implements ClientListener {
     const { origin } = request.headers
     if (!this.#origins.isAllowed(origin)) {
       this.#log.warn('A web page was refused', { origin })
-      refuse(socket, '403 Forbidden')
+      refuse(socket, '403 Forbidden', `rpc.allowed_origin in config.ini does not name ${origin}`)
       return
     }
     const place = this.#share.enter(remoteAddress, () => socket.destroy())
@@ -114,7 +120,10 @@ export class WebSocketListener implements ClientListener {
       this.#open.add(client)
       client.once('close', () => this.#open.delete(client))
       const refusal = this.#init.http.managementRefusal(request)
-      onClient(new WebSocketConnection(client, remote, { socket, memory: this.#memory, refusal }))
+      // A client that only waits for notifications sends nothing, and may have vanished.
+      request.socket.setKeepAlive(true, KEEP_ALIVE_MS)
+      const parts = { socket, memory: this.#memory, refusal, path: request.url ?? '/' }
+      onClient(new WebSocketConnection(client, remote, parts))
     })
   }
 }
@@ -124,6 +133,7 @@ class WebSocketConnection implements ClientConnection {
   /** WebSocket clients have no certificate. */
   readonly sdkKey = undefined
   readonly managementRefusal: string | undefined
+  readonly path: string
   readonly #client: WebSocket
   readonly #held: ClientBytes
   #handler: ClientHandler | undefined
@@ -139,14 +149,17 @@ class WebSocketConnection implements ClientConnection {
       socket,
       memory,
       refusal,
+      path,
     }: {
       readonly socket: Duplex
       readonly memory: ClientMemory
       readonly refusal: string | undefined
+      readonly path: string
     },
   ) {
     this.remote = remote
     this.managementRefusal = refusal
+    this.path = path
     this.#client = client
     this.#held = memory.open(remote, () => client.close(TOO_BIG, 'too many unfinished messages'))
     client.binaryType = 'arraybuffer'
@@ -168,7 +181,7 @@ class WebSocketConnection implements ClientConnection {
       this.#waitingBytes = 0
       if (this.#client.readyState !== this.#client.OPEN) return
       if (!(data instanceof ArrayBuffer)) {
-        this.#client.close(UNSUPPORTED_DATA, 'messages are binary')
+        handler.onText?.(Array.isArray(data) ? concatBytes(...data) : data)
         return
       }
       const frame = new Uint8Array(data)
@@ -177,12 +190,17 @@ class WebSocketConnection implements ClientConnection {
     })
   }
 
-  write(bytes: Uint8Array, onWritten: () => void, onPiece?: (count: number) => void): void {
+  write(
+    bytes: Uint8Array,
+    onWritten: () => void,
+    onPiece?: (count: number) => void,
+    isText = false,
+  ): void {
     if (this.#isClosing || this.#client.readyState !== this.#client.OPEN) return
     this.#isWriting = true
     writePieces(bytes, {
       write: (piece, fin, onPieceWritten) => {
-        this.#client.send(piece, { fin, binary: true }, (error) => {
+        this.#client.send(piece, { fin, binary: !isText }, (error) => {
           if (error === undefined || error === null) onPieceWritten()
         })
       },
@@ -212,7 +230,10 @@ function isOneFrame(message: Uint8Array): boolean {
   return new DataView(message.buffer, message.byteOffset).getUint32(0) === message.length
 }
 
-function refuse(socket: Duplex, status: string): void {
+function refuse(socket: Duplex, status: string, reason: string): void {
   socket.once('finish', () => socket.destroy())
-  socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`)
+  socket.end(
+    `HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: ${reason.length}\r\n\r\n${reason}`,
+    'latin1',
+  )
 }

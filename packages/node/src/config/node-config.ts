@@ -26,6 +26,8 @@ export interface NodeConfig {
     readonly management?: 'token' | 'open' | undefined
     /** Web pages of other hosts that may connect over WebSocket, such as `https://explorer.example`. */
     readonly allowedOrigins: readonly string[]
+    /** Which of Ethereum's methods are served in addition to `eth_…`. @default none */
+    readonly ethereum?: { readonly hasDebug: boolean; readonly hasTxpool: boolean } | undefined
   }
   readonly p2p: {
     readonly listen: Endpoint
@@ -198,6 +200,10 @@ function readRpc(ini: IniFile): NodeConfig['rpc'] {
         ? undefined
         : ini.oneOf('rpc.management', 'open', MANAGEMENT),
     allowedOrigins: ini.list('rpc', 'allowed_origin').map((entry) => readOrigin(ini, entry)),
+    ethereum: {
+      hasDebug: ini.boolean('rpc.enable_debug', false),
+      hasTxpool: ini.boolean('rpc.enable_txpool', false),
+    },
   }
 }
 

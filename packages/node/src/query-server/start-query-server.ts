@@ -72,6 +72,7 @@ export async function startQueryServer(init: QueryServerInit): Promise<QueryServ
   const node = serviceOfGroups({ ...about, engines: enginesInUse(suites) }, groups)
   const rpc = new JsonRpc({ node, suite, rules: config.rules, isManagementOff: true }, logger, {
     methods: parts?.rpcMethods,
+    ethereum: config.rpc.ethereum,
   })
   const http = new HttpServer(
     {

@@ -73,9 +73,11 @@ async function open(init: OwnThreadInit, host: GroupHost): Promise<OpenedGroup> 
   }
   const foundations: Startable[] = [{ start: () => {}, stop: () => signatures?.close() }]
   if (traces !== undefined) foundations.push(traces)
+  // The thread of the node has checked its switches.
+  const ethereum = { hasDebug: true, hasTxpool: true }
   return {
     group,
     foundations,
-    rpc: new JsonRpc(services, logger, { metrics, methods: parts?.rpcMethods }),
+    rpc: new JsonRpc(services, logger, { metrics, methods: parts?.rpcMethods, ethereum }),
   }
 }

@@ -63,6 +63,8 @@ export type RequestSender = ApartSender
 export interface ApartSender {
   readonly refusals: 'now' | 'later'
   readonly onReceipt?: ((receipt: JsonObject) => void) | undefined
+  /** Path of the URL, for the methods of Ethereum. */
+  readonly path?: string | undefined
 }
 
 /** Times of a transaction on one node, ms since 1970. Those of steps that have not happened yet are absent. */

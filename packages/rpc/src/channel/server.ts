@@ -29,12 +29,14 @@ import { type ClientMetrics, clientMetrics } from '../clients/client-metrics.ts'
 import { RpcError } from '../errors.ts'
 import { type EventLimits, EventPush, type EventSubscriber } from '../events/event-push.ts'
 import type { JsonRpc } from '../json-rpc.ts'
+import type { RpcCaller } from '../method.ts'
 import { parseJson } from '../parse-json.ts'
 import { AmopRelay } from './amop-relay.ts'
 import { shakeHands } from './handshake.ts'
 import { ReceiptGate } from './receipt-gate.ts'
 import { RequestQueue } from './request-queue.ts'
 import { ChannelSession, type ChannelSessionLimits, type ClientConnection } from './session.ts'
+import { TextClient } from './text-client.ts'
 
 const IDLE_MS = 60_000
 /** Interval to close idle sessions and to resume event filters. */
@@ -201,9 +203,19 @@ export class ChannelServer implements Startable {
     }
     this.#clients.set(session, client)
     this.#log.info('Client connected', { endpoint: session.remote })
+    const socket = new TextClient(session, {
+      timers: this.#parts.timers,
+      count: this.#metrics.eventBytes,
+      unreadBytesMax: EVENTS_BYTES_MAX,
+    })
     session.start({
+      onText: (message) =>
+        this.#queue(client, message.length, () => this.#onText(message, socket, connection.path)),
       onFrame: (frame) => this.#onFrame(frame, client),
-      onClose: () => this.#onClose(client),
+      onClose: () => {
+        socket.end()
+        this.#onClose(client)
+      },
     })
   }
 
@@ -217,7 +229,7 @@ export class ChannelServer implements Startable {
     const { session } = client
     switch (frame.type) {
       case ChannelType.rpc:
-        this.#queueRpc(frame, client)
+        this.#queue(client, frame.data.length, () => this.#onRpc(frame, session))
         break
       case ChannelType.heartbeat:
         onHeartbeat(frame, session)
@@ -248,11 +260,24 @@ export class ChannelServer implements Startable {
     }
   }
 
-  #queueRpc(frame: ChannelFrame, { session, requests }: Client): void {
-    requests.add(frame.data.length, async () => {
-      if (session.isOpen) await this.#onRpc(frame, session)
+  #queue({ session, requests }: Client, bytes: number, answer: () => Promise<void>): void {
+    requests.add(bytes, async () => {
+      if (session.isOpen) await answer()
     })
     if (requests.waitingBytes > REQUESTS_BYTES_MAX) session.close('too many requests wait')
+  }
+
+  #onText(message: Uint8Array, socket: TextClient, path: string | undefined): Promise<void> {
+    const { session } = socket
+    const text = fromUtf8(message)
+    const caller: RpcCaller = {
+      refusals: 'now',
+      managementRefusal: session.managementRefusal,
+      admit: (method, groupId) => this.#admit(session, method, groupId),
+      path,
+      socket,
+    }
+    return socket.answer(text, () => this.#parts.rpc.handle(text, caller))
   }
 
   async #onRpc(frame: ChannelFrame, session: ChannelSession): Promise<void> {

@@ -1,4 +1,11 @@
-import { type ByteText, type Clock, isBcosError, type Logger, type Timers } from '@bcos-ts/common'
+import {
+  type ByteText,
+  type Clock,
+  isBcosError,
+  type Logger,
+  type Timers,
+  utf8,
+} from '@bcos-ts/common'
 import {
   type ChannelFrame,
   ChannelFrameDecoder,
@@ -9,6 +16,8 @@ import type { ClientBytes, ClientMemory } from '../clients/client-memory.ts'
 /** Receives the data of a client. */
 export interface ClientHandler {
   onData(piece: Uint8Array): void
+  /** A text message of a WebSocket, in UTF-8. */
+  onText?(message: Uint8Array): void
   /** Called exactly once. No other call follows. */
   onClose(reason: string): void
 }
@@ -21,10 +30,17 @@ export interface ClientConnection {
   readonly sdkKey: string | undefined
   /** Why the client may not change groups and peers; absent when it may, for example with a certificate. */
   readonly managementRefusal?: string | undefined
+  /** Path of the URL of a WebSocket. */
+  readonly path?: string | undefined
   /** Starts to read. Call it once. */
   open(handler: ClientHandler): void
-  /** `onWritten` is called when all bytes have been sent, `onPiece` after each part. */
-  write(bytes: Uint8Array, onWritten: () => void, onPiece?: (count: number) => void): void
+  /** `onWritten` is called when all bytes have been sent, `onPiece` after each part. `isText` answers a text message. */
+  write(
+    bytes: Uint8Array,
+    onWritten: () => void,
+    onPiece?: (count: number) => void,
+    isText?: boolean,
+  ): void
   /** Sends all written data first. */
   close(): void
   /** Closes immediately, for a client that does not read. @default {@link close} */
@@ -52,6 +68,7 @@ export interface ChannelSessionParts {
 
 export interface ChannelSessionHandler {
   onFrame(frame: ChannelFrame, session: ChannelSession): void
+  onText?(message: Uint8Array): void
   onClose(session: ChannelSession): void
 }
 
@@ -66,6 +83,7 @@ interface OpenRequest {
 interface Outgoing {
   readonly bytes: Uint8Array
   readonly onWritten: (() => void) | undefined
+  readonly isText?: boolean
 }
 
 /** Exchanges frames with one client. */
@@ -86,6 +104,8 @@ export class ChannelSession {
   #lastActiveMs: number
   #handler: ChannelSessionHandler | undefined
   #isOpen = true
+  /** Ethereum's clients send no heartbeats, so they are not closed for silence. */
+  #hasText = false
 
   constructor(connection: ClientConnection, parts: ChannelSessionParts) {
     this.#connection = connection
@@ -125,6 +145,10 @@ export class ChannelSession {
     this.#handler = handler
     this.#connection.open({
       onData: (piece) => this.#onData(piece),
+      onText: (message) => {
+        this.#hasText = true
+        if (this.#isOpen) handler.onText?.(message)
+      },
       onClose: (reason) => this.#finish(reason),
     })
   }
@@ -134,13 +158,21 @@ export class ChannelSession {
    * in one TLS record (protocol/channel §11).
    */
   send(frame: ChannelFrame, onWritten?: () => void): void {
-    if (!this.#isOpen) return
-    const bytes = encodeChannelFrame(frame)
+    if (this.#isOpen) this.#enqueue({ bytes: encodeChannelFrame(frame), onWritten })
+  }
+
+  /** Queues a text message of a WebSocket. */
+  sendText(text: string): void {
+    if (this.#isOpen) this.#enqueue({ bytes: utf8(text), onWritten: undefined, isText: true })
+  }
+
+  #enqueue(outgoing: Outgoing): void {
+    const { bytes } = outgoing
     if (this.#queuedBytes > this.#parts.limits.sendQueueBytesMax) {
       this.close(`slow client: ${this.#queuedBytes} bytes wait to be sent`)
       return
     }
-    this.#queue.push({ bytes, onWritten })
+    this.#queue.push(outgoing)
     this.#queuedBytes += bytes.length
     this.#sent.hold(bytes.length)
     this.#writeNext()
@@ -165,7 +197,7 @@ export class ChannelSession {
   /** Closes the session when nothing was read or written for too long. */
   checkIdle(): void {
     const { clock, limits } = this.#parts
-    if (clock.nowMs() - this.#lastActiveMs >= limits.idleMs) {
+    if (!this.#hasText && clock.nowMs() - this.#lastActiveMs >= limits.idleMs) {
       this.close(`no traffic for ${limits.idleMs} ms`)
     }
   }
@@ -194,7 +226,7 @@ export class ChannelSession {
       next.onWritten?.()
       this.#writeNext()
     }
-    this.#connection.write(next.bytes, onWritten, onPiece)
+    this.#connection.write(next.bytes, onWritten, onPiece, next.isText)
   }
 
   #onData(piece: Uint8Array): void {

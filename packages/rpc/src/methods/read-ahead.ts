@@ -4,7 +4,12 @@
  */
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises'
 import { isBcosError } from '@bcos-ts/common'
-import { decodeTransaction, recoverSenders, type Transaction } from '@bcos-ts/protocol'
+import {
+  decodeTransaction,
+  recoverSenders,
+  type SignatureBatches,
+  type Transaction,
+} from '@bcos-ts/protocol'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService } from '@bcos-ts/protocol/ports'
 import type { Call, Method } from '../method.ts'
@@ -38,15 +43,26 @@ export async function readAhead(
   const groupId = submissions[0]?.values[0]
   const group = typeof groupId === 'number' ? node.group(groupId) : undefined
   if (group === undefined || signatures === undefined) return undefined
+  const texts = submissions.map(({ values }) => values[1])
+  const decode = (text: string): Transaction => decodeTransaction(parseBytes(text), suite)
+  return prepareTransactions(texts, decode, group, signatures)
+}
+
+/** The same for the texts of either kind of transactions. */
+export async function prepareTransactions(
+  texts: readonly (JsonValue | undefined)[],
+  decode: (text: string) => Transaction,
+  group: GroupService,
+  signatures: SignatureBatches,
+): Promise<DecodedTransactions> {
   const delayMs = backpressureMs(group)
   if (delayMs > 0) await sleep(delayMs)
   const transactions = new DecodedTransactions()
   const all: Transaction[] = []
-  for (const { values } of submissions) {
-    const text = values[1]
+  for (const text of texts) {
     if (typeof text !== 'string' || transactions.get(text) !== undefined) continue
     try {
-      const transaction = decodeTransaction(parseBytes(text), suite)
+      const transaction = decode(text)
       transactions.add(text, transaction)
       all.push(transaction)
     } catch (error) {

@@ -30,6 +30,7 @@ export function transactionView(transaction: Transaction, suite: CryptoSuite): J
     hash: `0x${transaction.hashText}`,
     input: to0x(transaction.data),
     nonce: quantity(transaction.nonce),
+    raw: transaction.ethereum === undefined ? undefined : to0x(transaction.raw),
     signature: signatureView(transaction.signature),
     to: addressText(transaction.to ?? ZERO_ADDRESS),
     value: quantity(transaction.value),

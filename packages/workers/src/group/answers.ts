@@ -27,11 +27,13 @@ export class Answers {
     text,
     refusals,
     hasReceipts,
+    path,
   }: GroupRequest): Promise<{ text: string; isLast: boolean }> {
     let missing = 0
     let isAnswered = false
     const answer = await this.#rpc.handle(text, {
       refusals,
+      path,
       ...(hasReceipts && {
         expectReceipt: () => (missing += 1),
         onReceipt: (receipt) => {

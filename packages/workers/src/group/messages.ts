@@ -25,6 +25,7 @@ export interface GroupRequest {
   readonly text: string
   readonly refusals: RequestSender['refusals']
   readonly hasReceipts: boolean
+  readonly path?: RequestSender['path']
 }
 
 export interface SentReceipt {

@@ -131,11 +131,12 @@ export class WorkerGroup implements Group {
   async handleInWorker(text: string, sender: RequestSender): Promise<string> {
     const id = (this.#requests += 1)
     const hasReceipts = sender.onReceipt !== undefined
+    const { refusals, path } = sender
     let isLast = true
     this.#senders.set(id, sender)
     try {
       const answer = await this.#named(
-        this.#thread.call('answer', { id, text, refusals: sender.refusals, hasReceipts }),
+        this.#thread.call('answer', { id, text, refusals, path, hasReceipts }),
       )
       isLast = answer.isLast
       return answer.text

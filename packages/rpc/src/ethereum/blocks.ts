@@ -1,0 +1,111 @@
+/**
+ * Methods that read blocks, transactions and receipts.
+ * @module
+ */
+import { to0x } from '@bcos-ts/common'
+import type { HashText } from '@bcos-ts/protocol'
+import type { JsonValue } from '@bcos-ts/protocol/json'
+import { quantity } from '../views/format.ts'
+import type { Context, Methods, Params } from './context.ts'
+import {
+  type ListedBlock,
+  listedBlock,
+  type ListedTransaction,
+  withSenders,
+} from './listed-block.ts'
+import { findBlock, readFlag, readHash, readQuantity } from './params.ts'
+import { isListedPending } from './pool.ts'
+import { blockView, minedView, pendingView, receiptView } from './views.ts'
+
+type BlockReader = (
+  context: Context,
+  block: ListedBlock,
+  second: JsonValue | undefined,
+) => JsonValue | Promise<JsonValue>
+
+/** A method whose first parameter is a block. An unknown one gives `null`. */
+function byNumber(read: BlockReader): Methods[string] {
+  return (context, [given, second]) => {
+    const number = findBlock(context.group.chain, given)
+    return number === undefined ? null : read(context, listedBlock(context, number), second)
+  }
+}
+
+function byHash(read: BlockReader): Methods[string] {
+  const method = byNumber(read)
+  return (context, [hash, second]) => method(context, [`0x${readHash(hash, 'block hash')}`, second])
+}
+
+/** `undefined` for a transaction that is in no block, or not listed. */
+export function findMined(
+  context: Context,
+  hash: HashText,
+): readonly [ListedBlock, ListedTransaction] | undefined {
+  const mined = minedOrWaiting(context, hash)
+  if (mined === undefined) return undefined
+  const block = listedBlock(context, mined.blockNumber)
+  const one = block.byPosition[mined.index]
+  return one && [block, one]
+}
+
+/** A node that still downloads old blocks cannot say that a transaction is in none, unless it waits in its pool. */
+function minedOrWaiting({ group: { chain, pool } }: Context, hash: HashText) {
+  try {
+    return chain.transaction(hash)
+  } catch (error) {
+    if (pool.has(hash)) return undefined
+    throw error
+  }
+}
+
+const block: BlockReader = async (context, found, full) => {
+  const isFull = readFlag(full, 'second parameter')
+  return blockView(context, isFull ? await withSenders(context, found) : found, isFull)
+}
+
+const count: BlockReader = (_context, { transactions }) => quantity(transactions.length)
+
+const transactionAt: BlockReader = ({ suite }, found, index) => {
+  const one = found.transactions[Number(readQuantity(index, 'index'))]
+  return one === undefined ? null : minedView(found, one, suite)
+}
+
+function pendingOf({ group }: Context, hash: HashText) {
+  const pending = group.pool.get(hash)
+  return pending !== undefined && isListedPending(group, pending) ? pending : undefined
+}
+
+const hashOf = ([hash]: Params): HashText => readHash(hash, 'transaction hash')
+
+export const blockMethods: Methods = {
+  eth_blockNumber: ({ group }) => quantity(group.chain.height()),
+  eth_getBlockByNumber: byNumber(block),
+  eth_getBlockByHash: byHash(block),
+  eth_getBlockTransactionCountByNumber: byNumber(count),
+  eth_getBlockTransactionCountByHash: byHash(count),
+  eth_getTransactionByBlockNumberAndIndex: byNumber(transactionAt),
+  eth_getTransactionByBlockHashAndIndex: byHash(transactionAt),
+  eth_getUncleCountByBlockNumber: byNumber(() => '0x0'),
+  eth_getUncleCountByBlockHash: byHash(() => '0x0'),
+  eth_getUncleByBlockNumberAndIndex: () => null,
+  eth_getUncleByBlockHashAndIndex: () => null,
+  eth_getBlockReceipts: byNumber(async (context, found) => {
+    await withSenders(context, found)
+    return found.transactions.map((one) => receiptView(found, one, context.suite))
+  }),
+  eth_getTransactionByHash: (context, params) => {
+    const mined = findMined(context, hashOf(params))
+    if (mined !== undefined) return minedView(...mined, context.suite)
+    const pending = pendingOf(context, hashOf(params))
+    return pending === undefined ? null : pendingView(pending, context.suite)
+  },
+  eth_getRawTransactionByHash: (context, params) => {
+    const hash = hashOf(params)
+    const found = findMined(context, hash)?.[1].transaction ?? pendingOf(context, hash)
+    return found === undefined ? null : to0x(found.raw)
+  },
+  eth_getTransactionReceipt: (context, params) => {
+    const mined = findMined(context, hashOf(params))
+    return mined === undefined ? null : receiptView(...mined, context.suite)
+  },
+}

@@ -1,0 +1,46 @@
+/**
+ * What the methods of Ethereum work with (protocol/ethereum-rpc).
+ * @module
+ */
+import type { Clock } from '@bcos-ts/common'
+import type { Transaction } from '@bcos-ts/protocol'
+import type { JsonValue } from '@bcos-ts/protocol/json'
+import type { GroupService } from '@bcos-ts/protocol/ports'
+import type { RpcServices } from '../method.ts'
+import type { Turns } from '../turns.ts'
+
+/** Positional parameters. Trailing ones may be missing. */
+export type Params = readonly (JsonValue | undefined)[]
+
+/** A further method beside those of Ethereum, or one that replaces it. `builtIn` calls the original methods. */
+export type OwnEthereumMethod = (
+  params: Params,
+  builtIn: (method: string, params: Params) => Promise<JsonValue>,
+) => JsonValue | Promise<JsonValue>
+
+/** Options of Ethereum's methods. */
+export interface EthereumOptions {
+  /** Serves `debug_trace…` (`rpc.enable_debug`). @default false */
+  readonly hasDebug?: boolean | undefined
+  /** Serves `txpool_…` (`rpc.enable_txpool`). @default false */
+  readonly hasTxpool?: boolean | undefined
+  /** The answer of `web3_clientVersion`. @default `bcos-ts/` and the version of the node */
+  readonly clientVersion?: string | undefined
+  /** The time of the next block, for estimates and calls at `pending`, ms. @default the time of the clock */
+  readonly nextTimestamp?: (() => bigint) | undefined
+  /** By name. They run on the thread of the node. */
+  readonly methods?: Readonly<Record<string, OwnEthereumMethod>> | undefined
+}
+
+export interface Context extends RpcServices {
+  readonly group: GroupService
+  readonly options: EthereumOptions
+  readonly clock: Clock
+  readonly turns: Turns
+  /** Decoded transactions of the batch, by their text. */
+  readonly ahead?: Pick<ReadonlyMap<JsonValue, Transaction>, 'get'> | undefined
+}
+
+export type Methods<TContext = Context> = Readonly<
+  Record<string, (context: TContext, params: Params) => JsonValue | Promise<JsonValue>>
+>

@@ -1,0 +1,26 @@
+import { RpcError } from '../errors.ts'
+
+/** A call has reverted. Clients decode `data`. */
+export class RevertedError extends RpcError {
+  readonly data: string
+
+  constructor(data: string, reason: string | undefined) {
+    super('RPC_ETH_REVERTED', reason === undefined ? '' : `: ${reason}`)
+    this.data = data
+  }
+}
+
+export function invalidParams(text: string): RpcError {
+  return new RpcError('RPC_ETH_INVALID_PARAMS', text)
+}
+
+export function refused(text: string): RpcError {
+  return new RpcError('RPC_ETH_REFUSED', text)
+}
+
+export function overLimit(text: string): RpcError {
+  return new RpcError('RPC_ETH_LIMIT', text)
+}
+
+export const EXTENSION_REMEDY =
+  'create a group with ethereum=true in [extensions] of its genesis file, switch the extension on by vote, or use `bcos-ts dev --ethereum`'

@@ -1,0 +1,79 @@
+/**
+ * Methods about prices. They agree with each other: the base fee is fixed, and a tip buys nothing.
+ * @module
+ */
+import { whenLoaded } from '@bcos-ts/common'
+import type { JsonValue } from '@bcos-ts/protocol/json'
+import { quantity } from '../views/format.ts'
+import type { Methods } from './context.ts'
+import { invalidParams } from './errors.ts'
+import { effectivePrice, type ListedBlock, listedBlock } from './listed-block.ts'
+import { knownBlock, listOf, optional, readQuantity, unexpected } from './params.ts'
+import { baseFeeOf } from './settings.ts'
+import { blockGasLimit } from './views.ts'
+
+/** Both as in geth. More blocks are cut to this number. */
+const HISTORY_BLOCKS_MAX = 1024
+const PERCENTILES_MAX = 100
+
+function readPercentile(value: JsonValue | undefined, name: string): number {
+  if (typeof value === 'number' && value >= 0 && value <= 100) return value
+  throw unexpected(value, name, 'a number from 0 to 100')
+}
+
+function readPercentiles(value: JsonValue | undefined): readonly number[] {
+  const all = optional(listOf(readPercentile), value, 'percentiles') ?? []
+  if (all.length > PERCENTILES_MAX || all.some((one, at) => one < (all[at - 1] ?? 0))) {
+    throw invalidParams(`invalid percentiles: expected at most ${PERCENTILES_MAX}, ascending`)
+  }
+  return all
+}
+
+/** The tips at which these shares of the block's gas are reached. */
+function rewardsOf(block: ListedBlock, percentiles: readonly number[]): JsonValue {
+  const { baseFee } = block
+  const tips = (baseFee === 0n ? [] : block.transactions)
+    .map(({ transaction, gasUsed }) => ({
+      tip: effectivePrice(transaction, baseFee) - baseFee,
+      gas: Number(gasUsed),
+    }))
+    .toSorted((a, b) => Number(a.tip - b.tip))
+  let at = 0
+  let gas = tips[0]?.gas ?? 0
+  return percentiles.map((percentile) => {
+    const wanted = (Number(block.gasUsed) * percentile) / 100
+    while (gas < wanted && at < tips.length - 1) gas += tips[++at]?.gas ?? 0
+    return quantity(tips[at]?.tip ?? 0n)
+  })
+}
+
+export const feeMethods: Methods = {
+  eth_gasPrice: ({ group }) => quantity(baseFeeOf(group.chain)),
+  eth_baseFee: ({ group }) => quantity(baseFeeOf(group.chain)),
+  eth_maxPriorityFeePerGas: () => '0x0',
+  eth_blobBaseFee: () => '0x1',
+  eth_feeHistory: async (context, [count, newest, given]) => {
+    const { chain } = context.group
+    // geth also takes decimal text.
+    const asked = typeof count === 'string' && /^\d{1,9}$/.test(count) ? Number(count) : count
+    const blocks = Math.min(Number(readQuantity(asked, 'block count')), HISTORY_BLOCKS_MAX)
+    const percentiles = readPercentiles(given)
+    const last = knownBlock(chain, newest)
+    const first = Math.max(0, last + 1 - blocks)
+    const baseFeePerGas: string[] = []
+    const gasUsedRatio: number[] = []
+    const reward: JsonValue[] = []
+    for (let number = first; number <= last; number++) {
+      const block = await context.turns.run(() => whenLoaded(() => listedBlock(context, number)))
+      baseFeePerGas.push(quantity(block.baseFee))
+      gasUsedRatio.push(Number(block.gasUsed) / Number(blockGasLimit(context, block)))
+      reward.push(rewardsOf(block, percentiles))
+    }
+    return {
+      oldestBlock: quantity(first),
+      baseFeePerGas: [...baseFeePerGas, quantity(baseFeeOf(chain, last + 1))],
+      gasUsedRatio,
+      reward: percentiles.length === 0 ? undefined : reward,
+    }
+  },
+}

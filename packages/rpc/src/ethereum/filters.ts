@@ -1,0 +1,201 @@
+/**
+ * Filters that clients poll, and the searches for logs (protocol/ethereum-rpc §4).
+ * @module
+ */
+import { randomBytes } from 'node:crypto'
+import { bytesToBigInt, type Clock, SteadyClock, to0x } from '@bcos-ts/common'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
+import type { GroupService } from '@bcos-ts/protocol/ports'
+import { quantity } from '../views/format.ts'
+import { BloomIndex } from './bloom-index.ts'
+import type { Context, Methods } from './context.ts'
+import { invalidParams, overLimit, refused } from './errors.ts'
+import { allLogs, LogCriteria, scanLogs } from './logs.ts'
+import { isHeadTag, readBlockNumber, readFlag, readObject, readQuantity } from './params.ts'
+import { isListedPending } from './pool.ts'
+import { pendingView } from './views.ts'
+
+const FILTERS_MAX = 1024
+const UNUSED_MS = 300_000
+const BLOCKS_PER_POLL = 1024
+/** At least this many hashes of new transactions are kept for filters that are polled late. */
+const ARRIVALS_KEPT = 50_000
+/** Complete transactions in one answer. */
+const TRANSACTIONS_PER_POLL = 1000
+
+type Subject =
+  | { readonly type: 'blocks' }
+  | { readonly type: 'pending'; readonly isFull: boolean }
+  | {
+      readonly type: 'logs'
+      readonly request: JsonObject
+      readonly criteria: LogCriteria
+      readonly from: number
+      readonly to: number
+    }
+
+interface Filter {
+  readonly subject: Subject
+  /** The next block, or the next arrival. */
+  next: number
+  usedMs: number
+  /** Polls take turns, so that nothing is reported twice. */
+  poll: Promise<unknown>
+}
+
+/** Others cannot guess it. */
+export function newId(): string {
+  return quantity(bytesToBigInt(randomBytes(16)) | (1n << 127n))
+}
+
+/** The filters of one group, and its index of blooms. */
+export class Filters {
+  readonly index: BloomIndex = new BloomIndex()
+  readonly #clock: Clock
+  readonly #filters = new Map<string, Filter>()
+  #arrivals: string[] = []
+  /** Arrivals before those in the list. */
+  #forgotten = 0
+  #stopListening: (() => void) | undefined
+
+  constructor(clock: Clock) {
+    this.#clock = new SteadyClock(clock)
+  }
+
+  add(group: GroupService, subject: Subject): string {
+    this.#expire()
+    if (this.#filters.size >= FILTERS_MAX) {
+      throw overLimit(`the group has ${FILTERS_MAX} filters: remove some with eth_uninstallFilter`)
+    }
+    const isPending = subject.type === 'pending'
+    if (isPending) this.#listen(group)
+    const next = isPending ? this.#forgotten + this.#arrivals.length : group.chain.height() + 1
+    const id = newId()
+    this.#filters.set(id, { subject, next, usedMs: this.#clock.nowMs(), poll: Promise.resolve() })
+    return id
+  }
+
+  use(id: string): Filter {
+    const filter = this.#filters.get(id)
+    const nowMs = this.#clock.nowMs()
+    if (filter === undefined || nowMs - filter.usedMs > UNUSED_MS) throw refused('filter not found')
+    filter.usedMs = nowMs
+    return filter
+  }
+
+  remove(id: string): boolean {
+    const isKnown = this.#filters.delete(id)
+    this.#expire()
+    return isKnown
+  }
+
+  /** The blocks after `height` no longer exist. */
+  rewind(height: number): void {
+    this.index.clear()
+    for (const filter of this.#filters.values()) {
+      filter.next =
+        filter.subject.type === 'pending'
+          ? this.#forgotten + this.#arrivals.length
+          : Math.min(filter.next, height + 1)
+    }
+  }
+
+  close(): void {
+    this.#filters.clear()
+    this.#expire()
+  }
+
+  changes(context: Context, filter: Filter): Promise<JsonValue> {
+    const answer = filter.poll.then(() => this.#changes(context, filter))
+    filter.poll = answer.catch(() => {}).then(() => undefined)
+    return answer
+  }
+
+  async #changes(context: Context, filter: Filter): Promise<JsonValue> {
+    const { chain } = context.group
+    const { subject } = filter
+    if (subject.type === 'pending') return this.#arrived(context, filter, subject.isFull)
+    if (subject.type === 'blocks') {
+      const length = Math.min(chain.height() + 1 - filter.next, BLOCKS_PER_POLL)
+      const hashes = Array.from({ length }, (_, at) => to0x(chain.hashOf(filter.next + at)!))
+      filter.next += hashes.length
+      return hashes
+    }
+    const from = Math.max(filter.next, subject.from)
+    const to = Math.min(chain.height(), subject.to)
+    const { logs, next } = await scanLogs(context, this.index, { ...subject, from, to })
+    filter.next = Math.min(next, chain.height() + 1)
+    return logs
+  }
+
+  #arrived({ group: { pool, chain }, suite }: Context, filter: Filter, isFull: boolean): JsonValue {
+    const start = Math.max(0, filter.next - this.#forgotten)
+    const hashes = this.#arrivals.slice(start, isFull ? start + TRANSACTIONS_PER_POLL : undefined)
+    filter.next = this.#forgotten + start + hashes.length
+    if (!isFull) return hashes.map((hash) => `0x${hash}`)
+    return hashes.flatMap((hash) => {
+      const transaction = pool.get(hash) ?? chain.transaction(hash)?.transaction
+      return transaction === undefined ? [] : [pendingView(transaction, suite)]
+    })
+  }
+
+  #listen(group: GroupService): void {
+    this.#stopListening ??= group.pool.onAdded((transaction) => {
+      if (!isListedPending(group, transaction)) return
+      if (this.#arrivals.push(transaction.hashText) < 2 * ARRIVALS_KEPT) return
+      this.#arrivals = this.#arrivals.slice(ARRIVALS_KEPT)
+      this.#forgotten += ARRIVALS_KEPT
+      this.#expire()
+    })
+  }
+
+  #expire(): void {
+    const oldestMs = this.#clock.nowMs() - UNUSED_MS
+    let hasPending = false
+    for (const [id, { usedMs, subject }] of this.#filters) {
+      if (usedMs < oldestMs) this.#filters.delete(id)
+      else hasPending ||= subject.type === 'pending'
+    }
+    if (hasPending) return
+    this.#stopListening?.()
+    this.#stopListening = undefined
+    this.#arrivals = []
+  }
+}
+
+export interface FilterContext extends Context {
+  readonly filters: Filters
+}
+
+/** web3j drops leading zeros and may change the letter case. */
+export function readId(value: JsonValue | undefined): string {
+  return quantity(readQuantity(value, 'id'))
+}
+
+function logSubject({ group: { chain } }: Context, given: JsonObject): Subject {
+  const { address, topics, fromBlock, toBlock, blockHash = null } = given
+  if (blockHash !== null) throw invalidParams('a filter has no blockHash: use eth_getLogs')
+  const from = isHeadTag(fromBlock) ? 0 : readBlockNumber(chain, fromBlock, 'fromBlock')
+  const to = isHeadTag(toBlock) ? Infinity : readBlockNumber(chain, toBlock, 'toBlock')
+  if (from > to) throw invalidParams('invalid block range: fromBlock is after toBlock')
+  const request = { address, topics, fromBlock, toBlock }
+  return { type: 'logs', request, criteria: new LogCriteria(request), from, to }
+}
+
+export const filterMethods: Methods<FilterContext> = {
+  eth_getLogs: (context, [filter]) =>
+    allLogs(context, context.filters.index, readObject(filter, 'filter')),
+  eth_newFilter: (context, [filter]) =>
+    context.filters.add(context.group, logSubject(context, readObject(filter, 'filter'))),
+  eth_newBlockFilter: ({ filters, group }) => filters.add(group, { type: 'blocks' }),
+  eth_newPendingTransactionFilter: ({ filters, group }, [full]) =>
+    filters.add(group, { type: 'pending', isFull: readFlag(full, 'first parameter') }),
+  eth_getFilterChanges: (context, [id]) =>
+    context.filters.changes(context, context.filters.use(readId(id))),
+  eth_getFilterLogs: (context, [id]) => {
+    const { subject } = context.filters.use(readId(id))
+    if (subject.type !== 'logs') throw refused('filter not found')
+    return allLogs(context, context.filters.index, subject.request)
+  },
+  eth_uninstallFilter: ({ filters }, [id]) => filters.remove(readId(id)),
+}

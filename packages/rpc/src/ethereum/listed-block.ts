@@ -1,0 +1,123 @@
+/**
+ * A block as Ethereum's methods see it: without skipped transactions and heartbeats, with running totals.
+ * @module
+ */
+import { assert, to0x } from '@bcos-ts/common'
+import { standardSuite } from '@bcos-ts/crypto'
+import {
+  type Block,
+  type BlockHeader,
+  type CryptoSuite,
+  logBloom,
+  type Receipt,
+  recoverSenders,
+  type Transaction,
+} from '@bcos-ts/protocol'
+import { isHeartbeat, isSkipped } from '@bcos-ts/protocol/ethereum'
+import type { Context } from './context.ts'
+import { baseFeeOf, hasExtension } from './settings.ts'
+
+export const BLOOM_BYTES = 256
+/** Signatures that are recovered without a pause. */
+const SENDERS_AT_ONCE = 128
+
+export interface ListedTransaction {
+  readonly transaction: Transaction
+  readonly receipt: Receipt
+  /** Among the listed ones. */
+  readonly index: number
+  /** In the stored block. */
+  readonly position: number
+  readonly gasUsed: bigint
+  readonly cumulativeGas: bigint
+  readonly firstLogIndex: number
+}
+
+export interface ListedBlock {
+  readonly header: BlockHeader
+  /** With `0x`. */
+  readonly hash: string
+  readonly transactions: readonly ListedTransaction[]
+  /** By position in the stored block. */
+  readonly byPosition: readonly (ListedTransaction | undefined)[]
+  readonly gasUsed: bigint
+  readonly baseFee: bigint
+}
+
+/** Entries end with the block store's cache of decoded blocks. */
+const listed = new WeakMap<Block, ListedBlock>()
+const blooms = new WeakMap<ListedBlock, Uint8Array>()
+
+/** The block must not be above the height. */
+export function listedBlock({ group: { chain }, rules }: Context, number: number): ListedBlock {
+  const [block, hash] = [chain.block(number), chain.hashOf(number)]
+  assert(block !== undefined && hash !== undefined, 'a chain has the blocks up to its height')
+  const known = listed.get(block)
+  if (known !== undefined) return known
+  const hasHeartbeats = hasExtension(chain, number)
+  const transactions: ListedTransaction[] = []
+  let cumulativeGas = 0n
+  let logCount = 0
+  const byPosition = block.transactions.map((transaction, position) => {
+    const receipt = block.receipts[position]
+    assert(receipt !== undefined, 'every transaction of a stored block has a receipt')
+    if (isSkipped(transaction, receipt) || (hasHeartbeats && isHeartbeat(transaction))) {
+      return undefined
+    }
+    const before = rules?.sumsReceiptGas === true ? block.receipts[position - 1]?.gasUsed : 0n
+    // Refunds of 2.x can make the gas negative.
+    const gas = BigInt.asIntN(256, receipt.gasUsed - (before ?? 0n))
+    const gasUsed = gas < 0n ? 0n : gas
+    cumulativeGas += gasUsed
+    const place = { index: transactions.length, position, firstLogIndex: logCount }
+    const one = { transaction, receipt, gasUsed, cumulativeGas, ...place }
+    logCount += receipt.logs.length
+    transactions.push(one)
+    return one
+  })
+  const totals = { gasUsed: cumulativeGas, baseFee: baseFeeOf(chain, number) }
+  const result = { header: block.header, hash: to0x(hash), transactions, byPosition, ...totals }
+  listed.set(block, result)
+  return result
+}
+
+/** Ethereum's blooms use keccak256, also on a national chain. */
+export function receiptBloom(receipt: Receipt, suite: CryptoSuite): Uint8Array {
+  return suite.name === 'standard' ? receipt.logBloom : logBloom(receipt.logs, standardSuite)
+}
+
+export function blockBloom(block: ListedBlock, suite: CryptoSuite): Uint8Array {
+  const known = blooms.get(block)
+  if (known !== undefined) return known
+  const bloom = new Uint8Array(BLOOM_BYTES)
+  for (const { receipt } of block.transactions) {
+    if (receipt.logs.length === 0) continue
+    const bits = receiptBloom(receipt, suite)
+    for (let at = 0; at < BLOOM_BYTES; at++) bloom[at] = (bloom[at] ?? 0) | (bits[at] ?? 0)
+  }
+  blooms.set(block, bloom)
+  return bloom
+}
+
+/** A block from the disk has no senders yet. Recovers them with pauses for other work. */
+export async function withSenders(
+  { suite, signatures, turns }: Context,
+  block: ListedBlock,
+): Promise<ListedBlock> {
+  const open = block.transactions.map((one) => one.transaction).filter((one) => !one.isSenderKnown)
+  if (signatures === undefined) {
+    for (const one of open) await turns.run(() => one.sender(suite))
+    return block
+  }
+  for (let at = 0; at < open.length; at += SENDERS_AT_ONCE) {
+    await turns.run(() => recoverSenders(open.slice(at, at + SENDERS_AT_ONCE), signatures))
+  }
+  return block
+}
+
+/** The price that a transaction pays for its gas. With a base fee of 0, gas is free whatever it offers. */
+export function effectivePrice({ ethereum }: Transaction, baseFee: bigint): bigint {
+  if (ethereum === undefined || baseFee === 0n) return baseFee
+  const price = baseFee + ethereum.maxPriorityFeePerGas
+  return price < ethereum.maxFeePerGas ? price : ethereum.maxFeePerGas
+}

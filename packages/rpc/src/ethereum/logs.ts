@@ -1,0 +1,180 @@
+/**
+ * Searches logs in ranges of blocks (protocol/ethereum-rpc §4).
+ * @module
+ */
+import { fromHex, SteadyClock, toHex, whenLoaded } from '@bcos-ts/common'
+import { keccak256 } from '@bcos-ts/crypto'
+import type { LogEntry } from '@bcos-ts/protocol'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
+import { quantity } from '../views/format.ts'
+import type { BloomIndex } from './bloom-index.ts'
+import type { Context } from './context.ts'
+import { invalidParams, overLimit, refused } from './errors.ts'
+import { blockBloom, BLOOM_BYTES, type ListedBlock, listedBlock } from './listed-block.ts'
+import { knownBlock, listOf, optional, readAddress, readBlockNumber, readHash } from './params.ts'
+import { logView } from './views.ts'
+
+const RANGE_MAX = 100_000
+const LOGS_MAX = 10_000
+const DATA_BYTES_MAX = 33_554_432
+const SCAN_MS = 20_000
+const TOPICS_MAX = 4
+/** Addresses, and values of one topic. */
+const CHOICES_MAX = 1000
+
+/** The values that an address or topic may have. An empty set allows all. */
+type Choice = ReadonlySet<string>
+
+function readChoice(read: typeof readHash, value: JsonValue | undefined, name: string): Choice {
+  const given: readonly JsonValue[] = Array.isArray(value) ? value : [value ?? null]
+  if (given.length > CHOICES_MAX) throw overLimit(`${name} has more than ${CHOICES_MAX} values`)
+  return new Set(given.includes(null) ? [] : given.map((one) => read(one, name)))
+}
+
+/** The three bits that an item sets in a bloom. */
+function bitsOf(item: string): readonly number[] {
+  const hash = keccak256(fromHex(item))
+  return [0, 2, 4].map((at) => (((hash[at] ?? 0) << 8) | (hash[at + 1] ?? 0)) & 2047)
+}
+
+/** The members `address` and `topics` of a filter. */
+export class LogCriteria {
+  readonly #addresses: Choice
+  readonly #topics: readonly Choice[]
+  /** For each restricted position, the bits of each value. */
+  readonly #bits: readonly (readonly (readonly number[])[])[]
+
+  constructor({ address, topics }: JsonObject) {
+    if (Array.isArray(topics) && topics.length > TOPICS_MAX) {
+      throw invalidParams(`invalid topics: a log has at most ${TOPICS_MAX}`)
+    }
+    const readTopics = listOf((one, name) => readChoice(readHash, one, name))
+    this.#addresses = readChoice(readAddress, address, 'address')
+    this.#topics = optional(readTopics, topics, 'topics') ?? []
+    this.#bits = [this.#addresses, ...this.#topics]
+      .filter(({ size }) => size > 0)
+      .map((choice) => Array.from(choice, bitsOf))
+  }
+
+  mayMatch(bloom: Uint8Array): boolean {
+    if (this.#bits.length === 0) return bloom.some((byte) => byte !== 0)
+    const isSet = (bit: number) => ((bloom[BLOOM_BYTES - 1 - (bit >> 3)] ?? 0) >> (bit & 7)) & 1
+    return this.#bits.every((values) => values.some((bits) => bits.every(isSet)))
+  }
+
+  logsOf(block: ListedBlock): { readonly logs: readonly JsonObject[]; readonly bytes: number } {
+    const logs: JsonObject[] = []
+    let bytes = 0
+    for (const one of block.transactions) {
+      one.receipt.logs.forEach((log, at) => {
+        if (!this.#matches(log)) return
+        logs.push(logView(block, one, at))
+        bytes += log.data.length
+      })
+    }
+    return { logs, bytes }
+  }
+
+  #matches({ address, topics }: LogEntry): boolean {
+    if (this.#addresses.size > 0 && !this.#addresses.has(address)) return false
+    return this.#topics.every((choice, at) => {
+      const topic = topics[at]
+      return topic !== undefined && (choice.size === 0 || choice.has(toHex(topic)))
+    })
+  }
+}
+
+export interface LogSearch {
+  readonly criteria: LogCriteria
+  readonly from: number
+  readonly to: number
+}
+
+export interface FoundLogs {
+  readonly logs: readonly JsonObject[]
+  /** The first block that was not searched. */
+  readonly next: number
+  /** The limit that has ended the search early. */
+  readonly limit?: string
+}
+
+/** Searches whole blocks until a limit is reached, and always the first one. Pauses for other work. */
+export async function scanLogs(
+  context: Context,
+  index: BloomIndex,
+  { criteria, from, to }: LogSearch,
+): Promise<FoundLogs> {
+  const { turns, suite, group } = context
+  const clock = new SteadyClock(context.clock)
+  const endMs = clock.nowMs() + SCAN_MS
+  const logs: JsonObject[] = []
+  let bytes = 0
+  let next = from
+  const read = () => {
+    // A development chain can go back during a pause.
+    if (next > group.chain.height()) return undefined
+    const block = listedBlock(context, next)
+    const bloom = blockBloom(block, suite)
+    index.set(next, bloom)
+    return criteria.mayMatch(bloom) ? criteria.logsOf(block) : undefined
+  }
+  for (; next <= to; next++) {
+    if (turns.isOver) await turns.run(() => {})
+    if (next > from && clock.nowMs() > endMs) {
+      return { logs, next, limit: `query timeout exceeded (${SCAN_MS / 1000} s)` }
+    }
+    const known = index.get(next)
+    if (known !== undefined && !criteria.mayMatch(known)) continue
+    const found = await whenLoaded(read)
+    if (found === undefined) continue
+    bytes += found.bytes
+    const limit = next > from ? exceeded(logs.length + found.logs.length, bytes) : undefined
+    if (limit !== undefined) return { logs, next, limit }
+    for (const log of found.logs) logs.push(log)
+  }
+  return { logs, next }
+}
+
+function exceeded(logs: number, bytes: number): string | undefined {
+  if (logs > LOGS_MAX) return `query returned more than ${LOGS_MAX} results`
+  return bytes > DATA_BYTES_MAX ? `query returned more than ${DATA_BYTES_MAX} bytes` : undefined
+}
+
+function rangeOf({ group: { chain } }: Context, filter: JsonObject): readonly [number, number] {
+  const { blockHash = null, fromBlock = null, toBlock = null } = filter
+  if (blockHash !== null) {
+    if ((fromBlock ?? toBlock) !== null) {
+      throw invalidParams('cannot specify both blockHash and fromBlock/toBlock')
+    }
+    const number = knownBlock(chain, { blockHash })
+    return [number, number]
+  }
+  const from = readBlockNumber(chain, fromBlock, 'fromBlock')
+  const to = readBlockNumber(chain, toBlock, 'toBlock')
+  // Clients that follow the chain ask from the block after the latest one.
+  if (from > to && to !== chain.height()) {
+    throw invalidParams('invalid block range: fromBlock is after toBlock')
+  }
+  return [from, Math.min(to, chain.height())]
+}
+
+/** All logs of a filter, or an error that names a range within the limits. */
+export async function allLogs(
+  context: Context,
+  index: BloomIndex,
+  filter: JsonObject,
+): Promise<JsonValue> {
+  const criteria = new LogCriteria(filter)
+  const [from, to] = rangeOf(context, filter)
+  const advice = (end: number) => `try with this block range [${quantity(from)}, ${quantity(end)}]`
+  if (to - from >= RANGE_MAX) {
+    throw overLimit(`exceed maximum block range: ${RANGE_MAX}; ${advice(from + RANGE_MAX - 1)}`)
+  }
+  const first = context.group.chain.firstBlock?.() ?? 1
+  if (Math.max(from, 1) < first && to > 0) {
+    throw refused(`this node has the blocks from ${first} on and still downloads the older ones`)
+  }
+  const { logs, next, limit } = await scanLogs(context, index, { criteria, from, to })
+  if (limit !== undefined) throw overLimit(`${limit}; ${advice(next - 1)}`)
+  return logs
+}

@@ -1,0 +1,37 @@
+/**
+ * Methods about the node and its chain.
+ * @module
+ */
+import { to0x } from '@bcos-ts/common'
+import { keccak256 } from '@bcos-ts/crypto'
+import { quantity } from '../views/format.ts'
+import type { Methods } from './context.ts'
+import { refused } from './errors.ts'
+import { readBytes } from './params.ts'
+import { chainIdOf } from './settings.ts'
+
+function withoutKeys(): never {
+  throw refused(
+    'unknown account: a node has no keys of accounts; sign in the client and use eth_sendRawTransaction',
+  )
+}
+
+export const nodeMethods: Methods = {
+  eth_chainId: ({ group }) => quantity(chainIdOf(group.chain)),
+  net_version: ({ group }) => String(chainIdOf(group.chain)),
+  net_listening: () => true,
+  net_peerCount: ({ node }) => quantity(node.network.peers().length),
+  web3_clientVersion: ({ node, options }) =>
+    options.clientVersion ?? `bcos-ts/${node.version.binary.replace(' ', '-')}`,
+  web3_sha3: (_context, [data]) => to0x(keccak256(readBytes(data, 'data'))),
+  eth_accounts: () => [],
+  eth_sendTransaction: withoutKeys,
+  eth_signTransaction: withoutKeys,
+  eth_sign: withoutKeys,
+  eth_syncing: ({ group: { sync, chain } }) => {
+    if (!sync.isFarBehind()) return false
+    const current = quantity(chain.height())
+    const highestBlock = quantity(sync.status().knownHighestNumber)
+    return { startingBlock: current, currentBlock: current, highestBlock }
+  },
+}

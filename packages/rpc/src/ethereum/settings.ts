@@ -1,0 +1,33 @@
+/**
+ * The settings of a chain that Ethereum's methods show.
+ * @module
+ */
+import { bytesToBigInt } from '@bcos-ts/common'
+import { TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
+import { ETHEREUM_CHAIN_ID_KEY, GAS_PRICE_KEY } from '@bcos-ts/protocol/ethereum'
+import type { BlockStore } from '@bcos-ts/protocol/ports'
+
+const DERIVED_ID_MIN = 2n ** 30n
+
+/** Whether the extension applies to a block; by default to the next one. */
+export function hasExtension(chain: BlockStore, number: number = chain.height() + 1): boolean {
+  const setting = chain.systemConfig(ETHEREUM_CHAIN_ID_KEY)
+  return setting !== undefined && number > setting.enableNumber
+}
+
+/** Without the extension, a number from 2^30 to 2^31 that depends on the genesis block. */
+export function chainIdOf(chain: BlockStore): bigint {
+  const setting = chain.systemConfig(ETHEREUM_CHAIN_ID_KEY)
+  if (setting !== undefined) return BigInt(setting.value)
+  return DERIVED_ID_MIN + (bytesToBigInt(chain.genesisHash(), 0, 4) % DERIVED_ID_MIN)
+}
+
+export function gasLimitOf(chain: BlockStore): bigint {
+  return BigInt(chain.systemConfig('tx_gas_limit')?.value ?? TX_GAS_LIMIT_DEFAULT)
+}
+
+/** The base fee of a block; by default of the next one. */
+export function baseFeeOf(chain: BlockStore, number: number = chain.height() + 1): bigint {
+  const setting = chain.systemConfig(GAS_PRICE_KEY)
+  return setting === undefined || number <= setting.enableNumber ? 0n : BigInt(setting.value)
+}

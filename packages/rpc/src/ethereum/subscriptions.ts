@@ -1,0 +1,144 @@
+/**
+ * The subscriptions of one WebSocket client (protocol/ethereum-rpc §4). Each has a position in the chain, so a client that
+ * reads slowly gets everything later and costs no memory.
+ * @module
+ */
+import { setImmediate } from 'node:timers/promises'
+import { InvariantViolation, messageOf, whenLoaded } from '@bcos-ts/common'
+import type { JsonValue } from '@bcos-ts/protocol/json'
+import type { PushTarget } from '../method.ts'
+import type { Context, Params } from './context.ts'
+import { overLimit } from './errors.ts'
+import { newId, readId } from './filters.ts'
+import { listedBlock } from './listed-block.ts'
+import { LogCriteria } from './logs.ts'
+import { optional, readObject, unexpected } from './params.ts'
+import { headerView } from './views.ts'
+
+const SUBSCRIPTIONS_MAX = 128
+/** Interval for new transactions, and for a client that did not read. */
+const POLL_MS = 200
+
+/** Calls a method on the thread of the group. */
+type Ask = (method: string, params: Params) => Promise<JsonValue>
+
+/** Pending transactions come from a filter, because the pool may be on another thread. */
+type Subscription =
+  | { readonly filter: JsonValue }
+  | { next: number; readonly criteria: LogCriteria | undefined }
+
+export class Subscriptions {
+  readonly #context: Context
+  readonly #target: PushTarget
+  readonly #ask: Ask
+  readonly #all = new Map<string, Subscription>()
+  #isQueued = false
+  #round: Promise<unknown> = Promise.resolve()
+  #cancelTimer: (() => void) | undefined
+
+  constructor(context: Context, target: PushTarget, ask: Ask) {
+    const { group, node } = context
+    this.#context = context
+    this.#target = target
+    this.#ask = ask
+    const stops = [
+      group.chain.onCommit(({ block }) => this.#onBlock(block.header.number)),
+      node.onGroupChange((change) => {
+        if (change.group.id === group.id) target.close(`group ${group.id} has stopped`)
+      }),
+    ]
+    target.onClose(() => {
+      for (const stop of stops) stop()
+      this.#cancelTimer?.()
+      for (const id of this.#all.keys()) this.remove(id)
+    })
+  }
+
+  async add([kind, options]: Params): Promise<string> {
+    if (this.#all.size >= SUBSCRIPTIONS_MAX) {
+      throw overLimit(`a connection has at most ${SUBSCRIPTIONS_MAX} subscriptions`)
+    }
+    const id = newId()
+    const next = this.#context.group.chain.height() + 1
+    if (kind === 'newHeads') this.#all.set(id, { next, criteria: undefined })
+    else if (kind === 'logs') {
+      const criteria = new LogCriteria(optional(readObject, options, 'filter') ?? {})
+      this.#all.set(id, { next, criteria })
+    } else if (kind === 'newPendingTransactions') {
+      this.#all.set(id, { filter: await this.#ask('eth_newPendingTransactionFilter', [options]) })
+      this.#wake()
+    } else throw unexpected(kind, 'subscription', '"newHeads", "logs" or "newPendingTransactions"')
+    return id
+  }
+
+  remove(given: JsonValue | undefined): boolean {
+    const id = readId(given)
+    const one = this.#all.get(id)
+    if (one !== undefined && 'filter' in one) {
+      // The filters of a stopped group are gone.
+      this.#ask('eth_uninstallFilter', [one.filter]).catch(() => {})
+    }
+    return this.#all.delete(id)
+  }
+
+  #onBlock(number: number): void {
+    // A development chain can go back.
+    for (const one of this.#all.values()) if ('next' in one) one.next = Math.min(one.next, number)
+    this.#wake()
+  }
+
+  /** Rounds take turns, and none runs inside of a commit. */
+  #wake(): void {
+    if (this.#isQueued || this.#all.size === 0) return
+    this.#isQueued = true
+    this.#cancelTimer?.()
+    this.#round = this.#round.then(() => this.#runRound())
+  }
+
+  async #runRound(): Promise<void> {
+      await setImmediate()
+      this.#isQueued = false
+      try {
+        await this.#notify()
+      } catch (error) {
+        if (error instanceof InvariantViolation) throw error
+        this.#target.close(`a subscription has failed: ${messageOf(error)}`)
+      }
+  }
+
+  async #notify(): Promise<void> {
+    const { group, turns } = this.#context
+    const height = group.chain.height()
+    let isDone = true
+    for (const [id, one] of this.#all) {
+      const isDue = (): boolean => this.#all.has(id) && !this.#target.isPaused
+      if ('filter' in one) {
+        if (isDue()) this.#push(id, await this.#ask('eth_getFilterChanges', [one.filter]))
+        isDone = false
+        continue
+      }
+      while (one.next <= Math.min(height, group.chain.height()) && isDue()) {
+        await turns.run(() => whenLoaded(() => this.#pushBlock(id, one)))
+      }
+      isDone &&= one.next > height
+    }
+    if (isDone || this.#all.size === 0) return
+    this.#cancelTimer?.()
+    this.#cancelTimer = this.#target.after(POLL_MS, () => this.#wake())
+  }
+
+  #pushBlock(id: string, one: Extract<Subscription, { next: number }>): void {
+    if (one.next > this.#context.group.chain.height()) return
+    const block = listedBlock(this.#context, one.next)
+    one.next += 1
+    this.#push(id, one.criteria?.logsOf(block).logs ?? [headerView(this.#context, block)])
+  }
+
+  #push(subscription: string, results: JsonValue): void {
+    for (const result of Array.isArray(results) ? results : []) {
+      const params: JsonValue = { subscription, result }
+      const text = JSON.stringify({ jsonrpc: '2.0', method: 'eth_subscription', params })
+      this.#target.push(text, this.#context.group.id)
+    }
+  }
+}

@@ -1,0 +1,58 @@
+/**
+ * The methods `debug_trace…`.
+ * @module
+ */
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
+import type { TracerChoice } from '@bcos-ts/protocol/ports'
+import { findMined } from './blocks.ts'
+import type { Context, Methods, Params } from './context.ts'
+import { refused } from './errors.ts'
+import { listedBlock } from './listed-block.ts'
+import { knownBlock, optional, readFlag, readHash, readObject, unexpected } from './params.ts'
+import { inspectorOf, simulationOf } from './state.ts'
+
+function readOptions(value: JsonValue | undefined): JsonObject {
+  return optional(readObject, value, 'trace options') ?? {}
+}
+
+function readTracer(value: JsonValue | undefined): TracerChoice {
+  const { tracer: name, tracerConfig } = readOptions(value)
+  const config = optional(readObject, tracerConfig, 'tracerConfig') ?? {}
+  const flag = (key: string): boolean => readFlag(config[key], key)
+  if (name === 'prestateTracer') return { name, diffMode: flag('diffMode') }
+  if (name === 'callTracer') {
+    return { name, onlyTopCall: flag('onlyTopCall'), withLog: flag('withLog') }
+  }
+  throw unexpected(name, 'tracer', '"callTracer" or "prestateTracer", the only ones of this node')
+}
+
+async function traceBlock(context: Context, [given, options]: Params): Promise<JsonValue> {
+  const tracer = readTracer(options)
+  const number = knownBlock(context.group.chain, given)
+  const { transactions } = listedBlock(context, number)
+  if (transactions.length === 0) return []
+  const traces = await inspectorOf(context).traceBlock(number, tracer)
+  return transactions.map(({ transaction, position }) => ({
+    txHash: `0x${transaction.hashText}`,
+    result: traces[position],
+  }))
+}
+
+export const traceMethods: Methods = {
+  debug_traceBlockByNumber: traceBlock,
+  debug_traceBlockByHash: (context, [hash, options]) =>
+    traceBlock(context, [`0x${readHash(hash, 'block hash')}`, options]),
+  debug_traceTransaction: async (context, [hash, options]) => {
+    const tracer = readTracer(options)
+    const mined = findMined(context, readHash(hash, 'transaction hash'))
+    if (mined === undefined) throw refused('transaction not found')
+    const [{ header }, { position }] = mined
+    const traces = await inspectorOf(context).traceBlock(header.number, tracer, position)
+    return traces.at(-1) ?? null
+  },
+  debug_traceCall: (context, [call, block, options]) => {
+    const { stateOverrides, blockOverrides } = readOptions(options)
+    const simulation = simulationOf(context, [call, block, stateOverrides, blockOverrides])
+    return inspectorOf(context).traceCall(simulation, readTracer(options))
+  },
+}

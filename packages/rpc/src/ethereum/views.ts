@@ -1,0 +1,225 @@
+/**
+ * Blocks, transactions, receipts and logs in Ethereum's JSON (protocol/ethereum-rpc §2).
+ * @module
+ */
+import { bytesToBigInt, fromHex, to0x } from '@bcos-ts/common'
+import {
+  type BlockHeader,
+  type CryptoSuite,
+  encodeHeader,
+  type Transaction,
+  ZERO_ADDRESS,
+  ZERO_HASH,
+} from '@bcos-ts/protocol'
+import type { AccessListEntry, Authorization, EthereumFields } from '@bcos-ts/protocol/ethereum'
+import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
+import { addressText, quantity } from '../views/format.ts'
+import type { Context } from './context.ts'
+import {
+  blockBloom,
+  effectivePrice,
+  type ListedBlock,
+  type ListedTransaction,
+  receiptBloom,
+} from './listed-block.ts'
+import { gasLimitOf } from './settings.ts'
+
+/** keccak256 of the empty list and of the empty string in RLP. */
+const NO_UNCLES = '0x1dcc4de8dec75d7aab85b567b6ccd41ad312451b948a7413f0a142fd40d49347'
+const EMPTY_TRIE = '0x56e81f171bcc55a6ff8345e692c0f86e5b48e01b996cadc001622fb5e363b421'
+/** The time of a genesis block without one. */
+const NO_TIME = 2n ** 63n - 1n
+
+/** 32 bytes. */
+export function word(value: bigint): string {
+  return `0x${value.toString(16).padStart(64, '0')}`
+}
+
+function seconds({ timestamp }: BlockHeader): string {
+  return quantity(timestamp === NO_TIME ? 0n : timestamp / 1000n)
+}
+
+export function blockGasLimit({ group }: Context, { gasUsed }: ListedBlock): bigint {
+  const limit = gasLimitOf(group.chain)
+  return gasUsed > limit ? gasUsed : limit
+}
+
+export function headerView(context: Context, block: ListedBlock): JsonObject {
+  const { header } = block
+  const { suite } = context
+  const sealer = header.number === 0 ? undefined : header.sealerList[Number(header.sealer)]
+  const isEmpty = block.transactions.length === 0
+  return {
+    baseFeePerGas: quantity(block.baseFee),
+    difficulty: '0x0',
+    extraData: '0x',
+    gasLimit: quantity(blockGasLimit(context, block)),
+    gasUsed: quantity(block.gasUsed),
+    hash: block.hash,
+    logsBloom: to0x(blockBloom(block, suite)),
+    miner: sealer === undefined ? addressText(ZERO_ADDRESS) : to0x(suite.address(fromHex(sealer))),
+    mixHash: to0x(ZERO_HASH),
+    nonce: '0x0000000000000000',
+    number: quantity(header.number),
+    parentHash: to0x(header.parentHash),
+    receiptsRoot: isEmpty ? EMPTY_TRIE : to0x(header.receiptsRoot),
+    sha3Uncles: NO_UNCLES,
+    stateRoot: to0x(header.stateRoot),
+    timestamp: seconds(header),
+    transactionsRoot: isEmpty ? EMPTY_TRIE : to0x(header.transactionsRoot),
+  }
+}
+
+export function blockView(context: Context, block: ListedBlock, isFull: boolean): JsonObject {
+  const size = block.transactions.reduce((sum, one) => sum + one.transaction.raw.length, 0)
+  return {
+    ...headerView(context, block),
+    size: quantity(encodeHeader(block.header).length + size),
+    totalDifficulty: '0x0',
+    transactions: block.transactions.map((one) =>
+      isFull ? minedView(block, one, context.suite) : `0x${one.transaction.hashText}`,
+    ),
+    uncles: [],
+  }
+}
+
+export function accessListView(entries: readonly AccessListEntry[]): JsonValue {
+  return entries.map(({ address, slots }) => ({
+    address: addressText(address),
+    storageKeys: slots.map(word),
+  }))
+}
+
+function authorizationView({ chainId, address, nonce, yParity, r, s }: Authorization): JsonObject {
+  return {
+    address: addressText(address),
+    chainId: quantity(chainId),
+    nonce: quantity(nonce),
+    r: quantity(r),
+    s: quantity(s),
+    yParity: quantity(yParity),
+  }
+}
+
+/** The members that depend on the type, as they were signed. */
+function typedMembers(fields: EthereumFields, yParity: number, price: bigint): JsonObject {
+  const { type, chainId, maxFeePerGas } = fields
+  const common = {
+    chainId: chainId === undefined ? undefined : quantity(chainId),
+    gasPrice: quantity(type < 2 ? maxFeePerGas : price),
+    nonce: quantity(fields.nonce),
+    type: quantity(type),
+  }
+  if (type === 0) {
+    const base = chainId === undefined ? 27n : 35n + 2n * chainId
+    return { ...common, v: quantity(base + BigInt(yParity)) }
+  }
+  return {
+    ...common,
+    accessList: accessListView(fields.accessList),
+    v: quantity(yParity),
+    yParity: quantity(yParity),
+    ...(type >= 2 && {
+      maxFeePerGas: quantity(maxFeePerGas),
+      maxPriorityFeePerGas: quantity(fields.maxPriorityFeePerGas),
+    }),
+    ...(type === 4 && { authorizationList: fields.authorizations.map(authorizationView) }),
+  }
+}
+
+function transactionView(transaction: Transaction, suite: CryptoSuite, price: bigint): JsonObject {
+  const { ethereum, to } = transaction
+  // Libraries refuse half of the values of s that SM2 gives.
+  const signature = suite.name === 'standard' ? transaction.signature : new Uint8Array(65)
+  const yParity = signature[64] ?? 0
+  return {
+    from: addressText(transaction.sender(suite) ?? ZERO_ADDRESS),
+    gas: quantity(transaction.gas),
+    hash: `0x${transaction.hashText}`,
+    input: to0x(transaction.data),
+    r: quantity(bytesToBigInt(signature, 0, 32)),
+    s: quantity(bytesToBigInt(signature, 32, 64)),
+    to: to === undefined ? null : addressText(to),
+    value: quantity(transaction.value),
+    ...(ethereum === undefined
+      ? {
+          // ethers refuses a nonce above 2^53.
+          bcosNonce: quantity(transaction.nonce),
+          gasPrice: quantity(price),
+          nonce: '0x0',
+          type: '0x0',
+          v: quantity(27 + yParity),
+        }
+      : typedMembers(ethereum, yParity, price)),
+  }
+}
+
+export function pendingView(transaction: Transaction, suite: CryptoSuite): JsonObject {
+  return {
+    ...transactionView(transaction, suite, transaction.ethereum?.maxFeePerGas ?? 0n),
+    blockHash: null,
+    blockNumber: null,
+    blockTimestamp: null,
+    transactionIndex: null,
+  }
+}
+
+function placeView(block: ListedBlock, { index }: ListedTransaction): JsonObject {
+  return {
+    blockHash: block.hash,
+    blockNumber: quantity(block.header.number),
+    transactionIndex: quantity(index),
+  }
+}
+
+export function minedView(
+  block: ListedBlock,
+  one: ListedTransaction,
+  suite: CryptoSuite,
+): JsonObject {
+  return {
+    ...transactionView(one.transaction, suite, effectivePrice(one.transaction, block.baseFee)),
+    ...placeView(block, one),
+    blockTimestamp: seconds(block.header),
+  }
+}
+
+/** The log at position `at` of a receipt. */
+export function logView(block: ListedBlock, one: ListedTransaction, at: number): JsonObject {
+  const log = one.receipt.logs[at]!
+  return {
+    address: addressText(log.address),
+    ...placeView(block, one),
+    blockTimestamp: seconds(block.header),
+    data: to0x(log.data),
+    logIndex: quantity(one.firstLogIndex + at),
+    removed: false,
+    topics: log.topics.map(to0x),
+    transactionHash: `0x${one.transaction.hashText}`,
+  }
+}
+
+export function receiptView(
+  block: ListedBlock,
+  one: ListedTransaction,
+  suite: CryptoSuite,
+): JsonObject {
+  const { transaction, receipt } = one
+  const { to } = transaction
+  const isCreated =
+    to === undefined && receipt.status === 0 && receipt.contractAddress !== ZERO_ADDRESS
+  return {
+    ...placeView(block, one),
+    contractAddress: isCreated ? addressText(receipt.contractAddress) : null,
+    cumulativeGasUsed: quantity(one.cumulativeGas),
+    effectiveGasPrice: quantity(effectivePrice(transaction, block.baseFee)),
+    from: addressText(transaction.sender(suite) ?? ZERO_ADDRESS),
+    gasUsed: quantity(one.gasUsed),
+    logs: receipt.logs.map((_, at) => logView(block, one, at)),
+    logsBloom: to0x(receiptBloom(receipt, suite)),
+    status: receipt.status === 0 ? '0x1' : '0x0',
+    to: to === undefined ? null : addressText(to),
+    transactionHash: `0x${transaction.hashText}`,
+    type: quantity(transaction.ethereum?.type ?? 0),
+  }
+}
