@@ -11,9 +11,11 @@ catalog:
   '@types/pg': 8.23.1
   '@types/semver': 7.7.1
   '@types/ws': 8.18.1
+  ajv: 8.20.0
   assemblyscript: 0.28.20
   axe-core: 4.10.3
   esbuild: 0.28.2
+  ethers: 6.17.0
   fast-check: 4.10.2
   koffi: 3.3.6
   knip: 6.44.2
@@ -26,6 +28,7 @@ catalog:
   turbo: 2.11.11
   typedoc: 0.28.20
   typescript: 6.0.3
+  viem: 2.58.13
   vite: 8.3.8
   vitest: 4.1.12
   # run time
