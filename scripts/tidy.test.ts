@@ -113,7 +113,7 @@ const isPure = (name: string, from: string): boolean =>
 
 const LINES_MAX = 500
 const COMPOSITION_LINES_MAX = 6000
-const READ_KEY = /\.(?:boolean|integer|decimal|text|oneOf|required)\('[\w.]+'/g
+const READ_KEY = /\.(?:boolean|integer|countOrAll|decimal|text|oneOf|required)\('[\w.]+'/g
 const ERROR_CODE = /'[A-Z]+(?:_[A-Z]+)+'/g
 const IMPORT = /^(?:import|export)\s+(type\s)?[^'"]*?from\s+'([^']+)'/gm
 

@@ -2,7 +2,7 @@
  * The data folder of a group, whichever storage engine keeps its rows.
  * @module
  */
-import { existsSync, mkdirSync, readFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { messageOf, type Startable, startAll, stopAll, textOfFile } from '@bcos-ts/common'
 import type { EngineStorage, StorageEngine, StoreCipher } from '@bcos-ts/protocol/ports'
@@ -28,6 +28,14 @@ export const importedDatabaseOf = (dataFolder: string): string => join(dataFolde
 /** The folder of the storage engine: `block`, or `database` after the import of a C++ node. */
 export const databaseOf = (dataFolder: string): string =>
   existsSync(importNoteOf(dataFolder)) ? importedDatabaseOf(dataFolder) : join(dataFolder, 'block')
+
+/** The folder with the history of state, which can always be removed. */
+export const historyOf = (dataFolder: string): string => join(dataFolder, 'history')
+
+/** For commands that replace the rows of a group, or encrypt them. */
+export function removeHistory(dataFolder: string): void {
+  rmSync(historyOf(dataFolder), { recursive: true, force: true })
+}
 
 /** Own engines need no lock of their own. An empty LevelDB is one that the system releases after a crash. */
 const lockOf = (dataFolder: string): string => join(dataFolder, 'lock')

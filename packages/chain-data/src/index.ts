@@ -60,6 +60,7 @@ export {
   assertStopped,
   assertStorage,
   databaseOf,
+  historyOf,
   type GroupData,
   hasDatabase,
   lockData,

@@ -100,12 +100,20 @@ export class CallFrames implements VmHost {
       if ('frame' in entered) {
         open.push(entered)
       } else {
+        if (this.#world.tracer !== undefined) this.#traceEnd(entered)
         const caller = open.at(-1)
         if (caller === undefined) return entered
         caller.frame.resume(nestedResult(entered))
       }
       entered = this.#turn(open)
     }
+  }
+
+  #traceEnd(outcome: Outcome): void {
+    const { tracer, accounts } = this.#world
+    const { createdAddress: address } = outcome
+    const output = address === undefined ? outcome.output : accounts.code(address).bytes
+    tracer?.exit({ ...outcome, output })
   }
 
   /** Runs the innermost frame until it ends or calls another one. */
@@ -122,6 +130,7 @@ export class CallFrames implements VmHost {
 
   #enter(message: VmMessage): Activation | Outcome {
     this.#world.work?.countMessage(message)
+    this.#world.tracer?.enter(message)
     const isCreation = message.kind === 'create' || message.kind === 'create2'
     const entered = isCreation ? this.#create(message) : this.#call(message)
     return 'frame' in entered ? entered : withSpareGas(entered, message)
@@ -386,6 +395,7 @@ export class CallFrames implements VmHost {
 
   emitLog(entry: LogEntry): void {
     this.substate.logs.push(entry)
+    this.#world.tracer?.log(entry)
   }
 
   addRefund(gas: number): void {
@@ -393,7 +403,8 @@ export class CallFrames implements VmHost {
   }
 
   /** No value is transferred, because accounts have no balance. */
-  selfDestruct(address: Address): void {
+  selfDestruct(address: Address, beneficiary: Address): void {
+    this.#world.tracer?.destroy?.(address, beneficiary, 0n)
     this.substate.destroy(address)
   }
 }

@@ -30,6 +30,19 @@ const GUIDE = {
     remedy:
       'Request less at once, such as a part of a list. Or increase `tx_execute.call_time_limit` in `group.N.ini` and restart the node.',
   },
+  EXECUTOR_NO_HISTORY: {
+    cause:
+      'A client asked for the state after a block that is older than the history of this node. The history begins anew after a snapshot, a restore or an import.',
+    evidence: 'The answer names the oldest block whose state is known.',
+    remedy:
+      'Ask for a later block, or ask a node with `storage.history=all`. A larger `storage.history` in `group.N.ini` applies to new blocks.',
+  },
+  EXECUTOR_TRACE_TOO_LARGE: {
+    cause:
+      'The frames, logs or accounts of the traced transactions exceed the limit of one answer.',
+    evidence: 'The answer to a `debug_trace` method names the limit.',
+    remedy: 'Trace the transactions of the block one by one, or set `onlyTopCall`.',
+  },
   EXECUTOR_CALLS_WAIT: {
     cause: 'Many clients send calls that take seconds, and the node runs them one after the other.',
     evidence: 'The answer to `call`. Fast calls are not affected.',

@@ -79,3 +79,31 @@ export class CallsWaitError extends ExecutorError<
     )
   }
 }
+
+/** The node does not know the state after a block. */
+export class NoHistoryError extends ExecutorError<
+  'EXECUTOR_NO_HISTORY',
+  { readonly block: number; readonly oldest: number; readonly latest: number }
+> {
+  constructor(block: number, oldest: number, latest: number) {
+    super(
+      'EXECUTOR_NO_HISTORY',
+      `the state of block ${block} is not available: the oldest block with state on this node is ${oldest}, and the latest is ${latest} (storage.history)`,
+      { details: { block, oldest, latest } },
+    )
+  }
+}
+
+/** A trace would take too much memory. */
+export class TraceTooLargeError extends ExecutorError<
+  'EXECUTOR_TRACE_TOO_LARGE',
+  { readonly bytesMax: number }
+> {
+  constructor(bytesMax: number) {
+    super(
+      'EXECUTOR_TRACE_TOO_LARGE',
+      `the trace is larger than ${bytesMax / 2 ** 20} MiB: trace single transactions, or use onlyTopCall`,
+      { details: { bytesMax } },
+    )
+  }
+}

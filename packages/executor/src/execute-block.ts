@@ -144,7 +144,7 @@ class TableBlockExecutor implements BlockExecutor {
   }
 }
 
-function executableOf(
+export function executableOf(
   transaction: Transaction,
   suite: CryptoSuite,
   blockNumber: number,

@@ -12,6 +12,8 @@ export {
   ExecutorError,
   type ExecutorErrorCode,
   InvalidBlockError,
+  NoHistoryError,
+  TraceTooLargeError,
   WorkLimitError,
   WrongParentError,
 } from './errors.ts'
@@ -23,3 +25,7 @@ export type { WorldComponents, WorldPlace } from './open-world.ts'
 export { intrinsicGas } from './execute-transaction.ts'
 export { leastGas } from './ethereum/least-gas.ts'
 export { executorErrorGuide } from './error-guide.ts'
+export { inspect, type Inspection, type InspectionResult } from './inspect/inspect.ts'
+export { createInspector, type InspectorInit } from './inspect/inspector.ts'
+export { applyOverride } from './inspect/simulate.ts'
+export type { InspectionSource } from './inspect/source.ts'

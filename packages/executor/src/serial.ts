@@ -55,7 +55,7 @@ export function traceInOrder({
  * the block (protocol/permissions §2, protocol/parallel-execution §1). With account gas they do not plan.
  */
 export function openConflicts(
-  calls: readonly ExecutableTransaction[],
+  calls: readonly Pick<ExecutableTransaction, 'to' | 'data'>[],
   { charging, isWithoutPlan, native }: World,
 ): void {
   if (charging.isOn || isWithoutPlan) return

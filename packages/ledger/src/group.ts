@@ -48,6 +48,7 @@ export interface GroupInit {
   readonly backup?: GroupService['backup']
   readonly timesOf?: GroupService['timesOf']
   readonly rowsOf?: GroupService['rowsOf']
+  readonly inspector?: GroupService['inspector']
   /** Storage of the chain. Already started; stopped last. */
   readonly storage: Pick<Startable, 'stop'>
   /** Components that others depend on, such as the store of votes. Started first, stopped last. */
@@ -123,6 +124,7 @@ export function createGroup(init: GroupInit): Group {
     ...(init.backup !== undefined && { backup: init.backup }),
     ...(init.timesOf !== undefined && { timesOf: init.timesOf }),
     ...(init.rowsOf !== undefined && { rowsOf: init.rowsOf }),
+    ...(init.inspector !== undefined && { inspector: init.inspector }),
     segments: (blockNumber) => {
       const block = chain.block(blockNumber)
       return block && executor.segments?.(block)

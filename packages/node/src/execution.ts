@@ -23,6 +23,7 @@ import type {
   VirtualMachine,
 } from '@bcos-ts/protocol/ports'
 import { createBlockTables } from '@bcos-ts/storage-crud'
+import type { InspectedChain } from '@bcos-ts/workers'
 import { stateHashOf } from './chain-crypto.ts'
 import { InvalidPartsError } from './errors.ts'
 
@@ -48,6 +49,8 @@ export interface ChainInit {
 export interface Chain {
   readonly store: BlockStore
   readonly executor: BlockExecutor
+  /** For `openInspector` of `@bcos-ts/workers`. */
+  readonly inspected?: InspectedChain
 }
 
 /** Parts that execute transactions, on the node's thread and in lanes. */
@@ -95,12 +98,11 @@ export async function openChain(init: ChainInit): Promise<Chain> {
     throw new OtherGenesisError(toHex(store.genesisHash()), toHex(configured))
   }
   const { isFreeStorage, rules = DEFAULT_RULES } = genesis
-  const executor = createBlockExecutor({
-    chain: store,
-    openTables,
+  const world = {
     ...worldOf({ suite, rules, isFreeStorage }, init),
     isWithoutPlan: init.isWithoutPlan === true && rules.mayExecuteWithoutPlan,
-    ...(init.parallel !== undefined && { parallel: init.parallel }),
-  })
-  return { store, executor }
+  }
+  const parallel = init.parallel && { parallel: init.parallel }
+  const executor = createBlockExecutor({ chain: store, openTables, ...world, ...parallel })
+  return { store, executor, inspected: { store, executor, world, storage, stateHash: hash } }
 }

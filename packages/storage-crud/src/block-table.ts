@@ -246,9 +246,9 @@ export class BlockTable implements Table {
     return row
   }
 
-  /** Whether the rows of a key were read. */
-  hasRead(key: ByteText): boolean {
-    return this.#committed.has(key)
+  /** The rows of a key before the block, if they were read. */
+  alreadyRead(key: ByteText): readonly StoredRow[] | undefined {
+    return this.#committed.get(key)
   }
 
   /** The rows of a key before the block. */

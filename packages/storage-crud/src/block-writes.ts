@@ -145,12 +145,15 @@ function addTable(
 function writeOf(cell: WrittenCell, { storage }: Target): KeyWrite {
   const { table, key } = cell
   const delta = storage.takesDeltas === true ? deltaOf(cell) : undefined
-  if (delta === undefined) return { table: table.name, key, rows: allRows(cell) }
+  if (delta === undefined) {
+    return { table: table.name, key, rows: allRows(cell), before: table.alreadyRead(key) }
+  }
   let rows: readonly StoredRow[] | undefined
   return {
     table: table.name,
     key,
     delta,
+    before: table.alreadyRead(key),
     get rows() {
       return (rows ??= allRows(cell))
     },
@@ -203,7 +206,7 @@ function deltaOf({ table, key, blockNumber, added = [], isChanged }: WrittenCell
   if (!table.isHashed || (table.newRows.get(key) ?? []).some((row) => row.replacesKey)) {
     return undefined
   }
-  if (!isChanged && !table.hasRead(key)) return { changed: NO_CHANGES, added }
+  if (!isChanged && table.alreadyRead(key) === undefined) return { changed: NO_CHANGES, added }
   const committed = table.committed(key)
   if (committed.length < DELTA_FROM) return undefined
   const changed = new Map<number, StoredRow>()

@@ -46,6 +46,11 @@ const GUIDE = {
     remedy:
       'Restore `cipher_data_key` in `config.ini`, and start the key manager with its former super key. Nothing was changed in the database.',
   },
+  STORAGE_HISTORY_GAP: {
+    cause: 'A file in the folder `history` of a group was removed, or damaged by a loss of power.',
+    evidence: 'Programs that use a `HistoryReader` see it. Clients get `EXECUTOR_NO_HISTORY`.',
+    remedy: 'Ask another node for the blocks before this one. The chain itself is not affected.',
+  },
   STORAGE_READ_FAILED: {
     cause:
       'The storage failed during the execution of a transaction, for example with an error of the disk or of an own storage engine.',

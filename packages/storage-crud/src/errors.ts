@@ -64,6 +64,18 @@ export class StorageReadError extends StorageError<
   }
 }
 
+/** The history lacks the record of a block, so the states before that block are unknown. */
+export class HistoryGapError extends StorageError<
+  'STORAGE_HISTORY_GAP',
+  { readonly block: number }
+> {
+  constructor(block: number) {
+    super('STORAGE_HISTORY_GAP', `the history of block ${block} is missing or damaged`, {
+      details: { block },
+    })
+  }
+}
+
 /** The database cannot be opened, for example because another process holds it. */
 export class StorageOpenError extends StorageError<
   'STORAGE_OPEN_FAILED',

@@ -17,6 +17,7 @@ export {
   CorruptStorageError,
   DamagedDatabaseError,
   EncryptedDatabaseError,
+  HistoryGapError,
   InvalidBackupError,
   NotEncryptedError,
   StorageError,

@@ -3,7 +3,15 @@
  * program of the threads, and decides which parts run there.
  * @module
  */
-export { type CallsInit, type CallsParts, openCalls } from './calls/open-calls.ts'
+export {
+  type CallsInit,
+  type CallsParts,
+  type InspectedChain,
+  type Inspecting,
+  openCalls,
+  openInspector,
+} from './calls/open-calls.ts'
+export type { InspectedState, OldRows } from './lanes/inspected-state.ts'
 export { workersErrorGuide } from './error-guide.ts'
 export type { AboutNode, GroupOwner, GroupThread } from './group/messages.ts'
 export {

@@ -20,6 +20,7 @@ import {
   databaseOf,
   recordedParts,
   recordParts,
+  removeHistory,
 } from '../group-data.ts'
 import { assertFormerStopped } from '../import/former-files.ts'
 import { setLeftBehind } from '../move/left-behind.ts'
@@ -81,6 +82,7 @@ export async function restoreGroup(init: RestoreInit): Promise<number> {
     await restoreServer(init, { rows, height })
     recordParts(dataFolder, { ...execution })
   }
+  removeHistory(dataFolder)
   setLeftBehind(init, false)
   return height
 }

@@ -14,7 +14,7 @@ import { replaceFile, syncFolder } from '../durable-file.ts'
 import type { DataEncryption } from '../encryption/data-encryption.ts'
 import { ImportFailedError } from '../errors.ts'
 import { importNoteOf, takeoverNoteOf } from '../former-node.ts'
-import { importedDatabaseOf, recordParts, withData } from '../group-data.ts'
+import { importedDatabaseOf, recordParts, removeHistory, withData } from '../group-data.ts'
 import { type DraftInit, fillDraft } from './fill-draft.ts'
 import { openFormerChain } from './former-chain.ts'
 import { assertFormerStopped, stateFolders } from './former-files.ts'
@@ -66,6 +66,7 @@ export async function importFormerNode(init: ImportInit): Promise<void> {
   const chain = openFormerChain(init)
   if (chain === undefined) return
   rmSync(takeoverNoteOf(dataFolder), { force: true })
+  removeHistory(dataFolder)
   // The binary log has the whole chain then.
   if (chain.height < 0) return finish(dataFolder, path)
   const { progressMs = PROGRESS_MS, reserveBytes = RESERVE_BYTES } = init

@@ -17,6 +17,8 @@ export interface StorageConfig {
   readonly archive?: string | undefined
   /** Whether the group writes the binary log of 2.x. @default false */
   readonly hasBinaryLog?: boolean
+  /** Blocks before the latest whose state is kept; `Infinity` for all. @default 1024 */
+  readonly historyBlocks?: number | undefined
   /** Absent for the database inside the node. */
   readonly database?: DatabaseConfig
 }
@@ -36,7 +38,7 @@ export function readStorage(ini: IniFile): StorageConfig {
       ? undefined
       : configuredPath(ini, ini.entry('storage.archive'))
   const log = ini.boolean('storage.binary_log', false) && { hasBinaryLog: true }
-  const shared = { cacheBytes, archive, ...log }
+  const shared = { cacheBytes, archive, ...log, historyBlocks: ini.countOrAll('storage.history') }
   if (type === 'rocksdb' || type === 'leveldb' || type === 'scalable') return shared
   return { ...shared, database: readDatabase(ini, type) }
 }

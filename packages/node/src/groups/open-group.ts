@@ -82,11 +82,8 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
     await opened.assertNotMoved()
     // Must be read before the genesis is written, because a new group has no blocks.
     const knownBlock = opened.readKnownBlock()
-    const { store, ...chain } = await openExecution(
-      init,
-      { ...components, virtualMachine: parts.virtualMachine },
-      { ...opened, lanes },
-    )
+    const executing = { ...components, virtualMachine: parts.virtualMachine }
+    const { store, ...chain } = await openExecution(init, executing, { ...opened, lanes })
     await continueFormerNode({ ...init, ...components, ...chain, store, votes })
     warnOfOpenPermissions(storage, init.genesis, logger)
     const times = new TransactionTimes(() => performance.timeOrigin + performance.now())
@@ -112,6 +109,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
       timesOf: (hash) => times.of(hash),
       backup: (since) => backups.read(since),
       rowsOf: opened.rowsOf,
+      inspector: chain.inspected && calls.inspectorOf(chain.inspected),
       storage: { stop: () => stopAll(disk) },
       pool: ({ admission }) => createPool(base, admission),
       sync: (others) => createSync(base, others),
@@ -141,7 +139,7 @@ async function openExecution(
   { storage, prefetcher, lanes }: OpenStorage & { readonly lanes: LanePool | undefined },
 ): Promise<Chain> {
   if (storage.committedBlock() === undefined) assertNoFormerNode(dataFolder)
-  const { store, executor } = await openChain({
+  const { executor, ...chain } = await openChain({
     suite,
     storage,
     readStorage: prefetcher?.tablesOn(storage),
@@ -152,7 +150,7 @@ async function openExecution(
     virtualMachine,
   })
   const { rules } = genesis
-  return { store, executor: prefetcher?.executor(executor, { suite, rules }) ?? executor }
+  return { ...chain, executor: prefetcher?.executor(executor, { suite, rules }) ?? executor }
 }
 
 /** Backups are read in threads, if those can open the storage. */

@@ -7,6 +7,7 @@ import {
   assertStorage,
   databaseOf,
   groupVotes,
+  historyOf,
   lockData,
   OtherPartsError,
   recordedParts,
@@ -19,6 +20,7 @@ import type { VoteStore } from '@bcos-ts/consensus'
 import type { GroupService, StorageEngine, TableStorage } from '@bcos-ts/protocol/ports'
 import { type CacheCounts, cachedStorage, RowPrefetcher } from '@bcos-ts/storage-crud'
 import { archivedStorage } from '@bcos-ts/storage-crud/archive'
+import { withHistory } from '@bcos-ts/storage-crud/history'
 import type { GroupSettings } from '../config/group-settings.ts'
 import { InvalidPartsError } from '../errors.ts'
 import type { GroupParts } from '../parts/group-parts.ts'
@@ -75,8 +77,10 @@ export function openStorage(
       inner.knownBlock === undefined ? inner.committedBlock() : inner.knownBlock(),
   }
   const log = { ...place, dataFolder, rules: settings.genesis.rules, isEncrypted: !!encryption }
+  const { hasBinaryLog, historyBlocks: blocks } = config.storage
+  const history = { path: historyOf(dataFolder), blocks, cipher, logger }
   const logged = (storage: TableStorage): TableStorage =>
-    config.storage.hasBinaryLog === true ? withBinaryLog(storage, log) : storage
+    withHistory(hasBinaryLog === true ? withBinaryLog(storage, log) : storage, history)
   if (storageKind === 'function') return { ...shared, storage: logged(inner) }
   const rows =
     engine.can?.includes('rewrite') === true

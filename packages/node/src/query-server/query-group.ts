@@ -13,6 +13,7 @@ import type {
 import { readOnlyStorage } from '@bcos-ts/storage-crud'
 import { archivedStorage, type BlockArchive } from '@bcos-ts/storage-crud/archive'
 import { createServerView, type ServerView } from '@bcos-ts/storage-crud/server'
+import { openInspector } from '@bcos-ts/workers'
 import type { ChainContracts } from '../chain-crypto.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { DatabaseConfig } from '../config/storage-config.ts'
@@ -111,6 +112,11 @@ export class QueryGroup implements GroupService, Startable {
 
   call(request: CallRequest): CallResult {
     return this.#chain.executor.call(request)
+  }
+
+  get inspector(): GroupService['inspector'] {
+    const { inspected } = this.#chain
+    return inspected && openInspector(inspected, this.#settings.config.execution.callTimeLimitMs)
   }
 
   role(): 'observer' {

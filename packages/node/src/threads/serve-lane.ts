@@ -1,4 +1,5 @@
-import { type DataJob, entryCipherOf, serveDataJob } from '@bcos-ts/chain-data'
+import { dirname } from 'node:path'
+import { type DataJob, entryCipherOf, historyOf, serveDataJob } from '@bcos-ts/chain-data'
 import type { WorkerChannel } from '@bcos-ts/common'
 import { type Served, serveThread } from '@bcos-ts/common/threads'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
@@ -62,5 +63,7 @@ async function open(
     return serveOwnThread({ ...group, ...own, dataKey, suite, parts, contracts }, owner)
   }
   const world = worldOf({ suite, rules, isFreeStorage }, { ...contracts, virtualMachine })
-  return openLane({ reader: openReader(place), world, stateHash: stateHashOf(suite, rules) })
+  const history = { ...place, path: historyOf(dirname(path)) }
+  const stateHash = stateHashOf(suite, rules)
+  return openLane({ reader: openReader(place), world, stateHash, history })
 }

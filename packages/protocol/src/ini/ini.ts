@@ -64,6 +64,15 @@ export class IniFile {
     return value
   }
 
+  /** A number from 0 on, or `Infinity` for `all`. `undefined` without a value. */
+  countOrAll(name: string): number | undefined {
+    const entry = this.entry(name)
+    if (entry === undefined || entry.value === '') return undefined
+    if (entry.value.toLowerCase() === 'all') return Infinity
+    if (!/^\+?\d+$/.test(entry.value)) throw this.invalid(entry, 'an integer from 0 on, or all')
+    return Number(entry.value)
+  }
+
   decimal(name: string, fallback: number, { min, max }: IntegerRange): number {
     const entry = this.entry(name)
     if (entry === undefined || entry.value === '') return fallback

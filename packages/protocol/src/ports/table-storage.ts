@@ -40,6 +40,8 @@ export interface KeyWrite extends RowsOfKey {
    * at a cost proportional to the number of rows, and only until the batch is committed.
    */
   readonly delta?: RowsDelta
+  /** The rows before the block, if it has read them. */
+  readonly before?: readonly StoredRow[] | undefined
 }
 
 /** The rows of one table that a block has written, in the order of the state hash. */

@@ -1,13 +1,14 @@
 import { performance } from 'node:perf_hooks'
 import { toHex } from '@bcos-ts/common'
-import { CallTooLongError } from '@bcos-ts/executor'
+import { CallTooLongError, type Inspection, type InspectionResult } from '@bcos-ts/executor'
 import {
   type BlockExecutor,
   type CallRequest,
   type CallResult,
   createDeadline,
+  type Deadline,
 } from '@bcos-ts/protocol/ports'
-import { CALL_LIMIT_KEY, type CallThread, NoThreadError } from './call-thread.ts'
+import { CALL_LIMIT_KEY, type CallThread, type FinishedCall, NoThreadError } from './call-thread.ts'
 
 /** Limit for the processor time of a call on the consensus thread. */
 const HERE_MS = 5
@@ -29,10 +30,20 @@ class TakesLong extends Error {
   override readonly name = 'TakesLong'
 }
 
+type OtherThread = Pick<CallThread, 'run'> & Partial<Pick<CallThread, 'inspect'>>
+
+/** The same work on either thread. */
+interface Work<TResult> {
+  /** Work of one kind takes about the same time. `undefined`: it always takes long. */
+  readonly kind: string | undefined
+  readonly here: (deadline: Deadline) => TResult
+  readonly there: (() => Promise<FinishedCall<TResult>>) | undefined
+}
+
 export interface CallSchedulerInit {
   readonly executor: Pick<BlockExecutor, 'call'>
   /** Absent where threads cannot run the chain's contracts. Calls then run here, with the time limit. */
-  readonly thread: Pick<CallThread, 'run'> | undefined
+  readonly thread: OtherThread | undefined
   readonly limitMs: number
 }
 
@@ -42,7 +53,7 @@ export interface CallSchedulerInit {
  */
 export class CallScheduler {
   readonly #init: CallSchedulerInit
-  #thread: Pick<CallThread, 'run'> | undefined
+  #thread: OtherThread | undefined
   /** Contract functions whose last call took long. */
   readonly #slow = new Set<string>()
   readonly #suspects = new Set<string>()
@@ -53,14 +64,33 @@ export class CallScheduler {
   }
 
   call(request: CallRequest): CallResult | Promise<CallResult> {
-    const thread = this.#thread
-    if (thread === undefined) return this.#callToTheEnd(request)
-    const kind = kindOf(request)
-    const result = this.#slow.has(kind) ? undefined : this.#tryHere(request, kind)
-    return result ?? this.#callThere(thread, request, kind)
+    return this.#schedule({
+      kind: kindOf(request),
+      here: (deadline) => this.#init.executor.call(request, deadline),
+      there: this.#thread?.run.bind(this.#thread, request),
+    })
   }
 
-  #tryHere(request: CallRequest, kind: string): CallResult | undefined {
+  inspect(
+    job: Inspection,
+    here: (deadline: Deadline) => InspectionResult,
+  ): InspectionResult | Promise<InspectionResult> {
+    const isBlock = job.type === 'traceBlock'
+    return this.#schedule({
+      kind: isBlock ? undefined : `${job.type} ${kindOf(job.simulation)}`,
+      here,
+      there: this.#thread?.inspect?.bind(this.#thread, job),
+    })
+  }
+
+  #schedule<T>(work: Work<T>): T | Promise<T> {
+    const { kind, here, there } = work
+    if (there === undefined) return this.#callToTheEnd(here)
+    const isSlow = kind === undefined || this.#slow.has(kind)
+    return (isSlow ? undefined : this.#tryHere(here, kind)) ?? this.#callThere(there, work)
+  }
+
+  #tryHere<T>(here: Work<T>['here'], kind: string): T | undefined {
     const workMs = startWork()
     let looks = 0
     const check = (ahead = 0): void => {
@@ -69,7 +99,7 @@ export class CallScheduler {
       if (isLong || ahead > PIECE_GAS_MAX) throw new TakesLong()
     }
     try {
-      const result = this.#init.executor.call(request, createDeadline(HERE_GAS, check))
+      const result = here(createDeadline(HERE_GAS, check))
       this.#judge(kind, workMs())
       return result
     } catch (error) {
@@ -85,29 +115,28 @@ export class CallScheduler {
     else remember(this.#suspects, kind)
   }
 
-  async #callThere(
-    thread: Pick<CallThread, 'run'>,
-    request: CallRequest,
-    kind: string,
-  ): Promise<CallResult> {
+  async #callThere<T>(
+    there: () => Promise<FinishedCall<T>>,
+    { kind = '', here }: Work<T>,
+  ): Promise<T> {
     try {
-      const { result, ms } = await thread.run(request)
+      const { result, ms } = await there()
       if (ms < QUICK_MS) this.#slow.delete(kind)
       return result
     } catch (error) {
       if (!(error instanceof NoThreadError)) throw error
       this.#thread = undefined
-      return this.#callToTheEnd(request)
+      return this.#callToTheEnd(here)
     }
   }
 
-  #callToTheEnd(request: CallRequest): CallResult {
-    const { executor, limitMs } = this.#init
+  #callToTheEnd<T>(here: Work<T>['here']): T {
+    const { limitMs } = this.#init
     const endMs = performance.now() + limitMs
     const check = (): void => {
       if (performance.now() > endMs) throw new CallTooLongError(limitMs, CALL_LIMIT_KEY)
     }
-    return executor.call(request, createDeadline(HERE_GAS, check))
+    return here(createDeadline(HERE_GAS, check))
   }
 }
 
@@ -133,6 +162,6 @@ function remember(kinds: Set<string>, kind: string): void {
 }
 
 /** Contract and function selector. */
-function kindOf({ to, data }: CallRequest): string {
+function kindOf({ to, data }: Pick<CallRequest, 'to' | 'data'>): string {
   return `${to} ${toHex(data.subarray(0, SELECTOR_BYTES))}`
 }

@@ -4,9 +4,20 @@
  * @module
  */
 import { performance } from 'node:perf_hooks'
-import { type Logger, messageOf, type Startable, type Timers } from '@bcos-ts/common'
+import {
+  type LogFields,
+  type Logger,
+  messageOf,
+  type Startable,
+  type Timers,
+} from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
-import { CallsWaitError, CallTooLongError } from '@bcos-ts/executor'
+import {
+  CallsWaitError,
+  CallTooLongError,
+  type Inspection,
+  type InspectionResult,
+} from '@bcos-ts/executor'
 import type { CallRequest, CallResult } from '@bcos-ts/protocol/ports'
 import type { CallAnswer, CallState, Lane, LaneThreadData } from '../lanes/lane.ts'
 
@@ -36,8 +47,10 @@ export interface CallThreadInit {
   readonly idleMs?: number
 }
 
-export interface FinishedCall {
-  readonly result: CallResult
+type Question<TResult> = (thread: Thread<Lane>) => Promise<CallAnswer<TResult>>
+
+export interface FinishedCall<TResult = CallResult> {
+  readonly result: TResult
   readonly ms: number
 }
 
@@ -77,7 +90,21 @@ export class CallThread implements Startable {
   }
 
   /** Throws `EXECUTOR_CALL_TOO_LONG`, `EXECUTOR_CALLS_WAIT` or {@link NoThreadError}. */
-  async run(request: CallRequest): Promise<FinishedCall> {
+  run(request: CallRequest): Promise<FinishedCall> {
+    const { limitMs, state } = this.#init
+    const ask: Question<CallResult> = (thread) =>
+      thread.call('call', { request, state: state(), limitMs })
+    return this.#queue(ask, { to: request.to })
+  }
+
+  /** Waits in the same queue, and throws the same errors. */
+  inspect(job: Inspection): Promise<FinishedCall<InspectionResult>> {
+    const ask: Question<InspectionResult> = (thread) =>
+      thread.call('inspect', job, this.#init.limitMs)
+    return this.#queue(ask, { type: job.type, block: job.block })
+  }
+
+  async #queue<T>(question: Question<T>, fields: LogFields): Promise<FinishedCall<T>> {
     if (this.#calls > WAITING_MAX) throw new CallsWaitError(WAITING_MAX)
     this.#calls += 1
     this.#cancelIdle()
@@ -85,7 +112,7 @@ export class CallThread implements Startable {
     const finished = this.#tail.then(() => {
       const isLate = performance.now() - startMs > Math.max(WAIT_MS, this.#init.limitMs)
       if (isLate) throw new CallsWaitError(this.#calls)
-      return this.#run(request)
+      return this.#run(question)
     })
     this.#tail = finished.catch(() => {})
     try {
@@ -93,7 +120,7 @@ export class CallThread implements Startable {
       const allMs = performance.now() - startMs
       if (allMs >= LONG_MS) {
         const [ms, waitedMs] = [call.ms, allMs - call.ms].map(Math.round)
-        this.#log.info('Slow call', { to: request.to, ms, waitedMs })
+        this.#log.info('Slow call', { ...fields, ms, waitedMs })
       }
       return call
     } finally {
@@ -105,9 +132,9 @@ export class CallThread implements Startable {
     }
   }
 
-  async #run(request: CallRequest): Promise<FinishedCall> {
+  async #run<T>(question: Question<T>): Promise<FinishedCall<T>> {
     for (;;) {
-      const answer = await this.#ask(await this.#readyThread(), request)
+      const answer = await this.#ask(await this.#readyThread(), question)
       if (answer.type === 'tooLong') throw new CallTooLongError(this.#init.limitMs, CALL_LIMIT_KEY)
       if (answer.type === 'done') return answer
       await new Promise<void>((resolve) => void this.#timers.after(COMMIT_MS, resolve))
@@ -115,20 +142,17 @@ export class CallThread implements Startable {
   }
 
   /** The call may have ended the thread, so it is not repeated after a failure. */
-  async #ask(thread: Thread<Lane>, request: CallRequest): Promise<CallAnswer> {
-    const { limitMs, state } = this.#init
+  async #ask<T>(thread: Thread<Lane>, question: Question<T>): Promise<CallAnswer<T>> {
+    const { limitMs } = this.#init
     let cancel: (() => void) | undefined
-    const overdue = new Promise<CallAnswer>((resolve) => {
+    const overdue = new Promise<CallAnswer<T>>((resolve) => {
       cancel = this.#timers.after(limitMs + GRACE_MS, () => {
         resolve({ type: 'tooLong' })
         void this.#endThread(0)
       })
     })
     try {
-      return await Promise.race([
-        thread.call('call', { request, state: state(), limitMs }),
-        overdue,
-      ])
+      return await Promise.race([question(thread), overdue])
     } finally {
       cancel?.()
     }

@@ -1,5 +1,7 @@
 import type { Logger, Startable, Timers } from '@bcos-ts/common'
-import type { BlockExecutor, BlockStore } from '@bcos-ts/protocol/ports'
+import { createInspector, type InspectorInit } from '@bcos-ts/executor'
+import type { BlockExecutor, BlockStore, StateInspector } from '@bcos-ts/protocol/ports'
+import { type InspectedState, inspectUntil, sourceOf } from '../lanes/inspected-state.ts'
 import type { CallState, LaneThreadData } from '../lanes/lane.ts'
 import { CallScheduler } from './call-scheduler.ts'
 import { CallThread } from './call-thread.ts'
@@ -24,11 +26,22 @@ export interface CallsParts {
   readonly logger: Logger
 }
 
+/** A chain whose state is inspected. */
+export interface InspectedChain extends InspectedState {
+  readonly store: InspectorInit['chain']
+  readonly executor: Pick<BlockExecutor, 'call'>
+}
+
+/** Inspections share the thread and the time limit of calls. */
+export interface Inspecting {
+  inspectorOf(chain: InspectedChain): StateInspector
+}
+
 /** Answers the read-only calls of a group's clients. */
 export function openCalls(
   { thread, entry, limitMs = LIMIT_MS }: CallsInit,
   { store, executor, ...parts }: CallsParts,
-): Pick<CallScheduler, 'call'> & Startable {
+): Pick<CallScheduler, 'call'> & Startable & Inspecting {
   const state = (): CallState => {
     const { number, timestamp, gasLimit } = store.head()
     return { header: { number, timestamp, gasLimit }, hash: store.headHash() }
@@ -37,7 +50,24 @@ export function openCalls(
   const scheduler = new CallScheduler({ executor, thread: worker, limitMs })
   return {
     call: (request) => scheduler.call(request),
+    inspectorOf: (chain) => inspectorOn(scheduler, chain),
     start: () => {},
     stop: () => worker?.stop(),
   }
+}
+
+/** An inspector that does all its work on this thread, each request within the time limit. */
+export function openInspector(chain: InspectedChain, limitMs: number = LIMIT_MS): StateInspector {
+  return inspectorOn(new CallScheduler({ ...chain, thread: undefined, limitMs }), chain)
+}
+
+function inspectorOn(scheduler: CallScheduler, chain: InspectedChain): StateInspector {
+  const { store, storage } = chain
+  return createInspector({
+    chain: store,
+    source: sourceOf(chain),
+    oldestBlock: () => storage.oldestBlock?.() ?? store.height(),
+    run: (job) =>
+      scheduler.inspect(job, (deadline) => inspectUntil(job, sourceOf(chain, deadline))),
+  })
 }

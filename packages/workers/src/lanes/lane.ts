@@ -2,6 +2,7 @@
  * Messages between a node and its execution threads.
  * @module
  */
+import type { Inspection, InspectionResult } from '@bcos-ts/executor'
 import type { BlockHeader, VersionRules } from '@bcos-ts/protocol'
 import type { CallRequest, CallResult, SuiteName } from '@bcos-ts/protocol/ports'
 
@@ -32,8 +33,8 @@ export interface CallJob {
   readonly limitMs: number
 }
 
-export type CallAnswer =
-  | { readonly type: 'done'; readonly result: CallResult; readonly ms: number }
+export type CallAnswer<TResult = CallResult> =
+  | { readonly type: 'done'; readonly result: TResult; readonly ms: number }
   /** The state belongs to another block by now. */
   | { readonly type: 'overtaken' }
   | { readonly type: 'tooLong' }
@@ -43,6 +44,7 @@ export interface Lane {
   /** Executes units of a job until none is left, and returns its report. */
   run(job: Uint8Array, units: Int32Array): Uint8Array
   call(job: CallJob): CallAnswer
+  inspect(job: Inspection, limitMs: number): CallAnswer<InspectionResult>
 }
 
 /** Memory that all lanes of a job share: the next unit, and the number of units. */

@@ -5,15 +5,24 @@
  */
 import { fromHex, moved } from '@bcos-ts/common'
 import type { Served } from '@bcos-ts/common/threads'
-import { callAt, type LaneComponents, runLaneJob } from '@bcos-ts/executor'
+import {
+  callAt,
+  type Inspection,
+  type InspectionResult,
+  type LaneComponents,
+  runLaneJob,
+} from '@bcos-ts/executor'
 import { SystemTableName } from '@bcos-ts/protocol'
 import {
   createDeadline,
+  type Deadline,
   type StorageReader,
   type StorageSnapshot,
   type TrackedTables,
 } from '@bcos-ts/protocol/ports'
-import { createBlockTables } from '@bcos-ts/storage-crud'
+import { createBlockTables, HistoryGapError } from '@bcos-ts/storage-crud'
+import { HistoryReader, type HistoryPlace } from '@bcos-ts/storage-crud/history'
+import { inspectUntil, sourceOf } from './inspected-state.ts'
 import { type CallAnswer, type CallJob, type Lane, takeUnit } from './lane.ts'
 
 /** Gas between two checks of the clock: one or two milliseconds. */
@@ -25,6 +34,8 @@ export interface LaneInit {
   readonly world: Omit<LaneComponents, 'openTables' | 'hashOf'>
   /** Hash function of state roots. */
   readonly stateHash: (message: Uint8Array) => Uint8Array
+  /** Without it, only the latest state can be inspected. */
+  readonly history?: HistoryPlace | undefined
 }
 
 /** The functions of a thread for `createThreadLanes` and `openCalls`. Return them from `serveThread`. */
@@ -48,11 +59,13 @@ class Overtaken extends RangeError {
 
 class LaneServer implements Lane {
   readonly #init: LaneInit
+  readonly #history: HistoryReader | undefined
   /** Of the current job. */
   #view: StorageSnapshot | undefined
 
   constructor(init: LaneInit) {
     this.#init = init
+    this.#history = init.history && new HistoryReader(init.history)
   }
 
   run(job: Uint8Array, units: Int32Array): Uint8Array {
@@ -69,21 +82,36 @@ class LaneServer implements Lane {
     }
   }
 
-  call({ request, state, limitMs }: CallJob): CallAnswer {
-    const { header, hash } = state
+  call({ request, state: { header, hash }, limitMs }: CallJob): CallAnswer {
+    return this.#timed(limitMs, (deadline) =>
+      callAt(request, this.#init.world, {
+        header,
+        tables: this.#openTables(header.number),
+        parentHash: hash,
+        hashOf: (number) => this.#hashOf(number),
+        deadline,
+      }),
+    )
+  }
+
+  inspect(job: Inspection, limitMs: number): CallAnswer<InspectionResult> {
+    return this.#timed(limitMs, (deadline) => {
+      const view = (this.#view = this.#init.reader.latest())
+      const latest = view.committedBlock() ?? -1
+      if (latest < job.block) throw new Overtaken(job.block)
+      if (latest > job.block && this.#history === undefined) throw new HistoryGapError(latest)
+      const storage = { select: view.select.bind(view), history: this.#history }
+      return inspectUntil(job, sourceOf({ ...this.#init, storage }, deadline))
+    })
+  }
+
+  #timed<T>(limitMs: number, work: (deadline: Deadline) => T): CallAnswer<T> {
     const start = performance.now()
     const check = (): void => {
       if (performance.now() - start > limitMs) throw new Overdue()
     }
     try {
-      const place = {
-        header,
-        tables: this.#openTables(header.number),
-        parentHash: hash,
-        hashOf: (number: number) => this.#hashOf(number),
-        deadline: createDeadline(DEADLINE_GAS, check),
-      }
-      const result = callAt(request, this.#init.world, place)
+      const result = work(createDeadline(DEADLINE_GAS, check))
       return { type: 'done', result, ms: performance.now() - start }
     } catch (error) {
       if (error instanceof Overtaken) return { type: 'overtaken' }

@@ -1,0 +1,84 @@
+import { isBcosError } from '@bcos-ts/common'
+import type { BlockStore, Simulation, StateInspector } from '@bcos-ts/protocol/ports'
+import { NoHistoryError } from '../errors.ts'
+import type { SeenHeader, World } from '../world.ts'
+import { inspect, type Inspection, type InspectionResult } from './inspect.ts'
+import { type InspectionSource, worldsAfter } from './source.ts'
+
+/** Tools take an address without code for an account. This byte is the instruction INVALID. */
+const NATIVE_CODE = Uint8Array.of(0xfe)
+/** Reading an account executes nothing. */
+const NO_HEADER: SeenHeader = { number: 0, timestamp: 0n, gasLimit: 0n }
+
+/** A chain, and the source of its old rows. */
+export interface InspectorInit {
+  readonly chain: Pick<BlockStore, 'height' | 'header' | 'encodedBlock'>
+  readonly source: InspectionSource
+  /** The oldest block that `source` knows. */
+  readonly oldestBlock: () => number
+  /** Calls `inspect` on some thread. @default on this one, with the deadline of `source` */
+  readonly run?: (job: Inspection) => InspectionResult | Promise<InspectionResult>
+}
+
+/** Reads and executes on the state after any block that a source of rows knows. */
+export function createInspector(init: InspectorInit): StateInspector {
+  const { chain, source, run = (job) => inspect(job, source) } = init
+  /** The history before a record that turned out to be damaged is of no use. */
+  let damaged = 0
+  const oldestBlock = (): number => Math.min(chain.height(), Math.max(init.oldestBlock(), damaged))
+  const unknown = (block: number) => new NoHistoryError(block, oldestBlock(), chain.height())
+  const assertKnown = (block: number): void => {
+    if (!(block >= oldestBlock() && block <= chain.height())) throw unknown(block)
+  }
+  const explained = (error: unknown, block: number): unknown => {
+    if (!isBcosError(error, 'STORAGE_HISTORY_GAP')) return error
+    damaged = Math.max(damaged, Number(error.details['block']))
+    return unknown(block)
+  }
+  const read = <T>(block: number, from: (world: World) => T): T => {
+    assertKnown(block)
+    try {
+      return from(worldsAfter(source, block, NO_HEADER)())
+    } catch (error) {
+      throw explained(error, block)
+    }
+  }
+  const ask = async <TJob extends Inspection>(
+    job: TJob,
+  ): Promise<InspectionResult<TJob['type']>> => {
+    try {
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- each type of job has its result
+      return (await run(job)) as InspectionResult<TJob['type']>
+    } catch (error) {
+      throw explained(error, job.block)
+    }
+  }
+  const simulated = (simulation: Simulation) => {
+    const { block } = simulation
+    assertKnown(block)
+    const { number, timestamp, gasLimit, sealer, sealerList } = chain.header(block)!
+    return { block, simulation, header: { number, timestamp, gasLimit, sealer, sealerList } }
+  }
+  return {
+    oldestBlock,
+    account: (address, block) =>
+      read(block, ({ accounts, native }) => ({
+        nonce: accounts.nonce(address),
+        balance: accounts.balance(address),
+        code: native.isNative(address) ? NATIVE_CODE : accounts.code(address).bytes,
+      })),
+    storage: (address, slot, block) =>
+      read(block, ({ accounts }) => accounts.storage(address, slot)),
+    simulate: async (one) => ask({ type: 'simulate', ...simulated(one) }),
+    estimateGas: async (one) => ask({ type: 'estimateGas', ...simulated(one) }),
+    createAccessList: async (one) => ask({ type: 'createAccessList', ...simulated(one) }),
+    traceCall: async (one, tracer) => ask({ type: 'traceCall', tracer, ...simulated(one) }),
+    traceBlock: async (number, tracer, only) => {
+      if (number === 0) return []
+      assertKnown(number - 1)
+      const encoded = chain.encodedBlock(number)
+      if (encoded === undefined) throw unknown(number)
+      return ask({ type: 'traceBlock', block: number - 1, encoded, tracer, only })
+    },
+  }
+}

@@ -1,0 +1,175 @@
+/**
+ * Unsigned transactions whose effects are discarded: calls, estimates of gas, and access lists.
+ * @module
+ */
+import { assert, EMPTY_BYTES } from '@bcos-ts/common'
+import { accountTable, type Address, TransactionStatus as Status } from '@bcos-ts/protocol'
+import type { AccessListEntry } from '@bcos-ts/protocol/ethereum'
+import type { AccountOverride, Simulation, SimulationResult } from '@bcos-ts/protocol/ports'
+import { type ExecutableTransaction, executeTransaction } from '../execute-transaction.ts'
+import { type CallTracer, errorOutput, type SeenHeader, type World } from '../world.ts'
+import { type InspectionSource, isSlot, type TrackedWorld, worldsAfter } from './source.ts'
+
+/** A call with value passes on this much gas in addition. */
+const STIPEND = 2300n
+/** Each list changes the gas, and so may lead the code elsewhere. */
+const LIST_ROUNDS_MAX = 16
+
+/** Runs one simulation any number of times. */
+export class Simulator {
+  readonly #simulation: Simulation
+  readonly #open: () => TrackedWorld
+
+  /** `header` is that of the simulation's block. */
+  constructor(simulation: Simulation, header: SeenHeader, source: InspectionSource) {
+    const { block, nextTimestamp, overrides = [] } = simulation
+    const seen =
+      nextTimestamp === undefined
+        ? header
+        : { ...header, number: block + 1, timestamp: nextTimestamp }
+    const emptied = new Set(
+      overrides
+        .filter(({ replacesStorage }) => replacesStorage === true)
+        .map(({ address }) => accountTable(address, source.world.rules)),
+    )
+    this.#simulation = simulation
+    this.#open = worldsAfter(source, block, seen, (table, key) => emptied.has(table) && isSlot(key))
+  }
+
+  /** A new world with the overrides, and the transaction for it. */
+  prepare(changes: Partial<Simulation> = {}): {
+    readonly world: TrackedWorld
+    readonly transaction: ExecutableTransaction
+  } {
+    const world = this.#open()
+    const simulation = { ...this.#simulation, ...changes }
+    for (const override of simulation.overrides ?? []) applyOverride(override, world)
+    world.tables.endTransaction()
+    const { from: origin, to, value, data, maxFeePerGas = 0n } = simulation
+    const gas = min(simulation.gas ?? world.txGasLimit, world.txGasLimit)
+    const transaction = { origin, to, value, data, gas, gasPrice: maxFeePerGas, isSigned: false }
+    // A transaction of 2.x has no limit of its own.
+    if (world.extension === undefined) return { world: { ...world, txGasLimit: gas }, transaction }
+    const { maxPriorityFeePerGas = 0n, accessList = [], authorizations = [] } = simulation
+    const ethereum = { maxFeePerGas, maxPriorityFeePerGas, accessList, authorizations }
+    return { world, transaction: { ...transaction, ethereum } }
+  }
+
+  /** As on Ethereum, an address without code answers with nothing. */
+  simulate(): SimulationResult {
+    const result = this.#run()
+    return result.status === Status.callAddressError
+      ? { ...result, status: Status.none, output: EMPTY_BYTES }
+      : result
+  }
+
+  estimateGas(): SimulationResult {
+    const { world, transaction } = this.prepare()
+    const refusal = world.native.gate?.refusalOf(transaction.origin, transaction.to)
+    if (refusal !== undefined) {
+      return { status: Status.permissionDenied, output: errorOutput(refusal, world), gas: 0n }
+    }
+    let high = affordableGas(transaction, world)
+    const result = this.#run({ gas: high })
+    if (result.status !== Status.none) return result
+    // Refunds of 2.x can make the gas used wrap around.
+    let low = result.gas > 0n && result.gas <= high ? result.gas - 1n : 0n
+    const narrow = (gas: bigint): void => {
+      if (gas <= low || gas >= high) return
+      if (this.#run({ gas }).status === Status.none) high = gas
+      else low = gas
+    }
+    // Most transactions need the gas that they use, or that and the part which a call keeps back.
+    narrow(low + 1n)
+    narrow(((low + STIPEND) * 64n) / 63n)
+    const isOpen = (): boolean => high - low > 1n
+    while (isOpen()) narrow(min((low + high) / 2n, 2n * low + 1n))
+    return { ...result, gas: high }
+  }
+
+  /** Empty without the extension, where every access has one price. */
+  createAccessList(): SimulationResult & { readonly accessList: readonly AccessListEntry[] } {
+    let accessList = this.#simulation.accessList ?? []
+    for (let round = 1; ; round++) {
+      const tracer = new AccessTracer()
+      const result = this.#run({ accessList }, tracer)
+      const found = tracer.list()
+      // A list warms all its entries, so the next one is never shorter.
+      if (sizeOf(found) === sizeOf(accessList) || round === LIST_ROUNDS_MAX) {
+        return { ...result, accessList: found }
+      }
+      accessList = found
+    }
+  }
+
+  #run(changes?: Partial<Simulation>, tracer?: CallTracer): SimulationResult {
+    const { world, transaction } = this.prepare(changes)
+    world.deadline?.check()
+    if (tracer instanceof AccessTracer) tracer.skip(world.extension?.coinbase)
+    const receipt = executeTransaction(transaction, { ...world, tracer })
+    const { status, gasUsed: gas, contractAddress } = receipt
+    const isCreated = transaction.to === undefined && status === Status.none
+    const output = isCreated ? world.accounts.code(contractAddress).bytes : receipt.output
+    return { status, output, gas }
+  }
+}
+
+/** Changes an account in the tables of a world. It does not remove other slots. */
+export function applyOverride(
+  { address, nonce, balance, code, storage }: AccountOverride,
+  { accounts }: Pick<World, 'accounts'>,
+): void {
+  assert(
+    accounts.setNonce !== undefined && accounts.setBalance !== undefined,
+    'overrides need accounts that can be set, such as those of tableAccountState',
+  )
+  if (nonce !== undefined) accounts.setNonce(address, nonce)
+  if (balance !== undefined) accounts.setBalance(address, balance)
+  if (code !== undefined) accounts.setCode(address, code)
+  for (const [slot, value] of storage ?? []) accounts.setStorage(address, slot, value)
+}
+
+/** The limit for which the sender can pay. One who cannot pay at all gets the failure of the full limit. */
+function affordableGas(
+  { origin, value, gas, gasPrice }: ExecutableTransaction,
+  { extension, accounts }: World,
+): bigint {
+  if (extension === undefined || extension.baseFee === 0n || gasPrice === 0n) return gas
+  const affordable = (accounts.balance(origin) - value) / gasPrice
+  return affordable >= 21_000n ? min(gas, affordable) : gas
+}
+
+/** Collects what is worth a place in an access list. */
+class AccessTracer implements CallTracer {
+  /** Accounts that are warm without a list. They are listed only for their slots. */
+  readonly #warm = new Set<Address | undefined>()
+  #accessed: readonly AccessListEntry[] = []
+
+  skip(address: Address | undefined): void {
+    this.#warm.add(address)
+  }
+
+  readonly enter: CallTracer['enter'] = ({ depth, kind, sender, recipient }) => {
+    if (depth === 0) this.skip(sender)
+    if (depth === 0 || kind === 'create' || kind === 'create2') this.skip(recipient)
+  }
+
+  exit(): void {}
+
+  log(): void {}
+
+  accessed(list: readonly AccessListEntry[]): void {
+    this.#accessed = list
+  }
+
+  list(): readonly AccessListEntry[] {
+    return this.#accessed.filter(
+      ({ address, slots }) => slots.length > 0 || !this.#warm.has(address),
+    )
+  }
+}
+
+const sizeOf = (list: readonly AccessListEntry[]): number =>
+  list.reduce((size, { slots }) => size + 1 + slots.length, 0)
+
+const min = (a: bigint, b: bigint): bigint => (a < b ? a : b)

@@ -1,0 +1,52 @@
+import { assert, type ByteText, fromHex } from '@bcos-ts/common'
+import { SystemTableName } from '@bcos-ts/protocol'
+import type { Deadline, StoredRow, TableStorage, TrackedTables } from '@bcos-ts/protocol/ports'
+import { openWorld, type WorldComponents } from '../open-world.ts'
+import type { SeenHeader, World } from '../world.ts'
+
+export type Rows = Pick<TableStorage, 'select'>
+
+/** The parts of a chain, and its rows at any known block. */
+export interface InspectionSource {
+  readonly world: WorldComponents
+  /** The state after a block. It includes the hashes of the blocks up to that one. */
+  readonly rowsAt: (block: number) => Rows
+  readonly tablesOn: (rows: Rows, parentNumber: number) => TrackedTables
+  /** Its errors are rethrown. */
+  readonly deadline?: Deadline | undefined
+}
+
+/** A world whose tables can record what is read. */
+export type TrackedWorld = World & { readonly tables: TrackedTables }
+
+/** Returns a function that opens a new world on the state after `block`. These worlds read each row once. */
+export function worldsAfter(
+  source: InspectionSource,
+  block: number,
+  header: SeenHeader,
+  isHidden: (table: string, key: ByteText) => boolean = () => false,
+): () => TrackedWorld {
+  const stored = source.rowsAt(block)
+  const known = new Map<string, readonly StoredRow[]>()
+  const select: Rows['select'] = (table, key) => {
+    if (isHidden(table, key)) return []
+    const name = `${table.length} ${table}${key}`
+    const rows = known.get(name) ?? stored.select(table, key)
+    known.set(name, rows)
+    return rows
+  }
+  const hashOf = (number: number): Uint8Array | undefined => {
+    const hash = select(SystemTableName.numberToHash, String(number))[0]?.fields.get('value')
+    return hash === undefined ? undefined : fromHex(hash)
+  }
+  const parentHash = hashOf(block)
+  assert(parentHash !== undefined, 'a block with a known state has a hash')
+  return () => {
+    const tables = source.tablesOn({ select }, block)
+    const world = openWorld(source.world, { header, tables, parentHash, hashOf })
+    return { ...world, tables, deadline: source.deadline }
+  }
+}
+
+/** Slots are the keys of an account's table that are numbers. */
+export const isSlot = (key: ByteText): boolean => /^\d+$/.test(key)

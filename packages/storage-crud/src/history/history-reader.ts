@@ -1,0 +1,85 @@
+import { type ByteText, LruMap } from '@bcos-ts/common'
+import { SystemTableName } from '@bcos-ts/protocol'
+import type { StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
+import { HistoryGapError } from '../errors.ts'
+import { HistoryFiles, type HistoryPlace } from './history-files.ts'
+import { isState, type UndoRecord } from './undo-record.ts'
+
+/** Memory for indexed records. */
+const BYTES_MAX = 64 * 1024 * 1024
+
+type Rows = Pick<TableStorage, 'select'>
+
+/** Reads the state after earlier blocks, on any thread. It keeps no file open. */
+export class HistoryReader {
+  readonly #files: HistoryFiles
+  readonly #records = new LruMap<number, UndoRecord>(BYTES_MAX, ({ weight }) => weight)
+
+  constructor(place: HistoryPlace) {
+    this.#files = new HistoryFiles(place)
+  }
+
+  /**
+   * The state after `block`, given the rows of that or any later block. `select` throws `STORAGE_HISTORY_GAP` when it
+   * needs a record that is missing. `beforeRead` is called before each read of a file, and may throw.
+   */
+  at(block: number, latest: Rows, beforeRead: () => void = () => {}): Rows {
+    const recordOf = (number: number): UndoRecord => {
+      const known = this.#records.get(number)
+      if (known !== undefined) return known
+      beforeRead()
+      return this.#read(number, latest)
+    }
+    return {
+      select: (table, key) => {
+        const rows = latest.select(table, key)
+        if (!isState(table)) return rows.filter((row) => row.blockNumber <= block)
+        return rowsAfter(block, { table, key, rows }, recordOf)
+      },
+    }
+  }
+
+  #read(number: number, latest: Rows): UndoRecord {
+    const record = this.#files.read(number)
+    const hash = latest.select(SystemTableName.numberToHash, String(number))[0]?.fields.get('value')
+    if (record === undefined || !record.mark.startsWith(`${hash} `)) {
+      throw new HistoryGapError(number)
+    }
+    this.#records.set(number, record)
+    return record
+  }
+}
+
+/**
+ * Rows name the block that wrote them last, so a key that has not changed since `block` needs no record, and each
+ * record leads to the change before it. That is slow for a key that changes often, whose first change after `block` is
+ * then near. So the search goes both ways in turns, and needs no index over the blocks.
+ */
+function rowsAfter(
+  block: number,
+  latest: { readonly table: string; readonly key: ByteText; readonly rows: readonly StoredRow[] },
+  recordOf: (block: number) => UndoRecord,
+): readonly StoredRow[] {
+  const { table, key } = latest
+  let { rows } = latest
+  let next = block + 1
+  for (let last = lastWrite(rows); last >= next; last = Math.min(last - 1, lastWrite(rows))) {
+    const first = recordOf(next).undoOf(table, key)
+    if (first !== undefined && 'rows' in first) return first.rows
+    if (first === undefined) next += 1
+    const undo = recordOf(last).undoOf(table, key)
+    if (undo === undefined) continue
+    rows =
+      'rows' in undo
+        ? undo.rows
+        : rows.slice(0, rows.length - undo.added).map((row, at) => undo.changed.get(at) ?? row)
+  }
+  // A difference does not restore the block numbers of unchanged rows.
+  return rows.map(({ id, blockNumber, isRemoved, fields }) => {
+    return { id, blockNumber: Math.min(blockNumber, block), isRemoved, fields }
+  })
+}
+
+function lastWrite(rows: readonly StoredRow[]): number {
+  return rows.reduce((last, { blockNumber }) => Math.max(last, blockNumber), 0)
+}

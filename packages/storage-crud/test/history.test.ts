@@ -1,0 +1,193 @@
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { standardSuite } from '@bcos-ts/crypto'
+import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
+import { SystemTableName } from '@bcos-ts/protocol'
+import type { StoredRow, Table, TableStorage } from '@bcos-ts/protocol/ports'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { createLevelStorage } from '../src/drivers/level.ts'
+import { type HistoryInit, HistoryReader, withHistory } from '../src/history/index.ts'
+import { createBlockTables, createMemoryStorage } from '../src/index.ts'
+
+const KEYS = ['hot', 'warm', 'rare', 'long', 'never']
+const NOBODY = { writer: undefined }
+
+let folder: string
+let path: string
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'bcos-ts-history-'))
+  path = join(folder, 'history')
+})
+
+afterEach(() => rmSync(folder, { recursive: true }))
+
+/** What execution sees of rows. */
+const seen = (rows: readonly StoredRow[]) =>
+  rows.map(({ id, isRemoved, fields }) => [id, isRemoved, Object.fromEntries(fields)])
+
+const stateOf = (storage: Pick<TableStorage, 'select'>) =>
+  KEYS.map((key) => seen(storage.select('u_t', key)))
+
+/** Commits blocks that insert, update and remove at different intervals. Returns the state after each. */
+async function grow(storage: TableStorage, count: number, fork = ''): Promise<unknown[]> {
+  const states = []
+  for (let left = count; left > 0; left--) {
+    const number = (storage.committedBlock() ?? -1) + 1
+    const tables = createBlockTables({
+      storage,
+      parentNumber: number - 1,
+      hash: standardSuite.hash,
+    })
+    const entry = (value: string) => {
+      const row = tables.newEntry()
+      row.set('value', value)
+      return row
+    }
+    const where = (value: string) => {
+      const condition = tables.newCondition()
+      condition.eq('value', value)
+      return { ...NOBODY, condition }
+    }
+    if (number === 0) tables.create({ name: 'u_t', keyField: 'k', valueFields: 'value' }, undefined)
+    const table: Table = tables.open('u_t')!
+    const put = (key: string, value: string): unknown =>
+      table.update(key, entry(value), NOBODY) || table.insert(key, entry(value), undefined)
+    put('hot', `secret ${number}${fork}`)
+    if (number % 7 === 3) put('warm', number % 2 === 0 ? 'warm' : 'w'.repeat(200 + number))
+    if (number % 21 === 12) table.remove('warm', NOBODY)
+    if (number % 100 === 50) put('rare', `${number}`)
+    for (let i = number === 1 ? 70 : Number(number % 3 === 0); i > 0; i--) {
+      table.insert('long', entry(`${number} ${i}`), undefined)
+    }
+    if (number % 5 === 2) table.update('long', entry('changed'), where(`1 ${number % 70}`))
+    if (number % 11 === 4) table.remove('long', where(`${number - 4} 1`))
+    tables
+      .open(SystemTableName.numberToHash)!
+      .insert(`${number}`, entry(`h${number}${fork}`), undefined)
+    await storage.commit(tables.finish(number))
+    states.push(stateOf(storage))
+  }
+  return states
+}
+
+async function open(inner: TableStorage, init: Partial<HistoryInit> = {}) {
+  const storage = withHistory(inner, { path, ...init })
+  await storage.start()
+  return storage
+}
+
+/** A storage that outlives the history around it. */
+async function lasting(): Promise<TableStorage> {
+  const storage = createMemoryStorage()
+  await storage.start()
+  return Object.assign(storage, { start: () => {}, stop: () => {} })
+}
+
+describe('the history of state', () => {
+  it.each(['level', 'memory'])('gives the rows after every block (%s)', async (kind) => {
+    const inner =
+      kind === 'level' ? createLevelStorage({ path: join(folder, 'block') }) : createMemoryStorage()
+    const storage = await open(inner)
+    const states = await grow(storage, kind === 'level' ? 60 : 160)
+    expect(storage.oldestBlock()).toBe(0)
+    const reader = new HistoryReader({ path })
+    expect(states.map((_, block) => stateOf(reader.at(block, storage)))).toEqual(states)
+    expect(reader.at(5, storage).select(SystemTableName.numberToHash, '6')).toEqual([])
+    await storage.stop()
+  })
+
+  it('reads few records for a key that changes always, rarely or never', async () => {
+    const storage = await open(createMemoryStorage())
+    await grow(storage, 200)
+    const reads = ['hot', 'rare', 'never'].map((key) => {
+      let count = 0
+      new HistoryReader({ path }).at(1, storage, () => (count += 1)).select('u_t', key)
+      return count
+    })
+    expect(reads).toEqual([1, 4, 0])
+    await storage.stop()
+  })
+
+  it('keeps the configured blocks over restarts, and removes older files', async () => {
+    const inner = await lasting()
+    const states: unknown[] = []
+    for (const count of [100, 28, 1, 171]) {
+      const storage = await open(inner, { blocks: 100 })
+      expect(storage.oldestBlock()).toBe(Math.max(0, states.length - 101))
+      states.push(...(await grow(storage, count)))
+      const oldest = storage.oldestBlock()
+      expect(stateOf(storage.history.at(oldest, storage))).toEqual(states[oldest])
+      await storage.stop()
+    }
+    expect(readdirSync(path)).toEqual(['1.undo', '2.undo'])
+    const larger = await open(inner, { blocks: Infinity })
+    expect(larger.oldestBlock()).toBe(127)
+    const none = await open(inner, { blocks: 0 })
+    await grow(none, 1)
+    expect([none.oldestBlock(), readdirSync(folder)]).toEqual([300, []])
+  })
+
+  it('drops the record of a block that was not committed before the process ended', async () => {
+    const [inner, ahead] = [await lasting(), await lasting()]
+    const other = await open(ahead)
+    await grow(other, 10)
+    await grow(other, 1, '-lost')
+    await other.stop()
+    const states = await grow(inner, 10)
+    const storage = await open(inner)
+    states.push(...(await grow(storage, 3)))
+    expect(storage.oldestBlock()).toBe(0)
+    expect(states.map((_, block) => stateOf(storage.history.at(block, storage)))).toEqual(states)
+    await storage.stop()
+  })
+
+  it.each(['blocks without it', 'another chain', 'a torn end', 'a new key'])(
+    'begins anew after %s',
+    async (event) => {
+      let inner = await lasting()
+      const first = await open(inner)
+      await grow(first, 10)
+      await first.stop()
+      const file = join(path, '0.undo')
+      if (event === 'blocks without it') await grow(inner, 2)
+      if (event === 'another chain') await grow((inner = await lasting()), 10, '-fork')
+      if (event === 'a torn end') writeFileSync(file, readFileSync(file).subarray(0, -3))
+      const cipher = createEntryCipher(standardSuite, new Uint8Array(32))
+      const storage = await open(inner, event === 'a new key' ? { cipher } : {})
+      const [head, state] = [storage.committedBlock()!, stateOf(storage)]
+      await grow(storage, 3)
+      expect(storage.oldestBlock()).toBe(head)
+      expect(stateOf(storage.history.at(head, storage))).toEqual(state)
+      expect(readFileSync(file, 'latin1').includes('secret')).toBe(event !== 'a new key')
+      await storage.stop()
+    },
+  )
+
+  it('refuses a damaged record, and one of another chain', async () => {
+    const other = await open(createMemoryStorage(), { path: join(folder, 'other') })
+    await grow(other, 10, '-fork')
+    const storage = await open(createMemoryStorage())
+    await grow(storage, 10)
+    const file = join(path, '0.undo')
+    const gap = expect.objectContaining({ code: 'STORAGE_HISTORY_GAP', details: { block: 5 } })
+    const read = () => new HistoryReader({ path }).at(4, storage).select('u_t', 'hot')
+    writeFileSync(file, readFileSync(file, 'latin1').replace('secret 4', 'secret 9'), 'latin1')
+    expect(read).toThrow(gap)
+    cpSync(join(folder, 'other/0.undo'), file)
+    expect(read).toThrow(gap)
+    await Promise.all([storage.stop(), other.stop()])
+  })
+
+  it('lets blocks pass while it cannot be written', async () => {
+    const storage = await open(createMemoryStorage())
+    writeFileSync(path, 'a file in the place of the folder')
+    await grow(storage, 5)
+    expect(storage.oldestBlock()).toBe(4)
+    rmSync(path)
+    await grow(storage, 2)
+    expect(storage.oldestBlock()).toBe(4)
+    await storage.stop()
+  })
+})
