@@ -1,4 +1,5 @@
 import {
+  assert,
   bytesToText,
   type ByteText,
   EMPTY_BYTES,
@@ -13,9 +14,11 @@ import {
   type VersionRules,
   ZERO_HASH,
 } from '@bcos-ts/protocol'
+import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/ethereum'
 import type {
   AccountState,
   CreateAccountState,
+  EthereumAccountState,
   StateTables,
   Table,
   VmCode,
@@ -34,6 +37,8 @@ const Key = {
   authority: 'authority',
   frozen: 'frozen',
   remainGas: 'remain_gas',
+  /** The code was stored with the extension `ethereum`. */
+  ethereum: 'ethereum',
 } as const
 
 const VALUE = 'value'
@@ -97,26 +102,26 @@ class TableAccountState implements AccountState {
   }
 
   nonce(address: Address): bigint {
-    return BigInt(this.#read(address, Key.nonce) ?? 0n)
+    return BigInt(this.read(address, Key.nonce) ?? 0n)
   }
 
   incrementNonce(address: Address): void {
     if (!this.exists(address)) return this.#create(address, { nonce: 1n })
-    const nonce = this.#read(address, Key.nonce)
+    const nonce = this.read(address, Key.nonce)
     if (nonce !== undefined) this.#update(address, Key.nonce, String(BigInt(nonce) + 1n))
   }
 
   balance(address: Address): bigint {
-    return BigInt(this.#read(address, Key.balance) ?? 0n)
+    return BigInt(this.read(address, Key.balance) ?? 0n)
   }
 
   canPay(address: Address, amount: bigint): boolean {
-    const balance = this.#read(address, Key.balance)
+    const balance = this.read(address, Key.balance)
     return balance === undefined ? this.exists(address) : BigInt(balance) >= amount
   }
 
   touchBalance(address: Address, amount = 0n): void {
-    const balance = this.#read(address, Key.balance)
+    const balance = this.read(address, Key.balance)
     if (balance === undefined) return
     this.#update(address, Key.balance, String(BigInt(balance) - amount))
   }
@@ -136,17 +141,17 @@ class TableAccountState implements AccountState {
   }
 
   hasCode(address: Address): boolean {
-    const codeHash = this.#read(address, Key.codeHash)
+    const codeHash = this.read(address, Key.codeHash)
     return codeHash !== undefined && codeHash !== this.#shared.emptyHash
   }
 
   code(address: Address): VmCode {
     const { codes, emptyHash } = this.#shared
-    const hash = this.#read(address, Key.codeHash)
+    const hash = this.read(address, Key.codeHash)
     if (hash === undefined || hash === emptyHash) return NO_CODE
     const known = codes.get(hash)
     if (known !== undefined) return known
-    const bytes = this.#shared.fromStored(this.#read(address, Key.code) ?? '')
+    const bytes = this.#shared.fromStored(this.read(address, Key.code) ?? '')
     const code: VmCode = { bytes, hash }
     codes.set(hash, code, code.bytes.length + CODE_OVERHEAD)
     return code
@@ -156,7 +161,7 @@ class TableAccountState implements AccountState {
     const { rules, fromStored, emptyHash } = this.#shared
     return rules.hidesCodeHashes
       ? ZERO_HASH
-      : fromStored(this.#read(address, Key.codeHash) ?? emptyHash)
+      : fromStored(this.read(address, Key.codeHash) ?? emptyHash)
   }
 
   setCode(address: Address, code: Uint8Array): void {
@@ -168,7 +173,7 @@ class TableAccountState implements AccountState {
 
   storage(address: Address, slot: bigint): bigint {
     const { decimals } = this.#shared
-    const value = this.#read(address, decimals.text(slot))
+    const value = this.read(address, decimals.text(slot))
     return value === undefined ? 0n : decimals.value(value)
   }
 
@@ -178,20 +183,20 @@ class TableAccountState implements AccountState {
 
   setStorage(address: Address, slot: bigint, value: bigint): void {
     const { decimals } = this.#shared
-    this.#put(address, decimals.text(slot), decimals.text(value))
+    this.put(address, decimals.text(slot), decimals.text(value))
   }
 
   isFrozen(address: Address): boolean {
-    return this.#read(address, Key.frozen) === 'true'
+    return this.read(address, Key.frozen) === 'true'
   }
 
   remainGas(address: Address): bigint | undefined {
-    const gas = this.#read(address, Key.remainGas)
+    const gas = this.read(address, Key.remainGas)
     return this.#tables.accountGas?.get(address) ?? (gas === undefined ? undefined : BigInt(gas))
   }
 
   setRemainGas(address: Address, gas: bigint): void {
-    this.#put(address, Key.remainGas, String(gas))
+    this.put(address, Key.remainGas, String(gas))
     this.#tables.accountGas?.set(address, gas)
   }
 
@@ -204,11 +209,20 @@ class TableAccountState implements AccountState {
   }
 
   setBalance(address: Address, balance: bigint): void {
-    this.#put(address, Key.balance, String(balance))
+    this.put(address, Key.balance, String(balance))
   }
 
   setNonce(address: Address, nonce: bigint): void {
-    this.#put(address, Key.nonce, String(nonce))
+    this.put(address, Key.nonce, String(nonce))
+  }
+
+  ofEthereum(): EthereumAccountState {
+    return new EthereumAccounts(this.#tables, this.#shared)
+  }
+
+  /** Whether an open table stays open. */
+  protected get keepsTables(): boolean {
+    return true
   }
 
   #table(address: Address): Table | undefined {
@@ -218,11 +232,11 @@ class TableAccountState implements AccountState {
     if (name === undefined)
       this.#names.set(address, (name = accountTable(address, this.#shared.rules)))
     const table = this.#tables.open(name)
-    if (table !== undefined) this.#open.set(address, table)
+    if (table !== undefined && this.keepsTables) this.#open.set(address, table)
     return table
   }
 
-  #read(address: Address, key: ByteText): ByteText | undefined {
+  protected read(address: Address, key: ByteText): ByteText | undefined {
     return this.#table(address)?.select(key)[0]?.get(VALUE)
   }
 
@@ -253,12 +267,71 @@ class TableAccountState implements AccountState {
     return this.#table(address)?.update(key, row, NOBODY) ?? 0
   }
 
-  #put(address: Address, key: ByteText, value: ByteText): void {
+  protected put(address: Address, key: ByteText, value: ByteText): void {
     this.#ensure(address)
     if (this.#update(address, key, value) === 0) this.#insert(address, key, value, true)
   }
 
   #ensure(address: Address): void {
     if (!this.exists(address)) this.#create(address, { nonce: 0n })
+  }
+}
+
+/** Nonces and balances are in one table, so that a payee does not become a table of a database server. */
+class EthereumAccounts extends TableAccountState implements EthereumAccountState {
+  readonly #tables: StateTables
+
+  constructor(tables: StateTables, shared: Shared) {
+    super(tables, shared)
+    this.#tables = tables
+  }
+
+  /** A failed frame closes the tables that it has created. */
+  protected override get keepsTables(): boolean {
+    return false
+  }
+
+  /** Continues the count of creations from before the extension. */
+  override nonce(address: Address): bigint {
+    const nonce = this.#totals().select(address)[0]?.get(Key.nonce)
+    return nonce === undefined ? super.nonce(address) : BigInt(nonce)
+  }
+
+  /** Balances from before the extension do not count: a flaw of 2.x lets every deployer make them up. */
+  override balance(address: Address): bigint {
+    return BigInt(this.#totals().select(address)[0]?.get(Key.balance) ?? 0n)
+  }
+
+  override setNonce(address: Address, nonce: bigint): void {
+    this.#setTotal(address, Key.nonce, nonce)
+  }
+
+  override setBalance(address: Address, balance: bigint): void {
+    this.#setTotal(address, Key.balance, balance)
+  }
+
+  override setCode(address: Address, code: Uint8Array): void {
+    super.setCode(address, code)
+    this.put(address, Key.ethereum, 'true')
+  }
+
+  isOlder(address: Address): boolean {
+    return this.read(address, Key.ethereum) === undefined && this.hasCode(address)
+  }
+
+  #setTotal(address: Address, field: 'nonce' | 'balance', value: bigint): void {
+    const totals = this.#totals()
+    const row = this.#tables.newEntry()
+    row.set(field, String(value))
+    if (totals.update(address, row, NOBODY) > 0) return
+    if (field === Key.nonce) row.set(Key.balance, '0')
+    else row.set(Key.nonce, String(super.nonce(address)))
+    totals.insert(address, row, undefined)
+  }
+
+  #totals(): Table {
+    const table = this.#tables.open(ETHEREUM_ACCOUNTS.name)
+    assert(table !== undefined, 'the extension creates its table')
+    return table
   }
 }

@@ -16,6 +16,24 @@ export interface EthereumCrypto {
   readonly bn254Pairing: (input: Uint8Array) => Uint8Array | undefined
   /** EIP-152, 213 bytes. */
   readonly blake2F: (input: Uint8Array) => Uint8Array | undefined
+  /** For groups with the extension `ethereum`, such as `osakaCurves` of `@bcos-ts/crypto/node`. */
+  readonly osaka?: OsakaCrypto | undefined
+}
+
+/** The curves of Osaka. Inputs have the length and encoding of their contracts, and `undefined` means an invalid one. */
+export interface OsakaCrypto {
+  /** EIP-4844, without the versioned hash: z, y, commitment and proof. */
+  readonly verifyKzg: (input: Uint8Array) => boolean
+  /** EIP-7951. */
+  readonly verifyP256: (input: Uint8Array) => boolean
+  /** EIP-2537. */
+  readonly blsAddG1: (input: Uint8Array) => Uint8Array | undefined
+  readonly blsAddG2: (input: Uint8Array) => Uint8Array | undefined
+  readonly blsSumG1: (input: Uint8Array) => Uint8Array | undefined
+  readonly blsSumG2: (input: Uint8Array) => Uint8Array | undefined
+  readonly blsMapG1: (input: Uint8Array) => Uint8Array | undefined
+  readonly blsMapG2: (input: Uint8Array) => Uint8Array | undefined
+  readonly blsPairing: (input: Uint8Array) => Uint8Array | undefined
 }
 
 export interface EthereumContract {
@@ -40,8 +58,16 @@ export const wordAt = (input: Uint8Array, index: number): bigint =>
 export const leftPadded = (bytes: Uint8Array): Uint8Array =>
   concatBytes(new Uint8Array(WORD_BYTES - bytes.length), bytes)
 
+/** Gas, and work as a multiple of it. The gas of these contracts assumes native code. */
+export function priced(
+  gas: EthereumContract['gas'],
+  factor: number,
+): Omit<EthereumContract, 'run'> {
+  return { gas, work: (input) => factor * Number(gas(input)) }
+}
+
 /** Half the order of secp256k1. Ethereum's own contract also accepts larger values of s. */
-const LARGEST_S = 0x7fffffffffffffffffffffffffffffff5d576e7357a4501ddfe92f46681b20a0n
+export const LARGEST_S = 0x7fffffffffffffffffffffffffffffff5d576e7357a4501ddfe92f46681b20a0n
 
 /** An invalid signature gives an empty result and not a failure. `hash` converts the key to an address. */
 export function recover(

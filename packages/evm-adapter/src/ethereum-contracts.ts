@@ -1,16 +1,18 @@
-import { bigIntToBytes, bytesToBigInt, EMPTY_BYTES } from '@bcos-ts/common'
+import { bytesToBigInt } from '@bcos-ts/common'
 import type { Address } from '@bcos-ts/protocol'
 import type { EthereumContracts } from '@bcos-ts/protocol/ports'
 import {
   type EthereumContract,
   type EthereumCrypto,
   leftPadded,
+  priced,
   recover,
   slice,
   WORD_BYTES,
-  wordAt,
 } from './ethereum-contract.ts'
+import { modexp, modexpGas, modexpWork } from './modexp.ts'
 import { olderContracts } from './older-ethereum-contracts.ts'
+import { osakaContracts } from './osaka-contracts.ts'
 
 const PAIR_BYTES = 192
 const BLAKE2_BYTES = 213
@@ -21,80 +23,8 @@ const blake2Gas = (input: Uint8Array): bigint =>
 
 const words = (input: Uint8Array): bigint => BigInt(Math.ceil(input.length / WORD_BYTES))
 
-interface ModexpInput {
-  readonly baseLength: bigint
-  readonly exponentLength: bigint
-  readonly modulusLength: bigint
-}
-
-const modexpLengths = (input: Uint8Array): ModexpInput => ({
-  baseLength: wordAt(input, 0),
-  exponentLength: wordAt(input, 1),
-  modulusLength: wordAt(input, 2),
-})
-
-function multiplicationComplexity(x: bigint): bigint {
-  if (x <= 64n) return x * x
-  if (x <= 1024n) return (x * x) / 4n + 96n * x - 3072n
-  return (x * x) / 16n + 480n * x - 199_680n
-}
-
-const bitLength = (value: bigint): bigint => (value === 0n ? 0n : BigInt(value.toString(2).length))
-
-/** EIP-198. */
-function modexpGas(input: Uint8Array): bigint {
-  const { baseLength, exponentLength, modulusLength } = modexpLengths(input)
-  const headLength = exponentLength < 32n ? exponentLength : 32n
-  const isBeyond = baseLength > BigInt(input.length)
-  const head = isBeyond
-    ? 0n
-    : bytesToBigInt(slice(input, 96 + Number(baseLength), Number(headLength)))
-  const headBits = head === 0n ? 0n : bitLength(head) - 1n
-  const adjusted = exponentLength <= 32n ? headBits : 8n * (exponentLength - 32n) + headBits
-  const larger = baseLength > modulusLength ? baseLength : modulusLength
-  return (multiplicationComplexity(larger) * (adjusted > 1n ? adjusted : 1n)) / 20n
-}
-
-function power(base: bigint, exponent: bigint, modulus: bigint): bigint {
-  let result = 1n % modulus
-  let square = base % modulus
-  for (let rest = exponent; rest > 0n; rest >>= 1n) {
-    if ((rest & 1n) === 1n) result = (result * square) % modulus
-    square = (square * square) % modulus
-  }
-  return result
-}
-
-/** The gas price has limited the lengths by now. */
-function modexp(input: Uint8Array): Uint8Array {
-  const lengths = modexpLengths(input)
-  const modulusLength = Number(lengths.modulusLength)
-  if (modulusLength === 0 && lengths.baseLength === 0n) return EMPTY_BYTES
-  const baseLength = Number(lengths.baseLength)
-  const exponentLength = Number(lengths.exponentLength)
-  const base = bytesToBigInt(slice(input, 96, baseLength))
-  const exponent = bytesToBigInt(slice(input, 96 + baseLength, exponentLength))
-  const modulus = bytesToBigInt(slice(input, 96 + baseLength + exponentLength, modulusLength))
-  return bigIntToBytes(modulus === 0n ? 0n : power(base, exponent, modulus), modulusLength)
-}
-
 const pairingGas = (input: Uint8Array): bigint =>
   45_000n + 34_000n * BigInt(Math.floor(input.length / PAIR_BYTES))
-
-/** Gas, and work as a multiple of it. The gas of these contracts assumes native code. */
-function priced(gas: EthereumContract['gas'], factor: number): Omit<EthereumContract, 'run'> {
-  return { gas, work: (input) => factor * Number(gas(input)) }
-}
-
-/** The gas of small numbers covers neither the steps of a long exponent nor reading it. */
-function modexpWork(input: Uint8Array): number {
-  const { baseLength, exponentLength, modulusLength } = modexpLengths(input)
-  if (baseLength === 0n && modulusLength === 0n) return 0
-  const exponent = Number(exponentLength)
-  return (
-    Number(modexpGas(input)) + exponent * (200 + exponent) + 20 * Number(baseLength + modulusLength)
-  )
-}
 
 function contracts(crypto: EthereumCrypto): readonly EthereumContract[] {
   return [
@@ -119,18 +49,30 @@ function contracts(crypto: EthereumCrypto): readonly EthereumContract[] {
   ]
 }
 
-/** ecrecover, sha256, ripemd160, identity, modexp, alt_bn128 add, mul and pairing, blake2 F. */
+/**
+ * ecrecover, sha256, ripemd160, identity, modexp, alt_bn128 add, mul and pairing, blake2 F. With `crypto.osaka`, groups with
+ * the extension `ethereum` get those of Osaka.
+ */
 export function ethereumContracts(crypto: EthereumCrypto): EthereumContracts {
   const all = contracts(crypto)
+  const osaka = crypto.osaka && byAddress(osakaContracts(all, crypto, crypto.osaka))
+  const extension = osaka && { ofEthereum: () => osaka }
   return {
-    ...byAddress(all),
-    ofChain: (suite, rules) => byAddress(olderContracts(all, { crypto, suite, rules })),
+    ...byAddress(fromOne(all)),
+    ...extension,
+    ofChain: (suite, rules) => ({
+      ...byAddress(fromOne(olderContracts(all, { crypto, suite, rules }))),
+      ...extension,
+    }),
   }
 }
 
-function byAddress(list: readonly EthereumContract[]): EthereumContracts {
+const fromOne = (list: readonly EthereumContract[]): ReadonlyMap<number, EthereumContract> =>
+  new Map(list.map((one, index) => [index + 1, one]))
+
+function byAddress(byNumber: ReadonlyMap<number, EthereumContract>): EthereumContracts {
   const known = new Map<Address, EthereumContract>(
-    list.map((one, index) => [String(index + 1).padStart(40, '0'), one]),
+    Array.from(byNumber, ([number, one]) => [number.toString(16).padStart(40, '0'), one]),
   )
   return {
     has: (address) => known.has(address),

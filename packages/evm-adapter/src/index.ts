@@ -4,7 +4,7 @@
  * @module
  */
 export { tableAccountState } from './account-state.ts'
-export type { EthereumCrypto } from './ethereum-contract.ts'
+export type { EthereumCrypto, OsakaCrypto } from './ethereum-contract.ts'
 export { ethereumContracts } from './ethereum-contracts.ts'
 export { createInterpreter, type InterpreterInit } from './interpreter/interpreter.ts'
 export { type GasSchedule } from './interpreter/gas.ts'

@@ -6,6 +6,7 @@
 import { assert, concatBytes, EMPTY_BYTES, fromHex, bigIntToBytes, toHex } from '@bcos-ts/common'
 import {
   type Address,
+  type CryptoSuite,
   encodeBytes,
   encodeInteger,
   encodeList,
@@ -28,7 +29,7 @@ import { Substate } from './substate.ts'
 import { errorOutput, type World } from './world.ts'
 
 /** Gas per byte of deployed code. */
-const CODE_BYTE = 200
+export const CODE_BYTE = 200
 
 /** Result of a frame, with a receipt status. */
 export interface Outcome {
@@ -40,7 +41,7 @@ export interface Outcome {
   readonly createdAddress?: Address
 }
 
-const VM_STATUS: Readonly<Record<VmStatus, number>> = {
+export const VM_STATUS: Readonly<Record<VmStatus, number>> = {
   success: Status.none,
   revert: Status.revertInstruction,
   outOfGas: Status.outOfGas,
@@ -57,7 +58,7 @@ const VM_STATUS: Readonly<Record<VmStatus, number>> = {
  * Milliseconds of work in native contracts beyond its gas, for one transaction. The fixed prices of 2.x would allow hours
  * of signature checks, during which a group stands still.
  */
-const NATIVE_WORK_MAX_MS = 5000
+export const NATIVE_WORK_MAX_MS = 5000
 
 /** Failures that use no gas (protocol/execution §16). */
 const KEEPS_ALL_GAS: ReadonlySet<VmStatus> = new Set(['outOfGas', 'permissionDenied'])
@@ -248,7 +249,7 @@ export class CallFrames implements VmHost {
       this.#hasRefusedCreation = true
       return refused
     }
-    const address = this.#newAddress(message)
+    const address = newAddress(message, accounts.nonce(message.sender), this.#world.suite)
     accounts.incrementNonce(message.sender)
     const undo = this.#undoPoint()
     if (accounts.hasCode(address) || accounts.nonce(address) > 0n) {
@@ -287,22 +288,6 @@ export class CallFrames implements VmHost {
     return rules.hasCommittee && accounts.isFrozen(origin)
       ? { ...this.#frozenOrigin(message.gas), gasLeft: 0 }
       : undefined
-  }
-
-  /** protocol/contract-creation §1. */
-  #newAddress(message: VmMessage): Address {
-    const { suite, accounts } = this.#world
-    const sender = fromHex(message.sender)
-    const preimage =
-      message.salt === undefined
-        ? encodeList([encodeBytes(sender), encodeInteger(accounts.nonce(message.sender))])
-        : concatBytes(
-            Uint8Array.of(0xff),
-            sender,
-            bigIntToBytes(message.salt, 32),
-            suite.hash(message.data),
-          )
-    return toHex(suite.hash(preimage).subarray(12))
   }
 
   /** The origin. For a creation by a contract also that contract's managers. */
@@ -407,6 +392,21 @@ export class CallFrames implements VmHost {
     this.#world.tracer?.destroy?.(address, beneficiary, 0n)
     this.substate.destroy(address)
   }
+}
+
+/** protocol/contract-creation §1. */
+export function newAddress(message: VmMessage, nonce: bigint, suite: CryptoSuite): Address {
+  const sender = fromHex(message.sender)
+  const preimage =
+    message.salt === undefined
+      ? encodeList([encodeBytes(sender), encodeInteger(nonce)])
+      : concatBytes(
+          Uint8Array.of(0xff),
+          sender,
+          bigIntToBytes(message.salt, 32),
+          suite.hash(message.data),
+        )
+  return toHex(suite.hash(preimage).subarray(12))
 }
 
 /**

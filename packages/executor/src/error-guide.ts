@@ -9,7 +9,7 @@ const GUIDE = {
   },
   EXECUTOR_INVALID_BLOCK: {
     cause:
-      'A block contains a transaction without a valid signature: its proposer did not check it.',
+      'A block contains a transaction without a valid signature, or an Ethereum transaction in a group without that extension: its proposer did not check it.',
     evidence:
       'Log: `The proposed block cannot be executed`, or `block cannot be added` from synchronisation.',
     remedy: 'Nothing on this node: the block gets no vote. Look at the sealer that proposed it.',
@@ -21,6 +21,14 @@ const GUIDE = {
       'Log: `The proposed block is refused`. The sender of the transaction gets status 27, `GasOverflow`.',
     remedy:
       'Nothing on this node: the next leader proposes the other transactions. The limits grow with `tx_gas_limit`.',
+  },
+  EXECUTOR_OLDER_PART: {
+    cause:
+      'The group has the extension `ethereum`, and a custom part of this node knows only the rules of 2.x.',
+    evidence:
+      'The message names the part and the method that it lacks. The node executes no block of the group.',
+    remedy:
+      'Add the method, or remove the part from the module of parts. A wrapper of `createInterpreter` passes `ofEthereum` on.',
   },
   EXECUTOR_CALL_TOO_LONG: {
     cause:

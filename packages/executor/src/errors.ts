@@ -52,6 +52,20 @@ export class WorkLimitError extends ExecutorError<'EXECUTOR_WORK_LIMIT', WorkExc
   }
 }
 
+/** A part that knows only the rules of 2.x is used in a group with the extension `ethereum`. */
+export class OlderPartError extends ExecutorError<
+  'EXECUTOR_OLDER_PART',
+  { readonly part: string }
+> {
+  constructor(part: string, method: string) {
+    super(
+      'EXECUTOR_OLDER_PART',
+      `${part} cannot run a group with the extension ethereum: the method "${method}" is missing`,
+      { details: { part } },
+    )
+  }
+}
+
 /** A read-only call was cancelled before it had a result. */
 export class CallTooLongError extends ExecutorError<
   'EXECUTOR_CALL_TOO_LONG',

@@ -97,7 +97,14 @@ class TableBlockExecutor implements BlockExecutor {
     const calls = block.transactions.map((one) => executableOf(one, suite, expected))
     const place = this.#place(block.header, parent.number)
     const world = openWorld(this.#components, place)
-    const work = isWorkLimited ? new WorkMeter(place.tables, world.txGasLimit) : undefined
+    const hasEthereum = world.extension !== undefined
+    if (!hasEthereum && calls.some(({ ethereum }) => ethereum !== undefined)) {
+      const reason = 'it has an Ethereum transaction, and the group lacks the extension ethereum'
+      throw new InvalidBlockError(expected, reason)
+    }
+    const work = isWorkLimited
+      ? new WorkMeter(place.tables, world.txGasLimit, hasEthereum)
+      : undefined
     return { place, world: { ...world, work }, calls }
   }
 
@@ -154,8 +161,8 @@ export function executableOf(
     const reason = `transaction ${transaction.hashText} has no valid signature`
     throw new InvalidBlockError(blockNumber, reason)
   }
-  const { to, value, data, gas, gasPrice } = transaction
-  return { origin, to, value, data, gas, gasPrice, isSigned: true }
+  const { to, value, data, gas, gasPrice, ethereum } = transaction
+  return { origin, to, value, data, gas, gasPrice, isSigned: true, ethereum }
 }
 
 /** Each receipt contains the accumulated gas. */

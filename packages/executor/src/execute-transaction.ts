@@ -15,6 +15,7 @@ import {
 import type { EthereumFields } from '@bcos-ts/protocol/ethereum'
 import type { VmMessage } from '@bcos-ts/protocol/ports'
 import { CallFrames, type Outcome } from './call-frame.ts'
+import { runTransaction } from './ethereum/transaction.ts'
 import { errorOutput, type World } from './world.ts'
 
 const CALL_GAS = 21_000
@@ -70,7 +71,10 @@ export function executeTransaction(
   transaction: ExecutableTransaction,
   world: World,
 ): UnrootedReceipt {
-  const receipt = new TransactionRun(transaction, world).receipt()
+  const receipt =
+    world.extension === undefined
+      ? new TransactionRun(transaction, world).receipt()
+      : runTransaction(transaction, world, world.extension)
   world.tables.endTransaction()
   return receipt
 }

@@ -14,6 +14,7 @@ export {
   InvalidBlockError,
   NoHistoryError,
   TraceTooLargeError,
+  OlderPartError,
   WorkLimitError,
   WrongParentError,
 } from './errors.ts'
@@ -23,6 +24,7 @@ export type { Overhead, ParallelInit } from './parallel/parallel-execution.ts'
 export type { Profile } from './parallel/profile.ts'
 export type { WorldComponents, WorldPlace } from './open-world.ts'
 export { intrinsicGas } from './execute-transaction.ts'
+export type { EthereumParameters } from './world.ts'
 export { leastGas } from './ethereum/least-gas.ts'
 export { executorErrorGuide } from './error-guide.ts'
 export { inspect, type Inspection, type InspectionResult } from './inspect/inspect.ts'

@@ -6,16 +6,20 @@ import {
   TX_GAS_LIMIT_DEFAULT,
   type VersionRules,
 } from '@bcos-ts/protocol'
+import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/ethereum'
 import type {
   CreateAccountState,
   EthereumContracts,
   NativeContracts,
+  NativeSession,
   StateTables,
   VirtualMachine,
 } from '@bcos-ts/protocol/ports'
 import { committedConfig } from './committed-config.ts'
-import { gasCharging } from './gas-charging.ts'
-import type { SeenHeader, World } from './world.ts'
+import { OlderPartError } from './errors.ts'
+import { withExtension } from './ethereum/open-extension.ts'
+import { gasCharging, NO_CHARGING } from './gas-charging.ts'
+import type { EthereumParameters, SeenHeader, World } from './world.ts'
 
 const HASHES_SEEN = 256
 
@@ -34,6 +38,8 @@ export interface WorldComponents {
    * the state roots differ. Independent of lanes. @default false
    */
   readonly isWithoutPlan?: boolean
+  /** Replaces parameters of the extension `ethereum`, for Ethereum's own tests. */
+  readonly ethereumParameters?: Partial<EthereumParameters> | undefined
 }
 
 /** State and block of a world. */
@@ -51,12 +57,13 @@ export function openWorld(components: WorldComponents, place: WorldPlace): World
   const { suite, rules = DEFAULT_RULES, ethereum, vm, isFreeStorage } = components
   const { isWithoutPlan = false } = components
   const { header, tables, hashOf } = place
-  const session = openSession(components, place)
+  const hasEthereum = committedConfig(tables, ETHEREUM_CHAIN_ID_KEY) !== undefined
+  const session = openSession(components, place, hasEthereum)
   assert(
     session.native.gate !== undefined || committedConfig(tables, CLOSED_GROUP_KEY) === undefined,
     'a closed group needs native contracts with a gate, such as those of createNativeContracts',
   )
-  return {
+  const world: World = {
     suite,
     rules,
     tables,
@@ -68,17 +75,29 @@ export function openWorld(components: WorldComponents, place: WorldPlace): World
     txGasLimit: BigInt(committedConfig(tables, 'tx_gas_limit') ?? TX_GAS_LIMIT_DEFAULT),
     isFreeStorage,
     isWithoutPlan,
-    charging: gasCharging(tables),
+    charging: hasEthereum ? NO_CHARGING : gasCharging(tables),
   }
+  if (!hasEthereum) return world
+  const reopen = () => openNative(components, place, true)
+  return withExtension(world, reopen, components.ethereumParameters)
 }
 
 /** Parts of a world with state that one transaction leaves for the next. */
 export function openSession(
-  { accounts, native, suite, rules, isFreeStorage }: WorldComponents,
-  { tables, parentHash }: WorldPlace,
+  components: WorldComponents,
+  place: WorldPlace,
+  hasEthereum: boolean,
 ): Pick<World, 'accounts' | 'native'> {
-  return {
-    accounts: accounts(tables),
-    native: native.open({ tables, suite, rules, parentHash, isFreeStorage }),
-  }
+  const older = components.accounts(place.tables)
+  const accounts = hasEthereum ? older.ofEthereum?.() : older
+  if (accounts === undefined) throw new OlderPartError('the accounts', 'ofEthereum')
+  return { accounts, native: openNative(components, place, hasEthereum) }
+}
+
+function openNative(
+  { native, suite, rules, isFreeStorage }: WorldComponents,
+  { tables, parentHash }: WorldPlace,
+  hasEthereum: boolean,
+): NativeSession {
+  return native.open({ tables, suite, rules, parentHash, isFreeStorage, hasEthereum })
 }

@@ -11,6 +11,30 @@ import { WorkLimitError } from './errors.ts'
 const TRANSACTION_FACTOR = 1.5
 const BLOCK_FACTOR = 5
 
+/**
+ * Groups with the extension `ethereum` (protocol/ethereum-execution §7). Their unit is at most 10 ns, so that the slowest
+ * block ends within the consensus timeout.
+ */
+const ETHEREUM = {
+  /** The limits with the default gas limit. */
+  transaction: 100_000_000,
+  block: 120_000_000,
+  /** One gas of the slowest instructions. */
+  gas: 3,
+  receiptByte: 4,
+  message: 300,
+  /** Deeper frames allocate their stack. */
+  shallowDepth: 64,
+  deepMessage: 3000,
+  contract: 5000,
+  manager: 300,
+  authorization: 25_000,
+  listedKey: 100,
+  /** Most of the gas of these writes pays for space, not for time. */
+  newSlotDiscount: 19_500,
+  changedSlotDiscount: 2400,
+} as const
+
 /** Work that gas does not cover. */
 const WORK = {
   /** Copying the input of a call. */
@@ -87,12 +111,15 @@ export class WorkMeter {
   #ofEarlier = 0
   #used = 0
   #hasReports = false
+  readonly #hasEthereum: boolean
 
-  constructor(tables: Pick<StateTables, 'reportTo'>, txGasLimit: bigint) {
+  constructor(tables: Pick<StateTables, 'reportTo'>, txGasLimit: bigint, hasEthereum = false) {
     const gas = Math.max(TX_GAS_LIMIT_DEFAULT, Number(txGasLimit))
     tables.reportTo?.(this.#tables)
-    this.#transactionMax = TRANSACTION_FACTOR * gas
-    this.#blockMax = BLOCK_FACTOR * gas
+    const scaled = (limit: number): number => Math.floor(limit * (gas / TX_GAS_LIMIT_DEFAULT))
+    this.#hasEthereum = hasEthereum
+    this.#transactionMax = hasEthereum ? scaled(ETHEREUM.transaction) : TRANSACTION_FACTOR * gas
+    this.#blockMax = hasEthereum ? scaled(ETHEREUM.block) : BLOCK_FACTOR * gas
   }
 
   /** Work of the current transaction. */
@@ -122,7 +149,7 @@ export class WorkMeter {
 
   readonly countInstructions = (work: number): void => {
     this.#hasReports = true
-    this.count(work)
+    this.count(this.#hasEthereum ? ETHEREUM.gas * work : work)
   }
 
   /** For a virtual machine that does not report its work, the gas of a frame that ran out of it is the estimate. */
@@ -130,9 +157,30 @@ export class WorkMeter {
     if (!this.#hasReports) this.count(gas)
   }
 
-  countMessage({ kind, data }: VmMessage): void {
+  countMessage({ kind, data, depth }: VmMessage): void {
     const isCode = kind === 'create' || kind === 'create2'
     this.count(Math.ceil(data.length * (isCode ? WORK.codeByte : WORK.copiedByte)))
+    if (!this.#hasEthereum) return
+    this.count(depth < ETHEREUM.shallowDepth ? ETHEREUM.message : ETHEREUM.deepMessage)
+  }
+
+  /** The table of a new contract. */
+  countContract(managers: number, codeBytes = 0): void {
+    this.count(ETHEREUM.contract + ETHEREUM.manager * managers + WORK.writtenByte * codeBytes)
+  }
+
+  countAuthorization(): void {
+    this.count(ETHEREUM.authorization)
+  }
+
+  /** Accounts and slots of an access list. */
+  countListed(keys: number): void {
+    this.count(ETHEREUM.listedKey * keys)
+  }
+
+  /** For the first change of a slot, whose gas the frame has paid and will report. */
+  discountWrite(isNew: boolean): void {
+    this.#used -= ETHEREUM.gas * (isNew ? ETHEREUM.newSlotDiscount : ETHEREUM.changedSlotDiscount)
   }
 
   /** Code is free while all code of the transaction fits into the caches. */
@@ -145,7 +193,7 @@ export class WorkMeter {
   countReceipt({ output, logs }: Pick<Receipt, 'output' | 'logs'>): void {
     let bytes = output.length
     for (const { topics, data } of logs) bytes += WORD_BYTES * (1 + topics.length) + data.length
-    this.count(WORK.receiptByte * bytes)
+    this.count((this.#hasEthereum ? ETHEREUM : WORK).receiptByte * bytes)
   }
 
   countNativeCall(bytes: number): void {

@@ -1,7 +1,7 @@
 import { concatBytes } from '@bcos-ts/common'
 import { type CryptoSuite, ripemd160, sha256, sm3 } from '@bcos-ts/crypto'
 import { blake2F, decodeBlake2FInput } from '@bcos-ts/crypto/blake2f'
-import type { NodeSuites } from '@bcos-ts/crypto/node'
+import { type NodeSuites, osakaCurves } from '@bcos-ts/crypto/node'
 import { vrfProofToHash, vrfVerify } from '@bcos-ts/crypto/vrf'
 import { type EthereumCrypto, ethereumContracts } from '@bcos-ts/evm-adapter'
 import {
@@ -85,6 +85,7 @@ function ethereumCrypto(suites: NodeSuites): EthereumCrypto {
     sha256,
     ripemd160,
     recoverSecp256k1: (signature, digest) => suites.standard.recover(signature, digest),
+    osaka: osakaCurves(),
     bn254Add: bn254.add,
     bn254Mul: bn254.multiply,
     bn254Pairing: bn254.pairing,

@@ -14,6 +14,7 @@
 export { builtInContracts, hiddenTransferContracts } from './built-in.ts'
 /** Result codes are defined in `protocol` and exported here for contract authors. */
 export { ResultCode } from '@bcos-ts/protocol'
+export { ethereumBalances } from './contracts/balances.ts'
 export { helloWorld } from './contracts/hello-world.ts'
 export { fieldOf, newRow, ownTable, putRow, where } from './contracts/rows.ts'
 export { tableObjects } from './contracts/table-objects.ts'

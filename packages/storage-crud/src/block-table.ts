@@ -52,6 +52,7 @@ export class BlockTable implements Table {
   readonly #read: (key: ByteText) => readonly StoredRow[]
   /** Cache of committed rows, which do not change during a block. */
   readonly #committed = new Map<ByteText, readonly StoredRow[]>()
+  #isClosed = false
 
   constructor(init: BlockTableInit) {
     this.name = init.name
@@ -66,7 +67,13 @@ export class BlockTable implements Table {
     this.#declared = new Set([init.keyField, ...init.valueFields, ...IMPLICIT_FIELDS])
   }
 
+  /** Its creation is undone. Objects of native contracts may still refer to it, and cannot write. */
+  close(): void {
+    this.#isClosed = true
+  }
+
   isAuthorized(writer: Writer): boolean {
+    if (this.#isClosed) return false
     return writer === undefined || this.accessList.length === 0 || this.accessList.includes(writer)
   }
 

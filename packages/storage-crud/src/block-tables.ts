@@ -60,6 +60,8 @@ class BlockTables implements TrackedTables {
   readonly #log = new ChangeLog()
   readonly #tables = new Map<string, BlockTable>()
   readonly #put: PutRows[] = []
+  /** Tables of the current transaction. */
+  readonly #created: { readonly name: string; readonly savepoint: number }[] = []
   /** Tables opened before recording started. Their access lists are fixed. */
   readonly #settled = new Set<string>()
 
@@ -91,9 +93,11 @@ class BlockTables implements TrackedTables {
     row.set('table_name', definition.name)
     row.set('key_field', definition.keyField)
     row.set('value_field', definition.valueFields)
+    const savepoint = this.savepoint()
     if (catalogue.insert(definition.name, row, writer) === NOT_AUTHORIZED) return NOT_AUTHORIZED
     // Opened immediately: it stays open for the rest of the block even when its creation is reverted.
     this.#open(definition.name, writer !== undefined)
+    this.#created.push({ name: definition.name, savepoint })
     return 0
   }
 
@@ -128,7 +132,19 @@ class BlockTables implements TrackedTables {
     this.#log.rollback(savepoint)
   }
 
+  undo(savepoint: number): void {
+    this.#log.rollback(savepoint)
+    for (let last; (last = this.#created.at(-1)) && last.savepoint >= savepoint;) {
+      this.#created.pop()
+      this.#tables.get(last.name)?.close()
+      this.#tables.delete(last.name)
+      this.#log.touches?.opened.delete(last.name)
+      this.#log.touches?.flagged.delete(last.name)
+    }
+  }
+
   endTransaction(): void {
+    if (this.#created.length > 0) this.#created.length = 0
     this.#log.clear()
   }
 

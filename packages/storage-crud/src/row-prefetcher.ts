@@ -8,6 +8,7 @@ import {
   SystemTableName as Name,
   type VersionRules,
 } from '@bcos-ts/protocol'
+import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/ethereum'
 import type {
   BlockExecutor,
   ExecutedBlock,
@@ -185,6 +186,10 @@ function accountsOf(block: Block, suite: CryptoSuite, rules: VersionRules): read
     const sender = transaction.sender(suite)
     if (sender !== undefined) addTable(accountTable(sender, rules))
     const { to } = transaction
+    if (transaction.ethereum !== undefined) {
+      if (sender !== undefined) add(ETHEREUM_ACCOUNTS.name, sender)
+      if (to !== undefined && transaction.value > 0n) add(ETHEREUM_ACCOUNTS.name, to)
+    }
     if (to === undefined || to.startsWith(NATIVE)) continue
     addTable(accountTable(to, rules))
     addTable(parallelTable(to, rules))

@@ -29,3 +29,4 @@ export {
 export { nodeSm4Gcm } from './node-sm4-gcm.ts'
 export { allVerifiers, authoritySigner } from './outside-authority.ts'
 export { generateRsaKey, type RsaKey, rsaKeyFromPem, rsaVerifier } from './rsa.ts'
+export { type OsakaCurves, osakaCurves } from './osaka-curves.ts'

@@ -51,6 +51,7 @@ const WRITES_MEMORY: ReadonlySet<string> = new Set([
   'codecopy',
   'extcodecopy',
   'returndatacopy',
+  'mcopy',
 ])
 
 const ENDED = undefined

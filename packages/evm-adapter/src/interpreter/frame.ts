@@ -97,7 +97,10 @@ export class RunningFrame implements Frame, VmFrame {
     if (this.#pending !== undefined) return { type: 'call', message: this.#pending.message }
     assert(this.status !== undefined, 'a frame runs until it calls or ends')
     this.environment.workspaces.giveBack(this.#workspace)
-    const keepsGas = this.status === 'success' || this.status === 'revert'
+    const keepsGas =
+      this.status === 'success' ||
+      this.status === 'revert' ||
+      (this.status === 'permissionDenied' && this.environment.keepsGasOnRefusal)
     const result = { status: this.status, gasLeft: keepsGas ? this.gas : 0, output: this.output }
     if (this.spareGas === 0n) return { type: 'end', result }
     return { type: 'end', result: { ...result, spareGas: keepsGas ? this.spareGas : 0n } }

@@ -1,5 +1,12 @@
 import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
-import type { VirtualMachine, VmCode, VmFrame, VmHost, VmMessage } from '@bcos-ts/protocol/ports'
+import type {
+  EthereumMachine,
+  VirtualMachine,
+  VmCode,
+  VmFrame,
+  VmHost,
+  VmMessage,
+} from '@bcos-ts/protocol/ports'
 import { CHARACTERS_OF_BYTE, createCompiler } from '../compiler/compile.ts'
 import { SizedCache } from '../sized-cache.ts'
 import { AddressMemo } from './address-memo.ts'
@@ -8,6 +15,7 @@ import { type GasSchedule, gasScheduleOf } from './gas.ts'
 import { HashMemo } from './hash-memo.ts'
 import type { Environment, Program } from './machine.ts'
 import { opcodeTable, type OpcodeTable } from './opcodes.ts'
+import { OSAKA_GAS, osakaOpcodes } from './osaka.ts'
 import { ParsedProgram } from './program.ts'
 import { Workspaces } from './workspace.ts'
 
@@ -43,11 +51,14 @@ class Interpreter implements VirtualMachine {
   readonly #environment: Environment
   readonly #opcodes: OpcodeTable
   readonly #programs = new SizedCache<string, Program>(PROGRAM_BYTES_MAX)
+  readonly #init: InterpreterInit
+  #osaka: Interpreter | undefined
 
-  constructor(init: InterpreterInit) {
+  constructor(init: InterpreterInit, isOsaka = false) {
     const { rules = DEFAULT_RULES } = init
     const { schedule = gasScheduleOf(init.isFreeStorage === true, rules) } = init
-    this.#opcodes = opcodeTable(schedule, rules.evm)
+    this.#init = init
+    this.#opcodes = isOsaka ? osakaOpcodes() : opcodeTable(schedule, rules.evm)
     const { compileAfter = COMPILE_AFTER } = init
     this.#environment = {
       schedule,
@@ -56,7 +67,13 @@ class Interpreter implements VirtualMachine {
       workspaces: new Workspaces(),
       compile: compileAfter === Infinity ? undefined : createCompiler(this.#opcodes),
       compileAfter,
+      keepsGasOnRefusal: isOsaka,
     }
+  }
+
+  /** Prepared code contains prices, so each set of rules has its own interpreter. */
+  ofEthereum(): EthereumMachine {
+    return (this.#osaka ??= new Interpreter({ ...this.#init, schedule: OSAKA_GAS }, true))
   }
 
   start(code: VmCode, message: VmMessage, host: VmHost): VmFrame {

@@ -110,6 +110,8 @@ export interface Environment {
   readonly compile: ((program: Program, segment: Segment) => void) | undefined
   /** Number of interpreted instructions after which a segment is hot. */
   readonly compileAfter: number
+  /** Whether a frame that may not write its storage keeps its gas. */
+  readonly keepsGasOnRefusal: boolean
 }
 
 /** Computes the result of an instruction from its operands, the top of the stack first. */
@@ -126,6 +128,8 @@ export interface OpcodeBase {
   readonly gas: number
   readonly pops: number
   readonly pushes: number
+  /** Whether the gas and stack of the following instructions are checked only after it. @default false */
+  readonly endsBlock?: boolean
   /** Executes the instruction on a frame. */
   readonly run: (frame: Frame, instruction: Instruction) => void
 }

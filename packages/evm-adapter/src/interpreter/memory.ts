@@ -65,6 +65,11 @@ export class Memory {
     return length === 0 ? EMPTY_BYTES : this.#bytes.slice(at, at + length)
   }
 
+  /** The ranges may overlap. */
+  move(to: number, from: number, length: number): void {
+    this.#bytes.copyWithin(to, from, from + length)
+  }
+
   /** Writes `length` bytes of `source`, starting at `from`, with zeros after its end. */
   write(
     at: number,

@@ -125,7 +125,8 @@ class BlockAssembler {
       if (size > 0) this.#append(opcode, pushData(code, place + 1, size))
       else if (byte !== JUMPDEST) this.#append(opcode, byte === PC ? place : 0)
       place += 1 + size
-      if (BLOCK_ENDS.has(opcode.name) || code[place] === JUMPDEST) return this.#close(place)
+      const isLast = BLOCK_ENDS.has(opcode.name) || opcode.endsBlock === true
+      if (isLast || code[place] === JUMPDEST) return this.#close(place)
       const isLong = this.#segments.at(-1)!.instructions.length >= SEGMENT_INSTRUCTIONS_MAX
       if (opcode.kind === 'call' || isLong) this.#divide(place)
     }

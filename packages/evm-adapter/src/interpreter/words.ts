@@ -209,6 +209,13 @@ export function sar(n: Word, x: Word): Word {
   return wrapWord(signed(x) >> (n >= 256 ? 255n : fromWord(n)))
 }
 
+/** The number of leading zero bits. */
+export function clz(x: Word): Word {
+  if (x === 0) return 256
+  const digits = x.toString(16)
+  return 256 - 4 * digits.length + Math.clz32(Number.parseInt(digits.charAt(0), 16)) - 28
+}
+
 /** The word of 32 bytes at `at`. */
 export function loadWord(view: DataView, at: number): Word {
   const high =

@@ -4,7 +4,7 @@
  */
 import type { Address } from '@bcos-ts/protocol'
 import type { TableChange } from '@bcos-ts/protocol/ports'
-import type { ExecutableTransaction } from '../execute-transaction.ts'
+import type { EthereumTerms, ExecutableTransaction } from '../execute-transaction.ts'
 import type { SeenHeader } from '../world.ts'
 import {
   type LaneReport,
@@ -41,6 +41,7 @@ export function packJob(
   to.integer(block.header.number)
   to.big(block.header.timestamp)
   to.big(block.header.gasLimit)
+  to.text(block.header.sealerList?.[Number(block.header.sealer)] ?? '')
   to.integer(block.parentNumber)
   to.bytes(block.parentHash)
   packChanges(block.changes, to)
@@ -55,7 +56,13 @@ export function packJob(
 
 export function unpackJob(bytes: Uint8Array): { readonly block: LaneBlock } & LaneSegment {
   const from = new Unpacker(bytes)
-  const header = { number: from.integer(), timestamp: from.big(), gasLimit: from.big() }
+  const header = {
+    number: from.integer(),
+    timestamp: from.big(),
+    gasLimit: from.big(),
+    sealer: 0n,
+    sealerList: [from.text()],
+  }
   const parentNumber = from.integer()
   const parentHash = from.bytes()
   const changes = unpackChanges(from)
@@ -76,6 +83,42 @@ function packTransaction(transaction: ExecutableTransaction, to: Packer): void {
   to.bytes(transaction.data)
   to.big(transaction.gas)
   to.big(transaction.gasPrice)
+  to.list(transaction.ethereum === undefined ? [] : [transaction.ethereum], (one) =>
+    packTerms(one, to),
+  )
+}
+
+function packTerms(terms: EthereumTerms, to: Packer): void {
+  to.list(terms.chainId === undefined ? [] : [terms.chainId], (id) => to.big(id))
+  for (const number of [terms.nonce ?? 0n, terms.maxFeePerGas, terms.maxPriorityFeePerGas])
+    to.big(number)
+  to.list(terms.accessList, ({ address, slots }) => {
+    to.text(address)
+    to.list(slots, (slot) => to.big(slot))
+  })
+  to.list(terms.authorizations, ({ address, yParity, chainId, nonce, r, s }) => {
+    to.text(address)
+    to.integer(yParity)
+    for (const number of [chainId, nonce, r, s]) to.big(number)
+  })
+}
+
+function unpackTerms(from: Unpacker): EthereumTerms {
+  return {
+    chainId: from.list(() => from.big())[0],
+    nonce: from.big(),
+    maxFeePerGas: from.big(),
+    maxPriorityFeePerGas: from.big(),
+    accessList: from.list(() => ({ address: from.text(), slots: from.list(() => from.big()) })),
+    authorizations: from.list(() => ({
+      address: from.text(),
+      yParity: from.integer(),
+      chainId: from.big(),
+      nonce: from.big(),
+      r: from.big(),
+      s: from.big(),
+    })),
+  }
 }
 
 function unpackTransaction(from: Unpacker): ExecutableTransaction {
@@ -89,6 +132,7 @@ function unpackTransaction(from: Unpacker): ExecutableTransaction {
     gas: from.big(),
     gasPrice: from.big(),
     isSigned: true,
+    ethereum: from.list(() => unpackTerms(from))[0],
   }
 }
 

@@ -22,10 +22,13 @@ export function openLane(block: LaneBlock, components: LaneComponents): Lane {
   tables.apply(changes)
   const place = { header, tables, parentHash, hashOf: components.hashOf }
   const shared = openWorld(components, place)
-  const work = block.isWorkLimited ? new WorkMeter(tables, shared.txGasLimit) : undefined
+  const hasEthereum = shared.extension !== undefined
+  const work = block.isWorkLimited
+    ? new WorkMeter(tables, shared.txGasLimit, hasEthereum)
+    : undefined
   return new Lane({
     tables,
-    world: () => ({ ...shared, ...openSession(components, place), work }),
+    world: () => ({ ...shared, ...openSession(components, place, hasEthereum), work }),
   })
 }
 

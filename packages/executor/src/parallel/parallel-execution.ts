@@ -3,6 +3,7 @@
  * @module
  */
 import { assert } from '@bcos-ts/common'
+import type { Address } from '@bcos-ts/protocol'
 import type { TrackedTables } from '@bcos-ts/protocol/ports'
 import { type ExecutableTransaction, type UnrootedReceipt } from '../execute-transaction.ts'
 import type { WorldComponents, WorldPlace } from '../open-world.ts'
@@ -125,11 +126,13 @@ export class ParallelExecution {
       openConflicts(calls, world)
       return [serial]
     }
-    const planned = calls.map(({ to, data }, index): PlannedCall => {
+    const planned = calls.map((call, index): PlannedCall => {
+      const { to, data } = call
       const fields = to === undefined ? undefined : world.native.criticalFields(to, data)
       const kind = kinds[index]
       const isBeside = kind !== undefined && this.#profile.mayRunBeside(kind)
-      return { keys: isBeside ? (fields ?? []) : undefined, cost: costs[index] ?? 0 }
+      const keys = [...(fields ?? []), ...accountKeys(call, world)]
+      return { keys: isBeside ? keys : undefined, cost: costs[index] ?? 0 }
     })
     return planBlock(planned, { lanes: 1 + others, overhead: this.#overhead })
   }
@@ -227,6 +230,22 @@ export class ParallelExecution {
       if (kind !== undefined) this.#profile.noteConflict(kind)
     }
   }
+}
+
+/** The accounts whose nonce or balance a transaction changes for certain. */
+function accountKeys(call: ExecutableTransaction, { extension }: World): readonly Address[] {
+  if (extension === undefined) return []
+  const { origin, to, value, ethereum } = call
+  const isPaid = extension.baseFee > 0n
+  return [
+    ...(ethereum !== undefined || isPaid || value > 0n ? [origin] : []),
+    ...(to !== undefined && value > 0n ? [to] : []),
+    ...(isPaid &&
+    (ethereum?.maxPriorityFeePerGas ?? 0n) > 0n &&
+    ethereum?.maxFeePerGas !== extension.baseFee
+      ? [extension.coinbase]
+      : []),
+  ]
 }
 
 /** Contract creations are always barriers. */

@@ -237,9 +237,9 @@ class TableBlockStore implements BlockStore {
 
   accountOf(address: Address): AccountTotals {
     const row = this.#row(ETHEREUM_ACCOUNTS.name, address)
-    const read = (field: string): bigint =>
-      BigInt(row?.get(field) ?? this.#value(accountTable(address, this.#rules), field) ?? 0)
-    return { nonce: read('nonce'), balance: read('balance') }
+    const nonce = row?.get('nonce') ?? this.#value(accountTable(address, this.#rules), 'nonce')
+    // The balance in a table of 2.x is no money: a flaw there lets every deployer make one up.
+    return { nonce: BigInt(nonce ?? 0), balance: BigInt(row?.get('balance') ?? 0) }
   }
 
   commitProof(): Uint8Array | undefined {

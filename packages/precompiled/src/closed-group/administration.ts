@@ -3,6 +3,8 @@
  * @module
  */
 import type { Address, ClosedGroup } from '@bcos-ts/protocol'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import type { NativeContext } from '@bcos-ts/protocol/ports'
 import { nativeAddress } from '../framework/address.ts'
 import {
   CodeWord,
@@ -22,10 +24,14 @@ const SYSTEM_CONFIG = nativeAddress(0x1000)
 const OF_NODES: ReadonlySet<Address> = new Set([0x1003, 0x1011].map(nativeAddress))
 
 /** With the contracts that change settings, permissions, frozen states and account gas. */
-export const ADMINISTRATIVE: ReadonlySet<Address> = new Set([
+const ADMINISTRATIVE: ReadonlySet<Address> = new Set([
   ...OF_NODES,
   ...[0x1000, 0x1005, 0x1007, 0x1008, 0x1009].map(nativeAddress),
 ])
+
+export function isAdministrative(address: Address, { hasEthereum }: NativeContext): boolean {
+  return ADMINISTRATIVE.has(address) || (address === BALANCES_ADDRESS && hasEthereum === true)
+}
 
 const OF_COMMITTEE: ReadonlySet<string> = new Set([
   'grantCommitteeMember',
@@ -36,6 +42,9 @@ const OF_COMMITTEE: ReadonlySet<string> = new Set([
 
 /** Chargers, whom a vote has appointed, call these alone. */
 const OF_CHARGERS: ReadonlySet<string> = new Set(['charge', 'deduct'])
+
+/** These act for their caller, which may be a contract. */
+const OF_OWNERS: ReadonlySet<string> = new Set(['mint', 'burn'])
 
 export interface AdministrativeCall<TSelf> {
   readonly address: Address
@@ -49,6 +58,7 @@ export function runByVote<TSelf>(
   { address, called, args }: AdministrativeCall<TSelf>,
 ): NativeResult {
   if (called.mutability === 'view' || called.mutability === 'pure') return called.run(call, args)
+  if (OF_OWNERS.has(called.name)) return called.run(call, args)
   if (OF_NODES.has(address) || OF_COMMITTEE.has(called.name)) {
     refuse(
       'This group is closed: its sealers are the committee, and roles change only by their vote. See: bcos-ts group --help',
@@ -65,7 +75,8 @@ export function runByVote<TSelf>(
   }
   const texts = args.map(String)
   // Opposite calls, such as `freeze` and `unfreeze`, and all values of a setting have one subject.
-  const about = (address === SYSTEM_CONFIG ? texts.slice(0, 1) : texts).map(lowerCase)
+  const named = called.name === 'setGasPrice' ? [] : texts
+  const about = (address === SYSTEM_CONFIG ? texts.slice(0, 1) : named).map(lowerCase)
   const subject = listText([address, ...about])
   const code = vote(call, group, { subject, proposal: listText([called.name, ...texts]), voters })
   return code === undefined ? called.run({ ...call, isDecided: true }, args) : new CodeWord(code)

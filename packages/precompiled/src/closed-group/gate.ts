@@ -19,7 +19,7 @@ import { committedConfig, ConfigKey } from '../contracts/system-config.ts'
 import { enableExtension, genesisOf, hasTheSealers } from '../extension-vote.ts'
 import { readArgument } from '../framework/decode-arguments.ts'
 import { argumentBytes, SELECTOR_BYTES } from '../framework/dispatch.ts'
-import { ADMINISTRATIVE } from './administration.ts'
+import { isAdministrative } from './administration.ts'
 import { accountKey, readValue, rightsIn, writeGroup } from './stored.ts'
 
 const WORD = 32
@@ -61,7 +61,9 @@ export class Gate implements GroupGate {
   }
 
   isAdministrative(to: Address | undefined): boolean {
-    return (to === GROUP_MEMBERS_ADDRESS || ADMINISTRATIVE.has(to ?? '')) && this.isClosed
+    return (
+      (to === GROUP_MEMBERS_ADDRESS || isAdministrative(to ?? '', this.#context)) && this.isClosed
+    )
   }
 
   close(input: Uint8Array): boolean {

@@ -1,12 +1,12 @@
 /**
  * Lets the committee freeze and unfreeze external accounts (protocol/system-contracts §9). An account has a table, and can be frozen,
- * only after it has deployed a contract or received gas.
+ * only after it has deployed a contract or received gas. With the extension `ethereum`, every address without a contract is an account.
  * @module
  */
 import { type Address, ResultCode } from '@bcos-ts/protocol'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { isCommitteeMember, isOfCommittee, prefixed } from './access-rows.ts'
-import { type AccountView, setFrozen, viewAccount } from './account-rows.ts'
+import { type AccountView, setFrozen, tableOfAccount, viewAccount } from './account-rows.ts'
 
 /** Error code for an account that cannot be changed, or 0. */
 export function accountCode(account: AccountView): number {
@@ -15,25 +15,33 @@ export function accountCode(account: AccountView): number {
   return account.isFrozen ? ResultCode.accountFrozen : ResultCode.done
 }
 
+function codeOf({ hasEthereum }: NativeFrame, account: AccountView): number {
+  return hasEthereum === true && !account.exists ? ResultCode.done : accountCode(account)
+}
+
 export function freezeAccount(call: NativeFrame, address: Address): number {
   const account = viewAccount(call, address)
-  if (!account.exists) return ResultCode.accountMissing
-  if (account.hasCode) return ResultCode.notAccount
+  const code = codeOf(call, account)
+  if (code === ResultCode.accountMissing || code === ResultCode.notAccount) return code
   if (!isOfCommittee(call)) return ResultCode.noAuthorized
   if (isCommitteeMember(call.tables, prefixed(address))) return ResultCode.noAuthorized
-  return account.isFrozen ? ResultCode.accountFrozen : setFrozen(call, account.table, true)
+  return code === ResultCode.accountFrozen
+    ? code
+    : setFrozen(call, tableOfAccount(call, address), true)
 }
 
 export function unfreezeAccount(call: NativeFrame, address: Address): number {
   const account = viewAccount(call, address)
-  if (!account.exists) return ResultCode.accountMissing
-  if (account.hasCode) return ResultCode.notAccount
+  const code = codeOf(call, account)
+  if (code === ResultCode.accountMissing || code === ResultCode.notAccount) return code
   if (!isOfCommittee(call)) return ResultCode.noAuthorized
-  return account.isFrozen ? setFrozen(call, account.table, false) : ResultCode.accountAvailable
+  return account.exists && account.isFrozen
+    ? setFrozen(call, account.table, false)
+    : ResultCode.accountAvailable
 }
 
 export function statusText(call: NativeFrame, address: Address): string {
-  switch (accountCode(viewAccount(call, address))) {
+  switch (codeOf(call, viewAccount(call, address))) {
     case ResultCode.accountMissing:
       return 'The address is nonexistent.'
     case ResultCode.notAccount:

@@ -3,8 +3,9 @@
  * the caller's permission has already been checked.
  * @module
  */
-import { bytesToText, type ByteText, EMPTY_BYTES, toHex } from '@bcos-ts/common'
+import { bytesToText, type ByteText, EMPTY_BYTES, textToBytes, toHex } from '@bcos-ts/common'
 import { accountTable, type Address } from '@bcos-ts/protocol'
+import { delegateIn } from '@bcos-ts/protocol/ethereum'
 import type { StateTables, Table } from '@bcos-ts/protocol/ports'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { fieldOf, firstRow, newRow, ownTable, putRow, where } from './rows.ts'
@@ -14,6 +15,8 @@ const FROZEN = 'frozen'
 const AUTHORITY = 'authority'
 const REMAIN_GAS = 'remain_gas'
 const VALUE = 'value'
+/** Longer than a delegation. */
+const WORD_BYTES = 32
 
 /** An account in the state. Only contracts have code. */
 export type AccountView =
@@ -26,17 +29,40 @@ export type AccountView =
     }
 
 export function viewAccount(
-  { tables, suite, rules }: Pick<NativeFrame, 'tables' | 'suite' | 'rules'>,
+  {
+    tables,
+    suite,
+    rules,
+    hasEthereum,
+  }: Pick<NativeFrame, 'tables' | 'suite' | 'rules' | 'hasEthereum'>,
   address: Address,
 ): AccountView {
   const table = tables.open(accountTable(address))
   if (table === undefined) return { exists: false }
   const codeHash = fieldOf(firstRow(table.select(CODE_HASH)), VALUE)
   const emptyHash = suite.hash(EMPTY_BYTES)
-  const hasCode = codeHash !== (rules.storesCodeAsHex ? toHex(emptyHash) : bytesToText(emptyHash))
+  const isEmpty = codeHash === (rules.storesCodeAsHex ? toHex(emptyHash) : bytesToText(emptyHash))
+  const hasCode = !isEmpty && !(hasEthereum === true && isDelegating(table))
   const [frozen] = table.select(FROZEN)
   const isFrozen = frozen !== undefined && fieldOf(frozen, VALUE) === 'true'
   return { exists: true, table, hasCode, isFrozen }
+}
+
+/** Such an account still has a key, so it is frozen like other accounts. */
+function isDelegating(table: Table): boolean {
+  const code = fieldOf(firstRow(table.select('code')), VALUE)
+  return delegateIn(textToBytes(code.slice(0, WORD_BYTES))) !== undefined
+}
+
+/** The table of an account, which is created if necessary, as its first deployment would. */
+export function tableOfAccount(
+  { tables, suite }: Pick<NativeFrame, 'tables' | 'suite'>,
+  address: Address,
+): Table {
+  return (
+    tables.open(accountTable(address)) ??
+    createAccount(tables, address, bytesToText(suite.hash(EMPTY_BYTES)))
+  )
 }
 
 type Writing = Pick<NativeFrame, 'tables'>
@@ -51,15 +77,12 @@ export function remainGas({ tables }: Writing, address: Address, table: Table | 
   return tables.accountGas?.get(address) ?? (row === undefined ? 0n : BigInt(fieldOf(row, VALUE)))
 }
 
-/** Creates the account if necessary, as its first deployment would. */
 export function setRemainGas(
   { tables, suite }: Pick<NativeFrame, 'tables' | 'suite'>,
   address: Address,
   gas: bigint,
 ): void {
-  const table =
-    tables.open(accountTable(address)) ??
-    createAccount(tables, address, bytesToText(suite.hash(EMPTY_BYTES)))
+  const table = tableOfAccount({ tables, suite }, address)
   putRow(table, REMAIN_GAS, newRow(tables, { [VALUE]: String(gas) }), undefined)
   tables.accountGas?.set(address, gas)
 }

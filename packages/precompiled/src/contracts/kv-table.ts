@@ -8,7 +8,7 @@ import { functionsOf, type NativeObject } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { entryObject } from './entry.ts'
 import { checkKey, checkValues } from './limits.ts'
-import { capacityOf } from './rows.ts'
+import { capacityOf, passedRow } from './rows.ts'
 import { checkCallerMayWrite } from './write-permission.ts'
 
 const method = functionsOf<Table>()
@@ -20,13 +20,14 @@ export const kvTableObject: NativeObject<Table> = {
   unknown: 'empty',
   functions: [
     method('get(string key) view returns (bool found, address entry)', {
-      run({ self, objects, gas }, key) {
+      run(call, key) {
+        const { self, objects, gas } = call
         const rows = self.select(key)
         gas.growMemory(capacityOf(rows))
         gas.charge('Select', rows.length)
         const [first] = rows
         if (first === undefined) return [false, ZERO_ADDRESS] as const
-        return [true, objects.add(entryObject, first)] as const
+        return [true, objects.add(entryObject, passedRow(call, first))] as const
       },
     }),
     method('set(string key, address entry) returns (int256)', {
@@ -42,7 +43,7 @@ export const kvTableObject: NativeObject<Table> = {
         gas.charge('Select', rows.length)
         const isNew = rows.length === 0
         const count = isNew
-          ? table.insert(key, row, origin)
+          ? table.insert(key, passedRow(call, row, true), origin)
           : table.update(key, row, { writer: origin })
         if (count === NOT_AUTHORIZED) {
           refuse(`Permission denied. ${origin} can't write ${table.name}`)

@@ -8,7 +8,7 @@ import { conditionObject } from './condition.ts'
 import { entriesObject } from './entries.ts'
 import { entryObject } from './entry.ts'
 import { checkKey, checkValues } from './limits.ts'
-import { capacityOf } from './rows.ts'
+import { capacityOf, passedRow } from './rows.ts'
 import { checkCallerMayWrite } from './write-permission.ts'
 
 const method = functionsOf<Table>()
@@ -22,11 +22,15 @@ export const tableObject: NativeObject<Table> = {
   unknown: 'empty',
   functions: [
     method('select(string key, address condition) view returns (address)', {
-      run({ self, objects, gas }, key, condition) {
+      run(call, key, condition) {
+        const { self, objects, gas } = call
         const rows = self.select(key, objects.get(conditionObject, condition))
         gas.growMemory(capacityOf(rows))
         gas.charge('Select', rows.length)
-        return objects.add(entriesObject, rows)
+        return objects.add(
+          entriesObject,
+          rows.map((row) => passedRow(call, row)),
+        )
       },
     }),
     method('insert(string key, address entry) returns (int256)', {
@@ -36,7 +40,7 @@ export const tableObject: NativeObject<Table> = {
         const row = call.objects.get(entryObject, entry)
         checkKey(key)
         checkValues(row)
-        const count = call.self.insert(key, row, call.origin)
+        const count = call.self.insert(key, passedRow(call, row), call.origin)
         if (count > 0) {
           call.gas.growMemory(row.capacity() * count)
           call.gas.charge('Insert', count)

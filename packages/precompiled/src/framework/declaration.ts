@@ -37,6 +37,9 @@ export interface NativeFrame<TSelf = undefined> {
   readonly isDelegated?: NativeCall['isDelegated']
   readonly isStatic?: NativeCall['isStatic']
   readonly emitLog?: NativeCall['emitLog']
+  /** Whether the group has the extension `ethereum`. Only then are there `balances`. */
+  readonly hasEthereum?: boolean | undefined
+  readonly balances?: NativeCall['balances']
   /** Whether the sealers of a closed group have voted for this call. It then has every permission. */
   readonly isDecided?: boolean
   readonly gas: GasMeter
@@ -131,6 +134,8 @@ export interface FunctionTable<TSelf> {
   readonly memory: 'calldata' | 'output'
   readonly unknown: UnknownFunction<TSelf>
   readonly functions: readonly NativeFunction<TSelf>[]
+  /** The logs that it emits, as in Solidity: `Sent(address indexed to, uint256 amount)`. */
+  readonly events?: readonly string[]
 }
 
 /** A contract at a fixed address. */

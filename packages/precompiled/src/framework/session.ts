@@ -1,14 +1,16 @@
 import { assert, EMPTY_BYTES } from '@bcos-ts/common'
 import { type Address, GROUP_MEMBERS_ADDRESS, type VersionRules } from '@bcos-ts/protocol'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import type {
   NativeCall,
   NativeContext,
   NativeOutcome,
   NativeSession,
 } from '@bcos-ts/protocol/ports'
-import { ADMINISTRATIVE, runByVote } from '../closed-group/administration.ts'
+import { isAdministrative, runByVote } from '../closed-group/administration.ts'
 import type { Gate } from '../closed-group/gate.ts'
 import { groupMembers } from '../closed-group/group-members.ts'
+import { ethereumBalances } from '../contracts/balances.ts'
 import { ParallelFunctions } from '../contracts/parallel-functions.ts'
 import type {
   FunctionTable,
@@ -80,6 +82,7 @@ export class Session implements NativeSession {
   }
 
   #contractAt(address: Address): NativeContract | undefined {
+    if (address === BALANCES_ADDRESS && this.#context.hasEthereum === true) return ethereumBalances
     if (address !== GROUP_MEMBERS_ADDRESS) return this.#contracts.get(address)
     return this.gate.isClosed ? groupMembers : undefined
   }
@@ -93,7 +96,7 @@ export class Session implements NativeSession {
   }
 
   #run<TSelf>(table: FunctionTable<TSelf>, self: TSelf, call: NativeCall): NativeOutcome {
-    const { isFreeStorage, suite, tables, parentHash } = this.#context
+    const { isFreeStorage, suite, tables, parentHash, hasEthereum } = this.#context
     const { input, origin, sender, mayWork = () => true } = call
     const gas = new GasMeter(isFreeStorage ? FREE_STORAGE_PRICES : STANDARD_PRICES)
     if (table.memory === 'calldata') gas.setMemory(input.length)
@@ -115,13 +118,17 @@ export class Session implements NativeSession {
       isDelegated: call.isDelegated,
       isStatic: call.isStatic,
       emitLog: call.emitLog,
+      hasEthereum,
+      balances: call.balances,
       objects,
     }
     const found = this.#find(table, input)
     const output =
       found === undefined ? answerUnknown(table.unknown, frame) : this.#answer(found, frame, call)
     gas.growMemory(output.length)
-    return { type: 'done', output, gas: rules.chargesNativeContracts ? gas.total() : 0 }
+    const price = rules.chargesNativeContracts ? gas.total() : 0
+    const done = { type: 'done', output, gas: price } as const
+    return hasEthereum === true ? { ...done, isView: found?.mutability === 'view' } : done
   }
 
   #answer<TSelf>(
@@ -130,7 +137,7 @@ export class Session implements NativeSession {
     { address, input }: NativeCall,
   ): Uint8Array {
     const args = decodeArguments(called.inputs, argumentBytes(input))
-    const isByVote = ADMINISTRATIVE.has(address) && this.gate.isClosed
+    const isByVote = isAdministrative(address, this.#context) && this.gate.isClosed
     const result = isByVote ? runByVote(frame, { address, called, args }) : called.run(frame, args)
     for (const operation of called.charges) frame.gas.charge(operation)
     return encodeResult(called, result)

@@ -3,7 +3,7 @@
  * snapshots and replays get the rules of their height.
  * @module
  */
-import { assert } from '@bcos-ts/common'
+import { assert, fromHex, toHex } from '@bcos-ts/common'
 import type { Block } from '../block.ts'
 import type { StateTables, TableDefinition } from '../ports/state-tables.ts'
 import type { Address, HashText } from '../primitives.ts'
@@ -20,7 +20,7 @@ export const GAS_PRICE_KEY = 'gas_price'
 /** Largest chain id; the smallest is 1. */
 export const ETHEREUM_CHAIN_ID_MAX: number = 2 ** 32 - 1
 
-/** Nonce and balance of accounts, in decimal digits. An account without a row has those of its `c_` table. */
+/** Nonce and balance of accounts, in decimal digits. An account without a row has the nonce of its `c_` table, and no balance. */
 export const ETHEREUM_ACCOUNTS: TableDefinition = {
   name: '_ethereum_accounts_',
   keyField: 'address',
@@ -89,4 +89,24 @@ export function settledTransactions({
 /** Whether a transaction has the form of a heartbeat. Only in a group with the extension is it one. */
 export function isHeartbeat(transaction: Transaction): boolean {
   return transaction.to === HEARTBEAT_ADDRESS && transaction.ethereum === undefined
+}
+
+/** The native contract that mints and burns, and with which the committee sets the gas price. */
+export const BALANCES_ADDRESS: Address = '4003'.padStart(40, '0')
+
+/** The code that native contracts show: one invalid instruction. */
+export const NATIVE_CODE: Uint8Array = Uint8Array.of(0xfe)
+
+const DELEGATION = 'ef0100'
+const DELEGATION_BYTES = 23
+
+/** The code of an account that runs the code of `delegate` (EIP-7702). */
+export function delegationCode(delegate: Address): Uint8Array {
+  return fromHex(DELEGATION + delegate)
+}
+
+/** The account to which this code delegates, if it does. */
+export function delegateIn(code: Uint8Array): Address | undefined {
+  const text = code.length === DELEGATION_BYTES ? toHex(code) : ''
+  return text.startsWith(DELEGATION) ? text.slice(DELEGATION.length) : undefined
 }

@@ -3,6 +3,9 @@
  * @module
  */
 export {
+  BALANCES_ADDRESS,
+  delegateIn,
+  delegationCode,
   enableEthereum,
   ETHEREUM_ACCOUNTS,
   ETHEREUM_CHAIN_ID_KEY,
@@ -13,6 +16,7 @@ export {
   isHeartbeat,
   isSkipped,
   settledTransactions,
+  NATIVE_CODE,
   TOTAL_SUPPLY_KEY,
 } from './extension.ts'
 export type { AccessListEntry, Authorization, EthereumFields } from './transaction-fields.ts'

@@ -14,6 +14,8 @@ export interface NativeContext {
   readonly parentHash: Uint8Array
   /** Whether the chain uses the gas prices of `evm.enable_free_storage`. */
   readonly isFreeStorage: boolean
+  /** Whether the group has the extension `ethereum`. A session then serves one transaction. @default false */
+  readonly hasEthereum?: boolean | undefined
 }
 
 /** What the executor hands to a native contract for one call. */
@@ -40,6 +42,14 @@ export interface NativeCall {
   readonly isStatic?: boolean | undefined
   /** Adds a log to the receipt, unless the call fails. The contracts of 2.x have no logs. */
   readonly emitLog?: ((entry: LogEntry) => void) | undefined
+  /** Only with the extension `ethereum`. The tables have the balances from before the transaction. */
+  readonly balances?: NativeBalances | undefined
+}
+
+/** The balances of accounts within a transaction. Changes are reverted with the call. */
+export interface NativeBalances {
+  balance(address: Address): bigint
+  setBalance(address: Address, balance: bigint): void
 }
 
 /**
@@ -47,7 +57,13 @@ export interface NativeCall {
  * (protocol/native-contracts §6). The caller must revert its writes.
  */
 export type NativeOutcome =
-  | { readonly type: 'done'; readonly output: Uint8Array; readonly gas: number }
+  | {
+      readonly type: 'done'
+      readonly output: Uint8Array
+      readonly gas: number
+      /** With the extension `ethereum`: the function is a view, so it has written at most the defaults of a new table. */
+      readonly isView?: boolean
+    }
   | { readonly type: 'failed'; readonly text: string }
 
 /** The rules of closed groups for whole transactions (protocol/closed-groups). In an open group they change nothing. */

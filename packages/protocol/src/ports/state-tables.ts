@@ -111,6 +111,11 @@ export interface StateTables {
   savepoint(): number
   /** Reverts later writes, with the side effects of C++ nodes (protocol/state §2). */
   rollback(savepoint: number): void
+  /**
+   * The same, and closes the tables whose creation is reverted, which `rollback` leaves open until the end of the block.
+   * Groups with the extension `ethereum` need it.
+   */
+  undo?(savepoint: number): void
   /** Discards rollback information. Called after each transaction. */
   endTransaction(): void
 

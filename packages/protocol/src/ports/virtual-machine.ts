@@ -124,7 +124,7 @@ export interface VirtualMachine {
   ofEthereum?(): EthereumMachine
 }
 
-/** Creates frames with the instructions and prices of Osaka. Messages have no spare gas. */
+/** Creates frames with the instructions and prices of Osaka. Messages have no spare gas, and frames report all their gas to `countWork`. */
 export interface EthereumMachine {
   readonly name: string
   start(code: VmCode, message: VmMessage, host: EthereumHost): VmFrame
@@ -142,7 +142,8 @@ export interface EthereumBlock {
 
 /**
  * The environment of a frame under Osaka's rules. The host reverts warmth and transient storage with a frame. `addRefund`
- * also takes negative amounts, and `selfDestruct` moves the balance.
+ * also takes negative amounts, and `selfDestruct` moves the balance. SSTORE asks `mayWriteStorage` after its charge, and a
+ * frame that ends with `permissionDenied` keeps its gas.
  */
 export interface EthereumHost extends VmHost {
   readonly block: EthereumBlock

@@ -1,0 +1,247 @@
+/**
+ * Calls and creations at any depth under Ethereum's rules, with the permissions of a BCOS chain
+ * (protocol/ethereum-execution §3, §6).
+ * @module
+ */
+import { assert, EMPTY_BYTES } from '@bcos-ts/common'
+import { type Address, SystemTableName, TransactionStatus as Status } from '@bcos-ts/protocol'
+import { delegateIn } from '@bcos-ts/protocol/ethereum'
+import type { NestedResult, VmCode, VmFrame, VmMessage, VmResult } from '@bcos-ts/protocol/ports'
+import { CODE_BYTE, NATIVE_WORK_MAX_MS, newAddress, VM_STATUS } from '../call-frame.ts'
+import { errorOutput, type FrameEnd, type World } from '../world.ts'
+import { NONCE_MAX } from './delegation.ts'
+import type { Host } from './host.ts'
+import type { Mark, TransactionState } from './transaction-state.ts'
+
+/** No new code may start with it (EIP-3541). */
+const RESERVED_BYTE = 0xef
+
+/** Why a transaction or a frame does not run. The text is part of the receipt. */
+export type Refusal = readonly [status: number, text: string]
+
+/** Running code. */
+interface Activation {
+  readonly frame: VmFrame
+  readonly message: VmMessage
+  readonly mark: Mark
+}
+
+const isCreation = ({ kind }: VmMessage): boolean => kind === 'create' || kind === 'create2'
+const burnt = (status: number): FrameEnd => ({ status, gasLeft: 0, output: EMPTY_BYTES })
+const done = (gasLeft: number, output = EMPTY_BYTES): FrameEnd => ({
+  status: Status.none,
+  gasLeft,
+  output,
+})
+
+/** The frames of one transaction, in a list instead of the process stack. */
+export class Frames {
+  readonly #host: Host
+  readonly #world: World
+  readonly #state: TransactionState
+  readonly #open: Activation[] = []
+  #nativeWorkMs = 0
+
+  constructor(host: Host) {
+    this.#host = host
+    this.#world = host.world
+    this.#state = host.state
+  }
+
+  /** Executes a message and all its calls. Its sender has the value. */
+  execute(message: VmMessage): FrameEnd {
+    let entered = this.#enter(message)
+    for (;;) {
+      if ('frame' in entered) {
+        this.#open.push(entered)
+      } else {
+        this.#world.tracer?.exit(entered)
+        const caller = this.#open.at(-1)
+        if (caller === undefined) return entered
+        caller.frame.resume(nestedResult(entered))
+      }
+      entered = this.#turn()
+    }
+  }
+
+  /** Why the origin may not create contracts or set delegations. */
+  deployRefusal(): Refusal | undefined {
+    const { origin } = this.#host.context
+    return this.#world.tables.open(SystemTableName.tables)?.isAuthorized(origin) === false
+      ? [Status.permissionDenied, `Account 0x${origin} has no permission to deploy`]
+      : undefined
+  }
+
+  /** Runs the innermost frame until it ends or calls another one. */
+  #turn(): Activation | FrameEnd {
+    const innermost = this.#open.at(-1)
+    assert(innermost !== undefined, 'some frame is running')
+    this.#world.deadline?.check()
+    const turn = innermost.frame.run()
+    if (turn.type === 'call') return this.#enter(turn.message)
+    this.#open.pop()
+    const { message, mark } = innermost
+    if (turn.result.status === 'outOfGas') this.#world.work?.countReturned(message.gas)
+    return this.#settled(this.#endOf(message, turn.result), mark)
+  }
+
+  #settled(end: FrameEnd, mark: Mark): FrameEnd {
+    if (end.status !== Status.none) this.#state.undo(mark)
+    return end
+  }
+
+  #enter(message: VmMessage): Activation | FrameEnd {
+    this.#world.work?.countMessage(message)
+    if (isCreation(message)) return this.#create(message)
+    this.#world.tracer?.enter(message)
+    if (this.#host.native.isNative(message.codeAddress)) return this.#callNative(message)
+    const mark = this.#state.mark()
+    if (message.kind === 'call') {
+      this.#state.transfer(message.sender, message.recipient, message.value)
+    }
+    const entered = this.#world.ethereum.has(message.codeAddress)
+      ? this.#callPrecompiled(message)
+      : this.#callAccount(message, mark)
+    return 'frame' in entered ? entered : this.#settled(entered, mark)
+  }
+
+  #callAccount(message: VmMessage, mark: Mark): Activation | FrameEnd {
+    const { accounts } = this.#world
+    let address = message.codeAddress
+    let code = this.#host.code(address)
+    const delegate = delegateIn(code.bytes)
+    if (delegate !== undefined) {
+      if (accounts.isFrozen(address)) return this.#refused(message.gas, frozenAccount(address))
+      if (this.#host.isBuiltIn(delegate)) return done(message.gas)
+      address = delegate
+      code = this.#host.code(delegate)
+    }
+    if (code.bytes.length === 0) return done(message.gas)
+    if (accounts.isFrozen(address)) {
+      return this.#refused(message.gas, [Status.contractFrozen, `Frozen contract:${address}`])
+    }
+    return this.#activate(message, code, mark)
+  }
+
+  #activate(message: VmMessage, code: VmCode, mark: Mark): Activation {
+    return { frame: this.#host.block.vm.start(code, message, this.#host), message, mark }
+  }
+
+  #refused(gasLeft: number, [status, text]: Refusal): FrameEnd {
+    return { status, gasLeft, output: errorOutput(text, this.#world) }
+  }
+
+  #callPrecompiled({ codeAddress, data, gas }: VmMessage): FrameEnd {
+    const { ethereum, deadline, work } = this.#world
+    const price = Number(ethereum.gas(codeAddress, data))
+    if (gas < price) return burnt(Status.outOfGas)
+    deadline?.check(price)
+    work?.count(ethereum.work?.(codeAddress, data) ?? price)
+    const output = ethereum.run(codeAddress, data)
+    return output === undefined ? burnt(Status.precompiledError) : done(gas - price, output)
+  }
+
+  /** Native contracts are charged after they run. */
+  #callNative(message: VmMessage): FrameEnd {
+    const { work, tables } = this.#world
+    const refused = (text: string) => this.#refused(message.gas, [Status.precompiledError, text])
+    if (message.value !== 0n && message.kind !== 'delegatecall') {
+      return refused('A native contract takes no value')
+    }
+    this.#state.publish()
+    const mark = this.#state.mark()
+    const outcome = this.#host.native.call({
+      address: message.codeAddress,
+      input: message.data,
+      origin: this.#host.context.origin,
+      sender: message.sender,
+      isDelegated: message.kind === 'delegatecall' || message.kind === 'callcode',
+      isStatic: message.isStatic,
+      balances: this.#state,
+      emitLog: (entry) => this.#host.emitLog(entry),
+      noteWork: work?.countMs,
+      mayWork: (ms) => {
+        this.#nativeWorkMs += ms
+        const isAllowed = this.#nativeWorkMs <= NATIVE_WORK_MAX_MS
+        if (isAllowed) work?.countMs(ms)
+        return isAllowed
+      },
+    })
+    const answer = outcome.type === 'done' ? outcome.output : outcome.text
+    // Throws again when the contract has caught the error of the limit.
+    work?.countNativeCall(message.data.length + answer.length)
+    if (outcome.type === 'failed') return this.#settled(refused(outcome.text), mark)
+    if (outcome.gas > message.gas) return this.#settled(burnt(Status.outOfGas), mark)
+    const hasWritten = tables.savepoint() > mark.savepoint || this.#state.logs.length > mark.logs
+    if (message.isStatic && hasWritten && !this.#isCallerOlder()) {
+      this.#state.undo(mark)
+      if (outcome.isView !== true) return refused('A native contract cannot write in a static call')
+    }
+    return done(message.gas - outcome.gas, outcome.output)
+  }
+
+  #isCallerOlder(): boolean {
+    const caller = this.#open.at(-1)
+    return caller !== undefined && this.#host.isOlder(caller.message.recipient)
+  }
+
+  #create(request: VmMessage): Activation | FrameEnd {
+    const state = this.#state
+    const { sender, value, gas, data } = request
+    const nonce = state.nonce(sender)
+    const address = newAddress(request, nonce, this.#world.suite)
+    const message = { ...request, recipient: address, codeAddress: address }
+    this.#world.tracer?.enter(message)
+    const refusal = this.deployRefusal()
+    if (refusal !== undefined) return this.#refused(gas, refusal)
+    if (nonce >= NONCE_MAX) return { ...done(gas), status: Status.invalidNonce }
+    state.raiseNonce(sender)
+    state.warmAccount(address)
+    if (state.isTaken(address)) return burnt(Status.addressAlreadyUsed)
+    const mark = state.mark()
+    const { origin } = this.#host.context
+    const managers = [origin, ...state.managers(sender).filter((manager) => manager !== origin)]
+    this.#world.work?.countContract(managers.length)
+    state.create(address, managers)
+    state.transfer(sender, address, value)
+    return this.#activate(message, { bytes: data }, mark)
+  }
+
+  #endOf(message: VmMessage, { status, gasLeft, output }: VmResult): FrameEnd {
+    switch (status) {
+      case 'success':
+        return isCreation(message)
+          ? this.#deposit(message.recipient, output, gasLeft)
+          : done(gasLeft, output)
+      case 'revert':
+        return { status: Status.revertInstruction, gasLeft, output }
+      case 'permissionDenied': {
+        const text = `Account 0x${this.#host.context.origin} has no permission to write to 0x${message.recipient}`
+        return this.#refused(gasLeft, [Status.permissionDenied, text])
+      }
+      default:
+        return burnt(VM_STATUS[status])
+    }
+  }
+
+  #deposit(address: Address, code: Uint8Array, gas: number): FrameEnd {
+    const gasLeft = gas - CODE_BYTE * code.length
+    if (code[0] === RESERVED_BYTE) return burnt(Status.badInstruction)
+    if (gasLeft < 0 || code.length > this.#host.block.codeBytesMax) return burnt(Status.outOfGas)
+    this.#world.work?.countContract(0, code.length)
+    this.#state.setCode(address, code)
+    return { ...done(gasLeft, code), createdAddress: address }
+  }
+}
+
+export function frozenAccount(address: Address): Refusal {
+  return [Status.accountFrozen, `Frozen account:0x${address}`]
+}
+
+/** The result that the caller's code sees. */
+function nestedResult({ status, gasLeft, output, createdAddress }: FrameEnd): NestedResult {
+  const isSuccess = status === Status.none
+  return createdAddress === undefined
+    ? { isSuccess, gasLeft, returnData: output }
+    : { isSuccess, gasLeft, returnData: EMPTY_BYTES, createdAddress }
+}

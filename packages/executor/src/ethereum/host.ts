@@ -1,0 +1,138 @@
+/**
+ * What the code of one transaction sees of the world, under Ethereum's rules.
+ * @module
+ */
+import type { Address, LogEntry } from '@bcos-ts/protocol'
+import { delegateIn, NATIVE_CODE } from '@bcos-ts/protocol/ethereum'
+import type {
+  Deadline,
+  EthereumHost,
+  NativeSession,
+  VmCode,
+  VmTransactionContext,
+} from '@bcos-ts/protocol/ports'
+import type { Extension, World } from '../world.ts'
+import { TransactionState } from './transaction-state.ts'
+
+export class Host implements EthereumHost {
+  readonly world: World
+  readonly block: Extension
+  readonly context: VmTransactionContext
+  readonly state: TransactionState
+  readonly native: NativeSession
+  readonly deadline: Deadline | undefined
+  readonly countWork: ((work: number) => void) | undefined
+
+  constructor(world: World, extension: Extension, context: VmTransactionContext) {
+    this.world = world
+    this.block = extension
+    this.context = context
+    this.state = new TransactionState(world)
+    this.native = extension.openNative()
+    this.deadline = world.deadline
+    this.countWork = world.work?.countInstructions
+  }
+
+  /** Precompiled and native contracts. They are always warm, and a delegation to one runs no code. */
+  isBuiltIn(address: Address): boolean {
+    return this.world.ethereum.has(address) || this.native.isNative(address)
+  }
+
+  /** Whether the account is a contract from before the switch, with times in milliseconds and signatures for chain 0. */
+  isOlder(address: Address): boolean {
+    return this.block.hasOlderContracts && this.state.isOlder(address)
+  }
+
+  code(address: Address): VmCode {
+    const code = this.state.code(address)
+    this.world.work?.countCode(code)
+    return code
+  }
+
+  getTimestamp(address: Address): bigint {
+    const { timestamp } = this.context
+    return this.isOlder(address) ? timestamp : timestamp / 1000n
+  }
+
+  getChainId(address: Address): bigint {
+    return this.isOlder(address) ? 0n : this.block.chainId
+  }
+
+  warmAccount(address: Address): boolean {
+    return (
+      this.state.warmAccount(address) && address !== this.block.coinbase && !this.isBuiltIn(address)
+    )
+  }
+
+  warmSlot(address: Address, slot: bigint): boolean {
+    return this.state.warmSlot(address, slot)
+  }
+
+  getStorage(address: Address, slot: bigint): bigint {
+    return this.state.storage(address, slot)
+  }
+
+  getOriginalStorage(address: Address, slot: bigint): bigint {
+    return this.state.originalStorage(address, slot)
+  }
+
+  mayWriteStorage(address: Address): boolean {
+    return this.world.accounts.mayWriteStorage(address, this.context.origin)
+  }
+
+  setStorage(address: Address, slot: bigint, value: bigint): void {
+    const { state, world } = this
+    const current = state.storage(address, slot)
+    if (current === value) return
+    if (current === state.originalStorage(address, slot)) world.work?.discountWrite(current === 0n)
+    state.setStorage(address, slot, value)
+  }
+
+  getTransient(address: Address, slot: bigint): bigint {
+    return this.state.transient(address, slot)
+  }
+
+  setTransient(address: Address, slot: bigint, value: bigint): void {
+    this.state.setTransient(address, slot, value)
+  }
+
+  getBalance(address: Address): bigint {
+    return this.state.balance(address)
+  }
+
+  getDelegate(address: Address): Address | undefined {
+    return this.isBuiltIn(address) ? undefined : delegateIn(this.code(address).bytes)
+  }
+
+  getCodeSize(address: Address): number {
+    return this.getCode(address).length
+  }
+
+  getCode(address: Address): Uint8Array {
+    return this.native.isNative(address) ? NATIVE_CODE : this.code(address).bytes
+  }
+
+  getCodeHash(address: Address): Uint8Array | undefined {
+    if (this.native.isNative(address)) return this.world.suite.hash(NATIVE_CODE)
+    const isEmpty = this.code(address).bytes.length === 0 && this.state.isEmpty(address)
+    return isEmpty ? undefined : this.state.codeHash(address)
+  }
+
+  getBlockHash(number: number): Uint8Array | undefined {
+    return this.world.blockHash(number)
+  }
+
+  emitLog(entry: LogEntry): void {
+    this.state.logs.push(entry)
+    this.world.tracer?.log(entry)
+  }
+
+  addRefund(gas: number): void {
+    this.state.refund += gas
+  }
+
+  selfDestruct(address: Address, beneficiary: Address): void {
+    this.world.tracer?.destroy?.(address, beneficiary, this.state.balance(address))
+    this.state.selfDestruct(address, beneficiary)
+  }
+}

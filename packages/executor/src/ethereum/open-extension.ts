@@ -1,0 +1,46 @@
+/**
+ * The settings and parts of the extension `ethereum` for one block.
+ * @module
+ */
+import { SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { ETHEREUM_CHAIN_ID_KEY, GAS_PRICE_KEY } from '@bcos-ts/protocol/ethereum'
+import type { NativeSession } from '@bcos-ts/protocol/ports'
+import { committedConfig } from '../committed-config.ts'
+import { OlderPartError } from '../errors.ts'
+import type { EthereumParameters, World } from '../world.ts'
+import { accountOfNode, least } from './fees.ts'
+
+/** Frames count gas in numbers, with room for sums. */
+const GAS_MAX = 2n ** 52n
+
+/** A world of 2.x, with the rules of the extension instead. Throws {@link OlderPartError}. */
+export function withExtension(
+  world: World,
+  openNative: () => NativeSession,
+  parameters: Partial<EthereumParameters> | undefined,
+): World {
+  const { tables, header, suite, rules } = world
+  const vm = world.vm.ofEthereum?.()
+  if (vm === undefined)
+    throw new OlderPartError(`the virtual machine "${world.vm.name}"`, 'ofEthereum')
+  const ethereum = world.ethereum.ofEthereum?.()
+  if (ethereum === undefined) throw new OlderPartError('the precompiled contracts', 'ofEthereum')
+  if (tables.undo === undefined) throw new OlderPartError('the tables', 'undo')
+  const [setting] = tables.committedRows(SystemTableName.config, ETHEREUM_CHAIN_ID_KEY)
+  const extension = {
+    chainId: BigInt(committedConfig(tables, ETHEREUM_CHAIN_ID_KEY) ?? 0n),
+    baseFee: BigInt(committedConfig(tables, GAS_PRICE_KEY) ?? 0n),
+    coinbase: accountOfNode(header.sealerList?.[Number(header.sealer)], suite) ?? ZERO_ADDRESS,
+    blobBaseFee: 1n,
+    prevRandao: 0n,
+    gasMax: least(world.txGasLimit, GAS_MAX),
+    codeBytesMax: rules.codeBytesMax,
+    initCodeBytesMax: 2 * rules.codeBytesMax,
+    takesUnprotected: false,
+    ...parameters,
+    vm,
+    hasOlderContracts: Number(setting?.fields.get('enable_num')) > 0,
+    openNative,
+  }
+  return { ...world, ethereum, extension }
+}

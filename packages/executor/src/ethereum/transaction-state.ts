@@ -1,0 +1,307 @@
+/**
+ * Everything that one transaction changes under Ethereum's rules. Accounts and slots stay in memory until its end, so a
+ * failed frame leaves nothing in the tables, and the state root has only the net changes.
+ * @module
+ */
+import { assert, bytesToText, EMPTY_BYTES } from '@bcos-ts/common'
+import type { Address, LogEntry } from '@bcos-ts/protocol'
+import type { AccessListEntry } from '@bcos-ts/protocol/ethereum'
+import type { EthereumAccountState, NativeBalances, VmCode } from '@bcos-ts/protocol/ports'
+import type { World } from '../world.ts'
+
+const NO_CODE: VmCode = { bytes: EMPTY_BYTES }
+
+/** A value of the state. It is read at its first use. */
+class Cell {
+  stored: bigint | undefined = undefined
+  written: bigint | undefined = undefined
+
+  /** The value to store, if it has changed. */
+  get change(): bigint | undefined {
+    return this.written === this.stored ? undefined : this.written
+  }
+}
+
+class Slot extends Cell {
+  readonly slot: bigint
+  isWarm = false
+  wasWarm = false
+  transient = 0n
+
+  constructor(slot: bigint) {
+    super()
+    this.slot = slot
+  }
+}
+
+class Account {
+  readonly address: Address
+  readonly nonce = new Cell()
+  readonly balance = new Cell()
+  /** By text, because engines hash a bigint by its lowest 64 bits only. */
+  slots: Map<string, Slot> | undefined = undefined
+  storedCode: VmCode | undefined = undefined
+  newCode: (VmCode & { readonly digest: Uint8Array }) | undefined = undefined
+  /** Only of a contract that this transaction has created. */
+  managers: readonly Address[] | undefined = undefined
+  isDestroyed = false
+  isWarm = false
+  wasWarm = false
+  /** Whether `managers` and `newCode` are in the tables already. */
+  hasTable = false
+  isCodeStored = false
+
+  constructor(address: Address) {
+    this.address = address
+  }
+}
+
+/** A point to which {@link TransactionState.undo} returns. */
+export interface Mark {
+  readonly changes: number
+  readonly logs: number
+  readonly refund: number
+  readonly savepoint: number
+}
+
+export class TransactionState implements NativeBalances {
+  readonly logs: LogEntry[] = []
+  refund = 0
+  readonly #world: World
+  readonly #stored: EthereumAccountState
+  readonly #accounts = new Map<Address, Account>()
+  /** Each function reverts one change. */
+  readonly #journal: (() => void)[] = []
+  /** New contracts that native contracts cannot see yet. */
+  #unpublished: Account[] = []
+  /** SLOAD and SSTORE ask several times for the same slot. */
+  #last: { readonly account: Account; readonly slot: Slot } | undefined
+
+  constructor(world: World) {
+    assert(isOfEthereum(world.accounts), 'a world with the extension has its accounts')
+    this.#world = world
+    this.#stored = world.accounts
+  }
+
+  mark(): Mark {
+    const savepoint = this.#world.tables.savepoint()
+    return { changes: this.#journal.length, logs: this.logs.length, refund: this.refund, savepoint }
+  }
+
+  undo({ changes, logs, refund, savepoint }: Mark): void {
+    while (this.#journal.length > changes) this.#journal.pop()?.()
+    this.logs.length = logs
+    this.refund = refund
+    this.#world.tables.undo?.(savepoint)
+  }
+
+  nonce(address: Address): bigint {
+    const { nonce } = this.#account(address)
+    return nonce.written ?? (nonce.stored ??= this.#stored.nonce(address))
+  }
+
+  raiseNonce(address: Address): void {
+    this.#write(this.#account(address).nonce, this.nonce(address) + 1n)
+  }
+
+  balance(address: Address): bigint {
+    const { balance } = this.#account(address)
+    return balance.written ?? (balance.stored ??= this.#stored.balance(address))
+  }
+
+  setBalance(address: Address, balance: bigint): void {
+    if (balance !== this.balance(address)) this.#write(this.#account(address).balance, balance)
+  }
+
+  /** An amount of 0 does not even read the account, so it is no conflict between lanes. */
+  addBalance(address: Address, amount: bigint): void {
+    if (amount !== 0n) this.setBalance(address, this.balance(address) + amount)
+  }
+
+  transfer(from: Address, to: Address, amount: bigint): void {
+    this.addBalance(from, -amount)
+    this.addBalance(to, amount)
+  }
+
+  code(address: Address): VmCode {
+    const account = this.#account(address)
+    return account.newCode ?? (account.storedCode ??= this.#stored.code(address))
+  }
+
+  codeHash(address: Address): Uint8Array {
+    return this.#account(address).newCode?.digest ?? this.#stored.codeHash(address)
+  }
+
+  setCode(address: Address, bytes: Uint8Array): void {
+    if (bytes.length === 0 && this.code(address).bytes.length === 0) return
+    const account = this.#account(address)
+    const digest = this.#world.suite.hash(bytes)
+    this.#set(account, 'newCode', { bytes, digest, hash: bytesToText(digest) })
+    if (account.managers !== undefined) this.#unpublished.push(account)
+  }
+
+  /** EIP-161. */
+  isEmpty(address: Address): boolean {
+    return (
+      this.code(address).bytes.length === 0 &&
+      this.nonce(address) === 0n &&
+      this.balance(address) === 0n
+    )
+  }
+
+  /** EIP-684 and EIP-7610. Slots cannot be listed, so an account with a table counts as one with storage. */
+  isTaken(address: Address): boolean {
+    return this.nonce(address) > 0n || this.#stored.exists(address)
+  }
+
+  isOlder(address: Address): boolean {
+    return this.#account(address).newCode === undefined && this.#stored.isOlder(address)
+  }
+
+  managers(address: Address): readonly Address[] {
+    const { managers, hasTable } = this.#account(address)
+    return managers === undefined || hasTable ? this.#stored.managers(address) : managers
+  }
+
+  create(address: Address, managers: readonly Address[]): void {
+    const account = this.#account(address)
+    account.storedCode = NO_CODE
+    this.#set(account, 'managers', managers)
+    this.raiseNonce(address)
+    this.#unpublished.push(account)
+  }
+
+  /** EIP-6780. */
+  selfDestruct(address: Address, beneficiary: Address): void {
+    this.transfer(address, beneficiary, this.balance(address))
+    const account = this.#account(address)
+    if (account.managers === undefined) return
+    this.setBalance(address, 0n)
+    this.#set(account, 'isDestroyed', true)
+  }
+
+  originalStorage(address: Address, slot: bigint): bigint {
+    return (this.#slot(address, slot).stored ??= this.#stored.storage(address, slot))
+  }
+
+  storage(address: Address, slot: bigint): bigint {
+    return this.#slot(address, slot).written ?? this.originalStorage(address, slot)
+  }
+
+  setStorage(address: Address, slot: bigint, value: bigint): void {
+    this.#write(this.#slot(address, slot), value)
+  }
+
+  transient(address: Address, slot: bigint): bigint {
+    return this.#slot(address, slot).transient
+  }
+
+  setTransient(address: Address, slot: bigint, value: bigint): void {
+    this.#set(this.#slot(address, slot), 'transient', value)
+  }
+
+  /** Both return whether it was cold. */
+  warmAccount(address: Address): boolean {
+    return this.#warm(this.#account(address))
+  }
+
+  warmSlot(address: Address, slot: bigint): boolean {
+    return this.#warm(this.#slot(address, slot))
+  }
+
+  /** Accounts and slots that were warm at some time. */
+  accessed(): AccessListEntry[] {
+    return [...this.#accounts.values()]
+      .filter(({ wasWarm }) => wasWarm)
+      .map(({ address, slots = [] }) => ({
+        address,
+        slots: [...slots.values()].filter(({ wasWarm }) => wasWarm).map(({ slot }) => slot),
+      }))
+  }
+
+  /** Writes the contracts that were created since the last call, because native contracts look for them in the tables. */
+  publish(): void {
+    if (this.#unpublished.length === 0) return
+    const accounts = this.#unpublished
+    this.#unpublished = []
+    this.#journal.push(() => (this.#unpublished = accounts))
+    for (const account of accounts) {
+      this.#world.work?.countContract(account.managers?.length ?? 0, account.newCode?.bytes.length)
+      if (account.managers !== undefined) this.#storeCode(account)
+    }
+  }
+
+  /** Writes the net changes. */
+  commit(): void {
+    for (const account of this.#accounts.values()) {
+      const { address, nonce, balance, isDestroyed } = account
+      if (isDestroyed) {
+        nonce.written = balance.written = 0n
+        if (account.hasTable) this.#stored.kill(address)
+      } else {
+        this.#storeContract(account)
+      }
+      if (nonce.change !== undefined) this.#stored.setNonce(address, nonce.change)
+      if (balance.change !== undefined) this.#stored.setBalance(address, balance.change)
+    }
+  }
+
+  #storeContract(account: Account): void {
+    if (account.newCode !== undefined) this.#storeCode(account)
+    if (account.slots === undefined) return
+    for (const { slot, change } of account.slots.values()) {
+      if (change !== undefined) this.#stored.setStorage(account.address, slot, change)
+    }
+  }
+
+  #storeCode(account: Account): void {
+    const { address, managers, newCode } = account
+    if (managers !== undefined && !account.hasTable) {
+      this.#stored.createContract(address, managers)
+      this.#set(account, 'hasTable', true)
+    }
+    if (newCode !== undefined && !account.isCodeStored) {
+      this.#stored.setCode(address, newCode.bytes)
+      this.#set(account, 'isCodeStored', true)
+    }
+  }
+
+  #warm(item: Account | Slot): boolean {
+    if (item.isWarm) return false
+    item.isWarm = item.wasWarm = true
+    this.#journal.push(() => (item.isWarm = false))
+    return true
+  }
+
+  #write(cell: Cell, value: bigint): void {
+    const old = cell.written
+    cell.written = value
+    this.#journal.push(() => (cell.written = old))
+  }
+
+  #set<T, K extends keyof T>(item: T, field: K, value: T[K]): void {
+    const old = item[field]
+    item[field] = value
+    this.#journal.push(() => (item[field] = old))
+  }
+
+  #account(address: Address): Account {
+    let account = this.#accounts.get(address)
+    if (account === undefined) this.#accounts.set(address, (account = new Account(address)))
+    return account
+  }
+
+  #slot(address: Address, number: bigint): Slot {
+    const last = this.#last
+    if (last?.slot.slot === number && last.account.address === address) return last.slot
+    const account = this.#account(address)
+    const key = number.toString(32)
+    let slot = (account.slots ??= new Map()).get(key)
+    if (slot === undefined) account.slots.set(key, (slot = new Slot(number)))
+    this.#last = { account, slot }
+    return slot
+  }
+}
+
+const isOfEthereum = (accounts: World['accounts']): accounts is EthereumAccountState =>
+  'isOlder' in accounts

@@ -1,0 +1,253 @@
+/**
+ * Executes a transaction of either kind in a group with the extension `ethereum`, from its checks to its receipt
+ * (protocol/ethereum-execution §2).
+ * @module
+ */
+import { EMPTY_BYTES } from '@bcos-ts/common'
+import {
+  GROUP_MEMBERS_ADDRESS,
+  type LogEntry,
+  logBloom,
+  TransactionStatus as Status,
+  ZERO_ADDRESS,
+  ZERO_HASH,
+} from '@bcos-ts/protocol'
+import { HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import type { VmMessage } from '@bcos-ts/protocol/ports'
+import type { ExecutableTransaction, UnrootedReceipt } from '../execute-transaction.ts'
+import { errorOutput, type Extension, type FrameEnd, type World } from '../world.ts'
+import { authorize, isContract, NONCE_MAX } from './delegation.ts'
+import { type Fee, feeOf, least } from './fees.ts'
+import { Frames, frozenAccount, type Refusal } from './frames.ts'
+import { Host } from './host.ts'
+import { baseGas } from './least-gas.ts'
+
+/** At most this part of the gas is refunded (EIP-3529). */
+const REFUND_DIVISOR = 5
+
+/**
+ * Failures that use all gas, and of which a machine may find either first when a basic block has several. A block stores
+ * them all as out of gas, so that machines agree.
+ */
+const UNORDERED: ReadonlySet<number> = new Set([
+  Status.outOfStack,
+  Status.stackUnderflow,
+  Status.unknown,
+])
+
+const NO_FUNDS: Refusal = [Status.notEnoughCash, 'insufficient funds for gas * price + value']
+
+export function runTransaction(
+  transaction: ExecutableTransaction,
+  world: World,
+  extension: Extension,
+): UnrootedReceipt {
+  const { origin, to, data, isSigned, ethereum } = transaction
+  if (isSigned && ethereum === undefined) {
+    if (to === HEARTBEAT_ADDRESS) return skipped(undefined, world)
+    const refusal = world.native.gate?.refusalOf(origin, to)
+    if (refusal !== undefined) return skipped([Status.permissionDenied, refusal], world)
+    const isClosing = to === GROUP_MEMBERS_ADDRESS && world.native.gate?.close(data) === true
+    if (isClosing) return skipped(undefined, world)
+  }
+  const fee = feeOf(transaction, world, extension.baseFee)
+  if (fee !== undefined) return new TransactionRun(transaction, world, extension, fee).receipt()
+  const text = 'max fee per gas less than block base fee or max priority fee per gas'
+  return skipped([Status.notEnoughCash, text], world)
+}
+
+/** The receipt of a transaction that has used no gas. */
+function skipped(refusal: Refusal | undefined, world: World): UnrootedReceipt {
+  const output = refusal === undefined ? EMPTY_BYTES : errorOutput(refusal[1], world)
+  return receiptOf({ status: refusal?.[0] ?? Status.none, output }, 0, [], world)
+}
+
+function receiptOf(
+  { status, output, createdAddress }: Omit<FrameEnd, 'gasLeft'>,
+  gasUsed: number,
+  logs: LogEntry[],
+  { suite }: World,
+): UnrootedReceipt {
+  return {
+    stateRoot: ZERO_HASH,
+    gasUsed: BigInt(gasUsed),
+    contractAddress: createdAddress ?? ZERO_ADDRESS,
+    logBloom: logBloom(logs, suite),
+    status,
+    output,
+    remainGas: 0n,
+    logs,
+  }
+}
+
+class TransactionRun {
+  readonly #transaction: ExecutableTransaction
+  readonly #world: World
+  readonly #fee: Fee
+  readonly #host: Host
+  readonly #frames: Frames
+  readonly #intrinsic: number
+  readonly #floor: number
+
+  constructor(transaction: ExecutableTransaction, world: World, extension: Extension, fee: Fee) {
+    this.#transaction = transaction
+    this.#world = world
+    this.#fee = fee
+    this.#host = new Host(world, extension, {
+      origin: transaction.origin,
+      gasPrice: fee.price,
+      blockNumber: world.header.number,
+      timestamp: world.header.timestamp,
+      gasLimit: world.txGasLimit,
+    })
+    this.#frames = new Frames(this.#host)
+    const { intrinsic, floor } = baseGas(transaction)
+    this.#intrinsic = intrinsic
+    this.#floor = floor
+  }
+
+  receipt(): UnrootedReceipt {
+    const gas = this.#gasLimit()
+    const flaw = this.#signedFlaw() ?? this.#gasFlaw(gas)
+    if (flaw !== undefined) return skipped(flaw, this.#world)
+    const refusal = this.#refusal()
+    return refusal === undefined ? this.#run(Number(gas)) : this.#refuse(refusal)
+  }
+
+  /** A 2.x transaction gets the limit of the group, or as much as its sender can afford. */
+  #gasLimit(): bigint {
+    const { origin, value, gas, isSigned, ethereum } = this.#transaction
+    const { gasMax } = this.#host.block
+    if (ethereum !== undefined) return isSigned ? gas : least(gas, gasMax)
+    const { price } = this.#fee
+    return price === 0n ? gasMax : least(gasMax, (this.#host.state.balance(origin) - value) / price)
+  }
+
+  /** Why the signature is not valid at this turn. */
+  #signedFlaw(): Refusal | undefined {
+    const { origin, to, value, isSigned, ethereum } = this.#transaction
+    if (!isSigned) return undefined
+    const { state, block } = this.#host
+    if (ethereum !== undefined) {
+      const mayBeUnprotected = block.takesUnprotected || (to === undefined && value === 0n)
+      if (ethereum.chainId === undefined ? !mayBeUnprotected : ethereum.chainId !== block.chainId) {
+        return [Status.invalidChainId, 'invalid chain id']
+      }
+      const { nonce = 0n } = ethereum
+      const expected = state.nonce(origin)
+      if (nonce < expected) return [Status.invalidNonce, 'nonce too low']
+      if (nonce > expected || nonce >= NONCE_MAX) return [Status.invalidNonce, 'nonce too high']
+    }
+    return isContract(state.code(origin).bytes)
+      ? [Status.transactionRefused, 'sender not an eoa']
+      : undefined
+  }
+
+  #gasFlaw(gas: bigint): Refusal | undefined {
+    const { origin, to, value, data, ethereum } = this.#transaction
+    const { state, block } = this.#host
+    if (to === undefined && data.length > block.initCodeBytesMax) {
+      return [Status.invalidFormat, 'max initcode size exceeded']
+    }
+    if (gas > block.gasMax) return [Status.blockGasLimitReached, 'exceeds block gas limit']
+    if (gas < this.#leastGas) {
+      const isUnaffordable = ethereum === undefined && gas < block.gasMax
+      return isUnaffordable ? NO_FUNDS : [Status.outOfGasIntrinsic, 'intrinsic gas too low']
+    }
+    const needed = gas * this.#fee.offered + value
+    return needed > 0n && state.balance(origin) < needed ? NO_FUNDS : undefined
+  }
+
+  get #leastGas(): number {
+    return Math.max(this.#intrinsic, this.#floor)
+  }
+
+  /** Why the group does not let the sender do this. */
+  #refusal(): Refusal | undefined {
+    const { origin, to, isSigned, ethereum } = this.#transaction
+    const { native, accounts } = this.#world
+    const closed =
+      isSigned && ethereum !== undefined ? native.gate?.refusalOf(origin, to) : undefined
+    if (closed !== undefined) return [Status.permissionDenied, closed]
+    if (accounts.isFrozen(origin)) return frozenAccount(origin)
+    const delegates = ethereum?.authorizations.some(({ address }) => address !== ZERO_ADDRESS)
+    return to === undefined || delegates === true ? this.#frames.deployRefusal() : undefined
+  }
+
+  /** It pays no tip, through which a frozen account could pass its balance to a sealer. */
+  #refuse([status, text]: Refusal): UnrootedReceipt {
+    const { origin, ethereum } = this.#transaction
+    const { state } = this.#host
+    const { price, tip } = this.#fee
+    const end = { status, gasLeft: 0, output: errorOutput(text, this.#world) }
+    this.#world.tracer?.enter(this.#message(0))
+    this.#world.tracer?.exit(end)
+    if (ethereum !== undefined) state.raiseNonce(origin)
+    state.addBalance(origin, -BigInt(this.#leastGas) * (price - tip))
+    state.commit()
+    return receiptOf(end, this.#leastGas, [], this.#world)
+  }
+
+  #run(gas: number): UnrootedReceipt {
+    const { origin } = this.#transaction
+    const { state, block } = this.#host
+    const { price, tip } = this.#fee
+    state.addBalance(origin, -BigInt(gas) * price)
+    this.#prepare()
+    const end = this.#frames.execute(this.#message(gas - this.#intrinsic))
+    const spent = gas - end.gasLeft
+    const refund = Math.min(state.refund, Math.floor(spent / REFUND_DIVISOR))
+    const used = Math.max(spent - refund, this.#floor)
+    state.addBalance(origin, BigInt(gas - used) * price)
+    state.addBalance(block.coinbase, BigInt(used) * tip)
+    state.commit()
+    this.#world.tracer?.accessed?.(
+      state.accessed().filter(({ address }) => !this.#host.isBuiltIn(address)),
+    )
+    return receiptOf(this.#shown(end), used, state.logs, this.#world)
+  }
+
+  /** The changes that stay when the first frame fails. A creation raises the nonce itself. */
+  #prepare(): void {
+    const { origin, to, ethereum } = this.#transaction
+    const { state, block } = this.#host
+    state.warmAccount(origin)
+    if (ethereum !== undefined) {
+      if (to !== undefined) state.raiseNonce(origin)
+      for (const { address, slots } of ethereum.accessList) {
+        this.#world.work?.countListed(1 + slots.length)
+        state.warmAccount(address)
+        for (const slot of slots) state.warmSlot(address, slot)
+      }
+      for (const one of ethereum.authorizations) {
+        authorize(one, state, { world: this.#world, extension: block })
+      }
+    }
+    if (to === undefined) return
+    state.warmAccount(to)
+    const delegate = this.#host.getDelegate(to)
+    if (delegate !== undefined) state.warmAccount(delegate)
+  }
+
+  #message(gas: number): VmMessage {
+    const { origin, to, value, data } = this.#transaction
+    return {
+      kind: to === undefined ? 'create' : 'call',
+      isStatic: false,
+      depth: 0,
+      gas,
+      sender: origin,
+      recipient: to ?? ZERO_ADDRESS,
+      codeAddress: to ?? ZERO_ADDRESS,
+      value,
+      data,
+    }
+  }
+
+  /** Only a simulation shows the new code, and the exact failure. */
+  #shown(end: FrameEnd): FrameEnd {
+    if (!this.#transaction.isSigned) return end
+    if (end.createdAddress !== undefined) return { ...end, output: EMPTY_BYTES }
+    return UNORDERED.has(end.status) ? { ...end, status: Status.outOfGas } : end
+  }
+}
