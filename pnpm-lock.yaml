@@ -741,12 +741,21 @@ importers:
       esbuild:
         specifier: 'catalog:'
         version: 0.28.2
+      ethers:
+        specifier: 'catalog:'
+        version: 6.17.0
       playwright-core:
         specifier: 'catalog:'
         version: 1.64.1
+      solc-latest:
+        specifier: 'catalog:'
+        version: solc@0.8.39
       tsx:
         specifier: 'catalog:'
         version: 4.23.15
+      viem:
+        specifier: 'catalog:'
+        version: 2.58.13(typescript@6.0.3)(zod@4.6.7)
 
   packages/evm-adapter:
     dependencies:
@@ -969,6 +978,9 @@ importers:
       tsx:
         specifier: 'catalog:'
         version: 4.23.15
+      viem:
+        specifier: 'catalog:'
+        version: 2.58.13(typescript@6.0.3)(zod@4.6.7)
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))

@@ -22,6 +22,7 @@ import {
   encodeAbi,
   selectorOf,
 } from '@bcos-ts/protocol/abi'
+import type { EthereumGenesis } from '@bcos-ts/protocol/ethereum'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 
@@ -71,6 +72,7 @@ export interface ClosedChainInit {
   readonly rules?: VersionRules
   readonly storage?: TableStorage
   readonly parallel?: ParallelInit
+  readonly ethereum?: EthereumGenesis
 }
 
 export class ClosedChain {
@@ -96,6 +98,7 @@ export class ClosedChain {
       timestamp: 1n,
       epochSealerCount: 1,
       rules,
+      ...(init.ethereum !== undefined && { ethereum: init.ethereum }),
       ...(init.isOpen !== true && { closed }),
     }
     if (init.storage === undefined) await storage.start()
@@ -110,8 +113,8 @@ export class ClosedChain {
     return concatBytes(selectorOf(what, this.suite), data)
   }
 
-  transaction({ keys }: Party, call: Call): Transaction {
-    const terms = { gasPrice: 1n, gas: 1n, blockLimit: 500n, value: 0n, chainId: 1n, groupId: 1n }
+  transaction({ keys }: Party, call: Call, value = 0n): Transaction {
+    const terms = { gasPrice: 1n, gas: 1n, blockLimit: 500n, value, chainId: 1n, groupId: 1n }
     const content = { to: call[0], data: this.dataOf(call), extraData: new Uint8Array(0) }
     return signTransaction({ nonce: (this.#nonce += 1n), ...terms, ...content }, keys, this.suite)
   }

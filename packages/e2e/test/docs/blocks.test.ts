@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { bcosTs } from '../../../cli/test/support.ts'
 import { type Block, blocksOf, commandsOf, isLeftOut, PROMPT } from './blocks.ts'
-import { GUIDES, QUICK_GUIDES, SQL_STORAGE } from './pages.ts'
+import { ETHEREUM, GUIDES, QUICK_GUIDES, SQL_STORAGE } from './pages.ts'
 import { compileSolidity } from './solidity.ts'
 import { StatedOutput } from './stated-output.ts'
 
@@ -62,7 +62,9 @@ describe.each(GUIDES)('%s', (page) => {
   })
 
   it('has Solidity that compiles, and only existing commands and options in the blocks that it leaves out', async () => {
-    for (const { language, code } of blocks) if (language === 'solidity') compileSolidity(code)
+    // Hardhat compiles that of its guide.
+    const sources = blocks.filter(({ language }) => language === 'solidity' && page !== ETHEREUM)
+    for (const { code } of sources) compileSolidity(code)
     for (const command of blocks.filter(isLeftOut).flatMap(commandsOf)) {
       const [, line] = /^(?:npx )?bcos-ts ([^#]*)/.exec(command) ?? []
       if (line !== undefined) await expectInHelp(line)

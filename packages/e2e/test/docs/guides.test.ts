@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { startDatabaseServer, whyNoDatabaseServer } from '@bcos-ts/testing/servers'
 import { describe, expect, it } from 'vitest'
 import { type Block, blocksOf, commandsOf } from './blocks.ts'
-import { ALLIANCE, QUICK_GUIDES, SLOW_GUIDES, SQL_STORAGE } from './pages.ts'
+import { ALLIANCE, ETHEREUM, QUICK_GUIDES, SLOW_GUIDES, SQL_STORAGE } from './pages.ts'
 import { Reader } from './reader.ts'
 
 const slowBlocksOf = (page: string): readonly Block[] =>
@@ -71,6 +71,18 @@ describe.concurrent('guides', () => {
   it.for(pages)('follows %s', IN_ORDER, async (page, test) => {
     await (await Reader.during(test)).follow(slowBlocksOf(page))
   })
+
+  const releases = process.env['BCOS_TS_NODE_RELEASES']
+  it.skipIf(releases === undefined)(
+    `follows ${ETHEREUM}${releases === undefined ? ' (skipped: set BCOS_TS_NODE_RELEASES to a folder with Node.js in 22/bin)' : ''}`,
+    IN_ORDER,
+    async (test) => {
+      const reader = await Reader.during(test)
+      const programs = `${releases}/22/bin:${reader.shell.root}/token/node_modules/.bin`
+      await reader.type(`export PATH="${programs}:$PATH" HARDHAT_IGNITION_CONFIRM_DEPLOYMENT=no`)
+      await reader.follow(blocksOf(ETHEREUM))
+    },
+  )
 
   for (const system of ['mysql', 'postgres'] as const) {
     const reason = whyNoDatabaseServer(system)

@@ -17,6 +17,9 @@ export const GUIDES: readonly string[] = readdirSync(join(ROOT, 'docs/guides'))
 /** Need several machines or a database server, which `guides.test.ts` provides. */
 export const [ALLIANCE, SQL_STORAGE] = [guide('alliance'), guide('sql-storage')]
 
+/** Needs Node.js 22, which `guides.test.ts` provides. */
+export const ETHEREUM = guide('ethereum')
+
 /** Start many processes, and show no TypeScript. */
 export const SLOW_GUIDES = ['console', 'disk-encryption', 'execution-differs', 'web-console'].map(
   guide,
@@ -24,5 +27,5 @@ export const SLOW_GUIDES = ['console', 'disk-encryption', 'execution-differs', '
 
 /** All other guides run in `snippets.test.ts`. */
 export const QUICK_GUIDES = GUIDES.filter(
-  (page) => ![ALLIANCE, SQL_STORAGE, ...SLOW_GUIDES].includes(page),
+  (page) => ![ALLIANCE, SQL_STORAGE, ETHEREUM, ...SLOW_GUIDES].includes(page),
 )

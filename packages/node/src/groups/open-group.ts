@@ -14,7 +14,7 @@ import {
 } from '@bcos-ts/chain-data'
 import { type Startable, startAll, stopAll } from '@bcos-ts/common'
 import { createSyncedBlocks, type VoteStore } from '@bcos-ts/consensus'
-import { intrinsicGas, type LanePool } from '@bcos-ts/executor'
+import { intrinsicGas, type LanePool, leastGas } from '@bcos-ts/executor'
 import {
   type BlockCommitter,
   createGroup,
@@ -201,7 +201,7 @@ function createPool(base: Base, admission: () => ImportResult | undefined): Runn
       bytesMax: pool.memoryBytes,
       expirationMs: pool.expirationMs,
     },
-    { ...components, chain: store, admission },
+    { ...components, chain: store, admission, leastGas },
   )
 }
 

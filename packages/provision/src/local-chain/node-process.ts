@@ -32,6 +32,8 @@ export interface NodeProcessInit {
 export class NodeProcess {
   readonly name: string
   readonly folder: string
+  /** Address of its JSON-RPC. */
+  readonly url: string
   readonly client: Client
   readonly #init: NodeProcessInit
   #process: ChildProcess | undefined
@@ -40,8 +42,8 @@ export class NodeProcess {
     this.name = init.name
     this.folder = init.folder
     this.#init = init
-    const url = `http://127.0.0.1:${init.rpcPort}`
-    this.client = new Client({ transport: nodeTransport({ url, timeoutMs: 5000 }) })
+    this.url = `http://127.0.0.1:${init.rpcPort}`
+    this.client = new Client({ transport: nodeTransport({ url: this.url, timeoutMs: 5000 }) })
   }
 
   get isRunning(): boolean {

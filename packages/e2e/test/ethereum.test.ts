@@ -1,0 +1,141 @@
+// @module-tag long
+/** A running group of four switches to Ethereum's rules, and viem and ethers use it as they are. */
+import { appendFileSync, copyFileSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { dirname, join } from 'node:path'
+import { standardSuite } from '@bcos-ts/crypto'
+import { privateKeyToPem } from '@bcos-ts/crypto/key-file'
+import { accountOf, Governance } from '@bcos-ts/sdk'
+import { Contract, ContractFactory, JsonRpcProvider, Wallet } from 'ethers'
+import { type Abi, createWalletClient, type Hex, http, publicActions, webSocket } from 'viem'
+import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { bcosTs } from '../../cli/test/support.ts'
+import { startTestChain, type TestChain } from './chain-kit.ts'
+import { allReach, expectEqualBlocks, heightOf, Load } from './load.ts'
+
+const CHAIN_ID = 7001
+const SOURCE = `pragma solidity ^0.8.28;
+contract Counter {
+    uint256 public count;
+    bool transient isBusy;
+    event Added(address indexed by, uint256 amount);
+    error TooMuch(uint256 amount);
+    function add(uint256 amount) external {
+        require(amount < 100, TooMuch(amount));
+        isBusy = true;
+        count += amount;
+        emit Added(msg.sender, amount);
+    }
+    function place() external view returns (uint256, uint256) { return (block.chainid, block.timestamp); }
+}`
+
+/** With the defaults of the compiler. */
+function compile(): { abi: Abi; bytecode: Hex } {
+  const solc: { compile(input: string): string } = createRequire(import.meta.url)('solc-latest')
+  const settings = { outputSelection: { '*': { '*': ['abi', 'evm.bytecode.object'] } } }
+  const input = { language: 'Solidity', sources: { a: { content: SOURCE } }, settings }
+  const { abi, evm } = JSON.parse(solc.compile(JSON.stringify(input))).contracts.a.Counter
+  return { abi, bytecode: `0x${evm.bytecode.object}` }
+}
+
+const { abi, bytecode } = compile()
+let chain: TestChain
+
+const urlOf = (index: number): string => chain.nodes[index]!.url
+
+beforeAll(async () => {
+  chain = await startTestChain({
+    prepare: ({ nodes }) => {
+      const settings = join(nodes[1]!.folder, 'conf', 'group.1.ini')
+      appendFileSync(settings, '\n[tx_execute]\n    own_thread=true\n')
+    },
+  })
+}, 120_000)
+
+afterAll(() => chain.dispose(), 60_000)
+
+const viemAt = (transport: ReturnType<typeof http | typeof webSocket>) =>
+  createWalletClient({ account: privateKeyToAccount(generatePrivateKey()), transport }).extend(
+    publicActions,
+  )
+
+describe('a running group', { timeout: 180_000 }, () => {
+  it('switches under load when all nodes and the committee have signed', async () => {
+    const file = (name: string): string => join(dirname(chain.folder), name)
+    const keys = standardSuite.keyPair(new Uint8Array(32).fill(7))
+    const chair = accountOf(keys.secretKey, standardSuite)
+    writeFileSync(file('chair.pem'), privateKeyToPem({ ...keys, curve: 'secp256k1' }))
+    const { client, folder } = chain.nodes[0]!
+    await new Governance({ client, account: chair }).grantCommitteeMember(chair.address)
+    const load = new Load(chain)
+    const run = (...words: string[]) => bcosTs(['extension', ...words, '--rpc', urlOf(0)])
+    const [own, copy] = [file('own.json'), file('copy.json')]
+    expect((await run('propose', 'ethereum', '--chain-id', `${CHAIN_ID}`, '-o', own)).err).toBe('')
+    copyFileSync(own, copy)
+    for (const node of chain.nodes) await run('sign', own, '--node', node.folder)
+    expect(await run('apply', own)).toMatchObject({
+      exitCode: 1,
+      out: expect.stringMatching(/committee, weight 1.*missing/),
+    })
+    await expect(viemAt(http(urlOf(0))).deployContract({ abi, bytecode, chain: null, gas: 10n ** 6n })).rejects.toThrow(
+      /extension/,
+    )
+    await run('sign', copy, '--account', file('chair.pem'))
+    const { out } = await run('apply', own, copy)
+    const since = Number(/has ethereum from block (\d+) on/.exec(out)?.[1])
+    await allReach(chain, since + 3)
+    await load.stop()
+    await expectEqualBlocks(chain, since + 3)
+    expect((await run('status', own)).err).toContain('it is on already')
+    const preview = await bcosTs(['extension', 'preview', folder])
+    expect(preview.out).toMatch(/^\d+ results differ in blocks 1 to/m)
+  })
+
+  it('serves viem from an account without balance, in the order of nonces', async () => {
+    const client = viemAt(http(urlOf(1)))
+    const wait = (hash: Hex, confirmations = 1) =>
+      client.waitForTransactionReceipt({ hash, confirmations, pollingInterval: 100 })
+    const deployed = await wait(await client.deployContract({ abi, bytecode, chain: null }))
+    const counter = { abi, address: deployed.contractAddress!, chain: null }
+    const listener = viemAt(webSocket(urlOf(2).replace('http', 'ws'), { reconnect: false }))
+    const pushed: unknown[] = []
+    const unwatch = listener.watchContractEvent({ ...counter, onLogs: (logs) => pushed.push(...logs) })
+    await listener.getBlockNumber()
+    const add = { ...counter, functionName: 'add', gas: 100_000n }
+    const hashes: Hex[] = []
+    for (const nonce of [3, 2, 1]) hashes.push(await client.writeContract({ ...add, args: [nonce], nonce }))
+    expect((await wait(hashes[0]!, 6)).status).toBe('success')
+    const read = (functionName: string, blockNumber?: bigint) =>
+      client.readContract({ ...counter, functionName, blockNumber })
+    expect([await read('count'), await read('count', deployed.blockNumber)]).toEqual([6n, 0n])
+    const { timestamp } = await client.getBlock({ blockNumber: deployed.blockNumber })
+    expect(await read('place', deployed.blockNumber)).toEqual([BigInt(CHAIN_ID), timestamp])
+    const events = await client.getContractEvents({ ...counter, fromBlock: 0n })
+    expect(events).toMatchObject([1n, 2n, 3n].map((amount) => ({ args: { amount } })))
+    await expect.poll(() => pushed.length).toBe(3)
+    await expect(client.simulateContract({ ...add, args: [100] })).rejects.toThrow('TooMuch')
+    unwatch()
+  })
+
+  it('serves ethers while a node is down, which then catches up', async () => {
+    const gone = chain.nodes[3]!
+    await gone.kill()
+    const provider = new JsonRpcProvider(urlOf(0), undefined, { pollingInterval: 100, cacheTimeout: -1 })
+    const wallet = new Wallet(generatePrivateKey(), provider)
+    const deployed = await new ContractFactory(JSON.stringify(abi), bytecode, wallet).deploy()
+    await deployed.waitForDeployment()
+    const counter = new Contract(deployed.target, JSON.stringify(abi), wallet)
+    await (await counter.getFunction('add').send(5)).wait()
+    expect(await counter.getFunction('count').staticCall()).toBe(5n)
+    const events = await counter.queryFilter(counter.getEvent('Added')(wallet.address))
+    expect(events).toMatchObject([{ args: [wallet.address, 5n] }])
+    provider.destroy()
+    gone.start()
+    const height = await heightOf(chain, 0)
+    await allReach(chain, height)
+    await expectEqualBlocks(chain, height)
+    const verified = await bcosTs(['verify', gone.folder, '--execute'])
+    expect(verified.out).toContain('gives the stored state')
+  })
+})
