@@ -242,7 +242,7 @@ describe('a group that loses a sealer', () => {
 
   afterAll(async () => group.stop())
 
-  it('is asked about at a terminal, and not in a script', async () => {
+  it('is asked about at a terminal, and not in a script', { tags: 'long' }, async () => {
     const [url = ''] = group.urls
     const { results } = await run(url, 'getSealerList; getPeers')
     const sealers: readonly string[] = results[0]

@@ -73,6 +73,7 @@ describe('contracts of a folder', () => {
 
   it.each(['^0.4.25', '^0.5.0', '^0.6.0', '^0.8.0'])(
     'import one file under two names, by %s',
+    { tags: 'long' },
     async (pragma) => {
       write(
         'A.sol',

@@ -119,7 +119,7 @@ describe('the built command', () => {
     ])
   })
 
-  it('adds a node to a running chain, and makes it a sealer', async () => {
+  it('adds a node to a running chain, and makes it a sealer', { tags: 'long' }, async () => {
     const output = join(folder, 'nodes')
     // The new node takes the ports after those of its neighbour.
     const ports = Object.values(await testPorts(1))
@@ -148,7 +148,7 @@ describe('the built command', () => {
     )
   })
 
-  it('ends after a failed start, whatever is still open', async () => {
+  it('ends after a failed start, whatever is still open', { tags: 'long' }, async () => {
     const ports = await testPorts(1)
     const holder = createServer().listen(ports.rpc, '127.0.0.1')
     onTestFinished(() => void holder.close())

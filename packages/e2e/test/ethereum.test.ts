@@ -78,9 +78,9 @@ describe('a running group', { timeout: 180_000 }, () => {
       exitCode: 1,
       out: expect.stringMatching(/committee, weight 1.*missing/),
     })
-    await expect(viemAt(http(urlOf(0))).deployContract({ abi, bytecode, chain: null, gas: 10n ** 6n })).rejects.toThrow(
-      /extension/,
-    )
+    await expect(
+      viemAt(http(urlOf(0))).deployContract({ abi, bytecode, chain: null, gas: 10n ** 6n }),
+    ).rejects.toThrow(/extension/)
     await run('sign', copy, '--account', file('chair.pem'))
     const { out } = await run('apply', own, copy)
     const since = Number(/has ethereum from block (\d+) on/.exec(out)?.[1])
@@ -100,11 +100,15 @@ describe('a running group', { timeout: 180_000 }, () => {
     const counter = { abi, address: deployed.contractAddress!, chain: null }
     const listener = viemAt(webSocket(urlOf(2).replace('http', 'ws'), { reconnect: false }))
     const pushed: unknown[] = []
-    const unwatch = listener.watchContractEvent({ ...counter, onLogs: (logs) => pushed.push(...logs) })
+    const unwatch = listener.watchContractEvent({
+      ...counter,
+      onLogs: (logs) => pushed.push(...logs),
+    })
     await listener.getBlockNumber()
     const add = { ...counter, functionName: 'add', gas: 100_000n }
     const hashes: Hex[] = []
-    for (const nonce of [3, 2, 1]) hashes.push(await client.writeContract({ ...add, args: [nonce], nonce }))
+    for (const nonce of [3, 2, 1])
+      hashes.push(await client.writeContract({ ...add, args: [nonce], nonce }))
     expect((await wait(hashes[0]!, 6)).status).toBe('success')
     const read = (functionName: string, blockNumber?: bigint) =>
       client.readContract({ ...counter, functionName, blockNumber })
@@ -114,14 +118,19 @@ describe('a running group', { timeout: 180_000 }, () => {
     const events = await client.getContractEvents({ ...counter, fromBlock: 0n })
     expect(events).toMatchObject([1n, 2n, 3n].map((amount) => ({ args: { amount } })))
     await expect.poll(() => pushed.length).toBe(3)
-    await expect(client.simulateContract({ ...add, args: [100] })).rejects.toThrow('TooMuch')
+    await expect(
+      client.simulateContract({ ...add, chain: undefined, args: [100] }),
+    ).rejects.toThrow('TooMuch')
     unwatch()
   })
 
   it('serves ethers while a node is down, which then catches up', async () => {
     const gone = chain.nodes[3]!
     await gone.kill()
-    const provider = new JsonRpcProvider(urlOf(0), undefined, { pollingInterval: 100, cacheTimeout: -1 })
+    const provider = new JsonRpcProvider(urlOf(0), undefined, {
+      pollingInterval: 100,
+      cacheTimeout: -1,
+    })
     const wallet = new Wallet(generatePrivateKey(), provider)
     const deployed = await new ContractFactory(JSON.stringify(abi), bytecode, wallet).deploy()
     await deployed.waitForDeployment()

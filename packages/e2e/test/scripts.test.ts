@@ -83,18 +83,22 @@ describe('the scripts of a chain', () => {
     expect(await sh(node('stop.sh'))).toEqual({ code: 0, out: ' node0 does not run\n' })
   })
 
-  it('keep the memory of a node small, unless its operator wants it otherwise', async () => {
-    const start = async (environment: string): Promise<string> => {
-      await sh(node('stop.sh'))
-      await runProgram('sh', ['-c', `${environment} "$0"`, node('start.sh')])
-      return readFileSync(node('nohup.out'), 'utf8').split('\n').at(-3) ?? ''
-    }
-    const own = 'MALLOC_ARENA_MAX=4 NODE_OPTIONS=--max-semi-space-size=8'
-    expect(await start('')).toBe('allocator 1 options --max-semi-space-size=8 ')
-    expect(await start(own)).toBe(
-      'allocator 4 options --max-semi-space-size=8 --max-semi-space-size=8',
-    )
-  })
+  it(
+    'keep the memory of a node small, unless its operator wants it otherwise',
+    { tags: 'long' },
+    async () => {
+      const start = async (environment: string): Promise<string> => {
+        await sh(node('stop.sh'))
+        await runProgram('sh', ['-c', `${environment} "$0"`, node('start.sh')])
+        return readFileSync(node('nohup.out'), 'utf8').split('\n').at(-3) ?? ''
+      }
+      const own = 'MALLOC_ARENA_MAX=4 NODE_OPTIONS=--max-semi-space-size=8'
+      expect(await start('')).toBe('allocator 1 options --max-semi-space-size=8 ')
+      expect(await start(own)).toBe(
+        'allocator 4 options --max-semi-space-size=8 --max-semi-space-size=8',
+      )
+    },
+  )
 
   it('set what the guide for service managers sets', () => {
     const guide = readFileSync(
@@ -195,7 +199,7 @@ describe('the scripts of a chain', () => {
     expect(out).toContain('cal.0=not a node id')
   })
 
-  it('read a whitelist that was saved on Windows', async () => {
+  it('read a whitelist that was saved on Windows', { tags: 'long' }, async () => {
     await sh(node('start.sh'))
     const config = readFileSync(node('config.ini'), 'utf8')
     const text = config.replace(';cal.0=', `\tcal.0=${'ab'.repeat(64)}`).replaceAll('\n', '\r\n')

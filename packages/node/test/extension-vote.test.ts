@@ -16,7 +16,12 @@ import { describe, expect, it } from 'vitest'
 import { type Call, ClosedChain, type Party, partyOf, suites } from './closed-chain.ts'
 
 const native = (digits: string): string => digits.padStart(40, '0')
-const ETHEREUM: ExtensionProposal = { name: 'ethereum', value: '7001', firstBlock: 1, lastBlock: 50 }
+const ETHEREUM: ExtensionProposal = {
+  name: 'ethereum',
+  value: '7001',
+  firstBlock: 1,
+  lastBlock: 50,
+}
 const HIDDEN: ExtensionProposal = { ...ETHEREUM, name: 'hidden_transfers', value: '2' }
 const REFUSED = `Error address:${GROUP_MEMBERS_ADDRESS}`
 
@@ -81,7 +86,9 @@ describe('the vote on an extension', () => {
     const call = enabling(group, ETHEREUM, [chair.keys, ...nodes.toReversed()])
     const rival = enabling(group, { ...ETHEREUM, value: '7002' }, [...nodes, chair.keys])
     const toAccount: Call = [two.address, new Uint8Array(0)]
-    const receipts = await group.mine([call, rival, toAccount].map((it) => group.transaction(one, it)))
+    const receipts = await group.mine(
+      [call, rival, toAccount].map((each) => group.transaction(one, each)),
+    )
     expect(receipts.map(({ status }) => status)).toEqual([0, 26, 26])
     expect(await group.send(one, toAccount)).toBe(0)
     await group.send(one, rival)
@@ -105,7 +112,9 @@ describe('the vote on an extension', () => {
 
   it('closes a group, whose nodes then switch hidden transfers on', async () => {
     const group = await governed()
-    const members = sealers.map(({ address, nodeId }) => ({ member: address, nodeId, role: 'sealer' }) as const)
+    const members = sealers.map(
+      ({ address, nodeId }) => ({ member: address, nodeId, role: 'sealer' }) as const,
+    )
     const value = encodeClosedGroup({ approvals: 'all', observerContract: ZERO_ADDRESS, members })
     const closing: ExtensionProposal = { ...ETHEREUM, name: 'closed_group', value }
     expect(await group.send(one, enabling(group, closing, [...nodes, chair.keys]))).toBe(0)

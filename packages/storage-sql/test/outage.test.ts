@@ -52,40 +52,50 @@ withEachDatabase(
       expect(storage.votes.restore()).toEqual([new Uint8Array([7])])
     }, 240_000)
 
-    it('reports an outage that lasts too long, and nothing of the block is written', async () => {
-      database += 1
-      const { server } = databases()
-      const failures: unknown[] = []
-      const storage = await start({
-        patienceMs: 500,
-        onWriteFailure: (error) => failures.push(error),
-      })
-      await commit(storage, 0)
-      await server.kill()
-      const unavailable = expect.objectContaining({ code: 'STORAGE_UNAVAILABLE' })
-      await expect(commit(storage, 1)).rejects.toEqual(unavailable)
-      expect(() => storage.select('t', 'other')).toThrow(unavailable)
-      expect(failures).toEqual([unavailable])
-      expect(storage.committedBlock()).toBe(0)
-      await server.start()
-      await storage.stop()
-      const again = await start()
-      expect(again.committedBlock()).toBe(0)
-      expect(valueIn(again)).toBe('0')
-    }, 240_000)
+    it(
+      'reports an outage that lasts too long, and nothing of the block is written',
+      { tags: 'long' },
+      async () => {
+        database += 1
+        const { server } = databases()
+        const failures: unknown[] = []
+        const storage = await start({
+          patienceMs: 500,
+          onWriteFailure: (error) => failures.push(error),
+        })
+        await commit(storage, 0)
+        await server.kill()
+        const unavailable = expect.objectContaining({ code: 'STORAGE_UNAVAILABLE' })
+        await expect(commit(storage, 1)).rejects.toEqual(unavailable)
+        expect(() => storage.select('t', 'other')).toThrow(unavailable)
+        expect(failures).toEqual([unavailable])
+        expect(storage.committedBlock()).toBe(0)
+        await server.start()
+        await storage.stop()
+        const again = await start()
+        expect(again.committedBlock()).toBe(0)
+        expect(valueIn(again)).toBe('0')
+      },
+      240_000,
+    )
 
-    it('is not opened by two processes at a time', async () => {
-      database += 1
-      const storage = await start()
-      await commit(storage, 0)
-      await expect(databases().open(database).start()).rejects.toMatchObject({
-        code: 'STORAGE_IN_USE',
-        details: { holder: expect.stringContaining(`process ${process.pid}`) },
-      })
-      await commit(storage, 1)
-      await storage.stop()
-      expect((await start()).committedBlock()).toBe(1)
-    }, 120_000)
+    it(
+      'is not opened by two processes at a time',
+      { tags: 'long' },
+      async () => {
+        database += 1
+        const storage = await start()
+        await commit(storage, 0)
+        await expect(databases().open(database).start()).rejects.toMatchObject({
+          code: 'STORAGE_IN_USE',
+          details: { holder: expect.stringContaining(`process ${process.pid}`) },
+        })
+        await commit(storage, 1)
+        await storage.stop()
+        expect((await start()).committedBlock()).toBe(1)
+      },
+      120_000,
+    )
 
     it('writes nothing after another process has taken over', async () => {
       database += 1

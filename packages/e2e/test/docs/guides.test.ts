@@ -74,7 +74,7 @@ describe.concurrent('guides', () => {
 
   const releases = process.env['BCOS_TS_NODE_RELEASES']
   it.skipIf(releases === undefined)(
-    `follows ${ETHEREUM}${releases === undefined ? ' (skipped: set BCOS_TS_NODE_RELEASES to a folder with Node.js in 22/bin)' : ''}`,
+    `follows ${ETHEREUM}${releases === undefined ? ' (skipped: BCOS_TS_NODE_RELEASES names no folder with releases of Node.js; .ci/run downloads them)' : ''}`,
     IN_ORDER,
     async (test) => {
       const reader = await Reader.during(test)

@@ -1,4 +1,4 @@
-/** The workload `erc20` on geth and Hardhat. */
+/** The workload `erc20` as Ethereum transactions: on geth, anvil, Hardhat and bcos-ts. */
 import { randomBytes } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,6 +8,9 @@ import { encodeBytes, encodeInteger, encodeList } from '@bcos-ts/protocol'
 import { type AbiValue, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { compileText } from '@bcos-ts/solidity'
 import { BENCH_SOURCE } from '../../../bench/src/contracts.ts'
+import { prepareChain } from '../../../provision/src/local-chain/local-chain.ts'
+import { startNodes } from '../../../provision/src/local-chain/node-process.ts'
+import { BUILT_COMMAND } from '../chain-kit.ts'
 import { ask, LOAD, type OtherChain, until } from './load.ts'
 import { NODES, portOf, type Programs, URLS } from './programs.ts'
 
@@ -92,6 +95,37 @@ function genesisOf(sealers: readonly Account[], accounts: readonly Account[]): o
     extradata: `0x${'00'.repeat(32)}${signers.join('')}${'00'.repeat(65)}`,
     alloc: Object.fromEntries(accounts.map(({ address }) => [address, { balance: BALANCE }])),
   }
+}
+
+/** One anvil without logs, with a block every 100 ms. */
+export async function startAnvil(programs: Programs): Promise<OtherChain> {
+  const [accounts, url] = [newAccounts(16), URLS[0]!]
+  programs.start(
+    `--silent --host 127.0.0.1 --port ${portOf('rpc', 0)} --block-time 0.1 --gas-limit ${Number(BLOCK_GAS)}`,
+  )
+  await until('anvil', () => ask(url, 'eth_chainId', []))
+  await ask(url, 'anvil_setBalance', ...accounts.map(({ address }) => [address, BALANCE]))
+  return tokenOn([url], accounts)
+}
+
+/** New nodes of bcos-ts with the extension `ethereum`, and the settings of `bench`. */
+export async function startOwn(
+  folder: string,
+  count: number,
+): Promise<OtherChain & { stop(): Promise<unknown> }> {
+  const { nodes } = await prepareChain({
+    folder: join(folder, 'nodes'),
+    command: BUILT_COMMAND,
+    print: () => {},
+    options: {
+      hosts: [{ host: '127.0.0.1', count, agency: 'agency', groups: [1] }],
+      ports: { p2p: portOf('p2p', 0), channel: portOf('p2p', count), rpc: portOf('rpc', 0) },
+      ethereum: { chainId: Number(CHAIN_ID), balances: [] },
+    },
+  })
+  await startNodes(nodes)
+  const token = await tokenOn(URLS.slice(0, count), newAccounts(16))
+  return { ...token, stop: () => Promise.all(nodes.map((node) => node.stop())) }
 }
 
 /** A running `hardhat node`, which then mines in intervals and logs no requests. */
