@@ -119,12 +119,12 @@ describe('the vote on an extension', () => {
     const closing: ExtensionProposal = { ...ETHEREUM, name: 'closed_group', value }
     expect(await group.send(one, enabling(group, closing, [...nodes, chair.keys]))).toBe(0)
     expect(await group.send(chair, [two.address, new Uint8Array(0)])).toMatch(/closed/)
-    const upgrade: Call = [native('4002'), 'upgradeGroup()']
-    expect(await group.send(one, upgrade)).toMatch(/^Error address/)
+    const version: Call = [native('4002'), 'versionOf(string)', '']
+    expect(await group.send(one, version)).toMatch(/^Error address/)
     expect(await group.send(one, enabling(group, HIDDEN, [one.nodeKeys]))).toBe(
       ResultCode.unknownFunction,
     )
     expect(await group.send(one, enabling(group, HIDDEN, nodeKeysOf(sealers)))).toBe(0)
-    expect(await group.send(one, upgrade)).toBe(0)
+    expect(await group.send(one, version)).toBe(2)
   })
 })
