@@ -467,6 +467,9 @@ importers:
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../crypto
+      '@bcos-ts/dev-chain':
+        specifier: workspace:^
+        version: link:../dev-chain
       '@bcos-ts/ledger':
         specifier: workspace:^
         version: link:../ledger
@@ -639,6 +642,49 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
+
+  packages/dev-chain:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/executor':
+        specifier: workspace:^
+        version: link:../executor
+      '@bcos-ts/ledger':
+        specifier: workspace:^
+        version: link:../ledger
+      '@bcos-ts/node':
+        specifier: workspace:^
+        version: link:../node
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+      '@bcos-ts/rpc':
+        specifier: workspace:^
+        version: link:../rpc
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../storage-crud
+      '@bcos-ts/workers':
+        specifier: workspace:^
+        version: link:../workers
+    devDependencies:
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../sdk
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.25
+      ethers:
+        specifier: 'catalog:'
+        version: 6.17.0
+      viem:
+        specifier: 'catalog:'
+        version: 2.58.13(typescript@6.0.3)(zod@4.6.7)
 
   packages/e2e:
     devDependencies:
@@ -5055,7 +5101,7 @@ snapshots:
 
   '@types/pg@8.23.1':
     dependencies:
-      '@types/node': 20.19.25
+      '@types/node': 22.7.5
       pg-protocol: 1.16.1
       pg-types: 2.2.0
 
@@ -5071,7 +5117,7 @@ snapshots:
 
   '@types/ws@8.18.1':
     dependencies:
-      '@types/node': 20.19.25
+      '@types/node': 22.7.5
 
   '@vitest/expect@4.1.12':
     dependencies:

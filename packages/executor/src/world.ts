@@ -53,6 +53,8 @@ export interface EthereumParameters extends EthereumBlock {
   readonly codeBytesMax: number
   /** Whether every transaction may be signed without a chain id, and not only a creation without value. */
   readonly takesUnprotected: boolean
+  /** Whether a contract may be the sender, against EIP-3607. A development chain impersonates them. @default false */
+  readonly takesSendersWithCode?: boolean
 }
 
 /** The extension `ethereum` in one block. `baseFee` is the gas price of the group. */

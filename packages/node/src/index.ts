@@ -52,6 +52,7 @@ export {
   storageAfterMove,
   type StoredGroup,
 } from './node-folder.ts'
+export { observation } from './observation.ts'
 export { inspectDatabase } from './parts/database-storage.ts'
 export { defineParts, type EngineHost, type EnginePart, type Parts } from './parts/define-parts.ts'
 export type { Feature } from './parts/features.ts'
@@ -64,6 +65,7 @@ export {
 } from './query-server/start-query-server.ts'
 export { defaultComponents, executionOf, replay, type ReplayComponents } from './replay.ts'
 export { savePeers } from './save-peers.ts'
+export { serviceOfGroups } from './service-of-groups.ts'
 export { type RunningNode, startNode, type StartOptions } from './start-node.ts'
 export { serveLane } from './threads/serve-lane.ts'
 export { type UnlockedFiles, unlockFiles } from './unlock-files.ts'

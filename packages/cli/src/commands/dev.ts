@@ -1,6 +1,7 @@
 import { toHex } from '@bcos-ts/common'
+import { DEV_CHAIN_ID, startDevChain } from '@bcos-ts/dev-chain'
 import { startDevNode } from '@bcos-ts/node'
-import { EXIT_FAILURE, EXIT_OK, parseCount, reportError } from '@bcos-ts/shell'
+import { EXIT_FAILURE, EXIT_OK, parseCount, reportError, UsageError } from '@bcos-ts/shell'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
 
@@ -8,12 +9,15 @@ interface DevOptions {
   readonly port: string
   readonly accounts: string
   readonly guomi?: boolean
+  readonly ethereum?: boolean
   readonly parts?: string
   readonly hiddenTransfers?: boolean
 }
 
 const PORT_MAX = 65_535
 const ACCOUNTS_MAX = 1000
+const WITH_TOOLS = 'Or give this address to Hardhat, Foundry, viem, ethers or a wallet.'
+const WITHOUT_TOOLS = "For today's Solidity and Ethereum's tools, use: bcos-ts dev --ethereum"
 
 export function addDev({ program, terminal, action }: CommandContext): void {
   program
@@ -26,25 +30,30 @@ export function addDev({ program, terminal, action }: CommandContext): void {
     )
     .option('-a, --accounts <count>', 'number of accounts', '10')
     .option('-g, --guomi', 'SM2 and SM3')
+    .option('-e, --ethereum', "for today's Solidity, Hardhat, Foundry and wallets")
     .option('--hidden-transfers', 'native contracts for assets with hidden balances and payments')
     .option('--parts <module>', 'module with own parts')
     .action(
       action(
-        async ({ port, accounts, parts, guomi = false, hiddenTransfers = false }: DevOptions) => {
-          const chain = await startDevNode({
+        async ({ port, accounts, parts, guomi = false, ethereum = false, ...rest }: DevOptions) => {
+          if (guomi && ethereum) throw new UsageError('--ethereum', 'it cannot go with --guomi')
+          const chain = await (ethereum ? startDevChain : startDevNode)({
             port: parseCount(port, '--port', { min: 0, max: PORT_MAX }),
             accountCount: parseCount(accounts, '--accounts', { min: 0, max: ACCOUNTS_MAX }),
             parts,
             isGuomi: guomi,
-            hasHiddenTransfers: hiddenTransfers,
+            hasHiddenTransfers: rest.hiddenTransfers === true,
           })
-          terminal.print(`JSON-RPC and WebSocket: ${chain.url}, group 1\n`)
+          const id = ethereum ? `, chain id ${DEV_CHAIN_ID}` : ''
+          terminal.print(`JSON-RPC and WebSocket: ${chain.url}, group 1${id}\n`)
           if (chain.accounts.length > 0) {
             terminal.print('Accounts and private keys. They are public: use them only for tests')
           }
           for (const { address, secretKey } of chain.accounts) {
             terminal.print(`0x${address}  0x${toHex(secretKey)}`)
           }
+          terminal.print(`\nNext, in another terminal: bcos-ts console --url ${chain.url}`)
+          terminal.print(ethereum ? WITH_TOOLS : WITHOUT_TOOLS)
           terminal.print('\nThe chain writes nothing to the disk. Press Ctrl-C to end it.')
           const failure = await Promise.race([chain.failure, stopSignal()])
           await chain.stop()

@@ -138,7 +138,7 @@ class TransactionRun {
       if (nonce < expected) return [Status.invalidNonce, 'nonce too low']
       if (nonce > expected || nonce >= NONCE_MAX) return [Status.invalidNonce, 'nonce too high']
     }
-    return isContract(state.code(origin).bytes)
+    return isContract(state.code(origin).bytes) && block.takesSendersWithCode !== true
       ? [Status.transactionRefused, 'sender not an eoa']
       : undefined
   }

@@ -19,5 +19,6 @@ export {
   NATIVE_CODE,
   TOTAL_SUPPLY_KEY,
 } from './extension.ts'
+export { newerInstructionIn } from './newer-instructions.ts'
 export type { AccessListEntry, Authorization, EthereumFields } from './transaction-fields.ts'
 export { decodeAnyTransaction, EthereumTransaction } from './transaction.ts'

@@ -10,10 +10,12 @@ export class RevertedError extends RpcError {
   }
 }
 
+/** Error -32602. */
 export function invalidParams(text: string): RpcError {
   return new RpcError('RPC_ETH_INVALID_PARAMS', text)
 }
 
+/** Error -32000. */
 export function refused(text: string): RpcError {
   return new RpcError('RPC_ETH_REFUSED', text)
 }

@@ -22,7 +22,7 @@ export const nodeMethods: Methods = {
   net_listening: () => true,
   net_peerCount: ({ node }) => quantity(node.network.peers().length),
   web3_clientVersion: ({ node, options }) =>
-    options.clientVersion ?? `bcos-ts/${node.version.binary.replace(' ', '-')}`,
+    options.clientVersion ?? `bcos-ts/${node.version.gitBranch.split(' ').at(-1)}`,
   web3_sha3: (_context, [data]) => to0x(keccak256(readBytes(data, 'data'))),
   eth_accounts: () => [],
   eth_sendTransaction: withoutKeys,

@@ -15,6 +15,7 @@ type Reader<T> = (value: Given, name: string) => T
 const SHOWN_MAX = 80
 const HEAD_TAGS: ReadonlySet<Given> = new Set(['latest', 'safe', 'finalized', 'pending'])
 
+/** The error for a parameter that is missing or has another form. */
 export function unexpected(value: Given, name: string, expected: string): RpcError {
   if (value === undefined) return invalidParams(`missing value for ${name}: expected ${expected}`)
   const text = JSON.stringify(value)

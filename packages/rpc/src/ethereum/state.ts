@@ -4,16 +4,28 @@
  */
 import { to0x } from '@bcos-ts/common'
 import { TransactionStatus } from '@bcos-ts/protocol'
+import { newerInstructionIn } from '@bcos-ts/protocol/ethereum'
 import type { JsonValue } from '@bcos-ts/protocol/json'
-import type { AccountTotals, Simulation, StateInspector } from '@bcos-ts/protocol/ports'
+import type {
+  AccountTotals,
+  Simulation,
+  SimulationResult,
+  StateInspector,
+} from '@bcos-ts/protocol/ports'
+import type { RpcError } from '../errors.ts'
 import { quantity } from '../views/format.ts'
 import type { Context, Methods, Params } from './context.ts'
-import { invalidParams, refused } from './errors.ts'
+import { EXTENSION_REMEDY, invalidParams, refused } from './errors.ts'
 import { failureOf } from './failures.ts'
 import { isHeadTag, knownBlock, optional, readAddress, readObject, readQuantity } from './params.ts'
-import { gasLimitOf } from './settings.ts'
+import { gasLimitOf, hasExtension } from './settings.ts'
 import { readCall, readOverrides } from './simulation.ts'
 import { accessListView, word } from './views.ts'
+
+const OF_INSTRUCTIONS: ReadonlySet<number> = new Set([
+  TransactionStatus.badInstruction,
+  TransactionStatus.stackUnderflow,
+])
 
 export function inspectorOf({ group }: Context): StateInspector {
   if (group.inspector !== undefined) return group.inspector
@@ -57,11 +69,29 @@ export function simulationOf(
   }
 }
 
+/** Without the extension, code of today's compilers fails with a status that names no remedy. */
+function errorOf(context: Context, simulation: Simulation, result: SimulationResult): RpcError {
+  const { to, block, data, overrides = [] } = simulation
+  const error = failureOf(result)
+  if (hasExtension(context.group.chain, block + 1) || !OF_INSTRUCTIONS.has(result.status))
+    return error
+  const code =
+    to === undefined
+      ? data
+      : (overrides.find(({ address }) => address === to)?.code ??
+        inspectorOf(context).account(to, block).code)
+  const name = newerInstructionIn(code)
+  if (name === undefined) return error
+  const other = context.suite.name === 'standard' ? `, or ${EXTENSION_REMEDY}` : ''
+  return refused(
+    `${error.message}: the code uses ${name}, which this group lacks without the extension ethereum. Compile with evmVersion "istanbul"${other}`,
+  )
+}
+
 async function call(context: Context, params: Params): Promise<JsonValue> {
-  const result = await inspectorOf(context).simulate(simulationOf(context, params))
-  // 2.x refuses a call to an address without code.
-  if (result.status === TransactionStatus.callAddressError) return '0x'
-  if (result.status !== TransactionStatus.none) throw failureOf(result)
+  const simulation = simulationOf(context, params)
+  const result = await inspectorOf(context).simulate(simulation)
+  if (result.status !== TransactionStatus.none) throw errorOf(context, simulation, result)
   return to0x(result.output)
 }
 
@@ -69,7 +99,7 @@ async function estimateGas(context: Context, params: Params): Promise<JsonValue>
   const simulation = simulationOf(context, params, isHeadTag(params[1]))
   const result = await inspectorOf(context).estimateGas(simulation)
   if (result.status === TransactionStatus.none) return quantity(result.gas)
-  if (result.status !== TransactionStatus.outOfGas) throw failureOf(result)
+  if (result.status !== TransactionStatus.outOfGas) throw errorOf(context, simulation, result)
   const allowance = simulation.gas ?? gasLimitOf(context.group.chain)
   throw refused(`out of gas: gas required exceeds allowance (${allowance})`)
 }

@@ -1,0 +1,156 @@
+/**
+ * The methods with which tests control blocks, time and state, under the names of Hardhat and anvil.
+ * @module
+ */
+import type { JsonValue } from '@bcos-ts/protocol/json'
+import type { AccountOverride } from '@bcos-ts/protocol/ports'
+import {
+  invalidParams,
+  optional,
+  type Params,
+  readAddress,
+  readBytes,
+  readFlag,
+  readHash,
+  readObject,
+  readQuantity,
+  refused,
+} from '@bcos-ts/rpc/ethereum'
+import type { Ledger, Snapshot } from './ledger.ts'
+import type { Miner } from './miner.ts'
+
+type Given = JsonValue | undefined
+type Methods = Readonly<Record<string, (params: Params) => JsonValue | Promise<JsonValue>>>
+
+/** Every block is real and stays in memory. */
+const BLOCKS_MAX = 250_000n
+const NONCE_MAX = 2n ** 64n - 1n
+/** anvil counts intervals in seconds, and Hardhat in milliseconds. */
+const INTERVAL_MS_MIN = 100
+const INTERVAL_MS_MAX = 2n ** 31n - 1n
+
+export interface Controls {
+  readonly ledger: Ledger
+  readonly miner: Miner
+  readonly impersonated: Set<string>
+  /** Called after the chain has gone back. */
+  readonly onReturn: () => void
+}
+
+/** Tools also send times and counts as decimal text. */
+function readCount(value: Given, name: string): bigint {
+  const isDecimal = typeof value === 'string' && /^\d{1,78}$/.test(value)
+  return isDecimal ? BigInt(value) : readQuantity(value, name)
+}
+
+function atMost(limit: bigint, value: bigint, name: string): bigint {
+  if (value > limit) throw invalidParams(`invalid ${name}: at most ${limit}, got ${value}`)
+  return value
+}
+
+function snapshotMethods({ ledger, miner, impersonated, onReturn }: Controls): Methods {
+  const start = ledger.snapshot()
+  const snapshots = new Map<bigint, Snapshot>()
+  let lastId = 0n
+  const returnTo = (snapshot: Snapshot, firstInvalid: bigint): true => {
+    for (const id of snapshots.keys()) if (id >= firstInvalid) snapshots.delete(id)
+    ledger.returnTo(snapshot)
+    onReturn()
+    return true
+  }
+  return {
+    snapshot: () => {
+      snapshots.set((lastId += 1n), ledger.snapshot())
+      return `0x${lastId.toString(16)}`
+    },
+    revert: ([given]) => {
+      const id = readCount(given, 'snapshot id')
+      const snapshot = snapshots.get(id)
+      return snapshot !== undefined && returnTo(snapshot, id)
+    },
+    reset: ([options]) => {
+      if (Object.keys(optional(readObject, options, 'options') ?? {}).length > 0) {
+        throw invalidParams('this chain cannot fork another one: reset it without options')
+      }
+      impersonated.clear()
+      miner.isAutomatic = true
+      miner.setInterval(0)
+      return returnTo(start, 0n)
+    },
+  }
+}
+
+function blockMethods({ ledger, miner }: Controls): Methods {
+  return {
+    mine: async ([count, interval]) => {
+      const blocks = atMost(BLOCKS_MAX, optional(readCount, count, 'count') ?? 1n, 'count')
+      const seconds = optional(readCount, interval, 'interval') ?? 1n
+      await miner.mine(Number(blocks), seconds === 0n ? 1n : seconds)
+      return true
+    },
+    increaseTime: ([seconds]) => String(ledger.time.increase(readCount(seconds, 'seconds'))),
+    setNextBlockTimestamp: ([given]) => {
+      ledger.time.setNext(readCount(given, 'timestamp'))
+      return String(ledger.time.next)
+    },
+    getAutomine: () => miner.isAutomatic,
+    setAutomine: ([isOn]) => {
+      miner.isAutomatic = readFlag(isOn, 'first parameter')
+      return true
+    },
+    setIntervalMining: ([given]) => {
+      const interval = Number(atMost(INTERVAL_MS_MAX, readCount(given, 'interval'), 'interval'))
+      miner.setInterval(interval < INTERVAL_MS_MIN ? 1000 * interval : interval)
+      return true
+    },
+    dropTransaction: ([given]) => {
+      const hash = readHash(given, 'transaction hash')
+      if (ledger.chain.transaction(hash) === undefined) return ledger.drop(hash)
+      throw refused(`transaction 0x${hash} cannot be dropped, because it is in a block`)
+    },
+  }
+}
+
+function accountMethods({ ledger, impersonated }: Controls): Methods {
+  const edit = async (address: Given, change: Omit<AccountOverride, 'address'>): Promise<true> => {
+    await ledger.edit({ ...change, address: readAddress(address, 'address') })
+    return true
+  }
+  return {
+    impersonateAccount: ([address]) => {
+      impersonated.add(readAddress(address, 'address'))
+      return true
+    },
+    stopImpersonatingAccount: ([address]) => impersonated.delete(readAddress(address, 'address')),
+    setBalance: ([address, wei]) => edit(address, { balance: readQuantity(wei, 'balance') }),
+    setCode: ([address, code]) => edit(address, { code: readBytes(code, 'code') }),
+    setNonce: ([address, nonce]) =>
+      edit(address, { nonce: atMost(NONCE_MAX, readQuantity(nonce, 'nonce'), 'nonce') }),
+    setStorageAt: ([address, slot, value]) =>
+      edit(address, {
+        storage: new Map([[readQuantity(slot, 'slot'), readQuantity(value, 'value')]]),
+      }),
+  }
+}
+
+/** Each method has the prefixes `evm_`, `hardhat_` and `anvil_`. Only `evm_mine` differs from its twins. */
+export function controlMethods(controls: Controls): Methods {
+  const { ledger } = controls
+  const all = {
+    ...snapshotMethods(controls),
+    ...blockMethods(controls),
+    ...accountMethods(controls),
+  }
+  const named = ['evm', 'hardhat', 'anvil'].flatMap((prefix) =>
+    Object.entries(all).map(([name, run]) => [`${prefix}_${name}`, run] as const),
+  )
+  return {
+    ...Object.fromEntries(named),
+    evm_mine: async ([given]) => {
+      const time = optional(readCount, given, 'timestamp')
+      if (time !== undefined) ledger.time.setNext(time)
+      await ledger.mine()
+      return '0x0'
+    },
+  }
+}

@@ -1,0 +1,202 @@
+import { assert, Emitter, systemClock, systemTimers, toHex } from '@bcos-ts/common'
+import { applyOverride, createBlockExecutor, leastGas } from '@bcos-ts/executor'
+import { createTxPool, openBlockStore, type RunningTxPool } from '@bcos-ts/ledger'
+import {
+  type Block,
+  type HashText,
+  type KeyPair,
+  SEALED_BYTES_MAX,
+  type Transaction,
+  transactionsRoot,
+  TransactionStatus,
+  TX_COUNT_LIMIT_DEFAULT,
+  ZERO_HASH,
+} from '@bcos-ts/protocol'
+import { TOTAL_SUPPLY_KEY } from '@bcos-ts/protocol/ethereum'
+import type {
+  AccountOverride,
+  BlockCommitted,
+  BlockExecutor,
+  BlockStore,
+  StateInspector,
+  SubmissionOutcome,
+  TrackedTables,
+  TxPool,
+} from '@bcos-ts/protocol/ports'
+import { createBlockTables } from '@bcos-ts/storage-crud'
+import { type InspectedChain, openInspector } from '@bcos-ts/workers'
+import { BlockTime, type TimeMark } from './block-time.ts'
+import type { StorageMark, VersionedStorage } from './versioned-storage.ts'
+
+/** Tests of infinite loops must end with "out of gas", also on a slow machine. */
+const CALL_MS = 60_000
+const NOTHING: ReadonlySet<HashText> = new Set()
+
+export interface LedgerInit extends Pick<InspectedChain, 'world' | 'stateHash'> {
+  /** With block 0. */
+  readonly storage: VersionedStorage
+  readonly sealer: KeyPair
+}
+
+/** A state to which the ledger can return. */
+export interface Snapshot {
+  readonly storage: StorageMark
+  readonly time: TimeMark
+  readonly pending: readonly Transaction[]
+}
+
+/**
+ * The parts of a real group without consensus. Block store and pool only go forward, so a return replaces them, behind
+ * objects that stay. The caller lets one change end before the next one starts.
+ */
+export class Ledger {
+  readonly chain: BlockStore
+  readonly pool: TxPool
+  readonly executor: BlockExecutor
+  readonly inspector: StateInspector
+  readonly time: BlockTime
+  readonly #init: LedgerInit
+  readonly #commits = new Emitter<BlockCommitted>()
+  readonly #added = new Emitter<Transaction>()
+  readonly #waiters = new WeakMap<Transaction, (outcome: SubmissionOutcome) => void>()
+  #store: BlockStore
+  #pool: RunningTxPool
+
+  constructor(init: LedgerInit) {
+    const { storage, world } = init
+    this.#init = init
+    this.#store = openBlockStore({ ...world, storage })
+    this.chain = forwarding(() => this.#store, { onCommit: (one) => this.#commits.on(one) })
+    this.#pool = this.#openPool([])
+    this.pool = forwarding<TxPool>(() => this.#pool, {
+      onAdded: (listener) => this.#added.on((transaction) => listener(transaction, undefined)),
+      submit: (transaction, onOutcome) => {
+        if (onOutcome !== undefined) this.#waiters.set(transaction, onOutcome)
+        return this.#pool.submit(transaction, (outcome) => this.#tell(transaction, outcome))
+      },
+    })
+    this.time = new BlockTime(systemClock, () => this.#store.head().timestamp / 1000n)
+    const openTables = (parent: number): TrackedTables => this.#openTables(parent)
+    this.executor = createBlockExecutor({ ...world, chain: this.chain, openTables })
+    const rows = { select: storage.select.bind(storage), oldestBlock: () => 0, history: storage }
+    this.inspector = openInspector(
+      { ...init, store: this.chain, executor: this.executor, storage: rows },
+      CALL_MS,
+    )
+  }
+
+  /** Whether a block would have transactions. */
+  get hasWork(): boolean {
+    return this.#pool.fetch(1, NOTHING).length > 0
+  }
+
+  /** Makes one block, which may be empty. */
+  async mine(): Promise<Block> {
+    const { world, sealer } = this.#init
+    const { suite, rules } = world
+    const store = this.#store
+    const limit = Number(store.systemConfig('tx_count_limit')?.value ?? TX_COUNT_LIMIT_DEFAULT)
+    const transactions = this.#pool.fetch(limit, NOTHING, SEALED_BYTES_MAX)
+    const header = {
+      ...store.head(),
+      number: store.height() + 1,
+      parentHash: store.headHash(),
+      stateRoot: ZERO_HASH,
+      transactionsRoot: transactionsRoot(transactions, suite, rules),
+      timestamp: 1000n * this.time.take(),
+      extraData: [],
+      sealerList: this.#sealers,
+    }
+    const executed = this.executor.execute({ header, transactions, receipts: [], signatures: [] })
+    const { hash } = executed
+    const signatures = [{ index: 0, signature: suite.sign(hash, sealer) }]
+    const block = { ...executed.block, signatures }
+    await store.commit(executed, signatures)
+    this.#commits.emit({ block, hash })
+    this.#pool.removeMined(block, hash)
+    return block
+  }
+
+  /** Changes the state after the latest block, without a new one. */
+  async edit(override: AccountOverride): Promise<void> {
+    const height = this.#store.height()
+    const tables = this.#openTables(height)
+    const accounts = this.#init.world.accounts(tables).ofEthereum?.()
+    assert(accounts !== undefined, 'the built-in accounts know the extension')
+    const { address, balance } = override
+    if (balance !== undefined) {
+      const supply = accounts.balance(TOTAL_SUPPLY_KEY) + balance - accounts.balance(address)
+      accounts.setBalance(TOTAL_SUPPLY_KEY, supply)
+    }
+    applyOverride(override, { accounts })
+    await this.#init.storage.commit(tables.finish(height))
+    if (override.nonce !== undefined) this.#refill(this.#pool.pending())
+  }
+
+  /** Returns whether the transaction was waiting. */
+  drop(hash: HashText): boolean {
+    if (!this.#pool.has(hash)) return false
+    this.#refill(this.#pool.pending().filter(({ hashText }) => hashText !== hash))
+    return true
+  }
+
+  snapshot(): Snapshot {
+    const storage = this.#init.storage.mark()
+    return { storage, time: this.time.mark(), pending: this.#pool.pending() }
+  }
+
+  returnTo(snapshot: Snapshot): void {
+    const { storage, world } = this.#init
+    storage.returnTo(snapshot.storage)
+    this.#store = openBlockStore({ ...world, storage })
+    this.time.returnTo(snapshot.time)
+    this.#refill(snapshot.pending)
+  }
+
+  /** The only key here signs every block, also after a transaction has added other sealers. */
+  get #sealers(): readonly string[] {
+    return [toHex(this.#init.sealer.publicKey)]
+  }
+
+  #openTables(parentNumber: number): TrackedTables {
+    const { storage, stateHash: hash, world } = this.#init
+    return createBlockTables({ storage, parentNumber, hash, rules: world.rules })
+  }
+
+  #refill(transactions: readonly Transaction[]): void {
+    const before = this.#pool.pending()
+    void this.#pool.stop()
+    this.#pool = this.#openPool(transactions)
+    for (const one of before) {
+      if (this.#pool.has(one.hashText)) continue
+      this.#tell(one, { type: 'dropped', status: TransactionStatus.transactionRefused })
+    }
+  }
+
+  /** The pool is never started, so nothing expires in the background. */
+  #openPool(transactions: readonly Transaction[]): RunningTxPool {
+    const { suite } = this.#init.world
+    const pool = createTxPool(
+      { chainId: 1, groupId: 1, expirationMs: Infinity },
+      { suite, chain: this.chain, clock: systemClock, timers: systemTimers, leastGas },
+    )
+    for (const one of transactions) pool.submit(one, (outcome) => this.#tell(one, outcome))
+    pool.onAdded((transaction) => this.#added.emit(transaction))
+    return pool
+  }
+
+  #tell(transaction: Transaction, outcome: SubmissionOutcome): void {
+    this.#waiters.get(transaction)?.(outcome)
+    this.#waiters.delete(transaction)
+  }
+}
+
+/** An object that has the methods of `own`, and passes all others on to the current target. */
+function forwarding<T extends object>(target: () => T, own: Partial<T>): T {
+  return new Proxy(target(), {
+    get: (_first, name) => {
+      const member: unknown = Reflect.get(own, name) ?? Reflect.get(target(), name)
+      return typeof member === 'function' ? member.bind(target()) : member
+    },
+  })
+}

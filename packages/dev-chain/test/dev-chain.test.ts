@@ -1,0 +1,307 @@
+import { toHex } from '@bcos-ts/common'
+import type { DevNode } from '@bcos-ts/node'
+import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'
+import * as ethers from 'ethers'
+import * as viem from 'viem'
+import { generatePrivateKey, mnemonicToAccount, privateKeyToAccount } from 'viem/accounts'
+import { foundry } from 'viem/chains'
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { type Answered, checkAnswers, hasSchemas, UNLESS_SCHEMAS } from '../../rpc/test/openrpc.ts'
+import { startDevChain } from '../src/index.ts'
+
+/**
+ * Stores the first word of its input, and logs it with the caller as topic. Reverts with the byte 0x2a for the word 0.
+ * Without input it returns the time.
+ */
+const CODE = '0x36600c57425f5260205ff3fe5b5f3580601b57602a5f5360015ffd5b805f555f523360205fa100'
+const INIT: viem.Hex = `0x60${(CODE.length / 2 - 1).toString(16)}8060095f395ff3${CODE.slice(2)}`
+const PHRASE = `${'test '.repeat(11)}junk`
+const first = mnemonicToAccount(PHRASE)
+const OTHER: viem.Address = `0x${'12'.repeat(20)}`
+const word = (value: number | bigint): viem.Hex => viem.toHex(value, { size: 32 })
+
+const answers: Answered[] = []
+let chain: DevNode
+let contract: viem.Address
+
+async function ask(method: string, ...params: readonly unknown[]) {
+  const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params })
+  const { result, error } = JSON.parse(
+    await (await fetch(chain.url, { method: 'POST', body })).text(),
+  )
+  if (error === undefined) answers.push([method, result])
+  return error ?? result
+}
+
+const store = (value: number, more: object = {}) =>
+  ask('eth_sendTransaction', { from: first.address, to: contract, data: word(value), ...more })
+const stored = async (block = 'latest') =>
+  Number(await ask('eth_getStorageAt', contract, '0x0', block))
+const time = async (block = 'latest') => Number(await ask('eth_call', { to: contract }, block))
+
+beforeAll(async () => {
+  chain = await startDevChain({ accountCount: 3 })
+})
+afterAll(() => chain.stop())
+beforeEach(async () => {
+  await ask('hardhat_reset')
+  const hash = await ask('eth_sendTransaction', { from: first.address, data: INIT })
+  contract = (await ask('eth_getTransactionReceipt', hash)).contractAddress
+})
+
+describe('clients without a balance', () => {
+  it('send all types of transactions with viem, which encodes them again from the answers', async () => {
+    const account = privateKeyToAccount(generatePrivateKey())
+    const client = viem
+      .createWalletClient({ account, chain: foundry, transport: viem.http(chain.url) })
+      .extend(viem.publicActions)
+    const authorization = await client.signAuthorization({
+      address: contract,
+      executor: 'self',
+      nonce: 4,
+    })
+    const accessList = [{ address: contract, storageKeys: [word(0)] }]
+    for (const [index, fields] of [
+      { type: 'legacy' as const },
+      { type: 'eip2930' as const, accessList },
+      { type: 'eip1559' as const, maxFeePerGas: 5n, maxPriorityFeePerGas: 1n },
+      { type: 'eip7702' as const, authorizationList: [authorization] },
+    ].entries()) {
+      const hash = await client.sendTransaction({ to: contract, data: word(index + 1), ...fields })
+      expect(await client.getTransactionReceipt({ hash })).toMatchObject({
+        status: 'success',
+        type: fields.type,
+        effectiveGasPrice: 0n,
+        logs: [{ data: word(index + 1) }],
+      })
+      const { input: data, ...mined } = await client.getTransaction({ hash })
+      const raw = viem.serializeTransaction(
+        { ...mined, data },
+        mined,
+      )
+      expect(viem.keccak256(raw)).toBe(hash)
+      expect((await ask('getTransactionByHash', 1, hash)).raw).toBe(raw)
+      expect(
+        (await ask('getTransactionReceiptByHashWithProof', 1, hash)).receiptProof,
+      ).toBeDefined()
+      await ask('eth_getTransactionByHash', hash)
+      await ask('eth_getBlockByNumber', 'latest', true)
+      await ask('eth_getBlockReceipts', 'latest')
+    }
+    expect(await client.getCode(account)).toBe(`0xef0100${contract.slice(2)}`)
+  })
+
+  it('deploy and hear events with ethers over WebSocket', async () => {
+    const provider = new ethers.WebSocketProvider(chain.url.replace('http', 'ws'), undefined, {
+      cacheTimeout: -1,
+    })
+    const wallet = ethers.Wallet.createRandom(provider)
+    const deployed = await new ethers.ContractFactory([], INIT, wallet).deploy()
+    const address = await (await deployed.waitForDeployment()).getAddress()
+    const heard: string[] = []
+    await provider.on({ address }, (log: ethers.Log) => heard.push(log.data))
+    await provider.on('pending', (hash: string) => heard.push(hash))
+    const sent = await wallet.sendTransaction({ to: address, data: word(7) })
+    expect((await sent.wait())?.status).toBe(1)
+    await vi.waitFor(
+      () => expect(heard.toSorted()).toEqual([word(7), sent.hash].toSorted()),
+      10_000,
+    )
+    await expect(wallet.call({ to: address, data: word(0) })).rejects.toMatchObject({
+      data: '0x2a',
+    })
+    await expect(wallet.sendTransaction({ to: address, nonce: 0 })).rejects.toMatchObject({
+      code: 'NONCE_EXPIRED',
+    })
+    await provider.removeAllListeners()
+    await provider.getBlockNumber()
+    await provider.destroy()
+  })
+
+  it('use tables with transactions of 2.x', async () => {
+    const client = new Client({ transport: httpTransport({ url: chain.url }) })
+    const tables = new Tables(client, generateAccount(await client.suite()))
+    await tables.create('t_fruit', 'name', ['price'])
+    expect(await tables.insert('t_fruit', 'apple', { price: '5' })).toMatchObject({ code: 1 })
+    expect(JSON.stringify(await ask('getTables', 1, '', 100))).toContain('t_fruit')
+    expect((await ask('eth_getBlockByNumber', 'latest', true)).transactions).toMatchObject([
+      { type: '0x0', nonce: '0x0' },
+    ])
+  })
+})
+
+describe('the accounts', () => {
+  it('are those of Hardhat', async () => {
+    const third = mnemonicToAccount(PHRASE, { addressIndex: 2 })
+    expect((await ask('eth_accounts'))[2]).toBe(third.address.toLowerCase())
+    expect(toHex(chain.accounts[2]!.secretKey)).toBe(toHex(third.getHdKey().privateKey!))
+    expect(BigInt(await ask('eth_getBalance', third.address))).toBe(viem.parseEther('10000'))
+    expect(await ask('eth_chainId')).toBe(viem.toHex(31_337))
+    expect(await ask('web3_clientVersion')).toMatch(/^anvil-compatible\/bcos-ts\/\d/)
+  })
+
+  it('sign as a library does', async () => {
+    const message = await first.signMessage({ message: 'héllo' })
+    expect(await ask('personal_sign', viem.toHex('héllo'), first.address)).toBe(message)
+    expect(await ask('eth_sign', first.address, viem.toHex('héllo'))).toBe(message)
+    const fields = (...all: string[]) =>
+      all.map((one) => ({ type: one.split(' ')[0]!, name: one.split(' ')[1]! }))
+    const data = {
+      domain: { name: 'a', chainId: 31_337, verifyingContract: OTHER },
+      types: {
+        Mail: fields('Person[] to', 'int8 n', 'bytes4 b', 'bytes c', 'bool[2][] d', 'Box e'),
+        Person: fields('string name', 'address wallet'),
+        Box: fields('uint256 size'),
+      },
+      primaryType: 'Mail' as const,
+      message: {
+        to: [{ name: 'é', wallet: OTHER }],
+        n: -3,
+        b: '0x01020304',
+        c: '0x',
+        d: [[true, false]],
+        e: { size: '77' },
+      },
+    }
+    const sign = (changes: object) =>
+      ask(
+        'eth_signTypedData_v4',
+        first.address,
+        JSON.stringify({ ...data, message: { ...data.message, ...changes } }),
+      )
+    expect(await sign({})).toBe(await first.signTypedData(data))
+    expect((await sign({ n: 200 })).message).toBe('invalid n: expected int8, got 200')
+    for (const more of [{ gasPrice: '0x1' }, { gasPrice: '0x1', accessList: [] }, {}]) {
+      const hash = await store(1, more)
+      const { from } = ethers.Transaction.from(await ask('eth_getRawTransactionByHash', hash))
+      expect(from).toBe(first.address)
+    }
+  })
+
+  it('include impersonated contracts, also in traces after a revert', async () => {
+    expect((await store(1, { from: contract })).message).toContain('unknown account')
+    await ask('anvil_impersonateAccount', contract)
+    const hash = await store(1, { from: contract })
+    await ask('evm_revert', await ask('evm_snapshot'))
+    expect((await ask('eth_getTransactionReceipt', hash)).from).toBe(contract)
+    expect((await ask('debug_traceTransaction', hash, { tracer: 'callTracer' })).from).toBe(
+      contract,
+    )
+    await ask('hardhat_stopImpersonatingAccount', contract)
+    expect((await store(1, { from: contract })).message).toContain('unknown account')
+  })
+})
+
+describe('calls', () => {
+  it('read old blocks, overrides and code without an address', async () => {
+    await store(5)
+    await store(6)
+    expect([await stored('0x1'), await stored('0x2'), await stored()]).toEqual([0, 5, 6])
+    expect(await ask('eth_getCode', contract, '0x0')).toBe('0x')
+    expect(await ask('eth_call', { data: INIT })).toBe(CODE)
+    expect(await ask('eth_call', { to: OTHER, input: '0x01', data: '0x01' })).toBe('0x')
+    const reader = { [OTHER]: { code: '0x5f545f5260205ff3', state: { [word(0)]: word(9) } } }
+    const { hash: blockHash } = await ask('eth_getBlockByNumber', '0x1', false)
+    expect(await ask('eth_call', { to: OTHER }, { blockHash }, reader)).toBe(word(9))
+    const deployer = '0x4e59b44847b379578588920cA78FbF26c0B4956C'
+    expect(await ask('eth_call', { to: deployer, data: viem.concat([word(1), INIT]) })).toBe(
+      viem.getCreate2Address({ from: deployer, salt: word(1), bytecode: INIT }).toLowerCase(),
+    )
+  })
+
+  it('estimate the lowest limit, and report reverts', async () => {
+    const call = { from: first.address, to: contract, data: word(1) }
+    const gas = Number(await ask('eth_estimateGas', call))
+    expect((await store(1, { gas: viem.toHex(gas - 1) })).message).toBe('out of gas')
+    expect(await store(1, { gas: viem.toHex(gas) })).toMatch(/^0x/)
+    const reverted = { code: 3, message: 'execution reverted', data: '0x2a' }
+    expect(await ask('eth_estimateGas', { ...call, data: word(0) })).toEqual(reverted)
+    expect(await store(0, { gas: '0xffff' })).toEqual(reverted)
+    expect(await ask('eth_getBlockReceipts', 'latest')).toMatchObject([{ status: '0x0' }])
+    expect((await ask('eth_createAccessList', call)).accessList).toEqual([
+      { address: contract, storageKeys: [word(0)] },
+    ])
+    expect(await ask('eth_feeHistory', 2, 'latest', [50])).toMatchObject({
+      baseFeePerGas: ['0x0', '0x0', '0x0'],
+      reward: [['0x0'], ['0x0']],
+    })
+  })
+
+  it('are traced', async () => {
+    const txHash = await store(4)
+    const options = { tracer: 'callTracer' }
+    const expected = [{ txHash, result: { type: 'CALL', input: word(4) } }]
+    expect(await ask('debug_traceBlockByNumber', 'latest', options)).toMatchObject(expected)
+    const call = { to: contract, data: word(5) }
+    const before = await ask('debug_traceCall', call, 'latest', { tracer: 'prestateTracer' })
+    expect(before[contract].storage).toEqual({ [word(0)]: word(4) })
+    expect((await ask('debug_traceTransaction', txHash)).message).toContain('"callTracer"')
+  })
+})
+
+describe('tests control', () => {
+  it('snapshots of state, blocks, filters, the index of logs and the clock', async () => {
+    const [filter, start] = [await ask('eth_newFilter', {}), await time()]
+    const id = await ask('evm_snapshot')
+    await ask('evm_increaseTime', 100_000)
+    await ask('hardhat_mine', '0x1')
+    const gone = await store(1)
+    const later = await ask('evm_snapshot')
+    expect(await time()).toBeGreaterThanOrEqual(start + 100_000)
+    expect(await ask('eth_getFilterChanges', filter)).toHaveLength(1)
+    expect([await ask('evm_revert', id), await ask('evm_revert', later)]).toEqual([true, false])
+    expect(await ask('eth_getTransactionReceipt', gone)).toBeNull()
+    expect(await stored()).toBe(0)
+    await store(2)
+    expect(await time()).toBeLessThan(start + 100_000)
+    expect(await ask('eth_getFilterChanges', filter)).toMatchObject([{ data: word(2) }])
+    expect(await ask('eth_getLogs', { fromBlock: '0x0' })).toMatchObject([{ blockNumber: '0x2' }])
+  })
+
+  it('the time of blocks', async () => {
+    await ask('evm_setNextBlockTimestamp', 4e9)
+    expect(await time('pending')).toBe(4e9)
+    await ask('hardhat_mine', '0x3', '0x3c')
+    expect([await time('0x2'), await time()]).toEqual([4e9, 4e9 + 120])
+    expect((await ask('evm_mine', 4e9)).message).toContain('not later')
+    await ask('evm_setIntervalMining', 100)
+    await vi.waitUntil(async () => Number(await ask('eth_blockNumber')) > 4, 10_000)
+  })
+
+  it('the pool', async () => {
+    await ask('evm_setAutomine', false)
+    const filter = await ask('eth_newPendingTransactionFilter')
+    const hashes = await Promise.all([store(1), store(2)])
+    const late = await store(3, { nonce: '0x9' })
+    expect(await ask('eth_getFilterChanges', filter)).toHaveLength(3)
+    expect(await ask('eth_getTransactionCount', first.address, 'pending')).toBe('0x3')
+    expect(await ask('eth_getTransactionByHash', late)).toMatchObject({ blockNumber: null })
+    expect((await ask('txpool_content')).queued[first.address.toLowerCase()]['9'].hash).toBe(late)
+    expect(await ask('getPendingTransactions', 1)).toHaveLength(3)
+    expect(await ask('hardhat_dropTransaction', late)).toBe(true)
+    expect(await ask('txpool_status')).toEqual({ pending: '0x2', queued: '0x0' })
+    await ask('evm_mine')
+    const { transactions } = await ask('eth_getBlockByNumber', 'latest', false)
+    expect(new Set(transactions)).toEqual(new Set(hashes))
+  })
+
+  it('accounts, without a block', async () => {
+    await ask('hardhat_setBalance', OTHER, '0x5')
+    await ask('hardhat_setNonce', OTHER, '0x7')
+    await ask('hardhat_setCode', OTHER, CODE)
+    await ask('hardhat_setStorageAt', OTHER, '0x1', word(8))
+    const read = (name: string, ...more: string[]) => ask(`eth_get${name}`, OTHER, ...more)
+    expect([await read('Balance'), await read('TransactionCount')]).toEqual(['0x5', '0x7'])
+    expect([await read('Code'), await read('StorageAt', '0x1')]).toEqual([CODE, word(8)])
+    expect(await ask('eth_blockNumber')).toBe('0x1')
+  })
+})
+
+it.skipIf(!hasSchemas)(`all answers match the OpenRPC schemas${UNLESS_SCHEMAS}`, async () => {
+  for (const name of ['gasPrice', 'maxPriorityFeePerGas', 'blobBaseFee', 'baseFee', 'syncing']) {
+    await ask(`eth_${name}`)
+  }
+  await ask('net_version')
+  await ask('txpool_contentFrom', OTHER)
+  expect(checkAnswers(answers).flaws).toEqual([])
+})
