@@ -12,7 +12,14 @@ import {
 } from '@bcos-ts/protocol'
 import { decodeAnyTransaction, HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import type { SubmissionOutcome, TxPool } from '@bcos-ts/protocol/ports'
-import { type Hex, keccak256, type TransactionSerializable } from 'viem'
+import {
+  bytesToHex,
+  type Hex,
+  keccak256,
+  serializeTransaction,
+  toBytes,
+  type TransactionSerializable,
+} from 'viem'
 import { type PrivateKeyAccount, privateKeyToAccount } from 'viem/accounts'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { ClosedChain, partyOf, suites } from './closed-chain.ts'
@@ -21,7 +28,8 @@ const suite = suites.standard
 const CHAIN_ID = 7001
 const PAYEE = `0x${'ab'.repeat(20)}` as const
 const sealer = partyOf(9)
-const accountOf = (digit: number) => privateKeyToAccount(to0x(new Uint8Array(32).fill(digit)) as Hex)
+const accountOf = (digit: number) =>
+  privateKeyToAccount(to0x(new Uint8Array(32).fill(digit)) as Hex)
 const [alice, bob] = [accountOf(1), accountOf(2)]
 const bare = ({ address }: PrivateKeyAccount): string => address.slice(2).toLowerCase()
 
@@ -142,9 +150,26 @@ describe('a pool', () => {
 
   it('keeps 64 transactions of a sender after a gap', async () => {
     for (let nonce = 1; nonce <= 64; nonce++) pool.submit(await signed(nonce))
-    expect([reasonOf(await signed(65)), pool.size()]).toEqual([expect.stringMatching(/too high/), 0])
+    expect([reasonOf(await signed(65)), pool.size()]).toEqual([
+      expect.stringMatching(/too high/),
+      0,
+    ])
     pool.submit(await signed(0))
     expect([reasonOf(await signed(65)), next().length]).toEqual(['Success', 66])
+  })
+
+  it('cannot be filled behind a transaction that never runs', { tags: 'long' }, () => {
+    const { keys } = partyOf(1)
+    const sign = (nonce: number): Transaction => {
+      const fields = { type: 'eip1559', chainId: CHAIN_ID, gas: 21_000n, to: PAYEE, nonce } as const
+      const signature = suite.sign(suite.hash(toBytes(serializeTransaction(fields))), keys)
+      const [r, s] = [bytesToHex(signature.subarray(0, 32)), bytesToHex(signature.subarray(32, 64))]
+      return decode(serializeTransaction(fields, { r, s, yParity: signature[64]! }))
+    }
+    for (let nonce = 0; nonce < 8300; nonce++) pool.submit(sign(nonce))
+    expect(pool.size()).toBe(8300)
+    pool.dropForWork?.(sign(0).hashText)
+    expect([pool.size(), pool.pending().length]).toEqual([0, 8192])
   })
 
   it('replaces a transaction for a higher fee, in its place', async () => {
@@ -165,7 +190,11 @@ describe('a pool', () => {
       group.transaction(partyOf(from), [bare(to), new Uint8Array(0)], value)
     const { notEnoughCash, invalidNonce } = TransactionStatus
     expect(await mine([pay(1, bob, 1n), payment, later])).toEqual([0, notEnoughCash, invalidNonce])
-    expect([store.transaction(payment.hashText), pool.pending(), next()]).toEqual([undefined, [later], []])
+    expect([store.transaction(payment.hashText), pool.pending(), next()]).toEqual([
+      undefined,
+      [later],
+      [],
+    ])
     await mine([pay(2, alice, 1n)])
     expect(reasonOf(payment)).toBe('Success')
     expect(await mine()).toEqual([0, 0])
@@ -203,6 +232,8 @@ describe('a pool', () => {
     const transaction = await signed(0)
     expect(pool.import(transaction, sealer.nodeId).reason).toMatch(/bcos-ts extension/)
     expect(pool.checkProposal?.([transaction])).toMatch(/no extension/)
-    await expect(group.mine([transaction])).rejects.toMatchObject({ code: 'EXECUTOR_INVALID_BLOCK' })
+    await expect(group.mine([transaction])).rejects.toMatchObject({
+      code: 'EXECUTOR_INVALID_BLOCK',
+    })
   })
 })

@@ -71,7 +71,7 @@ export class SenderQueues {
     return queue.byNonce.size - Number(queue.next - queue.first) < GAPPED_PER_SENDER_MAX
   }
 
-  /** Takes the place of a transaction with the same nonce. Returns the one that must leave the pool for it, if any. */
+  /** Takes the place of a transaction with the same nonce. Returns that one, which must leave the pool. */
   add(queued: Queued, counter: bigint): Queued | undefined {
     const { sender, transaction, cost } = queued
     const { nonce } = transaction
@@ -86,7 +86,16 @@ export class SenderQueues {
     if (replaced !== undefined) this.#gapped.delete(replaced)
     if (nonce > queue.next) this.#gapped.add(queued)
     else this.#closeGap(queue)
-    return replaced ?? (this.#gapped.size > GAPPED_MAX ? first(this.#gapped) : undefined)
+    return replaced
+  }
+
+  /** The oldest transactions after a gap, while there are too many. Each must be removed before the next is read. */
+  *excess(): Iterable<Queued> {
+    if (this.#gapped.size <= GAPPED_MAX) return
+    for (const queued of this.#gapped) {
+      yield queued
+      if (this.#gapped.size <= GAPPED_MAX) return
+    }
   }
 
   /** Later transactions of the sender are then after a gap. */
@@ -110,7 +119,13 @@ export class SenderQueues {
   update(sender: Address, counter: bigint): readonly Queued[] {
     const queue = this.#queues.get(sender)
     if (queue === undefined || counter <= queue.first) return []
-    const used = [...queue.byNonce].flatMap(([nonce, queued]) => (nonce < counter ? queued : []))
+    // Both the queue and the step of the counter can be large.
+    const steps = Number(counter - queue.first)
+    const nonces =
+      steps <= queue.byNonce.size
+        ? Array.from({ length: steps }, (_, step) => queue.first + BigInt(step))
+        : [...queue.byNonce.keys()].filter((nonce) => nonce < counter)
+    const used = nonces.flatMap((nonce) => queue.byNonce.get(nonce) ?? [])
     queue.first = counter
     if (queue.next < counter) queue.next = counter
     this.#closeGap(queue)
@@ -135,8 +150,4 @@ export class SenderQueues {
       this.#gapped.delete(queued)
     }
   }
-}
-
-function first<T>([one]: Iterable<T>): T | undefined {
-  return one
 }

@@ -231,6 +231,7 @@ class FifoTxPool implements RunningTxPool {
       }
     }
     for (const queued of used) this.#dropQueued(queued)
+    this.#dropExcess()
   }
 
   checkProposal(transactions: readonly Transaction[], anyGroup?: Transaction): string | undefined {
@@ -266,6 +267,7 @@ class FifoTxPool implements RunningTxPool {
     this.#logger.warn('A transaction that needs too much work is dropped', { hash, sender })
     if (waiting === undefined) this.#dropped.set(hash, TOO_MUCH_WORK)
     else this.#drop(waiting, TOO_MUCH_WORK)
+    this.#dropExcess()
     this.#droppedForWork.emit(hash)
   }
 
@@ -321,8 +323,9 @@ class FifoTxPool implements RunningTxPool {
   }
 
   #enqueue(queued: Queued): void {
-    const leaving = this.#queues.add(queued, this.#ethereum.accountOf(queued.sender).nonce)
-    if (leaving !== undefined) this.#dropQueued(leaving)
+    const replaced = this.#queues.add(queued, this.#ethereum.accountOf(queued.sender).nonce)
+    if (replaced !== undefined) this.#dropQueued(replaced)
+    this.#dropExcess()
   }
 
   /** The arrival of a transaction gives its sender a place, which the next nonce takes. */
@@ -411,6 +414,7 @@ class FifoTxPool implements RunningTxPool {
       this.#drop(next.value)
       if (!next.value.isHeartbeat) dropped += 1
     }
+    this.#dropExcess()
     if (dropped > 0) this.#logger.info('expired transactions dropped', { dropped })
   }
 
@@ -419,6 +423,11 @@ class FifoTxPool implements RunningTxPool {
     const rival = this.#byNonce.get(nonceText)
     const waiting = rival === undefined ? undefined : this.#waiting.get(rival)
     if (waiting !== undefined) this.#drop(waiting)
+  }
+
+  /** A transaction that leaves without a block puts all later ones of its sender after a gap. */
+  #dropExcess(): void {
+    for (const queued of this.#queues.excess()) this.#dropQueued(queued)
   }
 
   #dropQueued({ transaction }: Queued): void {
