@@ -33,6 +33,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, LoadCommand>>>> = 
     'memory-chain': async () => (await import('./commands/memory-chain.ts')).addMemoryChain,
   },
   'Use a chain:': {
+    compile: async () => (await import('./commands/compile.ts')).addCompile,
     console: async () => (await import('./commands/console.ts')).addConsole,
     web: async () => (await import('./commands/web.ts')).addWeb,
   },

@@ -6,18 +6,18 @@ import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { homedir } from 'node:os'
-import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path'
+import { basename, extname, join, relative, resolve } from 'node:path'
 import { fromHex, isBcosError, isHex, LruMap } from '@bcos-ts/common'
 import { parseAbi } from '@bcos-ts/protocol/abi'
+import { artifactCode, readArtifact } from '@bcos-ts/sdk'
 import { readText } from '@bcos-ts/shell'
 import {
-  collectSources,
   compileContract,
   type CompiledContract,
   type CompileRequest,
   INCLUDED_FOLDER,
   SourceNotFoundError,
-  sourceReader,
+  sourcesOfFile,
 } from '@bcos-ts/solidity'
 import { ConsoleStateError } from './errors.ts'
 
@@ -29,7 +29,7 @@ const SKIPPED: ReadonlySet<string> = new Set(['node_modules', '.git'])
 /** Caches compiled contracts until their sources change. */
 const KEPT_MAX = 32
 
-export type Wanted = Pick<CompileRequest, 'contract' | 'suite'>
+export type Wanted = Pick<CompileRequest, 'contract' | 'suite' | 'hasEthereum'>
 
 export type Compile = (request: CompileRequest) => Promise<CompiledContract>
 
@@ -58,40 +58,26 @@ export class ContractFolder {
   }
 
   /**
-   * Compiles a contract, or reads compiled files (`NAME.abi` and `NAME.bin`). Throws `CLI_SOLIDITY_NOT_FOUND`,
+   * Compiles a contract, or reads compiled files (`NAME.abi` and `NAME.bin`, or an artifact `NAME.json`). Throws `CLI_SOLIDITY_NOT_FOUND`,
    * `CLI_SOLIDITY_FAILED`, `CLI_SOLIDITY_VERSION` or `CLI_FILE_UNREADABLE`.
    */
   async find(nameOrPath: string, wanted: Wanted = {}): Promise<CompiledContract> {
     const file = await this.#fileOf(nameOrPath)
-    if (extname(file).toLowerCase() !== '.sol') return readCompiled(file)
-    const { main, sources } = await this.#sourcesOf(file).catch(async (error: unknown) => {
+    const ending = extname(file).toLowerCase()
+    if (ending === '.json') return readArtifactFile(file, wanted)
+    if (ending !== '.sol') return readCompiled(file)
+    const found = sourcesOfFile(file, this.#folder, this.#included)
+    const { main, sources } = await found.catch(async (error: unknown) => {
       throw error instanceof SourceNotFoundError ? await this.#withPlace(error) : error
     })
     const key = createHash('sha256')
-      .update(JSON.stringify([wanted.suite, wanted.contract, main, ...sources]))
+      .update(JSON.stringify([wanted.suite, wanted.hasEthereum, wanted.contract, main, ...sources]))
       .digest('hex')
     const known = this.#compiled.get(key)
     if (known !== undefined) return known
     const made = await this.#compile({ ...wanted, sources, main })
     this.#compiled.set(key, made)
     return made
-  }
-
-  /**
-   * The sources of a file. Their names are relative to the contracts folder, or to a folder above it if imports require
-   * that.
-   */
-  async #sourcesOf(file: string): Promise<Pick<CompileRequest, 'main' | 'sources'>> {
-    let root = isInside(this.#folder, file) ? this.#folder : dirname(file)
-    for (;;) {
-      const main = relative(root, file).split(sep).join('/')
-      const read = sourceReader(root, [this.#folder, dirname(file)], this.#included)
-      const { sources, outside } = await collectSources(main, read)
-      if (outside === undefined) return { main, sources }
-      const above = resolve(root, ...Array.from({ length: outside.levels }, () => '..'))
-      if (above === root) throw outside.error
-      root = above
-    }
   }
 
   /** A missing import may be elsewhere in the folder. */
@@ -105,7 +91,7 @@ export class ContractFolder {
   }
 
   async #fileOf(nameOrPath: string): Promise<string> {
-    const isPath = nameOrPath.includes('/') || /\.(?:sol|abi|bin)$/i.test(nameOrPath)
+    const isPath = nameOrPath.includes('/') || /\.(?:sol|abi|bin|json)$/i.test(nameOrPath)
     const path = nameOrPath.replace(/^~(?=\/)/, homedir())
     const file = extname(path) === '' ? `${path}.sol` : path
     for (const place of isPath ? [resolve(file), resolve(this.#folder, file)] : []) {
@@ -113,12 +99,11 @@ export class ContractFolder {
     }
     if (nameOrPath.includes('/')) return resolve(file)
     const name = basename(file, extname(file))
+    const endings = /\.json$/i.test(file) ? ['.json'] : ['.sol', '.abi', '.json']
     // The compiled files of the user's Token come before the source of an included one.
     for (const folder of [this.#folder, ...this.#included]) {
       const files = await filesIn(folder)
-      const found =
-        files.find((one) => isNamed(one, name, '.sol')) ??
-        files.find((one) => isNamed(one, name, '.abi'))
+      const [found] = endings.flatMap((end) => files.filter((one) => isNamed(one, name, end)))
       if (found !== undefined) return found
     }
     throw new SourceNotFoundError(
@@ -164,8 +149,17 @@ async function entriesOf(
   }
 }
 
-function isInside(folder: string, file: string): boolean {
-  return file.startsWith(folder.endsWith(sep) ? folder : folder + sep)
+/** An artifact of `bcos-ts compile`, Hardhat or Foundry. */
+async function readArtifactFile(file: string, { suite }: Wanted): Promise<CompiledContract> {
+  const text = await readText(file)
+  try {
+    const artifact = readArtifact(text)
+    const { abi, contractName: name = nameOf(file) } = artifact
+    return { name, abi, code: artifactCode(artifact, suite === undefined ? {} : { suite }) }
+  } catch (error) {
+    if (isBcosError(error)) error.message = `${file}: ${error.message}`
+    throw error
+  }
 }
 
 async function readCompiled(file: string): Promise<CompiledContract> {

@@ -189,7 +189,8 @@ export class Session {
    */
   async findContract(nameOrPath: string, contract?: string): Promise<CompiledContract> {
     const { name: suite } = await this.suite()
-    return this.contracts.find(nameOrPath, { contract, suite })
+    const hasEthereum = (await this.#client.getEthereumChainId()) !== undefined
+    return this.contracts.find(nameOrPath, { contract, suite, hasEthereum })
   }
 
   /** Throws `CONSOLE_STATE` when the node does not run the group. */

@@ -13,6 +13,7 @@ import {
   type VersionRules,
   ZERO_HASH,
 } from '@bcos-ts/protocol'
+import type { EthereumGenesis } from '@bcos-ts/protocol/ethereum'
 import type { ExecutedBlock, TableStorage } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 
@@ -43,6 +44,7 @@ export interface MemoryChainInit {
   readonly storage?: TableStorage
   readonly parallel?: ParallelInit
   readonly rules?: VersionRules
+  readonly ethereum?: EthereumGenesis | undefined
 }
 
 export async function memoryChain({
@@ -50,6 +52,7 @@ export async function memoryChain({
   storage = createMemoryStorage(),
   parallel,
   rules,
+  ethereum,
 }: MemoryChainInit = {}): Promise<MemoryChain> {
   await storage.start()
   const genesis = {
@@ -59,6 +62,7 @@ export async function memoryChain({
     epochSealerCount: 1,
     txGasLimit,
     rules,
+    ...(ethereum && { ethereum }),
   }
   const contracts = chainContracts(suites)
   const chain = await openChain({ suite, storage, genesis, parallel, ...contracts })

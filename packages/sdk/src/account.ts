@@ -1,7 +1,8 @@
-import { type RandomSource, systemRandom, toHex } from '@bcos-ts/common'
+import { bareHex, fromHex, type RandomSource, systemRandom, toHex } from '@bcos-ts/common'
 import {
   type CryptoSuite,
   guomiSuite,
+  InvalidKeyError,
   type KeyPair,
   type Signer,
   signWith,
@@ -26,7 +27,7 @@ import {
 
 /** Signs transactions. Its key may be outside of this process: see {@link accountOfSigner}. */
 export interface SigningAccount {
-  /** 40 digits without `0x`. */
+  /** 40 digits without `0x`. To compare it with a result, use `addressOf(account)`. */
   readonly address: Address
   /** X || Y, 64 bytes. */
   readonly publicKey: Uint8Array
@@ -39,15 +40,25 @@ export interface Account extends SigningAccount {
   sign(fields: TransactionFields): Transaction
 }
 
+/** The account of 64 hexadecimal digits, with or without `0x`. Throws `CRYPTO_INVALID_KEY`. */
+export function accountOf(secretKey: string | Uint8Array, suite: CryptoSuite): Account
 /** Throws `CRYPTO_INVALID_KEY` for an invalid secret key. */
-export function accountOf(secretKey: Uint8Array, suite: CryptoSuite): Account {
-  const keys: KeyPair = suite.keyPair(secretKey)
+export function accountOf(secretKey: Uint8Array, suite: CryptoSuite): Account
+export function accountOf(secretKey: string | Uint8Array, suite: CryptoSuite): Account {
+  const keys: KeyPair = suite.keyPair(typeof secretKey === 'string' ? keyOf(secretKey) : secretKey)
   return {
     address: toHex(suite.address(keys.publicKey)),
     publicKey: keys.publicKey,
     suite,
     sign: (fields) => signTransaction(fields, keys, suite),
   }
+}
+
+/** The error must not show the text. */
+function keyOf(text: string): Uint8Array {
+  const digits = bareHex(text.trim())
+  if (/^[0-9a-f]{64}$/.test(digits)) return fromHex(digits)
+  throw new InvalidKeyError('secret', 'as text it has 64 hexadecimal digits, with or without 0x')
 }
 
 /**

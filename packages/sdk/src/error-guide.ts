@@ -69,6 +69,18 @@ const GUIDE = {
     evidence: 'Thrown by the client before it sends anything. The message lists their signatures.',
     remedy: 'Use the signature instead of the name, such as `set(string)`.',
   },
+  SDK_NO_ACCOUNT: {
+    cause: 'A `Contract` was made without an account, and is asked to send a transaction.',
+    evidence: 'The message names the function.',
+    remedy: 'Pass `account`, or use `contract.as(account)`. Use `call` or `read` for a view.',
+  },
+  SDK_INVALID_ARTIFACT: {
+    cause:
+      'A file has no ABI and code, or its code is for the other suite, belongs to an interface, or needs a library.',
+    evidence: 'The message names the contract and what is missing.',
+    remedy:
+      'Use the file that `bcos-ts compile`, Hardhat or Foundry wrote for the contract. Pass libraries to `artifactCode`.',
+  },
   SDK_OTHER_SUITE: {
     cause:
       'The account uses standard cryptography and the chain national cryptography, or the reverse.',

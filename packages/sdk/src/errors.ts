@@ -124,6 +124,8 @@ export interface FailureReason {
   readonly nativeCode: number | null
   /** The decoded error of the contract, if known. */
   readonly contractError?: ContractError
+  /** What to do, where the reason does not tell. */
+  readonly advice?: string
 }
 
 /** The transaction is in a block and failed. */
@@ -140,11 +142,14 @@ export class TransactionFailedError extends SdkError<
   /** The decoded error of the contract; `undefined` if unknown. */
   readonly contractError: ContractError | undefined
 
-  constructor(receipt: TransactionReceipt, { reason, nativeCode, contractError }: FailureReason) {
+  constructor(
+    receipt: TransactionReceipt,
+    { reason, nativeCode, contractError, advice }: FailureReason,
+  ) {
     const { transactionHash: hash, status } = receipt
     super(
       'SDK_TRANSACTION_FAILED',
-      `transaction ${hash} failed: ${withCode(reason, nativeCode)} (status ${status})`,
+      `transaction ${hash} failed: ${withCode(reason, nativeCode)} (status ${status})${advised(status, advice)}`,
       { details: { hash, status, reason, nativeCode } },
     )
     this.receipt = receipt
@@ -165,14 +170,25 @@ export class CallFailedError extends SdkError<
   /** The decoded error of the contract; `undefined` if unknown. */
   readonly contractError: ContractError | undefined
 
-  constructor(to: string, status: number, { reason, nativeCode, contractError }: FailureReason) {
+  constructor(
+    to: string,
+    status: number,
+    { reason, nativeCode, contractError, advice }: FailureReason,
+  ) {
     super(
       'SDK_CALL_FAILED',
-      `the call to ${to} failed: ${withCode(reason, nativeCode)} (status ${status})`,
+      `the call to ${to} failed: ${withCode(reason, nativeCode)} (status ${status})${advised(status, advice)}`,
       { details: { to, status, reason, nativeCode } },
     )
     this.contractError = contractError
   }
+}
+
+const NO_CONTRACT = 'there is no contract at this address; check it, and the chain and group'
+
+function advised(status: number, advice: string | undefined): string {
+  const text = advice ?? (status === TransactionStatus.callAddressError ? NO_CONTRACT : undefined)
+  return text === undefined ? '' : `: ${text}`
 }
 
 function withCode(reason: string, nativeCode: number | null): string {
@@ -204,6 +220,29 @@ export class AmbiguousFunctionError extends SdkError<
       `${name} is overloaded: name one of ${signatures.join(', ')} instead`,
       { details: { name } },
     )
+  }
+}
+
+/** A contract that was made without an account can only read. */
+export class NoAccountError extends SdkError<'SDK_NO_ACCOUNT', { readonly name: string }> {
+  constructor(name: string) {
+    super(
+      'SDK_NO_ACCOUNT',
+      `${name} is a transaction and needs an account: pass one, or use contract.as(account)`,
+      {
+        details: { name },
+      },
+    )
+  }
+}
+
+/** A file is no artifact, or its code cannot be deployed as it is. */
+export class InvalidArtifactError extends SdkError<
+  'SDK_INVALID_ARTIFACT',
+  { readonly name: string; readonly reason: string }
+> {
+  constructor(name: string, reason: string) {
+    super('SDK_INVALID_ARTIFACT', `${name}: ${reason}`, { details: { name, reason } })
   }
 }
 

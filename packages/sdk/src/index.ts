@@ -25,6 +25,7 @@ export {
   generateAccount,
   type SigningAccount,
 } from './account.ts'
+export { addressOf } from './address.ts'
 export {
   type ChainSetting,
   type ChainSettings,
@@ -64,11 +65,21 @@ export {
   type AnyAbi,
   type ConstructorArguments,
   type EventArguments,
+  type EventFilter,
   type EventName,
   type FunctionArguments,
   type FunctionName,
+  type FunctionResult,
   type FunctionResults,
 } from './contract/abi-types.ts'
+export {
+  type Artifact,
+  type ArtifactCode,
+  artifactCode,
+  type ArtifactCodeOptions,
+  type LinkReferences,
+  readArtifact,
+} from './contract/artifact.ts'
 export type { CompiledContract, LibraryLink } from './contract/compiled-contract.ts'
 export { type ContractError, decodeContractError } from './contract/contract-error.ts'
 export { type DecodedInput, decodeInput } from './contract/decode-input.ts'
@@ -78,6 +89,9 @@ export {
   type ContractEventsOptions,
   type ContractInit,
   type ContractResult,
+  type EventArgumentsOption,
+  type PastEventsOptions,
+  type ReadingContractInit,
   type WatchedEvent,
 } from './contract/contract.ts'
 export {
@@ -87,7 +101,9 @@ export {
   EventRefusedError,
   type FailureReason,
   InvalidAnswerError,
+  InvalidArtifactError,
   InvalidTopicError,
+  NoAccountError,
   NoAnswerError,
   NoConnectionError,
   NoPushError,

@@ -22,6 +22,11 @@ type CompiledUnits = Readonly<Record<string, Readonly<Record<string, ContractOut
 const PLAIN = { enabled: false, runs: 1 }
 /** Message of a compiler that does not match a pragma. */
 const OTHER_VERSION = 'requires different compiler version'
+/** Messages about instructions after Istanbul. */
+const NEWER_EVM =
+  /"(?:mcopy|tload|tstore|basefee|blobhash|blobbasefee|clz|prevrandao)" |-compatible VMs|EVM versions older than/
+const NEEDS_ETHEREUM =
+  'This source needs a group with the extension ethereum, such as that of "bcos-ts dev --ethereum"; compile for it with "bcos-ts compile --ethereum".'
 
 /** A contract to compile, and the chain that it is for. */
 export interface CompileRequest {
@@ -44,6 +49,11 @@ export interface CompileRequest {
    * @default 'istanbul'
    */
   readonly evm?: VersionRules['evm'] | undefined
+  /**
+   * Whether the group has the extension `ethereum`, and so the instructions of Osaka.
+   * @default false
+   */
+  readonly hasEthereum?: boolean | undefined
 }
 
 /** One run of a compiler, with standard JSON as input and output. */
@@ -60,11 +70,17 @@ export interface CompilerRun {
 }
 
 /** Compiles with a function that runs the compilers, such as in a worker. Throws the errors of `compileContract`. */
-export async function compileWith(
+export function compileWith(
   request: CompileRequest,
   run: (run: CompilerRun) => Promise<string>,
 ): Promise<CompiledContract> {
-  const steps = compileSteps(request)
+  return runSteps(compileSteps(request), run)
+}
+
+export async function runSteps<T>(
+  steps: Generator<CompilerRun, T, string>,
+  run: (run: CompilerRun) => Promise<string>,
+): Promise<T> {
   let step = steps.next()
   while (step.done !== true) step = steps.next(await run(step.value))
   return step.value
@@ -75,17 +91,36 @@ export function* compileSteps(
   request: CompileRequest,
 ): Generator<CompilerRun, CompiledContract, string> {
   const { sources, main, contract } = request
+  const { made, contractOf } = yield* mainUnit(request)
+  const text = sources.get(main) ?? ''
+  return contractOf(chooseContract(made, { unit: main, wanted: contract, text }))
+}
+
+/** The same for all contracts, interfaces and libraries of the main unit. */
+export function* compileAllSteps(
+  request: CompileRequest,
+): Generator<CompilerRun, readonly CompiledContract[], string> {
+  const { made, contractOf } = yield* mainUnit(request)
+  return Object.keys(made).map(contractOf)
+}
+
+interface CompiledUnit {
+  readonly made: CompiledUnits[string]
+  readonly contractOf: (name: string) => CompiledContract
+}
+
+function* mainUnit(request: CompileRequest): Generator<CompilerRun, CompiledUnit, string> {
+  const { sources, main } = request
   const own = yield* compileUnits(request, false)
   const units = own ?? (yield* compileUnits(request, true)) ?? {}
   const made = units[main] ?? {}
-  const name = chooseContract(made, { unit: main, wanted: contract, text: sources.get(main) ?? '' })
   const toCode = (unit: string, output: ContractOutput): Uint8Array => {
     const code = unlinkedCode(output)
     if (own !== undefined || code.length === 0) return code
     const contracts = Object.values(units).flatMap((one) => Object.values(one))
     return withSm3Selectors({ unit, code, contracts, sources })
   }
-  return toContract({ unit: main, name }, units, toCode)
+  return { made, contractOf: (name) => toContract({ unit: main, name }, units, toCode) }
 }
 
 function toContract(
@@ -138,26 +173,29 @@ function* compileUnits(
   const newest = failures.findIndex((words) => !words.includes(OTHER_VERSION))
   const [first = ''] = failures
   const tried = candidates.map(({ version }) => version)
+  const reason = failures[newest] ?? first
+  const isNewer = request.hasEthereum !== true && NEWER_EVM.test(reason)
   throw new CompilationError(
     main,
-    failures[newest] ?? first,
+    isNewer ? `${reason}\n${NEEDS_ETHEREUM}` : reason,
     tried.length > 1 ? { version: tried[Math.max(0, newest)] ?? '', tried } : undefined,
   )
 }
 
 function inputFor(
   compiler: CompilerChoice,
-  { sources, suite, evm }: CompileRequest,
+  { sources, suite, evm, hasEthereum }: CompileRequest,
   isFallback: boolean,
 ): string {
   const selected = ['abi', 'evm.bytecode.object', 'evm.bytecode.linkReferences']
   if (isFallback) selected.push('evm.methodIdentifiers')
   const toSource = suite === 'guomi' ? sm3Source : (content: string) => ({ content })
+  const of2x = compiler.evmVersion === 'istanbul' ? (evm ?? 'istanbul') : compiler.evmVersion
   return JSON.stringify({
     language: 'Solidity',
     sources: Object.fromEntries([...sources].map(([unit, text]) => [unit, toSource(text)])),
     settings: {
-      evmVersion: compiler.evmVersion === 'istanbul' ? (evm ?? 'istanbul') : compiler.evmVersion,
+      evmVersion: (hasEthereum === true ? compiler.ethereumVersion : undefined) ?? of2x,
       optimizer: isFallback ? PLAIN : { enabled: true, runs: 200 },
       outputSelection: { '*': { '*': selected } },
     },

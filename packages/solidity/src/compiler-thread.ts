@@ -2,7 +2,13 @@ import { existsSync } from 'node:fs'
 import { isBcosError, messageOf } from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
 import type { CompiledContract } from '@bcos-ts/sdk'
-import { type CompileRequest, type CompilerRun, compileWith } from './compile-steps.ts'
+import {
+  compileAllSteps,
+  type CompileRequest,
+  type CompilerRun,
+  compileWith,
+  runSteps,
+} from './compile-steps.ts'
 import { CompilationError } from './errors.ts'
 import { runCompiler } from './run-compiler.ts'
 
@@ -28,6 +34,11 @@ export class CompilerThread {
   /** Throws the errors of `compileContract`, and `CLI_SOLIDITY_FAILED` after {@link cancel}. */
   compile(request: CompileRequest): Promise<CompiledContract> {
     return compileWith(request, (run) => this.#runWithProgress(request.main, run))
+  }
+
+  /** The same for all contracts, interfaces and libraries of the main unit. */
+  compileAll(request: CompileRequest): Promise<readonly CompiledContract[]> {
+    return runSteps(compileAllSteps(request), (run) => this.#runWithProgress(request.main, run))
   }
 
   /** Cancels the current compilation. */

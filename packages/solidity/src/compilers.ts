@@ -5,6 +5,8 @@ export interface CompilerChoice {
   readonly packageName: string
   /** The newest EVM revision that both this compiler and all chains support. */
   readonly evmVersion: string
+  /** The revision for groups with the extension `ethereum`. @default the same */
+  readonly ethereumVersion?: string
 }
 
 export type CompilerPackage = Pick<CompilerChoice, 'version' | 'packageName'>
@@ -13,7 +15,12 @@ export type CompilerPackage = Pick<CompilerChoice, 'version' | 'packageName'>
 export const COMPILERS: readonly CompilerChoice[] = [
   // Each also needs its row in `sm3-compiler.ts`.
   // Compilers that no longer support Istanbul cannot be added, because chains do not support PUSH0 and BASEFEE.
-  { version: '0.8.39', packageName: 'solc-latest', evmVersion: 'istanbul' },
+  {
+    version: '0.8.39',
+    packageName: 'solc-latest',
+    evmVersion: 'istanbul',
+    ethereumVersion: 'osaka',
+  },
   { version: '0.6.10', packageName: 'solc-0.6', evmVersion: 'istanbul' },
   { version: '0.5.2', packageName: 'solc-0.5', evmVersion: 'byzantium' },
   { version: '0.4.25', packageName: 'solc-0.4', evmVersion: 'byzantium' },

@@ -23,5 +23,6 @@ export {
 } from './errors.ts'
 export { linkCode } from './libraries.ts'
 export { compilerFile } from './run-compiler.ts'
-export { INCLUDED_FOLDER, includedSources, sourceReader } from './source-reader.ts'
+export { INCLUDED_FOLDER, includedSources, sourceReader, sourcesOfFile } from './source-reader.ts'
 export { collectSources } from './sources.ts'
+export { type ArtifactsInit, writeArtifacts, type WrittenArtifact } from './write-artifacts.ts'

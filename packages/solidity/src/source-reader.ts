@@ -3,9 +3,10 @@
  * @module
  */
 import { readdir, readFile } from 'node:fs/promises'
-import { basename, dirname, join, resolve, sep } from 'node:path'
+import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { textOfFile } from '@bcos-ts/common'
-import type { ReadSource, SourceFile } from './sources.ts'
+import type { CompileRequest } from './compile-steps.ts'
+import { collectSources, type ReadSource, type SourceFile } from './sources.ts'
 
 /** Folder of the included contracts, which sources can import without having them. */
 export const INCLUDED_FOLDER: string = join(import.meta.dirname, '..', 'contracts')
@@ -39,6 +40,28 @@ export function sourceReader(
       if (source !== undefined) return source
     }
     return undefined
+  }
+}
+
+/**
+ * The sources of a file, with all imports. Their names are relative to `folder`, or to a folder above it if imports require
+ * that. Both paths are absolute. Throws the errors of `collectSources`.
+ */
+export async function sourcesOfFile(
+  file: string,
+  folder: string,
+  included?: readonly string[],
+): Promise<Pick<CompileRequest, 'main' | 'sources'>> {
+  const isInside = file.startsWith(folder.endsWith(sep) ? folder : folder + sep)
+  let root = isInside ? folder : dirname(file)
+  for (;;) {
+    const main = relative(root, file).split(sep).join('/')
+    const read = sourceReader(root, [folder, dirname(file)], included)
+    const { sources, outside } = await collectSources(main, read)
+    if (outside === undefined) return { main, sources }
+    const above = resolve(root, ...Array.from({ length: outside.levels }, () => '..'))
+    if (above === root) throw outside.error
+    root = above
   }
 }
 

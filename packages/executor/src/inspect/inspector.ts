@@ -1,12 +1,11 @@
 import { isBcosError } from '@bcos-ts/common'
+import { NATIVE_CODE } from '@bcos-ts/protocol/ethereum'
 import type { BlockStore, Simulation, StateInspector } from '@bcos-ts/protocol/ports'
 import { NoHistoryError } from '../errors.ts'
 import type { SeenHeader, World } from '../world.ts'
 import { inspect, type Inspection, type InspectionResult } from './inspect.ts'
 import { type InspectionSource, worldsAfter } from './source.ts'
 
-/** Tools take an address without code for an account. This byte is the instruction INVALID. */
-const NATIVE_CODE = Uint8Array.of(0xfe)
 /** Reading an account executes nothing. */
 const NO_HEADER: SeenHeader = { number: 0, timestamp: 0n, gasLimit: 0n }
 

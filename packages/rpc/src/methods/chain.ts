@@ -4,6 +4,7 @@
  */
 import { to0x } from '@bcos-ts/common'
 import { type Block, sortNodeIds } from '@bcos-ts/protocol'
+import { ETHEREUM_CHAIN_ID_KEY, GAS_PRICE_KEY } from '@bcos-ts/protocol/ethereum'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 import { RpcError } from '../errors.ts'
 import { memberGroupOf, method, type Method } from '../method.ts'
@@ -19,6 +20,8 @@ const READABLE_CONFIG: ReadonlySet<string> = new Set([
   'rpbft_epoch_block_num',
   'consensus_timeout',
   'enable_charge_mgr',
+  ETHEREUM_CHAIN_ID_KEY,
+  GAS_PRICE_KEY,
 ])
 
 /** The number of a block that exists, or `RPC_BLOCK_NUMBER_NOT_FOUND`. */

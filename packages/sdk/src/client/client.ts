@@ -35,7 +35,7 @@ import {
   type EventWatchOptions,
   type LogsListener,
 } from '../subscriptions/event-watch.ts'
-import type { WatchedLogs } from '../subscriptions/log-filter.ts'
+import { type WatchedLogs, withFullTopics } from '../subscriptions/log-filter.ts'
 import type { Subscription } from '../subscriptions/subscription.ts'
 import type { Transport } from '../transport.ts'
 import { verifiedTransport } from '../verify/verified-transport.ts'
@@ -45,6 +45,7 @@ import { reasonOf } from './failure.ts'
 import { GroupQueries } from './group-queries.ts'
 import { HeightTracker } from './height.ts'
 import { address0x } from './hex.ts'
+import { newerCodeAdvice, unknownInstruction } from './newer-code.ts'
 import { NodeApi } from './node-api.ts'
 import { type SubmitOptions, Submitter } from './submitter.ts'
 
@@ -265,7 +266,13 @@ export class Client extends GroupQueries {
   /** The receipt of a success. Throws `SDK_TRANSACTION_FAILED` with the message of the contract. */
   async requireSuccess(receipt: TransactionReceipt, abi?: AnyAbi): Promise<TransactionReceipt> {
     if (receipt.status === 0) return receipt
-    throw new TransactionFailedError(receipt, reasonOf(receipt, await this.suite(), abi))
+    const reason = reasonOf(receipt, await this.suite(), abi)
+    const instruction = unknownInstruction(receipt)
+    // The failure of the transaction matters more than that of this request.
+    const isOlder =
+      instruction !== undefined && (await this.getEthereumChainId().catch(() => 0)) === undefined
+    const advice = isOlder && { advice: newerCodeAdvice(instruction) }
+    throw new TransactionFailedError(receipt, { ...reason, ...advice })
   }
 
   /**
@@ -310,7 +317,8 @@ export class Client extends GroupQueries {
     onLogs: LogsListener,
     options: EventWatchOptions = {},
   ): Subscription {
-    return this.#keep((parts) => new EventWatch({ ...parts, logs, onLogs }, options))
+    const padded = withFullTopics(logs)
+    return this.#keep((parts) => new EventWatch({ ...parts, logs: padded, onLogs }, options))
   }
 
   /** Subscriptions end with the client. */

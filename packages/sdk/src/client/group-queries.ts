@@ -2,7 +2,9 @@
  * Requests about a group (protocol/json-rpc). Methods have the names of JSON-RPC.
  * @module
  */
+import { isBcosError } from '@bcos-ts/common'
 import type { Address } from '@bcos-ts/protocol'
+import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/ethereum'
 import {
   type BlockHeaderView,
   type BlockView,
@@ -107,6 +109,17 @@ export class GroupQueries {
   /** The stored value; empty when it was never set. */
   async getSystemConfigByKey(key: string): Promise<string> {
     return this.#ask('getSystemConfigByKey', readText, key)
+  }
+
+  /** The chain id of Ethereum's transactions; `undefined` for a group without the extension `ethereum`. */
+  async getEthereumChainId(): Promise<number | undefined> {
+    try {
+      return Number(await this.getSystemConfigByKey(ETHEREUM_CHAIN_ID_KEY)) || undefined
+    } catch (error) {
+      // C++ nodes and older releases refuse the key.
+      if (isBcosError(error, 'SDK_RPC_ERROR')) return undefined
+      throw error
+    }
   }
 
   async getTotalTransactionCount(): Promise<TransactionCount> {

@@ -3,6 +3,7 @@
  * that the codec supports.
  * @module
  */
+import { InvalidAbiError } from '@bcos-ts/protocol'
 import type { AbiItem, AbiParameter, AbiValue, DecodedAbiValue } from '@bcos-ts/protocol/abi'
 
 /** An error declared by a contract, since Solidity 0.8. */
@@ -20,6 +21,12 @@ export type AnyAbi = readonly (AbiItem | AbiErrorItem)[]
 
 /** The entries of an ABI other than errors. */
 export function itemsOf(abi: AnyAbi): readonly AbiItem[] {
+  const [first]: readonly unknown[] = Array.isArray(abi) ? abi : ['']
+  if (typeof first === 'string') {
+    const reason =
+      'an ABI is a list of objects, such as "abi" of an artifact; convert lines of text with parseAbi of viem'
+    throw new InvalidAbiError('file', reason)
+  }
   return abi.filter((item): item is AbiItem => item.type !== 'error')
 }
 
@@ -86,6 +93,47 @@ export type FunctionResults<TAbi extends AnyAbi, TName extends string> =
   IsWide<TAbi> extends true
     ? readonly DecodedAbiValue[]
     : ResultsOf<OutputsOf<FunctionNamed<TAbi, TName>>>
+
+/** The result of a function: nothing, its only value, or the list of its values. Lists and structs have names. */
+export type FunctionResult<TAbi extends AnyAbi, TName extends string> =
+  IsWide<TAbi> extends true
+    ? DecodedAbiValue | undefined
+    : OnlyResult<OutputsOf<FunctionNamed<TAbi, TName>>>
+
+type OnlyResult<T extends readonly AbiParameter[]> = T extends readonly []
+  ? undefined
+  : T extends readonly [infer TOnly extends AbiParameter]
+    ? NamedOf<TOnly>
+    : NamedList<T>
+
+type NamedList<T extends readonly AbiParameter[]> = {
+  readonly [TIndex in keyof T]: NamedOf<T[TIndex]>
+} & {
+  readonly [TPart in T[number] as Exclude<TPart['name'], '' | keyof unknown[]>]: NamedOf<TPart>
+}
+type NamedOf<T extends AbiParameter> = NamedOfType<T['type'], ComponentsOf<T>>
+type NamedOfType<
+  TType extends string,
+  TParts extends readonly AbiParameter[],
+> = TType extends `tuple[${string}]${infer TDimensions}`
+  ? readonly NamedOfType<`tuple${TDimensions}`, TParts>[]
+  : TType extends 'tuple'
+    ? NamedList<TParts>
+    : ResultOfType<TType, TParts>
+
+/** Conditions on the indexed values of an event, by name: a value, a list of alternatives, or `null` for any. */
+export type EventFilter<TAbi extends AnyAbi, TName extends string> =
+  IsWide<TAbi> extends true
+    ? Readonly<Record<string, AbiArgument | null | undefined>>
+    : Conditions<InputsOf<Extract<EventsOf<TAbi>, { readonly name: TName }>>>
+
+type Conditions<T extends readonly AbiParameter[]> = {
+  readonly [TPart in Extract<T[number], { readonly indexed: true }> as TPart['name']]?:
+    | ArgumentOf<TPart>
+    | readonly ArgumentOf<TPart>[]
+    | null
+    | undefined
+}
 
 /** Arguments of the constructor. */
 export type ConstructorArguments<TAbi extends AnyAbi> =

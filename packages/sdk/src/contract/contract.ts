@@ -1,15 +1,18 @@
-import { bareHex, concatBytes, fromHex, to0x, utf8 } from '@bcos-ts/common'
-import type { Address, CryptoSuite } from '@bcos-ts/protocol'
+import { bareHex, concatBytes, fromHex, isBcosError } from '@bcos-ts/common'
+import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import { type Address, type CryptoSuite, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import {
   type AbiItem,
+  type DecodedAbiValue,
+  type DecodedEvent,
   decodeEvent,
   decodeResult,
-  encodeAbi,
-  encodeCall,
+  selectorOf,
   signatureOf,
 } from '@bcos-ts/protocol/abi'
 import type { SigningAccount } from '../account.ts'
 import type { Client } from '../client/client.ts'
+import { InvalidArtifactError, NoAccountError } from '../errors.ts'
 import type { ReceiptLog, TransactionReceipt } from '../receipt.ts'
 import type { EventLog, WatchedLogs } from '../subscriptions/log-filter.ts'
 import type { Subscription, WatchOptions } from '../subscriptions/subscription.ts'
@@ -19,16 +22,20 @@ import {
   type AnyAbi,
   type ConstructorArguments,
   type EventArguments,
+  type EventFilter,
   type EventName,
   type FunctionArguments,
   type FunctionName,
+  type FunctionResult,
   type FunctionResults,
   itemsOf,
 } from './abi-types.ts'
+import { type Artifact, artifactCode } from './artifact.ts'
 import { type ContractError, decodeContractError } from './contract-error.ts'
 import { type DecodedInput, decodeInput } from './decode-input.ts'
+import { topicsOf } from './event-filter.ts'
 import { eventNamed, functionNamed } from './find-item.ts'
-import { toAbiValues } from './values.ts'
+import { encodeArguments, nameStructs, withNames } from './values.ts'
 
 /** What a contract needs besides its address. `account` signs its transactions and is the caller of its calls. */
 export interface ContractInit<TAbi extends AnyAbi = Abi> {
@@ -70,33 +77,78 @@ export interface ContractEventsOptions extends WatchOptions, Pick<WatchedLogs, '
   readonly topics?: readonly (string | readonly string[] | null)[]
 }
 
+/** Narrows events by the names of their indexed values. */
+export interface EventArgumentsOption<TAbi extends AnyAbi, TName extends string> {
+  readonly args?: EventFilter<TAbi, TName>
+}
+
+/** Narrows a search for past events. */
+export interface PastEventsOptions<TAbi extends AnyAbi, TName extends string>
+  extends EventArgumentsOption<TAbi, TName>, Pick<ContractEventsOptions, 'topics'> {
+  /** First block. @default 0 */
+  readonly from?: number
+  /** Last block. @default the latest */
+  readonly to?: number
+}
+
+/** The same as {@link ContractInit}. Without an account, calls come from the zero address, and nothing can be sent. */
+export interface ReadingContractInit<TAbi extends AnyAbi = Abi> extends Omit<
+  ContractInit<TAbi>,
+  'account'
+> {
+  readonly account?: SigningAccount | undefined
+}
+
 /** A deployed contract. With an ABI declared `as const`, the compiler checks names, arguments and results. */
 export class Contract<const TAbi extends AnyAbi = Abi> {
-  /** 40 digits without `0x`. */
+  /** 40 digits without `0x`. To compare it with a result, use `addressOf(contract)`. */
   readonly address: Address
-  readonly #init: ContractInit<TAbi>
+  readonly #init: ReadingContractInit<TAbi>
+  /** Without an account both are tried, because the methods that decode cannot wait for the node. */
+  readonly #suites: readonly CryptoSuite[]
 
-  constructor(address: Address, init: ContractInit<TAbi>) {
+  constructor(address: Address, init: ReadingContractInit<TAbi>)
+  constructor(address: Address, init: ContractInit<TAbi>)
+  constructor(address: Address, init: ReadingContractInit<TAbi>) {
     this.address = bareHex(address)
     this.#init = init
+    this.#suites = init.account === undefined ? [standardSuite, guomiSuite] : [init.account.suite]
   }
 
   /**
+   * Deploys an artifact of `bcos-ts compile`, Hardhat or Foundry, with the arguments of the constructor. Throws
+   * `SDK_INVALID_ARTIFACT` and the errors of `Client.send`.
+   */
+  static deploy<const TAbi extends AnyAbi>(
+    init: Omit<ContractInit, 'abi'>,
+    artifact: Artifact<TAbi>,
+    args?: ConstructorArguments<TAbi>,
+  ): Promise<Contract<TAbi>>
+  /**
    * Deploys byte code, as bytes or hex text, with the arguments of the constructor. Throws the errors of `Client.send`.
    */
-  static async deploy<const TAbi extends AnyAbi>(
+  static deploy<const TAbi extends AnyAbi>(
     init: ContractInit<TAbi>,
     code: Uint8Array | string,
     args?: ConstructorArguments<TAbi>,
-  ): Promise<Contract<TAbi>> {
-    const constructor = itemsOf(init.abi).find(({ type }) => type === 'constructor')
-    const inputs = constructor?.inputs ?? []
+  ): Promise<Contract<TAbi>>
+  static async deploy(
+    init: Omit<ContractInit, 'abi'> & { readonly abi?: AnyAbi },
+    given: Artifact<AnyAbi> | Uint8Array | string,
+    args?: unknown,
+  ): Promise<Contract<AnyAbi>> {
+    const { client, account } = init
+    if (account === undefined) throw new NoAccountError('deploy')
+    const isArtifact = typeof given === 'object' && 'abi' in given
+    const abi = init.abi ?? (isArtifact ? given.abi : [])
+    const code = isArtifact ? deployableCode(given, account.suite) : given
+    const constructor = itemsOf(abi).find(({ type }) => type === 'constructor')
     const data = concatBytes(
       typeof code === 'string' ? fromHex(code) : code,
-      encodeAbi(inputs, toAbiValues(inputs, listOf(args))),
+      encodeArguments(constructor ?? { type: 'constructor' }, listOf(args)),
     )
-    const receipt = await init.client.send(init.account, { data }, init.abi)
-    return new Contract(receipt.contractAddress, init)
+    const receipt = await client.send(account, { data }, abi)
+    return new Contract(receipt.contractAddress, { client, account, abi })
   }
 
   /** The same contract for another account. */
@@ -112,12 +164,13 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     name: TName,
     ...args: FunctionArguments<TAbi, TName>
   ): Promise<ContractResult<TAbi, TName>> {
-    const { client, account, abi } = this.#init
-    const { item, data } = this.#encode(name, listOf(args))
+    const { client, abi } = this.#init
+    const account = this.#accountFor(name)
+    const { item, data } = this.#encode(name, listOf(args), account.suite)
     const receipt = await client.send(account, { to: this.address, data }, abi)
     return {
       receipt,
-      values: resultsOf<FunctionResults<TAbi, TName>>(decodeResult(item, receipt.output)),
+      values: resultsOf<FunctionResults<TAbi, TName>>(this.#results(item, receipt.output)),
       events: this.decodeEvents(receipt.logs),
     }
   }
@@ -127,9 +180,9 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     name: TName,
     ...args: FunctionArguments<TAbi, TName>
   ): Promise<TransactionReceipt> {
-    const { client, account } = this.#init
-    const { data } = this.#encode(name, listOf(args))
-    return client.transact(account, { to: this.address, data })
+    const account = this.#accountFor(name)
+    const { data } = this.#encode(name, listOf(args), account.suite)
+    return this.#init.client.transact(account, { to: this.address, data })
   }
 
   /**
@@ -140,20 +193,26 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     name: TName,
     ...args: FunctionArguments<TAbi, TName>
   ): Promise<FunctionResults<TAbi, TName>> {
-    const { client, account, abi } = this.#init
-    const { item, data } = this.#encode(name, listOf(args))
-    const output = await client.read(account.address, this.address, data, abi)
-    return resultsOf<FunctionResults<TAbi, TName>>(decodeResult(item, output))
+    return resultsOf<FunctionResults<TAbi, TName>>(await this.#call(name, listOf(args)))
+  }
+
+  /** The same as {@link call}, but a single result is not in a list, and the types of structs have their names. */
+  async read<TName extends FunctionName<TAbi>>(
+    name: TName,
+    ...args: FunctionArguments<TAbi, TName>
+  ): Promise<FunctionResult<TAbi, TName>> {
+    const values = await this.#call(name, listOf(args))
+    return resultsOf<FunctionResult<TAbi, TName>>(values.length > 1 ? values : values[0])
   }
 
   /** Decodes the input of a transaction to this contract; `undefined` for an unknown function. */
   decodeInput(input: Uint8Array): DecodedInput | undefined {
-    return decodeInput(this.#init.abi, input, this.#init.account.suite)
+    return this.#withSuite((suite) => decodeInput(this.#init.abi, input, suite))
   }
 
   /** Decodes the error in the output of a receipt; `undefined` when there is none. */
   decodeError(output: Uint8Array): ContractError | undefined {
-    return decodeContractError(this.#init.abi, output, this.#init.account.suite)
+    return this.#withSuite((suite) => decodeContractError(this.#init.abi, output, suite))
   }
 
   /** Decodes the events of the ABI in a list of logs. */
@@ -161,18 +220,29 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     return logs.flatMap((log) => this.#decode<EventName<TAbi>>(log) ?? [])
   }
 
+  /** The same, narrowed by the names of indexed values: `{ args: { to: account.address } }`. */
+  events<TName extends EventName<TAbi>>(
+    name: TName,
+    listener: (event: WatchedEvent<TAbi, TName>) => void | Promise<void>,
+    options: ContractEventsOptions & EventArgumentsOption<TAbi, TName>,
+  ): Subscription
   /** Reports every event of one type of this contract once, in order. Waits for the promise of a listener. */
   events<TName extends EventName<TAbi>>(
     name: TName,
     listener: (event: WatchedEvent<TAbi, TName>) => void | Promise<void>,
-    { topics = [], from, to, onError }: ContractEventsOptions = {},
+    { topics, from, to, onError }?: ContractEventsOptions,
+  ): Subscription
+  events<TName extends EventName<TAbi>>(
+    name: TName,
+    listener: (event: WatchedEvent<TAbi, TName>) => void | Promise<void>,
+    options: ContractEventsOptions & EventArgumentsOption<TAbi, TName> = {},
   ): Subscription {
-    const { abi, account, client } = this.#init
-    const first = topicOf(eventNamed(abi, name), account.suite)
+    const { abi, client } = this.#init
+    const { from, to, onError } = options
     return client.watchEvents(
       {
         addresses: [this.address],
-        topics: [first, ...topics],
+        topics: topicsOf(eventNamed(abi, name), options, this.#suites),
         ...(from !== undefined && { from }),
         ...(to !== undefined && { to }),
       },
@@ -186,16 +256,73 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     )
   }
 
-  #encode(name: string, args: readonly AbiArgument[]): { item: AbiItem; data: Uint8Array } {
-    const { abi, account } = this.#init
-    const item = functionNamed(abi, name, args.length)
-    return { item, data: encodeCall(item, toAbiValues(item.inputs ?? [], args), account.suite) }
+  /** The events of one type in existing blocks, in order. Over HTTP it reads the receipts of each block in the range. */
+  async pastEvents<TName extends EventName<TAbi>>(
+    name: TName,
+    options: PastEventsOptions<TAbi, TName> = {},
+  ): Promise<WatchedEvent<TAbi, TName>[]> {
+    const { client } = this.#init
+    const { from = 0 } = options
+    const to = Math.min(options.to ?? Infinity, await client.getBlockNumber())
+    const found: WatchedEvent<TAbi, TName>[] = []
+    if (from > to) return found
+    let failure: Error | undefined
+    const onError = (error: Error): void => {
+      failure ??= error
+      search.stop()
+    }
+    const search = this.events(name, (one) => void found.push(one), {
+      ...options,
+      from,
+      to,
+      onError,
+    })
+    await search.ended
+    if (failure !== undefined) throw failure
+    // A closed client ends the search early, and refuses this request.
+    await client.getBlockNumber()
+    return found
+  }
+
+  #accountFor(name: string): SigningAccount {
+    const { account } = this.#init
+    if (account === undefined) throw new NoAccountError(name)
+    return account
+  }
+
+  async #call(name: string, args: readonly AbiArgument[]): Promise<readonly DecodedAbiValue[]> {
+    const { client, account, abi } = this.#init
+    const { item, data } = this.#encode(name, args, account?.suite ?? (await client.suite()))
+    const from = account?.address ?? ZERO_ADDRESS
+    return this.#results(item, await client.read(from, this.address, data, abi))
+  }
+
+  #encode(name: string, args: readonly AbiArgument[], suite: CryptoSuite) {
+    const item = functionNamed(this.#init.abi, name, args.length)
+    const data = concatBytes(selectorOf(signatureOf(item), suite), encodeArguments(item, args))
+    return { item, data }
+  }
+
+  #results(item: AbiItem, output: Uint8Array): readonly DecodedAbiValue[] {
+    try {
+      return withNames(item.outputs ?? [], decodeResult(item, output))
+    } catch (error) {
+      if (!isBcosError(error, 'PROTOCOL_INVALID_ABI')) throw error
+      const doubt = `is the contract of this ABI at 0x${this.address}?`
+      error.message = `the result of ${signatureOf(item)}: ${error.message}; ${doubt}`
+      throw error
+    }
+  }
+
+  #withSuite<T>(decode: (suite: CryptoSuite) => T | undefined): T | undefined {
+    return this.#suites.reduce<T | undefined>((found, suite) => found ?? decode(suite), undefined)
   }
 
   #decode<TName extends string>(log: ReceiptLog): ContractEvent<TAbi, TName> | undefined {
-    const { abi, account } = this.#init
-    const event = decodeEvent(itemsOf(abi), log, account.suite)
+    const items = itemsOf(this.#init.abi)
+    const event = this.#withSuite((suite) => decodeEvent(items, log, suite))
     if (event === undefined) return undefined
+    nameEventStructs(items, event)
     const args = Object.fromEntries(
       event.values.map(({ name, value }, index) => [name || String(index), value]),
     )
@@ -203,9 +330,23 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
   }
 }
 
-/** The first topic of an event. */
-function topicOf(item: AbiItem, suite: CryptoSuite): string {
-  return to0x(suite.hash(utf8(signatureOf(item))))
+/** Among overloaded events, that with the same names of arguments is taken. */
+function nameEventStructs(items: readonly AbiItem[], { name, values }: DecodedEvent): void {
+  const item = items.find(
+    (one) => one.type === 'event' && one.name === name && namesOf(one.inputs) === namesOf(values),
+  )
+  for (const [index, input] of item?.inputs?.entries() ?? [])
+    nameStructs(input, values[index]?.value)
+}
+
+const namesOf = (list: readonly { readonly name: string }[] = []): string =>
+  list.map((one) => one.name).join()
+
+function deployableCode(artifact: Artifact<AnyAbi>, { name }: CryptoSuite): Uint8Array {
+  const code = artifactCode(artifact, { suite: name })
+  if (code.length > 0) return code
+  const reason = 'it has functions without a body and cannot be deployed'
+  throw new InvalidArtifactError(artifact.contractName ?? 'the artifact', reason)
 }
 
 function listOf(args: unknown): readonly AbiArgument[] {

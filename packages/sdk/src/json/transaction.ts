@@ -17,6 +17,8 @@ export interface PendingTransaction {
   readonly extraData: Uint8Array
   /** r, s, v (65 bytes) or r, s, public key (128 bytes). */
   readonly signature: Uint8Array
+  /** Only of an Ethereum transaction: its signed bytes. Its `blockLimit` and `groupId` are 0. */
+  readonly raw?: Uint8Array
 }
 
 /** A transaction in a block. */
@@ -55,6 +57,7 @@ function fieldsOf(json: JsonReader): PendingTransaction {
     groupId: json.bigint('groupId'),
     extraData: json.bytes('extraData'),
     signature: json.has('signature') ? json.object('signature').bytes('signature') : NO_BYTES,
+    ...(json.has('raw') && { raw: json.bytes('raw') }),
   }
 }
 

@@ -51,6 +51,16 @@ export function patternOf({ addresses = [], topics = [] }: LogFilter): LogPatter
   }
 }
 
+/** Fills short topics with zeros on the left, as logs have addresses and numbers. */
+export function withFullTopics(logs: WatchedLogs): WatchedLogs {
+  const topics = logs.topics?.map((one) =>
+    one === null ? null : typeof one === 'string' ? fullTopic(one) : one.map(fullTopic),
+  )
+  return topics === undefined ? logs : { ...logs, topics }
+}
+
+const fullTopic = (topic: string): string => `0x${bareHex(topic).padStart(64, '0')}`
+
 function alternatives(topic: string | readonly string[] | null): readonly string[] {
   if (topic === null) return []
   return typeof topic === 'string' ? [topic] : topic

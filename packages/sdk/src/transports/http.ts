@@ -27,6 +27,7 @@ export interface HttpTransportInit {
 
 const TIMEOUT_MS_DEFAULT = 10_000
 const TOO_LONG = 413
+const NO_URL = 'the address of a node looks like http://127.0.0.1:8545'
 const REFUSED_PORT =
   'browsers and Node.js refuse this port: set another rpc.jsonrpc_listen_port in the config.ini of the node'
 /** Errors after which the node cannot have received the request. */
@@ -41,10 +42,12 @@ const UNSENT: ReadonlySet<unknown> = new Set([
 
 /** JSON-RPC over HTTP. Nodes cannot push, so blocks and events are requested. */
 export function httpTransport({
-  url,
+  url: given,
   timeoutMs = TIMEOUT_MS_DEFAULT,
   token,
 }: HttpTransportInit): Transport {
+  // Other text without a scheme may be a path of the page in a browser.
+  const url = /^(?:[\w.-]+|\[[\da-f:]+\]):\d+(?:\/|$)/i.test(given) ? `http://${given}` : given
   const headers = {
     'Content-Type': 'application/json',
     ...(token !== undefined && { Authorization: `Bearer ${token}` }),
@@ -71,6 +74,7 @@ export function httpTransport({
       throw new NoConnectionError(url, reason.text, {
         wasSent,
         cause: error,
+        ...(/invalid url|unknown scheme/i.test(reason.text) && { advice: NO_URL }),
         ...(reason.text === 'bad port' && { advice: REFUSED_PORT }),
       })
     }

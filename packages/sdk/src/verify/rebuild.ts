@@ -1,4 +1,4 @@
-import { bareHex, fromHex } from '@bcos-ts/common'
+import { bareHex, equalBytes, fromHex } from '@bcos-ts/common'
 /**
  * The chain's own data from answers of a node, so that their hashes can be computed.
  * @module
@@ -11,6 +11,7 @@ import {
   type Transaction,
   ZERO_ADDRESS,
 } from '@bcos-ts/protocol'
+import { EthereumTransaction } from '@bcos-ts/protocol/ethereum'
 import type { BlockHeaderView } from '../json/block.ts'
 import type { PendingTransaction } from '../json/transaction.ts'
 
@@ -39,6 +40,11 @@ export function transactionOf(
   hash: string,
   suite: CryptoSuite,
 ): Transaction | undefined {
+  if (view.raw !== undefined) {
+    const transaction = new EthereumTransaction(view.raw, suite)
+    const isSame = transaction.hashText === bareHex(hash) && isShownBy(view, transaction)
+    return isSame ? transaction : undefined
+  }
   const to = bareHex(view.to)
   // JSON has the zero address for a creation.
   const receivers = to === ZERO_ADDRESS ? [undefined, to] : [to]
@@ -48,4 +54,17 @@ export function transactionOf(
       return decodeTransaction(encodeSigned(fields, view.signature), suite)
     })
     .find((transaction) => transaction.hashText === hash.replace(/^0x/, ''))
+}
+
+const NUMBERS = ['nonce', 'blockLimit', 'gas', 'gasPrice', 'value', 'chainId', 'groupId'] as const
+
+/** The hash covers only the signed bytes, so every other field of the answer is compared with them. */
+function isShownBy(view: PendingTransaction, transaction: Transaction): boolean {
+  return (
+    NUMBERS.every((name) => view[name] === transaction[name]) &&
+    bareHex(view.to) === (transaction.to ?? ZERO_ADDRESS) &&
+    equalBytes(view.input, transaction.data) &&
+    equalBytes(view.extraData, transaction.extraData) &&
+    equalBytes(view.signature, transaction.signature)
+  )
 }

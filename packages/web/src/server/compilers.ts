@@ -70,10 +70,15 @@ export class ServerCompiler {
 
 /** `undefined` for anything else than sources with the name of the main one. */
 function requestOf(body: string | undefined): CompileRequest | undefined {
-  const { main, sources, suite } = membersOf(body)
+  const { main, sources, suite, hasEthereum } = membersOf(body)
   if (typeof main !== 'string' || typeof sources !== 'object' || sources === null) return undefined
   const texts = Object.entries(sources).filter(
     (one): one is [string, string] => typeof one[1] === 'string',
   )
-  return { main, sources: new Map(texts), suite: suite === 'guomi' ? 'guomi' : 'standard' }
+  return {
+    main,
+    sources: new Map(texts),
+    suite: suite === 'guomi' ? 'guomi' : 'standard',
+    hasEthereum: hasEthereum === true,
+  }
 }

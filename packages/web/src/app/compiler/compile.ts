@@ -43,8 +43,8 @@ interface ServerAnswer extends Omit<Compiled, 'code'> {
   readonly reason?: string
 }
 
-async function compileOnServer({ main, sources, suite }: CompileRequest): Promise<Compiled> {
-  const { body } = await askServer('compile', { main, sources: Object.fromEntries(sources), suite })
+async function compileOnServer({ sources, ...request }: CompileRequest): Promise<Compiled> {
+  const { body } = await askServer('compile', { ...request, sources: Object.fromEntries(sources) })
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the server of this page answers
   const { reason, errors = [], abi, code, ...others } = body as ServerAnswer
   if (reason !== undefined) throw new Error(reason)

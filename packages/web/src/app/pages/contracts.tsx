@@ -74,7 +74,7 @@ function SourcePanel({
   readonly onCompiled: (compiled: Compiled | undefined) => void
 }) {
   const t = useText()
-  const { suite } = useChain()
+  const { suite, client } = useChain()
   const [files, setFiles] = useState(storedSources)
   const [name, setName] = useState(() => [...storedSources().keys()][0] ?? '')
   const [step, setStep] = useState<Step>({ isBusy: false, problem: '' })
@@ -86,7 +86,8 @@ function SourcePanel({
     setStep({ isBusy: true, problem: '' })
     onCompiled(undefined)
     try {
-      onCompiled(await compileFile(name, files, suite.name))
+      const hasEthereum = (await client.getEthereumChainId()) !== undefined
+      onCompiled(await compileFile(name, files, { suite: suite.name, hasEthereum }))
       setStep({ isBusy: false, problem: '' })
     } catch (error) {
       setStep({ isBusy: false, problem: messageOf(error) })
@@ -114,7 +115,7 @@ function SourcePanel({
 async function compileFile(
   main: string,
   files: ReadonlyMap<string, string>,
-  suite: 'standard' | 'guomi',
+  target: { readonly suite: 'standard' | 'guomi'; readonly hasEthereum: boolean },
 ): Promise<Compiled> {
   const [{ compile, sourcesFor }, { body }] = await Promise.all([
     import('../compiler/compile.ts'),
@@ -123,7 +124,7 @@ async function compileFile(
   const included: Readonly<Record<string, string>> =
     typeof body === 'object' && body !== null ? { ...body } : {}
   const all = new Map([...Object.entries(included), ...files])
-  return compile({ main, sources: sourcesFor(main, all), suite })
+  return compile({ main, sources: sourcesFor(main, all), ...target })
 }
 
 function FilePicker(props: {
