@@ -2,6 +2,7 @@
  * The methods with which tests control blocks, time and state, under the names of Hardhat and anvil.
  * @module
  */
+import { systemRandom, to0x } from '@bcos-ts/common'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import type { AccountOverride } from '@bcos-ts/protocol/ports'
 import {
@@ -33,6 +34,8 @@ export interface Controls {
   readonly ledger: Ledger
   readonly miner: Miner
   readonly impersonated: Set<string>
+  readonly clientVersion: string
+  readonly chainId: number
   /** Called after the chain has gone back. */
   readonly onReturn: () => void
 }
@@ -48,7 +51,12 @@ function atMost(limit: bigint, value: bigint, name: string): bigint {
   return value
 }
 
-function snapshotMethods({ ledger, miner, impersonated, onReturn }: Controls): Methods {
+/** Tools forget their deployments when it changes. */
+const newInstanceId = (): string => to0x(systemRandom.bytes(32))
+
+function snapshotMethods(controls: Controls): Methods {
+  const { ledger, miner, impersonated, onReturn, clientVersion, chainId } = controls
+  let instanceId = newInstanceId()
   const start = ledger.snapshot()
   const snapshots = new Map<bigint, Snapshot>()
   let lastId = 0n
@@ -68,10 +76,19 @@ function snapshotMethods({ ledger, miner, impersonated, onReturn }: Controls): M
       const snapshot = snapshots.get(id)
       return snapshot !== undefined && returnTo(snapshot, id)
     },
+    // Hardhat's signers estimate gas unless a node has this method.
+    metadata: () => ({
+      clientVersion,
+      chainId,
+      instanceId,
+      latestBlockNumber: ledger.chain.height(),
+      latestBlockHash: to0x(ledger.chain.headHash()),
+    }),
     reset: ([options]) => {
       if (Object.keys(optional(readObject, options, 'options') ?? {}).length > 0) {
         throw invalidParams('this chain cannot fork another one: reset it without options')
       }
+      instanceId = newInstanceId()
       impersonated.clear()
       miner.isAutomatic = true
       miner.setInterval(0)

@@ -78,8 +78,17 @@ export async function startDevChain(init: DevChainInit = {}): Promise<DevNode> {
   const miner = new Miner(ledger, (error) => failures.emit(error))
   const impersonated = new Set<string>()
   const onReturn = (): void => rpc.rewind(1, ledger.chain.height())
+  // Hardhat's helpers refuse a node unless this begins with "hardhat" or "anvil".
+  const clientVersion = `anvil-compatible/${node.version.gitBranch.replace(' ', '/')}`
   const own = Object.entries<OwnEthereumMethod>({
-    ...controlMethods({ ledger, miner, impersonated, onReturn }),
+    ...controlMethods({
+      ledger,
+      miner,
+      impersonated,
+      onReturn,
+      clientVersion,
+      chainId: DEV_CHAIN_ID,
+    }),
     ...walletMethods({ suite, keys, miner, impersonated }),
   }).map(([name, run]): [string, OwnEthereumMethod] => [
     name,
@@ -92,8 +101,7 @@ export async function startDevChain(init: DevChainInit = {}): Promise<DevNode> {
     ethereum: {
       hasDebug: true,
       hasTxpool: true,
-      // Hardhat's helpers refuse a node unless this begins with "hardhat" or "anvil".
-      clientVersion: `anvil-compatible/${node.version.gitBranch.replace(' ', '/')}`,
+      clientVersion,
       nextTimestamp: () => 1000n * ledger.time.next,
       methods: Object.fromEntries(own),
     },

@@ -75,10 +75,7 @@ describe('clients without a balance', () => {
         logs: [{ data: word(index + 1) }],
       })
       const { input: data, ...mined } = await client.getTransaction({ hash })
-      const raw = viem.serializeTransaction(
-        { ...mined, data },
-        mined,
-      )
+      const raw = viem.serializeTransaction({ ...mined, data }, mined)
       expect(viem.keccak256(raw)).toBe(hash)
       expect((await ask('getTransactionByHash', 1, hash)).raw).toBe(raw)
       expect(
@@ -239,6 +236,33 @@ describe('calls', () => {
   })
 })
 
+it('old blocks keep the gas price of their time', async () => {
+  const abi = viem.parseAbi([
+    'function grantCommitteeMember(address)',
+    'function setGasPrice(uint256)',
+  ])
+  const govern = (to: string, call: viem.EncodeFunctionDataParameters<typeof abi>) =>
+    store(0, { to: `0x${to.padStart(40, '0')}`, data: viem.encodeFunctionData(call) })
+  await govern('1008', { abi, functionName: 'grantCommitteeMember', args: [first.address] })
+  const hashes = [await store(1)]
+  for (const price of [7n, 9n, 0n]) {
+    await govern('4003', { abi, functionName: 'setGasPrice', args: [price] })
+    expect(BigInt(await ask('eth_gasPrice'))).toBe(price)
+    hashes.push(await store(1, { maxPriorityFeePerGas: '0x1' }))
+  }
+  await ask('evm_revert', await ask('evm_snapshot'))
+  const receipts = await Promise.all(hashes.map((hash) => ask('eth_getTransactionReceipt', hash)))
+  expect(receipts.map(({ effectiveGasPrice }) => Number(effectiveGasPrice))).toEqual([0, 8, 10, 0])
+  const { baseFeePerGas, reward } = await ask('eth_feeHistory', '0x7', 'latest', [50])
+  expect(baseFeePerGas.map(Number)).toEqual([0, 0, 7, 7, 9, 9, 0, 0])
+  expect(reward.flat().map(Number)).toEqual([0, 0, 1, 0, 1, 0, 0])
+  const { blockNumber, gasUsed } = receipts[1]
+  const balanceAt = async (block: number) =>
+    BigInt(await ask('eth_getBalance', first.address, viem.toHex(block)))
+  const paid = (await balanceAt(Number(blockNumber) - 1)) - (await balanceAt(Number(blockNumber)))
+  expect(paid).toBe(8n * BigInt(gasUsed))
+})
+
 describe('tests control', () => {
   it('snapshots of state, blocks, filters, the index of logs and the clock', async () => {
     const [filter, start] = [await ask('eth_newFilter', {}), await time()]
@@ -256,6 +280,15 @@ describe('tests control', () => {
     expect(await time()).toBeLessThan(start + 100_000)
     expect(await ask('eth_getFilterChanges', filter)).toMatchObject([{ data: word(2) }])
     expect(await ask('eth_getLogs', { fromBlock: '0x0' })).toMatchObject([{ blockNumber: '0x2' }])
+  })
+
+  it('a reset, which tools notice', async () => {
+    const { instanceId } = await ask('hardhat_metadata')
+    expect((await ask('hardhat_reset', { forking: {} })).message).toContain('cannot fork')
+    await ask('hardhat_reset')
+    const after = await ask('hardhat_metadata')
+    expect(after).toMatchObject({ chainId: 31_337, latestBlockNumber: 0 })
+    expect(after.instanceId).not.toBe(instanceId)
   })
 
   it('the time of blocks', async () => {

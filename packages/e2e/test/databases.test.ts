@@ -169,6 +169,17 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
         expect(await client.call(account.address, balance.to, balance.data)).toEqual(
           await node.client.call(account.address, balance.to, balance.data),
         )
+        const asked = [
+          ['eth_getLogs', { fromBlock: '0x0' }],
+          ['eth_getBlockByNumber', '0x1', true],
+          ['eth_call', { data: '0x60016000f3' }],
+        ].map(([method, ...params], id) => ({ jsonrpc: '2.0', id, method, params }))
+        const answer = await fetch(`${url}/eth/1`, { method: 'POST', body: JSON.stringify(asked) })
+        expect(await answer.json()).toMatchObject([
+          { result: expect.any(Array) },
+          { result: { number: '0x1' } },
+          { result: '0x00' },
+        ])
         await expect(client.submit(account, balance)).rejects.toThrow(/QueryServer/)
       } finally {
         server.kill()

@@ -15,7 +15,7 @@ import {
 } from '@bcos-ts/node'
 import { type Block, decodeTransaction, signTransaction } from '@bcos-ts/protocol'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
-import type { JsonRpc } from '@bcos-ts/rpc'
+import type { JsonRpc, RpcCaller } from '@bcos-ts/rpc'
 import { LANE_THREAD } from './lane-thread.ts'
 
 export const suites = await createNodeSuites()
@@ -71,8 +71,8 @@ export class ClusterNode {
   }
 
   /** The answer to a text, as a server of the node gives it. */
-  handle(text: string): Promise<string> {
-    return this.#rpc().handle(text, { refusals: 'now' })
+  handle(text: string, more: Partial<RpcCaller> = {}): Promise<string> {
+    return this.#rpc().handle(text, { refusals: 'now', ...more })
   }
 
   heightOf(groupId: number): number {

@@ -40,6 +40,22 @@ describe('a chain for development', () => {
     },
   )
 
+  it.each([false, true])('names the remedy for newer instructions (guomi %s)', async (isGuomi) => {
+    const chain = await startDevNode({ isGuomi })
+    onTestFinished(() => chain.stop())
+    const ask = async (method: string, data: string) => {
+      const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params: [{ data }] })
+      return (await fetch(chain.url, { method: 'POST', body })).text()
+    }
+    for (const method of ['eth_call', 'eth_estimateGas']) {
+      const answer = await ask(method, '0x5f5ff3')
+      expect(answer).toMatch(/PUSH0.*istanbul/)
+      expect(answer.includes('dev --ethereum')).toBe(!isGuomi)
+      expect(await ask(method, '0x605ffe5f')).toContain('"invalid opcode"')
+      expect(await ask(method, '0x60016000f3')).toContain('"result"')
+    }
+  })
+
   it('serves metrics for Prometheus', async () => {
     const chain = await startDevNode()
     await fetch(chain.url, {

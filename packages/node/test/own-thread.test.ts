@@ -1,8 +1,9 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { utf8 } from '@bcos-ts/common'
+import { systemTimers, utf8 } from '@bcos-ts/common'
 import { chainContracts, memoryNodes, type MemoryNodesInit } from '@bcos-ts/node'
+import type { PushTarget } from '@bcos-ts/rpc'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { type Health, healthOf } from '@bcos-ts/telemetry'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -73,6 +74,36 @@ describe('a node with two groups on their own threads', () => {
     await mine(2)
     expect(await node.result('getGroupList')).toEqual([1, 2])
   }, 120_000)
+
+  it("answers Ethereum's methods and subscriptions from the thread of the group", async () => {
+    const pushed: string[] = []
+    const closers: (() => void)[] = []
+    const socket: PushTarget = {
+      isPaused: false,
+      after: (ms, run) => systemTimers.after(ms, run),
+      push: (text) => pushed.push(text),
+      close: (reason) => pushed.push(reason),
+      onClose: (listener) => closers.push(listener),
+    }
+    const ask = async (...calls: readonly (readonly unknown[])[]) => {
+      const batch = calls.map(([method, ...params], id) => ({ jsonrpc: '2.0', id, method, params }))
+      return JSON.parse(await node.handle(JSON.stringify(batch), { path: '/eth/2', socket }))
+    }
+    const [filter, , , call, debug] = await ask(
+      ['eth_newBlockFilter'],
+      ['eth_subscribe', 'newHeads'],
+      ['eth_subscribe', 'newPendingTransactions'],
+      ['eth_call', { data: '0x60006000fd' }],
+      ['debug_traceBlockByNumber', 'latest'],
+    )
+    expect([call.error.code, debug.error.code]).toEqual([3, -32_601])
+    await mine(2)
+    await until('the block and its transaction are pushed', () => pushed.length === 2)
+    for (const close of closers) close()
+    const hash = `0x${node.hashAt(2, node.heightOf(2))}`
+    expect(pushed.join('')).toContain(hash)
+    expect(await ask(['eth_getFilterChanges', filter.result])).toMatchObject([{ result: [hash] }])
+  })
 
   it('answers batches about both groups in order', async () => {
     const ask = (id: number, method: string, ...params: readonly unknown[]) => ({

@@ -129,9 +129,9 @@ export class JsonRpc {
   ): Promise<string> {
     const own = JSON.stringify(all.filter((one) => !isEthereum(one)))
     const first: JsonValue[] = JSON.parse(await this.handle(own, caller))
-    const second: JsonValue[] = JSON.parse(
-      await this.#ethereum.answer(all.filter(isEthereum), caller),
-    )
+    const others = all.filter(isEthereum)
+    const answer = await this.#ethereum.answer(others, caller, JSON.stringify(others))
+    const second: JsonValue[] = JSON.parse(answer)
     return compactJson(all.map((one) => (isEthereum(one) ? second : first).shift() ?? null))
   }
 

@@ -8,6 +8,7 @@ import { encodeAbi } from '@bcos-ts/protocol/abi'
 import {
   BALANCES_ADDRESS,
   ETHEREUM_ACCOUNTS,
+  formerGasPriceKey,
   GAS_PRICE_KEY,
   TOTAL_SUPPLY_KEY,
 } from '@bcos-ts/protocol/ethereum'
@@ -123,6 +124,12 @@ function setMinter(call: NativeFrame, account: Address, isMinter: boolean): numb
 function setGasPrice(call: NativeFrame, price: bigint): number {
   const setting = { key: GAS_PRICE_KEY, value: String(price) }
   return decide(call, setting, () => {
+    // Receipts have no price, so that of old blocks must stay readable.
+    const former = committedConfig(call.tables, GAS_PRICE_KEY)
+    if (former !== undefined) {
+      const kept = { key: formerGasPriceKey(call.blockNumber), value: former.value }
+      writeConfig({ tables: call.tables, blockNumber: former.enableNumber }, kept, undefined)
+    }
     writeConfig(call, setting, undefined)
     emit(call, 'GasPriceChanged(uint256)', [], price)
   })

@@ -17,6 +17,11 @@ export const ETHEREUM_CHAIN_ID_KEY = 'ethereum_chain_id'
 /** Key in `_sys_config_`: the base fee, in wei. Without it, gas is free. */
 export const GAS_PRICE_KEY = 'gas_price'
 
+/** Key in `_sys_config_` that keeps the row of {@link GAS_PRICE_KEY} which the block `enableNumber` has replaced. */
+export function formerGasPriceKey(enableNumber: number): string {
+  return `${GAS_PRICE_KEY}_before_${enableNumber}`
+}
+
 /** Largest chain id; the smallest is 1. */
 export const ETHEREUM_CHAIN_ID_MAX: number = 2 ** 32 - 1
 

@@ -11,6 +11,7 @@ export {
   ETHEREUM_CHAIN_ID_KEY,
   ETHEREUM_CHAIN_ID_MAX,
   type EthereumGenesis,
+  formerGasPriceKey,
   GAS_PRICE_KEY,
   HEARTBEAT_ADDRESS,
   isHeartbeat,

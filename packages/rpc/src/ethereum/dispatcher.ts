@@ -83,8 +83,8 @@ export class EthereumRpc {
     this.#filters.get(groupId)?.rewind(height)
   }
 
-  /** Answers a request or a batch. `text` is its JSON, if the caller has it. */
-  async answer(given: JsonValue, caller: RpcCaller, text?: string): Promise<string> {
+  /** Answers a request or a batch. `text` is its JSON. */
+  async answer(given: JsonValue, caller: RpcCaller, text: string): Promise<string> {
     const startMs = performance.now()
     const requests: readonly JsonValue[] = Array.isArray(given) ? given : [given]
     const join = (answers: readonly string[]) =>
@@ -94,12 +94,12 @@ export class EthereumRpc {
     if (group instanceof RpcError) return refuseAll(group)
     const all = requests.map((one) => this.#open(one, caller, group.id))
     if (all.every((one) => typeof one !== 'string' && !this.#isLocal(one.method))) {
-      const answer = inWorker(group, () => text ?? JSON.stringify(given))
+      const answer = inWorker(group, text)
       if (answer !== undefined) return answer.catch(refuseAll)
     }
     const answer = join(await this.#answerAll(all, group, caller))
     const { metrics } = this.#parts
-    metrics.requestBytes(group.id, text?.length ?? 0)
+    metrics.requestBytes(group.id, text.length)
     metrics.answerBytes(group.id, answer.length)
     metrics.requestSeconds(group.id, (performance.now() - startMs) / 1000)
     return answer
@@ -270,8 +270,8 @@ function idOf(request: JsonValue): JsonValue {
 }
 
 /** `undefined` for a group on this thread. */
-function inWorker(group: GroupService, text: () => string): Promise<string> | undefined {
-  return group.handleInWorker?.(text(), { refusals: 'now', path: `/eth/${group.id}` })
+function inWorker(group: GroupService, text: string): Promise<string> | undefined {
+  return group.handleInWorker?.(text, { refusals: 'now', path: `/eth/${group.id}` })
 }
 
 /** Runs one method on the thread of its group. */
@@ -284,7 +284,7 @@ function builtIn(
   if (run === undefined) throw unavailable(method)
   const { group } = context
   if (group.handleInWorker === undefined) return run(context, params)
-  const text = () => JSON.stringify({ jsonrpc: '2.0', id: 1, method, params })
+  const text = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params })
   return inWorker(group, text)!.then(resultOf)
 }
 

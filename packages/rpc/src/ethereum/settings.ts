@@ -4,7 +4,7 @@
  */
 import { bytesToBigInt } from '@bcos-ts/common'
 import { TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
-import { ETHEREUM_CHAIN_ID_KEY, GAS_PRICE_KEY } from '@bcos-ts/protocol/ethereum'
+import { ETHEREUM_CHAIN_ID_KEY, formerGasPriceKey, GAS_PRICE_KEY } from '@bcos-ts/protocol/ethereum'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 
 const DERIVED_ID_MIN = 2n ** 30n
@@ -28,6 +28,9 @@ export function gasLimitOf(chain: BlockStore): bigint {
 
 /** The base fee of a block; by default of the next one. */
 export function baseFeeOf(chain: BlockStore, number: number = chain.height() + 1): bigint {
-  const setting = chain.systemConfig(GAS_PRICE_KEY)
-  return setting === undefined || number <= setting.enableNumber ? 0n : BigInt(setting.value)
+  let setting = chain.systemConfig(GAS_PRICE_KEY)
+  while (setting !== undefined && number <= setting.enableNumber) {
+    setting = chain.systemConfig(formerGasPriceKey(setting.enableNumber))
+  }
+  return BigInt(setting?.value ?? 0)
 }
