@@ -120,9 +120,9 @@ export function walletMethods(wallet: Wallet): Readonly<Record<string, OwnEthere
     eth_sendRawTransaction: async ([raw], builtIn) => (await send(wallet, raw, builtIn)).hash,
     eth_sendTransaction: async ([request], builtIn) => {
       const { hash, receipt } = await send(wallet, await signed(wallet, request, builtIn), builtIn)
-      // Hardhat's matchers expect the reason here. The transaction stays in its block.
-      if (receipt !== undefined && receipt.status !== 0) throw failureOf(receipt)
-      return hash
+      if (receipt === undefined || receipt.status === 0) return hash
+      // Hardhat's matchers expect an error with data for every failure. The transaction stays in its block.
+      throw Object.assign(failureOf(receipt), { data: to0x(receipt.output) })
     },
   }
 }

@@ -15,7 +15,7 @@ import { prepareTransactions } from '../methods/read-ahead.ts'
 import type { Turns } from '../turns.ts'
 import { blockMethods } from './blocks.ts'
 import type { EthereumOptions, Methods, OwnEthereumMethod, Params } from './context.ts'
-import { invalidParams, refused, RevertedError } from './errors.ts'
+import { invalidParams, refused } from './errors.ts'
 import { feeMethods } from './fees.ts'
 import { type FilterContext, filterMethods, Filters } from './filters.ts'
 import { nodeMethods } from './node.ts'
@@ -246,10 +246,10 @@ export class EthereumRpc {
 
   #errorView(error: unknown): JsonObject {
     const message = messageOf(error)
-    if (error instanceof RevertedError) return { code: error.number, message, data: error.data }
     if (error instanceof RpcError) {
+      const data = 'data' in error && typeof error.data === 'string' ? error.data : undefined
       // Libraries retry after -32005.
-      return { code: error.code === 'RPC_OVER_LIMIT' ? -32_005 : error.number, message }
+      return { code: error.code === 'RPC_OVER_LIMIT' ? -32_005 : error.number, message, data }
     }
     const isKnown = isBcosError(error)
     this.#parts.log.log(isKnown ? 'debug' : 'error', 'Method failed', { reason: message })
@@ -293,8 +293,7 @@ function resultOf(answer: string): JsonValue {
   if (error === undefined) return result
   // The error keeps its number, text and data.
   const { code: number, message, data } = error
-  const base = data === undefined ? refused('') : new RevertedError(data, undefined)
-  throw Object.assign(base, { number, message })
+  throw Object.assign(refused(message), { number, data })
 }
 
 interface WorkerAnswer {

@@ -1,13 +1,9 @@
 import { RpcError } from '../errors.ts'
 
 /** A call has reverted. Clients decode `data`. */
-export class RevertedError extends RpcError {
-  readonly data: string
-
-  constructor(data: string, reason: string | undefined) {
-    super('RPC_ETH_REVERTED', reason === undefined ? '' : `: ${reason}`)
-    this.data = data
-  }
+export function reverted(data: string, reason: string | undefined): RpcError {
+  const error = new RpcError('RPC_ETH_REVERTED', reason === undefined ? '' : `: ${reason}`)
+  return Object.assign(error, { data })
 }
 
 /** Error -32602. */

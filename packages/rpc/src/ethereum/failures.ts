@@ -6,7 +6,7 @@ import { bytesToBigInt, fromUtf8, to0x, toHex } from '@bcos-ts/common'
 import { statusMessage, TransactionStatus as Status } from '@bcos-ts/protocol'
 import type { SimulationResult } from '@bcos-ts/protocol/ports'
 import type { RpcError } from '../errors.ts'
-import { refused, RevertedError } from './errors.ts'
+import { refused, reverted } from './errors.ts'
 
 const TEXTS: Readonly<Record<number, string>> = {
   [Status.outOfGasIntrinsic]: 'intrinsic gas too low',
@@ -34,10 +34,13 @@ function reasonIn(output: Uint8Array): string | undefined {
 /** The error for a failed call or receipt: 3 with the bytes of a revert, otherwise -32000. */
 export function failureOf({ status, output }: Omit<SimulationResult, 'gas'>): RpcError {
   const reason = reasonIn(output)
+  const text = TEXTS[status]
+  // The extension gives a reason also to a transaction that could not start.
+  if (text !== undefined) return refused(reason ?? text)
   if (status === Status.revertInstruction || reason !== undefined) {
-    return new RevertedError(to0x(output), reason)
+    return reverted(to0x(output), reason)
   }
   return refused(
-    TEXTS[status] ?? `execution failed with status ${status} (${statusMessage(status)})`,
+    `execution failed with status ${status} (${statusMessage(status)})`,
   )
 }
