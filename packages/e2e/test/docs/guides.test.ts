@@ -79,6 +79,8 @@ describe.concurrent('guides', () => {
     async (test) => {
       const reader = await Reader.during(test)
       const programs = `${releases}/22/bin:${reader.shell.root}/token/node_modules/.bin`
+      // npm looks for the settings of the machine beside the Node.js that runs it.
+      await reader.type('export npm_config_globalconfig="$(npm config get globalconfig)"')
       await reader.type(`export PATH="${programs}:$PATH" HARDHAT_IGNITION_CONFIRM_DEPLOYMENT=no`)
       await reader.follow(blocksOf(ETHEREUM))
     },
