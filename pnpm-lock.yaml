@@ -852,6 +852,40 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
 
+  packages/evm-ethereumjs:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+      '@ethereumjs/common':
+        specifier: 'catalog:'
+        version: 10.1.3
+      '@ethereumjs/evm':
+        specifier: 'catalog:'
+        version: 10.1.3
+      '@ethereumjs/util':
+        specifier: 'catalog:'
+        version: 10.1.3
+    devDependencies:
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/evm-adapter':
+        specifier: workspace:^
+        version: link:../evm-adapter
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../testing
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.25
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
+
   packages/executor:
     dependencies:
       '@bcos-ts/common':
@@ -972,6 +1006,9 @@ importers:
       '@bcos-ts/evm-adapter':
         specifier: workspace:^
         version: link:../evm-adapter
+      '@bcos-ts/evm-ethereumjs':
+        specifier: workspace:^
+        version: link:../evm-ethereumjs
       '@bcos-ts/executor':
         specifier: workspace:^
         version: link:../executor

@@ -17,6 +17,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   precompiled: ['common', 'protocol'],
   privacy: ['common', 'crypto', 'protocol'],
   'evm-adapter': ['common', 'protocol'],
+  'evm-ethereumjs': ['common', 'protocol'],
   executor: ['common', 'protocol'],
   consensus: ['common', 'protocol'],
   // `testing` is an optional peer, for the deprecated entry `./compliance`.
@@ -50,6 +51,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'precompiled',
     'privacy',
     'evm-adapter',
+    'evm-ethereumjs',
     'executor',
     'consensus',
     'network',

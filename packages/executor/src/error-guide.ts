@@ -30,6 +30,13 @@ const GUIDE = {
     remedy:
       'Add the method, or remove the part from the module of parts. A wrapper of `createInterpreter` passes `ofEthereum` on.',
   },
+  EXECUTOR_ENGINE_NEEDS_EXTENSION: {
+    cause:
+      '`tx_execute.evm=ethereumjs` is set for a group without the extension `ethereum`. That engine does not know the rules of 2.x.',
+    evidence: 'The group does not start. The message names the key.',
+    remedy:
+      'Remove the key from `group.N.ini`. If the group has switched by vote, set it again when this node has the block of the vote.',
+  },
   EXECUTOR_CALL_TOO_LONG: {
     cause:
       'A read-only call took longer than the node lets calls run. They run outside of the consensus thread, so that blocks are not delayed.',

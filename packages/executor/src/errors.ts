@@ -66,6 +66,20 @@ export class OlderPartError extends ExecutorError<
   }
 }
 
+/** The configured engine runs only groups with the extension `ethereum`. */
+export class EngineNeedsExtensionError extends ExecutorError<
+  'EXECUTOR_ENGINE_NEEDS_EXTENSION',
+  { readonly engine: string }
+> {
+  constructor(engine: string) {
+    super(
+      'EXECUTOR_ENGINE_NEEDS_EXTENSION',
+      `tx_execute.evm=${engine} needs a group with the extension ethereum: remove the key from group.N.ini until the group has it`,
+      { details: { engine } },
+    )
+  }
+}
+
 /** A read-only call was cancelled before it had a result. */
 export class CallTooLongError extends ExecutorError<
   'EXECUTOR_CALL_TOO_LONG',

@@ -9,6 +9,7 @@ export { createBlockExecutor, type ExecutorComponents } from './execute-block.ts
 export {
   CallsWaitError,
   CallTooLongError,
+  EngineNeedsExtensionError,
   ExecutorError,
   type ExecutorErrorCode,
   InvalidBlockError,
@@ -25,6 +26,7 @@ export type { Profile } from './parallel/profile.ts'
 export type { WorldComponents, WorldPlace } from './open-world.ts'
 export { intrinsicGas } from './execute-transaction.ts'
 export type { EthereumParameters } from './world.ts'
+export { assertMachine } from './ethereum/open-extension.ts'
 export { leastGas } from './ethereum/least-gas.ts'
 export { executorErrorGuide } from './error-guide.ts'
 export { inspect, type Inspection, type InspectionResult } from './inspect/inspect.ts'

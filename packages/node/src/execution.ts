@@ -5,7 +5,13 @@
 import { equalBytes, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { createInterpreter, type InterpreterInit, tableAccountState } from '@bcos-ts/evm-adapter'
-import { createBlockExecutor, type ParallelInit, type WorldComponents } from '@bcos-ts/executor'
+import { withEthereumjs } from '@bcos-ts/evm-ethereumjs'
+import {
+  assertMachine,
+  createBlockExecutor,
+  type ParallelInit,
+  type WorldComponents,
+} from '@bcos-ts/executor'
 import { createGenesis, openBlockStore, OtherGenesisError } from '@bcos-ts/ledger'
 import {
   DEFAULT_RULES,
@@ -39,6 +45,8 @@ export interface ChainInit {
   readonly ethereum: EthereumContracts
   /** @default `createInterpreter` of `@bcos-ts/evm-adapter` */
   readonly virtualMachine?: ((chain: InterpreterInit) => VirtualMachine) | undefined
+  /** `tx_execute.evm`. @default 'built-in' */
+  readonly evm?: 'built-in' | 'ethereumjs' | undefined
   /** Lanes in addition to the caller's own. Without them, blocks are executed serially. */
   readonly parallel?: ParallelInit | undefined
   /** `tx_execute.enable_parallel=false`, which changes state roots of chains before 2.3. @default false */
@@ -64,7 +72,8 @@ export function worldOf(
     native,
     ethereum,
     virtualMachine = createInterpreter,
-  }: Pick<ChainInit, 'native' | 'ethereum' | 'virtualMachine'>,
+    evm,
+  }: Pick<ChainInit, 'native' | 'ethereum' | 'virtualMachine' | 'evm'>,
 ): Omit<WorldComponents, 'isWithoutPlan'> {
   const { suite, rules } = chain
   const vm = virtualMachine({ ...chain, hash: suite.hash })
@@ -75,7 +84,7 @@ export function worldOf(
     accounts: tableAccountState(suite.hash, rules),
     native,
     ethereum: ethereum.ofChain?.(suite, rules) ?? ethereum,
-    vm,
+    vm: evm === 'ethereumjs' ? withEthereumjs(vm) : vm,
   }
 }
 
@@ -102,6 +111,7 @@ export async function openChain(init: ChainInit): Promise<Chain> {
     ...worldOf({ suite, rules, isFreeStorage }, init),
     isWithoutPlan: init.isWithoutPlan === true && rules.mayExecuteWithoutPlan,
   }
+  assertMachine(world.vm, store, init.evm)
   const parallel = init.parallel && { parallel: init.parallel }
   const executor = createBlockExecutor({ chain: store, openTables, ...world, ...parallel })
   return { store, executor, inspected: { store, executor, world, storage, stateHash: hash } }

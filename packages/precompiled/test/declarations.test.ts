@@ -180,11 +180,11 @@ describe('a chain', () => {
     expect(() => createNativeContracts({ builtIn, extensions })).toThrow(invalid)
   })
 
-  it('refuses a contract that has one selector twice, before its first block', () => {
+  it('refuses a contract that has one selector twice, before its first block', async () => {
     const [greet] = greeter.functions
     const functions = greet === undefined ? [] : [greet, greet]
     const contracts = createNativeContracts({ builtIn: [{ ...greeter, functions }] })
-    const { tables: state } = new World().open()
+    const { tables: state } = (await new World().start()).open()
     const context = { tables: state, parentHash: ZERO_HASH, isFreeStorage: false }
     expect(() => contracts.open({ ...context, suite: standardSuite })).toThrow(invalid)
   })

@@ -4,14 +4,38 @@
  */
 import { SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { ETHEREUM_CHAIN_ID_KEY, GAS_PRICE_KEY } from '@bcos-ts/protocol/ethereum'
-import type { NativeSession } from '@bcos-ts/protocol/ports'
+import type {
+  BlockStore,
+  EthereumMachine,
+  NativeSession,
+  VirtualMachine,
+} from '@bcos-ts/protocol/ports'
 import { committedConfig } from '../committed-config.ts'
-import { OlderPartError } from '../errors.ts'
+import { EngineNeedsExtensionError, OlderPartError } from '../errors.ts'
 import type { EthereumParameters, World } from '../world.ts'
 import { accountOfNode, least } from './fees.ts'
 
 /** Frames count gas in numbers, with room for sums. */
 const GAS_MAX = 2n ** 52n
+
+/**
+ * For the start of a node: throws {@link OlderPartError} for a machine that cannot run the group, and
+ * {@link EngineNeedsExtensionError} when `tx_execute.evm` names an engine that would execute nothing.
+ */
+export function assertMachine(
+  vm: VirtualMachine,
+  chain: Pick<BlockStore, 'systemConfig'>,
+  engine = 'built-in',
+): void {
+  if (chain.systemConfig(ETHEREUM_CHAIN_ID_KEY) !== undefined) machineOf(vm)
+  else if (engine !== 'built-in') throw new EngineNeedsExtensionError(engine)
+}
+
+function machineOf(vm: VirtualMachine): EthereumMachine {
+  const machine = vm.ofEthereum?.()
+  if (machine !== undefined) return machine
+  throw new OlderPartError(`the virtual machine "${vm.name}"`, 'ofEthereum')
+}
 
 /** A world of 2.x, with the rules of the extension instead. Throws {@link OlderPartError}. */
 export function withExtension(
@@ -20,9 +44,7 @@ export function withExtension(
   parameters: Partial<EthereumParameters> | undefined,
 ): World {
   const { tables, header, suite, rules } = world
-  const vm = world.vm.ofEthereum?.()
-  if (vm === undefined)
-    throw new OlderPartError(`the virtual machine "${world.vm.name}"`, 'ofEthereum')
+  const vm = machineOf(world.vm)
   const ethereum = world.ethereum.ofEthereum?.()
   if (ethereum === undefined) throw new OlderPartError('the precompiled contracts', 'ofEthereum')
   if (tables.undo === undefined) throw new OlderPartError('the tables', 'undo')

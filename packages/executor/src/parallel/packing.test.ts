@@ -70,7 +70,13 @@ const result = fc.record({
 describe('what travels between threads', () => {
   it('arrives as it was, a job with the state before it', () => {
     const job = fc.record({
-      header: fc.record({ number: count, timestamp: wide, gasLimit: wide }),
+      header: fc.record({
+        number: count,
+        timestamp: wide,
+        gasLimit: wide,
+        sealer: fc.constant(0n),
+        sealerList: fc.tuple(text),
+      }),
       parentNumber: count,
       parentHash: fc.uint8Array({ minLength: 32, maxLength: 32 }),
       changes: fc.array(change),

@@ -31,6 +31,8 @@ export interface GroupConfig {
     readonly isWithoutPlan?: boolean
     /** Whether the group runs on its own thread. @default false */
     readonly hasOwnThread?: boolean
+    /** The engine of a group with the extension `ethereum`. @default 'built-in' */
+    readonly evm?: 'built-in' | 'ethereumjs'
   }
   readonly pool: {
     readonly limit: number
@@ -244,6 +246,7 @@ function readExecution(ini: IniFile): GroupConfig['execution'] {
     callTimeLimitMs: 1000 * callSeconds,
     isWithoutPlan: !isParallel,
     hasOwnThread: ini.boolean('tx_execute.own_thread', false),
+    evm: ini.oneOf('tx_execute.evm', 'built-in', ['built-in', 'ethereumjs']),
   }
 }
 

@@ -19,6 +19,7 @@ export function threadProgramOf(
     database: config.storage.database,
     dataKey: encryption?.dataKey,
     isFreeStorage,
+    evm: config.execution.evm,
     rules,
   }
   return { entry: THREAD_ENTRY, data }

@@ -148,6 +148,7 @@ async function openExecution(
     isWithoutPlan: config.execution.isWithoutPlan === true,
     ...contracts,
     virtualMachine,
+    evm: config.execution.evm,
   })
   const { rules } = genesis
   return { ...chain, executor: prefetcher?.executor(executor, { suite, rules }) ?? executor }

@@ -98,6 +98,7 @@ export class QueryGroup implements GroupService, Startable {
       isWithoutPlan: config.execution.isWithoutPlan === true,
       ...contracts,
       virtualMachine,
+      evm: this.#settings.config.execution.evm,
     })
   }
 

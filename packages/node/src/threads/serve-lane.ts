@@ -42,7 +42,7 @@ async function open(
   extensions: readonly NativeContract[],
   owner: WorkerChannel<GroupOwner>,
 ): Promise<Served<object>> {
-  const { path, dataKey, isFreeStorage, rules = DEFAULT_RULES, job, group, own } = data
+  const { path, dataKey, isFreeStorage, rules = DEFAULT_RULES, job, group, own, evm } = data
   const parts = data.parts === undefined ? undefined : await loadParts(new URL(data.parts))
   if (data.isProbe === true) return {}
   const suites = await createNodeSuites()
@@ -62,7 +62,7 @@ async function open(
     const { serveOwnThread } = await import('./serve-own-thread.ts')
     return serveOwnThread({ ...group, ...own, dataKey, suite, parts, contracts }, owner)
   }
-  const world = worldOf({ suite, rules, isFreeStorage }, { ...contracts, virtualMachine })
+  const world = worldOf({ suite, rules, isFreeStorage }, { ...contracts, virtualMachine, evm })
   const history = { ...place, path: historyOf(dirname(path)) }
   const stateHash = stateHashOf(suite, rules)
   return openLane({ reader: openReader(place), world, stateHash, history })

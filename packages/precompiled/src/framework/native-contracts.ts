@@ -32,8 +32,8 @@ export function createNativeContracts(init: NativeContractsInit): NativeContract
   }
   const dispatchers = new Map<NativeContext['suite'], Dispatcher>()
   const byRules = new Map<VersionRules, ReadonlyMap<Address, NativeContract>>()
-  // A lane opens a session for each transaction, on the same tables.
-  const gates = new WeakMap<NativeContext['tables'], Gate>()
+  // Lanes, and groups with the extension `ethereum`, open a session for each transaction on the same tables.
+  const ofTables = new WeakMap<NativeContext['tables'], { gate: Gate; rules: VersionRules }>()
   return {
     open(context: NativeContext): NativeSession {
       let dispatcher = dispatchers.get(context.suite)
@@ -41,16 +41,16 @@ export function createNativeContracts(init: NativeContractsInit): NativeContract
         dispatcher = new Dispatcher(context.suite, byAddress.values())
         dispatchers.set(context.suite, dispatcher)
       }
-      const rules = rulesInForce(context)
+      let known = ofTables.get(context.tables)
+      if (known === undefined) {
+        known = { gate: new Gate(context), rules: rulesInForce(context) }
+        ofTables.set(context.tables, known)
+      }
+      const { gate, rules } = known
       let contracts = byRules.get(rules)
       if (contracts === undefined) {
         contracts = withoutLater(byAddress, rules, init.extensions ?? [])
         byRules.set(rules, contracts)
-      }
-      let gate = gates.get(context.tables)
-      if (gate === undefined) {
-        gate = new Gate(context)
-        gates.set(context.tables, gate)
       }
       return new Session({ context, rules, contracts, dispatcher, gate })
     },

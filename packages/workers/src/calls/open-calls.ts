@@ -43,8 +43,8 @@ export function openCalls(
   { store, executor, ...parts }: CallsParts,
 ): Pick<CallScheduler, 'call'> & Startable & Inspecting {
   const state = (): CallState => {
-    const { number, timestamp, gasLimit } = store.head()
-    return { header: { number, timestamp, gasLimit }, hash: store.headHash() }
+    const { number, timestamp, gasLimit, sealer, sealerList } = store.head()
+    return { header: { number, timestamp, gasLimit, sealer, sealerList }, hash: store.headHash() }
   }
   const worker = entry && new CallThread({ thread, entry, limitMs, state }, parts)
   const scheduler = new CallScheduler({ executor, thread: worker, limitMs })

@@ -16,13 +16,16 @@ export interface LaneThreadData {
   /** Of an encrypted database. */
   readonly dataKey?: Uint8Array | undefined
   readonly isFreeStorage: boolean
+  /** `tx_execute.evm`. @default 'built-in' */
+  readonly evm?: 'built-in' | 'ethereumjs' | undefined
   /** @default those of 2.9 */
   readonly rules?: VersionRules | undefined
 }
 
 /** The latest block, for a read-only call. */
 export interface CallState {
-  readonly header: Pick<BlockHeader, 'number' | 'timestamp' | 'gasLimit'>
+  readonly header: Pick<BlockHeader, 'number' | 'timestamp' | 'gasLimit'> &
+    Partial<Pick<BlockHeader, 'sealer' | 'sealerList'>>
   readonly hash: Uint8Array
 }
 
