@@ -1,6 +1,7 @@
 /**
  * What a transaction costs from its execution to the disk: processor time, LevelDB's own thread included, without
- * signatures. The yardstick is one keccak256 of 200 bytes, in the same run.
+ * signatures. The yardstick is one keccak256 of 200 bytes, in the same run. The last column is the part that the history
+ * of state takes.
  *
  *     pnpm --filter @bcos-ts/node bench:execution [blocks] [workload]
  */
@@ -8,6 +9,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { cachedStorage } from '@bcos-ts/storage-crud'
+import { withHistory } from '@bcos-ts/storage-crud/history'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { benchChain, suite } from './chain.ts'
 import { serialWorkloads, type Workload } from './workloads.ts'
@@ -35,12 +37,25 @@ function yardstick(): number {
 
 async function measure(workload: Workload): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-bench-'))
-  const storage = cachedStorage(createLevelStorage({ path: join(folder, 'block') }))
+  const rows = cachedStorage(createLevelStorage({ path: join(folder, 'block') }))
+  const storage = withHistory(rows, { path: join(folder, 'history') })
+  // The history works between the two commits, without waiting.
+  const [commitAll, commitRows] = [storage.commit.bind(storage), rows.commit.bind(rows)]
+  let [since, history] = [process.cpuUsage(), 0]
+  storage.commit = (batch) => {
+    since = process.cpuUsage()
+    return commitAll(batch)
+  }
+  rows.commit = (batch) => {
+    history += microseconds(since)
+    return commitRows(batch)
+  }
   const chain = await benchChain(storage)
   await workload.prepare(chain)
   for (let i = 0; i < WARM_UP; i++) await chain.mine(workload.block(chain, i))
   const prepared = Array.from({ length: blocks }, (_, i) => workload.block(chain, WARM_UP + i))
   const failed = new Set<number>()
+  history = 0
   let spent = 0
   let count = 0
   for (const transactions of prepared) {
@@ -51,7 +66,8 @@ async function measure(workload: Workload): Promise<void> {
     for (const { status } of block.receipts) if (status !== 0) failed.add(status)
   }
   const trouble = failed.size === 0 ? '' : `  statuses ${[...failed].join(', ')}`
-  write(`${workload.name.padEnd(28)} ${(spent / count).toFixed(1).padStart(7)} µs${trouble}`)
+  const shown = (all: number): string => `${(all / count).toFixed(1).padStart(7)} µs`
+  write(`${workload.name.padEnd(28)} ${shown(spent)} ${shown(history)}${trouble}`)
   await storage.stop()
   rmSync(folder, { recursive: true })
 }
