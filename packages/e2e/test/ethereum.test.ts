@@ -5,16 +5,28 @@ import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { standardSuite } from '@bcos-ts/crypto'
 import { privateKeyToPem } from '@bcos-ts/crypto/key-file'
-import { accountOf, Governance } from '@bcos-ts/sdk'
+import { startDevNode } from '@bcos-ts/node'
+import { connectChains } from '@bcos-ts/relay'
+import {
+  accountOf,
+  addressOf,
+  Client,
+  generateAccount,
+  Governance,
+  httpTransport,
+} from '@bcos-ts/sdk'
 import { Contract, ContractFactory, JsonRpcProvider, Wallet } from 'ethers'
 import { type Abi, createWalletClient, type Hex, http, publicActions, webSocket } from 'viem'
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
+import { deployRecorder, numbersOf } from '../../relay/test/message-run.ts'
+import { relayAll } from '../../relay/test/relay-all.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 import { allReach, expectEqualBlocks, heightOf, Load } from './load.ts'
 
 const CHAIN_ID = 7001
+const CHAIR_KEY = new Uint8Array(32).fill(7)
 const SOURCE = `pragma solidity ^0.8.28;
 contract Counter {
     uint256 public count;
@@ -63,7 +75,7 @@ const viemAt = (transport: ReturnType<typeof http | typeof webSocket>) =>
 describe('a running group', { timeout: 180_000 }, () => {
   it('switches under load when all nodes and the committee have signed', async () => {
     const file = (name: string): string => join(dirname(chain.folder), name)
-    const keys = standardSuite.keyPair(new Uint8Array(32).fill(7))
+    const keys = standardSuite.keyPair(CHAIR_KEY)
     const chair = accountOf(keys.secretKey, standardSuite)
     writeFileSync(file('chair.pem'), privateKeyToPem({ ...keys, curve: 'secp256k1' }))
     const { client, folder } = chain.nodes[0]!
@@ -124,6 +136,90 @@ describe('a running group', { timeout: 180_000 }, () => {
     unwatch()
   })
 
+  it('is read by the SDK with proofs, by the console and by export', async () => {
+    const viem = viemAt(http(urlOf(0)))
+    const { contractAddress: address, blockNumber } = await viem.waitForTransactionReceipt({
+      hash: await viem.deployContract({ abi, bytecode, chain: null }),
+      pollingInterval: 100,
+    })
+    const hash = await viem.writeContract({
+      abi,
+      address: address!,
+      functionName: 'add',
+      args: [4],
+      chain: null,
+    })
+    const { client, folder } = chain.nodes[0]!
+    const verify = { trusted: { number: 0, hash: await client.getBlockHashByNumber(0) } }
+    const careful = new Client({ transport: client.transport, verify })
+    const receipt = await careful.waitForReceipt(hash)
+    expect(receipt).toMatchObject({ status: 0, from: addressOf(viem.account) })
+    const { transactions } = await careful.getFullBlock(Number(blockNumber))
+    expect(transactions.filter(({ raw }) => raw !== undefined)).toMatchObject([{ nonce: 0n }])
+    const request = async (method: string, params: readonly unknown[]): Promise<unknown> =>
+      JSON.parse(
+        JSON.stringify(await client.transport.request(method, params)).replace(
+          '"value":"0x0"',
+          '"value":"0x1"',
+        ),
+      )
+    const deceived = new Client({ transport: { request, close: async () => {} }, verify })
+    await expect(deceived.getTransactionByHash(hash)).rejects.toMatchObject({
+      code: 'SDK_UNVERIFIED',
+    })
+
+    const file = (name: string): string => join(dirname(chain.folder), name)
+    writeFileSync(file('Counter.sol'), SOURCE)
+    writeFileSync(file('Ready.json'), JSON.stringify({ abi, bytecode: { object: bytecode } }))
+    const commands = [
+      'deploy Counter',
+      'deploy Ready',
+      'call Ready latest add 2',
+      `getTransactionByHash ${hash}`,
+      `decodeTransaction ${hash} Ready`,
+    ]
+    const folders = [
+      '--contracts',
+      file(''),
+      '--accounts',
+      file('accounts'),
+      '--state',
+      file('state'),
+    ]
+    const typed = await bcosTs([
+      'console',
+      '--url',
+      urlOf(0),
+      ...folders,
+      ...commands.flatMap((one) => ['-c', one]),
+    ])
+    expect(typed, typed.err).toMatchObject({
+      exitCode: 0,
+      out: expect.stringContaining('add(uint256)'),
+    })
+    expect(await bcosTs(['export', folder, '--to', file('tables')])).toMatchObject({ exitCode: 0 })
+  })
+
+  it('exchanges messages with a group that counts milliseconds', async () => {
+    const plain = await startDevNode()
+    onTestFinished(() => plain.stop())
+    const sideAt = (name: string, url: string) => ({
+      name,
+      client: new Client({ transport: httpTransport({ url }), pollMs: 50 }),
+      account: generateAccount(standardSuite),
+    })
+    const sides = await connectChains(sideAt('seconds', urlOf(0)), sideAt('plain', plain.url))
+    const recorders = [await deployRecorder(sides[0]), await deployRecorder(sides[1])]
+    for (const [at, { messenger, channel }] of sides.entries()) {
+      await recorders[at]!.send('connect', messenger, channel, recorders[1 - at]!.address)
+    }
+    for (const recorder of recorders) await recorder.send('send', 10)
+    expect(await relayAll(sides)).toEqual([])
+    // The last message of each side is past its deadline.
+    const numbers = { sent: 10, received: 9, answered: 10, refunded: 1, disorder: 0 }
+    for (const recorder of recorders) expect(await numbersOf({ recorder })).toEqual(numbers)
+  })
+
   it('serves ethers while a node is down, which then catches up', async () => {
     const gone = chain.nodes[3]!
     await gone.kill()
@@ -144,6 +240,13 @@ describe('a running group', { timeout: 180_000 }, () => {
     const height = await heightOf(chain, 0)
     await allReach(chain, height)
     await expectEqualBlocks(chain, height)
+    // The history has survived the kill.
+    expect(
+      await viemAt(http(gone.url)).getTransactionCount({
+        address: addressOf(accountOf(CHAIR_KEY, standardSuite)),
+        blockNumber: 0n,
+      }),
+    ).toBe(0)
     const verified = await bcosTs(['verify', gone.folder, '--execute'])
     expect(verified.out).toContain('gives the stored state')
   })
