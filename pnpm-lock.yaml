@@ -712,6 +712,9 @@ importers:
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../crypto
+      '@bcos-ts/dev-chain':
+        specifier: workspace:^
+        version: link:../dev-chain
       '@bcos-ts/evm-adapter':
         specifier: workspace:^
         version: link:../evm-adapter
