@@ -76,7 +76,7 @@ describe.each([{ hasExtension: false }, { hasExtension: true }])(
         { thread: { suiteName: 'standard', path, isFreeStorage: false }, entry: LANE_THREAD },
         { ...chain, timers: systemTimers, logger: silentLogger },
       )
-      inspector = calls.inspectorOf(chain.inspected!)
+      inspector = calls.inspector!
       box = (await chain.send(undefined, CODE)).contractAddress
       other = (await chain.send(undefined, CODE)).contractAddress
       for (const value of [3n, 4n]) await chain.send(box, call('set(uint256)', value))
@@ -94,18 +94,22 @@ describe.each([{ hasExtension: false }, { hasExtension: true }])(
       rmSync(folder, { recursive: true })
     })
 
-    it('reads and calls at every block of the history, also on the other thread', async () => {
-      const blocks = [2, 3, 4, 5, 6]
-      const values = [0n, 3n, 4n, 114n, 115n]
-      expect(blocks.map((block) => inspector.storage(box, 0n, block))).toEqual(values)
-      for (const times of [1n, 30_000n]) {
-        const sums = blocks.map((block) => numberOf(call('spin(uint256)', times), { block }))
-        expect(await Promise.all(sums)).toEqual(values.map((value) => value * times))
-      }
-      expect(inspector.account(sender, 2)).toMatchObject({ nonce: 2n, balance: 0n })
-      expect(inspector.account(box, 2).code).toEqual(chain.store.codeOf(box))
-      expect(inspector.account('1000'.padStart(40, '0'), 2).code).toHaveLength(1)
-    })
+    it(
+      'reads and calls at every block of the history, also on the other thread',
+      { tags: 'long' },
+      async () => {
+        const blocks = [2, 3, 4, 5, 6]
+        const values = [0n, 3n, 4n, 114n, 115n]
+        expect(blocks.map((block) => inspector.storage(box, 0n, block))).toEqual(values)
+        for (const times of [1n, 30_000n]) {
+          const sums = blocks.map((block) => numberOf(call('spin(uint256)', times), { block }))
+          expect(await Promise.all(sums)).toEqual(values.map((value) => value * times))
+        }
+        expect(inspector.account(sender, 2)).toMatchObject({ nonce: 2n, balance: 0n })
+        expect(inspector.account(box, 2).code).toEqual(chain.store.codeOf(box))
+        expect(inspector.account('1000'.padStart(40, '0'), 2).code).toHaveLength(1)
+      },
+    )
 
     it('names the oldest block for an older or a later one', async () => {
       const error = { code: 'EXECUTOR_NO_HISTORY', details: { oldest: 2, latest: 6 } }

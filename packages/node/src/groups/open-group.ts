@@ -92,7 +92,10 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
     const votesFrom = heightBeforeVoting({ ...terms, votes, chain: store, knownBlock })
     await votes.start()
     const limitMs = init.config.execution.callTimeLimitMs
-    const calls = openCalls({ thread, entry, limitMs }, { ...components, store, executor })
+    const calls = openCalls(
+      { thread, entry, limitMs },
+      { ...components, ...chain, store, executor },
+    )
     const peerClock = createGroupClock({ clock, self, sealers: () => store.membership().sealers })
     const base: Base = { init, components, parts, store, executor, peerClock }
     const backups = openBackups(base, storage)
@@ -109,7 +112,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
       timesOf: (hash) => times.of(hash),
       backup: (since) => backups.read(since),
       rowsOf: opened.rowsOf,
-      inspector: chain.inspected && calls.inspectorOf(chain.inspected),
+      inspector: calls.inspector,
       storage: { stop: () => stopAll(disk) },
       pool: ({ admission }) => createPool(base, admission),
       sync: (others) => createSync(base, others),

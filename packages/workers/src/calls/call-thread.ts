@@ -19,7 +19,7 @@ import {
   type InspectionResult,
 } from '@bcos-ts/executor'
 import type { CallRequest, CallResult } from '@bcos-ts/protocol/ports'
-import type { CallAnswer, CallState, Lane, LaneThreadData } from '../lanes/lane.ts'
+import type { CallAnswer, CallState, InspectingLane, LaneThreadData } from '../lanes/lane.ts'
 
 export const CALL_LIMIT_KEY = 'tx_execute.call_time_limit'
 /** A start costs more than most calls, and takes long on a busy machine. */
@@ -47,7 +47,7 @@ export interface CallThreadInit {
   readonly idleMs?: number
 }
 
-type Question<TResult> = (thread: Thread<Lane>) => Promise<CallAnswer<TResult>>
+type Question<TResult> = (thread: Thread<InspectingLane>) => Promise<CallAnswer<TResult>>
 
 export interface FinishedCall<TResult = CallResult> {
   readonly result: TResult
@@ -63,7 +63,7 @@ export class CallThread implements Startable {
   readonly #init: CallThreadInit
   readonly #timers: Timers
   readonly #log: Logger
-  #thread: Thread<Lane> | undefined
+  #thread: Thread<InspectingLane> | undefined
   /** Resolves when the last call has ended, also after a failure. */
   #tail: Promise<unknown> = Promise.resolve()
   /** The running call, and those that wait. */
@@ -142,7 +142,7 @@ export class CallThread implements Startable {
   }
 
   /** The call may have ended the thread, so it is not repeated after a failure. */
-  async #ask<T>(thread: Thread<Lane>, question: Question<T>): Promise<CallAnswer<T>> {
+  async #ask<T>(thread: Thread<InspectingLane>, question: Question<T>): Promise<CallAnswer<T>> {
     const { limitMs } = this.#init
     let cancel: (() => void) | undefined
     const overdue = new Promise<CallAnswer<T>>((resolve) => {
@@ -158,7 +158,7 @@ export class CallThread implements Startable {
     }
   }
 
-  async #readyThread(): Promise<Thread<Lane>> {
+  async #readyThread(): Promise<Thread<InspectingLane>> {
     if (this.#end !== undefined) throw this.#end
     const thread = (this.#thread ??= this.#startThread())
     try {
@@ -169,7 +169,7 @@ export class CallThread implements Startable {
     }
   }
 
-  #startThread(): Thread<Lane> {
+  #startThread(): Thread<InspectingLane> {
     const { thread: data, entry } = this.#init
     const onLost = ({ message }: Error): void => {
       this.#log.warn('Thread for expensive calls failed', { reason: message })

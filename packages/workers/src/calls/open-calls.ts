@@ -22,6 +22,7 @@ export interface CallsInit {
 export interface CallsParts {
   readonly store: Pick<BlockStore, 'head' | 'headHash'>
   readonly executor: Pick<BlockExecutor, 'call'>
+  readonly inspected?: InspectedChain | undefined
   readonly timers: Timers
   readonly logger: Logger
 }
@@ -34,13 +35,14 @@ export interface InspectedChain extends InspectedState {
 
 /** Inspections share the thread and the time limit of calls. */
 export interface Inspecting {
-  inspectorOf(chain: InspectedChain): StateInspector
+  /** Present when the parts have `inspected`. */
+  readonly inspector?: StateInspector | undefined
 }
 
 /** Answers the read-only calls of a group's clients. */
 export function openCalls(
   { thread, entry, limitMs = LIMIT_MS }: CallsInit,
-  { store, executor, ...parts }: CallsParts,
+  { store, executor, inspected, ...parts }: CallsParts,
 ): Pick<CallScheduler, 'call'> & Startable & Inspecting {
   const state = (): CallState => {
     const { number, timestamp, gasLimit, sealer, sealerList } = store.head()
@@ -50,7 +52,7 @@ export function openCalls(
   const scheduler = new CallScheduler({ executor, thread: worker, limitMs })
   return {
     call: (request) => scheduler.call(request),
-    inspectorOf: (chain) => inspectorOn(scheduler, chain),
+    inspector: inspected && inspectorOn(scheduler, inspected),
     start: () => {},
     stop: () => worker?.stop(),
   }

@@ -47,6 +47,10 @@ export interface Lane {
   /** Executes units of a job until none is left, and returns its report. */
   run(job: Uint8Array, units: Int32Array): Uint8Array
   call(job: CallJob): CallAnswer
+}
+
+/** The threads of `openLane` have this function too. */
+export interface InspectingLane extends Lane {
   inspect(job: Inspection, limitMs: number): CallAnswer<InspectionResult>
 }
 

@@ -23,7 +23,7 @@ import {
 import { createBlockTables, HistoryGapError } from '@bcos-ts/storage-crud'
 import { HistoryReader, type HistoryPlace } from '@bcos-ts/storage-crud/history'
 import { inspectUntil, sourceOf } from './inspected-state.ts'
-import { type CallAnswer, type CallJob, type Lane, takeUnit } from './lane.ts'
+import { type CallAnswer, type CallJob, type InspectingLane, type Lane, takeUnit } from './lane.ts'
 
 /** Gas between two checks of the clock: one or two milliseconds. */
 const DEADLINE_GAS = 100_000
@@ -57,7 +57,7 @@ class Overtaken extends RangeError {
   }
 }
 
-class LaneServer implements Lane {
+class LaneServer implements InspectingLane {
   readonly #init: LaneInit
   readonly #history: HistoryReader | undefined
   /** Of the current job. */
