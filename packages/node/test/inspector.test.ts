@@ -100,20 +100,22 @@ describe.each([{ hasExtension: false }, { hasExtension: true }])(
       async () => {
         const blocks = [2, 3, 4, 5, 6]
         const values = [0n, 3n, 4n, 114n, 115n]
-        expect(blocks.map((block) => inspector.storage(box, 0n, block))).toEqual(values)
+        expect(await Promise.all(blocks.map((block) => inspector.storage(box, 0n, block)))).toEqual(
+          values,
+        )
         for (const times of [1n, 30_000n]) {
           const sums = blocks.map((block) => numberOf(call('spin(uint256)', times), { block }))
           expect(await Promise.all(sums)).toEqual(values.map((value) => value * times))
         }
-        expect(inspector.account(sender, 2)).toMatchObject({ nonce: 2n, balance: 0n })
-        expect(inspector.account(box, 2).code).toEqual(chain.store.codeOf(box))
-        expect(inspector.account('1000'.padStart(40, '0'), 2).code).toHaveLength(1)
+        expect(await inspector.account(sender, 2)).toMatchObject({ nonce: 2n, balance: 0n })
+        expect((await inspector.account(box, 2)).code).toEqual(chain.store.codeOf(box))
+        expect((await inspector.account('1000'.padStart(40, '0'), 2)).code).toHaveLength(1)
       },
     )
 
     it('names the oldest block for an older or a later one', async () => {
       const error = { code: 'EXECUTOR_NO_HISTORY', details: { oldest: 2, latest: 6 } }
-      expect(() => inspector.storage(box, 0n, 1)).toThrow(
+      await expect(inspector.storage(box, 0n, 1)).rejects.toThrow(
         'the oldest block with state on this node is 2',
       )
       await expect(numberOf(call('value()'), { block: 1 })).rejects.toMatchObject(error)
@@ -123,7 +125,7 @@ describe.each([{ hasExtension: false }, { hasExtension: true }])(
         ...chain.inspected!,
         storage: { select: storage.select.bind(storage) },
       })
-      expect([latestOnly.oldestBlock(), latestOnly.storage(box, 0n, 6)]).toEqual([6, 115n])
+      expect([latestOnly.oldestBlock(), await latestOnly.storage(box, 0n, 6)]).toEqual([6, 115n])
     })
 
     it('shows contracts their block, or the next one', async () => {

@@ -2,7 +2,8 @@
  * The work of a `StateInspector` as plain data, so that any thread can do it.
  * @module
  */
-import { decodeBlock } from '@bcos-ts/protocol'
+import { type Address, decodeBlock } from '@bcos-ts/protocol'
+import { NATIVE_CODE } from '@bcos-ts/protocol/ethereum'
 import type { JsonObject } from '@bcos-ts/protocol/json'
 import type { Simulation, StateInspector, TracerChoice } from '@bcos-ts/protocol/ports'
 import { executableOf } from '../execute-block.ts'
@@ -15,14 +16,19 @@ import { Simulator } from './simulate.ts'
 import { type InspectionSource, type TrackedWorld, worldsAfter } from './source.ts'
 import { TraceBudget } from './trace-text.ts'
 
+/** Reading an account executes nothing. */
+const NO_HEADER: SeenHeader = { number: 0, timestamp: 0n, gasLimit: 0n }
+
 interface Simulated {
   readonly simulation: Simulation
   /** Of the simulation's block. */
   readonly header: SeenHeader
 }
 
-/** One request to a `StateInspector` that executes code. `block` is the one whose state it starts from. */
+/** One request to a `StateInspector`. `block` is the one whose state it starts from. */
 export type Inspection = { readonly block: number } & (
+  | { readonly type: 'account'; readonly address: Address }
+  | { readonly type: 'storage'; readonly address: Address; readonly slot: bigint }
   | ({ readonly type: 'simulate' | 'estimateGas' | 'createAccessList' } & Simulated)
   | ({ readonly type: 'traceCall'; readonly tracer: TracerChoice } & Simulated)
   | {
@@ -41,6 +47,13 @@ export type InspectionResult<TType extends Inspection['type'] = Inspection['type
 /** Does the work on this thread. */
 export function inspect(job: Inspection, source: InspectionSource): InspectionResult {
   if (job.type === 'traceBlock') return traceBlock(job, source)
+  if (job.type === 'account' || job.type === 'storage') {
+    const { address } = job
+    const { accounts, native } = worldsAfter(source, job.block, NO_HEADER)()
+    if (job.type === 'storage') return accounts.storage(address, job.slot)
+    const code = native.isNative(address) ? NATIVE_CODE : accounts.code(address).bytes
+    return { nonce: accounts.nonce(address), balance: accounts.balance(address), code }
+  }
   const simulator = new Simulator(job.simulation, job.header, source)
   if (job.type !== 'traceCall') return simulator[job.type]()
   const { transaction } = simulator.prepare()

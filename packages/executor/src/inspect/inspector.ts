@@ -1,13 +1,8 @@
 import { isBcosError } from '@bcos-ts/common'
-import { NATIVE_CODE } from '@bcos-ts/protocol/ethereum'
 import type { BlockStore, Simulation, StateInspector } from '@bcos-ts/protocol/ports'
 import { NoHistoryError } from '../errors.ts'
-import type { SeenHeader, World } from '../world.ts'
 import { inspect, type Inspection, type InspectionResult } from './inspect.ts'
-import { type InspectionSource, worldsAfter } from './source.ts'
-
-/** Reading an account executes nothing. */
-const NO_HEADER: SeenHeader = { number: 0, timestamp: 0n, gasLimit: 0n }
+import type { InspectionSource } from './source.ts'
 
 /** A chain, and the source of its old rows. */
 export interface InspectorInit {
@@ -34,17 +29,10 @@ export function createInspector(init: InspectorInit): StateInspector {
     damaged = Math.max(damaged, Number(error.details['block']))
     return unknown(block)
   }
-  const read = <T>(block: number, from: (world: World) => T): T => {
-    assertKnown(block)
-    try {
-      return from(worldsAfter(source, block, NO_HEADER)())
-    } catch (error) {
-      throw explained(error, block)
-    }
-  }
   const ask = async <TJob extends Inspection>(
     job: TJob,
   ): Promise<InspectionResult<TJob['type']>> => {
+    assertKnown(job.block)
     try {
       // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- each type of job has its result
       return (await run(job)) as InspectionResult<TJob['type']>
@@ -60,14 +48,8 @@ export function createInspector(init: InspectorInit): StateInspector {
   }
   return {
     oldestBlock,
-    account: (address, block) =>
-      read(block, ({ accounts, native }) => ({
-        nonce: accounts.nonce(address),
-        balance: accounts.balance(address),
-        code: native.isNative(address) ? NATIVE_CODE : accounts.code(address).bytes,
-      })),
-    storage: (address, slot, block) =>
-      read(block, ({ accounts }) => accounts.storage(address, slot)),
+    account: (address, block) => ask({ type: 'account', address, block }),
+    storage: (address, slot, block) => ask({ type: 'storage', address, slot, block }),
     simulate: async (one) => ask({ type: 'simulate', ...simulated(one) }),
     estimateGas: async (one) => ask({ type: 'estimateGas', ...simulated(one) }),
     createAccessList: async (one) => ask({ type: 'createAccessList', ...simulated(one) }),

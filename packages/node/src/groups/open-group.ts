@@ -91,11 +91,8 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
     const terms = { ...components, type, folder: votesFolder(init.dataFolder, type) }
     const votesFrom = heightBeforeVoting({ ...terms, votes, chain: store, knownBlock })
     await votes.start()
-    const limitMs = init.config.execution.callTimeLimitMs
-    const calls = openCalls(
-      { thread, entry, limitMs },
-      { ...components, ...chain, store, executor },
-    )
+    const calling = { thread, entry, limitMs: init.config.execution.callTimeLimitMs }
+    const calls = openCalls(calling, { ...components, ...chain, store, executor })
     const peerClock = createGroupClock({ clock, self, sealers: () => store.membership().sealers })
     const base: Base = { init, components, parts, store, executor, peerClock }
     const backups = openBackups(base, storage)

@@ -60,8 +60,8 @@ export interface StateInspector {
   /** The oldest block whose state is known. */
   oldestBlock(): number
   /** Native contracts have one byte of code. */
-  account(address: Address, block: number): AccountTotals & { readonly code: Uint8Array }
-  storage(address: Address, slot: bigint, block: number): bigint
+  account(address: Address, block: number): Promise<AccountTotals & { readonly code: Uint8Array }>
+  storage(address: Address, slot: bigint, block: number): Promise<bigint>
   /** `gas` of the result is the gas used. */
   simulate(simulation: Simulation): Promise<SimulationResult>
   /** `gas` of the result is the lowest limit that succeeds. Without one, the result is the failure with the highest. */

@@ -34,7 +34,7 @@ export function inspectorOf({ group }: Context): StateInspector {
   )
 }
 
-function totalsOf(context: Context, [given, block]: Params): AccountTotals {
+async function totalsOf(context: Context, [given, block]: Params): Promise<AccountTotals> {
   const { chain } = context.group
   const address = readAddress(given, 'address')
   const number = knownBlock(chain, block)
@@ -70,7 +70,11 @@ export function simulationOf(
 }
 
 /** Without the extension, code of today's compilers fails with a status that names no remedy. */
-function errorOf(context: Context, simulation: Simulation, result: SimulationResult): RpcError {
+async function errorOf(
+  context: Context,
+  simulation: Simulation,
+  result: SimulationResult,
+): Promise<RpcError> {
   const { to, block, data, overrides = [] } = simulation
   const error = failureOf(result)
   if (hasExtension(context.group.chain, block + 1) || !OF_INSTRUCTIONS.has(result.status))
@@ -79,7 +83,7 @@ function errorOf(context: Context, simulation: Simulation, result: SimulationRes
     to === undefined
       ? data
       : (overrides.find(({ address }) => address === to)?.code ??
-        inspectorOf(context).account(to, block).code)
+        (await inspectorOf(context).account(to, block)).code)
   const name = newerInstructionIn(code)
   if (name === undefined) return error
   const other = context.suite.name === 'standard' ? `, or ${EXTENSION_REMEDY}` : ''
@@ -91,7 +95,7 @@ function errorOf(context: Context, simulation: Simulation, result: SimulationRes
 async function call(context: Context, params: Params): Promise<JsonValue> {
   const simulation = simulationOf(context, params)
   const result = await inspectorOf(context).simulate(simulation)
-  if (result.status !== TransactionStatus.none) throw errorOf(context, simulation, result)
+  if (result.status !== TransactionStatus.none) throw await errorOf(context, simulation, result)
   return to0x(result.output)
 }
 
@@ -99,27 +103,27 @@ async function estimateGas(context: Context, params: Params): Promise<JsonValue>
   const simulation = simulationOf(context, params, isHeadTag(params[1]))
   const result = await inspectorOf(context).estimateGas(simulation)
   if (result.status === TransactionStatus.none) return quantity(result.gas)
-  if (result.status !== TransactionStatus.outOfGas) throw errorOf(context, simulation, result)
+  if (result.status !== TransactionStatus.outOfGas) throw await errorOf(context, simulation, result)
   const allowance = simulation.gas ?? gasLimitOf(context.group.chain)
   throw refused(`out of gas: gas required exceeds allowance (${allowance})`)
 }
 
 export const stateMethods: Methods = {
-  eth_getBalance: (context, params) => quantity(totalsOf(context, params).balance),
-  eth_getTransactionCount: (context, params) => {
+  eth_getBalance: async (context, params) => quantity((await totalsOf(context, params)).balance),
+  eth_getTransactionCount: async (context, params) => {
     const [address, block] = params
     const { pool } = context.group
     const next = block === 'pending' ? pool.nextNonce?.(readAddress(address, 'address')) : undefined
-    return quantity(next ?? totalsOf(context, params).nonce)
+    return quantity(next ?? (await totalsOf(context, params)).nonce)
   },
-  eth_getCode: (context, [address, block]) => {
+  eth_getCode: async (context, [address, block]) => {
     const number = knownBlock(context.group.chain, block)
-    return to0x(inspectorOf(context).account(readAddress(address, 'address'), number).code)
+    return to0x((await inspectorOf(context).account(readAddress(address, 'address'), number)).code)
   },
-  eth_getStorageAt: (context, [given, slot, block]) => {
+  eth_getStorageAt: async (context, [given, slot, block]) => {
     const address = readAddress(given, 'address')
     const number = knownBlock(context.group.chain, block)
-    return word(inspectorOf(context).storage(address, readQuantity(slot, 'slot'), number))
+    return word(await inspectorOf(context).storage(address, readQuantity(slot, 'slot'), number))
   },
   eth_call: call,
   eth_estimateGas: estimateGas,

@@ -230,7 +230,7 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
   events<TName extends EventName<TAbi>>(
     name: TName,
     listener: (event: WatchedEvent<TAbi, TName>) => void | Promise<void>,
-    { topics, from, to, onError }?: ContractEventsOptions,
+    options?: ContractEventsOptions,
   ): Subscription
   events<TName extends EventName<TAbi>>(
     name: TName,

@@ -75,9 +75,8 @@ export class CallScheduler {
     job: Inspection,
     here: (deadline: Deadline) => InspectionResult,
   ): InspectionResult | Promise<InspectionResult> {
-    const isBlock = job.type === 'traceBlock'
     return this.#schedule({
-      kind: isBlock ? undefined : `${job.type} ${kindOf(job.simulation)}`,
+      kind: kindOfInspection(job),
       here,
       there: this.#thread?.inspect?.bind(this.#thread, job),
     })
@@ -164,4 +163,9 @@ function remember(kinds: Set<string>, kind: string): void {
 /** Contract and function selector. */
 function kindOf({ to, data }: Pick<CallRequest, 'to' | 'data'>): string {
   return `${to} ${toHex(data.subarray(0, SELECTOR_BYTES))}`
+}
+
+function kindOfInspection(job: Inspection): string | undefined {
+  if (job.type === 'traceBlock') return undefined
+  return `${job.type} ${'address' in job ? job.address : kindOf(job.simulation)}`
 }
