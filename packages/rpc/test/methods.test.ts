@@ -21,6 +21,7 @@ describe('the table of methods', () => {
       'getBlockLanes',
       'getConsensusProgress',
       'getExecutionDifference',
+      'getExtensions',
       'getTableRows',
       'getTables',
       'getTransactionTimes',

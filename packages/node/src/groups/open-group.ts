@@ -98,6 +98,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
     const backups = openBackups(base, storage)
     disk.push(calls, backups)
     components.traces?.watch(groupId, times)
+    const { heartbeatMs } = init.config.consensus
     const group = createGroup({
       id: groupId,
       self,
@@ -114,7 +115,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
       pool: ({ admission }) => createPool(base, admission),
       sync: (others) => createSync(base, others),
       clients: ({ pool }) => [
-        createIdleBlocks({ ...components, ...init.config.consensus, groupId, chain: store, pool }),
+        createIdleBlocks({ ...components, heartbeatMs, groupId, chain: store, pool }),
       ],
       consensus: (others) => {
         const engine = createConsensus(base, { ...others, votes })
