@@ -297,7 +297,7 @@ class EthereumAccounts extends TableAccountState implements EthereumAccountState
     return nonce === undefined ? super.nonce(address) : BigInt(nonce)
   }
 
-  /** Balances from before the extension do not count: a flaw of 2.x lets every deployer make them up. */
+  /** Balances from before the extension do not count: a flaw of 2.x lets a charger of gas make them up. */
   override balance(address: Address): bigint {
     return BigInt(this.#totals().select(address)[0]?.get(Key.balance) ?? 0n)
   }

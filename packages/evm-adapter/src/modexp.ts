@@ -4,6 +4,7 @@
  */
 import { bigIntToBytes, bytesToBigInt, EMPTY_BYTES } from '@bcos-ts/common'
 import { slice, wordAt } from './ethereum-contract.ts'
+import { longPower } from './interpreter/words.ts'
 
 interface ModexpInput {
   readonly baseLength: bigint
@@ -61,7 +62,10 @@ export function osakaModexpGas(input: Uint8Array): bigint {
   return larger(500n, complexity * iterations(input, 16n))
 }
 
+const LONG_EXPONENT = 2n ** 64n
+
 function power(base: bigint, exponent: bigint, modulus: bigint): bigint {
+  if (exponent >= LONG_EXPONENT) return longPower(base, exponent, (value) => value % modulus)
   let result = 1n % modulus
   let square = base % modulus
   for (let rest = exponent; rest > 0n; rest >>= 1n) {

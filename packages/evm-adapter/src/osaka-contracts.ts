@@ -112,23 +112,23 @@ export function osakaContracts(
   crypto: EthereumCrypto,
   curves: OsakaCrypto,
 ): ReadonlyMap<number, EthereumContract> {
-  const kept = (address: number, factor: number): readonly [number, EthereumContract] => {
+  const kept = (address: number, factor: number, base = 0): readonly [number, EthereumContract] => {
     const { gas, run } = older[address - 1]!
-    return [address, { ...priced(gas, factor), run }]
+    return [address, { gas, run, work: (input) => base + factor * Number(gas(input)) }]
   }
   const verifyP256: Run = (input) =>
     input.length === 160 && curves.verifyP256(input) ? word(1n) : EMPTY_BYTES
   return new Map([
     [0x01, { ...priced(() => 3000n, 5), run: recoverAny(crypto) }],
-    kept(0x02, 3),
+    kept(0x02, 4),
     kept(0x03, 1),
     kept(0x04, 1),
-    [0x05, { ...priced(osakaModexpGas, 5), run: modexp }],
+    [0x05, { ...priced(osakaModexpGas, 12), run: modexp }],
     kept(0x06, 40),
     kept(0x07, 40),
     kept(0x08, 40),
-    kept(0x09, 40),
-    [0x0a, fixed(192, 50_000n, 100, evaluatePoint(crypto, curves))],
+    kept(0x09, 50, 1000),
+    [0x0a, fixed(192, 50_000n, 130, evaluatePoint(crypto, curves))],
     [0x0b, fixed(256, 375n, 100, curves.blsAddG1)],
     [0x0c, sum(160, { price: 12_000, discounts: G1_DISCOUNTS }, 100, curves.blsSumG1)],
     [0x0d, fixed(512, 600n, 100, curves.blsAddG2)],
@@ -136,6 +136,6 @@ export function osakaContracts(
     [0x0f, listed(BLS_PAIR_BYTES, (pairs) => 37_700 + 32_600 * pairs, 100, curves.blsPairing)],
     [0x10, fixed(64, 5500n, 100, curves.blsMapG1)],
     [0x11, fixed(128, 23_800n, 100, curves.blsMapG2)],
-    [0x100, { ...priced(() => 6900n, 100), run: verifyP256 }],
+    [0x100, { ...priced(() => 6900n, 40), run: verifyP256 }],
   ])
 }

@@ -20,19 +20,30 @@ const ETHEREUM = {
   transaction: 100_000_000,
   block: 120_000_000,
   /** One gas of the slowest instructions. */
-  gas: 3,
+  gas: 4,
   receiptByte: 4,
+  /** The transactions of a block together could empty the caches, so each has less code for free. */
+  freeCodeBytes: 131_072,
+  /** Preparing code of the shortest basic blocks, in addition to `codeByte`. */
+  initCodeByte: 32,
   message: 300,
   /** Deeper frames allocate their stack. */
   shallowDepth: 64,
-  deepMessage: 3000,
+  deepMessage: 5000,
   contract: 5000,
   manager: 300,
-  authorization: 25_000,
+  authorization: 30_000,
   listedKey: 100,
-  /** Most of the gas of these writes pays for space, not for time. */
-  newSlotDiscount: 19_500,
-  changedSlotDiscount: 2400,
+} as const
+
+/** The parts of Ethereum's prices that pay for space or for its trie, and not for time here. */
+export const IDLE_GAS = {
+  newSlot: 19_500,
+  changedSlot: 2400,
+  coldSlot: 1800,
+  coldAccount: 2000,
+  /** For a log, and for each topic. */
+  logWord: 250,
 } as const
 
 /** Work that gas does not cover. */
@@ -161,6 +172,7 @@ export class WorkMeter {
     const isCode = kind === 'create' || kind === 'create2'
     this.count(Math.ceil(data.length * (isCode ? WORK.codeByte : WORK.copiedByte)))
     if (!this.#hasEthereum) return
+    if (isCode) this.count(ETHEREUM.initCodeByte * data.length)
     this.count(depth < ETHEREUM.shallowDepth ? ETHEREUM.message : ETHEREUM.deepMessage)
   }
 
@@ -178,16 +190,18 @@ export class WorkMeter {
     this.count(ETHEREUM.listedKey * keys)
   }
 
-  /** For the first change of a slot, whose gas the frame has paid and will report. */
-  discountWrite(isNew: boolean): void {
-    this.#used -= ETHEREUM.gas * (isNew ? ETHEREUM.newSlotDiscount : ETHEREUM.changedSlotDiscount)
+  /** Takes {@link IDLE_GAS} that a frame has paid out of the count. */
+  discount(gas: number): void {
+    this.#used -= ETHEREUM.gas * gas
   }
 
   /** Code is free while all code of the transaction fits into the caches. */
   countCode({ bytes, hash }: VmCode): void {
-    if (!this.#codes.has(hash)) this.#codeBytes += bytes.length
+    const isNew = !this.#codes.has(hash)
+    if (isNew) this.#codeBytes += bytes.length
     this.#codes.add(hash)
-    if (this.#codeBytes > CACHED_CODE_BYTES) this.count(WORK.codeByte * bytes.length)
+    const isLarge = isNew && this.#hasEthereum && this.#codeBytes > ETHEREUM.freeCodeBytes
+    if (isLarge || this.#codeBytes > CACHED_CODE_BYTES) this.count(WORK.codeByte * bytes.length)
   }
 
   countReceipt({ output, logs }: Pick<Receipt, 'output' | 'logs'>): void {

@@ -35,12 +35,22 @@ export interface BenchChain extends Chain {
   deploy(code: Uint8Array): Promise<Address>
 }
 
+interface BenchChainInit extends Pick<ChainInit, 'readStorage'> {
+    /** That of an existing group. Default: a group of its own. */
+    readonly genesis?: ChainInit['genesis']
+    /** Of the executor. Default: {@link suite}, without signatures. */
+    readonly crypto?: CryptoSuite
+    readonly parallel?: ParallelInit | undefined
+    readonly wrap?: (executor: BlockExecutor) => BlockExecutor
+  }
+
 /** The storage must not be started yet. */
 export async function benchChain(
   storage: TableStorage,
   {
     parallel,
     readStorage,
+    crypto = suite,
     wrap = (executor) => executor,
     genesis = {
       ...GENESIS_DEFAULTS,
@@ -49,16 +59,18 @@ export async function benchChain(
       epochSealerCount: 1,
       txGasLimit: 3_000_000_000,
     },
-  }: Pick<ChainInit, 'readStorage'> & {
-    /** That of an existing group. Default: a group of its own. */
-    readonly genesis?: ChainInit['genesis']
-    readonly parallel?: ParallelInit | undefined
-    readonly wrap?: (executor: BlockExecutor) => BlockExecutor
-  } = {},
+  }: BenchChainInit = {},
 ): Promise<BenchChain> {
   await storage.start()
   const contracts = chainContracts(suites)
-  const opened = await openChain({ suite, storage, readStorage, genesis, parallel, ...contracts })
+  const opened = await openChain({
+    suite: crypto,
+    storage,
+    readStorage,
+    genesis,
+    parallel,
+    ...contracts,
+  })
   const chain = { ...opened, executor: wrap(opened.executor) }
   let nonce = 2n ** 200n
   const transaction = (to: Address | undefined, data: Uint8Array): Transaction => {

@@ -36,7 +36,7 @@ export {
   type NativeResult,
   type UnknownFunction,
 } from './framework/declaration.ts'
-export { abiOf, solidityOf } from './framework/describe.ts'
+export { abiOf, interfacesOf, solidityOf } from './framework/describe.ts'
 export { type GasMeter, memoryGas, type Operation, type PriceList } from './framework/gas-meter.ts'
 export {
   createNativeContracts,

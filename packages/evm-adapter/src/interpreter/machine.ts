@@ -128,7 +128,10 @@ export interface OpcodeBase {
   readonly gas: number
   readonly pops: number
   readonly pushes: number
-  /** Whether the gas and stack of the following instructions are checked only after it. @default false */
+  /**
+   * `true`: gas and stack of the following instructions are checked only after it. `false` for JUMPDEST: blocks need not
+   * end before it.
+   */
   readonly endsBlock?: boolean
   /** Executes the instruction on a frame. */
   readonly run: (frame: Frame, instruction: Instruction) => void

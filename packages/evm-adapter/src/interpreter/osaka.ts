@@ -161,6 +161,7 @@ export function osakaOpcodes(): OpcodeTable {
     0x4a: read('blobbasefee', 2, (frame) => toWord(hostOf(frame).block.blobBaseFee)),
     0x54: effect('sload', { gas: WARM, pops: 1, pushes: 1 }, sload),
     0x55: lastOfBlock(effect('sstore', { gas: 0, pops: 2, pushes: 0 }, sstore)),
+    0x5b: { ...older[0x5b]!, endsBlock: false },
     0x5c: effect('tload', { gas: WARM, pops: 1, pushes: 1, isFallible: false }, tload),
     0x5d: effect('tstore', { gas: WARM, pops: 2, pushes: 0 }, tstore),
     0x5e: effect('mcopy', { gas: 3, pops: 3, pushes: 0 }, mcopy),

@@ -14,6 +14,11 @@ const PUSH32 = 0x7f
 const PC = 0x58
 /** Longer segments are split, because the compiler handles only complete ones. */
 const SEGMENT_INSTRUCTIONS_MAX = 256
+/**
+ * Where the ends of blocks are not visible, a block runs on over a JUMPDEST until it has `least` gas, and ends at `most`.
+ * Preparing it then takes no longer than its gas allows.
+ */
+const BLOCK_GAS = { least: 30, most: 1000 } as const
 const BLOCK_ENDS: ReadonlySet<string> = new Set([
   'stop',
   'jump',
@@ -126,16 +131,28 @@ class BlockAssembler {
       else if (byte !== JUMPDEST) this.#append(opcode, byte === PC ? place : 0)
       place += 1 + size
       const isLast = BLOCK_ENDS.has(opcode.name) || opcode.endsBlock === true
-      if (isLast || code[place] === JUMPDEST) return this.#close(place)
+      if (isLast || this.#endsBefore(code[place])) return this.#close(place)
       const isLong = this.#segments.at(-1)!.instructions.length >= SEGMENT_INSTRUCTIONS_MAX
       if (opcode.kind === 'call' || isLong) this.#divide(place)
     }
   }
 
+  #endsBefore(byte: number | undefined): boolean {
+    if (this.#opcodes[JUMPDEST]!.endsBlock !== false) return byte === JUMPDEST
+    return this.#block.gas >= (byte === JUMPDEST ? BLOCK_GAS.least : BLOCK_GAS.most)
+  }
+
   #openSegment(block?: BasicBlock): void {
     const index = this.#segments.length
-    const state = { end: 0, next: -1, heat: 0, compiled: undefined }
-    this.#segments.push({ index, block, instructions: [], ...state })
+    this.#segments.push({
+      index,
+      block,
+      instructions: [],
+      end: 0,
+      next: -1,
+      heat: 0,
+      compiled: undefined,
+    })
   }
 
   #divide(place: number): void {

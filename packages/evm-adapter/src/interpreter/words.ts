@@ -101,10 +101,29 @@ export function mulmod(a: Word, b: Word, n: Word): Word {
 /** Solidity builds masks for strings and packed fields from these. */
 const POWERS_OF_256 = Array.from({ length: 32 }, (_, i) => toWord(1n << BigInt(8 * i)))
 
+const truncated = (value: bigint): bigint => BigInt.asUintN(256, value)
+
+/** Takes four bits of the exponent at a time, which saves a third of the multiplications. */
+export function longPower(
+  base: bigint,
+  exponent: bigint,
+  reduce: (value: bigint) => bigint,
+): bigint {
+  const powers = [reduce(1n), reduce(base)]
+  for (let i = 2; i < 16; i++) powers.push(reduce(powers[i - 1]! * powers[1]!))
+  let result = powers[0]!
+  for (const digit of exponent.toString(16)) {
+    for (let bit = 0; bit < 4; bit++) result = reduce(result * result)
+    result = reduce(result * powers[Number.parseInt(digit, 16)]!)
+  }
+  return result
+}
+
 /** Square and multiply, modulo 2^256. */
 export function exp(base: Word, exponent: Word): Word {
   if (base === 2) return shl(exponent, 1)
   if (base === 256) return POWERS_OF_256[Number(exponent)] ?? 0
+  if (typeof exponent === 'bigint') return toWord(longPower(fromWord(base), exponent, truncated))
   let result = 1n
   let square = fromWord(base)
   for (let rest = fromWord(exponent); rest > 0n; rest >>= 1n) {

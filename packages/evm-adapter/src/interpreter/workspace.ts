@@ -5,6 +5,9 @@ const STACK_MAX = 1024
 /** Number of workspaces, for the usual depth of calls. Deeper frames allocate their own. */
 const KEPT_MAX = 64
 
+/** At full length, so that values can be stored in any order. */
+const EMPTY_STACK: readonly Word[] = Array.from({ length: STACK_MAX }, (): Word => 0)
+
 /** Stack and memory of a frame. Allocating them costs more than a short call. */
 export interface Workspace {
   readonly stack: Word[]
@@ -16,15 +19,10 @@ export class Workspaces {
   readonly #free: Workspace[] = []
 
   take(): Workspace {
-    return this.#free.pop() ?? { stack: emptyStack(), memory: new Memory() }
+    return this.#free.pop() ?? { stack: EMPTY_STACK.slice(), memory: new Memory() }
   }
 
   giveBack(workspace: Workspace): void {
     if (this.#free.length < KEPT_MAX && workspace.memory.reset()) this.#free.push(workspace)
   }
-}
-
-/** Allocated at full length, so that values can be stored in any order. */
-function emptyStack(): Word[] {
-  return Array.from({ length: STACK_MAX }, (): Word => 0)
 }

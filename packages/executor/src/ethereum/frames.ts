@@ -135,15 +135,16 @@ export class Frames {
     const { ethereum, deadline, work } = this.#world
     const price = Number(ethereum.gas(codeAddress, data))
     if (gas < price) return burnt(Status.outOfGas)
-    deadline?.check(price)
-    work?.count(ethereum.work?.(codeAddress, data) ?? price)
+    const effort = ethereum.work?.(codeAddress, data) ?? price
+    deadline?.check(effort)
+    work?.count(effort)
     const output = ethereum.run(codeAddress, data)
     return output === undefined ? burnt(Status.precompiledError) : done(gas - price, output)
   }
 
   /** Native contracts are charged after they run. */
   #callNative(message: VmMessage): FrameEnd {
-    const { work, tables } = this.#world
+    const { work } = this.#world
     const refused = (text: string) => this.#refused(message.gas, [Status.precompiledError, text])
     if (message.value !== 0n && message.kind !== 'delegatecall') {
       return refused('A native contract takes no value')
@@ -158,7 +159,7 @@ export class Frames {
       isDelegated: message.kind === 'delegatecall' || message.kind === 'callcode',
       isStatic: message.isStatic,
       balances: this.#state,
-      emitLog: (entry) => this.#host.emitLog(entry),
+      emitLog: (entry) => this.#host.addLog(entry),
       noteWork: work?.countMs,
       mayWork: (ms) => {
         this.#nativeWorkMs += ms
@@ -172,8 +173,7 @@ export class Frames {
     work?.countNativeCall(message.data.length + answer.length)
     if (outcome.type === 'failed') return this.#settled(refused(outcome.text), mark)
     if (outcome.gas > message.gas) return this.#settled(burnt(Status.outOfGas), mark)
-    const hasWritten = tables.savepoint() > mark.savepoint || this.#state.logs.length > mark.logs
-    if (message.isStatic && hasWritten && !this.#isCallerOlder()) {
+    if (message.isStatic && this.#state.hasChangedSince(mark) && !this.#isCallerOlder()) {
       this.#state.undo(mark)
       if (outcome.isView !== true) return refused('A native contract cannot write in a static call')
     }

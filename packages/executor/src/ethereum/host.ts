@@ -11,6 +11,7 @@ import type {
   VmCode,
   VmTransactionContext,
 } from '@bcos-ts/protocol/ports'
+import { IDLE_GAS } from '../work.ts'
 import type { Extension, World } from '../world.ts'
 import { TransactionState } from './transaction-state.ts'
 
@@ -59,13 +60,16 @@ export class Host implements EthereumHost {
   }
 
   warmAccount(address: Address): boolean {
-    return (
+    const isCold =
       this.state.warmAccount(address) && address !== this.block.coinbase && !this.isBuiltIn(address)
-    )
+    if (isCold) this.state.idleGas += IDLE_GAS.coldAccount
+    return isCold
   }
 
   warmSlot(address: Address, slot: bigint): boolean {
-    return this.state.warmSlot(address, slot)
+    const isCold = this.state.warmSlot(address, slot)
+    if (isCold) this.state.idleGas += IDLE_GAS.coldSlot
+    return isCold
   }
 
   getStorage(address: Address, slot: bigint): bigint {
@@ -84,7 +88,9 @@ export class Host implements EthereumHost {
     const { state, world } = this
     const current = state.storage(address, slot)
     if (current === value) return
-    if (current === state.originalStorage(address, slot)) world.work?.discountWrite(current === 0n)
+    if (current === state.originalStorage(address, slot)) {
+      world.work?.discount(current === 0n ? IDLE_GAS.newSlot : IDLE_GAS.changedSlot)
+    }
     state.setStorage(address, slot, value)
   }
 
@@ -123,6 +129,12 @@ export class Host implements EthereumHost {
   }
 
   emitLog(entry: LogEntry): void {
+    this.world.work?.discount(IDLE_GAS.logWord * (1 + entry.topics.length))
+    this.addLog(entry)
+  }
+
+  /** Also for native contracts. */
+  addLog(entry: LogEntry): void {
     this.state.logs.push(entry)
     this.world.tracer?.log(entry)
   }

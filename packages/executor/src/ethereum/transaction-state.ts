@@ -61,12 +61,15 @@ export interface Mark {
   readonly changes: number
   readonly logs: number
   readonly refund: number
+  readonly idleGas: number
   readonly savepoint: number
 }
 
 export class TransactionState implements NativeBalances {
   readonly logs: LogEntry[] = []
   refund = 0
+  /** Of cold accesses. A frame may fail to pay for one, so only those of successful frames count. */
+  idleGas = 0
   readonly #world: World
   readonly #stored: EthereumAccountState
   readonly #accounts = new Map<Address, Account>()
@@ -85,13 +88,20 @@ export class TransactionState implements NativeBalances {
 
   mark(): Mark {
     const savepoint = this.#world.tables.savepoint()
-    return { changes: this.#journal.length, logs: this.logs.length, refund: this.refund, savepoint }
+    const { refund, idleGas } = this
+    return { changes: this.#journal.length, logs: this.logs.length, refund, idleGas, savepoint }
   }
 
-  undo({ changes, logs, refund, savepoint }: Mark): void {
+  hasChangedSince({ changes, logs, savepoint }: Mark): boolean {
+    const now = this.mark()
+    return now.changes > changes || now.logs > logs || now.savepoint > savepoint
+  }
+
+  undo({ changes, logs, refund, idleGas, savepoint }: Mark): void {
     while (this.#journal.length > changes) this.#journal.pop()?.()
     this.logs.length = logs
     this.refund = refund
+    this.idleGas = idleGas
     this.#world.tables.undo?.(savepoint)
   }
 

@@ -195,6 +195,7 @@ class TransactionRun {
     state.addBalance(origin, -BigInt(gas) * price)
     this.#prepare()
     const end = this.#frames.execute(this.#message(gas - this.#intrinsic))
+    this.#world.work?.discount(state.idleGas)
     const spent = gas - end.gasLeft
     const refund = Math.min(state.refund, Math.floor(spent / REFUND_DIVISOR))
     const used = Math.max(spent - refund, this.#floor)

@@ -238,7 +238,7 @@ class TableBlockStore implements BlockStore {
   accountOf(address: Address): AccountTotals {
     const row = this.#row(ETHEREUM_ACCOUNTS.name, address)
     const nonce = row?.get('nonce') ?? this.#value(accountTable(address, this.#rules), 'nonce')
-    // The balance in a table of 2.x is no money: a flaw there lets every deployer make one up.
+    // The balance in a table of 2.x is no money: a flaw there lets a charger of gas make one up.
     return { nonce: BigInt(nonce ?? 0), balance: BigInt(row?.get('balance') ?? 0) }
   }
 

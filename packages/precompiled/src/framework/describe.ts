@@ -9,7 +9,8 @@ type Described = FunctionTable<never>
 
 /** The ABI as in a JSON file, without functions with a non-canonical selector. */
 export function abiOf(table: Described): AbiItem[] {
-  return callableOf(table).map(({ name, inputs, outputs, mutability }) => ({
+  const events = (table.events ?? []).map(eventItem)
+  const functions = callableOf(table).map(({ name, inputs, outputs, mutability }): AbiItem => ({
     type: 'function',
     name,
     inputs: inputs.map((one) => ({ name: one.name, type: one.type })),
@@ -17,6 +18,16 @@ export function abiOf(table: Described): AbiItem[] {
     stateMutability: mutability,
     constant: mutability !== 'nonpayable',
   }))
+  return [...functions, ...events]
+}
+
+function eventItem(text: string): AbiItem {
+  const [name = '', ...parameters] = text.split(/[(,)]\s*/).filter((part) => part !== '')
+  const inputs = parameters.map((parameter) => {
+    const [type = '', ...words] = parameter.split(' ')
+    return { name: words.at(-1) ?? '', type, indexed: words[0] === 'indexed' }
+  })
+  return { type: 'event', name, inputs, anonymous: false }
 }
 
 function callableOf(table: Described): readonly NativeFunction<never>[] {
@@ -34,18 +45,42 @@ export function solidityOf(...tables: readonly (NativeContract | NativeObject<ne
   return `${[HEADER, ...tables.map(contractText)].join('\n\n')}\n`
 }
 
-function contractText(table: NativeContract | NativeObject<never>): string {
+function summaryOf(table: NativeContract | NativeObject<never>): string {
   const place = 'address' in table ? ` At address 0x${table.address.toString(16)}.` : ''
-  const functions = callableOf(table).map(functionText)
-  return [`/// ${table.summary}${place}`, `contract ${table.name} {`, ...functions, '}'].join('\n')
+  return `/// ${table.summary}${place}`
 }
 
-function functionText({ name, inputs, outputs, ...one }: NativeFunction<never>): string {
+function contractText(table: NativeContract | NativeObject<never>): string {
+  const functions = callableOf(table).map((one) => functionText(one, 'public', ' {}'))
+  return [summaryOf(table), `contract ${table.name} {`, ...functions, '}'].join('\n')
+}
+
+const INTERFACES_HEADER = `// SPDX-License-Identifier: Apache-2.0
+pragma solidity ^0.8.0;
+
+// Many functions that return int256 report a failure as a negative number, and do not revert. Check the result.
+// Native contracts take no value, and do not exist in the local EVMs of Hardhat and Foundry.`
+
+/** A Solidity source file for compilers from 0.8 on, with one interface per type, such as `ITableFactory`. */
+export function interfacesOf(...tables: readonly (NativeContract | NativeObject<never>)[]): string {
+  const texts = tables.map((table) => {
+    const events = (table.events ?? []).map((event) => `    event ${event};`)
+    const functions = callableOf(table).map((one) => functionText(one, 'external', ';'))
+    return [summaryOf(table), `interface I${table.name} {`, ...events, ...functions, '}'].join('\n')
+  })
+  return `${[INTERFACES_HEADER, ...texts].join('\n\n')}\n`
+}
+
+function functionText(
+  { name, inputs, outputs, ...one }: NativeFunction<never>,
+  visibility: string,
+  body: string,
+): string {
   const note = one.permission === undefined ? '' : `    // For: ${one.permission}.\n`
   const mutability = one.mutability === 'nonpayable' ? '' : ` ${one.mutability}`
   const returns = outputs.length === 0 ? '' : ` returns (${outputs.map(parameterText).join(', ')})`
   const parameters = inputs.map(parameterText).join(', ')
-  return `${note}    function ${name}(${parameters}) public${mutability}${returns} {}`
+  return `${note}    function ${name}(${parameters}) ${visibility}${mutability}${returns}${body}`
 }
 
 function parameterText({ type, name }: { readonly type: string; readonly name: string }): string {

@@ -1,0 +1,38 @@
+/** The interfaces and ABIs that `@bcos-ts/solidity` ships. `vitest -u` writes them. */
+import { createPrivacyVerifier, createHiddenTransferVerifier } from '@bcos-ts/privacy'
+import { expect, it } from 'vitest'
+import {
+  abiOf,
+  builtInContracts,
+  ethereumBalances,
+  hiddenTransferContracts,
+  interfacesOf,
+  nativeAddress,
+  tableObjects,
+} from '../src/index.ts'
+import { nativeCrypto } from './world.ts'
+
+const all = [
+  ethereumBalances,
+  ...builtInContracts(nativeCrypto(), createPrivacyVerifier()),
+  ...hiddenTransferContracts(createHiddenTransferVerifier()),
+  ...tableObjects,
+].filter((table) => abiOf(table).length > 0)
+
+it('has the interfaces of all native contracts', async () => {
+  await expect(interfacesOf(...all)).toMatchFileSnapshot(
+    '../../solidity/contracts/NativeContracts.sol',
+  )
+})
+
+it('has their addresses and ABIs', async () => {
+  const entries = all.map((table) => {
+    const address =
+      'address' in table ? `"address": "0x${nativeAddress(Number(table.address))}", ` : ''
+    const items = abiOf(table).map((item) => `    ${JSON.stringify(item)}`)
+    return `  "${table.name}": { ${address}"abi": [\n${items.join(',\n')}\n  ] }`
+  })
+  await expect(`{\n${entries.join(',\n')}\n}\n`).toMatchFileSnapshot(
+    '../../solidity/abi/native-contracts.json',
+  )
+})
