@@ -187,6 +187,7 @@ catalogs:
 overrides:
   solc@0.4.25>yargs: '-'
   solc@0.5.2>yargs: '-'
+  ethers>@types/node: '-'
 
 importers:
 
@@ -5400,7 +5401,6 @@ snapshots:
       '@adraffy/ens-normalize': 1.11.1
       '@noble/curves': 1.2.0
       '@noble/hashes': 1.3.2
-      '@types/node': 22.7.5
       aes-js: 4.0.0-beta.5
       tslib: 2.7.0
       ws: 8.21.0

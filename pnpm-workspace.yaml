@@ -97,6 +97,8 @@ allowBuilds:
 overrides:
   'solc@0.4.25>yargs': '-'
   'solc@0.5.2>yargs': '-'
+  # Its types of a newer Node.js would replace ours.
+  'ethers>@types/node': '-'
 
 minimumReleaseAge: 10080
 engineStrict: true
