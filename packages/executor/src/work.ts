@@ -25,7 +25,7 @@ const ETHEREUM = {
   /** The transactions of a block together could empty the caches, so each has less code for free. */
   freeCodeBytes: 131_072,
   /** Preparing code of the shortest basic blocks, in addition to `codeByte`. */
-  initCodeByte: 32,
+  initCodeByte: 48,
   message: 300,
   /** Deeper frames allocate their stack. */
   shallowDepth: 64,
