@@ -23,8 +23,8 @@ import {
   type TrackedTables,
 } from '@bcos-ts/protocol/ports'
 import { InvalidBlockError, WrongParentError } from './errors.ts'
+import type { ExecutableTransaction, UnrootedReceipt } from './executable.ts'
 import { executeCall } from './execute-call.ts'
-import { type ExecutableTransaction, type UnrootedReceipt } from './execute-transaction.ts'
 import { openWorld, type WorldComponents, type WorldPlace } from './open-world.ts'
 import {
   type BlockRun,

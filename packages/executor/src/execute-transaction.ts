@@ -7,15 +7,14 @@ import {
   type Address,
   GROUP_MEMBERS_ADDRESS,
   logBloom,
-  type Receipt,
   TransactionStatus as Status,
   ZERO_ADDRESS,
   ZERO_HASH,
 } from '@bcos-ts/protocol'
-import type { EthereumFields } from '@bcos-ts/protocol/ethereum'
 import type { VmMessage } from '@bcos-ts/protocol/ports'
 import { CallFrames, type Outcome } from './call-frame.ts'
 import { runTransaction } from './ethereum/transaction.ts'
+import type { ExecutableTransaction, UnrootedReceipt } from './executable.ts'
 import { errorOutput, type World } from './world.ts'
 
 const CALL_GAS = 21_000
@@ -28,42 +27,12 @@ const DESTROY_REFUND = 24_000
 /** Largest gas amount that a frame gets as a number, with room for sums. Few chains allow more. */
 const FRAME_GAS_MAX = 2n ** 52n
 
-/** Transaction fields that affect the result. A read-only call has the same fields. */
-export interface ExecutableTransaction {
-  readonly origin: Address
-  readonly to: Address | undefined
-  readonly value: bigint
-  readonly data: Uint8Array
-  readonly gas: bigint
-  readonly gasPrice: bigint
-  /** Only signed transactions are charged to an account. */
-  readonly isSigned: boolean
-  /**
-   * Makes it an Ethereum transaction, whose limit is `gas`. An unsigned one is a simulation: nonce, chain id and the code of
-   * its sender are not checked, it pays no fee if it offers none, and the output of a creation is its code.
-   */
-  readonly ethereum?: EthereumTerms | undefined
-}
-
-/** The fields that only Ethereum's transactions have. */
-export type EthereumTerms = Pick<
-  EthereumFields,
-  'maxFeePerGas' | 'maxPriorityFeePerGas' | 'accessList' | 'authorizations'
-> &
-  Partial<Pick<EthereumFields, 'chainId' | 'nonce'>>
-
 /** Base gas of the transaction, with Ethereum's prices before Istanbul (protocol/execution §2). */
 export function intrinsicGas(data: Uint8Array, isCreation: boolean): number {
   let gas = isCreation ? CREATION_GAS : CALL_GAS
   // Loops by index, because an iterator would cost more than all other checks.
   for (let i = 0; i < data.length; i++) gas += data[i] === 0 ? ZERO_BYTE_GAS : BYTE_GAS
   return gas
-}
-
-/** A receipt without the fields that depend on the complete block. */
-export type UnrootedReceipt = Omit<Receipt, 'stateRoot' | 'gasUsed'> & {
-  stateRoot: Uint8Array
-  gasUsed: bigint
 }
 
 /** Executes, then drops the information for a rollback. */

@@ -1,9 +1,6 @@
 import type { BlockTrace, TouchedCell, TrackedTables } from '@bcos-ts/protocol/ports'
-import {
-  type ExecutableTransaction,
-  executeTransaction,
-  type UnrootedReceipt,
-} from './execute-transaction.ts'
+import type { ExecutableTransaction, UnrootedReceipt } from './executable.ts'
+import { executeTransaction } from './execute-transaction.ts'
 import type { World } from './world.ts'
 
 /** Executes the next transaction of a block, within its limit of work. */

@@ -1,5 +1,12 @@
 import { EMPTY_BYTES, textToBytes } from '@bcos-ts/common'
-import type { Address, BlockHeader, CryptoSuite, LogEntry, VersionRules } from '@bcos-ts/protocol'
+import type {
+  Address,
+  BlockHeader,
+  CryptoSuite,
+  LogEntry,
+  NodeId,
+  VersionRules,
+} from '@bcos-ts/protocol'
 import { encodeErrorText } from '@bcos-ts/protocol/abi'
 import type { AccessListEntry } from '@bcos-ts/protocol/ethereum'
 import type {
@@ -15,9 +22,13 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import type { WorkMeter } from './work.ts'
 
-/** Without its sealer, COINBASE is 0. */
-export type SeenHeader = Pick<BlockHeader, 'number' | 'timestamp' | 'gasLimit'> &
-  Partial<Pick<BlockHeader, 'sealer' | 'sealerList'>>
+/** With the extension `ethereum`, contracts also see its sealer: see {@link sealerOf}. */
+export type SeenHeader = Pick<BlockHeader, 'number' | 'timestamp' | 'gasLimit'>
+
+/** The node that has proposed the block, if the header names one. Without it, COINBASE is 0. */
+export function sealerOf({ sealer, sealerList }: Partial<BlockHeader>): NodeId | undefined {
+  return sealerList?.[Number(sealer)]
+}
 
 /** Shared environment of the transactions in a block. */
 export interface World {

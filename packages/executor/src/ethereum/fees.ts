@@ -5,7 +5,7 @@
 import { fromHex, isHex, toHex } from '@bcos-ts/common'
 import { type Address, type CryptoSuite, SystemTableName } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import type { ExecutableTransaction } from '../execute-transaction.ts'
+import type { ExecutableTransaction } from '../executable.ts'
 import { committee } from '../gas-charging.ts'
 import type { World } from '../world.ts'
 

@@ -175,7 +175,7 @@ export class Frames {
     if (outcome.gas > message.gas) return this.#settled(burnt(Status.outOfGas), mark)
     if (message.isStatic && this.#state.hasChangedSince(mark) && !this.#isCallerOlder()) {
       this.#state.undo(mark)
-      if (outcome.isView !== true) return refused('A native contract cannot write in a static call')
+      if (!('isView' in outcome)) return refused('A native contract cannot write in a static call')
     }
     return done(message.gas - outcome.gas, outcome.output)
   }

@@ -12,7 +12,7 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import { committedConfig } from '../committed-config.ts'
 import { EngineNeedsExtensionError, OlderPartError } from '../errors.ts'
-import type { EthereumParameters, World } from '../world.ts'
+import { type EthereumParameters, sealerOf, type World } from '../world.ts'
 import { accountOfNode, least } from './fees.ts'
 
 /** Frames count gas in numbers, with room for sums. */
@@ -52,7 +52,7 @@ export function withExtension(
   const extension = {
     chainId: BigInt(committedConfig(tables, ETHEREUM_CHAIN_ID_KEY) ?? 0n),
     baseFee: BigInt(committedConfig(tables, GAS_PRICE_KEY) ?? 0n),
-    coinbase: accountOfNode(header.sealerList?.[Number(header.sealer)], suite) ?? ZERO_ADDRESS,
+    coinbase: accountOfNode(sealerOf(header), suite) ?? ZERO_ADDRESS,
     blobBaseFee: 1n,
     prevRandao: 0n,
     gasMax: least(world.txGasLimit, GAS_MAX),

@@ -14,7 +14,7 @@ import {
 } from '@bcos-ts/protocol'
 import { HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import type { VmMessage } from '@bcos-ts/protocol/ports'
-import type { ExecutableTransaction, UnrootedReceipt } from '../execute-transaction.ts'
+import type { ExecutableTransaction, UnrootedReceipt } from '../executable.ts'
 import { errorOutput, type Extension, type FrameEnd, type World } from '../world.ts'
 import { authorize, isContract, NONCE_MAX } from './delegation.ts'
 import { type Fee, feeOf, least } from './fees.ts'

@@ -12,7 +12,8 @@ import {
 import { decodeErrorText, selectorOf } from '@bcos-ts/protocol/abi'
 import type { JsonObject } from '@bcos-ts/protocol/json'
 import type { TracerChoice, VmMessage } from '@bcos-ts/protocol/ports'
-import { type ExecutableTransaction, executeTransaction } from '../execute-transaction.ts'
+import type { ExecutableTransaction } from '../executable.ts'
+import { executeTransaction } from '../execute-transaction.ts'
 import type { CallTracer, FrameEnd, World } from '../world.ts'
 import { hex, quantity, type TraceBudget } from './trace-text.ts'
 

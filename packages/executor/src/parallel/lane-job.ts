@@ -4,8 +4,8 @@
  */
 import type { Address } from '@bcos-ts/protocol'
 import type { TableChange } from '@bcos-ts/protocol/ports'
-import type { EthereumTerms, ExecutableTransaction } from '../execute-transaction.ts'
-import type { SeenHeader } from '../world.ts'
+import type { EthereumTerms, ExecutableTransaction } from '../executable.ts'
+import { sealerOf, type SeenHeader } from '../world.ts'
 import {
   type LaneReport,
   type LaneResult,
@@ -41,7 +41,7 @@ export function packJob(
   to.integer(block.header.number)
   to.big(block.header.timestamp)
   to.big(block.header.gasLimit)
-  to.text(block.header.sealerList?.[Number(block.header.sealer)] ?? '')
+  to.text(sealerOf(block.header) ?? '')
   to.integer(block.parentNumber)
   to.bytes(block.parentHash)
   packChanges(block.changes, to)

@@ -4,7 +4,7 @@
  */
 import { type Address, decodeList, decodeReceipt, encodeReceipt } from '@bcos-ts/protocol'
 import type { RowChange, TableChange } from '@bcos-ts/protocol/ports'
-import type { UnrootedReceipt } from '../execute-transaction.ts'
+import type { UnrootedReceipt } from '../executable.ts'
 import type { Packer, Unpacker } from './packing.ts'
 
 /** Version of a cell without a write in the segment. */

@@ -4,7 +4,7 @@
  * @module
  */
 import type { Effects, TrackedTables } from '@bcos-ts/protocol/ports'
-import type { ExecutableTransaction } from '../execute-transaction.ts'
+import type { ExecutableTransaction } from '../executable.ts'
 import { executeNext } from '../serial.ts'
 import type { World } from '../world.ts'
 import { BASE, cellName, type LaneResult, type SeenCell } from './lane-result.ts'

@@ -5,7 +5,7 @@
 import { assert } from '@bcos-ts/common'
 import type { Address } from '@bcos-ts/protocol'
 import type { TrackedTables } from '@bcos-ts/protocol/ports'
-import { type ExecutableTransaction, type UnrootedReceipt } from '../execute-transaction.ts'
+import type { ExecutableTransaction, UnrootedReceipt } from '../executable.ts'
 import type { WorldComponents, WorldPlace } from '../open-world.ts'
 import { executeInOrder, executeNext, openConflicts } from '../serial.ts'
 import type { World } from '../world.ts'

@@ -128,7 +128,7 @@ export class Session implements NativeSession {
     gas.growMemory(output.length)
     const price = rules.chargesNativeContracts ? gas.total() : 0
     const done = { type: 'done', output, gas: price } as const
-    return hasEthereum === true ? { ...done, isView: found?.mutability === 'view' } : done
+    return hasEthereum === true && found?.mutability === 'view' ? { ...done, isView: true } : done
   }
 
   #answer<TSelf>(

@@ -57,14 +57,17 @@ export interface NativeBalances {
  * (protocol/native-contracts §6). The caller must revert its writes.
  */
 export type NativeOutcome =
-  | {
-      readonly type: 'done'
-      readonly output: Uint8Array
-      readonly gas: number
-      /** With the extension `ethereum`: the function is a view, so it has written at most the defaults of a new table. */
-      readonly isView?: boolean
-    }
+  | { readonly type: 'done'; readonly output: Uint8Array; readonly gas: number }
+  | ViewOutcome
   | { readonly type: 'failed'; readonly text: string }
+
+/** With the extension `ethereum`: the result of a view function, which has written at most the defaults of a new table. */
+export interface ViewOutcome {
+  readonly type: 'done'
+  readonly output: Uint8Array
+  readonly gas: number
+  readonly isView: true
+}
 
 /** The rules of closed groups for whole transactions (protocol/closed-groups). In an open group they change nothing. */
 export interface GroupGate {

@@ -46,7 +46,8 @@ export function openCalls(
 ): Pick<CallScheduler, 'call'> & Startable & Inspecting {
   const state = (): CallState => {
     const { number, timestamp, gasLimit, sealer, sealerList } = store.head()
-    return { header: { number, timestamp, gasLimit, sealer, sealerList }, hash: store.headHash() }
+    const header = { number, timestamp, gasLimit, sealer, sealerList }
+    return { header, hash: store.headHash() }
   }
   const worker = entry && new CallThread({ thread, entry, limitMs, state }, parts)
   const scheduler = new CallScheduler({ executor, thread: worker, limitMs })

@@ -24,8 +24,8 @@ export interface LaneThreadData {
 
 /** The latest block, for a read-only call. */
 export interface CallState {
-  readonly header: Pick<BlockHeader, 'number' | 'timestamp' | 'gasLimit'> &
-    Partial<Pick<BlockHeader, 'sealer' | 'sealerList'>>
+  /** With its sealer too, for COINBASE. */
+  readonly header: Pick<BlockHeader, 'number' | 'timestamp' | 'gasLimit'>
   readonly hash: Uint8Array
 }
 
