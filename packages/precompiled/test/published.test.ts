@@ -21,7 +21,7 @@ const all = [
 
 it('has the interfaces of all native contracts', async () => {
   await expect(interfacesOf(...all)).toMatchFileSnapshot(
-    '../../solidity/contracts/NativeContracts.sol',
+    '../../solidity/native/NativeContracts.sol',
   )
 })
 
@@ -33,6 +33,6 @@ it('has their addresses and ABIs', async () => {
     return `  "${table.name}": { ${address}"abi": [\n${items.join(',\n')}\n  ] }`
   })
   await expect(`{\n${entries.join(',\n')}\n}\n`).toMatchFileSnapshot(
-    '../../solidity/abi/native-contracts.json',
+    '../../solidity/native/native-contracts.json',
   )
 })
