@@ -209,7 +209,11 @@ describe('calls', () => {
   it('estimate the lowest limit, and report reverts', async () => {
     const call = { from: first.address, to: contract, data: word(1) }
     const gas = Number(await ask('eth_estimateGas', call))
-    expect(await store(1, { gas: viem.toHex(gas - 1) })).toEqual({ code: -32_000, message: 'out of gas', data: '0x' })
+    expect(await store(1, { gas: viem.toHex(gas - 1) })).toEqual({
+      code: -32_000,
+      message: 'out of gas',
+      data: '0x',
+    })
     expect(await ask('eth_estimateGas', { from: OTHER, to: OTHER, value: '0x1' })).toEqual({
       code: -32_000,
       message: 'insufficient funds for gas * price + value',

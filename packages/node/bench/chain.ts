@@ -36,13 +36,13 @@ export interface BenchChain extends Chain {
 }
 
 interface BenchChainInit extends Pick<ChainInit, 'readStorage'> {
-    /** That of an existing group. Default: a group of its own. */
-    readonly genesis?: ChainInit['genesis']
-    /** Of the executor. Default: {@link suite}, without signatures. */
-    readonly crypto?: CryptoSuite
-    readonly parallel?: ParallelInit | undefined
-    readonly wrap?: (executor: BlockExecutor) => BlockExecutor
-  }
+  /** That of an existing group. Default: a group of its own. */
+  readonly genesis?: ChainInit['genesis']
+  /** Of the executor. Default: {@link suite}, without signatures. */
+  readonly crypto?: CryptoSuite
+  readonly parallel?: ParallelInit | undefined
+  readonly wrap?: (executor: BlockExecutor) => BlockExecutor
+}
 
 /** The storage must not be started yet. */
 export async function benchChain(

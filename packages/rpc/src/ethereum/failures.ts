@@ -40,7 +40,5 @@ export function failureOf({ status, output }: Omit<SimulationResult, 'gas'>): Rp
   if (status === Status.revertInstruction || reason !== undefined) {
     return reverted(to0x(output), reason)
   }
-  return refused(
-    `execution failed with status ${status} (${statusMessage(status)})`,
-  )
+  return refused(`execution failed with status ${status} (${statusMessage(status)})`)
 }

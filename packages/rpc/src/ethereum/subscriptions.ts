@@ -96,14 +96,14 @@ export class Subscriptions {
   }
 
   async #runRound(): Promise<void> {
-      await setImmediate()
-      this.#isQueued = false
-      try {
-        await this.#notify()
-      } catch (error) {
-        if (error instanceof InvariantViolation) throw error
-        this.#target.close(`a subscription has failed: ${messageOf(error)}`)
-      }
+    await setImmediate()
+    this.#isQueued = false
+    try {
+      await this.#notify()
+    } catch (error) {
+      if (error instanceof InvariantViolation) throw error
+      this.#target.close(`a subscription has failed: ${messageOf(error)}`)
+    }
   }
 
   async #notify(): Promise<void> {
