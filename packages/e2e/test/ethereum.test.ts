@@ -39,6 +39,7 @@ contract Counter {
         count += amount;
         emit Added(msg.sender, amount);
     }
+    function spin() external { while (gasleft() > 1000) {} }
     function place() external view returns (uint256, uint256) { return (block.chainid, block.timestamp); }
 }`
 
@@ -100,6 +101,15 @@ describe('a running group', { timeout: 180_000 }, () => {
     await load.stop()
     await expectEqualBlocks(chain, since + 3)
     expect((await run('status', own)).err).toContain('it is on already')
+    const hidden = file('hidden.json')
+    await run('propose', 'hidden_transfers', '-o', hidden)
+    for (const node of chain.nodes) await run('sign', hidden, '--node', node.folder)
+    expect((await run('apply', hidden)).exitCode).toBe(1)
+    await run('sign', hidden, '--account', file('chair.pem'))
+    await run('apply', hidden)
+    expect(await client.request('getExtensions')).toMatchObject({
+      hidden_transfers: { isOn: true },
+    })
     const preview = await bcosTs(['extension', 'preview', folder])
     expect(preview.out).toMatch(/^\d+ results differ in blocks 1 to/m)
   })
@@ -134,6 +144,11 @@ describe('a running group', { timeout: 180_000 }, () => {
       client.simulateContract({ ...add, chain: undefined, args: [100] }),
     ).rejects.toThrow('TooMuch')
     unwatch()
+    const spin = { ...counter, functionName: 'spin' }
+    await expect(client.writeContract(spin)).rejects.toThrow('TransactionTooMuchWork')
+    const hash = await client.writeContract({ ...spin, gas: 10n ** 8n })
+    const reason = () => client.getTransactionReceipt({ hash }).catch(String)
+    await expect.poll(reason, { timeout: 60_000 }).toContain('TransactionTooMuchWork')
   })
 
   it('is read by the SDK with proofs, by the console and by export', async () => {

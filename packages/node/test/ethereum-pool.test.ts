@@ -22,7 +22,7 @@ import {
 } from 'viem'
 import { type PrivateKeyAccount, privateKeyToAccount } from 'viem/accounts'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { ClosedChain, partyOf, suites } from './closed-chain.ts'
+import { ClosedChain, partyOf, setAccount, suites } from './closed-chain.ts'
 
 const suite = suites.standard
 const CHAIN_ID = 7001
@@ -96,11 +96,11 @@ describe('a pool', () => {
   let group: ClosedChain
   let pool: TxPool
 
-  async function open(hasEthereum = true): Promise<void> {
+  async function open(hasEthereum = true, isOpen = true): Promise<void> {
     const ethereum = { chainId: CHAIN_ID, balances: [[bare(alice), 100n] as const] }
     group = await ClosedChain.open({
       sealers: [sealer],
-      isOpen: true,
+      isOpen,
       ...(hasEthereum && { ethereum }),
     })
     const parts = { suite, clock: systemClock, timers: systemTimers, leastGas }
@@ -225,6 +225,13 @@ describe('a pool', () => {
     ]
     for (const proposal of flawed) expect(pool.checkProposal?.(proposal)).toMatch(/^transaction/)
     expect(pool.checkProposal?.([first, ofNode])).toBeUndefined()
+  })
+
+  it('of a closed group takes only the transactions of registered accounts', async () => {
+    await open(true, false)
+    expect(reasonOf(await signed(0))).toMatch(/^This group is closed/)
+    await group.send(sealer, setAccount(partyOf(1), 'write'))
+    expect(reasonOf(await signed(0))).toBe('Success')
   })
 
   it('has no Ethereum transactions without the extension', async () => {

@@ -91,7 +91,14 @@ describe('the vote on an extension', () => {
     )
     expect(receipts.map(({ status }) => status)).toEqual([0, 26, 26])
     expect(await group.send(one, toAccount)).toBe(0)
-    await group.send(one, rival)
+    expect(await group.send(one, rival)).toBe(REFUSED)
+    const charging: Call = [
+      native('1000'),
+      'setValueByKey(string,string)',
+      'enable_charge_mgr',
+      'on',
+    ]
+    expect(await group.send(chair, charging)).toBe(ResultCode.invalidConfigValue)
     expect(settingOf(group, ETHEREUM)).toBe('7001')
   })
 

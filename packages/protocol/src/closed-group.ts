@@ -68,3 +68,30 @@ export function decodeClosedGroup(text: string): ClosedGroup | undefined {
 export function closingDigest(genesis: string, group: ClosedGroup, suite: CryptoSuite): Uint8Array {
   return suite.hash(utf8(`close the group ${genesis} with ${encodeClosedGroup(group)}`))
 }
+
+/** Why an account may not send a transaction to a closed group. `config` reads the system configuration. */
+export function refusalOfSender(
+  { members, observerContract }: ClosedGroup,
+  { origin, to }: { readonly origin: Address; readonly to: Address | undefined },
+  config: (key: string) => string | undefined,
+): string | undefined {
+  const own = members.find(({ member }) => member === origin)
+  if (own !== undefined) {
+    if (own.role === 'sealer' || (to === observerContract && to !== ZERO_ADDRESS)) return undefined
+    return 'This group is closed, and members that do not seal it cannot write.'
+  }
+  const rights = (config(rightsKey(origin)) ?? '').split(',')
+  const isRegistered = members.some(
+    ({ member, role }) =>
+      role === 'sealer' &&
+      (rights.includes(`${member}:write`) || rights.includes(`${member}:vote`)),
+  )
+  return isRegistered
+    ? undefined
+    : `This group is closed. A member that seals it lets this account write with: bcos-ts account register 0x${origin}`
+}
+
+/** Key in `_sys_config_` of the rights that members have given an account. */
+export function rightsKey(account: Address): string {
+  return `account_${account}`
+}

@@ -18,6 +18,8 @@ export {
   GROUP_MEMBERS_ADDRESS,
   type GroupMember,
   type GroupRole,
+  refusalOfSender,
+  rightsKey,
 } from './closed-group.ts'
 export {
   decodeBlock,

@@ -54,7 +54,7 @@ withEachDatabase(
 
     it(
       'reports an outage that lasts too long, and nothing of the block is written',
-      { tags: 'long' },
+      { tags: 'long', timeout: 240_000 },
       async () => {
         database += 1
         const { server } = databases()
@@ -76,26 +76,20 @@ withEachDatabase(
         expect(again.committedBlock()).toBe(0)
         expect(valueIn(again)).toBe('0')
       },
-      240_000,
     )
 
-    it(
-      'is not opened by two processes at a time',
-      { tags: 'long' },
-      async () => {
-        database += 1
-        const storage = await start()
-        await commit(storage, 0)
-        await expect(databases().open(database).start()).rejects.toMatchObject({
-          code: 'STORAGE_IN_USE',
-          details: { holder: expect.stringContaining(`process ${process.pid}`) },
-        })
-        await commit(storage, 1)
-        await storage.stop()
-        expect((await start()).committedBlock()).toBe(1)
-      },
-      120_000,
-    )
+    it('is not opened by two processes at a time', { tags: 'long', timeout: 120_000 }, async () => {
+      database += 1
+      const storage = await start()
+      await commit(storage, 0)
+      await expect(databases().open(database).start()).rejects.toMatchObject({
+        code: 'STORAGE_IN_USE',
+        details: { holder: expect.stringContaining(`process ${process.pid}`) },
+      })
+      await commit(storage, 1)
+      await storage.stop()
+      expect((await start()).committedBlock()).toBe(1)
+    })
 
     it('writes nothing after another process has taken over', async () => {
       database += 1

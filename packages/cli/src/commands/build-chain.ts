@@ -114,6 +114,7 @@ export function addBuildChain({ program, terminal, clock }: CommandContext): voi
       await writeChain(plan, flags.output)
       terminal.clearStatus()
       printSummary(terminal, plan, flags.output)
+      if (flags.ethereum !== undefined) terminal.print(COMMITTEE_HINT)
       if (flags.docker === true) terminal.print(DOCKER_HINT)
       if (options.storage !== undefined && options.storage !== 'rocksdb') {
         terminal.print(options.storage === 'mongodb' ? MONGODB_HINT : DATABASE_HINT)
@@ -218,6 +219,8 @@ function storageOf(text: string): StorageType {
 
 const MONGODB_HINT =
   'The nodes use the MongoDB at 127.0.0.1:27017. [storage] in conf/group.N.ini of each node can name another one.'
+const COMMITTEE_HINT =
+  'Any account can found the first committee, which decides who mints. Found it first.'
 const DOCKER_HINT = 'Each host needs the image: "docker build -t bcos-ts ." in a clone of bcos-ts.'
 const DATABASE_HINT =
   'Before the first start, set db_ip, db_username, db_passwd and db_name in conf/group.N.ini of each node. ' +

@@ -36,24 +36,41 @@ const UNORDERED: ReadonlySet<number> = new Set([
 ])
 
 const NO_FUNDS: Refusal = [Status.notEnoughCash, 'insufficient funds for gas * price + value']
+const LOW_FEE: Refusal = [
+  Status.notEnoughCash,
+  'max fee per gas less than block base fee or max priority fee per gas',
+]
+
+/** Addresses from 0x1000 to 0xffff. */
+const NATIVE_ADDRESS = /^0{36}[1-9a-f]/
 
 export function runTransaction(
   transaction: ExecutableTransaction,
   world: World,
   extension: Extension,
 ): UnrootedReceipt {
-  const { origin, to, data, isSigned, ethereum } = transaction
-  if (isSigned && ethereum === undefined) {
-    if (to === HEARTBEAT_ADDRESS) return skipped(undefined, world)
-    const refusal = world.native.gate?.refusalOf(origin, to)
-    if (refusal !== undefined) return skipped([Status.permissionDenied, refusal], world)
-    const isClosing = to === GROUP_MEMBERS_ADDRESS && world.native.gate?.close(data) === true
-    if (isClosing) return skipped(undefined, world)
-  }
+  const { isSigned, ethereum } = transaction
+  const early = ethereum === undefined ? withoutGas(transaction, world) : undefined
+  if (early !== undefined) return early
   const fee = feeOf(transaction, world, extension.baseFee)
-  if (fee !== undefined) return new TransactionRun(transaction, world, extension, fee).receipt()
-  const text = 'max fee per gas less than block base fee or max priority fee per gas'
-  return skipped([Status.notEnoughCash, text], world)
+  if (fee === undefined) return skipped(LOW_FEE, world)
+  const receipt = new TransactionRun(transaction, world, extension, fee).receipt()
+  // Clients compute the fee from the gas, so a transaction that is exempt from the price shows none.
+  if (isSigned && fee.price < extension.baseFee) receipt.gasUsed = 0n
+  return receipt
+}
+
+/** Heartbeats, votes for extensions, and the 2.x transactions that a closed group refuses. */
+function withoutGas(
+  { origin, to, data, isSigned }: ExecutableTransaction,
+  world: World,
+): UnrootedReceipt | undefined {
+  const { gate } = world.native
+  if (isSigned && to === HEARTBEAT_ADDRESS) return skipped(undefined, world)
+  const refusal = isSigned ? gate?.refusalOf(origin, to) : undefined
+  if (refusal !== undefined) return skipped([Status.permissionDenied, refusal], world)
+  const isVote = to === GROUP_MEMBERS_ADDRESS && gate?.close(data) === true
+  return isVote ? skipped(undefined, world) : undefined
 }
 
 /** The receipt of a transaction that has used no gas. */
@@ -170,8 +187,15 @@ class TransactionRun {
       isSigned && ethereum !== undefined ? native.gate?.refusalOf(origin, to) : undefined
     if (closed !== undefined) return [Status.permissionDenied, closed]
     if (accounts.isFrozen(origin)) return frozenAccount(origin)
+    if (this.#callsMissingContract()) return [Status.callAddressError, `Error address:${to}`]
     const delegates = ethereum?.authorizations.some(({ address }) => address !== ZERO_ADDRESS)
     return to === undefined || delegates === true ? this.#frames.deployRefusal() : undefined
+  }
+
+  /** Programs of 2.x learn from this failure that a group lacks a native contract. */
+  #callsMissingContract(): boolean {
+    const { to = '', ethereum } = this.#transaction
+    return ethereum === undefined && NATIVE_ADDRESS.test(to) && this.#host.getCodeSize(to) === 0
   }
 
   /** It pays no tip, through which a frozen account could pass its balance to a sealer. */

@@ -6,8 +6,10 @@ import { assert, EMPTY_BYTES } from '@bcos-ts/common'
 import { accountTable, type Address, TransactionStatus as Status } from '@bcos-ts/protocol'
 import type { AccessListEntry } from '@bcos-ts/protocol/ethereum'
 import type { AccountOverride, Simulation, SimulationResult } from '@bcos-ts/protocol/ports'
+import { WorkLimitError } from '../errors.ts'
 import type { ExecutableTransaction } from '../executable.ts'
-import { executeTransaction } from '../execute-transaction.ts'
+import { executeNext } from '../serial.ts'
+import { WorkMeter } from '../work.ts'
 import { type CallTracer, errorOutput, type SeenHeader, type World } from '../world.ts'
 import { type InspectionSource, isSlot, type TrackedWorld, worldsAfter } from './source.ts'
 
@@ -15,6 +17,7 @@ import { type InspectionSource, isSlot, type TrackedWorld, worldsAfter } from '.
 const STIPEND = 2300n
 /** Each list changes the gas, and so may lead the code elsewhere. */
 const LIST_ROUNDS_MAX = 16
+const TOO_MUCH_WORK = 'TransactionTooMuchWork: it needs more work than sealers allow, split it'
 
 /** Runs one simulation any number of times. */
 export class Simulator {
@@ -71,7 +74,7 @@ export class Simulator {
       return { status: Status.permissionDenied, output: errorOutput(refusal, world), gas: 0n }
     }
     let high = affordableGas(transaction, world)
-    const result = this.#run({ gas: high })
+    const result = this.#runAsProposed(high)
     if (result.status !== Status.none) return result
     // Refunds of 2.x can make the gas used wrap around.
     let low = result.gas > 0n && result.gas <= high ? result.gas - 1n : 0n
@@ -103,11 +106,28 @@ export class Simulator {
     }
   }
 
-  #run(changes?: Partial<Simulation>, tracer?: CallTracer): SimulationResult {
+  /** Sealers would drop a transaction with too much work, so it gets no estimate. */
+  #runAsProposed(gas: bigint): SimulationResult {
+    try {
+      return this.#run({ gas }, undefined, true)
+    } catch (error) {
+      if (!(error instanceof WorkLimitError)) throw error
+      const output = errorOutput(TOO_MUCH_WORK, this.#open())
+      return { status: Status.gasOverflow, output, gas }
+    }
+  }
+
+  #run(
+    changes?: Partial<Simulation>,
+    tracer?: CallTracer,
+    isWorkLimited = false,
+  ): SimulationResult {
     const { world, transaction } = this.prepare(changes)
     world.deadline?.check()
     if (tracer instanceof AccessTracer) tracer.skip(world.extension?.coinbase)
-    const receipt = executeTransaction(transaction, { ...world, tracer })
+    const hasLimit = isWorkLimited && world.extension !== undefined
+    const work = hasLimit ? new WorkMeter(world.tables, world.txGasLimit, true) : undefined
+    const receipt = executeNext(transaction, { ...world, tracer, work })
     const { status, gasUsed: gas, contractAddress } = receipt
     const isCreated = transaction.to === undefined && status === Status.none
     const output = isCreated ? world.accounts.code(contractAddress).bytes : receipt.output

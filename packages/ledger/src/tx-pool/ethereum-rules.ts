@@ -6,7 +6,11 @@
 import { fromHex, toHex } from '@bcos-ts/common'
 import {
   type Address,
+  CLOSED_GROUP_KEY,
+  type ClosedGroup,
   type CryptoSuite,
+  decodeClosedGroup,
+  refusalOfSender,
   type Transaction,
   TransactionStatus as Status,
   TX_GAS_LIMIT_DEFAULT,
@@ -62,6 +66,7 @@ interface Settings {
   readonly chainId: bigint | undefined
   readonly gasPrice: bigint
   readonly gasLimit: bigint
+  readonly closed: ClosedGroup | undefined
 }
 
 export class EthereumRules {
@@ -89,8 +94,9 @@ export class EthereumRules {
     if (sender === undefined) return UNSIGNED
     const { nonce, value, gas, maxFeePerGas } = fields
     const { nonce: counter, balance } = this.accountOf(sender)
-    const ofNonce = refusalOfNonce(fields, { sender, counter }, queues)
-    if (ofNonce !== undefined) return ofNonce
+    const ofSender =
+      this.#refusalOfStranger(sender, fields) ?? refusalOfNonce(fields, { sender, counter }, queues)
+    if (ofSender !== undefined) return ofSender
     const rival = queues.get(sender, nonce)
     const cost = value + (this.#current().gasPrice === 0n ? 0n : gas * maxFeePerGas)
     const wanted = cost + queues.costOf(sender) - (rival?.cost ?? 0n)
@@ -126,6 +132,14 @@ export class EthereumRules {
     return isOfSealer === true && heartbeat.poolBytes === heartbeat.raw.length
       ? undefined
       : NO_SEALER
+  }
+
+  /** In a block it would use its nonce, so strangers could add rows to a closed group. */
+  #refusalOfStranger(origin: Address, { to }: EthereumFields): ImportResult | undefined {
+    const { closed } = this.#current()
+    const config = (key: string) => this.#parts.chain.systemConfig?.(key)?.value
+    const reason = closed && refusalOfSender(closed, { origin, to }, config)
+    return reason === undefined ? undefined : refusal(Status.permissionDenied, reason)
   }
 
   #refusalOfChain({ chainId, to, value }: EthereumFields): ImportResult | undefined {
@@ -171,6 +185,7 @@ export class EthereumRules {
     return (this.#settings = {
       height,
       chainId: read(ETHEREUM_CHAIN_ID_KEY),
+      closed: decodeClosedGroup(chain.systemConfig?.(CLOSED_GROUP_KEY)?.value ?? ''),
       gasPrice: read(GAS_PRICE_KEY) ?? 0n,
       gasLimit: read('tx_gas_limit') ?? BigInt(TX_GAS_LIMIT_DEFAULT),
     })

@@ -35,6 +35,6 @@ it('a chain with the extension ethereum keeps its hashes', async () => {
   expect(receipts.map(({ status }) => status)).toEqual([0, 6, 0, 0, 10, 0])
   expect([group.store.genesisHash(), group.store.headHash()].map(toHex)).toEqual([
     'aec04f82f80e2d61e4ef0c52af95c2a0461a8c5b944eb73ee08ca0a626d46d80',
-    '4b83b663d2f0c2356780e4659c2cab3c028b3082dbca5ef3ff12fd29feee9d48',
+    'a8205b4009e11362fd184c00525c071cd803367ef1180511c4f12178a20e9e65',
   ])
 })

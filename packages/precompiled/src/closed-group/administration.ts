@@ -2,7 +2,7 @@
  * The administrative functions of 2.x in a closed group, where a call is a vote (protocol/closed-groups §4).
  * @module
  */
-import type { Address, ClosedGroup } from '@bcos-ts/protocol'
+import { type Address, type ClosedGroup, rightsKey } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import type { NativeContext } from '@bcos-ts/protocol/ports'
 import { nativeAddress } from '../framework/address.ts'
@@ -15,7 +15,7 @@ import {
 import { refuse } from '../framework/refusal.ts'
 import type { ArgumentValue } from '../framework/signature.ts'
 import { lowerCase } from '../text.ts'
-import { accountKey, readGroup, readValue, rightsIn, sealersOf } from './stored.ts'
+import { readGroup, readValue, rightsIn, sealersOf } from './stored.ts'
 import { requireDirectCall, vote } from './votes.ts'
 
 const SYSTEM_CONFIG = nativeAddress(0x1000)
@@ -86,7 +86,7 @@ export function runByVote<TSelf>(
 function votersOf(call: NativeFrame<unknown>, group: ClosedGroup): readonly Address[] {
   const { tables, origin } = call
   const isOwn = group.members.some(({ member }) => member === origin)
-  const rights = rightsIn(readValue(tables, accountKey(origin)))
+  const rights = rightsIn(readValue(tables, rightsKey(origin)))
   return sealersOf(group).filter((member) =>
     isOwn ? member === origin : rights.get(member) === 'vote',
   )

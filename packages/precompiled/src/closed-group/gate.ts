@@ -11,7 +11,7 @@ import {
   decodeClosedGroup,
   DEFAULT_RULES,
   GROUP_MEMBERS_ADDRESS,
-  ZERO_ADDRESS,
+  refusalOfSender,
 } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import type { GroupGate, NativeContext } from '@bcos-ts/protocol/ports'
@@ -20,7 +20,7 @@ import { enableExtension, genesisOf, hasTheSealers } from '../extension-vote.ts'
 import { readArgument } from '../framework/decode-arguments.ts'
 import { argumentBytes, SELECTOR_BYTES } from '../framework/dispatch.ts'
 import { isAdministrative } from './administration.ts'
-import { accountKey, readValue, rightsIn, writeGroup } from './stored.ts'
+import { readValue, writeGroup } from './stored.ts'
 
 const WORD = 32
 
@@ -43,21 +43,8 @@ export class Gate implements GroupGate {
 
   refusalOf(origin: Address, to: Address | undefined): string | undefined {
     const group = this.#closed()
-    if (group === undefined) return undefined
-    const { members, observerContract } = group
-    const own = members.find(({ member }) => member === origin)
-    if (own !== undefined) {
-      if (own.role === 'sealer' || (to === observerContract && to !== ZERO_ADDRESS))
-        return undefined
-      return 'This group is closed, and members that do not seal it cannot write.'
-    }
-    const rights = rightsIn(committedConfig(this.#context.tables, accountKey(origin))?.value ?? '')
-    const isRegistered = members.some(
-      ({ member, role }) => role === 'sealer' && (rights.get(member) ?? 'none') !== 'none',
-    )
-    return isRegistered
-      ? undefined
-      : `This group is closed. A member that seals it lets this account write with: bcos-ts account register 0x${origin}`
+    const config = (key: string) => committedConfig(this.#context.tables, key)?.value
+    return group && refusalOfSender(group, { origin, to }, config)
   }
 
   isAdministrative(to: Address | undefined): boolean {

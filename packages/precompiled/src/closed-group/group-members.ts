@@ -11,11 +11,11 @@ import {
   GROUP_MEMBERS_ADDRESS,
   type GroupMember,
   ResultCode,
+  rightsKey,
 } from '@bcos-ts/protocol'
 import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import {
-  accountKey,
   joinList,
   nodeChanges,
   readGroup,
@@ -101,10 +101,10 @@ function setAccounts(call: NativeFrame, list: ByteText, right: ByteText): number
   let count = Number(readValue(tables, listKey(origin)))
   let changed = 0
   for (const account of new Set(accounts)) {
-    const rights = rightsIn(readValue(tables, accountKey(account)))
+    const rights = rightsIn(readValue(tables, rightsKey(account)))
     if (rights.get(origin) === right) continue
     if (!rights.has(origin)) writeValue(tables, listKey(origin, count++), account)
-    writeValue(tables, accountKey(account), joinList(rights.set(origin, right)))
+    writeValue(tables, rightsKey(account), joinList(rights.set(origin, right)))
     changed += 1
   }
   if (changed === 0) return ResultCode.unchangedValue
@@ -118,7 +118,7 @@ function listAccounts(call: NativeFrame, member: Address, from: bigint): ByteTex
   const length = Math.min(Number(readValue(call.tables, listKey(member))) - first, ACCOUNTS_MAX)
   const items = Array.from({ length }, (_, index) => {
     const account = readValue(call.tables, listKey(member, first + index))
-    return [account, rightsIn(readValue(call.tables, accountKey(account))).get(member) ?? '']
+    return [account, rightsIn(readValue(call.tables, rightsKey(account))).get(member) ?? '']
   })
   call.gas.charge('Select', items.length)
   return joinList(items)
@@ -149,7 +149,7 @@ export const groupMembers: NativeContract = {
       run: setAccounts,
     }),
     native('rightsOf(address account) view returns (string)', {
-      run: ({ tables }, account) => readValue(tables, accountKey(account)),
+      run: ({ tables }, account) => readValue(tables, rightsKey(account)),
     }),
     native('listAccounts(address member, uint256 from) view returns (string)', {
       run: listAccounts,

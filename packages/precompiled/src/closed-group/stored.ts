@@ -36,10 +36,6 @@ export function joinList(items: Iterable<readonly (string | number)[]>): string 
   return Array.from(items, (parts) => parts.join(':')).join(',')
 }
 
-export function accountKey(account: Address): string {
-  return `account_${account}`
-}
-
 /** The rights of an account by member. Each member changes only its own entry. */
 export function rightsIn(value: string): Map<Address, string> {
   return new Map(splitList(value).map(([member = '', right = '']) => [member, right]))

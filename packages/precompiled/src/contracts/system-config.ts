@@ -4,6 +4,7 @@
  */
 import type { ByteText } from '@bcos-ts/common'
 import { ResultCode, SystemTableName, type VersionRules } from '@bcos-ts/protocol'
+import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/ethereum'
 import type { StateTables, Writer } from '@bcos-ts/protocol/ports'
 import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { parseSigned } from '../numbers.ts'
@@ -108,6 +109,11 @@ export const systemConfig: NativeContract = {
       run(call, key, value) {
         const setting = { key: lowerCase(key), value }
         if (!isAccepted(setting.key, value, call.rules)) return ResultCode.invalidConfigValue
+        const isCharging = setting.key === ConfigKey.enableChargeManager && value === 'on'
+        // Account gas does not apply with the extension `ethereum`.
+        if (isCharging && committedConfig(call.tables, ETHEREUM_CHAIN_ID_KEY) !== undefined) {
+          return ResultCode.invalidConfigValue
+        }
         return writeConfig(call, setting, writerOf(call))
       },
     }),

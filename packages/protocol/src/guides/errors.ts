@@ -15,7 +15,7 @@ const GUIDE = {
     evidence:
       'Answer of `sendRawTransaction`: -32603 with `invalid transaction, field …`, which names the first invalid field.',
     remedy:
-      'Sign with an SDK for 2.x. Its transactions have ten fields, including chain id, group id and extra data, and a signature. Ethereum transactions are not accepted.',
+      'Sign with an SDK for 2.x. Its transactions have ten fields, including chain id, group id and extra data, and a signature. Send an Ethereum transaction with `eth_sendRawTransaction`.',
   },
   PROTOCOL_INVALID_BLOCK: {
     cause: 'Invalid block, header or receipt.',

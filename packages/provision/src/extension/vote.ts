@@ -61,7 +61,7 @@ export async function signProposal(
     throw new UsageError('--node or --account', 'give one of the two')
   }
   const signed = await readProposal([file])
-  const node = options.node === undefined ? undefined : await openNodeKey(options.node)
+  const node = options.node === undefined ? undefined : await openNodeKey(options.node, signed)
   await withGroup(node?.url ?? options.rpc, signed, async (client, suite) => {
     const digest = extensionDigest(signed.genesis, signed.proposal, suite)
     const signature = await withSigner(
@@ -207,8 +207,17 @@ function printVoters(terminal: Terminal, signed: SignedProposal, voters: readonl
   terminal.print(tableOf(terminal, ['node or account', 'role', 'signature'], rows))
 }
 
-async function openNodeKey(folder: string): Promise<{ url: string; keys: EcKeyPair }> {
-  const { files } = await openNodeFolder(join(folder, 'config.ini'))
+async function openNodeKey(
+  folder: string,
+  { proposal }: SignedProposal,
+): Promise<{ url: string; keys: EcKeyPair }> {
+  const { files, parts, suite } = await openNodeFolder(join(folder, 'config.ini'))
+  const machine = parts?.virtualMachine?.({ hash: suite.hash })
+  if (proposal.name === 'ethereum' && machine !== undefined && machine.ofEthereum === undefined) {
+    throw new ProbeFailedError(
+      `the node would stop: its virtual machine "${machine.name}" has no method ofEthereum`,
+    )
+  }
   return { url: urlOfNode(files), keys: privateKeyFromPem(files.node.key) }
 }
 

@@ -7,6 +7,7 @@ import type { HashText } from '@bcos-ts/protocol'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import { quantity } from '../views/format.ts'
 import type { Context, Methods, Params } from './context.ts'
+import { refused } from './errors.ts'
 import {
   type ListedBlock,
   listedBlock,
@@ -105,7 +106,12 @@ export const blockMethods: Methods = {
     return found === undefined ? null : to0x(found.raw)
   },
   eth_getTransactionReceipt: (context, params) => {
-    const mined = findMined(context, hashOf(params))
-    return mined === undefined ? null : receiptView(...mined, context.suite)
+    const hash = hashOf(params)
+    const mined = findMined(context, hash)
+    if (mined !== undefined) return receiptView(...mined, context.suite)
+    // Its sender would wait for ever.
+    const refusal = context.group.pool.workRefusalOf?.(hash)
+    if (refusal !== undefined) throw refused(refusal.reason)
+    return null
   },
 }

@@ -21,4 +21,4 @@ export function overLimit(text: string): RpcError {
 }
 
 export const EXTENSION_REMEDY =
-  'create a group with ethereum=true in [extensions] of its genesis file, switch the extension on by vote, or use `bcos-ts dev --ethereum`'
+  'use `bcos-ts build-chain --ethereum`, switch the extension on with `bcos-ts extension`, or use `bcos-ts dev --ethereum`'

@@ -3,12 +3,8 @@
  * @module
  */
 import { to0x } from '@bcos-ts/common'
-import {
-  decodeTransaction,
-  type Transaction,
-  TransactionStatus,
-  ZERO_ADDRESS,
-} from '@bcos-ts/protocol'
+import { type Transaction, TransactionStatus, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
 import type {
   CallRequest,
@@ -66,8 +62,15 @@ interface Submission {
 }
 
 function readTransaction(context: Call, text: string): Transaction {
-  const transaction = context.ahead?.get(text) ?? decodeTransaction(parseBytes(text), context.suite)
+  const transaction =
+    context.ahead?.get(text) ?? decodeAnyTransaction(parseBytes(text), context.suite)
   const { suite } = context
+  if (transaction.ethereum !== undefined) {
+    throw new RpcError(
+      'RPC_INTERNAL',
+      'this is an Ethereum transaction: use eth_sendRawTransaction',
+    )
+  }
   if (!transaction.isWellFormed(suite)) {
     const form = 'of the two good values of s only the lower one is taken, and v is 27 or 28'
     const reason = suite.name === 'standard' ? form : 'r, s or the public key is out of range'

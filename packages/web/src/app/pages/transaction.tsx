@@ -1,5 +1,6 @@
 import { bytesToBigInt, isBcosError, to0x } from '@bcos-ts/common'
 import { resultCodeMessage } from '@bcos-ts/protocol'
+import { HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import { decodeInput, type MinedTransaction, type TransactionReceipt } from '@bcos-ts/sdk'
 import { EventTable, orNothing } from '../parts/events.tsx'
 import { Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
@@ -77,6 +78,9 @@ function Details({ transaction, receipt, contract, failure }: Found) {
   const t = useText()
   const { number } = useFormats()
   const isCreation = receipt.contractAddress !== NO_CONTRACT
+  const { value, input, raw } = transaction
+  const isHeartbeat =
+    receipt.to === `0x${HEARTBEAT_ADDRESS}` && receipt.status === 0 && raw === undefined
   return (
     <>
       {failure !== undefined && (
@@ -95,12 +99,16 @@ function Details({ transaction, receipt, contract, failure }: Found) {
               isCreation ? t('createdContract') : t('to'),
               <AddressLink key="to" address={isCreation ? receipt.contractAddress : receipt.to} />,
             ],
-            [t('contractName'), contract?.name],
+            [t('contractName'), isHeartbeat ? t('heartbeat') : contract?.name],
+            [t('sentValue'), value > 0n ? `${value} wei` : undefined],
+            [t('ethereumNonce'), raw && String(transaction.nonce)],
             [t('gasUsed'), number(receipt.gasUsed)],
           ]}
         />
       </Panel>
-      {!isCreation && <Input input={transaction.input} to={receipt.to} contract={contract} />}
+      {!isCreation && input.length > 0 && (
+        <Input input={input} to={receipt.to} contract={contract} />
+      )}
       {receipt.logs.length > 0 && (
         <Panel title={t('events')}>
           <EventTable logs={receipt.logs} />
