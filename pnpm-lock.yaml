@@ -719,6 +719,9 @@ importers:
       '@bcos-ts/evm-adapter':
         specifier: workspace:^
         version: link:../evm-adapter
+      '@bcos-ts/evm-ethereumjs':
+        specifier: workspace:^
+        version: link:../evm-ethereumjs
       '@bcos-ts/executor':
         specifier: workspace:^
         version: link:../executor

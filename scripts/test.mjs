@@ -29,7 +29,7 @@ function runTests() {
 
 ensureBuilt()
 if (!isLong && args.length === 0) {
-  console.log('The checks and tests take less than ten minutes on two cores.')
+  console.log('The checks and tests take ten to twelve minutes on two cores.')
   // The linter also checks the types, much faster than `check:types`.
   const code = pnpm(['run', '/^check:(format|lint|unused)$/'])
   if (code !== 0) process.exit(code)

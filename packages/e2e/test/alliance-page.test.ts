@@ -1,3 +1,4 @@
+// @module-tag long
 /**
  * An alliance in a real browser. Two organisations run as processes on loopback addresses.
  * `BCOS_TS_SCREENSHOTS=FOLDER` also writes the pictures of the guide.

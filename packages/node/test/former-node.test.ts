@@ -1,3 +1,4 @@
+// @module-tag long
 /** The import of a C++ node and the binary log, on the files of a real node and on recorded chains. */
 import { createHash } from 'node:crypto'
 import {
