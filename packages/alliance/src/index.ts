@@ -21,6 +21,8 @@ export { agentClient, controlClient, type ControlTarget } from './control/client
 export type {
   AccountView,
   AllianceControl,
+  AllianceDirectory,
+  NamedOrganisation,
   NewInvitation,
   Registration,
 } from './control/control.ts'

@@ -29,6 +29,33 @@ export interface AccountView {
   readonly right: AccountRight
 }
 
+/** An organisation that is or was a member, with all that belongs or belonged to it. */
+export interface NamedOrganisation {
+  readonly name: string
+  /** Such as "Bank of China". */
+  readonly displayName: string
+  readonly isSelf: boolean
+  readonly isFormer: boolean
+  readonly nodeIds: readonly string[]
+  /** `0x` text in lower case, also of accounts whose right has ended. Without `group`, it belongs to it in all groups. */
+  readonly accounts: readonly {
+    readonly address: string
+    readonly group?: number
+    readonly label?: string
+  }[]
+}
+
+/** The names that the members have agreed on. */
+export interface AllianceDirectory {
+  /** `isInternal`: the group that contains the log of the alliance. */
+  readonly groups: readonly {
+    readonly number: number
+    readonly name: string
+    readonly isInternal: boolean
+  }[]
+  readonly organisations: readonly NamedOrganisation[]
+}
+
 /**
  * What the people of an organisation can do in their alliance. Members and groups are given by name. Methods resolve when
  * all members see the effect, and throw `ALLIANCE_REFUSED` with one sentence.
@@ -73,4 +100,6 @@ export interface AllianceControl {
   register?(init: Registration): Promise<readonly AccountView[]>
   /** The accounts of this organisation in closed groups. */
   accounts?(): Promise<readonly AccountView[]>
+  /** The names of groups, and the owners of nodes and accounts. */
+  directory?(): Promise<AllianceDirectory>
 }

@@ -17,3 +17,9 @@ export {
 export { decodeAbi, type DecodedAbiValue } from './decode.ts'
 export { type AbiValue, encodeAbi } from './encode.ts'
 export { type AbiParameter, type AbiType, parseAbiType } from './type.ts'
+export {
+  type ContractDescription,
+  decodeDescription,
+  describedBy,
+  encodeDescription,
+} from './description.ts'

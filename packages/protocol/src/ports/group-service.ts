@@ -3,6 +3,7 @@ import type { JsonObject } from '../json.ts'
 import type { HashText, NodeId } from '../primitives.ts'
 import type { Amop } from './amop.ts'
 import type { BlockStore, NodeRole } from './block-store.ts'
+import type { ChainIndex } from './chain-index.ts'
 import type { ConsensusEngine } from './consensus-engine.ts'
 import type { BlockSegment, CallRequest, CallResult } from './executor.ts'
 import type { P2pNetwork } from './network.ts'
@@ -28,6 +29,8 @@ export interface GroupService {
   callApart?(request: CallRequest): CallResult | Promise<CallResult>
   /** State, calls and traces at recent blocks. */
   readonly inspector?: StateInspector | undefined
+  /** Transactions, events and tokens by address and time. */
+  readonly index?: ChainIndex | undefined
   role(): NodeRole
   /** How far the clocks of the other members are ahead of this node's (median), ms. */
   clockOffsetMs?(): number | undefined

@@ -5,6 +5,7 @@
 import { isBcosError } from '@bcos-ts/common'
 import type { Address } from '@bcos-ts/protocol'
 import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/ethereum'
+import type { ChainIndex } from '@bcos-ts/protocol/ports'
 import {
   type BlockHeaderView,
   type BlockView,
@@ -38,6 +39,7 @@ import {
 import type { TransactionReceipt } from '../receipt.ts'
 import type { Transport } from '../transport.ts'
 import { address0x, hash0x, quantity } from './hex.ts'
+import { indexOf } from './index-queries.ts'
 import { inflateText } from './inflate.ts'
 
 /** Selects receipts of a block. */
@@ -61,6 +63,8 @@ export type BlockName = number | string
 export class GroupQueries {
   readonly groupId: number
   readonly transport: Transport
+  /** Transactions, events, tokens and registered contracts by address and time. C++ nodes have no index. */
+  readonly index: ChainIndex = indexOf(this)
 
   constructor(transport: Transport, groupId: number) {
     this.transport = transport

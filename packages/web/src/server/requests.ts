@@ -3,6 +3,7 @@
  * @module
  */
 import { isBcosError, parseJsonText, recordOf } from '@bcos-ts/common'
+import { INDEX_METHODS } from '@bcos-ts/protocol/ports'
 
 const READING: readonly string[] = [
   'call',
@@ -44,7 +45,11 @@ const READING: readonly string[] = [
   'queryGroupStatus',
 ]
 const SUBMITTING: readonly string[] = ['sendRawTransaction', 'sendRawTransactionAndHold']
-const PASSED: ReadonlySet<string> = new Set([...READING, ...SUBMITTING])
+const PASSED: ReadonlySet<string> = new Set([
+  ...READING,
+  ...Object.values(INDEX_METHODS),
+  ...SUBMITTING,
+])
 const BATCH_MAX = 200
 
 /** The text for the node, or the reason why nothing is sent. */

@@ -1,8 +1,15 @@
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
-import { en } from '../texts/en.ts'
-import { zh } from '../texts/zh.ts'
+import * as access from '../texts/access.ts'
+import * as alliance from '../texts/alliance.ts'
+import * as audit from '../texts/audit.ts'
+import * as contracts from '../texts/contracts.ts'
+import { en as sharedEn } from '../texts/en.ts'
+import { zh as sharedZh } from '../texts/zh.ts'
 import { isText, readStored } from './storage.ts'
+
+const en = { ...sharedEn, ...access.en, ...alliance.en, ...audit.en, ...contracts.en }
+const zh = { ...sharedZh, ...access.zh, ...alliance.zh, ...audit.zh, ...contracts.zh }
 
 export type Language = 'en' | 'zh'
 export type TextName = keyof typeof en

@@ -1,0 +1,264 @@
+/**
+ * Queries of the index of a group. Filters and results are JSON: addresses, hashes and bytes are `0x` text in lower
+ * case, and amounts are decimal text.
+ * @module
+ */
+import type { AbiItem } from '../abi/contract.ts'
+import type { Outcome } from '../outcome.ts'
+
+/** Selects a page of a list. */
+export interface PageFilter {
+  /** 1 to 1,000. @default 50 */
+  readonly limit?: number | undefined
+  /** `next` of the previous page. */
+  readonly cursor?: string | undefined
+  /** @default 'newest' */
+  readonly order?: 'newest' | 'oldest' | undefined
+}
+
+/** Selects blocks. Both ends are included. */
+export interface PeriodFilter extends PageFilter {
+  readonly fromBlock?: number | undefined
+  readonly toBlock?: number | undefined
+  /** Time of the block, ms since 1970. */
+  readonly fromTime?: number | undefined
+  readonly toTime?: number | undefined
+}
+
+/**
+ * Part of a list. A search that takes long ends early, so a page can be short or empty although more follows. The list
+ * is complete when `next` is `null`.
+ */
+export interface IndexPage<T> {
+  readonly items: readonly T[]
+  readonly next: string | null
+  /** The last block that was searched. */
+  readonly indexedBlock: number
+}
+
+/** One address, or any of several. */
+export type AnyAddress = string | readonly string[]
+
+/** All conditions must hold. */
+export interface TransactionFilter extends PeriodFilter {
+  readonly sender?: AnyAddress | undefined
+  /** The called or the created contract. */
+  readonly contract?: AnyAddress | undefined
+  /** The sender or the contract. */
+  readonly address?: AnyAddress | undefined
+  /** Name, signature or selector of a function. */
+  readonly method?: string | undefined
+  readonly outcome?: Outcome | undefined
+}
+
+/** Where something happened. */
+export interface ChainPosition {
+  readonly blockNumber: number
+  /** Time of the block, ms since 1970. */
+  readonly time: number
+  readonly transactionHash: string
+  readonly transactionIndex: number
+  /** The signer of the transaction. */
+  readonly sender: string
+}
+
+/** A transaction without its input and output. */
+export interface IndexedTransaction extends ChainPosition {
+  /** The called or the created contract. */
+  readonly contract: string
+  readonly isCreation: boolean
+  /** The first four bytes of the input of a call. */
+  readonly selector: string | null
+  /** Name of the function, if an ABI is known. */
+  readonly method: string | null
+  readonly outcome: Outcome
+  /** Status of the receipt. */
+  readonly status: number
+}
+
+/** A condition on an argument of an event. Limits are included, and apply to integers. */
+export interface ArgumentFilter {
+  /** Its name in the ABI, or its position from 0. */
+  readonly name: string
+  /** One value, or any of several. */
+  readonly equals?: string | readonly string[] | undefined
+  readonly min?: string | undefined
+  readonly max?: string | undefined
+}
+
+/** All conditions must hold. */
+export interface EventFilter extends PeriodFilter {
+  /** The contract that emitted the event. */
+  readonly contract?: AnyAddress | undefined
+  readonly sender?: AnyAddress | undefined
+  /** The sender, or an argument of the type `address`. */
+  readonly party?: AnyAddress | undefined
+  /** Name, signature or first topic. */
+  readonly event?: string | undefined
+  /** They need `event`. */
+  readonly arguments?: readonly ArgumentFilter[] | undefined
+}
+
+/** A decoded value. Integers are decimal text, and a tuple is a list. */
+export type ArgumentValue = string | boolean | readonly ArgumentValue[]
+
+/** An argument of a decoded event. An indexed text, array or tuple has only its hash as value. */
+export interface EventArgument {
+  readonly name: string
+  readonly type: string
+  readonly value: ArgumentValue
+}
+
+/** An event, decoded if an ABI is known. */
+export interface IndexedEvent extends ChainPosition {
+  /** Position among the events of its transaction. */
+  readonly logIndex: number
+  readonly contract: string
+  readonly topics: readonly string[]
+  readonly data: string
+  readonly event: string | null
+  readonly arguments: readonly EventArgument[] | null
+}
+
+/** The standards whose transfers the index knows. */
+export type TokenStandard = 'erc20' | 'erc721' | 'erc1155'
+
+/** All conditions must hold. */
+export interface TransferFilter extends PeriodFilter {
+  readonly token?: AnyAddress | undefined
+  readonly tokenId?: string | undefined
+  readonly from?: AnyAddress | undefined
+  readonly to?: AnyAddress | undefined
+  /** The payer or the receiver. */
+  readonly party?: AnyAddress | undefined
+  readonly sender?: AnyAddress | undefined
+  /** In the smallest unit of the token. Both limits are included. */
+  readonly minAmount?: string | undefined
+  readonly maxAmount?: string | undefined
+}
+
+/** A transfer, as the events of a token report it. The zero address stands for minting and burning. */
+export interface IndexedTransfer extends ChainPosition {
+  readonly logIndex: number
+  readonly token: string
+  readonly standard: TokenStandard
+  readonly tokenId: string | null
+  readonly from: string
+  readonly to: string
+  readonly amount: string
+}
+
+/** All conditions must hold. The order is that of the first transfer to or from each holder. */
+export interface BalanceFilter extends PageFilter {
+  readonly token?: AnyAddress | undefined
+  readonly holder?: AnyAddress | undefined
+}
+
+/** The sum of the transfers of a holder, never 0. It is negative for a token that mints without an event. */
+export interface TokenBalance {
+  readonly token: string
+  readonly standard: TokenStandard
+  readonly tokenId: string | null
+  readonly holder: string
+  readonly amount: string
+}
+
+/** The totals of a token. */
+export interface TokenTotals {
+  readonly standard: TokenStandard
+  readonly transfers: number
+  /** Balances that are not 0. */
+  readonly balances: number
+  /** Minted less burnt. */
+  readonly supply: string
+}
+
+/** The name and the ABI that somebody has published for a contract. */
+export interface ContractRegistration extends ChainPosition {
+  readonly address: string
+  readonly name: string
+  /** Whether `sender` has also deployed the contract. */
+  readonly isByDeployer: boolean
+  readonly hasSource: boolean
+}
+
+/** All conditions must hold. */
+export interface ContractFilter extends PageFilter {
+  /** Part of the name, in any letter case. */
+  readonly name?: string | undefined
+}
+
+/** What the index knows about an address. */
+export interface IndexedAddress {
+  readonly address: string
+  /** The transaction that created it; `null` for an account, and for a contract that a contract created. */
+  readonly creation: ChainPosition | null
+  /** The valid one: the latest of the deployer, or else the first of anybody. */
+  readonly registration: ContractRegistration | null
+  /** The registered ABI, or that of a native contract. */
+  readonly abi: readonly AbiItem[] | null
+  readonly token: TokenTotals | null
+}
+
+/** All conditions must hold. */
+export interface RowFilter extends PeriodFilter {
+  readonly table?: string | undefined
+  /** The value of the key field. */
+  readonly key?: string | undefined
+}
+
+/** A row of an application's table before and after a block or a transaction; `null` where it does not exist. */
+export interface RowChange {
+  /** Without the prefix of the storage. */
+  readonly table: string
+  readonly key: string
+  /** Position among all rows that the key ever had. */
+  readonly row: number
+  readonly before: Readonly<Record<string, string>> | null
+  readonly after: Readonly<Record<string, string>> | null
+}
+
+/** What a block did to a row. */
+export interface IndexedRowChange extends RowChange {
+  readonly blockNumber: number
+  readonly time: number
+}
+
+/** How far an index has come. */
+export interface IndexStatus {
+  readonly indexedBlock: number
+  /** Height of the chain. */
+  readonly latestBlock: number
+  readonly transactions: number
+  readonly events: number
+  readonly transfers: number
+  /** Changes of rows are complete from this block on; `null` when the source reports none. */
+  readonly rowsFrom: number | null
+  /** Why it does not advance. */
+  readonly problem: string | null
+}
+
+/** The index of one group. A filter that is not valid throws `INDEX_INVALID_FILTER`. */
+export interface ChainIndex {
+  status(): Promise<IndexStatus>
+  transactions(filter?: TransactionFilter): Promise<IndexPage<IndexedTransaction>>
+  events(filter?: EventFilter): Promise<IndexPage<IndexedEvent>>
+  transfers(filter?: TransferFilter): Promise<IndexPage<IndexedTransfer>>
+  balances(filter?: BalanceFilter): Promise<IndexPage<TokenBalance>>
+  /** The valid registrations. */
+  contracts(filter?: ContractFilter): Promise<IndexPage<ContractRegistration>>
+  rowChanges(filter?: RowFilter): Promise<IndexPage<IndexedRowChange>>
+  address(filter: { readonly address: string }): Promise<IndexedAddress>
+}
+
+/** The JSON-RPC method of each query. Its parameters are the group and the filter. */
+export const INDEX_METHODS: Readonly<Record<keyof ChainIndex, string>> = {
+  status: 'getIndexStatus',
+  transactions: 'findTransactions',
+  events: 'findEvents',
+  transfers: 'findTransfers',
+  balances: 'findBalances',
+  contracts: 'findContracts',
+  rowChanges: 'findRowChanges',
+  address: 'getAddressInfo',
+}

@@ -1,0 +1,62 @@
+import { recordOf } from '@bcos-ts/common'
+import {
+  type ChainIndex,
+  INDEX_METHODS,
+  type IndexPage,
+  type PageFilter,
+} from '@bcos-ts/protocol/ports'
+import { InvalidAnswerError } from '../errors.ts'
+import type { GroupQueries } from './group-queries.ts'
+
+/** The index of a node. Its answers have no proof: they are what the node says. */
+export function indexOf(queries: Pick<GroupQueries, 'request'>): ChainIndex {
+  const query =
+    <T>(name: keyof ChainIndex) =>
+    async (filter: object = {}): Promise<T> => {
+      const method = INDEX_METHODS[name]
+      const answer = await queries.request(method, JSON.parse(JSON.stringify(filter, asText)))
+      const { items, indexedBlock, address } = recordOf(answer)
+      const isList = Array.isArray(items) || name === 'status'
+      if (
+        name === 'address' ? typeof address !== 'string' : !isList || indexedBlock === undefined
+      ) {
+        throw new InvalidAnswerError(method, 'it is not the answer of an index')
+      }
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the node sends these types as JSON
+      return answer as T
+    }
+  return {
+    status: query('status'),
+    transactions: query('transactions'),
+    events: query('events'),
+    transfers: query('transfers'),
+    balances: query('balances'),
+    contracts: query('contracts'),
+    rowChanges: query('rowChanges'),
+    address: query('address'),
+  }
+}
+
+/** Programs without types pass amounts as `bigint`. */
+const asText = (_: string, value: unknown): unknown =>
+  typeof value === 'bigint' ? String(value) : value
+
+/**
+ * The items of all pages of a query.
+ *
+ * @example
+ * ```ts
+ * for await (const transfer of everyItem(client.index.transfers, { minAmount: '1000' })) console.log(transfer)
+ * ```
+ */
+export async function* everyItem<TFilter extends PageFilter, T>(
+  query: (filter: TFilter) => Promise<IndexPage<T>>,
+  filter: TFilter,
+): AsyncGenerator<T> {
+  let { cursor } = filter
+  do {
+    const page = await query({ limit: 1000, ...filter, cursor })
+    yield* page.items
+    cursor = page.next ?? undefined
+  } while (cursor !== undefined)
+}
