@@ -23,3 +23,4 @@ export {
   describedBy,
   encodeDescription,
 } from './description.ts'
+export { TOKEN_ABIS } from './tokens.ts'
