@@ -471,6 +471,9 @@ importers:
       '@bcos-ts/dev-chain':
         specifier: workspace:^
         version: link:../dev-chain
+      '@bcos-ts/doctor':
+        specifier: workspace:^
+        version: link:../doctor
       '@bcos-ts/ledger':
         specifier: workspace:^
         version: link:../ledger
@@ -686,6 +689,49 @@ importers:
       viem:
         specifier: 'catalog:'
         version: 2.58.13(typescript@6.0.3)(zod@4.6.7)
+
+  packages/doctor:
+    dependencies:
+      '@bcos-ts/alliance':
+        specifier: workspace:^
+        version: link:../alliance
+      '@bcos-ts/chain-data':
+        specifier: workspace:^
+        version: link:../chain-data
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@bcos-ts/node':
+        specifier: workspace:^
+        version: link:../node
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+      '@bcos-ts/provision':
+        specifier: workspace:^
+        version: link:../provision
+      '@bcos-ts/relay':
+        specifier: workspace:^
+        version: link:../relay
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../sdk
+      '@bcos-ts/secure-link':
+        specifier: workspace:^
+        version: link:../secure-link
+      '@bcos-ts/shell':
+        specifier: workspace:^
+        version: link:../shell
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../storage-crud
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.25
 
   packages/e2e:
     devDependencies:

@@ -8,7 +8,7 @@ import { DEFAULT_RULES, withHiddenTransfers } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { accountOf, Client, httpTransport, NativeContract } from '@bcos-ts/sdk'
 import { expect, it, onTestFinished } from 'vitest'
-import { checkHiddenAssets } from '../src/doctor/old-hidden-assets.ts'
+import { checkHiddenAssets } from '../../doctor/src/old-hidden-assets.ts'
 import { bcosTs } from './support.ts'
 
 const HIDDEN_ASSET = '4002'.padStart(40, '0')

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Clock } from '@bcos-ts/common'
+import { checkRelayContracts, examineNode, examineSdk, type Finding } from '@bcos-ts/doctor'
 import {
   EXIT_FAILURE,
   EXIT_OK,
@@ -9,10 +10,6 @@ import {
   type Terminal,
   UsageError,
 } from '@bcos-ts/shell'
-import type { Finding } from '../doctor/finding.ts'
-import { examineNode } from '../doctor/node-doctor.ts'
-import { checkRelayContracts } from '../doctor/old-relay-contracts.ts'
-import { examineSdk } from '../doctor/sdk-doctor.ts'
 import type { CommandContext } from './context.ts'
 
 interface DoctorOptions {

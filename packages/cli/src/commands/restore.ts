@@ -1,6 +1,6 @@
 import { type LaterBlocks, restoreGroup, settleLaterBlocks } from '@bcos-ts/chain-data'
+import { nodeIdOfPem } from '@bcos-ts/doctor'
 import { wholeNumber } from '@bcos-ts/shell'
-import { nodeIdOfPem } from '../doctor/certificates.ts'
 import { assertNotServed, backupSeries, groupsFor, openNode } from '../node-data/node-folder.ts'
 import type { CommandContext } from './context.ts'
 

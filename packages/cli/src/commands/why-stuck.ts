@@ -1,11 +1,10 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { recordOf } from '@bcos-ts/common'
+import { type Ask, listOf, numberOf, progressText, viewRunningNode } from '@bcos-ts/doctor'
 import { readNodeFiles } from '@bcos-ts/node'
 import { filesOf } from '@bcos-ts/provision/organisation'
 import { ProbeFailedError, UsageError } from '@bcos-ts/shell'
-import { type Ask, listOf, numberOf, viewRunningNode } from '../doctor/node-rpc.ts'
-import { progressText } from '../why-stuck.ts'
 import type { CommandContext } from './context.ts'
 
 export function addWhyStuck({ program, terminal }: CommandContext): void {

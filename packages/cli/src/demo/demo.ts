@@ -3,6 +3,7 @@
  * @module
  */
 import { messageOf, systemClock, systemRandom } from '@bcos-ts/common'
+import { examineNode } from '@bcos-ts/doctor'
 import {
   type LocalChain,
   type NodeProcess,
@@ -13,7 +14,6 @@ import {
 import { type Account, accountOf, Contract, Tables } from '@bcos-ts/sdk'
 import { compileText } from '@bcos-ts/solidity'
 import { startWebConsole, type WebConsole } from '@bcos-ts/web'
-import { examineNode } from '../doctor/node-doctor.ts'
 import { COUNTER_SOURCE } from './counter-contract.ts'
 
 export interface DemoInit {

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { type BackupFile, backupsIn, seriesOf } from '@bcos-ts/chain-data'
+import { viewRunningNode } from '@bcos-ts/doctor'
 import { type Feature, type NodeFolder, openNodeFolder, type StoredGroup } from '@bcos-ts/node'
 import { ProbeFailedError, wholeNumber } from '@bcos-ts/shell'
-import { viewRunningNode } from '../doctor/node-rpc.ts'
 
 /** Throws `CLI_PROBE_FAILED` for a folder without a node, and the errors of its files and its key manager. */
 export async function openNode(folder: string): Promise<NodeFolder> {

@@ -2,12 +2,12 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { backupStream, downloadBackup, readData } from '@bcos-ts/chain-data'
 import { toHex } from '@bcos-ts/common'
+import { textOf, viewRunningNode } from '@bcos-ts/doctor'
 import { openBlockStore } from '@bcos-ts/ledger'
 import { archiveOf, type NodeFolder } from '@bcos-ts/node'
 import { urlOfNode } from '@bcos-ts/provision/organisation'
 import { ProbeFailedError } from '@bcos-ts/shell'
 import { archivedStorage } from '@bcos-ts/storage-crud/archive'
-import { textOf, viewRunningNode } from '../doctor/node-rpc.ts'
 
 const NO_SUCH_BLOCK = -40_004
 

@@ -91,7 +91,7 @@ export function nodeIdOfCertificate({ key, isCa }: Certificate): string | undefi
   return key.kind === 'ec' && !isCa ? key.nodeId : undefined
 }
 
-/** The same for PEM text. */
+/** The node id of the first certificate in PEM text; `undefined` for other text. */
 export function nodeIdOfPem(pem: string): string | undefined {
   try {
     return nodeIdOfCertificate(certificatesFromPem(pem)[0])

@@ -16,6 +16,7 @@ export interface Answer {
   readonly code?: number
 }
 
+/** Calls a JSON-RPC method. Never throws for a node that refuses or does not answer. */
 export type Ask = (method: string, params?: readonly unknown[]) => Promise<Answer>
 
 export interface Peer {
@@ -51,10 +52,12 @@ export async function viewRunningNode(files: NodeFiles): Promise<RunningNodeView
   return { nodeId, peers, ask }
 }
 
+/** The value if it is a list, otherwise an empty one. */
 export function listOf(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : []
 }
 
+/** The value if it is text. */
 export function textOf(value: unknown): string | undefined {
   return typeof value === 'string' ? value : undefined
 }

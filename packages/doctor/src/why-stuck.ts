@@ -1,10 +1,10 @@
-import { recordOf } from '@bcos-ts/common'
-import { fieldsOf, tableOf, type Terminal } from '@bcos-ts/shell'
 /**
  * Formats what a node reports about a missing block.
  * @module
  */
-import { listOf, numberOf, textOf } from './doctor/node-rpc.ts'
+import { recordOf } from '@bcos-ts/common'
+import { fieldsOf, tableOf, type Terminal } from '@bcos-ts/shell'
+import { listOf, numberOf, textOf } from './node-rpc.ts'
 
 const ID_DIGITS = 8
 

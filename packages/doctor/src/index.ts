@@ -1,0 +1,11 @@
+/**
+ * Checks of a node, an SDK and a relay. Each finding says what was checked, what was found, and what to do.
+ * @module
+ */
+export { nodeIdOfPem } from './certificates.ts'
+export type { Finding } from './finding.ts'
+export { examineNode } from './node-doctor.ts'
+export { type Ask, listOf, numberOf, textOf, viewRunningNode } from './node-rpc.ts'
+export { checkRelayContracts } from './old-relay-contracts.ts'
+export { examineSdk } from './sdk-doctor.ts'
+export { progressText } from './why-stuck.ts'
