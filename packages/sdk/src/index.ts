@@ -209,3 +209,11 @@ export { chainHeaderOf } from './verify/rebuild.ts'
 export type { TrustedPoint, VerifyInit } from './verify/verify-init.ts'
 export { sdkErrorGuide } from './error-guide.ts'
 export { everyItem } from './client/index-queries.ts'
+export {
+  type DeployOptions,
+  type Publication,
+  publishedData,
+  publishedDescription,
+  registerContract,
+  type RegistrationInit,
+} from './contract/registration.ts'

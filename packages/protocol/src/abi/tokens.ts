@@ -9,7 +9,8 @@ import type { AbiParameter } from './type.ts'
 function parameters(text: string): AbiParameter[] {
   return (text === '' ? [] : text.split(', ')).map((one) => {
     const [type = '', ...words] = one.split(' ')
-    return { name: words.at(-1) ?? '', type, ...(words.length > 1 && { indexed: true }) }
+    const name = words.at(-1) ?? ''
+    return words.length > 1 ? { name, type, indexed: true } : { name, type }
   })
 }
 

@@ -35,6 +35,7 @@ import { type ContractError, decodeContractError } from './contract-error.ts'
 import { type DecodedInput, decodeInput } from './decode-input.ts'
 import { topicsOf } from './event-filter.ts'
 import { eventNamed, functionNamed } from './find-item.ts'
+import { type DeployOptions, publishedData } from './registration.ts'
 import { encodeArguments, nameStructs, withNames } from './values.ts'
 
 /** What a contract needs besides its address. `account` signs its transactions and is the caller of its calls. */
@@ -123,6 +124,7 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     init: Omit<ContractInit, 'abi'>,
     artifact: Artifact<TAbi>,
     args?: ConstructorArguments<TAbi>,
+    options?: DeployOptions,
   ): Promise<Contract<TAbi>>
   /**
    * Deploys byte code, as bytes or hex text, with the arguments of the constructor. Throws the errors of `Client.send`.
@@ -131,11 +133,13 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     init: ContractInit<TAbi>,
     code: Uint8Array | string,
     args?: ConstructorArguments<TAbi>,
+    options?: DeployOptions,
   ): Promise<Contract<TAbi>>
   static async deploy(
     init: Omit<ContractInit, 'abi'> & { readonly abi?: AnyAbi },
     given: Artifact<AnyAbi> | Uint8Array | string,
     args?: unknown,
+    { publish }: DeployOptions = {},
   ): Promise<Contract<AnyAbi>> {
     const { client, account } = init
     if (account === undefined) throw new NoAccountError('deploy')
@@ -147,7 +151,8 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
       typeof code === 'string' ? fromHex(code) : code,
       encodeArguments(constructor ?? { type: 'constructor' }, listOf(args)),
     )
-    const receipt = await client.send(account, { data }, abi)
+    const published = publish && { extraData: publishedData(publish, abi) }
+    const receipt = await client.send(account, { data, ...published }, abi)
     return new Contract(receipt.contractAddress, { client, account, abi })
   }
 

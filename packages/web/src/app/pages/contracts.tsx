@@ -14,7 +14,7 @@ import { Table } from '../parts/table.tsx'
 import { OutcomeText, useAction } from '../state/action.tsx'
 import { argumentsOf } from '../state/arguments.ts'
 import { useChain } from '../state/chain.ts'
-import { forgetContract, keepContract, knownContracts } from '../state/contracts.ts'
+import { forgetContract, keepContract, keptContracts } from '../state/kept-contracts.ts'
 import { useText } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
 import { storedSources, storeSources } from '../state/sources.ts'
@@ -24,8 +24,8 @@ export function ContractsPage() {
   const t = useText()
   const chain = useChain()
   const [compiled, setCompiled] = useState<Compiled>()
-  const [contracts, setContracts] = useState(() => knownContracts(chain))
-  const refresh = (): void => setContracts(knownContracts(chain))
+  const [contracts, setContracts] = useState(() => keptContracts(chain))
+  const refresh = (): void => setContracts(keptContracts(chain))
   return (
     <>
       <PageTitle title={t('contracts')} />

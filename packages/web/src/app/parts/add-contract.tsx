@@ -3,7 +3,7 @@ import { parseAbi } from '@bcos-ts/protocol/abi'
 import { Cns } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { useChain } from '../state/chain.ts'
-import { keepContract, type KnownContract } from '../state/contracts.ts'
+import { keepContract, type KeptContract } from '../state/kept-contracts.ts'
 import { useText } from '../state/language.ts'
 import { useReader } from '../state/signer.tsx'
 import { Form, type FormValues } from './form.tsx'
@@ -61,7 +61,7 @@ export function AddContractPanel({
   )
 }
 
-function typed(text: (name: string) => string, address: string | undefined): KnownContract {
+function typed(text: (name: string) => string, address: string | undefined): KeptContract {
   return {
     name: text('name'),
     address: (address ?? text('address')).toLowerCase(),
@@ -70,7 +70,7 @@ function typed(text: (name: string) => string, address: string | undefined): Kno
 }
 
 /** The newest version under a name of the contract name service. */
-async function registered(cns: Cns, name: string): Promise<KnownContract | undefined> {
+async function registered(cns: Cns, name: string): Promise<KeptContract | undefined> {
   const entry = (await cns.selectByName(name)).at(-1)
   return entry && { name, address: entry.address.toLowerCase(), abi: parseAbi(entry.abi) }
 }

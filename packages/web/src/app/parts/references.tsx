@@ -4,7 +4,7 @@
  */
 import { useEffect, useState } from 'preact/hooks'
 import { type Chain, nodeName, useChain } from '../state/chain.ts'
-import { contractAt } from '../state/contracts.ts'
+import { useContract } from '../state/contracts.ts'
 import { useFormats, useText } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
 
@@ -34,7 +34,7 @@ export function TransactionLink({ hash }: { readonly hash: string }) {
 /** An address, or the name of a contract that this browser knows. */
 export function AddressLink({ address }: { readonly address: string }) {
   const chain = useChain()
-  const name = contractAt(chain, address)?.name
+  const name = useContract(address)?.name
   return (
     <a
       class={name === undefined ? 'code' : undefined}

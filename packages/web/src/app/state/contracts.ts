@@ -1,72 +1,111 @@
 /**
- * Contracts whose functions this browser knows, and values as text.
+ * What is known about the contract at an address, and values as text.
  * @module
  */
-import { recordOf } from '@bcos-ts/common'
-import type { DecodedAbiValue } from '@bcos-ts/protocol/abi'
-import { type AnyAbi, nativeAbi, NativeAddress } from '@bcos-ts/sdk'
-import type { Chain } from './chain.ts'
-import { readStored, store } from './storage.ts'
+import { type DecodedAbiValue, TOKEN_ABIS } from '@bcos-ts/protocol/abi'
+import type { ContractRegistration, TokenStandard } from '@bcos-ts/protocol/ports'
+import type { AnyAbi, Client } from '@bcos-ts/sdk'
+import { useEffect, useState } from 'preact/hooks'
+import { type Chain, useChain } from './chain.ts'
+import { keptContracts } from './kept-contracts.ts'
 
-const KEPT_MAX = 200
+const NATIVE = /^0x0{36}[1-9a-f][0-9a-f]{3}$/
+/** An address is looked up again after these times, while a page shows it. */
+const UNKNOWN_MS = 4000
+const KNOWN_MS = 60_000
+const CACHED_MAX = 2000
 
 export interface KnownContract {
   /** `0x` and 40 digits. */
   readonly address: string
-  readonly name: string
+  /** A token that nobody has registered has none. Anybody can choose any name. */
+  readonly name: string | undefined
   readonly abi: AnyAbi
+  /** Where the name and the ABI come from. */
+  readonly origin: 'native' | 'registered' | 'browser' | 'token'
+  readonly registration?: ContractRegistration | undefined
+  readonly standard?: TokenStandard | undefined
 }
 
-type Place = Pick<Chain, 'groupId' | 'version'>
-
-function placeOf({ groupId, version }: Place): string {
-  return `contracts:${version.chainId}:${groupId}`
+interface Entry {
+  found: KnownContract | undefined
+  dueMs: number
+  readonly listeners: Set<() => void>
 }
 
-/** Lists ask for every row, and reading the storage is slow. */
-const read = new Map<string, readonly KnownContract[]>()
+const entries = new Map<string, Entry>()
 
-/** Newest first. */
-export function knownContracts(place: Place): readonly KnownContract[] {
-  const name = placeOf(place)
-  const known = read.get(name) ?? readStored(name, isContractList) ?? []
-  read.set(name, known)
-  return known
+function entryOf({ groupId }: Pick<Chain, 'groupId'>, address: string): Entry {
+  const key = `${groupId}:${address}`
+  if (entries.size > CACHED_MAX && !entries.has(key)) {
+    for (const [old, { listeners }] of entries) if (listeners.size === 0) entries.delete(old)
+  }
+  const entry = entries.get(key) ?? { found: undefined, dueMs: 0, listeners: new Set() }
+  entries.set(key, entry)
+  return entry
 }
 
-function write(place: Place, contracts: readonly KnownContract[]): void {
-  read.set(placeOf(place), contracts)
-  store(placeOf(place), contracts)
+/**
+ * The contract at an address: a native one, a registered one, one of this browser, or a standard token. The component is
+ * rendered again when the answer of the index arrives. Questions of the same moment travel in one request.
+ */
+export function useContract(given: string): KnownContract | undefined {
+  const chain = useChain()
+  const address = given.toLowerCase()
+  const entry = entryOf(chain, address)
+  const [, setTurn] = useState(0)
+  const shown = entry.found
+  useEffect(() => {
+    const listener = (): void => setTurn((before) => before + 1)
+    entry.listeners.add(listener)
+    if (entry.found !== shown) listener()
+    return () => entry.listeners.delete(listener)
+  }, [entry])
+  useEffect(() => {
+    if (performance.now() >= entry.dueMs) void refreshContract(chain, address)
+  })
+  return contractAt(chain, address)
 }
 
-export function keepContract(place: Place, contract: KnownContract): void {
-  const others = knownContracts(place).filter(({ address }) => address !== contract.address)
-  write(place, [contract, ...others].slice(0, KEPT_MAX))
+/** Asks again, such as after a registration. */
+export async function refreshContract(chain: Chain, address: string): Promise<void> {
+  const entry = entryOf(chain, address)
+  entry.dueMs = Infinity
+  // A node without an index refuses. Pages then show what this browser knows.
+  entry.found = await lookUp(chain.client, address).catch(() => entry.found)
+  entry.dueMs = performance.now() + (entry.found?.name === undefined ? UNKNOWN_MS : KNOWN_MS)
+  for (const listener of entry.listeners) listener()
 }
 
-export function forgetContract(place: Place, address: string): void {
-  write(
-    place,
-    knownContracts(place).filter((one) => one.address !== address),
+/** What is known by now, without asking. */
+export function contractAt(chain: Chain, address: string): KnownContract | undefined {
+  const { found } = entryOf(chain, address)
+  if (found?.origin === 'native' || found?.registration?.isByDeployer === true) return found
+  // The user's own choice counts more than that of a stranger.
+  const kept = keptContracts(chain).find((one) => one.address === address)
+  return kept === undefined ? found : { ...found, ...kept, origin: 'browser' }
+}
+
+async function lookUp(client: Client, address: string): Promise<KnownContract | undefined> {
+  if (!/^0x[0-9a-f]{40}$/.test(address)) return undefined
+  if (NATIVE.test(address)) return nativeContract(address)
+  const { registration, abi, token, creation } = await client.index.address({ address })
+  const standard = token?.standard
+  // The CNS accepts any address, so a member could give a name to the account of another.
+  const isContract = async () => creation !== null || (await client.getCode(address)).length > 0
+  if (registration !== null && abi !== null && (await isContract())) {
+    return { address, name: registration.name, abi, origin: 'registered', registration, standard }
+  }
+  return (
+    standard && { address, name: undefined, abi: TOKEN_ABIS[standard], origin: 'token', standard }
   )
 }
 
-/** A contract of every chain, or one that this browser knows. */
-export function contractAt(place: Place, address: string): KnownContract | undefined {
-  const abi = nativeAbi(address)
-  if (abi === undefined) return knownContracts(place).find((one) => one.address === address)
-  const [name = ''] =
-    Object.entries(NativeAddress).find(([, native]) => `0x${native}` === address) ?? []
-  return { address, name, abi }
-}
-
-function isContractList(value: unknown): value is readonly KnownContract[] {
-  return Array.isArray(value) && value.every(isContract)
-}
-
-function isContract(value: unknown): value is KnownContract {
-  const { address, name, abi } = recordOf(value)
-  return typeof address === 'string' && typeof name === 'string' && Array.isArray(abi)
+async function nativeContract(address: string): Promise<KnownContract | undefined> {
+  const { default: all } = await import('@bcos-ts/solidity/native/native-contracts.json')
+  const [name, found] = Object.entries(all).find(([, one]) => 'address' in one && one.address === address) ?? []
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- JSON has no literal types
+  return found && { address, name, abi: found.abi as AnyAbi, origin: 'native' }
 }
 
 /** A decoded value for people: text as it is, lists in brackets. */
