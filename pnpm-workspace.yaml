@@ -32,13 +32,20 @@ catalog:
   vite: 8.3.8
   vitest: 4.1.12
   # run time
+  '@codemirror/commands': 6.11.2
+  '@codemirror/language': 6.13.1
+  '@codemirror/lint': 6.9.8
+  '@codemirror/state': 6.7.6
+  '@codemirror/view': 6.44.3
   '@ethereumjs/common': 10.1.3
   '@ethereumjs/evm': 10.1.3
   '@ethereumjs/rlp': 10.1.3
   '@ethereumjs/util': 10.1.3
+  '@lezer/highlight': 1.2.5
   '@noble/ciphers': 2.5.0
   '@noble/curves': 2.4.0
   '@noble/hashes': 2.4.0
+  '@openzeppelin/contracts': 5.7.0
   '@scure/bip39': 2.4.0
   aws4fetch: 1.0.20
   classic-level: 3.0.0
@@ -48,6 +55,8 @@ catalog:
   hyparquet-writer: 0.17.0
   mongodb: 7.10.1
   mysql2: 3.26.6
+  # A release whose tokens need no instruction after Istanbul.
+  openzeppelin-istanbul: npm:@openzeppelin/contracts@5.4.0
   pg: 8.23.1
   picocolors: 1.1.1
   preact: 11.2.0

@@ -85,6 +85,7 @@ function restOf({ parameters }: CallForm, text: string, rest: readonly Word[]): 
 /** Optional nodes come before required parameters and are recognised by their form. */
 function isMeant(parameter: Parameter, word: Word | undefined): word is Word {
   if (word === undefined) return false
+  if (parameter.kind === 'publish') return word.text.startsWith('--')
   return parameter.kind !== 'endpoint' || formOf('endpoint').read(word.text) !== undefined
 }
 

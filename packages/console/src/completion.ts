@@ -25,7 +25,7 @@ export async function completionsOf(
   const [command = ''] = LAST_COMMAND.exec(line) ?? []
   const words = command.trimStart().split(/\s+/)
   const typed = words.at(-1) ?? ''
-  const before = words.slice(0, -1)
+  const before = words.slice(0, -1).filter((word) => !word.startsWith('--'))
   const [name] = before
   if (name === undefined) return offer(typed, commands.flatMap(namesOf))
   const found = commands.find((one) =>
@@ -39,7 +39,8 @@ export async function completionsOf(
   return offer(typed, parameter === undefined ? [] : await source.names(parameter.kind, before))
 }
 
-function parameterAt({ parameters }: ConsoleCommand, index: number): Parameter | undefined {
+function parameterAt(command: ConsoleCommand, index: number): Parameter | undefined {
+  const parameters = command.parameters.filter(({ kind }) => kind !== 'publish')
   const last = parameters.at(-1)
   return parameters[index] ?? (last?.isRest === true ? last : undefined)
 }

@@ -66,7 +66,7 @@ export class ContractFolder {
     const ending = extname(file).toLowerCase()
     if (ending === '.json') return readArtifactFile(file, wanted)
     if (ending !== '.sol') return readCompiled(file)
-    const found = sourcesOfFile(file, this.#folder, this.#included)
+    const found = sourcesOfFile(file, this.#folder, this.#included, wanted.hasEthereum)
     const { main, sources } = await found.catch(async (error: unknown) => {
       throw error instanceof SourceNotFoundError ? await this.#withPlace(error) : error
     })

@@ -5,6 +5,7 @@
 import { createHash } from 'node:crypto'
 import { concatBytes, fromHex } from '@bcos-ts/common'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
+import { publishedData } from '@bcos-ts/sdk'
 import { type CompiledContract, linkCode } from '@bcos-ts/solidity'
 import { parseAbiValues } from './abi-value.ts'
 import { ConsoleStateError } from './errors.ts'
@@ -20,11 +21,25 @@ export interface DeployedContract {
   readonly libraries: ReadonlyMap<string, string>
 }
 
+/** The name and the ABI are published by default. */
+export type PublishOption = string | undefined
+
+/** The source of a contract, if the option asks for it. Throws `CONSOLE_STATE`. */
+export function sourceFor(
+  { name, source }: Pick<CompiledContract, 'name' | 'source'>,
+  option: PublishOption,
+): unknown {
+  if (option !== '--source') return undefined
+  if (source !== undefined) return source
+  throw new ConsoleStateError(name, 'compiled files have no source to publish; name the .sol file')
+}
+
 /** Deploys and records a contract. Throws `CONSOLE_ABI_VALUE` and errors of `Client.send`. */
 export async function deployContract(
   session: Session,
   compiled: CompiledContract,
   typed: TypedValues,
+  option?: PublishOption,
 ): Promise<DeployedContract> {
   const { name, abi, code } = compiled
   if (code.length === 0) {
@@ -33,8 +48,9 @@ export async function deployContract(
   const inputs = abi.find(({ type }) => type === 'constructor')?.inputs ?? []
   const values = parseAbiValues(`constructor of ${name}`, inputs, typed)
   const libraries = new Map<string, string>()
-  const linked = await withLibraries(session, compiled, libraries)
-  const sent = await send(session, compiled, concatBytes(linked, encodeAbi(inputs, values)))
+  const linked = await withLibraries(session, compiled, libraries, option)
+  const data = concatBytes(linked, encodeAbi(inputs, values))
+  const sent = await send(session, compiled, { data, option })
   return { ...sent, libraries }
 }
 
@@ -51,12 +67,13 @@ async function withLibraries(
   session: Session,
   compiled: CompiledContract,
   deployed: Map<string, string>,
+  option: PublishOption,
 ): Promise<Uint8Array> {
   const addresses: Uint8Array[] = []
   for (const { library } of compiled.libraries ?? []) {
-    const code = await withLibraries(session, library, deployed)
+    const code = await withLibraries(session, library, deployed, option)
     const address =
-      (await knownLibrary(session, code)) ?? (await deployLibrary(session, library, code))
+      (await knownLibrary(session, code)) ?? (await deployLibrary(session, library, code, option))
     deployed.set(library.name, address)
     addresses.push(fromHex(address))
   }
@@ -67,10 +84,11 @@ async function deployLibrary(
   session: Session,
   library: CompiledContract,
   code: Uint8Array,
+  option: PublishOption,
 ): Promise<string> {
   const { address } = await session.whileShowing(
     `deploying the library ${library.name}`,
-    async () => send(session, library, code, hashOf(code)),
+    async () => send(session, library, { data: code, option }, hashOf(code)),
   )
   return address
 }
@@ -89,14 +107,22 @@ function hashOf(code: Uint8Array): string {
 
 async function send(
   session: Session,
-  { name, abi, errors = [] }: CompiledContract,
-  data: Uint8Array,
+  compiled: CompiledContract,
+  { data, option }: { readonly data: Uint8Array; readonly option: PublishOption },
   codeHash?: string,
 ): Promise<{ readonly address: string; readonly transactionHash: string }> {
   const { client, account } = await session.user()
   const group = await session.chainGroup()
+  const { name, abi, errors = [] } = compiled
   const known = [...abi, ...errors]
-  const { contractAddress: address, transactionHash } = await client.send(account, { data }, known)
+  const published = option !== '--private' && {
+    extraData: publishedData({ name, source: sourceFor(compiled, option) }, known),
+  }
+  const { contractAddress: address, transactionHash } = await client.send(
+    account,
+    { data, ...published },
+    known,
+  )
   const deployment = { ...group, name, address, timeMs: session.clock.nowMs() }
   await session.deployments.add(
     codeHash === undefined ? deployment : { ...deployment, codeHash },

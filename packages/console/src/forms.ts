@@ -96,6 +96,7 @@ const FORMS: Readonly<Record<ParameterKind, Form>> = {
   configKey: ANYTHING,
   command: ANYTHING,
   file: ANYTHING,
+  publish: matching('--source or --private', /^--(?:source|private)$/),
 }
 
 export function formOf(kind: ParameterKind): Form {

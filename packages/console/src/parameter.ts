@@ -28,6 +28,8 @@ export type ParameterKind =
   | 'configKey'
   | 'command'
   | 'file'
+  /** `--source` or `--private`. */
+  | 'publish'
 
 export interface Parameter {
   readonly name: string

@@ -9,7 +9,12 @@ import {
   NodeApi,
   type SigningAccount,
 } from '@bcos-ts/sdk'
-import { type CompiledContract, CompilerThread } from '@bcos-ts/solidity'
+import {
+  type CompiledContract,
+  CompilerThread,
+  type Verification,
+  type VerifyRequest,
+} from '@bcos-ts/solidity'
 import { AccountStore, type LoadedAccount } from './account-store.ts'
 import type { Connection } from './connection.ts'
 import { type Compile, ContractFolder } from './contract-folder.ts'
@@ -191,6 +196,11 @@ export class Session {
     const { name: suite } = await this.suite()
     const hasEthereum = (await this.#client.getEthereumChainId()) !== undefined
     return this.contracts.find(nameOrPath, { contract, suite, hasEthereum })
+  }
+
+  /** Compares a source with the code on the chain. */
+  verify(request: VerifyRequest): Promise<Verification> {
+    return this.#compiler.verify(request)
   }
 
   /** Throws `CONSOLE_STATE` when the node does not run the group. */

@@ -10,3 +10,12 @@ export {
   compileWith,
 } from './compile-steps.ts'
 export { loadSm3Compiler } from './sm3-compiler.ts'
+export { type PublishedSource, readPublishedSource, sourceOfBuildInfo } from './published-source.ts'
+export {
+  type MatchingSource,
+  type UnprovenSource,
+  type Verification,
+  type VerifyRequest,
+  verifyWith,
+} from './verify.ts'
+export { collectSources } from './sources.ts'

@@ -7,6 +7,7 @@ import { CompilationError, NoCompilerError, SourceNotFoundError } from './errors
 import { withSm3Selectors } from './keccak-fallback.ts'
 import { linkedLibraries, unlinkedCode } from './libraries.ts'
 import type { ContractOutput } from './output.ts'
+import type { PublishedSource } from './published-source.ts'
 import { outlineOf } from './scan.ts'
 import { OTHER_HASH, sm3Source } from './sm3-source.ts'
 import { satisfiesPragma } from './versions.ts'
@@ -112,7 +113,7 @@ interface CompiledUnit {
 function* mainUnit(request: CompileRequest): Generator<CompilerRun, CompiledUnit, string> {
   const { sources, main } = request
   const own = yield* compileUnits(request, false)
-  const units = own ?? (yield* compileUnits(request, true)) ?? {}
+  const { units = {} } = own ?? (yield* compileUnits(request, true)) ?? {}
   const made = units[main] ?? {}
   const toCode = (unit: string, output: ContractOutput): Uint8Array => {
     const code = unlinkedCode(output)
@@ -120,25 +121,45 @@ function* mainUnit(request: CompileRequest): Generator<CompilerRun, CompiledUnit
     const contracts = Object.values(units).flatMap((one) => Object.values(one))
     return withSm3Selectors({ unit, code, contracts, sources })
   }
-  return { made, contractOf: (name) => toContract({ unit: main, name }, units, toCode) }
+  // Code whose hashes were replaced cannot be compiled again.
+  const sourceOf: Maker['sourceOf'] = (unit, contract) =>
+    own && {
+      format: 1,
+      compiler: own.compiler.version,
+      unit,
+      contract,
+      sources: Object.fromEntries(sources),
+      settings: settingsFor(own.compiler, request, false),
+    }
+  return {
+    made,
+    contractOf: (name) => toContract({ unit: main, name }, units, { toCode, sourceOf }),
+  }
+}
+
+interface Maker {
+  readonly toCode: (unit: string, output: ContractOutput) => Uint8Array
+  readonly sourceOf: (unit: string, contract: string) => PublishedSource | undefined
 }
 
 function toContract(
   { unit, name }: { readonly unit: string; readonly name: string },
   units: CompiledUnits,
-  toCode: (unit: string, output: ContractOutput) => Uint8Array,
+  maker: Maker,
 ): CompiledContract {
   const output = units[unit]?.[name]
   if (output === undefined) throw new SourceNotFoundError(name, `${unit} has no such contract`)
-  const libraries = linkedLibraries(output, (library) => toContract(library, units, toCode))
+  const libraries = linkedLibraries(output, (library) => toContract(library, units, maker))
   const others = Object.values(units)
     .flatMap((one) => Object.values(one))
     .filter((one) => one !== output)
   const errors = others.flatMap(({ abi }) => errorsOf(abi))
+  const source = maker.sourceOf(unit, name)
   return {
     name,
     abi: output.abi,
-    code: toCode(unit, output),
+    code: maker.toCode(unit, output),
+    ...(source && { source }),
     ...(libraries.length > 0 && { libraries }),
     ...(errors.length > 0 && { errors }),
   }
@@ -148,7 +169,7 @@ function toContract(
 function* compileUnits(
   request: CompileRequest,
   isFallback: boolean,
-): Generator<CompilerRun, CompiledUnits | undefined, string> {
+): Generator<CompilerRun, { units: CompiledUnits; compiler: CompilerChoice } | undefined, string> {
   const { main } = request
   const suite = isFallback ? 'standard' : request.suite
   const failures: string[] = []
@@ -164,7 +185,7 @@ function* compileUnits(
     )
     const { contracts = {}, errors = [] } = output
     const refusals = errors.filter(({ severity }) => severity === 'error')
-    if (refusals.length === 0) return contracts
+    if (refusals.length === 0) return { units: contracts, compiler }
     if (refusals.some(({ formattedMessage }) => formattedMessage.startsWith(OTHER_HASH)))
       return undefined
     failures.push(refusals.map(({ formattedMessage }) => formattedMessage.trim()).join('\n'))
@@ -182,24 +203,31 @@ function* compileUnits(
   )
 }
 
-function inputFor(
-  compiler: CompilerChoice,
-  { sources, suite, evm, hasEthereum }: CompileRequest,
-  isFallback: boolean,
-): string {
+function inputFor(compiler: CompilerChoice, request: CompileRequest, isFallback: boolean): string {
+  const { sources, suite } = request
   const selected = ['abi', 'evm.bytecode.object', 'evm.bytecode.linkReferences']
   if (isFallback) selected.push('evm.methodIdentifiers')
   const toSource = suite === 'guomi' ? sm3Source : (content: string) => ({ content })
-  const of2x = compiler.evmVersion === 'istanbul' ? (evm ?? 'istanbul') : compiler.evmVersion
   return JSON.stringify({
     language: 'Solidity',
     sources: Object.fromEntries([...sources].map(([unit, text]) => [unit, toSource(text)])),
     settings: {
-      evmVersion: (hasEthereum === true ? compiler.ethereumVersion : undefined) ?? of2x,
-      optimizer: isFallback ? PLAIN : { enabled: true, runs: 200 },
+      ...settingsFor(compiler, request, isFallback),
       outputSelection: { '*': { '*': selected } },
     },
   })
+}
+
+function settingsFor(
+  compiler: CompilerChoice,
+  { evm, hasEthereum }: CompileRequest,
+  isFallback: boolean,
+): PublishedSource['settings'] {
+  const of2x = compiler.evmVersion === 'istanbul' ? (evm ?? 'istanbul') : compiler.evmVersion
+  return {
+    evmVersion: (hasEthereum === true ? compiler.ethereumVersion : undefined) ?? of2x,
+    optimizer: isFallback ? PLAIN : { enabled: true, runs: 200 },
+  }
 }
 
 /** Compilers that the pragmas of all sources allow, newest first. Throws `CLI_SOLIDITY_VERSION` for none. */
@@ -215,7 +243,10 @@ function fittingCompilers(sources: ReadonlyMap<string, string>): readonly Compil
   const alone = wanted.find(
     ({ pragma }) => !offered.some((version) => satisfiesPragma(version, pragma)),
   )
-  const pragmas = [...new Set(wanted.map(({ pragma }) => pragma))]
+  const named = wanted.map(({ unit, pragma }) =>
+    unit.startsWith('@openzeppelin/') ? `${pragma} (OpenZeppelin)` : pragma,
+  )
+  const pragmas = [...new Set(named)]
   throw alone === undefined
     ? new NoCompilerError(wanted[0]?.unit ?? '', pragmas.join(' and '), offered)
     : new NoCompilerError(alone.unit, alone.pragma, offered)

@@ -11,6 +11,7 @@ import {
 } from './compile-steps.ts'
 import { CompilationError } from './errors.ts'
 import { runCompiler } from './run-compiler.ts'
+import { type Verification, type VerifyRequest, verifyWith } from './verify.ts'
 
 /** The thread's program exists only in the built package. */
 const PROGRAM = new URL('serve-compiler.js', import.meta.url)
@@ -39,6 +40,11 @@ export class CompilerThread {
   /** The same for all contracts, interfaces and libraries of the main unit. */
   compileAll(request: CompileRequest): Promise<readonly CompiledContract[]> {
     return runSteps(compileAllSteps(request), (run) => this.#runWithProgress(request.main, run))
+  }
+
+  /** Compares a published source with the code on a chain. Throws `CLI_SOLIDITY_NOT_INSTALLED`, and `CLI_SOLIDITY_FAILED` after {@link cancel}. */
+  verify(request: VerifyRequest): Promise<Verification> {
+    return verifyWith(request, (run) => this.#runWithProgress('the source', run))
   }
 
   /** Cancels the current compilation. */

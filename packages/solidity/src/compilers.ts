@@ -25,3 +25,9 @@ export const COMPILERS: readonly CompilerChoice[] = [
   { version: '0.5.2', packageName: 'solc-0.5', evmVersion: 'byzantium' },
   { version: '0.4.25', packageName: 'solc-0.4', evmVersion: 'byzantium' },
 ]
+
+/** Later releases than 5.4 need instructions after Istanbul even for their tokens. */
+export const OPENZEPPELIN: Readonly<Record<'istanbul' | 'ethereum', CompilerPackage>> = {
+  istanbul: { version: '5.4.0', packageName: 'openzeppelin-istanbul' },
+  ethereum: { version: '5.7.0', packageName: '@openzeppelin/contracts' },
+}

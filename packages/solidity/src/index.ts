@@ -26,3 +26,13 @@ export { compilerFile } from './run-compiler.ts'
 export { INCLUDED_FOLDER, includedSources, sourceReader, sourcesOfFile } from './source-reader.ts'
 export { collectSources } from './sources.ts'
 export { type ArtifactsInit, writeArtifacts, type WrittenArtifact } from './write-artifacts.ts'
+export { openZeppelinSource } from './openzeppelin.ts'
+export { type PublishedSource, readPublishedSource, sourceOfBuildInfo } from './published-source.ts'
+export {
+  type MatchingSource,
+  type UnprovenSource,
+  type Verification,
+  type VerifyRequest,
+  verifyWith,
+} from './verify.ts'
+export { type PublishedContract, readPublishedContract } from './verify-request.ts'

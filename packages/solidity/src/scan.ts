@@ -42,6 +42,14 @@ export function outlineOf(source: string): SourceOutline {
   return { pragmas, imports, libraries }
 }
 
+/** Whether a source declares a contract or a library of this name. */
+export function declares(source: string, name: string): boolean {
+  return [...statementsOf(source)].some(
+    ([first, second]) =>
+      (first?.text === 'contract' || first?.text === 'library') && second?.text === name,
+  )
+}
+
 /** The bytes of all quoted texts in a source. */
 export function textsIn(source: string): readonly Uint8Array[] {
   const texts: Uint8Array[] = []

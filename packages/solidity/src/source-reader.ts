@@ -2,10 +2,12 @@
  * Finds imported contracts.
  * @module
  */
+import { existsSync } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { textOfFile } from '@bcos-ts/common'
 import type { CompileRequest } from './compile-steps.ts'
+import { openZeppelinSource } from './openzeppelin.ts'
 import { collectSources, type ReadSource, type SourceFile } from './sources.ts'
 
 /** Folder of the included contracts, which sources can import without having them. */
@@ -22,14 +24,20 @@ export async function includedSources(): Promise<ReadonlyMap<string, string>> {
 
 /**
  * Reads units below `root`. Bare import paths are also searched in `folders`, next to the importing file, and in
- * node_modules of these places and above. The files of `included` are always available.
+ * node_modules of these places and above. The files of `included` are always available, and OpenZeppelin where no other
+ * release of it is installed.
  */
 export function sourceReader(
   root: string,
   folders: readonly string[],
   included: readonly string[] = [INCLUDED_FOLDER],
+  hasEthereum = false,
 ): ReadSource {
   return async (unit, importer) => {
+    // Files of two releases do not fit together.
+    const hasOwn = [root, ...folders].some(hasOpenZeppelin)
+    const bundled = hasOwn ? undefined : await openZeppelinSource(unit, hasEthereum)
+    if (bundled !== undefined) return bundled
     const beside = importer === undefined ? [] : [dirname(importer)]
     const places = [...new Set([root, ...folders, ...beside])]
     const candidates = places.map((folder) => resolve(folder, unit)).filter(isSource)
@@ -51,18 +59,24 @@ export async function sourcesOfFile(
   file: string,
   folder: string,
   included?: readonly string[],
+  hasEthereum?: boolean,
 ): Promise<Pick<CompileRequest, 'main' | 'sources'>> {
   const isInside = file.startsWith(folder.endsWith(sep) ? folder : folder + sep)
   let root = isInside ? folder : dirname(file)
   for (;;) {
     const main = relative(root, file).split(sep).join('/')
-    const read = sourceReader(root, [folder, dirname(file)], included)
+    const read = sourceReader(root, [folder, dirname(file)], included, hasEthereum)
     const { sources, outside } = await collectSources(main, read)
     if (outside === undefined) return { main, sources }
     const above = resolve(root, ...Array.from({ length: outside.levels }, () => '..'))
     if (above === root) throw outside.error
     root = above
   }
+}
+
+function hasOpenZeppelin(folder: string): boolean {
+  const places = [folder, ...ancestorsOf(folder).map((above) => join(above, 'node_modules'))]
+  return places.some((place) => existsSync(join(place, '@openzeppelin', 'contracts')))
 }
 
 /** Only contracts are read, because an import may contain any path. */

@@ -1,4 +1,4 @@
-import { posix } from 'node:path'
+import { OPENZEPPELIN } from './compilers.ts'
 import { CompilationError, SourceNotFoundError } from './errors.ts'
 import { outlineOf, unreadableTextIn } from './scan.ts'
 
@@ -70,7 +70,13 @@ interface Wanted {
 
 /** The unit name of an import, as the compiler resolves it. */
 function unitOf(written: string, importer: string): string {
-  return written.startsWith('.') ? posix.join(posix.dirname(importer), written) : written
+  if (!written.startsWith('.')) return written
+  const parts: string[] = []
+  for (const part of [...importer.split('/').slice(0, -1), ...written.split('/')]) {
+    if (part === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop()
+    else if (part !== '.' && part !== '') parts.push(part)
+  }
+  return (importer.startsWith('/') ? '/' : '') + parts.join('/')
 }
 
 function notFound({ unit, written, by }: Wanted): SourceNotFoundError {
@@ -81,6 +87,10 @@ function notFound({ unit, written, by }: Wanted): SourceNotFoundError {
 function adviceFor(written: string): string {
   if (/^[a-z]+:\/\//i.test(written)) {
     return '; nothing is fetched from the network: save the file, and import it by its path'
+  }
+  if (written.startsWith('@openzeppelin/contracts/')) {
+    const { istanbul, ethereum } = OPENZEPPELIN
+    return `; OpenZeppelin ${istanbul.version} is included, and ${ethereum.version} for groups with the extension ethereum; npm install @openzeppelin/contracts@VERSION beside the contracts replaces it`
   }
   const [, name] = /^(@[^/]+\/[^/]+)\//.exec(written) ?? []
   return name === undefined ? '' : `; npm install ${name} beside the contracts brings it`

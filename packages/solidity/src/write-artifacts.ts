@@ -89,7 +89,10 @@ async function compileFile(
   thread: CompilerThread,
   hasEthereum: boolean,
 ): Promise<readonly Made[]> {
-  const request = { ...(await sourcesOfFile(file, resolve('.'))), hasEthereum }
+  const request = {
+    ...(await sourcesOfFile(file, resolve('.'), undefined, hasEthereum)),
+    hasEthereum,
+  }
   const contracts = await thread.compileAll(request)
   let national: readonly CompiledContract[] = []
   let warning: string | undefined

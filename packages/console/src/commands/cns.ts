@@ -3,7 +3,7 @@
  * @module
  */
 import { parseAbi } from '@bcos-ts/protocol/abi'
-import { Cns, type CnsEntry } from '@bcos-ts/sdk'
+import { Cns, type CnsEntry, registerContract } from '@bcos-ts/sdk'
 import type { ConsoleCommand } from '../command.ts'
 import { callContract } from '../contract-call.ts'
 import { deployContract, librariesField } from '../deploy.ts'
@@ -12,7 +12,7 @@ import { accepted, resultOutput } from '../native.ts'
 import { fields, table } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
-import { abiOf, ARGUMENTS, CONTRACT, FUNCTION, nameOf } from './contracts.ts'
+import { abiOf, ARGUMENTS, CONTRACT, FUNCTION, nameOf, PUBLISH } from './contracts.ts'
 import { CONTRACT_ADDRESS } from './shared.ts'
 
 const VERSION: Parameter = {
@@ -49,6 +49,7 @@ export const CNS_COMMANDS: readonly ConsoleCommand[] = [
     theme: 'contracts',
     summary: 'compile and deploy a contract, and register its name (CNS)',
     parameters: [
+      PUBLISH,
       CONTRACT,
       VERSION,
       { ...ARGUMENTS, help: `${ARGUMENTS.help}, for the constructor` },
@@ -58,6 +59,7 @@ export const CNS_COMMANDS: readonly ConsoleCommand[] = [
       const compiled = await session.findContract(args.get('contract'))
       const { name, abi } = compiled
       const version = args.get('version')
+      const option = args.optional(PUBLISH.name)
       const registry = await cns(session)
       const [taken] = await registry.selectByNameAndVersion(name, version)
       if (taken !== undefined) {
@@ -65,10 +67,15 @@ export const CNS_COMMANDS: readonly ConsoleCommand[] = [
         const refusal = { code: -51_200, message: `${name}:${version} is registered already` }
         accepted('deployByCNS', refusal)
       }
-      const deployed = await deployContract(session, compiled, args)
+      const deployed = await deployContract(session, compiled, args, option)
       const { address, transactionHash } = deployed
       const entry = { name, version, address, abi: JSON.stringify(abi) }
-      const { code, message } = accepted('deployByCNS', await registry.registerCns(entry))
+      // The latest registration of the deployer counts, so it must repeat the source.
+      const registered =
+        option === '--source'
+          ? await registerContract(await session.user(), { ...entry, abi, source: compiled.source })
+          : await registry.registerCns(entry)
+      const { code, message } = accepted('deployByCNS', registered)
       return fields([
         ['transaction hash', transactionHash],
         ['contract address', address],

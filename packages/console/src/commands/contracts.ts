@@ -3,7 +3,7 @@
  * @module
  */
 import { isBcosError, to0x, utf8 } from '@bcos-ts/common'
-import { type AbiItem, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
+import { type AbiItem, selectorOf, signatureOf, TOKEN_ABIS } from '@bcos-ts/protocol/abi'
 import { nativeAbi } from '@bcos-ts/sdk'
 import { errorsOf } from '@bcos-ts/solidity'
 import { isReadOnly } from '../abi-value.ts'
@@ -33,6 +33,12 @@ export const CALLABLE: Parameter = {
   kind: 'callable',
   help: 'address of the contract, or latest for the newest deployment by this console',
   isContainedIn: isOtherChain,
+}
+export const PUBLISH: Parameter = {
+  name: '--source|--private',
+  kind: 'publish',
+  help: 'all members can read the name and the ABI; --source publishes the source too, --private nothing',
+  isOptional: true,
 }
 export const FUNCTION: Parameter = {
   name: 'function',
@@ -70,11 +76,27 @@ export async function abiOf(
     return (await session.findContract(contract)).abi
   } catch (error) {
     // Without a source, for example on another machine, any known ABI of the address is used.
+    if (!isBcosError(error, 'CLI_SOLIDITY_NOT_FOUND')) throw error
     const latest = await session.deployments.latest(group, nameOf(contract))
     const stored = await session.deployments.abi(group, latest?.address ?? address)
-    const known = stored ?? nativeAbi(address)
-    if (known === undefined || !isBcosError(error, 'CLI_SOLIDITY_NOT_FOUND')) throw error
+    const known = stored ?? nativeAbi(address) ?? (await publishedAbi(session, address))
+    if (known === undefined) throw error
     return known
+  }
+}
+
+/** The ABI that a member has published, or that of a standard token. */
+export async function publishedAbi(
+  session: Session,
+  address: string,
+): Promise<readonly AbiItem[] | undefined> {
+  try {
+    const { abi, token } = await session.client.index.address({ address })
+    return abi ?? (token === null ? undefined : TOKEN_ABIS[token.standard])
+  } catch (error) {
+    // C++ nodes have no index.
+    if (isBcosError(error, 'SDK_RPC_ERROR')) return undefined
+    throw error
   }
 }
 
@@ -142,11 +164,15 @@ export const CONTRACT_COMMANDS: readonly ConsoleCommand[] = [
     name: 'deploy',
     theme: 'contracts',
     summary: 'compile a contract and deploy it',
-    parameters: [CONTRACT, { ...ARGUMENTS, help: `${ARGUMENTS.help}, for the constructor` }],
+    parameters: [
+      PUBLISH,
+      CONTRACT,
+      { ...ARGUMENTS, help: `${ARGUMENTS.help}, for the constructor` },
+    ],
     example: 'deploy HelloWorld',
     run: async (session, args) => {
       const compiled = await session.findContract(args.get('contract'))
-      const deployed = await deployContract(session, compiled, args)
+      const deployed = await deployContract(session, compiled, args, args.optional(PUBLISH.name))
       const account = await session.account()
       return fields([
         ['transaction hash', deployed.transactionHash],

@@ -18,7 +18,7 @@ import { ConsoleStateError, NotFoundError } from '../errors.ts'
 import { eventsToJson } from '../event-json.ts'
 import { fields, type Json, type Output } from '../output.ts'
 import type { Session } from '../session.ts'
-import { abiOf, CONTRACT } from './contracts.ts'
+import { abiOf, CONTRACT, publishedAbi } from './contracts.ts'
 
 type Field = readonly [name: string, value: Json]
 
@@ -53,7 +53,7 @@ async function decodeTransaction(
   ])
 }
 
-/** The ABI of the named contract, otherwise that of the deployment, otherwise that of a native contract. */
+/** The ABI of the named contract, otherwise that of the deployment, otherwise that of a native or a published contract. */
 async function abiFor(
   session: Session,
   contract: string | undefined,
@@ -61,11 +61,11 @@ async function abiFor(
 ): Promise<readonly AbiItem[]> {
   if (contract !== undefined) return abiOf(session, contract, address)
   const deployed = await session.deployments.abi(await session.chainGroup(), address)
-  const abi = deployed ?? nativeAbi(address)
+  const abi = deployed ?? nativeAbi(address) ?? (await publishedAbi(session, address))
   if (abi !== undefined) return abi
   throw new ConsoleStateError(
     address,
-    'this console has not deployed the contract; add its name after the hash, as in decodeTransaction HASH HelloWorld',
+    'this console has not deployed the contract, and nobody has published it; add its name after the hash, as in decodeTransaction HASH HelloWorld',
   )
 }
 
@@ -159,7 +159,7 @@ export const DECODE_COMMANDS: readonly ConsoleCommand[] = [
       { name: 'transactionHash', kind: 'hash', help: 'hash of the transaction' },
       {
         ...CONTRACT,
-        help: 'the contract that contains the functions (default: the one that this console deployed)',
+        help: 'the contract that contains the functions (default: the one that this console deployed, or the published one)',
         isOptional: true,
       },
     ],

@@ -17,6 +17,7 @@ import { HIDDEN_ASSET_COMMANDS } from './hidden-assets.ts'
 import { MESSAGE_COMMANDS } from './messages.ts'
 import { NODE_COMMANDS } from './nodes.ts'
 import { PERMISSION_COMMANDS } from './permissions.ts'
+import { PUBLISHING_COMMANDS } from './publishing.ts'
 import { QUERY_COMMANDS } from './queries.ts'
 import { STATUS_COMMANDS } from './status.ts'
 import { TABLE_COMMANDS } from './tables.ts'
@@ -29,6 +30,7 @@ export const COMMANDS: readonly ConsoleCommand[] = [
   ...CONTRACT_COMMANDS,
   ...CALL_ACROSS_COMMANDS,
   ...CNS_COMMANDS,
+  ...PUBLISHING_COMMANDS,
   ...TABLE_COMMANDS,
   ...QUERY_COMMANDS,
   ...BLOCK_COMMANDS,

@@ -11,6 +11,8 @@ export interface CompiledContract {
   readonly libraries?: readonly LibraryLink[]
   /** Errors of other contracts in the sources, which this one may pass on. */
   readonly errors?: readonly AbiErrorItem[]
+  /** JSON with all that compiles it again, to publish: see `Publication`. */
+  readonly source?: unknown
 }
 
 /** A required library, and the positions of its address in the code. */
