@@ -158,4 +158,4 @@ export {
 } from './version.ts'
 export { NodeError, type NodeErrorCode } from './node-error.ts'
 export { PART_NAME } from './genesis.ts'
-export { type Outcome, outcomeOf } from './outcome.ts'
+export { errorCodeOf, type Outcome, outcomeOf } from './outcome.ts'

@@ -25,6 +25,7 @@ describe('the table of methods', () => {
       'getTableRows',
       'getTables',
       'getTransactionTimes',
+      'getTransactionTrace',
       'sendRawTransactionAndHold',
     ]
     const names = [...declared.map((one) => one.method), ...additions]

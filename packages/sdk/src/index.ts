@@ -217,3 +217,4 @@ export {
   registerContract,
   type RegistrationInit,
 } from './contract/registration.ts'
+export type { ExpiredTrace, TracedCall, TransactionTrace } from './json/trace.ts'

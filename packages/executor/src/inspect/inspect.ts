@@ -13,6 +13,7 @@ import { openConflicts } from '../serial.ts'
 import type { SeenHeader } from '../world.ts'
 import { traceCalls } from './call-tracer.ts'
 import { tracePrestate } from './prestate-tracer.ts'
+import { watchRows } from './row-tracer.ts'
 import { Simulator } from './simulate.ts'
 import { type InspectionSource, type TrackedWorld, worldsAfter } from './source.ts'
 import { TraceBudget } from './trace-text.ts'
@@ -106,9 +107,12 @@ class Tracing {
   trace(transaction: ExecutableTransaction): JsonObject {
     const [choice, world, before] = [this.#choice, this.#world, this.#before]
     this.#advance(transaction)
-    return choice.name === 'callTracer'
-      ? traceCalls(transaction, world, choice, this.#budget)
-      : tracePrestate(transaction, { world, before }, choice.diffMode === true, this.#budget)
+    if (choice.name === 'prestateTracer') {
+      return tracePrestate(transaction, { world, before }, choice.diffMode === true, this.#budget)
+    }
+    const changedRows = choice.withRows === true && watchRows(world.tables, this.#budget)
+    const calls = traceCalls(transaction, world, choice, this.#budget)
+    return changedRows === false ? calls : { ...calls, rows: changedRows() }
   }
 
   #advance(next: ExecutableTransaction): void {

@@ -1,6 +1,7 @@
 import type { AccessListEntry, Authorization } from '../ethereum/transaction-fields.ts'
 import type { JsonObject } from '../json.ts'
 import type { Address } from '../primitives.ts'
+import type { IndexedRowChange } from './chain-index.ts'
 
 /** The counter and the money of an account. */
 export interface AccountTotals {
@@ -47,9 +48,17 @@ export interface SimulationResult {
   readonly gas: bigint
 }
 
-/** A tracer of geth, with its options. */
+/** What a transaction did to a row of an application's table. */
+export type TracedRow = Omit<IndexedRowChange, 'blockNumber' | 'time'>
+
+/** A tracer of geth, with its options. `withRows` is ours: it adds `rows`, a list of {@link TracedRow}. */
 export type TracerChoice =
-  | { readonly name: 'callTracer'; readonly onlyTopCall?: boolean; readonly withLog?: boolean }
+  | {
+      readonly name: 'callTracer'
+      readonly onlyTopCall?: boolean
+      readonly withLog?: boolean
+      readonly withRows?: boolean
+    }
   | { readonly name: 'prestateTracer'; readonly diffMode?: boolean }
 
 /**

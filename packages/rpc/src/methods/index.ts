@@ -11,6 +11,7 @@ import * as node from './node.ts'
 import * as peers from './peers.ts'
 import * as status from './status.ts'
 import * as tables from './tables.ts'
+import { getTransactionTrace } from './trace.ts'
 import * as transactions from './transactions.ts'
 
 /** Methods about one group. Their first parameter is its id, and the limits of the group apply (protocol/channel §18). */
@@ -49,6 +50,7 @@ const OF_A_GROUP: Readonly<Record<string, Method>> = {
   getTransactionReceipt: transactions.getTransactionReceipt,
   getTransactionReceiptByHashWithProof: transactions.getTransactionReceiptByHashWithProof,
   getTransactionTimes: transactions.getTransactionTimes,
+  getTransactionTrace,
   queryGroupStatus: groups.queryGroupStatus,
   recoverGroup: groups.recoverGroup,
   removeGroup: groups.removeGroup,

@@ -28,6 +28,7 @@ import {
   readSyncStatus,
   type SyncStatusView,
 } from '../json/status.ts'
+import { type ExpiredTrace, readTrace, type TransactionTrace } from '../json/trace.ts'
 import {
   type MinedTransaction,
   type PendingTransaction,
@@ -201,6 +202,14 @@ export class GroupQueries {
   /** `undefined` before the transaction is in a block. */
   async getTransactionReceipt(hash: string): Promise<TransactionReceipt | undefined> {
     return this.#perhaps('getTransactionReceipt', hash, readReceipt)
+  }
+
+  /**
+   * The calls of a transaction and the rows that it changed; `undefined` before it is in a block. The node executes it again,
+   * and the answer has no proof. C++ nodes fail with -32601.
+   */
+  async getTransactionTrace(hash: string): Promise<TransactionTrace | ExpiredTrace | undefined> {
+    return this.#perhaps('getTransactionTrace', hash, readTrace)
   }
 
   /** The proof refers to the transactions root of the block: see `verifyTransactionProof`. */

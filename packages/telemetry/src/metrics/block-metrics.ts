@@ -35,7 +35,11 @@ export function recordBlocks(
   const storage = reads && { reads, cache: readsFrom('cache'), server: readsFrom('server') }
 
   group.chain.onCommit(({ block: { header, transactions } }) => {
-    const latencyMs = Math.max(0, clock.nowMs() - Number(header.timestamp))
+    const measured = times.ofLastBlock()
+    const last = measured?.blockNumber === header.number ? measured : undefined
+    // The time of a block can be ahead of this clock. The work of this node is a lower limit.
+    const ownMs = last === undefined ? 0 : last.committedMs - last.executionStartMs
+    const latencyMs = Math.max(0, ownMs, clock.nowMs() - Number(header.timestamp))
     metrics.gauge(`commit_ms_g${group.id}`, latencyMs)
     lastLatency(latencyMs / 1000)
     latency(latencyMs / 1000)
@@ -45,8 +49,7 @@ export function recordBlocks(
       storage.cache(hits)
       storage.server(misses)
     }
-    const last = times.ofLastBlock()
-    if (last?.blockNumber !== header.number) return
+    if (last === undefined) return
     execution((last.executionEndMs - last.executionStartMs) / 1000)
     commit((last.committedMs - last.executionEndMs) / 1000)
   })

@@ -41,6 +41,7 @@ const READING: readonly string[] = [
   'getTransactionByHash',
   'getTransactionByHashWithProof',
   'getTransactionReceipt',
+  'getTransactionTrace',
   'getTransactionReceiptByHashWithProof',
   'queryGroupStatus',
 ]
