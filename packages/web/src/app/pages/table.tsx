@@ -1,4 +1,4 @@
-import { type TableRow, Tables } from '@bcos-ts/sdk'
+import { Tables } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { RowDialog } from '../parts/row-dialog.tsx'
@@ -7,9 +7,12 @@ import { Pager } from '../parts/table.tsx'
 import type { PageProps } from '../shell/page-props.ts'
 import { useChain } from '../state/chain.ts'
 import { csvHead, csvLine } from '../state/csv.ts'
+import { download } from '../state/download.ts'
 import { useText } from '../state/language.ts'
+import { OnlyFor, useHasRole } from '../state/role.tsx'
+import type { ShownRow } from '../state/row-change.ts'
 import { useReader } from '../state/signer.tsx'
-import { readRows, type RowFilter, type TableSource } from '../state/table-rows.ts'
+import { isNumber, readRows, type RowFilter, type TableSource } from '../state/table-rows.ts'
 import { useAnswer } from '../state/use-answer.ts'
 
 const PAGE = 100
@@ -40,25 +43,24 @@ export function TablePage({ args: [name = ''] }: PageProps) {
   )
 }
 
-function Rows({
-  source,
-  columns,
-}: {
+interface RowsProps {
   readonly source: TableSource
   readonly columns: readonly string[]
-}) {
+}
+
+function Rows({ source, columns }: RowsProps) {
   const t = useText()
   const [filter, setFilter] = useState<RowFilter>()
   const [starts, setStarts] = useState<readonly string[]>([''])
-  /** A row to change, or an empty one to add. */
-  const [edited, setEdited] = useState<TableRow>()
+  const [edited, setEdited] = useState<ShownRow | 'new'>()
+  const mayChange = useHasRole('developer')
   const position = starts.at(-1) ?? ''
   const page = useAnswer(
     async () => ({ found: await readRows(source, position, { filter, count: PAGE }) }),
     [position, filter],
   )
-  const next = page.value?.found?.next ?? null
-  const rows = page.value?.found?.rows ?? []
+  const found = page.value?.found
+  const { next, rows } = found ?? { next: null, rows: [] }
   return (
     <Panel>
       <FilterForm
@@ -68,18 +70,26 @@ function Rows({
           setStarts([''])
         }}
       />
+      <ComparisonNote filter={filter} />
       <div class="row">
-        <button type="button" onClick={() => setEdited({})}>
-          {t('addRow')}
-        </button>
+        <OnlyFor least="developer">
+          <button type="button" onClick={() => setEdited('new')}>
+            {t('addRow')}
+          </button>
+        </OnlyFor>
         <ExportButton source={source} columns={columns} filter={filter} />
       </div>
-      {page.value === undefined && <Loading error={page.error} />}
-      {page.value !== undefined && page.value.found === undefined && (
+      <Loading error={page.error} isQuiet={page.value !== undefined} />
+      {page.value !== undefined && found === undefined && (
         <p class="notice warning">{t('noRowList')}</p>
       )}
-      {page.value?.found !== undefined && (
-        <RowGrid label={source.name} columns={columns} rows={rows} onEdit={setEdited} />
+      {found !== undefined && (
+        <RowGrid
+          label={source.name}
+          columns={columns}
+          rows={rows}
+          onEdit={mayChange ? setEdited : undefined}
+        />
       )}
       <Pager
         label={source.name}
@@ -92,7 +102,7 @@ function Rows({
         <RowDialog
           source={source}
           columns={columns}
-          row={edited}
+          row={edited === 'new' ? undefined : edited}
           onClose={() => {
             setEdited(undefined)
             page.reload()
@@ -101,6 +111,12 @@ function Rows({
       )}
     </Panel>
   )
+}
+
+function ComparisonNote({ filter }: { readonly filter: RowFilter | undefined }) {
+  const t = useText()
+  if (filter === undefined || ['eq', 'ne', 'has'].includes(filter.operation)) return null
+  return <p role="status">{t(isNumber(filter.value) ? 'comparedAsNumbers' : 'comparedAsText')}</p>
 }
 
 /** Saves all matching rows, page by page. */
@@ -112,7 +128,9 @@ function ExportButton(props: {
   const t = useText()
   const { source, columns, filter } = props
   const [count, setCount] = useState<number>()
+  const [error, setError] = useState<unknown>()
   const save = async (): Promise<void> => {
+    setError(undefined)
     const pieces = [csvHead(columns)]
     let saved = 0
     for (let position: string | null = ''; position !== null;) {
@@ -124,21 +142,21 @@ function ExportButton(props: {
       position = page?.next ?? null
     }
     download(new Blob(pieces, { type: 'text/csv' }), `${source.name}.csv`)
-    setCount(undefined)
   }
   return (
-    <button type="button" disabled={count !== undefined} onClick={() => void save()}>
-      {count === undefined ? t('exportCsv') : t('exporting', { n: count })}
-    </button>
+    <>
+      <button
+        type="button"
+        disabled={count !== undefined}
+        onClick={() =>
+          void save()
+            .catch(setError)
+            .finally(() => setCount(undefined))
+        }
+      >
+        {count === undefined ? t('exportCsv') : t('exporting', { n: count })}
+      </button>
+      <Loading error={error} isQuiet />
+    </>
   )
-}
-
-function download(content: Blob, name: string): void {
-  const url = URL.createObjectURL(content)
-  const link = document.createElement('a')
-  link.href = url
-  link.download = name
-  link.click()
-  // The browser has started to read it after this turn.
-  setTimeout(() => URL.revokeObjectURL(url), 60_000)
 }

@@ -13,6 +13,7 @@ export interface FormValues {
 export function Form(props: {
   readonly class: 'row' | 'stack' | 'search'
   readonly role?: 'search'
+  readonly 'aria-label'?: string
   readonly onSend: (values: FormValues) => void | Promise<void>
   readonly onReset?: () => void
   readonly children: ComponentChildren

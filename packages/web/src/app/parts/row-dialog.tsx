@@ -1,80 +1,164 @@
-import { type TableCondition, type TableRow, Tables } from '@bcos-ts/sdk'
-import { useEffect, useRef } from 'preact/hooks'
-import { outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
-import { useText } from '../state/language.ts'
+import { utf8ToText } from '@bcos-ts/common'
+import { Tables } from '@bcos-ts/sdk'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import { type Action, type Outcome, outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
+import { type TextName, type Translate, useText } from '../state/language.ts'
+import {
+  changeRow,
+  type EditedValue,
+  editedValue,
+  findRow,
+  type FoundRow,
+  type ShownRow,
+  storedValue,
+} from '../state/row-change.ts'
 import type { TableSource } from '../state/table-rows.ts'
+import { useAnswer } from '../state/use-answer.ts'
 import { Form, type FormValues } from './form.tsx'
-import { Field } from './layout.tsx'
+import { Field, Loading } from './layout.tsx'
 
-/** Adds, changes or removes a row. */
-export function RowDialog(props: {
+const LINES_MAX = 8
+
+interface RowProps {
   readonly source: TableSource
+  /** The first is the key field. */
   readonly columns: readonly string[]
-  /** Empty for a new row. */
-  readonly row: TableRow
-  readonly onClose: () => void
-}) {
+  /** `undefined` for a new row. */
+  readonly row: ShownRow | undefined
+}
+
+/** Adds, changes or removes one row. */
+export function RowDialog({ onClose, ...props }: RowProps & { readonly onClose: () => void }) {
   const t = useText()
-  const { source, columns, row, onClose } = props
-  const { client, name, keyField } = source
+  const { source, row } = props
   const dialog = useRef<HTMLDialogElement>(null)
   const action = useAction()
-  const key = row[keyField]
+  const stored = useAnswer(async () => ({ found: row && (await findRow(source, row)) }), [])
   useEffect(() => dialog.current?.showModal(), [])
-  const save = ({ text }: FormValues): void => {
-    const typed = Object.fromEntries(columns.map((column) => [column, text(column)]))
-    const { [keyField]: typedKey = '', ...values } = typed
-    void action.run(async (account) => {
-      const tables = new Tables(client, account)
-      const result =
-        key === undefined
-          ? await tables.insert(name, typedKey, values)
-          : await tables.update(name, key, values, conditionOf(row, columns))
-      return outcomeOf(result, t('done'))
-    })
-  }
-  const remove = (): void => {
-    void action.run(async (account) => {
-      const tables = new Tables(client, account)
-      return outcomeOf(await tables.remove(name, key ?? '', conditionOf(row, columns)), t('done'))
-    })
-  }
+  const found = stored.value?.found
+  const isGone = row !== undefined && stored.value !== undefined && found === undefined
+  const isKeyUnreadable = row?.values[source.keyField]?.includes('\uFFFD') === true
   return (
     <dialog ref={dialog} aria-labelledby="row-title" onClose={onClose}>
-      <h2 id="row-title">{key === undefined ? t('addRow') : t('changeRow')}</h2>
-      <Form class="stack" onSend={save}>
-        {columns.map((column) => (
-          <Field key={column} label={column}>
-            <input
-              name={column}
-              defaultValue={row[column] ?? ''}
-              readOnly={column === keyField && key !== undefined}
-              required={column === keyField}
-              autoComplete="off"
-            />
-          </Field>
-        ))}
-        <div class="row">
-          <button type="submit" class="main" disabled={action.isBusy}>
-            {t('signAndSend')}
-          </button>
-          {key !== undefined && (
-            <button type="button" class="danger" disabled={action.isBusy} onClick={remove}>
-              {t('removeRow')}
-            </button>
-          )}
-          <button type="button" onClick={() => dialog.current?.close()}>
-            {t('close')}
-          </button>
-        </div>
-      </Form>
+      <h2 id="row-title">{row === undefined ? t('addRow') : t('changeRow')}</h2>
+      {stored.value === undefined && <Loading error={stored.error} />}
+      {isGone && <p class="notice bad">{t(isKeyUnreadable ? 'rowKeyUnreadable' : 'rowGone')}</p>}
+      {stored.value !== undefined && !isGone && action.outcome?.isGood !== true && (
+        <RowForm {...props} {...{ found, action }} />
+      )}
       <OutcomeText action={action} />
+      <button type="button" onClick={() => dialog.current?.close()}>
+        {t('close')}
+      </button>
     </dialog>
   )
 }
 
-/** Several rows can have one key, so all other values identify the row. */
-function conditionOf(row: TableRow, columns: readonly string[]): TableCondition {
-  const others = columns.slice(1).filter((column) => row[column] !== undefined)
-  return Object.fromEntries(others.map((column) => [column, { eq: row[column] ?? '' }]))
+function RowForm(
+  props: RowProps & { readonly found: FoundRow | undefined; readonly action: Action },
+) {
+  const t = useText()
+  const { source, columns, row, found, action } = props
+  const [isRemoving, setRemoving] = useState(false)
+  const [isUnchanged, setUnchanged] = useState(false)
+  const fields = fieldsOf(columns, found)
+  const save = ({ texts }: FormValues): void => {
+    const [key, ...others] = fieldsOf(columns, found, texts('value'))
+    const changed = others.filter((one) => storedValue(one) !== one.before)
+    setUnchanged(row !== undefined && changed.length === 0)
+    if (row !== undefined && changed.length === 0) return
+    void action.run(async (account) => {
+      if (row !== undefined) {
+        const changes = Object.fromEntries(
+          changed.map((one) => [utf8ToText(one.column), storedValue(one)]),
+        )
+        return counted(t, 'rowsChanged', await changeRow(source, account, row, changes))
+      }
+      const values = Object.fromEntries(others.map(({ column, text }) => [column, text]))
+      const tables = new Tables(source.client, account)
+      return counted(t, 'rowsAdded', await tables.insert(source.name, key?.text ?? '', values))
+    })
+  }
+  const remove = (shown: ShownRow): void =>
+    void action.run(async (account) =>
+      counted(t, 'rowsRemoved', await changeRow(source, account, shown, 'remove')),
+    )
+  return (
+    <Form class="stack" onSend={save}>
+      {found !== undefined && found.equalRows > 1 && (
+        <p class="notice warning">{t('equalRows', { n: found.equalRows })}</p>
+      )}
+      {fields.map((field, at) => (
+        <ValueField
+          key={field.column}
+          {...field}
+          readOnly={isRemoving || (at === 0 && row !== undefined)}
+          required={at === 0}
+        />
+      ))}
+      <p role="alert">{isRemoving ? t('removeRowQuestion') : isUnchanged && t('rowUnchanged')}</p>
+      <div class="row">
+        {isRemoving && row !== undefined ? (
+          <button
+            key="remove"
+            type="button"
+            class="danger"
+            disabled={action.isBusy}
+            onClick={() => remove(row)}
+          >
+            {t('removeRow')}
+          </button>
+        ) : (
+          <button key="save" type="submit" class="main" disabled={action.isBusy}>
+            {t('signAndSend')}
+          </button>
+        )}
+        {row !== undefined && (
+          <button type="button" disabled={action.isBusy} onClick={() => setRemoving(!isRemoving)}>
+            {isRemoving ? t('cancel') : t('remove')}
+          </button>
+        )}
+      </div>
+    </Form>
+  )
+}
+
+/** The stored value of each column, with the text of its field. */
+function fieldsOf(
+  columns: readonly string[],
+  found: FoundRow | undefined,
+  typed: readonly string[] = [],
+) {
+  return columns.map((column, at) => {
+    const before = found?.values[utf8ToText(column)] ?? ''
+    const { text, isEscaped } = editedValue(before)
+    return { column, before, isEscaped, text: typed[at] ?? text }
+  })
+}
+
+function ValueField(
+  props: EditedValue & {
+    readonly column: string
+    readonly readOnly: boolean
+    readonly required: boolean
+  },
+) {
+  const t = useText()
+  const { column, text, isEscaped, readOnly, required } = props
+  const rows = Math.min(text.split('\n').length, LINES_MAX)
+  return (
+    <Field label={column} hint={isEscaped ? t('escapedValue') : undefined}>
+      <textarea
+        name="value"
+        defaultValue={text}
+        spellcheck={false}
+        {...{ rows, readOnly, required }}
+      />
+    </Field>
+  )
+}
+
+function counted(t: Translate, text: TextName, result: Parameters<typeof outcomeOf>[0]): Outcome {
+  if (result.code === 0) return { isGood: false, text: t('rowGone') }
+  return outcomeOf(result, t(text, { n: result.code }))
 }

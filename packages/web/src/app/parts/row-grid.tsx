@@ -1,7 +1,8 @@
 import type { TableRow } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { type TextName, useText } from '../state/language.ts'
-import { OPERATIONS, type RowFilter } from '../state/table-rows.ts'
+import { looksEqual, type ShownRow } from '../state/row-change.ts'
+import { compareValues, OPERATIONS, type RowFilter } from '../state/table-rows.ts'
 import { Form, type FormValues } from './form.tsx'
 import { Field } from './layout.tsx'
 
@@ -29,7 +30,13 @@ export function FilterForm({
     onFilter(value === '' ? undefined : { column: text('column'), operation, value })
   }
   return (
-    <Form class="row" role="search" onSend={submit} onReset={() => onFilter(undefined)}>
+    <Form
+      class="row"
+      role="search"
+      aria-label={t('filterRows')}
+      onSend={submit}
+      onReset={() => onFilter(undefined)}
+    >
       <Field label={t('column')}>
         <select name="column">
           {columns.map((name) => (
@@ -65,7 +72,8 @@ export function RowGrid(props: {
   readonly label: string
   readonly columns: readonly string[]
   readonly rows: readonly TableRow[]
-  readonly onEdit: (row: TableRow) => void
+  /** `undefined` for users who may not change rows. */
+  readonly onEdit: ((row: ShownRow) => void) | undefined
 }) {
   const t = useText()
   const { label, columns, rows, onEdit } = props
@@ -86,9 +94,11 @@ export function RowGrid(props: {
                 </button>
               </th>
             ))}
-            <th scope="col">
-              <span class="hidden">{t('change')}</span>
-            </th>
+            {onEdit !== undefined && (
+              <th scope="col">
+                <span class="hidden">{t('change')}</span>
+              </th>
+            )}
           </tr>
         </thead>
         <tbody>
@@ -96,25 +106,31 @@ export function RowGrid(props: {
             <tr key={index}>
               {columns.map((column) => (
                 <td key={column}>
-                  <bdi>{row[column] ?? ''}</bdi>
+                  <bdi class="lines">{row[column] ?? ''}</bdi>
                 </td>
               ))}
-              <td>
-                <button
-                  type="button"
-                  class="small"
-                  aria-label={`${t('change')} ${row[columns[0] ?? ''] ?? ''}`}
-                  onClick={() => onEdit(row)}
-                >
-                  {t('change')}
-                </button>
-              </td>
+              {onEdit !== undefined && (
+                <td>
+                  <button
+                    type="button"
+                    class="small"
+                    aria-label={`${t('change')} ${row[columns[0] ?? ''] ?? ''}`}
+                    onClick={() => onEdit({ values: row, twin: twinOf(row, rows) })}
+                  >
+                    {t('change')}
+                  </button>
+                </td>
+              )}
             </tr>
           ))}
         </tbody>
       </table>
     </div>
   )
+}
+
+function twinOf(row: TableRow, rows: readonly TableRow[]): number {
+  return rows.filter((one) => looksEqual(one, row)).indexOf(row)
 }
 
 function sortOf(column: string, order: Order | undefined): 'ascending' | 'descending' | 'none' {
@@ -125,7 +141,6 @@ function sortOf(column: string, order: Order | undefined): 'ascending' | 'descen
 function sorted(rows: readonly TableRow[], order: Order | undefined): readonly TableRow[] {
   if (order === undefined) return rows
   const { column, isDescending } = order
-  const compare = new Intl.Collator(undefined, { numeric: true }).compare
-  const ascending = rows.toSorted((a, b) => compare(a[column] ?? '', b[column] ?? ''))
+  const ascending = rows.toSorted((a, b) => compareValues(a[column] ?? '', b[column] ?? ''))
   return isDescending ? ascending.toReversed() : ascending
 }

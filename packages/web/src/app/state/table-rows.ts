@@ -103,10 +103,28 @@ function matches(row: TableRow, { column, operation, value }: RowFilter): boolea
   if (operation === 'has') return own.toLowerCase().includes(value.toLowerCase())
   if (operation === 'eq') return own === value
   if (operation === 'ne') return own !== value
-  // The chain compares numbers too.
-  const [a, b] = [Number(own), Number(value)]
-  if (own === '' || Number.isNaN(a) || Number.isNaN(b)) return false
-  if (operation === 'gt') return a > b
-  if (operation === 'ge') return a >= b
-  return operation === 'lt' ? a < b : a <= b
+  if (own.trim() === '' || (isNumber(value) && !isNumber(own))) return false
+  const order = compareValues(own, value)
+  if (operation === 'gt') return order > 0
+  if (operation === 'ge') return order >= 0
+  return operation === 'lt' ? order < 0 : order <= 0
+}
+
+export function isNumber(text: string): boolean {
+  return text.trim() !== '' && Number.isFinite(Number(text))
+}
+
+const INTEGER = /^\s*[+-]?\d+\s*$/
+const COLLATOR = new Intl.Collator('en', { numeric: true })
+
+/** Numbers by value, whatever their length. Other text by its letters and groups of digits, which orders dates. */
+export function compareValues(a: string, b: string): number {
+  if (INTEGER.test(a) && INTEGER.test(b)) return Math.sign(Number(BigInt(a) - BigInt(b)))
+  if (isNumber(a) && isNumber(b)) return Number(a) - Number(b)
+  return COLLATOR.compare(digitGroups(a), digitGroups(b))
+}
+
+/** `2027/1/5` and `2027年1月5日` are the date `2027-01-05`. */
+function digitGroups(text: string): string {
+  return text.trim().replace(/^(\d{4})[-/.年](\d\d?)[-/.月](\d\d?)日?T?\s*/, '$1-$2-$3 ')
 }

@@ -1,0 +1,10 @@
+/** Lets the browser save a file. */
+export function download(content: Blob, name: string): void {
+  const url = URL.createObjectURL(content)
+  const link = document.createElement('a')
+  link.href = url
+  link.download = name
+  link.click()
+  // The browser has started to read it after this turn.
+  setTimeout(() => URL.revokeObjectURL(url), 60_000)
+}
