@@ -12,6 +12,7 @@
  * @module
  */
 export { startWebConsole, type WebConsole, type WebConsoleInit } from './server/web-console.ts'
-export { hasWebUsers, setWebPassword } from './server/password-file.ts'
+export { hasWebUsers, listWebUsers, removeWebUser, setWebPassword } from './server/password-file.ts'
+export { WEB_ROLES, type WebRole, type WebUser } from './server/roles.ts'
 export type { Problem } from './server/problem.ts'
 export type { Setup, SetupRequest, SetupState } from './server/setup.ts'

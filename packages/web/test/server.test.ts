@@ -45,6 +45,7 @@ describe('a login', () => {
     const session = await send(test.web.port, '/api/session', { headers: { cookie } })
     expect(JSON.parse(session.body)).toEqual({
       user: '',
+      role: 'administrator',
       hasPasswords: true,
       canExamine: true,
       hasAlliance: false,

@@ -1,11 +1,19 @@
-import { existsSync, readdirSync } from 'node:fs'
+import { accessSync, constants, existsSync, readdirSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { type Clock, isBcosError } from '@bcos-ts/common'
 import { examineNode } from '@bcos-ts/doctor'
 import { readNodeFiles } from '@bcos-ts/node'
 import { connectAgent, filesOf, FOLDER_DEFAULT, urlOfNode } from '@bcos-ts/provision/organisation'
 import { newPassword, type Terminal, UsageError } from '@bcos-ts/shell'
-import { hasWebUsers, setWebPassword, startWebConsole, type WebConsoleInit } from '@bcos-ts/web'
+import {
+  hasWebUsers,
+  listWebUsers,
+  removeWebUser,
+  setWebPassword,
+  startWebConsole,
+  WEB_ROLES,
+  type WebConsoleInit,
+} from '@bcos-ts/web'
 import { stopSignal } from '../stop-signal.ts'
 import { SetupProcess } from './alliance/setup-process.ts'
 import type { CommandContext } from './context.ts'
@@ -20,6 +28,9 @@ interface WebOptions {
   readonly allowHost: readonly string[]
   readonly users?: string
   readonly addUser?: string
+  readonly role?: string
+  readonly removeUser?: string
+  readonly data?: string
   readonly passwordFile?: string
 }
 
@@ -46,15 +57,26 @@ export function addWeb({ program, terminal, clock }: CommandContext): void {
     )
     .option('--users <file>', 'file with users, who log in with a password')
     .option('--add-user <name>', 'add a user to the file, or change the password, and exit')
+    .option(
+      '--role <role>',
+      `with --add-user: ${WEB_ROLES.join(', ')} (default for a new user: administrator)`,
+    )
+    .option('--remove-user <name>', 'remove a user from the file, and exit')
+    .option(
+      '--data <folder>',
+      'folder for the log of actions and the alerts (default: web-console in the folder)',
+    )
     .option('--password-file <file>', 'with --add-user: read the password from its first line')
     .action(async (folder: string | undefined, options: WebOptions) => {
-      const { users, addUser } = options
-      if (addUser !== undefined) return addOne(terminal, { ...options, addUser })
+      const { users } = options
+      if ((options.addUser ?? options.removeUser ?? options.role) !== undefined)
+        return changeUser(terminal, options)
       if (users !== undefined && !(await hasWebUsers(users))) {
         throw new UsageError('--users', `${users} has no users; add one with --add-user`)
       }
       const others = options.otherUrl.map((url) => addressOf('--other-url', url))
       const { title, release, neighbours = [], ...target } = targetOf(folder, options, clock)
+      const dataFolder = options.data ?? target.dataFolder ?? (users && `${users}.data`)
       const web = await startWebConsole({
         ...target,
         otherNodeUrls: [...new Set([...neighbours, ...others])],
@@ -62,9 +84,15 @@ export function addWeb({ program, terminal, clock }: CommandContext): void {
         port: portOf('--port', options.port),
         allowedHosts: options.allowHost,
         passwordFile: users,
+        dataFolder,
       })
       terminal.print(`Web console of ${title}. This link logs you in:\n`)
       terminal.print(`${web.loginUrl}\n`)
+      terminal.print(
+        dataFolder === undefined
+          ? 'The log of actions and the alerts end with it; --data keeps them.'
+          : `The log of actions and the alerts are in ${dataFolder}.`,
+      )
       terminal.print('Press Ctrl-C to end it.')
       await stopSignal()
       await web.stop()
@@ -72,17 +100,32 @@ export function addWeb({ program, terminal, clock }: CommandContext): void {
     })
 }
 
-async function addOne(
-  terminal: Terminal,
-  { users, addUser, passwordFile }: WebOptions & { readonly addUser: string },
-): Promise<void> {
-  if (users === undefined) throw new UsageError('--add-user', 'name the file with --users')
+async function changeUser(terminal: Terminal, options: WebOptions): Promise<void> {
+  const { users, addUser, removeUser, passwordFile } = options
+  const option = removeUser === undefined ? '--add-user' : '--remove-user'
+  if (users === undefined) throw new UsageError(option, 'name the file with --users')
+  if (removeUser !== undefined && (addUser ?? options.role) === undefined) {
+    await removeWebUser(users, removeUser)
+    return terminal.print(`${removeUser} is removed and logged out.`)
+  }
+  if (addUser === undefined || removeUser !== undefined) {
+    throw new UsageError(option, 'use either --add-user NAME [--role ROLE] or --remove-user NAME')
+  }
+  const role = WEB_ROLES.find((one) => one === options.role?.toLowerCase())
+  if (role === undefined && options.role !== undefined) {
+    throw new UsageError('--role', `choose one of ${WEB_ROLES.join(', ')}`)
+  }
   const password = await newPassword(terminal, addUser, passwordFile)
-  await setWebPassword(users, { name: addUser, password })
+  await setWebPassword(users, { name: addUser, password, role })
+  const user = (await listWebUsers(users)).find(({ name }) => name === addUser)
   terminal.print(`${addUser} can log in with this password.`)
+  terminal.say(`Role: ${user?.role}`)
 }
 
-interface Target extends Pick<WebConsoleInit, 'nodeUrl' | 'examine' | 'alliance' | 'setup'> {
+interface Target extends Pick<
+  WebConsoleInit,
+  'nodeUrl' | 'examine' | 'alliance' | 'setup' | 'dataFolder'
+> {
   readonly title: string
   /** JSON-RPC addresses of the other nodes of the chain on this machine. */
   readonly neighbours?: readonly string[]
@@ -116,6 +159,7 @@ function newOrganisation(folder: string, clock: Clock): Target {
     title: `the organisation in ${folder}`,
     setup,
     nodeUrl: '',
+    dataFolder: dataFolderOf(folder),
     examine: () => examineNode(filesOf(folder).node, clock),
     alliance: () => connectAgent(folder),
     release: () => setup.release(),
@@ -132,14 +176,27 @@ function nodeIn(folder: string, clock: Clock): Target {
   }
   const url = urlOfNode(readNodeFiles(file))
   const organisation = dirname(resolve(place))
+  const isOrganisation = existsSync(filesOf(organisation).settings)
   return {
     title: url,
     nodeUrl: url,
+    dataFolder: dataFolderOf(isOrganisation ? organisation : place),
     neighbours: neighboursOf(place),
     examine: () => examineNode(place, clock),
-    alliance: existsSync(filesOf(organisation).settings)
-      ? () => connectAgent(organisation)
-      : undefined,
+    alliance: isOrganisation ? () => connectAgent(organisation) : undefined,
+  }
+}
+
+/** The folder of a new organisation must not exist yet, so its console keeps data next to it. */
+function dataFolderOf(folder: string): string | undefined {
+  const beside = `${resolve(folder)}-web-console`
+  if (existsSync(beside) || !existsSync(folder)) return beside
+  try {
+    accessSync(folder, constants.W_OK)
+    return join(folder, 'web-console')
+  } catch {
+    // The command says where the data are instead.
+    return undefined
   }
 }
 

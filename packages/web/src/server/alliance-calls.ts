@@ -1,6 +1,8 @@
 import type { AllianceControl } from '@bcos-ts/alliance'
+import type { Caller } from './caller.ts'
 import { type Exchange, sendJson } from './exchange.ts'
 import { answerInput, type Input } from './input.ts'
+import { mayDo } from './roles.ts'
 
 type Call = (control: AllianceControl, input: Input) => Promise<unknown>
 
@@ -60,6 +62,7 @@ const CALLS: ReadonlyMap<string, Call> = new Map<string, Call>([
 /** Passes a call of a user to the agent of the organisation. The agent receives only the members that were checked. */
 export async function forwardCall(
   exchange: Exchange,
+  caller: Caller,
   connect: () => AllianceControl,
 ): Promise<void> {
   await answerInput(exchange, async (request) => {
@@ -67,9 +70,14 @@ export async function forwardCall(
     const call = CALLS.get(method)
     if (call === undefined) {
       const reason = `the console does not pass the call ${JSON.stringify(method)}`
-      return sendJson(exchange, 403, { reason })
+      return caller.refuse(reason)
     }
-    const result = await call(connect(), request.inner('input'))
+    const operation = `alliance ${method}`
+    if (!(await caller.permit(operation))) return undefined
+    const input = request.inner('input')
+    const run = async (): Promise<unknown> => call(connect(), input)
+    const isReading = mayDo('viewer', operation)
+    const result = await (isReading ? run() : caller.act(operation, input.logged(), run))
     return sendJson(exchange, 200, { result: result ?? null })
   })
 }

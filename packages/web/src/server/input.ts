@@ -3,6 +3,7 @@ import { isBcosError, parseJsonText, recordOf } from '@bcos-ts/common'
 import { type Exchange, readBody, sendJson } from './exchange.ts'
 
 const BODY_BYTES_MAX = 65_536
+const SECRET = /invitation|pass|phrase|secret|token|words/i
 
 /** Members of a JSON object. Throws `ALLIANCE_REFUSED` for a missing one or one of another type. */
 export class Input {
@@ -10,6 +11,11 @@ export class Input {
 
   constructor(value: unknown) {
     this.#members = recordOf(value)
+  }
+
+  /** The members for the log of actions: all but secrets. */
+  logged(): Readonly<Record<string, unknown>> {
+    return Object.fromEntries(Object.entries(this.#members).filter(([name]) => !SECRET.test(name)))
   }
 
   inner(name: string): Input {

@@ -1,12 +1,15 @@
 import { type Clock, type RandomSource, toHex } from '@bcos-ts/common'
+import type { Caller } from './caller.ts'
 import { type Exchange, readBody, sendJson } from './exchange.ts'
 import { membersOf } from './input.ts'
-import type { PasswordFile } from './password-file.ts'
+import type { Identity, PasswordFile } from './password-file.ts'
+import type { WebUser } from './roles.ts'
 import { isSameSecret, LoginRateLimit, Sessions } from './sessions.ts'
 
 const TOKEN_BYTES = 24
 const BODY_BYTES_MAX = 4096
 const TEXT_MAX = 1024
+const LINK: Identity = { name: '', salt: '' }
 
 export interface LoginInit {
   readonly clock: Clock
@@ -33,40 +36,46 @@ export class Login {
     return this.#passwords !== undefined
   }
 
-  userOf(exchange: Exchange): string | undefined {
-    return this.#sessions.userOf(secretOf(exchange))
+  /** The user with the role that it has now. */
+  userOf(exchange: Exchange): Promise<WebUser | undefined> {
+    return this.#current(this.#sessions.userOf(secretOf(exchange)))
   }
 
   /** Answers with a cookie, or with the reason: `wrong`, `busy` or `limit`. */
-  async open(exchange: Exchange): Promise<void> {
+  async open(exchange: Exchange, nobody: Caller): Promise<void> {
     const { request, response } = exchange
     const address = request.socket.remoteAddress ?? ''
     if (!this.#limit.mayTry(address)) return sendJson(exchange, 429, { reason: 'limit' })
-    const result = await this.#check(credentialsOf(await readBody(request, BODY_BYTES_MAX)))
-    if ('reason' in result) {
-      if (result.reason === 'wrong') this.#limit.noteFailure(address)
-      return sendJson(exchange, result.reason === 'busy' ? 503 : 401, result)
+    const credentials = credentialsOf(await readBody(request, BODY_BYTES_MAX))
+    const result = await this.#check(credentials)
+    if (result === 'busy') return sendJson(exchange, 503, { reason: result })
+    const user = typeof result === 'string' ? undefined : await this.#current(result)
+    if (typeof result === 'string' || user === undefined) {
+      this.#limit.noteFailure(address)
+      // An unknown name may be a password in the wrong field.
+      await nobody.note('loginFailed', result === 'wrong' ? { name: credentials.name } : {})
+      return sendJson(exchange, 401, { reason: 'wrong' })
     }
-    response.setHeader('Set-Cookie', cookie(exchange, this.#sessions.open(result.user)))
-    return sendJson(exchange, 200, result)
+    await nobody.as(user).note('login', {})
+    response.setHeader('Set-Cookie', cookie(exchange, this.#sessions.open(result)))
+    return sendJson(exchange, 200, { user: user.name })
   }
 
-  close(exchange: Exchange): void {
+  async close(exchange: Exchange, caller: Caller): Promise<void> {
     this.#sessions.close(secretOf(exchange))
     exchange.response.setHeader('Set-Cookie', `${cookie(exchange, '')}; Max-Age=0`)
+    if (caller.user !== undefined) await caller.note('logout', {})
     sendJson(exchange, 200, {})
   }
 
-  async #check({
-    token,
-    name,
-    password,
-  }: Credentials): Promise<{ readonly user: string } | { readonly reason: 'wrong' | 'busy' }> {
-    if (token !== '') {
-      return isSameSecret(token, this.token) ? { user: '' } : { reason: 'wrong' }
-    }
-    const result = (await this.#passwords?.check(name, password)) ?? 'wrong'
-    return result === 'right' ? { user: name } : { reason: result }
+  async #current(identity: Identity | undefined): Promise<WebUser | undefined> {
+    if (identity === LINK) return { name: '', role: 'administrator' }
+    return identity && this.#passwords?.userOf(identity)
+  }
+
+  async #check({ token, name, password }: Credentials): ReturnType<PasswordFile['check']> {
+    if (token !== '') return isSameSecret(token, this.token) ? LINK : 'unknown'
+    return (await this.#passwords?.check(name, password)) ?? 'unknown'
   }
 }
 

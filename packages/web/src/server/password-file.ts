@@ -1,45 +1,82 @@
 /**
- * Users of a console on a server. A line of the file is `name:scrypt:cost:salt:hash`.
+ * Users of a console on a server. A line of the file is `name:role:scrypt:cost:salt:hash`, without the role for an
+ * administrator. Releases without roles refuse such a line instead of giving its user all rights.
  * @module
  */
 import { scrypt, timingSafeEqual } from 'node:crypto'
-import { rename, writeFile } from 'node:fs/promises'
 import { fromHex, isHex, type RandomSource, systemRandom, toHex } from '@bcos-ts/common'
 import { readText, systemCodeOf, UnreadableFileError, UsageError } from '@bcos-ts/shell'
+import { replaceFile } from './replace-file.ts'
+import { roleOf, WEB_ROLES, type WebRole, type WebUser } from './roles.ts'
 
 const COST = 2 ** 15
 const COST_MAX = 2 ** 20
 const BLOCK = 8
 const SALT_BYTES = 16
 const HASH_BYTES = 32
-const OWNER_ONLY = 0o600
 const NAME = /^[\p{L}\p{N}][\p{L}\p{N}._@-]{0,63}$/u
+const LINE = /^([^:]+)(?::([^:]+))?:scrypt:(\d+):(\w*):(\w*)$/
 /** Password checks at the same time. Each needs 32 MB. */
 const CHECKS_MAX = 4
 
-interface Entry {
-  readonly name: string
+interface Entry extends WebUser {
   readonly cost: number
   readonly salt: string
   readonly hash: string
 }
 
-/** Adds a user, or gives it another password. Throws `CLI_USAGE` for an invalid name. */
-export async function setWebPassword(
+/** A user as a session knows it. It ends when the user gets another password. */
+export interface Identity {
+  readonly name: string
+  readonly salt: string
+}
+
+interface UserChange {
+  readonly name: string
+  readonly password?: string | undefined
+  readonly role?: WebRole | undefined
+}
+
+/**
+ * Adds a user, or gives it another password. Without `role`, a user keeps its role, and a new one is an administrator.
+ * Throws `CLI_USAGE` for an invalid name or role.
+ */
+export function setWebPassword(
   file: string,
-  { name, password }: { readonly name: string; readonly password: string },
+  user: { readonly name: string; readonly password: string; readonly role?: WebRole | undefined },
   random: RandomSource = systemRandom,
 ): Promise<void> {
+  return setUser(file, user, random)
+}
+
+async function setUser(file: string, change: UserChange, random: RandomSource): Promise<void> {
+  const { name, password } = change
   if (!NAME.test(name)) {
     throw new UsageError(name, 'a name has 1 to 64 letters, digits, dots, hyphens, @ or _')
   }
   const salt = toHex(random.bytes(SALT_BYTES))
-  const hash = toHex(await hashOf(password, salt, COST))
-  const others = (await entriesOf(file, true)).filter((one) => one.name !== name)
-  const lines = [...others, { name, cost: COST, salt, hash }].map(lineOf)
-  // Replaced at once, because a running console reads it.
-  await writeFile(`${file}.new`, lines.join(''), { mode: OWNER_ONLY })
-  await rename(`${file}.new`, file)
+  const hash = password === undefined ? undefined : toHex(await hashOf(password, salt, COST))
+  const entries = await entriesOf(file, true)
+  const known = entries.find((one) => one.name === name)
+  const role = roleOf(change.role ?? known?.role ?? 'administrator')
+  if (role === undefined) throw new UsageError('role', `choose one of ${WEB_ROLES.join(', ')}`)
+  const secret = hash === undefined ? known : { cost: COST, salt, hash }
+  if (secret === undefined) throw new UsageError(name, 'there is no such user')
+  const others = entries.filter((one) => one.name !== name)
+  await replaceFile(file, [...others, { ...secret, name, role }].map(lineOf).join(''))
+}
+
+/** Removes a user, which also ends its sessions. Throws `CLI_USAGE` for an unknown name. */
+export async function removeWebUser(file: string, name: string): Promise<void> {
+  const entries = await entriesOf(file)
+  const others = entries.filter((one) => one.name !== name)
+  if (others.length === entries.length) throw new UsageError(name, 'there is no such user')
+  await replaceFile(file, others.map(lineOf).join(''))
+}
+
+/** The users of a file with their roles. Throws `CLI_FILE_UNREADABLE`. */
+export async function listWebUsers(file: string): Promise<readonly WebUser[]> {
+  return (await entriesOf(file)).map(({ name, role }) => ({ name, role }))
 }
 
 /** Whether the file has at least one user. Throws `CLI_FILE_UNREADABLE`. */
@@ -47,17 +84,44 @@ export async function hasWebUsers(file: string): Promise<boolean> {
   return (await entriesOf(file)).length > 0
 }
 
-/** Checks passwords with the current content of the file. */
+/** The users in the current content of the file. */
 export class PasswordFile {
   readonly #file: string
+  readonly #random: RandomSource
   #checks = 0
+  #turn: Promise<unknown> = Promise.resolve()
 
-  constructor(file: string) {
+  constructor(file: string, random: RandomSource) {
     this.#file = file
+    this.#random = random
+  }
+
+  users(): Promise<readonly WebUser[]> {
+    return listWebUsers(this.#file)
+  }
+
+  /** `undefined` when the user was removed, or has another password. */
+  async userOf({ name, salt }: Identity): Promise<WebUser | undefined> {
+    const found = (await entriesOf(this.#file, true)).find((one) => one.name === name)
+    return found?.salt === salt ? { name, role: found.role } : undefined
+  }
+
+  set(change: UserChange): Promise<void> {
+    return this.#inTurn(() => setUser(this.#file, change, this.#random))
+  }
+
+  remove(name: string): Promise<void> {
+    return this.#inTurn(() => removeWebUser(this.#file, name))
+  }
+
+  #inTurn(change: () => Promise<void>): Promise<void> {
+    const changed = this.#turn.then(change)
+    this.#turn = changed.catch(() => {})
+    return changed
   }
 
   /** `busy` when too many checks run at the same time. */
-  async check(name: string, password: string): Promise<'right' | 'wrong' | 'busy'> {
+  async check(name: string, password: string): Promise<Identity | 'wrong' | 'unknown' | 'busy'> {
     if (this.#checks >= CHECKS_MAX) return 'busy'
     this.#checks += 1
     try {
@@ -67,15 +131,16 @@ export class PasswordFile {
       const given = await hashOf(password, salt, cost)
       const expected = isHex(hash) ? fromHex(hash) : new Uint8Array()
       const isRight = expected.length === given.length && timingSafeEqual(expected, given)
-      return found !== undefined && isRight ? 'right' : 'wrong'
+      if (found === undefined) return 'unknown'
+      return isRight ? { name, salt } : 'wrong'
     } finally {
       this.#checks -= 1
     }
   }
 }
 
-function lineOf({ name, cost, salt, hash }: Entry): string {
-  return `${name}:scrypt:${cost}:${salt}:${hash}\n`
+function lineOf({ name, role, cost, salt, hash }: Entry): string {
+  return `${name}${role === 'administrator' ? '' : `:${role}`}:scrypt:${cost}:${salt}:${hash}\n`
 }
 
 async function entriesOf(file: string, mayBeMissing = false): Promise<readonly Entry[]> {
@@ -87,11 +152,18 @@ async function entriesOf(file: string, mayBeMissing = false): Promise<readonly E
   const lines = text.split(/\r?\n/)
   return lines.flatMap((line, index) => {
     if (line.trim() === '' || line.startsWith('#')) return []
-    const [name = '', method, cost = '', salt = '', hash = ''] = line.split(':')
-    const isValid = method === 'scrypt' && isCost(Number(cost)) && isHex(salt) && isHex(hash)
-    if (!isValid) throw new UnreadableFileError(file, `line ${index + 1} is not of this file type`)
-    return [{ name, cost: Number(cost), salt, hash }]
+    const entry = entryOf(line)
+    if (entry !== undefined) return [entry]
+    throw new UnreadableFileError(file, `line ${index + 1} is not of this file type`)
   })
+}
+
+function entryOf(line: string): Entry | undefined {
+  const [, name = '', roleText = 'administrator', cost, salt = '', hash = ''] =
+    LINE.exec(line.trim()) ?? []
+  const role = roleOf(roleText)
+  const isValid = role !== undefined && isCost(Number(cost)) && isHex(salt) && isHex(hash)
+  return isValid ? { name, role, cost: Number(cost), salt, hash } : undefined
 }
 
 function isCost(cost: number): boolean {

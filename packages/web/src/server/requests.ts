@@ -2,8 +2,13 @@
  * The requests that the console passes to a node: reading ones, and transactions that are signed already.
  * @module
  */
-import { isBcosError, parseJsonText, recordOf } from '@bcos-ts/common'
+import { fromHex, isBcosError, parseJsonText, recordOf } from '@bcos-ts/common'
+import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 import { INDEX_METHODS } from '@bcos-ts/protocol/ports'
+import type { Caller } from './caller.ts'
+import { type Exchange, readBody, sendJson } from './exchange.ts'
+import type { NodeProxy } from './node-proxy.ts'
 
 const READING: readonly string[] = [
   'call',
@@ -52,12 +57,54 @@ const PASSED: ReadonlySet<string> = new Set([
   ...SUBMITTING,
 ])
 const BATCH_MAX = 200
+/** Transactions have up to 8 MB, in hexadecimal digits. */
+const BODY_BYTES_MAX = 16_777_216
+
+/** Passes a request or a batch to the node, if the user may make all of them. Transactions are logged first. */
+export async function forwardRequests(
+  exchange: Exchange,
+  caller: Caller,
+  node: NodeProxy,
+): Promise<void> {
+  const body = await readBody(exchange.request, BODY_BYTES_MAX)
+  if (body === undefined) return sendJson(exchange, 413, { reason: 'the request is too long' })
+  const checked = checkRequests(body)
+  if ('refusal' in checked) return caller.refuse(checked.refusal)
+  const submitted = checked.requests.filter(({ method }) => SUBMITTING.includes(String(method)))
+  if (!(await caller.permit(submitted.length > 0 ? 'rpc submit' : 'rpc read'))) return undefined
+  const transactions = submitted
+    .map(({ params }) => transactionIn(params))
+    .filter((one) => one !== undefined)
+  if (transactions.length < submitted.length) return caller.refuse('this is no signed transaction')
+  if (transactions.length > 0) await caller.note('transaction', ...transactions)
+  return node.forward(exchange, checked.text)
+}
+
+/** What the log says about a transaction. Its signature fits only one of the suites. */
+function transactionIn(params: unknown): Readonly<Record<string, unknown>> | undefined {
+  const [group, raw]: readonly unknown[] = Array.isArray(params) ? params : []
+  if (typeof raw !== 'string') return undefined
+  for (const suite of [standardSuite, guomiSuite]) {
+    try {
+      const transaction = decodeAnyTransaction(fromHex(raw), suite)
+      const { hashText, to } = transaction
+      const sender = transaction.sender(suite)
+      if (sender === undefined) continue
+      return { group, hash: `0x${hashText}`, sender: `0x${sender}`, to: to && `0x${to}` }
+    } catch (error) {
+      if (!isBcosError(error)) throw error
+    }
+  }
+  return undefined
+}
 
 /** The text for the node, or the reason why nothing is sent. */
-export type CheckedRequests = { readonly text: string } | { readonly refusal: string }
+type CheckedRequests =
+  | { readonly text: string; readonly requests: readonly Request[] }
+  | { readonly refusal: string }
 
 /** Checks a request or a batch. The node receives only the members that were checked. */
-export function checkRequests(body: string): CheckedRequests {
+function checkRequests(body: string): CheckedRequests {
   let parsed: unknown
   try {
     parsed = parseJsonText(body)
@@ -74,7 +121,7 @@ export function checkRequests(body: string): CheckedRequests {
   if (refused !== undefined) {
     return { refusal: `the console does not pass the method ${JSON.stringify(refused.method)}` }
   }
-  return { text: JSON.stringify(Array.isArray(parsed) ? requests : requests[0]) }
+  return { requests, text: JSON.stringify(Array.isArray(parsed) ? requests : requests[0]) }
 }
 
 interface Request {

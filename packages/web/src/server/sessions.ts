@@ -1,5 +1,6 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import { type Clock, LruMap, type RandomSource, toHex, utf8 } from '@bcos-ts/common'
+import type { Identity } from './password-file.ts'
 
 const SECRET_BYTES = 32
 const IDLE_MS = 12 * 3_600_000
@@ -10,7 +11,7 @@ const FAILURES_MS = 60_000
 const ADDRESSES_MAX = 10_000
 
 interface Session {
-  readonly user: string
+  readonly user: Identity
   usedAtMs: number
 }
 
@@ -26,13 +27,13 @@ export class Sessions {
   }
 
   /** The secret of a new session. */
-  open(user: string): string {
+  open(user: Identity): string {
     const secret = toHex(this.#random.bytes(SECRET_BYTES))
     this.#sessions.set(secret, { user, usedAtMs: this.#clock.nowMs() })
     return secret
   }
 
-  userOf(secret: string): string | undefined {
+  userOf(secret: string): Identity | undefined {
     const session = this.#sessions.get(secret)
     const nowMs = this.#clock.nowMs()
     if (session === undefined) return undefined

@@ -2,6 +2,7 @@
  * The first page of a console without a node: it creates an organisation, which then has one.
  * @module
  */
+import type { Caller } from './caller.ts'
 import { type Exchange, sendJson } from './exchange.ts'
 import { answerInput, type Input } from './input.ts'
 
@@ -40,9 +41,10 @@ export interface Setup {
 }
 
 /** Starts the setup unless it runs already. */
-export async function startSetup(exchange: Exchange, setup: Setup): Promise<void> {
+export async function startSetup(exchange: Exchange, caller: Caller, setup: Setup): Promise<void> {
   await answerInput(exchange, async (input) => {
     const request = requestOf(input)
+    await caller.note('setup', input.logged())
     if ((await setup.state()).stage === 'new') setup.start(request)
     return sendJson(exchange, 200, {})
   })

@@ -1,3 +1,5 @@
+import { mkdir } from 'node:fs/promises'
+import { join } from 'node:path'
 import type { AllianceControl } from '@bcos-ts/alliance'
 import {
   type Clock,
@@ -6,17 +8,22 @@ import {
   systemRandom,
   systemTimers,
 } from '@bcos-ts/common'
-import { type HttpHandler, serveHttp } from '@bcos-ts/secure-link/http'
+import { serveHttp } from '@bcos-ts/secure-link/http'
+import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
+import { ActionLog } from './action-log.ts'
+import { administrationRoutes } from './administration.ts'
 import { forwardCall } from './alliance-calls.ts'
+import { Caller, type Route } from './caller.ts'
 import { serveCompiler, ServerCompiler, serveSources } from './compilers.ts'
-import { type Exchange, readBody, sendJson } from './exchange.ts'
+import { type Exchange, sendJson } from './exchange.ts'
 import { History } from './history.ts'
 import { Login } from './login.ts'
 import { NodeProxy } from './node-proxy.ts'
 import { OriginCheck } from './origin-check.ts'
 import { PasswordFile } from './password-file.ts'
 import type { Problem } from './problem.ts'
-import { checkRequests } from './requests.ts'
+import { forwardRequests } from './requests.ts'
+import { PUBLIC_ROUTES } from './roles.ts'
 import { type Setup, startSetup } from './setup.ts'
 import { SECURITY_HEADERS, StaticFiles } from './static-files.ts'
 import { sendTransactionTimes } from './transaction-times.ts'
@@ -41,10 +48,12 @@ export interface WebConsoleInit {
   readonly allowedHosts?: readonly string[]
   /** File with users: see `setWebPassword`. Without it, only the link logs in. */
   readonly passwordFile?: string | undefined
+  /** Folder for the log of actions and the alerts; it is created. Without it, both are lost when the console stops. */
+  readonly dataFolder?: string | undefined
   /** Examines the node, such as `bcos-ts doctor`. */
   readonly examine?: (() => Promise<readonly Problem[]>) | undefined
   /**
-   * Connects to the agent of the organisation to which the node belongs. Every logged-in user can then decide for this
+   * Connects to the agent of the organisation to which the node belongs. Administrators can then decide for this
    * organisation. Called for each request, because an agent has a new port and token after each start.
    */
   readonly alliance?: (() => AllianceControl) | undefined
@@ -66,34 +75,42 @@ export interface WebConsole {
 
 const HOST = '127.0.0.1'
 const DEADLINE_MS = 30_000
-/** Transactions have up to 8 MB, in hexadecimal digits. */
-const BODY_BYTES_MAX = 16_777_216
+const OWNER_ONLY = 0o700
 
-/** Starts the server. Throws `HTTP_LISTEN_FAILED` when it cannot listen. */
+/** Starts the server. Throws `HTTP_LISTEN_FAILED` when it cannot listen, and `CLI_FILE_UNWRITABLE` for `dataFolder`. */
 export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole> {
   const { clock = systemClock, random = systemRandom, host = HOST, passwordFile } = init
   const node = new NodeProxy(() => init.setup?.nodeUrl ?? init.nodeUrl)
   const history = new History(node, clock)
-  const passwords = passwordFile === undefined ? undefined : new PasswordFile(passwordFile)
+  const passwords = passwordFile === undefined ? undefined : new PasswordFile(passwordFile, random)
+  const log = await openLog(init.dataFolder, clock)
   const login = new Login({ clock, random, passwords })
   const origins = new OriginCheck(init.allowedHosts)
   const files = await StaticFiles.read()
   const compiler = new ServerCompiler()
   const others = (init.otherNodeUrls ?? []).map((url) => new NodeProxy(() => url))
-  const routes = routesOf({ node, others, history, login, compiler, init })
+  const routes = new Map([
+    ...routesOf({ node, others, history, login, compiler, init }),
+    ...administrationRoutes(log, passwords),
+  ])
   const answer = async (exchange: Exchange): Promise<void> => {
     for (const [name, value] of Object.entries(SECURITY_HEADERS))
       exchange.response.setHeader(name, value)
     const refusal = origins.refusalOf(exchange.request.headers)
     if (refusal !== undefined) return sendJson(exchange, 403, { reason: refusal })
     const { method } = exchange.request
-    const route = routes.get(`${method} ${exchange.url.pathname}`)
-    if (route !== undefined) return route(exchange)
     const isReading = method === 'GET' || method === 'HEAD'
-    if (isReading && (await files.serve(exchange))) return undefined
-    if (isReading && login.userOf(exchange) !== undefined && (await serveCompiler(exchange))) {
-      return undefined
+    const { pathname } = exchange.url
+    const isCompiler = isReading && pathname.startsWith('/solidity/')
+    const name = isCompiler ? 'GET /solidity' : `${method} ${pathname}`
+    const route = routes.get(name)
+    if (route !== undefined) {
+      const user = name === 'POST /api/login' ? undefined : await login.userOf(exchange)
+      const caller = new Caller(exchange, user, log)
+      const isAllowed = PUBLIC_ROUTES.has(name) || (await caller.permit(name))
+      return isAllowed ? route(exchange, caller) : undefined
     }
+    if (isReading && (await files.serve(exchange))) return undefined
     const reason = files.areBuilt ? 'there is nothing here' : 'the pages are not built: pnpm build'
     return sendJson(exchange, 404, { reason })
   }
@@ -113,6 +130,17 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   }
 }
 
+/** A log that cannot be written stops the start, because nobody could log in. */
+async function openLog(folder: string | undefined, clock: Clock): Promise<ActionLog> {
+  if (folder === undefined) return new ActionLog(undefined, clock)
+  await mkdir(folder, { recursive: true, mode: OWNER_ONLY }).catch((error: unknown) => {
+    throw new UnwritableFileError(folder, systemReasonOf(error), error)
+  })
+  const log = new ActionLog(join(folder, 'actions.log'), clock)
+  await log.add([{ user: null, role: null, address: '', action: 'start', details: {} }])
+  return log
+}
+
 interface Parts {
   readonly node: NodeProxy
   readonly others: readonly NodeProxy[]
@@ -122,7 +150,7 @@ interface Parts {
   readonly init: Pick<WebConsoleInit, 'examine' | 'alliance' | 'setup'>
 }
 
-/** Everything but the files of the pages. */
+/** A new route is only for administrators until it has a line in `roles.ts`. */
 function routesOf({
   node,
   others,
@@ -130,67 +158,58 @@ function routesOf({
   login,
   compiler,
   init: { examine, alliance, setup },
-}: Parts): ReadonlyMap<string, HttpHandler> {
-  const forUsers =
-    (handler: HttpHandler): HttpHandler =>
-    (exchange) =>
-      login.userOf(exchange) === undefined
-        ? sendJson(exchange, 401, { reason: 'login' })
-        : handler(exchange)
+}: Parts): ReadonlyMap<string, Route> {
   const examineOnce = examine && singleFlight(examine)
-  return new Map<string, HttpHandler>([
-    ['POST /api/login', (exchange) => login.open(exchange)],
-    ['POST /api/logout', (exchange) => login.close(exchange)],
+  return new Map<string, Route>([
+    ['POST /api/login', (exchange, caller) => login.open(exchange, caller)],
+    ['POST /api/logout', (exchange, caller) => login.close(exchange, caller)],
     [
       'GET /api/session',
-      async (exchange) =>
+      async (exchange, { user }) =>
         sendJson(exchange, 200, {
-          user: login.userOf(exchange) ?? null,
+          user: user?.name ?? null,
+          role: user?.role ?? null,
           hasPasswords: login.hasPasswords,
           canExamine: examine !== undefined,
           hasAlliance: alliance !== undefined,
           isNew: setup !== undefined && (await setup.state()).stage !== 'member',
         }),
     ],
-    ['POST /api/rpc', forUsers((exchange) => forwardRequests(exchange, node))],
-    ['GET /api/times', forUsers((exchange) => sendTransactionTimes(exchange, [node, ...others]))],
-    ['GET /api/sources', forUsers(serveSources)],
-    ['POST /api/compile', forUsers((exchange) => compiler.serve(exchange))],
+    ['POST /api/rpc', (exchange, caller) => forwardRequests(exchange, caller, node)],
+    ['GET /api/times', (exchange) => sendTransactionTimes(exchange, [node, ...others])],
+    ['GET /api/sources', serveSources],
+    [
+      'GET /solidity',
+      async (exchange) => {
+        if (!(await serveCompiler(exchange))) sendJson(exchange, 404, {})
+      },
+    ],
+    ['POST /api/compile', (exchange) => compiler.serve(exchange)],
     [
       'GET /api/history',
-      forUsers((exchange) => {
+      (exchange) => {
         const groupId = Number(exchange.url.searchParams.get('group') ?? 1)
         sendJson(exchange, 200, history.columns(groupId))
-      }),
+      },
     ],
     [
       'POST /api/examine',
-      forUsers(async (exchange) => sendJson(exchange, 200, (await examineOnce?.()) ?? [])),
+      async (exchange) => sendJson(exchange, 200, (await examineOnce?.()) ?? []),
     ],
-    ['GET /api/setup', forUsers(async (exchange) => sendJson(exchange, 200, await setup?.state()))],
+    ['GET /api/setup', async (exchange) => sendJson(exchange, 200, await setup?.state())],
     [
       'POST /api/setup',
-      forUsers((exchange) =>
-        setup === undefined ? sendJson(exchange, 404, {}) : startSetup(exchange, setup),
-      ),
+      (exchange, caller) =>
+        setup === undefined ? sendJson(exchange, 404, {}) : startSetup(exchange, caller, setup),
     ],
     [
       'POST /api/alliance',
-      forUsers((exchange) =>
+      (exchange, caller) =>
         alliance === undefined
           ? sendJson(exchange, 404, { reason: 'the console was started without an organisation' })
-          : forwardCall(exchange, alliance),
-      ),
+          : forwardCall(exchange, caller, alliance),
     ],
   ])
-}
-
-async function forwardRequests(exchange: Exchange, node: NodeProxy): Promise<void> {
-  const body = await readBody(exchange.request, BODY_BYTES_MAX)
-  if (body === undefined) return sendJson(exchange, 413, { reason: 'the request is too long' })
-  const checked = checkRequests(body)
-  if ('refusal' in checked) return sendJson(exchange, 403, { reason: checked.refusal })
-  return node.forward(exchange, checked.text)
 }
 
 /** Callers at the same time share one run. */

@@ -18,6 +18,14 @@ export async function askServer(path: string, request?: unknown): Promise<Server
   return { status: response.status, body: text === '' ? undefined : JSON.parse(text) }
 }
 
+/** The answer of a route. Throws an error with the reason of a refusal. */
+export async function callServer<T = unknown>(path: string, request?: unknown): Promise<T> {
+  const { status, body } = await askServer(path, request)
+  if (status !== 200) throw new Error(memberOf(body, 'reason') || `status ${status}`)
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the server of this page answers
+  return body as T
+}
+
 /** A member of an answer, as text. */
 export function memberOf(body: unknown, name: string): string {
   const value = recordOf(body)[name]

@@ -1,20 +1,29 @@
 import { recordOf } from '@bcos-ts/common'
 import { useCallback, useEffect, useMemo, useState } from 'preact/hooks'
-import { askServer } from '../net/server.ts'
+import { askServer, callServer } from '../net/server.ts'
 import { Loading } from '../parts/layout.tsx'
 import { firstLanguage, type Language, translator, WordingContext } from '../state/language.ts'
+import { RoleContext, ROLES } from '../state/role.tsx'
+import { type Session, SessionContext } from '../state/session.ts'
 import { store } from '../state/storage.ts'
 import { Console } from './console.tsx'
 import { LoginPage } from './login.tsx'
 import { SetupPage } from './setup.tsx'
 
 const OK = 200
+/** The pages follow a changed role after this time. The server does at once. */
+const SESSION_MS = 5000
 
 type Stage =
   | { readonly type: 'starting'; readonly error?: unknown }
   | { readonly type: 'login'; readonly hasPasswords: boolean; readonly isRefused: boolean }
-  | { readonly type: 'new' }
-  | { readonly type: 'open'; readonly canExamine: boolean; readonly hasAlliance: boolean }
+  | { readonly type: 'new'; readonly session: Session }
+  | {
+      readonly type: 'open'
+      readonly session: Session
+      readonly canExamine: boolean
+      readonly hasAlliance: boolean
+    }
 
 /** Logs in, then shows the console. */
 export function App({ token }: { readonly token: string | undefined }) {
@@ -36,6 +45,18 @@ export function App({ token }: { readonly token: string | undefined }) {
       )
     }
   }, [])
+  useEffect(() => {
+    if (stage.type !== 'open') return undefined
+    const follow = (next: Stage): void => {
+      if (next.type !== 'open' || next.session.role !== stage.session.role) setStage(next)
+    }
+    // The pages report a console that does not answer.
+    const timer = setInterval(
+      () => document.hidden || void stageOf(false).then(follow, () => {}),
+      SESSION_MS,
+    )
+    return () => clearInterval(timer)
+  }, [stage])
   const choose = (next: Language): void => {
     store('language', next)
     setLanguage(next)
@@ -44,26 +65,41 @@ export function App({ token }: { readonly token: string | undefined }) {
     <WordingContext.Provider value={wording}>
       {stage.type === 'starting' && <Loading error={stage.error} />}
       {stage.type === 'login' && <LoginPage {...stage} onOpen={() => open(false)} />}
-      {stage.type === 'new' && <SetupPage onEnd={() => open(false)} />}
-      {stage.type === 'open' && (
-        <Console
-          canExamine={stage.canExamine}
-          hasAlliance={stage.hasAlliance}
-          onLanguage={choose}
-          onLoggedOut={() => open(false)}
-        />
+      {'session' in stage && (
+        <SessionContext.Provider value={stage.session}>
+          <RoleContext.Provider value={stage.session.role}>
+            {stage.type === 'new' && <SetupPage onEnd={() => open(false)} />}
+            {stage.type === 'open' && (
+              <Console
+                canExamine={stage.canExamine}
+                hasAlliance={stage.hasAlliance}
+                onLanguage={choose}
+                onLoggedOut={() => open(false)}
+              />
+            )}
+          </RoleContext.Provider>
+        </SessionContext.Provider>
       )}
     </WordingContext.Provider>
   )
 }
 
 async function stageOf(isRefused: boolean): Promise<Stage> {
-  const { body } = await askServer('session')
-
-  const { user, canExamine, hasAlliance, hasPasswords, isNew } = recordOf(body)
+  const body = await callServer('session')
+  const { user, role, canExamine, hasAlliance, hasPasswords, isNew } = recordOf(body)
   if (typeof user === 'string') {
-    if (isNew === true) return { type: 'new' }
-    return { type: 'open', canExamine: canExamine === true, hasAlliance: hasAlliance === true }
+    const session = {
+      user,
+      role: ROLES.find((one) => one === role) ?? 'viewer',
+      hasPasswords: hasPasswords === true,
+    }
+    if (isNew === true) return { type: 'new', session }
+    return {
+      type: 'open',
+      session,
+      canExamine: canExamine === true,
+      hasAlliance: hasAlliance === true,
+    }
   }
   return { type: 'login', hasPasswords: hasPasswords === true, isRefused }
 }

@@ -24,7 +24,7 @@ export function LoginPage(props: {
     const credentials = { name: text('name'), password: text('password') }
     const { status, body } = await askServer('login', credentials)
     if (status === OK) onOpen()
-    else setReason(REASONS[memberOf(body, 'reason')] ?? 'loginWrong')
+    else setReason(REASONS[memberOf(body, 'reason')] ?? 'loginImpossible')
   }
   return (
     <main class="login panel">

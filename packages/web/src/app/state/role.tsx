@@ -2,7 +2,7 @@ import { type ComponentChildren, createContext } from 'preact'
 import { useContext } from 'preact/hooks'
 
 /** Each role may do all that the ones before it may. */
-const ROLES = ['viewer', 'developer', 'administrator'] as const
+export const ROLES = ['viewer', 'developer', 'administrator'] as const
 export type Role = (typeof ROLES)[number]
 
 /** The role of the user. The server enforces it; pages only hide what it would refuse. */

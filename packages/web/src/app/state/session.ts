@@ -1,0 +1,22 @@
+import { createContext } from 'preact'
+import { useContext } from 'preact/hooks'
+import type { Role } from './role.tsx'
+
+/** Who has logged in. */
+export interface Session {
+  /** Empty for the link of the command. */
+  readonly user: string
+  readonly role: Role
+  /** Whether the console has a file with users. */
+  readonly hasPasswords: boolean
+}
+
+export const SessionContext = createContext<Session>({
+  user: '',
+  role: 'viewer',
+  hasPasswords: false,
+})
+
+export function useSession(): Session {
+  return useContext(SessionContext)
+}

@@ -1,0 +1,135 @@
+/**
+ * What users did: one line of JSON for each action, only ever appended.
+ * @module
+ */
+import { Buffer } from 'node:buffer'
+import { open } from 'node:fs/promises'
+import type { Clock } from '@bcos-ts/common'
+import { systemCodeOf, systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
+import { membersOf } from './input.ts'
+
+const OWNER_ONLY = 0o600
+const LINE_FEED = 10
+/** Bytes that one page reads. Far more than a line can have. */
+const PAGE_BYTES = 65_536
+const MEMORY_BYTES_MAX = 4_194_304
+const DETAILS_MAX = 12
+const TEXT_MAX = 300
+
+export interface Action {
+  /** Empty for the link of the command; `null` when nobody has logged in. */
+  readonly user: string | null
+  readonly role: string | null
+  /** IP address of the browser, or of the web server in front of the console. */
+  readonly address: string
+  readonly action: string
+  readonly details: Readonly<Record<string, unknown>>
+}
+
+export interface ActionPage {
+  /** Newest first. A line that cannot be read has the action `damaged`. */
+  readonly actions: readonly object[]
+  /** Where the older ones end; `null` when there are none. */
+  readonly next: number | null
+  /** Whether the log survives a restart. */
+  readonly isStored: boolean
+}
+
+export class ActionLog {
+  readonly #file: string | undefined
+  readonly #clock: Clock
+  #memory = Buffer.alloc(0)
+  #turn: Promise<unknown> = Promise.resolve()
+
+  /** Without a file, the newest actions are kept in memory. */
+  constructor(file: string | undefined, clock: Clock) {
+    this.#file = file
+    this.#clock = clock
+  }
+
+  /** Resolves when the actions are on the disk. Throws `CLI_FILE_UNWRITABLE`. */
+  add(actions: readonly Action[]): Promise<void> {
+    const time = new Date(this.#clock.nowMs()).toISOString()
+    const lines = actions.map(
+      (one) => `${JSON.stringify({ time, ...one, details: shortened(one.details) })}\n`,
+    )
+    const written = this.#turn.then(() => this.#append(lines.join('')))
+    this.#turn = written.catch(() => {})
+    return written
+  }
+
+  /** The actions that end before a position; by default the newest. */
+  async read(before: number = Infinity): Promise<ActionPage> {
+    await this.#turn
+    const { start, bytes } = await this.#bytesBefore(before)
+    // The first line may have begun earlier. If it fills the page, it is damaged.
+    const first = start === 0 ? 0 : bytes.subarray(0, -1).indexOf(LINE_FEED) + 1
+    const lines = bytes.subarray(first).toString().split('\n')
+    const actions = lines
+      .filter((line) => line.trim() !== '')
+      .map(membersOf)
+      .map((one) => (typeof one['action'] === 'string' ? one : { action: 'damaged' }))
+    const next = start === 0 ? null : start + first
+    return { actions: actions.toReversed(), next, isStored: this.#file !== undefined }
+  }
+
+  async #append(text: string): Promise<void> {
+    if (this.#file === undefined) {
+      const all = Buffer.concat([this.#memory, Buffer.from(text)])
+      const isFull = all.length > MEMORY_BYTES_MAX
+      this.#memory = all.subarray(isFull ? all.indexOf(LINE_FEED, all.length >> 1) + 1 : 0)
+      return
+    }
+    try {
+      // Opened each time, so that an operator can move the file away.
+      const handle = await open(this.#file, 'a+', OWNER_ONLY)
+      try {
+        const { size } = await handle.stat()
+        const last = Buffer.of(LINE_FEED)
+        if (size > 0) await handle.read(last, 0, 1, size - 1)
+        // A crash can leave half a line.
+        await handle.appendFile(last[0] === LINE_FEED ? text : `\n${text}`)
+        await handle.datasync()
+      } finally {
+        await handle.close()
+      }
+    } catch (error) {
+      const reason = `${systemReasonOf(error)}; the console refuses what it cannot log`
+      throw new UnwritableFileError(this.#file, reason, error)
+    }
+  }
+
+  async #bytesBefore(before: number): Promise<{ start: number; bytes: Buffer }> {
+    if (this.#file === undefined) {
+      const [start, end] = rangeOf(before, this.#memory.length)
+      return { start, bytes: this.#memory.subarray(start, end) }
+    }
+    const handle = await open(this.#file).catch((error: unknown) => {
+      if (systemCodeOf(error) !== 'ENOENT') throw error
+    })
+    if (handle === undefined) return { start: 0, bytes: Buffer.alloc(0) }
+    try {
+      const [start, end] = rangeOf(before, (await handle.stat()).size)
+      const { buffer } = await handle.read(Buffer.alloc(end - start), 0, end - start, start)
+      return { start, bytes: buffer }
+    } finally {
+      await handle.close()
+    }
+  }
+}
+
+function rangeOf(before: number, size: number): [start: number, end: number] {
+  const end = Math.min(before, size)
+  return [Math.max(0, end - PAGE_BYTES), end]
+}
+
+/** Users choose some of the details, so their size is limited. */
+function shortened(details: Action['details']): Readonly<Record<string, string>> {
+  const given = Object.entries(details).filter(([, value]) => value !== undefined)
+  return Object.fromEntries(
+    given.slice(0, DETAILS_MAX).map(([name, value]) => {
+      const text = typeof value === 'string' ? value : JSON.stringify(value)
+      return [name.slice(0, 40), text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text]
+    }),
+  )
+}

@@ -1,0 +1,68 @@
+/**
+ * Routes with which administrators manage users and read the log.
+ * @module
+ */
+import { UsageError } from '@bcos-ts/shell'
+import type { ActionLog } from './action-log.ts'
+import type { Route } from './caller.ts'
+import { sendJson } from './exchange.ts'
+import { answerInput } from './input.ts'
+import type { PasswordFile } from './password-file.ts'
+import { roleOf, WEB_ROLES } from './roles.ts'
+
+const PASSWORD_MIN = 8
+const PASSWORD_MAX = 1024
+
+export function administrationRoutes(
+  log: ActionLog,
+  passwords: PasswordFile | undefined,
+): readonly (readonly [string, Route])[] {
+  return [
+    [
+      'GET /api/actions',
+      async (exchange) => {
+        const before = exchange.url.searchParams.get('before') ?? ''
+        const page = await log.read(/^\d{1,15}$/.test(before) ? Number(before) : undefined)
+        sendJson(exchange, 200, page)
+      },
+    ],
+    [
+      'GET /api/users',
+      async (exchange) => sendJson(exchange, 200, (await passwords?.users()) ?? []),
+    ],
+    ['POST /api/users', changeUser(passwords)],
+  ]
+}
+
+/** `change` is `add`, `role`, `password` or `remove`. */
+function changeUser(passwords: PasswordFile | undefined): Route {
+  return (exchange, caller) =>
+    answerInput(exchange, async (input) => {
+      if (passwords === undefined) throw new UsageError('users', 'start the console with --users')
+      const [change, name] = [input.text('change'), input.text('name')]
+      const isKnown = (await passwords.users()).some((one) => one.name === name)
+      if (isKnown === (change === 'add')) {
+        throw new UsageError(name, isKnown ? 'this user exists already' : 'there is no such user')
+      }
+      if (change === 'remove')
+        await caller.act('removeUser', { name }, () => passwords.remove(name))
+      else {
+        const role = change === 'password' ? undefined : checkedRole(input.text('role'))
+        const password = change === 'role' ? undefined : checkedPassword(input.text('password'))
+        const action = isKnown ? (role === undefined ? 'setPassword' : 'setRole') : 'addUser'
+        await caller.act(action, { name, role }, () => passwords.set({ name, role, password }))
+      }
+      sendJson(exchange, 200, {})
+    })
+}
+
+function checkedRole(text: string): (typeof WEB_ROLES)[number] {
+  const role = roleOf(text)
+  if (role === undefined) throw new UsageError('role', `choose one of ${WEB_ROLES.join(', ')}`)
+  return role
+}
+
+function checkedPassword(text: string): string {
+  if (text.length >= PASSWORD_MIN && text.length <= PASSWORD_MAX) return text
+  throw new UsageError('password', `it needs ${PASSWORD_MIN} to ${PASSWORD_MAX} characters`)
+}

@@ -1,0 +1,59 @@
+import { messageOf } from '@bcos-ts/common'
+import type { Action, ActionLog } from './action-log.ts'
+import { type Exchange, sendJson } from './exchange.ts'
+import { leastRoleOf, mayDo, type WebUser } from './roles.ts'
+
+type Details = Action['details']
+
+/** Who has sent a request: what they may do, and the log of what they did. */
+export class Caller {
+  /** `undefined` without a login. */
+  readonly user: WebUser | undefined
+  readonly #exchange: Exchange
+  readonly #log: ActionLog
+
+  constructor(exchange: Exchange, user: WebUser | undefined, log: ActionLog) {
+    this.user = user
+    this.#exchange = exchange
+    this.#log = log
+  }
+
+  /** The same request, of a user who has just logged in. */
+  as(user: WebUser): Caller {
+    return new Caller(this.#exchange, user, this.#log)
+  }
+
+  /** Whether the table of roles allows an operation. If not, the request has been answered. */
+  async permit(operation: string): Promise<boolean> {
+    if (this.user === undefined) sendJson(this.#exchange, 401, { reason: 'login' })
+    else if (mayDo(this.user.role, operation)) return true
+    else await this.refuse(`this needs the role ${leastRoleOf(operation)}`, { operation })
+    return false
+  }
+
+  async refuse(reason: string, details: Details = {}): Promise<void> {
+    await this.note('refused', { ...details, reason })
+    sendJson(this.#exchange, 403, { reason })
+  }
+
+  /** Logs an action, once for each of the details. Throws when that fails, so call it before acting. */
+  note(action: string, ...all: readonly Details[]): Promise<void> {
+    const { name: user = null, role = null } = this.user ?? {}
+    const address = this.#exchange.request.socket.remoteAddress ?? ''
+    return this.#log.add(all.map((details) => ({ user, role, address, action, details })))
+  }
+
+  /** Logs an action and then runs it. A failure is logged too. */
+  async act<T>(action: string, details: Details, run: () => Promise<T>): Promise<T> {
+    await this.note(action, details)
+    try {
+      return await run()
+    } catch (error) {
+      await this.note('failed', { action, reason: messageOf(error) })
+      throw error
+    }
+  }
+}
+
+/** Answers a request that the table of roles has allowed. */
+export type Route = (exchange: Exchange, caller: Caller) => void | Promise<void>

@@ -1,0 +1,14 @@
+import { rename, writeFile } from 'node:fs/promises'
+import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
+
+const OWNER_ONLY = 0o600
+
+/** Replaces a file with secrets at once, so that neither a reader nor a crash meets half of it. */
+export async function replaceFile(file: string, text: string): Promise<void> {
+  try {
+    await writeFile(`${file}.new`, text, { mode: OWNER_ONLY, flush: true })
+    await rename(`${file}.new`, file)
+  } catch (error) {
+    throw new UnwritableFileError(file, systemReasonOf(error), error)
+  }
+}

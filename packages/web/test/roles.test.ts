@@ -1,0 +1,133 @@
+import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { to0x } from '@bcos-ts/common'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { listWebUsers, setWebPassword, startWebConsole, WEB_ROLES } from '../src/index.ts'
+import { cookieOf, logIn, send, startTestConsole, type TestConsole } from './support.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-roles-'))
+const users = join(folder, 'users')
+const log = join(folder, 'actions.log')
+const password = 'correct horse'
+const cookies = new Map<string, string>()
+let test: TestConsole
+
+const ask = (user: string, path: string, request?: unknown) =>
+  send(test.web.port, `/api/${path}`, {
+    headers: { cookie: cookies.get(user) ?? '' },
+    ...(request !== undefined && { body: JSON.stringify(request) }),
+  })
+const status = async (...given: Parameters<typeof ask>) => (await ask(...given)).status
+const actions = async (): Promise<unknown[]> =>
+  JSON.parse((await ask('link', 'actions')).body).actions
+const enter = async (name: string) =>
+  void cookies.set(name, cookieOf(await ask('', 'login', { name, password })))
+const READ = { method: 'getBlockNumber', params: [1] }
+
+async function submission() {
+  const to = '5002'.padStart(40, '0')
+  const { raw, hashText } = await test.client.sign(test.account, { to, data: new Uint8Array(4) })
+  return { hash: `0x${hashText}`, method: 'sendRawTransaction', params: [1, to0x(raw)] }
+}
+
+beforeAll(async () => {
+  for (const role of WEB_ROLES) await setWebPassword(users, { name: role, password, role })
+  test = await startTestConsole({
+    passwordFile: users,
+    dataFolder: folder,
+    alliance: () => {
+      throw new Error('no agent runs')
+    },
+  })
+  await Promise.all(WEB_ROLES.map(enter))
+  cookies.set('link', await logIn(test.web))
+})
+afterAll(async () => {
+  await test.stop()
+  rmSync(folder, { recursive: true })
+})
+
+it('allows each route from its role on', async () => {
+  const routes: readonly (readonly [least: number, path: string, request?: unknown])[] = [
+    [0, 'rpc', [READ, { method: 'findEvents', params: [1, {}] }]],
+    [0, 'examine', {}],
+    [0, 'compile', {}],
+    [0, 'history'],
+    [0, 'alliance', { method: 'view' }],
+    [1, 'rpc', [READ, await submission()]],
+    [1, 'alliance', { method: 'registerKey' }],
+    [2, 'alliance', { method: 'vote' }],
+    [2, 'alliance', { method: 'invite' }],
+    [2, 'setup', {}],
+    [2, 'users'],
+    [2, 'users', {}],
+    [2, 'actions'],
+  ]
+  for (const [least, path, request] of routes) {
+    expect(await status('', path, request), path).toBe(401)
+    for (const [rank, role] of WEB_ROLES.entries()) {
+      expect((await status(role, path, request)) === 403, `${role} ${path}`).toBe(rank < least)
+    }
+  }
+})
+
+it('logs transactions, refusals and logins, and no secrets', async () => {
+  const request = await submission()
+  await ask('viewer', 'rpc', request)
+  await ask('developer', 'rpc', request)
+  await ask('', 'login', { name: password, password })
+  await ask('link', 'alliance', { method: 'vote', input: { request: 'r', words: password } })
+  const sender = `0x${test.account.address}`
+  expect((await actions()).slice(0, 5)).toMatchObject([
+    { user: '', action: 'failed' },
+    { user: '', action: 'alliance vote', details: { request: 'r' } },
+    { user: null, action: 'loginFailed' },
+    { user: 'developer', action: 'transaction', details: { hash: request.hash, sender } },
+    { user: 'viewer', role: 'viewer', action: 'refused' },
+  ])
+  expect(readFileSync(log, 'utf8')).not.toContain(password)
+})
+
+it('refuses what it cannot log', async () => {
+  renameSync(log, `${log}.kept`)
+  mkdirSync(log)
+  const request = await submission()
+  expect((await ask('developer', 'rpc', request)).body).toContain('refuses what it cannot log')
+  expect(await status('link', 'users', { change: 'remove', name: 'viewer' })).toBe(400)
+  expect(await listWebUsers(users)).toHaveLength(3)
+  expect(await status('viewer', 'rpc', READ)).toBe(200)
+  rmSync(log, { recursive: true })
+  renameSync(`${log}.kept`, log)
+  // The node has not seen it.
+  expect((await ask('developer', 'rpc', request)).body).toContain(request.hash)
+})
+
+it('applies changes of users to open sessions', async () => {
+  await ask('link', 'users', { change: 'role', name: 'developer', role: 'viewer' })
+  expect(await status('developer', 'rpc', await submission())).toBe(403)
+  await ask('link', 'users', { change: 'remove', name: 'viewer' })
+  await ask('link', 'users', { change: 'add', name: 'viewer', role: 'administrator', password })
+  expect(await status('viewer', 'rpc', READ)).toBe(401)
+  await setWebPassword(users, { name: 'developer', password })
+  expect(await status('developer', 'rpc', READ)).toBe(401)
+  expect(await listWebUsers(users)).toContainEqual({ name: 'developer', role: 'viewer' })
+})
+
+it('reads a long log after a crash, page by page', async () => {
+  const line = JSON.stringify({ action: 'login', user: '中文'.repeat(20) })
+  appendFileSync(log, `${`${line}\n`.repeat(1500)}{"half`)
+  await test.web.stop()
+  const web = await startWebConsole({ nodeUrl: test.chain.url, dataFolder: folder })
+  const first = test
+  test = { ...test, web, stop: () => web.stop().then(() => first.stop()) }
+  cookies.set('link', await logIn(web))
+  const all: { action: string }[] = []
+  for (let before: unknown = ''; before !== null;) {
+    const page = JSON.parse((await ask('link', `actions?before=${JSON.stringify(before)}`)).body)
+    all.push(...page.actions)
+    before = page.next
+  }
+  expect(all).toHaveLength(readFileSync(log, 'utf8').split('\n').length - 1)
+  expect(all.flatMap(({ action }, at) => (action === 'damaged' ? [at] : []))).toEqual([2])
+})
