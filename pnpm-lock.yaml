@@ -979,6 +979,31 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
 
+  packages/indexer:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../sdk
+      '@bcos-ts/storage-crud':
+        specifier: workspace:^
+        version: link:../storage-crud
+    devDependencies:
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.25
+      tsx:
+        specifier: 'catalog:'
+        version: 4.23.15
+
   packages/ledger:
     dependencies:
       '@bcos-ts/common':
@@ -1089,6 +1114,9 @@ importers:
       '@bcos-ts/executor':
         specifier: workspace:^
         version: link:../executor
+      '@bcos-ts/indexer':
+        specifier: workspace:^
+        version: link:../indexer
       '@bcos-ts/ledger':
         specifier: workspace:^
         version: link:../ledger

@@ -39,7 +39,9 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'ledger',
     'storage-crud',
   ],
+  indexer: ['common', 'protocol', 'sdk', 'storage-crud'],
   node: [
+    'indexer',
     'chain-data',
     'workers',
     'storage-mongodb',

@@ -32,7 +32,10 @@ export const databaseOf = (dataFolder: string): string =>
 /** The folder with the history of state, which can always be removed. */
 export const historyOf = (dataFolder: string): string => join(dataFolder, 'history')
 
-/** For commands that replace the rows of a group, or encrypt them. */
+/** The folder with the index, which a node builds again from its blocks. */
+export const indexOf = (dataFolder: string): string => join(dataFolder, 'index')
+
+/** For commands that replace the rows of a group, or encrypt them. An index notices other blocks by itself. */
 export function removeHistory(dataFolder: string): void {
   rmSync(historyOf(dataFolder), { recursive: true, force: true })
 }

@@ -61,6 +61,7 @@ export {
   assertStorage,
   databaseOf,
   historyOf,
+  indexOf,
   type GroupData,
   hasDatabase,
   lockData,

@@ -10,6 +10,7 @@ import type {
   BlockStore,
   CallRequest,
   CallResult,
+  ChainIndex,
   ConsensusEngine,
   GroupService,
   ImportResult,
@@ -49,6 +50,8 @@ export interface GroupInit {
   readonly timesOf?: GroupService['timesOf']
   readonly rowsOf?: GroupService['rowsOf']
   readonly inspector?: GroupService['inspector']
+  /** Started last and stopped first. */
+  readonly index?: (ChainIndex & Startable) | undefined
   /** Storage of the chain. Already started; stopped last. */
   readonly storage: Pick<Startable, 'stop'>
   /** Components that others depend on, such as the store of votes. Started first, stopped last. */
@@ -109,6 +112,7 @@ export function createGroup(init: GroupInit): Group {
     sync,
     consensus,
     ...(init.clients?.({ pool }) ?? []),
+    ...(init.index === undefined ? [] : [init.index]),
   ]
   return {
     id,
@@ -125,6 +129,7 @@ export function createGroup(init: GroupInit): Group {
     ...(init.timesOf !== undefined && { timesOf: init.timesOf }),
     ...(init.rowsOf !== undefined && { rowsOf: init.rowsOf }),
     ...(init.inspector !== undefined && { inspector: init.inspector }),
+    ...(init.index !== undefined && { index: init.index }),
     segments: (blockNumber) => {
       const block = chain.block(blockNumber)
       return block && executor.segments?.(block)

@@ -7,6 +7,7 @@ import { threadErrorGuide } from '@bcos-ts/common/threads'
 import { consensusErrorGuide } from '@bcos-ts/consensus'
 import { cryptoErrorGuide } from '@bcos-ts/crypto'
 import { executorErrorGuide } from '@bcos-ts/executor'
+import { indexErrorGuide } from '@bcos-ts/indexer'
 import { ledgerErrorGuide } from '@bcos-ts/ledger'
 import { networkErrorGuide } from '@bcos-ts/network'
 import { precompiledErrorGuide } from '@bcos-ts/precompiled'
@@ -82,6 +83,7 @@ export const nodeErrorHelp: readonly ErrorHelp[] = [
     ...executorErrorGuide,
     ...precompiledErrorGuide,
   }),
+  ...helpOf('The index', indexErrorGuide),
   ...helpOf('Network', networkErrorGuide),
   ...helpOf('Servers for clients', rpcServerErrorGuide),
   ...helpOf('Encodings', protocolErrorGuide),

@@ -153,6 +153,18 @@ export const rpcErrorGuide: Readonly<Record<RpcErrorCode, ErrorGuide>> = {
     evidence: 'Error -100001.',
     remedy: 'Ask the operator of the node. The key takes effect after a restart.',
   },
+  RPC_NO_INDEX: {
+    cause:
+      'The index of the group is switched off, or the request went to a query server or a development chain.',
+    evidence: 'Error -100010 for a method of the index, such as `findTransactions`.',
+    remedy:
+      'Set `index.enable=true` in `group.N.ini` and restart the node, or run `bcos-ts index serve` beside this server.',
+  },
+  RPC_INVALID_FILTER: {
+    cause: 'A query of the index has an unknown condition, or one with a value of the wrong form.',
+    evidence: 'Error -100011. Its message names the condition and what it takes.',
+    remedy: 'Correct the condition. docs/protocol/index.md lists all of them with their limits.',
+  },
   RPC_NOT_HELD: {
     cause:
       '`sendRawTransactionAndHold` added the transaction to the pool, but within 8 s too few other sealers confirmed that they have it. They are disconnected or overloaded.',

@@ -37,6 +37,11 @@ const FAILURES = {
   RPC_MANAGEMENT_DISABLED: [-100_001, 'Dynamic group related interfaces are forbidden to access'],
   RPC_NOT_HELD: [-100_003, 'The transaction waits in this node alone, as far as it knows'],
   RPC_MANAGEMENT_TOKEN: [-100_002, 'Groups and peers are changed with the token of this node'],
+  RPC_NO_INDEX: [
+    -100_010,
+    'This server has no index of the group: see index.enable in group.N.ini',
+  ],
+  RPC_INVALID_FILTER: [-100_011, ''],
   // Ethereum's methods (protocol/ethereum-rpc §5).
   RPC_ETH_REVERTED: [3, 'execution reverted'],
   RPC_ETH_REFUSED: [-32_000, ''],

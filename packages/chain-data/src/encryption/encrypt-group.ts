@@ -10,7 +10,7 @@ import { levelEngine } from '@bcos-ts/storage-crud/level'
 import { sealReport } from '../difference/difference-file.ts'
 import { counted, writeDraft } from '../draft.ts'
 import { replaceFile, syncFolder } from '../durable-file.ts'
-import { databaseOf, type GroupData, removeHistory, withData } from '../group-data.ts'
+import { databaseOf, type GroupData, indexOf, removeHistory, withData } from '../group-data.ts'
 import { SNAPSHOTS_FOLDER } from '../snapshot/piece-files.ts'
 import { rewriteVotes, votesFolder } from '../votes/vote-file.ts'
 import { type DataEncryption, openVotes, sealVotes } from './data-encryption.ts'
@@ -34,6 +34,7 @@ export async function encryptGroup(init: EncryptGroupInit): Promise<void> {
   encryptReports(dataFolder, encryption)
   // The node writes new ones.
   rmSync(join(dataFolder, SNAPSHOTS_FOLDER), { recursive: true, force: true })
+  rmSync(indexOf(dataFolder), { recursive: true, force: true })
   removeHistory(dataFolder)
 }
 

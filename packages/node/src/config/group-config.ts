@@ -22,6 +22,8 @@ export interface GroupConfig {
     readonly prepareWaitMs: number
   }
   readonly storage: StorageConfig
+  /** Whether the node keeps an index of the group. @default on */
+  readonly index?: { readonly isOn: boolean }
   readonly execution: {
     /** Number of threads for block execution, including the node's own; 1 means serial execution. */
     readonly lanes: number
@@ -148,6 +150,7 @@ export function parseGroupConfig(
   const config: Omit<GroupConfig, 'warnings'> = {
     consensus: readConsensus(ini, rules),
     storage: readStorage(ini),
+    index: { isOn: ini.boolean('index.enable', true) },
     execution: readExecution(ini),
     pool: {
       limit: ini.integer('tx_pool.limit', 102_400, COUNT),

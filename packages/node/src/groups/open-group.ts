@@ -49,6 +49,7 @@ import { type GroupParts, groupPartsOf } from '../parts/group-parts.ts'
 import { ofPart } from '../parts/load-parts.ts'
 import type { GroupComponents } from './group-components.ts'
 import { backupsInThreads, threadProgramOf } from './group-threads.ts'
+import { openIndex } from './open-index.ts'
 import { keepParts, openStorage, type OpenStorage } from './open-storage.ts'
 
 /**
@@ -111,6 +112,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
       backup: (since) => backups.read(since),
       rowsOf: opened.rowsOf,
       inspector: calls.inspector,
+      index: openIndex(init, { ...components, chain: store, rowChanges: storage.rowChanges }),
       storage: { stop: () => stopAll(disk) },
       pool: ({ admission }) => createPool(base, admission),
       sync: (others) => createSync(base, others),

@@ -20,7 +20,7 @@ import type { VoteStore } from '@bcos-ts/consensus'
 import type { GroupService, StorageEngine, TableStorage } from '@bcos-ts/protocol/ports'
 import { type CacheCounts, cachedStorage, RowPrefetcher } from '@bcos-ts/storage-crud'
 import { archivedStorage } from '@bcos-ts/storage-crud/archive'
-import { withHistory } from '@bcos-ts/storage-crud/history'
+import { type StorageWithHistory, withHistory } from '@bcos-ts/storage-crud/history'
 import type { GroupSettings } from '../config/group-settings.ts'
 import { InvalidPartsError } from '../errors.ts'
 import type { GroupParts } from '../parts/group-parts.ts'
@@ -31,7 +31,7 @@ import type { GroupComponents } from './group-components.ts'
 export interface OpenStorage {
   /** Started before the storage. */
   readonly lock: readonly Startable[]
-  readonly storage: TableStorage
+  readonly storage: StorageWithHistory
   readonly votes: VoteStore & Startable
   /** The highest block that it ever had, after its start; `undefined` for a new one. */
   readonly readKnownBlock: () => number | undefined
@@ -79,7 +79,7 @@ export function openStorage(
   const log = { ...place, dataFolder, rules: settings.genesis.rules, isEncrypted: !!encryption }
   const { hasBinaryLog, historyBlocks: blocks } = config.storage
   const history = { path: historyOf(dataFolder), blocks, cipher, logger }
-  const logged = (storage: TableStorage): TableStorage =>
+  const logged = (storage: TableStorage): StorageWithHistory =>
     withHistory(hasBinaryLog === true ? withBinaryLog(storage, log) : storage, history)
   if (storageKind === 'function') return { ...shared, storage: logged(inner) }
   const rows =

@@ -3,7 +3,7 @@
  * describes the contract that the transaction creates, or the one that it registers with `CNS.insert`.
  * @module
  */
-import { concatBytes, equalBytes, recordOf, utf8 } from '@bcos-ts/common'
+import { concatBytes, equalBytes, fromUtf8, recordOf, utf8 } from '@bcos-ts/common'
 import { InvalidAbiError } from '../errors.ts'
 import { type AbiItem, parseAbi } from './contract.ts'
 
@@ -31,7 +31,7 @@ export function encodeDescription({ name, abi, source }: ContractDescription): U
 export function decodeDescription(extraData: Uint8Array): ContractDescription | undefined {
   if (!equalBytes(extraData.subarray(0, MARK.length), MARK)) return undefined
   try {
-    const text = new TextDecoder().decode(extraData.subarray(MARK.length))
+    const text = fromUtf8(extraData.subarray(MARK.length))
     const { name, abi, source } = recordOf(JSON.parse(text))
     if (typeof name !== 'string') return undefined
     return { ...describedBy(name, JSON.stringify(abi)), ...(source !== undefined && { source }) }

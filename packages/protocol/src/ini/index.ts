@@ -11,3 +11,4 @@ export {
 } from './errors.ts'
 export { type GenesisFile, parseGenesisFile } from './genesis-file.ts'
 export { type IniEntry, IniFile, nameOf, parseIni } from './ini.ts'
+export { withPeers } from './peer-lines.ts'

@@ -208,7 +208,7 @@ export interface RowFilter extends PeriodFilter {
 }
 
 /** A row of an application's table before and after a block or a transaction; `null` where it does not exist. */
-export interface RowChange {
+export interface ChangedRow {
   /** Without the prefix of the storage. */
   readonly table: string
   readonly key: string
@@ -219,7 +219,7 @@ export interface RowChange {
 }
 
 /** What a block did to a row. */
-export interface IndexedRowChange extends RowChange {
+export interface IndexedRowChange extends ChangedRow {
   readonly blockNumber: number
   readonly time: number
 }
@@ -240,15 +240,15 @@ export interface IndexStatus {
 
 /** The index of one group. A filter that is not valid throws `INDEX_INVALID_FILTER`. */
 export interface ChainIndex {
-  status(): Promise<IndexStatus>
-  transactions(filter?: TransactionFilter): Promise<IndexPage<IndexedTransaction>>
-  events(filter?: EventFilter): Promise<IndexPage<IndexedEvent>>
-  transfers(filter?: TransferFilter): Promise<IndexPage<IndexedTransfer>>
-  balances(filter?: BalanceFilter): Promise<IndexPage<TokenBalance>>
+  readonly status: () => Promise<IndexStatus>
+  readonly transactions: (filter?: TransactionFilter) => Promise<IndexPage<IndexedTransaction>>
+  readonly events: (filter?: EventFilter) => Promise<IndexPage<IndexedEvent>>
+  readonly transfers: (filter?: TransferFilter) => Promise<IndexPage<IndexedTransfer>>
+  readonly balances: (filter?: BalanceFilter) => Promise<IndexPage<TokenBalance>>
   /** The valid registrations. */
-  contracts(filter?: ContractFilter): Promise<IndexPage<ContractRegistration>>
-  rowChanges(filter?: RowFilter): Promise<IndexPage<IndexedRowChange>>
-  address(filter: { readonly address: string }): Promise<IndexedAddress>
+  readonly contracts: (filter?: ContractFilter) => Promise<IndexPage<ContractRegistration>>
+  readonly rowChanges: (filter?: RowFilter) => Promise<IndexPage<IndexedRowChange>>
+  readonly address: (filter: { readonly address: string }) => Promise<IndexedAddress>
 }
 
 /** The JSON-RPC method of each query. Its parameters are the group and the filter. */

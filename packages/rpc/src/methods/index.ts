@@ -7,6 +7,7 @@ import * as chain from './chain.ts'
 import * as execution from './execution.ts'
 import { getExtensions } from './extensions.ts'
 import * as groups from './groups.ts'
+import { indexMethods } from './index-queries.ts'
 import * as node from './node.ts'
 import * as peers from './peers.ts'
 import * as status from './status.ts'
@@ -59,6 +60,7 @@ const OF_A_GROUP: Readonly<Record<string, Method>> = {
   sendRawTransactionAndHold: execution.sendRawTransactionAndHold,
   startGroup: groups.startGroup,
   stopGroup: groups.stopGroup,
+  ...indexMethods,
 }
 
 const OF_THE_NODE: Readonly<Record<string, Method>> = {

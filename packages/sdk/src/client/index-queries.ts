@@ -50,8 +50,8 @@ const asText = (_: string, value: unknown): unknown =>
  * ```
  */
 export async function* everyItem<TFilter extends PageFilter, T>(
-  query: (filter: TFilter) => Promise<IndexPage<T>>,
-  filter: TFilter,
+  query: (filter?: TFilter) => Promise<IndexPage<T>>,
+  filter: NoInfer<TFilter>,
 ): AsyncGenerator<T> {
   let { cursor } = filter
   do {

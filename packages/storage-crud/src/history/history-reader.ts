@@ -1,9 +1,10 @@
-import { type ByteText, LruMap } from '@bcos-ts/common'
-import { SystemTableName } from '@bcos-ts/protocol'
-import type { StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
+import { type ByteText, compareText, LruMap } from '@bcos-ts/common'
+import { isUserTable, SystemTableName } from '@bcos-ts/protocol'
+import type { ChangedRow, StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
 import { HistoryGapError } from '../errors.ts'
 import { HistoryFiles, type HistoryPlace } from './history-files.ts'
-import { isState, type UndoRecord } from './undo-record.ts'
+import { changedRows } from './row-changes.ts'
+import { isState, undone, type UndoRecord } from './undo-record.ts'
 
 /** Memory for indexed records. */
 const BYTES_MAX = 64 * 1024 * 1024
@@ -39,13 +40,41 @@ export class HistoryReader {
     }
   }
 
+  /**
+   * What a block did to the tables of applications, by table and key. Throws `STORAGE_HISTORY_GAP` when it needs a record
+   * that is missing.
+   */
+  rowChanges(block: number, latest: Rows): readonly ChangedRow[] {
+    const record = this.#records.get(block) ?? this.#load(block, latest)
+    const state = this.at(block, latest)
+    const tables = [...record.tables()].filter(([table]) => isUserTable(table))
+    return tables
+      .toSorted(([a], [b]) => compareText(a, b))
+      .flatMap(([table, keys]) =>
+        [...keys.keys()].toSorted(compareText).flatMap((key) => {
+          const after = state.select(table, key)
+          return changedRows({
+            table,
+            key,
+            before: undone(after, record.undoOf(table, key)!),
+            after,
+          })
+        }),
+      )
+  }
+
   #read(number: number, latest: Rows): UndoRecord {
+    const record = this.#load(number, latest)
+    this.#records.set(number, record)
+    return record
+  }
+
+  #load(number: number, latest: Rows): UndoRecord {
     const record = this.#files.read(number)
     const hash = latest.select(SystemTableName.numberToHash, String(number))[0]?.fields.get('value')
     if (record === undefined || !record.mark.startsWith(`${hash} `)) {
       throw new HistoryGapError(number)
     }
-    this.#records.set(number, record)
     return record
   }
 }
@@ -68,11 +97,7 @@ function rowsAfter(
     if (first !== undefined && 'rows' in first) return first.rows
     if (first === undefined) next += 1
     const undo = recordOf(last).undoOf(table, key)
-    if (undo === undefined) continue
-    rows =
-      'rows' in undo
-        ? undo.rows
-        : rows.slice(0, rows.length - undo.added).map((row, at) => undo.changed.get(at) ?? row)
+    if (undo !== undefined) rows = undone(rows, undo)
   }
   // A difference does not restore the block numbers of unchanged rows.
   return rows.map(({ id, blockNumber, isRemoved, fields }) => {

@@ -9,9 +9,9 @@ import {
   writeSync,
 } from 'node:fs'
 import { promisify } from 'node:util'
-import { type Logger, messageOf, silentLogger } from '@bcos-ts/common'
-import { SystemTableName } from '@bcos-ts/protocol'
-import type { TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
+import { isBcosError, type Logger, messageOf, silentLogger } from '@bcos-ts/common'
+import { isUserTable, SystemTableName } from '@bcos-ts/protocol'
+import type { ChangedRow, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { SpareScratch } from '../scratch.ts'
 import {
   FILE_BLOCKS,
@@ -39,6 +39,8 @@ export interface StorageWithHistory extends TableStorage {
   /** The oldest block whose state is known. */
   oldestBlock(): number
   readonly history: HistoryReader
+  /** What a block did to the tables of applications; `undefined` for a block outside the history. */
+  readonly rowChanges?: (block: number) => readonly ChangedRow[] | undefined
 }
 
 /**
@@ -48,6 +50,9 @@ export interface StorageWithHistory extends TableStorage {
  */
 export function withHistory(inner: TableStorage, init: HistoryInit): StorageWithHistory {
   const writer = new HistoryWriter(inner, { ...init, blocks: init.blocks ?? BLOCKS })
+  const history = new HistoryReader(init)
+  /** Recent blocks that wrote no table of an application. Most blocks are such, and need no reading. */
+  const withoutRows = new Set<number>()
   return {
     takesDeltas: inner.takesDeltas ?? false,
     takesChanges: inner.takesChanges ?? false,
@@ -60,9 +65,23 @@ export function withHistory(inner: TableStorage, init: HistoryInit): StorageWith
       await inner.stop()
       writer.close()
     },
-    commit: (batch) => writer.commit(batch),
+    commit: async (batch) => {
+      const hasRows = batch.writes.some(({ table }) => isUserTable(table))
+      await writer.commit(batch)
+      if (!hasRows) withoutRows.add(batch.blockNumber)
+      withoutRows.delete(batch.blockNumber - BLOCKS)
+    },
+    rowChanges: (block) => {
+      if (withoutRows.has(block)) return []
+      try {
+        return block > writer.oldestBlock() ? history.rowChanges(block, inner) : undefined
+      } catch (error) {
+        if (isBcosError(error, 'STORAGE_HISTORY_GAP')) return undefined
+        throw error
+      }
+    },
     oldestBlock: () => writer.oldestBlock(),
-    history: new HistoryReader(init),
+    history,
     select: inner.select.bind(inner),
     committedBlock: () => inner.committedBlock(),
     scan: () => inner.scan(),

@@ -16,6 +16,12 @@ export type Undo =
   | { readonly rows: readonly StoredRow[] }
   | { readonly added: number; readonly changed: ReadonlyMap<number, StoredRow> }
 
+/** The rows of a key before a block, given those after it. */
+export function undone(rows: readonly StoredRow[], undo: Undo): readonly StoredRow[] {
+  if ('rows' in undo) return undo.rows
+  return rows.slice(0, rows.length - undo.added).map((row, at) => undo.changed.get(at) ?? row)
+}
+
 /** Whether blocks write a table by execution. The others list the blocks themselves. */
 export const isState = (table: string): boolean =>
   table !== SystemTableName.numberToHash && SYSTEM_TABLES.get(table)?.isHashed !== false
@@ -139,6 +145,11 @@ export class UndoRecord {
       keys.set(key, cursor.skip(length))
     }
     this.weight = 2 * bytes.length + (count + this.#places.size + 10) * INDEX_BYTES
+  }
+
+  /** The tables that the block wrote, with their keys. */
+  tables(): Iterable<readonly [table: string, keys: Pick<ReadonlyMap<ByteText, unknown>, 'keys'>]> {
+    return this.#places
   }
 
   /** `undefined` when the block did not write the key. */

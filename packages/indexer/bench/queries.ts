@@ -1,0 +1,87 @@
+/**
+ * Times queries on an index of made-up transactions: `pnpm bench:queries [millions] [encrypted]`.
+ * @module
+ */
+import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { performance } from 'node:perf_hooks'
+import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
+import { nodeBlockEngines } from '@bcos-ts/crypto/node'
+import type { ChainIndex, IndexPage } from '@bcos-ts/protocol/ports'
+import { createIndexer, indexFolder } from '../src/index.ts'
+import { addressOf, busyBlock, LEDGER, START_MS, suite, TOKEN } from '../test/made-chain.ts'
+
+const print = (line: string): boolean => process.stdout.write(`${line}\n`)
+const ACCOUNTS = 10_000
+const height = 1 + 1000 * Number(process.argv[2] ?? 1)
+const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-index-'))
+const cipher =
+  process.argv[3] === undefined
+    ? undefined
+    : createEntryCipher(suite, new Uint8Array(32), nodeBlockEngines())
+let makingMs = 0
+const index = createIndexer({
+  suite,
+  place: indexFolder(folder, cipher),
+  source: {
+    height: () => height,
+    has: async () => true,
+    block: async (number) => {
+      const beforeMs = performance.now()
+      const block = busyBlock(number, 1000, ACCOUNTS)
+      makingMs += performance.now() - beforeMs
+      return block
+    },
+  },
+})
+
+const bank = Array.from({ length: 100 }, (_, at) => addressOf(at))
+const stranger = addressOf(ACCOUNTS)
+const week = { fromTime: START_MS + 200 * height, toTime: START_MS + 300 * height }
+const note = { name: 'note', equals: 'invoice 7' }
+const QUERIES: Readonly<Record<string, (index: ChainIndex) => Promise<IndexPage<unknown>>>> = {
+  'latest transactions': ({ transactions }) => transactions(),
+  'transactions of an account': ({ transactions }) => transactions({ address: addressOf(5) }),
+  'transactions of a stranger': ({ transactions }) => transactions({ address: stranger }),
+  'failed ones of a contract: none': ({ transactions }) =>
+    transactions({ contract: LEDGER, outcome: 'failed' }),
+  'a period': ({ transactions }) => transactions(week),
+  'a bank, above an amount, in a period': ({ transfers }) =>
+    transfers({ from: bank, minAmount: '900000', ...week }),
+  'a bank, the largest amounts': ({ transfers }) =>
+    transfers({ party: bank, token: TOKEN, minAmount: '999990' }),
+  'the same as events': ({ events }) =>
+    events({ party: bank, event: 'Transfer', arguments: [{ name: 'value', min: '999990' }] }),
+  'a text in an event': ({ events }) => events({ event: 'Booked', arguments: [note] }),
+  'a thousand events of a bank': ({ events }) => events({ party: bank, limit: 1000 }),
+  'events of a stranger': ({ events }) => events({ party: stranger }),
+  'balances of an account': ({ balances }) => balances({ holder: addressOf(5) }),
+  'holders of a token': ({ balances }) => balances({ token: TOKEN, limit: 1000 }),
+}
+
+try {
+  await index.start()
+  await index.reached(height)
+  await index.stop()
+  const { user, system } = process.cpuUsage()
+  const count = 1000 * (height - 1)
+  const bytes = readdirSync(folder).reduce(
+    (sum, name) => sum + statSync(join(folder, name)).size,
+    0,
+  )
+  print(
+    `${count} transactions: ${((user + system - 1000 * makingMs) / count).toFixed(1)} µs and ${Math.round(bytes / count)} bytes each`,
+  )
+  await index.start()
+  await index.reached(height)
+  for (const [name, query] of Object.entries(QUERIES)) {
+    const startMs = performance.now()
+    const { items, next } = await query(index)
+    const end = next === null ? 'complete' : items.length >= 50 ? 'a full page' : 'ENDED EARLY'
+    print(`${name}: ${Math.round(performance.now() - startMs)} ms, ${items.length} items, ${end}`)
+  }
+} finally {
+  await index.stop()
+  rmSync(folder, { recursive: true })
+}

@@ -1,0 +1,248 @@
+/**
+ * Keeps the data of an index at the height of its chain. No failure in here reaches the chain.
+ * @module
+ */
+import { setImmediate } from 'node:timers/promises'
+import {
+  type Clock,
+  Emitter,
+  isBcosError,
+  type Logger,
+  messageOf,
+  silentLogger,
+  systemClock,
+  systemTimers,
+  type Timers,
+} from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/protocol'
+import type { ByteStore } from '@bcos-ts/protocol/ports'
+import type { BlockSource } from './block-source.ts'
+import { OtherChainError } from './errors.ts'
+import { FORMAT, IndexData, readHead } from './index-data.ts'
+import type { IndexPlace } from './index-place.ts'
+
+const POLL_MS = 500
+const RETRY_MS = 2000
+/** Blocks of this time are written together. A crash costs only their indexing. */
+const FLUSH_MS = 2000
+const FLUSH_BYTES = 4_194_304
+const PROGRESS_MS = 10_000
+
+/** Errors after which the data cannot be used again. */
+const UNUSABLE = new Set([
+  'STORAGE_CORRUPT',
+  'STORAGE_DAMAGED',
+  'STORAGE_NOT_ENCRYPTED',
+  'STORAGE_WRONG_KEY',
+])
+
+/** The chain of an index, and where it is kept. */
+export interface IndexerInit {
+  readonly source: BlockSource
+  readonly place: IndexPlace
+  readonly suite: CryptoSuite
+  /**
+   * Whether an index with blocks that the source lacks is built again. Otherwise it waits, and reports
+   * `INDEX_OTHER_CHAIN`.
+   * @default false
+   */
+  readonly replacesOtherChain?: boolean
+  /** Receives progress and problems. @default silent */
+  readonly logger?: Logger | undefined
+  readonly clock?: Clock
+  readonly timers?: Timers
+}
+
+export class Follower {
+  /** `undefined` while it is not open. */
+  data: IndexData | undefined
+  latestBlock = 0
+  problem: string | undefined
+  /** Fires after each block, and whenever it has nothing more to do. */
+  readonly steps: Emitter<void> = new Emitter()
+  readonly #init: IndexerInit
+  readonly #logger: Logger
+  readonly #clock: Clock
+  #store: ByteStore | undefined
+  #running: Promise<void> | undefined
+  #isStopping = false
+  #isDamaged = false
+  #isWoken = false
+  #wake: (() => void) | undefined
+  #flushed = { block: 0, atMs: 0 }
+  #reportedMs: number | undefined
+
+  constructor(init: IndexerInit) {
+    this.#init = init
+    this.#logger = init.logger ?? silentLogger
+    this.#clock = init.clock ?? systemClock
+  }
+
+  start(): void {
+    this.#isStopping = false
+    this.#running ??= this.#run()
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopping = true
+    this.wake()
+    await this.#running
+    this.#running = undefined
+  }
+
+  /** Looks for new blocks now. */
+  wake(): void {
+    this.#isWoken = true
+    this.#wake?.()
+  }
+
+  /** A query has met this error. */
+  notice(error: unknown): void {
+    if (!isUnusable(error)) return
+    this.#isDamaged = true
+    this.#report(error)
+    this.wake()
+  }
+
+  async #run(): Promise<void> {
+    const { source } = this.#init
+    const unsubscribe = source.onBlock?.(() => this.problem === undefined && this.wake())
+    while (!this.#isStopping) {
+      this.#isWoken = false
+      try {
+        await this.#catchUp()
+      } catch (error) {
+        this.#report(error)
+      }
+      this.steps.emit()
+      if (this.problem !== undefined) await this.#rest(RETRY_MS)
+      else await this.#rest(unsubscribe === undefined ? POLL_MS : FLUSH_MS)
+    }
+    unsubscribe?.()
+    await this.#flush().catch((error: unknown) => this.#report(error))
+    await this.#close()
+  }
+
+  async #catchUp(): Promise<void> {
+    const { source } = this.#init
+    // A node at an address can have been replaced while it did not answer.
+    const needsCheck = this.data === undefined || this.problem !== undefined
+    this.latestBlock = await source.height()
+    if (needsCheck || this.#isDamaged) await this.#open()
+    const data = this.data!
+    while (!this.#isStopping && !this.#isDamaged) {
+      const isDue = this.#clock.nowMs() - this.#flushed.atMs >= FLUSH_MS
+      if (isDue || data.pendingBytes > FLUSH_BYTES) await this.#flush()
+      if (data.head.block >= this.latestBlock) this.latestBlock = await source.height()
+      if (data.head.block >= this.latestBlock) break
+      await setImmediate()
+      const block = await source.block(data.head.block + 1)
+      await this.#guarded(() => data.add(block))
+      this.#advanced(data.head.block)
+    }
+    this.#advanced(data.head.block)
+  }
+
+  async #open(): Promise<void> {
+    const { place, replacesOtherChain = false } = this.#init
+    try {
+      if (!this.#isDamaged && (await this.#openAsItIs())) return
+    } catch (error) {
+      const isOther = isBcosError(error, 'INDEX_OTHER_CHAIN')
+      if (isOther || this.data === undefined) await this.#close()
+      if (!isUnusable(error) && !(isOther && replacesOtherChain)) throw error
+      this.#logger.warn('The index is built again', { reason: messageOf(error) })
+    }
+    await this.#close()
+    await place.remove()
+    this.#isDamaged = false
+    await this.#openAsItIs()
+  }
+
+  /** `false` for an index of another format. */
+  async #openAsItIs(): Promise<boolean> {
+    const { place, source, suite } = this.#init
+    if (this.#store === undefined) {
+      const store = place.open()
+      await store.start()
+      this.#store = store
+    }
+    const { format, block, hash } = this.data?.head ?? readHead(this.#store)
+    if (format !== FORMAT) return false
+    if (block > this.latestBlock || (hash !== undefined && !(await source.has(block, hash)))) {
+      throw new OtherChainError(block)
+    }
+    if (this.data === undefined) this.#flushed = { block, atMs: this.#clock.nowMs() }
+    this.data ??= new IndexData(this.#store, suite)
+    return true
+  }
+
+  async #flush(): Promise<void> {
+    const { data } = this
+    if (data === undefined || data.head.block === this.#flushed.block) return
+    this.#flushed = { block: data.head.block, atMs: this.#clock.nowMs() }
+    await this.#guarded(() => data.flush())
+  }
+
+  /** After a failed change, the memory differs from the store. */
+  async #guarded(change: () => void | Promise<void>): Promise<void> {
+    try {
+      await change()
+    } catch (error) {
+      this.#isDamaged ||= isUnusable(error)
+      await this.#close()
+      throw error
+    }
+  }
+
+  async #close(): Promise<void> {
+    const store = this.#store
+    this.data = undefined
+    this.#store = undefined
+    try {
+      await store?.stop()
+    } catch (error) {
+      this.#report(error)
+    }
+  }
+
+  #advanced(block: number): void {
+    const nowMs = this.#clock.nowMs()
+    const fields = { block, of: this.latestBlock }
+    if (this.problem !== undefined && !this.#isDamaged) {
+      this.problem = undefined
+      this.#logger.info('The index continues', fields)
+    }
+    if (block >= this.latestBlock) {
+      if (this.#reportedMs !== undefined) this.#logger.info('The index is up to date', fields)
+      this.#reportedMs = undefined
+    } else if (this.latestBlock - block > 100 && nowMs - (this.#reportedMs ?? 0) >= PROGRESS_MS) {
+      this.#logger.info('The index is being built', fields)
+      this.#reportedMs = nowMs
+    }
+    this.steps.emit()
+  }
+
+  #report(error: unknown): void {
+    const reason = messageOf(error)
+    if (this.problem === undefined) this.#logger.warn('The index does not advance', { reason })
+    this.problem = reason
+  }
+
+  /** Ends early at {@link wake}. */
+  #rest(ms: number): Promise<void> {
+    if (this.#isWoken) return Promise.resolve()
+    const { timers = systemTimers } = this.#init
+    return new Promise((resolve) => {
+      const wake = (): void => {
+        cancel()
+        this.#wake = undefined
+        resolve()
+      }
+      const cancel = timers.after(ms, wake)
+      this.#wake = wake
+    })
+  }
+}
+
+const isUnusable = (error: unknown): boolean => isBcosError(error) && UNUSABLE.has(error.code)

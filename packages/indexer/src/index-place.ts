@@ -1,0 +1,24 @@
+import { rm } from 'node:fs/promises'
+import type { ByteStore, StoreCipher } from '@bcos-ts/protocol/ports'
+import { checkedStore, createLevelByteStore, encryptedStore } from '@bcos-ts/storage-crud/bytes'
+
+const CACHE_BYTES = 4_194_304
+
+/** Where an index is kept. */
+export interface IndexPlace {
+  /** A store that is not started yet. */
+  open(): ByteStore
+  /** Removes the data of the stopped store. */
+  remove(): Promise<void>
+}
+
+/** A LevelDB in a folder of its own. With a cipher, keys and values are encrypted. */
+export function indexFolder(path: string, cipher?: StoreCipher): IndexPlace {
+  return {
+    open: () => {
+      const level = createLevelByteStore({ path, cacheBytes: CACHE_BYTES })
+      return cipher === undefined ? checkedStore(level) : encryptedStore(level, cipher, path)
+    },
+    remove: () => rm(path, { recursive: true, force: true }),
+  }
+}

@@ -1,0 +1,136 @@
+import { performance } from 'node:perf_hooks'
+import { setImmediate } from 'node:timers/promises'
+import { type Startable, systemTimers } from '@bcos-ts/common'
+import type { Address } from '@bcos-ts/protocol'
+import type { AbiItem } from '@bcos-ts/protocol/abi'
+import type { ChainIndex, IndexPage } from '@bcos-ts/protocol/ports'
+import { IndexUnavailableError } from './errors.ts'
+import { Follower, type IndexerInit } from './follower.ts'
+import type { IndexData } from './index-data.ts'
+import { searchEvents } from './lists/events.ts'
+import { type Budget, type Search, search } from './store/search.ts'
+
+/** A search ends after this time, and returns where to continue. */
+const SEARCH_MS = 350
+/** All searches together hold the thread for this time before others run. */
+const SLICE_MS = 4
+/** A query waits so long for the latest blocks, so that a client finds the transaction whose receipt it has. */
+const FRESH_MS = 1000
+const FRESH_BLOCKS = 16
+
+/** An index that follows its chain between `start` and `stop`. */
+export interface Indexer extends ChainIndex, Startable {
+  /** Resolves when a block is indexed. Throws `INDEX_UNAVAILABLE` when the index does not advance. */
+  reached(block: number): Promise<void>
+}
+
+/** Creates an index. `start` does not wait for it, and does not fail: `status` has its progress and its problem. */
+export function createIndexer(init: IndexerInit): Indexer {
+  const { source, timers = systemTimers } = init
+  const follower = new Follower(init)
+  const turns = new Turns()
+  const reached = async (block: number, limitMs?: number): Promise<void> => {
+    const isDone = (): boolean =>
+      (follower.data?.head.block ?? -1) >= block || follower.problem !== undefined
+    if (isDone()) return
+    const ends: (() => void)[] = []
+    await new Promise<void>((resolve) => {
+      ends.push(follower.steps.on(() => isDone() && resolve()))
+      if (limitMs !== undefined) ends.push(timers.after(limitMs, resolve))
+      follower.wake()
+    })
+    for (const end of ends) end()
+  }
+  const fresh = async (): Promise<void> => {
+    const latest = await Promise.resolve(source.height()).catch(() => 0)
+    const behind = latest - (follower.data?.head.block ?? latest)
+    if (behind <= FRESH_BLOCKS) await reached(latest, FRESH_MS)
+  }
+  const query = async <T>(read: (data: IndexData) => T | Promise<T>): Promise<T> => {
+    const [natives] = await Promise.all([nativeAbis(), fresh()])
+    const { data, problem = 'it is not open yet' } = follower
+    if (data === undefined) throw new IndexUnavailableError(problem)
+    data.contracts.natives = natives
+    try {
+      return await read(data)
+    } catch (error) {
+      follower.notice(error)
+      throw error
+    }
+  }
+  const page =
+    <T>(searchOf: (data: IndexData, filter: unknown) => Search<T>) =>
+    (filter: unknown = {}): Promise<IndexPage<T>> =>
+      query(async (data) => {
+        const budget = await turns.budget()
+        const indexedBlock = data.head.block
+        return { ...(await search(searchOf(data, filter), budget)), indexedBlock }
+      })
+  return {
+    start: () => follower.start(),
+    stop: () => follower.stop(),
+    reached: async (block) => {
+      await reached(block)
+      if (follower.problem !== undefined) throw new IndexUnavailableError(follower.problem)
+    },
+    status: async () => {
+      await fresh()
+      return statusOf(follower)
+    },
+    transactions: page((data, filter) => data.transactions.search(filter, data.contracts)),
+    events: page(({ events: list, contracts, suite }, filter) =>
+      searchEvents(filter, { list, contracts, suite }),
+    ),
+    transfers: page((data, filter) => data.transfers.search(filter, data.events)),
+    balances: page((data, filter) => data.balances.search(filter)),
+    contracts: page((data, filter) => data.registrations.search(filter)),
+    rowChanges: page((data, filter) => data.rows.search(filter)),
+    address: (filter) => query((data) => data.address(filter)),
+  }
+}
+
+function statusOf({
+  data,
+  latestBlock,
+  problem,
+}: Follower): Awaited<ReturnType<ChainIndex['status']>> {
+  const { block = 0, transfers = 0, rowsFrom = 1 } = data?.head ?? {}
+  return {
+    indexedBlock: block,
+    latestBlock: Math.max(block, latestBlock),
+    transactions: data?.transactions.list.count ?? 0,
+    events: data?.events.count ?? 0,
+    transfers,
+    rowsFrom: block > 0 && rowsFrom > block ? null : rowsFrom,
+    problem: problem ?? null,
+  }
+}
+
+/** Lets one search run in each turn of the event loop, so that many searches do not delay consensus more than one. */
+class Turns {
+  #last: Promise<void> = Promise.resolve()
+
+  async budget(): Promise<Budget> {
+    const endMs = performance.now() + SEARCH_MS
+    let dueMs = 0
+    const pause = async (): Promise<boolean> => {
+      this.#last = this.#last.then(() => setImmediate())
+      await this.#last
+      dueMs = performance.now() + SLICE_MS
+      return performance.now() < endMs
+    }
+    await pause()
+    return { isDue: () => performance.now() >= dueMs, pause }
+  }
+}
+
+let natives: Promise<ReadonlyMap<Address, readonly AbiItem[]>> | undefined
+
+/** A node that gets no query does not load the SDK. */
+function nativeAbis(): Promise<ReadonlyMap<Address, readonly AbiItem[]>> {
+  natives ??= import('@bcos-ts/sdk').then(
+    ({ nativeAbi, NativeAddress }) =>
+      new Map(Object.values(NativeAddress).map((address) => [address, nativeAbi(address) ?? []])),
+  )
+  return natives
+}

@@ -1,0 +1,158 @@
+/**
+ * Balances are the sums of transfers. A list has one record for each holding, written at its first transfer:
+ * `token | holder | standard (1) | id`, with the id in decimal digits.
+ * @module
+ */
+import { bytesToText, rangeToHex, textToBytes, writeHex } from '@bcos-ts/common'
+import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import type { TokenBalance, TokenStandard, TokenTotals } from '@bcos-ts/protocol/ports'
+import { accepts, anyAddress, Filter } from '../filter.ts'
+import type { Entries } from '../store/entries.ts'
+import { type BlockTime, RecordList } from '../store/record-list.ts'
+import { keyOf } from '../store/search-keys.ts'
+import type { Search } from '../store/search.ts'
+import type { Transfer } from './transfers.ts'
+
+const STANDARDS: readonly TokenStandard[] = ['erc20', 'erc721', 'erc1155']
+const [HOLDER_AT, STANDARD_AT, ID_AT] = [20, 40, 41]
+const [TOKEN, HOLDER] = [0, 1]
+/** Balances that stay in memory after they were saved. */
+const KEPT_MAX = 50_000
+
+interface Holding {
+  readonly key: string
+  amount: bigint
+  isChanged: boolean
+}
+
+interface Token {
+  readonly standard: TokenStandard
+  transfers: number
+  balances: number
+  supply: bigint
+  isChanged: boolean
+  /** By holder, and for tokens with ids also by standard and id. */
+  readonly holdings: Map<string, Holding>
+}
+
+export class Balances {
+  readonly list: RecordList
+  readonly #entries: Entries
+  readonly #tokens = new Map<Address, Token>()
+  #changed: Holding[] = []
+  #kept = 0
+
+  constructor(entries: Entries) {
+    this.#entries = entries
+    this.list = new RecordList(entries, 'holdings', (body, keys) => {
+      keys.add(TOKEN, keyOf(body, 0, HOLDER_AT))
+      keys.add(HOLDER, keyOf(body, HOLDER_AT, STANDARD_AT))
+    })
+  }
+
+  add(block: BlockTime, address: Address, transfer: Transfer): void {
+    const { standard, from, to, id, amount } = transfer
+    const token = this.#tokens.get(address) ?? this.#loadToken(address, standard)
+    token.transfers += 1
+    token.isChanged = true
+    const change = (holder: Address, by: bigint): void => {
+      if (holder === ZERO_ADDRESS) {
+        token.supply -= by
+        return
+      }
+      const name = id === undefined ? holder : `${holder}${standard}${id}`
+      const holding =
+        token.holdings.get(name) ?? this.#load(block, recordOf(address, holder, transfer))
+      token.holdings.set(name, holding)
+      const wasEmpty = holding.amount === 0n
+      holding.amount += by
+      token.balances += Number(wasEmpty) - Number(holding.amount === 0n)
+      if (!holding.isChanged) this.#changed.push(holding)
+      holding.isChanged = true
+    }
+    change(from, -amount)
+    change(to, amount)
+  }
+
+  /** Passes what is only in memory to the entries. */
+  save(): void {
+    for (const holding of this.#changed) {
+      this.#entries.set(holding.key, textToBytes(String(holding.amount)))
+      holding.isChanged = false
+    }
+    this.#changed = []
+    for (const [address, token] of this.#tokens) {
+      if (token.isChanged) this.#entries.setJson(`token/${address}`, totalsOf(token))
+      token.isChanged = false
+    }
+    if (this.#kept + this.#tokens.size > KEPT_MAX) {
+      this.#tokens.clear()
+      this.#kept = 0
+    }
+    this.list.save()
+  }
+
+  totals(address: Address): TokenTotals | undefined {
+    const token = this.#tokens.get(address)
+    return token ? totalsOf(token) : this.#entries.getJson<TokenTotals>(`token/${address}`)
+  }
+
+  search(input: unknown): Search<TokenBalance> {
+    const filter = new Filter(input, ['token', 'holder'])
+    const [tokens, holders] = [filter.addresses('token'), filter.addresses('holder')]
+    return {
+      list: this.list,
+      scope: filter.scope(),
+      plan: [[...anyAddress(tokens, TOKEN), ...anyAddress(holders, HOLDER)]],
+      pick: (body) => {
+        const token = rangeToHex(body, 0, HOLDER_AT)
+        const holder = rangeToHex(body, HOLDER_AT, STANDARD_AT)
+        if (!accepts(tokens, token) || !accepts(holders, holder)) return []
+        const standard = STANDARDS[body[STANDARD_AT]!]!
+        const tokenId = bytesToText(body.subarray(ID_AT)) || null
+        const name = tokenId === null ? holder : `${holder}${standard}${tokenId}`
+        const kept = this.#tokens.get(token)?.holdings.get(name)?.amount
+        const amount = String(kept ?? this.#stored(keyOfBalance(body)))
+        if (amount === '0') return []
+        return [{ token: `0x${token}`, standard, tokenId, holder: `0x${holder}`, amount }]
+      },
+    }
+  }
+
+  #loadToken(address: Address, first: TokenStandard): Token {
+    const { standard = first, transfers = 0, balances = 0, supply = 0 } = this.totals(address) ?? {}
+    const totals = { standard, transfers, balances, supply: BigInt(supply) }
+    const token: Token = { ...totals, isChanged: false, holdings: new Map() }
+    this.#tokens.set(address, token)
+    return token
+  }
+
+  #load(block: BlockTime, body: Uint8Array): Holding {
+    const key = keyOfBalance(body)
+    const amount = this.#stored(key)
+    if (amount === undefined) this.list.append(block, body)
+    this.#kept += 1
+    return { key, amount: amount ?? 0n, isChanged: false }
+  }
+
+  #stored(key: string): bigint | undefined {
+    const bytes = this.#entries.get(key)
+    return bytes && BigInt(bytesToText(bytes))
+  }
+}
+
+const keyOfBalance = (body: Uint8Array): string => `balance/${bytesToText(body)}`
+
+function recordOf(token: Address, holder: Address, { standard, id }: Transfer): Uint8Array {
+  const digits = id === undefined ? '' : String(id)
+  const body = new Uint8Array(ID_AT + digits.length)
+  writeHex(body, 0, token)
+  writeHex(body, HOLDER_AT, holder)
+  body[STANDARD_AT] = STANDARDS.indexOf(standard)
+  if (digits !== '') body.set(textToBytes(digits), ID_AT)
+  return body
+}
+
+function totalsOf({ standard, transfers, balances, supply }: Token): TokenTotals {
+  return { standard, transfers, balances, supply: String(supply) }
+}

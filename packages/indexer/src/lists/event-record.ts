@@ -1,0 +1,89 @@
+/**
+ * All events: `position | index in the transaction (4) | number of topics (1) | topics | data`. Their search keys need no
+ * ABI, so that an ABI which is registered later also finds earlier events.
+ * @module
+ */
+import { writeHex } from '@bcos-ts/common'
+import type { LogEntry } from '@bcos-ts/protocol'
+import type { KeysOf } from '../store/record-list.ts'
+import { ANY_KEY, exactly, keyOf, type KeyRange } from '../store/search-keys.ts'
+import {
+  CONTRACT_AT,
+  contractOf,
+  POSITION_BYTES,
+  positionKeys,
+  readUint32,
+  WORD_BYTES,
+  writeUint32,
+} from './position.ts'
+
+const COUNT_AT = POSITION_BYTES + 4
+const TOPICS_AT = COUNT_AT + 1
+/** Later words of the data have no keys. */
+const WORDS_MAX = 64
+/** The last of these fields has the keys of all further words. */
+const WORD_FIELDS = 8
+
+export const topicField = (topic: number): number => 2 + topic
+export const wordField = (word: number): number => 6 + Math.min(word, WORD_FIELDS - 1)
+/** Texts and bytes in the data. */
+export const CONTENT: number = wordField(WORD_FIELDS) + 1
+/** The fields that can have an address. */
+export const VALUE_FIELDS: readonly number[] = Array.from(
+  { length: 3 + WORD_FIELDS },
+  (_, at) => topicField(1) + at,
+)
+/** Finds the events with more data than keys. */
+export const LONG_DATA: KeyRange = exactly(CONTENT, ANY_KEY)
+
+const reused = new Uint8Array(1024)
+
+/** The record of an event, valid until the next call. `transaction` is the record of its transaction. */
+export function eventRecord(transaction: Uint8Array, logIndex: number, log: LogEntry): Uint8Array {
+  const { address, topics, data } = log
+  const dataAt = TOPICS_AT + WORD_BYTES * topics.length
+  const length = dataAt + data.length
+  const body = length <= reused.length ? reused : new Uint8Array(length)
+  body.set(transaction)
+  writeHex(body, CONTRACT_AT, address)
+  writeUint32(body, POSITION_BYTES, logIndex)
+  body[COUNT_AT] = topics.length
+  for (let i = 0; i < topics.length; i++) body.set(topics[i]!, TOPICS_AT + WORD_BYTES * i)
+  body.set(data, dataAt)
+  return body.subarray(0, length)
+}
+
+export const logIndexOf = (body: Uint8Array): number => readUint32(body, POSITION_BYTES)
+
+export function logOf(body: Uint8Array): LogEntry {
+  const topics = []
+  let at = TOPICS_AT
+  while (topics.length < body[COUNT_AT]!) topics.push(body.subarray(at, (at += WORD_BYTES)))
+  return { address: contractOf(body), topics, data: body.subarray(at) }
+}
+
+export const eventKeys: KeysOf = (body, keys) => {
+  positionKeys(body, keys)
+  let at = TOPICS_AT
+  for (let topic = 0; topic < body[COUNT_AT]!; topic++) {
+    keys.add(topicField(topic), keyOf(body, at, (at += WORD_BYTES)))
+  }
+  const dataAt = at
+  const words = Math.floor((body.length - dataAt) / WORD_BYTES)
+  if (words > WORDS_MAX) keys.add(CONTENT, ANY_KEY)
+  for (let word = 0; word < Math.min(words, WORDS_MAX); word++) {
+    const offset = smallWord(body, at)
+    keys.add(wordField(word), keyOf(body, at, (at += WORD_BYTES)))
+    // A word that points to a length and as many bytes may be a text.
+    const start = dataAt + offset + WORD_BYTES
+    if (words > WORDS_MAX || start > body.length) continue
+    const end = start + smallWord(body, start - WORD_BYTES)
+    if (end <= body.length) keys.add(CONTENT, keyOf(body, start, end))
+  }
+}
+
+/** `Infinity` for a word above 32 bits. */
+function smallWord(bytes: Uint8Array, at: number): number {
+  for (let i = at; i < at + WORD_BYTES - 4; i++) if (bytes[i] !== 0) return Infinity
+  return readUint32(bytes, at + WORD_BYTES - 4)
+}

@@ -1,0 +1,113 @@
+/**
+ * Who has created each contract, and the names and ABIs that transactions have published.
+ * @module
+ */
+import { bareHex, equalBytes, isBcosError, utf8 } from '@bcos-ts/common'
+import { type Address, type CryptoSuite, outcomeOf, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import {
+  type AbiItem,
+  type ContractDescription,
+  decodeAbi,
+  decodeDescription,
+  describedBy,
+  selectorOf,
+} from '@bcos-ts/protocol/abi'
+import type { ChainPosition, ContractRegistration } from '@bcos-ts/protocol/ports'
+import type { SourceBlock } from '../block-source.ts'
+import { Filter } from '../filter.ts'
+import { type Entries, jsonOf } from '../store/entries.ts'
+import { RecordList } from '../store/record-list.ts'
+import type { Search } from '../store/search.ts'
+import { positionOf } from './position.ts'
+
+const CNS = '1004'.padStart(40, '0')
+/** Addresses up to 2^32 are those of native contracts. */
+const REGISTRABLE = /^(?:0x)?(?!0{32})[0-9a-f]{40}$/i
+
+type Published = ContractDescription & { readonly address: Address }
+
+export class Registrations {
+  readonly list: RecordList
+  readonly #entries: Entries
+  readonly #insert: Uint8Array
+
+  constructor(entries: Entries, suite: CryptoSuite) {
+    this.#entries = entries
+    this.#insert = selectorOf('insert(string,string,string,string)', suite)
+    this.list = new RecordList(entries, 'registrations', () => {})
+  }
+
+  /** Returns the description that has become valid by a transaction, if any. `body` is its record. */
+  add(block: SourceBlock, index: number, body: Uint8Array): Published | undefined {
+    const transaction = block.transactions[index]!
+    const receipt = block.receipts[index]!
+    const { to } = transaction
+    if ((to !== undefined && to !== CNS) || outcomeOf(to, receipt) !== 'success') return undefined
+    const position = positionOf(body, block)
+    const described = decodeDescription(transaction.extraData)
+    if (to === CNS) return this.#register(position, this.#inserted(transaction.data, described))
+    const address = receipt.contractAddress
+    if (address === ZERO_ADDRESS) return undefined
+    this.#entries.setJson(`creation/${address}`, position)
+    return this.#register(position, described && { ...described, address })
+  }
+
+  creation(address: Address): ChainPosition | undefined {
+    return this.#entries.getJson<ChainPosition>(`creation/${address}`)
+  }
+
+  valid(address: Address): ContractRegistration | undefined {
+    return this.#entries.getJson<ContractRegistration>(`registration/${address}`)
+  }
+
+  abi(address: Address): readonly AbiItem[] | undefined {
+    return this.#entries.getJson<readonly AbiItem[]>(`abi/${address}`)
+  }
+
+  search(input: unknown): Search<ContractRegistration> {
+    const filter = new Filter(input, ['name'])
+    const part = folded(filter.text('name') ?? '')
+    return {
+      list: this.list,
+      scope: filter.scope(),
+      plan: [[]],
+      pick: (body) => {
+        const one = jsonOf<ContractRegistration>(body)
+        const isWanted =
+          folded(one.name).includes(part) &&
+          this.valid(bareHex(one.address))?.transactionHash === one.transactionHash
+        return isWanted ? [one] : []
+      },
+    }
+  }
+
+  /** The deployer can correct a registration. Others can only fill a gap, so nobody replaces what is there. */
+  #register(position: ChainPosition, published: Published | undefined): Published | undefined {
+    if (published === undefined) return undefined
+    const { address, name, abi, source } = published
+    const isByDeployer = this.creation(address)?.sender === position.sender
+    if (!isByDeployer && this.valid(address) !== undefined) return undefined
+    const hasSource = source !== undefined
+    const registration = { ...position, address: `0x${address}`, name, isByDeployer, hasSource }
+    this.#entries.setJson(`registration/${address}`, registration)
+    this.#entries.setJson(`abi/${address}`, abi)
+    const block = { number: position.blockNumber, time: position.time }
+    this.list.append(block, utf8(JSON.stringify(registration)))
+    return published
+  }
+
+  #inserted(data: Uint8Array, described: ContractDescription | undefined): Published | undefined {
+    if (!equalBytes(data.subarray(0, 4), this.#insert)) return undefined
+    try {
+      const texts = decodeAbi(['string', 'string', 'string', 'string'], data.subarray(4))
+      const [name = '', , address = '', abi = ''] = texts.map(String)
+      if (!REGISTRABLE.test(address)) return undefined
+      return { ...(described ?? describedBy(name, abi || '[]')), address: bareHex(address) }
+    } catch (error) {
+      if (isBcosError(error)) return undefined
+      throw error
+    }
+  }
+}
+
+const folded = (text: string): string => text.normalize('NFKC').toLowerCase()

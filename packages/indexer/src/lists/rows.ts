@@ -1,0 +1,48 @@
+/**
+ * What each block did to the rows of applications' tables. A record is a `ChangedRow` as JSON.
+ * @module
+ */
+import { utf8 } from '@bcos-ts/common'
+import type { IndexedRowChange, ChangedRow } from '@bcos-ts/protocol/ports'
+import { Filter, PERIOD } from '../filter.ts'
+import { type Entries, jsonOf } from '../store/entries.ts'
+import { type BlockTime, RecordList } from '../store/record-list.ts'
+import { exactly, keyOfText } from '../store/search-keys.ts'
+import type { Search } from '../store/search.ts'
+
+const [TABLE, KEY] = [0, 1]
+
+const conditionOf = (field: number, text: string | undefined) =>
+  text === undefined ? [] : [[exactly(field, keyOfText(text))]]
+
+export class Rows {
+  readonly list: RecordList
+
+  constructor(entries: Entries) {
+    this.list = new RecordList(entries, 'rows', (body, keys) => {
+      const { table, key } = jsonOf<ChangedRow>(body)
+      keys.add(TABLE, keyOfText(table))
+      keys.add(KEY, keyOfText(key))
+    })
+  }
+
+  add(block: BlockTime, change: ChangedRow): void {
+    this.list.append(block, utf8(JSON.stringify(change)))
+  }
+
+  search(input: unknown): Search<IndexedRowChange> {
+    const filter = new Filter(input, ['table', 'key', ...PERIOD])
+    const [table, key] = [filter.text('table'), filter.text('key')]
+    return {
+      list: this.list,
+      scope: filter.scope(),
+      plan: [[...conditionOf(TABLE, table), ...conditionOf(KEY, key)]],
+      pick: (body, { number, time }) => {
+        const change = jsonOf<ChangedRow>(body)
+        const isWanted =
+          (table ?? change.table) === change.table && (key ?? change.key) === change.key
+        return isWanted ? [{ blockNumber: number, time, ...change }] : []
+      },
+    }
+  }
+}

@@ -1,0 +1,127 @@
+/**
+ * Transfers of tokens are the events that ERC-20, ERC-721 and ERC-1155 define. No registered ABI changes them.
+ * @module
+ */
+import { bytesToBigInt, equalBytes, isBcosError, rangeToHex, utf8 } from '@bcos-ts/common'
+import type { Address, CryptoSuite, LogEntry } from '@bcos-ts/protocol'
+import { decodeAbi } from '@bcos-ts/protocol/abi'
+import type { IndexedTransfer, TokenStandard } from '@bcos-ts/protocol/ports'
+import { accepts, anyAddress, Filter, PERIOD, UINT_MAX } from '../filter.ts'
+import type { RecordList } from '../store/record-list.ts'
+import { between, exactly, keyOf } from '../store/search-keys.ts'
+import type { Search } from '../store/search.ts'
+import { logIndexOf, logOf, topicField, wordField } from './event-record.ts'
+import { CONTRACT, positionOf, SENDER, senderOf, WORD_BYTES } from './position.ts'
+
+export interface Transfer {
+  readonly standard: TokenStandard
+  readonly from: Address
+  readonly to: Address
+  readonly id: bigint | undefined
+  readonly amount: bigint
+}
+
+const TRANSFER = 'Transfer(address,address,uint256)'
+const SINGLE = 'TransferSingle(address,address,address,uint256,uint256)'
+const BATCH = 'TransferBatch(address,address,address,uint256[],uint256[])'
+const NONE: readonly Transfer[] = []
+
+const addressIn = (word: Uint8Array): Address => rangeToHex(word, 12, WORD_BYTES)
+
+export class Transfers {
+  readonly #transfer: Uint8Array
+  readonly #single: Uint8Array
+  readonly #batch: Uint8Array
+
+  constructor(suite: CryptoSuite) {
+    this.#transfer = suite.hash(utf8(TRANSFER))
+    this.#single = suite.hash(utf8(SINGLE))
+    this.#batch = suite.hash(utf8(BATCH))
+  }
+
+  of({ topics, data }: LogEntry): readonly Transfer[] {
+    const [name, first, second, third] = topics
+    if (name === undefined || first === undefined || second === undefined) return NONE
+    if (equalBytes(name, this.#transfer)) {
+      if (data.length !== (third === undefined ? WORD_BYTES : 0)) return NONE
+      const [from, to] = [addressIn(first), addressIn(second)]
+      return third === undefined
+        ? [{ standard: 'erc20', from, to, id: undefined, amount: bytesToBigInt(data) }]
+        : [{ standard: 'erc721', from, to, id: bytesToBigInt(third), amount: 1n }]
+    }
+    const isSingle = equalBytes(name, this.#single)
+    if (third === undefined || !(isSingle || equalBytes(name, this.#batch))) return NONE
+    const [from, to] = [addressIn(second), addressIn(third)]
+    const [ids = [], amounts = []] = listsOf(data, isSingle ? 'uint256' : 'uint256[]')
+    if (ids.length !== amounts.length) return NONE
+    return ids.map((id, at) => ({ standard: 'erc1155', from, to, id, amount: amounts[at]! }))
+  }
+
+  search(input: unknown, list: RecordList): Search<IndexedTransfer> {
+    const names = ['token', 'from', 'to', 'party', 'sender']
+    const filter = new Filter(input, [...names, 'tokenId', 'minAmount', 'maxAmount', ...PERIOD])
+    const [tokens, payers, receivers, parties, senders] = names.map((name) =>
+      filter.addresses(name),
+    )
+    const id = filter.amount('tokenId')
+    const [min, max] = [filter.amount('minAmount') ?? 0n, filter.amount('maxAmount') ?? UINT_MAX]
+    const ofEvent = (name: Uint8Array, payer: number) => [
+      [exactly(topicField(0), keyOf(name))],
+      ...anyAddress(tokens, CONTRACT),
+      ...anyAddress(senders, SENDER),
+      ...anyAddress(payers, topicField(payer)),
+      ...anyAddress(receivers, topicField(payer + 1)),
+      ...anyAddress(parties, topicField(payer), topicField(payer + 1)),
+    ]
+    const amountIn = (field: number) =>
+      min > 0n || max < UINT_MAX ? [[between(field, min, max)]] : []
+    const idIn = (field: number) => [between(field, id ?? 0n, id ?? UINT_MAX)]
+    const plan = [
+      ...(id === undefined ? [[...ofEvent(this.#transfer, 1), ...amountIn(wordField(0))]] : []),
+      ...(min <= 1n && max >= 1n ? [[...ofEvent(this.#transfer, 1), idIn(topicField(3))]] : []),
+      [...ofEvent(this.#single, 2), idIn(wordField(0)), ...amountIn(wordField(1))],
+      ofEvent(this.#batch, 2),
+    ]
+    const isWanted = (one: Transfer): boolean =>
+      one.amount >= min &&
+      one.amount <= max &&
+      (id ?? one.id) === one.id &&
+      accepts(payers, one.from) &&
+      accepts(receivers, one.to) &&
+      (accepts(parties, one.from) || accepts(parties, one.to))
+    return {
+      list,
+      scope: filter.scope(),
+      plan,
+      pick: (body, record) => {
+        const log = logOf(body)
+        if (!accepts(tokens, log.address) || !accepts(senders, senderOf(body))) return []
+        return this.of(log)
+          .filter(isWanted)
+          .map((one) =>
+            Object.assign(positionOf(body, record), {
+              logIndex: logIndexOf(body),
+              token: `0x${log.address}`,
+              standard: one.standard,
+              tokenId: one.id === undefined ? null : String(one.id),
+              from: `0x${one.from}`,
+              to: `0x${one.to}`,
+              amount: String(one.amount),
+            }),
+          )
+      },
+    }
+  }
+}
+
+/** The ids and the amounts of an event of ERC-1155; nothing for other data. */
+function listsOf(data: Uint8Array, type: string): readonly (readonly bigint[])[] {
+  try {
+    return decodeAbi([type, type], data).map((values) =>
+      (typeof values === 'object' ? values : [values]).filter((value) => typeof value === 'bigint'),
+    )
+  } catch (error) {
+    if (isBcosError(error)) return []
+    throw error
+  }
+}

@@ -1,0 +1,89 @@
+import { bareHex, isBcosError } from '@bcos-ts/common'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import type { Client, ReceiptSummary } from '@bcos-ts/sdk'
+import type { BlockSource, SourceBlock } from '../block-source.ts'
+import { IndexUnavailableError } from '../errors.ts'
+
+/** Blocks that are requested before they are needed. */
+const PREFETCH = 4
+/** Receipts that are requested together from a node before 2.7. */
+const RECEIPTS_AT_ONCE = 32
+
+/** The blocks of any node of 2.x, through its JSON-RPC. The node is trusted, and reports no changes of rows. */
+export function rpcSource(client: Client): BlockSource {
+  const requested = new Map<number, Promise<SourceBlock>>()
+  let height = 0
+  return {
+    height: async () => (height = await client.getBlockNumber()),
+    has: async (number, hash) => bareHex(await client.getBlockHashByNumber(number)) === hash,
+    block: async (number) => {
+      for (let next = number; next <= Math.min(number + PREFETCH, height); next++) {
+        if (requested.has(next)) continue
+        const block = readBlock(client, next)
+        // The error is reported when the block is needed.
+        block.catch(() => {})
+        requested.set(next, block)
+      }
+      try {
+        return await (requested.get(number) ?? readBlock(client, number))
+      } catch (error) {
+        requested.clear()
+        throw error
+      } finally {
+        requested.delete(number)
+      }
+    },
+  }
+}
+
+async function readBlock(client: Client, number: number): Promise<SourceBlock> {
+  const { hash, timestamp, transactions } = await client.getFullBlock(number)
+  const hashes = transactions.map((one) => one.hash)
+  const receipts = hashes.length === 0 ? [] : await receiptsOf(client, number, hashes)
+  if (
+    receipts.length !== hashes.length ||
+    receipts.some((one, at) => one?.transactionHash !== hashes[at])
+  ) {
+    throw new IndexUnavailableError(
+      `the node has sent other receipts than those of block ${number}`,
+    )
+  }
+  const results = receipts.filter((one) => one !== undefined)
+  return {
+    number,
+    hash: bareHex(hash),
+    time: Number(timestamp),
+    senders: transactions.map(({ from }) => bareHex(from)),
+    transactions: transactions.map((one) => ({
+      hashText: bareHex(one.hash),
+      to: bareHex(one.to) === ZERO_ADDRESS ? undefined : bareHex(one.to),
+      data: one.input,
+      extraData: one.extraData,
+    })),
+    receipts: results.map(({ status, output, contractAddress, logs }) => ({
+      status,
+      output,
+      contractAddress: bareHex(contractAddress),
+      logs: logs.map(({ address, topics, data }) => ({ address: bareHex(address), topics, data })),
+    })),
+    rows: undefined,
+  }
+}
+
+async function receiptsOf(
+  client: Client,
+  number: number,
+  hashes: readonly string[],
+): Promise<readonly (ReceiptSummary | undefined)[]> {
+  try {
+    return (await client.getBatchReceiptsByBlockNumberAndRange(number)).receipts
+  } catch (error) {
+    if (!isBcosError(error, 'SDK_RPC_ERROR')) throw error
+  }
+  const receipts = []
+  for (let at = 0; at < hashes.length; at += RECEIPTS_AT_ONCE) {
+    const some = hashes.slice(at, at + RECEIPTS_AT_ONCE)
+    receipts.push(...(await Promise.all(some.map((hash) => client.getTransactionReceipt(hash)))))
+  }
+  return receipts
+}

@@ -1,0 +1,106 @@
+import { PAGE_RECORDS, type RecordList, type StoredRecord } from './record-list.ts'
+import type { Plan } from './search-keys.ts'
+import { candidatesOf, type Extent, VOLUME_RECORDS } from './volume.ts'
+
+/** Bytes of the records of one answer. */
+const ANSWER_BYTES_MAX = 4_194_304
+
+/** The checked conditions that all lists have. */
+export interface Scope extends Extent {
+  readonly limit: number
+  readonly isNewestFirst: boolean
+  /** Position of the first record to look at. */
+  readonly cursor: number | undefined
+}
+
+/** What to look for in a list. */
+export interface Search<T> {
+  readonly list: RecordList
+  readonly scope: Scope
+  readonly plan: Plan
+  /** The items of a record that meet all conditions, in their order. */
+  readonly pick: (body: Uint8Array, record: StoredRecord) => readonly T[]
+}
+
+/** The time that a search may take. */
+export interface Budget {
+  /** Whether others should run now. */
+  isDue(): boolean
+  /** Lets others run. Resolves with `false` when the search must end. */
+  pause(): Promise<boolean>
+}
+
+/** One page of a search. It always advances by at least one step. */
+export async function search<T>(
+  wanted: Search<T>,
+  budget: Budget,
+): Promise<{ readonly items: readonly T[]; readonly next: string | null }> {
+  const { scope, pick } = wanted
+  const items: T[] = []
+  let bytes = 0
+  let start: number | undefined
+  for (const [at, record] of candidates(wanted)) {
+    start ??= at
+    if (at !== start && budget.isDue() && !(await budget.pause()))
+      return { items, next: String(at) }
+    const body = record?.body()
+    const found = body === undefined ? [] : pick(body, record!)
+    if (found.length === 0) continue
+    if (items.length >= scope.limit || bytes > ANSWER_BYTES_MAX) return { items, next: String(at) }
+    for (const item of scope.isNewestFirst ? found.toReversed() : found) items.push(item)
+    bytes += body!.length
+  }
+  return { items, next: null }
+}
+
+type Step = readonly [position: number, record?: StoredRecord]
+
+/** The records to check, in their order. Before each read of the store, the position alone is a chance to pause. */
+function* candidates({ list, scope, plan }: Search<unknown>): Generator<Step> {
+  const { count } = list
+  const step = scope.isNewestFirst ? -1 : 1
+  let at = step < 0 ? Math.min(scope.cursor ?? count, count - 1) : (scope.cursor ?? 0)
+  while (at >= 0 && at < count) {
+    yield [at]
+    const first = at - (at % VOLUME_RECORDS)
+    const volume = list.volume(first / VOLUME_RECORDS)
+    const marks = overlaps(volume.extent, scope) ? candidatesOf(volume, plan) : undefined
+    let page = { number: -1, records: [] as readonly StoredRecord[] }
+    at = nextMark(marks, { first, at, step })
+    for (
+      ;
+      at < count && marks?.[at - first] === 1;
+      at = nextMark(marks, { first, at: at + step, step })
+    ) {
+      const number = Math.floor(at / PAGE_RECORDS)
+      if (number !== page.number) {
+        yield [at]
+        page = { number, records: list.records(number) }
+      }
+      const record = page.records[at % PAGE_RECORDS]!
+      if (contains(scope, record)) yield [at, record]
+    }
+  }
+}
+
+/** The next marked position from `at` on, or the nearest one of the next volume. */
+function nextMark(
+  marks: Uint8Array | undefined,
+  { first, at, step }: { readonly first: number; readonly at: number; readonly step: number },
+): number {
+  if (step < 0) return first + (at < first ? -1 : (marks?.lastIndexOf(1, at - first) ?? -1))
+  const found = marks?.indexOf(1, at - first) ?? -1
+  return first + (found < 0 ? VOLUME_RECORDS : found)
+}
+
+const overlaps = (a: Extent, b: Extent): boolean =>
+  a.fromBlock <= b.toBlock &&
+  b.fromBlock <= a.toBlock &&
+  a.fromTime <= b.toTime &&
+  b.fromTime <= a.toTime
+
+const contains = (scope: Extent, { number, time }: StoredRecord): boolean =>
+  number >= scope.fromBlock &&
+  number <= scope.toBlock &&
+  time >= scope.fromTime &&
+  time <= scope.toTime

@@ -1,0 +1,87 @@
+import { systemTimers, type Timers, toHex, utf8 } from '@bcos-ts/common'
+import type { ByteStore } from '@bcos-ts/protocol/ports'
+import { checkedStore } from '@bcos-ts/storage-crud/bytes'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { createIndexer, type IndexerInit, type SourceBlock } from '../src/index.ts'
+import { busyBlock, indexOf, memoryPlace, sourceOf, suite } from './made-chain.ts'
+
+const blocksOf = (count: number, size = 50): SourceBlock[] =>
+  Array.from({ length: count }, (_, at) => busyBlock(at + 1, size, 300))
+const timers: Timers = { after: (ms, run) => systemTimers.after(ms / 100, run) }
+
+async function started(init: Omit<IndexerInit, 'suite'>) {
+  const index = createIndexer({ ...init, suite, timers })
+  await index.start()
+  onTestFinished(() => index.stop())
+  return index
+}
+
+async function digestOf(store: ByteStore): Promise<readonly string[]> {
+  const lines = []
+  await store.start()
+  for await (const [key, value] of store.range()) lines.push(`${toHex(key)} ${toHex(value)}`)
+  return lines
+}
+
+it('has the bytes of a rebuilt index, wherever it was stopped', async () => {
+  const blocks = blocksOf(8, 5000)
+  const [resumed, rebuilt] = [memoryPlace(), memoryPlace()]
+  for (const count of [2, 7, 8]) await (await indexOf(blocks.slice(0, count), resumed)).stop()
+  await (await indexOf(blocks, rebuilt)).stop()
+  const [some, others] = [await digestOf(resumed.store), await digestOf(rebuilt.store)]
+  expect(some.filter((line, at) => line !== others[at]).length).toBe(0)
+  expect(some).toHaveLength(others.length)
+})
+
+it('reports a full disk, and continues when there is room', async () => {
+  const blocks = blocksOf(5)
+  const place = memoryPlace()
+  const write = vi.spyOn(place.store, 'write').mockRejectedValue(new Error('no space left'))
+  let nowMs = 0
+  const index = await started({
+    source: sourceOf(blocks),
+    place,
+    clock: { nowMs: () => (nowMs += 1000) },
+  })
+  await expect(index.reached(5)).rejects.toThrow('no space left')
+  write.mockRestore()
+  await vi.waitFor(async () =>
+    expect(await index.status()).toMatchObject({
+      indexedBlock: 5,
+      transactions: 201,
+      problem: null,
+    }),
+  )
+})
+
+it('is built again when a query meets damaged data', async () => {
+  const blocks = blocksOf(5)
+  const memory = memoryPlace()
+  const place = { ...memory, open: () => checkedStore(memory.open()) }
+  await (await indexOf(blocks, place)).stop()
+  const index = await started({ source: sourceOf(blocks), place })
+  await index.reached(5)
+  await memory.store.write([
+    { key: utf8('transactions/page/000000000000/'), value: Uint8Array.of(0xc5, 1, 2, 3, 4, 5) },
+  ])
+  await expect(index.transactions({ limit: 1000 })).rejects.toMatchObject({
+    code: 'STORAGE_CORRUPT',
+  })
+  await vi.waitFor(async () =>
+    expect((await index.transactions({ limit: 1000 })).items).toHaveLength(201),
+  )
+})
+
+it('answers nothing from the blocks of another chain, and replaces them only if it may', async () => {
+  const place = memoryPlace()
+  await (await indexOf(blocksOf(5), place)).stop()
+  const source = sourceOf(
+    blocksOf(6, 1).map((block) => Object.assign(block, { hash: 'c'.repeat(64) })),
+  )
+  const waiting = await started({ source, place })
+  await expect(waiting.transactions()).rejects.toThrow('does not have block 5')
+  await waiting.stop()
+  const replacing = await started({ source, place, replacesOtherChain: true })
+  await replacing.reached(6)
+  expect(await replacing.status()).toMatchObject({ transactions: 6 })
+})

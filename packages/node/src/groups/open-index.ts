@@ -1,0 +1,25 @@
+import { indexOf } from '@bcos-ts/chain-data'
+import {
+  chainSource,
+  type ChainSourceInit,
+  createIndexer,
+  type Indexer,
+  indexFolder,
+} from '@bcos-ts/indexer'
+import type { GroupSettings } from '../config/group-settings.ts'
+import type { GroupComponents } from './group-components.ts'
+
+/** The index of a group, unless `index.enable` is off. */
+export function openIndex(
+  { config, dataFolder }: GroupSettings,
+  components: GroupComponents & ChainSourceInit,
+): Indexer | undefined {
+  if (config.index?.isOn === false) return undefined
+  return createIndexer({
+    source: chainSource(components),
+    place: indexFolder(indexOf(dataFolder), components.encryption?.entries),
+    suite: components.suite,
+    replacesOtherChain: true,
+    logger: components.logger.child('INDEX'),
+  })
+}
