@@ -36,6 +36,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, LoadCommand>>>> = 
     compile: async () => (await import('./commands/compile.ts')).addCompile,
     console: async () => (await import('./commands/console.ts')).addConsole,
     web: async () => (await import('./commands/web.ts')).addWeb,
+    evidence: async () => (await import('./commands/evidence.ts')).addEvidence,
   },
   'Work with other organisations and chains:': {
     alliance: async () => (await import('./commands/alliance.ts')).addAlliance,

@@ -33,6 +33,26 @@ const GUIDE = {
     remedy:
       'Check the number and hash of the trusted block. If they are right, do not use the answer, and ask a node of another organisation.',
   },
+  SDK_INVALID_EVIDENCE: {
+    cause:
+      'The hashes, proofs or signatures in a file of evidence do not fit together. It was changed or cut, or it is another kind of file.',
+    evidence:
+      'Thrown by `verifyEvidence`, `inspectEvidence` and `bcos-ts evidence verify`, with the part that does not fit.',
+    remedy: 'Do not believe the file. Ask for it again, as an attachment or in an archive.',
+  },
+  SDK_UNTRUSTED_EVIDENCE: {
+    cause:
+      'The parts of the evidence fit together, but the trusted block or sealers do not confirm it. It is forged or from another chain, or the sealers have changed in a way that it cannot prove.',
+    evidence: 'Thrown by `verifyEvidence` and `bcos-ts evidence verify`, with the reason.',
+    remedy:
+      'Check the trust anchor. If it is right, ask a member that you trust for the hash of the block of the transaction, and verify with that.',
+  },
+  SDK_NO_EVIDENCE: {
+    cause:
+      'The transaction is in no block of this group, the node does not return its signature, or the trusted block is out of range.',
+    evidence: 'Thrown by `createEvidence` and `bcos-ts evidence export`, with the reason.',
+    remedy: 'Check the hash and the group, or ask another node.',
+  },
   SDK_RECEIPT_TIMEOUT: {
     cause:
       'The transaction was sent, but the client has no receipt. The group is slow or produces no blocks, or the connection was lost. It may be committed, now or later.',

@@ -99,6 +99,41 @@ export class UnverifiedAnswerError extends SdkError<'SDK_UNVERIFIED', { readonly
   }
 }
 
+/** Evidence was changed or damaged, or is no evidence. */
+export class InvalidEvidenceError extends SdkError<
+  'SDK_INVALID_EVIDENCE',
+  { readonly reason: string }
+> {
+  constructor(reason: string, cause?: unknown) {
+    super('SDK_INVALID_EVIDENCE', `the evidence is refused: ${reason}`, {
+      details: { reason },
+      cause,
+    })
+  }
+}
+
+/** Nothing leads from what the verifier trusts to the block of the evidence. */
+export class UntrustedEvidenceError extends SdkError<
+  'SDK_UNTRUSTED_EVIDENCE',
+  { readonly reason: string }
+> {
+  constructor(reason: string, cause?: unknown) {
+    super('SDK_UNTRUSTED_EVIDENCE', `the evidence is not proven: ${reason}`, {
+      details: { reason },
+      cause,
+    })
+  }
+}
+
+/** The node cannot prove a transaction. */
+export class NoEvidenceError extends SdkError<'SDK_NO_EVIDENCE', { readonly hash: string }> {
+  constructor(hash: string, reason: string) {
+    super('SDK_NO_EVIDENCE', `there is no evidence for the transaction ${hash}: ${reason}`, {
+      details: { hash },
+    })
+  }
+}
+
 const TOO_MUCH_WORK = '. It needs more work than sealers allow; split it into several transactions'
 
 /** The transaction will not be in a block: the pool refused or removed it. */

@@ -101,6 +101,9 @@ export {
   EventRefusedError,
   type FailureReason,
   InvalidAnswerError,
+  InvalidEvidenceError,
+  NoEvidenceError,
+  UntrustedEvidenceError,
   InvalidArtifactError,
   InvalidTopicError,
   NoAccountError,
@@ -205,6 +208,23 @@ export type {
 } from './transport.ts'
 export { failoverTransport, type FailoverOptions } from './transports/failover.ts'
 export { httpTransport, type HttpTransportInit } from './transports/http.ts'
+export { createEvidence, type EvidenceOptions } from './evidence/create.ts'
+export { describeEvidence } from './evidence/describe.ts'
+export type {
+  Evidence,
+  EvidenceBlocks,
+  EvidenceInclusion,
+  EvidenceNotes,
+  EvidenceProof,
+  EvidenceSummary,
+} from './evidence/format.ts'
+export {
+  type EvidenceAnchor,
+  type EvidenceContents,
+  inspectEvidence,
+  type ProvenEvidence,
+  verifyEvidence,
+} from './evidence/verify.ts'
 export { chainHeaderOf } from './verify/rebuild.ts'
 export type { TrustedPoint, VerifyInit } from './verify/verify-init.ts'
 export { sdkErrorGuide } from './error-guide.ts'

@@ -15,6 +15,7 @@ import { administrationRoutes } from './administration.ts'
 import { forwardCall } from './alliance-calls.ts'
 import { Caller, type Route } from './caller.ts'
 import { serveCompiler, ServerCompiler, serveSources } from './compilers.ts'
+import { evidenceRoute } from './evidence.ts'
 import { type Exchange, sendJson } from './exchange.ts'
 import { History } from './history.ts'
 import { Login } from './login.ts'
@@ -177,6 +178,7 @@ function routesOf({
     ],
     ['POST /api/rpc', (exchange, caller) => forwardRequests(exchange, caller, node)],
     ['GET /api/times', (exchange) => sendTransactionTimes(exchange, [node, ...others])],
+    ['POST /api/evidence', evidenceRoute(node, alliance)],
     ['GET /api/sources', serveSources],
     [
       'GET /solidity',

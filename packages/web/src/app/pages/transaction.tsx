@@ -3,6 +3,7 @@ import { resultCodeMessage } from '@bcos-ts/protocol'
 import { HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import { decodeInput, type MinedTransaction, type TransactionReceipt } from '@bcos-ts/sdk'
 import { EventTable, orNothing } from '../parts/events.tsx'
+import { EvidenceButton } from '../parts/evidence-button.tsx'
 import { Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { AddressLink, BlockLink, Copyable } from '../parts/references.tsx'
 import { StatusBadge } from '../parts/status.tsx'
@@ -119,6 +120,7 @@ function Details({ transaction, receipt, contract, failure }: Found) {
           <Output receipt={receipt} />
         </Panel>
       )}
+      <EvidenceButton hash={transaction.hash} to={receipt.to} />
       <TransactionWayPanel hash={transaction.hash} />
     </>
   )

@@ -16,6 +16,12 @@ export const en = {
   rowsAdded: 'Added rows: {n}',
   rowsChanged: 'Changed rows: {n}',
   rowsRemoved: 'Removed rows: {n}',
+  evidence: 'Evidence',
+  evidenceSaved:
+    'The file is saved. Its reader verifies it with this command, and must get the hash from a source that they trust, not together with the file.',
+  evidenceText:
+    'One file with this transaction, its receipt and the signatures of the sealers. Anybody can verify it without access to the chain.',
+  exportEvidence: 'Export evidence',
 }
 
 export const zh: Readonly<Record<keyof typeof en, string>> = {
@@ -32,4 +38,9 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   rowsAdded: '已添加 {n} 行',
   rowsChanged: '已修改 {n} 行',
   rowsRemoved: '已删除 {n} 行',
+  evidence: '存证凭证',
+  evidenceSaved:
+    '文件已保存。接收方可用以下命令验证；其中的哈希必须从其信任的渠道获得，不能随文件一起提供。',
+  evidenceText: '一个包含本交易、回执和共识节点签名的文件，任何人无需访问区块链即可验证。',
+  exportEvidence: '导出凭证',
 }

@@ -1,0 +1,274 @@
+/**
+ * Collects evidence from a node. It uses only methods that every node of 2.x has.
+ * @module
+ */
+import { isBcosError, to0x } from '@bcos-ts/common'
+import { signersOf, trustedBlock } from '@bcos-ts/light-client'
+import {
+  type BlockHeader,
+  type CryptoSuite,
+  encodeHeader,
+  encodeReceipt,
+  hashHeader,
+  type MerkleLevel,
+  type NodeId,
+  versionRules,
+} from '@bcos-ts/protocol'
+import { TOKEN_ABIS } from '@bcos-ts/protocol/abi'
+import type { Client } from '../client/client.ts'
+import { NoEvidenceError } from '../errors.ts'
+import { chainReceiptOf } from '../json/proof.ts'
+import { chainHeaderOf, transactionOf } from '../verify/rebuild.ts'
+import { checksumOf, inclusionOf, isMajority, summaryOf } from './contents.ts'
+import {
+  type Evidence,
+  EVIDENCE_FORMAT,
+  type EvidenceBlocks,
+  type EvidenceInclusion,
+  type EvidenceNotes,
+  type EvidenceProof,
+  type EvidenceSummary,
+} from './format.ts'
+import { inspectEvidence } from './verify.ts'
+
+const CHANGES_MAX = 200
+const LATER_MAX = 10_000
+/** Blocks after a change among which one with enough signatures of the former sealers is searched. */
+const TRIES_MAX = 10
+const REQUESTS_MAX = 20
+const NATIVE = /^0x0{36}[^0]/
+
+/** Notes for the evidence, and the block from which its verifier starts. Registered names and ABIs are added. */
+export interface EvidenceOptions extends EvidenceNotes {
+  /** Number of a block whose hash the verifier knows, at most 10,000 after the transaction. The genesis block is always included. */
+  readonly trustedBlock?: number | undefined
+}
+
+interface Block {
+  readonly header: BlockHeader
+  readonly signers: readonly NodeId[]
+  readonly signatures: readonly string[]
+}
+
+/**
+ * Evidence for a transaction, which {@link verifyEvidence} verifies without a node. Save it with `JSON.stringify`. Throws
+ * `SDK_NO_EVIDENCE`, and `SDK_INVALID_EVIDENCE` when the answers of the node do not fit together.
+ */
+export async function createEvidence(
+  client: Client,
+  hash: string,
+  options: EvidenceOptions = {},
+): Promise<Evidence> {
+  const suite = await client.suite()
+  const source = new Source(client, suite)
+  const [proven, height] = [
+    await client.getTransactionReceiptByHashWithProof(hash),
+    await client.getBlockNumber(),
+  ]
+  if (proven === undefined)
+    throw new NoEvidenceError(hash, `it is in no block of group ${client.groupId}`)
+  const number = proven.receipt.blockNumber
+  const { trustedBlock: trusted = 0 } = options
+  const last = Math.min(height, number + LATER_MAX)
+  if (!Number.isInteger(trusted) || trusted < 0 || trusted > last) {
+    throw new NoEvidenceError(hash, `the trusted block must be one from 0 to ${last}`)
+  }
+  const own = await source.block(number)
+  const starts = await source.starts(trusted < number ? trusted : 0)
+  // Receipts have one more field from 2.9 on.
+  const rules = versionRules((await client.node.getClientVersion()).supportedVersion)
+  const parts = {
+    block: { ...(await source.transaction(hash)), ...blocksOf([own]) },
+    receipt: to0x(encodeReceipt(chainReceiptOf(proven.receipt), rules)),
+    receiptProof: proofOf(proven.proof),
+  }
+  const summary = summaryOf(parts, inclusionOf(parts.block, suite), suite)
+  const notes = await notesOf(client, summary, options)
+  const evidence: Evidence = {
+    format: EVIDENCE_FORMAT,
+    summary,
+    unproven: { ...notes, checksum: checksumOf(notes, suite) },
+    suite: suite.name,
+    anchors: {
+      hashes: starts.map((one) => to0x(hashHeader(one, suite))),
+      headers: starts.map((one) => to0x(encodeHeader(one))),
+    },
+    changes: await source.changes(starts.at(-1), own),
+    ...parts,
+    later: blocksOf(
+      await source.blocks(number + 1, Math.min(height, Math.max(trusted, number + 1))),
+    ),
+  }
+  inspectEvidence(evidence)
+  return evidence
+}
+
+class Source {
+  readonly #client: Client
+  readonly #suite: CryptoSuite
+
+  constructor(client: Client, suite: CryptoSuite) {
+    this.#client = client
+    this.#suite = suite
+  }
+
+  /** With one valid signature of each sealer that has signed. */
+  async block(number: number): Promise<Block> {
+    const view = await this.#client.getBlockHeaderByNumber(number, true)
+    const header = chainHeaderOf(view)
+    const hash = hashHeader(header, this.#suite)
+    const signed = new Map<NodeId, string>()
+    for (const one of view.signatures ?? []) {
+      for (const id of signersOf(hash, [one], header.sealerList, this.#suite))
+        signed.set(id, to0x(one.signature))
+    }
+    return { header, signers: [...signed.keys()], signatures: [...signed.values()] }
+  }
+
+  /** Only the last one has signatures. */
+  async blocks(first: number, last: number): Promise<readonly Block[]> {
+    const found: Block[] = []
+    for (let at = first; at < last; at += REQUESTS_MAX) {
+      const numbers = Array.from(
+        { length: Math.min(REQUESTS_MAX, last - at) },
+        (_, step) => at + step,
+      )
+      const headers = await Promise.all(numbers.map((one) => this.#header(one)))
+      found.push(...headers.map((header) => ({ header, signers: [], signatures: [] })))
+    }
+    return first > last ? [] : [...found, await this.block(last)]
+  }
+
+  /** The genesis block of rPBFT does not always name the first working sealers. Block 1 does. */
+  async starts(trusted: number): Promise<readonly BlockHeader[]> {
+    const genesis = await this.#header(0)
+    const second = trusted === 0 && this.#sealersOf(genesis) === undefined ? 1 : trusted
+    return second === 0 ? [genesis] : [genesis, await this.#header(second)]
+  }
+
+  async transaction(hash: string): Promise<Omit<EvidenceInclusion, keyof EvidenceBlocks>> {
+    const proven = await this.#client.getTransactionByHashWithProof(hash)
+    const signed = proven?.transaction.signature.length === this.#suite.signatureBytes
+    const transaction = signed
+      ? transactionOf(proven.transaction, proven.transaction.hash, this.#suite)
+      : undefined
+    if (proven === undefined || transaction === undefined) {
+      throw new NoEvidenceError(
+        hash,
+        'the node does not return its signed bytes; C++ nodes do from 2.7 on',
+      )
+    }
+    return {
+      transaction: to0x(transaction.raw),
+      index: proven.transaction.transactionIndex,
+      proof: proofOf(proven.proof),
+    }
+  }
+
+  /** The changes after which most of the known sealers are signers of the block, as far as they can be proven. */
+  async changes(
+    start: BlockHeader | undefined,
+    goal: Block,
+  ): Promise<readonly EvidenceInclusion[]> {
+    const changes: EvidenceInclusion[] = []
+    let known = start && this.#sealersOf(start)
+    let from = start?.number ?? 0
+    while (known !== undefined && goal.signers.length > 0 && changes.length < CHANGES_MAX) {
+      if (isMajority(known, goal.signers)) break
+      const number = await this.#lastBlockOf(known, from, goal.header.number)
+      const blocks = [await this.block(number), await this.block(number + 1)]
+      const end = Math.min(number + TRIES_MAX, goal.header.number)
+      for (
+        let next = number + 2;
+        next <= end && !isMajority(known, blocks.at(-1)?.signers ?? []);
+        next++
+      ) {
+        blocks.push(await this.block(next))
+      }
+      const signed = blocks.at(-1)
+      const hash = await this.#changingTransaction(number)
+      if (signed === undefined || hash === undefined || !isMajority(known, signed.signers)) break
+      changes.push({ ...(await this.transaction(hash)), ...blocksOf(blocks) })
+      known = signed.header.sealerList
+      from = signed.header.number
+    }
+    return changes
+  }
+
+  /** A block of these sealers whose successor has others. */
+  async #lastBlockOf(sealers: readonly NodeId[], first: number, last: number): Promise<number> {
+    const wanted = sealers.toSorted().join()
+    let [low, high] = [first, last]
+    while (high - low > 1) {
+      const middle = Math.floor((low + high) / 2)
+      if ((await this.#header(middle)).sealerList.toSorted().join() === wanted) low = middle
+      else high = middle
+    }
+    return low
+  }
+
+  /** The evidence reveals this transaction, so a call of the contract that changes sealers is preferred. */
+  async #changingTransaction(number: number): Promise<string | undefined> {
+    const all = (await this.#client.getFullBlock(number)).transactions.filter(
+      ({ raw }) => raw === undefined,
+    )
+    const callOf = (contract: RegExp) => all.find(({ to }) => contract.test(to))
+    return (callOf(/^0x0{36}10(?:03|11)$/) ?? callOf(NATIVE) ?? all[0])?.hash
+  }
+
+  async #header(number: number): Promise<BlockHeader> {
+    return chainHeaderOf(await this.#client.getBlockHeaderByNumber(number))
+  }
+
+  #sealersOf(header: BlockHeader): readonly NodeId[] | undefined {
+    try {
+      return trustedBlock(header, this.#suite).sealers
+    } catch (error) {
+      if (!isBcosError(error, 'LIGHT_INVALID_TRUST')) throw error
+      return undefined
+    }
+  }
+}
+
+function blocksOf(blocks: readonly Block[]): EvidenceBlocks {
+  return {
+    headers: blocks.map(({ header }) => to0x(encodeHeader(header))),
+    signatures: blocks.at(-1)?.signatures ?? [],
+  }
+}
+
+function proofOf(levels: readonly MerkleLevel[]): EvidenceProof {
+  return levels.map(({ left, right }) => ({
+    left: left.map((one) => to0x(one)),
+    right: right.map((one) => to0x(one)),
+  }))
+}
+
+/** The given notes, and what the index of the node knows about the contracts. */
+async function notesOf(
+  client: Client,
+  summary: EvidenceSummary,
+  given: EvidenceNotes,
+): Promise<EvidenceNotes> {
+  const [abis, names] = [lowerKeys(given.abis), lowerKeys(given.names)]
+  for (const address of new Set([
+    summary.contract,
+    ...summary.events.map(({ contract }) => contract),
+  ])) {
+    // C++ nodes have no index.
+    const known = await client.index.address({ address }).catch((error: unknown) => {
+      if (!isBcosError(error, 'SDK_RPC_ERROR')) throw error
+    })
+    if (known === undefined) break
+    const abi = known.abi ?? (known.token && TOKEN_ABIS[known.token.standard])
+    if (abi !== null) abis[address] ??= abi
+    if (known.registration !== null) names[address] ??= known.registration.name
+  }
+  return { abis, names }
+}
+
+function lowerKeys<T>(record: Readonly<Record<string, T>> = {}): Record<string, T> {
+  return Object.fromEntries(
+    Object.entries(record).map(([key, value]) => [key.toLowerCase(), value]),
+  )
+}

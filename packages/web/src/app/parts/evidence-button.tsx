@@ -1,0 +1,49 @@
+import type { Evidence } from '@bcos-ts/sdk'
+import { useState } from 'preact/hooks'
+import { callServer } from '../net/server.ts'
+import { useTask } from '../state/action.tsx'
+import { useChain } from '../state/chain.ts'
+import { useContract } from '../state/contracts.ts'
+import { download } from '../state/download.ts'
+import { useText } from '../state/language.ts'
+import { Panel } from './layout.tsx'
+
+/** Saves a file that proves a transaction to somebody without a node, and shows how to verify it. */
+export function EvidenceButton({ hash, to }: { readonly hash: string; readonly to: string }) {
+  const t = useText()
+  const { groupId: group } = useChain()
+  const contract = useContract(to)
+  const task = useTask()
+  const [command, setCommand] = useState('')
+  const save = () =>
+    task.run(async () => {
+      // The server knows all other ABIs.
+      const abi = contract?.origin === 'browser' ? JSON.stringify(contract.abi) : ''
+      const evidence = await callServer<Evidence>('evidence', { group, hash, abi })
+      const name = `evidence-${hash.slice(2, 14)}.json`
+      download(
+        new Blob([`${JSON.stringify(evidence, undefined, 2)}\n`], { type: 'application/json' }),
+        name,
+      )
+      const { anchors, block, summary } = evidence
+      const anchor = block.signatures.length === 0 ? summary.blockHash : anchors.hashes.at(-1)
+      setCommand(
+        `bcos-ts evidence verify ${name} --${anchor === anchors.hashes[0] ? 'genesis' : 'block'} ${anchor}`,
+      )
+      return { isGood: true, text: t('evidenceSaved') }
+    })
+  return (
+    <Panel title={t('evidence')}>
+      <p>{t('evidenceText')}</p>
+      <button type="button" disabled={task.isBusy} onClick={() => void save()}>
+        {t('exportEvidence')}
+      </button>
+      <div role="status">
+        {task.outcome !== undefined && (
+          <p class={`notice ${task.outcome.isGood ? 'good' : 'bad'}`}>{task.outcome.text}</p>
+        )}
+        {task.outcome?.isGood === true && <p class="code long">{command}</p>}
+      </div>
+    </Panel>
+  )
+}

@@ -1,0 +1,48 @@
+import type { AllianceControl } from '@bcos-ts/alliance'
+import { parseAbi } from '@bcos-ts/protocol/abi'
+import { Client, createEvidence, httpTransport } from '@bcos-ts/sdk'
+import type { Route } from './caller.ts'
+import { sendJson } from './exchange.ts'
+import { answerInput } from './input.ts'
+import type { NodeProxy } from './node-proxy.ts'
+
+/** Makes evidence for `{ group, hash, abi }`. The ABI is that of the called contract as JSON text, or empty. */
+export function evidenceRoute(
+  node: NodeProxy,
+  alliance: (() => AllianceControl) | undefined,
+): Route {
+  return (exchange, caller) =>
+    answerInput(exchange, async (input) => {
+      const [group, hash, abi] = [input.number('group'), input.text('hash'), input.text('abi')]
+      const client = new Client({ transport: httpTransport({ url: node.url }), groupId: group })
+      const evidence = await caller
+        .act('evidence', { group, hash }, async () => {
+          const { from = '', to = '' } = (await client.getTransactionByHash(hash)) ?? {}
+          const abis = abi === '' ? {} : { [to]: parseAbi(abi) }
+          return createEvidence(client, hash, { abis, names: await namesOf(alliance, from, group) })
+        })
+        .finally(() => void client.close())
+      sendJson(exchange, 200, evidence)
+    })
+}
+
+/** The organisations of the sender and of the nodes. Evidence is complete without them. */
+async function namesOf(
+  alliance: (() => AllianceControl) | undefined,
+  sender: string,
+  group: number,
+): Promise<Readonly<Record<string, string>>> {
+  try {
+    const { organisations = [] } = (await alliance?.().directory?.()) ?? {}
+    const names = organisations.flatMap(({ displayName, nodeIds, accounts }) => {
+      const isSender = accounts.some(
+        (one) => one.address === sender && (one.group ?? group) === group,
+      )
+      return [...nodeIds, ...(isSender ? [sender] : [])].map((key) => [key, displayName] as const)
+    })
+    return Object.fromEntries(names)
+  } catch {
+    // The agent does not run.
+    return {}
+  }
+}
