@@ -12,7 +12,7 @@
  *   noAnswer: (cause) => new NoAgentError('alliance', cause),
  * })
  * const { requests } = await alliance.view()
- * for (const { name, phrase } of requests) console.log(`${name} asks to join: ${phrase}`)
+ * for (const { name, invitedBy } of requests) console.log(`${name} asks to join, invited by ${invitedBy}`)
  * ```
  * @module
  */
@@ -24,7 +24,9 @@ export type {
   AllianceDirectory,
   NamedOrganisation,
   NewInvitation,
+  NewNode,
   Registration,
+  Vote,
 } from './control/control.ts'
 export type {
   AllianceView,
@@ -37,6 +39,8 @@ export type {
   RequestView,
   RunningView,
 } from './control/view.ts'
+export { unreachableIn } from './control/view.ts'
+export { DISPLAY_NAME_RULE, isDisplayName, typedName } from './display-names.ts'
 export { allianceErrorGuide } from './error-guide.ts'
 export {
   AllianceError,
@@ -52,7 +56,14 @@ export {
 export { decodeInvitation, encodeInvitation, type Invitation, qrCodeOf } from './invitation.ts'
 export { applyAll, applyEntry, type Outcome } from './log/apply.ts'
 export type { Approvals, Content, Organisation, Place, Protection, Role } from './log/content.ts'
+export { HISTORY_TEXTS, type HistoryAction, type HistoryEvent, historyText } from './log/history.ts'
 export { type AllianceState, NO_ALLIANCE } from './log/state.ts'
-export { type LogEntry, readStatement, signStatement, type Statement } from './log/statement.ts'
+export {
+  type LogEntry,
+  nodeDigest,
+  readStatement,
+  signStatement,
+  type Statement,
+} from './log/statement.ts'
 export { endpointOf, isHost, isName, isTitle, NAME_RULE, TITLE_RULE } from './names.ts'
 export { isSamePhrase, phraseOf } from './phrase.ts'

@@ -1,7 +1,9 @@
-import { bytesToBigInt, fromHex } from '@bcos-ts/common'
+import { bytesToBigInt, fromHex, toHex, utf8 } from '@bcos-ts/common'
+import { sha256 } from '@bcos-ts/crypto'
 import { wordlist } from '@scure/bip39/wordlists/english.js'
 
 const WORDS = 4
+const DIGITS = 16
 const BITS_OF_WORD = 11n
 const DIGEST_BYTES = 8
 
@@ -19,11 +21,32 @@ export function phraseOf(request: string): string {
   return words.join(' ')
 }
 
-/** Compares phrases as people type them. */
+/** Sixteen digits that serve as well as the words of {@link phraseOf}, for people who do not speak English. */
+export function digitsOf(request: string): string {
+  const number = bytesToBigInt(fromHex(request).subarray(0, DIGEST_BYTES)) % 10n ** BigInt(DIGITS)
+  return String(number)
+    .padStart(DIGITS, '0')
+    .replaceAll(/\d{4}(?!$)/g, '$& ')
+}
+
+/** Whether a text is the words or the digits of a request. */
+export function isPhraseOf(request: string, heard: string): boolean {
+  return isSamePhrase(heard, phraseOf(request)) || isSamePhrase(heard, digitsOf(request))
+}
+
+/** The id under which members see a request. Its words cannot be computed from it. */
+export function publicIdOf(request: string): string {
+  return toHex(sha256(utf8(`request ${request}`)))
+}
+
+/** Compares phrases as people type them: case, width, spaces and punctuation do not matter. */
 export function isSamePhrase(a: string, b: string): boolean {
   return plain(a) === plain(b)
 }
 
 function plain(text: string): string {
-  return text.toLowerCase().split(/\s+/).filter(Boolean).join(' ')
+  return text
+    .normalize('NFKC')
+    .toLowerCase()
+    .replaceAll(/[\s\p{P}]/gu, '')
 }

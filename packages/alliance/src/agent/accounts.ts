@@ -6,7 +6,9 @@ import { bareHex } from '@bcos-ts/common'
 import type { AccountView, Registration } from '../control/control.ts'
 import { RefusedError } from '../errors.ts'
 import { type AgreedGroup, agreedGroups } from '../log/agreed-group.ts'
-import type { ActualRoles } from '../log/plan.ts'
+import type { Content } from '../log/content.ts'
+import { notesOf } from '../log/notes.ts'
+import { type ActualRoles, hasQuorum } from '../log/plan.ts'
 import { ALLIANCE_GROUP, type AllianceState } from '../log/state.ts'
 import { type NodeHost, rulesOf } from './ports.ts'
 
@@ -14,12 +16,14 @@ export interface Registrar {
   readonly state: AllianceState
   readonly self: string
   readonly host: NodeHost
+  /** Writes to the log. Without it, nothing is claimed or labelled. */
+  declare?(content: Content): Promise<void>
 }
 
 /** Resolves with the rights that it has set. An open group needs none. Throws `ALLIANCE_REFUSED`. */
 export async function register(
   registrar: Registrar,
-  { accounts: given, groups, right, isNewOnly = false }: Registration,
+  { accounts: given, groups, right, isNewOnly = false, label }: Registration,
 ): Promise<readonly AccountView[]> {
   const { state, host, self } = registrar
   const all = given.map(accountOf)
@@ -34,6 +38,7 @@ export async function register(
     requireWriter(group, actual, { self, right })
     checked.push([group, actual])
   }
+  await note(registrar, { accounts: all, right, isNewOnly, label }, chosen)
   const done: AccountView[] = []
   for (const [{ number, name }, { closed }] of checked) {
     const rules = rulesOf(host)
@@ -48,6 +53,46 @@ export async function register(
     done.push(...accounts.map((account) => ({ group: name, account, right })))
   }
   return done
+}
+
+/** Claims and labels accounts in the log. A console must not wait for a first group that has stopped. */
+async function note(
+  registrar: Registrar,
+  noted: Pick<Registration, 'accounts' | 'right'> & {
+    isNewOnly: boolean
+    label: string | undefined
+  },
+  chosen: readonly AgreedGroup[],
+): Promise<void> {
+  const { state, host, self } = registrar
+  const { right, isNewOnly, label } = noted
+  const groups = chosen.flatMap(({ number, protection }) =>
+    right === 'none' || protection === 'closed' ? [] : [number],
+  )
+  const accounts = [...new Set(noted.accounts)].filter((account) => {
+    const { member = self, groups: claimed = [] } = notesOf(state).claims.get(account) ?? {}
+    if (isNewOnly && (member !== self || state.members.has(account) || state.former.has(account)))
+      return false
+    return (
+      label !== undefined || member !== self || groups.some((group) => !claimed.includes(group))
+    )
+  })
+  if (accounts.length === 0 || (groups.length === 0 && label === undefined)) return
+  const ledger = isNewOnly ? await host.rolesOf(ALLIANCE_GROUP) : undefined
+  if (
+    ledger &&
+    !hasQuorum({
+      ...ledger,
+      connected: new Set([...ledger.connected, ...(ledger.forwarded ?? [])]),
+    })
+  )
+    return
+  await registrar.declare?.({
+    kind: 'accounts',
+    accounts,
+    groups,
+    ...(label !== undefined && { label }),
+  })
 }
 
 /** The accounts that this organisation has registered in its closed groups. */

@@ -18,6 +18,8 @@ export interface AgentInit {
     | { readonly kind: 'candidate'; readonly invitation: Invitation; readonly inviter: InviterLog }
   /** For a founder: what the genesis of its node enforces. @default 'open' */
   readonly protection?: Protection | undefined
+  /** For the agent of a further node: the id of its organisation. It only follows the log, and `keys` sign nothing. */
+  readonly furtherNodeOf?: string | undefined
   readonly host: NodeHost
   readonly memory: MemoryStore
   /** Called when the organisation has a new node. This agent has ended then, and another one must start. */

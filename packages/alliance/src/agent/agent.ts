@@ -18,10 +18,13 @@ import { InvitationError, RefusedError, UntrustedError } from '../errors.ts'
 import { type Invitation, keysOfSecret } from '../invitation.ts'
 import { applyEntry } from '../log/apply.ts'
 import type { Content, Place } from '../log/content.ts'
-import { type AllianceState, NO_ALLIANCE } from '../log/state.ts'
+import type { HistoryEvent } from '../log/history.ts'
+import { furtherNodes, notesOf } from '../log/notes.ts'
+import type { AllianceState } from '../log/state.ts'
 import { idOf, type LogEntry, proofDigest, signStatement, statementId } from '../log/statement.ts'
 import { type AgentInit, firstPhase } from './agent-init.ts'
 import { assertAlliance } from './check-invitation.ts'
+import { FollowedLog } from './followed-log.ts'
 import type { JoinEndpoint } from './join-server.ts'
 import { NodeReconciler } from './node-reconciler.ts'
 import type { AgentMemory, NodeHost, StatementLog } from './ports.ts'
@@ -38,8 +41,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
   readonly #reconciler: NodeReconciler
   /** Outcomes of entries by id: the refusal, or `undefined`. */
   readonly #outcomes = new Map<string, string | undefined>()
-  #state: AllianceState = NO_ALLIANCE
-  #entries: LogEntry[] = []
+  #followed: FollowedLog
   #log: StatementLog | undefined
   #memory: AgentMemory
   #phase: Phase
@@ -50,18 +52,41 @@ export class AllianceAgent implements Startable, JoinEndpoint {
 
   constructor(init: AgentInit) {
     this.#init = init
-    this.self = idOf(init.keys.publicKey, init.suite)
+    this.#followed = new FollowedLog(init.suite)
+    this.self = init.furtherNodeOf ?? idOf(init.keys.publicKey, init.suite)
     this.#reconciler = new NodeReconciler({ ...init, self: this.self })
     this.#memory = init.memory.load()
     this.#phase = firstPhase(init, this.#memory)
   }
 
   get state(): AllianceState {
-    return this.#state
+    return this.#followed.state
   }
 
   get entries(): readonly LogEntry[] {
-    return this.#entries
+    return this.#followed.entries
+  }
+
+  /** The member of each node that the alliance ever had, by node id. */
+  get nodeOwners(): ReadonlyMap<string, string> {
+    return this.#followed.nodeOwners
+  }
+
+  /** Who did what, the oldest first. */
+  async history(): Promise<readonly HistoryEvent[]> {
+    const events: HistoryEvent[] = []
+    for (const event of this.#followed.events) {
+      events.push({ ...event, block: await this.#log?.blockAt?.(event.timeMs) })
+    }
+    return events
+  }
+
+  /** Throws `ALLIANCE_REFUSED` on a further node, which does not have the key of its organisation. */
+  assertCanSign(): void {
+    if (this.#init.furtherNodeOf === undefined) return
+    throw new RefusedError(
+      'this is a further node; use the folder of the first node of the organisation',
+    )
   }
 
   get phase(): Phase {
@@ -102,8 +127,9 @@ export class AllianceAgent implements Startable, JoinEndpoint {
 
   /** Signs a statement, writes it to the log and waits for its effect. Throws `ALLIANCE_REFUSED`. */
   async declare(content: Content): Promise<void> {
+    this.assertCanSign()
     if (this.#phase !== 'member') throw new RefusedError('this organisation is not a member')
-    if (this.#state.id === '') {
+    if (this.state.id === '') {
       throw new RefusedError(
         `the agent cannot read the log yet: ${this.#problem ?? 'it is starting'}`,
       )
@@ -156,7 +182,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     this.#remember({ log })
     this.#log = host.openLog(log)
     await this.#read()
-    if (this.#state.id === '') {
+    if (this.state.id === '') {
       const genesis = toHex(suite.hash(utf8((await host.genesis()) ?? '')))
       const { title, approvals } = origin
       const content = { kind: 'found', title, approvals, genesis, log, organisation } as const
@@ -170,20 +196,20 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     if (origin.kind !== 'candidate') return
     this.#log = origin.inviter
     await this.#read()
-    assertAlliance(this.#state.id, origin)
+    assertAlliance(this.state.id, origin)
     const ask = this.#memory.ask ?? toHex(this.#requestOf(origin.invitation))
     this.#remember({ ask })
     const request = this.request ?? ''
-    const decision = this.#state.decided.get(request)
+    const decision = this.state.decided.get(request)
     if (decision === false) throw new InvitationError('the members have declined the request')
     if (decision === true) this.#phase = 'joining'
-    else if (!this.#state.requests.has(request)) await this.#publish(fromHex(ask))
+    else if (!this.state.requests.has(request)) await this.#publish(fromHex(ask))
   }
 
   #requestOf(invitation: Invitation): Uint8Array {
     const { suite, organisation } = this.#init
     const keys = keysOfSecret(invitation)
-    const proof = toHex(suite.sign(proofDigest(this.#state.id, this.self, suite), keys))
+    const proof = toHex(suite.sign(proofDigest(this.state.id, this.self, suite), keys))
     return this.#sign({
       kind: 'ask',
       invitation: idOf(keys.publicKey, suite),
@@ -198,15 +224,15 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     if (origin.kind !== 'candidate') return
     const { inviter } = origin
     const genesis = (await host.genesis()) ?? (await inviter.genesis())
-    if (toHex(suite.hash(utf8(genesis))) !== this.#state.genesis) {
+    if (toHex(suite.hash(utf8(genesis))) !== this.state.genesis) {
       throw new UntrustedError('the member sent the first block of another ledger')
     }
-    await this.#reconciler.connect(this.#state)
+    await this.#reconciler.connect(this.state)
     await host.startLedger(genesis)
-    const log = host.openLog(this.#state.log)
+    const log = host.openLog(this.state.log)
     // Until the other members have added the node to the ledger, it answers with an error.
     const entries = await readAll(log).catch(emptyOnError)
-    if (entries.length < this.#entries.length) {
+    if (entries.length < this.entries.length) {
       // The member may have news, such as a changed address.
       await this.#read()
       return
@@ -214,10 +240,9 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     await log.verify?.()
     inviter.close()
     this.#log = log
-    this.#state = NO_ALLIANCE
-    this.#entries = []
+    this.#followed = new FollowedLog(suite)
     this.#add(entries)
-    this.#remember({ log: this.#state.log })
+    this.#remember({ log: this.state.log })
     this.#becomeMember()
   }
 
@@ -226,20 +251,30 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     this.#log ??= host.openLog(this.#memory.log ?? '')
     if (this.#memory.nextNode !== undefined) return this.#replaceNode()
     await this.#readToEnd()
-    if (this.#state.id === '') return
-    const own = this.#state.members.get(this.self)
+    if (this.state.id === '') return
+    if (this.#init.furtherNodeOf !== undefined) return this.#follow()
+    const own = this.state.members.get(this.self)
     if (own !== undefined) {
       await this.#followNode(own.place)
-      return this.#reconciler.reconcile(this.#state)
+      return this.#reconciler.reconcile(this.state)
     }
     this.#phase = 'leaving'
     this.#remember({ isMember: false })
   }
 
+  /** A further node keeps its first files until it has fetched the log up to its own entry. */
+  async #follow(): Promise<void> {
+    const { nodeId } = this.#init.organisation.place
+    if (!this.nodeOwners.has(nodeId)) return
+    if (furtherNodes(this.state).some((one) => one.nodeId === nodeId))
+      await this.#reconciler.reconcile(this.state)
+    else this.#phase = 'former'
+  }
+
   /** After a revocation, the organisation announces another node while the old one can still write to the log. */
   async #followNode(place: Place): Promise<void> {
     const { host, organisation } = this.#init
-    if (this.#state.revoked.has(place.nodeId)) {
+    if (this.state.revoked.has(place.nodeId)) {
       const nodeId = await host.prepareNode()
       await this.declare({ kind: 'move', place: { ...place, nodeId } })
       this.#remember({ nextNode: nodeId })
@@ -255,8 +290,8 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     const isLate = clock.nowMs() - this.#replacingSinceMs > REPLACEMENT_MS
     // The first group does not answer after it has dropped the node.
     await this.#readToEnd().catch(emptyOnError)
-    if (this.#state.id !== '') await this.#reconciler.reconcileRoles(this.#state)
-    const groups = await this.#reconciler.groupsInNeed(this.#state)
+    if (this.state.id !== '') await this.#reconciler.reconcileRoles(this.state)
+    const groups = await this.#reconciler.groupsInNeed(this.state)
     const isHeard = groups.some(({ sealers, connected }) =>
       sealers.some((nodeId) => nodeId !== organisation.place.nodeId && connected.has(nodeId)),
     )
@@ -269,8 +304,8 @@ export class AllianceAgent implements Startable, JoinEndpoint {
 
   /** The others remove the node from all groups. Until then, the groups need its votes. */
   async #leave(): Promise<void> {
-    await this.#reconciler.reconcileRoles(this.#state)
-    if ((await this.#reconciler.groupsInNeed(this.#state)).length === 0) this.#phase = 'former'
+    await this.#reconciler.reconcileRoles(this.state)
+    if ((await this.#reconciler.groupsInNeed(this.state)).length === 0) this.#phase = 'former'
   }
 
   #becomeMember(): void {
@@ -287,8 +322,10 @@ export class AllianceAgent implements Startable, JoinEndpoint {
 
   #sign(content: Content): Uint8Array {
     const { clock, keys, suite } = this.#init
-    const last = this.#state.lastAt.get(this.self) ?? 0
-    const alliance = content.kind === 'found' ? '' : this.#state.id
+    const last = Math.max(
+      ...[this.state, notesOf(this.state)].map(({ lastAt }) => lastAt.get(this.self) ?? 0),
+    )
+    const alliance = content.kind === 'found' ? '' : this.state.id
     return signStatement({ alliance, at: Math.max(clock.nowMs(), last + 1), content }, keys, suite)
   }
 
@@ -297,7 +334,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     const id = statementId(bytes, suite)
     // A candidate repeats its request after a lost connection.
     if (!this.#outcomes.has(id)) {
-      const { refusal } = applyEntry(this.#state, { timeMs: clock.nowMs(), bytes }, suite)
+      const { refusal } = applyEntry(this.state, { timeMs: clock.nowMs(), bytes }, suite)
       if (refusal !== undefined) throw new RefusedError(refusal)
       await this.#log?.post(bytes)
     }
@@ -314,29 +351,27 @@ export class AllianceAgent implements Startable, JoinEndpoint {
   }
 
   async #read(): Promise<void> {
-    const from = this.#entries.length
+    const from = this.entries.length
     const entries = (await this.#log?.read(from)) ?? []
     // Another reader may have been faster.
-    if (from === this.#entries.length) this.#add(entries)
+    if (from === this.entries.length) this.#add(entries)
   }
 
   /** The agent must not act on the beginning of a long log. */
   async #readToEnd(): Promise<void> {
-    for (let known = -1; known < this.#entries.length; await this.#read()) {
-      known = this.#entries.length
+    for (let known = -1; known < this.entries.length; await this.#read()) {
+      known = this.entries.length
     }
   }
 
   #add(entries: readonly LogEntry[]): void {
     const { suite, logger } = this.#init
     for (const entry of entries) {
-      const { state, refusal } = applyEntry(this.#state, entry, suite)
+      const refusal = this.#followed.add(entry)
       const id = statementId(entry.bytes, suite)
       if (!this.#outcomes.has(id)) this.#outcomes.set(id, refusal)
       if (refusal !== undefined) logger.info('An entry of the log changes nothing', { refusal })
-      this.#state = state
     }
-    this.#entries.push(...entries)
   }
 }
 

@@ -17,6 +17,7 @@ import type { LinkTarget, SecureLink, SecureLinks } from '@bcos-ts/protocol/port
 import { type Credentials, secureLinks } from '@bcos-ts/secure-link'
 import { RefusedError } from '../errors.ts'
 import { Fields } from '../log/fields.ts'
+import { notesOf } from '../log/notes.ts'
 import type { AllianceState } from '../log/state.ts'
 import { idOf, type LogEntry, readStatement } from '../log/statement.ts'
 import { MessageLink } from './message-link.ts'
@@ -152,6 +153,8 @@ class CandidateSession {
     // A candidate comes back until its node has the ledger.
     if (invited.usedBy === this.#nodeId) return undefined
     if (invited.usedBy !== undefined) return 'the invitation was already used'
+    if (notesOf(desk.state).withdrawn.has(this.#invitation ?? ''))
+      return 'the invitation was withdrawn'
     return clock.nowMs() > invited.untilMs ? 'the invitation has expired' : undefined
   }
 

@@ -26,6 +26,8 @@ export interface NodeReconcilerInit {
   readonly host: NodeHost
   readonly clock: Clock
   readonly logger: Logger
+  /** Set on a further node, whose agent sends no transactions. */
+  readonly furtherNodeOf?: string | undefined
 }
 
 /** Keeps the files of a node and the roles in its groups in accordance with the state of the alliance. */
@@ -39,7 +41,8 @@ export class NodeReconciler {
   /** Since when transactions wait at a height, by group. */
   readonly #waiting = new Map<number, { height: number | undefined; sinceMs: number }>()
   #statuses: ReadonlyMap<number, GroupStatus> = new Map()
-  #version = -1
+  /** What the node was last brought in accordance with. */
+  #state: AllianceState | undefined
   /** When the groups were compared, and how long that holds. */
   #checked = { atMs: 0, forMs: 0 }
 
@@ -65,7 +68,7 @@ export class NodeReconciler {
   async reconcile(state: AllianceState): Promise<void> {
     const { host, self, clock } = this.#init
     const { atMs, forMs } = this.#checked
-    if (state.version === this.#version && Math.abs(clock.nowMs() - atMs) < forMs) return
+    if (state === this.#state && Math.abs(clock.nowMs() - atMs) < forMs) return
     await this.reconcileRoles(state)
     await host.applyNetwork(networkPlan(state, this.#leavingNodes(state)))
     const plans = groupPlans(state, self)
@@ -75,12 +78,12 @@ export class NodeReconciler {
       plans,
       all.filter((number) => !kept.has(number)),
     )
-    this.#version = state.version
+    this.#state = state
   }
 
   /** Compares the groups with the log and starts the next steps. An organisation that leaves still votes on that. */
   async reconcileRoles(state: AllianceState): Promise<void> {
-    const { host, self, clock, organisation } = this.#init
+    const { host, self, clock, organisation, furtherNodeOf } = this.#init
     const ages = this.#agesOfRevoked(state)
     const statuses = new Map<number, GroupStatus>()
     const own = organisation.place.nodeId
@@ -94,7 +97,8 @@ export class NodeReconciler {
       const roles = this.#rolesOf(group.number)
       // A node that is behind shows an old log. Its agent would vote to undo the newest decisions.
       const ledger = group.number === ALLIANCE_GROUP ? actual : statuses.get(ALLIANCE_GROUP)?.actual
-      if (ledger?.current.has(own) ?? isLeaving) roles.reconcile({ ...group, members }, actual)
+      const mayAct = furtherNodeOf === undefined && (ledger?.current.has(own) ?? isLeaving)
+      if (mayAct) roles.reconcile({ ...group, members }, actual)
       isOpen ||= roles.isBusy
       const isStalled = this.#isStalled(group.number, actual)
       statuses.set(group.number, { actual, isStalled, refusal: roles.refusal })
@@ -136,7 +140,7 @@ export class NodeReconciler {
     const nowMs = this.#init.clock.nowMs()
     for (const [nodeId, timeMs] of revoked) {
       if (this.#revokedSince.has(nodeId)) continue
-      this.#revokedSince.set(nodeId, this.#version < 0 ? Math.min(timeMs, nowMs) : nowMs)
+      this.#revokedSince.set(nodeId, this.#state === undefined ? Math.min(timeMs, nowMs) : nowMs)
     }
     return new Map([...this.#revokedSince].map(([nodeId, since]) => [nodeId, nowMs - since]))
   }

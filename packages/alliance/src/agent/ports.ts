@@ -16,6 +16,8 @@ export interface StatementLog {
   post(statement: Uint8Array): Promise<void>
   /** Throws `ALLIANCE_UNTRUSTED` when the log is kept by another contract than the known one. */
   verify?(): Promise<void>
+  /** The number of the block with this time; `undefined` if the node does not have it. */
+  blockAt?(timeMs: number): Promise<number | undefined>
 }
 
 /** Where accounts are registered: in a closed group, or as operators of 2.x. */
@@ -35,6 +37,10 @@ export interface GroupRules {
   knows(place: AccountPlace, account: string): Promise<boolean>
   /** The accounts of the organisation in a closed group. */
   accountsOf(group: number): Promise<ReadonlyMap<string, AccountRight>>
+  /** All accounts that a member has ever registered in a closed group, from an index on. The list only grows. */
+  registeredBy?(group: number, member: string, from: number): Promise<readonly string[]>
+  /** The members that have ever registered an account in a closed group, the earliest first. */
+  registrarsOf?(group: number, account: string): Promise<readonly string[]>
 }
 
 /** The node of the organisation: its files, and its groups. */

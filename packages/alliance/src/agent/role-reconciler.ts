@@ -1,5 +1,5 @@
 import { type Clock, type Logger, messageOf } from '@bcos-ts/common'
-import type { AgreedGroup } from '../log/agreed-group.ts'
+import { type AgreedGroup, nodesOf } from '../log/agreed-group.ts'
 import type { ActualRoles } from '../log/plan.ts'
 import { type MemberStep, type Step, stepsOf } from '../log/steps.ts'
 import { type NodeHost, rulesOf } from './ports.ts'
@@ -96,8 +96,8 @@ export class RoleReconciler {
   #withdrawVotes(agreed: AgreedGroup, { closed }: ActualRoles): void {
     const { host, logger } = this.#init
     for (const member of this.#voted) {
-      const [goal, present] = [agreed, closed].map((group) =>
-        group?.members.find((one) => one.member === member),
+      const [goal, present] = [nodesOf(agreed), closed?.members].map((nodes) =>
+        nodes?.find((one) => one.member === member),
       )
       if (goal?.role !== present?.role || goal?.nodeId !== present?.nodeId) continue
       this.#voted.delete(member)

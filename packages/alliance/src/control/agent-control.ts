@@ -3,19 +3,32 @@ import type { CryptoSuite } from '@bcos-ts/crypto'
 import { register, registeredAccounts, runningGroup } from '../agent/accounts.ts'
 import type { AllianceAgent } from '../agent/agent.ts'
 import { rulesOf } from '../agent/ports.ts'
+import { DISPLAY_NAME_RULE, isDisplayName, typedName } from '../display-names.ts'
 import { RefusedError, WaitingError } from '../errors.ts'
 import { encodeInvitation, fingerprintOf, keysOfSecret, newSecret } from '../invitation.ts'
 import type { ClosingVoted, Content } from '../log/content.ts'
+import type { HistoryEvent } from '../log/history.ts'
+import { furtherNodes, isUninvited, notesOf, openInvitations, REVISION } from '../log/notes.ts'
 import { isProtected } from '../log/state.ts'
 import { idOf } from '../log/statement.ts'
-import { NAME_RULE, isHost, isName, sameName } from '../names.ts'
-import { phraseOf } from '../phrase.ts'
+import { endpointOf, NAME_RULE, isHost, isName, sameName } from '../names.ts'
+import { digitsOf, isPhraseOf, phraseOf, publicIdOf } from '../phrase.ts'
 import { stopText } from './chain-view.ts'
-import type { AccountView, AllianceControl, NewInvitation, Registration } from './control.ts'
+import type {
+  AccountView,
+  AllianceControl,
+  AllianceDirectory,
+  NewInvitation,
+  NewNode,
+  Registration,
+  Vote,
+} from './control.ts'
+import { Directory } from './directory.ts'
 import { type AllianceView, listsOf } from './view.ts'
 
 const HOUR_MS = 3_600_000
 const NODE_ID_BYTES = 64
+const ID_START_MIN = 8
 
 /** The agent and the parts of an {@link AgentControl}. */
 export interface AgentControlInit {
@@ -30,10 +43,12 @@ export interface AgentControlInit {
 export class AgentControl implements AllianceControl {
   readonly #init: AgentControlInit
   readonly #agent: AllianceAgent
+  readonly #directory: Directory
 
   constructor(init: AgentControlInit) {
     this.#init = init
     this.#agent = init.agent
+    this.#directory = new Directory(init.agent)
   }
 
   async view(): Promise<AllianceView> {
@@ -47,6 +62,7 @@ export class AgentControl implements AllianceControl {
       version: state.version,
       self: this.#init.name,
       phrase: isAsking && request !== undefined ? phraseOf(request) : undefined,
+      digits: isAsking && request !== undefined ? digitsOf(request) : undefined,
       ...listsOf(state, self, this.#init.clock.nowMs(), statuses),
     }
   }
@@ -65,6 +81,8 @@ export class AgentControl implements AllianceControl {
   async #invite(name: string, hours: number, isObserver: boolean): Promise<NewInvitation> {
     if (!isName(name)) throw new RefusedError(`"${name}" is not a name: ${NAME_RULE}`)
     const { suite, clock, random } = this.#init
+    // A new invitation replaces a lost one.
+    await this.#withdraw(name)
     const secret = newSecret(random)
     const untilMs = clock.nowMs() + hours * HOUR_MS
     const invitation = idOf(keysOfSecret({ suite, secret }).publicKey, suite)
@@ -91,8 +109,105 @@ export class AgentControl implements AllianceControl {
     return { name, text, untilMs }
   }
 
-  vote({ request, isFor }: { request: string; isFor: boolean }): Promise<void> {
-    return this.#declare({ kind: 'vote', request, isFor })
+  async withdraw({ name }: { name: string }): Promise<void> {
+    if (await this.#withdraw(name)) return
+    const { invitations, requests } = await this.view()
+    const other = invitations.find((one) => sameName(one.name, name))
+    if (other !== undefined) throw new RefusedError(`only ${other.by} can withdraw its invitation`)
+    const hasAsked = requests.some((one) => sameName(one.name, name))
+    throw new RefusedError(
+      hasAsked
+        ? `${name} has used its invitation; decline the request`
+        : `there is no open invitation for ${name}`,
+    )
+  }
+
+  /** Resolves with whether there was one. */
+  async #withdraw(name: string): Promise<boolean> {
+    const { state, self } = this.#agent
+    const own = openInvitations(state, this.#init.clock.nowMs()).filter(
+      ([, one]) => one.by === self && sameName(one.name, name),
+    )
+    for (const [invitation] of own) await this.#declare({ kind: 'withdraw', invitation })
+    return own.length > 0
+  }
+
+  /** The words prove that a request is that of the right organisation, not of a person who intercepted the invitation. */
+  async vote({ request: given, isFor, words = '' }: Vote): Promise<void> {
+    const { state } = this.#agent
+    const request = [...state.requests.values()].find(({ id }) =>
+      [id, publicIdOf(id)].includes(given),
+    )
+    if (request === undefined) throw new RefusedError('there is no such request, or it was decided')
+    const { id, candidate } = request
+    if (isFor && isUninvited(state, candidate)) {
+      throw new RefusedError(
+        `the invitation of ${candidate.name} was withdrawn; decline the request`,
+      )
+    }
+    if (isFor && !isPhraseOf(id, words)) {
+      throw new RefusedError(
+        words.trim() === ''
+          ? `an approval needs the words or digits that ${candidate.name} reads to you`
+          : `these are not the words of the request; ask ${candidate.name} again, and decline it if they still differ`,
+      )
+    }
+    await this.#declare({ kind: 'vote', request: id, isFor })
+  }
+
+  async rename(init: { displayName: string }): Promise<void> {
+    const displayName = shownText(init.displayName, 'display name')
+    const { state, self } = this.#agent
+    if (displayName === (notesOf(state).displayNames.get(self) ?? '')) return
+    await this.#declare({ kind: 'name', displayName })
+  }
+
+  /** Tells the other members once that this agent knows notes. Before that, it tries the display name. */
+  async introduce(displayName = ''): Promise<void> {
+    const { state, self, phase } = this.#agent
+    const { revisions, displayNames } = notesOf(state)
+    if (phase !== 'member' || !state.members.has(self) || (revisions.get(self) ?? 0) >= REVISION)
+      return
+    let refusal: unknown
+    if (displayName !== '' && !displayNames.has(self)) {
+      await this.rename({ displayName }).catch((error: unknown) => {
+        if (!isBcosError(error, 'ALLIANCE_REFUSED')) throw error
+        refusal = error
+      })
+    }
+    await this.#declare({ kind: 'revision', revision: REVISION })
+    if (refusal instanceof Error) throw refusal
+  }
+
+  addNode({ nodeId, host, port, proof }: NewNode): Promise<void> {
+    return this.#declare({ kind: 'addNode', nodeId, host, port, proof })
+  }
+
+  async removeNode({ node }: { node: string }): Promise<void> {
+    const { state, self } = this.#agent
+    const own = furtherNodes(state).filter(({ member }) => member === self)
+    const start = node.toLowerCase().replace(/…$/, '')
+    const [found, second] = own.filter(
+      (one) =>
+        endpointOf(one) === node || (start.length >= ID_START_MIN && one.nodeId.startsWith(start)),
+    )
+    if (found === undefined || second !== undefined) {
+      const all = own
+        .map((one) => `${one.nodeId.slice(0, ID_START_MIN)} at ${endpointOf(one)}`)
+        .join(', ')
+      throw new RefusedError(
+        `${node} does not name one further node of this organisation; it has ${all || 'none'}`,
+      )
+    }
+    await this.#declare({ kind: 'removeNode', nodeId: found.nodeId })
+  }
+
+  directory(): Promise<AllianceDirectory> {
+    return this.#directory.read()
+  }
+
+  history(): Promise<readonly HistoryEvent[]> {
+    return this.#agent.history()
   }
 
   async remove({ member }: { member: string }): Promise<void> {
@@ -155,8 +270,13 @@ export class AgentControl implements AllianceControl {
     await this.#declare({ kind: 'close', group, protection, signature })
   }
 
-  register(init: Registration): Promise<readonly AccountView[]> {
-    return register(this.#agent, init)
+  async register({ label, ...init }: Registration): Promise<readonly AccountView[]> {
+    this.#agent.assertCanSign()
+    const { state, self, host } = this.#agent
+    return register(
+      { state, self, host, declare: (content) => this.#declare(content) },
+      { ...init, ...(label !== undefined && { label: shownText(label, 'label') }) },
+    )
   }
 
   accounts(): Promise<readonly AccountView[]> {
@@ -180,4 +300,11 @@ export class AgentControl implements AllianceControl {
     const known = members.map((one) => one.name).join(', ')
     throw new RefusedError(`there is no member ${name}; the members are ${known}`)
   }
+}
+
+/** The error does not repeat the text, which may contain control characters. */
+function shownText(given: string, what: string): string {
+  const text = typedName(given)
+  if (text === '' || isDisplayName(text)) return text
+  throw new RefusedError(`this is not a ${what}: ${DISPLAY_NAME_RULE}`)
 }

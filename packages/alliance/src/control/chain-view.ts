@@ -2,8 +2,9 @@
  * What the chain of a group says, which can differ from what the log says.
  * @module
  */
-import type { AgreedGroup } from '../log/agreed-group.ts'
+import { type AgreedGroup, nodesOf } from '../log/agreed-group.ts'
 import type { Protection, Role } from '../log/content.ts'
+import { nameOf, notesOf } from '../log/notes.ts'
 import { type ActualRoles, hasQuorum, quorumOf } from '../log/plan.ts'
 import type { AllianceState } from '../log/state.ts'
 
@@ -23,8 +24,12 @@ export interface NodeView {
   /** On the chain. */
   readonly role: Role
   readonly agreedRole: Role
-  /** Whether it is connected to the node of this organisation. */
+  /** Whether it is connected to the node of this organisation, or other sealers of the group forward its votes. */
   readonly isOnline: boolean
+  /** Whether it runs, but neither this node nor another sealer of the group has a connection to it. */
+  readonly isUnreachable?: boolean
+  /** Whether it is a further node of its organisation. */
+  readonly isFurther?: boolean
 }
 
 /** A group as the chain has it, beside what the log says. */
@@ -40,29 +45,36 @@ export interface ChainView {
   readonly refusal: string | undefined
 }
 
+/** `running`: nodes without a connection that are heard in the first group. */
 export function chainView(
   state: AllianceState,
   agreed: AgreedGroup,
   status: GroupStatus,
+  running: ReadonlySet<string> = new Set(),
 ): ChainView {
   const { actual, isStalled, refusal } = status
-  const { sealers, observers, connected } = actual
-  const ids = new Set([...agreed.members.map(({ nodeId }) => nodeId), ...sealers, ...observers])
+  const { sealers, observers, forwarded = [] } = actual
+  const connected = new Set([...actual.connected, ...forwarded])
+  const ids = new Set([...nodesOf(agreed).map(({ nodeId }) => nodeId), ...sealers, ...observers])
   const nodes = Array.from(ids, (nodeId): NodeView => {
-    const goal = agreed.members.find((one) => one.nodeId === nodeId)?.role ?? 'none'
+    const goal = nodesOf(agreed).find((one) => one.nodeId === nodeId)?.role ?? 'none'
     return {
       name: nameOfNode(state, actual, nodeId),
       role: sealers.includes(nodeId) ? 'sealer' : observers.includes(nodeId) ? 'observer' : 'none',
       agreedRole: goal === 'leaving' ? 'none' : goal,
       isOnline: connected.has(nodeId),
+      ...(!connected.has(nodeId) && running.has(nodeId) && { isUnreachable: true }),
+      ...(notesOf(state).nodes.has(nodeId) && { isFurther: true }),
     }
   })
-  const stop = hasQuorum(actual) ? (isStalled ? 'stalled' : undefined) : 'quorum'
+  const stop = hasQuorum({ ...actual, connected }) ? (isStalled ? 'stalled' : undefined) : 'quorum'
   const protection = protectionOf(state, actual)
   return { nodes, protection, stop, quorum: quorumOf(sealers.length), refusal }
 }
 
 function nameOfNode(state: AllianceState, { closed }: ActualRoles, nodeId: string): string {
+  const further = notesOf(state).nodes.get(nodeId)
+  if (further !== undefined) return nameOf(state, further.member)
   const owner = closed?.members.find((one) => one.nodeId === nodeId)?.member
   const all = [...state.members.values(), ...state.former.values()]
   const known =
@@ -87,10 +99,27 @@ export function stopText({ stop, nodes, quorum }: ChainView): string | undefined
   }
   const sealers = nodes.filter(({ role }) => role === 'sealer')
   const offline = sealers.filter(({ isOnline }) => !isOnline)
-  const names = offline.map(({ name }) => name).join(', ')
-  const text = `${names} ${offline.length === 1 ? 'is' : 'are'} offline, and a block needs ${quorum} of ${sealers.length} sealers`
+  const reasons = [
+    sentence(
+      offline.filter(({ isUnreachable }) => isUnreachable !== true),
+      'offline',
+    ),
+    sentence(
+      offline.filter(({ isUnreachable }) => isUnreachable),
+      'running without a connection to this node',
+    ),
+  ].flat()
+  const advice = offline.some(({ isUnreachable }) => isUnreachable)
+    ? '. One side must open its P2P port'
+    : ''
+  const text = `${reasons.join(', ')}, and a block needs ${quorum} of ${sealers.length} sealers${advice}`
   const leaving = offline.filter(({ agreedRole }) => agreedRole !== 'sealer')
   return leaving.length === 0
     ? text
     : `${text}. Removing a sealer needs a block too, so the node of ${leaving.map(({ name }) => name).join(', ')} can connect until then`
+}
+
+function sentence(nodes: readonly NodeView[], state: string): readonly string[] {
+  const names = nodes.map(({ name }) => name).join(', ')
+  return nodes.length === 0 ? [] : [`${names} ${nodes.length === 1 ? 'is' : 'are'} ${state}`]
 }

@@ -1,5 +1,6 @@
 import type { AccountRight } from '@bcos-ts/protocol'
 import type { Protection, Role } from '../log/content.ts'
+import type { HistoryEvent } from '../log/history.ts'
 import type { AllianceView } from './view.ts'
 
 /** An invitation that was just created. */
@@ -19,6 +20,26 @@ export interface Registration {
   readonly right: AccountRight
   /** Skips the accounts of organisations, and those whose right any member has set before, also to `none`. */
   readonly isNewOnly?: boolean
+  /** Shown beside the accounts, to all members. Empty: removes the label. */
+  readonly label?: string
+}
+
+/** A decision on a request to join. */
+export interface Vote {
+  readonly request: string
+  readonly isFor: boolean
+  /** The words or digits that the candidate has read out. */
+  readonly words?: string
+}
+
+/** A further node of the organisation. */
+export interface NewNode {
+  readonly nodeId: string
+  readonly host: string
+  /** P2P port. */
+  readonly port: number
+  /** Its signature over `nodeDigest`, as hexadecimal digits. */
+  readonly proof: string
 }
 
 /** An account of the organisation, with its right in a group. */
@@ -42,6 +63,8 @@ export interface NamedOrganisation {
     readonly address: string
     readonly group?: number
     readonly label?: string
+    /** Names of members that have registered it later too. */
+    readonly sharedWith?: readonly string[]
   }[]
 }
 
@@ -63,8 +86,8 @@ export interface AllianceDirectory {
 export interface AllianceControl {
   view(): Promise<AllianceView>
   invite(init: { readonly name: string; readonly hours: number }): Promise<NewInvitation>
-  /** Approves or declines a request, by its id. Compare the phrases before. */
-  vote(init: { readonly request: string; readonly isFor: boolean }): Promise<void>
+  /** Approves or declines a request, by its id. An approval needs the `words` of {@link Vote}. */
+  vote(init: Vote): Promise<void>
   /** Votes to remove a member. */
   remove(init: { readonly member: string }): Promise<void>
   /**
@@ -96,10 +119,20 @@ export interface AllianceControl {
     readonly group: number
     readonly protection: Exclude<Protection, 'open'>
   }): Promise<void>
-  /** Sets what accounts may do for this organisation. Resolves with the rights that it has set. Open groups need none. */
+  /** Sets what accounts may do for this organisation. Resolves with the rights that it has set. Open groups need none; there it claims the accounts. */
   register?(init: Registration): Promise<readonly AccountView[]>
   /** The accounts of this organisation in closed groups. */
   accounts?(): Promise<readonly AccountView[]>
   /** The names of groups, and the owners of nodes and accounts. */
   directory?(): Promise<AllianceDirectory>
+  /** Who proposed, invited, approved, declined and left, the oldest first. */
+  history?(): Promise<readonly HistoryEvent[]>
+  /** Sets the display name of this organisation. Empty: removes it. */
+  rename?(init: { readonly displayName: string }): Promise<void>
+  /** Takes back the open invitations that this organisation has sent to another one. */
+  withdraw?(init: { readonly name: string }): Promise<void>
+  /** Announces a further node, which observes all groups of this organisation. */
+  addNode?(init: NewNode): Promise<void>
+  /** Removes a further node of this organisation, given by the start of its id or by `host:port`. */
+  removeNode?(init: { readonly node: string }): Promise<void>
 }

@@ -28,6 +28,7 @@ const TOKEN_BYTES = 32
 const BODY_BYTES_MAX = 1_000_000
 const HOURS = { min: 1, max: 8760 }
 const isText = (text: string): boolean => text.length > 0 && text.length <= 253
+const isAny = (): boolean => true
 
 /** How programs reach an agent. Save it where only its user can read it. */
 export interface ControlAddress {
@@ -45,6 +46,7 @@ const METHODS: { readonly [K in keyof AllianceControl]-?: Method } = {
     control.vote({
       request: fields.text('request', (text) => isHex(text, 32)),
       isFor: fields.boolean('isFor'),
+      ...(fields.has('words') && { words: fields.text('words', isAny) }),
     }),
   remove: (control, fields) => control.remove({ member: fields.text('member', isText) }),
   revoke: (control, fields) => control.revoke({ node: fields.text('node', isText) }),
@@ -80,8 +82,21 @@ const METHODS: { readonly [K in keyof AllianceControl]-?: Method } = {
       ...(fields.has('groups') && { groups: fields.numbers('groups') }),
       right: fields.oneOf('right', ['write', 'vote', 'none']),
       isNewOnly: fields.is('isNewOnly', true),
+      ...(fields.has('label') && { label: fields.text('label', isAny) }),
     }),
   accounts: (control) => control.accounts?.(),
+  directory: (control) => control.directory?.(),
+  history: (control) => control.history?.(),
+  rename: (control, fields) => control.rename?.({ displayName: fields.text('displayName', isAny) }),
+  withdraw: (control, fields) => control.withdraw?.({ name: fields.text('name', isText) }),
+  addNode: (control, fields) =>
+    control.addNode?.({
+      nodeId: fields.text('nodeId', isText),
+      host: fields.text('host', isText),
+      port: fields.number('port', { min: 1, max: 65_535 }),
+      proof: fields.text('proof', isAny),
+    }),
+  removeNode: (control, fields) => control.removeNode?.({ node: fields.text('node', isText) }),
 }
 
 function isMethod(name: string): name is keyof AllianceControl {

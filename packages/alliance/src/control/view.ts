@@ -5,6 +5,13 @@
 import { type AgreedGroup, agreedGroups } from '../log/agreed-group.ts'
 import type { Protection, Role } from '../log/content.ts'
 import {
+  displayNameOf,
+  furtherNodes,
+  isUninvited,
+  nameOf as nameIn,
+  openInvitations,
+} from '../log/notes.ts'
+import {
   ALLIANCE_GROUP,
   type AllianceGroup,
   type AllianceState,
@@ -15,7 +22,7 @@ import {
   votesNeeded,
 } from '../log/state.ts'
 import { endpointOf } from '../names.ts'
-import { phraseOf } from '../phrase.ts'
+import { publicIdOf } from '../phrase.ts'
 import { type ChainView, chainView, type GroupStatus } from './chain-view.ts'
 
 /** A member of the alliance. */
@@ -37,6 +44,12 @@ export interface MemberView {
   readonly isObserver?: boolean
   /** Whether its node is connected to that of this organisation; `undefined` while the own node does not answer. */
   readonly isOnline?: boolean | undefined
+  /** Whether its node runs, but is heard only through other members. Usually both are behind NAT or a firewall. */
+  readonly isIndirect?: boolean
+  /** Such as "Bank of China"; its name if it has chosen none. */
+  readonly displayName?: string
+  /** They observe its groups, and never vote. */
+  readonly furtherNodes?: readonly Pick<MemberView, 'nodeId' | 'endpoint' | 'isOnline'>[]
 }
 
 /** The request of a candidate to join, with the votes on it. */
@@ -45,7 +58,7 @@ export interface RequestView {
   readonly name: string
   readonly endpoint: string
   readonly invitedBy: string
-  /** Compare it with what the candidate sees, for example on the telephone. */
+  /** @deprecated Always empty. Pass what the candidate reads out to `vote`, which compares it. */
   readonly phrase: string
   readonly votesFor: readonly string[]
   readonly votesAgainst: readonly string[]
@@ -54,6 +67,8 @@ export interface RequestView {
   readonly isApproved: boolean
   /** Whether it would only observe the alliance. */
   readonly isObserver?: boolean
+  /** Whether its invitation had been withdrawn. It can only be declined. */
+  readonly isWithdrawn?: boolean
 }
 
 /** An open invitation: who is invited, by whom, and until when. */
@@ -119,6 +134,8 @@ export interface AllianceView {
   readonly self: string
   /** While this organisation asks: the phrase that members compare. */
   readonly phrase: string | undefined
+  /** The same as digits. */
+  readonly digits?: string | undefined
   readonly members: readonly MemberView[]
   readonly requests: readonly RequestView[]
   readonly invitations: readonly InvitationView[]
@@ -139,15 +156,14 @@ export function listsOf(
   nowMs: number,
   statuses: ReadonlyMap<number, GroupStatus> = new Map(),
 ): ListsView {
-  const nameOf = (id: string): string =>
-    (state.members.get(id) ?? state.former.get(id))?.name ?? id.slice(0, 8)
+  const nameOf = (id: string): string => nameIn(state, id)
   const namesOf = (ids: Iterable<string>): readonly string[] => Array.from(ids, nameOf)
-  const connected = statuses.get(ALLIANCE_GROUP)?.actual.connected
+  const { connected, forwarded } = statuses.get(ALLIANCE_GROUP)?.actual ?? {}
   const runningView = (agreed: AgreedGroup): RunningView => {
     const status = statuses.get(agreed.number)
     const closingVotes = namesOf(agreed.closingVotes.keys())
     return {
-      chain: status && chainView(state, agreed, status),
+      chain: status && chainView(state, agreed, status, forwarded),
       protection: agreed.protection,
       closingVotes,
     }
@@ -166,13 +182,24 @@ export function listsOf(
       isRevoked: state.revoked.has(place.nodeId),
       isObserver,
       isOnline: connected?.has(place.nodeId),
+      isIndirect: forwarded?.has(place.nodeId) ?? false,
+      displayName: displayNameOf(state, id),
+      furtherNodes: furtherNodes(state)
+        .filter(({ member }) => member === id)
+        .map((node) => ({
+          nodeId: node.nodeId,
+          endpoint: endpointOf(node),
+          isOnline: connected?.has(node.nodeId),
+        })),
     })),
     requests: [...state.requests.values()].map((request) =>
       requestView(state, request, { self, namesOf }),
     ),
-    invitations: [...state.invitations.values()]
-      .filter(({ usedBy, untilMs }) => usedBy === undefined && untilMs > nowMs)
-      .map(({ name, by, untilMs }) => ({ name, by: nameOf(by), untilMs })),
+    invitations: openInvitations(state, nowMs).map(([, { name, by, untilMs }]) => ({
+      name,
+      by: nameOf(by),
+      untilMs,
+    })),
     groups: Array.from(state.groups.values(), (group) => ({
       ...groupView(state, group, { self, nameOf }),
       ...running.get(group.number ?? 0),
@@ -192,16 +219,17 @@ function requestView(
   const { id, candidate, invitedBy, votesFor, votesAgainst } = request
   const { self, namesOf } = names
   return {
-    id,
+    id: publicIdOf(id),
     name: candidate.name,
     endpoint: endpointOf(candidate.place),
     invitedBy: namesOf([invitedBy]).join(),
-    phrase: phraseOf(id),
+    phrase: '',
     votesFor: namesOf(votesFor),
     votesAgainst: namesOf(votesAgainst),
     votesNeeded: votesNeeded(state.approvals, votersOf(state).length),
     isApproved: votesFor.has(self),
     isObserver: candidate.isObserver ?? false,
+    isWithdrawn: isUninvited(state, candidate),
   }
 }
 
@@ -231,4 +259,22 @@ function groupView(
       }
     }),
   }
+}
+
+/**
+ * The sealers of a group, also a proposed one, that run but cannot exchange votes with this organisation: it has no connection
+ * to them, nor to another sealer that could forward.
+ */
+export function unreachableIn(
+  view: AllianceView,
+  { members, waiting, status }: GroupView,
+): readonly string[] {
+  const asked = [...members, ...(status === 'proposed' ? waiting : [])]
+  if (![...members, ...waiting].some(({ name }) => name === view.self)) return []
+  const sealers = view.members.filter(
+    ({ name, isSelf }) =>
+      !isSelf && asked.some((one) => one.name === name && one.role === 'sealer'),
+  )
+  if (sealers.some(({ isOnline }) => isOnline)) return []
+  return sealers.flatMap(({ name, isIndirect }) => (isIndirect === true ? [name] : []))
 }

@@ -2,8 +2,11 @@
  * The running groups as the log describes them, the first one included.
  * @module
  */
+import { toHex, utf8 } from '@bcos-ts/common'
+import { sha256 } from '@bcos-ts/crypto'
 import { type ClosedGroup, encodeClosedGroup, type GroupMember } from '@bcos-ts/protocol'
 import type { Protection, Role } from './content.ts'
+import { furtherNodes } from './notes.ts'
 import { ALLIANCE_GROUP, type AllianceState, type ClosingVote } from './state.ts'
 
 const NO_CONTRACT = '0'.repeat(40)
@@ -14,6 +17,8 @@ export interface AgreedGroup extends ClosedGroup {
   readonly protection: Protection
   /** Votes to close it with its present members, by member. */
   readonly closingVotes: ReadonlyMap<string, ClosingVote>
+  /** The further nodes of its members. A closed group has one node for each account, so each has an account without a key. */
+  readonly further?: readonly GroupMember[]
 }
 
 /** Every member takes part in the first group. Its observers reach only the log, to answer and to announce addresses. */
@@ -34,8 +39,20 @@ export function agreedGroups(state: AllianceState): readonly AgreedGroup[] {
     const text = encodeClosedGroup(closed)
     const votes = [...(state.closings?.get(number) ?? [])]
     const closingVotes = new Map(votes.filter(([, { members }]) => members === text))
-    return Object.assign(closed, { number, name, protection, closingVotes })
+    const further = furtherNodes(state)
+      .filter(({ member }) => group.roles.has(member))
+      .map(({ nodeId }) => ({ member: accountOfNode(nodeId), role: 'observer', nodeId }) as const)
+    return Object.assign(closed, { number, name, protection, closingVotes, further })
   })
+}
+
+function accountOfNode(nodeId: string): string {
+  return toHex(sha256(utf8(`further node ${nodeId}`))).slice(0, NO_CONTRACT.length)
+}
+
+/** All nodes that a group should have. */
+export function nodesOf({ members, further = [] }: AgreedGroup): readonly GroupMember[] {
+  return [...members, ...further]
 }
 
 function membersOf(

@@ -13,16 +13,19 @@ import {
   type Change,
   type Stated,
 } from './apply-members.ts'
+import { applyNote, isNote } from './apply-notes.ts'
 import { applyRevocation } from './apply-revocation.ts'
-import type { Content } from './content.ts'
+import type { Content, Note } from './content.ts'
 import { type AllianceState, type Member, NO_ALLIANCE, withEntry } from './state.ts'
-import { type LogEntry, readStatement } from './statement.ts'
+import { type LogEntry, readStatement, type Statement } from './statement.ts'
 
 /** The result of applying one entry of the log. */
 export interface Outcome {
   readonly state: AllianceState
   /** Why the entry changed nothing. */
   readonly refusal?: string
+  /** The statement, if it was accepted. */
+  readonly statement?: Statement
 }
 
 /**
@@ -37,10 +40,14 @@ export function applyEntry(state: AllianceState, entry: LogEntry, suite: CryptoS
     if (!isBcosError(error)) throw error
     return { state, refusal: error.message }
   }
-  const next = refusalOf(state, stated) ?? change(state, stated, suite)
+  const { content } = stated
+  const next = isNote(content)
+    ? applyNote(state, content, stated, suite)
+    : (refusalOf(state, stated) ?? change(state, content, stated, suite))
   if (typeof next === 'string') return { state, refusal: next }
+  if (isNote(content)) return { state: next, statement: stated }
   const lastAt = withEntry(next.lastAt, stated.by, stated.at)
-  return { state: { ...next, lastAt, version: state.version + 1 } }
+  return { state: { ...next, lastAt, version: state.version + 1 }, statement: stated }
 }
 
 /** The state after these entries. Refused ones change nothing. */
@@ -52,7 +59,7 @@ export function applyAll(
   return entries.reduce((state, entry) => applyEntry(state, entry, suite).state, start)
 }
 
-/** Rules for all kinds of statements. */
+/** Rules for all statements except notes. */
 function refusalOf(
   state: AllianceState,
   { alliance, at, by, content }: Stated,
@@ -74,8 +81,12 @@ function concernsOnlySelf({ id, place }: Member, content: Content): boolean {
   return content.kind === 'move' || content.kind === 'leave' || content.kind === 'answer'
 }
 
-function change(state: AllianceState, stated: Stated, suite: CryptoSuite): Change {
-  const { content } = stated
+function change(
+  state: AllianceState,
+  content: Exclude<Content, Note>,
+  stated: Stated,
+  suite: CryptoSuite,
+): Change {
   switch (content.kind) {
     case 'found':
       return applyFounded(state, content, stated)

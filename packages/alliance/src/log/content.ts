@@ -133,8 +133,52 @@ export interface ClosingVoted {
   readonly signature: string
 }
 
+/** The organisation knows the notes up to this revision. Its agent says so once. */
+export interface Upgraded {
+  readonly kind: 'revision'
+  readonly revision: number
+}
+
+/** The display name of the organisation. Empty: it has none. */
+export interface Renamed {
+  readonly kind: 'name'
+  readonly displayName: string
+}
+
+/** Takes back an own invitation. */
+export interface Withdrawn {
+  readonly kind: 'withdraw'
+  readonly invitation: string
+}
+
+/** Claims accounts in groups that are not closed, or gives them a label. */
+export interface AccountsNoted {
+  readonly kind: 'accounts'
+  readonly accounts: readonly string[]
+  /** Numbers. */
+  readonly groups: readonly number[]
+  /** Empty: removes the label. */
+  readonly label?: string
+}
+
+/** A further node of the organisation. */
+export interface NodeAdded extends Omit<Place, 'reception'> {
+  readonly kind: 'addNode'
+  /** Signature of the node over `nodeDigest`. */
+  readonly proof: string
+}
+
+export interface NodeRemoved {
+  readonly kind: 'removeNode'
+  readonly nodeId: string
+}
+
+/** Statements that earlier releases ignore. They never change members, requests, votes or groups. */
+export type Note = Upgraded | Renamed | Withdrawn | AccountsNoted | NodeAdded | NodeRemoved
+
 /** What a statement says. */
 export type Content =
+  | Note
   | Founded
   | Invited
   | Asked

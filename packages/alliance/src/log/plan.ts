@@ -4,6 +4,7 @@
  */
 import type { ClosedGroup } from '@bcos-ts/protocol'
 import type { Place, Role } from './content.ts'
+import { furtherNodes } from './notes.ts'
 import type { AllianceGroup, AllianceState, GroupGenesis, Member } from './state.ts'
 
 /** Whom the node must trust, admit and connect to. */
@@ -27,13 +28,14 @@ export function networkPlan(state: AllianceState, leaving: ReadonlySet<string>):
   const revokedIds = revoked.filter((nodeId) => !leaving.has(nodeId))
   const stay = [...state.former.values()].filter(({ place }) => leaving.has(place.nodeId))
   const all: readonly Member[] = [...state.members.values(), ...stay]
+  const places = [...all.map(({ place }) => place), ...furtherNodes(state)]
   return {
     authorities: [...new Set(all.map(({ authority }) => authority))],
-    nodeIds: [...new Set([...all.map(({ place }) => place.nodeId), ...leaving])].filter(
+    nodeIds: [...new Set([...places.map(({ nodeId }) => nodeId), ...leaving])].filter(
       (nodeId) => !revokedIds.includes(nodeId),
     ),
     revokedIds,
-    peers: all.map(({ place: { host, port } }) => ({ host, port })),
+    peers: places.map(({ host, port }) => ({ host, port })),
   }
 }
 
@@ -75,6 +77,8 @@ export interface ActualRoles {
   readonly current: ReadonlySet<string>
   /** Connected nodes, and the own one. */
   readonly connected: ReadonlySet<string>
+  /** Sealers without a connection, whose votes other sealers forward. */
+  readonly forwarded?: ReadonlySet<string>
   /** The members, if the group is closed. */
   readonly closed?: ClosedGroup
   /** Of a group that is not closed: the accounts of its committee, and whether it has operators. */

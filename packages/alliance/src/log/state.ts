@@ -2,7 +2,7 @@
  * What the log of an alliance means: members, invitations, requests and groups. All members compute the same state.
  * @module
  */
-import type { Approvals, Organisation, Protection, Role } from './content.ts'
+import type { Approvals, Organisation, Place, Protection, Role } from './content.ts'
 
 /** The ledger with the log of the alliance. */
 export const ALLIANCE_GROUP = 1
@@ -94,6 +94,32 @@ export interface AllianceState {
   readonly protection?: Protection
   /** Votes to protect a running group, by its number and the member. */
   readonly closings?: ReadonlyMap<number, ReadonlyMap<string, ClosingVote>>
+  readonly notes?: Notes
+}
+
+/** A node beside the first one of a member. It observes the groups of that member. */
+export interface FurtherNode extends Omit<Place, 'reception'> {
+  readonly member: string
+  readonly isRemoved: boolean
+}
+
+/** What the notes in the log say. Nothing else in the state depends on it, so earlier releases compute the rest alike. */
+export interface Notes {
+  /** The last `at` of a note, by member. */
+  readonly lastAt: ReadonlyMap<string, number>
+  readonly revisions: ReadonlyMap<string, number>
+  readonly displayNames: ReadonlyMap<string, string>
+  /** Invitations. */
+  readonly withdrawn: ReadonlySet<string>
+  /** By account: the member that claimed it first, and in which groups. */
+  readonly claims: ReadonlyMap<
+    string,
+    { readonly member: string; readonly groups: readonly number[] }
+  >
+  /** By `member account`. */
+  readonly labels: ReadonlyMap<string, string>
+  /** By node id. */
+  readonly nodes: ReadonlyMap<string, FurtherNode>
 }
 
 /** The state before the first statement. */

@@ -5,6 +5,7 @@
 import { concatBytes, fromUtf8, isBcosError, parseJsonText, toHex, utf8 } from '@bcos-ts/common'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
 import { GROUP_ID_MAX } from '@bcos-ts/protocol'
+import { isDisplayName } from '../display-names.ts'
 import { InvalidStatementError } from '../errors.ts'
 import { isHost, isName, isTitle } from '../names.ts'
 import type { Approvals, Content, Organisation, Place } from './content.ts'
@@ -41,6 +42,7 @@ const PORT = { min: 1, max: 65_535 }
 const MEMBERS = { min: 1, max: 1000 }
 
 const isId = (text: string): boolean => ID.test(text)
+const isShown = (text: string): boolean => text === '' || isDisplayName(text)
 
 /** The id of an organisation: the address of its key. */
 export function idOf(publicKey: Uint8Array, suite: CryptoSuite): string {
@@ -65,6 +67,11 @@ export function statementId(bytes: Uint8Array, suite: CryptoSuite): string {
 /** What the key of an invitation signs for a candidate. */
 export function proofDigest(alliance: string, candidate: string, suite: CryptoSuite): Uint8Array {
   return suite.hash(utf8(`candidate ${candidate} of alliance ${alliance}`))
+}
+
+/** What a further node signs for its organisation, given by its id. */
+export function nodeDigest(member: string, suite: CryptoSuite): Uint8Array {
+  return suite.hash(utf8(`further node of the organisation ${member}`))
 }
 
 /** Throws `ALLIANCE_STATEMENT`. */
@@ -155,6 +162,23 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
     protection: fields.oneOf('protection', ['closed', 'committee']),
     signature: fields.text('signature', /^(?:[0-9a-f]{2}){0,256}$/),
   }),
+  revision: (fields) => ({ kind: 'revision', revision: fields.number('revision', TIME) }),
+  name: (fields) => ({ kind: 'name', displayName: fields.text('displayName', isShown) }),
+  withdraw: (fields) => ({ kind: 'withdraw', invitation: fields.text('invitation', ID) }),
+  accounts: (fields) => ({
+    kind: 'accounts',
+    accounts: fields.texts('accounts', isId),
+    groups: fields.numbers('groups'),
+    ...(fields.has('label') && { label: fields.text('label', isShown) }),
+  }),
+  addNode: (fields) => ({
+    kind: 'addNode',
+    nodeId: fields.text('nodeId', NODE_ID),
+    host: fields.text('host', isHost),
+    port: fields.number('port', PORT),
+    proof: fields.text('proof', /^(?:[0-9a-f]{2}){1,256}$/),
+  }),
+  removeNode: (fields) => ({ kind: 'removeNode', nodeId: fields.text('nodeId', NODE_ID) }),
 }
 
 function isKind(text: string): text is Content['kind'] {

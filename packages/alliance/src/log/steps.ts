@@ -3,7 +3,7 @@
  * @module
  */
 import type { ClosedGroup, GroupMember, GroupRole } from '@bcos-ts/protocol'
-import type { AgreedGroup } from './agreed-group.ts'
+import { type AgreedGroup, nodesOf } from './agreed-group.ts'
 import type { Role } from './content.ts'
 import { type ActualRoles, nextToRemove, roleSteps } from './plan.ts'
 
@@ -34,7 +34,7 @@ export function stepsOf(agreed: AgreedGroup, actual: ActualRoles, self: string):
   const { closed } = actual
   if (closed === undefined) {
     const wanted = new Map(
-      agreed.members.map(
+      nodesOf(agreed).map(
         ({ nodeId, role }) => [nodeId, role === 'observer' ? role : 'sealer'] as const,
       ),
     )
@@ -54,7 +54,7 @@ export function stepsOf(agreed: AgreedGroup, actual: ActualRoles, self: string):
     ...(closed.observerContract === address
       ? []
       : [{ kind: 'observerContract', address } as const]),
-    ...memberSteps(agreed.members, closed.members, actual),
+    ...memberSteps(nodesOf(agreed), closed.members, actual),
   ]
 }
 

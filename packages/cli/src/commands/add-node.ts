@@ -1,6 +1,16 @@
 import { join } from 'node:path'
-import { joinGroups, planNode, startScript, suiteOfNode, writeNode } from '@bcos-ts/provision'
+import {
+  addFurtherNode,
+  type FurtherNodeRequest,
+  joinGroups,
+  planNode,
+  startScript,
+  suiteOfNode,
+  writeNode,
+} from '@bcos-ts/provision'
+import { filesOf, isOrganisation } from '@bcos-ts/provision/organisation'
 import { UsageError } from '@bcos-ts/shell'
+import type { Command } from 'commander'
 import { MAIN_FILE } from '../main-file.ts'
 import type { CommandContext } from './context.ts'
 import { daysOf } from './options.ts'
@@ -9,21 +19,30 @@ interface AddNodeFlags {
   readonly host: string
   readonly agency?: string
   readonly role: string
+  readonly output?: string
+  readonly ports?: string
   readonly start: boolean
   readonly days: string
 }
 
-export function addAddNode({ program, terminal }: CommandContext): void {
+export function addAddNode({ program, terminal, clock }: CommandContext): void {
   program
     .command('add-node')
     .description('create a node for a chain, start it and add it to the groups')
-    .argument('<folder>', 'folder of the chain, created by build-chain')
+    .argument(
+      '<folder>',
+      'folder of the chain, created by build-chain, or of an organisation in an alliance',
+    )
     .option('--host <address>', 'host of the new node', '127.0.0.1')
     .option('-a, --agency <name>', 'agency that signs, if the chain has several')
     .option('-r, --role <sealer|observer>', 'role in the groups of the existing node', 'sealer')
+    .option('-o, --output <folder>', 'in an alliance: folder to create (default: FOLDER-2)')
+    .option('-p, --ports <p2p,channel,rpc,reception>', 'in an alliance: its ports')
     .option('--no-start', 'only create the files')
     .option('-X, --days <number>', 'validity of its certificates in days', '36500')
-    .action(async (chain: string, flags: AddNodeFlags) => {
+    .action(async (chain: string, flags: AddNodeFlags, self: Command) => {
+      const request = memberRequest(chain, flags, self)
+      if (request !== undefined) return addToMember(request, { terminal, clock })
       const { host, agency, role } = flags
       if (role !== 'sealer' && role !== 'observer') {
         throw new UsageError('--role', `"${role}" is neither sealer nor observer`)
@@ -56,4 +75,51 @@ export function addAddNode({ program, terminal }: CommandContext): void {
       const groups = `${node.groups.length === 1 ? 'group' : 'groups'} ${node.groups.join(', ')}`
       terminal.print(`It runs, and is ${role} of ${groups}.`)
     })
+}
+
+/** `undefined` for the folder of a chain. Throws for an option that does not fit the folder. */
+function memberRequest(
+  folder: string,
+  flags: AddNodeFlags,
+  command: Command,
+): FurtherNodeRequest | undefined {
+  const isGiven = (name: string): boolean => command.getOptionValueSource(name) === 'cli'
+  const isMember = isOrganisation(folder)
+  const foreign = (isMember ? ['agency', 'days'] : ['output', 'ports']).find(isGiven)
+  if (foreign !== undefined)
+    throw new UsageError(
+      `--${foreign}`,
+      `it is ${isMember ? 'not' : 'only'} for a member of an alliance`,
+    )
+  if (!isMember) return undefined
+  if (isGiven('role') && flags.role !== 'observer') {
+    throw new UsageError('--role', 'a member has one vote, so its further nodes are observers')
+  }
+  return { ...flags, folder, host: isGiven('host') ? flags.host : undefined }
+}
+
+async function addToMember(
+  request: FurtherNodeRequest,
+  { terminal, clock }: Pick<CommandContext, 'terminal' | 'clock'>,
+): Promise<void> {
+  const command = [process.execPath, MAIN_FILE]
+  const onProgress = (text: string): void => terminal.status(text)
+  const { folder, nodeId, settings, isStarted } = await addFurtherNode(request, {
+    command,
+    clock,
+    onProgress,
+  })
+  const { host, ports } = settings
+  terminal.clearStatus()
+  terminal.print(`Made ${folder}, node id ${nodeId}`)
+  if (!isStarted)
+    terminal.print(
+      `On ${host}, with a copy of that folder, start it with: sh ${filesOf(folder).startAll}`,
+    )
+  terminal.print(
+    `It observes all groups of ${settings.name}. Other members reach it on the port ${ports.p2p}. JSON-RPC: http://127.0.0.1:${ports.rpc}`,
+  )
+  terminal.print(
+    'It does not vote: when the first node fails, the groups lose that sealer as before.',
+  )
 }

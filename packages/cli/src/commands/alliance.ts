@@ -4,12 +4,10 @@ import {
   decodeInvitation,
   InvitationError,
   isName,
-  isSamePhrase,
   NAME_RULE,
   qrCodeOf,
-  RefusedError,
-  type RequestView,
 } from '@bcos-ts/alliance'
+import { isBcosError } from '@bcos-ts/common'
 import type { OrganisationRequest } from '@bcos-ts/provision'
 import {
   type AllianceSettings,
@@ -19,24 +17,31 @@ import {
   followAgent,
   readSettings,
 } from '@bcos-ts/provision/organisation'
-import { askYesNo, isTty, parseCount, type Terminal, UsageError } from '@bcos-ts/shell'
+import { isTty, parseCount, type Terminal, UsageError } from '@bcos-ts/shell'
 import { MAIN_FILE } from '../main-file.ts'
 import { stopSignal } from '../stop-signal.ts'
+import { addDecisions } from './alliance/decisions.ts'
+import { addHistory } from './alliance/history.ts'
 import {
   addMemberCommands,
   type AllianceParts as Parts,
   FOLDER_OPTION,
   type FolderFlag,
 } from './alliance/member-commands.ts'
-import { printRequests, requestReporter, requestText } from './alliance/print-view.ts'
+import { requestReporter } from './alliance/print-view.ts'
 import type { CommandContext } from './context.ts'
 import { printLogger } from './print-logger.ts'
 
 interface NetworkFlags extends FolderFlag {
+  readonly displayName?: string
   readonly host?: string
   readonly ports?: string
 }
 
+const DISPLAY_OPTION = [
+  '--display-name <text>',
+  'name that people see, such as "Bank of China"',
+] as const
 const HOST_OPTION = [
   '--host <address>',
   'address at which other members reach this machine (default: found automatically)',
@@ -55,8 +60,10 @@ export function addAlliance({ program, ...context }: CommandContext): void {
   const parts: Parts = { ...context, alliance }
   addCreate(parts)
   addInvite(parts)
+  addWithdraw(parts)
   addJoin(parts)
   addDecisions(parts)
+  addHistory(parts)
   addMemberCommands(parts)
   addAgent(parts)
 }
@@ -88,6 +95,7 @@ function addCreate({ alliance, terminal, clock }: Parts): void {
       '--cpp-nodes',
       'protect groups only with the committee of 2.x, so that C++ nodes can take part',
     )
+    .option(...DISPLAY_OPTION)
     .option(...HOST_OPTION)
     .option(...PORTS_OPTION)
     .option(...FOLDER_OPTION)
@@ -101,23 +109,48 @@ function addCreate({ alliance, terminal, clock }: Parts): void {
           readonly cppNodes?: boolean
         },
       ) => {
-        const { folder, host, ports, title, guomi = false } = flags
+        const { folder, displayName, host, ports, title, guomi = false } = flags
         const origin = {
           kind: 'founder',
           title,
           approvals: approvalsOf(flags.approvals),
         } as const
         const protection = flags.cppNodes === true ? 'committee' : 'closed'
-        const request = { folder, name, host, ports, isGuomi: guomi, origin, protection } as const
+        const request = {
+          folder,
+          name,
+          displayName,
+          host,
+          ports,
+          isGuomi: guomi,
+          origin,
+          protection,
+        } as const
         const settings = await create(request, { terminal, clock })
         terminal.status('creating the alliance')
         await followAgent(folder, ({ phase }) => phase === 'member')
-        terminal.clearStatus()
-        terminal.print(`${name} has created the alliance "${title}".`)
+        await showName(terminal, flags)
+        terminal.print(
+          `${name} has created the alliance${title === 'alliance' ? '' : ` "${title}"`}.`,
+        )
         printPlaces(terminal, folder, settings)
         terminal.print(`Invite others with: bcos-ts alliance invite NAME${folderHint(folder)}`)
       },
     )
+}
+
+/** The agent sets it too, but cannot tell anybody when it is refused. */
+async function showName(terminal: Terminal, { folder, displayName }: NetworkFlags): Promise<void> {
+  try {
+    if (displayName !== undefined) await connectAgent(folder).rename({ displayName })
+    terminal.clearStatus()
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    terminal.clearStatus()
+    terminal.say(
+      `The display name is not set: ${error.message}. Set one with: bcos-ts alliance rename`,
+    )
+  }
 }
 
 function addInvite({ alliance, terminal }: Parts): void {
@@ -140,8 +173,18 @@ function addInvite({ alliance, terminal }: Parts): void {
       ) => {
         const hours = parseCount(flags.hours, '--hours', { min: 1, max: HOURS_MAX })
         for (const name of names) if (!isName(name)) throw new UsageError(name, NAME_RULE)
-        const { invite, inviteObserver } = connectAgent(flags.folder)
+        const { invite, inviteObserver, view } = connectAgent(flags.folder)
+        const { invitations, self } = await view()
         for (const name of names) {
+          for (const { by } of invitations.filter(
+            (one) => one.name.toLowerCase() === name.toLowerCase(),
+          )) {
+            terminal.say(
+              by === self
+                ? `This replaces your earlier invitation of ${name}.`
+                : `${by} has invited ${name} too.`,
+            )
+          }
           const { text } = await (flags.observer === true ? inviteObserver : invite)({
             name,
             hours,
@@ -154,18 +197,31 @@ function addInvite({ alliance, terminal }: Parts): void {
     )
 }
 
+function addWithdraw({ alliance, terminal }: Parts): void {
+  alliance
+    .command('withdraw')
+    .description('take back an invitation that this organisation has sent')
+    .argument('<organisation>', 'its name')
+    .option(...FOLDER_OPTION)
+    .action(async (name: string, { folder }: FolderFlag) => {
+      await connectAgent(folder).withdraw({ name })
+      terminal.print(`Your invitation of ${name} is withdrawn.`)
+    })
+}
+
 function addJoin({ alliance, terminal, clock }: Parts): void {
   alliance
     .command('join')
     .description('join an alliance with an invitation')
     .argument('<invitation>', 'the text from a member')
     .argument('[rest...]', 'its other parts, if an e-mail has wrapped it')
+    .option(...DISPLAY_OPTION)
     .option(...HOST_OPTION)
     .option(...PORTS_OPTION)
     .option(...FOLDER_OPTION)
     .action(async (first: string, rest: readonly string[], flags: NetworkFlags) => {
       const text = [first, ...rest].join('')
-      const { folder, host, ports } = flags
+      const { folder, displayName, host, ports } = flags
       const invitation = decodeInvitation(text)
       const origin = { kind: 'candidate', invitation: text } as const
       const { followRequest, hasAskedWith } = await import('@bcos-ts/provision')
@@ -173,81 +229,16 @@ function addJoin({ alliance, terminal, clock }: Parts): void {
         if (invitation.untilMs < clock.nowMs()) throw new InvitationError('it has expired')
         const { name, suite } = invitation
         const isGuomi = suite.name === 'guomi'
-        const request = { folder, name, host, ports, isGuomi, origin }
+        const request = { folder, name, displayName, host, ports, isGuomi, origin }
         await create(request, { terminal, clock })
       }
       const { self, title, members } = await followRequest(folder, requestReporter(terminal))
-      terminal.clearStatus()
+      await showName(terminal, flags)
       terminal.print(
         `${self} is a member of ${title}, with ${counted(members.length - 1, 'other')}.`,
       )
       printPlaces(terminal, folder, readSettings(folder))
     })
-}
-
-function addDecisions({ alliance, terminal }: Parts): void {
-  alliance
-    .command('approve')
-    .description('approve the request of an organisation, or show all requests')
-    .argument('[organisation]', 'its name')
-    .argument('[words...]', 'the words that the organisation has read to you')
-    .option(...FOLDER_OPTION)
-    .action(async (name: string | undefined, words: readonly string[], { folder }: FolderFlag) => {
-      const control = connectAgent(folder)
-      const view = await control.view()
-      if (name === undefined) {
-        if (view.requests.length === 0) terminal.print('There are no requests.')
-        printRequests(terminal, view)
-        return
-      }
-      const request = await compared(terminal, requestOf(view.requests, name), words.join(' '))
-      await control.vote({ request: request.id, isFor: true })
-      const { requests } = await control.view()
-      const open = requests.find(({ id }) => id === request.id)
-      terminal.print(
-        open === undefined
-          ? `${request.name} is a member.`
-          : `${open.votesFor.length} of ${open.votesNeeded} members have approved ${open.name}.`,
-      )
-    })
-  alliance
-    .command('decline')
-    .description('decline the request of an organisation')
-    .argument('<organisation>', 'its name')
-    .option(...FOLDER_OPTION)
-    .action(async (name: string, { folder }: FolderFlag) => {
-      const control = connectAgent(folder)
-      const request = requestOf((await control.view()).requests, name)
-      await control.vote({ request: request.id, isFor: false })
-      terminal.print(`You have declined ${request.name}.`)
-    })
-}
-
-function requestOf(requests: readonly RequestView[], name: string): RequestView {
-  const request = requests.find((one) => one.name === name || one.id === name)
-  if (request !== undefined) return request
-  const all = requests.map((one) => one.name).join(', ')
-  throw new RefusedError(`${name} has not asked to join; open requests: ${all || 'none'}`)
-}
-
-/** The words prove that the request is that of the right organisation, not of a person who intercepted the invitation. */
-async function compared(
-  terminal: Terminal,
-  request: RequestView,
-  words: string,
-): Promise<RequestView> {
-  if (words !== '') {
-    if (isSamePhrase(words, request.phrase)) return request
-    throw new RefusedError(
-      `these are not the words of the request; ask ${request.name} again, and decline it if they still differ`,
-    )
-  }
-  if (!isTty(terminal.input)) {
-    throw new UsageError('words', `add the words that ${request.name} has read to you`)
-  }
-  terminal.print(requestText(request))
-  if (await askYesNo(terminal, `Does ${request.name} see the same words?`)) return request
-  throw new RefusedError('you have not confirmed the words')
 }
 
 /** Called by `agent/start.sh`. */

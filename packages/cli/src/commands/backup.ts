@@ -12,6 +12,7 @@ import {
   seriesOf,
 } from '@bcos-ts/chain-data'
 import type { NodeFolder } from '@bcos-ts/node'
+import { isOrganisation } from '@bcos-ts/provision/organisation'
 import { type Terminal } from '@bcos-ts/shell'
 import { groupsFor, openNode } from '../node-data/node-folder.ts'
 import { blockHashes, openBackup } from '../node-data/open-backup.ts'
@@ -36,6 +37,10 @@ export function addBackup({ program, terminal }: CommandContext): void {
     .option('--full', 'everything again, not only the changes')
     .action(async (folder: string, { to, group, full = false }: BackupOptions) => {
       const node = await openNode(folder)
+      if (isOrganisation(folder))
+        terminal.say(
+          `Backups contain no keys. Also keep a secret copy of ${folder} without node0/data.`,
+        )
       const groups = groupsFor('backup', node, group)
       prepareTarget(to)
       for (const { genesis } of groups) {

@@ -6,6 +6,7 @@ import {
   renewCertificates,
   writeChain,
 } from '@bcos-ts/provision'
+import { certificateFileOf, isOrganisation, nodeFolderOf } from '@bcos-ts/provision/organisation'
 import {
   existingPassword,
   fieldsOf,
@@ -29,7 +30,7 @@ export function addCert({ program, terminal, clock }: CommandContext): void {
     )
     .argument('<file>', 'ca.crt, node.crt, …')
     .action(async (file: string) => {
-      const certificates = certificatesOfFile(await readBytes(file))
+      const certificates = certificatesOfFile(await readBytes(certificateFileOf(file)))
       for (const [index, one] of certificates.entries()) {
         const position = ['certificate', String(index + 1)] as const
         terminal.print(fieldsOf(terminal, [position, ...describeCertificate(one)]))
@@ -77,13 +78,19 @@ function addRenew(cert: Command, terminal: Terminal): void {
   cert
     .command('renew')
     .description('renew the certificates of a node, an SDK or an agency, and keep the keys')
-    .argument('<folder>', 'folder of a node, an SDK or an agency')
-    .requiredOption('--from <folder>', 'folder of the chain, or of the signing agency')
+    .argument('<folder>', 'folder of a node, an SDK, an agency or an organisation')
+    .option(
+      '--from <folder>',
+      'folder of the chain, or of the signing agency; an organisation signs itself',
+    )
     .option('-a, --agency <name>', 'agency that signs (default: the same as before)')
     .option('--password-file <file>', 'password of an encrypted ca.key or gmca.key')
     .option('-X, --days <number>', 'validity in days', DAYS_DEFAULT)
-    .action(async (folder: string, flags: IssueFlags) => {
-      const { from, agency } = flags
+    .action(async (given: string, flags: Omit<IssueFlags, 'from'> & { readonly from?: string }) => {
+      const { from = isOrganisation(given) ? given : undefined, agency } = flags
+      if (from === undefined)
+        throw new UsageError('--from', 'name the folder of the chain, or of the signing agency')
+      const folder = nodeFolderOf(given)
       const days = daysOf('--days', flags.days)
       const askPassword = (file: string) => existingPassword(terminal, file, flags.passwordFile)
       const renewed = await renewCertificates({ folder, from, agency, days, askPassword })

@@ -1,7 +1,9 @@
+import { join } from 'node:path'
 import { type ConsoleOptions, runConsole } from '@bcos-ts/console'
-import { registerOwnAccount } from '@bcos-ts/provision/organisation'
+import { readNodeFiles } from '@bcos-ts/node'
+import { nodeFolderOf, registerOwnAccount, urlOfNode } from '@bcos-ts/provision/organisation'
 import { CONTRACT_FOLDER } from '@bcos-ts/relay'
-import { ACCOUNT_FOLDER_DEFAULT } from '@bcos-ts/shell'
+import { ACCOUNT_FOLDER_DEFAULT, UsageError } from '@bcos-ts/shell'
 import { InvalidArgumentError } from 'commander'
 import type { CommandContext } from './context.ts'
 import { append } from './options.ts'
@@ -11,6 +13,7 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
   program
     .command('console')
     .description('query a chain, deploy and call contracts, manage nodes and groups')
+    .argument('[folder]', 'folder of a node or of an organisation, instead of its address')
     .option('--url <url>', 'JSON-RPC address of a node (default: "http://127.0.0.1:8545")')
     .option('--channel <host:port>', 'connect with the Channel protocol instead')
     .option(
@@ -40,13 +43,23 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
     .option('-y, --yes', 'do not ask for confirmation')
     .option('--json', 'print one line of JSON per command')
     .action(
-      action((options: ConsoleOptions) => {
+      action((folder: string | undefined, options: ConsoleOptions) => {
+        if (
+          folder !== undefined &&
+          (options.url ?? options.channel ?? options.websocket) !== undefined
+        ) {
+          throw new UsageError(folder, 'name a folder or an address')
+        }
         const pin = tokenPin()
         return runConsole(terminal, clock, {
           ...options,
+          ...(folder !== undefined && {
+            url: urlOfNode(readNodeFiles(join(nodeFolderOf(folder), 'config.ini'))),
+          }),
           includedContracts: [CONTRACT_FOLDER],
           ...(pin !== undefined && { pin }),
-          beforeFirstWrite: (signer) => registerOwnAccount(signer, (line) => terminal.say(line)),
+          beforeFirstWrite: (signer) =>
+            registerOwnAccount(signer, (line) => terminal.say(line), folder),
         })
       }),
     )

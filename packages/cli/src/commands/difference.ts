@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { compareGroups, type GroupData, hasDatabase, readDifference } from '@bcos-ts/chain-data'
+import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import { EXIT_FAILURE, EXIT_OK, ProbeFailedError, wholeNumber } from '@bcos-ts/shell'
 import { comparisonText, differenceText } from '../difference.ts'
 import { openNode } from '../node-data/node-folder.ts'
@@ -48,7 +49,7 @@ export function addDifference({ program, terminal, action }: CommandContext): vo
 
 /** The folder of a node, or the data folder of its group. */
 async function otherDataOf(folder: string, groupId: number): Promise<GroupData> {
-  const isNode = existsSync(join(folder, 'config.ini'))
+  const isNode = existsSync(join(nodeFolderOf(folder), 'config.ini'))
   const data = isNode
     ? (await openNode(folder)).group(groupId, 'comparing data')
     : { dataFolder: folder }

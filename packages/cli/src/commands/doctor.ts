@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Clock } from '@bcos-ts/common'
 import { checkRelayContracts, examineNode, examineSdk, type Finding } from '@bcos-ts/doctor'
+import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import {
   EXIT_FAILURE,
   EXIT_OK,
@@ -22,7 +23,7 @@ export function addDoctor({ program, terminal, clock, action }: CommandContext):
   program
     .command('doctor')
     .description('check files, process, peers and groups of a node, or the connection of an SDK')
-    .argument('[folder]', 'folder with config.ini, or with relay.json', '.')
+    .argument('[folder]', 'folder of a node, of an organisation, or with relay.json', '.')
     .option('--sdk <folder>', 'folder with ca.crt, sdk.crt and sdk.key: connect as an SDK')
     .option('--connect <host:port>', 'with --sdk: Channel port of a node')
     .option('--relay <file>', 'settings of a relay (default: relay.json in the folder, or here)')
@@ -49,9 +50,9 @@ async function examineFolder(
   const own = join(folder, 'relay.json')
   const file = relay ?? [own, 'relay.json'].find((one) => existsSync(one))
   const isOnlyRelay =
-    (relay !== undefined || file === own) && !existsSync(join(folder, 'config.ini'))
+    (relay !== undefined || file === own) && !existsSync(join(nodeFolderOf(folder), 'config.ini'))
   return [
-    ...(isOnlyRelay ? [] : await examineNode(folder, clock)),
+    ...(isOnlyRelay ? [] : await examineNode(nodeFolderOf(folder), clock)),
     ...(file === undefined ? [] : await checkRelayContracts(file)),
   ]
 }

@@ -8,6 +8,7 @@ import {
   readNodeFiles,
   renewCipher,
 } from '@bcos-ts/node'
+import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import type { CommandContext } from './context.ts'
 
 interface EncryptOptions {
@@ -26,7 +27,7 @@ export function addEncrypt({ program, terminal }: CommandContext): void {
       'only encrypt the data key again, with the present super key; the node can run',
     )
     .action(async (folder: string, { keyManager, renew = false }: EncryptOptions) => {
-      const configFile = join(folder, 'config.ini')
+      const configFile = join(nodeFolderOf(folder), 'config.ini')
       if (renew) {
         await renewCipher(configFile)
         terminal.print(`${configFile} has a new cipher_data_key. The data key is the same.`)

@@ -8,6 +8,7 @@ import {
   signProposal,
   type VoteOptions,
 } from '@bcos-ts/provision/extension'
+import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import { EXIT_FAILURE, EXIT_OK, wholeNumber } from '@bcos-ts/shell'
 import { openRows } from '../node-data/open-rows.ts'
 import type { CommandContext } from './context.ts'
@@ -41,7 +42,13 @@ export function addExtension(context: CommandContext): void {
     .option('--account <file>', 'key of the member')
     .option(...PASSWORD)
     .option(...RPC)
-    .action((file: string, options: VoteOptions) => signProposal(file, options, terminal))
+    .action((file: string, options: VoteOptions) =>
+      signProposal(
+        file,
+        { ...options, ...(options.node !== undefined && { node: nodeFolderOf(options.node) }) },
+        terminal,
+      ),
+    )
   addPreview({ ...context, program: extension })
   for (const isSent of [false, true]) {
     const command = extension.command(`${isSent ? 'apply' : 'status'} <files...>`).option(...RPC)

@@ -1,4 +1,4 @@
-import { type AllianceControl, type Role, stopText } from '@bcos-ts/alliance'
+import { type AllianceControl, type Role, stopText, unreachableIn } from '@bcos-ts/alliance'
 import { connectAgent, groupNumber, namesIn } from '@bcos-ts/provision/organisation'
 import type { Terminal } from '@bcos-ts/shell'
 import { FOLDER_OPTION, type FolderFlag } from './alliance/member-commands.ts'
@@ -156,8 +156,8 @@ async function printGroup(
   control: AllianceControl,
   name: string,
 ): Promise<void> {
-  const { groups } = await control.view()
-  const group = groups.findLast((one) => one.name.toLowerCase() === name.toLowerCase())
+  const view = await control.view()
+  const group = view.groups.findLast((one) => one.name.toLowerCase() === name.toLowerCase())
   if (group === undefined) return
   const { status, number, members, waiting, changes, chain } = group
   const open = changes.map(
@@ -174,4 +174,10 @@ async function printGroup(
   terminal.print([text[status], ...open].join('; '))
   const stop = chain && stopText(chain)
   if (stop !== undefined) terminal.print(`${group.name} has stopped: ${stop}.`)
+  const cutOff = unreachableIn(view, group).join(', ')
+  if (cutOff !== '' && stop === undefined) {
+    terminal.say(
+      `Warning: this node has no direct connection to ${cutOff}, and no other sealer of ${group.name} could forward. The group makes no blocks until one side opens its P2P port, or a member that both reach seals it too.`,
+    )
+  }
 }

@@ -1,3 +1,4 @@
+import { certificateFileOf } from '@bcos-ts/provision/organisation'
 import { nodeIdOfFile } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
 
@@ -7,6 +8,6 @@ export function addNodeId({ program, terminal }: CommandContext): void {
     .description('print the node id in a key, a certificate or a node.nodeid file')
     .argument('<file>', 'node.key, node.crt, gmnode.key, …')
     .action(async (file: string) => {
-      terminal.print(await nodeIdOfFile(file))
+      terminal.print(await nodeIdOfFile(certificateFileOf(file)))
     })
 }

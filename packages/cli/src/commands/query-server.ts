@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { createLogger } from '@bcos-ts/common'
 import { startQueryServer } from '@bcos-ts/node'
+import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
 import { portOf } from './options.ts'
@@ -22,7 +23,7 @@ export function addQueryServer({ program, terminal }: CommandContext): void {
     .option('-p, --port <number>', 'port of JSON-RPC; 0: any free port', '8645')
     .action(async (folder: string, { host, port }: QueryServerOptions) => {
       const server = await startQueryServer({
-        configFile: join(folder, 'config.ini'),
+        configFile: join(nodeFolderOf(folder), 'config.ini'),
         host,
         port: portOf('--port', port),
         logger: createLogger({

@@ -7,8 +7,10 @@ import {
 } from '@bcos-ts/chain-data'
 import type { Clock } from '@bcos-ts/common'
 import { defaultComponents, replay, type ReplayComponents } from '@bcos-ts/node'
-import { EXIT_FAILURE, EXIT_OK, isTty, tableOf, type Terminal } from '@bcos-ts/shell'
+import { isOrganisation } from '@bcos-ts/provision/organisation'
+import { EXIT_FAILURE, EXIT_OK, isTty, tableOf, type Terminal, UsageError } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
+import { verifyAll } from './verify.ts'
 
 const TERMINAL_PERIOD_MS = 100
 const LINE_PERIOD_MS = 1000
@@ -25,11 +27,20 @@ export function addReplay({ program, terminal, clock, action }: CommandContext):
   program
     .command('replay')
     .description('execute a recorded chain and compare blocks, receipts and rows')
-    .argument('<folder>', 'folder of a recording, or folder with one for each group')
+    .argument(
+      '<folder>',
+      'folder of a recording, folder with one for each group, or that of an organisation',
+    )
     .option('-q, --quiet', 'print no progress')
     .option('--parts <module>', 'module with an own virtual machine or native contracts')
     .action(
       action(async (folder: string, { quiet = false, parts }: ReplayOptions) => {
+        if (isOrganisation(folder)) {
+          if (parts !== undefined)
+            throw new UsageError('--parts', 'a node uses parts.module of its config.ini')
+          await verifyAll(terminal, folder, { execute: true })
+          return EXIT_OK
+        }
         openRecordings(folder)
         const components = await defaultComponents(parts)
         return runReplay(folder, { terminal, clock, components, isQuiet: quiet })

@@ -1,9 +1,8 @@
-import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { recordOf } from '@bcos-ts/common'
 import { type Ask, listOf, numberOf, progressText, viewRunningNode } from '@bcos-ts/doctor'
 import { readNodeFiles } from '@bcos-ts/node'
-import { filesOf } from '@bcos-ts/provision/organisation'
+import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import { ProbeFailedError, UsageError } from '@bcos-ts/shell'
 import type { CommandContext } from './context.ts'
 
@@ -22,7 +21,7 @@ export function addWhyStuck({ program, terminal }: CommandContext): void {
       if (!Number.isInteger(groupId) || groupId < 1) {
         throw new UsageError('--group', 'use the number of a group, such as 1')
       }
-      const folder = existsSync(filesOf(given).settings) ? filesOf(given).node : given
+      const folder = nodeFolderOf(given)
       const running = await viewRunningNode(readNodeFiles(join(folder, 'config.ini')))
       if (running === undefined) {
         throw new ProbeFailedError(`no node answers at the JSON-RPC port of ${folder}; start it`)

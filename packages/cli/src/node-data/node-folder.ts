@@ -3,13 +3,14 @@ import { join } from 'node:path'
 import { type BackupFile, backupsIn, seriesOf } from '@bcos-ts/chain-data'
 import { viewRunningNode } from '@bcos-ts/doctor'
 import { type Feature, type NodeFolder, openNodeFolder, type StoredGroup } from '@bcos-ts/node'
+import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import { ProbeFailedError, wholeNumber } from '@bcos-ts/shell'
 
 /** Throws `CLI_PROBE_FAILED` for a folder without a node, and the errors of its files and its key manager. */
 export async function openNode(folder: string): Promise<NodeFolder> {
-  const file = join(folder, 'config.ini')
+  const file = join(nodeFolderOf(folder), 'config.ini')
   if (existsSync(file)) return openNodeFolder(file)
-  throw new ProbeFailedError(`there is no ${file}: name the folder of a node`)
+  throw new ProbeFailedError(`there is no ${file}: name the folder of a node or of an organisation`)
 }
 
 /** The group of the option `--group`, or all groups of a node. Throws when one of them does not allow the feature. */

@@ -27,6 +27,10 @@ export async function createChainLog({ client, account }: Access): Promise<strin
 export class ChainLog implements StatementLog {
   readonly #contract: Contract<typeof LOG_ABI>
   readonly #access: Access
+  /** Times of blocks, by number. */
+  readonly #times = new Map<number, number>()
+  /** Numbers of blocks, by time. */
+  readonly #blocks = new Map<number, number>()
 
   constructor(address: string, { client, account }: Access) {
     this.#access = { client, account }
@@ -56,6 +60,27 @@ export class ChainLog implements StatementLog {
     const code = toHex(await client.getCode(this.#contract.address))
     if (code === LOG_CODE[account.suite.name].slice(CONSTRUCTOR_DIGITS)) return
     throw new UntrustedError('the log of this alliance is kept by an unknown contract')
+  }
+
+  /** The contract stores only the time, which grows from block to block. */
+  async blockAt(timeMs: number): Promise<number | undefined> {
+    const { client } = this.#access
+    try {
+      let [low, high] = [1, this.#blocks.has(timeMs) ? 0 : await client.getBlockNumber()]
+      while (low <= high && !this.#blocks.has(timeMs)) {
+        const middle = Math.floor((low + high) / 2)
+        const time =
+          this.#times.get(middle) ?? Number((await client.getBlockHeaderByNumber(middle)).timestamp)
+        this.#times.set(middle, time)
+        this.#blocks.set(time, middle)
+        if (time < timeMs) low = middle + 1
+        else high = middle - 1
+      }
+    } catch (error) {
+      // The node is stopped, or has joined by a snapshot and lacks older blocks.
+      if (!isBcosError(error)) throw error
+    }
+    return this.#blocks.get(timeMs)
   }
 
   async #entry(index: number): Promise<LogEntry> {

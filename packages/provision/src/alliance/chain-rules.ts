@@ -43,6 +43,8 @@ type Call = readonly [to: string, signature: string, ...values: readonly AbiValu
 export interface ChainRulesInit extends NativeUser {
   /** Keys of the node. */
   readonly nodeKeys: KeyPair
+  /** Id of the organisation, if `account` is not its own. */
+  readonly member?: string | undefined
 }
 
 export class ChainRules implements GroupRules {
@@ -124,11 +126,32 @@ export class ChainRules implements GroupRules {
     return (await this.#read(group, 'rightsOf(address)', `0x${account}`)) !== ''
   }
 
-  async accountsOf(group: number): Promise<ReadonlyMap<string, AccountRight>> {
-    const self = `0x${this.#init.account.address}`
+  accountsOf(group: number): Promise<ReadonlyMap<string, AccountRight>> {
+    return this.#list(group, this.#init.member ?? this.#init.account.address, 0)
+  }
+
+  async registeredBy(group: number, member: string, from: number): Promise<readonly string[]> {
+    return [...(await this.#list(group, member, from)).keys()]
+  }
+
+  async registrarsOf(group: number, account: string): Promise<readonly string[]> {
+    const rights = await this.#read(group, 'rightsOf(address)', `0x${account}`)
+    return rights.match(/[0-9a-f]{40}/g) ?? []
+  }
+
+  async #list(
+    group: number,
+    member: string,
+    from: number,
+  ): Promise<ReadonlyMap<string, AccountRight>> {
     const rights = new Map<string, AccountRight>()
     for (;;) {
-      const page = await this.#read(group, 'listAccounts(address,uint256)', self, rights.size)
+      const page = await this.#read(
+        group,
+        'listAccounts(address,uint256)',
+        `0x${member}`,
+        from + rights.size,
+      )
       if (page === '') return rights
       for (const [account = '', right] of page.split(',').map((item) => item.split(':'))) {
         rights.set(account, right === 'write' || right === 'vote' ? right : 'none')

@@ -2,7 +2,12 @@ import { UsageError } from '@bcos-ts/shell'
 import { isFree } from '../free-port.ts'
 import type { AlliancePorts } from './settings.ts'
 
-const FIRST: AlliancePorts = { p2p: 30_300, channel: 20_200, rpc: 8545, reception: 30_400 }
+export const USUAL_PORTS: AlliancePorts = {
+  p2p: 30_300,
+  channel: 20_200,
+  rpc: 8545,
+  reception: 30_400,
+}
 const TRIES = 100
 const PORT = /^\d{4,5}$/
 const PORT_MAX = 65_535
@@ -11,10 +16,10 @@ const PORT_MAX = 65_535
 export async function choosePorts(host: string): Promise<AlliancePorts> {
   for (let shift = 0; shift < TRIES; shift++) {
     const ports = {
-      p2p: FIRST.p2p + shift,
-      channel: FIRST.channel + shift,
-      rpc: FIRST.rpc + shift,
-      reception: FIRST.reception + shift,
+      p2p: USUAL_PORTS.p2p + shift,
+      channel: USUAL_PORTS.channel + shift,
+      rpc: USUAL_PORTS.rpc + shift,
+      reception: USUAL_PORTS.reception + shift,
     }
     const free = await Promise.all(Object.values(ports).map((port) => isFreeFor(host, port)))
     if (free.every(Boolean)) return ports

@@ -7,12 +7,15 @@ import { existsSync, rmSync } from 'node:fs'
 import {
   type AllianceView,
   decodeInvitation,
+  DISPLAY_NAME_RULE,
   InvitationError,
+  isDisplayName,
   isHost,
   isName,
   isTitle,
   NAME_RULE,
   TITLE_RULE,
+  typedName,
 } from '@bcos-ts/alliance'
 import { checkInvitation } from '@bcos-ts/alliance/agent'
 import { type Clock, isBcosError, systemTimers } from '@bcos-ts/common'
@@ -31,7 +34,7 @@ import { type AllianceSettings, filesOf, readSettings } from './settings.ts'
 /** A new organisation. Without host and ports, the address of this machine and free ports are used. */
 export interface OrganisationRequest extends Pick<
   AllianceSettings,
-  'name' | 'isGuomi' | 'origin' | 'protection'
+  'name' | 'displayName' | 'isGuomi' | 'origin' | 'protection'
 > {
   readonly folder: string
   readonly host: string | undefined
@@ -56,6 +59,9 @@ export async function createOrganisation(
 ): Promise<AllianceSettings> {
   const { folder, name, isGuomi, origin, protection } = request
   if (!isName(name)) throw new UsageError(name, NAME_RULE)
+  const displayName = typedName(request.displayName ?? '') || undefined
+  if (displayName !== undefined && !isDisplayName(displayName))
+    throw new UsageError('--display-name', DISPLAY_NAME_RULE)
   if (origin.kind === 'founder' && !isTitle(origin.title))
     throw new UsageError('--title', TITLE_RULE)
   if (existsSync(folder)) throw new OutputExistsError(folder, '--folder')
@@ -67,7 +73,7 @@ export async function createOrganisation(
   const { ports: given } = request
   const ports = given === undefined ? await choosePorts(host) : parseAlliancePorts(given)
   const isLocalHost = localAddresses().includes(host)
-  const settings = { name, host, isLocalHost, ports, isGuomi, origin, protection }
+  const settings = { name, displayName, host, isLocalHost, ports, isGuomi, origin, protection }
   onProgress('creating keys and certificates')
   const nowMs = clock.nowMs()
   const files = await planOrganisation({ settings, command, nowMs })

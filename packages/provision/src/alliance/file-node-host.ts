@@ -12,14 +12,15 @@ import type {
 import { replaceFile } from '@bcos-ts/chain-data'
 import { isBcosError, systemClock, textOfFile } from '@bcos-ts/common'
 import { genesisText, settingsText } from '@bcos-ts/node'
-import { Consensus, NativeAddress } from '@bcos-ts/sdk'
+import { type Client, Consensus, NativeAddress } from '@bcos-ts/sdk'
 import { ChainLog, createChainLog } from './chain-log.ts'
 import { ChainRules, type ChainRulesInit } from './chain-rules.ts'
 import { closedSection } from './closed-genesis.ts'
+import { forwardedSealers } from './forwarded-sealers.ts'
 import { writeNetworkFiles } from './network-files.ts'
 import { prepareNodeKeys, runScript, usePreparedKeys } from './next-node.ts'
 import { issueNodeCertificates } from './node-certificates.ts'
-import { filesOf } from './settings.ts'
+import { filesOf, withHistory } from './settings.ts'
 
 const ROLE_FUNCTIONS = { sealer: 'addSealer', observer: 'addObserver', none: 'remove' } as const
 
@@ -98,8 +99,10 @@ export class FileNodeHost implements NodeHost {
       const { blockNumber, knownHighestNumber, peers } = sync
       const current = peers.filter((peer) => peer.blockNumber >= blockNumber)
       const isCurrent = blockNumber >= knownHighestNumber
+      const isComplete = sealers.every((id) => id === this.#init.nodeId || connected.includes(id))
       return {
         sealers,
+        ...(!isComplete && { forwarded: forwardedSealers(await progressOf(client)) }),
         observers,
         ...protection,
         height: blockNumber,
@@ -160,7 +163,7 @@ export class FileNodeHost implements NodeHost {
     const file = this.#genesisFile(group)
     if (!existsSync(file)) {
       const settings = join(this.#files.conf, `group.${group}.ini`)
-      if (!existsSync(settings)) replaceFile(settings, settingsText())
+      if (!existsSync(settings)) replaceFile(settings, withHistory(settingsText()))
       replaceFile(file, genesis)
       this.signal('append_group')
       return
@@ -181,4 +184,9 @@ export class FileNodeHost implements NodeHost {
     await client.node.stopGroup(group)
     await client.node.removeGroup(group)
   }
+}
+
+/** A C++ node does not report it. */
+function progressOf(client: Client): Promise<unknown> {
+  return client.request('getConsensusProgress').catch(() => undefined)
 }

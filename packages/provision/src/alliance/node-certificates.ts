@@ -11,6 +11,7 @@ import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
 import { generateRsaKey } from '@bcos-ts/crypto/node'
 import { certify } from '../build-chain/pki.ts'
 import { readAgency } from '../build-chain/read-authorities.ts'
+import { openCredentials } from './node-credentials.ts'
 import { filesOf } from './settings.ts'
 
 const DAYS = 365
@@ -54,8 +55,9 @@ export async function issueNodeCertificates(
   const settings = { days: DAYS, nowMs, random: systemRandom, newRsaKey: generateRsaKey }
   const { name: agency, authorities } = await readAgency(folder, undefined, settings)
   const pki = (isGuomi ? authorities.guomi : undefined) ?? authorities.standard
+  const { key, encryptionKey = key } = await openCredentials(folder, { isGuomi })
   for (const { name, role } of isGuomi ? GUOMI : STANDARD) {
-    const keys = privateKeyFromPem(readFileSync(join(conf, `${name}.key`), 'utf8'))
+    const keys = privateKeyFromPem(role === 'ennode' ? encryptionKey : key)
     const { certificate, chainPem } = certify(pki, agency, { name: 'node0', role, key: keys })
     // The second certificate of national TLS stands alone in its file.
     const text = role === 'ennode' ? certificatesToPem(certificate) : chainPem

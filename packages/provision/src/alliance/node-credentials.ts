@@ -1,5 +1,8 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { openNodeFolder } from '@bcos-ts/node'
 import type { Credentials } from '@bcos-ts/secure-link'
-import type { AllianceSettings } from './settings.ts'
+import { type AllianceSettings, filesOf } from './settings.ts'
 
 /** Key and certificates of a node, which also identify the agent. `read` returns a file of its `conf` folder. */
 export function nodeCredentials(
@@ -14,4 +17,14 @@ export function nodeCredentials(
     encryptionCertificate: read('gmennode.crt'),
     encryptionKey: read('gmennode.key'),
   }
+}
+
+/** The same from the folder of an organisation. Keys that `bcos-ts encrypt` has encrypted need the key manager. */
+export async function openCredentials(
+  folder: string,
+  settings: Pick<AllianceSettings, 'isGuomi'>,
+): Promise<Credentials> {
+  const { conf, config } = filesOf(folder)
+  const stored = nodeCredentials((name) => readFileSync(join(conf, name), 'utf8'), settings)
+  return stored.key.includes('-----BEGIN') ? stored : (await openNodeFolder(config)).files.node
 }

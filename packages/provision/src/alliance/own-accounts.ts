@@ -16,15 +16,16 @@ interface Signer {
 }
 
 /**
- * Lets an account write, if its node belongs to an organisation in the current folder. Needs the token of the agent, which
+ * Lets an account write, if its node belongs to an organisation in the current folder or in `given`. Needs the token of the agent, which
  * only its user can read. A failure is only reported, because the account may have its right from another member.
  */
 export async function registerOwnAccount(
   signer: Signer,
   say: (line: string) => void,
+  given?: string,
 ): Promise<void> {
   try {
-    const folder = organisationAt(signer.endpoint)
+    const folder = organisationAt(signer.endpoint, given)
     if (folder === undefined) return
     const request = { accounts: [signer.address], groups: [signer.groupId], isNewOnly: true }
     for (const { account, group } of await connectAgent(folder).register({
@@ -40,12 +41,12 @@ export async function registerOwnAccount(
 }
 
 /** The current folder, or one in it, if its node listens at this address. */
-function organisationAt(endpoint: string): string | undefined {
+function organisationAt(endpoint: string, given = '.'): string | undefined {
   const [, host = '', port] = /^\[?(.*?)\]?:(\d+)$/.exec(endpoint) ?? []
   const isLocal =
     /^(?:localhost|::1|127(?:\.\d+){3})$/.test(host) || localAddresses().includes(host)
   if (!isLocal) return undefined
-  return ['.', ...entriesHere()].find((folder) => {
+  return [given, ...entriesHere()].find((folder) => {
     if (!existsSync(filesOf(folder).control)) return false
     const { ports } = readSettings(folder)
     return [ports.rpc, ports.channel].includes(Number(port))

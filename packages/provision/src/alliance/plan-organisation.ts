@@ -16,7 +16,7 @@ import {
 } from '../build-chain/planned-file.ts'
 import { startAgentScript, stopAgentScript } from './agent-scripts.ts'
 import { closedSection } from './closed-genesis.ts'
-import type { AllianceSettings } from './settings.ts'
+import { type AllianceSettings, withHistory } from './settings.ts'
 
 export interface OrganisationPlan {
   readonly settings: AllianceSettings
@@ -25,14 +25,22 @@ export interface OrganisationPlan {
   readonly nowMs: number
 }
 
-export async function planOrganisation({
-  settings,
-  command,
-  nowMs,
-}: OrganisationPlan): Promise<readonly PlannedFile[]> {
+/** An authority of an organisation. `keyPem`: only if its key belongs in the folder. */
+interface OwnAuthority {
+  readonly authority: Authority
+  readonly keyPem?: string
+}
+
+/** With `given` authorities, it is the folder of a further node, which does not get their keys. */
+export async function planOrganisation(
+  { settings, command, nowMs }: OrganisationPlan,
+  given?: { readonly standard: OwnAuthority; readonly guomi: OwnAuthority | undefined },
+): Promise<readonly PlannedFile[]> {
   const { name, host, ports, isGuomi, origin, protection } = settings
-  const standard = newAuthority(name, 'secp256k1', nowMs)
-  const guomi = isGuomi ? newAuthority(name, 'sm2', nowMs) : undefined
+  const { standard, guomi } = given ?? {
+    standard: newAuthority(name, 'secp256k1', nowMs),
+    guomi: isGuomi ? newAuthority(name, 'sm2', nowMs) : undefined,
+  }
   const { files } = await buildChain({
     hosts: [{ host, count: 1, agency: 'agency', groups: [1] }],
     ports,
@@ -47,18 +55,21 @@ export async function planOrganisation({
     // Organisations on the loopback network of one machine are separate too.
     ...(host.startsWith('127.') && { listenAddress: host }),
   })
-  const self = toHex((isGuomi ? guomiSuite : standardSuite).address((guomi ?? standard).publicKey))
+  const { key } = (guomi ?? standard).authority.certificate
+  const self =
+    key.kind === 'ec' ? toHex((isGuomi ? guomiSuite : standardSuite).address(key.publicKey)) : ''
   const isClosed = origin.kind === 'founder' && protection === 'closed'
   const section = isClosed ? closedSection({ approvals: origin.approvals, members: [self] }) : ''
   const own = files.map(({ path, content, mode }) => {
-    const whole = path.endsWith('.genesis') ? textOf(content) + section : content
+    const plain = path.endsWith('group.1.ini') ? withHistory(textOf(content)) : content
+    const whole = path.endsWith('.genesis') ? textOf(content) + section : plain
     return { path: path.replace(`${host}/`, ''), content: whole, mode }
   })
   return [
     // A candidate receives the genesis file when it is admitted.
     ...own.filter(({ path }) => origin.kind === 'founder' || !path.endsWith('.genesis')),
-    secretFile('cert/ca.key', standard.keyPem),
-    ...(guomi === undefined ? [] : [secretFile('gmcert/gmca.key', guomi.keyPem)]),
+    ...keyFile('cert/ca.key', standard),
+    ...keyFile('gmcert/gmca.key', guomi),
     ...within('agent', [
       dataFile('settings.json', `${JSON.stringify(settings, undefined, 2)}\n`),
       programFile('start.sh', startAgentScript()),
@@ -67,19 +78,18 @@ export async function planOrganisation({
   ]
 }
 
+function keyFile(path: string, own: OwnAuthority | undefined): readonly PlannedFile[] {
+  return own?.keyPem === undefined ? [] : [secretFile(path, own.keyPem)]
+}
+
 export function textOf(content: PlannedFile['content']): string {
   return typeof content === 'string' ? content : fromUtf8(content)
 }
 
-function newAuthority(
-  name: string,
-  curve: Curve,
-  fromMs: number,
-): { readonly authority: Authority; readonly keyPem: string; readonly publicKey: Uint8Array } {
+function newAuthority(name: string, curve: Curve, fromMs: number): OwnAuthority {
   const keys = generateNodeKey(curve, systemRandom)
   return {
     authority: issueChainCa(name, keys, { fromMs }),
     keyPem: privateKeyToPem(keys),
-    publicKey: keys.publicKey,
   }
 }

@@ -35,11 +35,12 @@ import type { Credentials } from '@bcos-ts/secure-link'
 import { nodeTransport } from '@bcos-ts/shell'
 import { FileNodeHost } from './file-node-host.ts'
 import { renewIfDue } from './node-certificates.ts'
-import { nodeCredentials } from './node-credentials.ts'
+import { openCredentials } from './node-credentials.ts'
 import { addressTowards, localAddresses } from './own-address.ts'
 import { type AllianceSettings, filesOf, readJson, readSettings } from './settings.ts'
 
 const POLL_MS = 200
+const INTRODUCTION_CHECK_MS = 2000
 const ADDRESS_CHECK_MS = 5000
 const CERTIFICATE_CHECK_MS = 3_600_000
 const SECRET_MODE = 0o600
@@ -57,17 +58,24 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
   const settings = readSettings(folder)
   const suites = await createNodeSuites()
   const suite = settings.isGuomi ? suites.guomi : suites.standard
-  const keys = authorityKeys(folder, settings)
-  const { conf } = filesOf(folder)
-  const credentials = nodeCredentials((name) => readFileSync(join(conf, name), 'utf8'), settings)
+  const { name, isGuomi, protection, furtherNodeOf } = settings
+  const credentials = await openCredentials(folder, settings)
+  const nodeKeys = privateKeyFromPem(credentials.key)
+  const keys = furtherNodeOf === undefined ? authorityKeys(folder, settings) : nodeKeys
   const organisation = organisationOf(folder, settings, credentials)
   const url = `http://127.0.0.1:${settings.ports.rpc}`
   const account = accountOf(keys.secretKey, suite)
   const client = new Client({ transport: nodeTransport({ url }), suite, pollMs: POLL_MS })
   const { nodeId } = organisation.place
-  const { name, isGuomi, protection } = settings
-  const nodeKeys = privateKeyFromPem(credentials.key)
-  const host = new FileNodeHost({ folder, nodeId, nodeKeys, isGuomi, client, account })
+  const host = new FileNodeHost({
+    folder,
+    nodeId,
+    nodeKeys,
+    isGuomi,
+    client,
+    account,
+    member: furtherNodeOf,
+  })
   const common = { suite, clock, timers: systemTimers, logger }
   const origin = originOf(settings, credentials)
   const memory = memoryFile(folder)
@@ -77,17 +85,13 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
     keys,
     origin,
     protection,
+    furtherNodeOf,
     host,
     memory,
     onReplaced,
   })
   const control = new AgentControl({ agent, name, suite, clock, random: systemRandom })
-  const server = new ControlServer({
-    control,
-    random: systemRandom,
-    onListening: (address) =>
-      replaceFile(filesOf(folder).control, `${JSON.stringify(address)}\n`, SECRET_MODE),
-  })
+  const server = controlServer(folder, control)
   const reception = new JoinServer({
     ...common,
     host: listenHost(settings),
@@ -102,13 +106,28 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
   const address = repeated(ADDRESS_CHECK_MS, logger, async () => {
     if (settings.isLocalHost && agent.phase === 'member') await keepAddress(control)
   })
+  const introduction = repeated(INTRODUCTION_CHECK_MS, logger, () =>
+    control.introduce(settings.displayName),
+  )
   const desk: Startable = {
     start: async () => void (await reception.start()),
     stop: () => reception.stop(),
   }
-  const all = [desk, agent, renewal, address, server]
+  const all =
+    furtherNodeOf === undefined
+      ? [desk, agent, renewal, address, introduction, server]
+      : [agent, server]
   await startAll(all)
   return { start: () => {}, stop: () => stopAll(all) }
+}
+
+function controlServer(folder: string, control: AllianceControl): ControlServer {
+  return new ControlServer({
+    control,
+    random: systemRandom,
+    onListening: (address) =>
+      replaceFile(filesOf(folder).control, `${JSON.stringify(address)}\n`, SECRET_MODE),
+  })
 }
 
 function listenHost({ host }: AllianceSettings): string {

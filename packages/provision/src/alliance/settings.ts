@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Approvals, Protection } from '@bcos-ts/alliance'
 import { messageOf, textOfFile } from '@bcos-ts/common'
@@ -14,6 +14,10 @@ export interface AlliancePorts extends Ports {
 /** `agent/settings.json`: how an organisation was created. Its folder has the same form for all members. */
 export interface AllianceSettings {
   readonly name: string
+  /** The one with which it began. The log contains later ones. */
+  readonly displayName?: string | undefined
+  /** In the folder of a further node: the id of its organisation. */
+  readonly furtherNodeOf?: string | undefined
   /** Address at which the other members reached it first. The log contains later ones. */
   readonly host: string
   /** Whether the address is one of this machine, and changes with it. */
@@ -58,6 +62,30 @@ export function filesOf(folder: string): OrganisationFiles {
     startAll: join(folder, 'start_all.sh'),
     stopAll: join(folder, 'stop_all.sh'),
   }
+}
+
+/** Whether a folder is that of an organisation in an alliance. */
+export function isOrganisation(folder: string): boolean {
+  return existsSync(filesOf(folder).settings)
+}
+
+/** The folder of the node of an organisation. Any other folder is returned as it is. */
+export function nodeFolderOf(folder: string): string {
+  return isOrganisation(folder) ? filesOf(folder).node : folder
+}
+
+/** The certificate of the node of an organisation. Any other path is returned as it is. */
+export function certificateFileOf(path: string): string {
+  if (!isOrganisation(path)) return path
+  return join(filesOf(path).conf, readSettings(path).isGuomi ? 'gmnode.crt' : 'node.crt')
+}
+
+/** The text of a new `group.N.ini` that keeps the state of all blocks, so that auditors can trace old transactions. */
+export function withHistory(settings: string): string {
+  return settings.replace(
+    /^\[storage\]\n/m,
+    '$&    ; the state of all earlier blocks is kept, for the call trees of old transactions\n    history=all\n',
+  )
 }
 
 /** The settings in the folder of an organisation. Throws `CLI_FILE_UNREADABLE`. */

@@ -22,6 +22,10 @@ export class Input {
     return new Input(this.#members[name])
   }
 
+  has(name: string): boolean {
+    return this.#members[name] !== undefined
+  }
+
   text(name: string): string {
     return this.#get(name, isText)
   }

@@ -10,6 +10,8 @@ import { answerInput, type Input } from './input.ts'
 export type SetupRequest = {
   /** Address at which other members reach this machine; empty: found automatically. */
   readonly host: string
+  /** Such as "Bank of China". */
+  readonly displayName?: string
 } & (
   | {
       readonly kind: 'create'
@@ -27,6 +29,8 @@ export interface SetupState {
   readonly stage: 'new' | 'working' | 'member'
   /** The words that members compare before they approve. */
   readonly phrase?: string | undefined
+  /** The same as digits. */
+  readonly digits?: string | undefined
   /** Why the last attempt failed, or why there is no progress. */
   readonly problem?: string | undefined
 }
@@ -51,10 +55,13 @@ export async function startSetup(exchange: Exchange, caller: Caller, setup: Setu
 }
 
 function requestOf(input: Input): SetupRequest {
-  const host = input.text('host')
+  const common = {
+    host: input.text('host'),
+    ...(input.has('displayName') && { displayName: input.text('displayName') }),
+  }
   if (input.text('kind') === 'join') {
-    return { kind: 'join', host, invitation: input.text('invitation') }
+    return { kind: 'join', ...common, invitation: input.text('invitation') }
   }
   const [name, title] = [input.text('name'), input.text('title')]
-  return { kind: 'create', host, name, title, isGuomi: input.boolean('isGuomi') }
+  return { kind: 'create', ...common, name, title, isGuomi: input.boolean('isGuomi') }
 }

@@ -2,6 +2,7 @@
  * Commands for the accounts that may write for an organisation.
  * @module
  */
+import { bareHex } from '@bcos-ts/common'
 import type { AccountRight } from '@bcos-ts/protocol'
 import { connectAgent, groupNumber, namesIn } from '@bcos-ts/provision/organisation'
 import { tableOf } from '@bcos-ts/shell'
@@ -11,6 +12,7 @@ import { FOLDER_OPTION, type FolderFlag } from './member-commands.ts'
 interface Flags extends FolderFlag {
   readonly groups?: string
   readonly vote?: boolean
+  readonly label?: string
 }
 
 const GROUPS_OPTION = [
@@ -37,16 +39,35 @@ export function addAccountCommands({
     const control = connectAgent(flags.folder)
     const view = await control.view()
     const groups = namesIn(flags.groups ?? '').map((name) => groupNumber(view, name))
-    const done = await control.register({ accounts, right, ...(groups.length > 0 && { groups }) })
+    const { label } = flags
+    const done = await control.register({
+      accounts,
+      right,
+      ...(label !== undefined && { label }),
+      ...(groups.length > 0 && { groups }),
+    })
     if (done.length === 0) terminal.print('These groups are open: every account may write.')
     for (const { account, group } of done)
       terminal.print(`${group}: 0x${account} ${RIGHTS[right]}.`)
+    if (right === 'none') return
+    const given = new Set(accounts.map((account) => `0x${bareHex(account)}`))
+    for (const { name, isSelf, accounts: owned } of (await control.directory()).organisations) {
+      for (const { address, group } of owned.filter((one) => given.has(one.address))) {
+        const place = group === undefined ? '' : ` in group ${group}`
+        if (!isSelf)
+          terminal.say(
+            `Warning: ${address} stays attributed to ${name}${place}, which had it first. Use another account.`,
+          )
+        else if (done.length === 0) terminal.print(`${address} is attributed to ${name}${place}.`)
+      }
+    }
   }
   program
     .command('register')
     .description('let accounts write for this organisation in the groups of its alliance')
     .argument('<addresses...>', 'addresses of the accounts')
     .option(...GROUPS_OPTION)
+    .option('--label <text>', 'shown beside the accounts, to all members')
     .option('--vote', 'let them also vote on settings, permissions and frozen states')
     .option(...FOLDER_OPTION)
     .action((accounts: readonly string[], flags: Flags) =>

@@ -1,5 +1,6 @@
 import type { MemberView } from '@bcos-ts/alliance'
 import { connectAgent, filesOf, FOLDER_DEFAULT, followAgent } from '@bcos-ts/provision/organisation'
+import { askYesNo, isTty } from '@bcos-ts/shell'
 import type { CommandContext } from '../context.ts'
 import { printMembers, printTrouble } from './print-view.ts'
 
@@ -41,6 +42,28 @@ function addMembers({ alliance, terminal }: AllianceParts): void {
     .action(async (host: string, { folder }: FolderFlag) => {
       await connectAgent(folder).move({ host })
       terminal.print(`The other members now use ${host}.`)
+    })
+  alliance
+    .command('rename')
+    .description('set the display name of this organisation')
+    .argument('<text...>', 'such as Bank of China; "" removes it')
+    .option(...FOLDER_OPTION)
+    .action(async (words: readonly string[], { folder }: FolderFlag) => {
+      const control = connectAgent(folder)
+      await control.rename({ displayName: words.join(' ') })
+      const own = (await control.view()).members.find(({ isSelf }) => isSelf)
+      terminal.print(`The members now see this organisation as ${own?.displayName}.`)
+    })
+  alliance
+    .command('remove-node')
+    .description('remove a further node of this organisation; bcos-ts add-node adds one')
+    .argument('<node>', 'the first 8 digits of its id, or its host:port')
+    .option(...FOLDER_OPTION)
+    .action(async (node: string, { folder }: FolderFlag) => {
+      await connectAgent(folder).removeNode({ node })
+      terminal.print(
+        'All members now refuse the node. Run stop_all.sh in its folder, which still contains its data.',
+      )
     })
 }
 
@@ -92,9 +115,16 @@ function addLeaving({ alliance, terminal }: AllianceParts): void {
   alliance
     .command('leave')
     .description('end the membership of this organisation')
+    .option('-y, --yes', 'do not ask for confirmation on a terminal')
     .option(...FOLDER_OPTION)
-    .action(async ({ folder }: FolderFlag) => {
-      await connectAgent(folder).leave()
+    .action(async ({ folder, yes = false }: FolderFlag & { readonly yes?: boolean }) => {
+      const control = connectAgent(folder)
+      const question =
+        'Leave the alliance and all its groups? Coming back needs an invitation and votes.'
+      if (!yes && isTty(terminal.input) && !(await askYesNo(terminal, question))) {
+        return terminal.print('You stay a member.')
+      }
+      await control.leave()
       terminal.status('waiting until no group counts on this node')
       await followAgent(folder, ({ phase }) => phase === 'former')
       terminal.clearStatus()

@@ -14,14 +14,19 @@ import { tableOf, type Terminal } from '@bcos-ts/shell'
 /** Members and pending decisions. */
 export function printMembers(terminal: Terminal, view: AllianceView): void {
   terminal.print(`${view.title}, version ${view.version} of the list of members`)
-  const rows = view.members.map((member) => [
-    member.isSelf ? `${member.name} (you)` : member.name,
-    member.isObserver === true ? 'observer' : 'votes',
-    member.isOnline === undefined ? 'unknown' : member.isOnline ? 'online' : 'offline',
-    member.endpoint,
-    `${member.nodeId.slice(0, 8)}…`,
-    openVotes(member),
-  ])
+  const rows = view.members.flatMap((member) => {
+    const { name, displayName = name, isSelf, furtherNodes = [] } = member
+    const title = `${name}${isSelf ? ' (you)' : ''}${displayName === name ? '' : `, ${displayName}`}`
+    return [
+      [
+        title,
+        member.isObserver === true ? 'observer' : 'votes',
+        ...nodeCells(member),
+        openVotes(member),
+      ],
+      ...furtherNodes.map((node) => [name, 'further node'].concat(nodeCells(node), '')),
+    ]
+  })
   terminal.print(tableOf(terminal, ['member', 'role', 'node', 'P2P', 'node id', ''], rows))
   printTrouble(terminal, view)
   printRequests(terminal, view)
@@ -32,6 +37,18 @@ export function printMembers(terminal: Terminal, view: AllianceView): void {
   const { phase, problem } = view
   if (phase !== 'member') terminal.say(`This organisation is not a member at present: ${phase}`)
   if (problem !== undefined) terminal.say(`Problem: ${problem}`)
+}
+
+function nodeCells(
+  node: Pick<MemberView, 'isOnline' | 'isIndirect' | 'endpoint' | 'nodeId'>,
+): readonly string[] {
+  const { isOnline, isIndirect, endpoint, nodeId } = node
+  const away = isIndirect === true ? 'online through others' : 'offline'
+  return [
+    isOnline === undefined ? 'unknown' : isOnline ? 'online' : away,
+    endpoint,
+    `${nodeId.slice(0, 8)}…`,
+  ]
 }
 
 function openVotes(member: MemberView): string {
@@ -52,10 +69,11 @@ export function printRequests(terminal: Terminal, { requests }: AllianceView): v
 }
 
 export function requestText(request: RequestView): string {
-  const { name, invitedBy, phrase, votesFor, votesAgainst, votesNeeded } = request
+  const { name, invitedBy, endpoint, votesFor, votesAgainst, votesNeeded } = request
   const role = request.isObserver === true ? ' as observer' : ''
   const declined = votesAgainst.length === 0 ? '' : `; declined by ${votesAgainst.join(', ')}`
-  return `${name} asks to join${role}, invited by ${invitedBy}. Its words: ${phrase}. ${votesFor.length} of ${votesNeeded} approvals${declined}`
+  const withdrawn = request.isWithdrawn === true ? ', who has withdrawn the invitation' : ''
+  return `${name} asks to join${role} from ${endpoint}, invited by ${invitedBy}${withdrawn}. ${votesFor.length} of ${votesNeeded} approvals${declined}`
 }
 
 /** All groups with the roles on their chains, and what is wrong with them. */
@@ -107,11 +125,12 @@ function protectionText({ chain, protection }: RunningView): string {
 
 function nodesText({ nodes }: ChainView): string {
   return nodes
-    .map(({ name, role, agreedRole, isOnline }) => {
+    .map(({ name, role, agreedRole, isOnline, isUnreachable, isFurther }) => {
       const notes = [
+        isFurther === true ? 'further node' : '',
         role === 'sealer' && agreedRole === role ? '' : roleText(role),
         agreedRole === role ? '' : `agreed: ${roleText(agreedRole)}`,
-        isOnline ? '' : 'offline',
+        isOnline ? '' : isUnreachable === true ? 'no connection' : 'offline',
       ].filter(Boolean)
       return notes.length === 0 ? name : `${name} (${notes.join('; ')})`
     })
@@ -157,12 +176,13 @@ export function printTrouble(terminal: Terminal, { ledger, groups }: AllianceVie
 /** Shows the words of an own request once, and each change of its state. */
 export function requestReporter(terminal: Terminal): (view: AllianceView) => void {
   let [shownPhrase, shownStatus] = ['', '']
-  return ({ phase, phrase = shownPhrase, problem }) => {
+  return ({ phase, phrase = shownPhrase, digits, problem }) => {
     if (phrase !== shownPhrase) {
       terminal.clearStatus()
       terminal.print(`Your words: ${phrase}`)
+      terminal.print(`Or as digits: ${digits}`)
       terminal.say(
-        'Read them to a member, who approves when it sees the same words. You can stop this command; the agent continues.',
+        'Read one of them to the members on the telephone. They type it to approve. You can stop this command; the agent continues.',
       )
       shownPhrase = phrase
     }

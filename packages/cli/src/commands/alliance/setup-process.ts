@@ -1,12 +1,13 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import type { AllianceView } from '@bcos-ts/alliance'
-import { messageOf } from '@bcos-ts/common'
+import { messageOf, systemClock } from '@bcos-ts/common'
 import { readNodeFiles } from '@bcos-ts/node'
 import { connectAgent, filesOf, urlOfNode } from '@bcos-ts/provision/organisation'
 import type { Setup, SetupRequest, SetupState } from '@bcos-ts/web'
 import { MAIN_FILE } from '../../main-file.ts'
 
+const PATIENCE_MS = 180_000
 const FAILURE = /^error: (.*?)(?: \([A-Z_]+\))?$/m
 const JOIN_COMMAND = /^\s*(?:npx\s+)?bcos-ts\s+alliance\s+join\s+/
 
@@ -18,6 +19,7 @@ export class SetupProcess implements Setup {
   readonly #folder: string
   #child: ChildProcess | undefined
   #problem: string | undefined
+  #troubledSinceMs: number | undefined
   #isMember = false
   #url: string | undefined
 
@@ -45,7 +47,12 @@ export class SetupProcess implements Setup {
     }
     return this.#child === undefined && view === undefined
       ? { stage: 'new', problem: this.#problem }
-      : { stage: 'working', phrase: view?.phrase, problem: view?.problem }
+      : {
+          stage: 'working',
+          phrase: view?.phrase,
+          digits: view?.digits,
+          problem: this.#lasting(view?.problem),
+        }
   }
 
   start(request: SetupRequest): void {
@@ -66,6 +73,13 @@ export class SetupProcess implements Setup {
     this.#child = child
   }
 
+  /** The agent starts before its node and reports that. Only a problem that lasts is one. */
+  #lasting(problem: string | undefined): string | undefined {
+    const nowMs = systemClock.nowMs()
+    this.#troubledSinceMs = problem === undefined ? undefined : (this.#troubledSinceMs ?? nowMs)
+    return nowMs - (this.#troubledSinceMs ?? nowMs) >= PATIENCE_MS ? problem : undefined
+  }
+
   /** `undefined` while no agent answers. */
   async #view(): Promise<AllianceView | undefined> {
     if (!existsSync(filesOf(this.#folder).settings)) return undefined
@@ -81,6 +95,7 @@ export class SetupProcess implements Setup {
 /** Neither after an equals sign nor after two hyphens, a text of the page becomes an option. */
 function wordsOf(request: SetupRequest, folder: string): readonly string[] {
   const common = [`--folder=${folder}`, ...(request.host === '' ? [] : [`--host=${request.host}`])]
+  if (request.displayName) common.push(`--display-name=${request.displayName}`)
   if (request.kind === 'join') {
     const invitation = request.invitation.replace(JOIN_COMMAND, '').replaceAll(/\s/g, '')
     return ['alliance', 'join', ...common, '--', invitation]

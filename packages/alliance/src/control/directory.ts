@@ -1,0 +1,138 @@
+/**
+ * Who owns nodes and accounts. An account belongs to the member that was the first to register or claim it in a group.
+ * Neither the log nor a chain forgets that, so no later statement or transaction changes an owner.
+ * @module
+ */
+import { isBcosError } from '@bcos-ts/common'
+import type { GroupRules } from '../agent/ports.ts'
+import { displayNameOf, everyMember, nameOf, notesOf } from '../log/notes.ts'
+import { ALLIANCE_GROUP, type AllianceState } from '../log/state.ts'
+import { sameName } from '../names.ts'
+import type { AllianceDirectory, NamedOrganisation } from './control.ts'
+
+interface Source {
+  readonly state: AllianceState
+  readonly self: string
+  readonly nodeOwners: ReadonlyMap<string, string>
+  readonly host: { readonly rules?: GroupRules }
+}
+
+/** What has been read of a closed group. */
+interface Registrations {
+  /** Length of the list of each member. */
+  readonly counts: Map<string, number>
+  /** Members by account, the earliest first. */
+  readonly registrars: Map<string, readonly string[]>
+}
+
+type Account = NamedOrganisation['accounts'][number]
+
+/** Reads each registration once. */
+export class Directory {
+  readonly #source: Source
+  readonly #groups = new Map<number, Registrations>()
+  #reading: Promise<unknown> = Promise.resolve()
+
+  constructor(source: Source) {
+    this.#source = source
+  }
+
+  async read(): Promise<AllianceDirectory> {
+    const { state, self, nodeOwners } = this.#source
+    const ledger = { number: ALLIANCE_GROUP, name: state.title, protection: state.protection }
+    const groups = [ledger, ...state.groups.values()].flatMap(({ number, name, protection }) =>
+      number === undefined ? [] : [{ number, name, protection }],
+    )
+    const closed = groups.filter(({ protection }) => protection === 'closed')
+    const reading = this.#reading.then(() =>
+      Promise.all(closed.map(({ number }) => this.#readGroup(state, number))),
+    )
+    this.#reading = reading.catch(() => {})
+    await reading
+    const accounts = this.#accountsByMember(state)
+    const all = everyMember(state)
+    // An organisation that has joined again under its name is listed once.
+    const latest = all.filter((one) => all.findLast(({ name }) => sameName(name, one.name)) === one)
+    return {
+      groups: groups.map(({ number, name }) => ({
+        number,
+        name,
+        isInternal: number === ALLIANCE_GROUP,
+      })),
+      organisations: latest.map(({ id, name }) => {
+        const ids = all.filter((one) => sameName(one.name, name)).map((one) => one.id)
+        return {
+          name,
+          displayName: displayNameOf(state, id),
+          isSelf: ids.includes(self),
+          isFormer: !state.members.has(id),
+          nodeIds: [...nodeOwners].flatMap(([nodeId, owner]) =>
+            ids.includes(owner) ? [nodeId] : [],
+          ),
+          accounts: ids.flatMap((one) => accounts.get(one) ?? []),
+        }
+      }),
+    }
+  }
+
+  #accountsByMember(state: AllianceState): ReadonlyMap<string, readonly Account[]> {
+    const { claims, labels } = notesOf(state)
+    const owned = new Map<string, Account[]>(
+      everyMember(state).map(({ id }) => [id, [{ address: `0x${id}` }]]),
+    )
+    const add = (
+      account: string,
+      group: number,
+      [owner = '', ...others]: readonly string[],
+    ): void => {
+      // The key of an organisation is its own, whoever has registered it.
+      if (owned.has(account)) return
+      const label = labels.get(`${owner} ${account}`)
+      const sharedWith = others.filter((id) => id !== owner).map((id) => nameOf(state, id))
+      owned.get(owner)?.push({
+        address: `0x${account}`,
+        group,
+        ...(label && { label }),
+        ...(sharedWith.length > 0 && { sharedWith }),
+      })
+    }
+    for (const [account, { member, groups }] of claims) {
+      for (const group of groups)
+        add(account, group, [member, ...(this.#groups.get(group)?.registrars.get(account) ?? [])])
+    }
+    for (const [group, { registrars }] of this.#groups) {
+      for (const [account, members] of registrars) {
+        if (!claims.get(account)?.groups.includes(group)) add(account, group, members)
+      }
+    }
+    return owned
+  }
+
+  async #readGroup(state: AllianceState, group: number): Promise<void> {
+    const { rules } = this.#source.host
+    const known = this.#groups.get(group) ?? { counts: new Map(), registrars: new Map() }
+    const read: Registrations = { counts: new Map(known.counts), registrars: new Map() }
+    try {
+      for (const { id } of everyMember(state)) {
+        const from = read.counts.get(id) ?? 0
+        const accounts = (await rules?.registeredBy?.(group, id, from)) ?? []
+        for (const account of accounts) {
+          const isShared = known.registrars.has(account) || read.registrars.has(account)
+          read.registrars.set(
+            account,
+            (isShared ? await rules?.registrarsOf?.(group, account) : undefined) ?? [id],
+          )
+        }
+        read.counts.set(id, from + accounts.length)
+      }
+    } catch (error) {
+      // The node does not run the group. A part of the lists could name the wrong owner, so it is dropped.
+      if (!isBcosError(error)) throw error
+      return
+    }
+    this.#groups.set(group, {
+      counts: read.counts,
+      registrars: new Map([...known.registrars, ...read.registrars]),
+    })
+  }
+}

@@ -1,0 +1,157 @@
+/**
+ * Notes: statements that change only `AllianceState.notes`. They are counted apart from the others, so a member with an
+ * earlier release, which ignores them, accepts and refuses exactly the same other statements.
+ * @module
+ */
+import { fromHex, toHex, unreachable } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/crypto'
+import { isConfusable } from '../display-names.ts'
+import { agreedGroups } from './agreed-group.ts'
+import type { Change, Stated } from './apply-members.ts'
+import type { AccountsNoted, Content, NodeAdded, Note } from './content.ts'
+import { everyMember, furtherNodes, nameOf, notesOf, othersThan, REVISION } from './notes.ts'
+import { type AllianceState, type Notes, withEntry } from './state.ts'
+import { nodeDigest } from './statement.ts'
+
+const FURTHER_NODES_MAX = 3
+
+const KINDS: Readonly<Record<Note['kind'], true>> = {
+  revision: true,
+  name: true,
+  withdraw: true,
+  accounts: true,
+  addNode: true,
+  removeNode: true,
+}
+
+export function isNote(content: Content): content is Note {
+  return Object.hasOwn(KINDS, content.kind)
+}
+
+export function applyNote(
+  state: AllianceState,
+  note: Note,
+  { alliance, at, by }: Stated,
+  suite: CryptoSuite,
+): Change {
+  const notes = notesOf(state)
+  if (alliance !== state.id) return 'it is for another alliance'
+  if (!state.members.has(by)) return 'only members can state this'
+  if (at <= (notes.lastAt.get(by) ?? -1)) return 'it is a repetition of an old statement'
+  const changed = change(state, note, by, suite)
+  if (typeof changed === 'string') return changed
+  return { ...state, notes: { ...notes, ...changed, lastAt: withEntry(notes.lastAt, by, at) } }
+}
+
+type Changed = Partial<Notes> | string
+
+function change(state: AllianceState, note: Note, by: string, suite: CryptoSuite): Changed {
+  const { revisions, displayNames, withdrawn, nodes } = notesOf(state)
+  switch (note.kind) {
+    case 'revision':
+      return { revisions: withEntry(revisions, by, note.revision) }
+    case 'name':
+      return (
+        posing(state, by, note.displayName) ?? {
+          displayNames: withEntry(displayNames, by, note.displayName),
+        }
+      )
+    case 'withdraw': {
+      const invitation = state.invitations.get(note.invitation)
+      if (invitation?.by !== by) return 'only the member that has sent an invitation withdraws it'
+      if (invitation.usedBy !== undefined)
+        return 'the invitation was already used; decline the request'
+      if (withdrawn.has(note.invitation)) return 'the invitation is withdrawn already'
+      return { withdrawn: new Set(withdrawn).add(note.invitation) }
+    }
+    case 'accounts':
+      return noteAccounts(state, note, by)
+    case 'addNode':
+      return addNode(state, note, by, suite)
+    case 'removeNode': {
+      const node = nodes.get(note.nodeId)
+      if (node?.member !== by || node.isRemoved) return 'this organisation has no such further node'
+      return { nodes: withEntry(nodes, note.nodeId, { ...node, isRemoved: true }) }
+    }
+    default:
+      return unreachable(note)
+  }
+}
+
+/** Why a member may not show this text. */
+function posing(state: AllianceState, by: string, text: string): string | undefined {
+  if (text === '') return undefined
+  const { displayNames } = notesOf(state)
+  const other = othersThan(state, by).find(({ id, name }) =>
+    [name, displayNames.get(id) || name].some((one) => isConfusable(one, text)),
+  )
+  return other && `"${text}" can be mistaken for the name of ${other.name}`
+}
+
+/** A claim is final. It counts only before its group is closed, and so before any registration on that chain. */
+function noteAccounts(
+  state: AllianceState,
+  { accounts, groups, label }: AccountsNoted,
+  by: string,
+): Changed {
+  const problem = groupProblem(state, groups, by) ?? posing(state, by, label ?? '')
+  if (problem !== undefined) return problem
+  const claims = new Map(notesOf(state).claims)
+  const labels = new Map(notesOf(state).labels)
+  for (const account of accounts) {
+    if (label !== undefined) labels.set(`${by} ${account}`, label)
+    if (groups.length === 0) continue
+    const claim = claims.get(account)
+    const owner =
+      state.members.has(account) || state.former.has(account) ? account : (claim?.member ?? by)
+    if (othersThan(state, by).some(({ id }) => id === owner)) {
+      return `the account 0x${account} belongs to ${nameOf(state, owner)}; use another one`
+    }
+    claims.set(account, {
+      member: owner,
+      groups: [...new Set([...(claim?.groups ?? []), ...groups])],
+    })
+  }
+  return { claims, labels }
+}
+
+function groupProblem(
+  state: AllianceState,
+  groups: readonly number[],
+  by: string,
+): string | undefined {
+  const running = agreedGroups(state)
+  for (const number of groups) {
+    const group = running.find((one) => one.number === number)
+    if (!group?.members.some(({ member }) => member === by))
+      return `this organisation takes no part in group ${number}`
+    if (group.protection === 'closed')
+      return `${group.name} is closed, so its chain says who has an account`
+  }
+  return undefined
+}
+
+function addNode(
+  state: AllianceState,
+  { nodeId, host, port, proof }: NodeAdded,
+  by: string,
+  suite: CryptoSuite,
+): Changed {
+  const { nodes, revisions } = notesOf(state)
+  // Their agents would refuse the node, and vote to remove it.
+  const behind = [...state.members.values()].filter(({ id }) => (revisions.get(id) ?? 0) < REVISION)
+  if (behind.length > 0) {
+    return `the agents of these members must run a newer release first: ${behind.map(({ name }) => name).join(', ')}`
+  }
+  const key = suite.recover(fromHex(proof), nodeDigest(by, suite))
+  if (key === undefined || toHex(key) !== nodeId) return 'the node has not signed this'
+  const isKnown =
+    nodes.has(nodeId) ||
+    state.revoked.has(nodeId) ||
+    everyMember(state).some(({ place }) => place.nodeId === nodeId)
+  if (isKnown) return 'the alliance has or had this node already'
+  if (furtherNodes(state).filter(({ member }) => member === by).length >= FURTHER_NODES_MAX) {
+    return `a member has at most ${FURTHER_NODES_MAX} further nodes`
+  }
+  return { nodes: withEntry(nodes, nodeId, { nodeId, host, port, member: by, isRemoved: false }) }
+}

@@ -1,0 +1,206 @@
+/**
+ * The log in words: who did what, and what was decided by it.
+ * @module
+ */
+import { endpointOf } from '../names.ts'
+import type { Content, Role } from './content.ts'
+import { nameOf, notesOf } from './notes.ts'
+import type { AllianceState } from './state.ts'
+import type { Statement } from './statement.ts'
+
+const TEXTS = {
+  founded: '{by} created the alliance {subject}',
+  invited: '{by} invited {subject}',
+  invitedObserver: '{by} invited {subject} as an observer',
+  withdrew: '{by} withdrew the invitation of {subject}',
+  asked: '{by} asked to join',
+  approved: '{by} approved {subject}',
+  declined: '{by} declined {subject}',
+  admitted: '{subject} became a member',
+  rejected: '{subject} was not admitted',
+  moved: '{by} moved to {subject}',
+  replacedNode: '{by} replaced its node by {subject}',
+  votedToRemove: '{by} voted to remove {subject}',
+  removed: '{subject} was removed',
+  votedToRevoke: '{by} voted to revoke the certificate of {subject}',
+  revoked: 'the certificate of {subject} was revoked',
+  left: '{by} left the alliance',
+  proposedGroup: '{by} proposed the group {group} with {subject}',
+  acceptedGroup: '{by} accepted to take part in {group}',
+  declinedGroup: '{by} declined to take part in {group}',
+  groupStarted: '{group} started as group {subject}',
+  groupEnded: '{group} ended',
+  votedForSealer: '{by} voted for {subject} as a sealer of {group}',
+  votedForObserver: '{by} voted for {subject} as an observer of {group}',
+  votedOut: '{by} voted to take {subject} out of {group}',
+  becameSealer: '{subject} became a sealer of {group}',
+  becameObserver: '{subject} became an observer of {group}',
+  leftGroup: '{subject} no longer takes part in {group}',
+  votedToClose: '{by} voted to close {group}',
+  votedForCommittee: '{by} voted for a committee in {group}',
+  groupProtected: 'all sealers agreed to protect {group}',
+  renamed: '{by} chose the display name {subject}',
+  claimedAccount: '{by} claimed the account {subject} in {group}',
+  labelledAccount: '{by} labelled the account {subject}',
+  addedNode: '{by} added the node {subject}',
+  removedNode: '{by} removed its node {subject}',
+}
+
+/** What a member did, or what was decided. */
+export type HistoryAction = keyof typeof TEXTS
+
+/** The English sentence of each action. Words in braces are members of a {@link HistoryEvent}. */
+export const HISTORY_TEXTS: Readonly<Record<HistoryAction, string>> = TEXTS
+
+/** One line in the history of an alliance. A statement that decides something makes several. */
+export interface HistoryEvent {
+  readonly action: HistoryAction
+  /** Name of the organisation that signed the statement. */
+  readonly by: string
+  /** The organisation, node, account or name that it is about. */
+  readonly subject?: string
+  readonly group?: string
+  /** Position of the statement in the log, from 0. */
+  readonly entry: number
+  /** Time of its block, milliseconds since 1970. */
+  readonly timeMs: number
+  /** Number of that block in group 1, if the node has it. */
+  readonly block?: number | undefined
+}
+
+/** An event as an English sentence. */
+export function historyText({ action, by, subject = '', group = '' }: HistoryEvent): string {
+  const values: Readonly<Record<string, string>> = { by, subject, group }
+  return TEXTS[action].replaceAll(/\{(\w+)\}/g, (_, key: string) => values[key] ?? '')
+}
+
+type Deed = Pick<HistoryEvent, 'action' | 'subject' | 'group'>
+
+const VOTES = { sealer: 'votedForSealer', observer: 'votedForObserver', none: 'votedOut' } as const
+const ROLES = { sealer: 'becameSealer', observer: 'becameObserver', none: 'leftGroup' } as const
+
+/** The events of an accepted statement, given the states before and after it. */
+export function eventsOf(
+  statement: Statement,
+  [before, after]: readonly [AllianceState, AllianceState],
+  place: Pick<HistoryEvent, 'entry' | 'timeMs'>,
+): readonly HistoryEvent[] {
+  const by = nameOf(after, statement.by)
+  const { content } = statement
+  const deeds = [
+    ...deedsOf(content.kind, content, { by: statement.by, before, after }),
+    ...changesOfGroups(before, after),
+  ]
+  return deeds.map((deed) => Object.assign({ by }, place, deed))
+}
+
+interface Step {
+  readonly by: string
+  readonly before: AllianceState
+  readonly after: AllianceState
+}
+
+type Describe<K extends Content['kind']> = (
+  content: Extract<Content, { kind: K }>,
+  step: Step,
+) => readonly Deed[]
+
+const DEEDS: { readonly [K in Content['kind']]: Describe<K> } = {
+  found: ({ title }) => about(title, 'founded'),
+  invite: ({ name, invitation }, { after }) =>
+    about(name, after.invitations.get(invitation)?.isObserver ? 'invitedObserver' : 'invited'),
+  withdraw: ({ invitation }, { before }) =>
+    about(before.invitations.get(invitation)?.name ?? '', 'withdrew'),
+  ask: () => [{ action: 'asked' }],
+  vote: ({ request, isFor }, { before, after }) => {
+    const decision = after.decided.get(request)
+    const name = before.requests.get(request)?.candidate.name ?? ''
+    return about(
+      name,
+      isFor ? 'approved' : 'declined',
+      decision !== undefined && (decision ? 'admitted' : 'rejected'),
+    )
+  },
+  move: ({ place }, { by, before }) =>
+    before.members.get(by)?.place.nodeId === place.nodeId
+      ? about(endpointOf(place), 'moved')
+      : about(shortId(place.nodeId), 'replacedNode'),
+  remove: ({ member }, { after }) =>
+    about(nameOf(after, member), 'votedToRemove', !after.members.has(member) && 'removed'),
+  revoke: ({ nodeId }, { after }) => {
+    const owner = [...after.members.values()].find(({ place }) => place.nodeId === nodeId)
+    return about(owner?.name ?? '', 'votedToRevoke', after.revoked.has(nodeId) && 'revoked')
+  },
+  leave: () => [{ action: 'left' }],
+  group: ({ name, sealers, observers }, { after }) => {
+    const subject = [...sealers, ...observers].map((id) => nameOf(after, id)).join(', ')
+    return [{ action: 'proposedGroup', group: name, subject }]
+  },
+  answer: ({ groups, isYes }) =>
+    groups.map((group) => ({ action: isYes ? 'acceptedGroup' : 'declinedGroup', group })),
+  role: ({ groups, role, member }, { after }) =>
+    groups.map((group) => ({ action: VOTES[role], group, subject: nameOf(after, member) })),
+  close: (content, { before, after }) => {
+    const { name: group, protection } = groupOf(after, content.group)
+    const vote: Deed = {
+      action: content.protection === 'closed' ? 'votedToClose' : 'votedForCommittee',
+      group,
+    }
+    return protection === groupOf(before, content.group).protection
+      ? [vote]
+      : [vote, { action: 'groupProtected', group }]
+  },
+  revision: () => [],
+  name: ({ displayName }, { by, before }) =>
+    notesOf(before).displayNames.get(by) === displayName
+      ? []
+      : about(displayName || nameOf(before, by), 'renamed'),
+  accounts: ({ accounts, groups, label }, { after }) => {
+    const group = groups.map((number) => groupOf(after, number).name).join(', ')
+    return accounts.map((account) => {
+      const subject = label ? `0x${account} (${label})` : `0x${account}`
+      return group === ''
+        ? { action: 'labelledAccount', subject }
+        : { action: 'claimedAccount', subject, group }
+    })
+  },
+  addNode: (node) => about(`${shortId(node.nodeId)} (${endpointOf(node)})`, 'addedNode'),
+  removeNode: ({ nodeId }) => about(shortId(nodeId), 'removedNode'),
+}
+
+function deedsOf<K extends Content['kind']>(
+  kind: K,
+  content: Extract<Content, { kind: K }>,
+  step: Step,
+): readonly Deed[] {
+  return DEEDS[kind](content, step)
+}
+
+function about(subject: string, ...actions: readonly (HistoryAction | false)[]): readonly Deed[] {
+  return actions.flatMap((action) => (action === false ? [] : [{ action, subject }]))
+}
+
+function groupOf(state: AllianceState, number: number) {
+  const group = [...state.groups.values()].find((one) => one.number === number)
+  return group ?? { name: 'group 1', protection: state.protection }
+}
+
+function changesOfGroups(before: AllianceState, after: AllianceState): readonly Deed[] {
+  return [...after.groups].flatMap(([key, { name: group, status, number, roles }]): Deed[] => {
+    const old = before.groups.get(key)
+    if (status === 'ended')
+      return old === undefined || old.status === status ? [] : [{ action: 'groupEnded', group }]
+    if (status === 'proposed') return []
+    if (old?.status !== status) return [{ action: 'groupStarted', group, subject: String(number) }]
+    return [...new Set([...old.roles.keys(), ...roles.keys()])].flatMap((id) => {
+      const role: Role = roles.get(id) ?? 'none'
+      return role === old.roles.get(id)
+        ? []
+        : [{ action: ROLES[role], group, subject: nameOf(after, id) }]
+    })
+  })
+}
+
+function shortId(nodeId: string): string {
+  return `${nodeId.slice(0, 8)}…`
+}

@@ -1,0 +1,132 @@
+/**
+ * A further node of a member. Its folder has the form of that of the organisation, without the key of the organisation.
+ * @module
+ */
+import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { isHost, nodeDigest } from '@bcos-ts/alliance'
+import type { AgentMemory } from '@bcos-ts/alliance/agent'
+import { replaceFile } from '@bcos-ts/chain-data'
+import { isBcosError, toHex } from '@bcos-ts/common'
+import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import { certificatesFromPem } from '@bcos-ts/crypto/certificate'
+import { privateKeyFromPem } from '@bcos-ts/crypto/key-file'
+import { readNodeFiles } from '@bcos-ts/node'
+import { OutputExistsError, UsageError } from '@bcos-ts/shell'
+import { startScript } from '../add-node/join-groups.ts'
+import { isThisMachine } from '../add-node/neighbours.ts'
+import { readGivenAuthority } from '../build-chain/given-authority.ts'
+import { writeChain } from '../build-chain/write-chain.ts'
+import { choosePorts, parseAlliancePorts, USUAL_PORTS } from './choose-ports.ts'
+import { connectAgent } from './connect-agent.ts'
+import type { OrganisationParts } from './create-organisation.ts'
+import { writeNetworkFiles } from './network-files.ts'
+import { planOrganisation } from './plan-organisation.ts'
+import { type AllianceSettings, filesOf, readJson, readSettings } from './settings.ts'
+
+/** A further node for the organisation in `folder`. */
+export interface FurtherNodeRequest {
+  readonly folder: string
+  /** Folder to create. Default: beside that of the organisation, such as `alliance-2`. */
+  readonly output?: string | undefined
+  /** Default: the machine of the first node. */
+  readonly host?: string | undefined
+  readonly ports?: string | undefined
+  /** Whether to start it, if it is on this machine. */
+  readonly start: boolean
+}
+
+/** A further node that the alliance knows. */
+export interface AddedNode {
+  readonly folder: string
+  readonly nodeId: string
+  readonly settings: AllianceSettings
+  readonly isStarted: boolean
+}
+
+/** Creates its folder and announces it. A refused node leaves nothing behind. Throws `CLI_…` and `ALLIANCE_…`. */
+export async function addFurtherNode(
+  request: FurtherNodeRequest,
+  { command, clock, onProgress }: OrganisationParts,
+): Promise<AddedNode> {
+  const { folder, output = freeName(folder) } = request
+  const first = readSettings(folder)
+  if (first.furtherNodeOf !== undefined) {
+    throw new UsageError(folder, 'this is a further node; name the folder of the first one')
+  }
+  if (existsSync(output)) throw new OutputExistsError(output, '--output')
+  const control = connectAgent(folder)
+  const { title, members } = await control.view()
+  const own = members.find(({ isSelf }) => isSelf)
+  if (own === undefined) throw new UsageError(folder, 'this organisation is not a member')
+  const { isHere, ...place } = await placeOf(request, own.endpoint.replaceAll(/^\[|\]?:\d+$/g, ''))
+  const { name, isGuomi } = first
+  // The origin is never used, because the agent of this node begins as a member.
+  const origin = { kind: 'founder', title, approvals: 'majority' } as const
+  const settings = { name, ...place, isLocalHost: false, isGuomi, origin, furtherNodeOf: own.id }
+  onProgress('creating keys and certificates')
+  const authorities = {
+    standard: await readGivenAuthority(join(folder, 'cert'), 'secp256k1'),
+    guomi: isGuomi ? await readGivenAuthority(join(folder, 'gmcert'), 'sm2') : undefined,
+  }
+  const files = await planOrganisation(
+    { settings, command, nowMs: clock.nowMs() },
+    {
+      standard: { authority: authorities.standard.authority },
+      guomi: authorities.guomi && { authority: authorities.guomi.authority },
+    },
+  )
+  await writeChain({ files }, output)
+  const keys = privateKeyFromPem(readNodeFiles(filesOf(output).config).node.key)
+  const nodeId = toHex(keys.publicKey)
+  const suite = isGuomi ? guomiSuite : standardSuite
+  try {
+    copyMembership(folder, output, settings)
+    onProgress('announcing the node')
+    const proof = toHex(suite.sign(nodeDigest(own.id, suite), keys))
+    await control.addNode({ nodeId, host: place.host, port: place.ports.p2p, proof })
+  } catch (error) {
+    // A queued statement can still count.
+    if (!isBcosError(error, 'ALLIANCE_WAITING')) rmSync(output, { recursive: true, force: true })
+    throw error
+  }
+  const isStarted = isHere && request.start
+  if (isStarted) {
+    onProgress('starting the node and its agent')
+    startScript(filesOf(output).startAll)
+  }
+  return { folder: output, nodeId, settings, isStarted }
+}
+
+async function placeOf({ host: given, ports }: FurtherNodeRequest, firstHost: string) {
+  const host = given ?? firstHost
+  if (!isHost(host)) throw new UsageError('--host', `"${host}" is not a host name or IP address`)
+  const isHere = host === firstHost || isThisMachine(host)
+  if (ports !== undefined) return { host, isHere, ports: parseAlliancePorts(ports) }
+  return { host, isHere, ports: isHere ? await choosePorts(host) : USUAL_PORTS }
+}
+
+function freeName(folder: string): string {
+  const plain = /^\.*\/*$|\/\.+\/*$/.test(folder) ? resolve(folder) : folder.replace(/\/+$/, '')
+  let number = 2
+  while (existsSync(`${plain}-${number}`)) number++
+  return `${plain}-${number}`
+}
+
+/** What the node needs until it has fetched the log: the first block, the authorities and the addresses of the members. */
+function copyMembership(from: string, to: string, settings: AllianceSettings): void {
+  const [source, target] = [filesOf(from), filesOf(to)]
+  const genesis = 'group.1.genesis'
+  replaceFile(join(target.conf, genesis), readFileSync(join(source.conf, genesis)))
+  const { log } = readJson<AgentMemory>(source.memory)
+  replaceFile(target.memory, `${JSON.stringify({ log, isMember: true })}\n`)
+  const { config, node } = readNodeFiles(source.config)
+  const authorities = certificatesFromPem(node.ca).map(({ der }) => toHex(der))
+  const plan = {
+    authorities,
+    nodeIds: config.allowed,
+    revokedIds: config.denied,
+    peers: config.p2p.peers,
+  }
+  writeNetworkFiles(to, plan, settings)
+}
