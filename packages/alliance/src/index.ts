@@ -56,7 +56,7 @@ export {
 export { decodeInvitation, encodeInvitation, type Invitation, qrCodeOf } from './invitation.ts'
 export { applyAll, applyEntry, type Outcome } from './log/apply.ts'
 export type { Approvals, Content, Organisation, Place, Protection, Role } from './log/content.ts'
-export { HISTORY_TEXTS, type HistoryAction, type HistoryEvent, historyText } from './log/history.ts'
+export { type HistoryAction, type HistoryEvent, historyText } from './log/history.ts'
 export { type AllianceState, NO_ALLIANCE } from './log/state.ts'
 export {
   type LogEntry,

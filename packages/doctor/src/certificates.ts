@@ -12,7 +12,8 @@ import {
 } from '@bcos-ts/crypto/certificate'
 import { allVerifiers as verifiers } from '@bcos-ts/crypto/node'
 import type { Credentials } from '@bcos-ts/secure-link'
-import { failed, type Finding, ok, warning, wrong } from './finding.ts'
+import { failed, type Finding, ok, type Text, warning, wrong } from './finding.ts'
+import { say } from './messages.ts'
 
 const DAY_MS = 86_400_000
 /** Warning period before a certificate expires. */
@@ -20,48 +21,32 @@ const SOON_MS = 30 * DAY_MS
 
 /** Checks one certificate set. `name` is its owner, such as `node`. */
 export function checkCertificates(name: string, set: Credentials, clock: Clock): Finding[] {
-  const key = checkKey(`${name}: key and certificate`, set)
+  const key = checkKey(say('keyCheck', { name }), set)
   if (key.state === 'wrong') return [key]
-  return [
-    key,
-    checkChain(`${name}: certificate chain`, set, clock),
-    ...checkDates(name, set, clock),
-  ]
+  return [key, checkChain(say('chainCheck', { name }), set, clock), ...checkDates(name, set, clock)]
 }
 
-function checkKey(check: string, { key, certificate }: Credentials): Finding {
+function checkKey(check: Text, { key, certificate }: Credentials): Finding {
   try {
     const leaf = new X509Certificate(certificate)
     if (!leaf.checkPrivateKey(createPrivateKey(key))) {
-      return wrong(
-        check,
-        'the key belongs to another certificate',
-        'Put key and certificate back as they were made together; do not mix those of two nodes.',
-      )
+      return wrong(check, say('keyForeign'), say('keyForeignRemedy'))
     }
-    return ok(check, `belong together: ${leaf.subject.replaceAll('\n', ', ')}`)
+    return ok(check, say('keyFits', { subject: leaf.subject.replaceAll('\n', ', ') }))
   } catch (error) {
-    return wrong(
-      check,
-      messageOf(error),
-      'The files are damaged or of another kind: copy them again.',
-    )
+    return wrong(check, messageOf(error), say('damagedRemedy'))
   }
 }
 
-function checkChain(check: string, set: Credentials, clock: Clock): Finding {
+function checkChain(check: Text, set: Credentials, clock: Clock): Finding {
   try {
     const [leaf, ...intermediates] = certificatesFromPem(set.certificate)
     const trust = certificatesFromPem(set.ca)
     const chain = verifyChain(leaf, { intermediates, trust, verifiers, atMs: clock.nowMs() })
-    return ok(check, `${chain.length} certificates lead to ${nameText(trust[0].subject)}`)
+    return ok(check, say('chainValid', { count: chain.length, root: nameText(trust[0].subject) }))
   } catch (error) {
     if (!isBcosError(error, 'CRYPTO_CERTIFICATE_CHAIN')) return failed(check, error)
-    return wrong(
-      check,
-      error.message,
-      "Expired: renew the certificate with its agency. Unknown issuer or bad signature: use node.crt (with the agency's certificate behind it) and ca.crt of one chain.",
-    )
+    return wrong(check, error.message, say('chainRemedy'))
   }
 }
 
@@ -69,18 +54,20 @@ function checkDates(name: string, set: Credentials, clock: Clock): Finding[] {
   const nowMs = clock.nowMs()
   const certificates = [...certificatesFromPem(set.certificate), ...certificatesFromPem(set.ca)]
   const first = certificates.reduce((a, b) => (b.notAfterMs < a.notAfterMs ? b : a))
-  const check = `${name}: validity`
+  const check = say('validityCheck', { name })
   const leftMs = first.notAfterMs - nowMs
-  if (leftMs < 0) return [wrong(check, `${whose(first)} expired on ${day(first)}`, RENEW)]
-  if (leftMs < SOON_MS) return [warning(check, `${whose(first)} expires on ${day(first)}`, RENEW)]
-  return [ok(check, `until ${day(first)}`)]
+  if (leftMs < 0)
+    return [
+      wrong(check, say('expired', { subject: nameText(first.subject), day: day(first) }), RENEW),
+    ]
+  if (leftMs < SOON_MS)
+    return [
+      warning(check, say('expires', { subject: nameText(first.subject), day: day(first) }), RENEW),
+    ]
+  return [ok(check, say('validUntil', { day: day(first) }))]
 }
 
-const RENEW = 'Renew it with the authority that issued it, and restart.'
-
-function whose({ subject }: Certificate): string {
-  return `the certificate ${nameText(subject)}`
-}
+const RENEW = say('renewRemedy')
 
 function day({ notAfterMs }: Certificate): string {
   return new Date(notAfterMs).toISOString().slice(0, 10)

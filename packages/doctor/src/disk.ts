@@ -8,6 +8,7 @@ import { whyNoRoom } from '@bcos-ts/chain-data'
 import type { GroupSettings } from '@bcos-ts/node'
 import { systemCodeOf, systemReasonOf } from '@bcos-ts/shell'
 import { type Finding, ok, skipped, warning, wrong } from './finding.ts'
+import { say } from './messages.ts'
 
 const GIB = 2 ** 30
 
@@ -19,20 +20,19 @@ export async function checkDisks(groups: readonly GroupSettings[]): Promise<Find
 }
 
 async function checkDisk(folder: string): Promise<Finding> {
-  const check = 'disk'
+  const check = say('diskCheck')
   const error = await whyNoRoom(folder)
   const code = systemCodeOf(error)
   if (code === 'EACCES' || code === 'EPERM') {
-    return skipped(check, `this user may not write to ${folder}`)
+    return skipped(check, say('diskForbidden', { folder }))
   }
   if (error !== undefined) {
-    return wrong(check, `${folder} takes nothing: ${systemReasonOf(error)} (${code})`, MAKE_ROOM)
+    return wrong(check, say('diskFull', { folder, reason: systemReasonOf(error), code }), MAKE_ROOM)
   }
   const { bavail, bsize } = await statfs(folder)
-  const free = `${((bavail * bsize) / GIB).toFixed(1)} GiB free for data`
+  const free = say('diskFree', { size: ((bavail * bsize) / GIB).toFixed(1) })
   return bavail * bsize < GIB ? warning(check, free, ADD_ROOM) : ok(check, free)
 }
 
-const MAKE_ROOM =
-  'Free space, or repair the file system and mount it for writing. A running node continues by itself; start a node that has ended.'
-const ADD_ROOM = 'Add room before it is full: the database grows with each block.'
+const MAKE_ROOM = say('diskFullRemedy')
+const ADD_ROOM = say('diskLowRemedy')

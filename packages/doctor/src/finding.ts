@@ -4,6 +4,7 @@ import { relayErrorGuide } from '@bcos-ts/relay'
 import { sdkErrorGuide } from '@bcos-ts/sdk'
 import { secureLinkErrorGuide } from '@bcos-ts/secure-link'
 import { cliErrorGuide } from '@bcos-ts/shell'
+import { type Message, MESSAGES, say } from './messages.ts'
 
 /** Result of one check. */
 export interface Finding {
@@ -14,26 +15,53 @@ export interface Finding {
   readonly detail: string
   /** Recommended action, if any. */
   readonly remedy?: string
+  /** The codes and values of the three texts, for translations. A text from another package has none. */
+  readonly messages?: {
+    readonly check?: Message
+    readonly detail?: Message
+    readonly remedy?: Message
+  }
 }
 
-export function ok(check: string, detail: string): Finding {
-  return { check, state: 'ok', detail }
+export type Text = string | Message
+
+export function ok(check: Text, detail: Text): Finding {
+  return findingOf('ok', check, detail)
 }
 
-export function wrong(check: string, detail: string, remedy: string): Finding {
-  return { check, state: 'wrong', detail, remedy }
+export function wrong(check: Text, detail: Text, remedy: Text): Finding {
+  return findingOf('wrong', check, detail, remedy)
 }
 
-export function warning(check: string, detail: string, remedy: string): Finding {
-  return { check, state: 'warning', detail, remedy }
+export function warning(check: Text, detail: Text, remedy: Text): Finding {
+  return findingOf('warning', check, detail, remedy)
 }
 
-export function skipped(check: string, detail: string): Finding {
-  return { check, state: 'skipped', detail }
+export function skipped(check: Text, detail: Text): Finding {
+  return findingOf('skipped', check, detail)
+}
+
+function findingOf(state: Finding['state'], check: Text, detail: Text, remedy?: Text): Finding {
+  return {
+    check: englishOf(check),
+    state,
+    detail: englishOf(detail),
+    ...(remedy !== undefined && { remedy: englishOf(remedy) }),
+    messages: {
+      ...(typeof check === 'object' && { check }),
+      ...(typeof detail === 'object' && { detail }),
+      ...(typeof remedy === 'object' && { remedy }),
+    },
+  }
+}
+
+function englishOf(text: Text): string {
+  if (typeof text === 'string') return text
+  return MESSAGES[text.code].replaceAll(/\{(\w+)\}/g, (_, name: string) => text.values[name] ?? '')
 }
 
 /** Converts a typed error to a result with the remedy of its help text. Other errors are rethrown. */
-export function failed(check: string, error: unknown): Finding {
+export function failed(check: Text, error: unknown): Finding {
   if (!isBcosError(error)) throw error
   const guides: Readonly<Record<string, ErrorGuide>> = {
     ...secureLinkErrorGuide,
@@ -42,5 +70,7 @@ export function failed(check: string, error: unknown): Finding {
     ...cliErrorGuide,
   }
   const help = guides[error.code] ?? nodeErrorHelp.find(({ code }) => code === error.code)
-  return wrong(check, `${error.message} (${error.code})`, help?.remedy ?? 'See the message.')
+  const { code, message } = error
+  const advice = help?.remedy ?? 'See the message.'
+  return wrong(check, say('error', { message, code }), say('errorRemedy', { advice, code }))
 }

@@ -7,7 +7,9 @@ import { type Clock, recordOf } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type GroupSettings, type StoredGroup } from '@bcos-ts/node'
 import type { ConsensusType } from '@bcos-ts/protocol'
-import { failed, type Finding, ok, skipped, warning, wrong } from './finding.ts'
+import { forwardedSealers } from '@bcos-ts/provision/organisation'
+import { failed, type Finding, ok, skipped, type Text, warning, wrong } from './finding.ts'
+import { say } from './messages.ts'
 import { type Ask, listOf, numberOf, type RunningNodeView, textOf } from './node-rpc.ts'
 
 const POLL_MS = 500
@@ -21,6 +23,8 @@ const NO_GROUP = -40_001
 export interface GroupTerms {
   readonly clock: Clock
   readonly suite: CryptoSuite
+  /** The organisation of a node, or the start of its id. */
+  readonly nameOf: (nodeId: string) => string
 }
 
 /** Checks the data of groups when the node is stopped. */
@@ -28,21 +32,21 @@ export async function checkData(groups: readonly StoredGroup[]): Promise<Finding
   const findings: Finding[] = []
   for (const group of groups) {
     const { genesis, config, suite } = group
-    const check = `group ${genesis.groupId}: data`
+    const check = say('groupData', { group: genesis.groupId })
     if (config.storage.database !== undefined) continue
     try {
       const height = await inspectGroup(group, genesis, suite)
       findings.push(
-        ok(check, height === undefined ? 'none yet' : `of this genesis, up to block ${height}`),
+        ok(check, height === undefined ? say('dataNone') : say('dataHeight', { height })),
       )
     } catch (error) {
       findings.push(failed(check, error))
     }
   }
-  return groups.length > 0 ? findings : [warning('groups', 'conf has no group.N.genesis', NO_FILES)]
+  return groups.length > 0 ? findings : [warning(say('groupsCheck'), say('noGenesis'), NO_FILES)]
 }
 
-const NO_FILES = 'Put the genesis file of a group, the same as on its members, into conf.'
+const NO_FILES = say('noGenesisRemedy')
 
 /** Checks the configured groups on the running node. */
 export async function checkGroups(
@@ -57,37 +61,38 @@ export async function checkGroups(
 async function checkGroup(
   { genesis }: GroupSettings,
   running: RunningNodeView,
-  { clock, suite }: GroupTerms,
+  { clock, suite, nameOf }: GroupTerms,
 ): Promise<Finding[]> {
   const { groupId, consensusType } = genesis
   const { ask } = running
-  const name = (what: string): string => `group ${groupId}: ${what}`
+  const name = (
+    what: 'Running' | 'Role' | 'Genesis' | 'Sealers' | 'Height' | 'Clock' | 'Progress',
+  ): Text => say(`group${what}`, { group: groupId })
   const { result: hash, code } = await ask('getBlockHashByNumber', [groupId, '0'])
   if (code === NO_GROUP) {
     const { status } = recordOf((await ask('queryGroupStatus', [groupId])).result)
     const isMeant = status === 'STOPPED' || status === 'DELETED'
     return isMeant
-      ? [warning(name('running'), `it is ${status}`, START)]
-      : [wrong(name('running'), 'the node does not run it', START)]
+      ? [warning(name('Running'), say('groupStatus', { status }), START)]
+      : [wrong(name('Running'), say('groupNotRun'), START)]
   }
   if (code === NOT_A_MEMBER) {
-    return [wrong(name('role'), 'this node is neither sealer nor observer of it', JOIN)]
+    return [wrong(name('Role'), say('noRole'), JOIN)]
   }
   const members = await readMembers(groupId, ask)
+  const forwarded = forwardedSealers((await ask('getConsensusProgress', [groupId])).result)
   return [
-    checkGenesis(name('genesis'), hash, genesisHashOf(genesis, suite)),
-    checkRole(name('role'), members, running.nodeId),
-    checkQuorum(name('sealers'), { members, consensusType }, running),
-    await checkHeight(name('height'), groupId, ask),
-    await checkClock(name('clock'), { groupId, ask }, clock),
-    await checkConsensus(name('progress'), { members, genesis, nodeId: running.nodeId }, ask),
+    checkGenesis(name('Genesis'), hash, genesisHashOf(genesis, suite)),
+    checkRole(name('Role'), members, running.nodeId),
+    checkQuorum(name('Sealers'), { members, consensusType, forwarded, nameOf }, running),
+    await checkHeight(name('Height'), groupId, ask),
+    await checkClock(name('Clock'), { groupId, ask }, clock),
+    await checkConsensus(name('Progress'), { members, genesis, nodeId: running.nodeId }, ask),
   ]
 }
 
-const START =
-  'Call startGroup for it, or restart the node; queryGroupStatus says why it does not run.'
-const JOIN =
-  'A sealer of the group calls addObserver of Consensus (0x1003) with this node id; later addSealer.'
+const START = say('startGroupRemedy')
+const JOIN = say('noRoleRemedy')
 
 interface Members {
   readonly sealers: readonly string[]
@@ -108,77 +113,87 @@ async function readMembers(groupId: number, ask: Ask): Promise<Members> {
   }
 }
 
-function checkGenesis(check: string, stored: unknown, configured: string): Finding {
+function checkGenesis(check: Text, stored: unknown, configured: string): Finding {
   return stored === `0x${configured}`
-    ? ok(check, `block 0 is that of group.N.genesis, ${configured.slice(0, 8)}…`)
+    ? ok(check, say('genesisEqual', { hash: configured.slice(0, 8) }))
     : wrong(
         check,
-        `block 0 is ${String(stored)}, but the file makes 0x${configured}`,
-        'The file was changed after the chain began: put back the one that all members have.',
+        say('genesisDiffers', { stored: String(stored), configured }),
+        say('genesisRemedy'),
       )
 }
 
-function checkRole(check: string, { sealers, observers }: Members, nodeId: string): Finding {
-  if (sealers.includes(nodeId)) return ok(check, `sealer, one of ${sealers.length}`)
-  if (observers.includes(nodeId)) return ok(check, `observer of ${sealers.length} sealers`)
-  return wrong(check, 'this node is neither sealer nor observer of it', JOIN)
+function checkRole(check: Text, { sealers, observers }: Members, nodeId: string): Finding {
+  if (sealers.includes(nodeId)) return ok(check, say('isSealer', { count: sealers.length }))
+  if (observers.includes(nodeId)) return ok(check, say('isObserver', { count: sealers.length }))
+  return wrong(check, say('noRole'), JOIN)
+}
+
+interface Sealing extends Pick<GroupTerms, 'nameOf'> {
+  readonly members: Members
+  readonly consensusType: ConsensusType
+  /** Sealers whose votes arrive through others. */
+  readonly forwarded: ReadonlySet<string>
 }
 
 /** PBFT tolerates the failure of less than a third of the sealers, Raft of less than half. */
 function checkQuorum(
-  check: string,
-  { members, consensusType }: { readonly members: Members; readonly consensusType: ConsensusType },
+  check: Text,
+  { members, consensusType, forwarded, nameOf }: Sealing,
   { nodeId, peers }: RunningNodeView,
 ): Finding {
   const sealers = members.working
-  const connected = new Set([nodeId, ...peers.map((peer) => peer.nodeId)])
+  const connected = new Set([nodeId, ...forwarded, ...peers.map((peer) => peer.nodeId)])
   const missing = sealers.filter((sealer) => !connected.has(sealer))
   const share = consensusType === 'raft' ? 2 : 3
   const needed = sealers.length - Math.floor((sealers.length - 1) / share)
   const present = sealers.length - missing.length
-  const names = missing.map((one) => `${one.slice(0, 8)}…`).join(', ')
-  if (missing.length === 0) return ok(check, `all ${sealers.length} are connected`)
+  const names = missing.map(nameOf).join(', ')
+  if (missing.length === 0 && forwarded.size > 0)
+    return ok(
+      check,
+      say('sealersHeard', {
+        count: sealers.length,
+        names: Array.from(forwarded, nameOf).join(', '),
+      }),
+    )
+  if (missing.length === 0) return ok(check, say('sealersConnected', { count: sealers.length }))
   if (present < needed) {
     return wrong(
       check,
-      `${present} of ${sealers.length} connected, ${needed} needed; missing ${names}`,
+      say('sealersTooFew', { present, count: sealers.length, needed, names }),
       CONNECT,
     )
   }
-  return warning(check, `${present} of ${sealers.length} connected; missing ${names}`, CONNECT)
+  return warning(check, say('sealersMissing', { present, count: sealers.length, names }), CONNECT)
 }
 
-const CONNECT = 'Start the sealers that are missing, and see the rows of the peers.'
+const CONNECT = say('sealersRemedy')
 
-async function checkHeight(check: string, groupId: number, ask: Ask): Promise<Finding> {
+async function checkHeight(check: Text, groupId: number, ask: Ask): Promise<Finding> {
   const status = recordOf((await ask('getSyncStatus', [groupId])).result)
   const own = numberOf(status['blockNumber'])
-  if (own === undefined) return skipped(check, 'the node does not report it')
+  if (own === undefined) return skipped(check, say('notReported'))
   const peers = listOf(status['peers']).map(recordOf)
   const foreign = peers.filter((peer) => peer['genesisHash'] !== status['genesisHash'])
   if (foreign.length > 0) {
-    return wrong(check, `${foreign.length} members have another genesis`, SAME_GENESIS)
+    return wrong(check, say('genesisForeign', { count: foreign.length }), SAME_GENESIS)
   }
   const best = Math.max(own, ...peers.map((peer) => numberOf(peer['blockNumber']) ?? 0))
   const difference = recordOf((await ask('getExecutionDifference', [groupId])).result)
   const differing = numberOf(difference['height'])
   if (differing !== undefined) {
-    return wrong(check, `block ${differing} has another result here than in the group`, DIFFERS)
+    return wrong(check, say('resultDiffers', { block: differing }), DIFFERS)
   }
-  if (own >= best - 1) return ok(check, `block ${own}, as far as ${peers.length} members`)
+  if (own >= best - 1) return ok(check, say('heightEqual', { block: own, count: peers.length }))
   return status['isSyncing'] === true
-    ? warning(check, `block ${own} of ${best}, synchronising`, 'Wait: it catches up.')
-    : wrong(
-        check,
-        `block ${own} of ${best}, and does not catch up`,
-        'See its log for "a block cannot be added".',
-      )
+    ? warning(check, say('heightSyncing', { block: own, best }), say('waitRemedy'))
+    : wrong(check, say('heightStuck', { block: own, best }), say('heightRemedy'))
 }
 
-const DIFFERS = 'Run bcos-ts difference: it names the first receipt and row that differ.'
+const DIFFERS = say('resultRemedy')
 
-const SAME_GENESIS =
-  'All members need the same group.N.genesis; those that differ are another chain.'
+const SAME_GENESIS = say('genesisForeignRemedy')
 
 interface GroupQuestion {
   readonly groupId: number
@@ -190,32 +205,35 @@ interface GroupQuestion {
  * bcos-ts also compare their clock with those of the other members.
  */
 async function checkClock(
-  check: string,
+  check: Text,
   { groupId, ask }: GroupQuestion,
   clock: Clock,
 ): Promise<Finding> {
   const height = numberOf((await ask('getBlockNumber', [groupId])).result)
   const block = recordOf((await ask('getBlockByNumber', [groupId, String(height), false])).result)
   const timestamp = numberOf(block['timestamp'])
-  if (timestamp === undefined) return skipped(check, 'the latest block cannot be read')
+  if (timestamp === undefined) return skipped(check, say('blockUnreadable'))
   const aheadMs = timestamp - clock.nowMs()
   if (aheadMs > CLOCK_AHEAD_MS) {
     const seconds = Math.round(aheadMs / 1000)
-    return wrong(check, `the latest block is ${seconds} s in the future of this host`, SET_CLOCK)
+    return wrong(check, say('blockInFuture', { seconds }), SET_CLOCK)
   }
   const { result } = await ask('getConsensusProgress', [groupId])
   const offsetMs = numberOf(recordOf(result)['clockOffsetMs']) ?? 0
-  if (Math.abs(offsetMs) <= CLOCK_AHEAD_MS) return ok(check, 'it agrees with the other members')
+  if (Math.abs(offsetMs) <= CLOCK_AHEAD_MS) return ok(check, say('clockAgrees'))
   const seconds = Math.round(Math.abs(offsetMs) / 1000)
-  const direction = offsetMs > 0 ? 'behind' : 'ahead of'
-  return wrong(check, `it is ${seconds} s ${direction} the clocks of the other members`, SET_CLOCK)
+  return wrong(
+    check,
+    offsetMs > 0 ? say('clockBehind', { seconds }) : say('clockAhead', { seconds }),
+    SET_CLOCK,
+  )
 }
 
-const SET_CLOCK = 'Let all hosts take their time from a time server (NTP).'
+const SET_CLOCK = say('clockRemedy')
 
 /** Whether the group makes progress, as seen from this node. */
 async function checkConsensus(
-  check: string,
+  check: Text,
   {
     members,
     genesis: { groupId, consensusType, engine },
@@ -227,50 +245,48 @@ async function checkConsensus(
   },
   ask: Ask,
 ): Promise<Finding> {
-  if (engine !== undefined)
-    return skipped(check, `the engine "${engine}" may rest while no transaction comes`)
+  if (engine !== undefined) return skipped(check, say('engineRests', { engine }))
   if (!members.sealers.includes(nodeId)) {
-    return skipped(check, 'only sealers see views pass while no transaction comes')
+    return skipped(check, say('onlySealers'))
   }
   if (consensusType === 'raft') return checkLeader(check, groupId, ask)
   return members.working.includes(nodeId)
     ? checkProgress(check, groupId, ask)
-    : skipped(check, 'it is not the turn of this sealer to work')
+    : skipped(check, say('notWorking'))
 }
 
 /** An idle Raft group shows no activity, but it has a leader. */
-async function checkLeader(check: string, groupId: number, ask: Ask): Promise<Finding> {
+async function checkLeader(check: Text, groupId: number, ask: Ask): Promise<Finding> {
   for (let waitedMs = 0; waitedMs < PROGRESS_MS; waitedMs += POLL_MS) {
     const [status] = listOf((await ask('getConsensusStatus', [groupId])).result)
     const leader = textOf(recordOf(status)['leaderId'])
     if (leader !== undefined && /^[0-9a-f]{128}$/.test(leader)) {
-      return ok(check, `${leader.slice(0, 8)}… leads`)
+      return ok(check, say('leads', { leader: leader.slice(0, 8) }))
     }
     await new Promise((resolve) => void setTimeout(resolve, POLL_MS))
   }
-  return wrong(
-    check,
-    'no leader is elected',
-    'A majority of the sealers must be connected: see the rows of sealers and peers.',
-  )
+  return wrong(check, say('noLeader'), say('noLeaderRemedy'))
 }
 
 /** Whether block or view change during the check. */
-async function checkProgress(check: string, groupId: number, ask: Ask): Promise<Finding> {
-  const read = async (): Promise<string> => {
-    const height = await ask('getBlockNumber', [groupId])
-    const view = await ask('getPbftView', [groupId])
-    return `block ${String(numberOf(height.result))}, view ${String(numberOf(view.result))}`
-  }
+async function checkProgress(check: Text, groupId: number, ask: Ask): Promise<Finding> {
+  const read = async () => ({
+    block: numberOf((await ask('getBlockNumber', [groupId])).result),
+    view: numberOf((await ask('getPbftView', [groupId])).result),
+  })
   const before = await read()
   for (let waitedMs = 0; waitedMs < PROGRESS_MS; waitedMs += POLL_MS) {
     await new Promise((resolve) => void setTimeout(resolve, POLL_MS))
-    const now = await read()
-    if (now !== before) return ok(check, `from ${before} to ${now}`)
+    const { block, view } = await read()
+    if (block !== before.block || view !== before.view)
+      return ok(
+        check,
+        say('advances', { fromBlock: before.block, fromView: before.view, block, view }),
+      )
   }
   return wrong(
     check,
-    `stands still at ${before}`,
-    'Sealers do not agree: see the rows of sealers and clock.',
+    say('standsStill', { block: before.block, view: before.view }),
+    say('standsStillRemedy'),
   )
 }

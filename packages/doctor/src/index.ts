@@ -9,3 +9,4 @@ export { type Ask, listOf, numberOf, textOf, viewRunningNode } from './node-rpc.
 export { checkRelayContracts } from './old-relay-contracts.ts'
 export { examineSdk } from './sdk-doctor.ts'
 export { progressText } from './why-stuck.ts'
+export type { Message } from './messages.ts'

@@ -2,11 +2,13 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Clock, recordOf } from '@bcos-ts/common'
 import { type NodeFiles, type NodeFolder, openNodeFolder, type StoredGroup } from '@bcos-ts/node'
+import { examineAlliance } from './alliance.ts'
 import { checkCertificates, nodeIdOfPem } from './certificates.ts'
 import { checkDatabases } from './databases.ts'
 import { checkDisks } from './disk.ts'
 import { failed, type Finding, ok, skipped, warning, wrong } from './finding.ts'
 import { checkData, checkGroups } from './groups.ts'
+import { say } from './messages.ts'
 import { type RunningNodeView, textOf, viewRunningNode } from './node-rpc.ts'
 import { checkHiddenAssets } from './old-hidden-assets.ts'
 import { checkPeers } from './peers.ts'
@@ -24,12 +26,15 @@ export async function examineNode(folder: string, clock: Clock): Promise<readonl
   const findings = [...own, ...(await checkDisks(groups)), process.finding, ...ports]
   findings.push(...(await checkDatabases(groups, suite)))
   const view = process.isOurs ? running : undefined
-  findings.push(...(await checkPeers(files, view)))
+  const alliance = await examineAlliance(folder)
+  findings.push(...alliance.findings, ...(await checkPeers(files, view, alliance.nodes)))
+  const nameOf = (nodeId: string): string =>
+    alliance.nodes.find((one) => one.nodeId === nodeId)?.name ?? `${nodeId.slice(0, 8)}…`
   if (view !== undefined) {
     return [
       ...findings,
       await checkRelease(view),
-      ...(await checkGroups(groups, view, { clock, suite })),
+      ...(await checkGroups(groups, view, { clock, suite, nameOf })),
       ...(await checkHiddenAssets(groups, view, suite)),
     ]
   }
@@ -42,13 +47,9 @@ interface FoundFiles extends NodeFolder {
 }
 
 async function readFiles(file: string): Promise<FoundFiles | Finding> {
-  const check = 'configuration files'
+  const check = say('filesCheck')
   if (!existsSync(file)) {
-    return wrong(
-      check,
-      `there is no ${file}`,
-      'Name the folder of a node: the one with config.ini.',
-    )
+    return wrong(check, say('noFile', { file }), say('noFileRemedy'))
   }
   try {
     const node = await openNodeFolder(file)
@@ -58,17 +59,16 @@ async function readFiles(file: string): Promise<FoundFiles | Finding> {
   }
 }
 
-function countOf(count: number, what: string): string {
-  return count === 1 ? `1 ${what}` : `${count} ${what}s`
-}
-
 function checkOwnFiles({ files, groups }: FoundFiles, clock: Clock): Finding[] {
   const { config, node, channel } = files
   const [first] = [...config.warnings, ...groups.flatMap((group) => group.config.warnings)]
   const parsed =
     first === undefined
-      ? ok('configuration files', `config.ini and ${countOf(groups.length, 'group')} are read`)
-      : warning('configuration files', first, 'Remove what has no effect, or see why it has none.')
+      ? ok(
+          say('filesCheck'),
+          groups.length === 1 ? say('filesReadOne') : say('filesRead', { count: groups.length }),
+        )
+      : warning(say('filesCheck'), first, say('noEffectRemedy'))
   const sets = checkCertificates('node', node, clock)
   if (channel !== node) sets.push(...checkCertificates('channel', channel, clock))
   return [parsed, checkManagement(files), ...sets]
@@ -79,22 +79,22 @@ function checkProcess(
   files: NodeFiles,
   running: RunningNodeView | undefined,
 ): { readonly finding: Finding; readonly isOurs: boolean; readonly isOther: boolean } {
-  const check = 'process'
+  const check = say('processCheck')
   const { port } = files.config.rpc.http
   if (running === undefined) {
     return {
-      finding: ok(check, `no node answers at JSON-RPC port ${port}`),
+      finding: ok(check, say('noAnswer', { port })),
       isOurs: false,
       isOther: false,
     }
   }
   const own = nodeIdOfPem(files.node.certificate)
   if (own !== undefined && running.nodeId !== own) {
-    const detail = `another node, ${running.nodeId.slice(0, 16)}…, answers at JSON-RPC port ${port}`
+    const detail = say('otherNode', { id: running.nodeId.slice(0, 16), port })
     return { finding: wrong(check, detail, OTHER_NODE), isOurs: false, isOther: true }
   }
   return {
-    finding: ok(check, `runs, and answers at JSON-RPC port ${port}`),
+    finding: ok(check, say('answers', { port })),
     isOurs: true,
     isOther: false,
   }
@@ -102,24 +102,21 @@ function checkProcess(
 
 /** The last result, because earlier ones may explain it. */
 function notRunning(folder: string, isOther: boolean): readonly Finding[] {
-  const groups = skipped('groups', 'the node does not run')
+  const groups = skipped(say('groupsCheck'), say('notRunning'))
   if (isOther) return [groups]
   // stop.sh removes the file.
   const hasEnded = existsSync(join(folder, 'node.pid'))
-  const detail = hasEnded ? 'it was started, and has ended by itself' : 'the node is stopped'
-  const remedy = hasEnded
-    ? 'nohup.out and the newest file in log/ say why it ended; then run start.sh.'
-    : 'Run start.sh.'
-  return [groups, wrong('running', detail, remedy)]
+  const detail = hasEnded ? say('hasEnded') : say('isStopped')
+  const remedy = hasEnded ? say('hasEndedRemedy') : say('isStoppedRemedy')
+  return [groups, wrong(say('runningCheck'), detail, remedy)]
 }
 
-const OTHER_NODE =
-  'Two folders name one port: give one of them other ports. Or the key of this node was changed while it ran: restart it.'
+const OTHER_NODE = say('otherNodeRemedy')
 
 /** The release of a running node. */
 async function checkRelease({ ask }: RunningNodeView): Promise<Finding> {
   const version = recordOf((await ask('getClientVersion')).result)
   const binary = textOf(version['FISCO-BCOS Version']) ?? '?'
   const supported = textOf(version['Supported Version']) ?? '?'
-  return ok('release', `${binary}, chain format ${supported}`)
+  return ok(say('releaseCheck'), say('release', { release: binary, format: supported }))
 }

@@ -7,16 +7,15 @@ import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type GenesisParameters, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { type Finding, ok, skipped, warning } from './finding.ts'
+import { say } from './messages.ts'
 import { numberOf, type RunningNodeView, textOf } from './node-rpc.ts'
 
 const HIDDEN_ASSET = `0x${'4002'.padStart(40, '0')}`
 /** `0x` and one word. */
 const FIRST_WORD = 66
 
-const OLD_RULES =
-  'assets of version 1 are allowed, in which a contract can act for its caller and payments leave no record'
-const UPGRADE =
-  'Update all nodes of the group. Then run upgradeHiddenGroup in the console, with an account that may change the system configuration.'
+const OLD_RULES = say('oldAssets')
+const UPGRADE = say('oldAssetsRemedy')
 
 /** One finding for each group with hidden transfers. */
 export async function checkHiddenAssets(
@@ -30,11 +29,11 @@ export async function checkHiddenAssets(
   const findings: Finding[] = []
   for (const { genesis } of groups) {
     if (genesis.rules?.hasHiddenTransfers !== true) continue
-    const check = `group ${genesis.groupId}: hidden assets`
+    const check = say('groupAssets', { group: genesis.groupId })
     const answer = recordOf((await ask('call', [genesis.groupId, request])).result)
     const output = numberOf(answer['status']) === 0 ? textOf(answer['output']) : undefined
-    if (output === undefined) findings.push(skipped(check, 'the node does not answer the call'))
-    else if (numberOf(output.slice(0, FIRST_WORD)) === 2) findings.push(ok(check, 'version 2'))
+    if (output === undefined) findings.push(skipped(check, say('noCallAnswer')))
+    else if (numberOf(output.slice(0, FIRST_WORD)) === 2) findings.push(ok(check, say('newAssets')))
     else findings.push(warning(check, OLD_RULES, UPGRADE))
   }
   return findings

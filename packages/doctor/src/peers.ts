@@ -12,8 +12,10 @@ import {
   type TlsAttempt,
   type TlsFacts,
 } from '@bcos-ts/shell/probe'
+import type { KnownNode } from './alliance.ts'
 import { nodeIdOfCertificate, nodeIdOfPem } from './certificates.ts'
-import { type Finding, ok, skipped, warning, wrong } from './finding.ts'
+import { type Finding, ok, skipped, type Text, warning, wrong } from './finding.ts'
+import { say } from './messages.ts'
 import type { RunningNodeView } from './node-rpc.ts'
 
 /** A node that accepts a session immediately sends a heartbeat with its topics (protocol/p2p §12). */
@@ -24,32 +26,48 @@ const HEARTBEAT = { protocolId: 2, packetType: 1 }
 export async function checkPeers(
   files: NodeFiles,
   running: RunningNodeView | undefined,
+  known: readonly KnownNode[],
 ): Promise<Finding[]> {
   const { peers } = files.config.p2p
   const own = nodeIdOfPem(files.node.certificate)
-  if (own === undefined) return [skipped('peers', 'the certificate of the node cannot be read')]
-  const findings = await Promise.all(peers.map((peer) => checkPeer(peer, { files, running, own })))
+  if (own === undefined) return [skipped(say('peersCheck'), say('ownUnreadable'))]
+  const findings = await Promise.all(
+    peers.map((peer) => {
+      const member = known.find(({ endpoint }) => endpoint === endpointOf(peer))
+      return checkPeer(peer, { files, running, own, member })
+    }),
+  )
   const others = findings.filter((finding) => finding !== undefined)
-  if (others.length > 0) return others
-  return [warning('peers', 'config.ini names no other node', ALONE)]
+  // The only member of an alliance has no peers yet.
+  if (others.length > 0 || known.length > 0) return others
+  return [warning(say('peersCheck'), say('noPeers'), ALONE)]
 }
 
-const ALONE = 'A node alone seals only where it is the only sealer: add node.N lines to [p2p].'
+const ALONE = say('noPeersRemedy')
 
 interface Circumstances {
   readonly files: NodeFiles
   readonly running: RunningNodeView | undefined
   readonly own: string
+  /** In an alliance: the node at this address. */
+  readonly member: KnownNode | undefined
 }
 
 /** `undefined` for this node itself. */
 async function checkPeer(
   peer: LinkTarget,
-  { files, running, own }: Circumstances,
+  { files, running, own, member }: Circumstances,
 ): Promise<Finding | undefined> {
-  const check = `peer ${endpointOf(peer)}`
+  // Behind NAT, a node may not reach its own public address.
+  if (member?.nodeId === own) return undefined
+  const check =
+    member === undefined
+      ? say('peerCheck', { endpoint: endpointOf(peer) })
+      : say('memberCheck', { endpoint: endpointOf(peer), name: member.name })
   const attempt = await attemptTls(peer, files.node)
   if (attempt.type === 'failed') {
+    if (member !== undefined && attempt.stage === 'tcp')
+      return unreachableMember(check, { member, running }, attempt.reason)
     return isOwnAddress(peer, files) ? undefined : unreachable(check, attempt, files)
   }
   const { link, facts } = attempt
@@ -60,11 +78,31 @@ async function checkPeer(
     return (
       distrusted(check, facts) ??
       excluded(check, files, nodeId ?? '') ??
-      (isConnected ? ok(check, `connected, ${describe(facts)}`) : await greet(check, link, facts))
+      (isConnected
+        ? ok(check, say('peerConnected', describe(facts)))
+        : await greet(check, link, facts))
     )
   } finally {
     link.abort()
   }
+}
+
+/** One side of a connection is enough. The agent writes the list of peers, so nobody should correct it. */
+function unreachableMember(
+  check: Text,
+  {
+    member,
+    running,
+  }: { readonly member: KnownNode; readonly running: RunningNodeView | undefined },
+  reason: string,
+): Finding {
+  if (running?.peers.some(({ nodeId }) => nodeId === member.nodeId) === true) {
+    return ok(check, say('peerInbound'))
+  }
+  if (member.isIndirect === true) {
+    return warning(check, say('peerIndirect'), say('peerIndirectRemedy'))
+  }
+  return wrong(check, say('tcp', { reason }), say('memberRemedy', { name: member.name }))
 }
 
 /** A stopped node does not answer at its own address. */
@@ -81,79 +119,74 @@ function isOwnAddress({ host, port }: LinkTarget, { config }: NodeFiles): boolea
 const LOOPBACK = /^(?:127\.|::1$|localhost$)/
 
 function unreachable(
-  check: string,
+  check: Text,
   { stage, reason, shown }: TlsAttempt & { readonly type: 'failed' },
   files: NodeFiles,
 ): Finding {
   if (stage === 'tcp') {
-    const remedy = 'Start that node, open the firewall, or correct the node.N line.'
-    return wrong(check, `TCP: ${reason}`, remedy)
+    const remedy = say('tcpRemedy')
+    return wrong(check, say('tcp', { reason }), remedy)
   }
   const seen = shown === undefined || shown.chain.length === 0 ? undefined : shown
   return (
     (seen && (distrusted(check, seen) ?? excluded(check, files, idOf(seen) ?? ''))) ??
-    wrong(check, `TLS: ${reason}`, COMPARE)
+    wrong(check, say('tls', { reason }), COMPARE)
   )
 }
 
-const COMPARE =
-  'Compare ca.crt and the certificates of both nodes, and the lists of that node; check that the port is the P2P port of a node.'
+const COMPARE = say('tlsRemedy')
 
-function distrusted(check: string, { distrust, chain }: PeerCertificates): Finding | undefined {
+function distrusted(check: Text, { distrust, chain }: PeerCertificates): Finding | undefined {
   const [leaf] = chain
   if (distrust !== undefined) {
     const issuer = leaf?.issuer.oneLine ?? 'nobody'
-    return wrong(
-      check,
-      `its certificate does not lead to this node's authority: ${distrust}; it was issued by ${issuer}`,
-      'It belongs to another chain, or its certificate has expired: give both nodes certificates of one authority.',
-    )
+    return wrong(check, say('peerForeign', { reason: distrust, issuer }), say('peerForeignRemedy'))
   }
   return leaf === undefined || nodeIdOfCertificate(leaf) === undefined
-    ? wrong(check, 'its certificate is not that of a node', 'Check that the port is a P2P port.')
+    ? wrong(check, say('peerNoNode'), say('peerNoNodeRemedy'))
     : undefined
 }
 
 /** The lists of this node. */
-function excluded(check: string, { config }: NodeFiles, nodeId: string): Finding | undefined {
-  const place = `node id ${nodeId.slice(0, 16)}…`
+function excluded(check: Text, { config }: NodeFiles, nodeId: string): Finding | undefined {
+  const id = nodeId.slice(0, 16)
   if (config.denied.includes(nodeId)) {
-    return wrong(check, `${place} is on the deny list of this node`, LISTS)
+    return wrong(check, say('denied', { id }), LISTS)
   }
   if (config.allowed.length > 0 && !config.allowed.includes(nodeId)) {
-    return wrong(check, `${place} is not on the allow list of this node`, LISTS)
+    return wrong(check, say('notAllowed', { id }), LISTS)
   }
   return undefined
 }
 
-const LISTS =
-  'Change certificate_blacklist or certificate_whitelist in config.ini, then run scripts/reload_whitelist.sh.'
+const LISTS = say('listsRemedy')
 
 /** Waits for the first message of the peer. There is none when it refuses this node. */
-function greet(check: string, link: SecureLink, facts: TlsFacts): Promise<Finding> {
+function greet(check: Text, link: SecureLink, facts: TlsFacts): Promise<Finding> {
   return new Promise((resolve) => {
     const finish = (finding: Finding): void => {
       clearTimeout(timer)
       resolve(finding)
     }
     const timer = setTimeout(() => {
-      finish(warning(check, 'TLS is fine, but it says nothing', 'Look at the log of that node.'))
+      finish(warning(check, say('peerSilent'), say('peerSilentRemedy')))
     }, GREETING_MS)
-    const refused = (): void =>
-      finish(wrong(check, 'it closes the connection after TLS: it refuses this node', REFUSED))
+    const refused = (): void => finish(wrong(check, say('peerRefuses'), REFUSED))
     link.open({
       onClose: refused,
       onData: (bytes) =>
-        finish(isHeartbeat(bytes) ? ok(check, describe(facts)) : wrong(check, NO_FRAME, VERSIONS)),
+        finish(
+          isHeartbeat(bytes)
+            ? ok(check, say('peerAccepts', describe(facts)))
+            : wrong(check, NO_FRAME, VERSIONS),
+        ),
     })
   })
 }
 
-const REFUSED =
-  "Its allow or deny list is against this node (see its log: 'Connection refused', level debug), or another node runs with this node's key."
-const NO_FRAME = 'it speaks another form of frames'
-const VERSIONS =
-  'Check that the port is the P2P port, and that its supported_version is above 2.0.0-rc1.'
+const REFUSED = say('peerRefusesRemedy')
+const NO_FRAME = say('peerFrames')
+const VERSIONS = say('peerFramesRemedy')
 
 function isHeartbeat(bytes: Uint8Array): boolean {
   if (bytes.length < FRAME_HEADER_BYTES) return false
@@ -161,10 +194,10 @@ function isHeartbeat(bytes: Uint8Array): boolean {
   return view.getInt32(6) === HEARTBEAT.protocolId && view.getUint16(10) === HEARTBEAT.packetType
 }
 
-function describe({ protocol, curve, chain }: TlsFacts): string {
+function describe({ protocol, curve, chain }: TlsFacts) {
   const [leaf] = chain
   const { subject, issuer } = leaf ?? {}
-  return `${subject?.commonName ?? '?'} of ${issuer?.commonName ?? '?'}, ${protocol} on ${curve}`
+  return { node: subject?.commonName ?? '?', issuer: issuer?.commonName ?? '?', protocol, curve }
 }
 
 function idOf({ chain }: PeerCertificates): string | undefined {

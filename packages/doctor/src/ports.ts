@@ -1,7 +1,8 @@
 import type { NodeFiles } from '@bcos-ts/node'
 import type { LinkTarget } from '@bcos-ts/protocol/ports'
 import { listenObstacle } from '@bcos-ts/provision'
-import { type Finding, ok, warning, wrong } from './finding.ts'
+import { type Finding, ok, type Text, warning, wrong } from './finding.ts'
+import { say } from './messages.ts'
 
 /** Whether each port belongs to the node while it runs, or is free while it is stopped. */
 export async function checkPorts({ config }: NodeFiles, isRunning: boolean): Promise<Finding[]> {
@@ -12,36 +13,31 @@ export async function checkPorts({ config }: NodeFiles, isRunning: boolean): Pro
   ]
   const findings: Finding[] = []
   for (const [name, target] of ports) {
-    findings.push(await checkPort(`port ${target.port} (${name})`, target, isRunning))
+    findings.push(await checkPort(say('portCheck', { port: target.port, name }), target, isRunning))
   }
   return findings
 }
 
-async function checkPort(check: string, target: LinkTarget, isRunning: boolean): Promise<Finding> {
+async function checkPort(check: Text, target: LinkTarget, isRunning: boolean): Promise<Finding> {
   const obstacle = await listenObstacle(target.host, target.port)
   if (isRunning) {
     return obstacle === undefined
-      ? wrong(check, 'the node runs, but does not listen there', RESTART)
-      : ok(check, 'taken by this node')
+      ? wrong(check, say('portSilent'), RESTART)
+      : ok(check, say('portOwn'))
   }
   return obstacle === undefined
-    ? ok(check, 'free; the node does not run')
-    : wrong(check, `the node does not run, and its port cannot be opened: ${obstacle}`, FREE)
+    ? ok(check, say('portFree'))
+    : wrong(check, say('portTaken', { reason: obstacle }), FREE)
 }
 
 /** Whether changes of groups and peers need a token. */
 export function checkManagement({ config: { rpc } }: Pick<NodeFiles, 'config'>): Finding {
-  const check = 'management'
-  if (rpc.disableDynamicGroup) return ok(check, 'groups are not changed through JSON-RPC')
-  if (rpc.management === 'token') return ok(check, 'over HTTP only with the token of the node')
+  const check = say('managementCheck')
+  if (rpc.disableDynamicGroup) return ok(check, say('managementOff'))
+  if (rpc.management === 'token') return ok(check, say('managementToken'))
   const { host, port } = rpc.http
-  return warning(
-    check,
-    `everybody who can connect to ${host}:${port} can stop groups and change peers`,
-    'Set rpc.management=token in config.ini and restart the node, unless 2.x clients manage it over HTTP.',
-  )
+  return warning(check, say('managementOpen', { host, port }), say('managementRemedy'))
 }
 
-const RESTART = 'config.ini was changed after the start: restart the node.'
-const FREE =
-  'Change the address or the port in config.ini; the node.N lines of the others name the P2P port too. "ss -ltnp" shows which process holds a port, "ip addr" which addresses this machine has.'
+const RESTART = say('portSilentRemedy')
+const FREE = say('portTakenRemedy')

@@ -1,7 +1,7 @@
 // @module-tag long
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { decodeInvitation, encodeInvitation } from '@bcos-ts/alliance'
+import { decodeInvitation, encodeInvitation, type HistoryEvent } from '@bcos-ts/alliance'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { createMachines, type Machine, type Machines, soon } from './alliance/machines.ts'
 
@@ -48,12 +48,15 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
   it(
     'and a group of three organisations need ten commands and no copied file',
     async () => {
-      await a.create('bank-a', '--title', 'Trade Finance')
+      await a.create('bank-a', '--title', 'Trade Finance', '--display-name', 'Bank of China')
       invitations = (await a.do('alliance', 'invite', 'bank-b', 'bank-c')).trim().split('\n')
       const [ofB, ofC] = await Promise.all([
-        b.startJoining(invitations[0]!),
+        b.startJoining(invitations[0]!, '--display-name', '招商银行'),
         c.startJoining(invitations[1]!),
       ])
+      const wrong = await a.run('alliance', 'approve', 'bank-b', ...ofC.split(' '))
+      expect(wrong).toMatchObject({ exitCode: 1, err: expect.stringContaining('not the words') })
+      expect(wrong.err + (await a.do('alliance', 'approve'))).not.toContain(ofB)
       await admit(b, { words: ofB, name: 'bank-b', by: [a] })
       await admit(c, { words: ofC, name: 'bank-c', by: [a, b] })
       await a.do('group', 'create', 'loans', '--with', 'bank-b,bank-c')
@@ -94,6 +97,118 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
         err: expect.stringContaining(`bcos-ts account register ${account}`),
       })
       expect(await a.do('group', 'list')).toMatch(/loans.*running.*closed.*bank-a, bank-/)
+    },
+    LONG_MS,
+  )
+
+  it(
+    'names organisations and accounts, withdraws an invitation, and tells its history',
+    async () => {
+      expect((await c.run('alliance', 'rename', 'Bank', '0f', 'China')).err).toContain(
+        'the name of bank-a',
+      )
+      const account = `0x${'ab'.repeat(20)}`
+      await b.do('account', 'register', account, '--label', 'payroll')
+      await b.do('account', 'unregister', account)
+      expect((await a.run('account', 'register', account)).err).toContain(
+        'stays attributed to bank-b in group 2',
+      )
+      const line = await a.do('alliance', 'invite', 'bank-x')
+      await a.do('alliance', 'withdraw', 'bank-x')
+      expect((await stranger.join(line)).err).toContain('the invitation was withdrawn')
+      expect(await a.do('alliance', 'members')).toMatch(/Bank of China[^]*bank-b, 招商银行/)
+      const lines = (await a.do('alliance', 'history', '--json')).trim().split('\n')
+      const events: readonly HistoryEvent[] = lines.map((one) => JSON.parse(one))
+      expect(events.filter(({ block }) => block === undefined)).toEqual([])
+      const { block, timeMs, ...last } = events.at(-1)!
+      expect(last).toMatchObject({ text: 'bank-a withdrew the invitation of bank-x' })
+      expect(await a.ask('getBlockByNumber', 1, String(block), false)).toMatchObject({
+        timestamp: `0x${timeMs.toString(16)}`,
+      })
+    },
+    LONG_MS,
+  )
+
+  it(
+    'lets a further node observe the groups of its member, until it is removed',
+    async () => {
+      const [, nodeId = ''] = /node id (\w+)/.exec(await b.do('add-node', 'alliance')) ?? []
+      await soon('it has the blocks of the group', async () => {
+        const { out } = await b.run('console', 'alliance-2', '-g', '2', '-c', 'getBlockNumber')
+        return /[1-9]/.test(out)
+      })
+      expect(await a.ask('getObserverList', 2)).toEqual([nodeId])
+      expect(await sealersOf(a, 2)).toHaveLength(3)
+      expect(readdirSync(join(b.folder, 'alliance-2'), { recursive: true })).not.toContain(
+        'cert/ca.key',
+      )
+      expect(await b.do('alliance', 'members', '-d', 'alliance-2')).toMatch(
+        /bank-b.*further node.*online/,
+      )
+      await b.do('alliance', 'remove-node', nodeId.slice(0, 8))
+      await soon('the others drop it', async () => {
+        return !configOf(a).includes(nodeId) && String(await a.ask('getObserverList', 2)) === ''
+      })
+      b.script('../alliance-2/stop_all.sh')
+    },
+    LONG_MS,
+  )
+
+  it(
+    'gives its folder to the commands for nodes',
+    async () => {
+      expect(await a.do('doctor', 'alliance')).toMatch(/agent of the alliance[^]*\(bank-b\)/)
+      expect(await a.do('backup', 'alliance', '--to', 'backups')).toContain('group 2')
+      expect(await a.do('replay', 'alliance')).toMatch(
+        /group 2: executing blocks 1 to \d+ gives the stored state/,
+      )
+      expect(await a.do('cert', 'renew', 'alliance')).toContain('node.crt')
+      expect(await a.do('node-id', 'alliance')).toContain(a.nodeId())
+      for (const group of [1, 2]) {
+        expect(
+          readFileSync(join(b.folder, `alliance/node0/conf/group.${group}.ini`), 'utf8'),
+        ).toContain('history=all')
+      }
+    },
+    LONG_MS,
+  )
+
+  it(
+    'works with two members behind NAT, and says why a group of only these two does not',
+    async ({ skip }) => {
+      const cuts = [
+        [a, '10.77.0.3'],
+        [b, '10.77.0.3'],
+        [c, '10.77.0.2'],
+      ] as const
+      skip(
+        !machines.areSeparate ||
+          !cuts.every(([machine, address]) => machine.cutOff(address, 'add')),
+        'network namespaces need root and the ip command: apt-get install iproute2',
+      )
+      c.script('node0/stop.sh')
+      c.script('node0/start.sh')
+      await soon('one hears the other', async () =>
+        (await b.do('alliance', 'members')).includes('online through others'),
+      )
+      expect((await a.run('doctor', 'alliance')).out).toMatch(
+        /OK .*\(bank-c\).*connected from its side/,
+      )
+      expect((await b.run('group', 'create', 'pair', '--with', 'bank-c')).err).toContain(
+        'no direct connection to bank-c',
+      )
+      await soon(
+        'the other one knows the group',
+        async () => (await c.run('group', 'accept', 'pair')).exitCode === 0,
+      )
+      await soon('only that group has stopped', async () => {
+        const list = await b.do('group', 'list')
+        return (
+          list.includes('pair has stopped: bank-c is running without a connection') &&
+          /loans.*running/.test(list)
+        )
+      })
+      for (const [machine, address] of cuts) machine.cutOff(address, 'del')
     },
     LONG_MS,
   )

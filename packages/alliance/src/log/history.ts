@@ -49,9 +49,6 @@ const TEXTS = {
 /** What a member did, or what was decided. */
 export type HistoryAction = keyof typeof TEXTS
 
-/** The English sentence of each action. Words in braces are members of a {@link HistoryEvent}. */
-export const HISTORY_TEXTS: Readonly<Record<HistoryAction, string>> = TEXTS
-
 /** One line in the history of an alliance. A statement that decides something makes several. */
 export interface HistoryEvent {
   readonly action: HistoryAction
@@ -68,10 +65,13 @@ export interface HistoryEvent {
   readonly block?: number | undefined
 }
 
-/** An event as an English sentence. */
-export function historyText({ action, by, subject = '', group = '' }: HistoryEvent): string {
+/** An event as a sentence, by default in English. In other `texts`, words in braces are members of the event. */
+export function historyText(
+  { action, by, subject = '', group = '' }: HistoryEvent,
+  texts: Readonly<Record<HistoryAction, string>> = TEXTS,
+): string {
   const values: Readonly<Record<string, string>> = { by, subject, group }
-  return TEXTS[action].replaceAll(/\{(\w+)\}/g, (_, key: string) => values[key] ?? '')
+  return texts[action].replaceAll(/\{(\w+)\}/g, (_, key: string) => values[key] ?? '')
 }
 
 type Deed = Pick<HistoryEvent, 'action' | 'subject' | 'group'>

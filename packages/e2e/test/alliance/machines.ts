@@ -121,8 +121,8 @@ export class Machine {
   }
 
   /** Types the line of an invitation. Resolves with the words for the members. */
-  async startJoining(line: string): Promise<string> {
-    const words = line.trim().split(' ').slice(1)
+  async startJoining(line: string, ...options: readonly string[]): Promise<string> {
+    const words = [...line.trim().split(' ').slice(1), ...options]
     const child = this.#start(process.execPath, [COMMAND, ...words, ...this.#network])
     let out = ''
     child.stdout.setEncoding('utf8').on('data', (piece: string) => (out += piece))
@@ -179,6 +179,7 @@ export class Machine {
   stop(): void {
     this.#relay?.end()
     this.script('stop_all.sh')
+    this.script('../alliance-2/stop_all.sh')
   }
 
   script(path: string): void {
@@ -193,6 +194,23 @@ export class Machine {
     // In this order, because the first address of a network takes the others with it.
     change('del', from)
     change('add', to)
+  }
+
+  /** As if the machine at this address were behind NAT: this one cannot open a connection to its node. */
+  cutOff(address: string, verb: 'add' | 'del'): boolean {
+    return ip(
+      '-n',
+      this.#space ?? '',
+      'rule',
+      verb,
+      'to',
+      address,
+      'ipproto',
+      'tcp',
+      'dport',
+      '30300',
+      'unreachable',
+    )
   }
 
   log(): string {

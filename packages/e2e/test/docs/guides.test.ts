@@ -45,7 +45,7 @@ function allianceIn(reader: Reader): (command: string) => Promise<void> {
       await on(name)
       await expect
         .poll(() => reader.type('bcos-ts alliance approve'), { timeout: 60_000 })
-        .toContain(words)
+        .toContain('bank-c asks to join')
       await reader.type(`bcos-ts alliance approve bank-c ${words}`)
     }
     expect(await ended).toBe(0)

@@ -9,6 +9,12 @@ type Call = (control: AllianceControl, input: Input) => Promise<unknown>
 /** What users can do. Changes that end a membership or move the node need the command line. */
 const CALLS: ReadonlyMap<string, Call> = new Map<string, Call>([
   ['view', (control) => control.view()],
+  ['history', async (control) => (await control.history?.()) ?? []],
+  [
+    'rename',
+    async (control, input) => control.rename?.({ displayName: input.text('displayName') }),
+  ],
+  ['withdraw', async (control, input) => control.withdraw?.({ name: input.text('name') })],
   [
     'invite',
     (control, input) => control.invite({ name: input.text('name'), hours: input.number('hours') }),
@@ -31,7 +37,11 @@ const CALLS: ReadonlyMap<string, Call> = new Map<string, Call>([
   [
     'vote',
     (control, input) =>
-      control.vote({ request: input.text('request'), isFor: input.boolean('isFor') }),
+      control.vote({
+        request: input.text('request'),
+        isFor: input.boolean('isFor'),
+        ...(input.has('words') && { words: input.text('words') }),
+      }),
   ],
   ['revoke', (control, input) => control.revoke({ node: input.text('node') })],
   [

@@ -7,4 +7,13 @@ export interface Problem {
   readonly detail: string
   /** Recommended action, if any. */
   readonly remedy?: string
+  /** Codes and values of the three texts, with which the page translates them. */
+  readonly messages?: Readonly<
+    Partial<
+      Record<
+        'check' | 'detail' | 'remedy',
+        { readonly code: string; readonly values: Readonly<Record<string, string>> }
+      >
+    >
+  >
 }

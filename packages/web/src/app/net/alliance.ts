@@ -6,6 +6,9 @@ const OK = 200
 type Calls = Pick<
   Required<AllianceControl>,
   | 'view'
+  | 'history'
+  | 'rename'
+  | 'withdraw'
   | 'invite'
   | 'inviteObserver'
   | 'vote'
@@ -21,6 +24,9 @@ type Calls = Pick<
 /** The agent of the organisation, through the server of the console. Throws an error with the reason of a refusal. */
 export const alliance: Calls = {
   view: () => call('view', {}),
+  history: () => call('history', {}),
+  rename: (input) => call('rename', input),
+  withdraw: (input) => call('withdraw', input),
   invite: (input) => call('invite', input),
   inviteObserver: (input) => call('inviteObserver', input),
   registerKey: (input) => call('registerKey', input),

@@ -1,14 +1,24 @@
-import type { MemberView, RequestView } from '@bcos-ts/alliance'
+import type { AllianceView, MemberView, RequestView } from '@bcos-ts/alliance'
+import { messageOf } from '@bcos-ts/common'
 import { alliance } from '../net/alliance.ts'
 import { GroupTrouble } from '../parts/alliance-chain.tsx'
 import { AllianceGroupsPanel } from '../parts/alliance-groups.tsx'
-import { type AlliancePartProps, Names, useDecisions } from '../parts/alliance-part.tsx'
+import { HistoryPanel } from '../parts/alliance-history.tsx'
+import {
+  type AlliancePartProps,
+  type Decisions,
+  isVoter,
+  Names,
+  OnlyForVoters,
+  useDecisions,
+} from '../parts/alliance-part.tsx'
+import { Form, type FormValues } from '../parts/form.tsx'
 import { InvitationsPanel } from '../parts/invitations.tsx'
-import { Badge, Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
-import { NodeLabel } from '../parts/references.tsx'
+import { Badge, Facts, Field, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { Table } from '../parts/table.tsx'
 import { OutcomeText } from '../state/action.tsx'
 import { useText } from '../state/language.ts'
+import { OnlyFor } from '../state/role.tsx'
 import { useAnswer, usePeriodic } from '../state/use-answer.ts'
 
 const REFRESH_MS = 3000
@@ -36,75 +46,136 @@ export function AlliancePage() {
           <MembersPanel {...{ view, reload }} />
           <InvitationsPanel {...{ view, reload }} />
           <AllianceGroupsPanel {...{ view, reload }} />
+          <HistoryPanel view={view} />
         </>
       )}
     </>
   )
 }
 
-function MembersPanel({ view: { members }, reload }: AlliancePartProps) {
+function MembersPanel({ view, reload }: AlliancePartProps) {
   const t = useText()
-  const { task, decide } = useDecisions({ reload })
-  const revoke = ({ name, nodeId }: MemberView): void => {
-    if (!confirm(t('revokeQuestion', { name }))) return
-    void decide(() => alliance.revoke({ node: nodeId }))
-  }
+  const decisions = useDecisions({ reload })
   return (
     <Panel title={t('members')}>
       <Table
         label={t('members')}
         columns={[
           { title: t('organisation') },
-          { title: t('node') },
-          { title: t('address'), kind: 'minor' },
-          { title: t('removalVotes') },
+          { title: t('nodes') },
+          { title: t('removalVotes'), kind: 'minor' },
           { title: t('certificate') },
         ]}
-        rows={members.map((member) => ({
+        rows={view.members.map((member) => ({
           key: member.id,
           cells: [
-            <span key="name" class="list">
-              <bdi>{member.name}</bdi>
-              {member.isSelf && <Badge>{t('thisOrganisation')}</Badge>}
-              {member.isObserver === true && <Badge>{t('onlyObserves')}</Badge>}
-              {member.isOnline !== undefined && (
-                <Badge tone={member.isOnline ? 'good' : 'bad'}>
-                  {t(member.isOnline ? 'online' : 'offline')}
-                </Badge>
-              )}
-            </span>,
-            <NodeLabel key="node" nodeId={member.nodeId} />,
-            <span key="address" class="code">
-              {member.endpoint}
-            </span>,
+            <MemberName key="name" member={member} />,
+            <MemberNodes key="nodes" member={member} />,
             member.removalVotes.length === 0 ? (
               '—'
             ) : (
               <Votes key="votes" names={member.removalVotes} needed={member.removalVotesNeeded} />
             ),
-            <span key="certificate" class="list">
-              {member.revocationVotes.length > 0 && (
-                <Votes names={member.revocationVotes} needed={member.removalVotesNeeded} />
-              )}
-              {member.isRevoked ? (
-                <Badge tone="warning">{t('revoked')}</Badge>
-              ) : (
-                <button
-                  type="button"
-                  class="small"
-                  aria-label={t('revokeOf', { name: member.name })}
-                  disabled={task.isBusy || members.length === 1}
-                  onClick={() => revoke(member)}
-                >
-                  {t('revokeCertificate')}
-                </button>
-              )}
-            </span>,
+            <Certificate key="certificate" {...{ member, view, decisions }} />,
           ],
         }))}
       />
-      <OutcomeText action={task} />
+      <OnlyFor least="administrator">
+        <details>
+          <summary>{t('changeDisplayName')}</summary>
+          <Form
+            class="row"
+            onSend={({ text }) =>
+              decisions.decide(() => alliance.rename({ displayName: text('displayName') }))
+            }
+          >
+            <Field label={t('displayName')} hint={t('displayNameHint')}>
+              <input name="displayName" autoComplete="organization" />
+            </Field>
+            <button type="submit" disabled={decisions.task.isBusy}>
+              {t('change')}
+            </button>
+          </Form>
+        </details>
+      </OnlyFor>
+      <OutcomeText action={decisions.task} />
     </Panel>
+  )
+}
+
+/** The name on which the members have voted always stands beside the one that it has chosen. */
+function MemberName({ member }: { readonly member: MemberView }) {
+  const t = useText()
+  const { name, displayName = name, isSelf, isObserver } = member
+  return (
+    <span class="list">
+      <bdi>{displayName}</bdi>
+      {displayName !== name && <bdi class="note">{name}</bdi>}
+      {isSelf && <Badge>{t('thisOrganisation')}</Badge>}
+      {isObserver === true && <Badge>{t('onlyObserves')}</Badge>}
+    </span>
+  )
+}
+
+function MemberNodes({ member }: { readonly member: MemberView }) {
+  const t = useText()
+  return (
+    <>
+      {[member, ...(member.furtherNodes ?? [])].map(({ nodeId, endpoint, isOnline }, index) => (
+        <div key={nodeId}>
+          <span class="list">
+            <span class="code" title={nodeId}>
+              {endpoint}
+            </span>
+            {index === 0 && member.isIndirect === true ? (
+              <Badge tone="warning">{t('onlineThroughOthers')}</Badge>
+            ) : (
+              isOnline !== undefined && (
+                <Badge tone={isOnline ? 'good' : 'bad'}>{t(isOnline ? 'online' : 'offline')}</Badge>
+              )
+            )}
+            {index > 0 && <Badge>{t('furtherNode')}</Badge>}
+          </span>
+        </div>
+      ))}
+    </>
+  )
+}
+
+function Certificate(props: {
+  readonly member: MemberView
+  readonly view: AllianceView
+  readonly decisions: Decisions
+}) {
+  const t = useText()
+  const { member, view, decisions } = props
+  const { name, nodeId, revocationVotes, isRevoked } = member
+  const revoke = (): void => {
+    if (confirm(t('revokeQuestion', { name })))
+      void decisions.decide(() => alliance.revoke({ node: nodeId }))
+  }
+  if (isRevoked) return <Badge tone="warning">{t('revoked')}</Badge>
+  return (
+    <span class="list">
+      {revocationVotes.length === 0 ? (
+        t('certificateValid')
+      ) : (
+        <Votes names={revocationVotes} needed={member.removalVotesNeeded} />
+      )}
+      {(member.isSelf || isVoter(view)) && (
+        <OnlyFor least="administrator">
+          <button
+            type="button"
+            class="small"
+            aria-label={t('revokeOf', { name })}
+            disabled={decisions.task.isBusy || view.members.length === 1}
+            onClick={revoke}
+          >
+            {t('revokeCertificate')}
+          </button>
+        </OnlyFor>
+      )}
+    </span>
   )
 }
 
@@ -117,18 +188,13 @@ function Votes({ names, needed }: { readonly names: readonly string[]; readonly 
   )
 }
 
+/** Never shows the words of a request: the administrator types what the candidate reads out. */
 function RequestsPanel({ view, reload }: AlliancePartProps) {
   const t = useText()
-  const { task, decide } = useDecisions({ reload })
-  const vote = ({ id }: RequestView, isFor: boolean): void =>
-    void decide(() => alliance.vote({ request: id, isFor }))
+  const decisions = useDecisions({ reload })
   return (
     <Panel title={t('requests')}>
-      {view.requests.length === 0 ? (
-        <p class="empty">{t('noRequests')}</p>
-      ) : (
-        <p>{t('compareWords')}</p>
-      )}
+      {view.requests.length === 0 && <p class="empty">{t('noRequests')}</p>}
       {view.requests.map((request) => (
         <section key={request.id} class="decision" aria-label={request.name}>
           <strong>
@@ -136,12 +202,6 @@ function RequestsPanel({ view, reload }: AlliancePartProps) {
           </strong>
           <Facts
             facts={[
-              [
-                t('words'),
-                <strong key="words" lang="en">
-                  {request.phrase}
-                </strong>,
-              ],
               [t('role'), t(request.isObserver === true ? 'onlyObserves' : 'votingMember')],
               [t('invitedBy'), <bdi key="by">{request.invitedBy}</bdi>],
               [t('address'), request.endpoint],
@@ -157,22 +217,58 @@ function RequestsPanel({ view, reload }: AlliancePartProps) {
               ],
             ]}
           />
-          <div class="row">
-            <button
-              type="button"
-              class="main"
-              disabled={task.isBusy || request.isApproved}
-              onClick={() => vote(request, true)}
-            >
-              {t('approve')}
-            </button>
-            <button type="button" disabled={task.isBusy} onClick={() => vote(request, false)}>
-              {t('decline')}
-            </button>
-          </div>
+          {request.isWithdrawn === true && <p class="notice warning">{t('invitationWithdrawn')}</p>}
+          <OnlyForVoters view={view}>
+            <VoteForm {...{ request, decisions }} />
+          </OnlyForVoters>
         </section>
       ))}
-      <OutcomeText action={task} />
+      <OutcomeText action={decisions.task} />
     </Panel>
+  )
+}
+
+function VoteForm({
+  request,
+  decisions,
+}: {
+  readonly request: RequestView
+  readonly decisions: Decisions
+}) {
+  const t = useText()
+  const { task, decide } = decisions
+  const { id, name, isApproved, isWithdrawn = false } = request
+  const canApprove = !isApproved && !isWithdrawn
+  const approve = ({ text }: FormValues): Promise<void> =>
+    decide(() =>
+      alliance.vote({ request: id, isFor: true, words: text('words') }).catch((error: unknown) => {
+        throw messageOf(error).includes('not the words')
+          ? new Error(t('wordsDiffer', { name }))
+          : error
+      }),
+    )
+  return (
+    <>
+      {canApprove && <p>{t('compareWords')}</p>}
+      <Form class="row" onSend={approve}>
+        {canApprove && (
+          <>
+            <Field label={t('words')}>
+              <input name="words" size={28} required autoComplete="off" autoCapitalize="none" />
+            </Field>
+            <button type="submit" class="main" disabled={task.isBusy}>
+              {t('approve')}
+            </button>
+          </>
+        )}
+        <button
+          type="button"
+          disabled={task.isBusy}
+          onClick={() => void decide(() => alliance.vote({ request: id, isFor: false }))}
+        >
+          {t('decline')}
+        </button>
+      </Form>
+    </>
   )
 }

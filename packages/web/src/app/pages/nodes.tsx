@@ -6,6 +6,8 @@ import { Table } from '../parts/table.tsx'
 import { outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
 import { nodeName, useChain } from '../state/chain.ts'
 import { useFormats, useText } from '../state/language.ts'
+import { OnlyFor } from '../state/role.tsx'
+import { linkTo } from '../state/route.ts'
 import { useAnswer, usePeriodic } from '../state/use-answer.ts'
 
 const REFRESH_MS = 3000
@@ -42,8 +44,17 @@ export function NodesPage() {
       <PageTitle title={t('nodes')} />
       <Panel>
         <MemberTable members={members} leader={leader} />
+        <p class="note">{t('nodeColours')}</p>
       </Panel>
-      <RolePanel members={members} />
+      {chain.hasAlliance ? (
+        <p>
+          <a href={linkTo(chain.groupId, 'alliance')}>{t('rolesByVote')}</a>
+        </p>
+      ) : (
+        <OnlyFor least="administrator">
+          <RolePanel members={members} />
+        </OnlyFor>
+      )}
     </>
   )
 }
@@ -99,6 +110,7 @@ function MemberTable({
   readonly leader: string | undefined
 }) {
   const t = useText()
+  const chain = useChain()
   const { number } = useFormats()
   return (
     <Table
@@ -110,12 +122,16 @@ function MemberTable({
         { title: t('connection') },
         { title: t('vote') },
         { title: t('view'), kind: 'minor number' },
-        { title: t('nodeId'), kind: 'minor' },
       ]}
       rows={members.map(({ nodeId, role, height, isConnected, vote, view }) => ({
         key: nodeId,
         cells: [
-          <NodeLabel key="node" nodeId={nodeId} />,
+          <span key="node" class="list">
+            <NodeLabel nodeId={nodeId} />
+            {!nodeName(chain, nodeId).includes(nodeId.slice(0, 8)) && (
+              <span class="code note">{nodeId.slice(0, 8)}</span>
+            )}
+          </span>,
           <span key="role" class="list">
             <Badge>{t(role)}</Badge>
             {nodeId === leader && <Badge tone="good">{t('leader')}</Badge>}
@@ -126,9 +142,6 @@ function MemberTable({
           </Badge>,
           vote === undefined ? '—' : t(vote),
           view === undefined ? '—' : number(view),
-          <span key="id" class="code">
-            {nodeId.slice(0, 16)}…
-          </span>,
         ],
       }))}
     />

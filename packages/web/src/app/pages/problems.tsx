@@ -1,11 +1,12 @@
-import { useState } from 'preact/hooks'
+import { useContext, useState } from 'preact/hooks'
 import type { Problem } from '../../server/problem.ts'
 import { askServer } from '../net/server.ts'
 import { Badge, Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { NodeLabel } from '../parts/references.tsx'
 import { useChain } from '../state/chain.ts'
-import { type TextName, useFormats, useText } from '../state/language.ts'
+import { type TextName, useFormats, useText, WordingContext } from '../state/language.ts'
 import { useAnswer, usePeriodic } from '../state/use-answer.ts'
+import { FINDINGS_ZH, REASONS_ZH } from '../texts/findings.ts'
 
 const REFRESH_MS = 3000
 
@@ -22,12 +23,46 @@ export function ProblemsPage() {
   )
 }
 
+interface Sealer {
+  readonly nodeId: string
+  readonly isConnected: boolean
+  readonly hasSigned: boolean
+  readonly hasCommitted: boolean
+  readonly asksForView: number | null
+}
+
 interface Progress {
   readonly missing?: string
   readonly stage?: string
   readonly leader?: string | null
   readonly quorum?: number | null
   readonly pendingTransactions?: number
+  readonly sealers?: readonly Sealer[]
+}
+
+/** The text of each stage of PBFT, and whether it waits for a sealer. */
+const STAGES = new Map<string, readonly [TextName, ((sealer: Sealer) => boolean)?]>([
+  ['no sealer', ['stageNoSealer']],
+  ['no proposal', ['stageNoProposal']],
+  ['changing the view', ['stageViewChange', ({ asksForView }) => asksForView === null]],
+  ['fetching transactions', ['stageFetching']],
+  ['executing', ['stageExecuting']],
+  ['not executable', ['stageNotExecutable']],
+  ['collecting signs', ['stageSigns', ({ hasSigned }) => !hasSigned]],
+  ['collecting commits', ['stageCommits', ({ hasCommitted }) => !hasCommitted]],
+  ['writing the block', ['stageWriting']],
+])
+
+function nodeList(sealers: readonly Sealer[]) {
+  return (
+    sealers.length > 0 && (
+      <span class="list">
+        {sealers.map(({ nodeId }) => (
+          <NodeLabel key={nodeId} nodeId={nodeId} />
+        ))}
+      </span>
+    )
+  )
 }
 
 function NextBlockPanel() {
@@ -41,7 +76,16 @@ function NextBlockPanel() {
   }, [height])
   usePeriodic(async () => answer.reload(), REFRESH_MS, [])
   if (answer.value === undefined) return <Loading error={answer.error} />
-  const { missing, stage, leader, quorum, pendingTransactions = 0 } = answer.value
+  const {
+    missing,
+    stage = '',
+    leader,
+    quorum,
+    pendingTransactions = 0,
+    sealers = [],
+  } = answer.value
+  const [text, isAwaited = () => false] = STAGES.get(stage) ?? []
+  const isIdle = stage === 'no proposal' && pendingTransactions === 0
   return (
     <Panel title={t('nextBlock')}>
       {missing === undefined ? (
@@ -51,12 +95,16 @@ function NextBlockPanel() {
           <Facts
             facts={[
               [
-                t('missing'),
-                <strong key="missing" lang="en">
-                  {missing}
+                t('stage'),
+                <strong key="stage">
+                  {text === undefined ? missing : t(isIdle ? 'stageIdle' : text)}
                 </strong>,
               ],
-              [t('stage'), stage],
+              [t('awaitedVotes'), nodeList(sealers.filter((sealer) => isAwaited(sealer)))],
+              [
+                t('unconnectedSealers'),
+                nodeList(sealers.filter(({ isConnected }) => !isConnected)),
+              ],
               [t('leader'), leader && <NodeLabel nodeId={leader} />],
               [t('neededVotes'), quorum && number(quorum)],
               [t('pendingTransactions'), number(pendingTransactions)],
@@ -80,6 +128,23 @@ const STATES: Readonly<
 }
 const ORDER: readonly State[] = ['wrong', 'warning', 'skipped', 'ok']
 
+/** A text of a finding in Chinese if it has a known code, otherwise in English. */
+function FindingText({
+  finding,
+  part,
+}: {
+  readonly finding: Problem
+  readonly part: 'check' | 'detail' | 'remedy'
+}) {
+  const { language } = useContext(WordingContext)
+  const { code = '', values = {} } = finding.messages?.[part] ?? {}
+  const text = language === 'zh' ? FINDINGS_ZH[code] : undefined
+  if (text === undefined) return <bdi lang="en">{finding[part]}</bdi>
+  const valueOf = (_: string, name: string): string =>
+    REASONS_ZH.get(values[name] ?? '') ?? values[name] ?? ''
+  return <bdi>{text.replaceAll(/\{(\w+)\}/g, valueOf)}</bdi>
+}
+
 function FindingsPanel() {
   const t = useText()
   const [turn, setTurn] = useState(0)
@@ -99,13 +164,21 @@ function FindingsPanel() {
   return (
     <Panel title={t('examination')} actions={again}>
       {answer.value === undefined && <Loading error={answer.error} />}
-      <ul class="findings" lang="en">
-        {findings.map(({ check, state, detail, remedy }) => (
-          <li key={`${check} ${detail}`}>
-            <Badge tone={STATES[state].tone}>{t(STATES[state].text)}</Badge>
+      <ul class="findings">
+        {findings.map((finding) => (
+          <li key={`${finding.check} ${finding.detail}`}>
+            <Badge tone={STATES[finding.state].tone}>{t(STATES[finding.state].text)}</Badge>
             <div>
-              <strong>{check}</strong>: <bdi>{detail}</bdi>
-              {remedy !== undefined && <p class="remedy">{remedy}</p>}
+              <strong>
+                <FindingText finding={finding} part="check" />
+              </strong>
+              {t('findingColon')}
+              <FindingText finding={finding} part="detail" />
+              {finding.remedy !== undefined && (
+                <p class="remedy">
+                  <FindingText finding={finding} part="remedy" />
+                </p>
+              )}
             </div>
           </li>
         ))}

@@ -22,13 +22,16 @@ export function ChainNodes({ chain }: { readonly chain: ChainView }) {
   const t = useText()
   return (
     <span class="list">
-      {chain.nodes.map(({ name, role, agreedRole, isOnline }, index) => (
+      {chain.nodes.map(({ name, role, agreedRole, isOnline, isUnreachable, isFurther }, index) => (
         <span key={`${index} ${name}`} class="list">
           <bdi>{name}</bdi> <small>{t(ROLES[role])}</small>
+          {isFurther === true && <Badge>{t('furtherNode')}</Badge>}
           {agreedRole !== role && (
             <Badge tone="warning">{t('agreedRole', { role: t(ROLES[agreedRole]) })}</Badge>
           )}
-          {!isOnline && <Badge tone="bad">{t('offline')}</Badge>}
+          {!isOnline && (
+            <Badge tone="bad">{t(isUnreachable === true ? 'disconnected' : 'offline')}</Badge>
+          )}
         </span>
       ))}
     </span>
@@ -49,7 +52,8 @@ export function GroupTrouble(props: {
     const sealers = nodes.filter(({ role }) => role === 'sealer')
     const offline = sealers.flatMap((one) => (one.isOnline ? [] : [one.name])).join(', ')
     const values = { name, offline, needed: quorum, n: sealers.length }
-    return <p class="notice bad">{t('groupWithoutQuorum', values)}</p>
+    const isCutOff = sealers.some(({ isUnreachable }) => isUnreachable)
+    return <p class="notice bad">{t(isCutOff ? 'groupCutOff' : 'groupWithoutQuorum', values)}</p>
   }
   if (refusal === undefined) return null
   return <p class="notice warning">{t('groupDiffers', { name, reason: refusal })}</p>

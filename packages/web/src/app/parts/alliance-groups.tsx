@@ -1,11 +1,17 @@
-import type { GroupView, ParticipantView, Role } from '@bcos-ts/alliance'
+import { type GroupView, type ParticipantView, type Role, unreachableIn } from '@bcos-ts/alliance'
 import { alliance } from '../net/alliance.ts'
 import { OutcomeText } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
+import { OnlyFor, useHasRole } from '../state/role.tsx'
 import { linkTo } from '../state/route.ts'
 import { ChainNodes, PROTECTIONS, ROLES } from './alliance-chain.tsx'
-import { type AlliancePartProps, type Decisions, useDecisions } from './alliance-part.tsx'
+import {
+  type AlliancePartProps,
+  type Decisions,
+  OnlyForVoters,
+  useDecisions,
+} from './alliance-part.tsx'
 import { Form, type FormValues } from './form.tsx'
 import { Badge, Facts, Field, Panel } from './layout.tsx'
 
@@ -21,10 +27,13 @@ export function AllianceGroupsPanel({ view, reload }: AlliancePartProps) {
         <Group key={group.name} {...{ group, view, decisions }} />
       ))}
       <OutcomeText action={decisions.task} />
-      <details>
-        <summary>{t('proposeGroup')}</summary>
-        <ProposalForm {...{ view, decisions }} />
-      </details>
+      <OnlyForVoters view={view}>
+        {' '}
+        <details>
+          <summary>{t('proposeGroup')}</summary>
+          <ProposalForm {...{ view, decisions }} />
+        </details>
+      </OnlyForVoters>
     </Panel>
   )
 }
@@ -71,16 +80,26 @@ function Group({ group, view, decisions }: GroupProps) {
           [t('notAnswered'), waiting.length > 0 && <Participants key="waiting" list={waiting} />],
         ]}
       />
+      <NoConnection {...{ group, view }} />
       {changes.map((change) => (
         <OpenVote
           key={`${change.name} ${change.role}`}
           {...{ change, isSealer, group, view, decisions }}
         />
       ))}
-      <OwnPart {...{ group, view, decisions }} isMember={ownRole !== undefined} />
-      {isSealer && <RoleForm {...{ group, view, decisions }} />}
+      <OnlyFor least="administrator">
+        <OwnPart {...{ group, view, decisions }} isMember={ownRole !== undefined} />
+        {isSealer && <RoleForm {...{ group, view, decisions }} />}
+      </OnlyFor>
     </section>
   )
+}
+
+/** Warns before a group starts. Afterwards its chain shows that it has stopped. */
+function NoConnection({ group, view }: Omit<GroupProps, 'decisions'>) {
+  const t = useText()
+  const names = group.chain?.stop === undefined ? unreachableIn(view, group).join(', ') : ''
+  return names === '' ? null : <p class="notice warning">{t('noConnectionTo', { names })}</p>
 }
 
 function Participants({ list }: { readonly list: readonly ParticipantView[] }) {
@@ -107,7 +126,8 @@ function OpenVote(
   const { change, isSealer, group, view } = props
   const { task, decide } = props.decisions
   const { name, role, votes, votesNeeded } = change
-  const canVote = isSealer && name !== view.self && !votes.includes(view.self)
+  const canVote =
+    useHasRole('administrator') && isSealer && name !== view.self && !votes.includes(view.self)
   const vote = (): Promise<void> =>
     alliance.changeRole({ groups: [group.name], member: name, role })
   return (

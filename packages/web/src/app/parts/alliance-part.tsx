@@ -3,8 +3,10 @@
  * @module
  */
 import type { AllianceView } from '@bcos-ts/alliance'
+import type { ComponentChildren } from 'preact'
 import { type Task, useTask } from '../state/action.tsx'
 import { useText } from '../state/language.ts'
+import { OnlyFor } from '../state/role.tsx'
 
 export interface AlliancePartProps {
   readonly view: AllianceView
@@ -40,4 +42,17 @@ export function Names({ names }: { readonly names: readonly string[] }) {
       ))}
     </span>
   )
+}
+
+/** An observer of the alliance does not invite, propose or vote. */
+export function isVoter({ members }: AllianceView): boolean {
+  return members.some(({ isSelf, isObserver }) => isSelf && isObserver !== true)
+}
+
+/** Shows its content to the administrators of a member that votes. */
+export function OnlyForVoters(props: {
+  readonly view: AllianceView
+  readonly children: ComponentChildren
+}) {
+  return isVoter(props.view) ? <OnlyFor least="administrator">{props.children}</OnlyFor> : null
 }

@@ -3,7 +3,8 @@ import { useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
 import { OutcomeText } from '../state/action.tsx'
 import { useFormats, useText } from '../state/language.ts'
-import { type AlliancePartProps, useDecisions } from './alliance-part.tsx'
+import { OnlyFor } from '../state/role.tsx'
+import { type AlliancePartProps, OnlyForVoters, useDecisions } from './alliance-part.tsx'
 import { Form, type FormValues } from './form.tsx'
 import { Field, Panel } from './layout.tsx'
 import { QrCode } from './qr-code.tsx'
@@ -27,6 +28,10 @@ export function InvitationsPanel({ view, reload }: AlliancePartProps) {
       clear()
     })
   }
+  const withdraw = (name: string): void => {
+    if (created?.name === name) setCreated(undefined)
+    void decide(() => alliance.withdraw({ name }))
+  }
   return (
     <Panel title={t('invitations')}>
       <Table
@@ -36,41 +41,74 @@ export function InvitationsPanel({ view, reload }: AlliancePartProps) {
           { title: t('organisation') },
           { title: t('invitedBy') },
           { title: t('validUntil') },
+          { title: t('actions'), kind: 'action' },
         ]}
         rows={view.invitations.map(({ name, by, untilMs }) => ({
           key: `${name} ${by} ${untilMs}`,
-          cells: [<bdi key="name">{name}</bdi>, <bdi key="by">{by}</bdi>, time(untilMs)],
+          cells: [
+            <bdi key="name">{name}</bdi>,
+            <bdi key="by">{by}</bdi>,
+            time(untilMs),
+            by === view.self && (
+              <OnlyFor key="withdraw" least="administrator">
+                <button
+                  type="button"
+                  class="small"
+                  aria-label={t('withdrawOf', { name })}
+                  disabled={task.isBusy}
+                  onClick={() => withdraw(name)}
+                >
+                  {t('withdrawInvitation')}
+                </button>
+              </OnlyFor>
+            ),
+          ],
         }))}
       />
-      <Form class="row" onSend={invite}>
-        <Field label={t('organisation')}>
-          <input name="name" required autoComplete="off" />
-        </Field>
-        <Field label={t('role')}>
-          <select name="role">
-            <option value="member">{t('votingMember')}</option>
-            <option value="observer">{t('onlyObserves')}</option>
-          </select>
-        </Field>
-        <Field label={t('validHours')}>
-          <input
-            name="hours"
-            type="number"
-            min="1"
-            max={HOURS_MAX}
-            defaultValue={String(HOURS_DEFAULT)}
-            required
-          />
-        </Field>
-        <button type="submit" class="main" disabled={task.isBusy}>
-          {t('createInvitation')}
-        </button>
-      </Form>
+      <OnlyForVoters view={view}>
+        <InvitationForm onSend={invite} isBusy={task.isBusy} />
+      </OnlyForVoters>
       <OutcomeText action={task} />
       {created !== undefined && (
         <InvitationText invitation={created} onClose={() => setCreated(undefined)} />
       )}
     </Panel>
+  )
+}
+
+function InvitationForm({
+  onSend,
+  isBusy,
+}: {
+  readonly onSend: (values: FormValues) => void
+  readonly isBusy: boolean
+}) {
+  const t = useText()
+  return (
+    <Form class="row" onSend={onSend}>
+      <Field label={t('organisation')}>
+        <input name="name" required autoComplete="off" />
+      </Field>
+      <Field label={t('role')}>
+        <select name="role">
+          <option value="member">{t('votingMember')}</option>
+          <option value="observer">{t('onlyObserves')}</option>
+        </select>
+      </Field>
+      <Field label={t('validHours')}>
+        <input
+          name="hours"
+          type="number"
+          min="1"
+          max={HOURS_MAX}
+          defaultValue={String(HOURS_DEFAULT)}
+          required
+        />
+      </Field>
+      <button type="submit" class="main" disabled={isBusy}>
+        {t('createInvitation')}
+      </button>
+    </Form>
   )
 }
 

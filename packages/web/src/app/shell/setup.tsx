@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact'
-import { useEffect, useState } from 'preact/hooks'
+import { useContext, useEffect, useState } from 'preact/hooks'
 import { askServer, memberOf } from '../net/server.ts'
 import { Form, type FormValues } from '../parts/form.tsx'
 import { Field, Loading } from '../parts/layout.tsx'
-import { useText } from '../state/language.ts'
+import { useText, WordingContext } from '../state/language.ts'
 import { useAnswer, usePeriodic } from '../state/use-answer.ts'
 
 const OK = 200
@@ -35,13 +35,19 @@ export function SetupPage({ onEnd }: { readonly onEnd: () => void }) {
         </p>
       )}
       {stage === 'new' && <SetupForms start={start} />}
-      {stage === 'working' && <Progress phrase={memberOf(value?.body, 'phrase')} />}
+      {stage === 'working' && (
+        <Progress
+          phrase={memberOf(value?.body, 'phrase')}
+          digits={memberOf(value?.body, 'digits')}
+        />
+      )}
     </main>
   )
 }
 
-function Progress({ phrase }: { readonly phrase: string }) {
-  const t = useText()
+function Progress({ phrase, digits }: { readonly phrase: string; readonly digits: string }) {
+  const { t, language } = useContext(WordingContext)
+  const [first, second] = language === 'zh' ? [digits, phrase] : [phrase, digits]
   return (
     <div role="status" class="stack">
       {phrase === '' ? (
@@ -49,7 +55,8 @@ function Progress({ phrase }: { readonly phrase: string }) {
       ) : (
         <>
           <p>{t('readWords')}</p>
-          <strong lang="en">{phrase}</strong>
+          <strong>{first}</strong>
+          <p class="note">{t('orRead', { text: second })}</p>
         </>
       )}
     </div>
@@ -63,11 +70,17 @@ function SetupForms({ start }: { readonly start: (request: object) => Promise<vo
       kind: 'create',
       name: text('name'),
       title: text('title'),
+      displayName: text('displayName'),
       host: text('host'),
       isGuomi: text('suite') === 'guomi',
     })
   const join = ({ text }: FormValues): Promise<void> =>
-    start({ kind: 'join', invitation: text('invitation'), host: text('host') })
+    start({
+      kind: 'join',
+      invitation: text('invitation'),
+      displayName: text('displayName'),
+      host: text('host'),
+    })
   return (
     <>
       <SetupForm title={t('createAlliance')} button={t('create')} onSend={create}>
@@ -106,6 +119,9 @@ function SetupForm(props: {
       <h2>{title}</h2>
       <Form class="stack" onSend={onSend}>
         {children}
+        <Field label={t('displayName')} hint={t('displayNameHint')}>
+          <input name="displayName" autoComplete="off" />
+        </Field>
         <Field label={t('ownAddress')} hint={t('ownAddressHint')}>
           <input name="host" autoComplete="off" />
         </Field>

@@ -20,7 +20,6 @@ export const en = {
   alliance: 'Alliance',
   allianceName: 'Name of the alliance',
   approvals: 'Approvals',
-  approve: 'The words are equal: approve',
   block: 'Block',
   blockNumber: 'Block {n}',
   blocks: 'Blocks',
@@ -39,8 +38,6 @@ export const en = {
   commas: 'separated by commas',
   committed: 'committed',
   committee: 'Committee members',
-  compareWords:
-    'Ask the organisation for its words, for example on the telephone. Approve the request only if they are equal.',
   compile: 'Compile',
   compiling: 'Compiling. The first time, the browser loads the compiler.',
   condition: 'Condition',
@@ -158,7 +155,6 @@ export const en = {
   members: 'Members',
   memory: 'Memory of the node',
   minutesAgo: '{n} min ago',
-  missing: 'Missing',
   neededVotes: 'Needed votes',
   newFile: 'New file',
   newKey: 'New key',
@@ -232,8 +228,6 @@ export const en = {
   range: '{from} to {to} of {all}',
   read: 'Read',
   readFunctions: 'Read',
-  readWords:
-    'Read these words to a member, for example on the telephone. The member approves the request if it sees the same words.',
   receivedFrom: 'Received from',
   removalVotes: 'Votes for removal',
   remove: 'Remove',
@@ -306,8 +300,6 @@ export const en = {
   wayNodes: 'The console reaches {n} of {all} nodes of the group.',
   wayText: 'Way through the nodes, in milliseconds after the first reception',
   withAbi: 'needed with an ABI',
-  words: 'Words',
   writeFunctions: 'Write',
-  wrong: 'wrong',
   wrongPassphrase: 'The passphrase is wrong.',
 } as const

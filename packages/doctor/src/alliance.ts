@@ -1,0 +1,42 @@
+/**
+ * Checks the agent beside the node of an organisation, and asks it whose the other nodes are.
+ * @module
+ */
+import { dirname, resolve } from 'node:path'
+import type { MemberView } from '@bcos-ts/alliance'
+import { isBcosError } from '@bcos-ts/common'
+import { connectAgent, filesOf, isOrganisation } from '@bcos-ts/provision/organisation'
+import { type Finding, ok, warning } from './finding.ts'
+import { say } from './messages.ts'
+
+/** A node of a member. */
+export type KnownNode = Pick<MemberView, 'name' | 'nodeId' | 'endpoint' | 'isIndirect'>
+
+/** Nothing for a node outside an alliance. */
+export async function examineAlliance(
+  nodeFolder: string,
+): Promise<{ readonly findings: readonly Finding[]; readonly nodes: readonly KnownNode[] }> {
+  const folder = dirname(resolve(nodeFolder))
+  if (!isOrganisation(folder)) return { findings: [], nodes: [] }
+  const check = say('agentCheck')
+  try {
+    const { members, problem } = await connectAgent(folder).view()
+    const finding =
+      problem === undefined
+        ? ok(check, say('agentRuns', { count: members.length }))
+        : warning(check, problem, say('agentRemedy'))
+    const further = members.flatMap(({ name, furtherNodes = [] }) =>
+      furtherNodes.map((node) => Object.assign({ name }, node)),
+    )
+    return { findings: [finding], nodes: [...members, ...further] }
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    const detail = say('agentSilent')
+    return {
+      findings: [
+        warning(check, detail, say('agentSilentRemedy', { script: filesOf(folder).startAll })),
+      ],
+      nodes: [],
+    }
+  }
+}

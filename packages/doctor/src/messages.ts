@@ -1,0 +1,206 @@
+/**
+ * The texts of the findings about a node. Words in braces are replaced by values.
+ * @module
+ */
+
+const TEXTS = {
+  error: '{message} ({code})',
+  errorRemedy: '{advice}',
+  peerConnected: 'connected, {node} of {issuer}, {protocol} on {curve}',
+  peerAccepts: '{node} of {issuer}, {protocol} on {curve}',
+  groupRunning: 'group {group}: running',
+  groupRole: 'group {group}: role',
+  groupGenesis: 'group {group}: genesis',
+  groupSealers: 'group {group}: sealers',
+  groupHeight: 'group {group}: height',
+  groupClock: 'group {group}: clock',
+  groupProgress: 'group {group}: progress',
+  keyCheck: '{name}: key and certificate',
+  chainCheck: '{name}: certificate chain',
+  keyForeign: 'the key belongs to another certificate',
+  keyForeignRemedy:
+    'Put key and certificate back as they were made together; do not mix those of two nodes.',
+  keyFits: 'belong together: {subject}',
+  damagedRemedy: 'The files are damaged or of another kind: copy them again.',
+  chainValid: '{count} certificates lead to {root}',
+  chainRemedy:
+    "Expired: renew the certificate with its agency. Unknown issuer or bad signature: use node.crt (with the agency's certificate behind it) and ca.crt of one chain.",
+  validityCheck: '{name}: validity',
+  expired: 'the certificate {subject} expired on {day}',
+  expires: 'the certificate {subject} expires on {day}',
+  validUntil: 'until {day}',
+  renewRemedy: 'Renew it with the authority that issued it, and restart.',
+  groupDatabase: 'group {group}: database',
+  databaseEmpty: '{place}, empty',
+  databaseHeight: '{place}, up to block {height}',
+  databaseEmptied: '{place}, empty, but this node has written block {written}',
+  databaseBehind: '{place}, up to block {height}, but this node has written block {written}',
+  databaseForeign: '{place} has the chain of another genesis',
+  tablesHiddenMany: 'SQL does not see all rows of {tables} and {more} more',
+  tablesHidden: 'SQL does not see all rows of {tables}',
+  groupTables: 'group {group}: tables',
+  databaseForeignRemedy:
+    'Set another db_name in group.N.ini: each group of each node has its own database.',
+  databaseBehindRemedy:
+    'The database has gone back. Use the server that has all blocks, or let the node fetch them from its peers. If no member has them, see "Blocks that nobody has" in docs/operating/data.md.',
+  tablesHiddenRemedy:
+    'The node has all rows. Read these tables through a node or a query server; docs/guides/sql-storage.md says why.',
+  diskCheck: 'disk',
+  diskForbidden: 'this user may not write to {folder}',
+  diskFull: '{folder} takes nothing: {reason} ({code})',
+  diskFree: '{size} GiB free for data',
+  diskFullRemedy:
+    'Free space, or repair the file system and mount it for writing. A running node continues by itself; start a node that has ended.',
+  diskLowRemedy: 'Add room before it is full: the database grows with each block.',
+  groupData: 'group {group}: data',
+  dataNone: 'none yet',
+  dataHeight: 'of this genesis, up to block {height}',
+  groupsCheck: 'groups',
+  noGenesis: 'conf has no group.N.genesis',
+  noGenesisRemedy: 'Put the genesis file of a group, the same as on its members, into conf.',
+  groupStatus: 'it is {status}',
+  groupNotRun: 'the node does not run it',
+  noRole: 'this node is neither sealer nor observer of it',
+  startGroupRemedy:
+    'Call startGroup for it, or restart the node; queryGroupStatus says why it does not run.',
+  noRoleRemedy:
+    'A sealer of the group calls addObserver of Consensus (0x1003) with this node id; later addSealer.',
+  genesisEqual: 'block 0 is that of group.N.genesis, {hash}…',
+  genesisDiffers: 'block 0 is {stored}, but the file makes 0x{configured}',
+  genesisRemedy:
+    'The file was changed after the chain began: put back the one that all members have.',
+  isSealer: 'sealer, one of {count}',
+  isObserver: 'observer of {count} sealers',
+  sealersHeard: 'all {count} are heard; others forward the votes of {names}',
+  sealersConnected: 'all {count} are connected',
+  sealersTooFew: '{present} of {count} connected, {needed} needed; missing {names}',
+  sealersMissing: '{present} of {count} connected; missing {names}',
+  sealersRemedy: 'Start the sealers that are missing, and see the rows of the peers.',
+  notReported: 'the node does not report it',
+  genesisForeign: '{count} members have another genesis',
+  resultDiffers: 'block {block} has another result here than in the group',
+  heightEqual: 'block {block}, as far as {count} members',
+  heightSyncing: 'block {block} of {best}, synchronising',
+  waitRemedy: 'Wait: it catches up.',
+  heightStuck: 'block {block} of {best}, and does not catch up',
+  heightRemedy: 'See its log for "a block cannot be added".',
+  resultRemedy: 'Run bcos-ts difference: it names the first receipt and row that differ.',
+  genesisForeignRemedy:
+    'All members need the same group.N.genesis; those that differ are another chain.',
+  blockUnreadable: 'the latest block cannot be read',
+  blockInFuture: 'the latest block is {seconds} s in the future of this host',
+  clockAgrees: 'it agrees with the other members',
+  clockBehind: 'it is {seconds} s behind the clocks of the other members',
+  clockAhead: 'it is {seconds} s ahead of the clocks of the other members',
+  clockRemedy: 'Let all hosts take their time from a time server (NTP).',
+  engineRests: 'the engine "{engine}" may rest while no transaction comes',
+  onlySealers: 'only sealers see views pass while no transaction comes',
+  notWorking: 'it is not the turn of this sealer to work',
+  leads: '{leader}… leads',
+  noLeader: 'no leader is elected',
+  noLeaderRemedy: 'A majority of the sealers must be connected: see the rows of sealers and peers.',
+  advances: 'from block {fromBlock}, view {fromView} to block {block}, view {view}',
+  standsStill: 'stands still at block {block}, view {view}',
+  standsStillRemedy: 'Sealers do not agree: see the rows of sealers and clock.',
+  filesCheck: 'configuration files',
+  noFile: 'there is no {file}',
+  noFileRemedy: 'Name the folder of a node: the one with config.ini.',
+  filesReadOne: 'config.ini and 1 group are read',
+  filesRead: 'config.ini and {count} groups are read',
+  noEffectRemedy: 'Remove what has no effect, or see why it has none.',
+  processCheck: 'process',
+  noAnswer: 'no node answers at JSON-RPC port {port}',
+  otherNode: 'another node, {id}…, answers at JSON-RPC port {port}',
+  answers: 'runs, and answers at JSON-RPC port {port}',
+  notRunning: 'the node does not run',
+  hasEnded: 'it was started, and has ended by itself',
+  isStopped: 'the node is stopped',
+  hasEndedRemedy: 'nohup.out and the newest file in log/ say why it ended; then run start.sh.',
+  isStoppedRemedy: 'Run start.sh.',
+  runningCheck: 'running',
+  otherNodeRemedy:
+    'Two folders name one port: give one of them other ports. Or the key of this node was changed while it ran: restart it.',
+  releaseCheck: 'release',
+  release: '{release}, chain format {format}',
+  oldAssets:
+    'assets of version 1 are allowed, in which a contract can act for its caller and payments leave no record',
+  oldAssetsRemedy:
+    'Update all nodes of the group. Then run upgradeHiddenGroup in the console, with an account that may change the system configuration.',
+  groupAssets: 'group {group}: hidden assets',
+  noCallAnswer: 'the node does not answer the call',
+  newAssets: 'version 2',
+  agentCheck: 'agent of the alliance',
+  agentRuns: 'runs, and knows {count} members',
+  agentRemedy: 'See agent/nohup.out in the folder of the organisation.',
+  agentSilent: 'it does not answer, so the node does not follow changes of the members',
+  agentSilentRemedy: 'Run {script}.',
+  peersCheck: 'peers',
+  ownUnreadable: 'the certificate of the node cannot be read',
+  noPeers: 'config.ini names no other node',
+  noPeersRemedy: 'A node alone seals only where it is the only sealer: add node.N lines to [p2p].',
+  memberCheck: 'peer {endpoint} ({name})',
+  peerCheck: 'peer {endpoint}',
+  peerInbound: 'connected from its side; its own port cannot be reached from here',
+  peerIndirect: 'it runs, but neither side can reach the other',
+  peerIndirectRemedy:
+    'One of the two opens its P2P port. Until then, a common group needs a third sealer that both reach.',
+  memberRemedy:
+    'Ask {name} to start its node, to open its port, or to announce its address with: bcos-ts alliance move',
+  tcpRemedy: 'Start that node, open the firewall, or correct the node.N line.',
+  tcp: 'TCP: {reason}',
+  tls: 'TLS: {reason}',
+  tlsRemedy:
+    'Compare ca.crt and the certificates of both nodes, and the lists of that node; check that the port is the P2P port of a node.',
+  peerForeign:
+    "its certificate does not lead to this node's authority: {reason}; it was issued by {issuer}",
+  peerForeignRemedy:
+    'It belongs to another chain, or its certificate has expired: give both nodes certificates of one authority.',
+  peerNoNode: 'its certificate is not that of a node',
+  peerNoNodeRemedy: 'Check that the port is a P2P port.',
+  denied: 'node id {id}… is on the deny list of this node',
+  notAllowed: 'node id {id}… is not on the allow list of this node',
+  listsRemedy:
+    'Change certificate_blacklist or certificate_whitelist in config.ini, then run scripts/reload_whitelist.sh.',
+  peerSilent: 'TLS is fine, but it says nothing',
+  peerSilentRemedy: 'Look at the log of that node.',
+  peerRefuses: 'it closes the connection after TLS: it refuses this node',
+  peerRefusesRemedy:
+    "Its allow or deny list is against this node (see its log: 'Connection refused', level debug), or another node runs with this node's key.",
+  peerFrames: 'it speaks another form of frames',
+  peerFramesRemedy:
+    'Check that the port is the P2P port, and that its supported_version is above 2.0.0-rc1.',
+  portCheck: 'port {port} ({name})',
+  portSilent: 'the node runs, but does not listen there',
+  portOwn: 'taken by this node',
+  portFree: 'free; the node does not run',
+  portTaken: 'the node does not run, and its port cannot be opened: {reason}',
+  managementCheck: 'management',
+  managementOff: 'groups are not changed through JSON-RPC',
+  managementToken: 'over HTTP only with the token of the node',
+  managementOpen: 'everybody who can connect to {host}:{port} can stop groups and change peers',
+  managementRemedy:
+    'Set rpc.management=token in config.ini and restart the node, unless 2.x clients manage it over HTTP.',
+  portSilentRemedy: 'config.ini was changed after the start: restart the node.',
+  portTakenRemedy:
+    'Change the address or the port in config.ini; the node.N lines of the others name the P2P port too. "ss -ltnp" shows which process holds a port, "ip addr" which addresses this machine has.',
+}
+
+type Code = keyof typeof TEXTS
+
+export const MESSAGES: Readonly<Record<Code, string>> = TEXTS
+
+/** A text of a finding, in a form that can be translated. */
+export interface Message {
+  readonly code: Code
+  readonly values: Readonly<Record<string, string>>
+}
+
+export function say(
+  code: Code,
+  given: Readonly<Record<string, string | number | undefined>> = {},
+): Message {
+  return {
+    code,
+    values: Object.fromEntries(Object.entries(given).map(([name, value]) => [name, String(value)])),
+  }
+}

@@ -1,0 +1,70 @@
+import { type AllianceView, type HistoryEvent, historyText } from '@bcos-ts/alliance'
+import { useContext, useState } from 'preact/hooks'
+import { alliance } from '../net/alliance.ts'
+import { useFormats, WordingContext } from '../state/language.ts'
+import { linkTo } from '../state/route.ts'
+import { useAnswer, usePeriodic } from '../state/use-answer.ts'
+import { HISTORY_ZH } from '../texts/alliance.ts'
+import { Loading, Panel } from './layout.tsx'
+import { Pager, Table } from './table.tsx'
+
+const REFRESH_MS = 10_000
+const PAGE = 20
+
+/** Who did what in the alliance, the newest first. */
+export function HistoryPanel({ view }: { readonly view: AllianceView }) {
+  const { t, language } = useContext(WordingContext)
+  const { time, number } = useFormats()
+  const [page, setPage] = useState(0)
+  const { value, error, reload } = useAnswer(() => alliance.history(), [view.version])
+  usePeriodic(async () => reload(), REFRESH_MS, [])
+  const events = (value ?? []).toReversed()
+  const sentence = (event: HistoryEvent): string =>
+    language === 'zh'
+      ? historyText(
+          {
+            ...event,
+            group: event.group === 'group 1' ? t('groupNumber', { n: '1' }) : (event.group ?? ''),
+          },
+          HISTORY_ZH,
+        )
+      : historyText(event)
+  return (
+    <Panel title={t('allianceHistory')}>
+      <Loading error={error} isQuiet={value !== undefined} />
+      {value !== undefined && (
+        <Table
+          label={t('allianceHistory')}
+          columns={[
+            { title: t('time') },
+            { title: t('event') },
+            { title: t('historyBlock'), kind: 'number' },
+          ]}
+          rows={events.slice(page * PAGE, (page + 1) * PAGE).map((event, index) => ({
+            key: events.length - page * PAGE - index,
+            cells: [
+              time(event.timeMs),
+              <span key="text" class="wrapping">
+                {sentence(event)}
+              </span>,
+              event.block === undefined ? (
+                '—'
+              ) : (
+                <a key="block" href={linkTo(1, 'block', event.block)}>
+                  {number(event.block)}
+                </a>
+              ),
+            ],
+          }))}
+        />
+      )}
+      <Pager
+        label={t('historyPages')}
+        hasPrevious={page > 0}
+        hasNext={(page + 1) * PAGE < events.length}
+        onMove={(step) => setPage(page + step)}
+        text={t('pageNumber', { n: page + 1 })}
+      />
+    </Panel>
+  )
+}
