@@ -1,21 +1,38 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, posix } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 
 const APP = join(import.meta.dirname, '..', 'dist', 'app')
-const BYTES_MAX = 200_000
+const FIRST_BYTES_MAX = 200_000
+/** With what loads on demand: the editor, the charts, and the caller of the compilers. */
+const BYTES_MAX = 400_000
+/** References of the page, and imports that are not dynamic. */
+const NEEDED = /(?:\b(?:src|href)=|\bfrom\s*|\bimport\s*)["'`](\.\/[^"'`]+)["'`]/g
 
-it('the built pages are small, and take nothing from other servers', () => {
+const textOf = (name: string): string => readFileSync(join(APP, name), 'utf8')
+const bytesOf = (names: Iterable<string>): number =>
+  [...names].reduce((sum, name) => sum + gzipSync(textOf(name)).length, 0)
+
+it('the first page loads little, and no editor', () => {
+  const first = new Set(['index.html'])
+  for (const name of first) {
+    for (const [, path = ''] of textOf(name).matchAll(NEEDED)) {
+      first.add(posix.join(posix.dirname(name), path))
+    }
+  }
+  expect(bytesOf(first)).toBeGreaterThan(50_000)
+  expect(bytesOf(first)).toBeLessThan(FIRST_BYTES_MAX)
+  expect([...first].filter((name) => textOf(name).includes('cm-scroller'))).toEqual([])
+})
+
+it('all built pages are small, and take nothing from other servers', () => {
   const files = readdirSync(APP, { recursive: true, encoding: 'utf8' }).filter((name) =>
     /\.\w+$/.test(name),
   )
-  const texts = files.map((name) => readFileSync(join(APP, name), 'utf8'))
-  const bytes = texts.reduce((sum, text) => sum + gzipSync(text).length, 0)
-  expect(bytes).toBeGreaterThan(50_000)
-  expect(bytes).toBeLessThan(BYTES_MAX)
-  const addresses = texts.flatMap(
-    (text) => text.match(/(?:src|href|url)\W{1,3}https?:[^"')]+/g) ?? [],
+  expect(bytesOf(files)).toBeLessThan(BYTES_MAX)
+  const addresses = files.flatMap(
+    (name) => textOf(name).match(/(?:src|href|url)\W{1,3}https?:[^"')]+/g) ?? [],
   )
   expect(addresses).toEqual([])
 })

@@ -114,7 +114,7 @@ describe.skipIf(reason !== undefined)(`a browser${note}`, () => {
       await page.getByRole('table', { name: 'Transactions' }).getByRole('link').first().click()
       await heading('Transaction')
       await page.getByText('userAdd(string,uint256)').waitFor()
-      const way = page.getByRole('region', { name: 'Way through the nodes' })
+      const way = page.getByRole('region', { name: 'Propagation and commit' })
       for (const name of ['node0', 'node1', 'node2', 'node3']) {
         await way.getByRole('row', { name: new RegExp(`^${name} `) }).waitFor()
       }

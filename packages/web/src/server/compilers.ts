@@ -7,6 +7,7 @@ import {
   COMPILERS,
   CompilerThread,
   includedSources,
+  openZeppelinSource,
 } from '@bcos-ts/solidity'
 import { type Exchange, readBody, sendJson, sendStream } from './exchange.ts'
 import { membersOf } from './input.ts'
@@ -28,12 +29,19 @@ export async function serveCompiler(exchange: Exchange): Promise<boolean> {
   return true
 }
 
-/** The contracts that sources can import without having them, by name. */
+/** The contracts that sources can import without having them, by name. `unit` asks for a file of OpenZeppelin. */
 export async function serveSources(exchange: Exchange): Promise<void> {
-  sendJson(exchange, 200, Object.fromEntries(await includedSources()))
+  const { searchParams } = exchange.url
+  const unit = searchParams.get('unit') ?? ''
+  const file = await openZeppelinSource(unit, searchParams.get('ethereum') === 'true')
+  sendJson(
+    exchange,
+    200,
+    file === undefined ? Object.fromEntries(await includedSources()) : { [unit]: file.text },
+  )
 }
 
-const SOURCES_BYTES_MAX = 1_048_576
+const SOURCES_BYTES_MAX = 4_194_304
 const COMPILE_MS = 120_000
 
 /** Compiles what a browser cannot: for national chains, and with Solidity 0.4, which needs more stack. One contract at a time. */

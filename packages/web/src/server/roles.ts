@@ -31,8 +31,9 @@ const LEAST_ROLES: ReadonlyMap<string, WebRole> = new Map<string, WebRole>([
   ['GET /api/setup', 'viewer'],
   ['GET /api/sources', 'viewer'],
   ['GET /api/times', 'viewer'],
+  ['GET /api/verify', 'viewer'],
+  ['POST /api/verify', 'developer'],
   ['GET /solidity', 'viewer'],
-  // Viewers compile to verify published sources.
   ['POST /api/compile', 'viewer'],
   ['POST /api/evidence', 'viewer'],
   ['POST /api/examine', 'viewer'],

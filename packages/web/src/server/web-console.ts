@@ -28,6 +28,7 @@ import { PUBLIC_ROUTES } from './roles.ts'
 import { type Setup, startSetup } from './setup.ts'
 import { SECURITY_HEADERS, StaticFiles } from './static-files.ts'
 import { sendTransactionTimes } from './transaction-times.ts'
+import { SourceVerifier } from './verification.ts'
 
 /** The node, address and users of a web console. */
 export interface WebConsoleInit {
@@ -89,9 +90,10 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   const origins = new OriginCheck(init.allowedHosts)
   const files = await StaticFiles.read()
   const compiler = new ServerCompiler()
+  const verifier = new SourceVerifier(clock)
   const others = (init.otherNodeUrls ?? []).map((url) => new NodeProxy(() => url))
   const routes = new Map([
-    ...routesOf({ node, others, history, login, compiler, init }),
+    ...routesOf({ node, others, history, login, compiler, verifier, init }),
     ...administrationRoutes(log, passwords),
   ])
   const answer = async (exchange: Exchange): Promise<void> => {
@@ -126,6 +128,7 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
     stop: async () => {
       history.stop()
       compiler.stop()
+      verifier.stop()
       await server.stop()
     },
   }
@@ -148,6 +151,7 @@ interface Parts {
   readonly history: History
   readonly login: Login
   readonly compiler: ServerCompiler
+  readonly verifier: SourceVerifier
   readonly init: Pick<WebConsoleInit, 'examine' | 'alliance' | 'setup'>
 }
 
@@ -158,6 +162,7 @@ function routesOf({
   history,
   login,
   compiler,
+  verifier,
   init: { examine, alliance, setup },
 }: Parts): ReadonlyMap<string, Route> {
   const examineOnce = examine && singleFlight(examine)
@@ -187,6 +192,8 @@ function routesOf({
       },
     ],
     ['POST /api/compile', (exchange) => compiler.serve(exchange)],
+    ['GET /api/verify', (exchange) => verifier.serve(exchange, node.url)],
+    ['POST /api/verify', (exchange) => verifier.serve(exchange, node.url)],
     [
       'GET /api/history',
       (exchange) => {

@@ -4,13 +4,20 @@
  */
 import { fromHex, messageOf, WorkerChannel } from '@bcos-ts/common'
 import type { AbiErrorItem, AnyAbi } from '@bcos-ts/sdk'
-import { type CompileRequest, type CompilerRun, compileWith } from '@bcos-ts/solidity/browser'
-import { askServer } from '../net/server.ts'
+import {
+  collectSources,
+  type CompileRequest,
+  type CompilerRun,
+  compileWith,
+} from '@bcos-ts/solidity/browser'
+import { askServer, memberOf } from '../net/server.ts'
 
 interface CompilerWorker {
   readonly worker: Worker
   readonly channel: WorkerChannel<{ compile(input: string): string }>
 }
+
+const OPENZEPPELIN = '@openzeppelin/contracts/'
 
 /** By the version of their compiler. */
 const workers = new Map<string, CompilerWorker>()
@@ -22,15 +29,16 @@ export interface Compiled {
   readonly abi: AnyAbi
   readonly code: Uint8Array
   readonly needsLibraries: boolean
+  /** All that compiles it again. */
+  readonly source?: unknown
 }
 
-/** Throws an error with the messages of the compiler. */
-export async function compile(request: CompileRequest): Promise<Compiled> {
+async function compile(request: CompileRequest): Promise<Compiled> {
   // Loading a compiler with SM3 evaluates text, which the policy of this page forbids.
   if (request.suite === 'guomi') return compileOnServer(request)
   try {
-    const { name, abi, errors = [], code, libraries = [] } = await compileWith(request, run)
-    return { name, abi: [...abi, ...errors], code, needsLibraries: libraries.length > 0 }
+    const { name, abi, errors = [], code, libraries = [], source } = await compileWith(request, run)
+    return { name, abi: [...abi, ...errors], code, source, needsLibraries: libraries.length > 0 }
   } catch (error) {
     if (error instanceof ThreadError) return compileOnServer(request)
     throw error
@@ -76,20 +84,30 @@ function start(version: string): CompilerWorker {
   return { worker, channel }
 }
 
-const IMPORT = /^\s*import\b[^'"]*['"]([^'"]+)['"]/gm
-
-/** A source and everything that it imports, by name. Missing ones are reported by the compiler. */
-export function sourcesFor(
+/** Compiles a file of the user with its imports. Throws an error with the messages of the compiler. */
+export async function compileFile(
   main: string,
   files: ReadonlyMap<string, string>,
-): ReadonlyMap<string, string> {
-  const sources = new Map<string, string>()
-  const wanted = [main]
-  for (const name of wanted) {
-    const text = files.get(name)
-    if (text === undefined || sources.has(name)) continue
-    sources.set(name, text)
-    for (const [, path = ''] of text.matchAll(IMPORT)) wanted.push(path.replace(/^(?:\.\/)+/, ''))
-  }
-  return sources
+  target: Required<Pick<CompileRequest, 'suite' | 'hasEthereum'>>,
+): Promise<Compiled> {
+  const hasOwnOpenZeppelin = [...files.keys()].some((name) => name.startsWith(OPENZEPPELIN))
+  const { sources, outside } = await collectSources(main, async (unit, importer = '') => {
+    const base = unit.replace(/^.*\//, '')
+    const beside = importer.replace(/[^/]*$/, '') + unit
+    // Files that were uploaded one by one have lost their folders.
+    const own = [unit, beside, ...(unit.startsWith('@') ? [] : [base])].find((one) =>
+      files.has(one),
+    )
+    if (own !== undefined) return { path: own, text: files.get(own) ?? '' }
+    // Files of two releases do not fit together.
+    if (hasOwnOpenZeppelin && unit.startsWith(OPENZEPPELIN)) return undefined
+    const path = unit.startsWith(OPENZEPPELIN) ? unit : base
+    const { body } = await askServer(
+      `sources?ethereum=${target.hasEthereum}&unit=${encodeURIComponent(path)}`,
+    )
+    const text = memberOf(body, path)
+    return text === '' ? undefined : { path, text }
+  })
+  if (outside !== undefined) throw outside.error
+  return compile({ main, sources, ...target })
 }

@@ -1,5 +1,6 @@
+import { to0x } from '@bcos-ts/common'
 import type { Client, ReceiptSummary } from '@bcos-ts/sdk'
-import { useState } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
 import { LanesPanel } from '../parts/lanes.tsx'
 import { Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import {
@@ -14,11 +15,13 @@ import { Pager, Table } from '../parts/table.tsx'
 import type { PageProps } from '../shell/page-props.ts'
 import { loadReceipts, type ReceiptPage } from '../state/blocks.ts'
 import { useChain } from '../state/chain.ts'
+import { useContract } from '../state/contracts.ts'
+import { decodeCall } from '../state/decoding.ts'
 import { useFormats, useText } from '../state/language.ts'
+import { NO_ADDRESS } from '../state/transaction.ts'
 import { useAnswer } from '../state/use-answer.ts'
 
 const PAGE = 50
-const NO_CONTRACT = `0x${'0'.repeat(40)}`
 
 export function BlockPage({ args: [text = ''] }: PageProps) {
   const t = useText()
@@ -137,7 +140,8 @@ function ReceiptTable({ receipts }: { readonly receipts: readonly ReceiptSummary
         { title: t('hash') },
         { title: t('result') },
         { title: t('from'), kind: 'minor' },
-        { title: t('to') },
+        { title: t('to'), kind: 'minor' },
+        { title: t('calledFunction') },
         { title: t('gasUsed'), kind: 'minor number' },
       ]}
       rows={receipts.map((receipt) => ({
@@ -145,16 +149,33 @@ function ReceiptTable({ receipts }: { readonly receipts: readonly ReceiptSummary
         cells: [
           number(receipt.transactionIndex),
           <TransactionLink key="hash" hash={receipt.transactionHash} />,
-          <StatusBadge key="status" status={receipt.status} />,
+          <StatusBadge key="status" receipt={receipt} />,
           <AddressLink key="from" address={receipt.from} />,
-          receipt.contractAddress === NO_CONTRACT ? (
+          receipt.contractAddress === NO_ADDRESS ? (
             <AddressLink key="to" address={receipt.to} />
           ) : (
             <AddressLink key="to" address={receipt.contractAddress} />
           ),
+          <FunctionName key="function" receipt={receipt} />,
           number(receipt.gasUsed),
         ],
       }))}
     />
   )
+}
+
+/** Receipts of a list have no input. The questions of all rows travel in one request. */
+function FunctionName({ receipt: { to, transactionHash } }: { readonly receipt: ReceiptSummary }) {
+  const t = useText()
+  const { client, suite } = useChain()
+  const abi = useContract(to)?.abi
+  const { value: input } = useAnswer(
+    async () =>
+      to === NO_ADDRESS ? undefined : (await client.getTransactionByHash(transactionHash))?.input,
+    [transactionHash],
+  )
+  const name = useMemo(() => input && decodeCall(abi, input, suite)?.item.name, [abi, input])
+  if (to === NO_ADDRESS) return <span class="note">{t('aDeployment')}</span>
+  if (input === undefined || input.length === 0) return null
+  return <bdi class="code">{name ?? to0x(input.subarray(0, 4))}</bdi>
 }

@@ -40,6 +40,7 @@ export function OverviewPage() {
       <Figures blocks={blocks} />
       <Panel title={t('latestBlocks')} actions={<a href={linkTo(groupId, 'blocks')}>{t('all')}</a>}>
         <Strip blocks={blocks} />
+        <StripLegend blocks={blocks} />
         <BlockTable blocks={blocks.slice(0, LISTED)} />
       </Panel>
     </>
@@ -129,5 +130,24 @@ function Strip({ blocks }: { readonly blocks: readonly BlockSummary[] }) {
         />
       ))}
     </div>
+  )
+}
+
+function StripLegend({ blocks }: { readonly blocks: readonly BlockSummary[] }) {
+  const t = useText()
+  const leaders = new Set(
+    blocks.filter(({ header }) => header.number > 0).map(({ leader }) => leader),
+  )
+  if (leaders.size === 0) return null
+  return (
+    <p class="list note">
+      {t('stripLegend')}
+      {[...leaders]
+        .filter((one) => one !== undefined)
+        .toSorted()
+        .map((nodeId) => (
+          <NodeLabel key={nodeId} nodeId={nodeId} />
+        ))}
+    </p>
   )
 }

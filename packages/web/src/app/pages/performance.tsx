@@ -24,7 +24,11 @@ const MEASURES: readonly Measure[] = [
     unit: 'perSecond',
     of: ({ time = [], transactions = [] }) => ratesOf(time, transactions),
   },
-  { title: 'latency', unit: 'seconds', of: ({ commitSeconds = [] }) => commitSeconds },
+  {
+    title: 'latency',
+    unit: 'milliseconds',
+    of: ({ commitSeconds = [] }) => commitSeconds.map((one) => (one === null ? null : 1000 * one)),
+  },
   { title: 'pendingTransactions', unit: 'transactions', of: ({ pending = [] }) => pending },
   {
     title: 'memory',
@@ -92,7 +96,9 @@ function MeasurePanel({
         <p class="empty">{t('noMeasurements')}</p>
       ) : (
         <>
-          <p>{summary}</p>
+          <p class="legend">
+            <span class="line">{summary}</span>
+          </p>
           <Chart
             time={history['time'] ?? []}
             values={values}

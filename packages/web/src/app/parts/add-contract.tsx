@@ -40,23 +40,26 @@ export function AddContractPanel({
   return (
     <Panel title={t('addContract')}>
       <p>{t('addContractText')}</p>
-      <Form class="stack" onSend={add}>
-        <Field label={t('contractName')}>
-          <input name="name" required autoComplete="off" />
-        </Field>
-        {address === undefined && (
-          <Field label={t('address')} hint={t('withAbi')}>
-            <input name="address" pattern="0x[0-9a-fA-F]{40}" autoComplete="off" />
+      <details>
+        <summary>{t('showForm')}</summary>
+        <Form class="stack" onSend={add}>
+          <Field label={t('contractName')}>
+            <input name="name" required autoComplete="off" />
           </Field>
-        )}
-        <Field label="ABI" hint={t('abiHint')}>
-          <textarea name="abi" rows={3} spellcheck={false} />
-        </Field>
-        <p role="alert" class="bad">
-          {problem}
-        </p>
-        <button type="submit">{t('add')}</button>
-      </Form>
+          {address === undefined && (
+            <Field label={t('address')} hint={t('withAbi')}>
+              <input name="address" pattern="0x[0-9a-fA-F]{40}" autoComplete="off" />
+            </Field>
+          )}
+          <Field label="ABI" hint={t('abiHint')}>
+            <textarea name="abi" rows={3} spellcheck={false} />
+          </Field>
+          <p role="alert" class="bad">
+            {problem}
+          </p>
+          <button type="submit">{t('add')}</button>
+        </Form>
+      </details>
     </Panel>
   )
 }

@@ -13,10 +13,16 @@ export function ArgumentFields({ inputs }: { readonly inputs: readonly AbiParame
               <option>false</option>
             </select>
           ) : (
-            <input name="argument" autoComplete="off" spellcheck={false} />
+            <input name="argument" size={sizeOf(type)} autoComplete="off" spellcheck={false} />
           )}
         </Field>
       ))}
     </>
   )
+}
+
+/** Characters of an address, a hash, or an amount with 18 decimals. */
+function sizeOf(type: string): number {
+  if (type === 'address') return 44
+  return /^u?int/.test(type) && !type.endsWith(']') ? 30 : 66
 }

@@ -1,26 +1,36 @@
-/** A text field for source code with line numbers. The tab key leaves it, as in every form. */
+import { useEffect, useRef } from 'preact/hooks'
+import type { Editor, SourceProblem } from '../editor/editor.ts'
+import { useAnswer } from '../state/use-answer.ts'
+import { Loading } from './layout.tsx'
+
+const NO_PROBLEMS: readonly SourceProblem[] = []
+
+/** An editor for Solidity, whose code is loaded on first use. Without `onText` it only shows. The tab key leaves it. */
 export function CodeEditor(props: {
   readonly label: string
+  /** At the start. A new `key` shows another text. */
   readonly text: string
-  readonly onText: (text: string) => void
+  readonly onText?: (text: string) => void
+  readonly problems?: readonly SourceProblem[]
 }) {
-  const { label, text, onText } = props
-  const lines = text.split('\n').length
+  const { label, text, onText, problems = NO_PROBLEMS } = props
+  const place = useRef<HTMLDivElement>(null)
+  const editor = useRef<Editor>(undefined)
+  const listener = useRef(onText)
+  listener.current = onText
+  const { value: loaded, error } = useAnswer(() => import('../editor/editor.ts'), [])
+  useEffect(() => {
+    if (loaded === undefined || place.current === null) return undefined
+    const onChange = onText && ((next: string) => listener.current?.(next))
+    const opened = loaded.openEditor(place.current, { label, text, onChange })
+    editor.current = opened
+    return () => opened.close()
+  }, [loaded, label])
+  useEffect(() => editor.current?.showProblems(problems), [loaded, problems])
   return (
-    <div class="editor">
-      <pre aria-hidden="true">
-        {Array.from({ length: lines }, (_, index) => index + 1).join('\n')}
-      </pre>
-      <textarea
-        aria-label={label}
-        rows={lines + 1}
-        wrap="off"
-        spellcheck={false}
-        autoCapitalize="off"
-        autoComplete="off"
-        value={text}
-        onInput={({ currentTarget }) => onText(currentTarget.value)}
-      />
+    <div>
+      {loaded === undefined && <Loading error={error} />}
+      <div ref={place} />
     </div>
   )
 }

@@ -1,48 +1,79 @@
-import { isBcosError, to0x } from '@bcos-ts/common'
-import { type AbiItem, decodeEvent } from '@bcos-ts/protocol/abi'
 import type { ReceiptLog } from '@bcos-ts/sdk'
+import { useState } from 'preact/hooks'
 import { useChain } from '../state/chain.ts'
-import { contractAt, valueText } from '../state/contracts.ts'
+import { useContract } from '../state/contracts.ts'
+import { decodeLog } from '../state/decoding.ts'
 import { useText } from '../state/language.ts'
 import { AddressLink } from './references.tsx'
-import { Table } from './table.tsx'
+import { Pager, Table } from './table.tsx'
+import { Bytes, InlineValues } from './values.tsx'
 
-const BYTES_MAX = 256
+const PAGE = 50
 
-/** Events of a transaction, decoded where the contract is known. */
+/** Events of a transaction, decoded where the contract or the event is known. */
 export function EventTable({ logs }: { readonly logs: readonly ReceiptLog[] }) {
   const t = useText()
-  const chain = useChain()
+  const [from, setFrom] = useState(0)
   return (
-    <Table
-      label={t('events')}
-      columns={[{ title: t('contract') }, { title: t('event') }, { title: t('values') }]}
-      rows={logs.map((log, index) => {
-        // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- only events are searched
-        const items = (contractAt(chain, log.address)?.abi ?? []) as readonly AbiItem[]
-        const event = orNothing(() => decodeEvent(items, log, chain.suite))
-        const values = event?.values.map(({ name, value }) => `${name}: ${valueText(value)}`)
-        return {
-          key: index,
+    <>
+      <Table
+        label={t('events')}
+        columns={[{ title: t('contract') }, { title: t('event') }]}
+        rows={logs.slice(from, from + PAGE).map((log, index) => ({
+          key: from + index,
           cells: [
             <AddressLink key="address" address={log.address} />,
-            <bdi key="name">{event?.name ?? '?'}</bdi>,
-            <bdi key="values" class="code long">
-              {values?.join(', ') ?? to0x(log.data.subarray(0, BYTES_MAX))}
-            </bdi>,
+            <Event key="event" log={log} />,
           ],
-        }
-      })}
-    />
+        }))}
+      />
+      <Pager
+        label={t('events')}
+        hasPrevious={from > 0}
+        hasNext={from + PAGE < logs.length}
+        onMove={(step) => setFrom(from + step * PAGE)}
+        text={t('range', {
+          from: from + 1,
+          to: Math.min(logs.length, from + PAGE),
+          all: logs.length,
+        })}
+      />
+    </>
   )
 }
 
-/** Data of a transaction may not fit the ABI. */
-export function orNothing<T>(decode: () => T): T | undefined {
-  try {
-    return decode()
-  } catch (error) {
-    if (isBcosError(error)) return undefined
-    throw error
+function Event({ log }: { readonly log: ReceiptLog }) {
+  const t = useText()
+  const { suite } = useChain()
+  const event = decodeLog(useContract(log.address)?.abi, log, suite)
+  if (event !== undefined) {
+    return (
+      <div class="lines">
+        <span>
+          <bdi class="name">{event.item.name}</bdi>{' '}
+          {event.isGuess && <small>{t('byStandard')}</small>}
+        </span>
+        <span>
+          <InlineValues {...event} />
+        </span>
+      </div>
+    )
   }
+  return (
+    <div class="lines">
+      <span class="name">{t('unknownEvent')}</span>
+      {log.topics.map((topic, index) => (
+        <span key={index}>
+          <span class="note">{t('topicNumber', { n: index })}: </span>
+          <Bytes bytes={topic} />
+        </span>
+      ))}
+      {log.data.length > 0 && (
+        <span>
+          <span class="note">{t('eventData')}: </span>
+          <Bytes bytes={log.data} />
+        </span>
+      )}
+    </div>
+  )
 }

@@ -9,7 +9,6 @@ import { Panel } from './layout.tsx'
 const LANES: readonly number[] = [2, 4, 8]
 const ROW = 10
 const GAP = 2
-const DEGREES = 137
 
 /** Which transactions of a block can run at the same time. */
 export function LanesPanel({ number }: { readonly number: number }) {
@@ -49,6 +48,11 @@ export function LanesPanel({ number }: { readonly number: number }) {
     >
       <p>{t('lanesText', { n: total, units: picture.unitCount, factor })}</p>
       <Picture picture={picture} lanes={lanes} />
+      <p class="legend">
+        <span class="parallel">{t('legendParallel')}</span>
+        <span class="serial">{t('legendSerial')}</span>
+      </p>
+      <p class="note">{t('lanesAxes')}</p>
     </Panel>
   )
 }
@@ -77,15 +81,14 @@ function Bar(props: { readonly bar: LaneBar; readonly height: number; readonly w
   const { bar, height, width } = props
   const t = useText()
   const isSerial = bar.lane < 0
-  const space = Math.min(width / 400, bar.length / 10)
+  const space = Math.min(width / 300, bar.length / 5)
   return (
     <rect
       x={bar.at}
       y={isSerial ? 0 : bar.lane * (ROW + GAP)}
       width={bar.length - space}
       height={isSerial ? height : ROW}
-      class={isSerial ? 'serial' : undefined}
-      fill={isSerial ? undefined : `hsl(${(bar.first * DEGREES) % 360} 50% 52%)`}
+      class={isSerial ? 'serial' : 'parallel'}
     >
       <title>
         {isSerial

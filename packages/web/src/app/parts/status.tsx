@@ -1,10 +1,20 @@
+import { bareHex } from '@bcos-ts/common'
+import { type Outcome, outcomeOf } from '@bcos-ts/protocol'
+import type { ReceiptSummary } from '@bcos-ts/sdk'
 import { useText } from '../state/language.ts'
 import { Badge } from './layout.tsx'
 
-/** The result of a transaction. */
-export function StatusBadge({ status }: { readonly status: number }) {
+/** What became of a transaction. */
+export function OutcomeBadge({ outcome }: { readonly outcome: Outcome }) {
   const t = useText()
   return (
-    <Badge tone={status === 0 ? 'good' : 'bad'}>{status === 0 ? t('success') : t('failed')}</Badge>
+    <Badge tone={outcome === 'success' ? 'good' : 'bad'}>
+      {t(outcome === 'refused' ? 'callRefused' : outcome)}
+    </Badge>
   )
+}
+
+/** The same from its receipt. */
+export function StatusBadge({ receipt }: { readonly receipt: ReceiptSummary }) {
+  return <OutcomeBadge outcome={outcomeOf(bareHex(receipt.to), receipt)} />
 }

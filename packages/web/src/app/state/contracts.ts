@@ -9,6 +9,8 @@ import { useEffect, useState } from 'preact/hooks'
 import { type Chain, useChain } from './chain.ts'
 import { keptContracts } from './kept-contracts.ts'
 
+const OBJECT = /^0x0{34}(?!00)[0-9a-f]{6}$/
+const FIRST_OBJECT = 0x1_0000
 const NATIVE = /^0x0{36}[1-9a-f][0-9a-f]{3}$/
 /** An address is looked up again after these times, while a page shows it. */
 const UNKNOWN_MS = 4000
@@ -67,18 +69,31 @@ export function useContract(given: string): KnownContract | undefined {
   return contractAt(chain, address)
 }
 
-/** Asks again, such as after a registration. */
-export async function refreshContract(chain: Chain, address: string): Promise<void> {
+/** Tables, rows and conditions have an address while their block runs. Returns its number from 1 on; 0 for other addresses. */
+export function objectNumber(address: string): number {
+  return OBJECT.test(address) ? Number(address) - FIRST_OBJECT : 0
+}
+
+/** Asks again, such as after a registration in `block`. */
+export async function refreshContract(chain: Chain, address: string, block = 0): Promise<void> {
   const entry = entryOf(chain, address)
   entry.dueMs = Infinity
+  if (block > 0) await untilIndexed(chain.client, block).catch(() => {})
   // A node without an index refuses. Pages then show what this browser knows.
   entry.found = await lookUp(chain.client, address).catch(() => entry.found)
-  entry.dueMs = performance.now() + (entry.found?.name === undefined ? UNKNOWN_MS : KNOWN_MS)
+  const isFinal = entry.found !== undefined && entry.found.origin !== 'token'
+  entry.dueMs = performance.now() + (isFinal ? KNOWN_MS : UNKNOWN_MS)
   for (const listener of entry.listeners) listener()
 }
 
-/** What is known by now, without asking. */
-export function contractAt(chain: Chain, address: string): KnownContract | undefined {
+/** The index follows the chain with a delay. */
+async function untilIndexed(client: Client, block: number): Promise<void> {
+  for (let turn = 0; turn < 20 && (await client.index.status()).indexedBlock < block; turn++) {
+    await new Promise((resolve) => void setTimeout(resolve, 250))
+  }
+}
+
+function contractAt(chain: Chain, address: string): KnownContract | undefined {
   const { found } = entryOf(chain, address)
   if (found?.origin === 'native' || found?.registration?.isByDeployer === true) return found
   // The user's own choice counts more than that of a stranger.
@@ -88,7 +103,7 @@ export function contractAt(chain: Chain, address: string): KnownContract | undef
 
 async function lookUp(client: Client, address: string): Promise<KnownContract | undefined> {
   if (!/^0x[0-9a-f]{40}$/.test(address)) return undefined
-  if (NATIVE.test(address)) return nativeContract(address)
+  if (NATIVE.test(address) || objectNumber(address) > 0) return nativeContract(address)
   const { registration, abi, token, creation } = await client.index.address({ address })
   const standard = token?.standard
   // The CNS accepts any address, so a member could give a name to the account of another.
@@ -103,7 +118,15 @@ async function lookUp(client: Client, address: string): Promise<KnownContract | 
 
 async function nativeContract(address: string): Promise<KnownContract | undefined> {
   const { default: all } = await import('@bcos-ts/solidity/native/native-contracts.json')
-  const [name, found] = Object.entries(all).find(([, one]) => 'address' in one && one.address === address) ?? []
+  if (objectNumber(address) > 0) {
+    const abi: unknown = Object.values(all).flatMap((one): unknown[] =>
+      'address' in one ? [] : one.abi,
+    )
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- JSON has no literal types
+    return { address, name: undefined, abi: abi as AnyAbi, origin: 'native' }
+  }
+  const [name, found] =
+    Object.entries(all).find(([, one]) => 'address' in one && one.address === address) ?? []
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- JSON has no literal types
   return found && { address, name, abi: found.abi as AnyAbi, origin: 'native' }
 }

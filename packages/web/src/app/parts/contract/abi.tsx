@@ -1,0 +1,40 @@
+import { useState } from 'preact/hooks'
+import type { KnownContract } from '../../state/contracts.ts'
+import { download } from '../../state/download.ts'
+import { useText } from '../../state/language.ts'
+import { Panel } from '../layout.tsx'
+
+/** The ABI as a file for other tools. */
+export function AbiPanel({
+  contract: { abi, name, address },
+}: {
+  readonly contract: KnownContract
+}) {
+  const t = useText()
+  const [isCopied, setCopied] = useState(false)
+  const [isOpen, setOpen] = useState(false)
+  const json = (): string => JSON.stringify(abi, undefined, 2)
+  const copy = async (): Promise<void> => {
+    await navigator.clipboard.writeText(json())
+    setCopied(true)
+  }
+  const file = `${(name ?? address).replaceAll(/[^\p{L}\p{N}_-]/gu, '_')}.abi`
+  return (
+    <Panel title="ABI">
+      <div class="row">
+        {isSecureContext && (
+          <button type="button" onClick={() => void copy()}>
+            {t(isCopied ? 'copied' : 'copyAbi')}
+          </button>
+        )}
+        <button type="button" onClick={() => download(new Blob([json()]), file)}>
+          {t('downloadAbi')}
+        </button>
+      </div>
+      <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+        <summary>{t('showJson')}</summary>
+        {isOpen && <pre>{json()}</pre>}
+      </details>
+    </Panel>
+  )
+}

@@ -1,0 +1,68 @@
+import type { AbiItem } from '@bcos-ts/protocol/abi'
+import { addressOf, type AnyAbi, Contract } from '@bcos-ts/sdk'
+import { useState } from 'preact/hooks'
+import type { Compiled } from '../../compiler/compile.ts'
+import { OutcomeText, useAction } from '../../state/action.tsx'
+import { argumentsOf } from '../../state/arguments.ts'
+import { useChain } from '../../state/chain.ts'
+import { keepContract } from '../../state/kept-contracts.ts'
+import { useText } from '../../state/language.ts'
+import { linkTo } from '../../state/route.ts'
+import { ArgumentFields } from '../argument-fields.tsx'
+import { Form, type FormValues } from '../form.tsx'
+import { Panel } from '../layout.tsx'
+
+const isConstructor = (item: AnyAbi[number]): item is AbiItem => item.type === 'constructor'
+
+export function DeployPanel({ compiled }: { readonly compiled: Compiled }) {
+  const t = useText()
+  const chain = useChain()
+  const action = useAction()
+  const [isPublished, setPublished] = useState(true)
+  const { name, abi, code, needsLibraries, source } = compiled
+  const inputs = abi.find(isConstructor)?.inputs ?? []
+  const isDeployable = code.length > 0 && !needsLibraries
+  const deploy = ({ text, texts }: FormValues): void => {
+    void action.run(async (account) => {
+      const { client } = chain
+      const args = argumentsOf(inputs, texts('argument'))
+      const publish = isPublished
+        ? { name, source: text('source') === '' ? undefined : source }
+        : undefined
+      const address = addressOf(
+        await Contract.deploy({ client, account, abi }, code, args, { publish }),
+      )
+      keepContract(chain, { address, name, abi })
+      location.hash = linkTo(chain.groupId, 'contract', address)
+      return { isGood: true, text: address }
+    })
+  }
+  return (
+    <Panel title={t('deployContract', { name })}>
+      <p>{t('codeBytes', { n: code.length })}</p>
+      {!isDeployable && <p class="notice warning">{t('notDeployable')}</p>}
+      {isDeployable && (
+        <Form class="stack" onSend={deploy}>
+          <ArgumentFields inputs={inputs} />
+          <label class="tick">
+            <input
+              type="checkbox"
+              checked={isPublished}
+              onChange={({ currentTarget }) => setPublished(currentTarget.checked)}
+            />
+            {t('publishAbi')}
+          </label>
+          <label class="tick">
+            <input type="checkbox" name="source" disabled={!isPublished || source === undefined} />
+            {t('publishSource')}
+          </label>
+          <p class="note">{t('publishedForEver')}</p>
+          <button type="submit" class="main" disabled={action.isBusy}>
+            {t('deploy')}
+          </button>
+        </Form>
+      )}
+      <OutcomeText action={action} />
+    </Panel>
+  )
+}

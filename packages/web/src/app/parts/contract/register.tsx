@@ -1,0 +1,96 @@
+import { parseJsonText, recordOf, textOfFile } from '@bcos-ts/common'
+import { parseAbi } from '@bcos-ts/protocol/abi'
+import { addressOf, type AnyAbi, registerContract } from '@bcos-ts/sdk'
+import { useRef } from 'preact/hooks'
+import { verifySource } from '../../net/verification.ts'
+import { outcomeOf, OutcomeText, useAction } from '../../state/action.tsx'
+import { useChain } from '../../state/chain.ts'
+import { type KnownContract, refreshContract } from '../../state/contracts.ts'
+import { orNothing } from '../../state/decoding.ts'
+import { useText } from '../../state/language.ts'
+import { Form, type FormValues } from '../form.tsx'
+import { Field, Panel } from '../layout.tsx'
+
+type Props = { readonly address?: string; readonly contract?: KnownContract | undefined }
+
+/** Publishes a contract that exists, such as one of Hardhat or of a factory. */
+export function RegisterPanel({ address, contract }: Props) {
+  const t = useText()
+  const file = useRef<HTMLInputElement>(null)
+  const { action, register } = useRegistration(address, () => file.current?.files?.[0])
+  const kept = contract?.origin === 'browser' ? contract : undefined
+  return (
+    <Panel title={t('registerContract')}>
+      <p>{t('registerContractText')}</p>
+      <details>
+        <summary>{t('showForm')}</summary>
+        <Form class="stack" onSend={register}>
+          {address === undefined && (
+            <Field label={t('address')}>
+              <input name="address" required autoComplete="off" spellcheck={false} />
+            </Field>
+          )}
+          <Field label={t('contractName')}>
+            <input name="name" required autoComplete="off" defaultValue={contract?.name} />
+          </Field>
+          <Field label="ABI" hint={t('abiOrFile')}>
+            <textarea
+              name="abi"
+              rows={3}
+              spellcheck={false}
+              defaultValue={kept && JSON.stringify(kept.abi)}
+            />
+          </Field>
+          <Field label={t('file')} hint={t('buildFileHint')}>
+            <input ref={file} type="file" accept=".json,.abi" />
+          </Field>
+          <label class="tick">
+            <input type="checkbox" name="source" />
+            {t('publishBuildSource')}
+          </label>
+          <button type="submit" disabled={action.isBusy}>
+            {t('signAndPublish')}
+          </button>
+        </Form>
+      </details>
+      <OutcomeText action={action} />
+    </Panel>
+  )
+}
+
+function useRegistration(given: string | undefined, chosen: () => File | undefined) {
+  const t = useText()
+  const chain = useChain()
+  const action = useAction()
+  /** From an ABI, an artifact, or build information, whose source must be that of the code. */
+  const describe = async (json: string, name: string, address: string) => {
+    const { abi, input } = recordOf(orNothing(() => parseJsonText(json)))
+    if (input === undefined)
+      return { name, abi: parseAbi(abi === undefined ? json : JSON.stringify(abi)) as AnyAbi }
+    const { sourceOfBuildInfo } = await import('@bcos-ts/solidity/browser')
+    const source = sourceOfBuildInfo(json, name)
+    const found = await verifySource(chain.groupId, address, source)
+    if ('units' in found) return { name: found.contract, abi: found.abi, source }
+    throw new Error(
+      `${t(found.match === 'different' ? 'sourceDiffers' : 'sourceUnchecked')} ${found.reason}`,
+    )
+  }
+  const register = ({ text }: FormValues): Promise<void> =>
+    action.run(async (account) => {
+      const address = addressOf(given ?? text('address').trim())
+      const bytes = await chosen()?.arrayBuffer()
+      const json = bytes === undefined ? text('abi') : textOfFile(new Uint8Array(bytes))
+      const { name, abi, source } = await describe(json.trim(), text('name').trim(), address)
+      const wantsSource = text('source') !== ''
+      if (wantsSource && source === undefined) return { isGood: false, text: t('sourceNeedsBuild') }
+      const { client } = chain
+      const known = await client.index.address({ address }).catch(() => undefined)
+      const isDeployer = known?.creation?.sender === addressOf(account)
+      if (known?.registration && !isDeployer) return { isGood: false, text: t('registeredBefore') }
+      const init = { address, name, abi, source: wantsSource ? source : undefined }
+      const result = await registerContract({ client, account }, init)
+      await refreshContract(chain, address, result.receipt.blockNumber)
+      return outcomeOf(result, t('contractPublished', { name }))
+    })
+  return { action, register }
+}

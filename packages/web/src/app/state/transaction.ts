@@ -1,0 +1,32 @@
+import { isBcosError } from '@bcos-ts/common'
+import type { Client, MinedTransaction, TransactionReceipt } from '@bcos-ts/sdk'
+
+/** `to` of a creation, and `contractAddress` of a call. */
+export const NO_ADDRESS = `0x${'0'.repeat(40)}`
+
+export interface FoundTransaction {
+  readonly transaction: MinedTransaction
+  readonly receipt: TransactionReceipt
+  /** Of its block. */
+  readonly timeMs: number
+}
+
+export async function loadTransaction(
+  client: Client,
+  hash: string,
+): Promise<FoundTransaction | undefined> {
+  const [transaction, receipt] = await Promise.all([
+    client.getTransactionByHash(hash),
+    client.getTransactionReceipt(hash),
+  ])
+  if (transaction === undefined || receipt === undefined) return undefined
+  const { timestamp } = await client.getBlockHeaderByNumber(receipt.blockNumber)
+  return { transaction, receipt, timeMs: Number(timestamp) }
+}
+
+const NO_METHOD = -32_601
+
+/** C++ nodes and earlier releases answer so for traces and for the index. */
+export function isUnknownMethod(error: unknown): boolean {
+  return isBcosError(error, 'SDK_RPC_ERROR') && error.details['rpcCode'] === NO_METHOD
+}
