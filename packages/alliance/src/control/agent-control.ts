@@ -168,6 +168,9 @@ export class AgentControl implements AllianceControl {
     const { revisions, displayNames } = notesOf(state)
     if (phase !== 'member' || !state.members.has(self) || (revisions.get(self) ?? 0) >= REVISION)
       return
+    // A statement that waits for a block would hold up those of people.
+    const chain = (await this.view()).ledger?.chain
+    if (chain === undefined || chain.stop !== undefined) return
     let refusal: unknown
     if (displayName !== '' && !displayNames.has(self)) {
       await this.rename({ displayName }).catch((error: unknown) => {

@@ -63,7 +63,7 @@ export interface NamedOrganisation {
     readonly address: string
     readonly group?: number
     readonly label?: string
-    /** Names of members that have registered it later too. */
+    /** Names of members that have registered it too: later, or in another group. */
     readonly sharedWith?: readonly string[]
   }[]
 }

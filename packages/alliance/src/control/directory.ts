@@ -80,21 +80,13 @@ export class Directory {
     const owned = new Map<string, Account[]>(
       everyMember(state).map(({ id }) => [id, [{ address: `0x${id}` }]]),
     )
-    const add = (
-      account: string,
-      group: number,
-      [owner = '', ...others]: readonly string[],
-    ): void => {
+    const found: [account: string, group: number, members: readonly string[]][] = []
+    const concerned = new Map<string, readonly string[]>()
+    const add = (account: string, group: number, members: readonly string[]): void => {
       // The key of an organisation is its own, whoever has registered it.
       if (owned.has(account)) return
-      const label = labels.get(`${owner} ${account}`)
-      const sharedWith = others.filter((id) => id !== owner).map((id) => nameOf(state, id))
-      owned.get(owner)?.push({
-        address: `0x${account}`,
-        group,
-        ...(label && { label }),
-        ...(sharedWith.length > 0 && { sharedWith }),
-      })
+      found.push([account, group, members])
+      concerned.set(account, [...(concerned.get(account) ?? []), ...members])
     }
     for (const [account, { member, groups }] of claims) {
       for (const group of groups)
@@ -104,6 +96,19 @@ export class Directory {
       for (const [account, members] of registrars) {
         if (!claims.get(account)?.groups.includes(group)) add(account, group, members)
       }
+    }
+    for (const [account, group, [owner = '']] of found) {
+      const label = labels.get(`${owner} ${account}`)
+      const names = new Set(concerned.get(account)?.map((id) => nameOf(state, id)))
+      names.delete(nameOf(state, owner))
+      owned
+        .get(owner)
+        ?.push({
+          address: `0x${account}`,
+          group,
+          ...(label && { label }),
+          ...(names.size > 0 && { sharedWith: [...names] }),
+        })
     }
     return owned
   }

@@ -1,6 +1,7 @@
 import { columnsOfTables, type ExportFormat, TableExport } from '@bcos-ts/chain-data/export'
+import { isOrganisation } from '@bcos-ts/provision/organisation'
 import { tableOf, UsageError } from '@bcos-ts/shell'
-import { Option } from 'commander'
+import { type Command, Option } from 'commander'
 import { openRows } from '../node-data/open-rows.ts'
 import { prepareTarget } from '../node-data/target-folder.ts'
 import type { CommandContext } from './context.ts'
@@ -25,7 +26,12 @@ export function addExport({ program, terminal }: CommandContext): void {
     )
     .option('-g, --group <id>', 'group', '1')
     .option('-b, --backups <folder>', 'read the backups in this folder instead')
-    .action(async (folder: string, options: ExportOptions) => {
+    .action(async (folder: string, options: ExportOptions, self: Command) => {
+      if (isOrganisation(folder) && self.getOptionValueSource('group') === 'default') {
+        terminal.say(
+          'Group 1 contains only the list of members. --group selects another one; see: bcos-ts group list',
+        )
+      }
       const { to, table, format } = options
       prepareTarget(to)
       // Definitions come in any order, so the tables are read twice.

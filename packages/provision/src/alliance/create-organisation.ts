@@ -58,7 +58,7 @@ export async function createOrganisation(
   { command, clock, onProgress }: OrganisationParts,
 ): Promise<AllianceSettings> {
   const { folder, name, isGuomi, origin, protection } = request
-  if (!isName(name)) throw new UsageError(name, NAME_RULE)
+  if (!isName(name)) throw new UsageError(name, `${NAME_RULE}. A display name may contain spaces`)
   const displayName = typedName(request.displayName ?? '') || undefined
   if (displayName !== undefined && !isDisplayName(displayName))
     throw new UsageError('--display-name', DISPLAY_NAME_RULE)

@@ -3,7 +3,7 @@
  * @module
  */
 import { existsSync, readdirSync } from 'node:fs'
-import { isBcosError, messageOf } from '@bcos-ts/common'
+import { bareHex, isBcosError, messageOf } from '@bcos-ts/common'
 import { connectAgent } from './connect-agent.ts'
 import { localAddresses } from './own-address.ts'
 import { filesOf, readSettings } from './settings.ts'
@@ -28,12 +28,21 @@ export async function registerOwnAccount(
     const folder = organisationAt(signer.endpoint, given)
     if (folder === undefined) return
     const request = { accounts: [signer.address], groups: [signer.groupId], isNewOnly: true }
-    for (const { account, group } of await connectAgent(folder).register({
+    const control = connectAgent(folder)
+    for (const { account, group } of await control.register({
       ...request,
       right: 'write',
     })) {
       say(`registered the account 0x${account} in ${group}`)
     }
+    const address = `0x${bareHex(signer.address)}`
+    const owner = (await control.directory()).organisations.find(({ accounts }) =>
+      accounts.some(
+        (one) => one.address === address && (one.group ?? signer.groupId) === signer.groupId,
+      ),
+    )
+    if (owner?.isSelf === false)
+      say(`the transactions of this account are attributed to ${owner.name}, which had it first`)
   } catch (error) {
     if (!isBcosError(error)) throw error
     say(`the account is not registered now: ${messageOf(error)}`)

@@ -16,7 +16,9 @@ export function HistoryPanel({ view }: { readonly view: AllianceView }) {
   const { t, language } = useContext(WordingContext)
   const { time, number } = useFormats()
   const [page, setPage] = useState(0)
-  const { value, error, reload } = useAnswer(() => alliance.history(), [view.version])
+  const names = view.members.map(({ displayName }) => displayName).join()
+  const inputs = [view.version, view.invitations.length, names]
+  const { value, error, reload } = useAnswer(() => alliance.history(), inputs)
   usePeriodic(async () => reload(), REFRESH_MS, [])
   const events = (value ?? []).toReversed()
   const sentence = (event: HistoryEvent): string =>
