@@ -201,7 +201,10 @@ async function run(setup: Setup): Promise<void> {
   await command('difference', ['--with', copy], /No block/)
   await startNodes([node])
   expect(await node.client.getBlockByNumber(1)).toEqual(first)
-  await tables.insert('t_fruit', 'last', { price: '1' })
+  const { receipt } = await tables.insert('t_fruit', 'last', { price: '1' })
+  expect(await node.client.getTransactionTrace(receipt.transactionHash)).toMatchObject({
+    rows: [{ table: 't_fruit', key: 'last', before: null, after: { price: '1' } }],
+  })
   expect(await tables.select('t_fruit', 'fruit 2')).toMatchObject([{ price: '2' }])
 }
 

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import { text } from 'node:stream/consumers'
+import { recordOf } from '@bcos-ts/common'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { main, Terminal } from '../../cli/src/index.ts'
 import { typeAt } from '../../cli/test/screen.ts'
@@ -202,6 +203,64 @@ select * from t_fruit where name = nuts
     ])
   })
 })
+
+it(
+  'another member calls, decodes and verifies what a console has published',
+  { tags: 'long' },
+  async () => {
+    const source = `pragma solidity ^0.8.4;
+    library Sums { function more(uint a) public pure returns (uint) { return a + 1; } }
+    contract Till {
+      uint public immutable start; uint public sum;
+      constructor(uint first) { start = first; }
+      function add() public { sum = Sums.more(sum); }
+    }`
+    mkdirSync(join(folder, 'own'))
+    writeFileSync(join(folder, 'own', 'Till.sol'), source)
+    const [open, hidden] = (
+      await data('deploy --source own/Till.sol 7', 'deploy --private own/Till.sol 8')
+    ).map(recordOf)
+    const [address, other] = [
+      String(open?.['contractAddress']),
+      String(hidden?.['contractAddress']),
+    ]
+    const library = String(recordOf(open?.['libraries'])['Sums'])
+    const member = (...given: readonly string[]) =>
+      run([
+        '--url',
+        url,
+        '--state',
+        'member',
+        '--accounts',
+        'member',
+        '--keep-going',
+        '-c',
+        given.join(';'),
+      ])
+    const read = await member(
+      `call Till ${address} start`,
+      `call Till ${address} add`,
+      `verifyContract ${address}`,
+      `verifyContract ${library}`,
+      'listContracts till',
+    )
+    expect(read.exitCode, read.err).toBe(0)
+    expect(read.out).toMatch(
+      /Return values: \["7"\][^]*original ones[^]*ran that of this source[^]*\(the deployer\)[^]*Till\.sol:Sums/,
+    )
+    expect(read.out).not.toContain(other)
+    const [hash] = /0x[0-9a-f]{64}/.exec(read.out) ?? []
+    const checked = await member(
+      `decodeTransaction ${hash}`,
+      `verifyContract ${other}`,
+      `registerContract --source HelloWorld ${other}`,
+      `registerContract --source own/Till.sol ${other}`,
+      `verifyContract ${other}`,
+    )
+    expect(checked.out).toMatch(/function: add\(\)[^]*\(not the deployer\)/)
+    expect(checked.err).toMatch(/knows no published source[^]*is not that of this contract/)
+  },
+)
 
 describe('the commands of 2.x', () => {
   it('tell about the chain', async () => {

@@ -11,7 +11,8 @@ export interface PublishedContract {
   readonly request: VerifyRequest
 }
 
-const NO_METHOD = -32_601
+/** The answers of a C++ node, and of one whose index is switched off. */
+const NO_INDEX: ReadonlySet<unknown> = new Set([-32_601, -100_010])
 
 /** Reads the code at an address, its deployment and its registration. Throws the errors of `Client.request`. */
 export async function readPublishedContract(
@@ -23,7 +24,7 @@ export async function readPublishedContract(
     client.suite(),
     client.getCode(address),
     client.index.address({ address }).catch((error: unknown) => {
-      if (isBcosError(error, 'SDK_RPC_ERROR') && error.details['rpcCode'] === NO_METHOD)
+      if (isBcosError(error, 'SDK_RPC_ERROR') && NO_INDEX.has(error.details['rpcCode']))
         return undefined
       throw error
     }),

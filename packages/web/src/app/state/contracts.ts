@@ -74,23 +74,15 @@ export function objectNumber(address: string): number {
   return OBJECT.test(address) ? Number(address) - FIRST_OBJECT : 0
 }
 
-/** Asks again, such as after a registration in `block`. */
-export async function refreshContract(chain: Chain, address: string, block = 0): Promise<void> {
+/** Asks again, such as after a registration. */
+export async function refreshContract(chain: Chain, address: string): Promise<void> {
   const entry = entryOf(chain, address)
   entry.dueMs = Infinity
-  if (block > 0) await untilIndexed(chain.client, block).catch(() => {})
   // A node without an index refuses. Pages then show what this browser knows.
   entry.found = await lookUp(chain.client, address).catch(() => entry.found)
   const isFinal = entry.found !== undefined && entry.found.origin !== 'token'
   entry.dueMs = performance.now() + (isFinal ? KNOWN_MS : UNKNOWN_MS)
   for (const listener of entry.listeners) listener()
-}
-
-/** The index follows the chain with a delay. */
-async function untilIndexed(client: Client, block: number): Promise<void> {
-  for (let turn = 0; turn < 20 && (await client.index.status()).indexedBlock < block; turn++) {
-    await new Promise((resolve) => void setTimeout(resolve, 250))
-  }
 }
 
 function contractAt(chain: Chain, address: string): KnownContract | undefined {

@@ -24,9 +24,9 @@ export async function loadTransaction(
   return { transaction, receipt, timeMs: Number(timestamp) }
 }
 
-const NO_METHOD = -32_601
+const NO_METHOD: ReadonlySet<unknown> = new Set([-32_601, -100_010])
 
-/** C++ nodes and earlier releases answer so for traces and for the index. */
+/** C++ nodes and earlier releases answer so for traces and for the index, as does a node without an index. */
 export function isUnknownMethod(error: unknown): boolean {
-  return isBcosError(error, 'SDK_RPC_ERROR') && error.details['rpcCode'] === NO_METHOD
+  return isBcosError(error, 'SDK_RPC_ERROR') && NO_METHOD.has(error.details['rpcCode'])
 }

@@ -44,6 +44,8 @@ export const en = {
   ethereumType: 'Type',
   eventData: 'Data',
   everyChain: 'none: the signature is valid on every chain',
+  fileNamesAreClaims:
+    'All files come from the publisher. One with the name of a known library may have been changed.',
   filesAdded: 'Files read: {n}',
   filterByName: 'Filter by name',
   firstRowsOnly: 'Only the first {n} are shown.',
@@ -176,6 +178,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   ethereumType: '类型',
   eventData: '数据',
   everyChain: '无：该签名在所有链上都有效',
+  fileNamesAreClaims: '所有文件都由发布者提供，即使文件名与知名的库相同，内容也可能被改动过。',
   filesAdded: '已读取 {n} 个文件',
   filterByName: '按名称筛选',
   firstRowsOnly: '仅显示前 {n} 条。',

@@ -89,7 +89,7 @@ function useRegistration(given: string | undefined, chosen: () => File | undefin
       if (known?.registration && !isDeployer) return { isGood: false, text: t('registeredBefore') }
       const init = { address, name, abi, source: wantsSource ? source : undefined }
       const result = await registerContract({ client, account }, init)
-      await refreshContract(chain, address, result.receipt.blockNumber)
+      await refreshContract(chain, address)
       return outcomeOf(result, t('contractPublished', { name }))
     })
   return { action, register }

@@ -30,7 +30,7 @@ export function SourcePanel({
   const [{ name, turn }, setShown] = useState(() => ({ name: [...files.keys()][0] ?? '', turn: 0 }))
   const [{ isBusy = false, problem = '', note }, setStep] = useState<Step>({})
   const problems = useMemo(
-    () => problemsIn(problem).filter(({ unit }) => unit === name),
+    () => problemsIn(problem).filter(({ unit }) => `/${unit}`.endsWith(`/${name}`)),
     [problem, name],
   )
   const show = (next: string): void => setShown({ name: next, turn: turn + 1 })

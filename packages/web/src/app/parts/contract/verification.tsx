@@ -45,6 +45,7 @@ export function PublishedSourcePanel({ registration }: Props) {
       {value !== undefined && 'units' in value && (
         <>
           <Proof {...value} />
+          <p class="note">{t('fileNamesAreClaims')}</p>
           <Files registration={registration} found={value} />
         </>
       )}
