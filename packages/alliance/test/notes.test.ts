@@ -1,8 +1,9 @@
 import { toHex } from '@bcos-ts/common'
 import { standardSuite as suite } from '@bcos-ts/crypto'
 import { describe, expect, it } from 'vitest'
+import { register } from '../src/agent/accounts.ts'
 import { FollowedLog } from '../src/agent/followed-log.ts'
-import type { GroupRules } from '../src/agent/ports.ts'
+import type { GroupRules, NodeHost } from '../src/agent/ports.ts'
 import { Directory } from '../src/control/directory.ts'
 import { listsOf } from '../src/control/view.ts'
 import { isConfusable, isDisplayName, typedName } from '../src/display-names.ts'
@@ -212,7 +213,7 @@ it('tells the history in sentences, without refused statements', () => {
   log.post(c, { kind: 'leave' })
   log.post(b, { kind: 'leave' })
   expect(followed(log).events.map((event) => historyText(event))).toEqual([
-    'bank-a created the alliance trade',
+    'bank-a created the alliance "trade"',
     'bank-a invited bank-b',
     'bank-b asked to join',
     'bank-a approved bank-b',
@@ -247,4 +248,23 @@ it('accepts the words or digits of a request as people type them, and shows them
     expect(isPhraseOf(id, heard)).toBe(false)
   const shown = JSON.stringify([listsOf(log.state, a.id, 0), followed(log).events])
   for (const secret of [words, digits, id.slice(0, 16)]) expect(shown).not.toContain(secret)
+})
+
+it('claims an account once when it is registered in an open group, and none of another member', async () => {
+  const log = twoBanks('open')
+  log.post(b, { kind: 'accounts', accounts: [Y], groups: [2] })
+  const roles = { sealers: [], observers: [], current: new Set(), connected: new Set() }
+  const host = { rolesOf: async () => roles } as unknown as NodeHost
+  const declared: Content[] = []
+  const declare = async (content: Content) => {
+    declared.push(content)
+    expect(log.post(a, content)).toBeUndefined()
+  }
+  for (const right of ['none', 'write', 'write'] as const) {
+    await register(
+      { state: log.state, self: a.id, host, declare },
+      { accounts: [`0x${X}`, Y], right },
+    )
+  }
+  expect(declared).toEqual([{ kind: 'accounts', accounts: [X], groups: [2] }])
 })

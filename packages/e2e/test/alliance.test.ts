@@ -167,7 +167,7 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
       for (const group of [1, 2]) {
         expect(
           readFileSync(join(b.folder, `alliance/node0/conf/group.${group}.ini`), 'utf8'),
-        ).toContain('history=all')
+        ).toMatch(/history=all[^]*snapshot_from=0/)
       }
     },
     LONG_MS,

@@ -71,11 +71,10 @@ async function note(
   )
   const accounts = [...new Set(noted.accounts)].filter((account) => {
     const { member = self, groups: claimed = [] } = notesOf(state).claims.get(account) ?? {}
-    if (isNewOnly && (member !== self || state.members.has(account) || state.former.has(account)))
-      return false
-    return (
-      label !== undefined || member !== self || groups.some((group) => !claimed.includes(group))
-    )
+    // The account of another member can still get a right, but the log would refuse the claim.
+    const isTaken = member !== self || state.members.has(account) || state.former.has(account)
+    if (isTaken && groups.length > 0) return false
+    return label !== undefined || groups.some((group) => !claimed.includes(group))
   })
   if (accounts.length === 0 || (groups.length === 0 && label === undefined)) return
   const ledger = isNewOnly ? await host.rolesOf(ALLIANCE_GROUP) : undefined

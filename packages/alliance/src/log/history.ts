@@ -9,7 +9,7 @@ import type { AllianceState } from './state.ts'
 import type { Statement } from './statement.ts'
 
 const TEXTS = {
-  founded: '{by} created the alliance {subject}',
+  founded: '{by} created the alliance "{subject}"',
   invited: '{by} invited {subject}',
   invitedObserver: '{by} invited {subject} as an observer',
   withdrew: '{by} withdrew the invitation of {subject}',

@@ -235,7 +235,7 @@ function addJoin({ alliance, terminal, clock }: Parts): void {
       const { self, title, members } = await followRequest(folder, requestReporter(terminal))
       await showName(terminal, flags)
       terminal.print(
-        `${self} is a member of ${title}, with ${counted(members.length - 1, 'other')}.`,
+        `${self} is a member of ${title === 'alliance' ? 'the alliance' : title}, with ${counted(members.length - 1, 'other')}.`,
       )
       printPlaces(terminal, folder, readSettings(folder))
     })

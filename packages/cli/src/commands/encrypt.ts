@@ -8,7 +8,7 @@ import {
   readNodeFiles,
   renewCipher,
 } from '@bcos-ts/node'
-import { nodeFolderOf } from '@bcos-ts/provision/organisation'
+import { isOrganisation, nodeFolderOf } from '@bcos-ts/provision/organisation'
 import type { CommandContext } from './context.ts'
 
 interface EncryptOptions {
@@ -45,8 +45,12 @@ export function addEncrypt({ program, terminal }: CommandContext): void {
       })
       terminal.clearStatus()
       terminal.print(
-        `The data and the private keys in ${folder} are encrypted. The node needs its key manager at every start.`,
+        `The data and the private keys in ${nodeFolderOf(folder)} are encrypted. The node needs its key manager at every start.`,
       )
+      if (isOrganisation(folder))
+        terminal.say(
+          'The agent needs it too. The keys of the organisation and of its SDK stay unencrypted.',
+        )
       const registry = groupRegistryOf(files)
       for (const groupId of registry.ids()) {
         const { dataFolder, config: ofGroup } = registry.read(groupId)

@@ -82,10 +82,15 @@ export function certificateFileOf(path: string): string {
 
 /** The text of a new `group.N.ini` that keeps the state of all blocks, so that auditors can trace old transactions. */
 export function withHistory(settings: string): string {
-  return settings.replace(
-    /^\[storage\]\n/m,
-    '$&    ; the state of all earlier blocks is kept, for the call trees of old transactions\n    history=all\n',
-  )
+  return settings
+    .replace(
+      /^\[storage\]\n/m,
+      '$&    ; the state of all earlier blocks is kept, for the call trees of old transactions\n    history=all\n',
+    )
+    .replace(
+      /^\[sync\]\n/m,
+      '$&    ; a snapshot has no earlier state, so all blocks are executed\n    snapshot_from=0\n',
+    )
 }
 
 /** The settings in the folder of an organisation. Throws `CLI_FILE_UNREADABLE`. */

@@ -21,7 +21,7 @@ export const PROTECTIONS: Readonly<Record<Protection, TextName>> = {
 export function ChainNodes({ chain }: { readonly chain: ChainView }) {
   const t = useText()
   return (
-    <span class="list">
+    <span class="list participants">
       {chain.nodes.map(({ name, role, agreedRole, isOnline, isUnreachable, isFurther }, index) => (
         <span key={`${index} ${name}`} class="list">
           <bdi>{name}</bdi> <small>{t(ROLES[role])}</small>

@@ -40,7 +40,7 @@ export function HistoryPanel({ view }: { readonly view: AllianceView }) {
           columns={[
             { title: t('time') },
             { title: t('event') },
-            { title: t('historyBlock'), kind: 'number' },
+            { title: t('block'), kind: 'number' },
           ]}
           rows={events.slice(page * PAGE, (page + 1) * PAGE).map((event, index) => ({
             key: events.length - page * PAGE - index,

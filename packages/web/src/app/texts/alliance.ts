@@ -15,7 +15,6 @@ export const en = {
   furtherNode: 'further node',
   groupCutOff:
     '{name} has stopped: a block needs {needed} of {n} sealers. No connection to: {offline}. One side must open its P2P port.',
-  historyBlock: 'Block of group 1',
   historyPages: 'Pages of the history',
   invitationWithdrawn: 'The invitation of this request was withdrawn. It can only be declined.',
   noConnectionTo:
@@ -57,7 +56,6 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   furtherNode: '附加节点',
   groupCutOff:
     '{name} 已停止出块：出块需要 {n} 个共识节点中的 {needed} 个。无法连接：{offline}。需要其中一方开放 P2P 端口。',
-  historyBlock: '群组 1 的区块',
   historyPages: '历史记录分页',
   invitationWithdrawn: '该申请使用的邀请已被撤回，只能拒绝。',
   noConnectionTo:
@@ -87,7 +85,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
 
 /** The English sentences are in `@bcos-ts/alliance`. */
 export const HISTORY_ZH: Readonly<Record<HistoryAction, string>> = {
-  founded: '{by} 创建了联盟 {subject}',
+  founded: '{by} 创建了联盟“{subject}”',
   invited: '{by} 邀请了 {subject}',
   invitedObserver: '{by} 邀请 {subject} 成为观察机构',
   withdrew: '{by} 撤回了对 {subject} 的邀请',
