@@ -26,6 +26,7 @@ export {
 } from './ec-key.ts'
 export {
   privateKeyFromPem,
+  privateKeyToEncryptedPem,
   privateKeyToPem,
   privateKeyToSec1Pem,
   publicKeyFromPem,

@@ -148,6 +148,25 @@ export function encryptTripleDes(
   }
 }
 
+/** PBES2 with PBKDF2, HMAC-SHA-256 and AES-256-CBC as AlgorithmIdentifier, and `plain` encrypted with it. */
+export function encryptPbes2(
+  plain: Uint8Array,
+  password: string,
+  { salt, iterations, iv }: Omit<Derivation, 'hash'> & { readonly iv: Uint8Array },
+): { readonly algorithm: Uint8Array; readonly cipherText: Uint8Array } {
+  const key = pbkdf2(sha256, utf8(password), salt, { c: iterations, dkLen: 32 })
+  const prf = der.algorithm(OID.hmacSha256, der.nothing())
+  const derivation = der.sequence(der.octetString(salt), der.integer(iterations), prf)
+  const parameters = der.sequence(
+    der.algorithm(OID.pbkdf2, derivation),
+    der.algorithm(OID.aes256Cbc, der.octetString(iv)),
+  )
+  return {
+    algorithm: der.algorithm(OID.pbes2, parameters),
+    cipherText: portableAesCbc(32).encrypt(key, iv, plain),
+  }
+}
+
 function tripleDesKey(
   derivation: Derivation,
   password: Password,

@@ -1,4 +1,6 @@
+import { type RandomSource, systemRandom } from '@bcos-ts/common'
 import { decodePem, encodePem, type PemBlock } from '../der/pem.ts'
+import { octetString, sequence } from '../der/write.ts'
 import { InvalidPemError, isCryptoError, UnsupportedError, WrongPasswordError } from '../errors.ts'
 import {
   decodePkcs8,
@@ -11,11 +13,25 @@ import {
   encodeSpki,
 } from './ec-key.ts'
 import { decryptLegacyPem, isLegacyEncrypted } from './legacy-pem.ts'
+import { encryptPbes2 } from './pbe.ts'
 import { decryptPrivateKeyInfo } from './pkcs12.ts'
 
 /** A node or account key in the format of 2.x: PEM `PRIVATE KEY`, PKCS#8 without a password. */
 export function privateKeyToPem(key: EcKeyPair): string {
   return encodePem('PRIVATE KEY', encodePkcs8(key))
+}
+
+const ITERATIONS = 600_000
+
+/** PEM `ENCRYPTED PRIVATE KEY`: PKCS#8 with AES-256 and 600,000 rounds of PBKDF2, which take about a second. */
+export function privateKeyToEncryptedPem(
+  key: EcKeyPair,
+  password: string,
+  random: RandomSource = systemRandom,
+): string {
+  const derivation = { salt: random.bytes(16), iv: random.bytes(16), iterations: ITERATIONS }
+  const { algorithm, cipherText } = encryptPbes2(encodePkcs8(key), password, derivation)
+  return encodePem(ENCRYPTED, sequence(algorithm, octetString(cipherText)))
 }
 
 /** PEM `EC PRIVATE KEY`, as `openssl ecparam -genkey` writes it. */
