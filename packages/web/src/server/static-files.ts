@@ -35,7 +35,7 @@ const POLICY = [
   "form-action 'none'",
   "frame-ancestors 'none'",
 ].join('; ')
-/** Only the thread of the compiler may run WebAssembly. */
+/** Only the threads of the compiler and of hidden payments may run WebAssembly. They cannot connect to anything. */
 const COMPILER_POLICY = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'"
 
 /** Headers of all answers. */
@@ -87,7 +87,7 @@ export class StaticFiles {
       // The names of assets contain a hash of their content.
       'Cache-Control': path.startsWith('/assets/') ? 'max-age=31536000, immutable' : 'no-cache',
       ...(isCompressed && { 'Content-Encoding': 'br' }),
-      ...(path.includes('compiler') && { 'Content-Security-Policy': COMPILER_POLICY }),
+      ...(/compiler|hidden-worker/.test(path) && { 'Content-Security-Policy': COMPILER_POLICY }),
     })
     response.end(request.method === 'HEAD' ? undefined : body)
     return true

@@ -12,6 +12,8 @@ import { serveHttp } from '@bcos-ts/secure-link/http'
 import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
 import { ActionLog } from './action-log.ts'
 import { administrationRoutes } from './administration.ts'
+import { Alerts } from './alerts/alerts.ts'
+import { alertRoutes } from './alerts/routes.ts'
 import { forwardCall } from './alliance-calls.ts'
 import { Caller, type Route } from './caller.ts'
 import { serveCompiler, ServerCompiler, serveSources } from './compilers.ts'
@@ -61,6 +63,11 @@ export interface WebConsoleInit {
   readonly alliance?: (() => AllianceControl) | undefined
   /** Creates the node, if there is none yet. */
   readonly setup?: Setup | undefined
+  /**
+   * How often alerts look for changes, ms.
+   * @default 10_000
+   */
+  readonly alertPeriodMs?: number
   readonly clock?: Clock
   readonly random?: RandomSource
 }
@@ -76,6 +83,7 @@ export interface WebConsole {
 }
 
 const HOST = '127.0.0.1'
+const ALERT_PERIOD_MS = 10_000
 const DEADLINE_MS = 30_000
 const OWNER_ONLY = 0o700
 
@@ -92,9 +100,13 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   const compiler = new ServerCompiler()
   const verifier = new SourceVerifier(clock)
   const others = (init.otherNodeUrls ?? []).map((url) => new NodeProxy(() => url))
+  const { alliance, examine, dataFolder } = init
+  const file = dataFolder === undefined ? undefined : join(dataFolder, 'alerts.json')
+  const alerts = await Alerts.open({ file, node, alliance, examine, clock, random })
   const routes = new Map([
     ...routesOf({ node, others, history, login, compiler, verifier, init }),
     ...administrationRoutes(log, passwords),
+    ...alertRoutes(alerts),
   ])
   const answer = async (exchange: Exchange): Promise<void> => {
     for (const [name, value] of Object.entries(SECURITY_HEADERS))
@@ -119,6 +131,7 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   }
   const server = await serveHttp({ host, port: init.port ?? 0, deadlineMs: DEADLINE_MS }, answer)
   history.start(systemTimers)
+  alerts.start(systemTimers, init.alertPeriodMs ?? ALERT_PERIOD_MS)
   const { port } = server
   const url = `http://${shownHost(host)}:${port}/`
   return {
@@ -130,6 +143,7 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
       compiler.stop()
       verifier.stop()
       await server.stop()
+      await alerts.stop()
     },
   }
 }

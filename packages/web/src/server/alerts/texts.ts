@@ -1,0 +1,58 @@
+/**
+ * The sentences of alerts, in English and Chinese.
+ * @module
+ */
+import type { IndexedEvent } from '@bcos-ts/protocol/ports'
+import type { Trouble } from './watcher.ts'
+
+export type Language = 'en' | 'zh'
+type Pair = readonly [en: string, zh: string]
+
+const pick = (language: Language, [en, zh]: Pair): string => (language === 'zh' ? zh : en)
+
+const STOPS: Readonly<Record<string, Pair>> = {
+  quorum: ['too few sealers are online', '在线的共识节点不足'],
+  stalled: ['transactions wait, and no block is made', '有交易在等待，但没有出块'],
+  off: ['the node does not run it', '本节点未运行该群组'],
+}
+
+function sentenceOf({ kind, subject, reason = '' }: Trouble): Pair {
+  if (kind === 'offlineMember') return [`${subject} is offline`, `${subject} 已离线`]
+  if (kind === 'expiringCertificate') {
+    return [
+      `Renew a certificate (${subject}): ${reason}`,
+      `请更新证书（${subject}），有效期至 ${/\d{4}-\d\d-\d\d/.exec(reason)?.[0] ?? reason}`,
+    ]
+  }
+  if (kind === 'waitingRequest') {
+    return reason === 'join'
+      ? [`${subject} asks to join and waits for your vote`, `${subject} 申请加入，等待本机构投票`]
+      : [`The group ${subject} waits for your answer`, `群组 ${subject} 等待本机构答复`]
+  }
+  const [en, zh] = STOPS[reason] ?? []
+  if (en === undefined) return ['The node does not answer', '节点没有响应']
+  return [`Group ${subject} has stopped: ${en}`, `群组 ${subject} 已停止：${zh}`]
+}
+
+export function troubleText(language: Language, trouble: Trouble, state: 'begin' | 'end'): string {
+  return (
+    pick(language, state === 'end' ? ['Resolved: ', '已解除：'] : ['', '']) +
+    pick(language, sentenceOf(trouble))
+  )
+}
+
+export function eventText(language: Language, group: number, event: IndexedEvent): string {
+  const { contract, transactionHash } = event
+  const values = (event.arguments ?? []).map(
+    ({ name, value }) => `${name}: ${JSON.stringify(value)}`,
+  )
+  const call = `${event.event ?? event.topics[0] ?? ''}(${values.join(', ')})`
+  return pick(language, [
+    `Event of ${contract} in group ${group}, transaction ${transactionHash}: ${call}`,
+    `群组 ${group} 中合约 ${contract} 的事件，交易 ${transactionHash}：${call}`,
+  ])
+}
+
+export function testText(language: Language): string {
+  return pick(language, ['This is a test.', '这是一条测试消息。'])
+}

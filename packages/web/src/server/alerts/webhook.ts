@@ -1,0 +1,100 @@
+/**
+ * Sends one message to a webhook. Its address is a secret, so no error contains it.
+ * @module
+ */
+import { createHmac } from 'node:crypto'
+import { recordOf } from '@bcos-ts/common'
+import { systemCodeOf } from '@bcos-ts/shell'
+import { membersOf } from '../input.ts'
+
+const TIMEOUT_MS = 10_000
+/** WeCom takes 2,048 bytes, and a character has up to four. */
+const CHAT_CHARACTERS_MAX = 500
+const ANSWER_BYTES_MAX = 4096
+
+export const FORMATS = ['json', 'dingtalk', 'wecom', 'feishu'] as const
+
+export interface Webhook {
+  readonly url: string
+  readonly format: (typeof FORMATS)[number]
+  /** Key of the signature; empty for none. */
+  readonly secret: string
+}
+
+export interface Message {
+  /** The same in each attempt, so that a receiver can ignore a repetition. */
+  readonly id: string
+  /** Name of the alert. */
+  readonly alert: string
+  readonly time: string
+  readonly kind: string
+  /** `begin` and `end` of a state, or `once`. */
+  readonly state: 'begin' | 'end' | 'once'
+  readonly text: string
+  readonly details: object
+}
+
+/** Why the receiver has not taken the message; `undefined` when it has. */
+export async function deliver(
+  { url, format, secret }: Webhook,
+  message: Message,
+  stop: AbortSignal,
+): Promise<string | undefined> {
+  const body = JSON.stringify(bodyOf(format, message))
+  const signature = `sha256=${createHmac('sha256', secret).update(body).digest('hex')}`
+  const attempt = new AbortController()
+  const abort = (): void => attempt.abort()
+  const timer = setTimeout(abort, TIMEOUT_MS)
+  stop.addEventListener('abort', abort)
+  try {
+    const answer = await fetch(url, {
+      method: 'POST',
+      headers: {
+        'Content-Type': 'application/json; charset=utf-8',
+        ...(secret !== '' && { 'X-Bcos-Signature': signature }),
+      },
+      body,
+      redirect: 'manual',
+      signal: attempt.signal,
+    })
+    if (!answer.ok) return `HTTP ${answer.status}`
+    if (format === 'json') return undefined
+    // Chat services refuse with status 200.
+    const { errcode, code = errcode } = membersOf(await startOf(answer))
+    return code === 0 ? undefined : `code ${Number(code)}`
+  } catch (error) {
+    return attempt.signal.aborted
+      ? 'ETIMEDOUT'
+      : (systemCodeOf(recordOf(error)['cause']) ?? 'no connection')
+  } finally {
+    clearTimeout(timer)
+    stop.removeEventListener('abort', abort)
+    abort()
+  }
+}
+
+async function startOf({ body }: Response): Promise<string> {
+  let text = ''
+  for await (const piece of body?.pipeThrough(new TextDecoderStream()) ?? []) {
+    text += piece
+    if (text.length > ANSWER_BYTES_MAX) break
+  }
+  return text
+}
+
+function bodyOf(format: Webhook['format'], message: Message): object {
+  if (format === 'json') return message
+  // Chats read `<…>` and `@` as markup and mentions, and a line break could fake another message.
+  const line = `[bcos-ts] ${message.alert}: ${message.text}`
+    .replaceAll('<', '＜')
+    .replaceAll('>', '＞')
+    .replaceAll('@', '＠')
+    .replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, ' ')
+  const text =
+    line.length > CHAT_CHARACTERS_MAX
+      ? `${line.slice(0, CHAT_CHARACTERS_MAX).replace(/\p{Cs}$/u, '')}…`
+      : line
+  return format === 'feishu'
+    ? { msg_type: 'text', content: { text } }
+    : { msgtype: 'text', text: { content: text } }
+}

@@ -1,0 +1,144 @@
+import { createHmac } from 'node:crypto'
+import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fromHex } from '@bcos-ts/common'
+import { type HttpListener, readBody, serveHttp } from '@bcos-ts/secure-link/http'
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { type Problem, startWebConsole, type WebConsole } from '../src/index.ts'
+import { logIn, send, startTestConsole, type TestConsole } from './support.ts'
+
+vi.setConfig({ testTimeout: 120_000 })
+const PATIENCE = { timeout: 60_000 }
+/** Its constructor logs 150 events without topics. */
+const LOGGER = fromHex('60965b600080a0600190038060025700')
+const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-alerts-'))
+const received: { path: string; body: string; signature: unknown }[] = []
+const problems: Problem[] = [
+  { check: 'node: validity', state: 'warning', detail: '<at>\n@all expires on 2027-01-02' },
+]
+let status = 200
+let refused = 0
+let test: TestConsole
+let receiver: HttpListener
+let web: WebConsole
+let cookie = ''
+
+async function start(): Promise<void> {
+  web = await startWebConsole({
+    nodeUrl: test.chain.url,
+    dataFolder: folder,
+    alertPeriodMs: 20,
+    examine: () => Promise.resolve(problems),
+  })
+  cookie = await logIn(web)
+}
+
+async function ask(request?: object): Promise<Record<string, unknown>> {
+  const reply = await send(web.port, '/api/alerts', {
+    headers: { cookie },
+    ...(request && { body: JSON.stringify(request) }),
+  })
+  return JSON.parse(reply.body)
+}
+
+const add = (name: string, settings: object) =>
+  ask({
+    change: 'add',
+    name,
+    url: `http://127.0.0.1:${receiver.port}/${name}?token=hush`,
+    format: 'json',
+    secret: '',
+    language: 'en',
+    ...settings,
+  })
+const messagesOf = (name: string) =>
+  received.filter(({ path }) => path === `/${name}`).map(({ body }) => JSON.parse(body))
+
+beforeAll(async () => {
+  test = await startTestConsole()
+  receiver = await serveHttp({ host: '127.0.0.1', port: 0 }, async ({ request, response, url }) => {
+    const body = (await readBody(request, 1e6)) ?? ''
+    if (status === 200)
+      received.push({ path: url.pathname, body, signature: request.headers['x-bcos-signature'] })
+    else refused += 1
+    response
+      .writeHead(status, { Location: '/elsewhere' })
+      .end(url.pathname === '/feishu' ? '{"code":19001}' : '{"errcode":0}')
+  })
+  await start()
+})
+afterAll(async () => {
+  await web.stop()
+  await receiver.stop()
+  await test.stop()
+  rmSync(folder, { recursive: true })
+})
+
+it('signs a test message, follows no redirect, and keeps the address secret', async () => {
+  await add('signed', { kinds: ['offlineMember'], secret: 'hush' })
+  expect(await ask({ change: 'test', name: 'signed' })).toEqual({})
+  const { body = '', signature } = received[0] ?? {}
+  expect(signature).toBe(`sha256=${createHmac('sha256', 'hush').update(body).digest('hex')}`)
+  status = 307
+  expect(await ask({ change: 'test', name: 'signed' })).toEqual({ problem: 'HTTP 307' })
+  expect(refused).toBe(1)
+  status = 200
+  await add('feishu', { kinds: ['offlineMember'], format: 'feishu' })
+  expect(await ask({ change: 'test', name: 'feishu' })).toEqual({ problem: 'code 19001' })
+  for (const settings of [
+    { url: 'file:///hush' },
+    { url: 'http://a:hush@127.0.0.1/' },
+    { kinds: [] },
+    { kinds: ['waitingRequest'] },
+  ]) {
+    expect(await add('wrong', { kinds: ['offlineMember'], ...settings })).toEqual({
+      reason: expect.not.stringContaining('hush'),
+    })
+  }
+  expect(
+    JSON.stringify(await ask()) + readFileSync(join(folder, 'actions.log'), 'utf8'),
+  ).not.toContain('hush')
+  expect(statSync(join(folder, 'alerts.json')).mode & 0o077).toBe(0)
+})
+
+it('tells once when a state begins and ends, and foreign text stays text', async () => {
+  await add('chat', { kinds: ['expiringCertificate'], format: 'wecom' })
+  await expect.poll(() => messagesOf('chat'), PATIENCE).toHaveLength(1)
+  await expect.poll(async () => JSON.stringify(await ask()), PATIENCE).not.toContain('"waiting":1')
+  await web.stop()
+  problems.length = 0
+  await start()
+  await expect.poll(() => messagesOf('chat'), PATIENCE).toHaveLength(2)
+  const text = 'Renew a certificate (node): ＜at＞ ＠all expires on 2027-01-02'
+  expect(messagesOf('chat').map((one) => one.text.content)).toEqual([
+    `[bcos-ts] chat: ${text}`,
+    `[bcos-ts] chat: Resolved: ${text}`,
+  ])
+})
+
+it('loses no event while the receiver or the console is down', { tags: 'long' }, async () => {
+  const emit = () => test.client.send(test.account, { data: LOGGER })
+  await emit()
+  expect(await add('events', { kinds: ['event'], group: 1, contract: '', event: '' })).toEqual({})
+  status = 503
+  await emit()
+  await expect.poll(() => refused, PATIENCE).toBeGreaterThan(2)
+  await web.stop()
+  await emit()
+  await emit()
+  status = 200
+  await start()
+  await expect.poll(() => messagesOf('events').length, PATIENCE).toBe(450)
+  expect(messagesOf('events').map(({ id }) => id)).toEqual(
+    [2, 3, 4].flatMap((block) => Array.from({ length: 150 }, (_, at) => `1-${block}-0-${at}`)),
+  )
+})
+
+it('tells of a node that has stopped', async () => {
+  await add('stop', { kinds: ['stoppedGroup'], language: 'zh' })
+  await test.chain.stop()
+  await expect
+    .poll(() => messagesOf('stop'), PATIENCE)
+    .toMatchObject([{ state: 'begin', text: '节点没有响应' }])
+})
