@@ -1753,6 +1753,9 @@ importers:
       '@bcos-ts/node':
         specifier: workspace:^
         version: link:../node
+      '@bcos-ts/privacy':
+        specifier: workspace:^
+        version: link:../privacy
       '@bcos-ts/rpc':
         specifier: workspace:^
         version: link:../rpc

@@ -12,6 +12,7 @@ export async function deployCounter(page: Page, label: string): Promise<void> {
   const dialog = page.getByRole('dialog', { name: 'New key' })
   await dialog.getByLabel('Name of the key').fill('ann')
   await dialog.getByLabel('New passphrase').fill('correct horse')
+  await dialog.getByLabel('Repeat the passphrase').fill('correct horse')
   await dialog.getByRole('button', { name: 'Create' }).click()
   await page.getByRole('heading', { name: 'Counter', level: 1, exact: true }).waitFor()
   const add = page.locator('details', { hasText: 'add' })

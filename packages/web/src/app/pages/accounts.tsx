@@ -1,12 +1,14 @@
 import { useState } from 'preact/hooks'
+import { ExportKeyDialog } from '../parts/export-key-dialog.tsx'
 import { PageTitle, Panel } from '../parts/layout.tsx'
 import { NewKeyForm } from '../parts/new-key-form.tsx'
 import { PermissionsPanel } from '../parts/permissions.tsx'
-import { Copyable } from '../parts/references.tsx'
+import { AddressLink, Copyable } from '../parts/references.tsx'
 import { Table } from '../parts/table.tsx'
 import { useChain } from '../state/chain.ts'
-import { canKeepKeys, removeKey, storedKeys } from '../state/keys.ts'
+import { canKeepKeys, removeKey, type StoredKey, storedKeys } from '../state/keys.ts'
 import { useText } from '../state/language.ts'
+import { useHasRole } from '../state/role.tsx'
 import { useSigner } from '../state/signer.tsx'
 
 /** Keys of this browser, and what accounts may do on the chain. */
@@ -26,6 +28,8 @@ function KeysPanel() {
   const { suite } = useChain()
   const { account } = useSigner()
   const [, setChanges] = useState(0)
+  const [exported, setExported] = useState<StoredKey>()
+  const maySign = useHasRole('developer')
   const keys = storedKeys(suite.name)
   return (
     <Panel title={t('keysHere')}>
@@ -36,32 +40,46 @@ function KeysPanel() {
         empty={t('noKeys')}
         columns={[
           { title: t('keyName') },
-          { title: t('address') },
+          { title: t('account') },
+          { title: t('address'), kind: 'minor' },
           { title: t('actions'), kind: 'action' },
         ]}
         rows={keys.map((key) => ({
           key: key.address,
           cells: [
             <bdi key="name">{key.name}</bdi>,
+            <AddressLink key="account" address={`0x${key.address}`} />,
             <Copyable key="address" text={`0x${key.address}`} />,
-            <button
-              key="remove"
-              type="button"
-              class="small danger"
-              aria-label={`${t('remove')} ${key.name}`}
-              onClick={() => {
-                // A key without a copy is lost for ever.
-                if (!confirm(t('removeKeyQuestion', { name: key.name }))) return
-                removeKey(key)
-                setChanges((before) => before + 1)
-              }}
-            >
-              {t('remove')}
-            </button>,
+            <span key="actions" class="buttons">
+              <button
+                type="button"
+                class="small"
+                aria-label={t('exportKeyOf', { name: key.name })}
+                onClick={() => setExported(key)}
+              >
+                {t('exportKey')}
+              </button>
+              <button
+                type="button"
+                class="small danger"
+                aria-label={`${t('remove')} ${key.name}`}
+                onClick={() => {
+                  // A key without a copy is lost for ever.
+                  if (!confirm(t('removeKeyQuestion', { name: key.name }))) return
+                  removeKey(key)
+                  setChanges((before) => before + 1)
+                }}
+              >
+                {t('remove')}
+              </button>
+            </span>,
           ],
         }))}
       />
-      {canKeepKeys && (
+      {exported !== undefined && (
+        <ExportKeyDialog stored={exported} onClose={() => setExported(undefined)} />
+      )}
+      {canKeepKeys && maySign && (
         <details key={account?.address}>
           <summary>{t('newKey')}</summary>
           <NewKeyForm />

@@ -1,9 +1,11 @@
+import { HIDDEN_ADDRESS } from '../hidden/read-hidden.ts'
 import { AddContractPanel } from '../parts/add-contract.tsx'
 import { AbiPanel } from '../parts/contract/abi.tsx'
 import { ContractFacts } from '../parts/contract/facts.tsx'
 import { FunctionPanels } from '../parts/contract/functions.tsx'
 import { RegisterPanel } from '../parts/contract/register.tsx'
 import { PublishedSourcePanel } from '../parts/contract/verification.tsx'
+import { HiddenAssetPanel } from '../parts/hidden-payments.tsx'
 import { Loading, PageTitle } from '../parts/layout.tsx'
 import type { PageProps } from '../shell/page-props.ts'
 import { useChain } from '../state/chain.ts'
@@ -40,6 +42,7 @@ export function ContractPage({ args: [given = ''] }: PageProps) {
       ) : (
         <ContractFacts {...{ address, contract, code }} />
       )}
+      {address === HIDDEN_ADDRESS && <HiddenAssetPanel />}
       {contract !== undefined && <Known contract={contract} />}
       {hasCode && <Forms address={address} contract={contract} />}
     </>

@@ -1,5 +1,6 @@
 import { EventTable } from '../parts/events.tsx'
 import { EvidenceButton } from '../parts/evidence-button.tsx'
+import { HiddenPaymentsOf } from '../parts/hidden-payments.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import { TransactionWayPanel } from '../parts/transaction-way.tsx'
 import { InputPanel, OutputPanel } from '../parts/transaction/call.tsx'
@@ -48,6 +49,7 @@ function Details(found: FoundTransaction) {
       )}
       <TracePanels {...found} />
       {transaction.raw !== undefined && <EthereumPanel raw={transaction.raw} />}
+      <HiddenPaymentsOf receipt={receipt} />
       <EvidenceButton hash={transaction.hash} to={receipt.to} />
       <TransactionWayPanel hash={transaction.hash} />
     </>

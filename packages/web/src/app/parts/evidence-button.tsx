@@ -7,6 +7,7 @@ import { useContract } from '../state/contracts.ts'
 import { download } from '../state/download.ts'
 import { useText } from '../state/language.ts'
 import { Panel } from './layout.tsx'
+import { TaskOutcome } from './task-outcome.tsx'
 
 /** Saves a file that proves a transaction to somebody without a node, and shows how to verify it. */
 export function EvidenceButton({ hash, to }: { readonly hash: string; readonly to: string }) {
@@ -38,12 +39,8 @@ export function EvidenceButton({ hash, to }: { readonly hash: string; readonly t
       <button type="button" disabled={task.isBusy} onClick={() => void save()}>
         {t('exportEvidence')}
       </button>
-      <div role="status">
-        {task.outcome !== undefined && (
-          <p class={`notice ${task.outcome.isGood ? 'good' : 'bad'}`}>{task.outcome.text}</p>
-        )}
-        {task.outcome?.isGood === true && <p class="code long">{command}</p>}
-      </div>
+      <TaskOutcome task={task} />
+      {task.outcome?.isGood === true && <p class="code long">{command}</p>}
     </Panel>
   )
 }

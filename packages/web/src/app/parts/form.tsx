@@ -6,6 +6,8 @@ export interface FormValues {
   readonly text: (name: string) => string
   /** All fields with this name. */
   readonly texts: (name: string) => readonly string[]
+  /** The content of a chosen file. */
+  readonly file: (name: string) => Promise<Uint8Array | undefined>
   readonly clear: () => void
 }
 
@@ -37,5 +39,11 @@ function valuesOf(form: HTMLFormElement): FormValues {
   const data = new FormData(form)
   const texts = (name: string): readonly string[] =>
     data.getAll(name).filter((value) => typeof value === 'string')
-  return { text: (name) => texts(name)[0] ?? '', texts, clear: () => form.reset() }
+  const file = async (name: string): Promise<Uint8Array | undefined> => {
+    const value = data.get(name)
+    return value instanceof File && value.name !== ''
+      ? new Uint8Array(await value.arrayBuffer())
+      : undefined
+  }
+  return { text: (name) => texts(name)[0] ?? '', texts, file, clear: () => form.reset() }
 }

@@ -1,4 +1,4 @@
-import { fromHex, isBcosError, messageOf } from '@bcos-ts/common'
+import { isBcosError, messageOf, utf8 } from '@bcos-ts/common'
 import { accountOf } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { useChain } from '../state/chain.ts'
@@ -7,10 +7,9 @@ import { useText } from '../state/language.ts'
 import { useSigner } from '../state/signer.tsx'
 import { Form, type FormValues } from './form.tsx'
 import { Field } from './layout.tsx'
+import { PasswordFields } from './password-fields.tsx'
 
-const PASSPHRASE_MIN = 8
 const SECRET_BYTES = 32
-const DIGITS = /^(?:0x)?([0-9a-f]{64})$/i
 
 /** Creates a key in this browser, or takes over an existing one, and opens it. */
 export function NewKeyForm() {
@@ -18,9 +17,10 @@ export function NewKeyForm() {
   const { suite } = useChain()
   const signer = useSigner()
   const [problem, setProblem] = useState('')
-  const save = async ({ text }: FormValues): Promise<void> => {
+  const save = async (values: FormValues): Promise<void> => {
+    const { text } = values
     try {
-      const secretKey = await secretOf(text('secret').trim(), suite.name)
+      const secretKey = await secretOf(values, suite.name)
       const { address } = accountOf(secretKey, suite)
       const owner = { name: text('name').trim(), address, suite: suite.name }
       const isKept = storeKey(await sealKey(secretKey, text('passphrase'), owner))
@@ -36,19 +36,22 @@ export function NewKeyForm() {
       <Field label={t('keyName')}>
         <input name="name" required maxLength={40} autoComplete="off" />
       </Field>
-      <Field label={t('newPassphrase')} hint={t('passphraseHint')}>
-        <input
-          type="password"
-          name="passphrase"
-          required
-          minLength={PASSPHRASE_MIN}
-          autoComplete="new-password"
-        />
-      </Field>
+      <PasswordFields
+        name="passphrase"
+        label={t('newPassphrase')}
+        again={t('passphraseAgain')}
+        hint={t('passphraseHint')}
+      />
       <details>
         <summary>{t('importKey')}</summary>
         <Field label={t('secretKey')} hint={t('secretKeyHint')}>
           <textarea name="secret" rows={3} spellcheck={false} autoComplete="off" />
+        </Field>
+        <Field label={t('keyFile')} hint={t('keyFileHint')}>
+          <input name="file" type="file" />
+        </Field>
+        <Field label={t('keyFilePassword')} hint={t('ifEncrypted')}>
+          <input name="filePassword" type="password" autoComplete="off" />
         </Field>
       </details>
       <p role="alert" class="bad">
@@ -61,11 +64,14 @@ export function NewKeyForm() {
   )
 }
 
-/** A new key for empty text; otherwise digits or a PEM file without a password. */
-async function secretOf(text: string, suite: 'standard' | 'guomi'): Promise<Uint8Array> {
-  if (text === '') return crypto.getRandomValues(new Uint8Array(SECRET_BYTES))
-  const [, digits] = DIGITS.exec(text) ?? []
-  if (digits !== undefined) return fromHex(digits)
-  const { readPem } = await import('../state/read-pem.ts')
-  return readPem(text, suite)
+/** The key of the chosen file or of the typed text, or else a new one. */
+async function secretOf(
+  { text, file }: FormValues,
+  suite: 'standard' | 'guomi',
+): Promise<Uint8Array> {
+  const typed = text('secret').trim()
+  const bytes = (await file('file')) ?? (typed === '' ? undefined : utf8(typed))
+  if (bytes === undefined) return crypto.getRandomValues(new Uint8Array(SECRET_BYTES))
+  const { readKeyFile } = await import('../state/key-files.ts')
+  return readKeyFile(bytes, text('filePassword'), suite)
 }

@@ -9,6 +9,7 @@ import { useState } from 'preact/hooks'
 import { outcomeOf, OutcomeText, useAction } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { type TextName, useFormats, useText } from '../state/language.ts'
+import { OnlyFor } from '../state/role.tsx'
 import { useReader } from '../state/signer.tsx'
 import { useAnswer } from '../state/use-answer.ts'
 import { Form } from './form.tsx'
@@ -102,10 +103,12 @@ export function PermissionsPanel() {
           onRevoke={(address) => change((signed) => role.revoke(signed, address))}
         />
       )}
-      <GrantForm
-        isBusy={action.isBusy}
-        onGrant={(address) => change((signed) => role.grant(signed, address))}
-      />
+      <OnlyFor least="administrator">
+        <GrantForm
+          isBusy={action.isBusy}
+          onGrant={(address) => change((signed) => role.grant(signed, address))}
+        />
+      </OnlyFor>
       <OutcomeText action={action} />
     </Panel>
   )
@@ -134,16 +137,17 @@ function MemberTable(props: {
         cells: [
           <AddressLink key="address" address={address} />,
           number(enableNumber),
-          <button
-            key="revoke"
-            type="button"
-            class="small"
-            disabled={isBusy}
-            aria-label={`${t('revoke')} ${address}`}
-            onClick={() => onRevoke(address)}
-          >
-            {t('revoke')}
-          </button>,
+          <OnlyFor key="revoke" least="administrator">
+            <button
+              type="button"
+              class="small"
+              disabled={isBusy}
+              aria-label={`${t('revoke')} ${address}`}
+              onClick={() => onRevoke(address)}
+            >
+              {t('revoke')}
+            </button>
+          </OnlyFor>,
         ],
       }))}
     />

@@ -47,9 +47,11 @@ export function RowDialog({ onClose, ...props }: RowProps & { readonly onClose: 
         <RowForm {...props} {...{ found, action }} />
       )}
       <OutcomeText action={action} />
-      <button type="button" onClick={() => dialog.current?.close()}>
-        {t('close')}
-      </button>
+      <div class="row">
+        <button type="button" onClick={() => dialog.current?.close()}>
+          {t('close')}
+        </button>
+      </div>
     </dialog>
   )
 }

@@ -26,9 +26,11 @@ function OpenDialog() {
       <h2 id="signer-title">{keys.length === 0 ? t('newKey') : t('signWith')}</h2>
       {!canKeepKeys && <p class="notice warning">{t('keysNeedHttps')}</p>}
       {canKeepKeys && (keys.length === 0 ? <NewKeyForm /> : <OpenKeyForm />)}
-      <button type="button" onClick={() => dialog.current?.close()}>
-        {t('cancel')}
-      </button>
+      <div class="row">
+        <button type="button" onClick={() => dialog.current?.close()}>
+          {t('cancel')}
+        </button>
+      </div>
     </dialog>
   )
 }

@@ -6,15 +6,18 @@ import { BlockPage } from '../pages/block.tsx'
 import { BlocksPage } from '../pages/blocks.tsx'
 import { ContractPage } from '../pages/contract.tsx'
 import { ContractsPage } from '../pages/contracts.tsx'
+import { HiddenPage } from '../pages/hidden.tsx'
 import { NodesPage } from '../pages/nodes.tsx'
 import { OverviewPage } from '../pages/overview.tsx'
 import { PerformancePage } from '../pages/performance.tsx'
 import { ProblemsPage } from '../pages/problems.tsx'
+import { SettingsPage } from '../pages/settings.tsx'
 import { TablePage } from '../pages/table.tsx'
 import { TablesPage } from '../pages/tables.tsx'
 import { TransactionPage } from '../pages/transaction.tsx'
 import { useChain } from '../state/chain.ts'
 import { type TextName, useText } from '../state/language.ts'
+import { useHasRole } from '../state/role.tsx'
 import { linkTo, type Route } from '../state/route.ts'
 import type { PageProps } from './page-props.ts'
 
@@ -26,6 +29,7 @@ interface Page {
   readonly parent?: string
   /** Whether the page exists only for a node of an organisation. */
   readonly needsAlliance?: boolean
+  readonly needsAdministrator?: boolean
 }
 
 /** All pages by the word in their address. A new page needs only a line here. */
@@ -39,6 +43,8 @@ const PAGES: Readonly<Record<string, Page>> = {
   accounts: { view: AccountsPage, title: 'accounts' },
   performance: { view: PerformancePage, title: 'performance' },
   problems: { view: ProblemsPage, title: 'problems' },
+  settings: { view: SettingsPage, title: 'consoleSettings', needsAdministrator: true },
+  hidden: { view: HiddenPage, parent: 'contracts' },
   block: { view: BlockPage, parent: 'blocks' },
   transaction: { view: TransactionPage, parent: 'blocks' },
   contract: { view: ContractPage, parent: 'contracts' },
@@ -49,9 +55,18 @@ function pageOf(name: string): Page | undefined {
   return Object.hasOwn(PAGES, name) ? PAGES[name] : undefined
 }
 
+/** Whether a page exists for this node and this user. */
+function useIsOffered(): (page: Page) => boolean {
+  const { hasAlliance } = useChain()
+  const isAdministrator = useHasRole('administrator')
+  return ({ needsAlliance = false, needsAdministrator = false }) =>
+    (hasAlliance || !needsAlliance) && (isAdministrator || !needsAdministrator)
+}
+
 export function Navigation({ route }: { readonly route: Route }) {
   const t = useText()
-  const { groupId, hasAlliance } = useChain()
+  const { groupId } = useChain()
+  const isOffered = useIsOffered()
   const current = pageOf(route.page)?.parent ?? route.page
   const entry = useRef<HTMLAnchorElement>(null)
   useEffect(() => {
@@ -61,15 +76,15 @@ export function Navigation({ route }: { readonly route: Route }) {
   return (
     <nav class="pages" aria-label={t('pages')}>
       <ul>
-        {Object.entries(PAGES).map(([name, { title, needsAlliance = false }]) =>
-          title === undefined || (needsAlliance && !hasAlliance) ? null : (
+        {Object.entries(PAGES).map(([name, page]) =>
+          page.title === undefined || !isOffered(page) ? null : (
             <li key={name}>
               <a
                 ref={name === current ? entry : null}
                 href={linkTo(groupId, name)}
                 aria-current={name === current ? 'page' : undefined}
               >
-                {t(title)}
+                {t(page.title)}
               </a>
             </li>
           ),
@@ -81,7 +96,7 @@ export function Navigation({ route }: { readonly route: Route }) {
 
 export function CurrentPage({ route }: { readonly route: Route }) {
   const t = useText()
-  const { hasAlliance } = useChain()
+  const isOffered = useIsOffered()
   const key = [route.groupId, route.page, ...route.args].join('/')
   const isFirst = useRef(true)
   useEffect(() => {
@@ -90,8 +105,7 @@ export function CurrentPage({ route }: { readonly route: Route }) {
     isFirst.current = false
   }, [key])
   const page = pageOf(route.page)
-  if (page === undefined || (page.needsAlliance === true && !hasAlliance))
-    return <p class="empty">{t('noSuchPage')}</p>
+  if (page === undefined || !isOffered(page)) return <p class="empty">{t('noSuchPage')}</p>
   const { view: View } = page
   return <View key={key} args={route.args} />
 }

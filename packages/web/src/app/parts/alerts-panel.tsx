@@ -1,0 +1,261 @@
+import { useContext, useState } from 'preact/hooks'
+import { callServer } from '../net/server.ts'
+import { useTask } from '../state/action.tsx'
+import { useChain } from '../state/chain.ts'
+import { useText, WordingContext } from '../state/language.ts'
+import { useAnswer, usePeriodic } from '../state/use-answer.ts'
+import { Form, type FormValues } from './form.tsx'
+import { Badge, Field, Loading, Panel } from './layout.tsx'
+import { Table } from './table.tsx'
+import { TaskOutcome } from './task-outcome.tsx'
+
+const KINDS = ['stoppedGroup', 'offlineMember', 'expiringCertificate', 'waitingRequest'] as const
+const FORMATS = ['json', 'dingtalk', 'wecom', 'feishu'] as const
+const PLAIN = { autoComplete: 'off', spellcheck: false } as const
+const REFRESH_MS = 5000
+
+type Kind = (typeof KINDS)[number]
+
+interface AlertView {
+  readonly name: string
+  readonly host: string
+  readonly kinds: readonly Kind[]
+  readonly event?: { readonly group: number; readonly contract: string; readonly name: string }
+  readonly open: readonly string[]
+  readonly waiting: number
+  readonly problem?: string
+}
+
+interface AlertsView {
+  readonly alerts: readonly AlertView[]
+  /** Those about which this console can tell. */
+  readonly kinds: readonly Kind[]
+  readonly isStored: boolean
+}
+
+export function AlertsPanel({ onChange }: { readonly onChange: () => void }) {
+  const t = useText()
+  const { value: view, error, reload } = useAnswer(() => callServer<AlertsView>('alerts'), [])
+  usePeriodic(async () => reload(), REFRESH_MS, [])
+  const task = useTask()
+  const [isAdding, setAdding] = useState(false)
+  const send = async (change: 'add' | 'remove' | 'test', request: object): Promise<void> => {
+    await task.run(async () => {
+      const { problem } = await callServer<{ problem?: string }>('alerts', { ...request, change })
+      if (problem !== undefined) return { isGood: false, text: t('alertNotDelivered', { problem }) }
+      if (change === 'add') setAdding(false)
+      return { isGood: true, text: t(change === 'test' ? 'alertDelivered' : 'done') }
+    })
+    reload()
+    onChange()
+  }
+  return (
+    <Panel title={t('alerts')}>
+      <p>{t('alertsText')}</p>
+      <Loading error={error} isQuiet />
+      <AlertTable alerts={view?.alerts ?? []} isBusy={task.isBusy} send={send} />
+      {isAdding ? (
+        <AlertForm
+          kinds={view?.kinds ?? []}
+          onAdd={(request) => send('add', request)}
+          onCancel={() => setAdding(false)}
+        />
+      ) : (
+        <button type="button" onClick={() => setAdding(true)}>
+          {t('addAlert')}
+        </button>
+      )}
+      <TaskOutcome task={task} />
+    </Panel>
+  )
+}
+
+function AlertTable(props: {
+  readonly alerts: readonly AlertView[]
+  readonly isBusy: boolean
+  readonly send: (change: 'remove' | 'test', request: object) => Promise<void>
+}) {
+  const t = useText()
+  const { alerts, isBusy, send } = props
+  return (
+    <Table
+      label={t('alerts')}
+      empty={t('noAlerts')}
+      columns={[
+        { title: t('alertName') },
+        { title: t('alertReceiver'), kind: 'minor' },
+        { title: t('alertKinds'), kind: 'minor' },
+        { title: t('state') },
+        { title: t('actions'), kind: 'action' },
+      ]}
+      rows={alerts.map((alert) => {
+        const { name } = alert
+        const cells = [
+          <bdi key="name">{name}</bdi>,
+          alert.host,
+          <Kinds key="kinds" {...alert} />,
+          <State key="state" {...alert} />,
+          <span key="actions" class="buttons">
+            <button
+              type="button"
+              class="small"
+              disabled={isBusy}
+              aria-label={`${t('testAlert')} ${name}`}
+              onClick={() => void send('test', { name })}
+            >
+              {t('testAlert')}
+            </button>
+            <button
+              type="button"
+              class="small danger"
+              aria-label={`${t('remove')} ${name}`}
+              onClick={() =>
+                confirm(t('removeAlertQuestion', { name })) && void send('remove', { name })
+              }
+            >
+              {t('remove')}
+            </button>
+          </span>,
+        ]
+        return { key: name, cells }
+      })}
+    />
+  )
+}
+
+function Kinds({ kinds, event }: AlertView) {
+  const t = useText()
+  return (
+    <>
+      {kinds.map((kind) => (
+        <div key={kind}>{t(`${kind}Alert`)}</div>
+      ))}
+      {event !== undefined && (
+        <div>
+          {t('event')}{' '}
+          <bdi class="code">
+            {event.name} {event.contract}
+          </bdi>{' '}
+          ({t('groupNumber', { n: String(event.group) })})
+        </div>
+      )}
+    </>
+  )
+}
+
+function State({ open, waiting, problem }: AlertView) {
+  const t = useText()
+  return (
+    <>
+      {problem === undefined ? (
+        <Badge tone="good">{t('alertActive')}</Badge>
+      ) : (
+        <div class="bad">{t('alertNotDelivered', { problem })}</div>
+      )}
+      {waiting > 0 && <div>{t('alertsWaiting', { n: waiting })}</div>}
+      {open.map((text) => (
+        <div key={text}>
+          <bdi>{text}</bdi>
+        </div>
+      ))}
+    </>
+  )
+}
+
+function AlertForm(props: {
+  readonly kinds: readonly Kind[]
+  readonly onAdd: (request: object) => Promise<void>
+  readonly onCancel: () => void
+}) {
+  const t = useText()
+  const { language } = useContext(WordingContext)
+  const { groupId: group } = useChain()
+  const add = ({ text, texts }: FormValues): Promise<void> => {
+    const typed = ['name', 'url', 'format', 'secret', 'contract', 'event'].map((name) => [
+      name,
+      text(name),
+    ])
+    return props.onAdd({ ...Object.fromEntries(typed), kinds: texts('kinds'), language, group })
+  }
+  return (
+    <Form class="stack" onSend={add}>
+      <h3>{t('addAlert')}</h3>
+      <Field label={t('alertName')}>
+        <input name="name" required maxLength={64} {...PLAIN} />
+      </Field>
+      <Field label={t('alertUrl')} hint={t('alertUrlHint')}>
+        <input name="url" type="url" required {...PLAIN} />
+      </Field>
+      <Field label={t('alertFormat')}>
+        <select name="format">
+          {FORMATS.map((one) => (
+            <option key={one} value={one}>
+              {t(`${one}Webhook`)}
+            </option>
+          ))}
+        </select>
+      </Field>
+      <Field label={t('alertSecret')} hint={t('alertSecretHint')}>
+        <input name="secret" type="password" autoComplete="new-password" />
+      </Field>
+      <KindFields kinds={props.kinds} />
+      <div class="row">
+        <button type="submit" class="main">
+          {t('saveSetting')}
+        </button>
+        <button type="button" onClick={props.onCancel}>
+          {t('cancel')}
+        </button>
+      </div>
+    </Form>
+  )
+}
+
+function KindFields(props: { readonly kinds: readonly Kind[] }) {
+  const t = useText()
+  const [hasEvent, setHasEvent] = useState(false)
+  return (
+    <>
+      {' '}
+      <fieldset class="choices">
+        <legend>{t('alertKinds')}</legend>
+        {KINDS.map((kind) => {
+          const isPossible = props.kinds.includes(kind)
+          return (
+            <label key={kind}>
+              <input
+                type="checkbox"
+                name="kinds"
+                value={kind}
+                defaultChecked={isPossible}
+                disabled={!isPossible}
+              />
+              <span>
+                {t(`${kind}Alert`)} {!isPossible && <small>{t('alertNeedsFolder')}</small>}
+              </span>
+            </label>
+          )
+        })}
+        <label>
+          <input
+            type="checkbox"
+            name="kinds"
+            value="event"
+            onChange={({ currentTarget }) => setHasEvent(currentTarget.checked)}
+          />
+          <span>{t('eventAlert')}</span>
+        </label>
+      </fieldset>
+      {hasEvent && (
+        <>
+          <Field label={t('alertContract')} hint={t('alertAny')}>
+            <input name="contract" pattern="\s*0x[0-9a-fA-F]{40}\s*" {...PLAIN} />
+          </Field>
+          <Field label={t('alertEvent')} hint={t('alertAny')}>
+            <input name="event" {...PLAIN} />
+          </Field>
+        </>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,58 @@
+import { useEffect, useRef } from 'preact/hooks'
+import { useTask } from '../state/action.tsx'
+import { download } from '../state/download.ts'
+import { openKey, type StoredKey } from '../state/keys.ts'
+import { useText } from '../state/language.ts'
+import { Form, type FormValues } from './form.tsx'
+import { Field } from './layout.tsx'
+import { TaskOutcome } from './task-outcome.tsx'
+
+/** Saves a key as a file that is encrypted with its passphrase. */
+export function ExportKeyDialog({
+  stored,
+  onClose,
+}: {
+  readonly stored: StoredKey
+  readonly onClose: () => void
+}) {
+  const t = useText()
+  const dialog = useRef<HTMLDialogElement>(null)
+  const task = useTask()
+  useEffect(() => dialog.current?.showModal(), [])
+  const save = ({ text }: FormValues) =>
+    task.run(async () => {
+      const secretKey = await openKey(stored, text('passphrase'))
+      if (secretKey === undefined) return { isGood: false, text: t('wrongPassphrase') }
+      const { writeKeyFile } = await import('../state/key-files.ts')
+      const bytes = writeKeyFile(secretKey, text('passphrase'), stored.suite, text('format'))
+      // The consoles find an account by this name.
+      const name = `0x${stored.address}.${text('format')}`
+      download(new Blob([new Uint8Array(bytes)], { type: 'application/octet-stream' }), name)
+      return { isGood: true, text: t('keyExported') }
+    })
+  return (
+    <dialog ref={dialog} aria-labelledby="export-key-title" onClose={onClose}>
+      <h2 id="export-key-title">{t('exportKeyOf', { name: stored.name })}</h2>
+      <Form class="stack" onSend={save}>
+        <Field label={t('keyFormat')}>
+          <select name="format">
+            <option value="pem">{t('keyAsPem')}</option>
+            <option value="p12">{t('keyAsP12')}</option>
+          </select>
+        </Field>
+        <Field label={t('passphrase')}>
+          <input type="password" name="passphrase" autoComplete="off" required autoFocus />
+        </Field>
+        <TaskOutcome task={task} />
+        <div class="row">
+          <button type="submit" class="main" disabled={task.isBusy}>
+            {t('exportKey')}
+          </button>
+          <button type="button" onClick={() => dialog.current?.close()}>
+            {t('close')}
+          </button>
+        </div>
+      </Form>
+    </dialog>
+  )
+}

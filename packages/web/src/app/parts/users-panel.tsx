@@ -1,0 +1,167 @@
+import { useState } from 'preact/hooks'
+import { callServer } from '../net/server.ts'
+import { useTask } from '../state/action.tsx'
+import { useText } from '../state/language.ts'
+import { type Role, ROLES } from '../state/role.tsx'
+import { useSession } from '../state/session.ts'
+import { useAnswer } from '../state/use-answer.ts'
+import { Form, type FormValues } from './form.tsx'
+import { Field, Loading, Panel } from './layout.tsx'
+import { PasswordFields } from './password-fields.tsx'
+import { Table } from './table.tsx'
+import { TaskOutcome } from './task-outcome.tsx'
+
+interface User {
+  readonly name: string
+  readonly role: Role
+}
+
+/** Resolves with whether the server has made the change. */
+type Change = (request: object) => Promise<boolean>
+
+export function UsersPanel({ onChange }: { readonly onChange: () => void }) {
+  const t = useText()
+  const { hasPasswords } = useSession()
+  const users = useAnswer(() => callServer<readonly User[]>('users'), [])
+  const task = useTask()
+  /** The user whose password is set; empty for a new one. */
+  const [edited, setEdited] = useState<string>()
+  const change: Change = async (request) => {
+    let isDone = false
+    await task.run(async () => {
+      await callServer('users', request)
+      isDone = true
+      return { isGood: true, text: t('done') }
+    })
+    users.reload()
+    onChange()
+    return isDone
+  }
+  const save = async ({ text }: FormValues): Promise<void> => {
+    const user =
+      edited === ''
+        ? { change: 'add', name: text('name').trim(), role: text('role') }
+        : { change: 'password', name: edited }
+    if (await change({ ...user, password: text('password') })) setEdited(undefined)
+  }
+  return (
+    <Panel title={t('consoleUsers')}>
+      <p>{t(hasPasswords ? 'consoleRolesText' : 'noUserFile')}</p>
+      <Loading error={users.error} isQuiet />
+      {hasPasswords && (
+        <UserTable users={users.value ?? []} change={change} onPassword={setEdited} />
+      )}
+      {hasPasswords && edited === undefined && (
+        <button type="button" onClick={() => setEdited('')}>
+          {t('addUser')}
+        </button>
+      )}
+      {edited !== undefined && (
+        <Form key={edited} class="stack" onSend={save}>
+          <h3>{edited === '' ? t('addUser') : t('passwordOf', { name: edited })}</h3>
+          {edited === '' && <NewUserFields />}
+          <PasswordFields
+            name="password"
+            label={t('password')}
+            again={t('passwordAgain')}
+            hint={t('passwordRule')}
+          />
+          <div class="row">
+            <button type="submit" class="main" disabled={task.isBusy}>
+              {t('saveSetting')}
+            </button>
+            <button type="button" onClick={() => setEdited(undefined)}>
+              {t('cancel')}
+            </button>
+          </div>
+        </Form>
+      )}
+      <TaskOutcome task={task} />
+    </Panel>
+  )
+}
+
+function NewUserFields() {
+  const t = useText()
+  return (
+    <>
+      <Field label={t('userName')}>
+        <input name="name" required maxLength={64} autoComplete="off" />
+      </Field>
+      <Field label={t('role')}>
+        <select name="role">
+          <RoleOptions />
+        </select>
+      </Field>
+    </>
+  )
+}
+
+function RoleOptions() {
+  const t = useText()
+  return (
+    <>
+      {ROLES.map((role) => (
+        <option key={role} value={role}>
+          {t(`${role}User`)}
+        </option>
+      ))}
+    </>
+  )
+}
+
+function UserTable(props: {
+  readonly users: readonly User[]
+  readonly change: Change
+  readonly onPassword: (name: string) => void
+}) {
+  const t = useText()
+  const { users, change, onPassword } = props
+  return (
+    <Table
+      label={t('consoleUsers')}
+      columns={[
+        { title: t('userName') },
+        { title: t('role') },
+        { title: t('actions'), kind: 'action' },
+      ]}
+      rows={users.map(({ name, role }) => ({
+        key: name,
+        cells: [
+          <bdi key="name">{name}</bdi>,
+          <select
+            key="role"
+            aria-label={`${t('role')} ${name}`}
+            value={role}
+            onChange={({ currentTarget }) =>
+              void change({ change: 'role', name, role: currentTarget.value })
+            }
+          >
+            <RoleOptions />
+          </select>,
+          <span key="actions" class="buttons">
+            <button
+              type="button"
+              class="small"
+              aria-label={t('passwordOf', { name })}
+              onClick={() => onPassword(name)}
+            >
+              {t('newPassword')}
+            </button>
+            <button
+              type="button"
+              class="small danger"
+              aria-label={`${t('remove')} ${name}`}
+              onClick={() =>
+                confirm(t('removeUserQuestion', { name })) &&
+                void change({ change: 'remove', name })
+              }
+            >
+              {t('remove')}
+            </button>
+          </span>,
+        ],
+      }))}
+    />
+  )
+}

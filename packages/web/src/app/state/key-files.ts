@@ -1,0 +1,32 @@
+/**
+ * Reads and writes files with keys. Loaded only when it is needed.
+ * @module
+ */
+import { utf8 } from '@bcos-ts/common'
+import { InvalidKeyError, type SuiteName } from '@bcos-ts/crypto'
+import {
+  curveOf,
+  ecKeyPair,
+  encodePkcs12,
+  openKeyFile,
+  privateKeyToEncryptedPem,
+} from '@bcos-ts/crypto/key-file'
+
+export function readKeyFile(bytes: Uint8Array, password: string, suite: SuiteName): Uint8Array {
+  const wanted = curveOf(suite)
+  const { curve, secretKey } = openKeyFile(bytes, { curve: wanted }).open(password)
+  if (curve !== wanted) throw new InvalidKeyError(wanted, `the curve of this one is ${curve}`)
+  return secretKey
+}
+
+export function writeKeyFile(
+  secretKey: Uint8Array,
+  password: string,
+  suite: SuiteName,
+  format: string,
+): Uint8Array {
+  const key = ecKeyPair(curveOf(suite), secretKey)
+  return format === 'p12'
+    ? encodePkcs12(key, password)
+    : utf8(privateKeyToEncryptedPem(key, password))
+}
