@@ -66,7 +66,10 @@ export async function createEvidence(
     await client.getBlockNumber(),
   ]
   if (proven === undefined)
-    throw new NoEvidenceError(hash, `it is in no block of group ${client.groupId}`)
+    throw new NoEvidenceError(
+      hash,
+      `it is in no block of group ${client.groupId}, or the chain is older than 2.2 and has no proofs`,
+    )
   const number = proven.receipt.blockNumber
   const { trustedBlock: trusted = 0 } = options
   const last = Math.min(height, number + LATER_MAX)
@@ -153,10 +156,7 @@ class Source {
       ? transactionOf(proven.transaction, proven.transaction.hash, this.#suite)
       : undefined
     if (proven === undefined || transaction === undefined) {
-      throw new NoEvidenceError(
-        hash,
-        'the node does not return its signed bytes; C++ nodes do from 2.7 on',
-      )
+      throw new NoEvidenceError(hash, 'the node does not return its signature')
     }
     return {
       transaction: to0x(transaction.raw),
