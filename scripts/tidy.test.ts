@@ -39,7 +39,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'ledger',
     'storage-crud',
   ],
-  indexer: ['common', 'protocol', 'sdk', 'storage-crud'],
+  indexer: ['common', 'protocol', 'sdk', 'secure-link', 'storage-crud'],
   node: [
     'indexer',
     'chain-data',
@@ -66,7 +66,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   solidity: ['common', 'crypto', 'protocol', 'sdk', 'shell'],
   console: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'shell', 'solidity'],
   relay: ['common', 'crypto', 'light-client', 'protocol', 'sdk', 'shell'],
-  web: ['common', 'crypto', 'protocol', 'sdk', 'secure-link', 'shell', 'solidity', 'alliance'],
+  web: ['indexer', 'common', 'crypto', 'protocol', 'sdk', 'secure-link', 'shell', 'solidity', 'alliance'],
   provision: [
     'alliance',
     'chain-data',
@@ -105,6 +105,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'storage-crud',
   ],
   cli: [
+    'indexer',
     'alliance',
     'doctor',
     'chain-data',

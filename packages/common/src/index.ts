@@ -92,3 +92,4 @@ export {
 } from './worker-channel.ts'
 export { errorOf, type PlainError, plainErrorOf } from './plain-error.ts'
 export { type ErrorGuide, type NumberedGuide } from './error-guide.ts'
+export { csvHead, csvLine } from './csv.ts'

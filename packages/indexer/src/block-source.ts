@@ -5,6 +5,8 @@ import type { ChangedRow } from '@bcos-ts/protocol/ports'
 export interface SourceBlock {
   readonly number: number
   readonly hash: HashText
+  /** With it, the index notices when its source has become another chain. */
+  readonly parentHash?: HashText
   /** Milliseconds since 1970. */
   readonly time: number
   readonly transactions: readonly Pick<Transaction, 'hashText' | 'to' | 'data' | 'extraData'>[]

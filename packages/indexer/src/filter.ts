@@ -25,11 +25,19 @@ export type Addresses = ReadonlySet<Address> | undefined
 export const accepts = (wanted: Addresses, address: Address): boolean =>
   wanted === undefined || wanted.has(address)
 
+/** The alternatives of a plan share their conditions. */
+const conditions = new WeakMap<object, Map<string, KeyCondition>>()
+
 /** No condition, or one that holds when any of the fields has any of the addresses. */
 export function anyAddress(wanted: Addresses, ...fields: readonly number[]): KeyCondition[] {
   if (wanted === undefined) return []
-  const keys = Array.from(wanted, (address) => keyOf(fromHex(address)))
-  return [fields.flatMap((field) => keys.map((key) => exactly(field, key)))]
+  const known = conditions.get(wanted) ?? new Map<string, KeyCondition>()
+  conditions.set(wanted, known)
+  if (!known.has(fields.join())) {
+    const keys = Array.from(wanted, (address) => keyOf(fromHex(address)))
+    known.set(fields.join(), fields.flatMap((field) => keys.map((key) => exactly(field, key))))
+  }
+  return [known.get(fields.join())!]
 }
 
 export function integerOf(name: string, text: string): bigint {

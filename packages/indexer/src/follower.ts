@@ -128,7 +128,7 @@ export class Follower {
     // A node at an address can have been replaced while it did not answer.
     const needsCheck = this.data === undefined || this.problem !== undefined
     this.latestBlock = await source.height()
-    if (needsCheck || this.#isDamaged) await this.#open()
+    if (needsCheck || this.#isDamaged || this.latestBlock < (this.data?.head.block ?? 0)) await this.#open()
     const data = this.data!
     while (!this.#isStopping && !this.#isDamaged) {
       const isDue = this.#clock.nowMs() - this.#flushed.atMs >= FLUSH_MS
@@ -137,6 +137,8 @@ export class Follower {
       if (data.head.block >= this.latestBlock) break
       await setImmediate()
       const block = await source.block(data.head.block + 1)
+      const { hash = block.parentHash } = data.head
+      if ((block.parentHash ?? hash) !== hash) throw new OtherChainError(data.head.block)
       await this.#guarded(() => data.add(block))
       this.#advanced(data.head.block)
     }

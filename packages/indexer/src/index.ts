@@ -4,7 +4,8 @@
  *
  * @example
  * ```ts
- * import { createIndexer, indexFolder, rpcSource } from '@bcos-ts/indexer'
+ * import { createIndexer, indexFolder } from '@bcos-ts/indexer'
+ * import { rpcSource } from '@bcos-ts/indexer/server'
  * import { Client, httpTransport } from '@bcos-ts/sdk'
  *
  * const client = new Client({ transport: httpTransport({ url: 'http://127.0.0.1:8545' }) })
@@ -23,4 +24,4 @@ export type { IndexerInit } from './follower.ts'
 export { indexFolder, type IndexPlace } from './index-place.ts'
 export { createIndexer, type Indexer } from './indexer.ts'
 export { chainSource, type ChainSourceInit } from './sources/chain-source.ts'
-export { rpcSource } from './sources/rpc-source.ts'
+export { IndexDraft } from './rebuild.ts'

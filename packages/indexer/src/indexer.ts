@@ -83,6 +83,7 @@ export function createIndexer(init: IndexerInit): Indexer {
     ),
     transfers: page((data, filter) => data.transfers.search(filter, data.events)),
     balances: page((data, filter) => data.balances.search(filter)),
+    tokens: page((data, filter) => data.balances.searchTokens(filter)),
     contracts: page((data, filter) => data.registrations.search(filter)),
     rowChanges: page((data, filter) => data.rows.search(filter)),
     address: (filter) => query((data) => data.address(filter)),

@@ -238,3 +238,4 @@ export {
   type RegistrationInit,
 } from './contract/registration.ts'
 export type { ExpiredTrace, TracedCall, TransactionTrace } from './json/trace.ts'
+export { formatAmount, parseAmount, type TokenDetails, tokenDetails } from './contract/token.ts'

@@ -4,7 +4,7 @@
  */
 import { appendFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type ByteText, textToBytes, toHex } from '@bcos-ts/common'
+import { type ByteText, csvHead, csvLine, textToBytes, toHex } from '@bcos-ts/common'
 import { SystemTableName as Name } from '@bcos-ts/protocol'
 import type { RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
 import { publishFile } from '../durable-file.ts'
@@ -23,7 +23,6 @@ export interface ExportedTable {
 const PREFIX = 'u_'
 const BUFFER_CHARACTERS = 1_000_000
 /** Excel reads a file as UTF-8 only with this mark. */
-const BYTE_ORDER_MARK = '\uFEFF'
 
 /** The columns of all tables of users, by table: the key, and the values. */
 export async function columnsOfTables(
@@ -128,7 +127,7 @@ export class TableExport {
 function outputOf(format: ExportFormat, path: string, names: readonly string[]): TableOutput {
   switch (format) {
     case 'csv':
-      return new TextFile(path, `${BYTE_ORDER_MARK}${csvLine(names)}`, csvLine)
+      return new TextFile(path, csvHead(names), csvLine)
     case 'jsonl':
       return new TextFile(path, '', (values) => jsonLine(names, values))
     case 'parquet':
@@ -179,16 +178,6 @@ const jsonLine = (names: readonly string[], values: readonly string[]): string =
   `${JSON.stringify(Object.fromEntries(names.map((name, i) => [name, values[i]])))}\n`
 
 /** A line of RFC 4180. */
-function csvLine(values: readonly string[]): string {
-  return `${values.map(csvCell).join(',')}\r\n`
-}
-
-/** Spreadsheets execute text that looks like a formula. An apostrophe makes it text; numbers stay numbers. */
-function csvCell(value: string): string {
-  const isFormula = /^[=+\-@\t\r]/.test(value) && !/^[+-]?\d+(?:\.\d+)?$/.test(value)
-  const text = isFormula ? `'${value}` : value
-  return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
-}
 
 /** Writes an empty file to find out early whether the folder is writable. */
 export function assertWritable(folder: string): void {

@@ -18,6 +18,7 @@ import type {
   TableStorage,
 } from '@bcos-ts/protocol/ports'
 import { cachedStorage } from '@bcos-ts/storage-crud'
+import { type StorageWithHistory, withHistory } from '@bcos-ts/storage-crud/history'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { BLOCK_TABLES, canonicalRows } from '@bcos-ts/storage-crud/snapshot'
 
@@ -35,6 +36,11 @@ export interface ExecuteAgainInit {
   ) => Promise<{ readonly store: BlockStore; readonly executor: BlockExecutor }>
   /** Receives each executed block with the state before it. */
   readonly beforeCommit?: (block: Block, storage: TableStorage) => Promise<void>
+  /** Receives the new chain before its first block. The function that it returns is awaited after each commit. */
+  readonly follow?: (
+    chain: BlockStore,
+    storage: StorageWithHistory,
+  ) => Promise<(block: number) => Promise<void>>
   /** Called after each block. */
   readonly progress?: (block: number) => void
 }
@@ -47,12 +53,17 @@ export async function executeAgain(init: ExecuteAgainInit): Promise<void> {
   const { rows, height, suite, rules, cipher } = init
   const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-verify-'))
   const stored = createLevelStorage({ path: join(folder, 'stored'), cipher })
-  const own = cachedStorage(createLevelStorage({ path: join(folder, 'executed'), cipher }))
+  const own = withHistory(cachedStorage(createLevelStorage({ path: join(folder, 'executed'), cipher })), {
+    path: join(folder, 'history'),
+    blocks: init.follow === undefined ? 0 : 1,
+    cipher,
+  })
   try {
     await startAll([stored, own])
     await stored.load?.(rows, height)
     const chain = openBlockStore({ storage: stored, suite, rules })
     const { store, executor } = await init.openChain(own)
+    const afterCommit = await init.follow?.(store, own)
     for (let number = 1; number <= height; number++) {
       const block = chain.block(number)
       if (block === undefined) throw new CorruptChainError(`block ${number} is missing`)
@@ -62,6 +73,7 @@ export async function executeAgain(init: ExecuteAgainInit): Promise<void> {
       }
       await init.beforeCommit?.(executed.block, own)
       await store.commit(executed, block.signatures)
+      await afterCommit?.(number)
       init.progress?.(number)
     }
     await assertContained(stored, own)

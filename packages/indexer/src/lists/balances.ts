@@ -3,9 +3,9 @@
  * `token | holder | standard (1) | id`, with the id in decimal digits.
  * @module
  */
-import { bytesToText, rangeToHex, textToBytes, writeHex } from '@bcos-ts/common'
+import { bytesToText, fromHex, rangeToHex, textToBytes, toHex, writeHex } from '@bcos-ts/common'
 import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import type { TokenBalance, TokenStandard, TokenTotals } from '@bcos-ts/protocol/ports'
+import type { IndexedToken, TokenBalance, TokenStandard, TokenTotals } from '@bcos-ts/protocol/ports'
 import { accepts, anyAddress, Filter } from '../filter.ts'
 import type { Entries } from '../store/entries.ts'
 import { type BlockTime, RecordList } from '../store/record-list.ts'
@@ -37,6 +37,7 @@ interface Token {
 
 export class Balances {
   readonly list: RecordList
+  readonly #tokenList: RecordList
   readonly #entries: Entries
   readonly #tokens = new Map<Address, Token>()
   #changed: Holding[] = []
@@ -44,6 +45,7 @@ export class Balances {
 
   constructor(entries: Entries) {
     this.#entries = entries
+    this.#tokenList = new RecordList(entries, 'tokens', (body, keys) => keys.add(TOKEN, keyOf(body)))
     this.list = new RecordList(entries, 'holdings', (body, keys) => {
       keys.add(TOKEN, keyOf(body, 0, HOLDER_AT))
       keys.add(HOLDER, keyOf(body, HOLDER_AT, STANDARD_AT))
@@ -53,25 +55,27 @@ export class Balances {
   add(block: BlockTime, address: Address, transfer: Transfer): void {
     const { standard, from, to, id, amount } = transfer
     const token = this.#tokens.get(address) ?? this.#loadToken(address, standard)
+    if (token.transfers === 0) this.#tokenList.append(block, fromHex(address))
     token.transfers += 1
     token.isChanged = true
-    const change = (holder: Address, by: bigint): void => {
+    for (let side = 0; side < 2; side++) {
+      const [holder, by] = side === 0 ? [from, -amount] : [to, amount]
       if (holder === ZERO_ADDRESS) {
         token.supply -= by
-        return
+        continue
       }
       const name = id === undefined ? holder : `${holder}${standard}${id}`
-      const holding =
-        token.holdings.get(name) ?? this.#load(block, recordOf(address, holder, transfer))
-      token.holdings.set(name, holding)
+      let holding = token.holdings.get(name)
+      if (holding === undefined) {
+        holding = this.#load(block, recordOf(address, holder, transfer))
+        token.holdings.set(name, holding)
+      }
       const wasEmpty = holding.amount === 0n
       holding.amount += by
       token.balances += Number(wasEmpty) - Number(holding.amount === 0n)
       if (!holding.isChanged) this.#changed.push(holding)
       holding.isChanged = true
     }
-    change(from, -amount)
-    change(to, amount)
   }
 
   /** Passes what is only in memory to the entries. */
@@ -90,6 +94,7 @@ export class Balances {
       this.#kept = 0
     }
     this.list.save()
+    this.#tokenList.save()
   }
 
   totals(address: Address): TokenTotals | undefined {
@@ -115,6 +120,20 @@ export class Balances {
         const amount = String(kept ?? this.#stored(keyOfBalance(body)))
         if (amount === '0') return []
         return [{ token: `0x${token}`, standard, tokenId, holder: `0x${holder}`, amount }]
+      },
+    }
+  }
+
+  searchTokens(input: unknown): Search<IndexedToken> {
+    const filter = new Filter(input, ['token'])
+    const tokens = filter.addresses('token')
+    return {
+      list: this.#tokenList,
+      scope: filter.scope(),
+      plan: [anyAddress(tokens, TOKEN)],
+      pick: (body) => {
+        const token = toHex(body)
+        return accepts(tokens, token) ? [{ address: `0x${token}`, ...this.totals(token)! }] : []
       },
     }
   }

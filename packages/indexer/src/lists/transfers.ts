@@ -6,7 +6,8 @@ import { bytesToBigInt, equalBytes, isBcosError, rangeToHex, utf8 } from '@bcos-
 import type { Address, CryptoSuite, LogEntry } from '@bcos-ts/protocol'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import type { IndexedTransfer, TokenStandard } from '@bcos-ts/protocol/ports'
-import { accepts, anyAddress, Filter, PERIOD, UINT_MAX } from '../filter.ts'
+import { InvalidFilterError } from '../errors.ts'
+import { accepts, addressOf, anyAddress, Filter, PERIOD, UINT_MAX } from '../filter.ts'
 import type { RecordList } from '../store/record-list.ts'
 import { between, exactly, keyOf } from '../store/search-keys.ts'
 import type { Search } from '../store/search.ts'
@@ -24,6 +25,9 @@ export interface Transfer {
 const TRANSFER = 'Transfer(address,address,uint256)'
 const SINGLE = 'TransferSingle(address,address,address,uint256,uint256)'
 const BATCH = 'TransferBatch(address,address,address,uint256[],uint256[])'
+const LIMITS_MAX = 1000
+/** One for each number of decimals. */
+const RANGES_MAX = 78
 const NONE: readonly Transfer[] = []
 
 const addressIn = (word: Uint8Array): Address => rangeToHex(word, 12, WORD_BYTES)
@@ -59,32 +63,31 @@ export class Transfers {
 
   search(input: unknown, list: RecordList): Search<IndexedTransfer> {
     const names = ['token', 'from', 'to', 'party', 'sender']
-    const filter = new Filter(input, [...names, 'tokenId', 'minAmount', 'maxAmount', ...PERIOD])
-    const [tokens, payers, receivers, parties, senders] = names.map((name) =>
-      filter.addresses(name),
-    )
+    const filter = new Filter(input, [...names, 'tokenId', 'minAmount', 'maxAmount', 'limits', ...PERIOD])
+    const [tokens, payers, receivers, parties, senders] = names.map((name) => filter.addresses(name))
     const id = filter.amount('tokenId')
-    const [min, max] = [filter.amount('minAmount') ?? 0n, filter.amount('maxAmount') ?? UINT_MAX]
-    const ofEvent = (name: Uint8Array, payer: number) => [
-      [exactly(topicField(0), keyOf(name))],
-      ...anyAddress(tokens, CONTRACT),
-      ...anyAddress(senders, SENDER),
-      ...anyAddress(payers, topicField(payer)),
-      ...anyAddress(receivers, topicField(payer + 1)),
-      ...anyAddress(parties, topicField(payer), topicField(payer + 1)),
-    ]
-    const amountIn = (field: number) =>
-      min > 0n || max < UINT_MAX ? [[between(field, min, max)]] : []
-    const idIn = (field: number) => [between(field, id ?? 0n, id ?? UINT_MAX)]
-    const plan = [
-      ...(id === undefined ? [[...ofEvent(this.#transfer, 1), ...amountIn(wordField(0))]] : []),
-      ...(min <= 1n && max >= 1n ? [[...ofEvent(this.#transfer, 1), idIn(topicField(3))]] : []),
-      [...ofEvent(this.#single, 2), idIn(wordField(0)), ...amountIn(wordField(1))],
-      ofEvent(this.#batch, 2),
-    ]
-    const isWanted = (one: Transfer): boolean =>
-      one.amount >= min &&
-      one.amount <= max &&
+    const ranges = amountRanges(filter)
+    const shared = [...anyAddress(tokens, CONTRACT), ...anyAddress(senders, SENDER)]
+    const plan = ranges.flatMap(({ tokens: limited, min, max }) => {
+      const ofEvent = (name: Uint8Array, payer: number) => [
+        [exactly(topicField(0), keyOf(name))],
+        ...shared,
+        ...anyAddress(limited, CONTRACT),
+        ...anyAddress(payers, topicField(payer)),
+        ...anyAddress(receivers, topicField(payer + 1)),
+        ...anyAddress(parties, topicField(payer), topicField(payer + 1)),
+      ]
+      const amountIn = (field: number) => (min > 0n || max < UINT_MAX ? [[between(field, min, max)]] : [])
+      const idIn = (field: number) => [between(field, id ?? 0n, id ?? UINT_MAX)]
+      return [
+        ...(id === undefined ? [[...ofEvent(this.#transfer, 1), ...amountIn(wordField(0))]] : []),
+        ...(min <= 1n && max >= 1n ? [[...ofEvent(this.#transfer, 1), idIn(topicField(3))]] : []),
+        [...ofEvent(this.#single, 2), idIn(wordField(0)), ...amountIn(wordField(1))],
+        ofEvent(this.#batch, 2),
+      ]
+    })
+    const isWanted = (token: Address, one: Transfer): boolean =>
+      ranges.some((range) => accepts(range.tokens, token) && one.amount >= range.min && one.amount <= range.max) &&
       (id ?? one.id) === one.id &&
       accepts(payers, one.from) &&
       accepts(receivers, one.to) &&
@@ -97,7 +100,7 @@ export class Transfers {
         const log = logOf(body)
         if (!accepts(tokens, log.address) || !accepts(senders, senderOf(body))) return []
         return this.of(log)
-          .filter(isWanted)
+          .filter((one) => isWanted(log.address, one))
           .map((one) =>
             Object.assign(positionOf(body, record), {
               logIndex: logIndexOf(body),
@@ -112,6 +115,28 @@ export class Transfers {
       },
     }
   }
+}
+
+interface AmountRange {
+  readonly tokens: Set<Address> | undefined
+  readonly min: bigint
+  readonly max: bigint
+}
+
+/** Tokens with the same limits are searched together. */
+function amountRanges(filter: Filter): readonly AmountRange[] {
+  const [least, most] = [filter.amount('minAmount') ?? 0n, filter.amount('maxAmount') ?? UINT_MAX]
+  const limits = filter.list('limits', LIMITS_MAX)
+  if (limits === undefined) return [{ tokens: undefined, min: least, max: most }]
+  const ranges = new Map<string, AmountRange>()
+  for (const one of limits.map((limit) => new Filter(limit, ['token', 'min', 'max']))) {
+    const [min, max] = [one.amount('min') ?? least, one.amount('max') ?? most]
+    const range = ranges.get(`${min} ${max}`) ?? { tokens: new Set(), min, max }
+    range.tokens?.add(addressOf('token', one.text('token') ?? ''))
+    ranges.set(`${min} ${max}`, range)
+  }
+  if (ranges.size > RANGES_MAX) throw new InvalidFilterError('limits', `takes at most ${RANGES_MAX} different ranges`)
+  return [...ranges.values()]
 }
 
 /** The ids and the amounts of an event of ERC-1155; nothing for other data. */

@@ -37,7 +37,7 @@ export function rpcSource(client: Client): BlockSource {
 }
 
 async function readBlock(client: Client, number: number): Promise<SourceBlock> {
-  const { hash, timestamp, transactions } = await client.getFullBlock(number)
+  const { hash, parentHash, timestamp, transactions } = await client.getFullBlock(number)
   const hashes = transactions.map((one) => one.hash)
   const receipts = hashes.length === 0 ? [] : await receiptsOf(client, number, hashes)
   if (
@@ -52,6 +52,7 @@ async function readBlock(client: Client, number: number): Promise<SourceBlock> {
   return {
     number,
     hash: bareHex(hash),
+    parentHash: bareHex(parentHash),
     time: Number(timestamp),
     senders: transactions.map(({ from }) => bareHex(from)),
     transactions: transactions.map((one) => ({

@@ -106,8 +106,9 @@ export function storedVolume(entries: Entries, name: string): Volume {
 /** Marks the positions that can match a plan with 1. `undefined` when there is none. */
 export function candidatesOf(volume: Volume, plan: Plan): Uint8Array | undefined {
   let all: Uint8Array | undefined
+  const known = new Map(Array.from(new Set(plan.flat()), (one) => [one, readsOf(volume, one)]))
   for (const conditions of plan) {
-    const reads = conditions.map((condition) => readsOf(volume, condition))
+    const reads = conditions.map((condition) => known.get(condition)!)
     if (reads.some(({ length }) => length === 0)) continue
     // The number of conditions that each position has met.
     const met = new Uint8Array(VOLUME_RECORDS)

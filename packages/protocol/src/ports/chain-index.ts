@@ -135,6 +135,15 @@ export interface TransferFilter extends PeriodFilter {
   /** In the smallest unit of the token. Both limits are included. */
   readonly minAmount?: string | undefined
   readonly maxAmount?: string | undefined
+  /** Limits for each of up to 1,000 tokens, because their units differ. Other tokens are left out. */
+  readonly limits?: readonly TokenLimits[] | undefined
+}
+
+/** Limits of amounts in the smallest unit of one token. Both are included. */
+export interface TokenLimits {
+  readonly token: string
+  readonly min?: string | undefined
+  readonly max?: string | undefined
 }
 
 /** A transfer, as the events of a token report it. The zero address stands for minting and burning. */
@@ -171,6 +180,16 @@ export interface TokenTotals {
   readonly balances: number
   /** Minted less burnt. */
   readonly supply: string
+}
+
+/** Tokens in the order of their first transfers. */
+export interface TokenFilter extends PageFilter {
+  readonly token?: AnyAddress | undefined
+}
+
+/** A contract that has reported a transfer. */
+export interface IndexedToken extends TokenTotals {
+  readonly address: string
 }
 
 /** The name and the ABI that somebody has published for a contract. */
@@ -245,6 +264,7 @@ export interface ChainIndex {
   readonly events: (filter?: EventFilter) => Promise<IndexPage<IndexedEvent>>
   readonly transfers: (filter?: TransferFilter) => Promise<IndexPage<IndexedTransfer>>
   readonly balances: (filter?: BalanceFilter) => Promise<IndexPage<TokenBalance>>
+  readonly tokens: (filter?: TokenFilter) => Promise<IndexPage<IndexedToken>>
   /** The valid registrations. */
   readonly contracts: (filter?: ContractFilter) => Promise<IndexPage<ContractRegistration>>
   readonly rowChanges: (filter?: RowFilter) => Promise<IndexPage<IndexedRowChange>>
@@ -258,6 +278,7 @@ export const INDEX_METHODS: Readonly<Record<keyof ChainIndex, string>> = {
   events: 'findEvents',
   transfers: 'findTransfers',
   balances: 'findBalances',
+  tokens: 'findTokens',
   contracts: 'findContracts',
   rowChanges: 'findRowChanges',
   address: 'getAddressInfo',

@@ -6,10 +6,9 @@ import {
   type PageFilter,
 } from '@bcos-ts/protocol/ports'
 import { InvalidAnswerError } from '../errors.ts'
-import type { GroupQueries } from './group-queries.ts'
 
 /** The index of a node. Its answers have no proof: they are what the node says. */
-export function indexOf(queries: Pick<GroupQueries, 'request'>): ChainIndex {
+export function indexOf(queries: { request(method: string, filter: unknown): Promise<unknown> }): ChainIndex {
   const query =
     <T>(name: keyof ChainIndex) =>
     async (filter: object = {}): Promise<T> => {
@@ -31,6 +30,7 @@ export function indexOf(queries: Pick<GroupQueries, 'request'>): ChainIndex {
     events: query('events'),
     transfers: query('transfers'),
     balances: query('balances'),
+    tokens: query('tokens'),
     contracts: query('contracts'),
     rowChanges: query('rowChanges'),
     address: query('address'),

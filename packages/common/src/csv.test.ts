@@ -7,3 +7,9 @@ it('writes text that no spreadsheet executes', () => {
     `'=1+1,'+a,-5,'@x,"a,""b""","c\nd",-5.5,'-1+2\r\n`,
   )
 })
+
+it('also where a spreadsheet skips spaces, or splits at semicolons', () => {
+  expect(csvLine([' =1+1', 'x;=1+1;y', '＝1', 'a\n@b', 'a; b', '1-2'])).toBe(
+    `' =1+1,"x;'=1+1;y",'＝1,"a\n'@b","a; b",1-2\r\n`,
+  )
+})

@@ -1,0 +1,28 @@
+/**
+ * CSV of RFC 4180 for spreadsheets, which must not execute any of its text.
+ * @module
+ */
+
+/** Excel reads a file as UTF-8 only with this mark. */
+const BYTE_ORDER_MARK = '\uFEFF'
+/**
+ * Where a cell can begin, if a formula follows. Spreadsheets that expect semicolons or tabs also split inside quotes, and
+ * Chinese ones read full-width signs.
+ */
+const FORMULA = /(?<=^|[;\t\r\n])(?=[ "\u00A0\u3000]*[=+\-@＝＋－＠])|^(?=[\t\r])/gu
+const NUMBER = /^[+-]?\d+(?:\.\d+)?$/
+
+/** The first line of a file. */
+export function csvHead(columns: readonly string[]): string {
+  return `${BYTE_ORDER_MARK}${csvLine(columns)}`
+}
+
+/** One line. An apostrophe before a formula makes it text; numbers stay numbers. */
+export function csvLine(values: readonly string[]): string {
+  return `${values.map(csvCell).join(',')}\r\n`
+}
+
+function csvCell(value: string): string {
+  const text = NUMBER.test(value) ? value : value.replaceAll(FORMULA, "'")
+  return /[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
+}

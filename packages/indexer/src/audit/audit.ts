@@ -1,0 +1,152 @@
+import { isBcosError } from '@bcos-ts/common'
+import type {
+  IndexedEvent,
+  IndexedRowChange,
+  IndexedTransaction,
+  IndexedTransfer,
+  TokenBalance,
+  TransferFilter,
+} from '@bcos-ts/protocol/ports'
+import { type Client, everyItem, formatAmount, type TokenDetails, tokenDetails } from '@bcos-ts/sdk'
+import { InvalidFilterError } from '../errors.ts'
+import { hasLimits, type Question, transferFilter } from './question.ts'
+
+/** Tokens whose amounts one question compares. */
+const TOKENS_MAX = 500
+
+/** Who an account belongs to. */
+export interface Owner {
+  /** Empty when it is not known. */
+  readonly organisation: string
+  readonly label: string
+}
+
+/** A line of a report, by column. */
+export type ReportRow = Readonly<Record<string, string>>
+
+/** Turns the items of an index into lines for people, with names and with amounts in whole tokens. */
+export class Audit {
+  readonly #client: Client
+  readonly #ownerOf: (address: string) => Owner | undefined
+  readonly #tokens = new Map<string, Promise<TokenDetails>>()
+  readonly #names = new Map<string, Promise<string>>()
+
+  constructor(client: Client, ownerOf: (address: string) => Owner | undefined = () => undefined) {
+    this.#client = client
+    this.#ownerOf = ownerOf
+  }
+
+  /** What a token says about itself, asked once. */
+  token(address: string): Promise<TokenDetails> {
+    return cached(this.#tokens, address, () =>
+      tokenDetails(this.#client, address).catch((error: unknown) => {
+        // One token whose functions never end must not stop an audit of all.
+        if (!isBcosError(error, 'SDK_RPC_ERROR') || error.details['rpcCode'] !== -32_603) throw error
+        return { name: '', symbol: '', decimals: 0 }
+      }),
+    )
+  }
+
+  /** The filter for payments. Its limits count whole tokens, so it asks each token for its decimals. */
+  async transferFilter(question: Question): Promise<TransferFilter> {
+    const contract = question.contract?.trim() || undefined
+    const tokens = []
+    if (hasLimits(question)) {
+      for await (const { address } of everyItem(this.#client.index.tokens, { token: contract })) {
+        if (tokens.push(address) <= TOKENS_MAX) continue
+        throw new InvalidFilterError('contract', `must name the token: the group has more than ${TOKENS_MAX}`)
+      }
+    }
+    const decimals = tokens.map(async (token) => [token, (await this.token(token)).decimals] as const)
+    return transferFilter(question, new Map(await Promise.all(decimals)))
+  }
+
+  readonly transfer = async (one: IndexedTransfer): Promise<ReportRow> => ({
+    ...timeOf(one),
+    ...this.#account('from', one.from),
+    ...this.#account('to', one.to),
+    ...(await this.#amount(one)),
+    ...this.#signed(one),
+    log_index: String(one.logIndex),
+  })
+
+  readonly event = async (one: IndexedEvent): Promise<ReportRow> => ({
+    ...timeOf(one),
+    ...(await this.#contract(one.contract)),
+    event: one.event ?? '',
+    ...this.#signed(one),
+    log_index: String(one.logIndex),
+    arguments: one.arguments === null ? '' : JSON.stringify(Object.fromEntries(argumentsOf(one))),
+    topics: one.topics.join(' '),
+    data: one.data,
+  })
+
+  readonly transaction = async (one: IndexedTransaction): Promise<ReportRow> => ({
+    ...timeOf(one),
+    ...(await this.#contract(one.contract)),
+    method: one.isCreation ? '(creation)' : (one.method ?? one.selector ?? ''),
+    outcome: one.outcome,
+    ...this.#signed(one),
+  })
+
+  readonly balance = async (one: TokenBalance): Promise<ReportRow> => ({
+    ...this.#account('holder', one.holder),
+    ...(await this.#amount(one)),
+  })
+
+  readonly rowChange = async (one: IndexedRowChange): Promise<ReportRow> => ({
+    ...timeOf(one),
+    table: one.table,
+    key: one.key,
+    row: String(one.row),
+    before: one.before === null ? '' : JSON.stringify(one.before),
+    after: one.after === null ? '' : JSON.stringify(one.after),
+  })
+
+  #account(column: string, address: string): ReportRow {
+    const { organisation = '', label = '' } = this.#ownerOf(address) ?? {}
+    return { [column]: address, [`${column}_organisation`]: organisation, [`${column}_name`]: label }
+  }
+
+  #signed({ sender, transactionHash }: IndexedEvent | IndexedTransaction | IndexedTransfer): ReportRow {
+    return { ...this.#account('sender', sender), transaction: transactionHash }
+  }
+
+  async #amount({ token, standard, tokenId, amount }: TokenBalance | IndexedTransfer): Promise<ReportRow> {
+    const { symbol, decimals } = await this.token(token)
+    return { amount: formatAmount(amount, decimals), symbol, token, standard, token_id: tokenId ?? '', smallest_units: amount }
+  }
+
+  async #contract(address: string): Promise<ReportRow> {
+    const name = await cached(this.#names, address, async () => {
+      const { registration } = await this.#client.index.address({ address })
+      return registration?.name ?? ''
+    })
+    return { contract: address, contract_name: name }
+  }
+}
+
+/** The arguments by name. One without a name of its own has its position. */
+export function argumentsOf({ arguments: all }: IndexedEvent): readonly (readonly [name: string, value: unknown])[] {
+  const names = new Set<string>()
+  return (all ?? []).map(({ name, value }, at) => {
+    const isOwn = /^\D/.test(name) && !names.has(name)
+    names.add(name)
+    return [isOwn ? name : String(at), value]
+  })
+}
+
+function timeOf({ time, blockNumber }: { readonly time: number; readonly blockNumber: number }): ReportRow {
+  return { time: new Date(time).toJSON() ?? String(time), block: String(blockNumber) }
+}
+
+/** A failure is not kept. */
+function cached<T>(cache: Map<string, Promise<T>>, key: string, load: () => Promise<T>): Promise<T> {
+  let value = cache.get(key)
+  if (value === undefined) {
+    value = load()
+    cache.set(key, value)
+    value.catch(() => cache.delete(key))
+  }
+  return value
+}

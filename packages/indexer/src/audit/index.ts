@@ -1,0 +1,7 @@
+/**
+ * Questions of auditors and their reports, for the command line and for browsers.
+ * @module
+ */
+export { Audit, type Owner, type ReportRow } from './audit.ts'
+export { eventFilter, type Question, transactionFilter } from './question.ts'
+export { assertComplete, csvParts, eventRows, type Report, reportRows } from './report.ts'

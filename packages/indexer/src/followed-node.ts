@@ -1,0 +1,91 @@
+/**
+ * Indexes for a node that has none, such as a C++ node.
+ * @module
+ */
+import { join } from 'node:path'
+import { isBcosError, type Logger, messageOf, recordOf, type Startable, stopAll } from '@bcos-ts/common'
+import { type ChainIndex, INDEX_METHODS } from '@bcos-ts/protocol/ports'
+import { Client, httpTransport, RpcError } from '@bcos-ts/sdk'
+import { indexFolder } from './index-place.ts'
+import { createIndexer, type Indexer } from './indexer.ts'
+import { rpcSource } from './sources/rpc-source.ts'
+
+const READING = /^(?:call|get[A-Z]\w*)$/
+const Code = { noMethod: -32_601, internal: -32_603, noGroup: -40_001, invalidFilter: -100_011 }
+
+/** A node, and the folder for the indexes of its groups. */
+export interface FollowedNodeInit {
+  /** Its JSON-RPC address. */
+  readonly url: string
+  readonly folder: string
+  readonly logger?: Logger | undefined
+}
+
+/** Follows all groups of a node, and answers JSON-RPC as a node with an index would. */
+export class FollowedNode implements Startable {
+  readonly #init: FollowedNodeInit
+  readonly #client: Client
+  readonly #indexes = new Map<number, Indexer>()
+
+  constructor(init: FollowedNodeInit) {
+    this.#init = init
+    this.#client = new Client({ transport: httpTransport({ url: init.url }) })
+  }
+
+  /** The running indexes, by group. */
+  get indexes(): ReadonlyMap<number, Indexer> {
+    return this.#indexes
+  }
+
+  /** Throws the errors of the SDK when the node does not answer. A later group is indexed from its first query on. */
+  async start(): Promise<void> {
+    const { folder, logger } = this.#init
+    const [groups, suite] = await Promise.all([this.#client.node.getGroupList(), this.#client.suite()])
+    for (const groupId of groups.filter((id) => !this.#indexes.has(id))) {
+      const index = createIndexer({
+        source: rpcSource(this.#client.group(groupId)),
+        place: indexFolder(join(folder, `group${groupId}`)),
+        suite,
+        logger: logger?.child(`g:${groupId}`),
+      })
+      this.#indexes.set(groupId, index)
+      await index.start()
+    }
+  }
+
+  async stop(): Promise<void> {
+    // Ends the requests that the indexes wait for.
+    await Promise.all([stopAll([...this.#indexes.values()]), this.#client.close()])
+    this.#indexes.clear()
+  }
+
+  /** The answer to one request. Other reading methods are passed to the node; all else is refused. */
+  async answer(request: unknown): Promise<object> {
+    const { id = null, method, params } = recordOf(request)
+    try {
+      const result = await this.#run(String(method), Array.isArray(params) ? params : [])
+      return { id, jsonrpc: '2.0', result }
+    } catch (error) {
+      return { id, jsonrpc: '2.0', error: failureOf(error) }
+    }
+  }
+
+  async #run(method: string, params: readonly unknown[]): Promise<unknown> {
+    const [groupId, filter] = params
+    const name = Object.entries(INDEX_METHODS).find(([, one]) => one === method)?.[0]
+    if (name === undefined) {
+      if (READING.test(method)) return this.#client.transport.request(method, params)
+      throw new RpcError(method, Code.noMethod, 'this server only reads; send it to the node')
+    }
+    if (!this.#indexes.has(Number(groupId))) await this.start()
+    const index = this.#indexes.get(Number(groupId))
+    if (index === undefined) throw new RpcError(method, Code.noGroup, 'GroupID does not exist')
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- queries check their filter
+    return index[name as keyof ChainIndex](filter as never)
+  }
+}
+
+function failureOf(error: unknown): { readonly code: number; readonly message: string } {
+  const code = isBcosError(error, 'INDEX_INVALID_FILTER') ? Code.invalidFilter : Code.internal
+  return { code: error instanceof RpcError ? error.details.rpcCode : code, message: messageOf(error) }
+}
