@@ -28,6 +28,7 @@ export const PUBLIC_ROUTES: ReadonlySet<string> = new Set([
  */
 const LEAST_ROLES: ReadonlyMap<string, WebRole> = new Map<string, WebRole>([
   ['GET /api/history', 'viewer'],
+  ['GET /api/names', 'viewer'],
   ['GET /api/setup', 'viewer'],
   ['GET /api/sources', 'viewer'],
   ['GET /api/times', 'viewer'],

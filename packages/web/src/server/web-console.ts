@@ -21,6 +21,7 @@ import { evidenceRoute } from './evidence.ts'
 import { type Exchange, sendJson } from './exchange.ts'
 import { History } from './history.ts'
 import { Login } from './login.ts'
+import { nameRoutes } from './names.ts'
 import { NodeProxy } from './node-proxy.ts'
 import { OriginCheck } from './origin-check.ts'
 import { PasswordFile } from './password-file.ts'
@@ -107,6 +108,7 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
     ...routesOf({ node, others, history, login, compiler, verifier, init }),
     ...administrationRoutes(log, passwords),
     ...alertRoutes(alerts),
+    ...(await nameRoutes(init.dataFolder, init.alliance)),
   ])
   const answer = async (exchange: Exchange): Promise<void> => {
     for (const [name, value] of Object.entries(SECURITY_HEADERS))

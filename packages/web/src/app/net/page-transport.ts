@@ -1,3 +1,4 @@
+import { INDEX_METHODS } from '@bcos-ts/protocol/ports'
 import { InvalidAnswerError, NoConnectionError, RpcError, type Transport } from '@bcos-ts/sdk'
 import { askServer, memberOf } from './server.ts'
 
@@ -16,6 +17,13 @@ interface RpcAnswer {
   readonly id?: unknown
   readonly result?: unknown
   readonly error?: { readonly code?: unknown; readonly message?: unknown } | null
+}
+
+const isOfIndex = ({ method }: Waiting): boolean => Object.values(INDEX_METHODS).includes(method)
+const isSearch = ({ method }: Waiting): boolean => method.startsWith('find')
+
+function batchesOf(all: readonly Waiting[]): readonly (readonly Waiting[])[] {
+  return Array.from({ length: Math.ceil(all.length / BATCH_MAX) }, (_, at) => all.slice(at * BATCH_MAX, (at + 1) * BATCH_MAX))
 }
 
 /** Sends requests through the server of the console. Requests of the same moment travel together. */
@@ -41,8 +49,13 @@ export class PageTransport implements Transport {
   #flush(): void {
     const all = this.#waiting
     this.#waiting = []
-    for (let at = 0; at < all.length; at += BATCH_MAX) {
-      const batch = all.slice(at, at + BATCH_MAX)
+    // A node answers a batch in its order, so a search travels alone. The server can also have the index itself.
+    const batches = [
+      ...all.filter(isSearch).map((one) => [one]),
+      ...batchesOf(all.filter((one) => isOfIndex(one) && !isSearch(one))),
+      ...batchesOf(all.filter((one) => !isOfIndex(one))),
+    ]
+    for (const batch of batches) {
       this.#send(batch).catch((error: unknown) => {
         for (const { reject } of batch) reject(error)
       })

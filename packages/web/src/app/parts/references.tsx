@@ -6,13 +6,14 @@ import { useEffect, useState } from 'preact/hooks'
 import { type Chain, nodeName, useChain } from '../state/chain.ts'
 import { useContract } from '../state/contracts.ts'
 import { useFormats, useText } from '../state/language.ts'
+import { accountName } from '../state/names.ts'
 import { linkTo } from '../state/route.ts'
 
 const HEAD = 10
 const TAIL = 6
 const TICK_MS = 5000
 
-function shortText(text: string): string {
+export function shortText(text: string): string {
   return text.length <= HEAD + TAIL + 1 ? text : `${text.slice(0, HEAD)}…${text.slice(-TAIL)}`
 }
 
@@ -31,18 +32,19 @@ export function TransactionLink({ hash }: { readonly hash: string }) {
   )
 }
 
-/** An address, or the name of a contract that this browser knows. */
+/** An address with the name of its owner or its contract. Names are not unique, so the end of the address follows. */
 export function AddressLink({ address }: { readonly address: string }) {
   const chain = useChain()
-  const name = useContract(address)?.name
+  const contract = useContract(address)
+  const owner = accountName(chain, address)
+  const name = owner ?? contract?.name
   return (
-    <a
-      class={name === undefined ? 'code' : undefined}
-      title={address}
-      href={linkTo(chain.groupId, 'contract', address)}
-    >
-      <bdi>{name ?? shortText(address)}</bdi>
-    </a>
+    <span class="named">
+      <a class={owner === undefined ? 'code' : undefined} title={address} href={linkTo(chain.groupId, 'address', address)}>
+        <bdi>{name ?? shortText(address)}</bdi>
+      </a>
+      {name !== undefined && contract?.origin !== 'native' && <small class="code"> …{address.slice(-4)}</small>}
+    </span>
   )
 }
 
@@ -100,7 +102,7 @@ export function Ago({ ms }: { readonly ms: number }) {
     return () => clearInterval(timer)
   }, [ms])
   return (
-    <time dateTime={new Date(ms).toISOString()} title={formats.time(ms)}>
+    <time dateTime={new Date(ms).toJSON()} title={formats.time(ms)}>
       {formats.ago(ms, Math.max(nowMs, ms))}
     </time>
   )

@@ -2,10 +2,11 @@ import { Client } from '@bcos-ts/sdk'
 import { useMemo, useState } from 'preact/hooks'
 import { PageTransport } from '../net/page-transport.ts'
 import { askServer } from '../net/server.ts'
-import { Loading } from '../parts/layout.tsx'
+import { Loading, PageTitle } from '../parts/layout.tsx'
 import { SignerDialog } from '../parts/signer-dialog.tsx'
 import { type Chain, ChainContext, type ChainFacts, loadFacts } from '../state/chain.ts'
 import { type Language, useText } from '../state/language.ts'
+import { firstGroup, loadNames } from '../state/names.ts'
 import { useRoute } from '../state/route.ts'
 import { SignerProvider } from '../state/signer.tsx'
 import { LiveContext, useAnswer, usePeriodic } from '../state/use-answer.ts'
@@ -30,15 +31,18 @@ export function Console(props: ConsoleProps) {
   const client = useMemo(() => new Client({ transport: new PageTransport(onLoggedOut) }), [])
   const facts = useAnswer(() => loadFacts(client), [])
   usePeriodic(async () => facts.reload(), FACTS_MS, [])
-  if (facts.value === undefined) return <Loading error={facts.error} />
+  const names = useAnswer(loadNames, [])
+  usePeriodic(async () => names.reload(), FACTS_MS, [])
+  if (facts.value === undefined || names.value === undefined) return <Loading error={facts.error ?? names.error} />
+  const naming = { names: names.value, reloadNames: names.reload }
   return (
     <LiveContext.Provider value={isLive}>
-      <Frame {...props} {...{ client, isLive, setLive }} facts={facts.value} error={facts.error} />
+      <Frame {...props} {...{ client, isLive, setLive }} {...naming} facts={facts.value} error={facts.error} />
     </LiveContext.Provider>
   )
 }
 
-interface FrameProps extends ConsoleProps {
+interface FrameProps extends ConsoleProps, Pick<Chain, 'names' | 'reloadNames'> {
   readonly client: Client
   readonly facts: ChainFacts
   readonly error: unknown
@@ -50,13 +54,14 @@ interface FrameProps extends ConsoleProps {
 function Frame(props: FrameProps) {
   const { canExamine, hasAlliance, onLanguage, onLoggedOut, facts, isLive, setLive } = props
   const t = useText()
-  const asked = useRoute()
-  const [first = asked.groupId] = facts.groups
-  const route = { ...asked, groupId: facts.groups.includes(asked.groupId) ? asked.groupId : first }
-  const { groupId } = route
+  const { names, reloadNames } = props
+  const route = useRoute()
+  const asked = facts.groups.find((id) => String(id) === route.group)
+  const isMissing = asked === undefined && route.group !== ''
+  const groupId = asked ?? firstGroup(names, facts.groups) ?? 1
   const client = props.client.group(groupId)
   const { height, error } = useHeight(client)
-  const chain: Chain = { ...facts, client, groupId, height, canExamine, hasAlliance }
+  const chain: Chain = { ...facts, client, groupId, height, canExamine, hasAlliance, names, reloadNames }
   const logOut = async (): Promise<void> => {
     await askServer('logout', {})
     onLoggedOut()
@@ -67,11 +72,12 @@ function Frame(props: FrameProps) {
         <a class="skip" href="#content" onClick={skipToContent}>
           {t('skip')}
         </a>
-        <Header {...{ isLive, setLive, onLanguage }} onLogout={() => void logOut()} />
+        <Header {...{ isLive, setLive, onLanguage }} isNodeDown={error !== undefined} onLogout={() => void logOut()} />
         <Navigation route={route} />
         <main id="content" tabIndex={-1}>
           <Loading error={error ?? props.error} isQuiet />
-          {height >= 0 && <CurrentPage route={route} />}
+          {isMissing && <PageTitle title={t('noSuchGroup', { name: route.group })} />}
+          {!isMissing && height >= 0 && <CurrentPage route={route} />}
         </main>
         <SignerDialog />
       </SignerProvider>

@@ -1,15 +1,23 @@
+import type { ComponentChildren } from 'preact'
 import { useContext, useEffect, useRef, useState } from 'preact/hooks'
 import { useChain } from '../state/chain.ts'
+import { isStopped } from '../state/group-state.ts'
 import { type Language, useFormats, useText, WordingContext } from '../state/language.ts'
+import { groupName } from '../state/names.ts'
 import { linkTo } from '../state/route.ts'
+import { SessionContext } from '../state/session.ts'
 import { useSigner } from '../state/signer.tsx'
 import { isText, readStored, store } from '../state/storage.ts'
+import { useAnswer, usePeriodic } from '../state/use-answer.ts'
 import { SearchField } from './search.tsx'
+import './header.css'
 
 /** Screen readers announce new blocks at most this often. */
 const ANNOUNCE_MS = 20_000
+const STATE_MS = 4000
 
 export function Header(props: {
+  readonly isNodeDown: boolean
   readonly isLive: boolean
   readonly setLive: (isLive: boolean) => void
   readonly onLanguage: (language: Language) => void
@@ -18,12 +26,12 @@ export function Header(props: {
   const t = useText()
   const { language } = useContext(WordingContext)
   const { isLive, setLive, onLanguage, onLogout } = props
-  const { groupId, groups } = useChain()
+  const { groupId, groups, names } = useChain()
   const { account, lock } = useSigner()
   return (
     <header class="top">
-      <a class="brand" href={linkTo(groupId, '')}>
-        <img src="./icon.svg" alt="" width="24" height="24" /> bcos-ts
+      <a class="brand" href={linkTo(groupId, '')} aria-label="bcos-ts">
+        <img src="./icon.svg" alt="" width="24" height="24" /> <span>bcos-ts</span>
       </a>
       <select
         aria-label={t('group')}
@@ -34,16 +42,13 @@ export function Header(props: {
       >
         {groups.map((one) => (
           <option key={one} value={one}>
-            {t('groupNumber', { n: String(one) })}
+            {groupName(names, one, t)}
           </option>
         ))}
       </select>
       <SearchField />
       <div class="tools">
-        <Height />
-        <button type="button" aria-pressed={!isLive} onClick={() => setLive(!isLive)}>
-          {t('pause')}
-        </button>
+        <Height isNodeDown={props.isNodeDown} />
         {account !== undefined && (
           <button type="button" onClick={lock} title={`0x${account.address}`}>
             {t('lock')}
@@ -56,19 +61,43 @@ export function Header(props: {
         >
           {language === 'zh' ? 'English' : '中文'}
         </button>
+        <UserMenu>
+        <button type="button" aria-pressed={!isLive} onClick={() => setLive(!isLive)}>
+          {t('pause')}
+        </button>
         <ThemeButton />
         <button type="button" onClick={onLogout}>
           {t('logout')}
         </button>
+</UserMenu>
       </div>
     </header>
   )
 }
 
-function Height() {
+/** Who is logged in, and for which organisation. */
+function UserMenu({ children }: { readonly children: ComponentChildren }) {
+  const t = useText()
+  const { user } = useContext(SessionContext)
+  const organisation = useChain().names.organisations.find(({ isSelf }) => isSelf)?.displayName
+  return (
+    <details class="menu">
+      <summary>
+        <bdi>{user || t('userMenu')}</bdi>
+        {organisation !== undefined && <small> · <bdi>{organisation}</bdi></small>}
+      </summary>
+      <div onClick={({ currentTarget }) => currentTarget.parentElement?.removeAttribute('open')}>{children}</div>
+    </details>
+  )
+}
+
+/** The newest block, or why there is no new one. */
+function Height({ isNodeDown }: { readonly isNodeDown: boolean }) {
   const t = useText()
   const { number } = useFormats()
-  const { height } = useChain()
+  const { client, groupId, hasAlliance, height } = useChain()
+  const stop = useAnswer(() => isStopped(client, hasAlliance).catch(() => false), [client])
+  usePeriodic(async () => stop.reload(), STATE_MS, [])
   const latest = useRef(height)
   latest.current = height
   const [announced, setAnnounced] = useState(height)
@@ -76,6 +105,14 @@ function Height() {
     const timer = setInterval(() => setAnnounced(latest.current), ANNOUNCE_MS)
     return () => clearInterval(timer)
   }, [])
+  if (isNodeDown || stop.value === true) {
+    return (
+      <a class="height bad" href={linkTo(groupId, 'problems')}>
+        {isNodeDown ? t('nodeDown') : t('groupStopped')}
+      </a>
+    )
+  }
+  if (height < 0) return null
   return (
     <>
       <span class="height" aria-hidden="true">

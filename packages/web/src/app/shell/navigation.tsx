@@ -1,7 +1,9 @@
 import type { ComponentType } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import { AccountsPage } from '../pages/accounts.tsx'
+import { AddressPage } from '../pages/address.tsx'
 import { AlliancePage } from '../pages/alliance.tsx'
+import { AuditPage } from '../pages/audit.tsx'
 import { BlockPage } from '../pages/block.tsx'
 import { BlocksPage } from '../pages/blocks.tsx'
 import { ContractPage } from '../pages/contract.tsx'
@@ -12,9 +14,12 @@ import { OverviewPage } from '../pages/overview.tsx'
 import { PerformancePage } from '../pages/performance.tsx'
 import { ProblemsPage } from '../pages/problems.tsx'
 import { SettingsPage } from '../pages/settings.tsx'
+import { RowHistoryPage } from '../pages/row-history.tsx'
 import { TablePage } from '../pages/table.tsx'
 import { TablesPage } from '../pages/tables.tsx'
+import { TokenPage, TokensPage } from '../pages/tokens.tsx'
 import { TransactionPage } from '../pages/transaction.tsx'
+import { TransactionsPage } from '../pages/transactions.tsx'
 import { useChain } from '../state/chain.ts'
 import { type TextName, useText } from '../state/language.ts'
 import { useHasRole } from '../state/role.tsx'
@@ -35,6 +40,9 @@ interface Page {
 /** All pages by the word in their address. A new page needs only a line here. */
 const PAGES: Readonly<Record<string, Page>> = {
   '': { view: OverviewPage, title: 'overview' },
+  audit: { view: AuditPage, title: 'audit' },
+  transactions: { view: TransactionsPage, title: 'transactions' },
+  tokens: { view: TokensPage, title: 'tokens' },
   blocks: { view: BlocksPage, title: 'blocks' },
   nodes: { view: NodesPage, title: 'nodes' },
   alliance: { view: AlliancePage, title: 'alliance', needsAlliance: true },
@@ -46,7 +54,10 @@ const PAGES: Readonly<Record<string, Page>> = {
   settings: { view: SettingsPage, title: 'consoleSettings', needsAdministrator: true },
   hidden: { view: HiddenPage, parent: 'contracts' },
   block: { view: BlockPage, parent: 'blocks' },
-  transaction: { view: TransactionPage, parent: 'blocks' },
+  transaction: { view: TransactionPage, parent: 'transactions' },
+  address: { view: AddressPage, parent: 'transactions' },
+  token: { view: TokenPage, parent: 'tokens' },
+  rows: { view: RowHistoryPage, parent: 'tables' },
   contract: { view: ContractPage, parent: 'contracts' },
   table: { view: TablePage, parent: 'tables' },
 }
@@ -98,6 +109,8 @@ export function CurrentPage({ route }: { readonly route: Route }) {
   const t = useText()
   const isOffered = useIsOffered()
   const key = [route.groupId, route.page, ...route.args].join('/')
+  const { groupId, hasAlliance } = useChain()
+  const key = [groupId, route.page, ...route.args].join('/')
   const isFirst = useRef(true)
   useEffect(() => {
     // Screen readers read the heading of the new page.

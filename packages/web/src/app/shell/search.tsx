@@ -1,30 +1,30 @@
-import { bareHex } from '@bcos-ts/common'
+import { messageOf } from '@bcos-ts/common'
 import { useEffect, useState } from 'preact/hooks'
 import { Form, type FormValues } from '../parts/form.tsx'
-import { type Chain, useChain } from '../state/chain.ts'
-import { type TextName, useText } from '../state/language.ts'
-import { linkTo } from '../state/route.ts'
+import { shortText } from '../parts/references.tsx'
+import { useChain } from '../state/chain.ts'
+import { useText } from '../state/language.ts'
+import { groupName } from '../state/names.ts'
+import { type Found, searchAll } from '../state/search.ts'
 
-const NUMBER = /^\d{1,10}$/
-const HASH = /^(?:0x)?[0-9a-f]{64}$/i
-const ADDRESS = /^(?:0x)?[0-9a-f]{40}$/i
-
-/** Opens the block, transaction or contract of a text. */
+/** Opens what a text stands for in any group, or offers the results if there are several. */
 export function SearchField() {
   const t = useText()
   const chain = useChain()
-  const [problem, setProblem] = useState<TextName>()
-  useEffect(() => setProblem(undefined), [location.hash])
+  const [answer, setAnswer] = useState<string | readonly Found[]>([])
+  useEffect(() => setAnswer([]), [location.hash])
   const search = async ({ text, clear }: FormValues): Promise<void> => {
+    if (text('text').trim() === '') return
     try {
-      const found = await placeOf(text('text').trim(), chain)
-      if ('problem' in found) return setProblem(found.problem)
-      clear()
-      location.hash = found.place
-    } catch {
-      setProblem('searchNothing')
+      const results = await searchAll(text('text'), chain)
+      if (results.length !== 1) setAnswer(results.length === 0 ? t('searchNothing') : results)
+      else {
+        clear()
+        location.hash = results[0]!.link
+      }
+    } catch (error) {
+      setAnswer(messageOf(error))
     }
-    return undefined
   }
   return (
     <Form class="search" role="search" onSend={search}>
@@ -35,27 +35,24 @@ export function SearchField() {
         placeholder={t('searchHint')}
         autoComplete="off"
         spellcheck={false}
-        onInput={() => setProblem(undefined)}
+        maxLength={200}
+        onInput={() => setAnswer([])}
       />
-      <p role="alert">{problem !== undefined && t(problem)}</p>
+      <p role="alert">{typeof answer === 'string' && answer}</p>
+      {typeof answer !== 'string' && answer.length > 0 && (
+        <ul aria-label={t('searchResults')}>
+          {answer.map(({ groupId, kind, text, link, address }) => (
+            <li key={link}>
+              <a href={link} onClick={() => setAnswer([])}>
+                <bdi>{text.startsWith('0x') ? shortText(text) : text}</bdi>
+                <small>
+                  {t(kind)}{address && ` …${address.slice(-4)}`} · <bdi>{groupName(chain.names, groupId, t)}</bdi>
+                </small>
+              </a>
+            </li>
+          ))}
+        </ul>
+      )}
     </Form>
   )
-}
-
-type Found = { readonly place: string } | { readonly problem: TextName }
-
-async function placeOf(text: string, { client, groupId, height }: Chain): Promise<Found> {
-  if (NUMBER.test(text)) {
-    const number = Number(text)
-    if (number > height) return { problem: 'searchNoBlock' }
-    return { place: linkTo(groupId, 'block', number) }
-  }
-  const hex = `0x${bareHex(text)}`
-  if (ADDRESS.test(text)) return { place: linkTo(groupId, 'contract', hex) }
-  if (!HASH.test(text)) return { problem: 'searchForms' }
-  if ((await client.getTransactionByHash(hex)) !== undefined) {
-    return { place: linkTo(groupId, 'transaction', hex) }
-  }
-  const { number } = await client.getBlockHeaderByHash(hex)
-  return { place: linkTo(groupId, 'block', number) }
 }

@@ -2,6 +2,7 @@ import type { CryptoSuite } from '@bcos-ts/protocol'
 import type { Client, ClientVersion, NodeInfo } from '@bcos-ts/sdk'
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
+import type { Names } from './names.ts'
 
 /** The chain behind the console, and the selected group. */
 export interface Chain {
@@ -18,6 +19,8 @@ export interface Chain {
   readonly canExamine: boolean
   /** Whether the node belongs to an organisation in an alliance. */
   readonly hasAlliance: boolean
+  readonly names: Names
+  readonly reloadNames: () => void
 }
 
 export const ChainContext = createContext<Chain | undefined>(undefined)
@@ -49,9 +52,17 @@ export async function loadFacts(client: Client): Promise<ChainFacts> {
 
 const SHORT_ID = 8
 
-/** The name in the certificate of a node if only it has this name, or the start of its id. */
-export function nodeName({ nodes }: Pick<Chain, 'nodes'>, nodeId: string): string {
-  const name = nodes.find((one) => one.nodeId === nodeId)?.name ?? ''
-  const isUnique = nodes.filter((one) => one.name === name).length === 1
-  return name !== '' && isUnique ? name : nodeId.slice(0, SHORT_ID)
+/** The organisation of a node. Or else the name in its certificate if only it has this name, or the start of its id. */
+export function nodeName({ nodes, names }: Pick<Chain, 'nodes' | 'names'>, nodeId: string): string {
+  const owner = names.organisations.find(({ nodeIds }) => nodeIds.includes(nodeId))
+  if (owner !== undefined) {
+    const isOnly = nodes.every((one) => one.nodeId === nodeId || !owner.nodeIds.includes(one.nodeId))
+    return isOnly ? owner.displayName : `${owner.displayName} (${nodeId.slice(0, SHORT_ID / 2)})`
+  }
+  const { name = '', agency = '' } = nodes.find((one) => one.nodeId === nodeId) ?? {}
+  const same = nodes.filter((one) => one.name === name)
+  const hasAgencies = nodes.some((one) => one.agency !== agency)
+  const isUnique = same.filter((one) => one.agency === agency).length === 1
+  if (name === '' || !isUnique) return nodeId.slice(0, SHORT_ID)
+  return hasAgencies ? `${agency} · ${name}` : name
 }

@@ -2,7 +2,8 @@ import { useEffect, useState } from 'preact/hooks'
 
 /** A place in the console: `#/1/block/42`. */
 export interface Route {
-  readonly groupId: number
+  /** As typed; empty for the group that opens first. */
+  readonly group: string
   readonly page: string
   readonly args: readonly string[]
 }
@@ -12,7 +13,7 @@ function readRoute(hash: string): Route {
     .replace(/^#\/?/, '')
     .split('/')
     .map((part) => decoded(part))
-  return { groupId: Number(group) || 1, page, args }
+  return { group, page, args }
 }
 
 /** An address typed by hand may not be valid. */

@@ -1,0 +1,71 @@
+import { bareHex } from '@bcos-ts/common'
+import { BalanceList, EventList, Time, TokenLink, TransactionList, TransferList } from '../parts/chain-lists.tsx'
+import { IndexNotice } from '../parts/index-list.tsx'
+import { Facts, PageTitle, Panel } from '../parts/layout.tsx'
+import { NameForm } from '../parts/name-form.tsx'
+import { AddressLink, Copyable, TransactionLink } from '../parts/references.tsx'
+import type { PageProps } from '../shell/page-props.ts'
+import { useChain } from '../state/chain.ts'
+import { useContract } from '../state/contracts.ts'
+import { useText } from '../state/language.ts'
+import { accountName, ownersOf } from '../state/names.ts'
+import { linkTo } from '../state/route.ts'
+import { useAnswer } from '../state/use-answer.ts'
+import { auditLink } from './audit.tsx'
+
+/** The address in the route of a page, in its usual form. */
+export function addressIn([text = '']: readonly string[]): string | undefined {
+  return /^(?:0x)?[0-9a-f]{40}$/i.test(text) ? `0x${bareHex(text)}` : undefined
+}
+
+/** An account or a contract, with all that it has and did. */
+export function AddressPage({ args }: PageProps) {
+  const t = useText()
+  const address = addressIn(args)
+  if (address === undefined) return <p class="empty">{t('notAnAddress')}</p>
+  return (
+    <>
+      <Summary address={address} />
+      <IndexNotice />
+      <BalanceList filter={{ holder: address }} isOptional />
+      <TransferList filter={{ party: address }} isOptional />
+      <TransactionList filter={{ address }} />
+      <EventList filter={{ contract: address }} isOptional />
+    </>
+  )
+}
+
+function Summary({ address }: { readonly address: string }) {
+  const t = useText()
+  const chain = useChain()
+  const { client, groupId, height } = chain
+  const contract = useContract(address)
+  const { value: hasCode } = useAnswer(async () => (await client.getCode(address)).length > 0, [])
+  const { creation, token } = useAnswer(() => client.index.address({ address }), [height]).value ?? {}
+  const isContract = hasCode === true || contract !== undefined
+  const { organisation = '', label = '', name } = ownersOf(chain).get(address) ?? {}
+  const kind = isContract ? t('contract') : t('account')
+  return (
+    <>
+      <PageTitle title={accountName(chain, address) ?? contract?.name ?? kind}>
+        <span class="neighbours">
+          <a href={linkTo(groupId, 'contract', address)}>{isContract ? t('functionsAndSource') : t('accountState')}</a>
+          <a href={auditLink(groupId, isContract ? { kind: 'events', contract: address } : { account: address })}>{t('filterInAudit')}</a>
+        </span>
+      </PageTitle>
+      <Panel>
+        <Facts
+          facts={[
+            [t('address'), <Copyable key="address" text={address} />],
+            [t('addressKind'), kind],
+            [t('organisation'), name && <a href={auditLink(groupId, { organisation: name })}><bdi>{organisation}</bdi></a>],
+            [t('token'), token ? <TokenLink address={address} /> : undefined],
+            [t('deployedBy'), creation ? <AddressLink address={creation.sender} /> : undefined],
+            [t('deployment'), creation ? <span class="list"><TransactionLink hash={creation.transactionHash} /> <Time ms={creation.time} /></span> : undefined],
+          ]}
+        />
+        <NameForm title={t('nameAddress')} subject={address} {...{ label, organisation }} />
+      </Panel>
+    </>
+  )
+}

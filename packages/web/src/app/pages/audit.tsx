@@ -1,0 +1,80 @@
+import { accountsOf, eventFilter, type Question, transactionFilter } from '@bcos-ts/indexer/audit'
+import { AuditForm, type AuditFields } from '../parts/audit-form.tsx'
+import { EventList, TransactionList, TransferList } from '../parts/chain-lists.tsx'
+import { IndexNotice, isWithoutIndex } from '../parts/index-list.tsx'
+import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
+import type { PageProps } from '../shell/page-props.ts'
+import { useChain } from '../state/chain.ts'
+import { auditOf } from '../state/index-pages.ts'
+import { useText } from '../state/language.ts'
+import { linkTo } from '../state/route.ts'
+import { useAnswer } from '../state/use-answer.ts'
+
+const KINDS = ['payments', 'events', 'transactions'] as const
+const PARTS = ['any', 'paid', 'received', 'signed'] as const
+const OUTCOMES = ['success', 'failed', 'refused'] as const
+
+/** The address of a question, which can be sent to a colleague. */
+export function auditLink(groupId: number, fields: AuditFields): string {
+  const given = Object.entries(fields).filter((entry): entry is [string, string] => Boolean(entry[1]))
+  return linkTo(groupId, 'audit', String(new URLSearchParams(given)))
+}
+
+/** Payments, events and transactions by organisation, contract and period. */
+export function AuditPage({ args: [text = ''] }: PageProps) {
+  const t = useText()
+  const { groupId, names } = useChain()
+  const fields: AuditFields = Object.fromEntries(new URLSearchParams(text))
+  const kind = KINDS.find((one) => one === fields['kind']) ?? 'payments'
+  const { organisation, account, contract, since, until } = fields
+  return (
+    <>
+      <PageTitle title={t('audit')} />
+      <IndexNotice />
+      {names.problem !== undefined && <p class="notice warning">{t('namesMissing', { reason: names.problem })}</p>}
+      <Panel>
+        <nav class="tabs" aria-label={t('auditKind')}>
+          {KINDS.map((one) => (
+            <a key={one} aria-current={one === kind ? 'true' : undefined} href={auditLink(groupId, { kind: one, organisation, account, contract, since, until })}>
+              {t(one)}
+            </a>
+          ))}
+        </nav>
+        <AuditForm
+          {...{ kind, fields }}
+          onSend={(next) => {
+            location.hash = auditLink(groupId, { ...next, kind })
+          }}
+        />
+      </Panel>
+      <Answer {...{ kind, fields }} />
+    </>
+  )
+}
+
+function Answer({ kind, fields }: { readonly kind: (typeof KINDS)[number]; readonly fields: AuditFields }) {
+  const t = useText()
+  const { client, groupId, names } = useChain()
+  const { organisation, account } = fields
+  const owned = organisation === undefined ? undefined : (accountsOf(names.organisations, groupId, organisation) ?? [])
+  const { value: list, error } = useAnswer(async () => {
+    const question: Question = {
+      ...fields,
+      accounts: account?.trim().split(/[\s,;，、]+/) ?? owned,
+      part: PARTS.find((one) => one === fields['part']),
+      outcome: OUTCOMES.find((one) => one === fields['outcome']),
+    }
+    // The pages of a list belong to one filter.
+    const key = question.accounts?.length
+    if (kind === 'events') return <EventList key={key} filter={eventFilter(question)} />
+    if (kind === 'transactions') return <TransactionList key={key} filter={transactionFilter(question)} />
+    return <TransferList key={key} filter={await auditOf(client).transferFilter(question)} />
+  }, [owned?.length])
+  if (isWithoutIndex(error)) return null
+  return (
+    <>
+      {owned !== undefined && account === undefined && <p class={owned.length === 0 ? 'notice warning' : 'note'}>{t('accountsCovered', { n: owned.length })}</p>}
+      {list ?? <Loading error={error} />}
+    </>
+  )
+}

@@ -1,0 +1,64 @@
+import type { IndexedRowChange } from '@bcos-ts/protocol/ports'
+import { cut, Time } from '../parts/chain-lists.tsx'
+import { Form } from '../parts/form.tsx'
+import { IndexList, IndexNotice } from '../parts/index-list.tsx'
+import { Badge, Field, PageTitle } from '../parts/layout.tsx'
+import { BlockLink } from '../parts/references.tsx'
+import type { PageProps } from '../shell/page-props.ts'
+import { useChain } from '../state/chain.ts'
+import { useText } from '../state/language.ts'
+import { linkTo } from '../state/route.ts'
+
+/** What each block did to a table, or to the rows of one key. */
+export function RowHistoryPage({ args: [table = '', key] }: PageProps) {
+  const t = useText()
+  const { client, groupId } = useChain()
+  const open = (text: string): void => {
+    location.hash = linkTo(groupId, 'rows', table, ...(text === '' ? [] : [text]))
+  }
+  return (
+    <>
+      <PageTitle title={t('historyOfTable', { name: table })}>
+        <a href={linkTo(groupId, 'table', table)}>{t('currentRows')}</a>
+      </PageTitle>
+      <IndexNotice isAboutRows />
+      <Form class="row" onSend={({ text }) => open(text('key'))}>
+        <Field label={t('rowKey')}><input name="key" defaultValue={key} /></Field>
+        <button type="submit">{t('filter')}</button>
+      </Form>
+      <IndexList
+        title={t('newestFirst')}
+        query={client.index.rowChanges}
+        filter={{ table, key }}
+        report={['rows', (audit) => audit.rowChange]}
+        columns={[{ title: t('time') }, { title: t('block'), kind: 'number' }, { title: t('rowKey') }, { title: t('change') }, { title: t('values') }]}
+        cells={(one) => [
+          <Time key="time" ms={one.time} />,
+          <BlockLink key="block" number={one.blockNumber} />,
+          <a key="key" href={linkTo(groupId, 'rows', table, one.key)}><bdi>{cut(one.key) || '""'}</bdi></a>,
+          <Badge key="change" tone={one.before === null ? 'good' : one.after === null ? 'bad' : 'plain'}>
+            {t(one.before === null ? 'historyAdded' : one.after === null ? 'historyRemoved' : 'historyChanged')}
+          </Badge>,
+          <Difference key="values" change={one} />,
+        ]}
+      />
+    </>
+  )
+}
+
+function Difference({ change: { before, after } }: { readonly change: IndexedRowChange }) {
+  const [old, now] = [before, after].map((fields) => new Map(Object.entries(fields ?? {})))
+  const names = [...new Set([...old!.keys(), ...now!.keys()])].filter((name) => old?.get(name) !== now?.get(name))
+  return (
+    <dl class="event-values">
+      {names.map((name) => (
+        <div key={name}>
+          <dt><bdi>{name}</bdi></dt>
+          <dd>
+            {old?.has(name) && <del><bdi>{cut(old.get(name)!)}</bdi></del>} {now?.has(name) && <ins><bdi>{cut(now.get(name)!)}</bdi></ins>}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  )
+}

@@ -1,0 +1,79 @@
+import { Amount, BalanceList, TokenLink, TransferList } from '../parts/chain-lists.tsx'
+import { IndexList, IndexNotice, isWithoutIndex } from '../parts/index-list.tsx'
+import { Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
+import { AddressLink, Copyable } from '../parts/references.tsx'
+import type { PageProps } from '../shell/page-props.ts'
+import { useChain } from '../state/chain.ts'
+import { useTokenDetails } from '../state/index-pages.ts'
+import { useFormats, useText } from '../state/language.ts'
+import { useAnswer } from '../state/use-answer.ts'
+import { addressIn } from './address.tsx'
+import { auditLink } from './audit.tsx'
+
+const STANDARDS = { erc20: 'ERC-20', erc721: 'ERC-721', erc1155: 'ERC-1155' } as const
+
+export function TokensPage() {
+  const t = useText()
+  const { number } = useFormats()
+  return (
+    <>
+      <PageTitle title={t('tokens')} />
+      <IndexNotice />
+      <IndexList
+        title={t('tokensWithTransfers')}
+        query={useChain().client.index.tokens}
+        filter={{ order: 'oldest' }}
+        columns={[{ title: t('token') }, { title: t('tokenStandard'), kind: 'minor' }, { title: t('supply'), kind: 'number' }, { title: t('holdings'), kind: 'number' }, { title: t('payments'), kind: 'number' }]}
+        cells={({ address, standard, supply, balances, transfers }) => [
+          <TokenLink key="token" address={address} />,
+          STANDARDS[standard],
+          <Amount key="supply" token={address} amount={supply} />,
+          number(balances),
+          number(transfers),
+        ]}
+      />
+    </>
+  )
+}
+
+export function TokenPage({ args }: PageProps) {
+  const t = useText()
+  const address = addressIn(args)
+  return address === undefined ? <p class="empty">{t('notAnAddress')}</p> : <Token address={address} />
+}
+
+function Token({ address }: { readonly address: string }) {
+  const t = useText()
+  const { number } = useFormats()
+  const { client, groupId, height } = useChain()
+  const { name = '', symbol = '', decimals } = useTokenDetails(address) ?? {}
+  const { value: known, error } = useAnswer(() => client.index.address({ address }), [height])
+  const { token, creation } = known ?? {}
+  return (
+    <>
+      <PageTitle title={name || symbol || t('token')}>
+        <a href={auditLink(groupId, { contract: address })}>{t('filterInAudit')}</a>
+      </PageTitle>
+      <IndexNotice />
+      {!isWithoutIndex(error) && <Loading error={error} isQuiet />}
+      <Panel>
+        <Facts
+          facts={[
+            [t('address'), <Copyable key="address" text={address} />],
+            [t('contract'), <AddressLink key="contract" address={address} />],
+            [t('deployedBy'), creation ? <AddressLink address={creation.sender} /> : undefined],
+            [t('tokenStandard'), token ? STANDARDS[token.standard] : undefined],
+            [t('tokenSymbol'), symbol && <bdi>{symbol}</bdi>],
+            [t('tokenDecimals'), decimals],
+            [t('supply'), token ? <Amount token={address} amount={token.supply} /> : undefined],
+            [t('holdings'), token ? number(token.balances) : undefined],
+            [t('payments'), token ? number(token.transfers) : undefined],
+          ]}
+        />
+        <p class="note">{token === null ? t('noToken') : t('tokenText')}</p>
+      </Panel>
+      <TransferList filter={{ token: address }} isOptional />
+      <BalanceList filter={{ token: address, order: 'oldest' }} title={t('holders')} isOptional />
+    </>
+  )
+}

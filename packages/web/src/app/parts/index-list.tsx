@@ -1,0 +1,115 @@
+/**
+ * A list of the index with its pages, its export, and what keeps it from being complete.
+ * @module
+ */
+import { isBcosError } from '@bcos-ts/common'
+import { assertComplete, Audit, csvParts, type ReportRow, reportRows } from '@bcos-ts/indexer/audit'
+import type { PageFilter } from '@bcos-ts/protocol/ports'
+import type { ComponentChildren } from 'preact'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import { useTask } from '../state/action.tsx'
+import { useChain } from '../state/chain.ts'
+import { download } from '../state/download.ts'
+import { type Query, useIndexPages } from '../state/index-pages.ts'
+import { useText } from '../state/language.ts'
+import { ownersOf } from '../state/names.ts'
+import { useAnswer, usePeriodic } from '../state/use-answer.ts'
+import { Loading, Panel } from './layout.tsx'
+import { type Column, Pager, Table } from './table.tsx'
+import './audit.css'
+
+const STATUS_MS = 2000
+/** A browser holds the whole file in memory. */
+const EXPORT_LINES_MAX = 500_000
+/** Errors of JSON-RPC from a node without an index. */
+const NO_INDEX: ReadonlySet<unknown> = new Set([-32_601, -100_010])
+
+interface ListProps<TFilter, T> {
+  readonly title: string
+  readonly query: Query<TFilter, T>
+  readonly filter: NoInfer<TFilter>
+  readonly columns: readonly Column[]
+  readonly cells: (item: T) => readonly ComponentChildren[]
+  /** The name of the exported file, and the line of an item in it. */
+  readonly report?: readonly [name: string, rowOf: (audit: Audit) => (item: T) => Promise<ReportRow>]
+  /** Whether a list without items is left out. */
+  readonly isOptional?: boolean | undefined
+}
+
+export function IndexList<TFilter extends PageFilter, T>(props: ListProps<TFilter, T>) {
+  const t = useText()
+  const { title, query, filter, columns, cells, report, isOptional = false } = props
+  const { items, error, isSearching, number, hasNext, move } = useIndexPages(query, filter)
+  const hasItems = items !== undefined && items.length > 0
+  if (isWithoutIndex(error) || (isOptional && !hasItems && number === 1 && error === undefined)) return null
+  return (
+    <Panel title={title} actions={report && hasItems && <ExportButton {...{ query, filter, report }} />}>
+      <Loading error={error} isQuiet />
+      {(hasItems || (!isSearching && error === undefined)) && (
+        <div class="index-list">
+          <Table label={title} columns={columns} empty={t('nothingFound')} rows={(items ?? []).map((item, key) => ({ key, cells: cells(item) }))} />
+        </div>
+      )}
+      {isSearching && <p class="empty" role="status">{t('searching')}</p>}
+      <Pager label={title} hasPrevious={number > 1} hasNext={hasNext} onMove={move} text={t('pageNumber', { n: number })} />
+    </Panel>
+  )
+}
+
+function ExportButton<TFilter extends PageFilter, T>(props: Pick<Required<ListProps<TFilter, T>>, 'query' | 'filter' | 'report'>) {
+  const t = useText()
+  const chain = useChain()
+  const task = useTask()
+  const [lines, setLines] = useState(0)
+  const isShown = useRef(true)
+  useEffect(() => () => void (isShown.current = false), [])
+  const { query, filter, report: [name, rowOf] } = props
+  const save = async () => {
+    assertComplete(await chain.client.index.status())
+    const owners = ownersOf(chain)
+    const audit = new Audit(chain.client, (address) => owners.get(address))
+    const parts = []
+    let count = 0
+    for await (const part of csvParts(reportRows({ query, filter: { ...filter, order: 'oldest' }, rowOf: rowOf(audit) }))) {
+      parts.push(new Blob([part.text]))
+      setLines((count += part.count))
+      if (count > EXPORT_LINES_MAX || !isShown.current) return { isGood: false, text: t('exportTooLong', { n: EXPORT_LINES_MAX }) }
+    }
+    download(new Blob(parts, { type: 'text/csv' }), `${name}.csv`)
+    return { isGood: true, text: t('exportedLines', { n: count }) }
+  }
+  return (
+    <span class="list export">
+      <span role="status" class={task.outcome?.isGood === false ? 'problem' : 'note'}>
+        {task.isBusy ? t('exporting', { n: lines }) : task.outcome?.text}
+      </span>
+      <button type="button" disabled={task.isBusy} onClick={() => void task.run(save)}>
+        {t('exportCsv')}
+      </button>
+    </span>
+  )
+}
+
+export const isWithoutIndex = (error: unknown): boolean =>
+  isBcosError(error, 'SDK_RPC_ERROR') && NO_INDEX.has(error.details['rpcCode'])
+
+/** Says when lists are missing or not complete. Every page with lists of the index has it once. */
+export function IndexNotice({ isAboutRows = false }: { readonly isAboutRows?: boolean }) {
+  const t = useText()
+  const { client } = useChain()
+  const { value: status, error, reload } = useAnswer(() => client.index.status(), [client])
+  usePeriodic(async () => reload(), STATUS_MS, [])
+  if (isWithoutIndex(error)) return <p class="notice warning">{t('noIndex')}</p>
+  if (status === undefined) return null
+  const { indexedBlock: n, latestBlock: all, problem, rowsFrom } = status
+  if (problem !== null) return <p class="notice bad">{t('indexStopped', { n, reason: problem })}</p>
+  if (all - n > 16) {
+    return (
+      <p class="notice warning">
+        {t('indexBuilding', { n, all })} <progress max={all} value={n} aria-label={t('indexBuilding', { n, all })} />
+      </p>
+    )
+  }
+  if (!isAboutRows || rowsFrom === 1) return null
+  return <p class="notice warning">{rowsFrom === null ? t('noRowHistory') : t('rowHistoryFrom', { n: rowsFrom })}</p>
+}

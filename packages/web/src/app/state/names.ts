@@ -1,0 +1,52 @@
+/**
+ * What groups, nodes and accounts are called.
+ * @module
+ */
+import type { NamedOrganisation } from '@bcos-ts/alliance'
+import { ownersIn } from '@bcos-ts/indexer/audit'
+import type { Names } from '../../server/names.ts'
+import { callServer } from '../net/server.ts'
+import type { Translate } from './language.ts'
+
+export type { Names }
+
+export function loadNames(): Promise<Names> {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the server of this page answers
+  return callServer('names') as Promise<Names>
+}
+
+export function groupName({ groups }: Names, groupId: number, t: Translate): string {
+  const group = groups.find(({ number }) => number === groupId)
+  if (group?.isInternal === true) return t('internalGroup')
+  return group?.name ?? t('groupNumber', { n: String(groupId) })
+}
+
+/** The group that opens first: one with business, if there is one. */
+export function firstGroup({ groups }: Names, running: readonly number[]): number | undefined {
+  const internal = groups.find(({ isInternal }) => isInternal)?.number
+  return running.find((id) => id !== internal) ?? running[0]
+}
+
+/** Each organisation once. */
+export function organisationsOf({ organisations }: Names): readonly NamedOrganisation[] {
+  return organisations.filter(
+    ({ name }, at) => name !== '' && organisations.findIndex((one) => one.name === name) === at,
+  )
+}
+
+type Owners = ReturnType<typeof ownersIn>
+const owners = new WeakMap<Names, Map<number, Owners>>()
+
+/** The owners of the accounts of a group, by address. */
+export function ownersOf({ names, groupId }: { readonly names: Names; readonly groupId: number }): Owners {
+  const byGroup = owners.get(names) ?? new Map<number, Owners>()
+  owners.set(names, byGroup)
+  if (!byGroup.has(groupId)) byGroup.set(groupId, ownersIn(names.organisations, groupId))
+  return byGroup.get(groupId)!
+}
+
+/** `Bank of China · treasury`; `undefined` for an account without a name. */
+export function accountName(chain: Parameters<typeof ownersOf>[0], address: string): string | undefined {
+  const { organisation, label } = ownersOf(chain).get(address.toLowerCase()) ?? {}
+  return [organisation, label].filter(Boolean).join(' · ') || undefined
+}

@@ -1,0 +1,106 @@
+/**
+ * Finds a text in all groups of the node.
+ * @module
+ */
+import { bareHex, isBcosError } from '@bcos-ts/common'
+import { foldedName } from '@bcos-ts/indexer/audit'
+import type { Client } from '@bcos-ts/sdk'
+import type { Chain } from './chain.ts'
+import { auditOf } from './index-pages.ts'
+import type { TextName } from './language.ts'
+import { organisationsOf, ownersOf } from './names.ts'
+import { linkTo } from './route.ts'
+
+const NUMBER = /^\d{1,10}$/
+const HASH = /^(?:0x)?[0-9a-f]{64}$/i
+const ADDRESS = /^(?:0x)?[0-9a-f]{40}$/i
+/** Results of each kind in each group. */
+const RESULTS_MAX = 20
+const TOKENS_MAX = 200
+
+export interface Found {
+  readonly groupId: number
+  readonly kind: TextName
+  readonly text: string
+  readonly link: string
+  readonly address?: string
+}
+
+/** The selected group comes first. A number is a block of the selected group, if it has one. */
+export async function searchAll(typed: string, chain: Chain): Promise<readonly Found[]> {
+  const text = typed.normalize('NFKC').trim()
+  const { groupId, groups, height } = chain
+  if (NUMBER.test(text) && Number(text) <= height) return [found(groupId, 'block', text)]
+  const ids = [groupId, ...groups.filter((id) => id !== groupId)]
+  const all = await Promise.all(ids.map((id) => searchGroup(text, { ...chain, groupId: id, client: chain.client.group(id) })))
+  // Every address exists, also one that has done nothing.
+  const isUnused = ADDRESS.test(text) && all.flat().length === 0
+  return isUnused ? [found(groupId, 'address', `0x${bareHex(text)}`)] : all.flat()
+}
+
+function found(groupId: number, kind: 'block' | 'transaction' | 'address', text: string): Found {
+  return { groupId, kind, text, link: linkTo(groupId, kind, text) }
+}
+
+async function searchGroup(text: string, chain: Chain): Promise<readonly Found[]> {
+  const { client, groupId } = chain
+  if (ADDRESS.test(text)) {
+    const address = `0x${bareHex(text)}`
+    return (await isUsed(client, address)) ? [found(groupId, 'address', address)] : []
+  }
+  if (HASH.test(text)) {
+    const hash = `0x${bareHex(text)}`
+    if ((await client.getTransactionByHash(hash)) !== undefined) return [found(groupId, 'transaction', hash)]
+    const header = await orNothing(client.getBlockHeaderByHash(hash))
+    return header === undefined ? [] : [found(groupId, 'block', String(header.number))]
+  }
+  const hasBlock = NUMBER.test(text) && Number(text) <= (await client.getBlockNumber())
+  return [...(hasBlock ? [found(groupId, 'block', text)] : []), ...(await searchNames(text, chain))]
+}
+
+async function isUsed(client: Client, address: string): Promise<boolean> {
+  const [code, ...pages] = await Promise.all([
+    client.getCode(address),
+    orNothing(client.index.transactions({ address, limit: 1 })),
+    orNothing(client.index.events({ party: address, limit: 1 })),
+  ])
+  return code.length > 0 || pages.some((page) => page !== undefined && page.items.length > 0)
+}
+
+async function searchNames(text: string, chain: Chain): Promise<readonly Found[]> {
+  const { client, groupId, names } = chain
+  const wanted = foldedName(text)
+  const isMatch = (...all: readonly string[]): boolean => all.some((one) => one !== '' && foldedName(one).includes(wanted))
+  const entry = (kind: TextName, name: string, page: string, argument: string): Found => {
+    return { groupId, kind, text: name, link: linkTo(groupId, page, argument), ...(ADDRESS.test(argument) && { address: argument }) }
+  }
+  const [contracts, tokens, table] = await Promise.all([
+    orNothing(client.index.contracts({ name: text, limit: RESULTS_MAX })),
+    orNothing(client.index.tokens({ limit: TOKENS_MAX, order: 'oldest' })),
+    orNothing(client.index.rowChanges({ table: text, limit: 1 })),
+  ])
+  const details = await Promise.all((tokens?.items ?? []).map(async ({ address }) => Object.assign({ address }, await auditOf(client).token(address))))
+  const isInternal = names.groups.some((one) => one.number === groupId && one.isInternal)
+  const owners = isInternal ? [] : [...ownersOf(chain)]
+  const kinds = [
+    names.groups.filter(({ number, name }) => number === groupId && isMatch(name)).map(({ name }) => entry('group', name, '', '')),
+    organisationsOf(names)
+      .filter(({ name, displayName }) => !isInternal && isMatch(name, displayName))
+      .map(({ name, displayName }) => entry('organisation', displayName, 'audit', String(new URLSearchParams({ organisation: name })))),
+    owners.filter(([, { label }]) => isMatch(label)).map(([address, { label }]) => entry('account', label, 'address', address)),
+    (contracts?.items ?? []).map(({ name, address }) => entry('contract', name, 'address', address)),
+    details.filter(({ name, symbol }) => isMatch(name, symbol)).map(({ name, symbol, address }) => entry('token', name || symbol, 'token', address)),
+    (table?.items ?? []).map(() => entry('foundTable', text, 'table', text)),
+  ]
+  return kinds.flatMap((list) => list.slice(0, RESULTS_MAX))
+}
+
+/** A node answers with an error when it has no such block, or no index. */
+async function orNothing<T>(answer: Promise<T>): Promise<T | undefined> {
+  try {
+    return await answer
+  } catch (error) {
+    if (isBcosError(error, 'SDK_RPC_ERROR')) return undefined
+    throw error
+  }
+}

@@ -1,0 +1,109 @@
+/**
+ * The names of groups, organisations and accounts: those of the alliance, then those that administrators have typed.
+ * @module
+ */
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import type { AllianceControl, AllianceDirectory, NamedOrganisation } from '@bcos-ts/alliance'
+import { isBcosError, parseJsonText, recordOf } from '@bcos-ts/common'
+import { foldedName } from '@bcos-ts/indexer/audit'
+import { readText, UsageError } from '@bcos-ts/shell'
+import type { Route } from './caller.ts'
+import { sendJson } from './exchange.ts'
+import { answerInput } from './input.ts'
+import { replaceFile } from './replace-file.ts'
+
+const NAME_MAX = 64
+const NAMES_MAX = 20_000
+/** An address, the id of a node, or the number of a group. */
+const SUBJECT = /^(?:0x[0-9a-f]{40}|[0-9a-f]{128}|[1-9]\d{0,4})$/
+
+/** `problem`: why the names of the alliance are missing or old. */
+export type Names = AllianceDirectory & { readonly problem?: string }
+
+interface OwnName {
+  readonly label: string
+  readonly organisation: string
+}
+
+export async function nameRoutes(
+  folder: string | undefined,
+  alliance: (() => AllianceControl) | undefined,
+): Promise<readonly (readonly [string, Route])[]> {
+  const file = folder && join(folder, 'names.json')
+  let own = await readNames(file)
+  let agreed: AllianceDirectory = { groups: [], organisations: [] }
+  let writing = Promise.resolve()
+  const read: Route = async (exchange) => {
+    let problem: string | undefined
+    try {
+      agreed = (await alliance?.().directory?.()) ?? agreed
+    } catch (error) {
+      if (!isBcosError(error)) throw error
+      problem = error.message
+    }
+    sendJson(exchange, 200, { ...merged(agreed, own), problem })
+  }
+  const write = async (subject: string, name: OwnName): Promise<void> => {
+    const next = new Map(own).set(subject, name)
+    if (name.label === '' && name.organisation === '') next.delete(subject)
+    if (next.size > NAMES_MAX) throw new UsageError('name', `a console has at most ${NAMES_MAX} names`)
+    if (file !== undefined) await replaceFile(file, JSON.stringify(Object.fromEntries(next), undefined, 2))
+    own = next
+  }
+  const change: Route = (exchange, caller) =>
+    answerInput(exchange, async (input) => {
+      const subject = input.text('subject').toLowerCase()
+      if (!SUBJECT.test(subject)) throw new UsageError('subject', 'name an address, a node or a group')
+      const name = { label: checked(input.text('label')), organisation: checked(input.text('organisation')) }
+      await caller.act('setName', { subject, ...name }, () => {
+        const done = writing.then(() => write(subject, name))
+        writing = done.catch(() => {})
+        return done
+      })
+      sendJson(exchange, 200, {})
+    })
+  return [
+    ['GET /api/names', read],
+    ['POST /api/names', change],
+  ]
+}
+
+function checked(text: string): string {
+  if (text.length <= NAME_MAX && !/\p{C}/u.test(text)) return text.trim()
+  throw new UsageError('name', `it has at most ${NAME_MAX} visible characters`)
+}
+
+async function readNames(file: string | undefined): Promise<ReadonlyMap<string, OwnName>> {
+  if (file === undefined || !existsSync(file)) return new Map()
+  const entries = Object.entries(recordOf(parseJsonText(await readText(file))))
+  return new Map(
+    entries.map(([subject, value]) => {
+      const { label = '', organisation = '' } = recordOf(value)
+      if (!SUBJECT.test(subject.toLowerCase()) || typeof label !== 'string' || typeof organisation !== 'string') {
+        throw new UsageError(file, `${JSON.stringify(subject)} is no address, node or group with a "label" or an "organisation"`)
+      }
+      return [subject.toLowerCase(), { label: checked(label), organisation: checked(organisation) }]
+    }),
+  )
+}
+
+/** The own names come last, so that those of the alliance count. */
+function merged(agreed: AllianceDirectory, own: ReadonlyMap<string, OwnName>): AllianceDirectory {
+  const groups = [...agreed.groups]
+  const added = new Map<string, NamedOrganisation & { nodeIds: string[]; accounts: { address: string; label: string }[] }>()
+  for (const [subject, { label, organisation }] of own) {
+    if (subject.length < 40) {
+      groups.push({ number: Number(subject), name: label, isInternal: false })
+      continue
+    }
+    const folded = foldedName(organisation)
+    const { name = organisation, displayName = organisation } =
+      agreed.organisations.find((one) => [one.name, one.displayName].map(foldedName).includes(folded)) ?? {}
+    const entry = added.get(foldedName(name)) ?? { name, displayName, isSelf: false, isFormer: false, nodeIds: [], accounts: [] }
+    added.set(foldedName(name), entry)
+    if (subject.startsWith('0x')) entry.accounts.push({ address: subject, label })
+    else entry.nodeIds.push(subject)
+  }
+  return { groups, organisations: [...agreed.organisations, ...added.values()] }
+}
