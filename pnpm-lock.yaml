@@ -498,6 +498,9 @@ importers:
       '@bcos-ts/doctor':
         specifier: workspace:^
         version: link:../doctor
+      '@bcos-ts/indexer':
+        specifier: workspace:^
+        version: link:../indexer
       '@bcos-ts/ledger':
         specifier: workspace:^
         version: link:../ledger
@@ -795,6 +798,9 @@ importers:
       '@bcos-ts/executor':
         specifier: workspace:^
         version: link:../executor
+      '@bcos-ts/indexer':
+        specifier: workspace:^
+        version: link:../indexer
       '@bcos-ts/ledger':
         specifier: workspace:^
         version: link:../ledger
@@ -990,6 +996,9 @@ importers:
       '@bcos-ts/sdk':
         specifier: workspace:^
         version: link:../sdk
+      '@bcos-ts/secure-link':
+        specifier: workspace:^
+        version: link:../secure-link
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud
@@ -1725,6 +1734,9 @@ importers:
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../crypto
+      '@bcos-ts/indexer':
+        specifier: workspace:^
+        version: link:../indexer
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol

@@ -66,7 +66,17 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   solidity: ['common', 'crypto', 'protocol', 'sdk', 'shell'],
   console: ['common', 'crypto', 'privacy', 'protocol', 'sdk', 'shell', 'solidity'],
   relay: ['common', 'crypto', 'light-client', 'protocol', 'sdk', 'shell'],
-  web: ['indexer', 'common', 'crypto', 'protocol', 'sdk', 'secure-link', 'shell', 'solidity', 'alliance'],
+  web: [
+    'indexer',
+    'common',
+    'crypto',
+    'protocol',
+    'sdk',
+    'secure-link',
+    'shell',
+    'solidity',
+    'alliance',
+  ],
   provision: [
     'alliance',
     'chain-data',

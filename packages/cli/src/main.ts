@@ -35,6 +35,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, LoadCommand>>>> = 
   'Use a chain:': {
     compile: async () => (await import('./commands/compile.ts')).addCompile,
     console: async () => (await import('./commands/console.ts')).addConsole,
+    index: async () => (await import('./commands/index-command.ts')).addIndex,
     web: async () => (await import('./commands/web.ts')).addWeb,
     evidence: async () => (await import('./commands/evidence.ts')).addEvidence,
   },

@@ -35,7 +35,10 @@ export function anyAddress(wanted: Addresses, ...fields: readonly number[]): Key
   conditions.set(wanted, known)
   if (!known.has(fields.join())) {
     const keys = Array.from(wanted, (address) => keyOf(fromHex(address)))
-    known.set(fields.join(), fields.flatMap((field) => keys.map((key) => exactly(field, key))))
+    known.set(
+      fields.join(),
+      fields.flatMap((field) => keys.map((key) => exactly(field, key))),
+    )
   }
   return [known.get(fields.join())!]
 }

@@ -3,7 +3,14 @@
  * @module
  */
 import { join } from 'node:path'
-import { isBcosError, type Logger, messageOf, recordOf, type Startable, stopAll } from '@bcos-ts/common'
+import {
+  isBcosError,
+  type Logger,
+  messageOf,
+  recordOf,
+  type Startable,
+  stopAll,
+} from '@bcos-ts/common'
 import { type ChainIndex, INDEX_METHODS } from '@bcos-ts/protocol/ports'
 import { Client, httpTransport, RpcError } from '@bcos-ts/sdk'
 import { indexFolder } from './index-place.ts'
@@ -26,6 +33,7 @@ export class FollowedNode implements Startable {
   readonly #init: FollowedNodeInit
   readonly #client: Client
   readonly #indexes = new Map<number, Indexer>()
+  #isStopped = false
 
   constructor(init: FollowedNodeInit) {
     this.#init = init
@@ -40,8 +48,12 @@ export class FollowedNode implements Startable {
   /** Throws the errors of the SDK when the node does not answer. A later group is indexed from its first query on. */
   async start(): Promise<void> {
     const { folder, logger } = this.#init
-    const [groups, suite] = await Promise.all([this.#client.node.getGroupList(), this.#client.suite()])
-    for (const groupId of groups.filter((id) => !this.#indexes.has(id))) {
+    const [groups, suite] = await Promise.all([
+      this.#client.node.getGroupList(),
+      this.#client.suite(),
+    ])
+    for (const groupId of groups) {
+      if (this.#indexes.has(groupId) || this.#isStopped) continue
       const index = createIndexer({
         source: rpcSource(this.#client.group(groupId)),
         place: indexFolder(join(folder, `group${groupId}`)),
@@ -54,6 +66,7 @@ export class FollowedNode implements Startable {
   }
 
   async stop(): Promise<void> {
+    this.#isStopped = true
     // Ends the requests that the indexes wait for.
     await Promise.all([stopAll([...this.#indexes.values()]), this.#client.close()])
     this.#indexes.clear()
@@ -70,9 +83,17 @@ export class FollowedNode implements Startable {
     }
   }
 
+  /** The answer to a request or a batch that has only queries of the index; otherwise `undefined`. */
+  async answerOfIndex(request: unknown): Promise<object | undefined> {
+    const all: readonly unknown[] = Array.isArray(request) ? request : [request]
+    if (!all.every((one) => nameOf(recordOf(one)['method']) !== undefined)) return undefined
+    const answers = await Promise.all(all.map((one) => this.answer(one)))
+    return Array.isArray(request) ? answers : answers[0]
+  }
+
   async #run(method: string, params: readonly unknown[]): Promise<unknown> {
     const [groupId, filter] = params
-    const name = Object.entries(INDEX_METHODS).find(([, one]) => one === method)?.[0]
+    const name = nameOf(method)
     if (name === undefined) {
       if (READING.test(method)) return this.#client.transport.request(method, params)
       throw new RpcError(method, Code.noMethod, 'this server only reads; send it to the node')
@@ -85,7 +106,13 @@ export class FollowedNode implements Startable {
   }
 }
 
+const nameOf = (method: unknown): string | undefined =>
+  Object.entries(INDEX_METHODS).find(([, one]) => one === method)?.[0]
+
 function failureOf(error: unknown): { readonly code: number; readonly message: string } {
   const code = isBcosError(error, 'INDEX_INVALID_FILTER') ? Code.invalidFilter : Code.internal
-  return { code: error instanceof RpcError ? error.details.rpcCode : code, message: messageOf(error) }
+  return {
+    code: error instanceof RpcError ? error.details.rpcCode : code,
+    message: messageOf(error),
+  }
 }

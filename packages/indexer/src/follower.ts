@@ -125,10 +125,8 @@ export class Follower {
 
   async #catchUp(): Promise<void> {
     const { source } = this.#init
-    // A node at an address can have been replaced while it did not answer.
-    const needsCheck = this.data === undefined || this.problem !== undefined
     this.latestBlock = await source.height()
-    if (needsCheck || this.#isDamaged || this.latestBlock < (this.data?.head.block ?? 0)) await this.#open()
+    if (this.#needsCheck()) await this.#open()
     const data = this.data!
     while (!this.#isStopping && !this.#isDamaged) {
       const isDue = this.#clock.nowMs() - this.#flushed.atMs >= FLUSH_MS
@@ -143,6 +141,12 @@ export class Follower {
       this.#advanced(data.head.block)
     }
     this.#advanced(data.head.block)
+  }
+
+  /** A node at an address can have been replaced while it did not answer. */
+  #needsCheck(): boolean {
+    const { data, problem, latestBlock } = this
+    return data === undefined || problem !== undefined || this.#isDamaged || latestBlock < data.head.block
   }
 
   async #open(): Promise<void> {

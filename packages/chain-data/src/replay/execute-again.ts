@@ -53,11 +53,14 @@ export async function executeAgain(init: ExecuteAgainInit): Promise<void> {
   const { rows, height, suite, rules, cipher } = init
   const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-verify-'))
   const stored = createLevelStorage({ path: join(folder, 'stored'), cipher })
-  const own = withHistory(cachedStorage(createLevelStorage({ path: join(folder, 'executed'), cipher })), {
-    path: join(folder, 'history'),
-    blocks: init.follow === undefined ? 0 : 1,
-    cipher,
-  })
+  const own = withHistory(
+    cachedStorage(createLevelStorage({ path: join(folder, 'executed'), cipher })),
+    {
+      path: join(folder, 'history'),
+      blocks: init.follow === undefined ? 0 : 1,
+      cipher,
+    },
+  )
   try {
     await startAll([stored, own])
     await stored.load?.(rows, height)

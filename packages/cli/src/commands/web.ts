@@ -31,6 +31,7 @@ interface WebOptions {
   readonly role?: string
   readonly removeUser?: string
   readonly data?: string
+  readonly index?: string
   readonly passwordFile?: string
 }
 
@@ -66,6 +67,7 @@ export function addWeb({ program, terminal, clock }: CommandContext): void {
       '--data <folder>',
       'folder for the log of actions and the alerts (default: web-console in the folder)',
     )
+    .option('--index <folder>', 'keep an index in this folder, for a node without one (C++)')
     .option('--password-file <file>', 'with --add-user: read the password from its first line')
     .action(async (folder: string | undefined, options: WebOptions) => {
       const { users } = options
@@ -84,6 +86,7 @@ export function addWeb({ program, terminal, clock }: CommandContext): void {
         port: portOf('--port', options.port),
         allowedHosts: options.allowHost,
         passwordFile: users,
+        indexFolder: options.index,
         dataFolder,
       })
       terminal.print(`Web console of ${title}. This link logs you in:\n`)

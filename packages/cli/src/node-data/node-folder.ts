@@ -2,14 +2,28 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { type BackupFile, backupsIn, seriesOf } from '@bcos-ts/chain-data'
 import { viewRunningNode } from '@bcos-ts/doctor'
-import { type Feature, type NodeFolder, openNodeFolder, type StoredGroup } from '@bcos-ts/node'
+import {
+  type Feature,
+  type NodeFolder,
+  openNodeFolder,
+  readNodeFiles,
+  type StoredGroup,
+} from '@bcos-ts/node'
 import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import { ProbeFailedError, wholeNumber } from '@bcos-ts/shell'
 
 /** Throws `CLI_PROBE_FAILED` for a folder without a node, and the errors of its files and its key manager. */
 export async function openNode(folder: string): Promise<NodeFolder> {
+  return openNodeFolder(configOf(folder))
+}
+
+/** The same without its keys and its data. */
+export const openNodeFiles = (folder: string): NodeFolder['files'] =>
+  readNodeFiles(configOf(folder))
+
+function configOf(folder: string): string {
   const file = join(nodeFolderOf(folder), 'config.ini')
-  if (existsSync(file)) return openNodeFolder(file)
+  if (existsSync(file)) return file
   throw new ProbeFailedError(`there is no ${file}: name the folder of a node or of an organisation`)
 }
 

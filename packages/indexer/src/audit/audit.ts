@@ -1,5 +1,7 @@
 import { isBcosError } from '@bcos-ts/common'
 import type {
+  ChainPosition,
+  ContractRegistration,
   IndexedEvent,
   IndexedRowChange,
   IndexedTransaction,
@@ -41,7 +43,8 @@ export class Audit {
     return cached(this.#tokens, address, () =>
       tokenDetails(this.#client, address).catch((error: unknown) => {
         // One token whose functions never end must not stop an audit of all.
-        if (!isBcosError(error, 'SDK_RPC_ERROR') || error.details['rpcCode'] !== -32_603) throw error
+        if (!isBcosError(error, 'SDK_RPC_ERROR') || error.details['rpcCode'] !== -32_603)
+          throw error
         return { name: '', symbol: '', decimals: 0 }
       }),
     )
@@ -54,10 +57,15 @@ export class Audit {
     if (hasLimits(question)) {
       for await (const { address } of everyItem(this.#client.index.tokens, { token: contract })) {
         if (tokens.push(address) <= TOKENS_MAX) continue
-        throw new InvalidFilterError('contract', `must name the token: the group has more than ${TOKENS_MAX}`)
+        throw new InvalidFilterError(
+          'contract',
+          `must name the token: the group has more than ${TOKENS_MAX}`,
+        )
       }
     }
-    const decimals = tokens.map(async (token) => [token, (await this.token(token)).decimals] as const)
+    const decimals = tokens.map(
+      async (token) => [token, (await this.token(token)).decimals] as const,
+    )
     return transferFilter(question, new Map(await Promise.all(decimals)))
   }
 
@@ -94,6 +102,15 @@ export class Audit {
     ...(await this.#amount(one)),
   })
 
+  readonly registration = async (one: ContractRegistration): Promise<ReportRow> => ({
+    ...timeOf(one),
+    address: one.address,
+    name: one.name,
+    by_deployer: String(one.isByDeployer),
+    has_source: String(one.hasSource),
+    ...this.#signed(one),
+  })
+
   readonly rowChange = async (one: IndexedRowChange): Promise<ReportRow> => ({
     ...timeOf(one),
     table: one.table,
@@ -105,16 +122,32 @@ export class Audit {
 
   #account(column: string, address: string): ReportRow {
     const { organisation = '', label = '' } = this.#ownerOf(address) ?? {}
-    return { [column]: address, [`${column}_organisation`]: organisation, [`${column}_name`]: label }
+    return {
+      [column]: address,
+      [`${column}_organisation`]: organisation,
+      [`${column}_name`]: label,
+    }
   }
 
-  #signed({ sender, transactionHash }: IndexedEvent | IndexedTransaction | IndexedTransfer): ReportRow {
+  #signed({ sender, transactionHash }: ChainPosition): ReportRow {
     return { ...this.#account('sender', sender), transaction: transactionHash }
   }
 
-  async #amount({ token, standard, tokenId, amount }: TokenBalance | IndexedTransfer): Promise<ReportRow> {
+  async #amount({
+    token,
+    standard,
+    tokenId,
+    amount,
+  }: TokenBalance | IndexedTransfer): Promise<ReportRow> {
     const { symbol, decimals } = await this.token(token)
-    return { amount: formatAmount(amount, decimals), symbol, token, standard, token_id: tokenId ?? '', smallest_units: amount }
+    return {
+      amount: formatAmount(amount, decimals),
+      symbol,
+      token,
+      standard,
+      token_id: tokenId ?? '',
+      smallest_units: amount,
+    }
   }
 
   async #contract(address: string): Promise<ReportRow> {
@@ -127,7 +160,9 @@ export class Audit {
 }
 
 /** The arguments by name. One without a name of its own has its position. */
-export function argumentsOf({ arguments: all }: IndexedEvent): readonly (readonly [name: string, value: unknown])[] {
+export function argumentsOf({
+  arguments: all,
+}: IndexedEvent): readonly (readonly [name: string, value: unknown])[] {
   const names = new Set<string>()
   return (all ?? []).map(({ name, value }, at) => {
     const isOwn = /^\D/.test(name) && !names.has(name)
@@ -136,12 +171,22 @@ export function argumentsOf({ arguments: all }: IndexedEvent): readonly (readonl
   })
 }
 
-function timeOf({ time, blockNumber }: { readonly time: number; readonly blockNumber: number }): ReportRow {
+function timeOf({
+  time,
+  blockNumber,
+}: {
+  readonly time: number
+  readonly blockNumber: number
+}): ReportRow {
   return { time: new Date(time).toJSON() ?? String(time), block: String(blockNumber) }
 }
 
 /** A failure is not kept. */
-function cached<T>(cache: Map<string, Promise<T>>, key: string, load: () => Promise<T>): Promise<T> {
+function cached<T>(
+  cache: Map<string, Promise<T>>,
+  key: string,
+  load: () => Promise<T>,
+): Promise<T> {
   let value = cache.get(key)
   if (value === undefined) {
     value = load()

@@ -5,11 +5,18 @@ export interface Organisation {
   /** Empty for accounts that only have a label. */
   readonly name: string
   readonly displayName: string
-  readonly accounts: readonly { readonly address: string; readonly group?: number; readonly label?: string }[]
+  readonly accounts: readonly {
+    readonly address: string
+    readonly group?: number
+    readonly label?: string
+  }[]
 }
 
 /** The owner of each account in a group, by address. The first organisation that has an account owns it. */
-export function ownersIn(organisations: readonly Organisation[], groupId: number): ReadonlyMap<string, Owner & { readonly name: string }> {
+export function ownersIn(
+  organisations: readonly Organisation[],
+  groupId: number,
+): ReadonlyMap<string, Owner & { readonly name: string }> {
   const owners = new Map<string, Owner & { readonly name: string }>()
   for (const { name, displayName, accounts } of organisations) {
     for (const { address, group = groupId, label = '' } of accounts) {
@@ -22,14 +29,21 @@ export function ownersIn(organisations: readonly Organisation[], groupId: number
 }
 
 /** The accounts of an organisation in a group, by either of its names. `undefined` for an unknown name. */
-export function accountsOf(organisations: readonly Organisation[], groupId: number, name: string): readonly string[] | undefined {
+export function accountsOf(
+  organisations: readonly Organisation[],
+  groupId: number,
+  name: string,
+): readonly string[] | undefined {
   const wanted = foldedName(name)
   const found =
     organisations.find((one) => foldedName(one.name) === wanted) ??
     organisations.find((one) => foldedName(one.displayName) === wanted)
   const owners = [...ownersIn(organisations, groupId)]
-  return found && owners.filter(([, owner]) => owner.name === found.name).map(([address]) => address)
+  return (
+    found && owners.filter(([, owner]) => owner.name === found.name).map(([address]) => address)
+  )
 }
 
 /** A name without the differences of letter case, width and spacing. */
-export const foldedName = (text: string): string => text.normalize('NFKC').trim().toLowerCase().replaceAll(/\s+/g, ' ')
+export const foldedName = (text: string): string =>
+  text.normalize('NFKC').trim().toLowerCase().replaceAll(/\s+/g, ' ')

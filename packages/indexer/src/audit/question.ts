@@ -2,12 +2,18 @@
  * An auditor's question as people type it, and the filter of the index that answers it.
  * @module
  */
-import type { EventFilter, PeriodFilter, TransactionFilter, TransferFilter } from '@bcos-ts/protocol/ports'
+import type {
+  EventFilter,
+  PeriodFilter,
+  TransactionFilter,
+  TransferFilter,
+} from '@bcos-ts/protocol/ports'
 import { parseAmount } from '@bcos-ts/sdk'
 import { InvalidFilterError } from '../errors.ts'
 
 const UINT_MAX = 2n ** 256n - 1n
-const TIME = /^(\d{4})[-/.年](\d\d?)[-/.月](\d\d?)日?(?:[T ]\s*(\d\d?):(\d\d)(?::(\d\d))?)?\s*(Z|UTC|[+-]\d\d:?\d\d)?$/i
+const TIME =
+  /^(\d{4})[-/.年](\d\d?)[-/.月](\d\d?)日?(?:[T ]\s*(\d\d?):(\d\d)(?::(\d\d))?)?\s*(Z|UTC|[+-]\d\d:?\d\d)?$/i
 
 /** All texts may be empty. */
 export interface Question {
@@ -41,39 +47,68 @@ function periodOf({ since, until }: Question): PeriodFilter {
 }
 
 /** The first and the last millisecond of a day, a minute or a second. */
-function timeOf(name: string, typed: string | undefined): { first: number; last: number } | undefined {
+function timeOf(
+  name: string,
+  typed: string | undefined,
+): { first: number; last: number } | undefined {
   const text = given(typed)?.normalize('NFKC')
   if (text === undefined) return undefined
   const match = TIME.exec(text) ?? []
-  const fields = match.slice(1, 7).filter((field) => field !== undefined).map(Number)
+  const fields = match
+    .slice(1, 7)
+    .filter((field) => field !== undefined)
+    .map(Number)
   const zone = match[7]?.replace(/^(?:z|utc)$/i, '+0000').replace(':', '')
   const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = fields
-  const isDay = new Date(Date.UTC(year, month - 1, day)).getUTCMonth() === month - 1
-  if (!isDay || year < 1971 || hour > 23 || minute > 59 || second > 59) {
-    throw new InvalidFilterError(name, 'takes a day such as 2027-01-31, or a time such as 2027-01-31 14:00')
+  if (!isTime(fields)) {
+    throw new InvalidFilterError(
+      name,
+      'takes a day such as 2027-01-31, or a time such as 2027-01-31 14:00',
+    )
   }
   const msOf = (added: number): number => {
     const next = (count: number): number => (fields.length === count ? added : 0)
-    const parts = [year, month - 1, day + next(3), hour, minute + next(5), second + next(6)] as const
+    const parts = [
+      year,
+      month - 1,
+      day + next(3),
+      hour,
+      minute + next(5),
+      second + next(6),
+    ] as const
     if (zone === undefined) return new Date(...parts).getTime()
-    return Date.UTC(...parts) - 60_000 * (60 * Math.trunc(Number(zone) / 100) + (Number(zone) % 100))
+    return (
+      Date.UTC(...parts) - 60_000 * (60 * Math.trunc(Number(zone) / 100) + (Number(zone) % 100))
+    )
   }
   return { first: msOf(0), last: msOf(1) - 1 }
+}
+
+function isTime([year = 0, month = 0, day = 0, ...clock]: readonly number[]): boolean {
+  const isDay = year > 1970 && new Date(Date.UTC(year, month - 1, day)).getUTCMonth() === month - 1
+  return isDay && clock.every((value, at) => value < (at === 0 ? 24 : 60))
 }
 
 function amountOf(name: 'min' | 'max', question: Question, decimals: number): string | undefined {
   const text = given(question[name])
   if (text === undefined) return undefined
   const amount = parseAmount(text, decimals, name === 'min' ? 'up' : 'down')
-  if (amount === undefined) throw new InvalidFilterError(name, 'takes an amount such as 1000 or 1,000.50')
+  if (amount === undefined)
+    throw new InvalidFilterError(name, 'takes an amount such as 1000 or 1,000.50')
   return String(amount > UINT_MAX ? UINT_MAX : amount)
 }
 
-export const hasLimits = ({ min, max }: Question): boolean => (given(min) ?? given(max)) !== undefined
+export const hasLimits = ({ min, max }: Question): boolean =>
+  (given(min) ?? given(max)) !== undefined
 
 /** `decimals` has the tokens to which the limits apply. */
-export function transferFilter(question: Question, decimals: ReadonlyMap<string, number>): TransferFilter {
-  const field = { any: 'party', paid: 'from', received: 'to', signed: 'sender' }[question.part ?? 'any']
+export function transferFilter(
+  question: Question,
+  decimals: ReadonlyMap<string, number>,
+): TransferFilter {
+  const field = { any: 'party', paid: 'from', received: 'to', signed: 'sender' }[
+    question.part ?? 'any'
+  ]
   const limits = Array.from(decimals, ([token, digits]) => {
     return { token, min: amountOf('min', question, digits), max: amountOf('max', question, digits) }
   })
@@ -88,7 +123,9 @@ export function transferFilter(question: Question, decimals: ReadonlyMap<string,
 export function eventFilter(question: Question): EventFilter {
   const [name, equals] = [given(question.argument), given(question.equals)]
   // Separators of thousands are the only thing to remove. The index refuses all other text.
-  const [min, max] = [question.min, question.max].map((text) => given(text)?.replaceAll(/(?<=\d)[, ](?=\d{3}(?:\D|$))/g, ''))
+  const [min, max] = [question.min, question.max].map((text) =>
+    given(text)?.replaceAll(/(?<=\d)[, ](?=\d{3}(?:\D|$))/g, ''),
+  )
   const hasCondition = (equals ?? min ?? max) !== undefined
   if (hasCondition && name === undefined) {
     throw new InvalidFilterError('argument', 'must name the argument that is compared')

@@ -40,11 +40,17 @@ export async function* csvParts(
 }
 
 /** With one event in the filter, each of its arguments also has a column, so that a spreadsheet can add them. */
-export function eventRows(audit: Audit, { event }: EventFilter): (item: IndexedEvent) => Promise<ReportRow> {
+export function eventRows(
+  audit: Audit,
+  { event }: EventFilter,
+): (item: IndexedEvent) => Promise<ReportRow> {
   if (event === undefined) return audit.event
   return async (item) => {
     const columns = argumentsOf(item).map(([name, value]) => {
-      return [`argument_${name}`, typeof value === 'string' ? value : JSON.stringify(value)] as const
+      return [
+        `argument_${name}`,
+        typeof value === 'string' ? value : JSON.stringify(value),
+      ] as const
     })
     return { ...(await audit.event(item)), ...Object.fromEntries(columns) }
   }
@@ -54,8 +60,14 @@ export function eventRows(audit: Audit, { event }: EventFilter): (item: IndexedE
 const BEHIND_MAX = 16
 
 /** Throws `INDEX_UNAVAILABLE` while an index is being built, because a report would silently lack the latest blocks. */
-export function assertComplete(status: { readonly indexedBlock: number; readonly latestBlock: number; readonly problem: string | null }): void {
+export function assertComplete(status: {
+  readonly indexedBlock: number
+  readonly latestBlock: number
+  readonly problem: string | null
+}): void {
   const { indexedBlock, latestBlock, problem } = status
   if (problem === null && latestBlock - indexedBlock <= BEHIND_MAX) return
-  throw new IndexUnavailableError(problem ?? `it is at block ${indexedBlock} of ${latestBlock}; wait for it`)
+  throw new IndexUnavailableError(
+    problem ?? `it is at block ${indexedBlock} of ${latestBlock}; wait for it`,
+  )
 }

@@ -5,7 +5,12 @@
  */
 import { bytesToText, fromHex, rangeToHex, textToBytes, toHex, writeHex } from '@bcos-ts/common'
 import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import type { IndexedToken, TokenBalance, TokenStandard, TokenTotals } from '@bcos-ts/protocol/ports'
+import type {
+  IndexedToken,
+  TokenBalance,
+  TokenStandard,
+  TokenTotals,
+} from '@bcos-ts/protocol/ports'
 import { accepts, anyAddress, Filter } from '../filter.ts'
 import type { Entries } from '../store/entries.ts'
 import { type BlockTime, RecordList } from '../store/record-list.ts'
@@ -45,7 +50,9 @@ export class Balances {
 
   constructor(entries: Entries) {
     this.#entries = entries
-    this.#tokenList = new RecordList(entries, 'tokens', (body, keys) => keys.add(TOKEN, keyOf(body)))
+    this.#tokenList = new RecordList(entries, 'tokens', (body, keys) =>
+      keys.add(TOKEN, keyOf(body)),
+    )
     this.list = new RecordList(entries, 'holdings', (body, keys) => {
       keys.add(TOKEN, keyOf(body, 0, HOLDER_AT))
       keys.add(HOLDER, keyOf(body, HOLDER_AT, STANDARD_AT))

@@ -63,8 +63,17 @@ export class Transfers {
 
   search(input: unknown, list: RecordList): Search<IndexedTransfer> {
     const names = ['token', 'from', 'to', 'party', 'sender']
-    const filter = new Filter(input, [...names, 'tokenId', 'minAmount', 'maxAmount', 'limits', ...PERIOD])
-    const [tokens, payers, receivers, parties, senders] = names.map((name) => filter.addresses(name))
+    const filter = new Filter(input, [
+      ...names,
+      'tokenId',
+      'minAmount',
+      'maxAmount',
+      'limits',
+      ...PERIOD,
+    ])
+    const [tokens, payers, receivers, parties, senders] = names.map((name) =>
+      filter.addresses(name),
+    )
     const id = filter.amount('tokenId')
     const ranges = amountRanges(filter)
     const shared = [...anyAddress(tokens, CONTRACT), ...anyAddress(senders, SENDER)]
@@ -77,7 +86,8 @@ export class Transfers {
         ...anyAddress(receivers, topicField(payer + 1)),
         ...anyAddress(parties, topicField(payer), topicField(payer + 1)),
       ]
-      const amountIn = (field: number) => (min > 0n || max < UINT_MAX ? [[between(field, min, max)]] : [])
+      const amountIn = (field: number) =>
+        min > 0n || max < UINT_MAX ? [[between(field, min, max)]] : []
       const idIn = (field: number) => [between(field, id ?? 0n, id ?? UINT_MAX)]
       return [
         ...(id === undefined ? [[...ofEvent(this.#transfer, 1), ...amountIn(wordField(0))]] : []),
@@ -87,7 +97,10 @@ export class Transfers {
       ]
     })
     const isWanted = (token: Address, one: Transfer): boolean =>
-      ranges.some((range) => accepts(range.tokens, token) && one.amount >= range.min && one.amount <= range.max) &&
+      ranges.some(
+        (range) =>
+          accepts(range.tokens, token) && one.amount >= range.min && one.amount <= range.max,
+      ) &&
       (id ?? one.id) === one.id &&
       accepts(payers, one.from) &&
       accepts(receivers, one.to) &&
@@ -135,7 +148,8 @@ function amountRanges(filter: Filter): readonly AmountRange[] {
     range.tokens?.add(addressOf('token', one.text('token') ?? ''))
     ranges.set(`${min} ${max}`, range)
   }
-  if (ranges.size > RANGES_MAX) throw new InvalidFilterError('limits', `takes at most ${RANGES_MAX} different ranges`)
+  if (ranges.size > RANGES_MAX)
+    throw new InvalidFilterError('limits', `takes at most ${RANGES_MAX} different ranges`)
   return [...ranges.values()]
 }
 

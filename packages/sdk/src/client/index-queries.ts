@@ -8,7 +8,9 @@ import {
 import { InvalidAnswerError } from '../errors.ts'
 
 /** The index of a node. Its answers have no proof: they are what the node says. */
-export function indexOf(queries: { request(method: string, filter: unknown): Promise<unknown> }): ChainIndex {
+export function indexOf(queries: {
+  request(method: string, filter: unknown): Promise<unknown>
+}): ChainIndex {
   const query =
     <T>(name: keyof ChainIndex) =>
     async (filter: object = {}): Promise<T> => {

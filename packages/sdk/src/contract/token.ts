@@ -27,18 +27,27 @@ export interface TokenDetails {
 export async function tokenDetails(client: Client, address: string): Promise<TokenDetails> {
   const suite = await client.suite()
   const ask = async (name: string): Promise<Uint8Array> => {
-    const { status, output } = await client.call(ZERO_ADDRESS, addressOf(address), selectorOf(`${name}()`, suite))
+    const { status, output } = await client.call(
+      ZERO_ADDRESS,
+      addressOf(address),
+      selectorOf(`${name}()`, suite),
+    )
     return status === 0 ? output : new Uint8Array()
   }
   const [name, symbol, word] = await Promise.all([ask('name'), ask('symbol'), ask('decimals')])
   const decimals = word.length === WORD_BYTES ? Number(decodeAbi(['uint256'], word)[0]) : 0
-  return { name: textOf(name), symbol: textOf(symbol), decimals: decimals > DECIMALS_MAX ? 0 : decimals }
+  return {
+    name: textOf(name),
+    symbol: textOf(symbol),
+    decimals: decimals > DECIMALS_MAX ? 0 : decimals,
+  }
 }
 
 /** Early tokens return `bytes32`. */
 function textOf(output: Uint8Array): string {
   try {
-    const text = output.length === WORD_BYTES ? fromUtf8(output) : String(decodeAbi(['string'], output)[0])
+    const text =
+      output.length === WORD_BYTES ? fromUtf8(output) : String(decodeAbi(['string'], output)[0])
     return text.slice(0, TEXT_MAX).replaceAll(/\p{C}/gu, '').trim()
   } catch (error) {
     if (isBcosError(error)) return ''
@@ -60,9 +69,15 @@ export function formatAmount(amount: bigint | string, decimals: number): string 
  * Whole tokens, such as `1,000.50`, in the smallest unit; `undefined` for other text. Further digits are rounded down, or
  * up for a lower limit.
  */
-export function parseAmount(text: string, decimals: number, rounding: 'down' | 'up' = 'down'): bigint | undefined {
+export function parseAmount(
+  text: string,
+  decimals: number,
+  rounding: 'down' | 'up' = 'down',
+): bigint | undefined {
   const [, whole, fraction = ''] = AMOUNT.exec(text.normalize('NFKC').trim()) ?? []
   if (whole === undefined) return undefined
-  const amount = BigInt(whole.replaceAll(/\D/g, '') + fraction.slice(0, decimals).padEnd(decimals, '0'))
+  const amount = BigInt(
+    whole.replaceAll(/\D/g, '') + fraction.slice(0, decimals).padEnd(decimals, '0'),
+  )
   return rounding === 'up' && /[1-9]/.test(fraction.slice(decimals)) ? amount + 1n : amount
 }

@@ -47,15 +47,21 @@ export async function nameRoutes(
   const write = async (subject: string, name: OwnName): Promise<void> => {
     const next = new Map(own).set(subject, name)
     if (name.label === '' && name.organisation === '') next.delete(subject)
-    if (next.size > NAMES_MAX) throw new UsageError('name', `a console has at most ${NAMES_MAX} names`)
-    if (file !== undefined) await replaceFile(file, JSON.stringify(Object.fromEntries(next), undefined, 2))
+    if (next.size > NAMES_MAX)
+      throw new UsageError('name', `a console has at most ${NAMES_MAX} names`)
+    if (file !== undefined)
+      await replaceFile(file, JSON.stringify(Object.fromEntries(next), undefined, 2))
     own = next
   }
   const change: Route = (exchange, caller) =>
     answerInput(exchange, async (input) => {
       const subject = input.text('subject').toLowerCase()
-      if (!SUBJECT.test(subject)) throw new UsageError('subject', 'name an address, a node or a group')
-      const name = { label: checked(input.text('label')), organisation: checked(input.text('organisation')) }
+      if (!SUBJECT.test(subject))
+        throw new UsageError('subject', 'name an address, a node or a group')
+      const name = {
+        label: checked(input.text('label')),
+        organisation: checked(input.text('organisation')),
+      }
       await caller.act('setName', { subject, ...name }, () => {
         const done = writing.then(() => write(subject, name))
         writing = done.catch(() => {})
@@ -80,8 +86,15 @@ async function readNames(file: string | undefined): Promise<ReadonlyMap<string, 
   return new Map(
     entries.map(([subject, value]) => {
       const { label = '', organisation = '' } = recordOf(value)
-      if (!SUBJECT.test(subject.toLowerCase()) || typeof label !== 'string' || typeof organisation !== 'string') {
-        throw new UsageError(file, `${JSON.stringify(subject)} is no address, node or group with a "label" or an "organisation"`)
+      if (
+        !SUBJECT.test(subject.toLowerCase()) ||
+        typeof label !== 'string' ||
+        typeof organisation !== 'string'
+      ) {
+        throw new UsageError(
+          file,
+          `${JSON.stringify(subject)} is no address, node or group with a "label" or an "organisation"`,
+        )
       }
       return [subject.toLowerCase(), { label: checked(label), organisation: checked(organisation) }]
     }),
@@ -91,7 +104,10 @@ async function readNames(file: string | undefined): Promise<ReadonlyMap<string, 
 /** The own names come last, so that those of the alliance count. */
 function merged(agreed: AllianceDirectory, own: ReadonlyMap<string, OwnName>): AllianceDirectory {
   const groups = [...agreed.groups]
-  const added = new Map<string, NamedOrganisation & { nodeIds: string[]; accounts: { address: string; label: string }[] }>()
+  const added = new Map<
+    string,
+    NamedOrganisation & { nodeIds: string[]; accounts: { address: string; label: string }[] }
+  >()
   for (const [subject, { label, organisation }] of own) {
     if (subject.length < 40) {
       groups.push({ number: Number(subject), name: label, isInternal: false })
@@ -99,8 +115,17 @@ function merged(agreed: AllianceDirectory, own: ReadonlyMap<string, OwnName>): A
     }
     const folded = foldedName(organisation)
     const { name = organisation, displayName = organisation } =
-      agreed.organisations.find((one) => [one.name, one.displayName].map(foldedName).includes(folded)) ?? {}
-    const entry = added.get(foldedName(name)) ?? { name, displayName, isSelf: false, isFormer: false, nodeIds: [], accounts: [] }
+      agreed.organisations.find((one) =>
+        [one.name, one.displayName].map(foldedName).includes(folded),
+      ) ?? {}
+    const entry = added.get(foldedName(name)) ?? {
+      name,
+      displayName,
+      isSelf: false,
+      isFormer: false,
+      nodeIds: [],
+      accounts: [],
+    }
     added.set(foldedName(name), entry)
     if (subject.startsWith('0x')) entry.accounts.push({ address: subject, label })
     else entry.nodeIds.push(subject)

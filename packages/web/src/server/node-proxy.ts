@@ -1,4 +1,5 @@
 import { messageOf, recordOf } from '@bcos-ts/common'
+import type { FollowedNode } from '@bcos-ts/indexer/server'
 import { type Exchange, sendJson, sendStream } from './exchange.ts'
 
 const TIMEOUT_MS = 30_000
@@ -6,9 +7,11 @@ const TIMEOUT_MS = 30_000
 /** The node behind the console. */
 export class NodeProxy {
   readonly #findUrl: () => string
+  readonly #followed: FollowedNode | undefined
 
-  /** The address can change from '' to that of a new node. */
-  constructor(findUrl: () => string) {
+  /** The address can change from '' to that of a new node. `followed` answers for the index, if the node cannot. */
+  constructor(findUrl: () => string, followed?: FollowedNode) {
+    this.#followed = followed
     this.#findUrl = findUrl
   }
 
@@ -67,7 +70,9 @@ export class NodeProxy {
     return undefined
   }
 
-  #post(body: string, timeoutMs: number = TIMEOUT_MS): Promise<Response> {
+  async #post(body: string, timeoutMs: number = TIMEOUT_MS): Promise<Response> {
+    const own = await this.#followed?.answerOfIndex(JSON.parse(body))
+    if (own !== undefined) return Response.json(own)
     const headers = { 'Content-Type': 'application/json' }
     return fetch(this.url, { ...this.#options(timeoutMs), method: 'POST', headers, body })
   }

@@ -8,6 +8,7 @@ import {
   systemRandom,
   systemTimers,
 } from '@bcos-ts/common'
+import { FollowedNode } from '@bcos-ts/indexer/server'
 import { serveHttp } from '@bcos-ts/secure-link/http'
 import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
 import { ActionLog } from './action-log.ts'
@@ -55,6 +56,8 @@ export interface WebConsoleInit {
   readonly passwordFile?: string | undefined
   /** Folder for the log of actions and the alerts; it is created. Without it, both are lost when the console stops. */
   readonly dataFolder?: string | undefined
+  /** Folder in which the console keeps an index itself, for a node without one. */
+  readonly indexFolder?: string | undefined
   /** Examines the node, such as `bcos-ts doctor`. */
   readonly examine?: (() => Promise<readonly Problem[]>) | undefined
   /**
@@ -91,7 +94,8 @@ const OWNER_ONLY = 0o700
 /** Starts the server. Throws `HTTP_LISTEN_FAILED` when it cannot listen, and `CLI_FILE_UNWRITABLE` for `dataFolder`. */
 export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole> {
   const { clock = systemClock, random = systemRandom, host = HOST, passwordFile } = init
-  const node = new NodeProxy(() => init.setup?.nodeUrl ?? init.nodeUrl)
+  const followed = followedNode(init)
+  const node = new NodeProxy(() => init.setup?.nodeUrl ?? init.nodeUrl, followed)
   const history = new History(node, clock)
   const passwords = passwordFile === undefined ? undefined : new PasswordFile(passwordFile, random)
   const log = await openLog(init.dataFolder, clock)
@@ -134,6 +138,8 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
   const server = await serveHttp({ host, port: init.port ?? 0, deadlineMs: DEADLINE_MS }, answer)
   history.start(systemTimers)
   alerts.start(systemTimers, init.alertPeriodMs ?? ALERT_PERIOD_MS)
+  // The first query starts it again, and reports why the node does not answer.
+  followed?.start().catch(() => {})
   const { port } = server
   const url = `http://${shownHost(host)}:${port}/`
   return {
@@ -146,8 +152,17 @@ export async function startWebConsole(init: WebConsoleInit): Promise<WebConsole>
       verifier.stop()
       await server.stop()
       await alerts.stop()
+      await followed?.stop()
     },
   }
+}
+
+function followedNode({
+  indexFolder: folder,
+  nodeUrl: url,
+  setup,
+}: WebConsoleInit): FollowedNode | undefined {
+  return folder === undefined || setup !== undefined ? undefined : new FollowedNode({ url, folder })
 }
 
 /** A log that cannot be written stops the start, because nobody could log in. */

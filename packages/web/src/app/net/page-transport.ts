@@ -23,7 +23,9 @@ const isOfIndex = ({ method }: Waiting): boolean => Object.values(INDEX_METHODS)
 const isSearch = ({ method }: Waiting): boolean => method.startsWith('find')
 
 function batchesOf(all: readonly Waiting[]): readonly (readonly Waiting[])[] {
-  return Array.from({ length: Math.ceil(all.length / BATCH_MAX) }, (_, at) => all.slice(at * BATCH_MAX, (at + 1) * BATCH_MAX))
+  return Array.from({ length: Math.ceil(all.length / BATCH_MAX) }, (_, at) =>
+    all.slice(at * BATCH_MAX, (at + 1) * BATCH_MAX),
+  )
 }
 
 /** Sends requests through the server of the console. Requests of the same moment travel together. */

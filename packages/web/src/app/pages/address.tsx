@@ -1,5 +1,13 @@
 import { bareHex } from '@bcos-ts/common'
-import { BalanceList, EventList, Time, TokenLink, TransactionList, TransferList } from '../parts/chain-lists.tsx'
+import type { ChainPosition } from '@bcos-ts/protocol/ports'
+import {
+  BalanceList,
+  EventList,
+  Time,
+  TokenLink,
+  TransactionList,
+  TransferList,
+} from '../parts/chain-lists.tsx'
 import { IndexNotice } from '../parts/index-list.tsx'
 import { Facts, PageTitle, Panel } from '../parts/layout.tsx'
 import { NameForm } from '../parts/name-form.tsx'
@@ -7,7 +15,7 @@ import { AddressLink, Copyable, TransactionLink } from '../parts/references.tsx'
 import type { PageProps } from '../shell/page-props.ts'
 import { useChain } from '../state/chain.ts'
 import { useContract } from '../state/contracts.ts'
-import { useText } from '../state/language.ts'
+import { type Translate, useText } from '../state/language.ts'
 import { accountName, ownersOf } from '../state/names.ts'
 import { linkTo } from '../state/route.ts'
 import { useAnswer } from '../state/use-answer.ts'
@@ -41,7 +49,8 @@ function Summary({ address }: { readonly address: string }) {
   const { client, groupId, height } = chain
   const contract = useContract(address)
   const { value: hasCode } = useAnswer(async () => (await client.getCode(address)).length > 0, [])
-  const { creation, token } = useAnswer(() => client.index.address({ address }), [height]).value ?? {}
+  const { creation, token } =
+    useAnswer(() => client.index.address({ address }), [height]).value ?? {}
   const isContract = hasCode === true || contract !== undefined
   const { organisation = '', label = '', name } = ownersOf(chain).get(address) ?? {}
   const kind = isContract ? t('contract') : t('account')
@@ -49,8 +58,17 @@ function Summary({ address }: { readonly address: string }) {
     <>
       <PageTitle title={accountName(chain, address) ?? contract?.name ?? kind}>
         <span class="neighbours">
-          <a href={linkTo(groupId, 'contract', address)}>{isContract ? t('functionsAndSource') : t('accountState')}</a>
-          <a href={auditLink(groupId, isContract ? { kind: 'events', contract: address } : { account: address })}>{t('filterInAudit')}</a>
+          {isContract && (
+            <a href={linkTo(groupId, 'contract', address)}>{t('functionsAndSource')}</a>
+          )}
+          <a
+            href={auditLink(
+              groupId,
+              isContract ? { kind: 'events', contract: address } : { account: address },
+            )}
+          >
+            {t('filterInAudit')}
+          </a>
         </span>
       </PageTitle>
       <Panel>
@@ -58,14 +76,29 @@ function Summary({ address }: { readonly address: string }) {
           facts={[
             [t('address'), <Copyable key="address" text={address} />],
             [t('addressKind'), kind],
-            [t('organisation'), name && <a href={auditLink(groupId, { organisation: name })}><bdi>{organisation}</bdi></a>],
+            [
+              t('organisation'),
+              name && (
+                <a href={auditLink(groupId, { organisation: name })}>
+                  <bdi>{organisation}</bdi>
+                </a>
+              ),
+            ],
             [t('token'), token ? <TokenLink address={address} /> : undefined],
-            [t('deployedBy'), creation ? <AddressLink address={creation.sender} /> : undefined],
-            [t('deployment'), creation ? <span class="list"><TransactionLink hash={creation.transactionHash} /> <Time ms={creation.time} /></span> : undefined],
+            ...creationFacts(creation, t),
           ]}
         />
         <NameForm title={t('nameAddress')} subject={address} {...{ label, organisation }} />
       </Panel>
     </>
   )
+}
+
+function creationFacts(creation: ChainPosition | null | undefined, t: Translate) {
+  if (!creation) return []
+  const { sender, transactionHash, time } = creation
+  return [
+    [t('deployedBy'), <AddressLink key="sender" address={sender} />],
+    [t('deployment'), <span key="deployment" class="list"><TransactionLink hash={transactionHash} /> <Time ms={time} /></span>],
+  ] as const
 }

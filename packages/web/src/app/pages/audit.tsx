@@ -16,7 +16,9 @@ const OUTCOMES = ['success', 'failed', 'refused'] as const
 
 /** The address of a question, which can be sent to a colleague. */
 export function auditLink(groupId: number, fields: AuditFields): string {
-  const given = Object.entries(fields).filter((entry): entry is [string, string] => Boolean(entry[1]))
+  const given = Object.entries(fields).filter((entry): entry is [string, string] =>
+    Boolean(entry[1]),
+  )
   return linkTo(groupId, 'audit', String(new URLSearchParams(given)))
 }
 
@@ -31,11 +33,24 @@ export function AuditPage({ args: [text = ''] }: PageProps) {
     <>
       <PageTitle title={t('audit')} />
       <IndexNotice />
-      {names.problem !== undefined && <p class="notice warning">{t('namesMissing', { reason: names.problem })}</p>}
+      {names.problem !== undefined && (
+        <p class="notice warning">{t('namesMissing', { reason: names.problem })}</p>
+      )}
       <Panel>
         <nav class="tabs" aria-label={t('auditKind')}>
           {KINDS.map((one) => (
-            <a key={one} aria-current={one === kind ? 'true' : undefined} href={auditLink(groupId, { kind: one, organisation, account, contract, since, until })}>
+            <a
+              key={one}
+              aria-current={one === kind ? 'true' : undefined}
+              href={auditLink(groupId, {
+                kind: one,
+                organisation,
+                account,
+                contract,
+                since,
+                until,
+              })}
+            >
               {t(one)}
             </a>
           ))}
@@ -52,11 +67,20 @@ export function AuditPage({ args: [text = ''] }: PageProps) {
   )
 }
 
-function Answer({ kind, fields }: { readonly kind: (typeof KINDS)[number]; readonly fields: AuditFields }) {
+function Answer({
+  kind,
+  fields,
+}: {
+  readonly kind: (typeof KINDS)[number]
+  readonly fields: AuditFields
+}) {
   const t = useText()
   const { client, groupId, names } = useChain()
   const { organisation, account } = fields
-  const owned = organisation === undefined ? undefined : (accountsOf(names.organisations, groupId, organisation) ?? [])
+  const owned =
+    organisation === undefined
+      ? undefined
+      : (accountsOf(names.organisations, groupId, organisation) ?? [])
   const { value: list, error } = useAnswer(async () => {
     const question: Question = {
       ...fields,
@@ -67,13 +91,18 @@ function Answer({ kind, fields }: { readonly kind: (typeof KINDS)[number]; reado
     // The pages of a list belong to one filter.
     const key = question.accounts?.length
     if (kind === 'events') return <EventList key={key} filter={eventFilter(question)} />
-    if (kind === 'transactions') return <TransactionList key={key} filter={transactionFilter(question)} />
+    if (kind === 'transactions')
+      return <TransactionList key={key} filter={transactionFilter(question)} />
     return <TransferList key={key} filter={await auditOf(client).transferFilter(question)} />
   }, [owned?.length])
   if (isWithoutIndex(error)) return null
   return (
     <>
-      {owned !== undefined && account === undefined && <p class={owned.length === 0 ? 'notice warning' : 'note'}>{t('accountsCovered', { n: owned.length })}</p>}
+      {owned !== undefined && account === undefined && (
+        <p class={owned.length === 0 ? 'notice warning' : 'note'}>
+          {t('accountsCovered', { n: owned.length })}
+        </p>
+      )}
       {list ?? <Loading error={error} />}
     </>
   )

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { BlockTable } from '../parts/block-table.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
+import { NameForm } from '../parts/name-form.tsx'
 import { NodeLabel, nodeColour } from '../parts/references.tsx'
 import { type BlockSummary, loadBlocks } from '../state/blocks.ts'
 import { nodeName, useChain } from '../state/chain.ts'
@@ -18,6 +19,7 @@ export function OverviewPage() {
   const t = useText()
   const chain = useChain()
   const { height, groupId } = chain
+  const { name = '', isInternal } = chain.names.groups.find(({ number }) => number === groupId) ?? {}
   const listed = useAnswer(() => loadBlocks(chain, height, LISTED), [height])
   // Nodes need some time to read many large blocks, so the newest are shown before.
   const isFirst = listed.value === undefined
@@ -37,12 +39,14 @@ export function OverviewPage() {
   return (
     <>
       <PageTitle title={t('overview')} />
+      {isInternal && <p class="notice">{t('internalGroupText')}</p>}
       <Figures blocks={blocks} />
       <Panel title={t('latestBlocks')} actions={<a href={linkTo(groupId, 'blocks')}>{t('all')}</a>}>
         <Strip blocks={blocks} />
         <StripLegend blocks={blocks} />
         <BlockTable blocks={blocks.slice(0, LISTED)} />
       </Panel>
+      {!chain.hasAlliance && <NameForm title={t('nameGroup')} subject={String(groupId)} label={name} />}
     </>
   )
 }

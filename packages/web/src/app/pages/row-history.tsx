@@ -23,7 +23,9 @@ export function RowHistoryPage({ args: [table = '', key] }: PageProps) {
       </PageTitle>
       <IndexNotice isAboutRows />
       <Form class="row" onSend={({ text }) => open(text('key'))}>
-        <Field label={t('rowKey')}><input name="key" defaultValue={key} /></Field>
+        <Field label={t('rowKey')}>
+          <input name="key" defaultValue={key} />
+        </Field>
         <button type="submit">{t('filter')}</button>
       </Form>
       <IndexList
@@ -31,13 +33,30 @@ export function RowHistoryPage({ args: [table = '', key] }: PageProps) {
         query={client.index.rowChanges}
         filter={{ table, key }}
         report={['rows', (audit) => audit.rowChange]}
-        columns={[{ title: t('time') }, { title: t('block'), kind: 'number' }, { title: t('rowKey') }, { title: t('change') }, { title: t('values') }]}
+        columns={[
+          { title: t('time') },
+          { title: t('block'), kind: 'number' },
+          { title: t('rowKey') },
+          { title: t('change') },
+          { title: t('valueList') },
+        ]}
         cells={(one) => [
           <Time key="time" ms={one.time} />,
           <BlockLink key="block" number={one.blockNumber} />,
-          <a key="key" href={linkTo(groupId, 'rows', table, one.key)}><bdi>{cut(one.key) || '""'}</bdi></a>,
-          <Badge key="change" tone={one.before === null ? 'good' : one.after === null ? 'bad' : 'plain'}>
-            {t(one.before === null ? 'historyAdded' : one.after === null ? 'historyRemoved' : 'historyChanged')}
+          <a key="key" href={linkTo(groupId, 'rows', table, one.key)}>
+            <bdi>{cut(one.key) || '""'}</bdi>
+          </a>,
+          <Badge
+            key="change"
+            tone={one.before === null ? 'good' : one.after === null ? 'bad' : 'plain'}
+          >
+            {t(
+              one.before === null
+                ? 'historyAdded'
+                : one.after === null
+                  ? 'historyRemoved'
+                  : 'historyChanged',
+            )}
           </Badge>,
           <Difference key="values" change={one} />,
         ]}
@@ -48,14 +67,27 @@ export function RowHistoryPage({ args: [table = '', key] }: PageProps) {
 
 function Difference({ change: { before, after } }: { readonly change: IndexedRowChange }) {
   const [old, now] = [before, after].map((fields) => new Map(Object.entries(fields ?? {})))
-  const names = [...new Set([...old!.keys(), ...now!.keys()])].filter((name) => old?.get(name) !== now?.get(name))
+  const names = [...new Set([...old!.keys(), ...now!.keys()])].filter(
+    (name) => old?.get(name) !== now?.get(name),
+  )
   return (
     <dl class="event-values">
       {names.map((name) => (
         <div key={name}>
-          <dt><bdi>{name}</bdi></dt>
+          <dt>
+            <bdi>{name}</bdi>
+          </dt>
           <dd>
-            {old?.has(name) && <del><bdi>{cut(old.get(name)!)}</bdi></del>} {now?.has(name) && <ins><bdi>{cut(now.get(name)!)}</bdi></ins>}
+            {old?.has(name) && (
+              <del>
+                <bdi>{cut(old.get(name)!)}</bdi>
+              </del>
+            )}{' '}
+            {now?.has(name) && (
+              <ins>
+                <bdi>{cut(now.get(name)!)}</bdi>
+              </ins>
+            )}
           </dd>
         </div>
       ))}

@@ -10,6 +10,7 @@ import { csvHead, csvLine } from '../state/csv.ts'
 import { download } from '../state/download.ts'
 import { useText } from '../state/language.ts'
 import { OnlyFor, useHasRole } from '../state/role.tsx'
+import { linkTo } from '../state/route.ts'
 import type { ShownRow } from '../state/row-change.ts'
 import { useReader } from '../state/signer.tsx'
 import { isNumber, readRows, type RowFilter, type TableSource } from '../state/table-rows.ts'
@@ -21,7 +22,7 @@ const EXPORT_PAGE = 1000
 /** The rows of a table, like a spreadsheet. */
 export function TablePage({ args: [name = ''] }: PageProps) {
   const t = useText()
-  const { client } = useChain()
+  const { client, groupId } = useChain()
   const reader = useReader()
   const table = useAnswer(
     async () => ({ found: await new Tables(client, reader).desc(name) }),
@@ -30,7 +31,9 @@ export function TablePage({ args: [name = ''] }: PageProps) {
   const found = table.value?.found
   return (
     <>
-      <PageTitle title={name} />
+      <PageTitle title={name}>
+        <a href={linkTo(groupId, 'rows', name)}>{t('rowHistory')}</a>
+      </PageTitle>
       {table.value === undefined && <Loading error={table.error} />}
       {table.value !== undefined && found === undefined && <p class="empty">{t('noSuchTable')}</p>}
       {found !== undefined && (

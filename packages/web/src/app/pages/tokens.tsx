@@ -23,7 +23,13 @@ export function TokensPage() {
         title={t('tokensWithTransfers')}
         query={useChain().client.index.tokens}
         filter={{ order: 'oldest' }}
-        columns={[{ title: t('token') }, { title: t('tokenStandard'), kind: 'minor' }, { title: t('supply'), kind: 'number' }, { title: t('holdings'), kind: 'number' }, { title: t('payments'), kind: 'number' }]}
+        columns={[
+          { title: t('token') },
+          { title: t('tokenStandard'), kind: 'minor' },
+          { title: t('supply'), kind: 'number' },
+          { title: t('holdings'), kind: 'number' },
+          { title: t('payments'), kind: 'number' },
+        ]}
         cells={({ address, standard, supply, balances, transfers }) => [
           <TokenLink key="token" address={address} />,
           STANDARDS[standard],
@@ -39,7 +45,11 @@ export function TokensPage() {
 export function TokenPage({ args }: PageProps) {
   const t = useText()
   const address = addressIn(args)
-  return address === undefined ? <p class="empty">{t('notAnAddress')}</p> : <Token address={address} />
+  return address === undefined ? (
+    <p class="empty">{t('notAnAddress')}</p>
+  ) : (
+    <Token address={address} />
+  )
 }
 
 function Token({ address }: { readonly address: string }) {

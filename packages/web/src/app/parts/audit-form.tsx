@@ -9,18 +9,22 @@ import { auditOf } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
 import { organisationsOf } from '../state/names.ts'
 import { useAnswer } from '../state/use-answer.ts'
-import { OUTCOME_TEXTS } from './chain-lists.tsx'
 import { Field } from './layout.tsx'
 
 /** The conditions as they are typed, by name. */
 export type AuditFields = Readonly<Record<string, string | undefined>>
 type Choice = readonly [value: string, text: string]
+const OUTCOME_TEXTS = { success: 'success', failed: 'failed', refused: 'callRefused' } as const
 type Kind = 'payments' | 'events' | 'transactions'
 
 /** Contracts in the list. Others are reached by the search. */
 const CHOICES_MAX = 200
 
-export function AuditForm(props: { readonly kind: Kind; readonly fields: AuditFields; readonly onSend: (fields: AuditFields) => void }) {
+export function AuditForm(props: {
+  readonly kind: Kind
+  readonly fields: AuditFields
+  readonly onSend: (fields: AuditFields) => void
+}) {
   const t = useText()
   const { names } = useChain()
   const { kind, onSend } = props
@@ -28,8 +32,17 @@ export function AuditForm(props: { readonly kind: Kind; readonly fields: AuditFi
   const contracts = useContractChoices(kind)
   const controls = controlsOf(fields, setFields)
   const { select, input } = controls
-  const organisations = organisationsOf(names).map(({ name, displayName }): Choice => [name, displayName])
-  const moves: readonly Choice[] = kind === 'payments' ? [['paid', t('partPaid')], ['received', t('partReceived')]] : []
+  const organisations = organisationsOf(names).map(({ name, displayName }): Choice => [
+    name,
+    displayName,
+  ])
+  const moves: readonly Choice[] =
+    kind === 'payments'
+      ? [
+          ['paid', t('partPaid')],
+          ['received', t('partReceived')],
+        ]
+      : []
   const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone
   return (
     <form
@@ -40,33 +53,71 @@ export function AuditForm(props: { readonly kind: Kind; readonly fields: AuditFi
         onSend(fields)
       }}
     >
-      {select('organisation', t('organisation'), [['', t('anyChoice')], ...organisations], ['account'])}
+      {select(
+        'organisation',
+        t('organisation'),
+        [['', t('anyChoice')], ...organisations],
+        ['account'],
+      )}
       {input('account', t('orAccount'), { placeholder: '0x…', clears: ['organisation'] })}
       {select('part', t('auditPart'), [['', t('partAny')], ...moves, ['signed', t('partSigned')]])}
-      {select('contract', kind === 'payments' ? t('token') : t('contract'), [['', t('anyChoice')], ...contracts], ['event', 'argument', 'method'])}
+      {select(
+        'contract',
+        kind === 'payments' ? t('token') : t('contract'),
+        [['', t('anyChoice')], ...contracts],
+        ['event', 'argument', 'method'],
+      )}
       {input('since', t('periodFrom'), { type: 'date', hint: zone })}
       {input('until', t('periodTo'), { type: 'date' })}
       <OwnFields {...{ kind, fields, controls }} />
-      <button type="submit" class="main">{t('find')}</button>
+      <button type="submit" class="main">
+        {t('find')}
+      </button>
     </form>
   )
 }
 
 /** The conditions that only one kind of list has. */
-function OwnFields({ kind, fields, controls: { select, input } }: { readonly kind: Kind; readonly fields: AuditFields; readonly controls: ReturnType<typeof controlsOf> }) {
+function OwnFields({
+  kind,
+  fields,
+  controls: { select, input },
+}: {
+  readonly kind: Kind
+  readonly fields: AuditFields
+  readonly controls: ReturnType<typeof controlsOf>
+}) {
   const t = useText()
   const abi = useContract(fields['contract'] ?? '')?.abi
   const any: Choice = ['', t('anyChoice')]
   const itemsOf = (type: string) => abi?.filter((item) => item.type === type) ?? []
-  const named = (name: string, label: string, all: readonly { readonly name?: string }[], clears: readonly string[] = []) => {
-    const choices = [...new Set(all.map((one, at) => one.name || String(at)))].map((text): Choice => [text, text])
+  const named = (
+    name: string,
+    label: string,
+    all: readonly { readonly name?: string }[],
+    clears: readonly string[] = [],
+  ) => {
+    const choices = [...new Set(all.map((one, at) => one.name || String(at)))].map(
+      (text): Choice => [text, text],
+    )
     return abi === undefined ? input(name, label) : select(name, label, [any, ...choices], clears)
   }
   if (kind === 'transactions') {
     const outcomes = Object.entries(OUTCOME_TEXTS).map(([value, text]): Choice => [value, t(text)])
-    return <>{named('method', t('calledFunction'), itemsOf('function'))}{select('outcome', t('result'), [any, ...outcomes])}</>
+    return (
+      <>
+        {named('method', t('calledFunction'), itemsOf('function'))}
+        {select('outcome', t('result'), [any, ...outcomes])}
+      </>
+    )
   }
-  if (kind === 'payments') return <>{input('min', t('amountFrom'))}{input('max', t('amountTo'))}</>
+  if (kind === 'payments')
+    return (
+      <>
+        {input('min', t('amountFrom'))}
+        {input('max', t('amountTo'))}
+      </>
+    )
   const inputs = itemsOf('event').find(({ name }) => name === fields['event'])?.inputs ?? []
   return (
     <>
@@ -79,26 +130,60 @@ function OwnFields({ kind, fields, controls: { select, input } }: { readonly kin
   )
 }
 
-function controlsOf(fields: AuditFields, setFields: (change: (before: AuditFields) => AuditFields) => void) {
+function controlsOf(
+  fields: AuditFields,
+  setFields: (change: (before: AuditFields) => AuditFields) => void,
+) {
   const set = (name: string, value: string, clears: readonly string[] = []): void =>
-    setFields((before) => ({ ...before, ...Object.fromEntries(clears.map((one) => [one, undefined])), [name]: value }))
+    setFields((before) => ({
+      ...before,
+      ...Object.fromEntries(clears.map((one) => [one, undefined])),
+      [name]: value,
+    }))
   return {
-    select: (name: string, label: string, choices: readonly Choice[], clears?: readonly string[]) => {
+    select: (
+      name: string,
+      label: string,
+      choices: readonly Choice[],
+      clears?: readonly string[],
+    ) => {
       const value = fields[name] ?? ''
       const all = choices.some(([one]) => one === value) ? choices : [...choices, [value, value]]
       return (
         <Field label={label}>
-          <select name={name} value={value} onChange={({ currentTarget }) => set(name, currentTarget.value, clears)}>
-            {all.map(([one, text]) => <option key={one} value={one}>{text}</option>)}
+          <select
+            name={name}
+            value={value}
+            onChange={({ currentTarget }) => set(name, currentTarget.value, clears)}
+          >
+            {all.map(([one, text]) => (
+              <option key={one} value={one}>
+                {text}
+              </option>
+            ))}
           </select>
         </Field>
       )
     },
-    input: (name: string, label: string, options: { type?: 'date'; placeholder?: string; hint?: string; clears?: readonly string[] } = {}) => {
-      const { clears, hint, type = 'text', placeholder } = options
+    input: (
+      name: string,
+      label: string,
+      options: {
+        type?: 'date'
+        placeholder?: string
+        hint?: string
+        clears?: readonly string[]
+      } = {},
+    ) => {
+      const { clears, hint, type, placeholder } = options
       return (
         <Field label={label} hint={hint}>
-          <input {...{ name, type, placeholder }} value={fields[name] ?? ''} autoComplete="off" onInput={({ currentTarget }) => set(name, currentTarget.value, clears)} />
+          <input
+            {...{ name, placeholder }} {...(type === undefined ? { type: 'text' } : { type })}
+            value={fields[name] ?? ''}
+            autoComplete="off"
+            onInput={({ currentTarget }) => set(name, currentTarget.value, clears)}
+          />
         </Field>
       )
     },
@@ -110,15 +195,24 @@ function useContractChoices(kind: Kind): readonly Choice[] {
   const { client } = useChain()
   const { value = [] } = useAnswer(async () => {
     const filter = { limit: CHOICES_MAX, order: 'oldest' } as const
-    const [tokens, contracts] = await Promise.all([client.index.tokens(filter), kind === 'payments' ? undefined : client.index.contracts(filter)])
+    const [tokens, contracts] = await Promise.all([
+      client.index.tokens(filter),
+      kind === 'payments' ? undefined : client.index.contracts(filter),
+    ])
     const ofTokens = await Promise.all(
       tokens.items.map(async ({ address }): Promise<Choice> => {
         const { name, symbol } = await auditOf(client).token(address)
         return [address, name || symbol]
       }),
     )
-    const all = new Map([...ofTokens, ...(contracts?.items ?? []).map(({ address, name }): Choice => [address, name])])
-    return Array.from(all, ([address, name]): Choice => [address, name === '' ? address : `${name} (…${address.slice(-4)})`])
+    const all = new Map([
+      ...ofTokens,
+      ...(contracts?.items ?? []).map(({ address, name }): Choice => [address, name]),
+    ])
+    return Array.from(all, ([address, name]): Choice => [
+      address,
+      name === '' ? address : `${name} (…${address.slice(-4)})`,
+    ])
   }, [])
   return value
 }

@@ -4,19 +4,24 @@
  */
 import { eventRows } from '@bcos-ts/indexer/audit'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import type { ArgumentValue, BalanceFilter, EventFilter, IndexedEvent, TransactionFilter, TransferFilter } from '@bcos-ts/protocol/ports'
+import type {
+  ArgumentValue,
+  BalanceFilter,
+  EventFilter,
+  IndexedEvent,
+  TransactionFilter,
+  TransferFilter,
+} from '@bcos-ts/protocol/ports'
 import { formatAmount } from '@bcos-ts/sdk'
 import { useChain } from '../state/chain.ts'
 import { useTokenDetails } from '../state/index-pages.ts'
 import { useFormats, useText } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
 import { IndexList } from './index-list.tsx'
-import { Badge } from './layout.tsx'
 import { AddressLink, BlockLink, shortText, TransactionLink } from './references.tsx'
+import { OutcomeBadge } from './status.tsx'
 
 const VALUE_MAX = 200
-const TONES = { success: 'good', failed: 'bad', refused: 'warning' } as const
-export const OUTCOME_TEXTS = { success: 'success', failed: 'failed', refused: 'outcomeRefused' } as const
 
 interface ListProps<TFilter> {
   readonly filter: TFilter
@@ -32,30 +37,57 @@ export function TransactionList({ filter, title, isOptional }: ListProps<Transac
       title={title ?? t('transactions')}
       query={useChain().client.index.transactions}
       report={['transactions', (audit) => audit.transaction]}
-      columns={[{ title: t('transaction') }, { title: t('time') }, { title: t('block'), kind: 'minor number' }, { title: t('signedBy') }, { title: t('contract') }, { title: t('calledFunction') }, { title: t('result') }]}
+      columns={[
+        { title: t('transaction') },
+        { title: t('time') },
+        { title: t('block'), kind: 'minor number' },
+        { title: t('signedBy') },
+        { title: t('contract') },
+        { title: t('calledFunction') },
+        { title: t('result') },
+      ]}
       cells={(one) => [
         <TransactionLink key="hash" hash={one.transactionHash} />,
         <Time key="time" ms={one.time} />,
         <BlockLink key="block" number={one.blockNumber} />,
         <AddressLink key="sender" address={one.sender} />,
-        one.contract === `0x${ZERO_ADDRESS}` ? '—' : <AddressLink key="contract" address={one.contract} />,
-        one.isCreation ? t('deployment') : <bdi key="method" class="code">{(one.method ?? one.selector ?? '—').slice(0, VALUE_MAX)}</bdi>,
-        <Badge key="outcome" tone={TONES[one.outcome]}>{t(OUTCOME_TEXTS[one.outcome])}</Badge>,
+        one.contract === `0x${ZERO_ADDRESS}` ? (
+          '—'
+        ) : (
+          <AddressLink key="contract" address={one.contract} />
+        ),
+        one.isCreation ? (
+          t('deployment')
+        ) : (
+          <bdi key="method" class="code">
+            {(one.method ?? one.selector ?? '—').slice(0, VALUE_MAX)}
+          </bdi>
+        ),
+        <OutcomeBadge key="outcome" outcome={one.outcome} />,
       ]}
     />
   )
 }
 
+  const party = (address: string, nobody: string) =>
+    address === `0x${ZERO_ADDRESS}` ? nobody : <AddressLink address={address} />
+
 export function TransferList({ filter, title, isOptional }: ListProps<TransferFilter>) {
   const t = useText()
-  const party = (address: string, nobody: string) => (address === `0x${ZERO_ADDRESS}` ? nobody : <AddressLink address={address} />)
   return (
     <IndexList
       {...{ filter, isOptional }}
       title={title ?? t('payments')}
       query={useChain().client.index.transfers}
       report={['payments', (audit) => audit.transfer]}
-      columns={[{ title: t('transaction') }, { title: t('time') }, { title: t('payer') }, { title: t('payee') }, { title: t('tokenAmount'), kind: 'number' }, { title: t('token') }]}
+      columns={[
+        { title: t('transaction') },
+        { title: t('time') },
+        { title: t('payer') },
+        { title: t('payee') },
+        { title: t('tokenAmount'), kind: 'number' },
+        { title: t('token') },
+      ]}
       cells={(one) => [
         <TransactionLink key="hash" hash={one.transactionHash} />,
         <Time key="time" ms={one.time} />,
@@ -76,7 +108,11 @@ export function BalanceList({ filter, title, isOptional }: ListProps<BalanceFilt
       title={title ?? t('tokenBalances')}
       query={useChain().client.index.balances}
       report={['balances', (audit) => audit.balance]}
-      columns={[{ title: t('holder') }, { title: t('tokenAmount'), kind: 'number' }, { title: t('token') }]}
+      columns={[
+        { title: t('holder') },
+        { title: t('tokenAmount'), kind: 'number' },
+        { title: t('token') },
+      ]}
       cells={(one) => [
         <AddressLink key="holder" address={one.holder} />,
         <Amount key="amount" token={one.token} amount={one.amount} />,
@@ -94,7 +130,14 @@ export function EventList({ filter, title, isOptional }: ListProps<EventFilter>)
       title={title ?? t('events')}
       query={useChain().client.index.events}
       report={['events', (audit) => eventRows(audit, filter)]}
-      columns={[{ title: t('transaction') }, { title: t('time') }, { title: t('signedBy'), kind: 'minor' }, { title: t('contract') }, { title: t('event') }, { title: t('values') }]}
+      columns={[
+        { title: t('transaction') },
+        { title: t('time') },
+        { title: t('signedBy'), kind: 'minor' },
+        { title: t('contract') },
+        { title: t('event') },
+        { title: t('valueList') },
+      ]}
       cells={(one) => [
         <TransactionLink key="hash" hash={one.transactionHash} />,
         <Time key="time" ms={one.time} />,
@@ -108,22 +151,35 @@ export function EventList({ filter, title, isOptional }: ListProps<EventFilter>)
 }
 
 function EventValues({ event }: { readonly event: IndexedEvent }) {
-  const raw = [...event.topics.map((value, at) => ({ name: `topic ${at}`, type: '', value })), { name: 'data', type: '', value: event.data }]
+  const raw = [
+    ...event.topics.map((value, at) => ({ name: `topic ${at}`, type: '', value })),
+    { name: 'data', type: '', value: event.data },
+  ]
   return (
     <dl class="event-values">
       {(event.arguments ?? raw).slice(0, 16).map(({ name, type, value }, at) => (
         <div key={at}>
-          <dt><bdi>{cut(name || String(at))}</bdi></dt>
-          <dd>{type === 'address' && typeof value === 'string' ? <AddressLink address={value} /> : <bdi>{cut(textOf(value))}</bdi>}</dd>
+          <dt>
+            <bdi>{cut(name || String(at))}</bdi>
+          </dt>
+          <dd>
+            {type === 'address' && typeof value === 'string' ? (
+              <AddressLink address={value} />
+            ) : (
+              <bdi>{cut(textOf(value))}</bdi>
+            )}
+          </dd>
         </div>
       ))}
     </dl>
   )
 }
 
-const textOf = (value: ArgumentValue): string => (typeof value === 'object' ? `[${value.map(textOf).join(', ')}]` : String(value))
+const textOf = (value: ArgumentValue): string =>
+  typeof value === 'object' ? `[${value.map(textOf).join(', ')}]` : String(value)
 
-export const cut = (text: string): string => (text.length > VALUE_MAX ? `${text.slice(0, VALUE_MAX)}…` : text)
+export const cut = (text: string): string =>
+  text.length > VALUE_MAX ? `${text.slice(0, VALUE_MAX)}…` : text
 
 export function Time({ ms }: { readonly ms: number }) {
   const { time } = useFormats()
@@ -136,17 +192,31 @@ export function Amount({ token, amount }: { readonly token: string; readonly amo
   if (details === undefined) return <>…</>
   const [whole = '', fraction] = formatAmount(amount, details.decimals).split('.')
   const grouped = whole.replaceAll(/\B(?=(?:\d{3})+$)/g, ',')
-  return <span class="amount" title={amount}>{fraction === undefined ? grouped : `${grouped}.${fraction}`}</span>
+  return (
+    <span class="amount" title={amount}>
+      {fraction === undefined ? grouped : `${grouped}.${fraction}`}
+    </span>
+  )
 }
 
 /** Anybody can choose any symbol, so the end of the address stands beside it. */
-export function TokenLink({ address, id = null }: { readonly address: string; readonly id?: string | null }) {
+export function TokenLink({
+  address,
+  id = null,
+}: {
+  readonly address: string
+  readonly id?: string | null
+}) {
   const { groupId } = useChain()
   const { symbol = '', name = '' } = useTokenDetails(address) ?? {}
   const text = symbol || name
   return (
     <span class="named">
-      <a href={linkTo(groupId, 'token', address)} title={address} class={text === '' ? 'code' : undefined}>
+      <a
+        href={linkTo(groupId, 'token', address)}
+        title={address}
+        class={text === '' ? 'code' : undefined}
+      >
         <bdi>{text || shortText(address)}</bdi>
       </a>
       {text !== '' && <small class="code"> …{address.slice(-4)}</small>}

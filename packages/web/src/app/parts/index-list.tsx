@@ -16,7 +16,6 @@ import { ownersOf } from '../state/names.ts'
 import { useAnswer, usePeriodic } from '../state/use-answer.ts'
 import { Loading, Panel } from './layout.tsx'
 import { type Column, Pager, Table } from './table.tsx'
-import './audit.css'
 
 const STATUS_MS = 2000
 /** A browser holds the whole file in memory. */
@@ -31,7 +30,10 @@ interface ListProps<TFilter, T> {
   readonly columns: readonly Column[]
   readonly cells: (item: T) => readonly ComponentChildren[]
   /** The name of the exported file, and the line of an item in it. */
-  readonly report?: readonly [name: string, rowOf: (audit: Audit) => (item: T) => Promise<ReportRow>]
+  readonly report?: readonly [
+    name: string,
+    rowOf: (audit: Audit) => (item: T) => Promise<ReportRow>,
+  ]
   /** Whether a list without items is left out. */
   readonly isOptional?: boolean | undefined
 }
@@ -41,39 +43,67 @@ export function IndexList<TFilter extends PageFilter, T>(props: ListProps<TFilte
   const { title, query, filter, columns, cells, report, isOptional = false } = props
   const { items, error, isSearching, number, hasNext, move } = useIndexPages(query, filter)
   const hasItems = items !== undefined && items.length > 0
-  if (isWithoutIndex(error) || (isOptional && !hasItems && number === 1 && error === undefined)) return null
+  if (isWithoutIndex(error) || (isOptional && !hasItems && number === 1 && error === undefined))
+    return null
   return (
-    <Panel title={title} actions={report && hasItems && <ExportButton {...{ query, filter, report }} />}>
+    <Panel
+      title={title}
+      actions={report && hasItems && <ExportButton {...{ query, filter, report }} />}
+    >
       <Loading error={error} isQuiet />
       {(hasItems || (!isSearching && error === undefined)) && (
         <div class="index-list">
-          <Table label={title} columns={columns} empty={t('nothingFound')} rows={(items ?? []).map((item, key) => ({ key, cells: cells(item) }))} />
+          <Table
+            label={title}
+            columns={columns}
+            empty={t('nothingFound')}
+            rows={(items ?? []).map((item, key) => ({ key, cells: cells(item) }))}
+          />
         </div>
       )}
-      {isSearching && <p class="empty" role="status">{t('searching')}</p>}
-      <Pager label={title} hasPrevious={number > 1} hasNext={hasNext} onMove={move} text={t('pageNumber', { n: number })} />
+      {isSearching && (
+        <p class="empty" role="status">
+          {t('searching')}
+        </p>
+      )}
+      <Pager
+        label={title}
+        hasPrevious={number > 1}
+        hasNext={hasNext}
+        onMove={move}
+        text={t('pageNumber', { n: number })}
+      />
     </Panel>
   )
 }
 
-function ExportButton<TFilter extends PageFilter, T>(props: Pick<Required<ListProps<TFilter, T>>, 'query' | 'filter' | 'report'>) {
+function ExportButton<TFilter extends PageFilter, T>(
+  props: Pick<Required<ListProps<TFilter, T>>, 'query' | 'filter' | 'report'>,
+) {
   const t = useText()
   const chain = useChain()
   const task = useTask()
   const [lines, setLines] = useState(0)
   const isShown = useRef(true)
   useEffect(() => () => void (isShown.current = false), [])
-  const { query, filter, report: [name, rowOf] } = props
+  const {
+    query,
+    filter,
+    report: [name, rowOf],
+  } = props
   const save = async () => {
     assertComplete(await chain.client.index.status())
     const owners = ownersOf(chain)
     const audit = new Audit(chain.client, (address) => owners.get(address))
     const parts = []
     let count = 0
-    for await (const part of csvParts(reportRows({ query, filter: { ...filter, order: 'oldest' }, rowOf: rowOf(audit) }))) {
+    for await (const part of csvParts(
+      reportRows({ query, filter: { ...filter, order: 'oldest' }, rowOf: rowOf(audit) }),
+    )) {
       parts.push(new Blob([part.text]))
       setLines((count += part.count))
-      if (count > EXPORT_LINES_MAX || !isShown.current) return { isGood: false, text: t('exportTooLong', { n: EXPORT_LINES_MAX }) }
+      if (count > EXPORT_LINES_MAX || !isShown.current)
+        return { isGood: false, text: t('exportTooLong', { n: EXPORT_LINES_MAX }) }
     }
     download(new Blob(parts, { type: 'text/csv' }), `${name}.csv`)
     return { isGood: true, text: t('exportedLines', { n: count }) }
@@ -106,10 +136,15 @@ export function IndexNotice({ isAboutRows = false }: { readonly isAboutRows?: bo
   if (all - n > 16) {
     return (
       <p class="notice warning">
-        {t('indexBuilding', { n, all })} <progress max={all} value={n} aria-label={t('indexBuilding', { n, all })} />
+        {t('indexBuilding', { n, all })}{' '}
+        <progress max={all} value={n} aria-label={t('indexBuilding', { n, all })} />
       </p>
     )
   }
   if (!isAboutRows || rowsFrom === 1) return null
-  return <p class="notice warning">{rowsFrom === null ? t('noRowHistory') : t('rowHistoryFrom', { n: rowsFrom })}</p>
+  return (
+    <p class="notice warning">
+      {rowsFrom === null ? t('noRowHistory') : t('rowHistoryFrom', { n: rowsFrom })}
+    </p>
+  )
 }

@@ -7,14 +7,23 @@ import { Form, type FormValues } from './form.tsx'
 import { Field } from './layout.tsx'
 
 /** Gives an account, a node or a group a name for all users of this console. `undefined` leaves out a field. */
-export function NameForm(props: { readonly title: string; readonly subject: string; readonly label?: string; readonly organisation?: string }) {
+export function NameForm(props: {
+  readonly title: string
+  readonly subject: string
+  readonly label?: string
+  readonly organisation?: string
+}) {
   const t = useText()
   const task = useTask()
   const { reloadNames } = useChain()
   const { title, subject, label, organisation } = props
   const send = ({ text }: FormValues): Promise<void> =>
     task.run(async () => {
-      await callServer('names', { subject, label: text('label'), organisation: text('organisation') })
+      await callServer('names', {
+        subject,
+        label: text('label'),
+        organisation: text('organisation'),
+      })
       reloadNames()
       return { isGood: true, text: t('done') }
     })
@@ -23,9 +32,19 @@ export function NameForm(props: { readonly title: string; readonly subject: stri
       <details>
         <summary>{title}</summary>
         <Form class="row" onSend={send}>
-          {label !== undefined && <Field label={t('ownLabel')}><input name="label" defaultValue={label} maxLength={64} /></Field>}
-          {organisation !== undefined && <Field label={t('organisation')}><input name="organisation" defaultValue={organisation} maxLength={64} /></Field>}
-          <button type="submit" disabled={task.isBusy}>{t('saveName')}</button>
+          {label !== undefined && (
+            <Field label={t('ownLabel')}>
+              <input name="label" defaultValue={label} maxLength={64} />
+            </Field>
+          )}
+          {organisation !== undefined && (
+            <Field label={t('organisation')}>
+              <input name="organisation" defaultValue={organisation} maxLength={64} />
+            </Field>
+          )}
+          <button type="submit" disabled={task.isBusy}>
+            {t('saveName')}
+          </button>
         </Form>
         <p class="note">{t('ownNamesText')}</p>
         <OutcomeText action={{ outcome: task.outcome, isBusy: false }} />

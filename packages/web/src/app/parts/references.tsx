@@ -40,10 +40,16 @@ export function AddressLink({ address }: { readonly address: string }) {
   const name = owner ?? contract?.name
   return (
     <span class="named">
-      <a class={owner === undefined ? 'code' : undefined} title={address} href={linkTo(chain.groupId, 'address', address)}>
+      <a
+        class={owner === undefined ? 'code' : undefined}
+        title={address}
+        href={linkTo(chain.groupId, 'address', address)}
+      >
         <bdi>{name ?? shortText(address)}</bdi>
       </a>
-      {name !== undefined && contract?.origin !== 'native' && <small class="code"> …{address.slice(-4)}</small>}
+      {name !== undefined && contract?.origin !== 'native' && (
+        <small class="code"> …{address.slice(-4)}</small>
+      )}
     </span>
   )
 }

@@ -33,11 +33,18 @@ export function Console(props: ConsoleProps) {
   usePeriodic(async () => facts.reload(), FACTS_MS, [])
   const names = useAnswer(loadNames, [])
   usePeriodic(async () => names.reload(), FACTS_MS, [])
-  if (facts.value === undefined || names.value === undefined) return <Loading error={facts.error ?? names.error} />
+  if (facts.value === undefined || names.value === undefined)
+    return <Loading error={facts.error ?? names.error} />
   const naming = { names: names.value, reloadNames: names.reload }
   return (
     <LiveContext.Provider value={isLive}>
-      <Frame {...props} {...{ client, isLive, setLive }} {...naming} facts={facts.value} error={facts.error} />
+      <Frame
+        {...props}
+        {...{ client, isLive, setLive }}
+        {...naming}
+        facts={facts.value}
+        error={facts.error}
+      />
     </LiveContext.Provider>
   )
 }
@@ -61,7 +68,16 @@ function Frame(props: FrameProps) {
   const groupId = asked ?? firstGroup(names, facts.groups) ?? 1
   const client = props.client.group(groupId)
   const { height, error } = useHeight(client)
-  const chain: Chain = { ...facts, client, groupId, height, canExamine, hasAlliance, names, reloadNames }
+  const chain: Chain = {
+    ...facts,
+    client,
+    groupId,
+    height,
+    canExamine,
+    hasAlliance,
+    names,
+    reloadNames,
+  }
   const logOut = async (): Promise<void> => {
     await askServer('logout', {})
     onLoggedOut()
@@ -72,7 +88,11 @@ function Frame(props: FrameProps) {
         <a class="skip" href="#content" onClick={skipToContent}>
           {t('skip')}
         </a>
-        <Header {...{ isLive, setLive, onLanguage }} isNodeDown={error !== undefined} onLogout={() => void logOut()} />
+        <Header
+          {...{ isLive, setLive, onLanguage }}
+          isNodeDown={error !== undefined}
+          onLogout={() => void logOut()}
+        />
         <Navigation route={route} />
         <main id="content" tabIndex={-1}>
           <Loading error={error ?? props.error} isQuiet />

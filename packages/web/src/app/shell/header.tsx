@@ -10,7 +10,6 @@ import { useSigner } from '../state/signer.tsx'
 import { isText, readStored, store } from '../state/storage.ts'
 import { useAnswer, usePeriodic } from '../state/use-answer.ts'
 import { SearchField } from './search.tsx'
-import './header.css'
 
 /** Screen readers announce new blocks at most this often. */
 const ANNOUNCE_MS = 20_000
@@ -62,14 +61,14 @@ export function Header(props: {
           {language === 'zh' ? 'English' : '中文'}
         </button>
         <UserMenu>
-        <button type="button" aria-pressed={!isLive} onClick={() => setLive(!isLive)}>
-          {t('pause')}
-        </button>
-        <ThemeButton />
-        <button type="button" onClick={onLogout}>
-          {t('logout')}
-        </button>
-</UserMenu>
+          <button type="button" aria-pressed={!isLive} onClick={() => setLive(!isLive)}>
+            {t('pause')}
+          </button>
+          <ThemeButton />
+          <button type="button" onClick={onLogout}>
+            {t('logout')}
+          </button>
+        </UserMenu>
       </div>
     </header>
   )
@@ -84,9 +83,16 @@ function UserMenu({ children }: { readonly children: ComponentChildren }) {
     <details class="menu">
       <summary>
         <bdi>{user || t('userMenu')}</bdi>
-        {organisation !== undefined && <small> · <bdi>{organisation}</bdi></small>}
+        {organisation !== undefined && (
+          <small>
+            {' '}
+            · <bdi>{organisation}</bdi>
+          </small>
+        )}
       </summary>
-      <div onClick={({ currentTarget }) => currentTarget.parentElement?.removeAttribute('open')}>{children}</div>
+      <div onClick={({ currentTarget }) => currentTarget.parentElement?.removeAttribute('open')}>
+        {children}
+      </div>
     </details>
   )
 }

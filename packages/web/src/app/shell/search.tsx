@@ -46,7 +46,9 @@ export function SearchField() {
               <a href={link} onClick={() => setAnswer([])}>
                 <bdi>{text.startsWith('0x') ? shortText(text) : text}</bdi>
                 <small>
-                  {t(kind)}{address && ` …${address.slice(-4)}`} · <bdi>{groupName(chain.names, groupId, t)}</bdi>
+                  {t(kind)}
+                  {address && ` …${address.slice(-4)}`} ·{' '}
+                  <bdi>{groupName(chain.names, groupId, t)}</bdi>
                 </small>
               </a>
             </li>

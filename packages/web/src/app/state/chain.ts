@@ -56,7 +56,9 @@ const SHORT_ID = 8
 export function nodeName({ nodes, names }: Pick<Chain, 'nodes' | 'names'>, nodeId: string): string {
   const owner = names.organisations.find(({ nodeIds }) => nodeIds.includes(nodeId))
   if (owner !== undefined) {
-    const isOnly = nodes.every((one) => one.nodeId === nodeId || !owner.nodeIds.includes(one.nodeId))
+    const isOnly = nodes.every(
+      (one) => one.nodeId === nodeId || !owner.nodeIds.includes(one.nodeId),
+    )
     return isOnly ? owner.displayName : `${owner.displayName} (${nodeId.slice(0, SHORT_ID / 2)})`
   }
   const { name = '', agency = '' } = nodes.find((one) => one.nodeId === nodeId) ?? {}

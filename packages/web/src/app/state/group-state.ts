@@ -9,11 +9,17 @@ const HEARD_MS = 15_000
 export async function isStopped(client: Client, hasAlliance: boolean): Promise<boolean> {
   if (hasAlliance) {
     const { groups, ledger } = await alliance.view()
-    const group = client.groupId === 1 ? ledger : groups.find(({ number }) => number === client.groupId)
+    const group =
+      client.groupId === 1 ? ledger : groups.find(({ number }) => number === client.groupId)
     return group?.chain?.stop !== undefined
   }
   const { sealers, quorum } = recordOf(await client.request('getConsensusProgress'))
   if (!Array.isArray(sealers) || typeof quorum !== 'number') return false
-  const reachable = sealers.map(recordOf).filter(({ isConnected, heardAgoMs }) => isConnected === true || (typeof heardAgoMs === 'number' && heardAgoMs < HEARD_MS))
+  const reachable = sealers
+    .map(recordOf)
+    .filter(
+      ({ isConnected, heardAgoMs }) =>
+        isConnected === true || (typeof heardAgoMs === 'number' && heardAgoMs < HEARD_MS),
+    )
   return reachable.length < quorum
 }

@@ -33,7 +33,10 @@ interface Shown<T> {
 }
 
 /** The first page follows new blocks. The filter must stay the same while the component is shown. */
-export function useIndexPages<TFilter extends PageFilter, T>(query: Query<TFilter, T>, filter: NoInfer<TFilter>): IndexPages<T> {
+export function useIndexPages<TFilter extends PageFilter, T>(
+  query: Query<TFilter, T>,
+  filter: NoInfer<TFilter>,
+): IndexPages<T> {
   const { height } = useChain()
   const [cursors, setCursors] = useState<readonly string[]>([])
   const [shown, setShown] = useState<Shown<T>>({ key: '' })
@@ -53,7 +56,8 @@ export function useIndexPages<TFilter extends PageFilter, T>(query: Query<TFilte
         items.push(...page.items)
         cursor = page.next ?? undefined
         const isDone = cursor === undefined || items.length >= PAGE_ITEMS
-        if (isDone || !isRefresh) setShown({ key, items: [...items], ...(isDone && { next: page.next }) })
+        if (isDone || !isRefresh)
+          setShown({ key, items: [...items], ...(isDone && { next: page.next }) })
       } while (cursor !== undefined && items.length < PAGE_ITEMS)
     }
     setLoading({ isBusy: true, height: wantedHeight })
@@ -89,6 +93,9 @@ export function auditOf(client: Client): Audit {
 
 export function useTokenDetails(address: string): TokenDetails | undefined {
   const { client } = useChain()
-  const { value } = useAnswer(async () => ({ address, ...(await auditOf(client).token(address)) }), [client, address])
+  const { value } = useAnswer(
+    async () => ({ address, ...(await auditOf(client).token(address)) }),
+    [client, address],
+  )
   return value?.address === address ? value : undefined
 }

@@ -11,8 +11,7 @@ import type { Translate } from './language.ts'
 export type { Names }
 
 export function loadNames(): Promise<Names> {
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the server of this page answers
-  return callServer('names') as Promise<Names>
+  return callServer<Names>('names')
 }
 
 export function groupName({ groups }: Names, groupId: number, t: Translate): string {
@@ -38,7 +37,13 @@ type Owners = ReturnType<typeof ownersIn>
 const owners = new WeakMap<Names, Map<number, Owners>>()
 
 /** The owners of the accounts of a group, by address. */
-export function ownersOf({ names, groupId }: { readonly names: Names; readonly groupId: number }): Owners {
+export function ownersOf({
+  names,
+  groupId,
+}: {
+  readonly names: Names
+  readonly groupId: number
+}): Owners {
   const byGroup = owners.get(names) ?? new Map<number, Owners>()
   owners.set(names, byGroup)
   if (!byGroup.has(groupId)) byGroup.set(groupId, ownersIn(names.organisations, groupId))
@@ -46,7 +51,10 @@ export function ownersOf({ names, groupId }: { readonly names: Names; readonly g
 }
 
 /** `Bank of China · treasury`; `undefined` for an account without a name. */
-export function accountName(chain: Parameters<typeof ownersOf>[0], address: string): string | undefined {
+export function accountName(
+  chain: Parameters<typeof ownersOf>[0],
+  address: string,
+): string | undefined {
   const { organisation, label } = ownersOf(chain).get(address.toLowerCase()) ?? {}
   return [organisation, label].filter(Boolean).join(' · ') || undefined
 }

@@ -32,7 +32,9 @@ export async function searchAll(typed: string, chain: Chain): Promise<readonly F
   const { groupId, groups, height } = chain
   if (NUMBER.test(text) && Number(text) <= height) return [found(groupId, 'block', text)]
   const ids = [groupId, ...groups.filter((id) => id !== groupId)]
-  const all = await Promise.all(ids.map((id) => searchGroup(text, { ...chain, groupId: id, client: chain.client.group(id) })))
+  const all = await Promise.all(
+    ids.map((id) => searchGroup(text, { ...chain, groupId: id, client: chain.client.group(id) })),
+  )
   // Every address exists, also one that has done nothing.
   const isUnused = ADDRESS.test(text) && all.flat().length === 0
   return isUnused ? [found(groupId, 'address', `0x${bareHex(text)}`)] : all.flat()
@@ -50,7 +52,8 @@ async function searchGroup(text: string, chain: Chain): Promise<readonly Found[]
   }
   if (HASH.test(text)) {
     const hash = `0x${bareHex(text)}`
-    if ((await client.getTransactionByHash(hash)) !== undefined) return [found(groupId, 'transaction', hash)]
+    if ((await client.getTransactionByHash(hash)) !== undefined)
+      return [found(groupId, 'transaction', hash)]
     const header = await orNothing(client.getBlockHeaderByHash(hash))
     return header === undefined ? [] : [found(groupId, 'block', String(header.number))]
   }
@@ -70,26 +73,52 @@ async function isUsed(client: Client, address: string): Promise<boolean> {
 async function searchNames(text: string, chain: Chain): Promise<readonly Found[]> {
   const { client, groupId, names } = chain
   const wanted = foldedName(text)
-  const isMatch = (...all: readonly string[]): boolean => all.some((one) => one !== '' && foldedName(one).includes(wanted))
+  const isMatch = (...all: readonly string[]): boolean =>
+    all.some((one) => one !== '' && foldedName(one).includes(wanted))
   const entry = (kind: TextName, name: string, page: string, argument: string): Found => {
-    return { groupId, kind, text: name, link: linkTo(groupId, page, argument), ...(ADDRESS.test(argument) && { address: argument }) }
+    return {
+      groupId,
+      kind,
+      text: name,
+      link: linkTo(groupId, page, argument),
+      ...(ADDRESS.test(argument) && { address: argument }),
+    }
   }
   const [contracts, tokens, table] = await Promise.all([
     orNothing(client.index.contracts({ name: text, limit: RESULTS_MAX })),
     orNothing(client.index.tokens({ limit: TOKENS_MAX, order: 'oldest' })),
     orNothing(client.index.rowChanges({ table: text, limit: 1 })),
   ])
-  const details = await Promise.all((tokens?.items ?? []).map(async ({ address }) => Object.assign({ address }, await auditOf(client).token(address))))
+  const details = await Promise.all(
+    (tokens?.items ?? []).map(async ({ address }) =>
+      Object.assign({ address }, await auditOf(client).token(address)),
+    ),
+  )
   const isInternal = names.groups.some((one) => one.number === groupId && one.isInternal)
   const owners = isInternal ? [] : [...ownersOf(chain)]
   const kinds = [
-    names.groups.filter(({ number, name }) => number === groupId && isMatch(name)).map(({ name }) => entry('group', name, '', '')),
+    names.groups
+      .filter(({ number, name }) => number === groupId && isMatch(name))
+      .map(({ name }) => entry('group', name, '', '')),
     organisationsOf(names)
       .filter(({ name, displayName }) => !isInternal && isMatch(name, displayName))
-      .map(({ name, displayName }) => entry('organisation', displayName, 'audit', String(new URLSearchParams({ organisation: name })))),
-    owners.filter(([, { label }]) => isMatch(label)).map(([address, { label }]) => entry('account', label, 'address', address)),
-    (contracts?.items ?? []).map(({ name, address }) => entry('contract', name, 'address', address)),
-    details.filter(({ name, symbol }) => isMatch(name, symbol)).map(({ name, symbol, address }) => entry('token', name || symbol, 'token', address)),
+      .map(({ name, displayName }) =>
+        entry(
+          'organisation',
+          displayName,
+          'audit',
+          String(new URLSearchParams({ organisation: name })),
+        ),
+      ),
+    owners
+      .filter(([, { label }]) => isMatch(label))
+      .map(([address, { label }]) => entry('account', label, 'address', address)),
+    (contracts?.items ?? []).map(({ name, address }) =>
+      entry('contract', name, 'address', address),
+    ),
+    details
+      .filter(({ name, symbol }) => isMatch(name, symbol))
+      .map(({ name, symbol, address }) => entry('token', name || symbol, 'token', address)),
     (table?.items ?? []).map(() => entry('foundTable', text, 'table', text)),
   ]
   return kinds.flatMap((list) => list.slice(0, RESULTS_MAX))

@@ -247,6 +247,7 @@ export const en = {
   sealerCount: 'Sealers: {n}',
   search: 'Search',
   searchHint: 'Hash, address, block or name',
+  searchNoBlock: 'There is no such block.',
   searchNothing: 'Nothing was found in the groups of this node.',
   secondsAgo: '{n} s ago',
   secretKey: 'Secret key',

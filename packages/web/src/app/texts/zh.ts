@@ -242,6 +242,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   sealerCount: '共识节点 {n} 个',
   search: '搜索',
   searchHint: '哈希、地址、区块或名称',
+  searchNoBlock: '没有这个区块。',
   searchNothing: '在本节点的各群组中都没有找到。',
   secondsAgo: '{n} 秒前',
   secretKey: '私钥',

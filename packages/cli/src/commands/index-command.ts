@@ -1,0 +1,93 @@
+import { assertStopped, executeAgain, indexOf } from '@bcos-ts/chain-data'
+import { IndexDraft } from '@bcos-ts/indexer'
+import { FollowedNode, serveIndex } from '@bcos-ts/indexer/server'
+import { executionOf } from '@bcos-ts/node'
+import type { Terminal } from '@bcos-ts/shell'
+import { assertNotServed, groupsFor, openNode } from '../node-data/node-folder.ts'
+import { openRows } from '../node-data/open-rows.ts'
+import { stopSignal } from '../stop-signal.ts'
+import type { CommandContext } from './context.ts'
+import { addIndexQueries } from './index-queries.ts'
+import { portOf } from './options.ts'
+import { printLogger } from './print-logger.ts'
+
+interface ServeOptions {
+  readonly url: string
+  readonly host: string
+  readonly port: string
+}
+
+export function addIndex(context: CommandContext): void {
+  const { program, terminal, clock } = context
+  const index = program
+    .command('index')
+    .description('find payments, events and transactions by organisation, contract and time')
+  addIndexQueries(index, context)
+  index
+    .command('serve')
+    .description('keep and serve the index of a node that has none, such as a C++ node')
+    .argument('<folder>', 'folder for the index')
+    .option('--url <url>', 'JSON-RPC address of the node', 'http://127.0.0.1:8545')
+    .option('--host <address>', 'address to listen on', '127.0.0.1')
+    .option('-p, --port <number>', 'port of JSON-RPC; 0: any free port', '8745')
+    .action(async (folder: string, { url, host, port }: ServeOptions) => {
+      const address = { host, port: portOf('--port', port) }
+      const node = new FollowedNode({ url, folder, logger: printLogger(terminal, clock) })
+      try {
+        await node.start()
+        const server = await serveIndex(node, address)
+        terminal.print(`Index of ${url}: http://${host}:${server.port}. Press Ctrl-C to end it.`)
+        await stopSignal()
+        await server.stop()
+      } finally {
+        await node.stop()
+      }
+    })
+  index
+    .command('rebuild')
+    .description('execute all blocks again, for an index with the whole history of rows')
+    .argument('<folder>', 'folder of the stopped node, or of its organisation')
+    .option('-g, --group <id>', 'group (default: all)')
+    .action((folder: string, { group }: { readonly group?: string }) =>
+      rebuild(terminal, folder, group),
+    )
+}
+
+async function rebuild(
+  terminal: Terminal,
+  folder: string,
+  group: string | undefined,
+): Promise<void> {
+  const node = await openNode(folder)
+  for (const stored of groupsFor('verify', node, group)) {
+    await assertStopped(stored.dataFolder)
+    await assertNotServed(node, stored)
+    const rows = await openRows('verify', folder, { group: String(stored.genesis.groupId) })
+    const {
+      groupId,
+      suite,
+      header: { height },
+    } = rows
+    const draft = new IndexDraft(indexOf(stored.dataFolder), node.encryption?.entries)
+    try {
+      await executeAgain({
+        ...rows,
+        ...(await executionOf(node, groupId)),
+        height,
+        follow: async (chain, { rowChanges }) => {
+          await draft.follow({ chain, suite, rowChanges })
+          return (block) => draft.reached(block)
+        },
+        progress: (block) => terminal.status(`group ${groupId}: block ${block} of ${height}`),
+      })
+      // The node may have been started meanwhile.
+      await assertStopped(stored.dataFolder)
+      await assertNotServed(node, stored)
+      await draft.publish()
+    } finally {
+      terminal.clearStatus()
+      await draft.discard()
+    }
+    terminal.print(`group ${groupId}: the index has blocks 1 to ${height}`)
+  }
+}

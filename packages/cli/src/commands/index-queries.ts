@@ -1,0 +1,268 @@
+/**
+ * The commands that ask the index of a node.
+ * @module
+ */
+import type { AllianceDirectory } from '@bcos-ts/alliance'
+import {
+  assertComplete,
+  Audit,
+  accountsOf,
+  eventFilter,
+  eventRows,
+  type Organisation,
+  ownersIn,
+  type Question,
+  type ReportRow,
+  reportRows,
+  transactionFilter,
+} from '@bcos-ts/indexer/audit'
+import {
+  connectAgent,
+  groupNumber,
+  isOrganisation,
+  urlOfNode,
+} from '@bcos-ts/provision/organisation'
+import { Client, httpTransport } from '@bcos-ts/sdk'
+import { fieldsOf, UsageError, wholeNumber } from '@bcos-ts/shell'
+import { type Command, Option } from 'commander'
+import { openNodeFiles } from '../node-data/node-folder.ts'
+import type { CommandContext } from './context.ts'
+import { type OutputOptions, writeReport } from './index-output.ts'
+import { append } from './options.ts'
+
+interface PlaceOptions {
+  readonly url?: string
+  readonly group?: string
+}
+
+interface QueryOptions extends PlaceOptions, OutputOptions, Question {
+  readonly organisation?: string
+  readonly account?: readonly string[]
+  readonly table?: string
+  readonly key?: string
+  readonly name?: string
+}
+
+interface Asked {
+  readonly index: Client['index']
+  readonly audit: Audit
+  readonly question: QueryOptions
+  readonly page: { readonly order: 'newest' | 'oldest' }
+}
+
+interface Query {
+  readonly description: string
+  readonly options: readonly (keyof typeof OPTIONS)[]
+  /** The columns on a terminal. Files have all. */
+  readonly shown: readonly string[]
+  readonly rows: (
+    asked: Asked,
+  ) => AsyncIterable<readonly ReportRow[]> | Promise<AsyncIterable<readonly ReportRow[]>>
+}
+
+const OPTIONS = {
+  organisation: () =>
+    new Option('--organisation <name>', 'member of the alliance, with all its accounts').conflicts(
+      'account',
+    ),
+  account: () => new Option('--account <address>', 'an account; can be repeated').argParser(append),
+  part: () =>
+    new Option('--part <part>', 'what the accounts did').choices([
+      'any',
+      'paid',
+      'received',
+      'signed',
+    ]),
+  signed: () => new Option('--part <part>', 'what the accounts did').choices(['any', 'signed']),
+  contract: () => new Option('--contract <address>', 'a contract or a token'),
+  since: () =>
+    new Option(
+      '--since <time>',
+      'first day or time, such as 2027-01-31 or "2027-01-31 14:00+08:00"',
+    ),
+  until: () =>
+    new Option('--until <time>', 'last day or time; without a zone, that of this machine'),
+  min: () =>
+    new Option('--min <number>', 'least amount in whole tokens, or least value of --argument'),
+  max: () => new Option('--max <number>', 'the same for the greatest'),
+  event: () => new Option('--event <name>', 'name or signature of an event'),
+  argument: () =>
+    new Option('--argument <name>', 'its argument to compare, by name or position from 0'),
+  equals: () => new Option('--equals <value>', 'value of --argument'),
+  method: () => new Option('--method <name>', 'name or signature of a function'),
+  outcome: () =>
+    new Option('--outcome <outcome>', 'result').choices(['success', 'failed', 'refused']),
+  table: () => new Option('--table <name>', 'a table'),
+  key: () => new Option('--key <value>', 'a value of its key field'),
+  name: () => new Option('--name <text>', 'part of the name'),
+} satisfies Readonly<Record<string, () => Option>>
+
+const WHO_AND_WHEN = ['organisation', 'account', 'contract', 'since', 'until'] as const
+
+const QUERIES: Readonly<Record<string, Query>> = {
+  payments: {
+    description: 'list transfers of ERC-20, ERC-721 and ERC-1155 tokens',
+    options: [...WHO_AND_WHEN, 'part', 'min', 'max'],
+    shown: ['time', 'from', 'to', 'amount', 'symbol', 'transaction'],
+    rows: async ({ index, audit, question, page }) =>
+      reportRows({
+        query: index.transfers,
+        filter: { ...(await audit.transferFilter(question)), ...page },
+        rowOf: audit.transfer,
+      }),
+  },
+  events: {
+    description: 'list decoded events',
+    options: [...WHO_AND_WHEN, 'signed', 'event', 'argument', 'equals', 'min', 'max'],
+    shown: ['time', 'contract', 'event', 'arguments', 'transaction'],
+    rows: ({ index, audit, question, page }) => {
+      const filter = { ...eventFilter(question), ...page }
+      return reportRows({ query: index.events, filter, rowOf: eventRows(audit, filter) })
+    },
+  },
+  transactions: {
+    description: 'list transactions',
+    options: [...WHO_AND_WHEN, 'signed', 'method', 'outcome'],
+    shown: ['time', 'sender', 'contract', 'method', 'outcome', 'transaction'],
+    rows: ({ index, audit, question, page }) =>
+      reportRows({
+        query: index.transactions,
+        filter: { ...transactionFilter(question), ...page },
+        rowOf: audit.transaction,
+      }),
+  },
+  balances: {
+    description: 'list balances of tokens',
+    options: ['organisation', 'account', 'contract'],
+    shown: ['holder', 'amount', 'symbol', 'token', 'token_id'],
+    rows: ({ index, audit, question: { accounts: holder, contract: token }, page }) =>
+      reportRows({
+        query: index.balances,
+        filter: { holder, token, ...page },
+        rowOf: audit.balance,
+      }),
+  },
+  contracts: {
+    description: 'list registered contracts',
+    options: ['name'],
+    shown: ['time', 'address', 'name', 'sender', 'by_deployer', 'has_source'],
+    rows: ({ index, audit, question: { name }, page }) =>
+      reportRows({ query: index.contracts, filter: { name, ...page }, rowOf: audit.registration }),
+  },
+  rows: {
+    description: 'list what blocks did to the rows of tables',
+    options: ['table', 'key', 'since', 'until'],
+    shown: ['time', 'block', 'table', 'key', 'before', 'after'],
+    rows: ({ index, audit, question, page }) => {
+      const { fromTime, toTime } = transactionFilter(question)
+      const filter = { table: question.table, key: question.key, fromTime, toTime, ...page }
+      return reportRows({ query: index.rowChanges, filter, rowOf: audit.rowChange })
+    },
+  },
+}
+
+export function addIndexQueries(parent: Command, { terminal }: CommandContext): void {
+  for (const [name, query] of Object.entries(QUERIES)) {
+    const command = withPlace(parent.command(name).description(query.description))
+    for (const option of query.options) command.addOption(OPTIONS[option]())
+    command
+      .option('--csv <file>', 'write all of them into a new file, oldest first')
+      .addOption(
+        new Option('--json', 'print all of them, one JSON object in each line').conflicts('csv'),
+      )
+      .option('--limit <number>', 'at most so many (default on the terminal: the latest 20)')
+      .action((folder: string | undefined, options: QueryOptions) =>
+        withGroup(folder, options, async (client, organisations) => {
+          const status = await client.index.status()
+          assertComplete(status)
+          if (name === 'rows' && status.rowsFrom !== 1) terminal.say(rowsText(status.rowsFrom))
+          const owners = ownersIn(organisations, client.groupId)
+          const audit = new Audit(client, (address) => owners.get(address))
+          const question = {
+            ...options,
+            accounts: accountsFor(options, organisations, client.groupId),
+          }
+          const page = {
+            order: options.csv === undefined && options.json !== true ? 'newest' : 'oldest',
+          } as const
+          await writeReport(
+            terminal,
+            await query.rows({ index: client.index, audit, question, page }),
+            { ...options, shown: query.shown },
+          )
+        }),
+      )
+  }
+  withPlace(parent.command('status').description('show how far the index has come')).action(
+    (folder: string | undefined, options: PlaceOptions) =>
+      withGroup(folder, options, async ({ index, groupId }) => {
+        const { indexedBlock, latestBlock, problem, rowsFrom, ...counts } = await index.status()
+        terminal.print(
+          fieldsOf(terminal, [
+            [`group ${groupId}`, problem ?? `block ${indexedBlock} of ${latestBlock}`],
+            ...Object.entries(counts).map(([name, count]) => [name, String(count)] as const),
+            ['rows', rowsFrom === 1 ? 'complete' : rowsText(rowsFrom)],
+          ]),
+        )
+      }),
+  )
+}
+
+const rowsText = (from: number | null): string =>
+  from === null
+    ? 'this node reports no changes of rows'
+    : `changes of rows are complete from block ${from} on; "bcos-ts index rebuild" adds the earlier ones`
+
+function withPlace(command: Command): Command {
+  return command
+    .argument(
+      '[folder]',
+      'folder of a running node or of an organisation (default: the current one)',
+    )
+    .option('--url <url>', 'JSON-RPC address of a node or of "index serve", instead of a folder')
+    .option(
+      '-g, --group <group>',
+      'number, or name in an alliance (default: 1; in an alliance its only group)',
+    )
+}
+
+async function withGroup(
+  folder: string | undefined,
+  { url, group }: PlaceOptions,
+  work: (client: Client, organisations: readonly Organisation[]) => Promise<void>,
+): Promise<void> {
+  if (url !== undefined && folder !== undefined)
+    throw new UsageError('--url', 'name a folder or an address')
+  const agent =
+    url === undefined && isOrganisation(folder ?? '.') ? connectAgent(folder ?? '.') : undefined
+  const { organisations = [], groups = [] } = (await agent?.directory?.()) ?? {}
+  const groupId = agent === undefined ? wholeNumber('--group', group ?? '1') : groupNumber(await agent.view(), group ?? onlyGroup(groups))
+  const transport = httpTransport({ url: url ?? urlOfNode(openNodeFiles(folder ?? '.')) })
+  const client = new Client({ transport, groupId })
+  try {
+    await work(client, organisations)
+  } finally {
+    await client.close()
+  }
+}
+
+function onlyGroup(groups: AllianceDirectory['groups']): string {
+  const business = groups.filter(({ isInternal }) => !isInternal)
+  if (business.length <= 1) return String(business[0]?.number ?? 1)
+  throw new UsageError('--group', `choose one of ${business.map(({ name }) => name).join(', ')}`)
+}
+
+function accountsFor(
+  { organisation, account }: QueryOptions,
+  all: readonly Organisation[],
+  groupId: number,
+): readonly string[] | undefined {
+  if (organisation === undefined) return account
+  const accounts = accountsOf(all, groupId, organisation)
+  if (accounts !== undefined) return accounts
+  const remedy =
+    all.length === 0
+      ? 'name the folder of an organisation, or use --account'
+      : `there are ${all.map(({ name }) => name).join(', ')}`
+  throw new UsageError('--organisation', `${organisation} is unknown; ${remedy}`)
+}
