@@ -146,7 +146,12 @@ export class Follower {
   /** A node at an address can have been replaced while it did not answer. */
   #needsCheck(): boolean {
     const { data, problem, latestBlock } = this
-    return data === undefined || problem !== undefined || this.#isDamaged || latestBlock < data.head.block
+    return (
+      data === undefined ||
+      problem !== undefined ||
+      this.#isDamaged ||
+      latestBlock < data.head.block
+    )
   }
 
   async #open(): Promise<void> {

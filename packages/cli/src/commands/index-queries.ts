@@ -233,11 +233,14 @@ async function withGroup(
 ): Promise<void> {
   if (url !== undefined && folder !== undefined)
     throw new UsageError('--url', 'name a folder or an address')
-  const agent =
-    url === undefined && isOrganisation(folder ?? '.') ? connectAgent(folder ?? '.') : undefined
+  const place = folder ?? '.'
+  const agent = url === undefined && isOrganisation(place) ? connectAgent(place) : undefined
   const { organisations = [], groups = [] } = (await agent?.directory?.()) ?? {}
-  const groupId = agent === undefined ? wholeNumber('--group', group ?? '1') : groupNumber(await agent.view(), group ?? onlyGroup(groups))
-  const transport = httpTransport({ url: url ?? urlOfNode(openNodeFiles(folder ?? '.')) })
+  const groupId =
+    agent === undefined
+      ? wholeNumber('--group', group ?? '1')
+      : groupNumber(await agent.view(), group ?? onlyGroup(groups))
+  const transport = httpTransport({ url: url ?? urlOfNode(openNodeFiles(place)) })
   const client = new Client({ transport, groupId })
   try {
     await work(client, organisations)

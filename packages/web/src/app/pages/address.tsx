@@ -99,6 +99,11 @@ function creationFacts(creation: ChainPosition | null | undefined, t: Translate)
   const { sender, transactionHash, time } = creation
   return [
     [t('deployedBy'), <AddressLink key="sender" address={sender} />],
-    [t('deployment'), <span key="deployment" class="list"><TransactionLink hash={transactionHash} /> <Time ms={time} /></span>],
+    [
+      t('deployment'),
+      <span key="deployment" class="list">
+        <TransactionLink hash={transactionHash} /> <Time ms={time} />
+      </span>,
+    ],
   ] as const
 }

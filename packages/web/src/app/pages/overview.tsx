@@ -19,7 +19,8 @@ export function OverviewPage() {
   const t = useText()
   const chain = useChain()
   const { height, groupId } = chain
-  const { name = '', isInternal } = chain.names.groups.find(({ number }) => number === groupId) ?? {}
+  const { name = '', isInternal } =
+    chain.names.groups.find(({ number }) => number === groupId) ?? {}
   const listed = useAnswer(() => loadBlocks(chain, height, LISTED), [height])
   // Nodes need some time to read many large blocks, so the newest are shown before.
   const isFirst = listed.value === undefined
@@ -46,7 +47,9 @@ export function OverviewPage() {
         <StripLegend blocks={blocks} />
         <BlockTable blocks={blocks.slice(0, LISTED)} />
       </Panel>
-      {!chain.hasAlliance && <NameForm title={t('nameGroup')} subject={String(groupId)} label={name} />}
+      {!chain.hasAlliance && (
+        <NameForm title={t('nameGroup')} subject={String(groupId)} label={name} />
+      )}
     </>
   )
 }

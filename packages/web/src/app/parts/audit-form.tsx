@@ -179,7 +179,8 @@ function controlsOf(
       return (
         <Field label={label} hint={hint}>
           <input
-            {...{ name, placeholder }} {...(type === undefined ? { type: 'text' } : { type })}
+            {...{ name, placeholder }}
+            {...(type === undefined ? { type: 'text' } : { type })}
             value={fields[name] ?? ''}
             autoComplete="off"
             onInput={({ currentTarget }) => set(name, currentTarget.value, clears)}

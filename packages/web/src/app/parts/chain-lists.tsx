@@ -69,8 +69,8 @@ export function TransactionList({ filter, title, isOptional }: ListProps<Transac
   )
 }
 
-  const party = (address: string, nobody: string) =>
-    address === `0x${ZERO_ADDRESS}` ? nobody : <AddressLink address={address} />
+const party = (address: string, nobody: string) =>
+  address === `0x${ZERO_ADDRESS}` ? nobody : <AddressLink address={address} />
 
 export function TransferList({ filter, title, isOptional }: ListProps<TransferFilter>) {
   const t = useText()

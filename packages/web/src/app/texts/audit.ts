@@ -34,7 +34,8 @@ export const en = {
   indexBuilding: 'The index is being built: block {n} of {all}. Lists lack the later blocks.',
   indexStopped: 'The index has stopped at block {n}, so lists lack the later blocks: {reason}',
   internalGroup: 'Alliance log (internal)',
-  internalGroupText: 'This group contains the log of the alliance, and every member can read it. Business belongs in a group of its own.',
+  internalGroupText:
+    'This group contains the log of the alliance, and every member can read it. Business belongs in a group of its own.',
   minted: '(minted)',
   nameAddress: 'Name this address',
   nameGroup: 'Name this group',
