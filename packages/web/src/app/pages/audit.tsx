@@ -11,6 +11,8 @@ import { linkTo } from '../state/route.ts'
 import { useAnswer } from '../state/use-answer.ts'
 
 const KINDS = ['payments', 'events', 'transactions'] as const
+/** The conditions that stay when another kind is chosen. */
+const SHARED = ['organisation', 'account', 'contract', 'since', 'sinceTime', 'until', 'untilTime']
 const PARTS = ['any', 'paid', 'received', 'signed'] as const
 const OUTCOMES = ['success', 'failed', 'refused'] as const
 
@@ -28,7 +30,7 @@ export function AuditPage({ args: [text = ''] }: PageProps) {
   const { groupId, names } = useChain()
   const fields: AuditFields = Object.fromEntries(new URLSearchParams(text))
   const kind = KINDS.find((one) => one === fields['kind']) ?? 'payments'
-  const { organisation, account, contract, since, until } = fields
+  const shared = Object.fromEntries(SHARED.map((name) => [name, fields[name]]))
   return (
     <>
       <PageTitle title={t('audit')} />
@@ -42,14 +44,7 @@ export function AuditPage({ args: [text = ''] }: PageProps) {
             <a
               key={one}
               aria-current={one === kind ? 'true' : undefined}
-              href={auditLink(groupId, {
-                kind: one,
-                organisation,
-                account,
-                contract,
-                since,
-                until,
-              })}
+              href={auditLink(groupId, { kind: one, ...shared })}
             >
               {t(one)}
             </a>
@@ -84,6 +79,8 @@ function Answer({
   const { value: list, error } = useAnswer(async () => {
     const question: Question = {
       ...fields,
+      since: [fields['since'], fields['sinceTime']].join(' '),
+      until: [fields['until'], fields['untilTime']?.replace(/^\d\d:\d\d$/, '$&:00')].join(' '),
       accounts: account?.trim().split(/[\s,;，、]+/) ?? owned,
       part: PARTS.find((one) => one === fields['part']),
       outcome: OUTCOMES.find((one) => one === fields['outcome']),

@@ -67,8 +67,10 @@ export function AuditForm(props: {
         [['', t('anyChoice')], ...contracts],
         ['event', 'argument', 'method'],
       )}
-      {input('since', t('periodFrom'), { type: 'date', hint: zone })}
+      {input('since', t('periodFrom'), { type: 'date' })}
+      {input('sinceTime', t('periodFromTime'), { type: 'time', hint: zone })}
       {input('until', t('periodTo'), { type: 'date' })}
+      {input('untilTime', t('periodToTime'), { type: 'time' })}
       <OwnFields {...{ kind, fields, controls }} />
       <button type="submit" class="main">
         {t('find')}
@@ -169,7 +171,7 @@ function controlsOf(
       name: string,
       label: string,
       options: {
-        type?: 'date'
+        type?: 'date' | 'time'
         placeholder?: string
         hint?: string
         clears?: readonly string[]
@@ -180,7 +182,7 @@ function controlsOf(
         <Field label={label} hint={hint}>
           <input
             {...{ name, placeholder }}
-            {...(type === undefined ? { type: 'text' } : { type })}
+            {...(type === undefined ? { type: 'text' } : { type, step: 1 })}
             value={fields[name] ?? ''}
             autoComplete="off"
             onInput={({ currentTarget }) => set(name, currentTarget.value, clears)}

@@ -13,8 +13,8 @@ import { NodesPage } from '../pages/nodes.tsx'
 import { OverviewPage } from '../pages/overview.tsx'
 import { PerformancePage } from '../pages/performance.tsx'
 import { ProblemsPage } from '../pages/problems.tsx'
-import { SettingsPage } from '../pages/settings.tsx'
 import { RowHistoryPage } from '../pages/row-history.tsx'
+import { SettingsPage } from '../pages/settings.tsx'
 import { TablePage } from '../pages/table.tsx'
 import { TablesPage } from '../pages/tables.tsx'
 import { TokenPage, TokensPage } from '../pages/tokens.tsx'
@@ -108,8 +108,7 @@ export function Navigation({ route }: { readonly route: Route }) {
 export function CurrentPage({ route }: { readonly route: Route }) {
   const t = useText()
   const isOffered = useIsOffered()
-  const key = [route.groupId, route.page, ...route.args].join('/')
-  const { groupId, hasAlliance } = useChain()
+  const { groupId } = useChain()
   const key = [groupId, route.page, ...route.args].join('/')
   const isFirst = useRef(true)
   useEffect(() => {
