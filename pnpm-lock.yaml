@@ -789,6 +789,9 @@ importers:
       '@bcos-ts/dev-chain':
         specifier: workspace:^
         version: link:../dev-chain
+      '@bcos-ts/doctor':
+        specifier: workspace:^
+        version: link:../doctor
       '@bcos-ts/evm-adapter':
         specifier: workspace:^
         version: link:../evm-adapter

@@ -26,7 +26,6 @@ export type {
   NewInvitation,
   NewNode,
   Registration,
-  Vote,
 } from './control/control.ts'
 export type {
   AllianceView,

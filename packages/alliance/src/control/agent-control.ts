@@ -21,7 +21,6 @@ import type {
   NewInvitation,
   NewNode,
   Registration,
-  Vote,
 } from './control.ts'
 import { Directory } from './directory.ts'
 import { type AllianceView, listsOf } from './view.ts'
@@ -133,7 +132,15 @@ export class AgentControl implements AllianceControl {
   }
 
   /** The words prove that a request is that of the right organisation, not of a person who intercepted the invitation. */
-  async vote({ request: given, isFor, words = '' }: Vote): Promise<void> {
+  async vote({
+    request: given,
+    isFor,
+    words = '',
+  }: {
+    request: string
+    isFor: boolean
+    words?: string
+  }): Promise<void> {
     const { state } = this.#agent
     const request = [...state.requests.values()].find(({ id }) =>
       [id, publicIdOf(id)].includes(given),
@@ -273,7 +280,8 @@ export class AgentControl implements AllianceControl {
     await this.#declare({ kind: 'close', group, protection, signature })
   }
 
-  async register({ label, ...init }: Registration): Promise<readonly AccountView[]> {
+  async register(init: Registration): Promise<readonly AccountView[]> {
+    const { label } = init
     this.#agent.assertCanSign()
     const { state, self, host } = this.#agent
     return register(

@@ -24,14 +24,6 @@ export interface Registration {
   readonly label?: string
 }
 
-/** A decision on a request to join. */
-export interface Vote {
-  readonly request: string
-  readonly isFor: boolean
-  /** The words or digits that the candidate has read out. */
-  readonly words?: string
-}
-
 /** A further node of the organisation. */
 export interface NewNode {
   readonly nodeId: string
@@ -86,8 +78,12 @@ export interface AllianceDirectory {
 export interface AllianceControl {
   view(): Promise<AllianceView>
   invite(init: { readonly name: string; readonly hours: number }): Promise<NewInvitation>
-  /** Approves or declines a request, by its id. An approval needs the `words` of {@link Vote}. */
-  vote(init: Vote): Promise<void>
+  /** Approves or declines a request, by its id. An approval needs the words or digits that the candidate has read out. */
+  vote(init: {
+    readonly request: string
+    readonly isFor: boolean
+    readonly words?: string
+  }): Promise<void>
   /** Votes to remove a member. */
   remove(init: { readonly member: string }): Promise<void>
   /**

@@ -34,9 +34,11 @@ import { type AllianceSettings, filesOf, readSettings } from './settings.ts'
 /** A new organisation. Without host and ports, the address of this machine and free ports are used. */
 export interface OrganisationRequest extends Pick<
   AllianceSettings,
-  'name' | 'displayName' | 'isGuomi' | 'origin' | 'protection'
+  'name' | 'isGuomi' | 'origin' | 'protection'
 > {
   readonly folder: string
+  /** Such as "Bank of China". */
+  readonly displayName?: string | undefined
   readonly host: string | undefined
   readonly ports: string | undefined
 }
