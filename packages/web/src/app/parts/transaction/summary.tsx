@@ -29,7 +29,7 @@ export function Summary({ transaction, receipt, timeMs }: FoundTransaction) {
       <Panel title={t('result')}>
         <Facts
           facts={[
-            [t('result'), <StatusBadge key="status" receipt={receipt} />],
+            [t('state'), <StatusBadge key="status" receipt={receipt} />],
             [
               t('time'),
               <time key="time" dateTime={date.toJSON()} title={date.toJSON()}>
