@@ -70,6 +70,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'indexer',
     'common',
     'crypto',
+    'privacy',
     'protocol',
     'sdk',
     'secure-link',

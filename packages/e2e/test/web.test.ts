@@ -47,6 +47,16 @@ it('adds users to a file', async () => {
   expect(added).toMatchObject({ exitCode: 0, out: 'ann can log in with this password.\n' })
 })
 
+it('gives users roles, and removes them', async () => {
+  const add = (...role: readonly string[]) =>
+    bcosTs(['web', '--users', users, '--add-user', 'bob', ...role], { typed: ['secret', 'secret'] })
+  expect((await add('--role', 'Viewer')).err).toContain('Role: viewer')
+  expect((await add()).err).toContain('Role: viewer')
+  expect((await add('--role', 'boss')).exitCode).toBe(2)
+  const remove = () => bcosTs(['web', '--users', users, '--remove-user', 'bob'])
+  expect([(await remove()).exitCode, (await remove()).exitCode]).toEqual([0, 2])
+})
+
 it.each([
   ['a folder without a node', [folder], 'there is no config.ini'],
   [

@@ -43,6 +43,9 @@ describe.skipIf(reason !== undefined)(
     }
     const check = async (name: string): Promise<void> => {
       expect(await barriersOf(page), name).toEqual([])
+      await page.setViewportSize({ width: 390, height: 844 })
+      expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth'), name).toBe(0)
+      await page.setViewportSize({ width: 1440, height: 900 })
     }
 
     beforeAll(async () => {
@@ -169,7 +172,10 @@ describe.skipIf(reason !== undefined)(
         asset: 'euro',
         viewingKey: createViewingKey(),
       }).open()
-      await issueHiddenAsset(contract, 'euro', { to: account.address, amount: 9000n })
+      const issued = await issueHiddenAsset(contract, 'euro', {
+        to: account.address,
+        amount: 9000n,
+      })
       await payer.collect()
       const { receipt } = await payer.pay(other.address, 2517n)
       const [key, wrong] = [join(folder, 'auditor.pem'), join(folder, 'wrong.pem')]
@@ -192,7 +198,11 @@ describe.skipIf(reason !== undefined)(
         await page.getByLabel('Viewing key of the auditor').setInputFiles(file)
         await button('Decrypt').click()
       }
+      await page.goto(`${test.web.url}#/1/transaction/${issued.receipt.transactionHash}`)
+      await decrypt(key)
+      await page.getByRole('cell', { name: '9,000', exact: true }).waitFor()
       await page.goto(`${test.web.url}#/1/transaction/${receipt.transactionHash}`)
+      await page.getByText(receipt.transactionHash).waitFor()
       await decrypt(key)
       await page.getByRole('cell', { name: '2,517' }).waitFor()
       const evidence = readFileSync(await saved(button('Export evidence')), 'utf8')

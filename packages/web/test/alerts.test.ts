@@ -2,10 +2,20 @@ import { createHmac } from 'node:crypto'
 import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fromHex } from '@bcos-ts/common'
+import type { AllianceControl } from '@bcos-ts/alliance'
+import { fromHex, startAll, stopAll } from '@bcos-ts/common'
+import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { memoryNodes } from '@bcos-ts/node'
+import { HttpServer } from '@bcos-ts/rpc/http'
+import { Client, httpTransport } from '@bcos-ts/sdk'
 import { type HttpListener, readBody, serveHttp } from '@bcos-ts/secure-link/http'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import { type Problem, startWebConsole, type WebConsole } from '../src/index.ts'
+import {
+  type Problem,
+  startWebConsole,
+  type WebConsole,
+  type WebConsoleInit,
+} from '../src/index.ts'
 import { logIn, send, startTestConsole, type TestConsole } from './support.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
@@ -24,12 +34,13 @@ let receiver: HttpListener
 let web: WebConsole
 let cookie = ''
 
-async function start(): Promise<void> {
+async function start(init: Partial<WebConsoleInit> = {}): Promise<void> {
   web = await startWebConsole({
     nodeUrl: test.chain.url,
     dataFolder: folder,
     alertPeriodMs: 20,
     examine: () => Promise.resolve(problems),
+    ...init,
   })
   cookie = await logIn(web)
 }
@@ -135,7 +146,80 @@ it('loses no event while the receiver or the console is down', { tags: 'long' },
   )
 })
 
+it('tells of an offline sealer, and of the group that waits for it', { tags: 'long' }, async () => {
+  const suites = await createNodeSuites()
+  const servers: HttpServer[] = []
+  const members = memoryNodes({
+    folder,
+    size: 2,
+    suites,
+    suite: suites.standard,
+    groups: { 1: [0, 1] },
+    servers: ({ rpc, logger }, at) => [
+      (servers[at] = new HttpServer({ host: '127.0.0.1', port: 0 }, { rpc, logger })),
+    ],
+    onFailure: () => {},
+  })
+  const nodes = members.map((one) => one.create())
+  try {
+    await startAll(nodes.slice(0, 1))
+    const nodeUrl = `http://127.0.0.1:${servers[0]?.port}`
+    await web.stop()
+    await start({ nodeUrl, dataFolder: undefined })
+    await add('group', { kinds: ['stoppedGroup', 'offlineMember'] })
+    const client = new Client({ transport: httpTransport({ url: nodeUrl }) })
+    await client.submit(test.account, { data: LOGGER })
+    const of = (state: string) =>
+      messagesOf('group')
+        .filter((one) => one.state === state)
+        .map(({ text }) => text.replace('Resolved: ', ''))
+    const texts = expect.arrayContaining([
+      `${members[1]?.nodeId} is offline`,
+      'Group 1 has stopped: transactions wait, and no block is made',
+    ])
+    await expect.poll(() => of('begin'), PATIENCE).toEqual(texts)
+    await startAll(nodes.slice(1))
+    await expect.poll(() => of('end'), PATIENCE).toEqual(texts)
+    expect(messagesOf('group')).toHaveLength(4)
+  } finally {
+    await stopAll(nodes)
+  }
+})
+
+it('tells of what waits in an alliance, and of nothing while the agent is off', async () => {
+  const view = {
+    self: 'bank-a',
+    members: [{ name: 'bank-b', isOnline: false }],
+    requests: [{ name: 'bank-c', isApproved: false, votesAgainst: [] }],
+    groups: [],
+    ledger: { chain: { stop: 'quorum' } },
+  }
+  let refusals = -1
+  const agent = {
+    view: () =>
+      refusals < 0 ? Promise.resolve(view) : Promise.reject(new Error(`off ${refusals++}`)),
+  }
+  await web.stop()
+  await start({ dataFolder: undefined, alliance: () => agent as unknown as AllianceControl })
+  await add('alliance', { kinds: ['stoppedGroup', 'offlineMember', 'waitingRequest'] })
+  await expect.poll(() => messagesOf('alliance'), PATIENCE).toHaveLength(3)
+  refusals = 0
+  await expect.poll(() => refusals, PATIENCE).toBeGreaterThan(4)
+  view.requests = []
+  refusals = -1
+  await expect
+    .poll(() => messagesOf('alliance').map(({ text }) => text), PATIENCE)
+    .toEqual([
+      'Group 1 has stopped: too few sealers are online',
+      'bank-b is offline',
+      'bank-c asks to join and waits for your vote',
+      'Resolved: bank-c asks to join and waits for your vote',
+    ])
+})
+
 it('tells of a node that has stopped', async () => {
+  await web.stop()
+  await start({ dataFolder: undefined })
   await add('stop', { kinds: ['stoppedGroup'], language: 'zh' })
   await test.chain.stop()
   await expect

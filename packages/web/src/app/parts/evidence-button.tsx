@@ -9,6 +9,9 @@ import { useText } from '../state/language.ts'
 import { Panel } from './layout.tsx'
 import { TaskOutcome } from './task-outcome.tsx'
 
+/** A request has at most 64 KiB. Without its ABI, a call is shown as bytes. */
+const ABI_MAX = 48_000
+
 /** Saves a file that proves a transaction to somebody without a node, and shows how to verify it. */
 export function EvidenceButton({ hash, to }: { readonly hash: string; readonly to: string }) {
   const t = useText()
@@ -19,7 +22,8 @@ export function EvidenceButton({ hash, to }: { readonly hash: string; readonly t
   const save = () =>
     task.run(async () => {
       // The server knows all other ABIs.
-      const abi = contract?.origin === 'browser' ? JSON.stringify(contract.abi) : ''
+      const own = contract?.origin === 'browser' ? JSON.stringify(contract.abi) : ''
+      const abi = own.length > ABI_MAX ? '' : own
       const evidence = await callServer<Evidence>('evidence', { group, hash, abi })
       const name = `evidence-${hash.slice(2, 14)}.json`
       download(

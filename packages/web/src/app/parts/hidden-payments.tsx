@@ -16,7 +16,7 @@ import { useFormats, useText } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
 import { useReader } from '../state/signer.tsx'
 import { Form, type FormValues } from './form.tsx'
-import { Field, Loading, Panel } from './layout.tsx'
+import { Badge, Field, Loading, Panel } from './layout.tsx'
 import { AddressLink, BlockLink } from './references.tsx'
 import { Pager, Table } from './table.tsx'
 
@@ -149,10 +149,10 @@ function Records({ records }: { readonly records: readonly HiddenRecord[] }) {
         columns={[
           { title: t('block') },
           { title: t('hiddenKind') },
+          { title: t('hiddenAmount'), kind: 'number' },
           { title: t('hiddenAsset'), kind: 'minor' },
           { title: t('from') },
           { title: t('to') },
-          { title: t('hiddenAmount'), kind: 'number' },
           { title: t('hiddenMemo'), kind: 'minor' },
         ]}
         rows={records
@@ -161,11 +161,11 @@ function Records({ records }: { readonly records: readonly HiddenRecord[] }) {
             key,
             cells: [
               <BlockLink key="block" number={blockNumber} />,
-              t(`${kind}Record`),
-              <bdi key="asset">{asset}</bdi>,
+              <Badge key="kind">{t(`${kind}Record`)}</Badge>,
+                            amount === undefined ? '?' : number(amount),
+<bdi key="asset">{asset}</bdi>,
               kind !== 'issue' && <AddressLink key="from" address={from} />,
               kind !== 'withdrawal' && <AddressLink key="to" address={to} />,
-              amount === undefined ? '?' : number(amount),
               BigInt(memo) > 0n && (
                 <span key="memo" class="code long">
                   {memo}

@@ -119,7 +119,7 @@ export class Watcher {
 
   /** Without an alliance, members are the nodes of the groups. */
   async #offlineNodes(groups: readonly number[]): Promise<readonly Trouble[] | undefined> {
-    const connected = await this.#ask('getNodeIDList')
+    const connected = await this.#ask('getNodeIDList', groups[0] ?? 1)
     const lists = await Promise.all(groups.map((id) => this.#ask('getGroupPeers', id)))
     if (!Array.isArray(connected) || !lists.every((one) => Array.isArray(one))) return undefined
     const offline = lists.flat().filter((id) => !connected.includes(id))
