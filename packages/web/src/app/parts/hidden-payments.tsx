@@ -162,8 +162,8 @@ function Records({ records }: { readonly records: readonly HiddenRecord[] }) {
             cells: [
               <BlockLink key="block" number={blockNumber} />,
               <Badge key="kind">{t(`${kind}Record`)}</Badge>,
-                            amount === undefined ? '?' : number(amount),
-<bdi key="asset">{asset}</bdi>,
+              amount === undefined ? '?' : number(amount),
+              <bdi key="asset">{asset}</bdi>,
               kind !== 'issue' && <AddressLink key="from" address={from} />,
               kind !== 'withdrawal' && <AddressLink key="to" address={to} />,
               BigInt(memo) > 0n && (

@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { useChain } from '../state/chain.ts'
 import { canKeepKeys, openKey, storedKeys } from '../state/keys.ts'
 import { type TextName, useText } from '../state/language.ts'
+import { accountName } from '../state/names.ts'
 import { linkTo } from '../state/route.ts'
 import { useSigner } from '../state/signer.tsx'
 import { Form, type FormValues } from './form.tsx'
@@ -37,7 +38,8 @@ function OpenDialog() {
 
 function OpenKeyForm() {
   const t = useText()
-  const { suite, groupId } = useChain()
+  const chain = useChain()
+  const { suite, groupId } = chain
   const signer = useSigner()
   const keys = storedKeys(suite.name)
   const [problem, setProblem] = useState<TextName>()
@@ -53,7 +55,7 @@ function OpenKeyForm() {
         <select name="address">
           {keys.map(({ address, name }) => (
             <option key={address} value={address}>
-              {name} 0x{address.slice(0, 8)}…
+              {name} ({accountName(chain, `0x${address}`) ?? `0x${address.slice(0, 8)}…`})
             </option>
           ))}
         </select>
