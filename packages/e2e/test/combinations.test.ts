@@ -1,5 +1,5 @@
 /** Every pair of choices, and every choice with every command, works or is refused with its reason. */
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -162,6 +162,16 @@ async function expectQueryServer(setup: Setup, node: NodeProcess): Promise<void>
   }
 }
 
+async function expectIndexed({ client }: NodeProcess, inserts: number): Promise<void> {
+  await until('the index is complete', 60_000, async () => {
+    const { indexedBlock, latestBlock } = await client.index.status()
+    return indexedBlock === latestBlock
+  })
+  const { items } = await client.index.transactions({ method: 'insert', limit: 1000 })
+  expect(items).toHaveLength(inserts)
+  expect((await client.index.rowChanges({ limit: 1 })).items).toMatchObject([{ table: 't_fruit', blockNumber: items[0]?.blockNumber }])
+}
+
 async function run(setup: Setup): Promise<void> {
   const system = systemOf(setup)
   if (system !== undefined && !servers.has(system)) servers.set(system, startServer(system))
@@ -185,6 +195,7 @@ async function run(setup: Setup): Promise<void> {
   const first = await node.client.getBlockByNumber(1)
   await command('backup', ['--to', backups], /up to block/)
   await command('export', ['--to', join(parent, 'tables')], new RegExp(`t_fruit\\D+${rows}\\b`))
+  await expectIndexed(node, rows)
   await command('doctor', [], /group 1: height/)
   await command('why-stuck', [], /no transaction is pending/)
   await expectQueryServer(setup, node)
@@ -206,6 +217,12 @@ async function run(setup: Setup): Promise<void> {
     rows: [{ table: 't_fruit', key: 'last', before: null, after: { price: '1' } }],
   })
   expect(await tables.select('t_fruit', 'fruit 2')).toMatchObject([{ price: '2' }])
+  await expectIndexed(node, rows + 1)
+  if (refusalOn(setup, 'encrypt') !== undefined) return
+  await node.stop()
+  const index = join(node.folder, 'data', 'group1', 'index')
+  const files = readdirSync(index).map((name) => readFileSync(join(index, name), 'latin1'))
+  expect(files.join('')).not.toMatch(/fruit|transactions/)
 }
 
 describe('a node with', () => {

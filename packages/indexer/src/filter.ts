@@ -118,6 +118,12 @@ export class Filter {
     return texts && new Set(texts.map((text) => addressOf(name, text)))
   }
 
+  hash(name: string): string | undefined {
+    const text = this.text(name)
+    if (text === undefined || /^(?:0x)?[0-9a-f]{64}$/i.test(text)) return text && bareHex(text)
+    throw new InvalidFilterError(name, 'takes 64 hexadecimal digits')
+  }
+
   integer(name: string): bigint | undefined {
     const text = this.text(name)
     return text === undefined ? undefined : integerOf(name, text)

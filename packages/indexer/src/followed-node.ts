@@ -11,7 +11,7 @@ import {
   type Startable,
   stopAll,
 } from '@bcos-ts/common'
-import { type ChainIndex, INDEX_METHODS } from '@bcos-ts/protocol/ports'
+import { type ChainIndex, INDEX_METHODS, type ReportDatabase } from '@bcos-ts/protocol/ports'
 import { Client, httpTransport, RpcError } from '@bcos-ts/sdk'
 import { indexFolder } from './index-place.ts'
 import { createIndexer, type Indexer } from './indexer.ts'
@@ -25,6 +25,8 @@ export interface FollowedNodeInit {
   /** Its JSON-RPC address. */
   readonly url: string
   readonly folder: string
+  /** The database for the tables of a group, if it has one. */
+  readonly reportsOf?: (groupId: number) => ReportDatabase | undefined
   readonly logger?: Logger | undefined
 }
 
@@ -40,11 +42,6 @@ export class FollowedNode implements Startable {
     this.#client = new Client({ transport: httpTransport({ url: init.url }) })
   }
 
-  /** The running indexes, by group. */
-  get indexes(): ReadonlyMap<number, Indexer> {
-    return this.#indexes
-  }
-
   /** Throws the errors of the SDK when the node does not answer. A later group is indexed from its first query on. */
   async start(): Promise<void> {
     const { folder, logger } = this.#init
@@ -58,6 +55,7 @@ export class FollowedNode implements Startable {
         source: rpcSource(this.#client.group(groupId)),
         place: indexFolder(join(folder, `group${groupId}`)),
         suite,
+        reports: this.#init.reportsOf?.(groupId),
         logger: logger?.child(`g:${groupId}`),
       })
       this.#indexes.set(groupId, index)

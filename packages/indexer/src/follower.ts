@@ -15,7 +15,7 @@ import {
   type Timers,
 } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/protocol'
-import type { ByteStore } from '@bcos-ts/protocol/ports'
+import type { ByteStore, ReportDatabase } from '@bcos-ts/protocol/ports'
 import type { BlockSource } from './block-source.ts'
 import { OtherChainError } from './errors.ts'
 import { FORMAT, IndexData, readHead } from './index-data.ts'
@@ -47,6 +47,8 @@ export interface IndexerInit {
    * @default false
    */
   readonly replacesOtherChain?: boolean
+  /** With it, the index also writes plain tables for reporting tools. */
+  readonly reports?: ReportDatabase | undefined
   /** Receives progress and problems. @default silent */
   readonly logger?: Logger | undefined
   readonly clock?: Clock

@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks'
 import { setImmediate } from 'node:timers/promises'
-import { type Startable, systemTimers } from '@bcos-ts/common'
+import { type Startable, startAll, stopAll, systemTimers } from '@bcos-ts/common'
 import type { Address } from '@bcos-ts/protocol'
 import type { AbiItem } from '@bcos-ts/protocol/abi'
 import type { ChainIndex, IndexPage } from '@bcos-ts/protocol/ports'
@@ -8,6 +8,7 @@ import { IndexUnavailableError } from './errors.ts'
 import { Follower, type IndexerInit } from './follower.ts'
 import type { IndexData } from './index-data.ts'
 import { searchEvents } from './lists/events.ts'
+import { ReportWriter } from './reports/report-writer.ts'
 import { type Budget, type Search, search } from './store/search.ts'
 
 /** A search ends after this time, and returns where to continue. */
@@ -26,6 +27,18 @@ export interface Indexer extends ChainIndex, Startable {
 
 /** Creates an index. `start` does not wait for it, and does not fail: `status` has its progress and its problem. */
 export function createIndexer(init: IndexerInit): Indexer {
+  const index = createQueries(init)
+  if (init.reports === undefined) return index
+  const writer = new ReportWriter({ ...init, index, database: init.reports })
+  return {
+    ...index,
+    start: () => startAll([index, writer]),
+    stop: () => stopAll([index, writer]),
+    status: async () => ({ ...(await index.status()), ...(writer.problem !== undefined && { tablesProblem: writer.problem }) }),
+  }
+}
+
+function createQueries(init: IndexerInit): Indexer {
   const { source, timers = systemTimers } = init
   const follower = new Follower(init)
   const turns = new Turns()

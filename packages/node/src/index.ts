@@ -53,7 +53,7 @@ export {
   type StoredGroup,
 } from './node-folder.ts'
 export { observation } from './observation.ts'
-export { inspectDatabase } from './parts/database-storage.ts'
+export { inspectDatabase, reportsIn } from './parts/database-storage.ts'
 export { defineParts, type EngineHost, type EnginePart, type Parts } from './parts/define-parts.ts'
 export type { Feature } from './parts/features.ts'
 export { type LoadedParts, loadParts } from './parts/load-parts.ts'

@@ -15,3 +15,4 @@ export {
   type SqlView,
   type SqlViewInit,
 } from './sql-storage.ts'
+export { sqlReports } from './report-database.ts'

@@ -32,6 +32,12 @@ export class Link {
     return result
   }
 
+  /** Closes the connection after the jobs that wait. */
+  release(): Promise<unknown> {
+    this.#tail = this.#tail.then(() => this.close())
+    return this.#tail
+  }
+
   close(): void {
     this.#connection?.destroy()
     this.#connection = undefined

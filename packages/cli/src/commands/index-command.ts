@@ -1,20 +1,23 @@
+import { basename } from 'node:path'
 import { assertStopped, executeAgain, indexOf } from '@bcos-ts/chain-data'
 import { IndexDraft } from '@bcos-ts/indexer'
 import { FollowedNode, serveIndex } from '@bcos-ts/indexer/server'
-import { executionOf } from '@bcos-ts/node'
-import type { Terminal } from '@bcos-ts/shell'
+import { executionOf, parseGroupConfig, reportsIn } from '@bcos-ts/node'
+import type { ReportDatabase } from '@bcos-ts/protocol/ports'
+import { readText, type Terminal, UsageError } from '@bcos-ts/shell'
 import { assertNotServed, groupsFor, openNode } from '../node-data/node-folder.ts'
 import { openRows } from '../node-data/open-rows.ts'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
 import { addIndexQueries } from './index-queries.ts'
-import { portOf } from './options.ts'
+import { append, portOf } from './options.ts'
 import { printLogger } from './print-logger.ts'
 
 interface ServeOptions {
   readonly url: string
   readonly host: string
   readonly port: string
+  readonly tables?: readonly string[]
 }
 
 export function addIndex(context: CommandContext): void {
@@ -30,9 +33,11 @@ export function addIndex(context: CommandContext): void {
     .option('--url <url>', 'JSON-RPC address of the node', 'http://127.0.0.1:8545')
     .option('--host <address>', 'address to listen on', '127.0.0.1')
     .option('-p, --port <number>', 'port of JSON-RPC; 0: any free port', '8745')
-    .action(async (folder: string, { url, host, port }: ServeOptions) => {
+    .option('--tables <file>', 'a group.N.ini: writes tables for reports into its database; can be repeated', append)
+    .action(async (folder: string, { url, host, port, tables = [] }: ServeOptions) => {
+      const reports = new Map(await Promise.all(tables.map((file) => reportsOfFile(file))))
       const address = { host, port: portOf('--port', port) }
-      const node = new FollowedNode({ url, folder, logger: printLogger(terminal, clock) })
+      const node = new FollowedNode({ url, folder, reportsOf: (id) => reports.get(id), logger: printLogger(terminal, clock) })
       try {
         await node.start()
         const server = await serveIndex(node, address)
@@ -51,6 +56,13 @@ export function addIndex(context: CommandContext): void {
     .action((folder: string, { group }: { readonly group?: string }) =>
       rebuild(terminal, folder, group),
     )
+}
+
+async function reportsOfFile(file: string): Promise<readonly [number, ReportDatabase]> {
+  const [, groupId] = /^group\.(\d+)\.ini$/i.exec(basename(file)) ?? []
+  const { database } = parseGroupConfig(await readText(file), file).storage
+  if (groupId !== undefined && database !== undefined) return [Number(groupId), reportsIn(database)]
+  throw new UsageError('--tables', `${file} must be named group.N.ini, and name a database server in [storage]`)
 }
 
 async function rebuild(

@@ -11,6 +11,7 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import { type Client, everyItem, formatAmount, type TokenDetails, tokenDetails } from '@bcos-ts/sdk'
 import { InvalidFilterError } from '../errors.ts'
+import { argumentsOf } from './arguments.ts'
 import { hasLimits, type Question, transferFilter } from './question.ts'
 
 /** Tokens whose amounts one question compares. */
@@ -157,18 +158,6 @@ export class Audit {
     })
     return { contract: address, contract_name: name }
   }
-}
-
-/** The arguments by name. One without a name of its own has its position. */
-export function argumentsOf({
-  arguments: all,
-}: IndexedEvent): readonly (readonly [name: string, value: unknown])[] {
-  const names = new Set<string>()
-  return (all ?? []).map(({ name, value }, at) => {
-    const isOwn = /^\D/.test(name) && !names.has(name)
-    names.add(name)
-    return [isOwn ? name : String(at), value]
-  })
 }
 
 function timeOf({

@@ -1,7 +1,8 @@
 import { csvHead, csvLine } from '@bcos-ts/common'
 import type { EventFilter, IndexedEvent, IndexPage, PageFilter } from '@bcos-ts/protocol/ports'
 import { IndexUnavailableError } from '../errors.ts'
-import { argumentsOf, type Audit, type ReportRow } from './audit.ts'
+import { argumentsOf } from './arguments.ts'
+import type { Audit, ReportRow } from './audit.ts'
 
 /** A query, and the line of each item. */
 export interface Report<TFilter extends PageFilter, T> {

@@ -14,7 +14,7 @@ import {
 } from '@bcos-ts/protocol/abi'
 import type { ChainPosition, ContractRegistration } from '@bcos-ts/protocol/ports'
 import type { SourceBlock } from '../block-source.ts'
-import { Filter } from '../filter.ts'
+import { Filter, PERIOD } from '../filter.ts'
 import { type Entries, jsonOf } from '../store/entries.ts'
 import { RecordList } from '../store/record-list.ts'
 import type { Search } from '../store/search.ts'
@@ -65,7 +65,7 @@ export class Registrations {
   }
 
   search(input: unknown): Search<ContractRegistration> {
-    const filter = new Filter(input, ['name'])
+    const filter = new Filter(input, ['name', ...PERIOD])
     const part = folded(filter.text('name') ?? '')
     return {
       list: this.list,

@@ -12,7 +12,7 @@ import type { RecordList } from '../store/record-list.ts'
 import { between, exactly, keyOf } from '../store/search-keys.ts'
 import type { Search } from '../store/search.ts'
 import { logIndexOf, logOf, topicField, wordField } from './event-record.ts'
-import { CONTRACT, positionOf, SENDER, senderOf, WORD_BYTES } from './position.ts'
+import { CONTRACT, HASH_AT, positionOf, SENDER, SENDER_AT, senderOf, WORD_BYTES } from './position.ts'
 
 export interface Transfer {
   readonly standard: TokenStandard
@@ -66,6 +66,7 @@ export class Transfers {
     const filter = new Filter(input, [
       ...names,
       'tokenId',
+      'transaction',
       'minAmount',
       'maxAmount',
       'limits',
@@ -75,6 +76,7 @@ export class Transfers {
       filter.addresses(name),
     )
     const id = filter.amount('tokenId')
+    const hash = filter.hash('transaction')
     const ranges = amountRanges(filter)
     const shared = [...anyAddress(tokens, CONTRACT), ...anyAddress(senders, SENDER)]
     const plan = ranges.flatMap(({ tokens: limited, min, max }) => {
@@ -110,6 +112,7 @@ export class Transfers {
       scope: filter.scope(),
       plan,
       pick: (body, record) => {
+        if (hash !== undefined && hash !== rangeToHex(body, HASH_AT, SENDER_AT)) return []
         const log = logOf(body)
         if (!accepts(tokens, log.address) || !accepts(senders, senderOf(body))) return []
         return this.of(log)

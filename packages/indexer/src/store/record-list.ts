@@ -112,6 +112,17 @@ export class RecordList {
     return records
   }
 
+  /** The first position of the page that has the first record of a block, or would have it. */
+  pageOfBlock(block: number): number {
+    let [low, high] = [0, Math.ceil(this.#count / PAGE_RECORDS)]
+    while (low < high) {
+      const middle = Math.floor((low + high) / 2)
+      if (this.records(middle).at(-1)!.number < block) low = middle + 1
+      else high = middle
+    }
+    return low * PAGE_RECORDS
+  }
+
   volume(number: number): Volume {
     if (number === Math.floor(this.#count / VOLUME_RECORDS)) return this.#open
     const volume =

@@ -57,10 +57,13 @@ type Step = readonly [position: number, record?: StoredRecord]
 
 /** The records to check, in their order. Before each read of the store, the position alone is a chance to pause. */
 function* candidates({ list, scope, plan }: Search<unknown>): Generator<Step> {
-  const { count } = list
+  const start = scope.fromBlock > 0 ? list.pageOfBlock(scope.fromBlock) : 0
+  const last = scope.toBlock < Infinity ? list.pageOfBlock(scope.toBlock + 1) + PAGE_RECORDS : Infinity
+  const end = Math.min(list.count, last)
+  const isInside = (position: number): boolean => position >= start && position < end
   const step = scope.isNewestFirst ? -1 : 1
-  let at = step < 0 ? Math.min(scope.cursor ?? count, count - 1) : (scope.cursor ?? 0)
-  while (at >= 0 && at < count) {
+  let at = step < 0 ? Math.min(scope.cursor ?? end, end - 1) : Math.max(scope.cursor ?? 0, start)
+  while (isInside(at)) {
     yield [at]
     const first = at - (at % VOLUME_RECORDS)
     const volume = list.volume(first / VOLUME_RECORDS)
@@ -69,7 +72,7 @@ function* candidates({ list, scope, plan }: Search<unknown>): Generator<Step> {
     at = nextMark(marks, { first, at, step })
     for (
       ;
-      at < count && marks?.[at - first] === 1;
+      isInside(at) && marks?.[at - first] === 1;
       at = nextMark(marks, { first, at: at + step, step })
     ) {
       const number = Math.floor(at / PAGE_RECORDS)

@@ -22,8 +22,8 @@ export interface GroupConfig {
     readonly prepareWaitMs: number
   }
   readonly storage: StorageConfig
-  /** Whether the node keeps an index of the group. @default on */
-  readonly index?: { readonly isOn: boolean }
+  /** Whether the node keeps an index of the group, and its tables in a database server. @default both */
+  readonly index?: { readonly isOn: boolean; readonly hasTables: boolean }
   readonly execution: {
     /** Number of threads for block execution, including the node's own; 1 means serial execution. */
     readonly lanes: number
@@ -102,7 +102,7 @@ const NO_EFFECT: readonly NoEffect[] = [
     db_type: 'mysql',
   }),
   ...none('storage', 'text is always stored as utf8mb4', { db_charset: 'utf8mb4' }),
-  ...none('storage', 'a group uses two connections', {
+  ...none('storage', 'a group uses three connections', {
     init_connections: '15',
     max_connections: '50',
   }),
@@ -150,7 +150,7 @@ export function parseGroupConfig(
   const config: Omit<GroupConfig, 'warnings'> = {
     consensus: readConsensus(ini, rules),
     storage: readStorage(ini),
-    index: { isOn: ini.boolean('index.enable', true) },
+    index: { isOn: ini.boolean('index.enable', true), hasTables: ini.boolean('index.tables', true) },
     execution: readExecution(ini),
     pool: {
       limit: ini.integer('tx_pool.limit', 102_400, COUNT),

@@ -3,20 +3,28 @@
  * @module
  */
 import type { NodeId, VersionRules } from '@bcos-ts/protocol'
-import type { StorageEngine } from '@bcos-ts/protocol/ports'
+import type { ReportDatabase, StorageEngine } from '@bcos-ts/protocol/ports'
 import { serverEngine, type ServerKind } from '@bcos-ts/storage-crud/server'
-import { inspectMongoDatabase, mongoKind } from '@bcos-ts/storage-mongodb'
+import { inspectMongoDatabase, mongoKind, mongoReports } from '@bcos-ts/storage-mongodb'
 import {
   type DatabaseAddress,
   type DatabaseState,
   inspectDatabase as inspect,
   sqlKind,
+  sqlReports,
 } from '@bcos-ts/storage-sql'
 import type { DatabaseConfig } from '../config/storage-config.ts'
 
 /** The only place that chooses the package for a kind of server. */
 export function kindOf({ system }: DatabaseConfig): ServerKind {
   return system === 'mongodb' ? mongoKind() : sqlKind(system)
+}
+
+/** The tables for reporting tools on that server. */
+export function reportsIn(database: DatabaseConfig): ReportDatabase {
+  const { system } = database
+  const address = addressOf(database)
+  return system === 'mongodb' ? mongoReports(address) : sqlReports(system, address)
 }
 
 /** The engine for the server of one group of one node. Readers need no owner. */

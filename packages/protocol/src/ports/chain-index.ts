@@ -132,6 +132,8 @@ export interface TransferFilter extends PeriodFilter {
   /** The payer or the receiver. */
   readonly party?: AnyAddress | undefined
   readonly sender?: AnyAddress | undefined
+  /** Its hash. Give its block too, or all transfers are read. */
+  readonly transaction?: string | undefined
   /** In the smallest unit of the token. Both limits are included. */
   readonly minAmount?: string | undefined
   readonly maxAmount?: string | undefined
@@ -202,7 +204,7 @@ export interface ContractRegistration extends ChainPosition {
 }
 
 /** All conditions must hold. */
-export interface ContractFilter extends PageFilter {
+export interface ContractFilter extends PeriodFilter {
   /** Part of the name, in any letter case. */
   readonly name?: string | undefined
 }
@@ -255,6 +257,8 @@ export interface IndexStatus {
   readonly rowsFrom: number | null
   /** Why it does not advance. */
   readonly problem: string | null
+  /** Why its tables in a database server do not advance. */
+  readonly tablesProblem?: string | undefined
 }
 
 /** The index of one group. A filter that is not valid throws `INDEX_INVALID_FILTER`. */

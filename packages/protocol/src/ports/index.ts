@@ -24,6 +24,7 @@ export {
 } from './network.ts'
 export { NO_TABLES } from './no-tables.ts'
 export type * from './node-management.ts'
+export type * from './report-database.ts'
 export {
   type Condition,
   type Effects,

@@ -1,0 +1,14 @@
+import type { IndexedEvent } from '@bcos-ts/protocol/ports'
+
+/** The arguments by name. One without a name of its own has its position. */
+export function argumentsOf({
+  arguments: all,
+}: IndexedEvent): readonly (readonly [name: string, value: unknown])[] {
+  const names = new Set<string>()
+  return (all ?? []).map(({ name, value }, at) => {
+    const isOwn = /^\D/.test(name) && !names.has(name)
+    names.add(name)
+    return [isOwn ? name : String(at), value]
+  })
+}
+
