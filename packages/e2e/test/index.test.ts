@@ -7,7 +7,16 @@ import { standardSuite } from '@bcos-ts/crypto'
 import { FollowedNode, serveIndex } from '@bcos-ts/indexer/server'
 import type { ChainIndex } from '@bcos-ts/protocol/ports'
 import { parseHostList } from '@bcos-ts/provision'
-import { addressOf, Client, Contract, everyItem, generateAccount, httpTransport, registerContract, Tables } from '@bcos-ts/sdk'
+import {
+  addressOf,
+  Client,
+  Contract,
+  everyItem,
+  generateAccount,
+  httpTransport,
+  registerContract,
+  Tables,
+} from '@bcos-ts/sdk'
 import { compileText } from '@bcos-ts/solidity'
 import { startDatabaseServer } from '@bcos-ts/testing/servers'
 import { startWebConsole } from '@bcos-ts/web'
@@ -47,7 +56,14 @@ async function startOne(prepare: (folder: string) => void = () => {}): Promise<N
 }
 
 async function contentOf(index: ChainIndex) {
-  const queries = [index.transactions, index.events, index.transfers, index.balances, index.contracts, index.rowChanges]
+  const queries = [
+    index.transactions,
+    index.events,
+    index.transfers,
+    index.balances,
+    index.contracts,
+    index.rowChanges,
+  ]
   const lists = []
   for (const query of queries) {
     const items: unknown[] = []
@@ -66,7 +82,9 @@ const caughtUp = (client: Client, index = client.index) =>
 it('survives the end of its process, and equals a rebuilt index and that of a follower', async () => {
   const node = await startOne()
   const { client, folder } = node
-  const coin = await Contract.deploy({ client, account, abi }, code, [], { publish: { name: 'Coin' } })
+  const coin = await Contract.deploy({ client, account, abi }, code, [], {
+    publish: { name: 'Coin' },
+  })
   const tables = new Tables(client, account)
   await tables.create('t_loans', 'name', ['amount'])
   for (const round of [1, 2]) {
@@ -87,10 +105,22 @@ it('survives the end of its process, and equals a rebuilt index and that of a fo
   await tables.remove('t_loans', 'bank')
   await caughtUp(client)
   const content = await contentOf(client.index)
-  expect(content[0]).toHaveLength((await client.getTotalTransactionCount()).transactions)
-  const { items } = await client.index.rowChanges({ table: 't_loans', key: 'bank', order: 'oldest' })
-  expect(items.map(({ row, before, after }) => `${row}: ${before?.['amount']} ${after?.['amount']}`)).toEqual([
-    '0: undefined 1', '0: 1 10', '1: undefined 2', '0: 10 20', '1: 2 20', '0: 20 undefined', '1: 20 undefined',
+  expect(content[0]).toHaveLength((await client.getTotalTransactionCount()).total)
+  const { items } = await client.index.rowChanges({
+    table: 't_loans',
+    key: 'bank',
+    order: 'oldest',
+  })
+  expect(
+    items.map(({ row, before, after }) => `${row}: ${before?.['amount']} ${after?.['amount']}`),
+  ).toEqual([
+    '0: undefined 1',
+    '0: 1 10',
+    '1: undefined 2',
+    '0: 10 20',
+    '1: 2 20',
+    '0: 20 undefined',
+    '1: 20 undefined',
   ])
 
   const restart = async (...removed: readonly string[]): Promise<void> => {
@@ -102,8 +132,14 @@ it('survives the end of its process, and equals a rebuilt index and that of a fo
   await restart('index')
   expect(await contentOf(client.index)).toEqual(content)
   await restart('index', 'history')
-  expect(await bcosTs(['index', 'rows', folder])).toMatchObject({ out: 'Nothing was found.\n', err: expect.stringContaining('rows') })
-  expect(await bcosTs(['index', 'rebuild', folder])).toMatchObject({ exitCode: 1, err: expect.stringContaining('stop the node') })
+  expect(await bcosTs(['index', 'rows', folder])).toMatchObject({
+    out: 'Nothing was found.\n',
+    err: expect.stringContaining('rows'),
+  })
+  expect(await bcosTs(['index', 'rebuild', folder])).toMatchObject({
+    exitCode: 1,
+    err: expect.stringContaining('stop the node'),
+  })
   await node.stop()
   expect(await bcosTs(['index', 'rebuild', folder])).toMatchObject({ exitCode: 0 })
   await restart()
@@ -132,13 +168,21 @@ it('survives the end of its process, and equals a rebuilt index and that of a fo
 }, 300_000)
 
 /** Returns the time in UTC with which the tables must show the payment. */
-async function payAndRegister({ client }: NodeProcess, whenWritten: () => Promise<void>): Promise<string> {
+async function payAndRegister(
+  { client }: NodeProcess,
+  whenWritten: () => Promise<void>,
+): Promise<string> {
   const coin = await Contract.deploy({ client, account, abi }, code, [])
   const { receipt } = await coin.send('pay', payee, 10n ** 30n, HOSTILE)
   await coin.send('pay', payee, 2n ** 256n - 1n, '')
   await whenWritten()
-  await registerContract({ client, account }, { address: coin.address, name: HOSTILE.replace('\0', ''), abi })
-  return new Date(Number((await client.getBlockHeaderByNumber(receipt.blockNumber)).timestamp)).toISOString()
+  await registerContract(
+    { client, account },
+    { address: coin.address, name: HOSTILE.replace('\0', ''), abi },
+  )
+  return new Date(
+    Number((await client.getBlockHeaderByNumber(receipt.blockNumber)).timestamp),
+  ).toISOString()
 }
 
 describe('a node with a database server writes plain tables', { timeout: 300_000 }, () => {
@@ -149,7 +193,11 @@ describe('a node with a database server writes plain tables', { timeout: 300_000
       const node = await startOne((folder) => useDatabase(folder, system, server))
       const select = (text: string) => runSql({ system, server }, 'node_group1', text)
       const reached = (block: number) =>
-        vi.waitFor(async () => expect(await select('SELECT block_number FROM index_state')).toEqual([[String(block)]]), WAIT)
+        vi.waitFor(
+          async () =>
+            expect(await select('SELECT block_number FROM index_state')).toEqual([[String(block)]]),
+          WAIT,
+        )
       const time = await payAndRegister(node, async () => {
         await reached(3)
         await server.kill()
@@ -157,13 +205,26 @@ describe('a node with a database server writes plain tables', { timeout: 300_000
       })
       await reached(4)
       const moment = system === 'mysql' ? time.slice(0, -1) : time
-      expect(await select(`SELECT payee, amount FROM index_transfers WHERE time = '${moment}' AND amount > 1000`)).toEqual([[payee, String(10n ** 30n)]])
-      expect(await select('SELECT amount_text FROM index_transfers WHERE block_number = 3')).toEqual([[String(2n ** 256n - 1n)]])
-      const [[noted] = []] = await select("SELECT arguments FROM index_events WHERE event = 'Noted' AND block_number = 2")
+      expect(
+        await select(
+          `SELECT payee, amount FROM index_transfers WHERE time = '${moment}' AND amount > 1000`,
+        ),
+      ).toEqual([[payee, String(10n ** 30n)]])
+      expect(
+        await select('SELECT amount_text FROM index_transfers WHERE block_number = 3'),
+      ).toEqual([[String(2n ** 256n - 1n)]])
+      const [[noted] = []] = await select(
+        "SELECT arguments FROM index_events WHERE event = 'Noted' AND block_number = 2",
+      )
       expect(JSON.parse(textToUtf8(noted ?? ''))).toEqual({ note: HOSTILE })
-      expect(await select("SELECT COUNT(*) FROM index_transactions WHERE method = 'pay'")).toEqual([['2']])
+      expect(await select("SELECT COUNT(*) FROM index_transactions WHERE method = 'pay'")).toEqual([
+        ['2'],
+      ])
       // The guide's query.
-      const guide = readFileSync(new URL('../../../docs/operating/index.md', import.meta.url), 'utf8')
+      const guide = readFileSync(
+        new URL('../../../docs/operating/index.md', import.meta.url),
+        'utf8',
+      )
       expect(await select(/```sql\n([^`]*);\n```/.exec(guide)?.[1] ?? '')).toHaveLength(2)
     })
   }
@@ -172,13 +233,30 @@ describe('a node with a database server writes plain tables', { timeout: 300_000
     const server = await startServer('mongodb')
     onTestFinished(() => server.dispose())
     const node = await startOne((folder) => useDatabase(folder, 'mongodb', server))
-    const { client, db } = await createConnection({ ...server, host: '127.0.0.1', database: 'node_group1' })
+    const { client, db } = await createConnection({
+      ...server,
+      host: '127.0.0.1',
+      database: 'node_group1',
+    })
     onTestFinished(() => client.close())
     const reached = (block: number) =>
-      vi.waitFor(async () => expect(await db.collection('index_state').findOne()).toMatchObject({ block_number: block }), WAIT)
+      vi.waitFor(
+        async () =>
+          expect(await db.collection('index_state').findOne()).toMatchObject({
+            block_number: block,
+          }),
+        WAIT,
+      )
     const time = new Date(await payAndRegister(node, () => reached(3)))
     await reached(4)
-    expect(await db.collection('index_transfers').find({ time, amount: { $gt: 1000 } }).toArray()).toMatchObject([{ payee }])
-    expect(await db.collection('index_events').findOne({ event: 'Noted', block_number: 2 })).toMatchObject({ arguments: JSON.stringify({ note: HOSTILE }) })
+    expect(
+      await db
+        .collection('index_transfers')
+        .find({ time, amount: { $gt: 1000 } })
+        .toArray(),
+    ).toMatchObject([{ payee }])
+    expect(
+      await db.collection('index_events').findOne({ event: 'Noted', block_number: 2 }),
+    ).toMatchObject({ arguments: JSON.stringify({ note: HOSTILE }) })
   })
 })

@@ -34,7 +34,10 @@ export function createIndexer(init: IndexerInit): Indexer {
     ...index,
     start: () => startAll([index, writer]),
     stop: () => stopAll([index, writer]),
-    status: async () => ({ ...(await index.status()), ...(writer.problem !== undefined && { tablesProblem: writer.problem }) }),
+    status: async () => ({
+      ...(await index.status()),
+      ...(writer.problem !== undefined && { tablesProblem: writer.problem }),
+    }),
   }
 }
 

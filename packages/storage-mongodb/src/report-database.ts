@@ -30,11 +30,15 @@ export function mongoReports(address: DatabaseAddress): ReportDatabase {
       const connection = await open()
       const types = Object.entries(columns)
       const writes = rows.map((row) => {
-        const fields = types.map(([column, type], at) => [column, valueOf(connection, type, row[at] ?? null)])
+        const fields = types.map(([column, type], at) => [
+          column,
+          valueOf(connection, type, row[at] ?? null),
+        ])
         const filter = { _id: row.slice(0, keyLength).join('/') }
         return { replaceOne: { filter, replacement: Object.fromEntries(fields), upsert: true } }
       })
-      if (writes.length > 0) await connection.db.collection<{ _id: string }>(name).bulkWrite(writes, { ordered: false })
+      if (writes.length > 0)
+        await connection.db.collection<{ _id: string }>(name).bulkWrite(writes, { ordered: false })
     },
     close: async () => {
       const connection = await opening?.catch(() => undefined)

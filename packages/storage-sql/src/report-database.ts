@@ -38,7 +38,9 @@ const TYPES: Readonly<Record<DatabaseSystem, Readonly<Record<ReportType, string>
 export function sqlReports(system: DatabaseSystem, address: DatabaseAddress): ReportDatabase {
   let isClosed = false
   const link = new Link(async () => {
-    const connection = await connect(await loadDialect(system, address), address, { createsDatabase: true })
+    const connection = await connect(await loadDialect(system, address), address, {
+      createsDatabase: true,
+    })
     if (isClosed) connection.destroy()
     setTimeout(() => void link.release(), CONNECTION_MS).unref()
     return connection
@@ -52,7 +54,8 @@ export function sqlReports(system: DatabaseSystem, address: DatabaseAddress): Re
     })
   }
   return {
-    create: async (tables) => void (await run((dialect) => tables.map((table) => creation(dialect, table)))),
+    create: async (tables) =>
+      void (await run((dialect) => tables.map((table) => creation(dialect, table)))),
     greatest: async ({ name }, column) => {
       const [rows] = await run((dialect) => [`SELECT MAX(${dialect.quote(column)}) FROM ${name}`])
       const cell = rows?.[0]?.[0] ?? null
@@ -68,21 +71,35 @@ export function sqlReports(system: DatabaseSystem, address: DatabaseAddress): Re
 
 function creation(dialect: SqlDialect, { name, columns, keyLength, indexed }: ReportTable): string {
   const types = TYPES[dialect.system]
-  const key = Object.keys(columns).slice(0, keyLength).map((column) => dialect.quote(column))
-  const parts = Object.entries(columns).map(([column, type]) => `${dialect.quote(column)} ${types[type]}`)
+  const key = Object.keys(columns)
+    .slice(0, keyLength)
+    .map((column) => dialect.quote(column))
+  const parts = Object.entries(columns).map(
+    ([column, type]) => `${dialect.quote(column)} ${types[type]}`,
+  )
   const start = `CREATE TABLE IF NOT EXISTS ${name} (${parts.join()}, PRIMARY KEY (${key.join()})`
   // In MySQL, an index of its own would need a further right.
   if (dialect.system === 'mysql') {
     return `${start}${indexed.map((column) => `, KEY (${dialect.quote(column)})`).join('')}) ENGINE=InnoDB`
   }
-  const indexes = indexed.map((column) => `;CREATE INDEX IF NOT EXISTS ${name}_${column} ON ${name} (${dialect.quote(column)})`)
+  const indexes = indexed.map(
+    (column) =>
+      `;CREATE INDEX IF NOT EXISTS ${name}_${column} ON ${name} (${dialect.quote(column)})`,
+  )
   return `${start})${indexes.join('')}`
 }
 
-function insertions(dialect: SqlDialect, table: ReportTable, rows: readonly (readonly ReportValue[])[]): readonly string[] {
+function insertions(
+  dialect: SqlDialect,
+  table: ReportTable,
+  rows: readonly (readonly ReportValue[])[],
+): readonly string[] {
   const names = Object.keys(table.columns).map((column) => dialect.quote(column))
   const types = Object.values(table.columns)
-  const end = dialect.replacing(names.slice(0, table.keyLength).join(), names.slice(table.keyLength))
+  const end = dialect.replacing(
+    names.slice(0, table.keyLength).join(),
+    names.slice(table.keyLength),
+  )
   const lists: string[] = []
   for (const row of rows) {
     const values = `(${row.map((value, at) => literal(dialect, types[at]!, value)).join()})`
@@ -102,7 +119,8 @@ function literal(dialect: SqlDialect, type: ReportType, value: ReportValue): str
     return `'${new Date(value).toISOString().slice(0, -1)}${isMysql ? '' : 'Z'}'`
   }
   if (typeof value === 'number') return String(value)
-  if (type === 'amount') return isMysql && value.length > MYSQL_DIGITS ? 'NULL' : String(BigInt(value))
+  if (type === 'amount')
+    return isMysql && value.length > MYSQL_DIGITS ? 'NULL' : String(BigInt(value))
   if (/^\w*$/.test(value)) return `'${value}'`
   // PostgreSQL has no text with this character.
   return dialect.text(utf8ToText(value.replaceAll('\0', '\uFFFD')))

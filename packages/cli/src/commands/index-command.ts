@@ -33,11 +33,20 @@ export function addIndex(context: CommandContext): void {
     .option('--url <url>', 'JSON-RPC address of the node', 'http://127.0.0.1:8545')
     .option('--host <address>', 'address to listen on', '127.0.0.1')
     .option('-p, --port <number>', 'port of JSON-RPC; 0: any free port', '8745')
-    .option('--tables <file>', 'a group.N.ini: writes tables for reports into its database; can be repeated', append)
+    .option(
+      '--tables <file>',
+      'a group.N.ini: writes tables for reports into its database; can be repeated',
+      append,
+    )
     .action(async (folder: string, { url, host, port, tables = [] }: ServeOptions) => {
       const reports = new Map(await Promise.all(tables.map((file) => reportsOfFile(file))))
       const address = { host, port: portOf('--port', port) }
-      const node = new FollowedNode({ url, folder, reportsOf: (id) => reports.get(id), logger: printLogger(terminal, clock) })
+      const node = new FollowedNode({
+        url,
+        folder,
+        reportsOf: (id) => reports.get(id),
+        logger: printLogger(terminal, clock),
+      })
       try {
         await node.start()
         const server = await serveIndex(node, address)
@@ -62,7 +71,10 @@ async function reportsOfFile(file: string): Promise<readonly [number, ReportData
   const [, groupId] = /^group\.(\d+)\.ini$/i.exec(basename(file)) ?? []
   const { database } = parseGroupConfig(await readText(file), file).storage
   if (groupId !== undefined && database !== undefined) return [Number(groupId), reportsIn(database)]
-  throw new UsageError('--tables', `${file} must be named group.N.ini, and name a database server in [storage]`)
+  throw new UsageError(
+    '--tables',
+    `${file} must be named group.N.ini, and name a database server in [storage]`,
+  )
 }
 
 async function rebuild(

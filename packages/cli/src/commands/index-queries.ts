@@ -196,13 +196,16 @@ export function addIndexQueries(parent: Command, { terminal }: CommandContext): 
   withPlace(parent.command('status').description('show how far the index has come')).action(
     (folder: string | undefined, options: PlaceOptions) =>
       withGroup(folder, options, async ({ index, groupId }) => {
-        const { indexedBlock, latestBlock, problem, rowsFrom, tablesProblem, ...counts } = await index.status()
+        const { indexedBlock, latestBlock, problem, rowsFrom, tablesProblem, ...counts } =
+          await index.status()
         terminal.print(
           fieldsOf(terminal, [
             [`group ${groupId}`, problem ?? `block ${indexedBlock} of ${latestBlock}`],
             ...Object.entries(counts).map(([name, count]) => [name, String(count)] as const),
             ['rows', rowsFrom === 1 ? 'complete' : rowsText(rowsFrom)],
-            ...(tablesProblem === undefined ? [] : [['tables for reports', tablesProblem] as const]),
+            ...(tablesProblem === undefined
+              ? []
+              : [['tables for reports', tablesProblem] as const]),
           ]),
         )
       }),

@@ -11,4 +11,3 @@ export function argumentsOf({
     return [isOwn ? name : String(at), value]
   })
 }
-

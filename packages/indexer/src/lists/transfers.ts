@@ -12,7 +12,15 @@ import type { RecordList } from '../store/record-list.ts'
 import { between, exactly, keyOf } from '../store/search-keys.ts'
 import type { Search } from '../store/search.ts'
 import { logIndexOf, logOf, topicField, wordField } from './event-record.ts'
-import { CONTRACT, HASH_AT, positionOf, SENDER, SENDER_AT, senderOf, WORD_BYTES } from './position.ts'
+import {
+  CONTRACT,
+  HASH_AT,
+  positionOf,
+  SENDER,
+  SENDER_AT,
+  senderOf,
+  WORD_BYTES,
+} from './position.ts'
 
 export interface Transfer {
   readonly standard: TokenStandard

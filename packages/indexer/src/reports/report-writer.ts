@@ -55,7 +55,8 @@ export class ReportWriter implements Startable {
         this.problem = undefined
       } catch (error) {
         const reason = messageOf(error)
-        if (this.problem === undefined && !this.#isStopping) logger?.warn('The tables for reports do not advance', { reason })
+        if (this.problem === undefined && !this.#isStopping)
+          logger?.warn('The tables for reports do not advance', { reason })
         this.problem = reason
         // A replica may have taken over, which has less.
         this.#block = undefined
@@ -76,7 +77,10 @@ export class ReportWriter implements Startable {
       this.#block = (await database.greatest(STATE, 'block_number')) ?? 0
     }
     const { indexedBlock } = await index.status()
-    const blocks = { fromBlock: this.#block + 1, toBlock: Math.min(indexedBlock, this.#block + STEP_BLOCKS) }
+    const blocks = {
+      fromBlock: this.#block + 1,
+      toBlock: Math.min(indexedBlock, this.#block + STEP_BLOCKS),
+    }
     if (blocks.toBlock < blocks.fromBlock) return false
     await this.#copy(TRANSACTIONS, index.transactions, blocks)
     await this.#copy(EVENTS, index.events, blocks)
@@ -89,7 +93,10 @@ export class ReportWriter implements Startable {
   }
 
   /** An ABI that is registered late also decodes the earlier rows. */
-  async #copyContracts(blocks: { readonly fromBlock: number; readonly toBlock: number }): Promise<void> {
+  async #copyContracts(blocks: {
+    readonly fromBlock: number
+    readonly toBlock: number
+  }): Promise<void> {
     const { index, database } = this.#init
     for await (const registrations of this.#pages(index.contracts, blocks)) {
       for (const registration of registrations) {
@@ -103,7 +110,11 @@ export class ReportWriter implements Startable {
     }
   }
 
-  async #copy<T>(table: Table<T>, query: (filter: PeriodFilter) => Promise<IndexPage<T>>, filter: PeriodFilter): Promise<void> {
+  async #copy<T>(
+    table: Table<T>,
+    query: (filter: PeriodFilter) => Promise<IndexPage<T>>,
+    filter: PeriodFilter,
+  ): Promise<void> {
     let [last, place] = ['', 0]
     for await (const items of this.#pages(query, filter)) {
       const rows = items.map((item) => {
@@ -118,12 +129,21 @@ export class ReportWriter implements Startable {
     }
   }
 
-  async *#pages<T>(query: (filter: PeriodFilter) => Promise<IndexPage<T>>, filter: PeriodFilter): AsyncGenerator<readonly T[]> {
+  async *#pages<T>(
+    query: (filter: PeriodFilter) => Promise<IndexPage<T>>,
+    filter: PeriodFilter,
+  ): AsyncGenerator<readonly T[]> {
     let cursor: string | undefined
     do {
-      const { items, next, indexedBlock } = await query({ ...filter, cursor, order: 'oldest', limit: 1000 })
+      const { items, next, indexedBlock } = await query({
+        ...filter,
+        cursor,
+        order: 'oldest',
+        limit: 1000,
+      })
       // An index goes back when it is opened again after a failed write.
-      if (this.#isStopping || indexedBlock < (filter.toBlock ?? 0)) throw new IndexUnavailableError('it stops or starts')
+      if (this.#isStopping || indexedBlock < (filter.toBlock ?? 0))
+        throw new IndexUnavailableError('it stops or starts')
       if (items.length > 0) yield items
       cursor = next ?? undefined
     } while (cursor !== undefined)

@@ -58,7 +58,8 @@ type Step = readonly [position: number, record?: StoredRecord]
 /** The records to check, in their order. Before each read of the store, the position alone is a chance to pause. */
 function* candidates({ list, scope, plan }: Search<unknown>): Generator<Step> {
   const start = scope.fromBlock > 0 ? list.pageOfBlock(scope.fromBlock) : 0
-  const last = scope.toBlock < Infinity ? list.pageOfBlock(scope.toBlock + 1) + PAGE_RECORDS : Infinity
+  const last =
+    scope.toBlock < Infinity ? list.pageOfBlock(scope.toBlock + 1) + PAGE_RECORDS : Infinity
   const end = Math.min(list.count, last)
   const isInside = (position: number): boolean => position >= start && position < end
   const step = scope.isNewestFirst ? -1 : 1

@@ -150,7 +150,10 @@ export function parseGroupConfig(
   const config: Omit<GroupConfig, 'warnings'> = {
     consensus: readConsensus(ini, rules),
     storage: readStorage(ini),
-    index: { isOn: ini.boolean('index.enable', true), hasTables: ini.boolean('index.tables', true) },
+    index: {
+      isOn: ini.boolean('index.enable', true),
+      hasTables: ini.boolean('index.tables', true),
+    },
     execution: readExecution(ini),
     pool: {
       limit: ini.integer('tx_pool.limit', 102_400, COUNT),

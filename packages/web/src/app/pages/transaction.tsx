@@ -3,11 +3,11 @@ import { EventTable } from '../parts/events.tsx'
 import { EvidenceButton } from '../parts/evidence-button.tsx'
 import { HiddenPaymentsOf } from '../parts/hidden-payments.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
+import { TransactionWayPanel } from '../parts/transaction-way.tsx'
 import { InputPanel, OutputPanel } from '../parts/transaction/call.tsx'
 import { EthereumPanel } from '../parts/transaction/ethereum.tsx'
 import { Summary } from '../parts/transaction/summary.tsx'
 import { TracePanels } from '../parts/transaction/trace.tsx'
-import { TransactionWayPanel } from '../parts/transaction-way.tsx'
 import type { PageProps } from '../shell/page-props.ts'
 import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
@@ -42,7 +42,17 @@ function Details(found: FoundTransaction) {
   return (
     <>
       <Summary {...found} />
-      {receipt.logs.length > 0 && (<TransferList filter={{ transaction: transaction.hash, fromBlock: block, toBlock: block, order: 'oldest' }} isOptional />)}
+      {receipt.logs.length > 0 && (
+        <TransferList
+          filter={{
+            transaction: transaction.hash,
+            fromBlock: block,
+            toBlock: block,
+            order: 'oldest',
+          }}
+          isOptional
+        />
+      )}
       <InputPanel {...found} />
       <OutputPanel {...found} />
       {receipt.logs.length > 0 && (
