@@ -202,7 +202,7 @@ export const PUBLISHING_COMMANDS: readonly ConsoleCommand[] = [
     example: 'listContracts Hello',
     run: async ({ client }, args) => {
       const rows: Json[][] = []
-      const query = (filter: ContractFilter) => client.index.contracts(filter)
+      const query = (filter?: ContractFilter) => client.index.contracts(filter)
       for await (const one of everyItem(query, { name: args.optional('name') })) {
         if (rows.push([one.name, one.address, publisherOf(one), one.hasSource]) === LISTED_MAX)
           break

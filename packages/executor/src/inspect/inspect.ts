@@ -110,7 +110,7 @@ class Tracing {
     if (choice.name === 'prestateTracer') {
       return tracePrestate(transaction, { world, before }, choice.diffMode === true, this.#budget)
     }
-    const changedRows = choice.withRows === true && watchRows(world.tables, this.#budget)
+    const changedRows = 'withRows' in choice && watchRows(world.tables, this.#budget)
     const calls = traceCalls(transaction, world, choice, this.#budget)
     return changedRows === false ? calls : { ...calls, rows: changedRows() }
   }

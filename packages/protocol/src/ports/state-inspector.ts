@@ -53,11 +53,12 @@ export type TracedRow = Omit<IndexedRowChange, 'blockNumber' | 'time'>
 
 /** A tracer of geth, with its options. `withRows` is ours: it adds `rows`, a list of {@link TracedRow}. */
 export type TracerChoice =
+  | { readonly name: 'callTracer'; readonly onlyTopCall?: boolean; readonly withLog?: boolean }
   | {
       readonly name: 'callTracer'
       readonly onlyTopCall?: boolean
       readonly withLog?: boolean
-      readonly withRows?: boolean
+      readonly withRows: true
     }
   | { readonly name: 'prestateTracer'; readonly diffMode?: boolean }
 
