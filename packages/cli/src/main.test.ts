@@ -32,7 +32,7 @@ describe('the help of bcos-ts', () => {
     async (flag) => {
       expect(groupsOf(await helpOf(flag))).toEqual([
         ['Create and run a chain:', 'demo dev build-chain add-node start query-server'],
-        ['Use a chain:', 'compile console web'],
+        ['Use a chain:', 'compile console web index evidence'],
         ['Work with other organisations and chains:', 'alliance group extension relay'],
         ['Manage keys and certificates:', 'account cert node-id encrypt key-manager'],
         ['Back up and export data:', 'backup restore verify export archive move'],

@@ -5,4 +5,4 @@
 export { Audit, type Owner, type ReportRow } from './audit.ts'
 export { eventFilter, type Question, transactionFilter } from './question.ts'
 export { assertComplete, csvParts, eventRows, type Report, reportRows } from './report.ts'
-export { accountsOf, foldedName, type Organisation, ownersIn } from './names.ts'
+export { accountsOf, foldedName, type NamedOwner, type Organisation, ownersIn } from './names.ts'

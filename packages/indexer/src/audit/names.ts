@@ -9,19 +9,34 @@ export interface Organisation {
     readonly address: string
     readonly group?: number
     readonly label?: string
+    /** Names of other organisations that have registered it too. */
+    readonly sharedWith?: readonly string[]
   }[]
 }
 
-/** The owner of each account in a group, by address. The first organisation that has an account owns it. */
+/** An owner, with the names of all organisations that have the account. */
+export type NamedOwner = Owner & { readonly names: readonly string[] }
+
+/**
+ * The owner of each account in a group, by address. The first organisation that has an account owns it. Those that share it
+ * are named too, so that nobody hides an account by letting another member register it first.
+ */
 export function ownersIn(
   organisations: readonly Organisation[],
   groupId: number,
-): ReadonlyMap<string, Owner & { readonly name: string }> {
-  const owners = new Map<string, Owner & { readonly name: string }>()
-  for (const { name, displayName, accounts } of organisations) {
-    for (const { address, group = groupId, label = '' } of accounts) {
+): ReadonlyMap<string, NamedOwner> {
+  const shown = (name: string): string =>
+    organisations.find((one) => one.name === name)?.displayName ?? name
+  const owners = new Map<string, NamedOwner>()
+  for (const { name, accounts } of organisations) {
+    for (const { address, group = groupId, label = '', sharedWith = [] } of accounts) {
       if (group !== groupId) continue
-      const first = owners.get(address) ?? { name, organisation: displayName, label }
+      const names = [name, ...sharedWith]
+      const first = owners.get(address) ?? {
+        names,
+        organisation: names.map(shown).join(' / '),
+        label,
+      }
       owners.set(address, first.label === '' ? { ...first, label } : first)
     }
   }
@@ -40,7 +55,8 @@ export function accountsOf(
     organisations.find((one) => foldedName(one.displayName) === wanted)
   const owners = [...ownersIn(organisations, groupId)]
   return (
-    found && owners.filter(([, owner]) => owner.name === found.name).map(([address]) => address)
+    found &&
+    owners.filter(([, owner]) => owner.names.includes(found.name)).map(([address]) => address)
   )
 }
 

@@ -52,7 +52,7 @@ function Summary({ address }: { readonly address: string }) {
   const { creation, token } =
     useAnswer(() => client.index.address({ address }), [height]).value ?? {}
   const isContract = hasCode === true || contract !== undefined
-  const { organisation = '', label = '', name } = ownersOf(chain).get(address) ?? {}
+  const { organisation = '', label = '', names: [name] = [] } = ownersOf(chain).get(address) ?? {}
   const kind = isContract ? t('contract') : t('account')
   return (
     <>
