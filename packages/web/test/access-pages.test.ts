@@ -182,6 +182,7 @@ describe.skipIf(reason !== undefined)(
       writeFileSync(key, privateKeyToPem(auditor))
       writeFileSync(wrong, privateKeyToPem(generateAccountKey('secp256k1')))
 
+      await page.locator('header .menu summary').click()
       await button('Log out').click()
       await button('Log in').waitFor()
       await page.getByLabel('Name').fill('regulator')

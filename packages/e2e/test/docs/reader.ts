@@ -12,7 +12,7 @@ import { StatedOutput } from './stated-output.ts'
 /** Commands that keep running in a terminal of their own, and what they print when they are ready. */
 const SERVERS: readonly (readonly [command: RegExp, ready: RegExp])[] = [
   [/^bcos-ts dev/, /Ctrl-C/],
-  [/^bcos-ts web(?!.*--add-user)/, /http:/],
+  [/^bcos-ts web(?!.*--(?:add|remove)-user)/, /http:/],
   [/^bcos-ts (?:key-manager|query-server)/, /127\.0\.0\.1:\d+/],
   [/^bcos-ts relay start/, /\n/],
 ]
