@@ -105,7 +105,7 @@ it('survives the end of its process, and equals a rebuilt index and that of a fo
   await tables.remove('t_loans', 'bank')
   await caughtUp(client)
   const content = await contentOf(client.index)
-  expect(content[0]).toHaveLength((await client.getTotalTransactionCount()).total)
+  expect(content[0]).toHaveLength((await client.getTotalTransactionCount()).txSum)
   const { items } = await client.index.rowChanges({
     table: 't_loans',
     key: 'bank',
