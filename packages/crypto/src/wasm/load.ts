@@ -1,8 +1,8 @@
 /** The WebAssembly functions in use. They are the same in browsers and in Node. */
 interface WebAssemblyApi {
-  readonly Module: new (bytes: Uint8Array) => object
+  readonly Module: new (bytes: Uint8Array<ArrayBuffer>) => object
   readonly Instance: new (module: object) => object
-  compile(bytes: Uint8Array): Promise<object>
+  compile(bytes: Uint8Array<ArrayBuffer>): Promise<object>
 }
 
 /** A compiled module of this package. It can be instantiated many times. */
@@ -20,7 +20,7 @@ function apiOfPlatform(): WebAssemblyApi | undefined {
   return Reflect.get(globalThis, 'WebAssembly')
 }
 
-const decode = (base64: string): Uint8Array =>
+const decode = (base64: string): Uint8Array<ArrayBuffer> =>
   Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0))
 
 /** Compiles at first use and keeps the optimised code for later instances. */
