@@ -996,9 +996,6 @@ importers:
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
-      '@bcos-ts/sdk':
-        specifier: workspace:^
-        version: link:../sdk
       '@bcos-ts/secure-link':
         specifier: workspace:^
         version: link:../secure-link

@@ -39,7 +39,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'ledger',
     'storage-crud',
   ],
-  indexer: ['common', 'protocol', 'sdk', 'secure-link', 'storage-crud'],
+  indexer: ['common', 'protocol', 'secure-link', 'storage-crud'],
   node: [
     'indexer',
     'chain-data',

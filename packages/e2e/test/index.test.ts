@@ -149,7 +149,10 @@ it('survives the end of its process, and equals a rebuilt index and that of a fo
   setKeys(join(folder, 'conf', 'group.1.ini'), { 'index.enable': 'false' })
   await startNodes([node])
   await expect(client.index.status()).rejects.toThrow('index.enable')
-  const followed = new FollowedNode({ url: node.url, folder: join(folder, 'followed') })
+  const followed = new FollowedNode({
+    client: new Client({ transport: httpTransport({ url: node.url }) }),
+    folder: join(folder, 'followed'),
+  })
   await followed.start()
   const server = await serveIndex(followed, { host: '127.0.0.1', port: 0 })
   const other = new Client({ transport: httpTransport({ url: `http://127.0.0.1:${server.port}` }) })

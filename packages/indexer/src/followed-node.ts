@@ -11,19 +11,28 @@ import {
   type Startable,
   stopAll,
 } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/protocol'
 import { type ChainIndex, INDEX_METHODS, type ReportDatabase } from '@bcos-ts/protocol/ports'
-import { Client, httpTransport, RpcError } from '@bcos-ts/sdk'
 import { indexFolder } from './index-place.ts'
 import { createIndexer, type Indexer } from './indexer.ts'
-import { rpcSource } from './sources/rpc-source.ts'
+import { type BlockClient, rpcSource } from './sources/rpc-source.ts'
 
 const READING = /^(?:call|get[A-Z]\w*)$/
 const Code = { noMethod: -32_601, internal: -32_603, noGroup: -40_001, invalidFilter: -100_011 }
 
+/** What is needed of a `Client` of the SDK. */
+export interface NodeClient {
+  readonly node: { getGroupList(): Promise<readonly number[]> }
+  readonly transport: { request(method: string, params: readonly unknown[]): Promise<unknown> }
+  suite(): Promise<CryptoSuite>
+  group(groupId: number): BlockClient
+  close(): Promise<void>
+}
+
 /** A node, and the folder for the indexes of its groups. */
 export interface FollowedNodeInit {
-  /** Its JSON-RPC address. */
-  readonly url: string
+  /** It is closed by `stop`. */
+  readonly client: NodeClient
   readonly folder: string
   /** The database for the tables of a group, if it has one. */
   readonly reportsOf?: (groupId: number) => ReportDatabase | undefined
@@ -33,13 +42,13 @@ export interface FollowedNodeInit {
 /** Follows all groups of a node, and answers JSON-RPC as a node with an index would. */
 export class FollowedNode implements Startable {
   readonly #init: FollowedNodeInit
-  readonly #client: Client
+  readonly #client: NodeClient
   readonly #indexes = new Map<number, Indexer>()
   #isStopped = false
 
   constructor(init: FollowedNodeInit) {
     this.#init = init
-    this.#client = new Client({ transport: httpTransport({ url: init.url }) })
+    this.#client = init.client
   }
 
   /** Throws the errors of the SDK when the node does not answer. A later group is indexed from its first query on. */
@@ -94,11 +103,11 @@ export class FollowedNode implements Startable {
     const name = nameOf(method)
     if (name === undefined) {
       if (READING.test(method)) return this.#client.transport.request(method, params)
-      throw new RpcError(method, Code.noMethod, 'this server only reads; send it to the node')
+      throw new Refusal(Code.noMethod, 'this server only reads; send it to the node')
     }
     if (!this.#indexes.has(Number(groupId))) await this.start()
     const index = this.#indexes.get(Number(groupId))
-    if (index === undefined) throw new RpcError(method, Code.noGroup, 'GroupID does not exist')
+    if (index === undefined) throw new Refusal(Code.noGroup, 'GroupID does not exist')
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- queries check their filter
     return index[name as keyof ChainIndex](filter as never)
   }
@@ -107,10 +116,21 @@ export class FollowedNode implements Startable {
 const nameOf = (method: unknown): string | undefined =>
   Object.entries(INDEX_METHODS).find(([, one]) => one === method)?.[0]
 
-function failureOf(error: unknown): { readonly code: number; readonly message: string } {
+/** An error of JSON-RPC. */
+class Refusal extends Error {
+  readonly details: { readonly rpcCode: number }
+
+  constructor(rpcCode: number, message: string) {
+    super(message)
+    this.details = { rpcCode }
+  }
+}
+
+/** Errors of the node keep their code. */
+function failureOf(error: unknown): { readonly code: unknown; readonly message: string } {
   const code = isBcosError(error, 'INDEX_INVALID_FILTER') ? Code.invalidFilter : Code.internal
   return {
-    code: error instanceof RpcError ? error.details.rpcCode : code,
+    code: recordOf(recordOf(error)['details'])['rpcCode'] ?? code,
     message: messageOf(error),
   }
 }

@@ -4,8 +4,7 @@
  *
  * @example
  * ```ts
- * import { createIndexer, indexFolder } from '@bcos-ts/indexer'
- * import { rpcSource } from '@bcos-ts/indexer/server'
+ * import { createIndexer, indexFolder, rpcSource } from '@bcos-ts/indexer'
  * import { Client, httpTransport } from '@bcos-ts/sdk'
  *
  * const client = new Client({ transport: httpTransport({ url: 'http://127.0.0.1:8545' }) })
@@ -25,3 +24,4 @@ export { indexFolder, type IndexPlace } from './index-place.ts'
 export { createIndexer, type Indexer } from './indexer.ts'
 export { chainSource, type ChainSourceInit } from './sources/chain-source.ts'
 export { IndexDraft } from './rebuild.ts'
+export { type BlockClient, rpcSource } from './sources/rpc-source.ts'

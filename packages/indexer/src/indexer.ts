@@ -1,8 +1,6 @@
 import { performance } from 'node:perf_hooks'
 import { setImmediate } from 'node:timers/promises'
 import { type Startable, startAll, stopAll, systemTimers } from '@bcos-ts/common'
-import type { Address } from '@bcos-ts/protocol'
-import type { AbiItem } from '@bcos-ts/protocol/abi'
 import type { ChainIndex, IndexPage } from '@bcos-ts/protocol/ports'
 import { IndexUnavailableError } from './errors.ts'
 import { Follower, type IndexerInit } from './follower.ts'
@@ -63,10 +61,9 @@ function createQueries(init: IndexerInit): Indexer {
     if (behind <= FRESH_BLOCKS) await reached(latest, FRESH_MS)
   }
   const query = async <T>(read: (data: IndexData) => T | Promise<T>): Promise<T> => {
-    const [natives] = await Promise.all([nativeAbis(), fresh()])
+    await fresh()
     const { data, problem = 'it is not open yet' } = follower
     if (data === undefined) throw new IndexUnavailableError(problem)
-    data.contracts.natives = natives
     try {
       return await read(data)
     } catch (error) {
@@ -139,15 +136,4 @@ class Turns {
     await pause()
     return { isDue: () => performance.now() >= dueMs, pause }
   }
-}
-
-let natives: Promise<ReadonlyMap<Address, readonly AbiItem[]>> | undefined
-
-/** A node that gets no query does not load the SDK. */
-function nativeAbis(): Promise<ReadonlyMap<Address, readonly AbiItem[]>> {
-  natives ??= import('@bcos-ts/sdk').then(
-    ({ nativeAbi, NativeAddress }) =>
-      new Map(Object.values(NativeAddress).map((address) => [address, nativeAbi(address) ?? []])),
-  )
-  return natives
 }

@@ -10,10 +10,9 @@ import {
   sendJson,
   serveHttp,
 } from '@bcos-ts/secure-link/http'
-import { FollowedNode, type FollowedNodeInit } from './followed-node.ts'
+import { FollowedNode, type FollowedNodeInit, type NodeClient } from './followed-node.ts'
 
-export { FollowedNode, type FollowedNodeInit }
-export { rpcSource } from './sources/rpc-source.ts'
+export { FollowedNode, type FollowedNodeInit, type NodeClient }
 
 const BODY_BYTES_MAX = 1_048_576
 const BATCH_MAX = 200

@@ -1,7 +1,6 @@
 import { bytesToBigInt, toHex } from '@bcos-ts/common'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import type { IndexPage, PageFilter } from '@bcos-ts/protocol/ports'
-import { everyItem } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Indexer } from '../src/index.ts'
 import { addressOf, busyBlock, indexOf, LEDGER, START_MS, TOKEN } from './made-chain.ts'
@@ -37,7 +36,12 @@ async function listOf<TFilter extends PageFilter, T>(
   filter: NoInfer<TFilter>,
 ) {
   const items = []
-  for await (const item of everyItem(query, filter)) items.push(item)
+  let cursor: string | undefined
+  do {
+    const page = await query({ ...filter, cursor })
+    items.push(...page.items)
+    cursor = page.next ?? undefined
+  } while (cursor !== undefined)
   return items
 }
 

@@ -1,6 +1,7 @@
 /** The interfaces and ABIs that `@bcos-ts/solidity` ships. `vitest -u` writes them. */
 import { createPrivacyVerifier, createHiddenTransferVerifier } from '@bcos-ts/privacy'
 import { expect, it } from 'vitest'
+import { groupMembers } from '../src/closed-group/group-members.ts'
 import {
   abiOf,
   builtInContracts,
@@ -14,6 +15,7 @@ import { nativeCrypto } from './world.ts'
 
 const all = [
   ethereumBalances,
+  groupMembers,
   ...builtInContracts(nativeCrypto(), createPrivacyVerifier()),
   ...hiddenTransferContracts(createHiddenTransferVerifier()),
   ...tableObjects,

@@ -155,6 +155,19 @@ const GUIDE = {
     remedy:
       'Correct the arguments, or give the contract `RemoteAccount` the rights that the function requires. After a missed deadline, start a relay and send the call again.',
   },
+  SDK_INVALID_QUESTION: {
+    cause:
+      'A day, a time or an amount of an audit cannot be read, or the conditions do not fit together.',
+    evidence: 'Thrown before the search, with the condition and what it takes.',
+    remedy: 'Write days as 2027-01-31, and amounts with a point before their fraction.',
+  },
+  SDK_INDEX_INCOMPLETE: {
+    cause:
+      'The index of the node is being built or has stopped, so a report would lack the latest blocks.',
+    evidence: 'Thrown before the report, with the progress or the problem of the index.',
+    remedy:
+      'Wait until `bcos-ts index status` shows the latest block, or remove the problem that it names.',
+  },
   SDK_NO_ANSWER: {
     cause:
       'No relay runs, or one of the chains does not make blocks. The other chain may have handled the message already.',

@@ -169,7 +169,7 @@ export {
   type NewGroupInit,
 } from './services/group-management.ts'
 export { KvTables } from './services/kv-tables.ts'
-export { nativeAbi } from './services/native-abi.ts'
+export { nativeAbi } from '@bcos-ts/protocol/abi'
 export {
   NativeAddress,
   type NativeCall,

@@ -4,6 +4,7 @@ import { IndexDraft } from '@bcos-ts/indexer'
 import { FollowedNode, serveIndex } from '@bcos-ts/indexer/server'
 import { executionOf, parseGroupConfig, reportsIn } from '@bcos-ts/node'
 import type { ReportDatabase } from '@bcos-ts/protocol/ports'
+import { Client, httpTransport } from '@bcos-ts/sdk'
 import { readText, type Terminal, UsageError } from '@bcos-ts/shell'
 import { assertNotServed, groupsFor, openNode } from '../node-data/node-folder.ts'
 import { openRows } from '../node-data/open-rows.ts'
@@ -42,7 +43,7 @@ export function addIndex(context: CommandContext): void {
       const reports = new Map(await Promise.all(tables.map((file) => reportsOfFile(file))))
       const address = { host, port: portOf('--port', port) }
       const node = new FollowedNode({
-        url,
+        client: new Client({ transport: httpTransport({ url }) }),
         folder,
         reportsOf: (id) => reports.get(id),
         logger: printLogger(terminal, clock),

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { open, rename, rm } from 'node:fs/promises'
 import { isBcosError } from '@bcos-ts/common'
-import { csvParts, type ReportRow } from '@bcos-ts/indexer/audit'
+import { csvParts, type ReportRow } from '@bcos-ts/sdk/audit'
 import {
   OutputExistsError,
   systemReasonOf,

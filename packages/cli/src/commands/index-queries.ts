@@ -4,6 +4,13 @@
  */
 import type { AllianceDirectory } from '@bcos-ts/alliance'
 import {
+  connectAgent,
+  groupNumber,
+  isOrganisation,
+  urlOfNode,
+} from '@bcos-ts/provision/organisation'
+import { Client, httpTransport } from '@bcos-ts/sdk'
+import {
   assertComplete,
   Audit,
   accountsOf,
@@ -15,14 +22,7 @@ import {
   type ReportRow,
   reportRows,
   transactionFilter,
-} from '@bcos-ts/indexer/audit'
-import {
-  connectAgent,
-  groupNumber,
-  isOrganisation,
-  urlOfNode,
-} from '@bcos-ts/provision/organisation'
-import { Client, httpTransport } from '@bcos-ts/sdk'
+} from '@bcos-ts/sdk/audit'
 import { fieldsOf, UsageError, wholeNumber } from '@bcos-ts/shell'
 import { type Command, Option } from 'commander'
 import { openNodeFiles } from '../node-data/node-folder.ts'

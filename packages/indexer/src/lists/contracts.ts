@@ -8,6 +8,8 @@ import {
   type AbiItem,
   type DecodedEvent,
   decodeEvent,
+  nativeAbi,
+  nativeAbiAddresses,
   signatureOf,
   TOKEN_ABIS,
 } from '@bcos-ts/protocol/abi'
@@ -40,8 +42,6 @@ export interface Wanted {
 }
 
 export class Contracts {
-  /** The ABIs of native contracts. Only queries need them. */
-  natives: ReadonlyMap<Address, readonly AbiItem[]> = new Map()
   readonly #entries: Entries
   readonly #suite: CryptoSuite
   readonly #registrations: Registrations
@@ -72,7 +72,7 @@ export class Contracts {
   }
 
   abi(address: Address): readonly AbiItem[] | undefined {
-    return this.natives.get(address) ?? this.#registrations.abi(address)
+    return nativeAbi(address) ?? this.#registrations.abi(address)
   }
 
   methodName(address: Address, selector: string): string | undefined {
@@ -132,7 +132,11 @@ export class Contracts {
         ? [...contracts].flatMap((address) => [...this.#of(address).values()].flat())
         : this.#entries.getJson<readonly AbiItem[] | null>(keyOfName(kind, name))
     if (registered === null) return undefined
-    const all = [...(registered ?? []), ...this.#standard.values(), ...this.natives.values()].flat()
+    const all = [
+      ...(registered ?? []),
+      ...this.#standard.values(),
+      ...nativeAbiAddresses().map((one) => nativeAbi(one) ?? []),
+    ].flat()
     const items = all.filter((item) => item.type === kind && item.name === name)
     return items.length > 2 * DECLARATIONS_MAX ? undefined : items
   }

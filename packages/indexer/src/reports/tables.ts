@@ -2,7 +2,7 @@
  * The tables for reporting tools, and the row of each item of the index.
  * @module
  */
-import type { AbiItem } from '@bcos-ts/protocol/abi'
+import { type AbiItem, argumentsOf } from '@bcos-ts/protocol/abi'
 import type {
   ChainPosition,
   ContractRegistration,
@@ -13,7 +13,6 @@ import type {
   ReportTable,
   ReportValue,
 } from '@bcos-ts/protocol/ports'
-import { argumentsOf } from '../audit/arguments.ts'
 
 /** A longer text is NULL. */
 const TEXT_MAX = 131_072

@@ -1,6 +1,5 @@
 import { bareHex, isBcosError } from '@bcos-ts/common'
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import type { Client, ReceiptSummary } from '@bcos-ts/sdk'
+import { type Receipt, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import type { BlockSource, SourceBlock } from '../block-source.ts'
 import { IndexUnavailableError } from '../errors.ts'
 
@@ -9,8 +8,35 @@ const PREFETCH = 4
 /** Receipts that are requested together from a node before 2.7. */
 const RECEIPTS_AT_ONCE = 32
 
+/** A receipt as the SDK reads it. */
+interface ClientReceipt extends Pick<Receipt, 'status' | 'output' | 'contractAddress' | 'logs'> {
+  readonly transactionHash: string
+}
+
+/** What a source needs of a `Client` of the SDK. */
+export interface BlockClient {
+  getBlockNumber(): Promise<number>
+  getBlockHashByNumber(number: number): Promise<string>
+  getFullBlock(number: number): Promise<{
+    readonly hash: string
+    readonly parentHash: string
+    readonly timestamp: bigint
+    readonly transactions: readonly {
+      readonly hash: string
+      readonly from: string
+      readonly to: string
+      readonly input: Uint8Array
+      readonly extraData: Uint8Array
+    }[]
+  }>
+  getBatchReceiptsByBlockNumberAndRange(
+    number: number,
+  ): Promise<{ readonly receipts: readonly ClientReceipt[] }>
+  getTransactionReceipt(hash: string): Promise<ClientReceipt | undefined>
+}
+
 /** The blocks of any node of 2.x, through its JSON-RPC. The node is trusted, and reports no changes of rows. */
-export function rpcSource(client: Client): BlockSource {
+export function rpcSource(client: BlockClient): BlockSource {
   const requested = new Map<number, Promise<SourceBlock>>()
   let height = 0
   return {
@@ -36,7 +62,7 @@ export function rpcSource(client: Client): BlockSource {
   }
 }
 
-async function readBlock(client: Client, number: number): Promise<SourceBlock> {
+async function readBlock(client: BlockClient, number: number): Promise<SourceBlock> {
   const { hash, parentHash, timestamp, transactions } = await client.getFullBlock(number)
   const hashes = transactions.map((one) => one.hash)
   const receipts = hashes.length === 0 ? [] : await receiptsOf(client, number, hashes)
@@ -72,10 +98,10 @@ async function readBlock(client: Client, number: number): Promise<SourceBlock> {
 }
 
 async function receiptsOf(
-  client: Client,
+  client: BlockClient,
   number: number,
   hashes: readonly string[],
-): Promise<readonly (ReceiptSummary | undefined)[]> {
+): Promise<readonly (ClientReceipt | undefined)[]> {
   try {
     return (await client.getBatchReceiptsByBlockNumberAndRange(number)).receipts
   } catch (error) {

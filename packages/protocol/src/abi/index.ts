@@ -24,3 +24,5 @@ export {
   encodeDescription,
 } from './description.ts'
 export { TOKEN_ABIS } from './tokens.ts'
+export { argumentsOf } from './event-arguments.ts'
+export { nativeAbi, nativeAbiAddresses, NativeAddress, type NativeContractName } from './native.ts'

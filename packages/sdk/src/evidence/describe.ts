@@ -4,8 +4,8 @@
  */
 import { fromHex, isBcosError, recordOf } from '@bcos-ts/common'
 import { type AbiItem, decodeEvent, parseAbi, TOKEN_ABIS } from '@bcos-ts/protocol/abi'
+import { nativeAbi } from '@bcos-ts/protocol/abi'
 import { decodeInput } from '../contract/decode-input.ts'
-import { nativeAbi } from '../services/native-abi.ts'
 import type { EvidenceSummary } from './format.ts'
 import type { EvidenceContents, ProvenEvidence } from './verify.ts'
 

@@ -13,44 +13,7 @@ import { codeOf } from '../client/failure.ts'
 import { readJson } from '../json/read.ts'
 import type { TransactionReceipt } from '../receipt.ts'
 
-/** Contracts of every chain. Only some have the example at 0x5001. */
-export type NativeContractName =
-  | 'systemConfig'
-  | 'tableFactory'
-  | 'crud'
-  | 'consensus'
-  | 'cns'
-  | 'permission'
-  | 'parallelConfig'
-  | 'contractLifeCycle'
-  | 'chainGovernance'
-  | 'gasChargeManage'
-  | 'kvTableFactory'
-  | 'helloWorld'
-  | 'dagTransfer'
-  | 'crypto'
-
-/** Addresses of the contracts that every node has (protocol/native-contracts §1). */
-export const NativeAddress: Readonly<Record<NativeContractName, Address>> = {
-  systemConfig: address(0x1000),
-  tableFactory: address(0x1001),
-  crud: address(0x1002),
-  consensus: address(0x1003),
-  cns: address(0x1004),
-  permission: address(0x1005),
-  parallelConfig: address(0x1006),
-  contractLifeCycle: address(0x1007),
-  chainGovernance: address(0x1008),
-  gasChargeManage: address(0x1009),
-  kvTableFactory: address(0x1010),
-  helloWorld: address(0x5001),
-  dagTransfer: address(0x5002),
-  crypto: address(0x5006),
-}
-
-function address(number: number): Address {
-  return number.toString(16).padStart(40, '0')
-}
+export { NativeAddress, type NativeContractName } from '@bcos-ts/protocol/abi'
 
 /** Result of a transaction to a native contract. */
 export interface NativeResult {

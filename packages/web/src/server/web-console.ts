@@ -9,6 +9,7 @@ import {
   systemTimers,
 } from '@bcos-ts/common'
 import { FollowedNode } from '@bcos-ts/indexer/server'
+import { Client, httpTransport } from '@bcos-ts/sdk'
 import { serveHttp } from '@bcos-ts/secure-link/http'
 import { systemReasonOf, UnwritableFileError } from '@bcos-ts/shell'
 import { ActionLog } from './action-log.ts'
@@ -162,7 +163,9 @@ function followedNode({
   nodeUrl: url,
   setup,
 }: WebConsoleInit): FollowedNode | undefined {
-  return folder === undefined || setup !== undefined ? undefined : new FollowedNode({ url, folder })
+  return folder === undefined || setup !== undefined
+    ? undefined
+    : new FollowedNode({ client: new Client({ transport: httpTransport({ url }) }), folder })
 }
 
 /** A log that cannot be written stops the start, because nobody could log in. */

@@ -1,4 +1,4 @@
-import { accountsOf, eventFilter, type Question, transactionFilter } from '@bcos-ts/indexer/audit'
+import { accountsOf, eventFilter, type Question, transactionFilter } from '@bcos-ts/sdk/audit'
 import { AuditForm, type AuditFields } from '../parts/audit-form.tsx'
 import { EventList, TransactionList, TransferList } from '../parts/chain-lists.tsx'
 import { IndexNotice, isWithoutIndex } from '../parts/index-list.tsx'

@@ -68,7 +68,7 @@ function nodeList(sealers: readonly Sealer[]) {
 function NextBlockPanel() {
   const t = useText()
   const { number } = useFormats()
-  const { client, height } = useChain()
+  const { client, height, nodes } = useChain()
   const answer = useAnswer(async () => {
     const found = await client.request('getConsensusProgress').catch(() => null)
     const progress: Progress = typeof found === 'object' && found !== null ? found : {}
@@ -103,7 +103,9 @@ function NextBlockPanel() {
               [t('awaitedVotes'), nodeList(sealers.filter((sealer) => isAwaited(sealer)))],
               [
                 t('unconnectedSealers'),
-                nodeList(sealers.filter(({ isConnected }) => !isConnected)),
+                nodeList(
+                  sealers.filter(({ nodeId }) => nodes.every((one) => one.nodeId !== nodeId)),
+                ),
               ],
               [t('leader'), leader && <NodeLabel nodeId={leader} />],
               [t('neededVotes'), quorum && number(quorum)],

@@ -1,8 +1,3 @@
-/**
- * The lists of transactions, payments, events and balances, for any filter.
- * @module
- */
-import { eventRows } from '@bcos-ts/indexer/audit'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import type {
   ArgumentValue,
@@ -13,6 +8,11 @@ import type {
   TransferFilter,
 } from '@bcos-ts/protocol/ports'
 import { formatAmount } from '@bcos-ts/sdk'
+/**
+ * The lists of transactions, payments, events and balances, for any filter.
+ * @module
+ */
+import { eventRows } from '@bcos-ts/sdk/audit'
 import { useChain } from '../state/chain.ts'
 import { useTokenDetails } from '../state/index-pages.ts'
 import { useFormats, useText } from '../state/language.ts'
@@ -133,7 +133,6 @@ export function EventList({ filter, title, isOptional }: ListProps<EventFilter>)
       columns={[
         { title: t('transaction') },
         { title: t('time') },
-        { title: t('signedBy'), kind: 'minor' },
         { title: t('contract') },
         { title: t('event') },
         { title: t('valueList') },
@@ -141,7 +140,6 @@ export function EventList({ filter, title, isOptional }: ListProps<EventFilter>)
       cells={(one) => [
         <TransactionLink key="hash" hash={one.transactionHash} />,
         <Time key="time" ms={one.time} />,
-        <AddressLink key="sender" address={one.sender} />,
         <AddressLink key="contract" address={one.contract} />,
         <bdi key="event">{one.event?.slice(0, VALUE_MAX) ?? t('eventWithoutAbi')}</bdi>,
         <EventValues key="values" event={one} />,

@@ -3,8 +3,8 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
-import { assertComplete, Audit, csvParts, type ReportRow, reportRows } from '@bcos-ts/indexer/audit'
 import type { PageFilter } from '@bcos-ts/protocol/ports'
+import { assertComplete, Audit, csvParts, type ReportRow, reportRows } from '@bcos-ts/sdk/audit'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { useTask } from '../state/action.tsx'

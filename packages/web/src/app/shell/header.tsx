@@ -101,8 +101,9 @@ function UserMenu({ children }: { readonly children: ComponentChildren }) {
 function Height({ isNodeDown }: { readonly isNodeDown: boolean }) {
   const t = useText()
   const { number } = useFormats()
-  const { client, groupId, hasAlliance, height } = useChain()
-  const stop = useAnswer(() => isStopped(client, hasAlliance).catch(() => false), [client])
+  const chain = useChain()
+  const { client, groupId, height } = chain
+  const stop = useAnswer(() => isStopped(chain).catch(() => false), [client])
   usePeriodic(async () => stop.reload(), STATE_MS, [])
   const latest = useRef(height)
   latest.current = height

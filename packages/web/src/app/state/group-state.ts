@@ -1,12 +1,12 @@
 import { recordOf } from '@bcos-ts/common'
-import type { Client } from '@bcos-ts/sdk'
 import { alliance } from '../net/alliance.ts'
+import type { Chain } from './chain.ts'
 
 /** A sealer whose messages arrive through others counts as reachable for this time. */
 const HEARD_MS = 15_000
 
 /** Whether a group is known to make no blocks. */
-export async function isStopped(client: Client, hasAlliance: boolean): Promise<boolean> {
+export async function isStopped({ client, hasAlliance, nodes }: Chain): Promise<boolean> {
   if (hasAlliance) {
     const { groups, ledger } = await alliance.view()
     const group =
@@ -18,8 +18,9 @@ export async function isStopped(client: Client, hasAlliance: boolean): Promise<b
   const reachable = sealers
     .map(recordOf)
     .filter(
-      ({ isConnected, heardAgoMs }) =>
-        isConnected === true || (typeof heardAgoMs === 'number' && heardAgoMs < HEARD_MS),
+      ({ nodeId, heardAgoMs }) =>
+        nodes.some((one) => one.nodeId === nodeId) ||
+        (typeof heardAgoMs === 'number' && heardAgoMs < HEARD_MS),
     )
   return reachable.length < quorum
 }

@@ -1,10 +1,10 @@
+import type { IndexPage, PageFilter } from '@bcos-ts/protocol/ports'
+import type { Client, TokenDetails } from '@bcos-ts/sdk'
 /**
  * Lists of the index, page by page.
  * @module
  */
-import { Audit } from '@bcos-ts/indexer/audit'
-import type { IndexPage, PageFilter } from '@bcos-ts/protocol/ports'
-import type { Client, TokenDetails } from '@bcos-ts/sdk'
+import { Audit } from '@bcos-ts/sdk/audit'
 import { useEffect, useState } from 'preact/hooks'
 import { useChain } from './chain.ts'
 import { useAnswer } from './use-answer.ts'

@@ -67,7 +67,11 @@ function formatsOf(language: Language, t: Translate): Formats {
   return {
     number,
     time: (ms) =>
-      new Date(ms).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'medium' }),
+      new Date(ms).toLocaleString(language, {
+        dateStyle: 'medium',
+        timeStyle: 'medium',
+        hourCycle: 'h23',
+      }),
     ago: (ms, nowMs) => {
       const seconds = Math.max(0, Math.round((nowMs - ms) / 1000))
       if (seconds < 60) return t('secondsAgo', { n: seconds })

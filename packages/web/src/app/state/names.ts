@@ -3,7 +3,7 @@
  * @module
  */
 import type { NamedOrganisation } from '@bcos-ts/alliance'
-import { ownersIn } from '@bcos-ts/indexer/audit'
+import { ownersIn } from '@bcos-ts/sdk/audit'
 import type { Names } from '../../server/names.ts'
 import { callServer } from '../net/server.ts'
 import type { Translate } from './language.ts'

@@ -3,8 +3,8 @@
  * @module
  */
 import { bareHex, isBcosError } from '@bcos-ts/common'
-import { foldedName } from '@bcos-ts/indexer/audit'
 import type { Client } from '@bcos-ts/sdk'
+import { foldedName } from '@bcos-ts/sdk/audit'
 import type { Chain } from './chain.ts'
 import { auditOf } from './index-pages.ts'
 import type { TextName } from './language.ts'

@@ -1,4 +1,5 @@
 import { isBcosError } from '@bcos-ts/common'
+import { argumentsOf } from '@bcos-ts/protocol/abi'
 import type {
   ChainPosition,
   ContractRegistration,
@@ -9,9 +10,10 @@ import type {
   TokenBalance,
   TransferFilter,
 } from '@bcos-ts/protocol/ports'
-import { type Client, everyItem, formatAmount, type TokenDetails, tokenDetails } from '@bcos-ts/sdk'
-import { InvalidFilterError } from '../errors.ts'
-import { argumentsOf } from './arguments.ts'
+import type { Client } from '../client/client.ts'
+import { everyItem } from '../client/index-queries.ts'
+import { formatAmount, type TokenDetails, tokenDetails } from '../contract/token.ts'
+import { InvalidQuestionError } from './errors.ts'
 import { hasLimits, type Question, transferFilter } from './question.ts'
 
 /** Tokens whose amounts one question compares. */
@@ -58,7 +60,7 @@ export class Audit {
     if (hasLimits(question)) {
       for await (const { address } of everyItem(this.#client.index.tokens, { token: contract })) {
         if (tokens.push(address) <= TOKENS_MAX) continue
-        throw new InvalidFilterError(
+        throw new InvalidQuestionError(
           'contract',
           `must name the token: the group has more than ${TOKENS_MAX}`,
         )

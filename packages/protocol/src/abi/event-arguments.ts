@@ -1,6 +1,6 @@
-import type { IndexedEvent } from '@bcos-ts/protocol/ports'
+import type { IndexedEvent } from '../ports/chain-index.ts'
 
-/** The arguments by name. One without a name of its own has its position. */
+/** The arguments of an event of the index, by name. One without a name of its own has its position. */
 export function argumentsOf({
   arguments: all,
 }: IndexedEvent): readonly (readonly [name: string, value: unknown])[] {

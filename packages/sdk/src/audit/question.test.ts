@@ -21,7 +21,7 @@ it.each([
   { max: '-1' },
 ])('refuses %j', (question) => {
   expect(() => transferFilter(question, new Map([['a', 2]]))).toThrow(
-    expect.objectContaining({ code: 'INDEX_INVALID_FILTER' }),
+    expect.objectContaining({ code: 'SDK_INVALID_QUESTION' }),
   )
 })
 

@@ -1,8 +1,8 @@
 import { csvHead, csvLine } from '@bcos-ts/common'
+import { argumentsOf } from '@bcos-ts/protocol/abi'
 import type { EventFilter, IndexedEvent, IndexPage, PageFilter } from '@bcos-ts/protocol/ports'
-import { IndexUnavailableError } from '../errors.ts'
-import { argumentsOf } from './arguments.ts'
 import type { Audit, ReportRow } from './audit.ts'
+import { IndexIncompleteError } from './errors.ts'
 
 /** A query, and the line of each item. */
 export interface Report<TFilter extends PageFilter, T> {
@@ -60,7 +60,7 @@ export function eventRows(
 /** Blocks by which an index may be behind a busy chain. */
 const BEHIND_MAX = 16
 
-/** Throws `INDEX_UNAVAILABLE` while an index is being built, because a report would silently lack the latest blocks. */
+/** Throws `SDK_INDEX_INCOMPLETE` while an index is being built, because a report would silently lack the latest blocks. */
 export function assertComplete(status: {
   readonly indexedBlock: number
   readonly latestBlock: number
@@ -68,7 +68,7 @@ export function assertComplete(status: {
 }): void {
   const { indexedBlock, latestBlock, problem } = status
   if (problem === null && latestBlock - indexedBlock <= BEHIND_MAX) return
-  throw new IndexUnavailableError(
+  throw new IndexIncompleteError(
     problem ?? `it is at block ${indexedBlock} of ${latestBlock}; wait for it`,
   )
 }

@@ -8,8 +8,8 @@ import type {
   TransactionFilter,
   TransferFilter,
 } from '@bcos-ts/protocol/ports'
-import { parseAmount } from '@bcos-ts/sdk'
-import { InvalidFilterError } from '../errors.ts'
+import { parseAmount } from '../contract/token.ts'
+import { InvalidQuestionError } from './errors.ts'
 
 const UINT_MAX = 2n ** 256n - 1n
 const TIME =
@@ -41,7 +41,7 @@ function periodOf({ since, until }: Question): PeriodFilter {
   const fromTime = timeOf('since', since)?.first
   const toTime = timeOf('until', until)?.last
   if (fromTime !== undefined && toTime !== undefined && fromTime > toTime) {
-    throw new InvalidFilterError('until', 'is before the start of the period')
+    throw new InvalidQuestionError('until', 'is before the start of the period')
   }
   return { fromTime, toTime }
 }
@@ -61,7 +61,7 @@ function timeOf(
   const zone = match[7]?.replace(/^(?:z|utc)$/i, '+0000').replace(':', '')
   const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = fields
   if (!isTime(fields)) {
-    throw new InvalidFilterError(
+    throw new InvalidQuestionError(
       name,
       'takes a day such as 2027-01-31, or a time such as 2027-01-31 14:00',
     )
@@ -94,7 +94,7 @@ function amountOf(name: 'min' | 'max', question: Question, decimals: number): st
   if (text === undefined) return undefined
   const amount = parseAmount(text, decimals, name === 'min' ? 'up' : 'down')
   if (amount === undefined)
-    throw new InvalidFilterError(name, 'takes an amount such as 1000 or 1,000.50')
+    throw new InvalidQuestionError(name, 'takes an amount such as 1000 or 1,000.50')
   return String(amount > UINT_MAX ? UINT_MAX : amount)
 }
 
@@ -128,7 +128,7 @@ export function eventFilter(question: Question): EventFilter {
   )
   const hasCondition = (equals ?? min ?? max) !== undefined
   if (hasCondition && name === undefined) {
-    throw new InvalidFilterError('argument', 'must name the argument that is compared')
+    throw new InvalidQuestionError('argument', 'must name the argument that is compared')
   }
   return {
     ...periodOf(question),

@@ -1,9 +1,49 @@
 /**
- * Functions of the native contracts, to decode their calls.
+ * Addresses and functions of the native contracts, to decode their calls.
  * @module
  */
-import type { AbiItem, AbiParameter } from '@bcos-ts/protocol/abi'
-import { NativeAddress, type NativeContractName } from './native-contract.ts'
+import type { Address } from '../primitives.ts'
+import type { AbiItem } from './contract.ts'
+import type { AbiParameter } from './type.ts'
+
+/** Contracts of every chain. Only some have the example at 0x5001. */
+export type NativeContractName =
+  | 'systemConfig'
+  | 'tableFactory'
+  | 'crud'
+  | 'consensus'
+  | 'cns'
+  | 'permission'
+  | 'parallelConfig'
+  | 'contractLifeCycle'
+  | 'chainGovernance'
+  | 'gasChargeManage'
+  | 'kvTableFactory'
+  | 'helloWorld'
+  | 'dagTransfer'
+  | 'crypto'
+
+/** Addresses of the contracts that every node has (protocol/native-contracts §1). */
+export const NativeAddress: Readonly<Record<NativeContractName, Address>> = {
+  systemConfig: addressOf(0x1000),
+  tableFactory: addressOf(0x1001),
+  crud: addressOf(0x1002),
+  consensus: addressOf(0x1003),
+  cns: addressOf(0x1004),
+  permission: addressOf(0x1005),
+  parallelConfig: addressOf(0x1006),
+  contractLifeCycle: addressOf(0x1007),
+  chainGovernance: addressOf(0x1008),
+  gasChargeManage: addressOf(0x1009),
+  kvTableFactory: addressOf(0x1010),
+  helloWorld: addressOf(0x5001),
+  dagTransfer: addressOf(0x5002),
+  crypto: addressOf(0x5006),
+}
+
+function addressOf(number: number): Address {
+  return number.toString(16).padStart(40, '0')
+}
 
 /** Functions with the names of their arguments. They return a number, which is an error code when it is negative. */
 const FUNCTIONS: Readonly<Record<NativeContractName, string>> = {
@@ -36,21 +76,33 @@ const FUNCTIONS: Readonly<Record<NativeContractName, string>> = {
   crypto: '',
 }
 
+const OF_CLOSED_GROUPS = `setMember(address member,string role,string nodeId) setObserverContract(address observer)
+  setAccounts(string accounts,string right) close(string group,bytes signatures)`
+
+const BY_ADDRESS: ReadonlyMap<Address, string> = new Map([
+  ...Object.entries(NativeAddress).map(
+    ([name, address]) => [address, new Map(Object.entries(FUNCTIONS)).get(name) ?? ''] as const,
+  ),
+  [addressOf(0x4010), OF_CLOSED_GROUPS],
+])
+
+/** The addresses for which {@link nativeAbi} has an ABI. */
+export const nativeAbiAddresses = (): readonly Address[] => [...BY_ADDRESS.keys()]
+
 const FUNCTION = /(\w+)\(([^)]*)\)/g
 const ANSWER: readonly AbiParameter[] = [{ name: 'code', type: 'int256' }]
 
 /** The writing functions of the native contract at an address; `undefined` for other addresses. */
 export function nativeAbi(address: string): readonly AbiItem[] | undefined {
-  const wanted = address.replace(/^0x/, '')
-  const found = Object.entries(NativeAddress).find(([, native]) => native === wanted)
-  if (found === undefined) return undefined
-  const [, functions] = Object.entries(FUNCTIONS).find(([name]) => name === found[0]) ?? []
-  return [...(functions ?? '').matchAll(FUNCTION)].map(([, name = '', inputs = '']) => ({
-    type: 'function',
-    name,
-    inputs: inputs.split(',').map(parameterOf),
-    outputs: ANSWER,
-  }))
+  const functions = BY_ADDRESS.get(address.replace(/^0x/, ''))
+  return functions === undefined
+    ? undefined
+    : [...functions.matchAll(FUNCTION)].map(([, name = '', inputs = '']) => ({
+        type: 'function',
+        name,
+        inputs: inputs.split(',').map(parameterOf),
+        outputs: ANSWER,
+      }))
 }
 
 function parameterOf(text: string): AbiParameter {
