@@ -35,8 +35,8 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, LoadCommand>>>> = 
   'Use a chain:': {
     compile: async () => (await import('./commands/compile.ts')).addCompile,
     console: async () => (await import('./commands/console.ts')).addConsole,
-    index: async () => (await import('./commands/index-command.ts')).addIndex,
     web: async () => (await import('./commands/web.ts')).addWeb,
+    index: async () => (await import('./commands/index-command.ts')).addIndex,
     evidence: async () => (await import('./commands/evidence.ts')).addEvidence,
   },
   'Work with other organisations and chains:': {

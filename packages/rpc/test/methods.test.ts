@@ -1,3 +1,4 @@
+import { INDEX_METHODS } from '@bcos-ts/protocol/ports'
 import { describe, expect, it } from 'vitest'
 import { groupMethods, methods } from '../src/methods/index.ts'
 import { readVectors } from './vectors.ts'
@@ -18,6 +19,7 @@ describe('the table of methods', () => {
 
   it('has no others but the additions of this implementation', () => {
     const additions = [
+      ...Object.values(INDEX_METHODS),
       'getBlockLanes',
       'getConsensusProgress',
       'getExecutionDifference',

@@ -170,15 +170,17 @@ describe.skipIf(reason !== undefined)(`a browser${note}`, () => {
 
     it('shows nodes, permissions, measurements and problems', async () => {
       await visit('Nodes')
-      await page.getByRole('row', { name: /node3 sealer/ }).waitFor()
+      await page.getByRole('row', { name: /node3 \w+ sealer/ }).waitFor()
       await visit('Accounts')
       await page.getByText('The list is empty.').waitFor()
       await visit('Performance')
       await page.getByRole('img', { name: /^Throughput/ }).waitFor()
       await visit('Problems')
       await page.getByText('Remove old logs.').waitFor()
+      await page.getByText('Menu').click()
       await page.getByRole('button', { name: 'Dark' }).click()
       await visit('Blocks')
+      await page.getByText('Menu').click()
       await page.getByRole('button', { name: 'Light' }).click()
       await visit('Overview')
       await picture('web-overview')

@@ -10,7 +10,7 @@ import { assertNotServed, groupsFor, openNode } from '../node-data/node-folder.t
 import { openRows } from '../node-data/open-rows.ts'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
-import { addIndexQueries } from './index-queries.ts'
+import { addIndexQueries } from './index/queries.ts'
 import { append, portOf } from './options.ts'
 import { printLogger } from './print-logger.ts'
 

@@ -17,7 +17,8 @@ export interface WasmSource<TExports> {
 }
 
 function apiOfPlatform(): WebAssemblyApi | undefined {
-  return Reflect.get(globalThis, 'WebAssembly')
+  const platform: object = globalThis
+  return Reflect.get(platform, 'WebAssembly')
 }
 
 const decode = (base64: string): Uint8Array<ArrayBuffer> =>

@@ -25,10 +25,10 @@ import {
 } from '@bcos-ts/sdk/audit'
 import { fieldsOf, UsageError, wholeNumber } from '@bcos-ts/shell'
 import { type Command, Option } from 'commander'
-import { openNodeFiles } from '../node-data/node-folder.ts'
-import type { CommandContext } from './context.ts'
-import { type OutputOptions, writeReport } from './index-output.ts'
-import { append } from './options.ts'
+import { openNodeFiles } from '../../node-data/node-folder.ts'
+import type { CommandContext } from '../context.ts'
+import { append } from '../options.ts'
+import { type OutputOptions, writeReport } from './output.ts'
 
 interface PlaceOptions {
   readonly url?: string
