@@ -25,6 +25,19 @@ interface IBalances {
     function gasPrice() external view returns (uint256);
 }
 
+/// The members of a closed group, and the accounts that may write. At address 0x4010.
+interface IGroupMembers {
+    function describe() external view returns (string memory);
+    // For: the own accounts of the sealers, by vote.
+    function setMember(address member, string memory role, string memory nodeId) external returns (int256);
+    // For: the own accounts of the sealers, by vote.
+    function setObserverContract(address contractAddress) external returns (int256);
+    // For: the own account of a sealer.
+    function setAccounts(string memory accounts, string memory right) external returns (int256);
+    function rightsOf(address account) external view returns (string memory);
+    function listAccounts(address member, uint256 from) external view returns (string memory);
+}
+
 /// Parameters that all nodes of a chain share. At address 0x1000.
 interface ISystemConfig {
     // For: access list of _sys_config_.
