@@ -45,6 +45,7 @@ export {
   textToUtf8,
   utf8,
   utf8ToText,
+  withoutBidi,
 } from './text.ts'
 export { listenAdvice } from './listen-advice.ts'
 export {

@@ -66,3 +66,11 @@ export function compareText(a: ByteText, b: ByteText): number {
   if (a === b) return 0
   return a < b ? -1 : 1
 }
+
+/** Shows the characters that change the direction of text as escapes, so that nobody can make `001` look like `100`. */
+export function withoutBidi(text: string): string {
+  return text.replaceAll(
+    /[\u202A-\u202E\u2066-\u2069]/g,
+    (char) => `\\u${char.charCodeAt(0).toString(16)}`,
+  )
+}

@@ -169,9 +169,7 @@ async function expectIndexed({ client }: NodeProcess, inserts: number): Promise<
   })
   const { items } = await client.index.transactions({ method: 'insert', limit: 1000 })
   expect(items).toHaveLength(inserts)
-  expect((await client.index.rowChanges({ limit: 1 })).items).toMatchObject([
-    { table: 't_fruit', blockNumber: items[0]?.blockNumber },
-  ])
+  expect((await client.index.rowChanges({ limit: 1000 })).items).toHaveLength(inserts)
 }
 
 async function run(setup: Setup): Promise<void> {

@@ -40,6 +40,7 @@ contract Coin {
     }
 }`
 const HOSTILE = "'); DROP TABLE index_events; -- \\ \0 贷款 😀"
+const STORED = HOSTILE.replace('\0', '\uFFFD')
 const WAIT = { timeout: 60_000, interval: 100 }
 
 const { abi, code } = compileText(SOURCE, 'Coin')
@@ -219,7 +220,7 @@ describe('a node with a database server writes plain tables', { timeout: 300_000
       const [[noted] = []] = await select(
         "SELECT arguments FROM index_events WHERE event = 'Noted' AND block_number = 2",
       )
-      expect(JSON.parse(textToUtf8(noted ?? ''))).toEqual({ note: HOSTILE })
+      expect(JSON.parse(textToUtf8(noted ?? ''))).toEqual({ note: STORED })
       expect(await select("SELECT COUNT(*) FROM index_transactions WHERE method = 'pay'")).toEqual([
         ['2'],
       ])
@@ -260,6 +261,6 @@ describe('a node with a database server writes plain tables', { timeout: 300_000
     ).toMatchObject([{ payee }])
     expect(
       await db.collection('index_events').findOne({ event: 'Noted', block_number: 2 }),
-    ).toMatchObject({ arguments: JSON.stringify({ note: HOSTILE }) })
+    ).toMatchObject({ arguments: JSON.stringify({ note: STORED }) })
   })
 })

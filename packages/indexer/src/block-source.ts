@@ -18,6 +18,8 @@ export interface SourceBlock {
 
 /** The chain that an index follows. A method that throws is called again later. */
 export interface BlockSource {
+  /** Whether its blocks can have the changes of rows. @default true */
+  readonly hasRows?: boolean
   height(): number | Promise<number>
   /** Whether the block of this number has this hash. */
   has(number: number, hash: HashText): Promise<boolean>

@@ -17,7 +17,7 @@ import {
 import type { CryptoSuite } from '@bcos-ts/protocol'
 import type { ByteStore, ReportDatabase } from '@bcos-ts/protocol/ports'
 import type { BlockSource } from './block-source.ts'
-import { OtherChainError } from './errors.ts'
+import { IndexUnavailableError, OtherChainError } from './errors.ts'
 import { FORMAT, IndexData, readHead } from './index-data.ts'
 import type { IndexPlace } from './index-place.ts'
 
@@ -80,6 +80,10 @@ export class Follower {
     this.#clock = init.clock ?? systemClock
   }
 
+  get isRunning(): boolean {
+    return this.#running !== undefined
+  }
+
   start(): void {
     this.#isStopping = false
     this.#running ??= this.#run()
@@ -90,6 +94,7 @@ export class Follower {
     this.wake()
     await this.#running
     this.#running = undefined
+    this.steps.emit()
   }
 
   /** Looks for new blocks now. */
@@ -102,7 +107,7 @@ export class Follower {
   notice(error: unknown): void {
     if (!isUnusable(error)) return
     this.#isDamaged = true
-    this.#report(error)
+    this.#report(new IndexUnavailableError('it is damaged, and is built again'))
     this.wake()
   }
 
@@ -164,7 +169,9 @@ export class Follower {
       const isOther = isBcosError(error, 'INDEX_OTHER_CHAIN')
       if (isOther || this.data === undefined) await this.#close()
       if (!isUnusable(error) && !(isOther && replacesOtherChain)) throw error
-      this.#logger.warn('The index is built again', { reason: messageOf(error) })
+      this.#logger.warn('The index is built again', {
+        reason: isBcosError(error) ? error.code : '',
+      })
     }
     await this.#close()
     await place.remove()
@@ -238,7 +245,9 @@ export class Follower {
 
   #report(error: unknown): void {
     const reason = messageOf(error)
-    if (this.problem === undefined) this.#logger.warn('The index does not advance', { reason })
+    // Reasons can contain numbers that change with every attempt.
+    const isNew = this.problem?.replaceAll(/\d+/g, '') !== reason.replaceAll(/\d+/g, '')
+    if (isNew) this.#logger.warn('The index does not advance', { reason })
     this.problem = reason
   }
 

@@ -45,7 +45,9 @@ function createQueries(init: IndexerInit): Indexer {
   const turns = new Turns()
   const reached = async (block: number, limitMs?: number): Promise<void> => {
     const isDone = (): boolean =>
-      (follower.data?.head.block ?? -1) >= block || follower.problem !== undefined
+      (follower.data?.head.block ?? -1) >= block ||
+      follower.problem !== undefined ||
+      !follower.isRunning
     if (isDone()) return
     const ends: (() => void)[] = []
     await new Promise<void>((resolve) => {
@@ -84,11 +86,13 @@ function createQueries(init: IndexerInit): Indexer {
     stop: () => follower.stop(),
     reached: async (block) => {
       await reached(block)
-      if (follower.problem !== undefined) throw new IndexUnavailableError(follower.problem)
+      const problem = follower.problem ?? (follower.isRunning ? undefined : 'it is stopped')
+      if (problem !== undefined) throw new IndexUnavailableError(problem)
     },
     status: async () => {
       await fresh()
-      return statusOf(follower)
+      const status = statusOf(follower)
+      return source.hasRows === false ? { ...status, rowsFrom: null } : status
     },
     transactions: page((data, filter) => data.transactions.search(filter, data.contracts)),
     events: page(({ events: list, contracts, suite }, filter) =>
@@ -115,7 +119,7 @@ function statusOf({
     transactions: data?.transactions.list.count ?? 0,
     events: data?.events.count ?? 0,
     transfers,
-    rowsFrom: block > 0 && rowsFrom > block ? null : rowsFrom,
+    rowsFrom: data === undefined ? null : rowsFrom,
     problem: problem ?? null,
   }
 }

@@ -1,5 +1,6 @@
 import { rename, rm } from 'node:fs/promises'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
+import { IndexUnavailableError } from './errors.ts'
 import { indexFolder } from './index-place.ts'
 import { createIndexer, type Indexer } from './indexer.ts'
 import { chainSource, type ChainSourceInit } from './sources/chain-source.ts'
@@ -33,8 +34,9 @@ export class IndexDraft {
   /** Replaces the index in use, which must be closed. */
   async publish(): Promise<void> {
     await this.#index?.stop()
-    // Reports a failure of the last write.
-    await this.reached(0)
+    // The last write happens at the stop.
+    const { problem = null } = (await this.#index?.status()) ?? {}
+    if (problem !== null) throw new IndexUnavailableError(problem)
     await rm(this.#path, { recursive: true, force: true })
     await rename(this.#draft, this.#path)
   }

@@ -200,3 +200,30 @@ it('keeps the balances of ERC-721 and ERC-1155', async () => {
     supply: '30',
   })
 })
+
+it('lets no deployer remove or rename the events of the past', async () => {
+  const renamed = JSON.parse(JSON.stringify(LEDGER_ABI).replace('amount', 'fee'))
+  const index = await indexWith(
+    deployment(bob, LEDGER, 'Ledger'),
+    booking('rent', 5n),
+    registration(bob, LEDGER, 'Ledger', []),
+    registration(bob, LEDGER, 'Renamed', renamed),
+  )
+  const filter = { contract: LEDGER, event: 'Booked', arguments: [{ name: 'amount', min: '5' }] }
+  expect((await index.events(filter)).items).toHaveLength(1)
+  expect(await index.address({ address: LEDGER })).toMatchObject({
+    abi: LEDGER_ABI,
+    registration: { name: 'Renamed' },
+  })
+})
+
+it('finds a payment with odd topics or data, and one that a bank made through its contract', async () => {
+  const odd = transferLog(`${'f'.repeat(24)}${alice}`, bob, 7)
+  const index = await indexWith(
+    { sender: mallory, to: TOKEN, logs: [{ ...odd, data: concatBytes(odd.data, fromHex('00')) }] },
+    { sender: alice, to: LEDGER, logs: [transferLog(LEDGER, bob, 8)] },
+  )
+  expect((await index.transfers({ from: alice })).items).toMatchObject([{ amount: '7' }])
+  expect((await index.transfers({ party: alice })).items).toHaveLength(2)
+  expect((await index.events({ party: alice })).items).toHaveLength(2)
+})

@@ -14,6 +14,7 @@ import { databaseOf, type GroupData, indexOf, removeHistory, withData } from '..
 import { SNAPSHOTS_FOLDER } from '../snapshot/piece-files.ts'
 import { rewriteVotes, votesFolder } from '../votes/vote-file.ts'
 import { type DataEncryption, openVotes, sealVotes } from './data-encryption.ts'
+import { encryptIndex } from './encrypt-index.ts'
 
 /** A stopped group, and the ciphers that it gets. */
 export interface EncryptGroupInit extends GroupData {
@@ -34,7 +35,7 @@ export async function encryptGroup(init: EncryptGroupInit): Promise<void> {
   encryptReports(dataFolder, encryption)
   // The node writes new ones.
   rmSync(join(dataFolder, SNAPSHOTS_FOLDER), { recursive: true, force: true })
-  rmSync(indexOf(dataFolder), { recursive: true, force: true })
+  await encryptIndex(indexOf(dataFolder), entries)
   removeHistory(dataFolder)
 }
 

@@ -106,7 +106,7 @@ export class Contracts {
   }
 
   #wanted(kind: Kind, given: string, contracts: Addresses): Wanted {
-    const text = given.replaceAll(/\s/g, '')
+    const text = given.replaceAll(/\s/g, '').replaceAll(/(?<=[(,]u?int)\b/g, '256')
     const isId = new RegExp(`^0x[0-9a-f]{${ID_DIGITS[kind]}}$`, 'i').test(text)
     if (isId)
       return { ids: [bareHex(text)], items: undefined, accepts: (id) => id === bareHex(text) }
@@ -146,7 +146,9 @@ export class Contracts {
   }
 
   #of(address: Address): Items {
-    const items = this.#items.get(address) ?? this.#itemsOf(this.abi(address) ?? [])
+    const items =
+      this.#items.get(address) ??
+      this.#itemsOf([...(this.abi(address) ?? []), ...this.#registrations.formerAbi(address)])
     this.#items.set(address, items)
     return items
   }

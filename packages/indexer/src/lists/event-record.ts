@@ -17,6 +17,8 @@ import {
   writeUint32,
 } from './position.ts'
 
+const ADDRESS_BYTES = 20
+const LONGER_THAN_ADDRESS = (ADDRESS_BYTES + 1) * 2 ** 32
 const COUNT_AT = POSITION_BYTES + 4
 const TOPICS_AT = COUNT_AT + 1
 /** Later words of the data have no keys. */
@@ -66,7 +68,11 @@ export const eventKeys: KeysOf = (body, keys) => {
   positionKeys(body, keys)
   let at = TOPICS_AT
   for (let topic = 0; topic < body[COUNT_AT]!; topic++) {
-    keys.add(topicField(topic), keyOf(body, at, (at += WORD_BYTES)))
+    const key = keyOf(body, at, (at += WORD_BYTES))
+    keys.add(topicField(topic), key)
+    // Decoders ignore what stands before an address, so a contract could hide one behind it.
+    if (topic > 0 && key >= LONGER_THAN_ADDRESS)
+      keys.add(topicField(topic), keyOf(body, at - ADDRESS_BYTES, at))
   }
   const dataAt = at
   const words = Math.floor((body.length - dataAt) / WORD_BYTES)

@@ -119,7 +119,8 @@ class Binder {
 
 /** Whether a topic or a word of the data is one of the addresses. A false ABI cannot hide that. */
 function mentions({ topics, data }: LogEntry, parties: Addresses): boolean {
-  const words = topics.slice(1)
+  if (topics.slice(1).some((topic) => accepts(parties, toHex(topic).slice(24)))) return true
+  const words = []
   for (let at = 0; at + WORD_BYTES <= data.length;)
     words.push(data.subarray(at, (at += WORD_BYTES)))
   return words.some((word) => {

@@ -11,6 +11,7 @@ import {
   decodeDescription,
   describedBy,
   selectorOf,
+  signatureOf,
 } from '@bcos-ts/protocol/abi'
 import type { ChainPosition, ContractRegistration } from '@bcos-ts/protocol/ports'
 import type { SourceBlock } from '../block-source.ts'
@@ -23,6 +24,9 @@ import { positionOf } from './position.ts'
 const CNS = '1004'.padStart(40, '0')
 /** Addresses up to 2^32 are those of native contracts. */
 const REGISTRABLE = /^(?:0x)?(?!0{32})[0-9a-f]{40}$/i
+
+/** Characters of all ABIs that a deployer has registered for one contract. */
+const ABI_LENGTH_MAX = 1_048_576
 
 type Published = ContractDescription & { readonly address: Address }
 
@@ -64,6 +68,11 @@ export class Registrations {
     return this.#entries.getJson<readonly AbiItem[]>(`abi/${address}`)
   }
 
+  /** What somebody else had registered before the deployer did. It decodes what the valid ABI does not. */
+  formerAbi(address: Address): readonly AbiItem[] {
+    return this.#entries.getJson<readonly AbiItem[]>(`former/${address}`) ?? []
+  }
+
   search(input: unknown): Search<ContractRegistration> {
     const filter = new Filter(input, ['name', ...PERIOD])
     const part = folded(filter.text('name') ?? '')
@@ -86,11 +95,16 @@ export class Registrations {
     if (published === undefined) return undefined
     const { address, name, abi, source } = published
     const isByDeployer = this.creation(address)?.sender === position.sender
-    if (!isByDeployer && this.valid(address) !== undefined) return undefined
+    const earlier = this.valid(address)
+    if (!isByDeployer && earlier !== undefined) return undefined
+    const former = this.abi(address) ?? []
+    if (earlier?.isByDeployer === false) this.#entries.setJson(`former/${address}`, former)
+    const merged = earlier?.isByDeployer === true ? withEarlier(abi, former) : abi
+    if (JSON.stringify(merged).length > ABI_LENGTH_MAX) return undefined
     const hasSource = source !== undefined
     const registration = { ...position, address: `0x${address}`, name, isByDeployer, hasSource }
     this.#entries.setJson(`registration/${address}`, registration)
-    this.#entries.setJson(`abi/${address}`, abi)
+    this.#entries.setJson(`abi/${address}`, merged)
     const block = { number: position.blockNumber, time: position.time }
     this.list.append(block, utf8(JSON.stringify(registration)))
     return published
@@ -108,6 +122,14 @@ export class Registrations {
       throw error
     }
   }
+}
+
+/** A deployer can add to its ABI and correct a function. It cannot remove anything or rename the arguments of an event. */
+function withEarlier(abi: readonly AbiItem[], earlier: readonly AbiItem[]): readonly AbiItem[] {
+  const idOf = (item: AbiItem): string =>
+    `${item.type} ${signatureOf(item)} ${item.inputs?.filter(({ indexed }) => indexed === true).length}`
+  const events = earlier.filter(({ type }) => type === 'event')
+  return [...new Map([...earlier, ...abi, ...events].map((item) => [idOf(item), item])).values()]
 }
 
 const folded = (text: string): string => text.normalize('NFKC').toLowerCase()

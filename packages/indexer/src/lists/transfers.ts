@@ -55,10 +55,18 @@ export class Transfers {
     const [name, first, second, third] = topics
     if (name === undefined || first === undefined || second === undefined) return NONE
     if (equalBytes(name, this.#transfer)) {
-      if (data.length !== (third === undefined ? WORD_BYTES : 0)) return NONE
+      if (third === undefined && data.length < WORD_BYTES) return NONE
       const [from, to] = [addressIn(first), addressIn(second)]
       return third === undefined
-        ? [{ standard: 'erc20', from, to, id: undefined, amount: bytesToBigInt(data) }]
+        ? [
+            {
+              standard: 'erc20',
+              from,
+              to,
+              id: undefined,
+              amount: bytesToBigInt(data, 0, WORD_BYTES),
+            },
+          ]
         : [{ standard: 'erc721', from, to, id: bytesToBigInt(third), amount: 1n }]
     }
     const isSingle = equalBytes(name, this.#single)
@@ -94,7 +102,7 @@ export class Transfers {
         ...anyAddress(limited, CONTRACT),
         ...anyAddress(payers, topicField(payer)),
         ...anyAddress(receivers, topicField(payer + 1)),
-        ...anyAddress(parties, topicField(payer), topicField(payer + 1)),
+        ...anyAddress(parties, SENDER, topicField(payer), topicField(payer + 1)),
       ]
       const amountIn = (field: number) =>
         min > 0n || max < UINT_MAX ? [[between(field, min, max)]] : []
@@ -106,7 +114,7 @@ export class Transfers {
         ofEvent(this.#batch, 2),
       ]
     })
-    const isWanted = (token: Address, one: Transfer): boolean =>
+    const isWanted = (token: Address, sender: Address, one: Transfer): boolean =>
       ranges.some(
         (range) =>
           accepts(range.tokens, token) && one.amount >= range.min && one.amount <= range.max,
@@ -114,7 +122,7 @@ export class Transfers {
       (id ?? one.id) === one.id &&
       accepts(payers, one.from) &&
       accepts(receivers, one.to) &&
-      (accepts(parties, one.from) || accepts(parties, one.to))
+      [one.from, one.to, sender].some((party) => accepts(parties, party))
     return {
       list,
       scope: filter.scope(),
@@ -124,7 +132,7 @@ export class Transfers {
         const log = logOf(body)
         if (!accepts(tokens, log.address) || !accepts(senders, senderOf(body))) return []
         return this.of(log)
-          .filter((one) => isWanted(log.address, one))
+          .filter((one) => isWanted(log.address, senderOf(body), one))
           .map((one) =>
             Object.assign(positionOf(body, record), {
               logIndex: logIndexOf(body),

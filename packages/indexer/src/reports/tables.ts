@@ -27,8 +27,10 @@ const SIGNED = { time: 'time', transaction_hash: 'word', sender: 'word' } as con
 const signed = (one: ChainPosition) => [one.time, one.transactionHash, one.sender]
 const limited = (text: string | null): string | null =>
   text !== null && text.length > TEXT_MAX ? null : text
+/** PostgreSQL refuses JSON with this character. */
+const withoutNul = (escape: string): string => (escape.endsWith('0') ? '\uFFFD' : escape)
 const json = (value: unknown): string | null =>
-  value === null ? null : limited(JSON.stringify(value))
+  value === null ? null : limited(JSON.stringify(value).replaceAll(/\\(?:\\|u0000)/g, withoutNul))
 
 export const TRANSACTIONS: Table<IndexedTransaction> = {
   name: 'index_transactions',

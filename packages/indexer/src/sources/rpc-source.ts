@@ -40,6 +40,7 @@ export function rpcSource(client: BlockClient): BlockSource {
   const requested = new Map<number, Promise<SourceBlock>>()
   let height = 0
   return {
+    hasRows: false,
     height: async () => (height = await client.getBlockNumber()),
     has: async (number, hash) => bareHex(await client.getBlockHashByNumber(number)) === hash,
     block: async (number) => {

@@ -129,7 +129,7 @@ export interface TransferFilter extends PeriodFilter {
   readonly tokenId?: string | undefined
   readonly from?: AnyAddress | undefined
   readonly to?: AnyAddress | undefined
-  /** The payer or the receiver. */
+  /** The payer, the receiver or the sender. */
   readonly party?: AnyAddress | undefined
   readonly sender?: AnyAddress | undefined
   /** Its hash. Give its block too, or all transfers are read. */

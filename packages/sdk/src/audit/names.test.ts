@@ -19,7 +19,7 @@ it('counts a shared account for each member, and lets no later name take one awa
   expect(accountsOf(all, 3, 'bank-a')).toEqual(['0x1', '0x2'])
   expect(accountsOf(all, 2, 'bank-c')).toBeUndefined()
   expect([...ownersIn(all, 2).values()]).toMatchObject([
-    { organisation: 'Bank of China / Harbour Bank' },
+    { organisation: 'Bank of China' },
     { organisation: 'Harbour Bank', label: 'treasury' },
   ])
 })

@@ -18,23 +18,22 @@ export interface Organisation {
 export type NamedOwner = Owner & { readonly names: readonly string[] }
 
 /**
- * The owner of each account in a group, by address. The first organisation that has an account owns it. Those that share it
- * are named too, so that nobody hides an account by letting another member register it first.
+ * The owner of each account in a group, by address: the first organisation that has it. It also counts for those that share
+ * it, so that nobody hides an account by letting another member register it first.
  */
 export function ownersIn(
   organisations: readonly Organisation[],
   groupId: number,
 ): ReadonlyMap<string, NamedOwner> {
-  const shown = (name: string): string =>
-    organisations.find((one) => one.name === name)?.displayName ?? name
   const owners = new Map<string, NamedOwner>()
-  for (const { name, accounts } of organisations) {
+  for (const { name, displayName, accounts } of organisations) {
     for (const { address, group = groupId, label = '', sharedWith = [] } of accounts) {
-      if (group !== groupId) continue
+      // Nobody has a key of the zero address or of a native contract.
+      if (group !== groupId || /^0x0{32}/.test(address)) continue
       const names = [name, ...sharedWith]
       const first = owners.get(address) ?? {
         names,
-        organisation: names.map(shown).join(' / '),
+        organisation: displayName,
         label,
       }
       owners.set(address, first.label === '' ? { ...first, label } : first)

@@ -37,7 +37,9 @@ export interface Question {
 
 const given = (text: string | undefined): string | undefined => text?.trim() || undefined
 
-function periodOf({ since, until }: Question): PeriodFilter {
+function periodOf({ since, until, part = 'any', accounts }: Question): PeriodFilter {
+  if (part !== 'any' && accounts === undefined)
+    throw new InvalidQuestionError('part', 'needs an organisation or an account')
   const fromTime = timeOf('since', since)?.first
   const toTime = timeOf('until', until)?.last
   if (fromTime !== undefined && toTime !== undefined && fromTime > toTime) {

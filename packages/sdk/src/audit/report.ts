@@ -28,6 +28,7 @@ export async function* reportRows<TFilter extends PageFilter, T>({
 /** The text of a CSV file in parts, with the number of lines in each. The first line has the columns of the first row. */
 export async function* csvParts(
   pages: AsyncIterable<readonly ReportRow[]>,
+  columnsIfEmpty: readonly string[] = [],
 ): AsyncGenerator<{ readonly text: string; readonly count: number }> {
   let columns: readonly string[] | undefined
   for await (const rows of pages) {
@@ -38,6 +39,7 @@ export async function* csvParts(
     }
     yield { text, count: rows.length }
   }
+  if (columns === undefined) yield { text: csvHead(columnsIfEmpty), count: 0 }
 }
 
 /** With one event in the filter, each of its arguments also has a column, so that a spreadsheet can add them. */

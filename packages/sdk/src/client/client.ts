@@ -103,6 +103,7 @@ const POLL_MS_DEFAULT = 1000
 /** The maximum is 1000 blocks. Half of it allows for nodes that are behind. */
 const BLOCK_LIMIT_AHEAD = 500
 const GAS = 300_000_000n
+const ANY_CALLER = 'f'.repeat(40)
 const NONCE_BYTES = 31
 const NO_BYTES: Uint8Array = new Uint8Array(0)
 
@@ -280,6 +281,15 @@ export class Client extends GroupQueries {
    * apply.
    */
   async call(from: Address, to: Address, data: Uint8Array): Promise<CallAnswer> {
+    const answer = await this.#call(from, to, data)
+    const isEmpty = answer.status === 0 && answer.output.length === 0
+    if (!isEmpty || !/^(?:0x)?0{40}$/.test(from)) return answer
+    // C++ nodes do not execute a call from the zero address, and report no error.
+    const again = await this.#call(ANY_CALLER, to, data)
+    return again.status === 0 ? again : answer
+  }
+
+  async #call(from: Address, to: Address, data: Uint8Array): Promise<CallAnswer> {
     const request = { from: address0x(from), to: address0x(to), value: '0x0', data: to0x(data) }
     const answer = new JsonReader('call', await this.request('call', request))
     return {

@@ -325,13 +325,23 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
 
   #decode<TName extends string>(log: ReceiptLog): ContractEvent<TAbi, TName> | undefined {
     const items = itemsOf(this.#init.abi)
-    const event = this.#withSuite((suite) => decodeEvent(items, log, suite))
+    const event = this.#withSuite((suite) => eventIfFitting(items, log, suite))
     if (event === undefined) return undefined
     nameEventStructs(items, event)
     const args = Object.fromEntries(
       event.values.map(({ name, value }, index) => [name || String(index), value]),
     )
     return eventOf<ContractEvent<TAbi, TName>>({ name: event.name, args })
+  }
+}
+
+/** Any contract of a transaction can emit an event with a known topic and other data. */
+function eventIfFitting(...given: Parameters<typeof decodeEvent>): ReturnType<typeof decodeEvent> {
+  try {
+    return decodeEvent(...given)
+  } catch (error) {
+    if (isBcosError(error, 'PROTOCOL_INVALID_ABI')) return undefined
+    throw error
   }
 }
 

@@ -1,6 +1,6 @@
 import type { AllianceControl } from '@bcos-ts/alliance'
 import { parseAbi } from '@bcos-ts/protocol/abi'
-import { Client, createEvidence, httpTransport } from '@bcos-ts/sdk'
+import { createEvidence } from '@bcos-ts/sdk'
 import type { Route } from './caller.ts'
 import { sendJson } from './exchange.ts'
 import { answerInput } from './input.ts'
@@ -14,7 +14,7 @@ export function evidenceRoute(
   return (exchange, caller) =>
     answerInput(exchange, async (input) => {
       const [group, hash, abi] = [input.number('group'), input.text('hash'), input.text('abi')]
-      const client = new Client({ transport: httpTransport({ url: node.url }), groupId: group })
+      const client = node.client(group)
       const evidence = await caller
         .act('evidence', { group, hash }, async () => {
           const { from = '', to = '' } = (await client.getTransactionByHash(hash)) ?? {}

@@ -1,5 +1,6 @@
 import { messageOf, recordOf } from '@bcos-ts/common'
 import type { FollowedNode } from '@bcos-ts/indexer/server'
+import { Client, httpTransport, RpcError, type Transport } from '@bcos-ts/sdk'
 import { type Exchange, sendJson, sendStream } from './exchange.ts'
 
 const TIMEOUT_MS = 30_000
@@ -17,6 +18,23 @@ export class NodeProxy {
 
   get url(): string {
     return this.#findUrl()
+  }
+
+  /** A client of a group, with the console's own index if it has one. Close it after use. */
+  client(groupId: number): Client {
+    const http = httpTransport({ url: this.url })
+    const request: Transport['request'] = async (method, params) => {
+      const own = await this.#followed?.answerOfIndex({ method, params })
+      if (own === undefined) return http.request(method, params)
+      const { result, error } = recordOf(own)
+      if (error === undefined) return result
+      throw new RpcError(
+        method,
+        Number(recordOf(error)['code']),
+        String(recordOf(error)['message']),
+      )
+    }
+    return new Client({ transport: { request, close: () => http.close() }, groupId })
   }
 
   /** Passes JSON-RPC text to the node, and its answer to the browser as it arrives. */

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto'
 import { type Clock, isBcosError, LruMap, messageOf, toHex } from '@bcos-ts/common'
-import { Client, httpTransport } from '@bcos-ts/sdk'
 import {
   CompilerThread,
   readPublishedContract,
@@ -9,6 +8,7 @@ import {
 } from '@bcos-ts/solidity'
 import { type Exchange, readBody, sendJson } from './exchange.ts'
 import { membersOf } from './input.ts'
+import type { NodeProxy } from './node-proxy.ts'
 
 const SOURCE_BYTES_MAX = 8_000_000
 const COMPILE_MS = 120_000
@@ -36,13 +36,13 @@ export class SourceVerifier {
   }
 
   /** Verifies the published source of an address, or the one in the body. Code and deployment come from the node. */
-  async serve(exchange: Exchange, nodeUrl: string): Promise<void> {
+  async serve(exchange: Exchange, node: NodeProxy): Promise<void> {
     const { request, url } = exchange
     const isPost = request.method === 'POST'
     const body = isPost ? await readBody(request, SOURCE_BYTES_MAX) : ''
     if (body === undefined) return sendJson(exchange, 413, { reason: 'a source has at most 8 MB' })
     const groupId = Number(url.searchParams.get('group') ?? 1)
-    const client = new Client({ transport: httpTransport({ url: nodeUrl }), groupId })
+    const client = node.client(groupId)
     try {
       const { request: found } = await readPublishedContract(
         client,

@@ -226,8 +226,8 @@ function routesOf({
       },
     ],
     ['POST /api/compile', (exchange) => compiler.serve(exchange)],
-    ['GET /api/verify', (exchange) => verifier.serve(exchange, node.url)],
-    ['POST /api/verify', (exchange) => verifier.serve(exchange, node.url)],
+    ['GET /api/verify', (exchange) => verifier.serve(exchange, node)],
+    ['POST /api/verify', (exchange) => verifier.serve(exchange, node)],
     [
       'GET /api/history',
       (exchange) => {

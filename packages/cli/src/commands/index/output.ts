@@ -37,7 +37,7 @@ export async function writeReport(
     min: 1,
     max,
   })
-  if (csv !== undefined) return writeCsv(terminal, first(all, limit), csv)
+  if (csv !== undefined) return writeCsv(terminal, first(all, limit), csv, shown)
   const rows: ReportRow[] = []
   for await (const page of first(all, isTable ? limit + 1 : limit)) {
     if (isTable) rows.push(...page)
@@ -58,7 +58,11 @@ export async function writeReport(
 
 /** An address has its name above it. */
 function cellOf(row: ReportRow, column: string): string {
-  const name = [row[`${column}_organisation`], row[`${column}_name`]].filter(Boolean).join(' · ')
+  const ofToken =
+    column === 'token' ? [row['symbol'], row['token_id'] && `#${row['token_id']}`] : []
+  const name = [row[`${column}_organisation`], row[`${column}_name`], ...ofToken]
+    .filter(Boolean)
+    .join(' · ')
   const lines = [name, row[column] ?? ''].filter(Boolean)
   return lines
     .map((text) =>
@@ -80,14 +84,19 @@ async function* first(pages: Pages, count: number): Pages {
 }
 
 /** The file appears only when it is complete. */
-async function writeCsv(terminal: Terminal, pages: Pages, path: string): Promise<void> {
+async function writeCsv(
+  terminal: Terminal,
+  pages: Pages,
+  path: string,
+  shown: readonly string[],
+): Promise<void> {
   if (existsSync(path)) throw new OutputExistsError(path)
   const draft = `${path}.part`
   let lines = 0
   try {
     const file = await open(draft, 'w')
     try {
-      for await (const { text, count } of csvParts(pages)) {
+      for await (const { text, count } of csvParts(pages, shown)) {
         await file.writeFile(text)
         terminal.status(`${(lines += count)} lines`)
       }

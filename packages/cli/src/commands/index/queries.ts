@@ -3,6 +3,7 @@
  * @module
  */
 import type { AllianceDirectory } from '@bcos-ts/alliance'
+import { isBcosError } from '@bcos-ts/common'
 import {
   connectAgent,
   groupNumber,
@@ -23,7 +24,7 @@ import {
   reportRows,
   transactionFilter,
 } from '@bcos-ts/sdk/audit'
-import { fieldsOf, UsageError, wholeNumber } from '@bcos-ts/shell'
+import { fieldsOf, ProbeFailedError, UsageError, wholeNumber } from '@bcos-ts/shell'
 import { type Command, Option } from 'commander'
 import { openNodeFiles } from '../../node-data/node-folder.ts'
 import type { CommandContext } from '../context.ts'
@@ -103,7 +104,7 @@ const QUERIES: Readonly<Record<string, Query>> = {
   payments: {
     description: 'list transfers of ERC-20, ERC-721 and ERC-1155 tokens',
     options: [...WHO_AND_WHEN, 'part', 'min', 'max'],
-    shown: ['time', 'from', 'to', 'amount', 'symbol', 'transaction'],
+    shown: ['time', 'from', 'to', 'amount', 'token', 'sender', 'transaction'],
     rows: async ({ index, audit, question, page }) =>
       reportRows({
         query: index.transfers,
@@ -134,7 +135,7 @@ const QUERIES: Readonly<Record<string, Query>> = {
   balances: {
     description: 'list balances of tokens',
     options: ['organisation', 'account', 'contract'],
-    shown: ['holder', 'amount', 'symbol', 'token', 'token_id'],
+    shown: ['holder', 'amount', 'token'],
     rows: ({ index, audit, question: { accounts: holder, contract: token }, page }) =>
       reportRows({
         query: index.balances,
@@ -175,6 +176,8 @@ export function addIndexQueries(parent: Command, { terminal }: CommandContext): 
         withGroup(folder, options, async (client, organisations) => {
           const status = await client.index.status()
           assertComplete(status)
+          if (name === 'rows' && status.rowsFrom === null)
+            throw new ProbeFailedError(rowsText(null))
           if (name === 'rows' && status.rowsFrom !== 1) terminal.say(rowsText(status.rowsFrom))
           const owners = ownersIn(organisations, client.groupId)
           const audit = new Audit(client, (address) => owners.get(address))
@@ -198,9 +201,11 @@ export function addIndexQueries(parent: Command, { terminal }: CommandContext): 
       withGroup(folder, options, async ({ index, groupId }) => {
         const { indexedBlock, latestBlock, problem, rowsFrom, tablesProblem, ...counts } =
           await index.status()
+        if (problem !== null)
+          throw new ProbeFailedError(`the index of group ${groupId} does not advance: ${problem}`)
         terminal.print(
           fieldsOf(terminal, [
-            [`group ${groupId}`, problem ?? `block ${indexedBlock} of ${latestBlock}`],
+            [`group ${groupId}`, `block ${indexedBlock} of ${latestBlock}`],
             ...Object.entries(counts).map(([name, count]) => [name, String(count)] as const),
             ['rows', rowsFrom === 1 ? 'complete' : rowsText(rowsFrom)],
             ...(tablesProblem === undefined
@@ -248,6 +253,11 @@ async function withGroup(
   const client = new Client({ transport, groupId })
   try {
     await work(client, organisations)
+  } catch (error) {
+    if (!isBcosError(error, 'SDK_RPC_ERROR') || error.details['rpcCode'] !== -32_601) throw error
+    throw new ProbeFailedError(
+      'this node has no index; run "bcos-ts index serve", and name its address with --url',
+    )
   } finally {
     await client.close()
   }

@@ -1,3 +1,4 @@
+import { withoutBidi } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import type {
   ArgumentValue,
@@ -91,7 +92,14 @@ export function TransferList({ filter, title, isOptional }: ListProps<TransferFi
       cells={(one) => [
         <TransactionLink key="hash" hash={one.transactionHash} />,
         <Time key="time" ms={one.time} />,
-        party(one.from, t('minted')),
+        <span key="payer">
+          {party(one.from, t('minted'))}
+          {one.sender !== one.from && (
+            <small class="signer">
+              {t('signedBy')} <AddressLink address={one.sender} />
+            </small>
+          )}
+        </span>,
         party(one.to, t('burnt')),
         <Amount key="amount" token={one.token} amount={one.amount} />,
         <TokenLink key="token" address={one.token} id={one.tokenId} />,
@@ -177,7 +185,7 @@ const textOf = (value: ArgumentValue): string =>
   typeof value === 'object' ? `[${value.map(textOf).join(', ')}]` : String(value)
 
 export const cut = (text: string): string =>
-  text.length > VALUE_MAX ? `${text.slice(0, VALUE_MAX)}…` : text
+  withoutBidi(text.length > VALUE_MAX ? `${text.slice(0, VALUE_MAX)}…` : text)
 
 export function Time({ ms }: { readonly ms: number }) {
   const { time } = useFormats()

@@ -17,6 +17,8 @@ import { useAnswer, usePeriodic } from '../state/use-answer.ts'
 import { Loading, Panel } from './layout.tsx'
 import { type Column, Pager, Table } from './table.tsx'
 
+/** One event can have thousands of transfers. */
+const ROWS_MAX = 100
 const STATUS_MS = 2000
 /** A browser holds the whole file in memory. */
 const EXPORT_LINES_MAX = 500_000
@@ -57,9 +59,14 @@ export function IndexList<TFilter extends PageFilter, T>(props: ListProps<TFilte
             label={title}
             columns={columns}
             empty={t('nothingFound')}
-            rows={(items ?? []).map((item, key) => ({ key, cells: cells(item) }))}
+            rows={(items ?? [])
+              .slice(0, ROWS_MAX)
+              .map((item, key) => ({ key, cells: cells(item) }))}
           />
         </div>
+      )}
+      {hasItems && items.length > ROWS_MAX && (
+        <p class="note">{t('moreInExport', { n: items.length - ROWS_MAX })}</p>
       )}
       {isSearching && (
         <p class="empty" role="status">

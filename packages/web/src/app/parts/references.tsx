@@ -35,20 +35,25 @@ export function TransactionLink({ hash }: { readonly hash: string }) {
 /** An address with the name of its owner or its contract. Names are not unique, so the end of the address follows. */
 export function AddressLink({ address }: { readonly address: string }) {
   const chain = useChain()
+  const t = useText()
   const contract = useContract(address)
   const owner = accountName(chain, address)
-  const name = owner ?? contract?.name
+  const isContract = contract?.name !== undefined
+  const name = contract?.name ?? owner
   return (
     <span class="named">
       <a
-        class={owner === undefined ? 'code' : undefined}
+        class={isContract || owner === undefined ? 'code' : undefined}
         title={address}
         href={linkTo(chain.groupId, 'address', address)}
       >
         <bdi>{name ?? shortText(address)}</bdi>
       </a>
       {name !== undefined && contract?.origin !== 'native' && (
-        <small class="code"> …{address.slice(-4)}</small>
+        <small class="code">
+          {' '}
+          {isContract && `${t('contract')} `}…{address.slice(-4)}
+        </small>
       )}
     </span>
   )

@@ -39,7 +39,11 @@ export function Table(props: {
           {rows.map(({ key, cells }) => (
             <tr key={key}>
               {cells.map((cell, index) => (
-                <td key={columns[index]?.title} class={columns[index]?.kind}>
+                <td
+                  key={columns[index]?.title}
+                  class={columns[index]?.kind}
+                  data-title={columns[index]?.title}
+                >
                   {cell}
                 </td>
               ))}

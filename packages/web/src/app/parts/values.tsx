@@ -2,7 +2,7 @@
  * Decoded values and bytes. All of it is text that others have written.
  * @module
  */
-import { to0x } from '@bcos-ts/common'
+import { to0x, withoutBidi } from '@bcos-ts/common'
 import type { AbiParameter, DecodedAbiValue } from '@bcos-ts/protocol/abi'
 import { useState } from 'preact/hooks'
 import { objectNumber } from '../state/contracts.ts'
@@ -54,7 +54,7 @@ function Value({ parameter = { name: '', type: '' }, value }: ValueProps) {
   if (typeof value !== 'object') {
     if (type === 'address') return <Party address={String(value)} />
     const isText = type === 'string' && parameter.indexed !== true
-    return <LongText text={isText ? JSON.stringify(value) : String(value)} />
+    return <LongText text={isText ? withoutBidi(JSON.stringify(value)) : String(value)} />
   }
   if (!type.endsWith(']')) {
     return (

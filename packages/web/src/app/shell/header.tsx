@@ -126,7 +126,7 @@ function Height({ isNodeDown }: { readonly isNodeDown: boolean }) {
         {t('blockNumber', { n: height })}
       </span>
       <span class="hidden" role="status">
-        {t('newestBlock', { n: number(announced) })}
+        {announced >= 0 && t('newestBlock', { n: number(announced) })}
       </span>
     </>
   )

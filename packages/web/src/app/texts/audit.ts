@@ -1,7 +1,7 @@
 /** Texts of transactions, addresses, tokens, search and audit. */
 export const en = {
   accountsCovered:
-    'Accounts known for this organisation in the group: {n}. An account that nobody has registered or named belongs to no organisation.',
+    'Accounts known for this organisation in the group: {n}. An account that nobody has registered or named belongs to no organisation. Payments from its contracts are found with "Any party" or "Signer".',
   addressKind: 'Type',
   amountFrom: 'Amount at least',
   amountTo: 'Amount at most',
@@ -37,6 +37,7 @@ export const en = {
   internalGroupText:
     'This group contains the log of the alliance, and every member can read it. Business belongs in a group of its own.',
   minted: '(minted)',
+  moreInExport: 'The last event has {n} more transfers. The export contains all of them.',
   nameAddress: 'Name this address',
   nameGroup: 'Name this group',
   namesMissing:
@@ -92,7 +93,8 @@ export const en = {
 }
 
 export const zh: Readonly<Record<keyof typeof en, string>> = {
-  accountsCovered: '该机构在本群组中的已知账户：{n} 个。无人登记或命名的账户不属于任何机构。',
+  accountsCovered:
+    '该机构在本群组中的已知账户：{n} 个。无人登记或命名的账户不属于任何机构。经其合约支付的款项，请用“任何一方”或“签名方”查找。',
   addressKind: '类型',
   amountFrom: '金额不低于',
   amountTo: '金额不高于',
@@ -126,6 +128,7 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   internalGroup: '联盟日志（内部）',
   internalGroupText: '该群组保存联盟日志，所有成员都能读取。业务数据请放在单独的群组中。',
   minted: '（发行）',
+  moreInExport: '最后一个事件还有 {n} 笔转账，导出的文件中包含全部记录。',
   nameAddress: '为该地址命名',
   nameGroup: '为该群组命名',
   namesMissing: '联盟代理没有响应，联盟中的名称可能缺失或已过时：{reason}',

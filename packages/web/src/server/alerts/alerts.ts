@@ -14,7 +14,6 @@ import {
   toHex,
 } from '@bcos-ts/common'
 import type { ChainIndex, IndexedEvent } from '@bcos-ts/protocol/ports'
-import { Client, httpTransport } from '@bcos-ts/sdk'
 import { systemCodeOf, systemReasonOf, UnreadableFileError, UsageError } from '@bcos-ts/shell'
 import { replaceFile } from '../replace-file.ts'
 import { eventText, type Language, testText, troubleText } from './texts.ts'
@@ -30,6 +29,7 @@ import { deliver, type Message, type Webhook } from './webhook.ts'
 const ALERTS_MAX = 50
 /** From this number of waiting messages on, events stay in the index until there is room. */
 const EVENTS_WAITING = 100
+const EVENT_LENGTH_MAX = 16_384
 /** From this number on, changes of states are not noted until there is room. */
 const WAITING_MAX = 20_000
 const PAUSED_TURNS_MAX = 30
@@ -268,7 +268,7 @@ export class Alerts {
       nextEvents(index, chosen, alert.nextBlock),
     )
     alert.nextBlock = nextBlock
-    for (const event of events) {
+    for (const event of events.map(shortened)) {
       const message = this.#message(alert, {
         kind: 'event',
         state: 'once',
@@ -298,7 +298,7 @@ export class Alerts {
   }
 
   async #withIndex<T>(groupId: number, ask: (index: ChainIndex) => Promise<T>): Promise<T> {
-    const client = new Client({ transport: httpTransport({ url: this.#init.node.url }), groupId })
+    const client = this.#init.node.client(groupId)
     try {
       return await ask(client.index)
     } finally {
@@ -392,4 +392,16 @@ function isAlert(value: unknown): value is Alert {
     URL.canParse(String(url)) &&
     typeof nextBlock === 'number'
   )
+}
+
+/** A receiver that refuses a long message would never get the following ones. */
+function shortened(event: IndexedEvent): IndexedEvent & { readonly isShortened?: true } {
+  if (JSON.stringify(event).length <= EVENT_LENGTH_MAX) return event
+  return {
+    ...event,
+    event: event.event?.slice(0, 100) ?? null,
+    data: '0x',
+    arguments: null,
+    isShortened: true,
+  }
 }

@@ -2,6 +2,7 @@
  * The sentences of alerts, in English and Chinese.
  * @module
  */
+import { withoutBidi } from '@bcos-ts/common'
 import type { IndexedEvent } from '@bcos-ts/protocol/ports'
 import type { Trouble } from './watcher.ts'
 
@@ -46,7 +47,7 @@ export function eventText(language: Language, group: number, event: IndexedEvent
   const values = (event.arguments ?? []).map(
     ({ name, value }) => `${name}: ${JSON.stringify(value)}`,
   )
-  const call = `${event.event ?? event.topics[0] ?? ''}(${values.join(', ')})`
+  const call = withoutBidi(`${event.event ?? event.topics[0] ?? ''}(${values.join(', ')})`)
   return pick(language, [
     `Event of ${contract} in group ${group}, transaction ${transactionHash}: ${call}`,
     `群组 ${group} 中合约 ${contract} 的事件，交易 ${transactionHash}：${call}`,
