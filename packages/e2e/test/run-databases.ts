@@ -2,7 +2,9 @@
  * Compares the speed of a chain with each database. All nodes share one server, or one MongoDB cluster of two shards,
  * on the same machine. Needs a build and Linux.
  *
- *     pnpm --filter @bcos-ts/e2e databases [transactions] [nodes] [leveldb,mysql,postgres,mongodb]
+ *     pnpm --filter @bcos-ts/e2e databases [transactions] [nodes] [leveldb,mysql,postgres,mongodb] [workload] [on,tables-off,off]
+ *
+ * The last argument compares settings of the index.
  */
 import { execFile } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -14,11 +16,18 @@ import { prepareChain } from '../../provision/src/local-chain/local-chain.ts'
 import { startNodes } from '../../provision/src/local-chain/node-process.ts'
 import { Cluster } from '../../storage-mongodb/test/cluster.ts'
 import { COMMAND, testPorts } from './chain-kit.ts'
+import { setKeys } from './node-files.ts'
 import { useDatabase } from './use-database.ts'
 
 const ROUNDS = 3
 const TYPES = ['leveldb', 'mysql', 'postgres', 'mongodb'] as const
-const [transactions = '15000', nodes = '4', chosen = TYPES.join(',')] = process.argv.slice(2)
+const [
+  transactions = '15000',
+  nodes = '4',
+  chosen = TYPES.join(','),
+  workload = 'transfer',
+  indexes = 'on',
+] = process.argv.slice(2)
 
 async function startServers(type: (typeof TYPES)[number]) {
   if (type === 'leveldb') return undefined
@@ -43,7 +52,7 @@ function ticksOf(pids: readonly number[]): number {
   }, 0)
 }
 
-async function measure(type: (typeof TYPES)[number]): Promise<string> {
+async function measure(type: (typeof TYPES)[number], setting: string): Promise<string> {
   const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-databases-'))
   const servers = await startServers(type)
   const nodeCount = Number(nodes)
@@ -56,6 +65,10 @@ async function measure(type: (typeof TYPES)[number]): Promise<string> {
     options,
   })
   for (const [index, { folder }] of chain.nodes.entries()) {
+    setKeys(join(folder, 'conf', 'group.1.ini'), {
+      'index.enable': String(setting !== 'off'),
+      'index.tables': String(setting === 'on'),
+    })
     if (servers !== undefined)
       useDatabase(folder, servers.system, servers.address, { db_name: `node${index}` })
   }
@@ -68,12 +81,12 @@ async function measure(type: (typeof TYPES)[number]): Promise<string> {
     ]
     const before = ticks()
     const rpc = chain.endpoints.map((one) => `127.0.0.1:${one.rpc}`).join(',')
-    const load = ['--workload', 'transfer', '--transactions', transactions, '-o', result]
+    const load = ['--workload', workload, '--transactions', transactions, '-o', result]
     await promisify(execFile)(process.execPath, [COMMAND, 'bench', '--rpc', rpc, ...load])
     const [ofServers = 0, ofNodes = 0] = ticks().map((after, index) => after - before[index]!)
     const [, rate] = /"perSecond": ([\d.]+)/.exec(readFileSync(result, 'utf8')) ?? []
     const share = Math.round((100 * ofServers) / (ofServers + ofNodes))
-    return `${String(rate).padStart(6)} transactions/s; servers ${share} % of the time of nodes and servers`
+    return `${String(rate).padStart(6)} transactions/s; servers ${share} % of the time of nodes and servers; ${(ofServers + ofNodes) / 100} s of processor time`
   } finally {
     await Promise.all(chain.nodes.map((node) => node.stop()))
     await servers?.dispose()
@@ -83,6 +96,10 @@ async function measure(type: (typeof TYPES)[number]): Promise<string> {
 
 for (let round = 0; round < ROUNDS; round++) {
   for (const type of TYPES.filter((one) => chosen.includes(one))) {
-    process.stdout.write(`${type.padStart(10)}  ${await measure(type)}\n`)
+    for (const setting of round % 2 === 0 ? indexes.split(',') : indexes.split(',').toReversed()) {
+      process.stdout.write(
+        `${type.padStart(10)}, index ${setting.padEnd(10)}  ${await measure(type, setting)}\n`,
+      )
+    }
   }
 }

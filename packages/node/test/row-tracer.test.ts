@@ -39,8 +39,7 @@ it('each transaction of a block gets the rows that it changed, and only those', 
     rmSync(folder, { recursive: true })
   })
   await chain.send(TABLE_FACTORY, call('createTable', 't', 'name', 'price'))
-  for (const data of [insert('1'), insert('2'), remove('1')])
-    await chain.send(CRUD, data)
+  for (const data of [insert('1'), insert('2'), remove('1')]) await chain.send(CRUD, data)
   const steps = [
     [update('2', '3'), change(1, '2', '3')],
     [insert('4'), change(2, null, '4')],

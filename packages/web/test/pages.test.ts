@@ -125,7 +125,7 @@ describe.skipIf(reason !== undefined)(`a browser${note}`, () => {
       }
       await page.getByRole('searchbox').fill('nonsense')
       await page.getByRole('searchbox').press('Enter')
-      await page.getByText('Enter the number of a block').waitFor()
+      await page.getByText('Nothing was found in the groups').waitFor()
       await page.getByRole('searchbox').fill('')
     })
 

@@ -101,14 +101,12 @@ export class Directory {
       const label = labels.get(`${owner} ${account}`)
       const names = new Set(concerned.get(account)?.map((id) => nameOf(state, id)))
       names.delete(nameOf(state, owner))
-      owned
-        .get(owner)
-        ?.push({
-          address: `0x${account}`,
-          group,
-          ...(label && { label }),
-          ...(names.size > 0 && { sharedWith: [...names] }),
-        })
+      owned.get(owner)?.push({
+        address: `0x${account}`,
+        group,
+        ...(label && { label }),
+        ...(names.size > 0 && { sharedWith: [...names] }),
+      })
     }
     return owned
   }

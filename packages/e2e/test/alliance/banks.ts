@@ -102,7 +102,10 @@ export async function startBanks(parent: string, machines: Machine[]): Promise<B
   })
   const file = join(parent, 'Settlement.sol')
   writeFileSync(file, SOURCE)
-  const { abi, code, source } = compileContract({ ...(await sourcesOfFile(file, parent)), contract: 'Settlement' })
+  const { abi, code, source } = compileContract({
+    ...(await sourcesOfFile(file, parent)),
+    contract: 'Settlement',
+  })
   const publish = { name: 'Settlement', source }
   const { address } = await Contract.deploy(
     { client, account: china, abi },

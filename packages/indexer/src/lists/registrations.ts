@@ -124,10 +124,11 @@ export class Registrations {
   }
 }
 
+const idOf = (item: AbiItem): string =>
+  `${item.type} ${signatureOf(item)} ${item.inputs?.filter(({ indexed }) => indexed === true).length}`
+
 /** A deployer can add to its ABI and correct a function. It cannot remove anything or rename the arguments of an event. */
 function withEarlier(abi: readonly AbiItem[], earlier: readonly AbiItem[]): readonly AbiItem[] {
-  const idOf = (item: AbiItem): string =>
-    `${item.type} ${signatureOf(item)} ${item.inputs?.filter(({ indexed }) => indexed === true).length}`
   const events = earlier.filter(({ type }) => type === 'event')
   return [...new Map([...earlier, ...abi, ...events].map((item) => [idOf(item), item])).values()]
 }

@@ -2,7 +2,7 @@
  * The commands that ask the index of a node.
  * @module
  */
-import type { AllianceDirectory } from '@bcos-ts/alliance'
+import type { AllianceControl, AllianceDirectory } from '@bcos-ts/alliance'
 import { isBcosError } from '@bcos-ts/common'
 import {
   connectAgent,
@@ -244,23 +244,30 @@ async function withGroup(
     throw new UsageError('--url', 'name a folder or an address')
   const place = folder ?? '.'
   const agent = url === undefined && isOrganisation(place) ? connectAgent(place) : undefined
-  const { organisations = [], groups = [] } = (await agent?.directory?.()) ?? {}
-  const groupId =
-    agent === undefined
-      ? wholeNumber('--group', group ?? '1')
-      : groupNumber(await agent.view(), group ?? onlyGroup(groups))
+  const { groupId, organisations } = await groupOf(agent, group)
   const transport = httpTransport({ url: url ?? urlOfNode(openNodeFiles(place)) })
   const client = new Client({ transport, groupId })
   try {
     await work(client, organisations)
   } catch (error) {
-    if (!isBcosError(error, 'SDK_RPC_ERROR') || error.details['rpcCode'] !== -32_601) throw error
-    throw new ProbeFailedError(
-      'this node has no index; run "bcos-ts index serve", and name its address with --url',
-    )
+    throw explained(error)
   } finally {
     await client.close()
   }
+}
+
+async function groupOf(agent: AllianceControl | undefined, group: string | undefined) {
+  if (agent === undefined)
+    return { groupId: wholeNumber('--group', group ?? '1'), organisations: [] }
+  const { organisations = [], groups = [] } = (await agent.directory?.()) ?? {}
+  return { groupId: groupNumber(await agent.view(), group ?? onlyGroup(groups)), organisations }
+}
+
+function explained(error: unknown): unknown {
+  if (!isBcosError(error, 'SDK_RPC_ERROR') || error.details['rpcCode'] !== -32_601) return error
+  return new ProbeFailedError(
+    'this node has no index; run "bcos-ts index serve", and name its address with --url',
+  )
 }
 
 function onlyGroup(groups: AllianceDirectory['groups']): string {

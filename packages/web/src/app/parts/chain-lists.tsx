@@ -42,7 +42,7 @@ export function TransactionList({ filter, title, isOptional }: ListProps<Transac
         { title: t('transaction') },
         { title: t('time') },
         { title: t('block'), kind: 'minor number' },
-        { title: t('signedBy') },
+        { title: t('partSigned') },
         { title: t('contract') },
         { title: t('calledFunction') },
         { title: t('result') },
@@ -96,7 +96,7 @@ export function TransferList({ filter, title, isOptional }: ListProps<TransferFi
           {party(one.from, t('minted'))}
           {one.sender !== one.from && (
             <small class="signer">
-              {t('signedBy')} <AddressLink address={one.sender} />
+              {t('partSigned')} <AddressLink address={one.sender} />
             </small>
           )}
         </span>,

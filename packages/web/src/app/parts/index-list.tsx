@@ -65,9 +65,7 @@ export function IndexList<TFilter extends PageFilter, T>(props: ListProps<TFilte
           />
         </div>
       )}
-      {hasItems && items.length > ROWS_MAX && (
-        <p class="note">{t('moreInExport', { n: items.length - ROWS_MAX })}</p>
-      )}
+      <Overflow items={items} />
       {isSearching && (
         <p class="empty" role="status">
           {t('searching')}
@@ -82,6 +80,12 @@ export function IndexList<TFilter extends PageFilter, T>(props: ListProps<TFilte
       />
     </Panel>
   )
+}
+
+function Overflow({ items = [] }: { readonly items: readonly unknown[] | undefined }) {
+  const count = items.length
+  const t = useText()
+  return count > ROWS_MAX ? <p class="note">{t('moreInExport', { n: count - ROWS_MAX })}</p> : null
 }
 
 function ExportButton<TFilter extends PageFilter, T>(
