@@ -213,7 +213,9 @@ async function run(setup: Setup): Promise<void> {
   await startNodes([node])
   expect(await node.client.getBlockByNumber(1)).toEqual(first)
   const { receipt } = await tables.insert('t_fruit', 'last', { price: '1' })
-  expect(await node.client.getTransactionTrace(receipt.transactionHash)).toMatchObject({
+  // The first trace starts a thread. The client of `node` is for probes, and gives up before the node's limit for calls.
+  const application = new Client({ transport: httpTransport({ url: node.url }) })
+  expect(await application.getTransactionTrace(receipt.transactionHash)).toMatchObject({
     rows: [{ table: 't_fruit', key: 'last', before: null, after: { price: '1' } }],
   })
   expect(await tables.select('t_fruit', 'fruit 2')).toMatchObject([{ price: '2' }])

@@ -40,24 +40,40 @@ const bank = Array.from({ length: 100 }, (_, at) => addressOf(at))
 const stranger = addressOf(ACCOUNTS)
 const week = { fromTime: START_MS + 200 * height, toTime: START_MS + 300 * height }
 const note = { name: 'note', equals: 'invoice 7' }
-const QUERIES: Readonly<Record<string, (index: ChainIndex) => Promise<IndexPage<unknown>>>> = {
-  'latest transactions': ({ transactions }) => transactions(),
-  'transactions of an account': ({ transactions }) => transactions({ address: addressOf(5) }),
-  'transactions of a stranger': ({ transactions }) => transactions({ address: stranger }),
-  'failed ones of a contract: none': ({ transactions }) =>
-    transactions({ contract: LEDGER, outcome: 'failed' }),
-  'a period': ({ transactions }) => transactions(week),
-  'a bank, above an amount, in a period': ({ transfers }) =>
-    transfers({ from: bank, minAmount: '900000', ...week }),
-  'a bank, the largest amounts': ({ transfers }) =>
-    transfers({ party: bank, token: TOKEN, minAmount: '999990' }),
-  'the same as events': ({ events }) =>
-    events({ party: bank, event: 'Transfer', arguments: [{ name: 'value', min: '999990' }] }),
-  'a text in an event': ({ events }) => events({ event: 'Booked', arguments: [note] }),
-  'a thousand events of a bank': ({ events }) => events({ party: bank, limit: 1000 }),
-  'events of a stranger': ({ events }) => events({ party: stranger }),
-  'balances of an account': ({ balances }) => balances({ holder: addressOf(5) }),
-  'holders of a token': ({ balances }) => balances({ token: TOKEN, limit: 1000 }),
+const QUERIES: Readonly<Record<string, readonly [keyof ChainIndex, object]>> = {
+  'latest transactions': ['transactions', {}],
+  'transactions of an account': ['transactions', { address: addressOf(5) }],
+  'transactions of a stranger': ['transactions', { address: stranger }],
+  'failed ones of a contract: none': ['transactions', { contract: LEDGER, outcome: 'failed' }],
+  'a period': ['transactions', week],
+  'a bank, above an amount, in a period': [
+    'transfers',
+    { from: bank, minAmount: '900000', ...week },
+  ],
+  'a bank, the largest amounts': ['transfers', { party: bank, token: TOKEN, minAmount: '999990' }],
+  'the same as events': [
+    'events',
+    { party: bank, event: 'Transfer', arguments: [{ name: 'value', min: '999990' }] },
+  ],
+  'a text in an event': ['events', { event: 'Booked', arguments: [note] }],
+  'events of a bank': ['events', { party: bank }],
+  'events of a stranger': ['events', { party: stranger }],
+  'balances of an account': ['balances', { holder: addressOf(5) }],
+  'holders of a token': ['balances', { token: TOKEN }],
+}
+
+/** Continues a search until it has 50 items or has ended. */
+async function fullPage(name: keyof ChainIndex, filter: object): Promise<string> {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- all these queries return pages
+  const query = index[name] as (filter: object) => Promise<IndexPage<unknown>>
+  let [count, requests] = [0, 0]
+  let cursor: string | null | undefined
+  for (; cursor !== null && count < 50; requests++) {
+    const { items, next } = await query({ ...filter, cursor, limit: 50 - count })
+    count += items.length
+    cursor = next
+  }
+  return `${count} items in ${requests} requests`
 }
 
 try {
@@ -75,11 +91,10 @@ try {
   )
   await index.start()
   await index.reached(height)
-  for (const [name, query] of Object.entries(QUERIES)) {
+  for (const [name, [query, filter]] of Object.entries(QUERIES)) {
     const startMs = performance.now()
-    const { items, next } = await query(index)
-    const end = next === null ? 'complete' : items.length >= 50 ? 'a full page' : 'ENDED EARLY'
-    print(`${name}: ${Math.round(performance.now() - startMs)} ms, ${items.length} items, ${end}`)
+    const found = await fullPage(query, filter)
+    print(`${name}: ${Math.round(performance.now() - startMs)} ms, ${found}`)
   }
 } finally {
   await index.stop()

@@ -57,10 +57,12 @@ function createQueries(init: IndexerInit): Indexer {
     })
     for (const end of ends) end()
   }
-  const fresh = async (): Promise<void> => {
+  /** Returns the height of the chain, or 0 when the source does not answer. */
+  const fresh = async (): Promise<number> => {
     const latest = await Promise.resolve(source.height()).catch(() => 0)
     const behind = latest - (follower.data?.head.block ?? latest)
     if (behind <= FRESH_BLOCKS) await reached(latest, FRESH_MS)
+    return latest
   }
   const query = async <T>(read: (data: IndexData) => T | Promise<T>): Promise<T> => {
     await fresh()
@@ -90,8 +92,7 @@ function createQueries(init: IndexerInit): Indexer {
       if (problem !== undefined) throw new IndexUnavailableError(problem)
     },
     status: async () => {
-      await fresh()
-      const status = statusOf(follower)
+      const status = statusOf(follower, await fresh())
       return source.hasRows === false ? { ...status, rowsFrom: null } : status
     },
     transactions: page((data, filter) => data.transactions.search(filter, data.contracts)),
@@ -107,15 +108,14 @@ function createQueries(init: IndexerInit): Indexer {
   }
 }
 
-function statusOf({
-  data,
-  latestBlock,
-  problem,
-}: Follower): Awaited<ReturnType<ChainIndex['status']>> {
+function statusOf(
+  { data, latestBlock, problem }: Follower,
+  height: number,
+): Awaited<ReturnType<ChainIndex['status']>> {
   const { block = 0, transfers = 0, rowsFrom = 1 } = data?.head ?? {}
   return {
     indexedBlock: block,
-    latestBlock: Math.max(block, latestBlock),
+    latestBlock: Math.max(block, latestBlock, height),
     transactions: data?.transactions.list.count ?? 0,
     events: data?.events.count ?? 0,
     transfers,

@@ -122,6 +122,7 @@ export function transferFilter(
   }
 }
 
+/** The filter for events. Throws `SDK_INVALID_QUESTION`. */
 export function eventFilter(question: Question): EventFilter {
   const [name, equals] = [given(question.argument), given(question.equals)]
   // Separators of thousands are the only thing to remove. The index refuses all other text.
@@ -141,6 +142,7 @@ export function eventFilter(question: Question): EventFilter {
   }
 }
 
+/** The filter for transactions. Throws `SDK_INVALID_QUESTION`. */
 export function transactionFilter(question: Question): TransactionFilter {
   return {
     ...periodOf(question),

@@ -5,6 +5,7 @@
 import type { ChainView, Protection, Role } from '@bcos-ts/alliance'
 import { type TextName, useText } from '../state/language.ts'
 import { Badge } from './layout.tsx'
+import { MemberName } from './references.tsx'
 
 export const ROLES: Readonly<Record<Role, TextName>> = {
   none: 'free',
@@ -24,7 +25,7 @@ export function ChainNodes({ chain }: { readonly chain: ChainView }) {
     <span class="list participants">
       {chain.nodes.map(({ name, role, agreedRole, isOnline, isUnreachable, isFurther }, index) => (
         <span key={`${index} ${name}`} class="list">
-          <bdi>{name}</bdi> <small>{t(ROLES[role])}</small>
+          <MemberName name={name} /> <small>{t(ROLES[role])}</small>
           {isFurther === true && <Badge>{t('furtherNode')}</Badge>}
           {agreedRole !== role && (
             <Badge tone="warning">{t('agreedRole', { role: t(ROLES[agreedRole]) })}</Badge>

@@ -14,6 +14,7 @@ import {
 } from './alliance-part.tsx'
 import { Form, type FormValues } from './form.tsx'
 import { Badge, Facts, Field, Panel } from './layout.tsx'
+import { MemberName } from './references.tsx'
 
 /** Groups of the alliance: who takes part, and what this organisation can decide. */
 export function AllianceGroupsPanel({ view, reload }: AlliancePartProps) {
@@ -108,7 +109,7 @@ function Participants({ list }: { readonly list: readonly ParticipantView[] }) {
     <span class="list">
       {list.map(({ name, role }) => (
         <span key={name}>
-          <bdi>{name}</bdi> <small>{t(ROLES[role])}</small>
+          <MemberName name={name} /> <small>{t(ROLES[role])}</small>
         </span>
       ))}
     </span>

@@ -59,6 +59,12 @@ export function AddressLink({ address }: { readonly address: string }) {
   )
 }
 
+/** A member of the alliance, by the name that people see. */
+export function MemberName({ name }: { readonly name: string }) {
+  const member = useChain().names.organisations.find((one) => one.name === name)
+  return <bdi title={name}>{member?.displayName ?? name}</bdi>
+}
+
 /** A node with its colour, which is the same on all pages. */
 export function NodeLabel({ nodeId }: { readonly nodeId: string | undefined }) {
   const chain = useChain()
