@@ -3,7 +3,7 @@
  * @module
  */
 export { bench, type BenchInit, type BenchResult } from './bench.ts'
-export type { Measurement } from './measurement.ts'
+export type { Measurement, ThreadTime } from './measurement.ts'
 export { printResult } from './print-result.ts'
 export type { LoadPlan } from './run.ts'
 export { type BenchChain, ownChain, runningChain } from './target.ts'

@@ -36,6 +36,17 @@ export interface Measurement {
   readonly tenths: readonly Tenth[]
   /** CPU time of a node per transaction by stage, µs, largest first, including the rest of the process. */
   readonly stagesUs: Readonly<Record<string, number>> | null
+  /** CPU time by thread, busiest first; empty for nodes that are not local processes on Linux. */
+  readonly threads?: readonly ThreadTime[]
+}
+
+/** CPU time per transaction and node of the threads with one name, µs. */
+export interface ThreadTime {
+  readonly name: string
+  /** Of all of them. */
+  readonly us: number
+  /** Of the busiest one. */
+  readonly busiestUs: number
 }
 
 /** A tenth of the load. */

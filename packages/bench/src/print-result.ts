@@ -1,10 +1,12 @@
 import { fieldsOf, tableOf, type Terminal } from '@bcos-ts/shell'
 import type { BenchResult } from './bench.ts'
-import type { Measurement, Tenth } from './measurement.ts'
+import type { Measurement, Tenth, ThreadTime } from './measurement.ts'
+import { calculatedPerSecond } from './threads.ts'
 
 /** Minimum duration in seconds for a report by tenths. */
 const LONG_S = 60
 const PERCENT = 100
+const CORE_COUNTS = [1, 2, 4, 8, 16]
 
 /** Prints a table of the workloads, and the details of long or profiled ones. */
 export function printResult(
@@ -35,7 +37,8 @@ export function printResult(
       measurements.map(rowOf),
     ),
   )
-  for (const { workload, seconds, tenths, stagesUs } of measurements) {
+  for (const { workload, seconds, tenths, stagesUs, threads = [] } of measurements) {
+    if (threads.length > 0) printThreads(terminal, workload, threads)
     if (seconds >= LONG_S) printTenths(terminal, workload, tenths)
     if (stagesUs !== null) printStages(terminal, workload, stagesUs)
   }
@@ -60,6 +63,19 @@ function rowOf(one: Measurement): readonly string[] {
     memoryMiB === null ? '-' : `${memoryMiB.before} → ${memoryMiB.after} MiB`,
     bad.join(', '),
   ]
+}
+
+function printThreads(terminal: Terminal, workload: string, threads: readonly ThreadTime[]): void {
+  terminal.print(`\nThreads of a node, for one transaction: ${workload}`)
+  const total = threads.reduce((sum, { us }) => sum + us, 0)
+  const rows = threads.map(({ name, us, busiestUs }) => [
+    name,
+    us.toFixed(1),
+    `${Math.round((PERCENT * busiestUs) / total)} %`,
+  ])
+  terminal.print(tableOf(terminal, ['threads', 'µs', 'share of the busiest'], rows))
+  const rates = CORE_COUNTS.map((cores) => `${cores}: ${calculatedPerSecond({ threads }, cores)}`)
+  terminal.print(`Calculated tx/s by cores of each node, at most: ${rates.join(', ')}`)
 }
 
 function printTenths(terminal: Terminal, workload: string, tenths: readonly Tenth[]): void {

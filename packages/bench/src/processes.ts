@@ -3,6 +3,7 @@
  * @module
  */
 import { readFileSync } from 'node:fs'
+import { type ThreadUse, threadsOf } from './threads.ts'
 
 export interface ProcessUse {
   /** User and system time of all threads, ms. */
@@ -11,6 +12,8 @@ export interface ProcessUse {
   readonly mainCpuMs: number
   /** Resident memory, MiB. */
   readonly memoryMiB: number
+  /** By thread id. */
+  readonly threads?: ReadonlyMap<string, ThreadUse>
 }
 
 const MS_A_TICK = 10
@@ -29,6 +32,7 @@ export function useOf(pid: number): ProcessUse | undefined {
       // The first thread has the number of its process.
       mainCpuMs: cpuMsIn(`/proc/${pid}/task/${pid}/stat`),
       memoryMiB: memoryKiB / KIB_A_MIB,
+      threads: threadsOf(pid),
     }
   } catch {
     return undefined

@@ -7,6 +7,7 @@ import { type Measurement, percentilesOf } from './measurement.ts'
 import { cpuUs, mostMemory, type ProcessUse } from './processes.ts'
 import { RpcSender } from './rpc-sender.ts'
 import { Tenths } from './tenths.ts'
+import { threadTimes } from './threads.ts'
 import { type SignedCall, TransactionSource } from './transaction-source.ts'
 import type { BenchCall, Workload } from './workload.ts'
 
@@ -355,6 +356,7 @@ class Bench {
             },
       tenths: this.#tenths?.done ?? [],
       stagesUs: null,
+      threads: threadTimes(before.use, after.use, this.#mined),
     }
   }
 }

@@ -16,6 +16,8 @@
  * @module
  */
 /// <reference types="node" preserve="true" />
+import { writeFileSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
 import {
   MessageChannel,
   type MessagePort,
@@ -33,6 +35,7 @@ import { type ChannelMessage, type Functions, WorkerChannel } from './worker-cha
 const STOP_MS = 2000
 /** Time for a thread to load its modules and open, also on an overloaded machine. */
 const OPEN_MS = 120_000
+const CORES_MAX = 1024
 
 /** Every object has this function, so every thread answers it. */
 const PING = 'toString'
@@ -41,7 +44,7 @@ const PING = 'toString'
 export interface ThreadInit {
   /** A module that calls {@link serveThread}. */
   readonly entry: URL
-  /** For debuggers and errors. */
+  /** For debuggers and errors. On Linux, `top -H` shows its first 15 characters. */
   readonly name: string
   /** Plain data for the function that opens the thread. */
   readonly data?: unknown
@@ -73,8 +76,38 @@ export class ThreadEndedError extends BcosError<'THREAD_ENDED', { readonly threa
   }
 }
 
+/** `BCOS_TS_CORES` is not a number of cores. */
+export class InvalidCoresError extends BcosError<
+  'THREAD_INVALID_CORES',
+  { readonly value: string }
+> {
+  constructor(value: string) {
+    const text = `BCOS_TS_CORES is "${value}": give a whole number from 1 to ${CORES_MAX}, or all`
+    super('THREAD_INVALID_CORES', text, { details: { value } })
+  }
+}
+
+/**
+ * The number of cores for which a process plans its threads: `BCOS_TS_CORES`, or all that it may use. Throws
+ * `THREAD_INVALID_CORES`.
+ */
+export function plannedCores(value: string = process.env['BCOS_TS_CORES'] ?? ''): number {
+  const text = value.trim().toLowerCase()
+  if (text === '' || text === 'all') return availableParallelism()
+  const cores = /^\d+$/.test(text) ? Number(text) : 0
+  if (cores < 1 || cores > CORES_MAX) throw new InvalidCoresError(value)
+  return cores
+}
+
 /** Help for the errors of threads. */
-export const threadErrorGuide: Readonly<Record<'THREAD_ENDED', ErrorGuide>> = {
+export const threadErrorGuide: Readonly<
+  Record<'THREAD_ENDED' | 'THREAD_INVALID_CORES', ErrorGuide>
+> = {
+  THREAD_INVALID_CORES: {
+    cause: 'The environment variable `BCOS_TS_CORES` is not a number of cores.',
+    evidence: 'The node does not start, and the message shows the value.',
+    remedy: 'Set it to a whole number from 1 to 1024, or remove it to use all cores.',
+  },
   THREAD_ENDED: {
     cause: 'A worker thread has failed, ran out of memory, or was stopped before it answered.',
     evidence: 'The message names the thread and the reason.',
@@ -84,6 +117,7 @@ export const threadErrorGuide: Readonly<Record<'THREAD_ENDED', ErrorGuide>> = {
 }
 
 interface StartData<TData> {
+  readonly name: string
   readonly data: TData
   readonly port: MessagePort
   /** Counts the messages of the thread, for callers that block. */
@@ -118,7 +152,7 @@ export class Thread<TRemote extends Functions<TRemote>> {
     )
     this.#worker = new Worker(entry, {
       name,
-      workerData: { data, port: port2, sent: this.#sent } satisfies StartData<unknown>,
+      workerData: { name, data, port: port2, sent: this.#sent } satisfies StartData<unknown>,
       transferList: [port2],
       ...(execArgv !== undefined && { execArgv: [...execArgv] }),
     })
@@ -296,7 +330,8 @@ export type Served<T> = T & { close?(): void | Promise<void> }
 export async function serveThread<TData, TOwner extends Functions<TOwner>>(
   open: (data: TData, owner: WorkerChannel<TOwner>) => Served<object> | Promise<Served<object>>,
 ): Promise<void> {
-  const { data, port, sent }: StartData<TData> = workerData
+  const { name, data, port, sent }: StartData<TData> = workerData
+  showName(name)
   const post = (message: FromThread, transfer: ArrayBuffer[] = []): void => {
     port.postMessage(message, transfer)
     Atomics.add(sent, 0, 1)
@@ -321,4 +356,13 @@ export async function serveThread<TData, TOwner extends Functions<TOwner>>(
     else owner.receive(message)
   })
   post({ opened: true })
+}
+
+/** Names this thread for the tools of Linux. */
+function showName(name: string): void {
+  try {
+    if (process.platform === 'linux') writeFileSync('/proc/thread-self/comm', name, { flag: 'r+' })
+  } catch {
+    // Without /proc, no tool shows the name.
+  }
 }

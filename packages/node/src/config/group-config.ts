@@ -1,4 +1,4 @@
-import { availableParallelism } from 'node:os'
+import { plannedCores } from '@bcos-ts/common/threads'
 import { DEFAULT_RULES, type NodeId, type VersionRules } from '@bcos-ts/protocol'
 import { type IniFile, parseIni } from '@bcos-ts/protocol/ini'
 import { sdkKeyOfModulus } from '@bcos-ts/rpc/channel'
@@ -245,7 +245,7 @@ const LANES_MAX = 16
 function readExecution(ini: IniFile): GroupConfig['execution'] {
   const isParallel = ini.boolean('tx_execute.enable_parallel', true)
   const configured = ini.integer('tx_execute.lanes', 0, { min: 0, max: LANES_MAX })
-  const lanes = configured === 0 ? Math.min(availableParallelism(), LANES_MAX) : configured
+  const lanes = configured === 0 ? Math.min(plannedCores(), LANES_MAX) : configured
   const callSeconds = ini.integer('tx_execute.call_time_limit', 8, { min: 1, max: 3600 })
   return {
     lanes: isParallel ? lanes : 1,

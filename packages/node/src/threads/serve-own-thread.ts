@@ -1,4 +1,4 @@
-import { availableParallelism, hostname } from 'node:os'
+import { hostname } from 'node:os'
 import { createDataEncryption } from '@bcos-ts/chain-data'
 import {
   type Startable,
@@ -7,6 +7,7 @@ import {
   systemTimers,
   type WorkerChannel,
 } from '@bcos-ts/common'
+import { plannedCores } from '@bcos-ts/common/threads'
 import type { BatchSuite } from '@bcos-ts/crypto'
 import { createSignatureBatches } from '@bcos-ts/crypto/node'
 import { JsonRpc } from '@bcos-ts/rpc'
@@ -42,7 +43,7 @@ async function open(init: OwnThreadInit, host: GroupHost): Promise<OpenedGroup> 
   const { settings, node, suite, keys, parts, contracts, dataKey, telemetry } = init
   const { logger, metrics, network } = host
   const system = { clock: systemClock, timers: systemTimers, random: systemRandom }
-  const threads = Math.min(availableParallelism() - 1, SIGNATURE_THREADS_MAX)
+  const threads = Math.min(plannedCores() - 1, SIGNATURE_THREADS_MAX)
   const signatures = init.hasSignatureThreads
     ? createSignatureBatches(suite, { threads })
     : undefined

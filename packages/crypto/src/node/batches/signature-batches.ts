@@ -1,6 +1,5 @@
-import { availableParallelism } from 'node:os'
 import { concatBytes } from '@bcos-ts/common'
-import { Thread } from '@bcos-ts/common/threads'
+import { plannedCores, Thread } from '@bcos-ts/common/threads'
 import {
   assertBatch,
   type SignatureBatch,
@@ -44,7 +43,7 @@ export function createSignatureBatches(
   suite: BatchSuite,
   options: SignatureBatchesOptions = {},
 ): SignatureBatches {
-  const threads = options.threads ?? Math.min(availableParallelism() - 1, THREADS_MAX)
+  const threads = options.threads ?? Math.min(plannedCores() - 1, THREADS_MAX)
   if (threads === 0) return inlineSignatureBatches(suite)
   return new ThreadedBatches(suite, { ...options, threads })
 }
