@@ -100,7 +100,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'storage-crud',
     'workers',
   ],
-  bench: ['common', 'crypto', 'protocol', 'provision', 'sdk', 'shell', 'solidity'],
+  bench: ['common', 'crypto', 'protocol', 'provision', 'sdk', 'secure-link', 'shell', 'solidity'],
   doctor: [
     'alliance',
     'chain-data',

@@ -5,6 +5,8 @@ export interface Measurement {
   readonly transactions: number
   /** Transactions before the measurement. */
   readonly warmUp: number
+  /** Whether each transaction was a frame to a Channel port. Latencies then end with the pushed receipt. */
+  readonly isChannel?: boolean
   readonly batch: number
   readonly concurrency: number
   /** Offered transactions per second; `null` in a closed loop. */

@@ -3,6 +3,7 @@ import type { CryptoSuite } from '@bcos-ts/crypto'
 import type { Account, Client } from '@bcos-ts/sdk'
 import { BenchFailedError } from '@bcos-ts/shell'
 import { BenchWatch, type SeenBlock } from './block-watch.ts'
+import { ChannelSender, type ChannelTarget } from './channel-sender.ts'
 import { type Measurement, percentilesOf } from './measurement.ts'
 import { cpuUs, mostMemory, type ProcessUse } from './processes.ts'
 import { RpcSender } from './rpc-sender.ts'
@@ -11,13 +12,12 @@ import { threadTimes } from './threads.ts'
 import { type SignedCall, TransactionSource } from './transaction-source.ts'
 import type { BenchCall, Workload } from './workload.ts'
 
-/** Amount and rate of the load. */
 /** How many transactions are sent, and how fast. */
 export interface LoadPlan {
   readonly transactions: number
   /** Number of unmeasured transactions at the start, because a new chain is slower. */
   readonly warmUp: number
-  /** Transactions per JSON-RPC batch. */
+  /** Transactions per JSON-RPC batch. Over Channel, this many frames count as one request in progress. */
   readonly batch: number
   /** Maximum number of batches in progress. */
   readonly concurrency: number
@@ -34,6 +34,8 @@ export interface BenchTarget {
   readonly client: Client
   readonly suite: CryptoSuite
   readonly groupId: number
+  /** If present, the load goes to these ports, and a latency ends with the pushed receipt. */
+  readonly channel?: ChannelTarget | undefined
   /** Resource use of each node; empty for nodes that are not local processes. */
   readonly use: () => readonly ProcessUse[]
 }
@@ -83,6 +85,7 @@ export async function runBench(run: BenchRun): Promise<TimedMeasurement> {
 class Bench {
   readonly #run: BenchRun
   readonly #sender: RpcSender
+  readonly #channel: ChannelSender | undefined
   /** Send time of pending transactions, by hash. */
   readonly #waiting = new Map<string, number>()
   readonly #latencies: number[] = []
@@ -92,6 +95,8 @@ class Bench {
   #blocks: (Omit<SeenBlock, 'hashes'> & { readonly size: number })[] = []
   #accepted = 0
   #mined = 0
+  /** Transactions in the blocks seen. Receipts may arrive before their block is seen. */
+  #inBlocks = 0
   #sent = 0
   #toSend = 0
   #lastMinedMs = 0
@@ -104,16 +109,25 @@ class Bench {
     const { target, plan } = run
     const connections = Math.max(1, Math.ceil(plan.concurrency / target.urls.length))
     this.#sender = new RpcSender(target.urls, target.groupId, connections)
+    this.#channel =
+      target.channel &&
+      new ChannelSender({
+        ...target.channel,
+        groupId: target.groupId,
+        onReceipt: (call, refusal) => this.#onReceipt(call, refusal),
+      })
   }
 
   async close(): Promise<void> {
     this.#sender.close()
+    this.#channel?.close()
     await this.#watch?.stop()
   }
 
   async run(): Promise<TimedMeasurement> {
     const { target, workload, plan, onProgress } = this.#run
     const { client, groupId } = target
+    await this.#channel?.connect()
     const watch = new BenchWatch(client, await client.getBlockNumber(), (block) =>
       this.#seen(block),
     )
@@ -182,6 +196,7 @@ class Bench {
     this.#blocks = []
     this.#accepted = 0
     this.#mined = 0
+    this.#inBlocks = 0
     this.#sent = 0
     this.#memoryMost = 0
     this.#lastMinedMs = performance.now()
@@ -221,6 +236,7 @@ class Bench {
     const { plan } = this.#run
     const lane = async (): Promise<void> => {
       while (this.#sent < this.#toSend) {
+        this.#channel?.assertConnected()
         if (this.#waiting.size >= plan.window) await sleep(LOOK_MS)
         else await this.#deliver(nextBatch())
         this.#tell()
@@ -248,9 +264,14 @@ class Bench {
   async #deliver(batch: readonly SignedCall[]): Promise<void> {
     const sentMs = performance.now()
     for (const { hash } of batch) this.#waiting.set(hash, sentMs)
+    await this.#offer(batch)
+  }
+
+  async #offer(batch: readonly SignedCall[]): Promise<void> {
     let open = batch
     while (open.length > 0) {
-      const outcome = await this.#sender.send(open.map(({ text }) => text))
+      const outcome = await (this.#channel?.send(open) ??
+        this.#sender.send(open.map(({ text }) => text)))
       const again: SignedCall[] = []
       for (const [index, one] of open.entries()) {
         const refusal = outcome[index]
@@ -269,22 +290,42 @@ class Bench {
     this.#refused.set(reason, (this.#refused.get(reason) ?? 0) + 1)
   }
 
+  /** Over Channel, a node answers with the hash and pushes a refusal afterwards. */
+  #onReceipt(call: SignedCall, refusal: string | undefined): void {
+    if (refusal === undefined) {
+      const atMs = performance.now()
+      this.#finished(call.hash, atMs)
+      this.#tenths?.seen({ latencies: this.#latencies, atMs })
+      return
+    }
+    this.#accepted -= 1
+    if (!PASSING.test(refusal)) this.#refuse(call, refusal)
+    // A lost connection is reported by those who wait for this transaction.
+    else setTimeout(() => void this.#offer([call]).catch(() => {}), RETRY_MS)
+  }
+
   #seen({ hashes, ...block }: SeenBlock): void {
     this.#blocks.push({ ...block, size: hashes.length })
-    for (const hash of hashes) {
-      const sentMs = this.#waiting.get(hash)
-      if (sentMs === undefined) continue
-      this.#waiting.delete(hash)
-      this.#latencies.push(block.atMs - sentMs)
-      this.#mined += 1
-      this.#lastMinedMs = block.atMs
+    this.#inBlocks += hashes.length
+    if (this.#channel === undefined) {
+      for (const hash of hashes) this.#finished(hash, block.atMs)
+      this.#tenths?.seen({ latencies: this.#latencies, atMs: block.atMs })
     }
-    this.#tenths?.seen({ latencies: this.#latencies, atMs: block.atMs })
     this.#tell()
   }
 
+  #finished(hash: string, atMs: number): void {
+    const sentMs = this.#waiting.get(hash)
+    if (sentMs === undefined) return
+    this.#waiting.delete(hash)
+    this.#latencies.push(atMs - sentMs)
+    this.#mined += 1
+    this.#lastMinedMs = atMs
+  }
+
   async #allMined(): Promise<void> {
-    while (this.#waiting.size > 0) {
+    while (this.#waiting.size > 0 || this.#inBlocks < this.#mined) {
+      this.#channel?.assertConnected()
       if (performance.now() - this.#lastMinedMs > STALL_MS) {
         throw new BenchFailedError(
           `no block for ${STALL_MS / MS} s while ${this.#waiting.size} transactions wait: look at the nodes' logs`,
@@ -328,6 +369,7 @@ class Bench {
       nodes: target.urls.length,
       transactions: plan.transactions,
       warmUp: plan.warmUp,
+      isChannel: target.channel !== undefined,
       batch: plan.batch,
       concurrency: plan.concurrency,
       ratePerSecond: plan.rate ?? null,

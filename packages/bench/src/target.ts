@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { type NodeProcess, prepareChain, startNodes } from '@bcos-ts/provision'
 import { Client, httpTransport } from '@bcos-ts/sdk'
+import type { ChannelTarget } from './channel-sender.ts'
 import { startMemoryChainProcess } from './memory-chain-process.ts'
 import { type ProcessUse, useOf } from './processes.ts'
 import type { BenchTarget, TimedMeasurement } from './run.ts'
@@ -55,6 +56,10 @@ export interface OwnChainInit {
   readonly isGuomi: boolean
   /** The program of a C++ node, which runs instead of the command. */
   readonly program?: string | undefined
+  /** Sends the load to the Channel ports. Not with `isOneProcess`. */
+  readonly isChannel?: boolean | undefined
+  /** The Channel ports use national TLS. Only with `isGuomi`. */
+  readonly isGuomiChannel?: boolean | undefined
 }
 
 /** Creates nodes on this machine in a temporary folder. */
@@ -67,13 +72,14 @@ export async function ownChain(init: OwnChainInit): Promise<BenchChain> {
   try {
     const start = init.isOneProcess ? startInOneProcess : startProcesses
     started = await start(join(parent, 'nodes'), init, flags)
-    const { urls, use, stop, startedMs } = started
+    const { urls, channel, use, stop, startedMs } = started
     const client = clientOf(urls[0] ?? '', 1)
     return {
       urls,
       client,
       suite: await suiteOf(client),
       groupId: 1,
+      channel: init.isChannel === true ? channel : undefined,
       use,
       finish: async (timed) => {
         await client.close()
@@ -92,6 +98,7 @@ export async function ownChain(init: OwnChainInit): Promise<BenchChain> {
 }
 
 interface StartedNodes extends Pick<BenchTarget, 'urls' | 'use'> {
+  readonly channel?: ChannelTarget
   /** Start of the processes, and of their profiles. */
   readonly startedMs: number
   readonly stop: () => Promise<void>
@@ -99,7 +106,7 @@ interface StartedNodes extends Pick<BenchTarget, 'urls' | 'use'> {
 
 async function startProcesses(
   folder: string,
-  { nodeCount, command, isGuomi, program }: OwnChainInit,
+  { nodeCount, command, isGuomi, isGuomiChannel = false, program }: OwnChainInit,
   nodeFlags: readonly string[],
 ): Promise<StartedNodes> {
   const chain = await prepareChain({
@@ -107,11 +114,11 @@ async function startProcesses(
     command,
     nodeCount,
     nodeFlags,
-    options: { isGuomi },
+    options: { isGuomi, isGuomiChannel },
     programOf: () => program,
     print: () => {},
   })
-  const { nodes, endpoints } = chain
+  const { nodes, endpoints, sdkFolder } = chain
   const stop = async (): Promise<void> => {
     await Promise.all(nodes.map((node) => node.stop()))
   }
@@ -123,7 +130,11 @@ async function startProcesses(
     throw error
   }
   const urls = endpoints.map(({ rpc }) => `http://127.0.0.1:${rpc}`)
-  return { urls, use: () => usesOf(nodes), stop, startedMs }
+  const channel = {
+    endpoints: endpoints.map((one) => ({ host: '127.0.0.1', port: one.channel })),
+    sdkFolder,
+  }
+  return { urls, channel, use: () => usesOf(nodes), stop, startedMs }
 }
 
 async function startInOneProcess(

@@ -2,6 +2,7 @@ import { join, resolve } from 'node:path'
 import {
   bench,
   type BenchChain,
+  type ChannelTarget,
   ownChain,
   printResult,
   runningChain,
@@ -9,7 +10,7 @@ import {
   WORKLOADS,
 } from '@bcos-ts/bench'
 import { systemRandom, toHex } from '@bcos-ts/common'
-import { UsageError, wholeNumber, writeJson } from '@bcos-ts/shell'
+import { parseEndpointText, UsageError, wholeNumber, writeJson } from '@bcos-ts/shell'
 import { MAIN_FILE } from '../main-file.ts'
 import type { CommandContext } from './context.ts'
 import { helpList } from './options.ts'
@@ -17,6 +18,9 @@ import { helpList } from './options.ts'
 interface BenchOptions {
   readonly nodes: string
   readonly rpc?: string
+  readonly channel?: string | true
+  readonly certs?: string
+  readonly guomiChannel?: boolean
   readonly group: string
   readonly workload: string
   readonly transactions: string
@@ -52,6 +56,12 @@ export function addBench({ program, terminal, clock }: CommandContext): void {
       '--rpc <urls>',
       'JSON-RPC addresses of the nodes of a running chain, separated by commas',
     )
+    .option(
+      '--channel [addresses]',
+      'send one transaction a frame and wait for pushed receipts; with --rpc: the Channel ports, separated by commas',
+    )
+    .option('--certs <folder>', 'with --rpc and --channel: certificates of an SDK')
+    .option('--guomi-channel', 'with --guomi and --channel: national TLS')
     .option('-g, --group <id>', 'group of a running chain', '1')
     .option(
       '-w, --workload <names>',
@@ -144,6 +154,7 @@ function workloadsOf(text: string): readonly Workload[] {
 
 function chainOpener(options: BenchOptions): (workload: string) => Promise<BenchChain> {
   const { rpc, group, nodes, profile, guomi: isGuomi = false } = options
+  const channel = channelOf(options)
   if (rpc === undefined) {
     const nodeCount = numberOf('--nodes', nodes, NODES_MAX)
     const kept = typeof profile === 'string' ? resolve(profile) : undefined
@@ -155,6 +166,8 @@ function chainOpener(options: BenchOptions): (workload: string) => Promise<Bench
         keptProfiles: kept === undefined ? undefined : join(kept, workload),
         isOneProcess: options.oneProcess === true,
         isGuomi,
+        isChannel: options.channel === true,
+        isGuomiChannel: options.guomiChannel,
       })
   }
   for (const own of ['profile', 'oneProcess', 'guomi'] as const) {
@@ -167,7 +180,27 @@ function chainOpener(options: BenchOptions): (workload: string) => Promise<Bench
   }
   const urls = rpc.split(',').map(urlOf)
   const groupId = numberOf('--group', group)
-  return () => runningChain(urls, groupId)
+  return async () => ({ ...(await runningChain(urls, groupId)), channel })
+}
+
+/** Checks the options about Channel ports, and returns those of a running chain. */
+function channelOf(options: BenchOptions): ChannelTarget | undefined {
+  const { rpc, channel, certs, oneProcess, guomi, guomiChannel } = options
+  if (guomiChannel === true && (guomi !== true || channel === undefined)) {
+    throw new UsageError('--guomi-channel', 'it needs --guomi and --channel')
+  }
+  if (rpc !== undefined && typeof channel === 'string' && certs !== undefined) {
+    const endpoints = channel.split(',').map((text) => parseEndpointText(text, '--channel'))
+    return { endpoints, sdkFolder: resolve(certs) }
+  }
+  if (certs !== undefined || typeof channel === 'string' || (channel && rpc !== undefined)) {
+    const needed = 'a running chain needs --rpc URLS, --channel ADDRESSES and --certs FOLDER'
+    throw new UsageError('--channel', needed)
+  }
+  if (channel === true && oneProcess === true) {
+    throw new UsageError('--channel', 'the nodes of --one-process have no Channel ports')
+  }
+  return undefined
 }
 
 /** Nodes only support plain HTTP. */

@@ -1,27 +1,40 @@
 import { join } from 'node:path'
 import { bench } from '../../../bench/src/bench.ts'
 import type { Measurement } from '../../../bench/src/measurement.ts'
-import { ownChain } from '../../../bench/src/target.ts'
+import type { LoadPlan } from '../../../bench/src/run.ts'
+import { type BenchChain, ownChain, type OwnChainInit } from '../../../bench/src/target.ts'
 import { WORKLOADS } from '../../../bench/src/workload.ts'
 import { LOAD } from './load.ts'
 
 export const median = (all: readonly number[]): number =>
   all.toSorted((a, b) => a - b)[Math.floor(all.length / 2)] ?? 0
 
-/** Measures `WORKLOAD:NODES` on a new chain of bcos-ts, or of the C++ node `program`. */
+/** A chain and its clients. */
+export interface Setup extends Pick<OwnChainInit, 'program' | 'isChannel' | 'isGuomiChannel'> {
+  readonly isGuomi?: boolean
+  /** Replaces parts of the usual load. */
+  readonly load?: Partial<LoadPlan>
+}
+
+/** A new chain of bcos-ts, or of the C++ node `setup.program`. */
+export function chainOf(nodeCount: number, setup: Setup): Promise<BenchChain> {
+  const command = join(import.meta.dirname, '..', '..', '..', 'cli', 'bin', 'bcos-ts.js')
+  const plain = { isProfiled: false, keptProfiles: undefined, isOneProcess: false, isGuomi: false }
+  return ownChain({ ...plain, ...setup, nodeCount, command })
+}
+
+/** Measures `WORKLOAD:NODES` on a new chain. */
 export async function measure(
   name: string,
   transactions: number,
-  program?: string,
+  setup: Setup = {},
 ): Promise<Measurement> {
   const [workload, nodes = '4'] = name.split(':')
-  const command = join(import.meta.dirname, '..', '..', '..', 'cli', 'bin', 'bcos-ts.js')
-  const plain = { isProfiled: false, keptProfiles: undefined, isOneProcess: false, isGuomi: false }
   const { measurements } = await bench(
     {
-      openChain: () => ownChain({ ...plain, nodeCount: Number(nodes), command, program }),
+      openChain: () => chainOf(Number(nodes), setup),
       workloads: WORKLOADS.filter((one) => one.name === workload),
-      plan: { ...LOAD, transactions, rate: undefined, conflicts: 0 },
+      plan: { ...LOAD, transactions, rate: undefined, conflicts: 0, ...setup.load },
       accountCount: 16,
       seed: name,
       command: 'bench',
