@@ -41,24 +41,32 @@ export function textToBytes(text: ByteText): Uint8Array {
 declare const TextEncoder: new () => { encode(text: string): Uint8Array }
 declare const TextDecoder: new () => { decode(bytes: Uint8Array): string }
 
+let encoder: InstanceType<typeof TextEncoder> | undefined
+let decoder: InstanceType<typeof TextDecoder> | undefined
+
+/** Arrays up to this length are on the engine's heap, where a loop fills them faster than the encoder. */
+const SHORT_BYTES = 64
+const BEYOND_ASCII = /[\u0080-\uFFFF]/
+
 /** UTF-8 bytes of text. */
 export function utf8(text: string): Uint8Array {
-  return new TextEncoder().encode(text)
+  if (text.length <= SHORT_BYTES && !BEYOND_ASCII.test(text)) return textToBytes(text)
+  return (encoder ??= new TextEncoder()).encode(text)
 }
 
 /** Text of UTF-8 bytes. Invalid sequences become U+FFFD. */
 export function fromUtf8(bytes: Uint8Array): string {
-  return new TextDecoder().decode(bytes)
+  return (decoder ??= new TextDecoder()).decode(bytes)
 }
 
 /** Byte text with the UTF-8 bytes of text. */
 export function utf8ToText(text: string): ByteText {
-  return bytesToText(utf8(text))
+  return BEYOND_ASCII.test(text) ? bytesToText(utf8(text)) : text
 }
 
 /** Text of byte text that contains UTF-8. */
 export function textToUtf8(text: ByteText): string {
-  return fromUtf8(textToBytes(text))
+  return BEYOND_ASCII.test(text) ? fromUtf8(textToBytes(text)) : text
 }
 
 /** The order of the bytes, independent of any locale. */

@@ -42,3 +42,4 @@ export {
   type Transport,
 } from './transport.ts'
 export { networkErrorGuide } from './error-guide.ts'
+export { createFlowControl, type FlowControl, type FlowLimits } from './flow-control.ts'

@@ -9,7 +9,13 @@ import {
   type Timers,
 } from '@bcos-ts/common'
 import type { CryptoSuite, KeyPair, SignatureBatches } from '@bcos-ts/crypto'
-import { formatEndpoint, P2pHost, type Transport } from '@bcos-ts/network'
+import {
+  createFlowControl,
+  type FlowControl,
+  formatEndpoint,
+  P2pHost,
+  type Transport,
+} from '@bcos-ts/network'
 import { BINARY_VERSION } from '@bcos-ts/protocol'
 import type { NodeService, NodeVersion } from '@bcos-ts/protocol/ports'
 import { JsonRpc } from '@bcos-ts/rpc'
@@ -19,7 +25,6 @@ import type { ChainContracts } from './chain-crypto.ts'
 import { completeConfig, type NodeConfigInit } from './config/complete-config.ts'
 import type { GroupSettings } from './config/group-settings.ts'
 import type { NodeConfig } from './config/node-config.ts'
-import { createFlowControl, type FlowControl } from './flow-control.ts'
 import type { GroupComponents } from './groups/group-components.ts'
 import { GroupManager } from './groups/group-manager.ts'
 import type { GroupRegistry } from './groups/group-registry.ts'

@@ -7,7 +7,6 @@ import {
   type RowChange,
   type StoredRow,
   type Table,
-  type TableMeter,
   type Writer,
 } from '@bcos-ts/protocol/ports'
 import type { ChangeLog } from './change-log.ts'
@@ -276,31 +275,37 @@ export class BlockTable implements Table {
     this.#log.touches?.read(this.name, key)
     const committed = this.committed(key)
     const added = this.newRows.get(key)
-    const { meter } = this.#log
-    if (meter !== undefined) {
-      this.#report(meter, key, condition, committed.length + (added?.length ?? 0))
-    }
+    if (this.#log.meter !== undefined) this.#report(key, condition, committed, added)
     const only = condition === undefined && added === undefined && this.#onlyRow(key, committed)
     return only || this.#selectAmong(key, condition, committed, added)
   }
 
   #report(
-    meter: TableMeter,
     key: ByteText,
     condition: TableCondition | undefined,
-    rows: number,
+    committed: readonly StoredRow[],
+    added: readonly Row[] = NO_ROWS,
   ): void {
+    const meter = this.#log.meter!
+    const rows = committed.length + added.length
     if (this.#isOfUsers || key !== CACHED_KEY) meter.read(this.name, key)
     if (!this.#isOfUsers && rows <= FEW_ROWS) return
     const size = condition?.size()
     // Measuring the condition is work too, even without rows.
     const passes = rows + 1
     let bytes = passes * (size?.bytes ?? 0)
-    if (this.#isOfUsers) {
-      for (const { fields } of this.committed(key)) bytes += capacityOf(fields)
-      for (const row of this.#rowsOf(key)) bytes += row.capacity()
-    }
+    if (this.#isOfUsers) bytes += this.#capacityOf(committed, added)
     meter.search(rows * (1 + this.valueFields.length) + passes * (size?.fields ?? 0), bytes)
+  }
+
+  /** A changed row counts with its old and its new values. */
+  #capacityOf(committed: readonly StoredRow[], added: readonly Row[]): number {
+    let bytes = 0
+    for (const { id, fields } of committed) {
+      bytes += capacityOf(fields) + (this.dirtyRows.get(id)?.capacity() ?? 0)
+    }
+    for (const row of added) bytes += row.capacity()
+    return bytes
   }
 
   /** A shortcut for most reads of contracts: a key with one committed row, which still belongs to it. */

@@ -9,6 +9,7 @@ import type {
   WriteBatch,
 } from '@bcos-ts/protocol/ports'
 import { withDelta } from './delta.ts'
+import { capacityOf } from './row.ts'
 
 /** Memory overhead of an entry: maps, objects, the key. */
 const ENTRY_OVERHEAD_BYTES = 200
@@ -220,10 +221,6 @@ class CachedStorage implements CachedTableStorage {
 
 function entryOf(key: ByteText, rows: readonly StoredRow[]): CacheEntry {
   let bytes = ENTRY_OVERHEAD_BYTES + key.length
-  for (const row of rows) {
-    row.fields.forEach((value, name) => {
-      bytes += name.length + value.length + FIELD_OVERHEAD_BYTES
-    })
-  }
+  for (const { fields } of rows) bytes += capacityOf(fields) + FIELD_OVERHEAD_BYTES * fields.size
   return { rows, bytes }
 }

@@ -102,7 +102,7 @@ export class Row implements Entry {
 
 export function capacityOf(fields: ReadonlyMap<string, ByteText>): number {
   let bytes = 0
-  for (const [name, value] of fields) bytes += name.length + value.length
+  for (const name of fields.keys()) bytes += name.length + fields.get(name)!.length
   return bytes
 }
 

@@ -296,14 +296,14 @@ it.skipIf(deviceNote !== '')(
 )
 
 describe('formats', () => {
-  it('2, with large blocks in the database, opens and continues as 4', async () => {
+  it('2, with large blocks in the database, opens and continues as 5', async () => {
     const older = createByteTables(checkedStore(createLevelByteStore({ path })))
     await older.start()
     await commitUpTo(older, 2)
     await older.stop()
     writeHead(2, 2)
     const storage = await start()
-    expect(readFileSync(join(path, 'HEAD'), 'latin1')).toMatch(/^format 4 /)
+    expect(readFileSync(join(path, 'HEAD'), 'latin1')).toMatch(/^format 5 /)
     await commitUpTo(storage, 3)
     expectBlocks(storage, upTo(3))
     expect(filedBytes() / BLOCK_BYTES).toBeCloseTo(1, 1)
@@ -311,7 +311,7 @@ describe('formats', () => {
 
   it('of newer releases are refused', async () => {
     await (await start()).stop()
-    writeHead(5, 0)
+    writeHead(6, 0)
     await expect(start()).rejects.toMatchObject({ code: 'PROTOCOL_NEWER_DATA' })
   })
 })

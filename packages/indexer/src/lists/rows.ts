@@ -2,11 +2,11 @@
  * What each block did to the rows of applications' tables. A record is a `ChangedRow` as JSON.
  * @module
  */
-import { utf8 } from '@bcos-ts/common'
+import { Buffer } from 'node:buffer'
 import type { IndexedRowChange, ChangedRow } from '@bcos-ts/protocol/ports'
 import { Filter, PERIOD } from '../filter.ts'
 import { type Entries, jsonOf } from '../store/entries.ts'
-import { type BlockTime, RecordList } from '../store/record-list.ts'
+import { type BlockTime, type KeysOf, RecordList } from '../store/record-list.ts'
 import { exactly, keyOfText } from '../store/search-keys.ts'
 import type { Search } from '../store/search.ts'
 
@@ -15,19 +15,22 @@ const [TABLE, KEY] = [0, 1]
 const conditionOf = (field: number, text: string | undefined) =>
   text === undefined ? [] : [[exactly(field, keyOfText(text))]]
 
+function addKeys({ table, key }: ChangedRow, keys: Parameters<KeysOf>[1]): void {
+  keys.add(TABLE, keyOfText(table))
+  keys.add(KEY, keyOfText(key))
+}
+
 export class Rows {
   readonly list: RecordList
 
   constructor(entries: Entries) {
-    this.list = new RecordList(entries, 'rows', (body, keys) => {
-      const { table, key } = jsonOf<ChangedRow>(body)
-      keys.add(TABLE, keyOfText(table))
-      keys.add(KEY, keyOfText(key))
-    })
+    this.list = new RecordList(entries, 'rows', (body, keys) =>
+      addKeys(jsonOf<ChangedRow>(body), keys),
+    )
   }
 
   add(block: BlockTime, change: ChangedRow): void {
-    this.list.append(block, utf8(JSON.stringify(change)))
+    this.list.append(block, Buffer.from(JSON.stringify(change)), (_, keys) => addKeys(change, keys))
   }
 
   search(input: unknown): Search<IndexedRowChange> {

@@ -60,8 +60,8 @@ export class RecordList {
     return this.#count
   }
 
-  /** The body is copied. */
-  append(block: BlockTime, body: Uint8Array): void {
+  /** The body is copied. `keysOf` is a shortcut to the same keys as those of the list. */
+  append(block: BlockTime, body: Uint8Array, keysOf?: KeysOf): void {
     const at = this.#pageBytes
     const isInline = body.length <= INLINE_BYTES_MAX
     this.#view.setUint32(at, body.length)
@@ -70,7 +70,7 @@ export class RecordList {
     if (isInline) this.#page.set(body, at + HEAD_BYTES)
     else this.#entries.set(this.#keyOf('body', this.#count), new Uint8Array(body))
     this.#pageBytes += HEAD_BYTES + (isInline ? body.length : 0)
-    this.#addKeys(block, body)
+    this.#addKeys(block, body, keysOf)
     this.#count += 1
     if (this.#count % PAGE_RECORDS > 0) return
     this.#savePage()
@@ -131,9 +131,9 @@ export class RecordList {
     return volume
   }
 
-  #addKeys({ number, time }: BlockTime, body: Uint8Array): void {
+  #addKeys({ number, time }: BlockTime, body: Uint8Array, keysOf = this.#keysOf): void {
     this.#open.next(number, time)
-    this.#keysOf(body, this.#open)
+    keysOf(body, this.#open)
   }
 
   #savePage(): void {

@@ -399,12 +399,14 @@ class TableBlockStore implements BlockStore {
 /** Writes the place of each transaction under its hash. */
 function indexTransactions(tables: StateTables, block: Block): void {
   const value = String(block.header.number)
-  const places = settledTransactions(block).map(([hash, index]) => {
-    return [hash, new Map<string, ByteText>().set('value', value).set('index', `${index}`)] as const
-  })
-  const byHash = new Map(places)
+  const settled = settledTransactions(block)
+  const places = new Map<ByteText, Map<string, ByteText>>()
+  for (const [hash, index] of settled) {
+    places.set(hash, new Map<string, ByteText>().set('value', value).set('index', `${index}`))
+  }
   // A transaction that is in a block twice has two rows, which use two ids.
-  if (byHash.size === places.length && tables.putAll?.(Name.txHashToBlock, byHash) === true) return
+  if (places.size === settled.length && tables.putAll?.(Name.txHashToBlock, places) === true) return
   const rows = new RowWriter(tables)
-  for (const [hash, place] of places) rows.put(Name.txHashToBlock, hash, Object.fromEntries(place))
+  for (const [hash, index] of settled)
+    rows.put(Name.txHashToBlock, hash, { value, index: `${index}` })
 }

@@ -25,6 +25,17 @@ export function threadProgramOf(
   return { entry: THREAD_ENTRY, data }
 }
 
+/** The thread for the work after a block, if the node has cores for it. It needs none of the own parts. */
+export function stageOf(
+  settings: GroupSettings,
+  components: GroupComponents,
+  stage: 'storage' | GroupSettings,
+): ThreadProgram | undefined {
+  if (components.hasStages !== true) return undefined
+  const { entry, data } = threadProgramOf(settings, components)
+  return { entry, data: { ...data, stage, parts: undefined } }
+}
+
 /** The backups of a group whose storage has a reader. Stop them before the storage. */
 export function backupsInThreads(
   settings: GroupSettings,

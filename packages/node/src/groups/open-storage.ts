@@ -21,12 +21,14 @@ import type { GroupService, StorageEngine, TableStorage } from '@bcos-ts/protoco
 import { type CacheCounts, cachedStorage, RowPrefetcher } from '@bcos-ts/storage-crud'
 import { archivedStorage } from '@bcos-ts/storage-crud/archive'
 import { type StorageWithHistory, withHistory } from '@bcos-ts/storage-crud/history'
+import { levelEngine } from '@bcos-ts/storage-crud/level'
 import type { GroupSettings } from '../config/group-settings.ts'
 import { InvalidPartsError } from '../errors.ts'
 import type { GroupParts } from '../parts/group-parts.ts'
 import { ofPart } from '../parts/load-parts.ts'
 import { archiveOf } from './archive-of.ts'
 import type { GroupComponents } from './group-components.ts'
+import { stageOf } from './group-threads.ts'
 
 export interface OpenStorage {
   /** Started before the storage. */
@@ -53,10 +55,9 @@ export function openStorage(
   const { storage: engine, storageKind } = parts
   const cipher = encryption?.entries
   const place = { path: databaseOf(dataFolder), cipher, logger, onWriteFailure, isShared: true }
-  const inner =
-    storageKind === 'function'
-      ? engine.open(place)
-      : ofPart(`the storage "${engine.name}"`, () => engine.open(place))
+  const writer = stageOf(settings, components, 'storage')
+  const open = () => engine.open({ ...place, ...(engine === levelEngine && { writer }) })
+  const inner = storageKind === 'function' ? open() : ofPart(`the storage "${engine.name}"`, open)
   const missing = engine.can?.find(
     (ability) => ability !== 'encrypt' && inner[ability] === undefined,
   )

@@ -58,6 +58,7 @@ async function open(init: OwnThreadInit, host: GroupHost): Promise<OpenedGroup> 
     ...system,
     suite,
     signatures,
+    hasStages: plannedCores() >= 4,
     keys,
     parts,
     contracts,

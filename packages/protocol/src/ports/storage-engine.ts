@@ -23,6 +23,13 @@ export interface StoragePlace {
   readonly isShared?: boolean
   /** `false` for a reader that reads everything once. @default true */
   readonly cachesViews?: boolean
+  /**
+   * With it, the embedded database writes large blocks on a thread of this module, which returns the functions of
+   * `serveLevelWriter`. It needs `isShared`. Other engines ignore it.
+   */
+  readonly writer?:
+    | { readonly entry: { readonly href: string }; readonly data: unknown }
+    | undefined
 }
 
 /**

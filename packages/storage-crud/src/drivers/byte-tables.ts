@@ -1,7 +1,6 @@
-import { bytesToText, type ByteText, compareBytes } from '@bcos-ts/common'
+import type { ByteText } from '@bcos-ts/common'
 import { SystemTableName } from '@bcos-ts/protocol'
 import type {
-  ByteRange,
   ByteReader,
   ByteStore,
   ByteView,
@@ -13,19 +12,12 @@ import type {
   TableStorage,
   WriteBatch,
 } from '@bcos-ts/protocol/ports'
-import { BlockGapError, CorruptStorageError, StorageNotOpenError } from '../errors.ts'
-import { splitPlace } from '../place.ts'
+import { BlockGapError, StorageNotOpenError } from '../errors.ts'
 import { SpareScratch } from '../scratch.ts'
-import {
-  COMMITTED_KEY,
-  FIRST_TABLE,
-  placeBytes,
-  PlaceWriter,
-  rangeOfTable,
-  readCommitted,
-  writeCommitted,
-} from './places.ts'
-import { readRows, rowsOfValue, RowWriter } from './rows-at.ts'
+import { COMMITTED_KEY, PlaceWriter, readCommitted, writeCommitted } from './places.ts'
+import { scanTable, scanView, selectFrom } from './read-tables.ts'
+import { RowWriter } from './rows-at.ts'
+import { emptyPlace, packedPlace } from './transaction-places.ts'
 
 /** Keys in one write of a restored backup. */
 const LOADED_KEYS = 1000
@@ -143,9 +135,12 @@ export class ByteTables implements TableStorage {
     const scratch = this.#spare.take()
     const writer = new RowWriter(before, blockNumber, scratch)
     const places = new PlaceWriter()
+    // A store may keep an entry while it waits, and others read meanwhile.
+    const own = emptyPlace()
     for (const write of blocksFirst(writes)) {
-      const place = places.at(write.table, write.key)
-      const single = writer.single(place, write)
+      const packed = packedPlace(write.table, write.key, own)
+      const place = packed ?? places.at(write.table, write.key)
+      const single = (packed && writer.packed(packed, write)) ?? writer.single(place, write)
       if (single === undefined) yield* writer.write(place, write)
       else yield single
     }
@@ -172,60 +167,5 @@ export function snapshotOf(view: ByteView): StorageSnapshot {
     select: (table, key) => selectFrom(view, table, key),
     scan: () => scanView(view),
     close: () => view.close(),
-  }
-}
-
-function selectFrom(
-  store: Pick<ByteReader, 'get'>,
-  table: string,
-  key: ByteText,
-): readonly StoredRow[] {
-  const place = placeBytes(table, key)
-  return intact(table, () => readRows(store, place))
-}
-
-/** Adds the name of the damaged table to the error. */
-function intact<T>(table: string, read: () => T): T {
-  try {
-    return read()
-  } catch (error) {
-    if (error instanceof CorruptStorageError) {
-      throw new CorruptStorageError(table, error.details.reason, error)
-    }
-    if (error instanceof RangeError) throw new CorruptStorageError(table, error.message, error)
-    throw error
-  }
-}
-
-/** All rows, or those outside of some tables, which are not read. */
-export async function* scanView(
-  view: ByteReader,
-  without: readonly string[] = [],
-): AsyncIterable<RowsOfKey> {
-  const skipped = without.map(rangeOfTable).toSorted((a, b) => compareBytes(a.from, b.from))
-  let from = FIRST_TABLE
-  for (const range of skipped) {
-    yield* rowsIn(view, { from, to: range.from })
-    from = range.to
-  }
-  yield* rowsIn(view, { from })
-}
-
-async function* rowsIn(view: ByteReader, range: ByteRange): AsyncIterable<RowsOfKey> {
-  for await (const [place, value] of view.range(range)) {
-    const { table, key } = splitPlace(bytesToText(place))
-    yield { table, key, rows: intact(table, () => rowsOfValue(view, place, value)) }
-  }
-}
-
-async function* scanTable(
-  view: ByteReader,
-  table: string,
-  first: ByteText,
-): AsyncIterable<RowsOfKey> {
-  for await (const [place, value] of view.range({ from: placeBytes(table, first) })) {
-    const found = splitPlace(bytesToText(place))
-    if (found.table !== table) return
-    yield { table, key: found.key, rows: intact(table, () => rowsOfValue(view, place, value)) }
   }
 }

@@ -2,8 +2,8 @@ import { closeSync, existsSync, fsyncSync, openSync, readFileSync, writeSync } f
 import { crc32 } from 'node:zlib'
 import { NewerDataError } from '@bcos-ts/protocol'
 
-/** Format of the database (docs/operating/data.md). Format 1 has no such file. */
-const FORMAT = 4
+/** Format of the file beside a database server (docs/operating/data.md). */
+const SERVER_FORMAT = 4
 
 const DIGITS = 16
 
@@ -14,11 +14,13 @@ const DIGITS = 16
  */
 export class HeadFile {
   readonly #path: string
+  readonly #format: number
   #file: number | undefined
   #block = -1
 
-  constructor(path: string) {
+  constructor(path: string, format: number = SERVER_FORMAT) {
     this.#path = path
+    this.#format = format
   }
 
   /** The highest block that was ever committed, as far as known; -1 before the first. */
@@ -33,8 +35,8 @@ export class HeadFile {
     const [, content = '', format, blocks, check] =
       /^(format (\d+) blocks (\d+)) check ([0-9a-f]{8})\n$/.exec(line) ?? []
     if (check !== checkOf(content)) return false
-    if (Number(format) > FORMAT) {
-      throw new NewerDataError(`the database with ${this.#path}`, Number(format), FORMAT)
+    if (Number(format) > this.#format) {
+      throw new NewerDataError(`the database with ${this.#path}`, Number(format), this.#format)
     }
     this.#block = Number(blocks) - 1
     return true
@@ -76,7 +78,7 @@ export class HeadFile {
   #write(): void {
     if (this.#file === undefined) return
     const blocks = String(this.#block + 1).padStart(DIGITS, '0')
-    const content = `format ${FORMAT} blocks ${blocks}`
+    const content = `format ${this.#format} blocks ${blocks}`
     writeSync(this.#file, `${content} check ${checkOf(content)}\n`, 0, 'latin1')
   }
 }

@@ -8,8 +8,9 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import type { StoreCipher } from '../bytes/encrypted-store.ts'
 import { createLevelByteStore } from '../bytes/level-store.ts'
-import { committedIn, scanView, snapshotOf } from './byte-tables.ts'
+import { committedIn, snapshotOf } from './byte-tables.ts'
 import { withLayers } from './layers.ts'
+import { scanInOrder, scanView } from './read-tables.ts'
 
 /** The state after one block, unaffected by later commits. */
 export interface StateView extends Pick<TableStorage, 'select' | 'scan'> {
@@ -73,7 +74,7 @@ export class ByteTablesReader implements LevelReader {
   latest(): StorageSnapshot {
     const view = this.#store.view()
     if (this.#store.isUnordered === true) return snapshotOf(view)
-    return { ...snapshotOf(view), scanInOrder: (without) => scanView(view, without) }
+    return { ...snapshotOf(view), scanInOrder: (without) => scanInOrder(view, without) }
   }
 
   at(blockNumber: number): StateView | undefined {

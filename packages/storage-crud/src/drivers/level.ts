@@ -24,6 +24,7 @@ import type {
   ByteStore,
   RowsOfKey,
   StorageEngine,
+  StoragePlace,
   StoredRow,
   TableStorage,
   WriteBatch,
@@ -40,8 +41,10 @@ import { ByteTables } from './byte-tables.ts'
 import { HeadFile } from './head-file.ts'
 import { withLayers } from './layers.ts'
 import { createLevelReader } from './level-reader.ts'
+import { withWriterThread } from './writer-thread.ts'
 
 export { createLevelDraft, DraftBatch, type LevelDraft } from './level-draft.ts'
+export { type LevelWriter, type PackedBatch, serveLevelWriter } from './writer-thread.ts'
 export type { RawRow } from './row-codec.ts'
 export { isInUse } from '../level-files/lock.ts'
 export { type FolderReader, readLevelFolder } from '../level-files/read-folder.ts'
@@ -55,7 +58,8 @@ export {
 } from './level-reader.ts'
 
 /** Options of the caller. */
-export interface LevelStorageInit extends Omit<LevelByteStoreInit, 'isGuest'> {
+export interface LevelStorageInit
+  extends Omit<LevelByteStoreInit, 'isGuest'>, Pick<StoragePlace, 'writer'> {
   /** Called after a failed write. Nothing can be written until the storage is opened again. */
   readonly onWriteFailure?: (error: StorageWriteError) => void
   /** Size from which the next large block starts a new file. @default 67_108_864 */
@@ -93,6 +97,8 @@ export const levelEngine: StorageEngine = {
 
 /** Stored in the directory of LevelDB, which ignores unknown files. */
 const HEAD_FILE = 'HEAD'
+/** See docs/operating/data.md. Format 1 has no such file. */
+const FORMAT = 5
 
 class LevelTables extends ByteTables implements LevelStorage {
   readonly #path: string
@@ -107,16 +113,16 @@ class LevelTables extends ByteTables implements LevelStorage {
 
   constructor(init: LevelStorageInit) {
     const level = createLevelByteStore(init)
-    const { path, cipher } = init
+    const { path, cipher, writer } = init
     const layers = withLayers(level, init)
-    super(layers)
+    super(writer === undefined ? layers : withWriterThread(layers, { ...init, writer }))
     this.#layers = layers
     this.#path = path
     this.#level = level
     this.#plain = cipher === undefined ? level : undefined
     this.#logger = init.logger ?? silentLogger
     this.#onWriteFailure = init.onWriteFailure ?? (() => {})
-    this.#head = new HeadFile(join(path, HEAD_FILE))
+    this.#head = new HeadFile(join(path, HEAD_FILE), FORMAT)
   }
 
   override async start(): Promise<void> {

@@ -11,6 +11,7 @@ import { isAscending, withDelta } from '../delta.ts'
 import type { Scratch } from '../scratch.ts'
 import { pagePlace } from './places.ts'
 import { decodeIntegers, type DecodeOptions, decodeRows, RowEncoder } from './row-codec.ts'
+import { packRows } from './transaction-places.ts'
 
 const PAGED = 2
 /** A few kilobytes for ordinary rows. */
@@ -74,6 +75,12 @@ export class RowWriter {
     this.#encoder = new RowEncoder(scratch)
     this.#store = store
     this.#blockNumber = blockNumber
+  }
+
+  /** The write of a transaction's place in a block. */
+  packed(key: Uint8Array, write: KeyWrite): ByteWrite | undefined {
+    const value = packRows(write.key, write.rows, this.#encoder)
+    return value && { key, value }
   }
 
   /** The write of a key with few rows, the usual case. */

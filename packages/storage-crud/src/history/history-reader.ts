@@ -1,4 +1,4 @@
-import { type ByteText, compareText, LruMap } from '@bcos-ts/common'
+import { type ByteText, LruMap } from '@bcos-ts/common'
 import { isUserTable, SystemTableName } from '@bcos-ts/protocol'
 import type { ChangedRow, StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
 import { HistoryGapError } from '../errors.ts'
@@ -48,19 +48,14 @@ export class HistoryReader {
     const record = this.#records.get(block) ?? this.#load(block, latest)
     const state = this.at(block, latest)
     const tables = [...record.tables()].filter(([table]) => isUserTable(table))
-    return tables
-      .toSorted(([a], [b]) => compareText(a, b))
-      .flatMap(([table, keys]) =>
-        [...keys.keys()].toSorted(compareText).flatMap((key) => {
+    return changedRows(
+      tables.flatMap(([table, keys]) =>
+        Array.from(keys.keys(), (key) => {
           const after = state.select(table, key)
-          return changedRows({
-            table,
-            key,
-            before: undone(after, record.undoOf(table, key)!),
-            after,
-          })
+          return { table, key, before: undone(after, record.undoOf(table, key)!), after }
         }),
-      )
+      ),
+    )
   }
 
   #read(number: number, latest: Rows): UndoRecord {

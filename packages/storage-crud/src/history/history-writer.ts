@@ -10,7 +10,7 @@ import {
 } from 'node:fs'
 import { promisify } from 'node:util'
 import { isBcosError, type Logger, messageOf, silentLogger } from '@bcos-ts/common'
-import { isUserTable, SystemTableName } from '@bcos-ts/protocol'
+import { SystemTableName } from '@bcos-ts/protocol'
 import type { ChangedRow, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { SpareScratch } from '../scratch.ts'
 import {
@@ -23,9 +23,12 @@ import {
   pathOf,
 } from './history-files.ts'
 import { HistoryReader } from './history-reader.ts'
+import { changedRows, type RowsOverTime, rowsOverTime } from './row-changes.ts'
 import { UndoEncoder } from './undo-record.ts'
 
 const BLOCKS = 1024
+/** Blocks whose rows wait in memory for an index. One that is further behind reads the files. */
+const WAITING_MAX = 4
 
 /** Where the history is kept, and how much of it. */
 export interface HistoryInit extends HistoryPlace {
@@ -53,6 +56,8 @@ export function withHistory(inner: TableStorage, init: HistoryInit): StorageWith
   const history = new HistoryReader(init)
   /** Recent blocks that wrote no table of an application. Most blocks are such, and need no reading. */
   const withoutRows = new Set<number>()
+  /** Exists from the first request on, because a node without an index never takes them. */
+  let waiting: Map<number, readonly RowsOverTime[]> | undefined
   return {
     takesDeltas: inner.takesDeltas ?? false,
     takesChanges: inner.takesChanges ?? false,
@@ -66,15 +71,21 @@ export function withHistory(inner: TableStorage, init: HistoryInit): StorageWith
       writer.close()
     },
     commit: async (batch) => {
-      const hasRows = batch.writes.some(({ table }) => isUserTable(table))
+      const { blockNumber } = batch
+      const rows = rowsOverTime(batch)
       await writer.commit(batch)
-      if (!hasRows) withoutRows.add(batch.blockNumber)
-      withoutRows.delete(batch.blockNumber - BLOCKS)
+      if (rows?.length === 0) withoutRows.add(blockNumber)
+      else if (rows !== undefined) waiting?.set(blockNumber, rows)
+      withoutRows.delete(blockNumber - BLOCKS)
+      waiting?.delete(blockNumber - WAITING_MAX)
     },
     rowChanges: (block) => {
       if (withoutRows.has(block)) return []
+      const rows = (waiting ??= new Map()).get(block)
+      waiting.delete(block)
+      if (block <= writer.oldestBlock()) return undefined
       try {
-        return block > writer.oldestBlock() ? history.rowChanges(block, inner) : undefined
+        return rows === undefined ? history.rowChanges(block, inner) : changedRows(rows)
       } catch (error) {
         if (isBcosError(error, 'STORAGE_HISTORY_GAP')) return undefined
         throw error

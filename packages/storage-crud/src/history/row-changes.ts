@@ -1,5 +1,7 @@
 import { type ByteText, compareText, textToUtf8 } from '@bcos-ts/common'
-import type { ChangedRow, StoredRow } from '@bcos-ts/protocol/ports'
+import { isUserTable } from '@bcos-ts/protocol'
+import type { ChangedRow, StoredRow, WriteBatch } from '@bcos-ts/protocol/ports'
+import { sortedNames } from '../row.ts'
 
 /** The rows of a key of an application's table at two times. */
 export interface RowsOverTime {
@@ -9,16 +11,42 @@ export interface RowsOverTime {
   readonly after: readonly StoredRow[]
 }
 
-/** The rows that contracts see differently. A row keeps its position, also when it is removed. */
-export function changedRows({ table, key, before, after }: RowsOverTime): readonly ChangedRow[] {
-  const place = { table: textToUtf8(table.replace(/^(?:u_|_user_)/, '')), key: textToUtf8(key) }
+/** The rows that contracts see differently, by table and key. A row keeps its position, also when it is removed. */
+export function changedRows(keys: readonly RowsOverTime[]): readonly ChangedRow[] {
   const changes: ChangedRow[] = []
-  for (let row = 0; row < Math.max(before.length, after.length); row++) {
-    const [old, now] = [fieldsOf(before[row]), fieldsOf(after[row])]
-    if (old === now || (old?.size === now?.size && isContained(old, now))) continue
-    changes.push({ ...place, row, before: textsOf(old), after: textsOf(now) })
+  let [stored, table] = ['', '']
+  for (const one of keys.toSorted(byPlace)) {
+    const { before, after } = one
+    if (one.table !== stored) {
+      stored = one.table
+      table = textToUtf8(stored.replace(/^(?:u_|_user_)/, ''))
+    }
+    const key = textToUtf8(one.key)
+    for (let row = 0; row < Math.max(before.length, after.length); row++) {
+      const old = fieldsOf(before[row])
+      const now = fieldsOf(after[row])
+      if (old === now || (old?.size === now?.size && isContained(old, now))) continue
+      changes.push({ table, key, row, before: textsOf(old), after: textsOf(now) })
+    }
   }
   return changes
+}
+
+const byPlace = (a: RowsOverTime, b: RowsOverTime): number =>
+  compareText(a.table, b.table) || compareText(a.key, b.key)
+
+/** The rows of applications' tables in a batch; `undefined` when it lacks some of their states. */
+export function rowsOverTime({ writes }: WriteBatch): readonly RowsOverTime[] | undefined {
+  const keys: RowsOverTime[] = []
+  let [seen, isOfUsers] = ['', false]
+  for (const write of writes) {
+    const { table, key, before } = write
+    if (table !== seen) [seen, isOfUsers] = [table, isUserTable(table)]
+    if (!isOfUsers) continue
+    if (before === undefined || write.delta !== undefined) return undefined
+    keys.push({ table, key, before, after: write.rows })
+  }
+  return keys
 }
 
 type Fields = StoredRow['fields'] | undefined
@@ -27,13 +55,16 @@ const fieldsOf = (row: StoredRow | undefined): Fields =>
   row?.isRemoved === false ? row.fields : undefined
 
 function isContained(some: Fields, others: Fields): boolean {
-  for (const [name, value] of some ?? []) if (others?.get(name) !== value) return false
+  for (const name of some?.keys() ?? []) if (others?.get(name) !== some?.get(name)) return false
   return true
 }
 
 /** Sorted by name, because storage engines return fields in different orders. */
 function textsOf(fields: Fields): ChangedRow['after'] {
   if (fields === undefined) return null
-  const sorted = [...fields].toSorted(([a], [b]) => compareText(a, b))
-  return Object.fromEntries(sorted.map(([name, value]) => [textToUtf8(name), textToUtf8(value)]))
+  // Without a prototype to replace, a field may be called `__proto__`.
+  const texts: Record<string, string> = fields.has('__proto__') ? Object.create(null) : {}
+  for (const name of sortedNames(fields.keys()))
+    texts[textToUtf8(name)] = textToUtf8(fields.get(name)!)
+  return texts
 }

@@ -1,11 +1,10 @@
 import { World } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
-import type { FlowConfig } from './config/node-config.ts'
-import { createFlowControl } from './flow-control.ts'
+import { createFlowControl, type FlowLimits } from './flow-control.ts'
 
-const NONE: FlowConfig = { requestsPerSecond: undefined, outgoingBytesPerSecond: undefined }
+const NONE: FlowLimits = { requestsPerSecond: undefined, outgoingBytesPerSecond: undefined }
 
-async function flowOf(node: Partial<FlowConfig>, group: Partial<FlowConfig>) {
+async function flowOf(node: Partial<FlowLimits>, group: Partial<FlowLimits>) {
   const time = new World({ startMs: 1_000_000 })
   const flow = createFlowControl({ ...NONE, ...node }, time)
   flow.configure(1, { ...NONE, ...group })
@@ -14,7 +13,7 @@ async function flowOf(node: Partial<FlowConfig>, group: Partial<FlowConfig>) {
 }
 
 /** How many blocks of a kilobyte go out in ten seconds, once what had gathered is used up. */
-async function blocksServed(node: Partial<FlowConfig>, group: Partial<FlowConfig>) {
+async function blocksServed(node: Partial<FlowLimits>, group: Partial<FlowLimits>) {
   const { time, flow } = await flowOf(node, group)
   for (let i = 0; i < 100_000 && flow.mayServe(1, 1000); i++) continue
   let count = 0

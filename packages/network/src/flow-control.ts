@@ -3,15 +3,20 @@
  * @module
  */
 import { type Clock, type RateLimiter, TokenBucket } from '@bcos-ts/common'
-import type { FlowConfig } from './config/node-config.ts'
 
 /** Maximum number of unused bytes of a bandwidth limit. */
 const BANDWIDTH_STORED_MAX = 5_242_880
 
+/** The limits of a node or of a group; `undefined` for none. */
+export interface FlowLimits {
+  readonly requestsPerSecond: number | undefined
+  readonly outgoingBytesPerSecond: number | undefined
+}
+
 /** Rate limiters of a node. All components that send or serve use them. */
 export interface FlowControl {
   /** Sets the limits of a group when it opens. Replaces earlier ones. */
-  configure(groupId: number, config: FlowConfig): void
+  configure(groupId: number, config: FlowLimits): void
   /** Client requests to the node, and to one group. */
   readonly requests: RateLimiter | undefined
   requestsOf(groupId: number): RateLimiter | undefined
@@ -28,7 +33,8 @@ interface Limits {
   readonly bandwidth: RateLimiter | undefined
 }
 
-export function createFlowControl(node: FlowConfig, clock: Clock): FlowControl {
+/** The rate limiters of a node with these limits. Groups get theirs by `configure`. */
+export function createFlowControl(node: FlowLimits, clock: Clock): FlowControl {
   const ofNode = limitsOf(node, clock)
   const ofGroup = new Map<number, Limits>()
   const outgoingOf = (groupId: number): readonly RateLimiter[] =>
@@ -43,7 +49,7 @@ export function createFlowControl(node: FlowConfig, clock: Clock): FlowControl {
   }
 }
 
-function limitsOf(config: FlowConfig, clock: Clock): Limits {
+function limitsOf(config: FlowLimits, clock: Clock): Limits {
   const { requestsPerSecond, outgoingBytesPerSecond } = config
   const bucket = (permitsPerSecond: number | undefined, storedMax?: number) =>
     permitsPerSecond === undefined

@@ -1,0 +1,40 @@
+import { createLogger, Emitter, type LogRecord, type WorkerChannel } from '@bcos-ts/common'
+import type { Served } from '@bcos-ts/common/threads'
+import type { HashText } from '@bcos-ts/protocol'
+import type { IndexerInit } from '../follower.ts'
+import { createIndexer, type Indexer } from '../indexer.ts'
+import { type PackedBlock, unpackBlock } from './packed-block.ts'
+
+/** What the thread of an index asks the thread of its chain. */
+export interface IndexOwner {
+  height(): number | Promise<number>
+  has(number: number, hash: HashText): Promise<boolean>
+  block(number: number): Promise<PackedBlock>
+  log(record: LogRecord): void
+}
+
+/** The functions of the thread of an index. */
+export interface IndexThread extends Omit<Indexer, 'start' | 'stop'> {
+  /** The chain has a new block. */
+  wake(): void
+}
+
+/** Runs the index of a `createThreadedIndexer`. Return it from `serveThread`. */
+export async function serveIndex(
+  init: Omit<IndexerInit, 'source' | 'logger'>,
+  owner: WorkerChannel<IndexOwner>,
+): Promise<Served<IndexThread>> {
+  const blocks = new Emitter<void>()
+  const index = createIndexer({
+    ...init,
+    source: {
+      height: () => owner.call('height'),
+      has: (number, hash) => owner.call('has', number, hash),
+      block: async (number) => unpackBlock(await owner.call('block', number)),
+      onBlock: (listener) => blocks.on(listener),
+    },
+    logger: createLogger({ isOn: () => true, write: (record) => owner.send('log', record) }),
+  })
+  await index.start()
+  return { ...index, wake: () => blocks.emit(), close: () => index.stop() }
+}

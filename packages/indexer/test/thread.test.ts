@@ -1,0 +1,89 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { createLogger, systemTimers } from '@bcos-ts/common'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { createThreadedIndexer, type Indexer } from '../src/index.ts'
+import {
+  addressOf,
+  blockOf,
+  busyBlock,
+  deployment,
+  indexOf,
+  LEDGER,
+  sourceOf,
+} from './made-chain.ts'
+
+/** Threads run the built code. */
+const built = (name: string): string => new URL(`../../${name}.js`, import.meta.url).href
+
+/** It ends at a query for the address `end`. */
+const PROGRAM = `
+  import { serveThread } from '${built('common/dist/threads')}'
+  import { standardSuite as suite } from '${built('crypto/dist/index')}'
+  import { indexFolder, serveIndex } from '${built('indexer/dist/index')}'
+  await serveThread(async (path, owner) => {
+    const index = await serveIndex({ place: indexFolder(path), suite }, owner)
+    return { ...index, address: (filter) => filter.address === 'end' ? process.exit(1) : index.address(filter) }
+  })`
+
+const ROW = { table: '货物', key: 'a', row: 0, before: null, after: { note: '"\n' } }
+const BLOCKS = [
+  { ...blockOf(1, [deployment(addressOf(1), LEDGER, 'Ledger')]), rows: [ROW] },
+  ...[2, 3].map((number) => busyBlock(number, 20, 5)),
+]
+
+const answersOf = (index: Indexer): Promise<unknown> =>
+  Promise.all([
+    index.status(),
+    index.transactions(),
+    index.events(),
+    index.transfers(),
+    index.balances({ holder: addressOf(1) }),
+    index.tokens(),
+    index.contracts(),
+    index.rowChanges(),
+    index.address({ address: LEDGER }),
+  ])
+
+it('answers on its own thread as on that of the chain, also after that thread has ended', async () => {
+  const path = mkdtempSync(join(tmpdir(), 'bcos-ts-index-'))
+  const messages: string[] = []
+  let restart = (): void => {}
+  const index = createThreadedIndexer({
+    source: sourceOf(BLOCKS),
+    entry: new URL(`data:text/javascript,${encodeURIComponent(PROGRAM)}`),
+    data: path,
+    logger: createLogger({ isOn: () => true, write: ({ message }) => messages.push(message) }),
+    timers: {
+      ...systemTimers,
+      after: (_, run) => {
+        restart = run
+        return () => {}
+      },
+    },
+  })
+  await index.start()
+  onTestFinished(async () => {
+    await index.stop()
+    rmSync(path, { recursive: true })
+  })
+  const expected = await answersOf(await indexOf(BLOCKS))
+  await index.reached(3)
+  expect(await answersOf(index)).toEqual(expected)
+  await expect(index.transactions({ sender: 'x' })).rejects.toMatchObject({
+    code: 'INDEX_INVALID_FILTER',
+  })
+
+  await expect(index.address({ address: 'end' })).rejects.toMatchObject({
+    code: 'INDEX_UNAVAILABLE',
+  })
+  expect(await index.status()).toMatchObject({
+    latestBlock: 3,
+    problem: expect.stringContaining('ended'),
+  })
+  await vi.waitUntil(() => messages.some((one) => one.includes('starts again')))
+  restart()
+  await index.reached(3)
+  expect(await answersOf(index)).toEqual(expected)
+}, 60_000)

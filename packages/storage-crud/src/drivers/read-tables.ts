@@ -1,0 +1,111 @@
+/**
+ * Reads the rows of tables from a byte store.
+ * @module
+ */
+import { bytesToText, type ByteText, compareBytes } from '@bcos-ts/common'
+import type { ByteRange, ByteReader, RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
+import { CorruptStorageError } from '../errors.ts'
+import { placeOf, splitPlace } from '../place.ts'
+import { FIRST_TABLE, placeBytes, rangeOfTable } from './places.ts'
+import { readRows, rowsOfValue } from './rows-at.ts'
+import {
+  FIRST_PACKED,
+  hashAt,
+  packedFrom,
+  packedPlace,
+  TRANSACTIONS,
+  unpackRows,
+} from './transaction-places.ts'
+
+export function selectFrom(
+  store: Pick<ByteReader, 'get'>,
+  table: string,
+  key: ByteText,
+): readonly StoredRow[] {
+  return intact(table, () => {
+    const packed = packedPlace(table, key)
+    const value = packed && store.get(packed)
+    if (packed === undefined || value === undefined) return readRows(store, placeBytes(table, key))
+    return unpackRows(key, value) ?? rowsOfValue(store, packed, value)
+  })
+}
+
+/** Adds the name of the damaged table to the error. */
+function intact<T>(table: string, read: () => T): T {
+  try {
+    return read()
+  } catch (error) {
+    if (error instanceof CorruptStorageError) {
+      throw new CorruptStorageError(table, error.details.reason, error)
+    }
+    if (error instanceof RangeError) throw new CorruptStorageError(table, error.message, error)
+    throw error
+  }
+}
+
+/** All rows, or those outside of some tables, which are not read. They have no order if the store has none. */
+export async function* scanView(
+  view: ByteReader,
+  without: readonly string[] = [],
+): AsyncIterable<RowsOfKey> {
+  let from = FIRST_TABLE
+  for (const range of without.map(rangeOfTable).toSorted((a, b) => compareBytes(a.from, b.from))) {
+    yield* rowsIn(view, { from, to: range.from })
+    from = range.to
+  }
+  yield* rowsIn(view, { from })
+}
+
+/** The same by ascending table and key, for a store with an order. */
+export async function* scanInOrder(
+  view: ByteReader,
+  without: readonly string[],
+): AsyncIterable<RowsOfKey> {
+  let isDue = !without.includes(TRANSACTIONS)
+  const later = placeOf(TRANSACTIONS, '')
+  for await (const one of scanView(view, [...new Set([...without, TRANSACTIONS])])) {
+    if (isDue && placeOf(one.table, '') > later) {
+      isDue = false
+      yield* scanTable(view, TRANSACTIONS, '')
+    }
+    yield one
+  }
+  if (isDue) yield* scanTable(view, TRANSACTIONS, '')
+}
+
+async function* rowsIn(view: ByteReader, range: ByteRange): AsyncGenerator<RowsOfKey, undefined> {
+  for await (const [place, value] of view.range(range)) {
+    const { table, key: text } = splitPlace(bytesToText(place))
+    const hash = table === TRANSACTIONS ? hashAt(place) : undefined
+    const newer = packedPlace(table, text)
+    if (newer !== undefined && view.get(newer) !== undefined) continue
+    const read = () =>
+      (hash === undefined ? undefined : unpackRows(hash, value)) ?? rowsOfValue(view, place, value)
+    yield { table, key: hash ?? text, rows: intact(table, read) }
+  }
+}
+
+/** The keys of a table from `first` on, ascending. */
+export async function* scanTable(
+  view: ByteReader,
+  table: string,
+  first: ByteText,
+): AsyncIterable<RowsOfKey> {
+  const { to } = rangeOfTable(table)
+  const from = placeBytes(table, first)
+  if (table !== TRANSACTIONS) return yield* rowsIn(view, { from, to })
+  const texts = rowsIn(view, { from, to: FIRST_PACKED })
+  try {
+    let text = (await texts.next()).value
+    for await (const packed of rowsIn(view, { from: packedFrom(first), to })) {
+      for (; text !== undefined && text.key < packed.key; text = (await texts.next()).value) {
+        yield text
+      }
+      if (packed.key >= first) yield packed
+    }
+    if (text !== undefined) yield text
+    yield* texts
+  } finally {
+    await texts.return(undefined)
+  }
+}

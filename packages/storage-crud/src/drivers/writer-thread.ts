@@ -1,0 +1,129 @@
+/**
+ * Large batches are written on another thread. Checksums, encryption, the compression of blocks and the calls of LevelDB
+ * then cost the thread of the group nothing. Reads stay on that thread, because execution is synchronous.
+ * @module
+ */
+import { isBcosError, type Logger, messageOf, moved, silentLogger } from '@bcos-ts/common'
+import { type Served, Thread } from '@bcos-ts/common/threads'
+import type { ByteStore, ByteWrite, StoragePlace } from '@bcos-ts/protocol/ports'
+import type { BlockFileStoreInit } from '../block-files/block-file-store.ts'
+import { createLevelByteStore } from '../bytes/level-store.ts'
+import { StorageWriteError } from '../errors.ts'
+import { SpareScratch } from '../scratch.ts'
+import { withLayers } from './layers.ts'
+
+/** A smaller batch is written sooner than another thread wakes up. A group that has only such starts no thread. */
+const ENTRIES_MIN = 128
+/** A slow disk may take this long for the last batch. */
+const STOP_MS = 60_000
+const DELETED = -1
+
+/** Keys and values one after the other, with the length of each. */
+export interface PackedBatch {
+  readonly bytes: Uint8Array
+  readonly lengths: Int32Array
+}
+
+/** The functions of the thread that writes. */
+export interface LevelWriter {
+  write(batch: PackedBatch): Promise<void>
+}
+
+/** Writes to a database that another thread has opened with `writer`. Return it from `serveThread`. */
+export async function serveLevelWriter(
+  init: Omit<BlockFileStoreInit, 'isGuest'>,
+): Promise<Served<LevelWriter>> {
+  const level = createLevelByteStore({ path: init.path, isGuest: true })
+  const store = withLayers(level, { ...init, isGuest: true })
+  await store.start()
+  return { write: (batch) => store.write(entriesOf(batch)), close: () => store.stop() }
+}
+
+interface WriterInit {
+  readonly path: string
+  readonly writer: NonNullable<StoragePlace['writer']>
+  readonly logger?: Logger | undefined
+}
+
+/** `inner` writes while the thread starts, and after it has ended. One batch at a time. */
+export function withWriterThread(inner: ByteStore, init: WriterInit): ByteStore {
+  const { path, writer, logger = silentLogger } = init
+  const spare = new SpareScratch()
+  let thread: Thread<LevelWriter> | undefined
+  /** A failed batch may have left a partial record, whichever thread has written it. */
+  let failure: StorageWriteError | undefined
+  const onLost = ({ message }: Error): void =>
+    logger.warn('The thread of the storage has ended, so the group writes its blocks itself', {
+      reason: message,
+    })
+  const write = async (batch: Iterable<ByteWrite>): Promise<void> => {
+    const packed = pack(batch, spare)
+    const isLarge = packed.lengths.length >= 2 * ENTRIES_MIN
+    if (isLarge)
+      thread ??= new Thread({
+        entry: new URL(writer.entry.href),
+        data: writer.data,
+        name: 'storage',
+        onLost,
+      })
+    await (isLarge && thread?.isReady
+      ? thread.call('write', packed)
+      : inner.write(entriesOf(packed)))
+  }
+  return {
+    isUnordered: inner.isUnordered ?? false,
+    start: () => inner.start(),
+    stop: async () => {
+      await thread?.stop(STOP_MS)
+      ;[thread, failure] = [undefined, undefined]
+      await inner.stop()
+    },
+    get: (key) => inner.get(key),
+    range: (range) => inner.range(range),
+    view: () => inner.view(),
+    write: async (batch) => {
+      if (failure !== undefined) throw failure
+      try {
+        await write(batch)
+      } catch (error) {
+        failure = writeFailureOf(error, path)
+        throw failure ?? error
+      }
+    },
+  }
+}
+
+/** Nobody knows whether the batch of a thread that has ended is durable. */
+function writeFailureOf(error: unknown, path: string): StorageWriteError | undefined {
+  if (isBcosError(error, 'THREAD_ENDED'))
+    return new StorageWriteError(path, messageOf(error), error)
+  if (!isBcosError(error, 'STORAGE_WRITE_FAILED')) return undefined
+  return new StorageWriteError(path, String(error.details['reason']), error.cause)
+}
+
+function pack(batch: Iterable<ByteWrite>, spare: SpareScratch): PackedBatch {
+  const scratch = spare.take()
+  const lengths: number[] = []
+  let at = 0
+  const add = (part: Uint8Array): void => {
+    scratch.reserve(at + part.length).set(part, at)
+    at += part.length
+  }
+  for (const { key, value } of batch) {
+    lengths.push(key.length, value?.length ?? DELETED)
+    add(key)
+    if (value !== undefined) add(value)
+  }
+  const bytes = scratch.bytes.slice(0, at)
+  spare.release(scratch)
+  return moved({ bytes, lengths: new Int32Array(lengths) }, bytes.buffer)
+}
+
+function* entriesOf({ bytes, lengths }: PackedBatch): Iterable<ByteWrite> {
+  let at = 0
+  const take = (length: number): Uint8Array => bytes.subarray(at, (at += length))
+  for (let i = 0; i < lengths.length; i += 2) {
+    const key = take(lengths[i]!)
+    yield { key, value: lengths[i + 1] === DELETED ? undefined : take(lengths[i + 1]!) }
+  }
+}
