@@ -70,7 +70,7 @@ const LOOK_MS = 10
 const STALL_MS = 60_000
 const PROGRESS_MS = 500
 /** Messages of temporary refusals. */
-const PASSING = /TransactionPoolIsFull|OverGroupMemoryLimit|QPS/
+const PASSING = /PoolIsFull|OverGroupMemoryLimit|QPS/
 
 /** Throws `CLI_BENCH_FAILED` when a node does not answer or no block arrives for a minute. */
 export async function runBench(run: BenchRun): Promise<TimedMeasurement> {

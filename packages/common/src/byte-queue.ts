@@ -36,14 +36,21 @@ export class ByteQueue {
   peekUint32(offset: number): number | undefined {
     if (offset + 4 > this.length) return undefined
     const at = this.#start + offset
-    const { buffer, byteOffset } = this.#bytes
-    return new DataView(buffer, byteOffset + at, 4).getUint32(0)
+    let value = 0
+    for (let i = at; i < at + 4; i++) value = 256 * value + (this.#bytes[i] ?? 0)
+    return value
   }
 
   /** Takes the first `count` bytes as a copy. A RangeError when there are fewer. */
   take(count: number): Uint8Array {
     if (count > this.length) throw new RangeError(`${count} bytes of ${this.length}`)
-    const taken = new Uint8Array(count)
+    return this.takeInto(new Uint8Array(count))
+  }
+
+  /** Takes as many bytes as fill `taken`, and returns it. A RangeError when there are fewer. */
+  takeInto(taken: Uint8Array): Uint8Array {
+    const count = taken.length
+    if (count > this.length) throw new RangeError(`${count} bytes of ${this.length}`)
     taken.set(this.#bytes.subarray(this.#start, this.#start + count))
     this.#start += count
     if (this.#start === this.#end) this.clear()

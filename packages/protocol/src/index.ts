@@ -31,7 +31,7 @@ export {
   encodeSignatures,
   hashHeader,
 } from './codec/block.ts'
-export { decodeReceipt, encodeReceipt, hashReceipt } from './codec/receipt.ts'
+export { decodeReceipt, encodeReceipt, hashReceipt, writeReceipt } from './codec/receipt.ts'
 export {
   decodeList,
   decodeSequence,

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import {
   type Clock,
   isBcosError,
@@ -15,8 +16,10 @@ import { RpcError } from './errors.ts'
 import type { EthereumOptions } from './ethereum/context.ts'
 import { EthereumRpc } from './ethereum/dispatcher.ts'
 import type { Call, Method, MethodTable, RpcCaller, RpcServices } from './method.ts'
+import { SUBMISSIONS } from './methods/execution.ts'
 import { groupMethods, methods, ownGroupMethods } from './methods/index.ts'
-import { readAhead } from './methods/read-ahead.ts'
+import { Intake } from './methods/intake.ts'
+import { backpressureMs } from './methods/read-ahead.ts'
 import { methodOf, type OwnMethods } from './own-methods.ts'
 import { readJson } from './parse-json.ts'
 import { Turns } from './turns.ts'
@@ -43,6 +46,7 @@ export class JsonRpc {
   readonly #log: Logger
   readonly #batchMax: number
   readonly #turns: Turns
+  readonly #intake: Intake
   readonly #metrics: ClientMetrics
   readonly #methods: MethodTable
   /** Own methods about one group. */
@@ -54,6 +58,7 @@ export class JsonRpc {
     this.#log = logger.child('RPC')
     this.#batchMax = options.batchMax ?? BATCH_MAX
     this.#turns = new Turns(options.clock ?? systemClock)
+    this.#intake = new Intake(services)
     this.#metrics = clientMetrics(options.metrics)
     const own = Object.entries(options.methods ?? {})
     this.#methods = new Map([
@@ -74,6 +79,11 @@ export class JsonRpc {
   /** Tells the filters and the index of logs that the blocks after `height` no longer exist. For development chains. */
   rewind(groupId: number, height: number): void {
     this.#ethereum.rewind(groupId, height)
+  }
+
+  /** Resolves when later requests will find the transactions that {@link handle} has taken so far. */
+  whenSubmitted(): Promise<void> {
+    return this.#intake.passed
   }
 
   /** Answers a request or a batch. Never rejects for input of a client. */
@@ -139,7 +149,7 @@ export class JsonRpc {
     const opened = this.#open(request, caller)
     if (!isOpened(opened)) return opened
     const { worker } = opened
-    if (worker === undefined) return this.#inTurn(opened, { caller, ...this.#services })
+    if (worker === undefined) return this.#inTurn(opened, this.#callOf(caller))
     return this.#handleInWorker(worker, text, caller).catch((error: unknown) =>
       this.#refuse(opened, error),
     )
@@ -161,18 +171,50 @@ export class JsonRpc {
         opened.map((one) => this.#refuse(one, error)),
       )
     }
-    const call = { caller, ...this.#services }
-    const ahead = await readAhead(
-      opened.filter((one) => one.worker === undefined),
-      call,
-    )
-    const prepared = { ahead, ...call }
-    const answers: JsonValue[] = []
+    await this.#slowDown(opened)
+    const call = this.#callOf(caller)
+    const answers: (JsonValue | Promise<JsonValue>)[] = []
+    let isAfterSubmission = false
     for (const one of all) {
-      const answer = isOpened(one) ? this.#answerOfBatch(one, prepared) : one
-      answers.push(answer instanceof Promise ? await answer : answer)
+      if (!isOpened(one)) {
+        answers.push(one)
+        continue
+      }
+      // Transactions in a row are verified together. Every other request sees those before it.
+      if (isAfterSubmission && !one.isSubmission) await this.#intake.passed
+      isAfterSubmission = one.isSubmission
+      const answer = this.#answerOfBatch(one, call)
+      answers.push(answer instanceof Promise && !one.isSubmission ? await answer : answer)
     }
-    return answers
+    // oxlint-disable-next-line typescript/await-thenable -- most answers are no promises
+    return Promise.all(answers)
+  }
+
+  /** Waits while the pool of the first transaction is long. */
+  async #slowDown(opened: readonly OpenedRequest[]): Promise<void> {
+    const { node, signatures } = this.#services
+    const groupId = groupIdOf(opened.find(({ isSubmission }) => isSubmission)?.values ?? [])
+    const group = groupId === undefined ? undefined : node.group(groupId)
+    const delayMs = group === undefined || signatures === undefined ? 0 : backpressureMs(group)
+    if (delayMs > 0) await sleep(delayMs)
+  }
+
+  /** Names each member, because a spread costs as much as the rest of a small request. */
+  #callOf(caller: RpcCaller): Call & Record<keyof RpcServices, unknown> {
+    const { node, suite, rules, signatures, management, peerLimits } = this.#services
+    const { isManagementOff = false } = this.#services
+    const { submit } = this.#intake
+    return {
+      caller,
+      submit,
+      node,
+      suite,
+      rules,
+      signatures,
+      management,
+      isManagementOff,
+      peerLimits,
+    }
   }
 
   #answerOfBatch(opened: OpenedRequest, call: Call): JsonValue | Promise<JsonValue> {
@@ -203,7 +245,9 @@ export class JsonRpc {
 
   /** Returns a promise only when necessary. Most answers are synchronous, and a batch may contain a thousand. */
   #inTurn(opened: OpenedRequest, call: Call): JsonValue | Promise<JsonValue> {
-    if (this.#turns.isOver) return this.#turns.run(() => this.#run(opened, call))
+    // The intake takes its own turns.
+    if (!opened.isSubmission && this.#turns.isOver)
+      return this.#turns.run(() => this.#run(opened, call))
     return this.#run(opened, call)
   }
 
@@ -220,7 +264,9 @@ export class JsonRpc {
       if (method === undefined) throw new RpcError('RPC_METHOD_NOT_FOUND')
       if (!Object.hasOwn(request, 'id')) throw new RpcError('RPC_NOTIFICATION')
       const worker = isOfGroup || ownGroupMethods.has(name) ? this.#workerOf(values) : undefined
-      return { id, name, method, values, worker }
+      const isSubmission =
+        SUBMISSIONS.has(method) && (worker === undefined || 'submitInWorker' in worker)
+      return { id, name, method, values, isSubmission, worker: isSubmission ? undefined : worker }
     } catch (error) {
       return failure(this.#asRpcError(error, name), id)
     }
@@ -253,12 +299,11 @@ export class JsonRpc {
     return this.#run(opened, call)
   }
 
-  async #answerLater({ id, name }: OpenedRequest, promise: Promise<JsonValue>): Promise<JsonValue> {
-    try {
-      return { id, jsonrpc: '2.0', result: await promise }
-    } catch (error) {
-      return failure(this.#asRpcError(error, name), id)
-    }
+  #answerLater({ id, name }: OpenedRequest, promise: Promise<JsonValue>): Promise<JsonValue> {
+    return promise.then(
+      (result) => ({ id, jsonrpc: '2.0', result }),
+      (error: unknown) => failure(this.#asRpcError(error, name), id),
+    )
   }
 
   #asRpcError(error: unknown, method: string): RpcError {
@@ -276,6 +321,8 @@ interface OpenedRequest {
   readonly name: string
   readonly method: Method
   readonly values: readonly JsonValue[]
+  /** Whether it goes to the intake, which also serves groups on other threads. */
+  readonly isSubmission: boolean
   /** Its group, if that answers on another thread. */
   readonly worker: InWorker | undefined
 }

@@ -3,7 +3,6 @@ import {
   type CryptoSuite,
   DEFAULT_RULES,
   type SignatureBatches,
-  type Transaction,
   type VersionRules,
 } from '@bcos-ts/protocol'
 import { isJsonObject, type JsonObject, type JsonValue } from '@bcos-ts/protocol/json'
@@ -41,6 +40,8 @@ export interface RpcCaller {
   readonly refusals: 'now' | 'later'
   /** Receives the receipt of a submitted transaction. Absent for HTTP clients. */
   readonly onReceipt?: ((receipt: JsonObject) => void) | undefined
+  /** Takes the place of {@link onReceipt} for usual receipts: it receives their `styledJson`, written faster. */
+  readonly onReceiptText?: ((text: string) => void) | undefined
   /** Called once for each receipt that {@link onReceipt} will receive. */
   readonly expectReceipt?: (() => void) | undefined
   /** Why this caller may not change groups and peers; absent when it may. */
@@ -65,8 +66,16 @@ export interface PushTarget extends Pick<Timers, 'after'> {
 
 export interface Call extends RpcServices {
   readonly caller: RpcCaller
-  /** Decoded transactions of the batch, by their text. */
-  readonly ahead?: Pick<ReadonlyMap<JsonValue, Transaction>, 'get'> | undefined
+  /** Passes a transaction to its pool. Resolves with its hash. */
+  readonly submit: (request: SubmissionRequest) => Promise<string>
+}
+
+/** A `sendRawTransaction`. */
+export interface SubmissionRequest {
+  readonly call: Call
+  readonly groupId: number
+  readonly text: string
+  readonly withProofs: boolean
 }
 
 /** Parameter types of protocol/json-rpc §1: integer, string, boolean, object. */

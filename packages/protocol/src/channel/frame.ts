@@ -2,7 +2,7 @@
  * Frames between SDKs and nodes: a header of 42 bytes, then data (protocol/channel).
  * @module
  */
-import { ByteQueue, bytesToText, type ByteText, fromUtf8, textToBytes, utf8 } from '@bcos-ts/common'
+import { allocBytes, ByteQueue, bytesToText, type ByteText, fromUtf8, utf8 } from '@bcos-ts/common'
 import { InvalidChannelFrameError } from '../errors.ts'
 import { FRAME_BYTES_MAX } from '../limits.ts'
 
@@ -83,25 +83,42 @@ export interface ChannelFrame {
 
 /** Encodes a frame. A seq of another length than 32 is truncated or padded with zero bytes. */
 export function encodeChannelFrame(frame: ChannelFrame): Uint8Array {
-  const bytes = new Uint8Array(CHANNEL_HEADER_BYTES + frame.data.length)
-  const view = new DataView(bytes.buffer)
-  view.setUint32(0, bytes.length)
-  view.setUint16(4, frame.type)
-  bytes.set(textToBytes(frame.seq.slice(0, SEQ_BYTES)), 6)
-  view.setInt32(38, frame.result)
+  const bytes = allocBytes(CHANNEL_HEADER_BYTES + frame.data.length)
+  writeChannelHeader(frame, bytes.length, bytes, 0)
   bytes.set(frame.data, CHANNEL_HEADER_BYTES)
   return bytes
 }
 
+/** Writes the header of a frame at `at`. `length` counts the header and the data. */
+export function writeChannelHeader(
+  { type, seq, result }: Omit<ChannelFrame, 'data'>,
+  length: number,
+  into: Uint8Array,
+  at: number,
+): void {
+  writeInt32(length, into, at)
+  into[at + 4] = type >> 8
+  into[at + 5] = type
+  for (let i = 0; i < SEQ_BYTES; i++) into[at + 6 + i] = i < seq.length ? seq.charCodeAt(i) : 0
+  writeInt32(result, into, at + 38)
+}
+
+function writeInt32(value: number, into: Uint8Array, at: number): void {
+  for (let i = 0; i < 4; i++) into[at + i] = value >> (24 - 8 * i)
+}
+
+function int32At(bytes: Uint8Array, at: number): number {
+  return (bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!
+}
+
 /** Decodes a frame that fills the bytes exactly, or returns `undefined`. */
 export function decodeChannelFrame(bytes: Uint8Array): ChannelFrame | undefined {
-  if (bytes.length < CHANNEL_HEADER_BYTES) return undefined
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
-  if (view.getUint32(0) !== bytes.length) return undefined
+  if (bytes.length < CHANNEL_HEADER_BYTES || int32At(bytes, 0) >>> 0 !== bytes.length)
+    return undefined
   return {
-    type: view.getUint16(4),
+    type: int32At(bytes, 4) >>> 16,
     seq: bytesToText(bytes.subarray(6, 6 + SEQ_BYTES)),
-    result: view.getInt32(38),
+    result: int32At(bytes, 38),
     data: bytes.subarray(CHANNEL_HEADER_BYTES),
   }
 }
@@ -134,7 +151,7 @@ export class ChannelFrameDecoder {
       )
     }
     if (this.#queue.length < length) return undefined
-    return decodeChannelFrame(this.#queue.take(length))
+    return decodeChannelFrame(this.#queue.takeInto(allocBytes(length)))
   }
 }
 

@@ -26,4 +26,5 @@ export {
   PUSH_SEQ,
   splitTopic,
   withTopic,
+  writeChannelHeader,
 } from './frame.ts'

@@ -28,6 +28,7 @@ export function hashReceipt(
   return own.lend((bytes) => suite.hash(bytes))
 }
 
+/** Adds the RLP of a receipt to a writer. */
 export function writeReceipt(writer: RlpWriter, receipt: Receipt, rules: VersionRules): void {
   const list = writer.beginList()
   writer.bytes(receipt.stateRoot)

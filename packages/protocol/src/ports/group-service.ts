@@ -1,6 +1,7 @@
 import type { ByteText } from '@bcos-ts/common'
 import type { JsonObject } from '../json.ts'
 import type { HashText, NodeId } from '../primitives.ts'
+import type { Transaction } from '../transaction.ts'
 import type { Amop } from './amop.ts'
 import type { BlockStore, NodeRole } from './block-store.ts'
 import type { ChainIndex } from './chain-index.ts'
@@ -10,7 +11,7 @@ import type { P2pNetwork } from './network.ts'
 import type { StateInspector } from './state-inspector.ts'
 import type { Synchronizer } from './synchronizer.ts'
 import type { RowsOfKey } from './table-storage.ts'
-import type { TxPool } from './tx-pool.ts'
+import type { ImportResult, SubmissionOutcome, TxPool } from './tx-pool.ts'
 
 /** A running group, for RPC servers. */
 export interface GroupService {
@@ -57,6 +58,17 @@ export interface GroupService {
   handleInWorker?(request: string, sender: RequestSender): Promise<string>
   /** @deprecated Use {@link handleInWorker}. */
   answerApart?(request: string, sender: ApartSender): Promise<string>
+  /**
+   * `pool.submit` of each transaction on the thread of the group, before later requests of {@link handleInWorker}. The
+   * signatures must be valid, and are not verified again. Rejects when the group stops.
+   */
+  submitInWorker?(submissions: readonly WorkerSubmission[]): Promise<readonly ImportResult[]>
+}
+
+/** A verified transaction of 2.x for a group on another thread. */
+export interface WorkerSubmission {
+  readonly transaction: Transaction
+  readonly onOutcome: ((outcome: SubmissionOutcome) => void) | undefined
 }
 
 /** The sender of a request that another thread answers. */

@@ -4,21 +4,43 @@ import type { Timers } from '@bcos-ts/common'
 const HEAD_START_MS = 1
 /** Requests of one client in progress. It is above the number of calls that may wait for their thread. */
 const OPEN_MAX = 256
+/** Transactions of one client without an answer: those that arrive while another thread executes a block. */
+const SUBMISSIONS_MAX = 2048
+
+/** A request that has not started. */
+export interface QueuedRequest {
+  readonly bytes: number
+  /** A small `sendRawTransaction`. */
+  readonly isSubmission: boolean
+  readonly answer: () => Promise<void>
+}
+
+interface Link {
+  readonly request: QueuedRequest
+  next: Link | undefined
+}
 
 /**
  * The requests of one client. They start in order and one at a time, so that clients get equal shares. A request that
- * waits does not hold back later ones.
+ * waits does not hold back later ones. Transactions in a row start together, because they are verified together.
  */
 export class RequestQueue {
   readonly #timers: Timers
-  /** Resolves when the next request may start. */
-  #tail = Promise.resolve()
+  readonly #whenSubmitted: () => Promise<void>
+  #first: Link | undefined
+  #last: Link | undefined
   #waitingBytes = 0
   #open = 0
-  #onRoom: (() => void) | undefined
+  #submissions = 0
+  #isAfterSubmission = false
+  /** The next request waits for its predecessor. */
+  #isHeld = false
+  #isWoken = false
 
-  constructor(timers: Timers) {
+  /** `whenSubmitted` resolves when later requests will find the transactions so far. */
+  constructor(timers: Timers, whenSubmitted: () => Promise<void>) {
     this.#timers = timers
+    this.#whenSubmitted = whenSubmitted
   }
 
   /** Size of the requests that have not started. */
@@ -26,21 +48,61 @@ export class RequestQueue {
     return this.#waitingBytes
   }
 
-  add(bytes: number, answer: () => Promise<void>): void {
-    this.#waitingBytes += bytes
-    this.#tail = this.#tail.then(async () => {
-      if (this.#open === OPEN_MAX) await new Promise<void>((resolve) => (this.#onRoom = resolve))
-      this.#waitingBytes -= bytes
-      return new Promise<void>((resolve) => void this.#run(answer, resolve))
-    })
+  add(request: QueuedRequest): void {
+    const link: Link = { request, next: undefined }
+    if (this.#last === undefined) this.#first = link
+    else this.#last.next = link
+    this.#last = link
+    this.#waitingBytes += request.bytes
+    this.#wake()
   }
 
-  async #run(answer: () => Promise<void>, startNext: () => void): Promise<void> {
+  /** No request is answered inside of the read event (protocol/channel §10). */
+  #wake(): void {
+    if (this.#isWoken || this.#first === undefined) return
+    this.#isWoken = true
+    void Promise.resolve().then(this.#startDue)
+  }
+
+  readonly #startDue = (): void => {
+    this.#isWoken = false
+    while (this.#first !== undefined && !this.#isHeld) {
+      const { request, next } = this.#first
+      const { isSubmission, bytes, answer } = request
+      if (isSubmission ? this.#submissions === SUBMISSIONS_MAX : this.#open === OPEN_MAX) return
+      this.#first = next
+      if (next === undefined) this.#last = undefined
+      this.#waitingBytes -= bytes
+      if (isSubmission) this.#submit(answer)
+      else void this.#run(answer)
+    }
+  }
+
+  #submit(answer: QueuedRequest['answer']): void {
+    this.#submissions += 1
+    this.#isAfterSubmission = true
+    void answer().then(this.#onSubmitted)
+  }
+
+  readonly #onSubmitted = (): void => {
+    this.#submissions -= 1
+    this.#wake()
+  }
+
+  async #run(answer: QueuedRequest['answer']): Promise<void> {
+    this.#isHeld = true
     this.#open += 1
+    if (this.#isAfterSubmission) await this.#whenSubmitted()
+    this.#isAfterSubmission = false
+    let isHolding = true
+    const startNext = (): void => {
+      if (isHolding) this.#isHeld = false
+      isHolding = false
+      this.#wake()
+    }
     const cancel = this.#timers.after(HEAD_START_MS, startNext)
     await answer()
     this.#open -= 1
-    this.#onRoom?.()
     cancel()
     startNext()
   }

@@ -51,6 +51,11 @@ const REQUESTS_BYTES_MAX = 134_217_728
 const EVENTS_BYTES_MAX = 4_194_304
 /** Maximum number of topics per client. Further ones are ignored. */
 const TOPICS_MAX = 4096
+/** Transactions in larger frames take their turn like other requests. */
+const SUBMISSION_BYTES_MAX = 16_384
+const SUBMISSION = /"method"\s*:\s*"sendRawTransaction(?:AndGetProof)?"/
+/** Names in a handshake of the SDKs that cut the stream into frames themselves. */
+const READING_JOINED: ReadonlySet<string> = new Set(['java-sdk', 'bcos-ts'])
 const EMPTY_TOPIC = ''
 
 /** Source of client connections. */
@@ -187,7 +192,7 @@ export class ChannelServer implements Startable {
     })
     const client: Client = {
       session,
-      requests: new RequestQueue(this.#parts.timers),
+      requests: new RequestQueue(this.#parts.timers, () => this.#parts.rpc.whenSubmitted()),
       get isOpen() {
         return session.isOpen
       },
@@ -229,7 +234,7 @@ export class ChannelServer implements Startable {
     const { session } = client
     switch (frame.type) {
       case ChannelType.rpc:
-        this.#queue(client, frame.data.length, () => this.#onRpc(frame, session))
+        this.#queueRpc(frame, client)
         break
       case ChannelType.heartbeat:
         onHeartbeat(frame, session)
@@ -260,9 +265,30 @@ export class ChannelServer implements Startable {
     }
   }
 
-  #queue({ session, requests }: Client, bytes: number, answer: () => Promise<void>): void {
-    requests.add(bytes, async () => {
-      if (session.isOpen) await answer()
+  #queueRpc({ seq, data }: ChannelFrame, client: Client): void {
+    if (data.length > SUBMISSION_BYTES_MAX) {
+      this.#queue(client, data.length, () => this.#onRpc(seq, fromUtf8(data), client.session))
+    } else {
+      this.#queueText(seq, fromUtf8(data), client)
+    }
+  }
+
+  /** A request that only looks like a transaction gains nothing but an earlier start. */
+  #queueText(seq: string, text: string, client: Client): void {
+    const isSubmission = text.startsWith('{') && SUBMISSION.test(text)
+    this.#queue(client, text.length, () => this.#onRpc(seq, text, client.session), isSubmission)
+  }
+
+  #queue(
+    { session, requests }: Client,
+    bytes: number,
+    answer: () => Promise<void>,
+    isSubmission = false,
+  ): void {
+    requests.add({
+      bytes,
+      isSubmission,
+      answer: () => (session.isOpen ? answer() : Promise.resolve()),
     })
     if (requests.waitingBytes > REQUESTS_BYTES_MAX) session.close('too many requests wait')
   }
@@ -280,24 +306,23 @@ export class ChannelServer implements Startable {
     return socket.answer(text, () => this.#parts.rpc.handle(text, caller))
   }
 
-  async #onRpc(frame: ChannelFrame, session: ChannelSession): Promise<void> {
+  async #onRpc(seq: string, text: string, session: ChannelSession): Promise<void> {
     const gate = new ReceiptGate(this.#parts)
-    const { seq } = frame
     let group: number | undefined
-    const answer = await this.#parts.rpc.handle(fromUtf8(frame.data), {
+    const onReceiptText = (data: string): void => {
+      this.#metrics.receiptBytes(group ?? 0, data.length)
+      gate.pass(() => session.send({ type: ChannelType.receipt, seq, result: 0, data }))
+    }
+    const data = await this.#parts.rpc.handle(text, {
       refusals: session.version === 3 ? 'later' : 'now',
       managementRefusal: session.managementRefusal,
       admit: (method, groupId) => {
         group = groupId
         this.#admit(session, method, groupId)
       },
-      onReceipt: (receipt) => {
-        const data = utf8(styledJson(receipt))
-        this.#metrics.receiptBytes(group ?? 0, data.length)
-        gate.pass(() => session.send({ type: ChannelType.receipt, seq, result: 0, data }))
-      },
+      onReceipt: (receipt) => onReceiptText(styledJson(receipt)),
+      onReceiptText,
     })
-    const data = utf8(answer)
     session.send({ type: ChannelType.rpc, seq, result: 0, data }, () => gate.answered())
   }
 
@@ -340,6 +365,8 @@ export class ChannelServer implements Startable {
       return
     }
     session.version = outcome.version
+    // Only TLS has certificates. A WebSocket keeps one frame in each message.
+    session.readsJoined = session.sdkKey !== undefined && READING_JOINED.has(outcome.client)
     this.#log.debug('Handshake', { endpoint: session.remote, version: outcome.version })
     const nodeVersion = this.#parts.node.version.supported
     const data = utf8(compactJson({ nodeVersion, protocol: outcome.version }))

@@ -1,17 +1,10 @@
-import {
-  type ByteText,
-  type Clock,
-  isBcosError,
-  type Logger,
-  type Timers,
-  utf8,
-} from '@bcos-ts/common'
-import {
-  type ChannelFrame,
-  ChannelFrameDecoder,
-  encodeChannelFrame,
-} from '@bcos-ts/protocol/channel'
+import { type ByteText, type Clock, isBcosError, type Logger, type Timers } from '@bcos-ts/common'
+import { type ChannelFrame, ChannelFrameDecoder } from '@bcos-ts/protocol/channel'
 import type { ClientBytes, ClientMemory } from '../clients/client-memory.ts'
+import { encodeOutgoing, type Outgoing, type OutgoingFrame, outgoingOf } from './outgoing.ts'
+
+/** One write takes no further frame after this many bytes. */
+const JOINED_BYTES = 200_000
 
 /** Receives the data of a client. */
 export interface ClientHandler {
@@ -80,15 +73,11 @@ interface OpenRequest {
   readonly cancelTimeout: () => void
 }
 
-interface Outgoing {
-  readonly bytes: Uint8Array
-  readonly onWritten: (() => void) | undefined
-  readonly isText?: boolean
-}
-
 /** Exchanges frames with one client. */
 export class ChannelSession {
   version: ProtocolVersion = 1
+  /** Whether the client can read several frames in one TLS record. */
+  readsJoined = false
   /** Topics of the client's last subscription. */
   topics: ReadonlySet<string> = new Set()
   readonly #connection: ClientConnection
@@ -154,28 +143,28 @@ export class ChannelSession {
   }
 
   /**
-   * Queues a frame. Each frame is written separately after the previous one was sent, because SDKs fail on two frames
-   * in one TLS record (protocol/channel §11).
+   * Queues a frame. Each frame is written separately after the previous one was sent, because most SDKs fail on two
+   * frames in one TLS record (protocol/channel §11). A client that {@link readsJoined} gets all that wait in one write.
    */
-  send(frame: ChannelFrame, onWritten?: () => void): void {
-    if (this.#isOpen) this.#enqueue({ bytes: encodeChannelFrame(frame), onWritten })
+  send(frame: OutgoingFrame, onWritten?: () => void): void {
+    if (this.#isOpen) this.#enqueue(outgoingOf(frame, onWritten))
   }
 
   /** Queues a text message of a WebSocket. */
   sendText(text: string): void {
-    if (this.#isOpen) this.#enqueue({ bytes: utf8(text), onWritten: undefined, isText: true })
+    if (this.#isOpen) this.#enqueue(outgoingOf(text))
   }
 
   #enqueue(outgoing: Outgoing): void {
-    const { bytes } = outgoing
     if (this.#queuedBytes > this.#parts.limits.sendQueueBytesMax) {
       this.close(`slow client: ${this.#queuedBytes} bytes wait to be sent`)
       return
     }
     this.#queue.push(outgoing)
-    this.#queuedBytes += bytes.length
-    this.#sent.hold(bytes.length)
-    this.#writeNext()
+    this.#queuedBytes += outgoing.length
+    this.#sent.hold(outgoing.length)
+    if (!this.readsJoined) this.#writeNext()
+    else if (this.#queue.length === 1) void Promise.resolve().then(() => this.#writeNext())
   }
 
   /**
@@ -209,10 +198,12 @@ export class ChannelSession {
   }
 
   #writeNext(): void {
-    const next = this.#isWriting ? undefined : this.#queue.shift()
-    if (next === undefined) return
+    if (this.#isWriting || this.#queue.length === 0) return
     this.#isWriting = true
-    let left = next.bytes.length
+    const taken = this.#takeNext()
+    const bytes = encodeOutgoing(taken)
+    const listeners = taken.map((one) => one.onWritten)
+    let left = bytes.length
     const onPiece = (count: number): void => {
       left -= count
       this.#queuedBytes -= count
@@ -223,10 +214,17 @@ export class ChannelSession {
       onPiece(left)
       this.#isWriting = false
       if (!this.#isOpen) return
-      next.onWritten?.()
+      for (const listener of listeners) listener?.()
       this.#writeNext()
     }
-    this.#connection.write(next.bytes, onWritten, onPiece, next.isText)
+    this.#connection.write(bytes, onWritten, onPiece, typeof taken[0]?.content === 'string')
+  }
+
+  #takeNext(): readonly Outgoing[] {
+    if (!this.readsJoined) return [this.#queue.shift()!]
+    let bytes = 0
+    const last = this.#queue.findIndex(({ length }) => (bytes += length) >= JOINED_BYTES)
+    return this.#queue.splice(0, last < 0 ? this.#queue.length : last + 1)
   }
 
   #onData(piece: Uint8Array): void {

@@ -1,24 +1,16 @@
 /**
- * Prepares the transactions of a batch of requests together.
+ * Slows down batches of transactions while the pool is long, and prepares those of Ethereum together.
  * @module
  */
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises'
 import { isBcosError } from '@bcos-ts/common'
-import {
-  decodeTransaction,
-  recoverSenders,
-  type SignatureBatches,
-  type Transaction,
-} from '@bcos-ts/protocol'
+import { recoverSenders, type SignatureBatches, type Transaction } from '@bcos-ts/protocol'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService } from '@bcos-ts/protocol/ports'
-import type { Call, Method } from '../method.ts'
-import { parseBytes } from '../params.ts'
 import { DecodedTransactions } from './decoded-transactions.ts'
-import { SUBMISSIONS } from './execution.ts'
 
 /** Signatures that this thread recovers without a pause: a few milliseconds. */
-const INLINE_MAX = 128
+export const INLINE_MAX = 128
 /** Full blocks that wait in the pool without slowing clients down. */
 const BACKLOG_BLOCKS = 2
 /** Smaller blocks count as this size. */
@@ -26,29 +18,10 @@ const BLOCK_SIZE_MIN = 1000
 const DELAY_PER_BLOCK_MS = 50
 const DELAY_MAX_MS = 250
 
-interface Request {
-  readonly method: Method
-  readonly values: readonly JsonValue[]
-}
-
 /**
- * Decodes the transactions and recovers their senders, on other cores if they are idle. Invalid transactions are left to
- * their own request.
+ * Decodes the Ethereum transactions of a batch and recovers their senders, on other cores if they are idle. Invalid
+ * transactions are left to their own request.
  */
-export async function readAhead(
-  requests: readonly Request[],
-  { node, suite, signatures }: Call,
-): Promise<DecodedTransactions | undefined> {
-  const submissions = requests.filter(({ method }) => SUBMISSIONS.has(method))
-  const groupId = submissions[0]?.values[0]
-  const group = typeof groupId === 'number' ? node.group(groupId) : undefined
-  if (group === undefined || signatures === undefined) return undefined
-  const texts = submissions.map(({ values }) => values[1])
-  const decode = (text: string): Transaction => decodeTransaction(parseBytes(text), suite)
-  return prepareTransactions(texts, decode, group, signatures)
-}
-
-/** The same for the texts of either kind of transactions. */
 export async function prepareTransactions(
   texts: readonly (JsonValue | undefined)[],
   decode: (text: string) => Transaction,

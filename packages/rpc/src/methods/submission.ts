@@ -1,0 +1,93 @@
+/**
+ * The checks of one transaction of a client, its answer, and its pushed receipt (protocol/pushes §1).
+ * @module
+ */
+import { type Transaction, TransactionStatus, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
+import type { GroupService, ImportResult, SubmissionOutcome } from '@bcos-ts/protocol/ports'
+import { RpcError } from '../errors.ts'
+import { type Call, groupOf, memberGroupOf, type SubmissionRequest } from '../method.ts'
+import { parseBytes } from '../params.ts'
+import { receiptProof, transactionProof } from '../views/proof.ts'
+import { receiptView, refusalView, styledReceipt } from '../views/receipt.ts'
+
+/** A transaction with a valid signature, on its way into a pool. */
+export interface Submission {
+  readonly call: Call
+  readonly group: GroupService
+  readonly transaction: Transaction
+  /** Pushes the receipt. Absent for a client that gets none. */
+  readonly onOutcome: ((outcome: SubmissionOutcome) => void) | undefined
+}
+
+/** Where refusals come later, the pool refuses for a node that is no member. */
+export function groupFor({ call, groupId }: SubmissionRequest): GroupService {
+  return call.caller.refusals === 'later' ? groupOf(call, groupId) : memberGroupOf(call, groupId)
+}
+
+/** `decoded` is the transaction of the request, if it is known. Throws the error for the client. */
+export function submissionOf(request: SubmissionRequest, decoded?: Transaction): Submission {
+  const { call, text, withProofs } = request
+  const group = groupFor(request)
+  const transaction = decoded ?? decodeAnyTransaction(parseBytes(text), call.suite)
+  assertSigned(transaction, call)
+  return { call, group, transaction, onOutcome: pusherOf(call, withProofs) }
+}
+
+function assertSigned(transaction: Transaction, { suite }: Call): void {
+  if (transaction.ethereum !== undefined) {
+    throw new RpcError(
+      'RPC_INTERNAL',
+      'this is an Ethereum transaction: use eth_sendRawTransaction',
+    )
+  }
+  if (!transaction.isWellFormed(suite)) {
+    const form = 'of the two good values of s only the lower one is taken, and v is 27 or 28'
+    const reason = suite.name === 'standard' ? form : 'r, s or the public key is out of range'
+    throw new RpcError('RPC_INTERNAL', `InvalidSignature: ${reason}`)
+  }
+  if (transaction.sender(suite) === undefined) {
+    throw new RpcError('RPC_INTERNAL', 'InvalidSignature: the transaction is not signed well')
+  }
+}
+
+/** The function stays in the pool with its transaction, so it does not keep the text of the request. */
+function pusherOf(call: Call, withProofs: boolean): Submission['onOutcome'] {
+  const { onReceipt, onReceiptText } = call.caller
+  if (onReceipt === undefined) return undefined
+  return (outcome) => {
+    if (outcome.type === 'dropped') return onReceipt(refusalView(outcome.status))
+    const { suite, rules } = call
+    const { transaction, receipt, block, blockHash, index } = outcome
+    const sender = transaction.sender(suite) ?? ZERO_ADDRESS
+    const blockNumber = block.header.number
+    const view = receiptView({ transaction, receipt, sender, blockNumber, blockHash, index })
+    // Older chains have no proofs.
+    if (!withProofs || rules?.hasHashTrees === false) {
+      return onReceiptText === undefined ? onReceipt(view) : onReceiptText(styledReceipt(view))
+    }
+    return onReceipt({
+      ...view,
+      receiptProof: receiptProof(block, index, call),
+      txProof: transactionProof(block, index, suite),
+    })
+  }
+}
+
+/** The hash for the client. A refusal of the pool is thrown, or pushed as a receipt where refusals come later. */
+export function answerOf({ call, transaction }: Submission, result: ImportResult): string {
+  const { refusals, expectReceipt, onReceipt } = call.caller
+  const isRefused = result.status !== TransactionStatus.none
+  if (isRefused && refusals === 'now') throw refusalError(result, transaction)
+  expectReceipt?.()
+  if (isRefused) onReceipt?.(refusalView(result.status))
+  return `0x${transaction.hashText}`
+}
+
+/** Has the text that clients search for (protocol/transactions §5). */
+export function refusalError({ reason }: ImportResult, transaction: Transaction): RpcError {
+  if (reason === 'NodeIsSyncing') return new RpcError('RPC_INTERNAL', `ImportResult::${reason}`)
+  const limit = reason === 'BlockLimitCheckFailed' ? `, txBlockLimit=${transaction.blockLimit}` : ''
+  const hash = transaction.hashText.slice(0, 8)
+  return new RpcError('RPC_INTERNAL', `${reason}${limit}, txHash=${hash}...`)
+}
