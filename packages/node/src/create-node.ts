@@ -29,7 +29,7 @@ import type { GroupComponents } from './groups/group-components.ts'
 import { GroupManager } from './groups/group-manager.ts'
 import type { GroupRegistry } from './groups/group-registry.ts'
 import { openGroup } from './groups/open-group.ts'
-import { openWorkerGroup } from './groups/open-worker-group.ts'
+import { getsThread, openWorkerGroup } from './groups/open-worker-group.ts'
 import type { LoadedParts } from './parts/load-parts.ts'
 import type { ReplaceableParts } from './parts/replaceable-parts.ts'
 
@@ -46,6 +46,8 @@ export interface NodeInit extends ReplaceableParts {
   readonly keys: KeyPair
   /** Verifies signatures on other cores. Without it, this thread does. */
   readonly signatures?: SignatureBatches | undefined
+  /** How many groups get their own thread without `tx_execute.own_thread`. @default 0 */
+  readonly groupThreadsMax?: number | undefined
   readonly contracts: ChainContracts
   /** Identity and connections: TLS, or memory within one process. */
   readonly transport: Transport
@@ -110,7 +112,8 @@ export function createNode(
         onFailure: (error) => groups.fail(settings, error),
         reopen: (replace) => groups.replaceData(groupId, replace),
       }
-      return settings.config.execution.hasOwnThread === true
+      const used = groups.groups().filter((group) => 'handleInWorker' in group).length
+      return getsThread(settings, components, { max: init.groupThreadsMax, used })
         ? openWorkerGroup(settings, components, { config, node: aboutNode(service) })
         : openGroup(settings, components)
     },

@@ -65,7 +65,7 @@ export {
 } from './query-server/start-query-server.ts'
 export { defaultComponents, executionOf, replay, type ReplayComponents } from './replay.ts'
 export { savePeers } from './save-peers.ts'
-export { serviceOfGroups } from './service-of-groups.ts'
+export { serviceOfGroups } from '@bcos-ts/workers'
 export { type RunningNode, startNode, type StartOptions } from './start-node.ts'
 export { serveLane } from './threads/serve-lane.ts'
 export { type UnlockedFiles, unlockFiles } from './unlock-files.ts'

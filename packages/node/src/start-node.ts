@@ -62,6 +62,8 @@ export interface StartOptions extends ReplaceableParts {
   readonly parts?: string | URL | undefined
   /** Refuses to manage groups at run time, because a second process of this node would not know the changes. */
   readonly hasStandby?: boolean
+  /** How many groups get their own thread without `tx_execute.own_thread`. @default 0 */
+  readonly groupThreadsMax?: number | undefined
   /** @default `chainContracts(suites)`: those of a 2.9 chain */
   readonly contracts?: (suites: NodeSuites) => ChainContracts
 }

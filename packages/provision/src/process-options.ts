@@ -50,3 +50,5 @@ export const ALLOCATOR: Readonly<Record<string, string>> = {
 export function nodeEnvironment(own: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   return { ...ALLOCATOR, ...own, NODE_OPTIONS: `${YOUNG_ROOM} ${own['NODE_OPTIONS'] ?? ''}`.trim() }
 }
+
+export { type ThreadPlan, threadPlanOf } from './thread-plan.ts'

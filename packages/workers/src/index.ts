@@ -21,6 +21,7 @@ export {
   serveGroup,
   type ServeGroupInit,
 } from './group/serve-group.ts'
+export { serviceOfGroups } from './group/service-of-groups.ts'
 export {
   WorkerGroup,
   type WorkerGroupComponents,

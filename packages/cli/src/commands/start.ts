@@ -1,10 +1,12 @@
-import { resolve } from 'node:path'
+import { availableParallelism } from 'node:os'
+import { dirname, resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { startAsStandby, startNode } from '@bcos-ts/node'
 import {
   HEAP_GROWTH,
   LESS_INLINING,
   STAY_YOUNG,
+  threadPlanOf,
   YOUNG_ALONE,
 } from '@bcos-ts/provision/process-options'
 import { EXIT_FAILURE, EXIT_OK, reportError } from '@bcos-ts/shell'
@@ -33,10 +35,22 @@ export function addStart({ program, terminal, clock, action }: CommandContext): 
         setFlagsFromString(LESS_INLINING)
         // Ignores the end of the terminal when it runs in the background, because Node.js resets the effect of nohup.
         if (!process.stdout.isTTY) process.on('SIGHUP', () => {})
+        const { cores, nodes, groupThreadsMax } = threadPlanOf(dirname(resolve(config)))
+        if (nodes > 1 && cores < availableParallelism()) {
+          // Every part and thread of the node plans by this variable.
+          process.env['BCOS_TS_CORES'] = String(cores)
+          say(
+            `Planning for ${cores} cores, because ${nodes} nodes share this machine; BCOS_TS_CORES changes it`,
+          )
+        }
         const start = () => {
           // Scripts wait for these texts (protocol/files §5).
           say('Initializing...')
-          return startNode(resolve(config), { parts, hasStandby: standby === true })
+          return startNode(resolve(config), {
+            parts,
+            hasStandby: standby === true,
+            groupThreadsMax,
+          })
         }
         const node = await (standby === true
           ? startAsStandby(config, start, (reason) => say(`Standby: ${reason}`))

@@ -5,7 +5,7 @@ import { type AboutNode, WorkerGroup } from '@bcos-ts/workers'
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { NodeConfig } from '../config/node-config.ts'
 import { OwnThreadNotOfferedError } from '../errors.ts'
-import { assertOffered } from '../parts/features.ts'
+import { assertOffered, whyNot } from '../parts/features.ts'
 import { groupPartsOf } from '../parts/group-parts.ts'
 import { archiveOf } from './archive-of.ts'
 import type { GroupComponents } from './group-components.ts'
@@ -24,6 +24,35 @@ export interface OwnThreadData {
   readonly hasSignatureThreads: boolean
 }
 
+const KEY_OUTSIDE = 'the key of the node is outside of its process'
+
+/**
+ * Whether a group runs on its own thread. Without `tx_execute.own_thread` it does if the node gives threads (`max`), one
+ * is free, and its parts allow it. The log says why not.
+ */
+export function getsThread(
+  settings: GroupSettings,
+  components: GroupComponents,
+  { max = 0, used }: { readonly max: number | undefined; readonly used: number },
+): boolean {
+  const { execution, requested = [] } = settings.config
+  if (execution.hasOwnThread === true) return true
+  if (max === 0 || requested.includes('tx_execute.own_thread')) return false
+  const taken = used < max ? undefined : `${used} groups have threads, and there are no more cores`
+  const reason = whyNoThread(settings, components) ?? taken
+  const where = reason === undefined ? 'its own thread' : 'the thread of the node'
+  const fields = { groupID: settings.genesis.groupId, ...(reason !== undefined && { reason }) }
+  components.logger.info(`The group runs on ${where}`, fields)
+  return reason === undefined
+}
+
+function whyNoThread(settings: GroupSettings, components: GroupComponents): string | undefined {
+  if (keysOf(components) === undefined) return KEY_OUTSIDE
+  const hasMethods = Object.keys(components.parts?.rpcMethods ?? {}).length > 0
+  if (hasMethods) return 'own JSON-RPC methods may need the group on the thread of the node'
+  return whyNot('own thread', groupPartsOf(settings, components))
+}
+
 /**
  * Opens a group on its own thread (`tx_execute.own_thread`). Throws `NODE_OWN_THREAD_NOT_OFFERED`, and the errors of
  * `openGroup`.
@@ -37,6 +66,8 @@ export async function openWorkerGroup(
   const { groupId, rules } = settings.genesis
   const parts = groupPartsOf(settings, components)
   assertOffered('own thread', parts, settings)
+  const keys = keysOf(components)
+  if (keys === undefined) throw new OwnThreadNotOfferedError(settings.settingsFile, KEY_OUTSIDE)
   // It decides the folder of the database, which the threads get from here.
   const logger = components.logger.child(`g:${groupId}`)
   await importFormerNode({ ...settings, ...components, logger, storage: parts.storage })
@@ -44,7 +75,7 @@ export async function openWorkerGroup(
   const { laneEntry: entry = plain } = contracts
   const own: OwnThreadData = {
     settings,
-    keys: keysFor(settings, components),
+    keys,
     entry: entry.href,
     nodeRules: config.rules,
     telemetry: traces && config.telemetry,
@@ -73,13 +104,10 @@ export async function openWorkerGroup(
 }
 
 /** A key in a hardware module cannot be read. */
-function keysFor({ settingsFile }: GroupSettings, { keys }: GroupComponents): KeyPair {
+function keysOf({ keys }: GroupComponents): KeyPair | undefined {
   try {
     return { secretKey: keys.secretKey, publicKey: keys.publicKey }
   } catch {
-    throw new OwnThreadNotOfferedError(
-      settingsFile,
-      'the key of the node is outside of its process',
-    )
+    return undefined
   }
 }

@@ -17,12 +17,12 @@ import { createNodeSuites, enginesInUse } from '@bcos-ts/crypto/node'
 import { JsonRpc } from '@bcos-ts/rpc'
 import { HttpServer, type HttpServerInit } from '@bcos-ts/rpc/http'
 import { scrapeMetrics } from '@bcos-ts/telemetry/prometheus'
+import { serviceOfGroups } from '@bcos-ts/workers'
 import { contractsOfParts } from '../chain-crypto.ts'
 import { versionOf } from '../create-node.ts'
 import { NothingToServeError } from '../errors.ts'
 import { readNodeFolder } from '../groups/node-folder.ts'
 import { partsOfNode } from '../parts/load-parts.ts'
-import { serviceOfGroups } from '../service-of-groups.ts'
 import { QueryGroup } from './query-group.ts'
 
 /** Between two looks for a new block. */

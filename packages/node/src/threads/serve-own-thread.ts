@@ -1,15 +1,8 @@
 import { hostname } from 'node:os'
 import { createDataEncryption } from '@bcos-ts/chain-data'
-import {
-  type Startable,
-  systemClock,
-  systemRandom,
-  systemTimers,
-  type WorkerChannel,
-} from '@bcos-ts/common'
+import { systemClock, systemRandom, systemTimers, type WorkerChannel } from '@bcos-ts/common'
 import { plannedCores } from '@bcos-ts/common/threads'
-import type { BatchSuite } from '@bcos-ts/crypto'
-import { createSignatureBatches } from '@bcos-ts/crypto/node'
+import { type BatchSuite, inlineSignatureBatches } from '@bcos-ts/crypto'
 import { JsonRpc } from '@bcos-ts/rpc'
 import { TraceExporter } from '@bcos-ts/telemetry'
 import {
@@ -19,14 +12,11 @@ import {
   type GroupThreadData,
   type OpenedGroup,
   serveGroup,
+  serviceOfGroups,
 } from '@bcos-ts/workers'
 import type { GroupComponents } from '../groups/group-components.ts'
 import { openGroup } from '../groups/open-group.ts'
 import type { OwnThreadData } from '../groups/open-worker-group.ts'
-import { serviceOfGroups } from '../service-of-groups.ts'
-
-/** Groups share the other cores. */
-const SIGNATURE_THREADS_MAX = 2
 
 interface OwnThreadInit
   extends GroupThreadData, OwnThreadData, Pick<GroupComponents, 'parts' | 'contracts'> {
@@ -36,17 +26,14 @@ interface OwnThreadInit
 
 /** Runs a group on this thread. */
 export function serveOwnThread(init: OwnThreadInit, owner: WorkerChannel<GroupOwner>): GroupThread {
-  return serveGroup({ ...init, open: (host) => open(init, host) }, owner)
+  const inlineSignatures = init.hasSignatureThreads ? inlineSignatureBatches(init.suite) : undefined
+  return serveGroup({ ...init, inlineSignatures, open: (host) => open(init, host) }, owner)
 }
 
 async function open(init: OwnThreadInit, host: GroupHost): Promise<OpenedGroup> {
   const { settings, node, suite, keys, parts, contracts, dataKey, telemetry } = init
-  const { logger, metrics, network } = host
+  const { logger, metrics, network, signatures } = host
   const system = { clock: systemClock, timers: systemTimers, random: systemRandom }
-  const threads = Math.min(plannedCores() - 1, SIGNATURE_THREADS_MAX)
-  const signatures = init.hasSignatureThreads
-    ? createSignatureBatches(suite, { threads })
-    : undefined
   const traces =
     telemetry &&
     new TraceExporter(
@@ -57,7 +44,6 @@ async function open(init: OwnThreadInit, host: GroupHost): Promise<OpenedGroup> 
     ...host,
     ...system,
     suite,
-    signatures,
     hasStages: plannedCores() >= 4,
     keys,
     parts,
@@ -73,13 +59,11 @@ async function open(init: OwnThreadInit, host: GroupHost): Promise<OpenedGroup> 
     rules: init.nodeRules,
     signatures,
   }
-  const foundations: Startable[] = [{ start: () => {}, stop: () => signatures?.close() }]
-  if (traces !== undefined) foundations.push(traces)
   // The thread of the node has checked its switches.
   const ethereum = { hasDebug: true, hasTxpool: true }
   return {
     group,
-    foundations,
+    foundations: traces === undefined ? [] : [traces],
     rpc: new JsonRpc(services, logger, { metrics, methods: parts?.rpcMethods, ethereum }),
   }
 }

@@ -2,7 +2,8 @@
  * What a node and a group with its own thread call on each other.
  * @module
  */
-import { type LogRecord, moved, type PlainError } from '@bcos-ts/common'
+import { type LogLevel, type LogRecord, moved, type PlainError } from '@bcos-ts/common'
+import type { SignatureBatch, SignedBatch, Signers } from '@bcos-ts/common/crypto'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { JsonObject } from '@bcos-ts/protocol/json'
 import type {
@@ -15,6 +16,7 @@ import type {
 import type { MetricChanges } from '@bcos-ts/telemetry'
 import type { GroupState } from './group-state.ts'
 import type { ChainState } from './shared-chain.ts'
+import type { PackedOutcomes, PackedSubmissions, Refusals } from './submissions.ts'
 
 /** Properties of the node that do not change. */
 export type AboutNode = Pick<NodeService, 'nodeId' | 'version' | 'identity' | 'chainId' | 'engines'>
@@ -41,6 +43,15 @@ export interface ConnectionChange {
   readonly isConnected: boolean
 }
 
+/** What changes in the node while a group runs. */
+export interface NodeState {
+  /** The lowest level of the log; `undefined` when it is off. */
+  readonly logLevel: LogLevel | undefined
+  /** Of its signature threads. */
+  readonly threads: number
+  readonly isSharing: boolean
+}
+
 /** The functions of the group's thread. */
 export interface GroupThread {
   open(): Promise<void>
@@ -54,6 +65,12 @@ export interface GroupThread {
   import(raw: Uint8Array, from: NodeId): void
   /** A transaction of a program in the process. Resolves with the status of a refusal, or without one for a block. */
   submit(raw: Uint8Array): Promise<number | undefined>
+  /** Verified transactions of clients. */
+  submitAll?(packed: PackedSubmissions): {
+    readonly refusals: Refusals
+    readonly pendingCount: number
+  }
+  follow?(node: NodeState): void
   receive(message: P2pMessage, from: NodeId): void
   connection(change: ConnectionChange, peers: readonly PeerInfo[]): void
 }
@@ -61,6 +78,10 @@ export interface GroupThread {
 /** The functions of the node for that thread. */
 export interface GroupOwner {
   receipts(receipts: readonly SentReceipt[]): void
+  outcomes?(outcomes: PackedOutcomes): void
+  /** Both use the signature threads, and return `undefined` while those take no work. */
+  recover?(batch: SignatureBatch): Promise<Signers> | undefined
+  verify?(batch: SignedBatch): Promise<Uint8Array> | undefined
   chain(state: ChainState): void
   state(state: GroupState): void
   difference(difference: ExecutionDifference | undefined): void

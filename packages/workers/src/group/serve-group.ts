@@ -13,6 +13,7 @@ import {
   systemTimers,
   type WorkerChannel,
 } from '@bcos-ts/common'
+import type { SignatureBatches } from '@bcos-ts/common/crypto'
 import type { Group } from '@bcos-ts/ledger'
 import { type CryptoSuite } from '@bcos-ts/protocol'
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
@@ -20,9 +21,11 @@ import type { ExecutionDifference, P2pNetwork, PeerInfo } from '@bcos-ts/protoco
 import { MetricsBuffer } from '@bcos-ts/telemetry'
 import { Answers, type RequestHandler } from './answers.ts'
 import { stateOf } from './group-state.ts'
-import type { AboutNode, GroupOwner, GroupThread } from './messages.ts'
+import type { AboutNode, GroupOwner, GroupThread, NodeState } from './messages.ts'
 import { chainStateOf } from './shared-chain.ts'
+import { type PackedSubmissions, PoolEntrance, type Refusals } from './submissions.ts'
 import { WorkerNetwork } from './worker-network.ts'
+import { WorkerSignatures } from './worker-signatures.ts'
 
 /** Interval of the state that the node shows of the group. */
 const STATE_MS = 200
@@ -42,6 +45,8 @@ export interface GroupHost {
   readonly network: P2pNetwork
   readonly logger: Logger
   readonly metrics: Metrics
+  /** The signature threads of the node. */
+  readonly signatures?: SignatureBatches | undefined
   readonly mayServe: (bytes: number) => boolean
   readonly onFailure: (error: Error) => void
   readonly reopen: (replace: () => void | Promise<void>) => Promise<void>
@@ -59,6 +64,8 @@ export interface OpenedGroup {
 /** What the program of the thread provides. */
 export interface ServeGroupInit extends GroupThreadData {
   readonly suite: CryptoSuite
+  /** Verifies on this thread. With it, the host offers the signature threads of the node. */
+  readonly inlineSignatures?: SignatureBatches | undefined
   readonly open: (host: GroupHost) => Promise<OpenedGroup>
 }
 
@@ -67,12 +74,19 @@ export function serveGroup(init: ServeGroupInit, owner: WorkerChannel<GroupOwner
   return new GroupServer(init, owner)
 }
 
+interface Running extends OpenedGroup {
+  readonly answers: Answers
+  readonly entrance: PoolEntrance
+}
+
 class GroupServer implements GroupThread {
   readonly #init: ServeGroupInit
   readonly #owner: WorkerChannel<GroupOwner>
   readonly #network: WorkerNetwork
   readonly #metrics = new MetricsBuffer()
-  #opened: (OpenedGroup & { readonly answers: Answers }) | undefined
+  readonly #signatures: WorkerSignatures | undefined
+  #logLevel: LogLevel | undefined
+  #opened: Running | undefined
   #difference: ExecutionDifference | undefined
   /** Permits for outgoing bytes, which the thread of the node counts for all groups. */
   #permits = 0
@@ -84,19 +98,23 @@ class GroupServer implements GroupThread {
     this.#init = init
     this.#owner = owner
     this.#network = new WorkerNetwork(init.node.nodeId, init.peers, owner)
+    this.#signatures = init.inlineSignatures && new WorkerSignatures(init.inlineSignatures, owner)
+    this.#logLevel = init.logLevel
   }
 
   async open(): Promise<void> {
-    const { open, logLevel, isLimited } = this.#init
+    const { open, suite, isLimited } = this.#init
     const owner = this.#owner
-    const lowest = logLevel === undefined ? LOG_LEVELS.length : LOG_LEVELS.indexOf(logLevel)
     const opened = await open({
       network: this.#network,
       logger: createLogger({
-        isOn: (level) => LOG_LEVELS.indexOf(level) >= lowest,
+        isOn: (level) =>
+          this.#logLevel !== undefined &&
+          LOG_LEVELS.indexOf(level) >= LOG_LEVELS.indexOf(this.#logLevel),
         write: (record) => owner.send('log', record),
       }),
       metrics: this.#metrics,
+      signatures: this.#signatures,
       mayServe: (bytes) => !isLimited || this.#takePermits(bytes),
       onFailure: (error) => owner.send('failure', plainErrorOf(error)),
       reopen: async (replace) => {
@@ -104,7 +122,10 @@ class GroupServer implements GroupThread {
         owner.send('reopen')
       },
     })
-    this.#opened = { ...opened, answers: new Answers(opened.rpc, owner) }
+    const entrance = new PoolEntrance(opened.group.pool, suite, (outcomes) =>
+      owner.send('outcomes', outcomes),
+    )
+    this.#opened = { ...opened, entrance, answers: new Answers(opened.rpc, owner) }
     opened.group.chain.onCommit(() => this.#sendChain())
     this.#sendChain()
   }
@@ -139,7 +160,17 @@ class GroupServer implements GroupThread {
     })
   }
 
-  get #running(): OpenedGroup & { readonly answers: Answers } {
+  submitAll(packed: PackedSubmissions): { refusals: Refusals; pendingCount: number } {
+    const { entrance, group } = this.#running
+    return { refusals: entrance.submit(packed), pendingCount: group.pool.size() }
+  }
+
+  follow({ logLevel, threads, isSharing }: NodeState): void {
+    this.#logLevel = logLevel
+    if (this.#signatures !== undefined) Object.assign(this.#signatures, { threads, isSharing })
+  }
+
+  get #running(): Running {
     assert(this.#opened !== undefined, 'a group is opened before it is used')
     return this.#opened
   }

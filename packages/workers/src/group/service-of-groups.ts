@@ -1,5 +1,5 @@
 import type { Amop, GroupService, NodeService, P2pNetwork } from '@bcos-ts/protocol/ports'
-import type { AboutNode } from '@bcos-ts/workers'
+import type { AboutNode } from './messages.ts'
 
 const NO_NETWORK: P2pNetwork = {
   self: '',

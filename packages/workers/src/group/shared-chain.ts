@@ -100,13 +100,14 @@ export class SharedChain implements BlockStore, Startable {
     const header = decodeHeader(decodeList(state.header))
     this.#state = state
     this.#head = header
-    if (this.#isOpen) this.#commits.emit({ block: this.#blockOf(header), hash: state.hash })
+    if (this.#isOpen) this.#commits.emit({ block: this.blockOf(header), hash: state.hash })
   }
 
   /** Most listeners only use the header, so the rest is read on demand. */
-  #blockOf(header: BlockHeader): Block {
+  blockOf(header: BlockHeader): Block {
+    let block: Block | undefined
     const read = (): Block => {
-      const block = this.block(header.number)
+      block ??= this.block(header.number)
       assert(block !== undefined, 'a committed block is in the database')
       return block
     }

@@ -3,6 +3,7 @@ import {
   errorOf,
   isBcosError,
   LOG_LEVELS,
+  messageOf,
   type Startable,
   stopAll,
   type Timers,
@@ -13,18 +14,21 @@ import { type Transaction } from '@bcos-ts/protocol'
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
 import type {
   ExecutionDifference,
+  ImportResult,
   NodeRole,
   RequestSender,
   SubmissionOutcome,
   TxPool,
+  WorkerSubmission,
 } from '@bcos-ts/protocol/ports'
 import { applyMetricChanges } from '@bcos-ts/telemetry'
 import { OwnThreadError } from '../errors.ts'
 import { consensusView, type GroupState, PASSED_ON, poolView, syncView } from './group-state.ts'
-import type { AboutNode, GroupOwner, GroupThread, SentReceipt } from './messages.ts'
+import type { AboutNode, GroupOwner, GroupThread, NodeState, SentReceipt } from './messages.ts'
 import { NetworkRelay } from './network-relay.ts'
 import type { GroupHost, GroupThreadData } from './serve-group.ts'
 import { SharedChain, type SharedChainInit } from './shared-chain.ts'
+import { Submitters } from './submissions.ts'
 
 /** A group that has not stopped after this time ends like a killed process. Its data are intact. */
 const STOP_MS = 30_000
@@ -50,8 +54,8 @@ export interface WorkerGroupComponents extends Omit<GroupHost, 'metrics' | 'reop
 }
 
 /**
- * A group on its own thread, for the other parts of its node. The thread answers requests of clients. This object shows
- * the last state that it has sent, and reads blocks from the shared database.
+ * A group on its own thread, for the other parts of its node. The thread answers queries of clients, and gets their
+ * transactions verified. This object shows the last state that it has sent, and reads blocks from the shared database.
  */
 export class WorkerGroup implements Group {
   readonly id: number
@@ -62,6 +66,9 @@ export class WorkerGroup implements Group {
   readonly #network: NetworkRelay
   /** Of requests whose receipts can still follow. */
   readonly #senders = new Map<number, RequestSender>()
+  readonly #submitters: Submitters
+  /** What the thread was told last, as JSON. */
+  #told = ''
   #requests = 0
   #state: GroupState | undefined
   #difference: ExecutionDifference | undefined
@@ -70,12 +77,13 @@ export class WorkerGroup implements Group {
 
   constructor(init: WorkerGroupInit, components: WorkerGroupComponents) {
     const { groupId, entry, data, node, isLimited } = init
-    const { timers, network, logger } = components
-    const logLevel = LOG_LEVELS.find((level) => logger.isOn(level))
+    const { timers, network } = components
+    const { logLevel } = nodeStateOf(components)
     const group: GroupThreadData = { node, isLimited, logLevel, peers: network.peers() }
     this.id = groupId
     this.#init = init
     this.#components = components
+    this.#submitters = new Submitters(init.suite)
     this.chain = new SharedChain(init)
     this.#thread = new Thread({
       entry,
@@ -145,6 +153,14 @@ export class WorkerGroup implements Group {
     }
   }
 
+  submitInWorker(submissions: readonly WorkerSubmission[]): Promise<readonly ImportResult[]> {
+    return this.#submitters.submit(submissions, async (packed) => {
+      const { refusals, pendingCount } = await this.#named(this.#thread.call('submitAll', packed))
+      this.#state = { ...this.#latest, pendingCount }
+      return refusals
+    })
+  }
+
   /** @deprecated Use {@link handleInWorker}. */
   answerApart(text: string, sender: RequestSender): Promise<string> {
     return this.handleInWorker(text, sender)
@@ -198,11 +214,19 @@ export class WorkerGroup implements Group {
   }
 
   #offers(): GroupOwner {
-    const { network, logger, metrics, mayServe, onFailure } = this.#components
+    const { network, logger, metrics, signatures, mayServe, onFailure } = this.#components
     return {
       receipts: (receipts) => this.#onReceipts(receipts),
       chain: (state) => this.chain.advance(state),
-      state: (state) => void (this.#state = state),
+      state: (state) => this.#onState(state),
+      outcomes: (outcomes) =>
+        this.#submitters.tell(
+          outcomes,
+          (header) => this.chain.blockOf(header),
+          (error) => logger.error('A receipt was not pushed', { reason: messageOf(error) }),
+        ),
+      recover: (batch) => (signatures?.isSharing === true ? signatures.recover(batch) : undefined),
+      verify: (batch) => (signatures?.isSharing === true ? signatures.verify(batch) : undefined),
       difference: (difference) => void (this.#difference = difference),
       register: (protocolId) => this.#network.register(protocolId),
       unregister: (protocolId) => this.#network.unregister(protocolId),
@@ -214,6 +238,15 @@ export class WorkerGroup implements Group {
       reopen: () => void this.#reopen(),
       failure: (error) => onFailure(errorOf(error)),
     }
+  }
+
+  /** The thread sends its state a few times a second, and then learns what has changed here. */
+  #onState(state: GroupState): void {
+    this.#state = state
+    const node = nodeStateOf(this.#components)
+    const text = JSON.stringify(node)
+    if (text !== this.#told) this.#thread.send('follow', node)
+    this.#told = text
   }
 
   /** The end of the thread is an error of this group. */
@@ -265,5 +298,13 @@ export class WorkerGroup implements Group {
     this.#network.close()
     // A failure during the start is reported by `start`.
     if (this.#isStarted) this.#components.onFailure(new OwnThreadError(this.id, message))
+  }
+}
+
+function nodeStateOf({ logger, signatures }: WorkerGroupComponents): NodeState {
+  return {
+    logLevel: LOG_LEVELS.find((level) => logger.isOn(level)),
+    threads: signatures?.threads ?? 0,
+    isSharing: signatures?.isSharing ?? false,
   }
 }
