@@ -21,8 +21,21 @@ export interface ChannelTarget {
   readonly endpoints: readonly LinkTarget[]
   /** Folder with the certificates of an SDK, as `build-chain` writes it. */
   readonly sdkFolder: string
+  /** Another client than the bench's own, such as an SDK in another language. */
+  readonly senderOf?: ((init: ChannelSenderInit) => ReceiptSender) | undefined
 }
 
+/** A client that gets receipts pushed. */
+export interface ReceiptSender {
+  connect(): Promise<void>
+  /** Resolves when the client can take more, with the refusals that are known by then. */
+  send(calls: readonly SignedCall[]): Promise<BatchOutcome>
+  /** Throws after a connection has ended, because its receipts are lost. */
+  assertConnected(): void
+  close(): void
+}
+
+/** Where a client connects, and whom it tells of receipts. */
 export interface ChannelSenderInit extends ChannelTarget {
   readonly groupId: number
   /** `refusal` is the node's message for a transaction that is in no block. */
@@ -43,7 +56,7 @@ const SEQ_DIGITS = 32
 const OTHER_SEQ = 'f'.repeat(SEQ_DIGITS)
 
 /** One connection to each node, one transaction a frame, one frame a TLS record, and pushed receipts. */
-export class ChannelSender {
+export class ChannelSender implements ReceiptSender {
   readonly #init: ChannelSenderInit
   readonly #connections: Connection[] = []
   /** By the number in their seq. */
@@ -94,7 +107,6 @@ export class ChannelSender {
     })
   }
 
-  /** Throws `CLI_BENCH_FAILED` after a connection has ended, because its receipts are lost. */
   assertConnected(): void {
     if (this.#failure !== undefined) throw this.#failure
   }

@@ -3,7 +3,7 @@
  * @module
  */
 export { bench, type BenchInit, type BenchResult } from './bench.ts'
-export type { ChannelTarget } from './channel-sender.ts'
+export type { ChannelSenderInit, ChannelTarget, ReceiptSender } from './channel-sender.ts'
 export type { Measurement, ThreadTime } from './measurement.ts'
 export { printResult } from './print-result.ts'
 export type { LoadPlan } from './run.ts'

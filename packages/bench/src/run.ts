@@ -3,7 +3,12 @@ import type { CryptoSuite } from '@bcos-ts/crypto'
 import type { Account, Client } from '@bcos-ts/sdk'
 import { BenchFailedError } from '@bcos-ts/shell'
 import { BenchWatch, type SeenBlock } from './block-watch.ts'
-import { ChannelSender, type ChannelTarget } from './channel-sender.ts'
+import {
+  ChannelSender,
+  type ChannelSenderInit,
+  type ChannelTarget,
+  type ReceiptSender,
+} from './channel-sender.ts'
 import { type Measurement, percentilesOf } from './measurement.ts'
 import { cpuUs, mostMemory, type ProcessUse } from './processes.ts'
 import { RpcSender } from './rpc-sender.ts'
@@ -85,7 +90,7 @@ export async function runBench(run: BenchRun): Promise<TimedMeasurement> {
 class Bench {
   readonly #run: BenchRun
   readonly #sender: RpcSender
-  readonly #channel: ChannelSender | undefined
+  readonly #channel: ReceiptSender | undefined
   /** Send time of pending transactions, by hash. */
   readonly #waiting = new Map<string, number>()
   readonly #latencies: number[] = []
@@ -109,9 +114,10 @@ class Bench {
     const { target, plan } = run
     const connections = Math.max(1, Math.ceil(plan.concurrency / target.urls.length))
     this.#sender = new RpcSender(target.urls, target.groupId, connections)
+    const { senderOf = (init: ChannelSenderInit) => new ChannelSender(init) } = target.channel ?? {}
     this.#channel =
       target.channel &&
-      new ChannelSender({
+      senderOf({
         ...target.channel,
         groupId: target.groupId,
         onReceipt: (call, refusal) => this.#onReceipt(call, refusal),

@@ -5,6 +5,7 @@
  *     pnpm --filter @bcos-ts/e2e beside-cpp /usr/bin/fisco-bcos [--rounds 3] [--transactions 30000] [--only transfer:4]
  *
  * `--channel`, `--guomi`, `--guomi-channel`, `--batch`, `--concurrency` and `--warm-up` are those of `bcos-ts bench`.
+ * `--java-sdk FOLDER` sends the load through java-sdk 2.x: the folder has its jar and those of its dependencies.
  */
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
@@ -25,6 +26,7 @@ const { values, positionals } = parseArgs({
     channel: { type: 'boolean', default: false },
     guomi: { type: 'boolean', default: false },
     'guomi-channel': { type: 'boolean', default: false },
+    'java-sdk': { type: 'string' },
     batch: { type: 'string', default: `${LOAD.batch}` },
     concurrency: { type: 'string', default: `${LOAD.concurrency}` },
     'warm-up': { type: 'string', default: `${LOAD.warmUp}` },
@@ -33,12 +35,15 @@ const { values, positionals } = parseArgs({
 const [cpp] = positionals
 if (cpp === undefined || !existsSync(cpp)) {
   write('usage: beside-cpp PROGRAM [--rounds N] [--transactions N] [--only WORKLOAD:NODES,…]')
-  write('  [--channel] [--guomi] [--guomi-channel] [--batch N] [--concurrency N] [--warm-up N]')
+  write('  [--channel] [--guomi] [--guomi-channel] [--java-sdk FOLDER]')
+  write('  [--batch N] [--concurrency N] [--warm-up N]')
   exit(2)
 }
 
+const javaSdk = values['java-sdk'] && resolve(values['java-sdk'])
 const setup: Setup = {
-  isChannel: values.channel || values['guomi-channel'],
+  javaSdk,
+  isChannel: values.channel || values['guomi-channel'] || javaSdk !== undefined,
   isGuomi: values.guomi || values['guomi-channel'],
   isGuomiChannel: values['guomi-channel'],
   load: {
@@ -60,7 +65,7 @@ const FIGURES: Readonly<Record<string, readonly [Figure, Figure?]>> = {
     (one) => one.threads?.[0]?.busiestUs ?? 0,
     cpuUs,
   ],
-  'CPU µs of the load': [(one) => one.cpuUsPerTransaction.load],
+  'CPU µs of the load, without Java': [(one) => one.cpuUsPerTransaction.load],
   'median latency ms': [(one) => one.latencyMs.p50],
   'longest gap ms': [(one) => one.longestGapMs],
   MiB: [(one) => one.memoryMiB?.most ?? 0],

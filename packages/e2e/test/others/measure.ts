@@ -4,6 +4,7 @@ import type { Measurement } from '../../../bench/src/measurement.ts'
 import type { LoadPlan } from '../../../bench/src/run.ts'
 import { type BenchChain, ownChain, type OwnChainInit } from '../../../bench/src/target.ts'
 import { WORKLOADS } from '../../../bench/src/workload.ts'
+import { JavaSdkSender } from './java-sdk.ts'
 import { LOAD } from './load.ts'
 
 export const median = (all: readonly number[]): number =>
@@ -12,15 +13,23 @@ export const median = (all: readonly number[]): number =>
 /** A chain and its clients. */
 export interface Setup extends Pick<OwnChainInit, 'program' | 'isChannel' | 'isGuomiChannel'> {
   readonly isGuomi?: boolean
+  /** A folder with the jars of java-sdk, which then sends the load. Needs `isChannel`. */
+  readonly javaSdk?: string | undefined
   /** Replaces parts of the usual load. */
   readonly load?: Partial<LoadPlan>
 }
 
 /** A new chain of bcos-ts, or of the C++ node `setup.program`. */
-export function chainOf(nodeCount: number, setup: Setup): Promise<BenchChain> {
+async function chainOf(nodeCount: number, setup: Setup): Promise<BenchChain> {
   const command = join(import.meta.dirname, '..', '..', '..', 'cli', 'bin', 'bcos-ts.js')
   const plain = { isProfiled: false, keptProfiles: undefined, isOneProcess: false, isGuomi: false }
-  return ownChain({ ...plain, ...setup, nodeCount, command })
+  const chain = await ownChain({ ...plain, ...setup, nodeCount, command })
+  const { javaSdk } = setup
+  if (javaSdk === undefined || chain.channel === undefined) return chain
+  return {
+    ...chain,
+    channel: { ...chain.channel, senderOf: (init) => new JavaSdkSender(javaSdk, init) },
+  }
 }
 
 /** Measures `WORKLOAD:NODES` on a new chain. */
@@ -45,7 +54,9 @@ export async function measure(
   const [result] = measurements
   if (result === undefined) throw new Error(`there is no workload ${workload}`)
   if (result.failed > 0 || result.accepted < result.transactions) {
-    throw new Error(`${name}: ${result.accepted} accepted, ${result.failed} failed`)
+    throw new Error(
+      `${name}: ${result.accepted} accepted, ${result.failed} failed, refused: ${JSON.stringify(result.refused)}`,
+    )
   }
   return result
 }
