@@ -63,6 +63,8 @@ interface ParallelComponents extends WorldComponents {
 
 /** Measures every n-th block although the last ones were cheap. */
 const SAMPLED = 16
+/** Consecutive calls of one kind that are timed together. To read the clock twice costs a third of a cheap call. */
+const TIMED_TOGETHER = 16
 
 export class ParallelExecution {
   readonly #init: ParallelInit
@@ -142,9 +144,16 @@ export class ParallelExecution {
     { calls, world }: BlockRun,
     receipts: UnrootedReceipt[],
   ): void {
-    for (let index = start; index < end; index++) {
-      const call = callAt(calls, index)
-      receipts.push(this.#timed(call, () => executeNext(call, world)))
+    for (let index = start; index < end;) {
+      const first = index
+      const kind = kindOfCall(callAt(calls, first))
+      const last = Math.min(end, first + TIMED_TOGETHER)
+      const spent = this.#spent()
+      do receipts.push(executeNext(callAt(calls, index++), world))
+      while (index < last && kindOfCall(callAt(calls, index)) === kind)
+      const cost = (this.#spent() - spent) / (index - first)
+      if (kind === undefined) continue
+      for (let at = first; at < index; at++) this.#profile.noteCost(kind, cost)
     }
   }
 
