@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, readFileSync, renameSync } from 'node:fs'
+import { constants, existsSync, mkdirSync, readFileSync, renameSync } from 'node:fs'
 import { type FileHandle, open } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import {
@@ -19,6 +19,11 @@ const HEADER_BYTES = COUNTER_BYTES + 4
 const CHECK_BYTES = 8
 const OWNER_BYTES = 64
 const LENGTH_BITS = 32
+/**
+ * On Linux a write with O_DSYNC equals a write and `fdatasync`, and does not wait for a busy thread between the two.
+ * Other systems promise less.
+ */
+const SYNCED = process.platform === 'linux' ? constants.O_DSYNC : 0
 
 /** Folder of the votes within the data of a group. */
 export function votesFolder(dataFolder: string, type: ConsensusType): string {
@@ -77,7 +82,7 @@ export class VoteFile implements Startable {
       this.#turn = (slot + 1) % SLOTS
     }
     this.#files = await Promise.all(
-      this.#paths.map((path) => open(path, existsSync(path) ? 'r+' : 'w+')),
+      this.#paths.map((path) => open(path, constants.O_RDWR | constants.O_CREAT | SYNCED)),
     )
     syncFolder(dirname(first))
   }
@@ -100,7 +105,7 @@ export class VoteFile implements Startable {
     if (bytesWritten < length) {
       throw new Error(`the disk took ${bytesWritten} of ${length} bytes of a vote record`)
     }
-    await file.datasync()
+    if (SYNCED === 0) await file.datasync()
   }
 
   /** The stored records of this node. A truncated record is shorter than its announced length. */

@@ -10,11 +10,28 @@ import { listOf, type Pieces } from '../wrapped.ts'
 
 const CHECK_BYTES = 8
 
-/** `items` are already encoded. */
-export function sealRecord(items: Pieces, suite: CryptoSuite): Uint8Array {
+/** Detects damage, not forgery, at a fraction of the cost of a hash. One changed word always changes it. */
+export function quickCheck(bytes: Uint8Array): Uint8Array {
+  const words = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
+  let [low, high] = [bytes.length | 0, 0]
+  for (let at = 0; at < bytes.length;) {
+    const isWord = at + 4 <= bytes.length
+    low = Math.imul(low ^ (isWord ? words.getInt32(at) : bytes[at]!), 0x9e3779b1)
+    low ^= low >>> 15
+    high = Math.imul((high << 13) | (high >>> 19), 0x85ebca77) ^ low
+    at += isWord ? 4 : 1
+  }
+  const check = new DataView(new ArrayBuffer(CHECK_BYTES))
+  check.setInt32(0, low)
+  check.setInt32(4, high)
+  return new Uint8Array(check.buffer)
+}
+
+/** `items` are already encoded. `checkOf` is the hash of the suite, or {@link quickCheck}. */
+export function sealRecord(items: Pieces, checkOf: (bytes: Uint8Array) => Uint8Array): Uint8Array {
   const record = concatBytes(...listOf(...items), new Uint8Array(CHECK_BYTES))
   const end = record.length - CHECK_BYTES
-  record.set(suite.hash(record.subarray(0, end)).subarray(0, CHECK_BYTES), end)
+  record.set(checkOf(record.subarray(0, end)).subarray(0, CHECK_BYTES), end)
   return record
 }
 
@@ -30,7 +47,9 @@ export function openRecord(
   if (bytes.length <= CHECK_BYTES) return undefined
   const content = bytes.subarray(0, bytes.length - CHECK_BYTES)
   const check = bytes.subarray(bytes.length - CHECK_BYTES)
-  if (!equalBytes(suite.hash(content).subarray(0, CHECK_BYTES), check)) return undefined
+  const matches = (digest: Uint8Array): boolean =>
+    equalBytes(digest.subarray(0, CHECK_BYTES), check)
+  if (!matches(quickCheck(content)) && !matches(suite.hash(content))) return undefined
   const items = decodeList(content)
   const written = items.number(0)
   if (written > format) throw new NewerDataError("a record of this node's votes", written, format)

@@ -8,10 +8,10 @@ import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { bindingOf, voteBinding } from '../pbft/binding.ts'
 import { decodeLockProof, lockProofPieces } from '../pbft/codec.ts'
 import type { LockProof, Proposal } from '../pbft/messages.ts'
-import { completeProposal, encodeWholeProposal } from '../pbft/proposal.ts'
+import { completeProposal, encodeWholeProposal, isLarge } from '../pbft/proposal.ts'
 import type { DurableVotes, Lock } from '../pbft/state.ts'
 import { stringOf } from '../wrapped.ts'
-import { newestOf, openRecord, sealRecord } from './sealed-record.ts'
+import { newestOf, openRecord, quickCheck, sealRecord } from './sealed-record.ts'
 
 const FORMAT = 1
 
@@ -60,6 +60,8 @@ export function lockWith<TProposal extends Proposal>(
 /** The bytes end with a checksum, so that a torn record is detected. */
 export function encodeVoteRecord(record: VoteRecord, suite: CryptoSuite): Uint8Array {
   const { height, view, signed, lock } = record.votes
+  // Older releases know only the hash. They still find the height and the vote in the record before this one.
+  const isQuick = lock?.view === 0 && view === 0 && isLarge(lock.proposal.block)
   return sealRecord(
     [
       encodeInteger(FORMAT),
@@ -71,7 +73,7 @@ export function encodeVoteRecord(record: VoteRecord, suite: CryptoSuite): Uint8A
         ? [encodeBytes(EMPTY_BYTES)]
         : stringOf(...lockProofPieces(proofOf(height, lock, suite)))),
     ],
-    suite,
+    isQuick ? quickCheck : suite.hash,
   )
 }
 

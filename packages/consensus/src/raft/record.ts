@@ -33,7 +33,7 @@ export function encodeRaftRecord({ sequence, kept }: RaftRecord, suite: CryptoSu
         ? [encodeBytes(EMPTY_BYTES)]
         : stringOf(encodeWholeProposal(entry.proposal.block, suite))),
     ],
-    suite,
+    suite.hash,
   )
 }
 
