@@ -195,7 +195,7 @@ class GroupSynchronizer implements Synchronizer {
             onDifference: (found) => this.#reporter.open(found, from),
           }),
         requestProof: (to, hash) => {
-          const peers = to.filter((id) => this.#isBcosTsPeer(id))
+          const peers = to.filter((id) => this.#readsExtensions(id))
           this.#send(peers, encodeSyncPacket({ type: 'proofRequest', hash }))
         },
         onResumed: () => this.#reporter.close(),
@@ -236,7 +236,7 @@ class GroupSynchronizer implements Synchronizer {
       {
         ...shared,
         send: (to, payload, packetType) => this.#send(to, payload, packetType),
-        isBcosTsPeer: (id) => this.#isBcosTsPeer(id),
+        isBcosTsPeer: (id) => this.#readsExtensions(id),
       },
     )
   }
@@ -341,12 +341,15 @@ class GroupSynchronizer implements Synchronizer {
     return [...this.#connected].filter((id) => this.#members.has(id) && this.#isBcosTsPeer(id))
   }
 
-  /** Observers never vote, so only their status shows that they run bcos-ts. */
+  /** Observers and resting sealers never vote, so only their status shows that they run bcos-ts. */
+  #readsExtensions(id: NodeId): boolean {
+    return this.#marked.get(id)?.isMarked === true || this.#isBcosTsPeer(id)
+  }
+
   #reportWork(hash: HashText, to: Iterable<NodeId>): void {
     const { self, consensusNodes } = this.#views.view
     if (!consensusNodes.includes(self)) return
-    const isReader = (id: NodeId): boolean =>
-      this.#members.has(id) && (this.#marked.get(id)?.isMarked === true || this.#isBcosTsPeer(id))
+    const isReader = (id: NodeId): boolean => this.#members.has(id) && this.#readsExtensions(id)
     this.#send([...to].filter(isReader), encodeSyncPacket({ type: 'tooMuchWork', hash }))
   }
 
@@ -426,7 +429,7 @@ class GroupSynchronizer implements Synchronizer {
     const { chain } = this.#components
     const height = chain.height()
     const isAsked = from <= height && height < from + count
-    if (isAsked && this.#isBcosTsPeer(to)) this.#prove(to, toHex(chain.headHash()))
+    if (isAsked && this.#readsExtensions(to)) this.#prove(to, toHex(chain.headHash()))
   }
 
   /** The nodes that may receive blocks. */

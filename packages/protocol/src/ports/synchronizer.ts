@@ -26,7 +26,10 @@ export interface Synchronizer extends Startable {
    * until a matching block arrives or the node restarts.
    */
   difference?(): ExecutionDifference | undefined
-  /** Moves received transactions whose signatures are not checked yet into the pool first. */
+  /**
+   * Moves received transactions whose signatures are not checked yet into the pool first, and sends those of clients
+   * that gossip still collects.
+   */
   prioritize?(transactions: readonly HashText[]): void
   /** @deprecated Use {@link prioritize}. */
   hasten(transactions: readonly HashText[]): void

@@ -103,9 +103,7 @@ type TransactionsPacket = Extract<
 >
 
 /** Progress of one parcel and the claims about its signers. */
-interface ReadPiece {
-  readonly from: NodeId
-  readonly holders: readonly NodeId[]
+interface ReadPiece extends Pick<Parcel, 'from' | 'holders' | 'isByTree'> {
   readonly transactions: readonly Transaction[]
   readonly claims: readonly Claim[]
 }
@@ -203,7 +201,8 @@ export class GossipDriver {
     for (const effect of this.#stepped({ type: 'packet', from, startIndex })) {
       if (effect.type !== 'accept') continue
       this.#spread(effect.forwardTo, told, whole)
-      this.#take({ from, transactions, holders: effect.holders, claimant })
+      const isByTree = startIndex !== undefined
+      this.#take({ from, transactions, holders: effect.holders, claimant, isByTree })
     }
   }
 
@@ -223,8 +222,10 @@ export class GossipDriver {
     this.#answer(from, [...new Set(hashes)])
   }
 
-  /** Consensus needs these transactions immediately. */
+  /** Consensus needs these transactions immediately, on this node and on the others. */
   prioritize(hashes: readonly HashText[]): void {
+    const [oldest] = this.#gathered
+    if (oldest !== undefined && hashes.includes(oldest)) this.#sendGathered()
     this.#inbox.readFirst(hashes)
   }
 
@@ -291,7 +292,7 @@ export class GossipDriver {
     for (const piece of pieces) this.#import(piece)
   }
 
-  #decoded({ from, transactions, holders, claimant }: Parcel): ReadPiece {
+  #decoded({ from, transactions, holders, claimant, isByTree }: Parcel): ReadPiece {
     const { suite, pool, logger } = this.#host
     const decoded: Transaction[] = []
     const claims: Claim[] = []
@@ -308,11 +309,11 @@ export class GossipDriver {
         logger.debug('invalid transaction', { from, reason: messageOf(error) })
       }
     }
-    return { from, holders, transactions: decoded, claims }
+    return { from, holders, isByTree, transactions: decoded, claims }
   }
 
   /** Synchronous, so that a transaction costs little more than its signature check. */
-  #import({ from, holders, transactions }: ReadPiece): void {
+  #import({ from, holders, isByTree, transactions }: ReadPiece): void {
     const isBacklog = this.#hasBacklog()
     const hashes: HashText[] = []
     for (const transaction of transactions) {
@@ -322,7 +323,7 @@ export class GossipDriver {
       else if (!PASSING.has(status) && !transaction.ethereum)
         this.#settled.add(transaction.hashText)
     }
-    this.#submit({ type: 'imported', hashes, holders, isBacklog })
+    this.#submit({ type: 'imported', hashes, holders, isBacklog, isByTree })
   }
 
   #remind(): void {
@@ -342,14 +343,17 @@ export class GossipDriver {
   #gather(hashes: readonly HashText[]): void {
     for (const hash of hashes) this.#gathered.push(hash)
     const delayMs = this.#hasBacklog() ? BACKLOG_GATHER_MS : GATHER_MS
-    this.#cancelGathering ??= this.#host.timers.after(delayMs, () => {
-      this.#cancelGathering = undefined
-      const gathered = this.#gathered
-      this.#gathered = []
-      this.#submit({ type: 'submitted', hashes: gathered })
-      // Signers that are unknown now stay unknown.
-      for (const hash of gathered) this.#host.pool.get(hash)?.takeSigner()
-    })
+    this.#cancelGathering ??= this.#host.timers.after(delayMs, () => this.#sendGathered())
+  }
+
+  #sendGathered(): void {
+    this.#cancelGathering?.()
+    this.#cancelGathering = undefined
+    const gathered = this.#gathered
+    this.#gathered = []
+    this.#submit({ type: 'submitted', hashes: gathered })
+    // Signers that are unknown now stay unknown.
+    for (const hash of gathered) this.#host.pool.get(hash)?.takeSigner()
   }
 
   #submit(happening: Happening): void {

@@ -21,6 +21,7 @@ export interface Parcel {
   readonly holders: readonly NodeId[]
   /** Source of the claims about their signers. */
   readonly claimant: string
+  readonly isByTree: boolean
 }
 
 /** Cost limit of one batch. */
@@ -171,8 +172,8 @@ export class TransactionInbox {
 }
 
 function pieceOf(
-  { from, holders, claimant }: Parcel,
+  { from, holders, claimant, isByTree }: Parcel,
   transactions: readonly UnreadTransaction[],
 ): Parcel {
-  return { from, transactions, holders, claimant }
+  return { from, transactions, holders, claimant, isByTree }
 }

@@ -45,7 +45,7 @@ const [self = '', friend = ''] = nodes
 
 describe('a step of gossip', () => {
   it('sends at once, and mentions fifty milliseconds later those who were left out', () => {
-    const { feed, state } = machine(viewOf(self, nodes))
+    const { feed, state } = machine(viewOf(self, nodes, { connected: new Set(nodes.slice(1, 7)) }))
     const effects = feed({ type: 'submitted', hashes: ['aa'], moment })
     expect(effects).toEqual([
       { type: 'send', to: nodes.slice(1, 4), hashes: ['aa'], startIndex: 0 },
@@ -59,6 +59,13 @@ describe('a step of gossip', () => {
       if (effect.type === 'mention') expect(nodes.slice(4)).toContain(effect.to)
     }
     expect(nextDueMs(state())).toBeUndefined()
+  })
+
+  it('gives the tree more time when it reaches all sealers', () => {
+    const { feed } = machine(viewOf(self, nodes))
+    feed({ type: 'submitted', hashes: ['aa'], moment })
+    expect(feed({ type: 'tick', moment: later(1599) })).toEqual([])
+    expect(feed({ type: 'tick', moment: later(1600) })).toHaveLength(2)
   })
 
   it('splits what is too much for one packet', () => {

@@ -17,6 +17,11 @@ export const REQUESTS_MAX = 256
 
 /** Delay between the arrival and the announcement of transactions, in which the tree distributes them. */
 const MENTION_DELAY_MS = 50
+/**
+ * The same for transactions in the tree, at a node that reaches all consensus nodes. The tree then probably works, and
+ * an announcement that overtook it would have them sent twice. Many are mined by then and need none.
+ */
+const CONNECTED_DELAY_MS = 600
 /** Minimum time before transactions are requested again. */
 const ANSWER_MS = 3000
 /** Share of the reachable consensus nodes that receive an announcement. */
@@ -67,6 +72,8 @@ export type GossipEvent = { readonly moment: Moment } & (
       readonly holders: readonly NodeId[]
       /** They wait for a later block. Only `waiting` announces them; a sealer can also request them with the proposal. */
       readonly isBacklog?: boolean
+      /** They travel along the tree. */
+      readonly isByTree?: boolean
     }
   /** Transactions that have been in the pool for long. The current leader may not have them. */
   | { readonly type: 'waiting'; readonly hashes: readonly HashText[] }
@@ -137,11 +144,13 @@ const stay = (state: GossipState): GossipTransition => ({ state, effects: [] })
 /** Nodes outside of the group send no transactions. */
 function mentionLater(
   state: GossipState,
-  { hashes, holders }: Pick<Bundle, 'hashes' | 'holders'>,
+  { hashes, holders, isByTree = false }: Omit<Bundle, 'dueMs'> & { readonly isByTree?: boolean },
   { nowMs }: Moment,
 ): GossipState {
   if (!isMember(state.view) || hashes.length === 0) return state
-  const dueMs = nowMs + MENTION_DELAY_MS
+  const { consensusNodes, connected, self } = state.view
+  const reachesAll = consensusNodes.every((id) => id === self || connected.has(id))
+  const dueMs = nowMs + (isByTree && reachesAll ? CONNECTED_DELAY_MS : MENTION_DELAY_MS)
   const fresh = rounds(hashes).map((round) => ({ hashes: round, holders, dueMs }))
   // Announcements are optional. The oldest are dropped when there are too many.
   return { ...state, bundles: [...state.bundles, ...fresh].slice(-BUNDLES_MAX) }
@@ -234,7 +243,10 @@ function onSubmitted(
     to.length === 0
       ? []
       : rounds(hashes).map((round) => ({ type: 'send', to, hashes: round, startIndex }))
-  return { state: mentionLater(state, { hashes, holders: to }, moment), effects }
+  return {
+    state: mentionLater(state, { hashes, holders: to, isByTree: options.isByTree }, moment),
+    effects,
+  }
 }
 
 function mentions(
