@@ -76,7 +76,7 @@ function shortenBlocks(folder: string): void {
 
 export function setBlockInterval(settings: string, intervalMs: number): void {
   const text = readFileSync(settings, 'utf8')
-  writeFileSync(settings, text.replace(/(min_block_generation_time)=\d+/, `$1=${intervalMs}`))
+  writeFileSync(settings, text.replace(/(min_block_generation_time)=\d*/, `$1=${intervalMs}`))
 }
 
 /** Clients can manage groups over HTTP without a token. */

@@ -39,7 +39,7 @@ beforeAll(async () => {
     join(root, 'nodes'),
   )
   const file = join(blank, 'conf', 'group.1.ini')
-  writeFileSync(file, readFileSync(file, 'utf8').replace(/(min_block_generation_time)=\d+/, '$1=1'))
+  writeFileSync(file, readFileSync(file, 'utf8').replace(/(min_block_generation_time)=\d*/, '$1=1'))
 })
 
 afterAll(() => rmSync(root, { recursive: true }))

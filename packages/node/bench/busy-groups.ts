@@ -75,7 +75,7 @@ class BusyNode {
       suite,
       groups: { 1: [0], 2: [0] },
       alterSettings: (text) =>
-        `${text.replace('generation_time=500', 'generation_time=1')}\n[tx_execute]\nown_thread=${hasOwnThreads}\n`,
+        `${text.replace('generation_time=', 'generation_time=1')}\n[tx_execute]\nown_thread=${hasOwnThreads}\n`,
       servers: ({ rpc }) => {
         this.#rpc = rpc
         return []

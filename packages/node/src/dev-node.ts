@@ -106,7 +106,7 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
     suite,
     groups: { 1: [0] },
     alterGenesis: (text) => (hasHiddenTransfers ? `${text}${HIDDEN_TRANSFERS}` : text),
-    alterSettings: (text) => text.replace(/(min_block_generation_time)=\d+/, '$1=0'),
+    alterSettings: (text) => text.replace(/(min_block_generation_time)=\d*/, '$1=0'),
     servers: (services) => {
       http = new HttpServer(
         { host: HOST, port, ...observation(services.node, services.metrics) },

@@ -63,7 +63,7 @@ export class Members {
       suite: { ...suite, keyPair: (secret) => keys.shift() ?? suite.keyPair(secret) },
       groups: { 1: all.map((_, position) => position) },
       alterGenesis: (text) => text.replaceAll(/^ +node\.[1-9].*\n/gm, '') + section,
-      alterSettings: (text) => text.replace(/(min_block_generation_time)=\d+/, '$1=0'),
+      alterSettings: (text) => text.replace(/(min_block_generation_time)=\d*/, '$1=0'),
       servers: (services, position) => [
         (servers[position] = new HttpServer({ host: '127.0.0.1', port: 0 }, services)),
       ],

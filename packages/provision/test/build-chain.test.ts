@@ -92,7 +92,10 @@ describe('the configuration of a chain', () => {
       'group.timestamp': genesis['group.timestamp'],
       ...Object.fromEntries(ids.map((id, index) => [`consensus.node.${index}`, id])),
     })
-    expect(entriesOf(textOf(plan, `${NODE0}/conf/group.1.ini`))).toEqual(reference['group.1.ini'])
+    expect(entriesOf(textOf(plan, `${NODE0}/conf/group.1.ini`))).toEqual({
+      ...reference['group.1.ini'],
+      'consensus.min_block_generation_time': '',
+    })
   })
 
   it('listens on the address that is given', async () => {

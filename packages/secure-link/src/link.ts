@@ -9,7 +9,7 @@ const CLOSE_MS = 5000
 export interface StreamLinkInit {
   readonly address: string
   readonly remote: string
-  /** Combines all writes of one event loop turn, because every TLS record costs time. */
+  /** Combines the writes of one synchronous run, because every TLS record costs time. */
   readonly isGathering: boolean
 }
 
@@ -64,7 +64,8 @@ export class StreamLink implements SecureLink {
     if (this.#isGathering && !this.#isCorked) {
       this.#isCorked = true
       this.#stream.cork()
-      process.nextTick(() => this.#uncork())
+      // The next tick would come only after all continuations, which may execute a whole block.
+      queueMicrotask(() => this.#uncork())
     }
     this.#stream.write(bytes, (error) => {
       if (error === undefined || error === null) onWritten?.()

@@ -18,7 +18,7 @@ export interface SecureLinksInit {
   /** Time limit for a handshake, ms. @default 10_000 */
   readonly handshakeMs?: number | undefined
   /**
-   * Combines the writes of one event loop turn into one record. SDKs of 2.x cannot read two frames in one record.
+   * Combines the writes of one synchronous run into one record. SDKs of 2.x cannot read two frames in one record.
    * @default false
    */
   readonly isGathering?: boolean

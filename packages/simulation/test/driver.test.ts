@@ -253,8 +253,9 @@ describe('missing transactions', () => {
     group.prepare(LEADER, group.proposal(LEADER, [transaction]), { isByHashes: true })
     await group.pass(50)
     group.node().submit(transaction)
-    await group.pass(600)
+    await group.pass(20)
     expect(group.votes()).toEqual(['sign 0'])
+    await group.pass(600)
     expect(group.payloads(PbftPacketType.requestTransactions, 2)).toHaveLength(0)
   })
 

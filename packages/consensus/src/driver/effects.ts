@@ -2,7 +2,7 @@
  * Executes the effects that a protocol step returns. Contains no protocol decisions.
  * @module
  */
-import { type Clock, type Logger, toHex, unreachable } from '@bcos-ts/common'
+import { type Clock, type Logger, sleep, toHex, unreachable } from '@bcos-ts/common'
 import { HostFailedError } from '../errors.ts'
 import { prepareBinding, viewChangeBinding } from '../pbft/binding.ts'
 import { encodeBody, encodePrepare } from '../pbft/codec.ts'
@@ -61,6 +61,7 @@ export class Effects {
       case 'propose':
         return this.#propose(effect, state)
       case 'execute':
+        if (this.#hasSent(state)) await sleep(this.#init.host.timers, 0)
         return this.#execute(effect, state)
       case 'requestTransactions':
         return this.#requestTransactions(effect, state)
@@ -119,6 +120,8 @@ export class Effects {
         ? encodeHashedProposal(proposal)
         : encodeWholeProposal(proposal.block, host.suite)
     const data = encodePrepare({ ...body, block })
+    // Transactions that gossip still collects must leave first, or all sealers would request them.
+    if (isByHashes) host.sync.prioritize?.(proposal.transactionHashes)
     if (effect.to === undefined) {
       const packet = { packetId: PacketId.prepare, data, isEmptyBlock }
       outgoing.broadcast(state.committee, packetType, packet)
@@ -127,6 +130,15 @@ export class Effects {
     const to = state.committee.sealers[effect.to]
     if (to !== undefined) outgoing.sendPacket(to, PacketId.prepare, data, packetType)
     return undefined
+  }
+
+  /**
+   * Whether other sealers get the proposal from this node. Sockets may hold it back until the event loop turns, and
+   * those sealers would then execute after this node instead of beside it.
+   */
+  #hasSent({ committee, round }: PbftState): boolean {
+    const isSource = round?.index === committee.self || this.#init.outgoing.isRelayed
+    return isSource && committee.working.length > 1
   }
 
   #execute(effect: Effect<'execute'>, state: PbftState): PbftEvent {

@@ -77,6 +77,8 @@ export interface PbftOptions {
   readonly ttl: number
   /** `min_block_generation_time`, milliseconds. Default 500. */
   readonly minBlockGenerationMs: number
+  /** Closes blocks with few transactions earlier than `minBlockGenerationMs`. Default false. */
+  readonly isPaceAutomatic?: boolean
   /** `enable_dynamic_block_size`. Default true. */
   readonly isBlockSizeDynamic: boolean
   /** `enable_ttl_optimization`. Default true. All sealers need the same value. */

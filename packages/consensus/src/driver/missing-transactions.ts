@@ -4,7 +4,9 @@ import type { CryptoSuite, TxPool } from '@bcos-ts/protocol/ports'
 import { decodeTransactionsAnswer, encodeTransactionsRequest } from '../pbft/codec.ts'
 import { PbftPacketType, type Proposal } from '../pbft/messages.ts'
 import type { CompleteProposal } from '../pbft/proposal.ts'
+import type { PbftEvent, PbftState } from '../pbft/state.ts'
 import type { Spreading } from './extension.ts'
+import { type HashedLock, withProposal } from './lock-proofs.ts'
 import { isSignedWell, lookInPool } from './transactions.ts'
 
 export interface MissingTransactionsInit {
@@ -22,6 +24,10 @@ export class MissingTransactions {
   readonly #requested = new Set<HashText>()
   /** The pool may refuse a transaction that is valid in a block. */
   readonly #received = new Map<HashText, Transaction>()
+  /** Those of the last request that are not in the pool yet. */
+  #awaited = new Set<HashText>()
+  /** A valid lock proof that waits for transactions, and its sender. */
+  #lock: { readonly lock: HashedLock; readonly from: number } | undefined
 
   constructor(init: MissingTransactionsInit) {
     this.#init = init
@@ -29,17 +35,30 @@ export class MissingTransactions {
 
   request(proposal: Proposal, to: NodeId): void {
     const { missing } = lookInPool(proposal, this)
-    for (const one of missing) this.#requested.add(one.hash)
+    this.#awaited = new Set(missing.map(({ hash }) => hash))
+    for (const hash of this.#awaited) this.#requested.add(hash)
     const { hash, header } = proposal
     const request = encodeTransactionsRequest({ height: header.number, hash, missing })
     this.#init.outgoing.send(to, PbftPacketType.requestTransactions, request)
+  }
+
+  requestForLock(lock: HashedLock, from: number, to: NodeId): void {
+    this.#lock = { lock, from }
+    this.request(lock.proposal, to)
+  }
+
+  /** Returns `true` for the last missing one. Gossip is often faster than the answer, which needs a round trip. */
+  onAdded({ hashText }: Transaction): boolean {
+    return this.#awaited.delete(hashText) && this.#awaited.size === 0
   }
 
   /** Throws a typed error for malformed bytes. Ignores everything after an invalid transaction. */
   receive(payload: Uint8Array, from: NodeId): void {
     const { pool, suite } = this.#init
     for (const raw of decodeTransactionsAnswer(payload).transactions) {
-      const transaction = decodeAnyTransaction(raw, suite)
+      const decoded = decodeAnyTransaction(raw, suite)
+      // The signature of one in the pool has been checked.
+      const transaction = pool.get(decoded.hashText) ?? decoded
       // Only requested transactions are worth a signature check.
       if (!this.#requested.has(transaction.hashText)) return
       if (!isSignedWell(transaction, suite)) return
@@ -59,7 +78,29 @@ export class MissingTransactions {
     return lookInPool(proposal, this).whole
   }
 
+  /** The event for a waiting lock proof whose transactions have all arrived. */
+  takeLock(nowMs: number): PbftEvent | undefined {
+    const waiting = this.#lock
+    const proposal = waiting && this.complete(waiting.lock.proposal)
+    if (waiting === undefined || proposal === undefined) return undefined
+    this.#lock = undefined
+    return {
+      type: 'lockProof',
+      lock: withProposal(waiting.lock, proposal),
+      from: waiting.from,
+      nowMs,
+    }
+  }
+
+  /** The same for the proposal of the current round. */
+  filled({ round }: PbftState, nowMs: number): PbftEvent | undefined {
+    const proposal = round?.stage === 'fetching' ? this.complete(round.proposal) : undefined
+    return proposal && { type: 'filled', proposal, nowMs }
+  }
+
   clear(): void {
+    this.#lock = undefined
+    this.#awaited.clear()
     this.#requested.clear()
     this.#received.clear()
   }

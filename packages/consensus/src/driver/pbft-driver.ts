@@ -11,7 +11,7 @@ import { isSealer } from '../committee.ts'
 import { decodeTransactionsRequest, encodeTransactionsAnswer } from '../pbft/codec.ts'
 import { assertStep } from '../pbft/invariants.ts'
 import { PbftPacketType } from '../pbft/messages.ts'
-import { isTurnToSeal } from '../pbft/round.ts'
+import { isAwaitedLeader, isTurnToSeal } from '../pbft/round.ts'
 import type { PbftEvent, PbftState, Transition } from '../pbft/state.ts'
 import { startPbft, step as pbftStep } from '../pbft/step.ts'
 import { deadlineMs, viewDeadlineMs } from '../pbft/timing.ts'
@@ -23,7 +23,6 @@ import type { PbftExtension, Spreading } from './extension.ts'
 import { PBFT_DEFAULTS, type PbftHost, type PbftOptions } from './host.ts'
 import { Inbox, type Incoming } from './inbox.ts'
 import { readPacket } from './incoming.ts'
-import { type HashedLock, withProposal } from './lock-proofs.ts'
 import { MissingTransactions } from './missing-transactions.ts'
 import { Outgoing } from './outgoing.ts'
 import { progressOf } from './progress.ts'
@@ -59,8 +58,6 @@ interface Running {
   readonly check: ProposalCheck
   readonly sealer: Sealer
   readonly transactions: MissingTransactions
-  /** A valid lock proof that waits for transactions, and its sender. */
-  waitingLock: { readonly lock: HashedLock; readonly from: number } | undefined
   /** When to check again whether a block can be closed. */
   sealAtMs: number
   /** Sealers that sent a message at this height that only a malicious node sends. */
@@ -92,6 +89,7 @@ export class PbftDriver implements ConsensusEngine {
   #isHeadDue = false
   #isTickDue = false
   #arePeersDue = false
+  #haveArrived = false
 
   constructor(init: PbftDriverInit) {
     this.#host = init.host
@@ -106,6 +104,7 @@ export class PbftDriver implements ConsensusEngine {
       clock: this.#clock,
       timers: init.host.timers,
       next: () => this.#nextWork(),
+      isAwaited: () => this.#running !== undefined && isAwaitedLeader(this.#running.state),
       deadlineMs: () => this.#deadlineMs(),
       onDeadline: () => {
         this.#isTickDue = true
@@ -179,8 +178,12 @@ export class PbftDriver implements ConsensusEngine {
         this.#arePeersDue = true
         this.#loop.wake()
       }),
-      pool.onAdded(() => {
-        if (this.#running !== undefined && isTurnToSeal(this.#running.state)) this.#tick()
+      pool.onAdded((transaction) => {
+        if (transactions.onAdded(transaction)) {
+          this.#haveArrived = true
+          this.#loop.wake()
+        }
+        if (this.#running !== undefined && sealer.isWorthTrying(this.#running.state)) this.#tick()
       }),
     ]
     return {
@@ -191,7 +194,6 @@ export class PbftDriver implements ConsensusEngine {
       check,
       sealer,
       transactions,
-      waitingLock: undefined,
       sealAtMs: Infinity,
       faulty: new Set(),
       subscriptions,
@@ -281,6 +283,7 @@ export class PbftDriver implements ConsensusEngine {
       this.#arePeersDue = false
       return this.#onPeers(running)
     }
+    if (this.#haveArrived) return this.#onArrived(running)
     if (this.#isTickDue && !this.#mustHearFirst(running)) {
       this.#isTickDue = false
       return this.#onTick(running)
@@ -390,8 +393,7 @@ export class PbftDriver implements ConsensusEngine {
       return
     }
     if ('lock' in reading) {
-      running.waitingLock = { lock: reading.lock, from: index }
-      running.transactions.request(reading.lock.proposal, from)
+      running.transactions.requestForLock(reading.lock, index, from)
       return
     }
     const { event, envelope, body } = reading
@@ -413,20 +415,18 @@ export class PbftDriver implements ConsensusEngine {
   }
 
   async #onAnswer(running: Running, payload: Uint8Array, from: NodeId): Promise<void> {
-    const { transactions, waitingLock } = running
-    this.#read(() => transactions.receive(payload, from))
-    const lockProposal = waitingLock && transactions.complete(waitingLock.lock.proposal)
-    if (waitingLock !== undefined && lockProposal !== undefined) {
-      running.waitingLock = undefined
-      const lock = withProposal(waitingLock.lock, lockProposal)
-      const nowMs = this.#clock.nowMs()
-      await this.#submit(running, { type: 'lockProof', lock, from: waitingLock.from, nowMs })
-    }
-    const { round } = running.state
-    const proposal = round?.stage === 'fetching' ? transactions.complete(round.proposal) : undefined
-    if (proposal === undefined) return
-    const nowMs = this.#clock.nowMs()
-    await this.#submit(running, { type: 'filled', proposal, nowMs })
+    this.#read(() => running.transactions.receive(payload, from))
+    await this.#onArrived(running)
+  }
+
+  /** Missing transactions have arrived, in an answer or by gossip. */
+  async #onArrived(running: Running): Promise<void> {
+    this.#haveArrived = false
+    if (this.#sync.isHalted()) return
+    const lock = running.transactions.takeLock(this.#clock.nowMs())
+    if (lock !== undefined) await this.#submit(running, lock)
+    const filled = running.transactions.filled(running.state, this.#clock.nowMs())
+    if (filled !== undefined) await this.#submit(running, filled)
   }
 
   /** Drops invalid data of a peer. Rethrows bugs. */
@@ -479,7 +479,6 @@ export class PbftDriver implements ConsensusEngine {
     running.executions.clear()
     running.check.clear()
     running.transactions.clear()
-    running.waitingLock = undefined
     running.faulty.clear()
     // A new committee has other connections.
     this.#arePeersDue = true

@@ -17,6 +17,7 @@ import {
   nextBlockSize,
   withLimit,
 } from '../sealer/block-size.ts'
+import { Pace } from '../sealer/pace.ts'
 import { decideSealing, EMPTY_BLOCK_INTERVAL_MS } from '../sealer/policy.ts'
 import { proposalBlock } from '../sealer/proposal-block.ts'
 import type { Executions } from './executions.ts'
@@ -47,13 +48,17 @@ const TRIAL_PERIOD_MS = 60_000
 export class Sealer {
   readonly #needs: SealingNeeds
   readonly #options: PbftOptions
+  readonly #pace: Pace | undefined
   #size: BlockSize
+  /** Number of pending transactions that can end the current wait early. */
+  #awaited = 0
   #isAfterFullBlock = false
   #triesUntilMs = -Infinity
 
   constructor(needs: SealingNeeds, options: PbftOptions, txCountLimit: number) {
     this.#needs = needs
     this.#options = options
+    this.#pace = options.isPaceAutomatic === true ? new Pace() : undefined
     this.#size = initialBlockSize(txCountLimit)
   }
 
@@ -77,6 +82,11 @@ export class Sealer {
 
   onTxCountLimit(limit: number): void {
     this.#size = withLimit(this.#size, limit)
+  }
+
+  /** Whether a new transaction can change the last answer of {@link trySeal}: the first one, or one that fills the block. */
+  isWorthTrying(state: PbftState): boolean {
+    return this.#needs.pool.size() >= this.#awaited && isTurnToSeal(state)
   }
 
   trySeal(state: PbftState): Sealing {
@@ -121,9 +131,13 @@ export class Sealer {
 
   #decide(state: PbftState, pending: number): ReturnType<typeof decideSealing> {
     const isCommitteeNew = this.#needs.rotation?.isCommitteeNew() ?? false
+    const { lastConsensusMs, head } = state
+    const pacedMs = this.#pace?.waitMs({ height: head.number, lastConsensusMs, pending })
+    this.#awaited = pending === 0 ? 1 : nextBlockSize(this.#size)
     return decideSealing({
       nowMs: this.#needs.clock.nowMs(),
-      lastConsensusMs: state.lastConsensusMs,
+      lastConsensusMs,
+      pacedMs: isCommitteeNew ? undefined : pacedMs,
       view: state.view,
       pending,
       isAfterFullBlock: this.#isAfterFullBlock && !isCommitteeNew,

@@ -8,6 +8,8 @@ export interface WorkLoopInit {
   readonly timers: Timers
   /** Starts the next piece of work; `undefined` when there is none. */
   readonly next: () => Promise<void> | undefined
+  /** Whether other nodes wait for the next piece of work, so that the loop must not yield before it. */
+  readonly isAwaited?: () => boolean
   /** Time of the next check without an event; `Infinity` for never. Called when no work is left. */
   readonly deadlineMs: () => number
   readonly onDeadline: () => void
@@ -64,11 +66,11 @@ export class WorkLoop {
   }
 
   async #drain(): Promise<void> {
-    const { clock, timers, next } = this.#init
+    const { clock, timers, next, isAwaited } = this.#init
     let turnMs = clock.nowMs()
     for (let work = next(); work !== undefined; work = this.#isOn ? next() : undefined) {
       await work
-      if (clock.nowMs() - turnMs < TURN_MS) continue
+      if (clock.nowMs() - turnMs < TURN_MS || isAwaited?.() === true) continue
       await new Promise<void>((resolve) => void timers.after(0, resolve))
       turnMs = clock.nowMs()
     }

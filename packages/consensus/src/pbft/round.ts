@@ -134,6 +134,11 @@ export function isTurnToSeal(state: PbftState): boolean {
   return state.lock === undefined && isTurnToPropose(state)
 }
 
+/** Whether other sealers wait for a new block of this node. */
+export function isAwaitedLeader(state: PbftState): boolean {
+  return state.committee.quorum > 1 && isTurnToSeal(state)
+}
+
 function isTurnToPropose(state: PbftState): boolean {
   const { committee, round, voted, view, isLeaderFailed } = state
   if (isLeaderFailed || round !== undefined) return false

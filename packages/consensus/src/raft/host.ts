@@ -10,6 +10,8 @@ export interface RaftHost extends Omit<PbftHost, 'keys'> {
 export interface RaftOptions {
   /** `min_block_generation_time`, milliseconds. Default 500. */
   readonly minBlockGenerationMs: number
+  /** Closes blocks with few transactions earlier than `minBlockGenerationMs`. Default false. */
+  readonly isPaceAutomatic?: boolean
 }
 
 /** Applies to every option that the caller of a Raft engine leaves out. */

@@ -29,6 +29,7 @@ import {
   decodeProposal,
   encodeWholeProposal,
 } from '../pbft/proposal.ts'
+import { Pace } from '../sealer/pace.ts'
 import { decideSealing, EMPTY_BLOCK_INTERVAL_MS } from '../sealer/policy.ts'
 import { proposalBlock } from '../sealer/proposal-block.ts'
 import { executeWithinLimit } from '../sealer/work-limit.ts'
@@ -66,6 +67,7 @@ export class RaftDriver implements ConsensusEngine {
   readonly type = 'raft'
   readonly #host: RaftHost
   readonly #options: RaftOptions
+  readonly #pace = new Pace()
   readonly #step: typeof raftStep
   readonly #logger: Logger
   readonly #inbox = new Inbox()
@@ -241,13 +243,14 @@ export class RaftDriver implements ConsensusEngine {
     // An idle leader seals nothing. Raft never commits empty blocks, and heartbeats show that the leader is alive.
     if (pool.size() === 0) return { untilMs: Infinity }
     const { txCountLimit } = viewChain(this.#host)
-    const { minBlockGenerationMs } = this.#options
+    const { minBlockGenerationMs, isPaceAutomatic } = this.#options
     const { lastConsensusMs, committee } = state
+    const load = { height: this.#host.chain.head().number, lastConsensusMs, pending: pool.size() }
     const decision = decideSealing({
+      ...load,
+      pacedMs: isPaceAutomatic === true ? this.#pace.waitMs(load) : undefined,
       nowMs,
-      lastConsensusMs,
       view: 0,
-      pending: pool.size(),
       limit: txCountLimit,
       minBlockGenerationMs: Math.min(minBlockGenerationMs, EMPTY_BLOCK_INTERVAL_MS),
     })

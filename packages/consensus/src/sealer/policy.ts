@@ -23,6 +23,8 @@ export interface SealingView {
   readonly minBlockGenerationMs: number
   /** Whether the last block was full. */
   readonly isAfterFullBlock?: boolean
+  /** A shorter time that the load allows. It does not apply after a view change. */
+  readonly pacedMs?: number | undefined
 }
 
 /** Whether the leader closes a block now, or when it should decide again. */
@@ -39,7 +41,8 @@ export type SealingDecision =
  */
 export function decideSealing(view: SealingView): SealingDecision {
   const { nowMs, lastConsensusMs, pending, limit } = view
-  const mostMs = view.view === 0 ? EMPTY_BLOCK_INTERVAL_MS - 1 : EVIDENCE_MS
+  const pacedMs = Math.min(view.pacedMs ?? Infinity, EMPTY_BLOCK_INTERVAL_MS - 1)
+  const mostMs = view.view === 0 ? pacedMs : EVIDENCE_MS
   const share = view.isAfterFullBlock === true && view.view === 0 ? 0.5 : 1
   const minimumMs = Math.min(Math.ceil(share * view.minBlockGenerationMs), mostMs)
   const isFull = pending >= limit

@@ -7,6 +7,7 @@ import {
   nextBlockSize,
   withLimit,
 } from './block-size.ts'
+import { Pace } from './pace.ts'
 import { decideSealing, type SealingView } from './policy.ts'
 
 const view: SealingView = {
@@ -42,6 +43,14 @@ describe('closing a block (protocol/pbft §4)', () => {
   it('with the whole time for locks after a view change, also after a full block', () => {
     const changed = { isAfterFullBlock: true, pending: 1, view: 1, minBlockGenerationMs: 200 }
     expect(decideSealing(at(0, changed))).toEqual({ type: 'wait', untilMs: 10_150 })
+  })
+
+  it('after the time that the load allows, which shortens nothing else', () => {
+    const untilMs = (change: Partial<SealingView>) => decideSealing(at(0, change))
+    expect(untilMs({ pending: 1, pacedMs: 25 })).toMatchObject({ untilMs: 10_025 })
+    expect(untilMs({ pending: 99, pacedMs: 2475 })).toMatchObject({ untilMs: 10_500 })
+    expect(untilMs({ pending: 0, pacedMs: 0 })).toMatchObject({ untilMs: 11_000 })
+    expect(untilMs({ pending: 1, pacedMs: 25, view: 1 })).toMatchObject({ untilMs: 10_150 })
   })
 
   it('after a second when it is empty', () => {
@@ -114,5 +123,40 @@ describe('the size of a block (protocol/pbft §12)', () => {
     const size = initialBlockSize(1000)
     expect(afterExecution(size, { txCount: 1000, tookMs: 1000 })).toBe(size)
     expect(nextBlockSize(afterExecution(size, { txCount: 1, tookMs: 60_000 }))).toBe(1)
+  })
+})
+
+/** Times of blocks that consensus decides at once. The node leads every fourth. */
+function blockTimes(pace: Pace, first: { height: number; atMs: number }, count: number): number[] {
+  const times = [first.atMs]
+  let waitMs = 0
+  for (let block = 0; block < count; block++) {
+    const lastConsensusMs = times.at(-1)!
+    const height = first.height + block
+    if (block % 4 === 0) waitMs = pace.waitMs({ height, lastConsensusMs, pending: 1 })
+    times.push(lastConsensusMs + waitMs)
+  }
+  return times
+}
+
+describe('the automatic pace', () => {
+  it('waits longer with each pending transaction, and half a second from twenty on', () => {
+    const waitMs = (pending: number) =>
+      new Pace().waitMs({ height: 7, lastConsensusMs: 0, pending })
+    expect([1, 2, 20].map(waitMs)).toEqual([25, 50, 500])
+  })
+
+  it('lets a client that sends without pause cause five blocks a second, after a burst', () => {
+    const times = blockTimes(new Pace(), { height: 0, atMs: 0 }, 1500)
+    expect(times[300]).toBe(300 * 25)
+    expect(times[500]).toBeGreaterThan(39_000)
+    expect(times[1500]! - times[1000]!).toBe(100_000)
+  })
+
+  it('is fast again after a pause, however many blocks came before', () => {
+    const pace = new Pace()
+    pace.waitMs({ height: 0, lastConsensusMs: 0, pending: 1 })
+    expect(pace.waitMs({ height: 100_000, lastConsensusMs: 1000, pending: 1 })).toBe(200)
+    expect(pace.waitMs({ height: 100_001, lastConsensusMs: 2000, pending: 1 })).toBe(25)
   })
 })

@@ -193,7 +193,7 @@ export class ReferenceNode {
 
 function set(file: string, key: string, value: number): void {
   const text = readFileSync(file, 'utf8')
-  const changed = text.replace(new RegExp(`${key}=\\d+`), `${key}=${value}`)
+  const changed = text.replace(new RegExp(`${key}=\\d*`), `${key}=${value}`)
   if (changed === text) throw new Error(`${file} has no ${key}`)
   writeFileSync(file, changed)
 }

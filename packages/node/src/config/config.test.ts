@@ -50,7 +50,16 @@ describe('files of a real chain', () => {
       expirationMs: 600_000,
     })
     expect(config.consensus.minBlockGenerationMs).toBe(500)
+    expect(config.consensus.isPaceAutomatic).toBe(false)
     expect(config.warnings).toEqual([])
+  })
+
+  it('group.1.ini leaves the time between blocks to the load only when it names none', () => {
+    const isAutomatic = (line: string): boolean | undefined =>
+      parseGroupConfig(`[consensus]\n${line}\n`, 'group.1.ini').consensus.isPaceAutomatic
+    const key = 'min_block_generation_time'
+    expect(['', `${key}=`, `;${key}=9`].map(isAutomatic)).toEqual([true, true, true])
+    expect([`${key}=0`, `${key} = 500`].map(isAutomatic)).toEqual([false, false])
   })
 
   it('group.1.ini says how long a block may be undecided, 0 for ever', () => {

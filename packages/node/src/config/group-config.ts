@@ -11,6 +11,8 @@ export interface GroupConfig {
   readonly consensus: {
     readonly ttl: number
     readonly minBlockGenerationMs: number
+    /** `min_block_generation_time` has no value, so the load decides. */
+    readonly isPaceAutomatic?: boolean
     /** Longest time without a block in a group with the extension `ethereum`. 0: no limit. */
     readonly heartbeatMs?: number
     readonly hasDynamicBlockSize: boolean
@@ -221,6 +223,7 @@ function readConsensus(ini: IniFile, { savesTraffic }: VersionRules): GroupConfi
       999,
       ini.integer('consensus.min_block_generation_time', 500, COUNT),
     ),
+    isPaceAutomatic: !ini.entry('consensus.min_block_generation_time')?.value,
     hasDynamicBlockSize: ini.boolean('consensus.enable_dynamic_block_size', true),
     blockSizeIncreaseRatio: ini.decimal('consensus.block_size_increase_ratio', 0.5, {
       min: 0,

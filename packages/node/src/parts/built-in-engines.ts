@@ -35,8 +35,7 @@ export const BUILT_IN_ENGINES: Readonly<Record<ConsensusType, EnginePart>> = {
   },
   raft: {
     name: 'raft',
-    create: (host, { config }) =>
-      createRaftEngine(host, { minBlockGenerationMs: config.consensus.minBlockGenerationMs }),
+    create: (host, { config }) => createRaftEngine(host, config.consensus),
   },
 }
 
@@ -44,6 +43,7 @@ function pbftOptions(config: GroupConfig['consensus']): Partial<PbftOptions> {
   return {
     ttl: config.ttl,
     minBlockGenerationMs: config.minBlockGenerationMs,
+    isPaceAutomatic: config.isPaceAutomatic ?? false,
     isBlockSizeDynamic: config.hasDynamicBlockSize,
     isTtlOptimized: config.hasTtlOptimization,
     isPrepareByHashes: config.sendsPrepareWithHashes,

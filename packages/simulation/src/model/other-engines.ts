@@ -2,7 +2,6 @@ import {
   PbftDriver,
   type PbftHost,
   type PbftOptions,
-  RAFT_DEFAULTS,
   RaftDriver,
   type raftStep,
   rpbftParts,
@@ -25,10 +24,9 @@ export function raftOn(
   prng: Prng,
   { options = {}, step: planted }: RaftParts,
 ): ConsensusEngine {
-  const { minBlockGenerationMs = RAFT_DEFAULTS.minBlockGenerationMs } = options
   return new RaftDriver({
     host: { ...host, random: randomOf(prng) },
-    options: { minBlockGenerationMs },
+    options,
     ...(planted === undefined ? {} : { step: planted }),
   })
 }

@@ -50,6 +50,7 @@ export function rolesOf(options: RunOptions, prng: Prng): Roles {
       isPrepareByHashes: prng.chance(0.8),
       isTtlOptimized: prng.chance(0.8),
       minBlockGenerationMs: prng.pick([200, 500, 900]),
+      isPaceAutomatic: options.seed % 2 === 1,
     },
     companion: needsShipping ? 'shipping' : (options.companion ?? 'shipping'),
   }
