@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { type BenchChain, benchChain } from './chain.ts'
-import { addUsers, type Transfer, transferMaker } from './transfers.ts'
+import { addUsers, fillUsers, type Transfer, transferMaker } from './transfers.ts'
 
 const write = (line: string): void => void process.stdout.write(`${line}\n`)
 const status = (text: string): void => void process.stderr.write(`\r\u001b[K${text}`)
@@ -17,6 +17,8 @@ const status = (text: string): void => void process.stderr.write(`\r\u001b[K${te
 const USERS = 20_000
 const BLOCK = 1000
 const MEASURED = 40_000
+/** Fills the write buffer of the database several times, so that compactions count. */
+const LONG = 100_000
 const THOUSAND = 1000
 
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-bench-'))
@@ -58,21 +60,19 @@ async function measure(
   block: number,
   count = MEASURED,
 ): Promise<Cost> {
-  const blocks = Array.from({ length: Math.ceil(count / block) }, () =>
-    Array.from({ length: block }, () => transfer(nextTransfer(users))),
-  )
-  const cpu = process.cpuUsage()
-  const startMs = performance.now()
-  for (const transactions of blocks) {
+  const blocks = Math.ceil(count / block)
+  let [cpuUs, wallUs] = [0, 0]
+  for (let done = 0; done < blocks; done++) {
+    const transactions = Array.from({ length: block }, () => transfer(nextTransfer(users)))
+    const cpu = process.cpuUsage()
+    const startMs = performance.now()
     const { block: mined } = await chain.mine(transactions)
+    const { user, system } = process.cpuUsage(cpu)
+    cpuUs += user + system
+    wallUs += THOUSAND * (performance.now() - startMs)
     if (mined.receipts.some(({ status: code }) => code !== 0)) throw new Error('a transfer failed')
   }
-  const { user, system } = process.cpuUsage(cpu)
-  const transfers = blocks.length * block
-  return {
-    cpuUs: (user + system) / transfers,
-    wallUs: (THOUSAND * (performance.now() - startMs)) / transfers,
-  }
+  return { cpuUs: cpuUs / (blocks * block), wallUs: wallUs / (blocks * block) }
 }
 
 function report(what: string, { cpuUs, wallUs }: Cost): void {
@@ -93,15 +93,15 @@ const GROWTHS: Readonly<Record<string, (largest: number | undefined) => Promise<
       report(`blocks of ${size}`, await measure(subject, size, Math.min(MEASURED, THOUSAND * size)))
     }
   },
-  async state(largest = 1_000_000) {
+  async state(largest = 10_000_000) {
     const subject = await openChain()
     let users = USERS
-    for (const rows of powersOfTen(THOUSAND, largest)) {
+    for (const rows of powersOfTen(THOUSAND, largest).filter((_, power) => power % 2 === 0)) {
       if (rows > users) {
-        await addUsers(subject.chain, { from: users, to: rows }, (done) => status(`${done} rows`))
+        await fillUsers(subject.chain, { from: users, to: rows }, (done) => status(`${done} rows`))
         users = rows
       }
-      report(`${rows} rows`, await measure({ ...subject, users: rows }, BLOCK))
+      report(`${rows} rows`, await measure({ ...subject, users: rows }, BLOCK, LONG))
     }
   },
   async length(largest = 100_000) {

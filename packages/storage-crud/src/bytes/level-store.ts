@@ -37,16 +37,18 @@ export interface LevelByteStoreInit {
    * @default false
    */
   readonly isGuest?: boolean
+  /**
+   * Maximum number of open files of 2 MiB. Each uses about 80 KiB for its index and its filter. Its pages that were read
+   * count as resident too, although the system can drop them.
+   * @default 64
+   */
+  readonly openFiles?: number
   /** Receives messages about repaired damage. @default silent */
   readonly logger?: Logger | undefined
 }
 
 const CACHE_BYTES_DEFAULT = 33_554_432
-/**
- * Maximum number of open files of 2 MiB. Each uses about 80 KiB for its index, its filter and its memory map. The
- * library's own default would use memory for a thousand files.
- */
-const OPEN_FILES_MAX = 64
+const OPEN_FILES_DEFAULT = 64
 /** Each full buffer causes compactions. The default of 4 MiB holds only five full blocks. */
 const WRITE_BUFFER_BYTES = 8_388_608
 
@@ -89,7 +91,7 @@ class LevelFolder implements LevelByteStore {
       valueEncoding: 'view',
       createIfMissing: !isGuest,
       cacheSize: cacheBytes,
-      maxOpenFiles: OPEN_FILES_MAX,
+      maxOpenFiles: this.#init.openFiles ?? OPEN_FILES_DEFAULT,
       writeBufferSize: WRITE_BUFFER_BYTES,
       multithreading: isShared || isGuest,
     })

@@ -99,6 +99,8 @@ export const levelEngine: StorageEngine = {
 const HEAD_FILE = 'HEAD'
 /** See docs/operating/data.md. Format 1 has no such file. */
 const FORMAT = 5
+/** Enough for ten million small rows. A read from a closed file costs three times as much. */
+const OPEN_FILES = 256
 
 class LevelTables extends ByteTables implements LevelStorage {
   readonly #path: string
@@ -112,7 +114,7 @@ class LevelTables extends ByteTables implements LevelStorage {
   readonly #reported = new Set<string>()
 
   constructor(init: LevelStorageInit) {
-    const level = createLevelByteStore(init)
+    const level = createLevelByteStore({ openFiles: OPEN_FILES, ...init })
     const { path, cipher, writer } = init
     const layers = withLayers(level, init)
     super(writer === undefined ? layers : withWriterThread(layers, { ...init, writer }))
