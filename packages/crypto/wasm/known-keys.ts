@@ -55,7 +55,7 @@ export function noteSigner(key: usize): void {
   store<u32>(seen, load<u32>(key, 12))
 }
 
-/** Makes the slot of a key whose affine point is given; whoever calls fills `IDENTITY`. */
+/** Makes the slot of a key whose affine point is given; whoever calls fills `IDENTITY`. Slots found before may be gone. */
 export function makeKnown(key: usize, point: usize): usize {
   const first = SLOTS + (hashOf(key) % SETS) * WAYS * SLOT
   let oldest = first
@@ -64,8 +64,10 @@ export function makeKnown(key: usize, point: usize): usize {
       oldest = slot
       break
     }
-    if (load<u32>(slot, STAMP) - now < load<u32>(oldest, STAMP) - now) oldest = slot
+    if (now - load<u32>(slot, STAMP) > now - load<u32>(oldest, STAMP)) oldest = slot
   }
+  // A key that loses its comb has to earn the next, so that many keys in turns do not pay for one each time.
+  store<u32>(SEEN + (hashOf(key) % SEEN_KEYS) * 8, 0, 4)
   memory.copy(oldest, key, 64)
   store<u32>(oldest, 1, USED)
   store<u32>(oldest, ++now, STAMP)

@@ -125,8 +125,19 @@ export function verify(count: i32, isWhole: bool): void {
     const isGood = checkSum(i, comb, table)
     if (comb == 0) table += KEY_POINTS * AFFINE
     if (!isGood) store<u8>(STATUS + i, BAD)
-    else if (comb == 0) noteSigner(SIGNATURES + (i << 7) + 64)
   }
+  // Only now: a new comb may take the place of one that a signature of this batch needs.
+  for (let i = 0; i < count; i++) {
+    const isNew = load<u8>(STATUS + i) == GOOD && load<u32>(COMBS + (i << 2)) == 0
+    if (isNew) countSignature(SIGNATURES + (i << 7) + 64)
+  }
+}
+
+/** Counts a good signature of a key, and gives it a comb in time. */
+function countSignature(key: usize): void {
+  if (findKnown(key) != 0) return
+  if (!isFrequent(key)) noteSigner(key)
+  else if (pointOfKey(POINT, key)) writeIdentity(makeKnown(key, POINT) + IDENTITY, key)
 }
 
 /** The first 146 bytes of Z (§5.5): length and text of the identity, a, b and the generator. */
@@ -165,19 +176,12 @@ function readSignature(i: i32): bool {
   return !wordsAreZero(T + at)
 }
 
-/** Finds or makes the comb of a signer; without one leaves the point. Whether the key is a point. */
+/** Finds the comb of a signer; without one leaves the point. Whether the key is a point. */
 function readSigner(i: i32): bool {
   const key = SIGNATURES + (i << 7) + 64
-  let known = findKnown(key)
-  if (known == 0) {
-    if (!pointOfKey(POINT, key)) return false
-    if (isFrequent(key)) {
-      known = makeKnown(key, POINT)
-      writeIdentity(known + IDENTITY, key)
-    }
-  }
+  const known = findKnown(key)
   store<u32>(COMBS + (i << 2), known as u32)
-  return true
+  return known != 0 || pointOfKey(POINT, key)
 }
 
 /** e modulo n. */
