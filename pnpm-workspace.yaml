@@ -72,6 +72,7 @@ catalog:
   solc-0.6: npm:solc@0.6.10
   solc-0.8: npm:solc@0.8.19
   solc-latest: npm:solc@0.8.39
+  tiny-secp256k1: 2.2.5
   uplot: 1.6.32
   uqr: 0.1.3
   ws: 8.23.0

@@ -4,15 +4,18 @@
 
 #include "processor.h"
 #include "recover.h"
+#include "sm2.h"
+#include "sm3.h"
 #include "together.h"
 #include "wide-keccak.h"
 #include "wide-recover.h"
 
-static bool is_supported, is_wide_supported;
+static bool is_supported, are_hashes_supported, is_wide_supported;
 
 // The loader calls it once per process.
 __attribute__((constructor)) static void prepare(void) {
   is_supported = can_run_engine();
+  are_hashes_supported = can_run_hashes();
   is_wide_supported = can_run_wide();
   if (is_supported) prepare_generator();
   if (is_wide_supported) prepare_generator_multiples();
@@ -81,34 +84,75 @@ static napi_value call_verify_together(napi_env env, napi_callback_info info) {
   return result;
 }
 
-// The arguments are the messages, their lengths, and room for their digests.
-static napi_value call_hash_wide(napi_env env, napi_callback_info info) {
-  static const napi_typedarray_type TYPES[3] = {napi_uint8_array, napi_uint32_array, napi_uint8_array};
-  napi_value values[3];
-  void *at[3];
-  size_t given = 3, length[3];
+// Returns whether the arguments are arrays of these types. Writes their places and lengths.
+static bool read_arrays(napi_env env, napi_callback_info info, int count, const napi_typedarray_type *types, void **at,
+                        size_t *length) {
+  napi_value values[ARGUMENTS];
+  size_t given = ARGUMENTS;
   napi_typedarray_type type;
   bool is_good = napi_get_cb_info(env, info, &given, values, NULL, NULL) == napi_ok;
-  for (int i = 0; is_good && i < 3; i++) {
+  for (int i = 0; is_good && i < count; i++) {
     is_good = napi_get_typedarray_info(env, values[i], &type, &length[i], &at[i], NULL, NULL) == napi_ok;
-    is_good = is_good && type == TYPES[i];
+    is_good = is_good && type == types[i];
   }
-  if (is_good && length[2] == 32 * length[1]) hash_wide((Messages){at[0], length[0], at[1], length[1], at[2]});
+  return is_good;
+}
+
+// The arguments are the messages, their lengths, and room for their digests.
+static napi_value call_hash(napi_env env, napi_callback_info info, void hash(Messages)) {
+  static const napi_typedarray_type TYPES[3] = {napi_uint8_array, napi_uint32_array, napi_uint8_array};
+  void *at[3];
+  size_t length[3];
+  bool is_good = read_arrays(env, info, 3, TYPES, at, length) && length[2] == DIGEST_BYTES * length[1];
+  if (is_good) hash((Messages){at[0], length[0], at[1], length[1], at[2]});
   else napi_throw_range_error(env, NULL, "the buffers hold different numbers of messages");
+  return NULL;
+}
+
+// One message has no use for lanes.
+static void keccak_all(Messages all) {
+  if (all.count == 1) keccak_one(next_message(&all));
+  else keccak_four(all);
+}
+
+static void keccak_all_wide(Messages all) {
+  if (all.count == 1) keccak_one(next_message(&all));
+  else hash_wide(all);
+}
+
+static napi_value call_keccak(napi_env env, napi_callback_info info) { return call_hash(env, info, keccak_all); }
+static napi_value call_sm3(napi_env env, napi_callback_info info) { return call_hash(env, info, sm3_all); }
+static napi_value call_hash_wide(napi_env env, napi_callback_info info) { return call_hash(env, info, keccak_all_wide); }
+
+// The arguments are room for results, the digests e, the signatures with their keys, and the memory for tables.
+static napi_value call_verify_sm2(napi_env env, napi_callback_info info) {
+  static const napi_typedarray_type TYPES[4] = {napi_uint8_array, napi_uint8_array, napi_uint8_array, napi_biguint64_array};
+  void *at[4];
+  size_t length[4];
+  bool is_good = read_arrays(env, info, 4, TYPES, at, length) && length[DIGESTS] == 32 * length[VALID] &&
+                 length[SIGNATURES] == 128 * length[VALID] && 8 * length[3] == SM2_TABLES_BYTES;
+  if (is_good) sm2_verify(at[3], length[VALID], at[DIGESTS], at[SIGNATURES], at[VALID]);
+  else napi_throw_range_error(env, NULL, "the buffers hold different numbers of signatures");
   return NULL;
 }
 
 NAPI_MODULE_INIT() {
   // A test compares it with the sources.
   __attribute__((used)) static const char digest[] = SOURCES_DIGEST;
+  napi_value tables_bytes = NULL;
+  napi_create_uint32(env, SM2_TABLES_BYTES, &tables_bytes);
   const napi_property_descriptor functions[] = {
       {.utf8name = "recover", .method = call_recover},
       {.utf8name = "verifyTogether", .method = call_verify_together},
+      {.utf8name = "verifySm2", .method = call_verify_sm2},
+      {.utf8name = "sm2TablesBytes", .value = tables_bytes},
+      {.utf8name = "keccak256", .method = call_keccak},
+      {.utf8name = "sm3", .method = call_sm3},
       {.utf8name = "recoverWide", .method = call_recover_wide},
       {.utf8name = "verifyWide", .method = call_verify_wide},
       {.utf8name = "hashWide", .method = call_hash_wide},
   };
-  if (is_supported) napi_define_properties(env, exports, is_wide_supported ? 5 : 2, functions);
+  if (is_supported) napi_define_properties(env, exports, is_wide_supported ? 9 : are_hashes_supported ? 6 : 4, functions);
   else napi_throw_error(env, NULL, "the processor has no BMI2 and ADX instructions");
   return exports;
 }

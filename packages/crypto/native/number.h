@@ -5,6 +5,8 @@
 #include <stdint.h>
 
 #define INLINE static inline __attribute__((always_inline))
+// Words stay in registers only when their loops are unrolled.
+#define UNROLLED _Pragma("GCC unroll 64")
 
 typedef unsigned __int128 Wide;
 typedef struct {
@@ -77,4 +79,15 @@ static Product multiply(const Number *a, const Number *b) {
 INLINE int bits_of(const Number *a, unsigned place, int count) {
   Wide next = place < 192 ? a->word[place / 64 + 1] : 0;
   return ((next << 64 | a->word[place / 64]) >> (place % 64)) & ((1 << count) - 1);
+}
+
+// Writes the few odd digits of sign * a (wNAF). The other places stay zero. The last place is for a carry.
+INLINE void write_odd_digits(int16_t *out, int places, const Number *a, int width, int sign) {
+  for (int place = 0, carry = 0; place < places; place++) {
+    int digit = bits_of(a, place, width) + carry;
+    if (digit % 2 == 0) continue;
+    carry = digit >> (width - 1);
+    out[place] = sign * (digit - (carry << width));
+    place += width - 1;
+  }
 }

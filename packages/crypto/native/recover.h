@@ -13,36 +13,17 @@
 // Odd multiples of G and of lambda G. Written once, before any thread can read them.
 static Point generator_tables[2][GENERATOR_POINTS];
 
-// p, 3 p, 5 p, ...
-static void odd_multiples(Sum *out, const Point *p, int count) {
-  Sum twice = out[0] = (Sum){p->x, p->y, ONE};
-  double_sum(&twice);
-  for (int i = 1; i < count; i++) {
-    out[i] = out[i - 1];
-    add_sum(&out[i], &twice);
-  }
-}
-
 static void prepare_generator(void) {
   Sum multiples[GENERATOR_POINTS];
-  odd_multiples(multiples, &GENERATOR, GENERATOR_POINTS);
+  odd_multiples(multiples, sum_of(&GENERATOR), GENERATOR_POINTS);
   points_of_sums(generator_tables[0], multiples, GENERATOR_POINTS);
   for (int i = 0; i < GENERATOR_POINTS; i++) generator_tables[1][i] = times_lambda(generator_tables[0][i]);
 }
 
-// Writes the few odd digits of both halves (wNAF). The other places stay zero.
 static void write_digits(int16_t out[2][PLACES], const Number *factor, int width, int sign) {
   Half halves[2];
   split_scalar(halves, factor);
-  for (int i = 0; i < 2; i++) {
-    for (int place = 0, carry = 0; place < PLACES; place++) {
-      int digit = bits_of(&halves[i].size, place, width) + carry;
-      if (digit % 2 == 0) continue;
-      carry = digit >> (width - 1);
-      out[i][place] = (halves[i].is_negative ? -sign : sign) * (digit - (carry << width));
-      place += width - 1;
-    }
-  }
+  for (int i = 0; i < 2; i++) write_odd_digits(out[i], PLACES, &halves[i].size, width, halves[i].is_negative ? -sign : sign);
 }
 
 static Sum signer_of(const Signature *signature, const Number *inverse_of_r, const Point *multiples) {
@@ -89,7 +70,7 @@ static void find_signers(Sum *out, const Signature *signatures, int count) {
   Point points[RECOVER_MAX * NONCE_POINTS];
   for (int i = 0; i < count; i++) {
     inverses[i] = signatures[i].r;
-    odd_multiples(sums + i * NONCE_POINTS, &signatures[i].nonce, NONCE_POINTS);
+    odd_multiples(sums + i * NONCE_POINTS, sum_of(&signatures[i].nonce), NONCE_POINTS);
   }
   invert_all(inverses, count, &ORDER, scalar_mul);
   points_of_sums(points, sums, count * NONCE_POINTS);

@@ -1,6 +1,6 @@
 // Reads ECDSA signatures and finds the points of their nonces (SEC 1 §4.1.6).
 #pragma once
-#include "point.h"
+#include "curve.h"
 #include "scalar.h"
 
 // Packed digests (32 bytes each), signatures r, s, v (65), public keys (64) and results (1).

@@ -13,8 +13,6 @@
 // Only functions with this mark contain AVX-512, so the rest of the binary runs on older processors.
 #define WIDE static __attribute__((target("avx512f,avx512ifma")))
 #define WIDE_INLINE WIDE inline __attribute__((always_inline))
-// Limbs stay in registers only when their loops are unrolled.
-#define UNROLLED _Pragma("GCC unroll 10")
 
 #define LANES 8
 #define LIMBS 5

@@ -1,7 +1,7 @@
 // Eight points at once. All lanes run the same instructions, so an addition cannot treat equal and opposite points.
 // It gives z = 0 for them, and every later z is a multiple of that. One look at the last z finds such a lane.
 #pragma once
-#include "point.h"
+#include "curve.h"
 #include "wide-number.h"
 
 typedef struct {

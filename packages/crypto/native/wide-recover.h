@@ -87,7 +87,7 @@ WIDE void signers_in_lanes(Sum *out, const Signature *signatures, const Number *
 static Sum signer_without_lane(const Signature *signature, const Number *inverse_of_r) {
   Sum sums[NONCE_POINTS];
   Point multiples[NONCE_POINTS];
-  odd_multiples(sums, &signature->nonce, NONCE_POINTS);
+  odd_multiples(sums, sum_of(&signature->nonce), NONCE_POINTS);
   points_of_sums(multiples, sums, NONCE_POINTS);
   return signer_of(signature, inverse_of_r, multiples);
 }

@@ -18,6 +18,8 @@ const FLAGS = [
   '-fstack-clash-protection',
   '-Wall',
   '-Wextra',
+  // Both curves share headers, and neither needs all of them.
+  '-Wno-unused-function',
   '-shared',
   '-fPIC',
   // The binary names no C library, so it does not depend on the version of one.
@@ -32,7 +34,7 @@ const digest = hash.digest('hex')
 
 function compile(target) {
   const headers = join(process.execPath, '..', '..', 'include', 'node')
-  const own = [`-I${headers}`, `-DSOURCES_DIGEST="${digest}"`, '-o', target, 'addon.c']
+  const own = [`-I${headers}`, `-DSOURCES_DIGEST="${digest}"`, '-o', target, 'addon.c', 'sm2.c']
   execFileSync('gcc', [...FLAGS, ...own], { cwd: SOURCES, stdio: 'inherit' })
 }
 

@@ -2,6 +2,7 @@ import { describeCryptoSuite } from './compliance.ts'
 import { createGuomiSuite, guomiSuite, portableSm3 } from './guomi.ts'
 import { nativeEcdsa, opensslSm2, opensslSm3 } from './node/index.ts'
 import { createNodeSuites } from './node/node-suites.ts'
+import { wasmSigningEcdsa } from './node/wasm-signing.ts'
 import { portableEcdsa } from './secp256k1.ts'
 import { portableSm2 } from './sm2.ts'
 import { createStandardSuite, portableKeccak256, standardSuite } from './standard.ts'
@@ -33,6 +34,13 @@ describeCryptoSuite('@noble/hashes with known signers in WebAssembly', () => {
 })
 describeCryptoSuite('@noble/hashes with native secp256k1', () =>
   createStandardSuite({ keccak256: portableKeccak256, ecdsa: nativeEcdsa() ?? portableEcdsa }),
+)
+describeCryptoSuite('libsecp256k1 in WebAssembly', () =>
+  createStandardSuite({
+    keccak256: portableKeccak256,
+    ecdsa: wasmSigningEcdsa(),
+    verifier: wasmEcdsa() ?? portableEcdsa,
+  }),
 )
 describeCryptoSuite('node:crypto SM3 with @noble/curves', () =>
   createGuomiSuite({ sm3: opensslSm3() ?? portableSm3, sm2: portableSm2 }),

@@ -5,11 +5,10 @@
  * Signatures have 64 bytes here: r (32), s (32). Public keys have 64 bytes: X || Y.
  * @module
  */
-import { bigIntToBytes, bytesToBigInt, concatBytes, utf8 } from '@bcos-ts/common'
+import { bigIntToBytes, bytesToBigInt, concatBytes } from '@bcos-ts/common'
 import { invertCt } from '@noble/curves/abstract/modular.js'
 import {
   weierstrass,
-  type WeierstrassOpts,
   type WeierstrassPoint,
   type WeierstrassPointCons,
 } from '@noble/curves/abstract/weierstrass.js'
@@ -17,25 +16,14 @@ import { createHmacDrbg } from '@noble/curves/utils.js'
 import { hmac } from '@noble/hashes/hmac.js'
 import { InvalidKeyError } from './errors.ts'
 import type { SignatureBatch } from './signature-batch.ts'
+import { CURVE, SM2_USER_ID, Z_HEAD } from './sm2-curve.ts'
 import { sm3 } from './sm3.ts'
 
 export { signatureFromDer, signatureToDer } from './der/signature.ts'
+export { SM2_USER_ID } from './sm2-curve.ts'
 
-/** The user id of all chains and certificates. It is not configurable (protocol/cryptography §4). */
-export const SM2_USER_ID = '1234567812345678'
 /** r and s of 32 bytes each, without the public key that transactions append. */
 export const SM2_SIGNATURE_BYTES = 64
-
-/** Curve parameters, GB/T 32918.5-2017 §2. */
-const CURVE: WeierstrassOpts<bigint> = {
-  p: 0xfffffffeffffffffffffffffffffffffffffffff00000000ffffffffffffffffn,
-  a: 0xfffffffeffffffffffffffffffffffffffffffff00000000fffffffffffffffcn,
-  b: 0x28e9fa9e9d9f5e344d5a9e4bcf6509a7f39789f515ab8f92ddbcbd414d940e93n,
-  n: 0xfffffffeffffffffffffffffffffffff7203df6b21c6052b53bbf40939d54123n,
-  h: 1n,
-  Gx: 0x32c4ae2c1f1981195f9904466a39c9948fe30bbff2660be1715a4589334c74c7n,
-  Gy: 0xbc3736a2f4f6779c59bdcee36b692153d0a9877cc62a474002df32e52139f0a0n,
-}
 
 const { n: N } = CURVE
 
@@ -71,16 +59,6 @@ export interface Sm2KeyPair {
   readonly secretKey: Uint8Array
   readonly publicKey: Uint8Array
 }
-
-const Z_HEAD: Uint8Array = /* @__PURE__ */ (() =>
-  concatBytes(
-    Uint8Array.of(0x00, 0x80), // length of the user id in bits
-    utf8(SM2_USER_ID),
-    bigIntToBytes(CURVE.a, 32),
-    bigIntToBytes(CURVE.b, 32),
-    bigIntToBytes(CURVE.Gx, 32),
-    bigIntToBytes(CURVE.Gy, 32),
-  ))()
 
 /** `Z`, the hash of the signer's identity and public key, which precedes every message (§5.5). */
 export function sm2Z(publicKey: Uint8Array): Uint8Array {

@@ -18,6 +18,7 @@ import {
   opensslSm2,
   opensslSm3,
 } from '../src/node/index.ts'
+import { wasmSigningEcdsa } from '../src/node/wasm-signing.ts'
 import { wideX64Ecdsa, x64Ecdsa } from '../src/node/x64-ecdsa.ts'
 import { SECP256K1_ORDER } from '../src/secp256k1.ts'
 import { SM2_ORDER } from '../src/sm2.ts'
@@ -39,6 +40,7 @@ const oddWord = fc.oneof(
 const WITH_BINARY = new Set(['linux-x64', 'darwin-arm64', 'win32-x64'])
 
 const native = nativeEcdsa() ?? portableEcdsa
+const signingInWasm = wasmSigningEcdsa()
 const openssl = opensslSm2() ?? portableSm2
 const ecdsaInWasm = wasmEcdsa() ?? portableEcdsa
 const sm2InWasm = wasmSm2() ?? portableSm2
@@ -47,13 +49,13 @@ it('chooses the fast engines where they run, and says so', async () => {
   const hasBinary = WITH_BINARY.has(`${process.platform}-${process.arch}`)
   const x64 = (wideX64Ecdsa() ?? x64Ecdsa())?.engine
   expect(enginesInUse(await createNodeSuites())).toEqual({
-    keccak256: 'wasm',
+    keccak256: x64 ? `wasm, ${x64} from 256 bytes` : 'wasm',
     secp256k1: x64 ?? (hasBinary ? 'secp256k1 (native)' : 'wasm'),
     secp256k1KnownSigners: 'wasm',
     secp256k1Batches: x64 ?? 'wasm',
-    secp256k1Signing: hasBinary ? 'secp256k1 (native)' : '@noble/curves',
-    sm3: 'wasm, node:crypto from 2048 bytes',
-    sm2: 'wasm',
+    secp256k1Signing: hasBinary ? 'secp256k1 (native)' : 'libsecp256k1 (wasm)',
+    sm3: x64 ? 'wasm, x64 (native) from 256 bytes' : 'wasm, node:crypto from 2048 bytes',
+    sm2: x64 ? 'x64 (native)' : 'wasm',
     sm2Signing: 'node:crypto',
   })
 })
@@ -63,11 +65,13 @@ describe('secp256k1: native, WebAssembly and portable', () => {
     const property = fc.property(scalar(SECP256K1_ORDER - 1n), oddWord, (secretKey, digest) => {
       expect(native.publicKey(secretKey)).toEqual(portableEcdsa.publicKey(secretKey))
       const signature = native.sign(digest, secretKey)
+      expect(signingInWasm.publicKey(secretKey)).toEqual(native.publicKey(secretKey))
       expect(portableEcdsa.recover(signature, digest)).toEqual(native.publicKey(secretKey))
       expect(ecdsaInWasm.recover(signature, digest)).toEqual(native.publicKey(secretKey))
       // From the group order on, one derives the nonce from the digest, the other from its remainder.
       if (bytesToBigInt(digest) >= SECP256K1_ORDER) return
       expect(portableEcdsa.sign(digest, secretKey)).toEqual(signature)
+      expect(signingInWasm.sign(digest, secretKey)).toEqual(signature)
     })
     fc.assert(property, { numRuns: 60 })
   })

@@ -47,6 +47,7 @@ describe('entries of the package', () => {
       'error-guide.ts',
       'errors.ts',
       'signature-batch.ts',
+      'sm2-curve.ts',
       'sm2.ts',
       'sm3.ts',
     ]

@@ -5,9 +5,10 @@ import { describe, expect, it } from 'vitest'
 import { guomiSuite, portableEcdsa, portableSm2, sm3, standardSuite } from '../src/index.ts'
 import { nativeEcdsa, opensslSm2 } from '../src/node/index.ts'
 import { x64Ecdsa } from '../src/node/x64-ecdsa.ts'
+import { x64Sm2 } from '../src/node/x64-sm2.ts'
 import { SECP256K1_ORDER as N } from '../src/secp256k1.ts'
 import { SM2_ORDER, Sm2Point, sm2Z } from '../src/sm2.ts'
-import { wasmEcdsa, wasmSm2 } from '../src/wasm/index.ts'
+import { wasmEcdsa, wasmSm2, wasmSm3 } from '../src/wasm/index.ts'
 
 const word = (value: bigint): Uint8Array => bigIntToBytes(value, 32)
 const mod = (value: bigint, n: bigint): bigint => ((value % n) + n) % n
@@ -30,6 +31,7 @@ const SM2_ENGINES = [
   ['portable', portableSm2],
   ['OpenSSL', opensslSm2() ?? portableSm2],
   ['WebAssembly', { ...portableSm2, ...wasmSm2() }],
+  ['x64', { ...portableSm2, ...x64Sm2(wasmSm3()!) }],
 ] as const
 
 describe.each(ECDSA_ENGINES)('ECDSA, %s: constructed signatures', (_, ecdsa) => {

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { createNodeSuites, enginesInUse } from '../src/node/index.ts'
 import { createWasmSuites, wasmEcdsa, wasmKeccak256, wasmSm2, wasmSm3 } from '../src/wasm/index.ts'
+import { WITHOUT_ADX } from './processor.ts'
 
 /** As a content security policy answers, to constructors too. */
 function refuse(): never {
@@ -38,9 +39,9 @@ describe.each(PLATFORMS)('a platform that %s: WebAssembly', (_, api) => {
   it('leaves a server its native engines', async () => {
     vi.stubGlobal('WebAssembly', api)
     expect(enginesInUse(await createNodeSuites())).toMatchObject({
-      keccak256: '@noble/hashes',
+      keccak256: expect.stringMatching(/^@noble\/hashes/),
       sm3: 'node:crypto',
-      sm2: 'node:crypto',
+      sm2: WITHOUT_ADX ? 'node:crypto' : 'x64 (native)',
     })
   })
 })

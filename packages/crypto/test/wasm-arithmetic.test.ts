@@ -3,11 +3,12 @@ import { secp256k1 } from '@noble/curves/secp256k1.js'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { portableEcdsa, portableSm2 } from '../src/index.ts'
-import { x64Ecdsa } from '../src/node/x64-ecdsa.ts'
+import { loadAddon, x64Ecdsa } from '../src/node/x64-ecdsa.ts'
+import { x64Sm2 } from '../src/node/x64-sm2.ts'
 import { SECP256K1_ORDER } from '../src/secp256k1.ts'
 import { SM2_ORDER, Sm2Point } from '../src/sm2.ts'
 import { SM2_WASM } from '../src/wasm/binaries/sm2.ts'
-import { wasmEcdsa, wasmSm2 } from '../src/wasm/index.ts'
+import { wasmEcdsa, wasmSm2, wasmSm3 } from '../src/wasm/index.ts'
 import { wasmSource } from '../src/wasm/load.ts'
 
 // Scalars are chosen so that the short addition formulas meet what they cannot add: equal and opposite points.
@@ -147,20 +148,41 @@ interface RawSm2 {
   verify(count: number, isWhole: number): void
 }
 
-describe('SM2 in WebAssembly', () => {
-  const N = SM2_ORDER
+/** Whether r, s and the key are good for a digest e, which a message would hide. */
+type VerifyDigest = (e: Uint8Array, signature: Uint8Array) => boolean
+
+function inWasm(): VerifyDigest {
   const raw = wasmSource<RawSm2>(SM2_WASM).instance()!
   raw.prepare()
   const memory = new Uint8Array(raw.memory.buffer)
-  const scalar = scalarOf(N)
-
-  /** Whether r, s is good for a digest e, which a message would hide. */
-  function verify(r: bigint, s: bigint, e: bigint, publicKey: Uint8Array): boolean {
-    memory.set(word(e), raw.digestsAt())
-    memory.set(concatBytes(word(r), word(s), publicKey), raw.signaturesAt())
+  return (e, signature) => {
+    memory.set(e, raw.digestsAt())
+    memory.set(signature, raw.signaturesAt())
     raw.verify(1, 1)
     return memory[raw.statusAt()] === 1
   }
+}
+
+function inX64(): VerifyDigest | undefined {
+  const addon = loadAddon()
+  if (addon === undefined) return undefined
+  const tables = new BigUint64Array(addon.sm2TablesBytes / 8)
+  return (e, signature) => {
+    const valid = new Uint8Array(1)
+    addon.verifySm2(valid, e, signature, tables)
+    return valid[0] === 1
+  }
+}
+
+describe.each([
+  ['WebAssembly', inWasm(), wasmSm2()!],
+  ['x64', inX64() ?? inWasm(), x64Sm2(wasmSm3()!) ?? wasmSm2()!],
+])('SM2 in %s', (_name, verifyDigest, engine) => {
+  const N = SM2_ORDER
+  const scalar = scalarOf(N)
+
+  const verify = (r: bigint, s: bigint, e: bigint, publicKey: Uint8Array): boolean =>
+    verifyDigest(word(e), concatBytes(word(r), word(s), publicKey))
 
   it('verifies where points double and cancel, unknown and known signers', () => {
     const property = fc.property(scalar, scalar, scalar, (d, s, t) => {
@@ -213,6 +235,24 @@ describe('SM2 in WebAssembly', () => {
     }
   })
 
+  it('refuses a coordinate from p on, whose remainder is that of a point', () => {
+    const point = Sm2Point.fromHex(`02${'0'.repeat(64)}`)
+    const { x } = Sm2Point.BASE.add(point.double()).toAffine()
+    const keyWith = (keyX: bigint) => concatBytes(word(keyX), word(point.toAffine().y))
+    for (let i = 0; i < 4; i++) {
+      expect(verify(1n, 1n, mod(1n - x, N), keyWith(Sm2Point.Fp.ORDER))).toBe(false)
+      expect(verify(1n, 1n, mod(1n - x, N), keyWith(0n))).toBe(true)
+    }
+  })
+
+  it('takes a digest from the order on for its remainder', () => {
+    const publicKey = portableSm2.publicKey(word(7n))
+    const { x } = Sm2Point.BASE.multiply(99n).toAffine()
+    const r = mod(x + 5n, N)
+    const s = mod((99n - 7n * r) * invert(8n, N), N)
+    expect([5n, N + 5n, N + 6n].map((e) => verify(r, s, e, publicKey))).toEqual([true, true, false])
+  })
+
   it('takes an x above the order for its remainder', () => {
     const p = Sm2Point.Fp.ORDER
     const xs = Array.from({ length: 40 }, (_, i) => N + BigInt(i)).filter((x) => x < p)
@@ -234,7 +274,6 @@ describe('SM2 in WebAssembly', () => {
   })
 
   it('answers for a batch as for each, with keys that repeat and signatures that are bad', () => {
-    const engine = wasmSm2()!
     const items = Array.from({ length: 80 }, (_, i) => {
       const secretKey = word(BigInt((i % 7) + 1))
       const publicKey = portableSm2.publicKey(secretKey)

@@ -19,7 +19,7 @@ export const WITHOUT_EMULATION: string = WITHOUT_ADX || WITHOUT_GCC
 const EDITS: readonly (readonly [file: string, old: RegExp, text: string])[] = [
   ['wide-field.h', /#define WIDE static .*/, '#define WIDE static'],
   ['wide-field.h', /#define WIDE_INLINE .*/, '#define WIDE_INLINE static'],
-  ['wide-field.h', /#define UNROLLED .*/, '#define UNROLLED'],
+  ['number.h', /#define UNROLLED .*/, '#define UNROLLED'],
   ['addon.c', /= can_run_wide\(\)/, '= can_run_engine()'],
 ]
 
@@ -46,7 +46,7 @@ function emulatedAddon(): Addon {
   const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-x64-'))
   try {
     const headers = join(process.execPath, '..', '..', 'include', 'node')
-    const flags = ['-shared', '-fPIC', `-I${headers}`, '-DSOURCES_DIGEST=""']
+    const flags = ['-shared', '-fPIC', `-I${headers}`, '-DSOURCES_DIGEST=""', 'native/sm2.c']
     return createRequire(import.meta.url)(compileEmulated(folder, 'native/addon.c', ...flags))
   } finally {
     rmSync(folder, { recursive: true })

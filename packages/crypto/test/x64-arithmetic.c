@@ -1,7 +1,7 @@
 // Reads pairs of numbers and writes the result of each operation. Signatures reach rare carries only by chance.
 #include <stdio.h>
 
-#include "../native/point.h"
+#include "../native/curve.h"
 #include "../native/scalar.h"
 
 int main(void) {

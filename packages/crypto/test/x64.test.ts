@@ -8,8 +8,9 @@ import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { sha256 } from '../src/index.ts'
 import { nativeEcdsa } from '../src/node/native-ecdsa.ts'
-import { x64Ecdsa } from '../src/node/x64-ecdsa.ts'
+import { loadAddon, x64Ecdsa } from '../src/node/x64-ecdsa.ts'
 import { roomForSigners } from '../src/signature-batch.ts'
+import { Sm2Point } from '../src/sm2.ts'
 import { WITHOUT_ADX, WITHOUT_GCC, WITHOUT_SAME_GCC } from './processor.ts'
 
 const { Fp, Fn } = secp256k1.Point
@@ -36,6 +37,16 @@ const PACKAGE = join(import.meta.dirname, '..')
 function check(folder: string, flag: string) {
   const script = join(folder, 'scripts', 'build-native.mjs')
   return spawnSync(process.execPath, [script, flag], { encoding: 'utf8' })
+}
+
+/** Compiles a program of this folder, and returns its output for the pairs. */
+function computed(file: string, pairs: readonly (readonly [bigint, bigint])[]): Uint8Array {
+  const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-x64-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const program = join(folder, 'arithmetic')
+  execFileSync('gcc', ['-O3', '-o', program, join(import.meta.dirname, file)])
+  const input = concatBytes(...pairs.flat().map(word))
+  return execFileSync(program, { input, maxBuffer: 4 * input.length })
 }
 
 it('has a binary of the present sources', () => {
@@ -69,16 +80,11 @@ describe.skipIf(WITHOUT_ADX)(
     const engine = x64Ecdsa()!
 
     it.skipIf(WITHOUT_GCC)(`computes like bigints where carries are extreme${WITHOUT_GCC}`, () => {
-      const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-x64-'))
-      onTestFinished(() => rmSync(folder, { recursive: true }))
-      const program = join(folder, 'arithmetic')
-      execFileSync('gcc', ['-O3', '-o', program, join(import.meta.dirname, 'x64-arithmetic.c')])
       // In every third pair the product is extreme, which makes the last step of the reduction overflow.
       const pairs = fc
         .sample(fc.tuple(extreme, extreme), { numRuns: 15_000, seed: 1 })
         .map(([a, b], i) => [a, i % 3 === 0 && Fp.create(a) > 0n ? Fp.div(b, a) : b] as const)
-      const input = concatBytes(...pairs.flat().map(word))
-      const output = execFileSync(program, { input, maxBuffer: 4 * input.length })
+      const output = computed('x64-arithmetic.c', pairs)
       for (const [i, [a, b]] of pairs.entries()) {
         const result = (k: number) => bytesToBigInt(output, 256 * i + 32 * k, 256 * i + 32 * k + 32)
         const expected = [a + b, a - b, a * b, a * a].map((value) => Fp.create(value))
@@ -86,6 +92,38 @@ describe.skipIf(WITHOUT_ADX)(
         expect(Fp.mul(result(4), a)).toBe(Fp.create(a) === 0n ? 0n : 1n)
         expect(Fn.mul(result(7), a)).toBe(Fn.create(a) === 0n ? 0n : 1n)
       }
+    })
+
+    it.skipIf(WITHOUT_GCC)(`does so in the field of SM2${WITHOUT_GCC}`, () => {
+      const field = Sm2Point.Fp
+      const inverseOfR = field.inv(field.create(2n ** 256n))
+      const half = fc.constantFrom<bigint>(0n, 0n, 1n, 0xffff_fffen, 0xffff_ffffn, 0xffff_ffffn)
+      const number = fc.oneof(
+        extreme,
+        fc.bigInt(-3n, 3n).map((distance) => field.ORDER + distance),
+        fc
+          .array(half, { minLength: 8, maxLength: 8 })
+          .map((halves) => halves.reduce((all, one) => (all << 32n) | one)),
+      )
+      const pairs = fc.sample(fc.tuple(number, number), { numRuns: 8000, seed: 2 })
+      const output = computed('x64-sm2-arithmetic.c', pairs)
+      const wrong = pairs.filter(([a, b], i) =>
+        [a + b, a - b, a * b * inverseOfR, a * a * inverseOfR].some((value, k) => {
+          const at = 128 * i + 32 * k
+          return bytesToBigInt(output, at, at + 32) !== field.create(value)
+        }),
+      )
+      expect(wrong).toEqual([])
+    })
+
+    it('refuses buffers of other lengths for SM2', () => {
+      const addon = loadAddon()!
+      const tables = new BigUint64Array(addon.sm2TablesBytes / 8)
+      const [valid, e, signature] = [new Uint8Array(1), new Uint8Array(32), new Uint8Array(128)]
+      expect(() => addon.verifySm2(new Uint8Array(2), e, signature, tables)).toThrow(RangeError)
+      expect(() => addon.verifySm2(valid, valid, signature, tables)).toThrow(RangeError)
+      expect(() => addon.verifySm2(valid, e, e, tables)).toThrow(RangeError)
+      expect(() => addon.verifySm2(valid, e, signature, tables.subarray(1))).toThrow(RangeError)
     })
 
     it('recovers like libsecp256k1, in any mixture of valid and invalid signatures', () => {

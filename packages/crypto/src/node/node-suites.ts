@@ -9,7 +9,7 @@ import {
 } from '../secp256k1.ts'
 import { portableSm2, type Sm2Engine, type Sm2Verifier } from '../sm2.ts'
 import { createStandardSuite, portableKeccak256 } from '../standard.ts'
-import type { BatchSuite } from '../suite.ts'
+import type { BatchSuite, SuiteName } from '../suite.ts'
 import { type WasmEcdsa, wasmEcdsa } from '../wasm/ecdsa.ts'
 import { wasmKeccak256, wasmSm3 } from '../wasm/hashes.ts'
 import { wasmSm2 } from '../wasm/sm2.ts'
@@ -18,9 +18,11 @@ import { nativeEcdsa } from './native-ecdsa.ts'
 import { opensslSm2 } from './openssl-sm2.ts'
 import { opensslSm3 } from './openssl-sm3.ts'
 import { sm3BySize } from './sm3-by-size.ts'
+import { wasmSigningEcdsa } from './wasm-signing.ts'
 import { areLanesRight } from './wide-self-test.ts'
-import { wideX64Ecdsa, x64Ecdsa } from './x64-ecdsa.ts'
-import { withWideBatches } from './x64-keccak256.ts'
+import { loadAddon, wideX64Ecdsa, x64Ecdsa } from './x64-ecdsa.ts'
+import { withNativeHash } from './x64-hashes.ts'
+import { x64Sm2 } from './x64-sm2.ts'
 
 /** The result of `run`, or `undefined` when the engine does not work on this platform. */
 function attempt<T>(run: () => T): T | undefined {
@@ -85,16 +87,41 @@ function verifiesWell(engine: Sm2Verifier): boolean {
   return engine.verify(KNOWN.sm2.signature, KNOWN.digest, KNOWN.sm2.publicKey)
 }
 
+/** Repeats the signature until its key has a table, and then changes the digest. */
+function usesTablesWell(engine: Sm2Verifier): boolean {
+  const item = concatBytes(KNOWN.sm2.signature, KNOWN.sm2.publicKey)
+  const valid = new Uint8Array(5)
+  const signatures = concatBytes(...Array.from(valid, () => item))
+  const digests = concatBytes(...Array.from(valid, () => KNOWN.digest)).fill(0, -1)
+  engine.verifyMany?.({ count: valid.length, digests, signatures }, valid)
+  return equalBytes(valid, Uint8Array.of(1, 1, 1, 1, 0))
+}
+
+function keccak256Engine(): HashEngine {
+  const short = testedHash(attempt(wasmKeccak256), portableKeccak256) ?? portableKeccak256
+  const addon = loadAddon()
+  return (
+    withNativeHash(short, addon?.hashWide, 'x64 with AVX-512 (native)') ??
+    withNativeHash(short, addon?.keccak256) ??
+    short
+  )
+}
+
+function sm3Engine(): HashEngine {
+  const wasm = testedHash(attempt(wasmSm3), portableSm3)
+  const native = wasm && withNativeHash(wasm, loadAddon()?.sm3)
+  return native ?? sm3BySize(wasm, testedHash(attempt(opensslSm3), portableSm3)) ?? portableSm3
+}
+
 function standardSuite(): BatchSuite {
   const native = testedEcdsa(attempt(nativeEcdsa))
   const wasm: WasmEcdsa | undefined = tested(attempt(wasmEcdsa), recoversWell)
   const x64 = tested(attempt(x64Ecdsa), recoversWell)
   const wide = x64 && tested(attempt(wideX64Ecdsa), areLanesRight)
   const batches = wide ?? tested(x64, judgesBatchesWell) ?? tested(wasm, judgesBatchesWell)
-  const keccak256 = testedHash(attempt(wasmKeccak256), portableKeccak256) ?? portableKeccak256
   return createStandardSuite({
-    keccak256: withWideBatches(keccak256),
-    ecdsa: native ?? portableEcdsa,
+    keccak256: keccak256Engine(),
+    ecdsa: native ?? testedEcdsa(attempt(wasmSigningEcdsa)) ?? portableEcdsa,
     verifier: wide ?? x64 ?? native ?? wasm ?? portableEcdsa,
     ...(wasm && { knownSigners: wasm }),
     ...(batches && { batches }),
@@ -103,15 +130,16 @@ function standardSuite(): BatchSuite {
 
 function guomiSuite(): BatchSuite {
   const openssl = testedSm2(attempt(opensslSm2))
-  const sm3 = sm3BySize(
-    testedHash(attempt(wasmSm3), portableSm3),
-    testedHash(attempt(opensslSm3), portableSm3),
-  )
-  return createGuomiSuite({
-    sm3: sm3 ?? portableSm3,
-    sm2: openssl ?? portableSm2,
-    verifier: tested(attempt(wasmSm2), verifiesWell) ?? openssl ?? portableSm2,
-  })
+  const sm3 = sm3Engine()
+  const x64 = attempt(() => x64Sm2(sm3))
+  const fast = tested(x64, usesTablesWell) ?? tested(attempt(wasmSm2), verifiesWell)
+  const sm2 = openssl ?? portableSm2
+  return createGuomiSuite({ sm3, sm2, verifier: fast ?? sm2 })
+}
+
+/** One suite of {@link createNodeSuites}, without the time and memory of the other. */
+export function createNodeSuite(name: SuiteName): BatchSuite {
+  return name === 'standard' ? standardSuite() : guomiSuite()
 }
 
 /** Both suites, so that one process can run chains of either kind. */
@@ -121,11 +149,9 @@ export interface NodeSuites {
 }
 
 /**
- * The suites with the fastest available engines: libsecp256k1, OpenSSL, this package's native code for recovery on
- * Linux x64, and its WebAssembly for hashes, for
- * SM2 verification, for frequent signers, and for all verification without a native engine. An engine that is missing
- * or fails its self-test is replaced by the next one. `suite.engines` lists the engines in use. WebAssembly never
- * receives secret keys.
+ * The suites with the fastest available engines: libsecp256k1 and OpenSSL for secret keys, and for hashes and
+ * verification this package's native code on Linux x64 and its WebAssembly. An engine that is missing or fails its
+ * self-test is replaced by the next one. `suite.engines` lists the engines in use.
  */
 export async function createNodeSuites(): Promise<NodeSuites> {
   return { standard: standardSuite(), guomi: guomiSuite() }

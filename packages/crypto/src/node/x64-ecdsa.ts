@@ -4,15 +4,29 @@ import type { SignatureBatch, Signers } from '../signature-batch.ts'
 
 type Buffers = [valid: Uint8Array, digests: Uint8Array, signatures: Uint8Array, keys: Uint8Array]
 
+/** Writes the digests of packed messages. */
+export type NativeHash = (messages: Uint8Array, lengths: Uint32Array, digests: Uint8Array) => void
+
 /** The functions of `native/addon.c`. They throw a RangeError for buffers of other lengths. */
 export interface Addon {
   recover(...buffers: Buffers): void
   verifyTogether(...buffers: [...Buffers, random: Uint8Array]): boolean
+  /** Takes the digests e. `tables` starts with zeros, and belongs to one thread. */
+  verifySm2(
+    valid: Uint8Array,
+    digests: Uint8Array,
+    signatures: Uint8Array,
+    tables: BigUint64Array,
+  ): void
+  readonly sm2TablesBytes: number
+  /** Both exist only with AVX2. */
+  readonly keccak256?: NativeHash
+  readonly sm3?: NativeHash
   /** Both exist only with AVX-512 IFMA. They return how many signatures needed the complete formulas. */
   readonly recoverWide?: (...buffers: Buffers) => number
   readonly verifyWide?: (...buffers: Buffers) => number
   /** keccak256, also only with AVX-512 IFMA. */
-  readonly hashWide?: (messages: Uint8Array, lengths: Uint32Array, digests: Uint8Array) => void
+  readonly hashWide?: NativeHash
 }
 
 export type X64Ecdsa = Required<EcdsaVerifier> & EcdsaBatchVerifier

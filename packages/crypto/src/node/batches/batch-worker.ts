@@ -4,10 +4,10 @@
  */
 import { serveThread } from '@bcos-ts/common/threads'
 import type { SuiteName } from '../../suite.ts'
-import { createNodeSuites } from '../node-suites.ts'
+import { createNodeSuite } from '../node-suites.ts'
 import { type BatchWorker, computePart } from './part.ts'
 
-await serveThread(async (name: SuiteName): Promise<BatchWorker> => {
-  const suite = (await createNodeSuites())[name]
+await serveThread((name: SuiteName): BatchWorker => {
+  const suite = createNodeSuite(name)
   return { compute: (part) => computePart(part, suite) }
 })
