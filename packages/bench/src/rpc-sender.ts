@@ -1,6 +1,6 @@
-import { Agent, request } from 'node:http'
 import { messageOf } from '@bcos-ts/common'
 import { BenchFailedError } from '@bcos-ts/shell'
+import { HttpConnection } from './http-connection.ts'
 
 /** Results of a batch in order: `undefined` for an accepted transaction, otherwise the node's message. */
 export type BatchOutcome = readonly (string | undefined)[]
@@ -14,51 +14,72 @@ interface Answer {
  * at a time and would cost too much CPU time for a measurement.
  */
 export class RpcSender {
-  readonly #urls: readonly URL[]
+  readonly #nodes: readonly NodeConnections[]
   readonly #groupId: number
-  readonly #agent: Agent
   #next = 0
 
   /** `connections` is the number of connections per node. */
   constructor(urls: readonly string[], groupId: number, connections: number) {
-    this.#urls = urls.map((url) => new URL(url))
+    this.#nodes = urls.map((url) => new NodeConnections(new URL(url), connections))
     this.#groupId = groupId
-    this.#agent = new Agent({ keepAlive: true, maxSockets: connections })
   }
 
   /** `0x` and the encoded transactions. A single one is sent as a request, several as a batch. */
   async send(texts: readonly string[]): Promise<BatchOutcome> {
-    const url = this.#urls[this.#next % this.#urls.length]
+    const node = this.#nodes[this.#next % this.#nodes.length]
     this.#next += 1
-    if (url === undefined) throw new BenchFailedError('there is no node to send to')
+    if (node === undefined) throw new BenchFailedError('there is no node to send to')
     const requests = texts.map(
       (text, id) =>
         `{"jsonrpc":"2.0","id":${id},"method":"sendRawTransaction","params":[${this.#groupId},"${text}"]}`,
     )
     const [single = ''] = requests
-    const answer = await this.#post(url, texts.length === 1 ? single : `[${requests.join(',')}]`)
+    const answer = await node.post(texts.length === 1 ? single : `[${requests.join(',')}]`)
     return outcomesOf(answer, texts.length)
   }
 
   close(): void {
-    this.#agent.destroy()
+    for (const node of this.#nodes) node.close()
+  }
+}
+
+/** The connections to one node. A request waits until one is free. */
+class NodeConnections {
+  readonly #url: URL
+  readonly #all: (HttpConnection | undefined)[] = []
+  /** Positions in `#all`. */
+  readonly #free: number[]
+  readonly #waiting: ((position: number) => void)[] = []
+  #isClosed = false
+
+  constructor(url: URL, count: number) {
+    this.#url = url
+    this.#free = Array.from({ length: count }, (_, position) => position)
   }
 
-  #post(url: URL, body: string): Promise<string> {
-    return new Promise((resolve, reject) => {
-      const fail = (error: unknown): void =>
-        reject(new BenchFailedError(`${url.host} does not answer: ${messageOf(error)}`, error))
-      const headers = { 'Content-Type': 'application/json', 'Content-Length': body.length }
-      const posting = request(url, { method: 'POST', agent: this.#agent, headers }, (response) => {
-        let text = ''
-        response.setEncoding('utf8')
-        response.on('data', (piece: string) => (text += piece))
-        response.on('end', () => resolve(text))
-        response.on('error', fail)
-      })
-      posting.on('error', fail)
-      posting.end(body)
-    })
+  async post(body: string): Promise<string> {
+    const position =
+      this.#free.pop() ?? (await new Promise<number>((resolve) => this.#waiting.push(resolve)))
+    try {
+      return await this.#connectionAt(position).post(body)
+    } catch (error) {
+      throw new BenchFailedError(`${this.#url.host} does not answer: ${messageOf(error)}`, error)
+    } finally {
+      const next = this.#waiting.shift()
+      if (next === undefined) this.#free.push(position)
+      else next(position)
+    }
+  }
+
+  close(): void {
+    this.#isClosed = true
+    for (const connection of this.#all) connection?.close()
+  }
+
+  #connectionAt(position: number): HttpConnection {
+    if (this.#isClosed) throw new Error('the measurement has ended')
+    const known = this.#all[position]
+    return known?.isOpen === true ? known : (this.#all[position] = new HttpConnection(this.#url))
   }
 }
 

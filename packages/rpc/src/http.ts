@@ -359,21 +359,9 @@ export class HttpServer implements Startable {
       }
       const [only = EMPTY_BYTES] = pieces
       const text = fromUtf8(pieces.length === 1 ? only : concatBytes(...pieces))
-      void this.#answer(text, response, { place, caller: this.#callerOf(request) })
+      const caller = new HttpCaller(request, this.#init.management)
+      void this.#answer(text, response, { place, caller })
     })
-  }
-
-  #callerOf(request: IncomingMessage): RpcCaller {
-    const { management } = this.#init
-    const caller: RpcCaller = { refusals: 'now', path: request.url ?? '/' }
-    if (management === undefined) return caller
-    return {
-      ...caller,
-      // Few requests need a permission.
-      get managementRefusal() {
-        return managementRefusal(request, management)
-      },
-    }
   }
 
   async #answer(
@@ -404,6 +392,24 @@ export class HttpServer implements Startable {
       },
       onWritten: () => response.end(),
     })
+  }
+}
+
+class HttpCaller implements RpcCaller {
+  readonly refusals = 'now'
+  readonly path: string
+  readonly #request: IncomingMessage
+  readonly #management: ManagementAccess | undefined
+
+  constructor(request: IncomingMessage, management: ManagementAccess | undefined) {
+    this.path = request.url ?? '/'
+    this.#request = request
+    this.#management = management
+  }
+
+  /** Few requests need a permission. */
+  get managementRefusal(): string | undefined {
+    return this.#management && managementRefusal(this.#request, this.#management)
   }
 }
 

@@ -28,6 +28,8 @@ export class ConnectionShare {
   readonly #log: Logger
   /** Connections per address, longest idle first. */
   readonly #byAddress = new Map<string, Set<Connection>>()
+  /** The connection that was active last. Most reads are of the same one. */
+  #latest: Connection | undefined
   #total = 0
   #warnedMs = Number.NEGATIVE_INFINITY
 
@@ -46,7 +48,8 @@ export class ConnectionShare {
     this.#add(address, connection)
     return {
       touch: () => {
-        if (this.#remove(address, connection)) this.#add(address, connection)
+        if (this.#latest !== connection && this.#remove(address, connection))
+          this.#add(address, connection)
       },
       get isBusy() {
         return connection.isBusy
@@ -99,6 +102,7 @@ export class ConnectionShare {
     if (connections === undefined) this.#byAddress.set(address, new Set([connection]))
     else connections.add(connection)
     this.#total += 1
+    this.#latest = connection
   }
 
   #remove(address: string, connection: Connection): boolean {
