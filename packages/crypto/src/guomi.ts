@@ -1,8 +1,9 @@
-import { bytesToBigInt, concatBytes } from '@bcos-ts/common'
+import { concatBytes } from '@bcos-ts/common'
 import { addressOf } from './address.ts'
 import type { HashEngine } from './hash.ts'
 import { hashMany, type KeysOf, recoverOneByOne, signersOf, verifyOneByOne } from './many.ts'
-import { assertDigest, SECP256K1_ORDER } from './secp256k1.ts'
+import { isScalarAt, isZeroAt, ORDER } from './scalar-range.ts'
+import { assertDigest } from './secp256k1.ts'
 import { assertBatch, type SignedBatch } from './signature-batch.ts'
 import { portableSm2, SM2_SIGNATURE_BYTES, type Sm2Engine, type Sm2Verifier } from './sm2.ts'
 import { sm3 } from './sm3.ts'
@@ -95,10 +96,8 @@ export function createGuomiSuite(engines: GuomiEngines): BatchSuite {
  */
 export function isValidGuomiSignature(signature: Uint8Array): boolean {
   if (signature.length !== GUOMI_SIGNATURE_BYTES) return false
-  const r = bytesToBigInt(signature.subarray(0, 32))
-  const s = bytesToBigInt(signature.subarray(32, 64))
-  const isInRange = r > 0n && r < SECP256K1_ORDER && s > 0n && s < SECP256K1_ORDER
-  return isInRange && signature.subarray(64).some((byte) => byte !== 0)
+  const isInRange = isScalarAt(signature, 0, ORDER) && isScalarAt(signature, 32, ORDER)
+  return isInRange && !isZeroAt(signature, SM2_SIGNATURE_BYTES, GUOMI_SIGNATURE_BYTES)
 }
 
 /** In JavaScript only: runs everywhere, and is the reference for faster engines. */

@@ -4,18 +4,13 @@
  * Signatures have 65 bytes: r (32), s (32), v (1), with v the recovery id.
  * @module
  */
-import { bigIntToBytes } from '@bcos-ts/common'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
 import { InvalidDigestError, InvalidKeyError } from './errors.ts'
+import { ABOVE_HALF_ORDER, isScalarAt, N, ORDER } from './scalar-range.ts'
 import type { SignatureBatch, SignedBatch, Signers } from './signature-batch.ts'
 
 /** r and s of 32 bytes each, then the recovery id. */
 export const ECDSA_SIGNATURE_BYTES = 65
-
-const N: bigint = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n
-const ORDER: Uint8Array = /* @__PURE__ */ bigIntToBytes(N, 32)
-const HALF_ORDER: Uint8Array = /* @__PURE__ */ bigIntToBytes(N >> 1n, 32)
-const ONE: Uint8Array = /* @__PURE__ */ bigIntToBytes(1n, 32)
 
 /** Order of the group of secp256k1. */
 export const SECP256K1_ORDER: bigint = N
@@ -78,19 +73,7 @@ export interface EcdsaEngine extends EcdsaVerifier {
  */
 export function isValidEcdsaSignature(signature: Uint8Array): boolean {
   if (signature.length !== ECDSA_SIGNATURE_BYTES || (signature[64] ?? 2) > 1) return false
-  const isInRange = compareAt(signature, 0, ONE) >= 0 && compareAt(signature, 0, ORDER) < 0
-  return (
-    isInRange && compareAt(signature, 32, ONE) >= 0 && compareAt(signature, 32, HALF_ORDER) <= 0
-  )
-}
-
-/** Compares the 32 bytes at `at` with `other` as numbers. Runs for every transaction, so it creates no bigint. */
-function compareAt(bytes: Uint8Array, at: number, other: Uint8Array): number {
-  for (let i = 0; i < other.length; i++) {
-    const difference = (bytes[at + i] ?? 0) - (other[i] ?? 0)
-    if (difference !== 0) return difference
-  }
-  return 0
+  return isScalarAt(signature, 0, ORDER) && isScalarAt(signature, 32, ABOVE_HALF_ORDER)
 }
 
 /** Validates the input for signing, with the same errors for every engine. */

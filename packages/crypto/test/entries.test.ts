@@ -55,6 +55,7 @@ describe('entries of the package', () => {
     expect(filesOf('./secp256k1')).toEqual([
       'error-guide.ts',
       'errors.ts',
+      'scalar-range.ts',
       'secp256k1.ts',
       'signature-batch.ts',
     ])

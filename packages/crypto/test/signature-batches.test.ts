@@ -1,5 +1,5 @@
 import { concatBytes } from '@bcos-ts/common'
-import { afterEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import {
   type BatchSuite,
   guomiSuite,
@@ -164,6 +164,27 @@ describe('threads', () => {
       const keys = longAnswer.publicKeys.subarray(6400 * at, 6400 * at + 6400)
       expect(keys).toEqual(expected.publicKeys)
     }
+  })
+
+  it('take turns with many planned cores, and get small and slow batches too', async () => {
+    vi.stubEnv('BCOS_TS_CORES', '4')
+    onTestFinished(() => void vi.unstubAllEnvs())
+    const slow = `
+      import { threadId } from 'node:worker_threads'
+      import { serveThread } from '${new URL('../../common/dist/threads.js', import.meta.url).href}'
+      const compute = () => ({ valid: Uint8Array.of(1, 1), addresses: [threadId], spentMs: 60_000 })
+      await serveThread(() => ({ compute }))`
+    const file = new URL(`data:text/javascript,${encodeURIComponent(slow)}`)
+    const batches = createSignatureBatches(native.standard, { workerFile: file })
+    open.push(batches)
+    await vi.waitFor(() => expect(batches.threads).toBe(2), { timeout: 20_000 })
+    const batch = batchOf(native.standard, 2)
+    const threads: (number | undefined)[] = []
+    for (let i = 0; i < 4; i++) threads.push((await batches.recover(batch)).addresses[0])
+    const [first, second] = threads
+    expect(first).not.toBe(second)
+    expect(threads).toEqual([first, second, first, second])
+    expect(batches.isSharing).toBe(true)
   })
 
   it('may die at work: this one takes over', async () => {

@@ -3,7 +3,7 @@ import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { RlpWriter } from './codec/rlp-writer.ts'
 import type { HashText } from './primitives.ts'
 
-const DIGEST_BYTES = 32
+export const DIGEST_BYTES = 32
 
 const writer = new RlpWriter()
 

@@ -5,6 +5,7 @@
 import { concatBytes, EMPTY_BYTES, equalBytes } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { RlpWriter } from './codec/rlp-writer.ts'
+import { DIGEST_BYTES, hashEach } from './hash-each.ts'
 
 const WIDTH = 16
 
@@ -25,16 +26,15 @@ export function merkleLeaf(index: number, hash: Uint8Array): Uint8Array {
 
 /** With `isBottom`, the level contains hashes, and each is written as its leaf. */
 function parents(level: readonly Uint8Array[], suite: CryptoSuite, isBottom = false): Uint8Array[] {
-  const next: Uint8Array[] = []
-  for (let at = 0; at < level.length; at += WIDTH) {
-    const end = Math.min(level.length, at + WIDTH)
-    for (let i = at; i < end; i++) {
-      if (isBottom) writer.integer(i)
-      writer.raw(level[i] ?? EMPTY_BYTES)
+  const starts = Array.from({ length: Math.ceil(level.length / WIDTH) }, (_, i) => WIDTH * i)
+  const writeChildren = (start: number, into: RlpWriter): void => {
+    for (let i = start; i < Math.min(level.length, start + WIDTH); i++) {
+      if (isBottom) into.integer(i)
+      into.raw(level[i] ?? EMPTY_BYTES)
     }
-    next.push(writer.lend(suite.hash))
   }
-  return next
+  const digests = hashEach(starts, writeChildren, suite)
+  return starts.map((_, i) => digests.slice(DIGEST_BYTES * i, DIGEST_BYTES * (i + 1)))
 }
 
 /** Root over the hashes of a block's transactions or receipts, in order. */

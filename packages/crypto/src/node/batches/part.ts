@@ -24,8 +24,7 @@ export interface BatchWorker {
 const SMALLEST_PARTS: Readonly<Record<SuiteName, Readonly<Record<Operation, number>>>> = {
   // A client's batch of 50 stays whole. Joint verification is cheaper per signature in larger groups.
   standard: { recover: 64, verify: 256 },
-  // As many signatures as share their inversions.
-  guomi: { recover: 32, verify: 32 },
+  guomi: { recover: 64, verify: 64 },
 }
 
 /** Signatures that the widest engine computes at once. Fewer take the same time. */

@@ -23,10 +23,12 @@ import { type Operation, Sharing } from './sharing.ts'
 const THREADS_MAX = 8
 /** For fewer signatures, waking a thread costs more than it saves. */
 const SMALLEST_SHARED = 8
+/** From this many cores on, the calling thread limits a node, so threads get all but single signatures. */
+const PIPELINE_CORES = 4
 
 /** The threads that share the verification of many signatures. */
 export interface SignatureBatchesOptions {
-  /** Threads in addition to this one. Default: one per other core, at most 8. */
+  /** Threads in addition to this one. Default: one for every two planned cores, at most 8. */
   readonly threads?: number
   /** The compiled `batch-worker.js`. Needed only when uncompiled sources run. */
   readonly workerFile?: URL
@@ -37,15 +39,17 @@ export interface SignatureBatchesOptions {
 /**
  * Computes batches of signatures on the other cores of this machine. Each thread uses the suite of `createNodeSuites`
  * with the same name. This thread computes everything on machines with one core, for fewer than 8 signatures, before
- * the threads are ready, after they failed, and while the other cores are busy.
+ * the threads are ready, after they failed, and while the other cores are busy. With four planned cores or more, the
+ * threads get all batches of two signatures or more, however busy the cores are.
  */
 export function createSignatureBatches(
   suite: BatchSuite,
   options: SignatureBatchesOptions = {},
 ): SignatureBatches {
-  const threads = options.threads ?? Math.min(plannedCores() - 1, THREADS_MAX)
+  const cores = plannedCores()
+  const threads = options.threads ?? Math.min(cores - 1, Math.ceil(cores / 2), THREADS_MAX)
   if (threads === 0) return inlineSignatureBatches(suite)
-  return new ThreadedBatches(suite, { ...options, threads })
+  return new ThreadedBatches(suite, { ...options, threads }, cores >= PIPELINE_CORES)
 }
 
 /** A thread has a queue, so it keeps working while its parent executes a block. */
@@ -53,23 +57,31 @@ interface PooledThread {
   readonly thread: Thread<BatchWorker>
   /** Signatures in its queue. */
   load: number
+  /** All signatures that it has been given. */
+  given: number
 }
 
 class ThreadedBatches implements SignatureBatches {
   readonly #suite: BatchSuite
   readonly #threads: readonly PooledThread[]
-  readonly #sharing: Sharing
+  /** `undefined` in a pipeline, which never takes work back. */
+  readonly #sharing: Sharing | undefined
   readonly #nowMs: () => number
 
-  constructor(suite: BatchSuite, options: SignatureBatchesOptions & { readonly threads: number }) {
+  constructor(
+    suite: BatchSuite,
+    options: SignatureBatchesOptions & { readonly threads: number },
+    isPipeline: boolean,
+  ) {
     this.#suite = suite
     this.#nowMs = options.nowMs ?? (() => performance.now())
-    this.#sharing = new Sharing(this.#nowMs)
+    this.#sharing = isPipeline ? undefined : new Sharing(this.#nowMs)
     const entry = options.workerFile ?? new URL('batch-worker.js', import.meta.url)
     this.#threads = Array.from({ length: options.threads }, (_, i) => ({
       // A thread needs no flags of the process. Some of them would load uncompiled sources.
       thread: new Thread({ entry, name: `signatures ${i + 1}`, data: suite.name, execArgv: [] }),
       load: 0,
+      given: 0,
     }))
   }
 
@@ -78,7 +90,7 @@ class ThreadedBatches implements SignatureBatches {
   }
 
   get isSharing(): boolean {
-    return this.#sharing.isOn && this.threads > 0
+    return this.#sharing?.isOn !== false && this.threads > 0
   }
 
   async recover({ count, digests, signatures }: SignatureBatch): Promise<Signers> {
@@ -112,6 +124,7 @@ class ThreadedBatches implements SignatureBatches {
 
   #isShared(batch: SignatureBatch | SignedBatch): boolean {
     assertBatch(batch, this.#suite.signatureBytes)
+    if (this.#sharing === undefined) return batch.count > 1 && this.isSharing
     // Uses the first batches to measure the cost of a signature.
     return (
       batch.count >= SMALLEST_SHARED &&
@@ -124,7 +137,7 @@ class ThreadedBatches implements SignatureBatches {
     if (count < SMALLEST_SHARED) return run()
     const startMs = this.#nowMs()
     const result = run()
-    this.#sharing.noteInline(operation, count, this.#nowMs() - startMs)
+    this.#sharing?.noteInline(operation, count, this.#nowMs() - startMs)
     return result
   }
 
@@ -134,9 +147,10 @@ class ThreadedBatches implements SignatureBatches {
 
   async #compute(part: Part): Promise<PartResult> {
     const ready = this.#threads.filter(({ thread }) => thread.isReady)
-    const [idlest] = ready.toSorted((a, b) => a.load - b.load)
+    const [idlest] = ready.toSorted((a, b) => a.load - b.load || a.given - b.given)
     if (idlest === undefined) return computePart(part, this.#suite)
     idlest.load += part.count
+    idlest.given += part.count
     const result = await idlest.thread.call('compute', part).catch(() => undefined)
     idlest.load -= part.count
     // The thread has failed or ended.
@@ -145,7 +159,7 @@ class ThreadedBatches implements SignatureBatches {
     // Invalid signatures take longer. That does not mean that the cores are busy.
     const isTypical = operation === 'recover' || !result.valid.includes(0)
     // Parts that were queued before a pause must not extend it.
-    if (isTypical && this.#sharing.isOn)
+    if (isTypical && this.#sharing?.isOn === true)
       this.#sharing.noteShared(operation, inWholeVectors(part.count), result.spentMs)
     return result
   }
