@@ -132,12 +132,13 @@ export class Sealer {
   #decide(state: PbftState, pending: number): ReturnType<typeof decideSealing> {
     const isCommitteeNew = this.#needs.rotation?.isCommitteeNew() ?? false
     const { lastConsensusMs, head } = state
-    const pacedMs = this.#pace?.waitMs({ height: head.number, lastConsensusMs, pending })
+    const nowMs = this.#needs.clock.nowMs()
+    const paced = this.#pace?.timesFor({ nowMs, height: head.number, lastConsensusMs, pending })
     this.#awaited = pending === 0 ? 1 : nextBlockSize(this.#size)
     return decideSealing({
-      nowMs: this.#needs.clock.nowMs(),
+      nowMs,
       lastConsensusMs,
-      pacedMs: isCommitteeNew ? undefined : pacedMs,
+      paced: isCommitteeNew ? undefined : paced,
       view: state.view,
       pending,
       isAfterFullBlock: this.#isAfterFullBlock && !isCommitteeNew,

@@ -245,11 +245,15 @@ export class RaftDriver implements ConsensusEngine {
     const { txCountLimit } = viewChain(this.#host)
     const { minBlockGenerationMs, isPaceAutomatic } = this.#options
     const { lastConsensusMs, committee } = state
-    const load = { height: this.#host.chain.head().number, lastConsensusMs, pending: pool.size() }
+    const load = {
+      nowMs,
+      height: this.#host.chain.head().number,
+      lastConsensusMs,
+      pending: pool.size(),
+    }
     const decision = decideSealing({
       ...load,
-      pacedMs: isPaceAutomatic === true ? this.#pace.waitMs(load) : undefined,
-      nowMs,
+      paced: isPaceAutomatic === true ? this.#pace.timesFor(load) : undefined,
       view: 0,
       limit: txCountLimit,
       minBlockGenerationMs: Math.min(minBlockGenerationMs, EMPTY_BLOCK_INTERVAL_MS),

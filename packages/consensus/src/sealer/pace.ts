@@ -9,9 +9,12 @@ const TRANSACTION_MS = 25
 const SUSTAINED_MS = 200
 /** After a quiet period, blocks may be this far ahead of that average: 300 blocks. */
 const BURST_MS = 60_000
+/** Time for the rest of a batch to follow its first transaction. */
+const BATCH_MS = 3
 
 /** The facts from which a leader chooses its time. */
 export interface PaceView {
+  readonly nowMs: number
   /** Number of the last block. */
   readonly height: number
   /** Time of the last commit or view change. */
@@ -20,18 +23,31 @@ export interface PaceView {
   readonly pending: number
 }
 
+/** When a partly filled block may be closed. */
+export interface PacedTimes {
+  /** After the last commit. It does not apply after a view change. */
+  readonly waitMs: number
+  readonly notBeforeMs: number
+}
+
 /** Uses only the clock and the pool of this node, so no member can shorten the wait by what it claims. */
 export class Pace {
   #height = 0
   /** When the next block is due at the sustained rate. */
   #dueMs = -Infinity
+  /** When this node first saw transactions for the next block. */
+  #pendingSinceMs: number | undefined
 
-  /** Time after the last commit at which a partly filled block may be closed. */
-  waitMs({ height, lastConsensusMs, pending }: PaceView): number {
+  timesFor({ nowMs, height, lastConsensusMs, pending }: PaceView): PacedTimes {
+    if (height !== this.#height) this.#pendingSinceMs = undefined
+    this.#pendingSinceMs = pending === 0 ? undefined : (this.#pendingSinceMs ?? nowMs)
     const dueMs = this.#dueMs + SUSTAINED_MS * (height - this.#height)
     const aheadMs = Math.min(Math.max(dueMs - lastConsensusMs, -BURST_MS), SUSTAINED_MS)
     this.#height = height
     this.#dueMs = lastConsensusMs + aheadMs
-    return Math.max(aheadMs, TRANSACTION_MS * pending)
+    return {
+      waitMs: Math.max(aheadMs, TRANSACTION_MS * pending),
+      notBeforeMs: (this.#pendingSinceMs ?? -Infinity) + BATCH_MS,
+    }
   }
 }

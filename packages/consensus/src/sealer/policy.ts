@@ -2,6 +2,7 @@
  * Decides when a leader closes its block (protocol/pbft §4).
  * @module
  */
+import type { PacedTimes } from './pace.ts'
 
 /** An idle leader gives up its turn after this time. It sends an empty proposal that is never committed. */
 export const EMPTY_BLOCK_INTERVAL_MS = 1000
@@ -23,8 +24,8 @@ export interface SealingView {
   readonly minBlockGenerationMs: number
   /** Whether the last block was full. */
   readonly isAfterFullBlock?: boolean
-  /** A shorter time that the load allows. It does not apply after a view change. */
-  readonly pacedMs?: number | undefined
+  /** A shorter wait that the load allows. */
+  readonly paced?: PacedTimes | undefined
 }
 
 /** Whether the leader closes a block now, or when it should decide again. */
@@ -41,12 +42,13 @@ export type SealingDecision =
  */
 export function decideSealing(view: SealingView): SealingDecision {
   const { nowMs, lastConsensusMs, pending, limit } = view
-  const pacedMs = Math.min(view.pacedMs ?? Infinity, EMPTY_BLOCK_INTERVAL_MS - 1)
+  const pacedMs = Math.min(view.paced?.waitMs ?? Infinity, EMPTY_BLOCK_INTERVAL_MS - 1)
   const mostMs = view.view === 0 ? pacedMs : EVIDENCE_MS
   const share = view.isAfterFullBlock === true && view.view === 0 ? 0.5 : 1
   const minimumMs = Math.min(Math.ceil(share * view.minBlockGenerationMs), mostMs)
   const isFull = pending >= limit
   const delayMs = pending === 0 ? EMPTY_BLOCK_INTERVAL_MS : minimumMs
-  const untilMs = lastConsensusMs + (isFull && view.view === 0 ? 0 : delayMs)
+  const dueMs = lastConsensusMs + (isFull && view.view === 0 ? 0 : delayMs)
+  const untilMs = isFull ? dueMs : Math.max(dueMs, view.paced?.notBeforeMs ?? dueMs)
   return nowMs >= untilMs ? { type: 'seal' } : { type: 'wait', untilMs }
 }

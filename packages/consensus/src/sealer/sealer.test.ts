@@ -47,10 +47,18 @@ describe('closing a block (protocol/pbft §4)', () => {
 
   it('after the time that the load allows, which shortens nothing else', () => {
     const untilMs = (change: Partial<SealingView>) => decideSealing(at(0, change))
-    expect(untilMs({ pending: 1, pacedMs: 25 })).toMatchObject({ untilMs: 10_025 })
-    expect(untilMs({ pending: 99, pacedMs: 2475 })).toMatchObject({ untilMs: 10_500 })
-    expect(untilMs({ pending: 0, pacedMs: 0 })).toMatchObject({ untilMs: 11_000 })
-    expect(untilMs({ pending: 1, pacedMs: 25, view: 1 })).toMatchObject({ untilMs: 10_150 })
+    expect(untilMs({ pending: 1, paced: { waitMs: 25, notBeforeMs: 0 } })).toMatchObject({
+      untilMs: 10_025,
+    })
+    expect(untilMs({ pending: 99, paced: { waitMs: 2475, notBeforeMs: 0 } })).toMatchObject({
+      untilMs: 10_500,
+    })
+    expect(untilMs({ pending: 0, paced: { waitMs: 0, notBeforeMs: 0 } })).toMatchObject({
+      untilMs: 11_000,
+    })
+    expect(untilMs({ pending: 1, paced: { waitMs: 25, notBeforeMs: 0 }, view: 1 })).toMatchObject({
+      untilMs: 10_150,
+    })
   })
 
   it('after a second when it is empty', () => {
@@ -133,7 +141,8 @@ function blockTimes(pace: Pace, first: { height: number; atMs: number }, count: 
   for (let block = 0; block < count; block++) {
     const lastConsensusMs = times.at(-1)!
     const height = first.height + block
-    if (block % 4 === 0) waitMs = pace.waitMs({ height, lastConsensusMs, pending: 1 })
+    if (block % 4 === 0)
+      waitMs = pace.timesFor({ nowMs: 0, height, lastConsensusMs, pending: 1 }).waitMs
     times.push(lastConsensusMs + waitMs)
   }
   return times
@@ -142,7 +151,7 @@ function blockTimes(pace: Pace, first: { height: number; atMs: number }, count: 
 describe('the automatic pace', () => {
   it('waits longer with each pending transaction, and half a second from twenty on', () => {
     const waitMs = (pending: number) =>
-      new Pace().waitMs({ height: 7, lastConsensusMs: 0, pending })
+      new Pace().timesFor({ nowMs: 0, height: 7, lastConsensusMs: 0, pending }).waitMs
     expect([1, 2, 20].map(waitMs)).toEqual([25, 50, 500])
   })
 
@@ -153,10 +162,25 @@ describe('the automatic pace', () => {
     expect(times[1500]! - times[1000]!).toBe(100_000)
   })
 
+  it('keeps a batch together, also when the time is over, but never delays a full block', () => {
+    const pace = new Pace()
+    const decide = (sinceMs: number, pending: number) => {
+      const now = at(sinceMs, { pending })
+      return decideSealing({ ...now, paced: pace.timesFor({ ...now, height: 1 }) })
+    }
+    expect(decide(800, 1)).toEqual({ type: 'wait', untilMs: 10_803 })
+    expect(decide(801, 100)).toEqual({ type: 'seal' })
+    expect(decide(803, 50)).toEqual({ type: 'seal' })
+  })
+
   it('is fast again after a pause, however many blocks came before', () => {
     const pace = new Pace()
-    pace.waitMs({ height: 0, lastConsensusMs: 0, pending: 1 })
-    expect(pace.waitMs({ height: 100_000, lastConsensusMs: 1000, pending: 1 })).toBe(200)
-    expect(pace.waitMs({ height: 100_001, lastConsensusMs: 2000, pending: 1 })).toBe(25)
+    pace.timesFor({ nowMs: 0, height: 0, lastConsensusMs: 0, pending: 1 })
+    expect(
+      pace.timesFor({ nowMs: 0, height: 100_000, lastConsensusMs: 1000, pending: 1 }).waitMs,
+    ).toBe(200)
+    expect(
+      pace.timesFor({ nowMs: 0, height: 100_001, lastConsensusMs: 2000, pending: 1 }).waitMs,
+    ).toBe(25)
   })
 })
