@@ -35,9 +35,15 @@ afterAll(async () => {
 })
 
 function runBench(...words: readonly string[]): Promise<Ended> {
+  return runWith({}, words)
+}
+
+function runWith(env: NodeJS.ProcessEnv, words: readonly string[]): Promise<Ended> {
   // Stages are recognised by the paths of modules, which a bundle does not have.
   const command = words.includes('--profile') ? BUILT_COMMAND : COMMAND
-  const child = spawn(process.execPath, [command, 'bench', ...words])
+  const child = spawn(process.execPath, [command, 'bench', ...words], {
+    env: { ...process.env, ...env },
+  })
   let output = ''
   let errors = ''
   child.stdout.on('data', (piece: Uint8Array) => (output += String(piece)))
@@ -121,6 +127,21 @@ describe('bcos-ts bench', () => {
   )
 
   it.each([
+    ['a group on the main thread, with national TLS', '2', ['--guomi', '--guomi-channel'], false],
+    ['a group that gets its own thread', '4', [], true],
+  ])('sends single frames to %s', { tags: 'long' }, async (_, cores, more, hasThread) => {
+    const file = join(folder, 'channel.json')
+    const words = ['--channel', '-n', '1', '-t', '600', '--warm-up', '0', '-o', file, ...more]
+    const { code } = await runWith({ BCOS_TS_CORES: cores }, words)
+    expect(code).toBe(0)
+    const [one] = resultIn(file).measurements
+    expect(one).toMatchObject({ isChannel: true, accepted: 600, refused: {}, failed: 0 })
+    if (process.platform !== 'linux') return
+    expect(one?.threads?.some(({ name }) => name === 'group 1')).toBe(hasThread)
+  })
+
+  it.each([
+    ['Channel ports without certificates', ['--rpc', 'x', '--channel', 'x:1'], 2, '--certs'],
     ['a workload that there is not', ['-w', 'nothing'], 2, 'there is no nothing'],
     ['a count of none', ['-t', '0'], 2, '--transactions: 0 is not a whole number'],
     ['a look into foreign processes', ['--rpc', 'x', '--profile'], 2, '--profile'],

@@ -1,11 +1,14 @@
 import { to0x } from '@bcos-ts/common'
 import { inlineSignatureBatches, type SignatureBatches } from '@bcos-ts/crypto'
 import { encodeSigned, signTransaction, type Transaction } from '@bcos-ts/protocol'
-import type { JsonObject } from '@bcos-ts/protocol/json'
+import { ChannelType } from '@bcos-ts/protocol/channel'
+import { type JsonObject, styledJson } from '@bcos-ts/protocol/json'
 import { mirrored } from '@bcos-ts/testing/arbitraries'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { RpcError } from '../src/errors.ts'
 import type { RpcCaller } from '../src/method.ts'
+import { receiptView, styledReceipt } from '../src/views/receipt.ts'
+import { channelNodes } from './channel.ts'
 import { recordedBlocks } from './recorded-chain.ts'
 import { ask, rpcOf } from './rpc.ts'
 import { suite, TestService } from './service.ts'
@@ -132,6 +135,22 @@ describe('a transaction that is accepted', () => {
     ])
   })
 
+  it('has the same text from the direct writer, with logs and without', () => {
+    const { chain } = new TestService()
+    const views = recordedBlocks('blocks-standard.json')
+      .flatMap(({ number }) => chain.block(number)?.transactions ?? [])
+      .map(({ hashText }) => receiptView(chain.receipt(hashText)!))
+    const log = { address: '0x01', data: '0x', topics: [] }
+    const logs = [
+      log,
+      { ...log, topics: [`0x${'1'.repeat(64)}`] },
+      { ...log, topics: [`0x${'1'.repeat(64)}`, `0x${'2'.repeat(64)}`] },
+    ]
+    for (const view of [...views, { ...views[0]!, logs }]) {
+      expect(styledReceipt(view)).toBe(styledJson(view))
+    }
+  })
+
   it('brings an empty receipt when no block took it', async () => {
     const { service, rpc, caller, receipts } = submitter('now')
     const { raw = '', hash = '' } = refusals[0] ?? {}
@@ -199,4 +218,63 @@ describe('a batch of submissions', () => {
     // Each text once, and none that was refused or could not be read.
     expect(checked).toBe(new Set(texts).size - 3)
   })
+})
+
+describe('single submissions', () => {
+  const request = (method: string, ...params: readonly unknown[]): string =>
+    JSON.stringify({ jsonrpc: '2.0', method, params: [1, ...params], id: 1 })
+
+  it('of one turn are verified together, and enter the pool in order when a later slice is faster', async () => {
+    const all = Array.from({ length: 10 }, (_, i) => signed(i))
+    const inline = inlineSignatureBatches(suite)
+    const counts: number[] = []
+    const finish: (() => void)[] = []
+    const signatures: SignatureBatches = {
+      ...inline,
+      recover: (batch) => {
+        counts.push(batch.count)
+        return new Promise((resolve) => finish.push(() => resolve(inline.recover(batch))))
+      },
+    }
+    const service = new TestService()
+    const rpc = rpcOf(service, { signatures })
+    const send = (one: Transaction) => ask(rpc, 'sendRawTransaction', [1, to0x(one.raw)])
+    const answers = all.slice(0, 6).map(send)
+    await vi.waitFor(() => expect(counts).toEqual([6]), { interval: 1 })
+    answers.push(...all.slice(6).map(send))
+    await vi.waitFor(() => expect(counts).toEqual([6, 4]), { interval: 1 })
+    for (const one of finish.toReversed()) one()
+    const hashes = all.map(({ hashText }) => hashText)
+    expect((await Promise.all(answers)).map(({ result }) => result)).toEqual(
+      hashes.map((hash) => `0x${hash}`),
+    )
+    expect(service.pool.submitted.map(({ hashText }) => hashText)).toEqual(hashes)
+  })
+
+  it.each([
+    ['java-sdk', 'ab'.repeat(64), true],
+    ['go-sdk', 'ab'.repeat(64), false],
+    ['java-sdk', undefined, false],
+  ])(
+    'of %s with key %s come before its next query; joined answers: %s',
+    async (clientType, key, isJoined) => {
+      const { time, nodes } = await channelNodes(1)
+      const { listener, service } = nodes[0]!
+      service.pool.size = () => service.pool.submitted.length
+      const client = listener.connect(key)
+      const seqOf = (i: number): string => String(i).padStart(32, '0')
+      const handshake = JSON.stringify({ maximumSupport: 3, clientType })
+      client.send({ type: ChannelType.handshake, seq: seqOf(0), result: 0, text: handshake })
+      const texts = Array.from({ length: 5 }, (_, i) =>
+        request('sendRawTransaction', to0x(signed(i).raw)),
+      )
+      texts.splice(3, 0, request('getPendingTxSize'))
+      for (const [i, text] of texts.entries())
+        client.send({ type: ChannelType.rpc, seq: seqOf(i + 1), result: 0, text })
+      await time.pass(200)
+      expect(client.received).toHaveLength(7)
+      expect(client.received.find(({ seq }) => seq === seqOf(4))?.text).toContain('"0x3"')
+      expect(Math.max(...client.writes) > 1).toBe(isJoined)
+    },
+  )
 })
