@@ -1,11 +1,14 @@
 /**
  * How the cost of a native transfer grows: executor and storage, in one process, without signatures.
  *
- *     pnpm --filter @bcos-ts/node bench:growth block|state|length|groups [largest]
+ *     pnpm --filter @bcos-ts/node bench:growth block|state|length|transactions|groups [largest]
  */
+import { randomBytes } from 'node:crypto'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { SystemTableName } from '@bcos-ts/protocol'
+import type { WriteBatch } from '@bcos-ts/protocol/ports'
 import { cachedStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { type BenchChain, benchChain } from './chain.ts'
@@ -20,6 +23,8 @@ const MEASURED = 40_000
 /** Fills the write buffer of the database several times, so that compactions count. */
 const LONG = 100_000
 const THOUSAND = 1000
+const TENTHS = 10
+const HASH_BYTES = 32
 
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-bench-'))
 const chains: BenchChain[] = []
@@ -83,6 +88,20 @@ function report(what: string, { cpuUs, wallUs }: Cost): void {
   )
 }
 
+function placesOf(blockNumber: number): WriteBatch {
+  const hashes = randomBytes(HASH_BYTES * BLOCK)
+  const writes = Array.from({ length: BLOCK }, (_, index) => {
+    const key = hashes.toString('hex', HASH_BYTES * index, HASH_BYTES * (index + 1))
+    const fields = new Map()
+      .set('value', `${blockNumber}`)
+      .set('index', `${index}`)
+      .set('hash', key)
+    const row = { id: BLOCK * blockNumber + index, blockNumber, isRemoved: false, fields }
+    return { table: SystemTableName.txHashToBlock, key, rows: [row] }
+  })
+  return { blockNumber, writes }
+}
+
 const powersOfTen = (from: number, to: number): number[] =>
   from > to ? [] : [from, ...powersOfTen(10 * from, to)]
 
@@ -115,6 +134,24 @@ const GROWTHS: Readonly<Record<string, (largest: number | undefined) => Promise<
       }
       report(`height ${height}`, await measure(subject, BLOCK))
     }
+  },
+  /** Only the places of transactions, which are what grows in the database of a busy chain. */
+  async transactions(largest = 20_000_000) {
+    const storage = createLevelStorage({ path: join(folder, 'places') })
+    await storage.start()
+    const blocks = Math.ceil(largest / BLOCK / TENTHS)
+    for (let tenth = 1; tenth <= TENTHS; tenth++) {
+      const cpu = process.cpuUsage()
+      const startMs = performance.now()
+      for (let number = (tenth - 1) * blocks; number < tenth * blocks; number++) {
+        await storage.commit(placesOf(number))
+      }
+      const { user, system } = process.cpuUsage(cpu)
+      const count = blocks * BLOCK
+      const wallUs = (THOUSAND * (performance.now() - startMs)) / count
+      report(`${tenth * count} transactions`, { cpuUs: (user + system) / count, wallUs })
+    }
+    await storage.stop()
   },
   async groups(largest = 16) {
     const subjects: Subject[] = []

@@ -27,6 +27,7 @@ export {
   type WorkerGroupComponents,
   type WorkerGroupInit,
 } from './group/worker-group.ts'
+export { laneClocks } from './lanes/lane-clocks.ts'
 export type { Lane, LaneThreadData } from './lanes/lane.ts'
 export { type LaneInit, openLane } from './lanes/open-lane.ts'
 export { createThreadLanes, type ThreadLanesInit } from './lanes/thread-lanes.ts'

@@ -12,6 +12,10 @@ import type { Search } from '../store/search.ts'
 
 const [TABLE, KEY] = [0, 1]
 
+/** Texts up to this length are encoded into reused memory. A character has at most three bytes. */
+const SHORT = 1024
+const memory = Buffer.alloc(3 * SHORT)
+
 const conditionOf = (field: number, text: string | undefined) =>
   text === undefined ? [] : [[exactly(field, keyOfText(text))]]
 
@@ -30,7 +34,9 @@ export class Rows {
   }
 
   add(block: BlockTime, change: ChangedRow): void {
-    this.list.append(block, Buffer.from(JSON.stringify(change)), (_, keys) => addKeys(change, keys))
+    const text = JSON.stringify(change)
+    const body = text.length > SHORT ? Buffer.from(text) : memory.subarray(0, memory.write(text))
+    this.list.append(block, body, (_, keys) => addKeys(change, keys))
   }
 
   search(input: unknown): Search<IndexedRowChange> {

@@ -7,7 +7,9 @@ import { decodeList, type RlpList, RlpWriter } from '@bcos-ts/protocol'
 import type { SourceBlock } from '../block-source.ts'
 
 export interface PackedBlock extends Pick<SourceBlock, 'number' | 'hash' | 'parentHash' | 'time'> {
-  /** RLP of each transaction with its sender and its receipt. */
+  /** The hash and the three addresses of each transaction, separated by spaces. */
+  readonly texts: string
+  /** RLP of the rest of each transaction and its receipt. */
   readonly items: Uint8Array
   /** JSON. */
   readonly rows: string | undefined
@@ -17,19 +19,17 @@ const writer = new RlpWriter()
 
 export function packBlock(block: SourceBlock): PackedBlock {
   const { transactions, senders, receipts, rows, ...about } = block
+  const texts: string[] = []
   writer.clear()
   const all = writer.beginList()
   transactions.forEach(({ hashText, to, data, extraData }, index) => {
     const { status, output, contractAddress, logs } = receipts[index]!
     const item = writer.beginList()
-    writer.hex(hashText)
-    writer.hex(senders[index]!)
-    writer.hex(to ?? '')
+    texts.push(hashText, senders[index]!, to ?? '', contractAddress)
     writer.bytes(data)
     writer.bytes(extraData)
     writer.integer(status)
     writer.bytes(output)
-    writer.hex(contractAddress)
     for (const log of logs) {
       const entry = writer.beginList()
       writer.hex(log.address)
@@ -40,31 +40,38 @@ export function packBlock(block: SourceBlock): PackedBlock {
     writer.endList(item)
   })
   writer.endList(all)
-  return { ...about, items: writer.take(), rows: rows && JSON.stringify(rows) }
+  return {
+    ...about,
+    texts: texts.join(' '),
+    items: writer.take(),
+    rows: rows && JSON.stringify(rows),
+  }
 }
 
-const LOGS_FROM = 8
+const TEXTS = 4
+const LOGS_FROM = 4
 const TOPICS_FROM = 2
 
 const rest = <T>(list: RlpList, from: number, read: (index: number) => T): T[] =>
   Array.from({ length: list.items.length - from }, (_, i) => read(from + i))
 
-export function unpackBlock({ items, rows, ...about }: PackedBlock): SourceBlock {
+export function unpackBlock({ texts: joined, items, rows, ...about }: PackedBlock): SourceBlock {
+  const texts = joined.split(' ')
   const all = decodeList(items)
   const lists = rest(all, 0, (index) => all.list(index))
   return {
     ...about,
-    transactions: lists.map((item) => ({
-      hashText: toHex(item.bytes(0)),
-      to: toHex(item.bytes(2)) || undefined,
-      data: item.bytes(3),
-      extraData: item.bytes(4),
+    transactions: lists.map((item, at) => ({
+      hashText: texts[TEXTS * at]!,
+      to: texts[TEXTS * at + 2] || undefined,
+      data: item.bytes(0),
+      extraData: item.bytes(1),
     })),
-    senders: lists.map((item) => toHex(item.bytes(1))),
-    receipts: lists.map((item) => ({
-      status: item.number(5),
-      output: item.bytes(6),
-      contractAddress: toHex(item.bytes(7)),
+    senders: lists.map((_, at) => texts[TEXTS * at + 1]!),
+    receipts: lists.map((item, at) => ({
+      status: item.number(2),
+      output: item.bytes(3),
+      contractAddress: texts[TEXTS * at + 3]!,
       logs: rest(item, LOGS_FROM, (index) => {
         const log = item.list(index)
         const topics = rest(log, TOPICS_FROM, (topic) => log.bytes(topic))

@@ -38,7 +38,7 @@ import type {
   TxPool,
 } from '@bcos-ts/protocol/ports'
 import { recordBlocks, TransactionTimes } from '@bcos-ts/telemetry'
-import { createThreadLanes, openCalls } from '@bcos-ts/workers'
+import { createThreadLanes, laneClocks, openCalls } from '@bcos-ts/workers'
 import { stateHashOf } from '../chain-crypto.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
 import { InvalidPartsError } from '../errors.ts'
@@ -147,7 +147,7 @@ async function openExecution(
     storage,
     readStorage: prefetcher?.tablesOn(storage),
     genesis,
-    parallel: lanes && { pool: lanes, now: nowUs, spent: processorTime },
+    parallel: lanes && { pool: lanes, ...laneClocks() },
     isWithoutPlan: config.execution.isWithoutPlan === true,
     ...contracts,
     virtualMachine,
@@ -173,14 +173,6 @@ function openBackups(
   }
   const backups = new GroupBackups(groupId, (since) => backupStream(source, since))
   return { start: () => {}, stop: () => {}, read: (since) => backups.read(since) }
-}
-
-const nowUs = (): number => 1000 * performance.now()
-
-/** Processor time of this process, µs. */
-function processorTime(): number {
-  const { user, system } = process.cpuUsage()
-  return user + system
 }
 
 /** Shared by the parts of a group. */
