@@ -1,10 +1,13 @@
 import { concatBytes } from '@bcos-ts/common'
 import { bench, describe } from 'vitest'
 import { type SignedBatch, sha256 } from '../src/index.ts'
+import { createNodeSuites } from '../src/node/index.ts'
 import { nativeEcdsa } from '../src/node/native-ecdsa.ts'
 import { wideX64Ecdsa, x64Ecdsa } from '../src/node/x64-ecdsa.ts'
 import { roomForSigners } from '../src/signature-batch.ts'
+import { wasmSm2 } from '../src/wasm/index.ts'
 
+const { guomi } = await createNodeSuites()
 const engines = [wideX64Ecdsa(), x64Ecdsa()].filter((one) => one !== undefined)
 const options = { time: 300, warmupTime: 50 }
 
@@ -40,4 +43,18 @@ describe.runIf(engines.length > 0).each([
     const valid = new Uint8Array(count)
     bench(one.engine, () => void one.verifyTogether(batch, valid), options)
   }
+})
+
+describe('verify 50 SM2 signatures of 16 signers', () => {
+  const digests = Array.from({ length: 50 }, (_, i) => sha256(Uint8Array.of(i)))
+  const signatures = digests.map((digest, i) => guomi.sign(digest, guomi.keyPair(digests[i % 16]!)))
+  const batch = {
+    count: digests.length,
+    digests: concatBytes(...digests),
+    signatures: concatBytes(...signatures),
+  }
+  const room = roomForSigners(batch.count)
+  const wasm = wasmSm2()
+  bench('the suite of a node', () => void guomi.recoverMany(batch, room), options)
+  bench('wasm', () => wasm?.verifyMany?.(batch, room.valid), options)
 })

@@ -11,23 +11,27 @@ const DIGEST = new Uint8Array(32).fill(7)
 /** More keys than a set has places. */
 const RIVALS = 10
 const SETS = 128
+/** Keys that share a counter of their signatures would not become frequent. */
+const COUNTERS = 4096
 
-function wasmSetOf(key: DataView): number {
+function wasmHashOf(key: DataView): number {
   const word = key.getUint32(0, true) ^ key.getUint32(24, true) ^ key.getUint32(44, true)
   const mixed = Math.imul(word, 0x9e37_79b1)
-  return ((mixed ^ (mixed >>> 15)) >>> 0) % SETS
+  return (mixed ^ (mixed >>> 15)) >>> 0
 }
 
-const x64SetOf = (key: DataView): number => key.getUint32(28, true) % SETS
+const x64HashOf = (key: DataView): number => key.getUint32(28, true)
 
 /** Keys that compete for the places of one set. */
-function rivals(setOf: (key: DataView) => number): readonly Sm2KeyPair[] {
-  const sets = Array.from({ length: SETS }, (): Sm2KeyPair[] => [])
+function rivals(hashOf: (key: DataView) => number): readonly Sm2KeyPair[] {
+  const sets = Array.from({ length: SETS }, () => new Map<number, Sm2KeyPair>())
   for (let d = 1n, point = Sm2Point.BASE; ; d++, point = point.add(Sm2Point.BASE)) {
     const { x, y } = point.toAffine()
     const publicKey = concatBytes(bigIntToBytes(x, 32), bigIntToBytes(y, 32))
-    const set = sets[setOf(new DataView(publicKey.buffer, publicKey.byteOffset))]!
-    if (set.push({ secretKey: bigIntToBytes(d, 32), publicKey }) === RIVALS) return set
+    const hash = hashOf(new DataView(publicKey.buffer, publicKey.byteOffset))
+    const set = sets[hash % SETS]!
+    set.set(hash % COUNTERS, { secretKey: bigIntToBytes(d, 32), publicKey })
+    if (set.size === RIVALS) return [...set.values()]
   }
 }
 
@@ -42,9 +46,9 @@ function signedByOther(owner: Sm2KeyPair, other: Sm2KeyPair): Uint8Array {
 }
 
 describe.each([
-  ['WebAssembly', wasmSm2, wasmSetOf],
-  ['x64', () => x64Sm2(wasmSm3()!) ?? wasmSm2(), x64SetOf],
-])('SM2 in %s', (_, create, setOf) => {
+  ['WebAssembly', wasmSm2, wasmHashOf],
+  ['x64', () => x64Sm2(wasmSm3()!) ?? wasmSm2(), x64HashOf],
+])('SM2 in %s', (_, create, hashOf) => {
   it('checks each signature with its own key while a batch replaces tables', () => {
     const engine = create()!
     const verify = (...signatures: readonly Uint8Array[]): number[] => {
@@ -54,7 +58,7 @@ describe.each([
       engine.verifyMany!(batch, valid)
       return [...valid]
     }
-    const keys = rivals(setOf)
+    const keys = rivals(hashOf)
     const good = keys.map(signed)
     const all = good.map(() => 1)
     for (const [i, owner] of keys.entries()) {

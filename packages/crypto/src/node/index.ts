@@ -7,7 +7,7 @@
  * import { createNodeSuites } from '@bcos-ts/crypto/node'
  *
  * const { standard, guomi } = await createNodeSuites()
- * standard.engines // { keccak256: 'wasm', secp256k1: 'x64 (native)', … }
+ * standard.engines // { secp256k1: 'x64 (native)', … }
  * ```
  * @module
  */
