@@ -1,15 +1,41 @@
+import type { Logger } from '@bcos-ts/common'
 import type { Thread } from '@bcos-ts/common/threads'
-import type { P2pNetwork } from '@bcos-ts/protocol/ports'
+import type { NodeId } from '@bcos-ts/protocol'
+import type { P2pMessage, P2pNetwork } from '@bcos-ts/protocol/ports'
 import { type GroupThread, movable } from './messages.ts'
+
+/** Messages of one peer that wait for the thread. Later ones are lost, which the protocols of a group bear. */
+const UNREAD_BYTES_MAX = 134_217_728
+/** The thread confirms a message after this many bytes of a peer, and with it those before. */
+const CONFIRMED_BYTES = 1_048_576
+/** Memory of a message beside its payload. */
+const MESSAGE_BYTES = 512
+
+type Network = Pick<P2pNetwork, 'peers' | 'register' | 'onConnection'>
+
+interface Receiver extends Pick<Thread<GroupThread>, 'send'> {
+  call(name: 'receive', message: P2pMessage, from: NodeId): Promise<void>
+}
+
+/** The messages of one peer that the thread has not confirmed. */
+interface Unread {
+  bytes: number
+  /** Those since the last request for a confirmation. */
+  newBytes: number
+  isDropping: boolean
+}
 
 /** Passes messages and connections of a node's network on to a group on another thread. */
 export class NetworkRelay {
-  readonly #network: P2pNetwork
-  readonly #thread: Thread<GroupThread>
+  readonly #network: Network
+  readonly #thread: Receiver
+  readonly #logger: Logger
+  readonly #unread = new Map<NodeId, Unread>()
   readonly #handlers = new Map<number, () => void>()
   readonly #stopWatching: () => void
 
-  constructor(network: P2pNetwork, thread: Thread<GroupThread>) {
+  constructor(network: Network, thread: Receiver, logger: Logger) {
+    this.#logger = logger
     this.#network = network
     this.#thread = thread
     this.#stopWatching = network.onConnection((change) =>
@@ -19,9 +45,7 @@ export class NetworkRelay {
 
   register(protocolId: number): void {
     this.unregister(protocolId)
-    const stop = this.#network.register(protocolId, (message, from) =>
-      this.#thread.send('receive', movable(message), from),
-    )
+    const stop = this.#network.register(protocolId, (message, from) => this.#pass(message, from))
     this.#handlers.set(protocolId, stop)
   }
 
@@ -33,5 +57,24 @@ export class NetworkRelay {
   close(): void {
     this.#stopWatching()
     for (const protocolId of this.#handlers.keys()) this.unregister(protocolId)
+  }
+
+  #pass(message: P2pMessage, from: NodeId): void {
+    const unread = this.#unread.get(from) ?? { bytes: 0, newBytes: 0, isDropping: false }
+    this.#unread.set(from, unread)
+    const isFull = unread.bytes >= UNREAD_BYTES_MAX
+    if (isFull && !unread.isDropping) {
+      this.#logger.warn('The group is busy, and messages of a peer are dropped', { nodeID: from })
+    }
+    unread.isDropping = isFull
+    if (isFull) return
+    unread.bytes += MESSAGE_BYTES + message.payload.length
+    unread.newBytes += MESSAGE_BYTES + message.payload.length
+    const { newBytes } = unread
+    if (newBytes < CONFIRMED_BYTES) return this.#thread.send('receive', movable(message), from)
+    unread.newBytes = 0
+    // The owner of the thread reports its end.
+    const onRead = (): void => void (unread.bytes -= newBytes)
+    this.#thread.call('receive', movable(message), from).then(onRead, onRead)
   }
 }

@@ -2,6 +2,7 @@ import {
   assert,
   createLogger,
   every,
+  isBcosError,
   LOG_LEVELS,
   type Logger,
   type LogLevel,
@@ -15,9 +16,9 @@ import {
 } from '@bcos-ts/common'
 import type { SignatureBatches } from '@bcos-ts/common/crypto'
 import type { Group } from '@bcos-ts/ledger'
-import { type CryptoSuite } from '@bcos-ts/protocol'
+import { type CryptoSuite, type NodeId } from '@bcos-ts/protocol'
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
-import type { ExecutionDifference, P2pNetwork, PeerInfo } from '@bcos-ts/protocol/ports'
+import type { ExecutionDifference, P2pMessage, P2pNetwork, PeerInfo } from '@bcos-ts/protocol/ports'
 import { MetricsBuffer } from '@bcos-ts/telemetry'
 import { Answers, type RequestHandler } from './answers.ts'
 import { stateOf } from './group-state.ts'
@@ -86,6 +87,12 @@ class GroupServer implements GroupThread {
   readonly #metrics = new MetricsBuffer()
   readonly #signatures: WorkerSignatures | undefined
   #logLevel: LogLevel | undefined
+  readonly #logger = createLogger({
+    isOn: (level) =>
+      this.#logLevel !== undefined &&
+      LOG_LEVELS.indexOf(level) >= LOG_LEVELS.indexOf(this.#logLevel),
+    write: (record) => this.#owner.send('log', record),
+  })
   #opened: Running | undefined
   #difference: ExecutionDifference | undefined
   /** Permits for outgoing bytes, which the thread of the node counts for all groups. */
@@ -107,12 +114,7 @@ class GroupServer implements GroupThread {
     const owner = this.#owner
     const opened = await open({
       network: this.#network,
-      logger: createLogger({
-        isOn: (level) =>
-          this.#logLevel !== undefined &&
-          LOG_LEVELS.indexOf(level) >= LOG_LEVELS.indexOf(this.#logLevel),
-        write: (record) => owner.send('log', record),
-      }),
+      logger: this.#logger,
       metrics: this.#metrics,
       signatures: this.#signatures,
       mayServe: (bytes) => !isLimited || this.#takePermits(bytes),
@@ -144,11 +146,23 @@ class GroupServer implements GroupThread {
   readonly pending: GroupThread['pending'] = () =>
     this.#running.group.pool.pending().map(({ raw }) => new Uint8Array(raw))
   readonly answer: GroupThread['answer'] = (request) => this.#running.answers.answer(request)
-  readonly receive: GroupThread['receive'] = (message, from) => this.#network.receive(message, from)
   readonly connection: GroupThread['connection'] = (change, peers) =>
     this.#network.connection(change, peers)
   readonly import: GroupThread['import'] = (raw, from) =>
     void this.#opened?.group.pool.import(decodeAnyTransaction(raw, this.#init.suite), from)
+
+  /** As on the thread of the node, invalid data of a peer affect only their message. */
+  receive(message: P2pMessage, from: NodeId): void {
+    try {
+      this.#network.receive(message, from)
+    } catch (error) {
+      if (isBcosError(error)) {
+        const { code, message: reason } = error
+        const fields = { nodeID: from, protocolID: message.protocolId, code, reason }
+        this.#logger.child('P2P').warn('Message refused', fields)
+      } else this.#owner.send('failure', plainErrorOf(error))
+    }
+  }
 
   submit(raw: Uint8Array): Promise<number | undefined> {
     return new Promise((resolve) => {

@@ -94,7 +94,7 @@ export class WorkerGroup implements Group {
       keepsAlive: true,
       timers,
     })
-    this.#network = new NetworkRelay(network, this.#thread)
+    this.#network = new NetworkRelay(network, this.#thread, components.logger.child(`g:${groupId}`))
   }
 
   /** Opens the data of the group. After a failure, nothing remains open. */

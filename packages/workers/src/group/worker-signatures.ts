@@ -3,7 +3,7 @@ import type { SignatureBatch, SignatureBatches, SignedBatch, Signers } from '@bc
 import type { GroupOwner } from './messages.ts'
 
 /** Fewer signatures are not worth the way through two threads. */
-const SHARED_MIN = 16
+const SHARED_MIN = 4
 
 /** The signature threads of a node for a group on another thread, so that groups need none of their own. */
 export class WorkerSignatures implements SignatureBatches {
