@@ -1,6 +1,7 @@
 /**
- * Measures chains of bcos-ts and of C++ nodes in turns, over slow links: first at a steady rate, then as fast as they
- * can. Needs Linux, root, iproute2, Python 3 and a built command. Without `PROGRAM` only bcos-ts runs.
+ * Measures chains of bcos-ts and of C++ nodes in turns, over slow links: at a steady rate, as fast as they can,
+ * and at that rate again, now with compiled code. Needs Linux, root, iproute2, Python 3 and a built command. Without
+ * `PROGRAM` only bcos-ts runs.
  *
  *     pnpm --filter @bcos-ts/e2e distance [PROGRAM] [--nodes 4] [--transactions 20000] [--rate 500] [--seconds 10]
  *       [--round-trip 50] [--loss 1] [--mbit 100]
@@ -101,6 +102,7 @@ for (const program of [undefined, ...positionals.map((path) => resolve(path))]) 
     await chain.start(Number(values.nodes), links, program)
     await measure(chain, `${name}, steady`, steady)
     await measure(chain, `${name}, full load`, full)
+    await measure(chain, `${name}, steady again`, steady)
   } finally {
     process.off('SIGINT', interrupt).off('SIGTERM', interrupt)
     await chain.stop()

@@ -195,7 +195,7 @@ describe('a mention', () => {
     at(nodes, 0).pool.submit(one)
     await world.pass(30)
     expect(missed.pool.has(one.hashText)).toBe(false)
-    await world.pass(650)
+    await world.pass(1050)
     expect(missed.pool.has(one.hashText)).toBe(true)
     const asked = deliveries('transactionsRequest')
     expect(asked.map(({ packet }) => packet)).toEqual([
@@ -223,7 +223,7 @@ describe('a mention', () => {
     const { nodes } = await startedGroup(4)
     const one = transaction()
     at(nodes, 0).pool.submit(one)
-    await world.pass(1000)
+    await world.pass(1500)
     expect(deliveries('transactionsStatus').length).toBeGreaterThan(0)
     expect(deliveries('transactionsRequest')).toEqual([])
   })
@@ -518,13 +518,13 @@ describe('with a backlog', () => {
     const { nodes } = await startedGroup(3)
     const { pool } = at(nodes, 0)
     for (let i = 0; i < 1000; i++) pool.submit(transaction())
-    await world.pass(1000)
+    await world.pass(1500)
     hub.log.length = 0
     for (let i = 0; i < 4; i++) {
       pool.submit(transaction())
       await world.pass(15)
     }
-    await world.pass(1000)
+    await world.pass(1500)
     expect(nodes.map((node) => node.pool.size())).toEqual([1004, 1004, 1004])
     expect(deliveries('transactions')).toHaveLength(2)
     expect(deliveries('transactionsStatus')).toEqual([])

@@ -61,11 +61,14 @@ describe('a step of gossip', () => {
     expect(nextDueMs(state())).toBeUndefined()
   })
 
-  it('gives the tree more time when it reaches all sealers', () => {
+  it('gives the tree more time when it reaches all sealers, and mentions many packets together', () => {
     const { feed } = machine(viewOf(self, nodes))
     feed({ type: 'submitted', hashes: ['aa'], moment })
-    expect(feed({ type: 'tick', moment: later(1599) })).toEqual([])
-    expect(feed({ type: 'tick', moment: later(1600) })).toHaveLength(2)
+    feed({ type: 'submitted', hashes: ['bb'], moment: later(1500) })
+    feed({ type: 'submitted', hashes: ['cc'], moment: later(1501) })
+    expect(feed({ type: 'tick', moment: later(1999) })).toEqual([])
+    const both = { type: 'mention', hashes: ['aa', 'bb'] }
+    expect(feed({ type: 'tick', moment: later(2000) })).toMatchObject([both, both])
   })
 
   it('splits what is too much for one packet', () => {

@@ -21,7 +21,7 @@ const MENTION_DELAY_MS = 50
  * The same for transactions in the tree, at a node that reaches all consensus nodes. The tree then probably works, and
  * an announcement that overtook it would have them sent twice. Many are mined by then and need none.
  */
-const CONNECTED_DELAY_MS = 600
+const CONNECTED_DELAY_MS = 1000
 /** Minimum time before transactions are requested again. */
 const ANSWER_MS = 3000
 /** Share of the reachable consensus nodes that receive an announcement. */
@@ -150,10 +150,16 @@ function mentionLater(
   if (!isMember(state.view) || hashes.length === 0) return state
   const { consensusNodes, connected, self } = state.view
   const reachesAll = consensusNodes.every((id) => id === self || connected.has(id))
-  const dueMs = nowMs + (isByTree && reachesAll ? CONNECTED_DELAY_MS : MENTION_DELAY_MS)
+  const dueMs = isByTree && reachesAll ? sharedDueMs(state, nowMs) : nowMs + MENTION_DELAY_MS
   const fresh = rounds(hashes).map((round) => ({ hashes: round, holders, dueMs }))
   // Announcements are optional. The oldest are dropped when there are too many.
   return { ...state, bundles: [...state.bundles, ...fresh].slice(-BUNDLES_MAX) }
+}
+
+/** Joins an announcement that is at least half the delay away, so that many small packets cause few messages. */
+function sharedDueMs({ bundles }: GossipState, nowMs: number): number {
+  const lastMs = bundles.at(-1)?.dueMs ?? nowMs
+  return lastMs - nowMs >= CONNECTED_DELAY_MS / 2 ? lastMs : nowMs + CONNECTED_DELAY_MS
 }
 
 function rounds(hashes: readonly HashText[]): readonly (readonly HashText[])[] {
@@ -223,8 +229,7 @@ function onTick(state: GossipState, moment: Moment): GossipTransition {
   const due = state.bundles.filter(({ dueMs }) => dueMs <= moment.nowMs)
   if (due.length === 0) return stay(state)
   const bundles = state.bundles.filter(({ dueMs }) => dueMs > moment.nowMs)
-  const effects = due.flatMap((bundle) => mentions(state, bundle, moment))
-  return { state: { ...state, bundles }, effects }
+  return { state: { ...state, bundles }, effects: mentions(state, due, moment) }
 }
 
 /** Sends complete transactions to the first nodes of the tree, or to all sealers. An announcement follows. */
@@ -249,18 +254,25 @@ function onSubmitted(
   }
 }
 
+/** All bundles prefer the same few sealers, and each of those gets its hashes together. */
 function mentions(
   { view, options }: GossipState,
-  { hashes, holders }: Bundle,
+  bundles: readonly Bundle[],
   { dice }: Moment,
 ): readonly GossipEffect[] {
-  const known = new Set(holders)
-  const sealing = reachable(view)
+  const sealing = shuffled(reachable(view), dice)
   const count = Math.min(Math.ceil(sealing.length * MENTION_SHARE), options.mentionsMax)
-  const strangers = sealing.filter((id) => !known.has(id))
-  return shuffled(strangers, dice)
-    .slice(0, count)
-    .map((to) => ({ type: 'mention', to, hashes }))
+  const told = new Map<NodeId, HashText[]>()
+  for (const { hashes, holders } of bundles) {
+    for (const to of sealing.filter((id) => !holders.includes(id)).slice(0, count)) {
+      const all = told.get(to) ?? []
+      all.push(...hashes)
+      told.set(to, all)
+    }
+  }
+  return [...told].flatMap(([to, all]) =>
+    rounds(all).map((hashes): GossipEffect => ({ type: 'mention', to, hashes })),
+  )
 }
 
 /** Announces to random sealers. Those that have the transactions ignore it. */
