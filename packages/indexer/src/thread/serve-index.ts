@@ -20,7 +20,7 @@ export interface IndexThread extends Omit<Indexer, 'start' | 'stop'> {
 }
 
 /** Runs the index of a `createThreadedIndexer`. Return it from `serveThread`. */
-export async function serveIndex(
+export async function serveIndexThread(
   init: Omit<IndexerInit, 'source' | 'logger'>,
   owner: WorkerChannel<IndexOwner>,
 ): Promise<Served<IndexThread>> {

@@ -12,7 +12,7 @@ const STOP_MS = 20_000
 
 /** A chain on this thread, and the program of the thread for its index. */
 export interface ThreadedIndexerInit extends Pick<IndexerInit, 'source' | 'logger' | 'timers'> {
-  /** A module that returns the functions of `serveIndex`. */
+  /** A module that returns the functions of `serveIndexThread`. */
   readonly entry: URL
   /** Plain data for that module. */
   readonly data: unknown

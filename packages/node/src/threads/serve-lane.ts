@@ -3,7 +3,7 @@ import { type DataJob, entryCipherOf, historyOf, serveDataJob } from '@bcos-ts/c
 import type { WorkerChannel } from '@bcos-ts/common'
 import { type Served, serveThread } from '@bcos-ts/common/threads'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { type IndexOwner, serveIndex } from '@bcos-ts/indexer'
+import { type IndexOwner, serveIndexThread } from '@bcos-ts/indexer'
 import type { NativeContract } from '@bcos-ts/precompiled'
 import { type CryptoSuite, DEFAULT_RULES } from '@bcos-ts/protocol'
 import type { StorageEngine, StoragePlace, StorageReader } from '@bcos-ts/protocol/ports'
@@ -87,5 +87,5 @@ async function serveStage(
 ): Promise<Served<object>> {
   if (stage === 'storage') return serveLevelWriter(place)
   const { indexPlaceOf } = await import('../groups/open-index.ts')
-  return serveIndex({ ...indexPlaceOf(stage, place.cipher), suite: place.suite }, owner)
+  return serveIndexThread({ ...indexPlaceOf(stage, place.cipher), suite: place.suite }, owner)
 }
