@@ -152,7 +152,7 @@ const PURE: ReadonlySet<string> = new Set([
 
 /** The entry `@bcos-ts/common/threads` is only for Node.js. */
 const isPure = (name: string, from: string): boolean =>
-  PURE.has(name) && `${name} ${from}` !== 'common node:worker_threads'
+  PURE.has(name) && !/^common node:(?:worker_threads|os|fs)$/.test(`${name} ${from}`)
 
 const LINES_MAX = 500
 const COMPOSITION_LINES_MAX = 6000

@@ -169,8 +169,8 @@ describe('every value', () => {
     )
 
   it('is used by the node', () => {
-    // The log files are written by telemetry.
-    const roots = ['..', '../../../telemetry/src/log'].map((path) =>
+    // The log files are written by telemetry, and network limits the flow.
+    const roots = ['..', '../../../telemetry/src/log', '../../../network/src'].map((path) =>
       join(import.meta.dirname, path),
     )
     const sources = roots
