@@ -71,7 +71,8 @@ export interface GroupThread {
     readonly pendingCount: number
   }
   follow?(node: NodeState): void
-  receive(message: P2pMessage, from: NodeId): void
+  /** Resolves when the message has been handled, or lost with its connection. */
+  receive(message: P2pMessage, from: NodeId): void | Promise<void>
   connection(change: ConnectionChange, peers: readonly PeerInfo[]): void
 }
 

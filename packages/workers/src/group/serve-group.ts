@@ -23,6 +23,7 @@ import { MetricsBuffer } from '@bcos-ts/telemetry'
 import { Answers, type RequestHandler } from './answers.ts'
 import { stateOf } from './group-state.ts'
 import type { AboutNode, GroupOwner, GroupThread, NodeState } from './messages.ts'
+import { PeerQueues } from './peer-queues.ts'
 import { chainStateOf } from './shared-chain.ts'
 import { type PackedSubmissions, PoolEntrance, type Refusals } from './submissions.ts'
 import { WorkerNetwork } from './worker-network.ts'
@@ -84,6 +85,7 @@ class GroupServer implements GroupThread {
   readonly #init: ServeGroupInit
   readonly #owner: WorkerChannel<GroupOwner>
   readonly #network: WorkerNetwork
+  readonly #peers = new PeerQueues()
   readonly #metrics = new MetricsBuffer()
   readonly #signatures: WorkerSignatures | undefined
   #logLevel: LogLevel | undefined
@@ -146,13 +148,17 @@ class GroupServer implements GroupThread {
   readonly pending: GroupThread['pending'] = () =>
     this.#running.group.pool.pending().map(({ raw }) => new Uint8Array(raw))
   readonly answer: GroupThread['answer'] = (request) => this.#running.answers.answer(request)
-  readonly connection: GroupThread['connection'] = (change, peers) =>
+  readonly connection: GroupThread['connection'] = (change, peers) => {
+    if (!change.isConnected) this.#peers.drop(change.nodeId)
     this.#network.connection(change, peers)
+  }
+  readonly receive: GroupThread['receive'] = (message, from) =>
+    this.#peers.add(from, () => this.#handle(message, from))
   readonly import: GroupThread['import'] = (raw, from) =>
     void this.#opened?.group.pool.import(decodeAnyTransaction(raw, this.#init.suite), from)
 
   /** As on the thread of the node, invalid data of a peer affect only their message. */
-  receive(message: P2pMessage, from: NodeId): void {
+  #handle(message: P2pMessage, from: NodeId): void {
     try {
       this.#network.receive(message, from)
     } catch (error) {
