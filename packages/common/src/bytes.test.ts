@@ -32,6 +32,9 @@ describe('hexadecimal text', () => {
     'zz',
     `${'00'.repeat(40)}g0`,
     `${'00'.repeat(40)}0g`,
+    `${'00'.repeat(200)}g0`,
+    `${'00'.repeat(200)}šš`,
+    `${'00'.repeat(200)}á0`,
     `0x0x${'00'.repeat(40)}`,
   ])('is not %s', (text) => {
     expect(() => fromHex(text)).toThrow(InvalidHexError)

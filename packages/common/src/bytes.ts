@@ -55,11 +55,13 @@ const DIGITS = Uint8Array.from({ length: 128 }, (_, code) => {
 })
 /** For shorter texts a loop is faster than a buffer of the host, which costs as much as four hashes of digits. */
 const LOOP_BYTES_MAX = 96
+/** The host would read only the low byte of such a character. */
+const WIDE_CHARACTER = /[\u0100-\uffff]/
 
 /** Bytes of hexadecimal text of either case, with or without `0x`. Throws {@link InvalidHexError}. */
 export function fromHex(text: string): Uint8Array {
   const digits = text.startsWith('0x') ? text.slice(2) : text
-  if (digits.length % 2 !== 0) throw new InvalidHexError(text)
+  if (digits.length % 2 !== 0 || WIDE_CHARACTER.test(digits)) throw new InvalidHexError(text)
   const bytes = allocBytes(digits.length / 2)
   const written = bytes.length > LOOP_BYTES_MAX ? hostWrite(bytes, digits, 'hex') : undefined
   if ((written ?? writeHex(bytes, 0, digits)) !== bytes.length) throw new InvalidHexError(text)
