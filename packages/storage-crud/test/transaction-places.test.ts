@@ -36,7 +36,8 @@ async function open(format: number) {
     await storage.stop()
     rmSync(path, { recursive: true })
   })
-  return { storage, reader }
+  const formatOf = () => Number(readFileSync(join(path, 'HEAD'), 'latin1').split(' ')[1])
+  return { storage, reader, formatOf }
 }
 
 async function listOf(rows: AsyncIterable<RowsOfKey> | undefined): Promise<RowsOfKey[]> {
@@ -60,6 +61,14 @@ it.each([4, 5])('opens a database of format %i whole', async (format) => {
   const { storage } = await open(format)
   expect(await listOf(storage.scan())).toEqual(ROWS)
   for (const { table, key, rows } of ROWS) expect(storage.select(table, key)).toEqual(rows)
+})
+
+it('keeps format 4 until it writes, so that an older release can open what was only read', async () => {
+  const { storage, formatOf } = await open(4)
+  await listOf(storage.scan())
+  expect(formatOf()).toBe(4)
+  await storage.rewrite([placeOf('ab'.repeat(32))])
+  expect(formatOf()).toBe(5)
 })
 
 it.each([4, 5])(

@@ -2,8 +2,8 @@ import { closeSync, existsSync, fsyncSync, openSync, readFileSync, writeSync } f
 import { crc32 } from 'node:zlib'
 import { NewerDataError } from '@bcos-ts/protocol'
 
-/** Format of the file beside a database server (docs/operating/data.md). */
-const SERVER_FORMAT = 4
+/** Format of the file beside a database server, and of every database that was opened (docs/operating/data.md). */
+const BASE_FORMAT = 4
 
 const DIGITS = 16
 
@@ -15,12 +15,15 @@ const DIGITS = 16
 export class HeadFile {
   readonly #path: string
   readonly #format: number
+  /** What the file says. It stays lower until {@link upgrade}. */
+  #storedFormat: number
   #file: number | undefined
   #block = -1
 
-  constructor(path: string, format: number = SERVER_FORMAT) {
+  constructor(path: string, format: number = BASE_FORMAT) {
     this.#path = path
     this.#format = format
+    this.#storedFormat = format
   }
 
   /** The highest block that was ever committed, as far as known; -1 before the first. */
@@ -38,6 +41,7 @@ export class HeadFile {
     if (Number(format) > this.#format) {
       throw new NewerDataError(`the database with ${this.#path}`, Number(format), this.#format)
     }
+    this.#storedFormat = Math.max(Number(format), BASE_FORMAT)
     this.#block = Number(blocks) - 1
     return true
   }
@@ -50,6 +54,14 @@ export class HeadFile {
     this.#write()
     // An older release must see the format before it can meet data that it cannot read.
     fsyncSync(this.#file)
+  }
+
+  /** Called before rows are written. An older release can still open a database that was only read. */
+  upgrade(): void {
+    if (this.#storedFormat === this.#format || this.#file === undefined) return
+    this.#write(this.#format)
+    fsyncSync(this.#file)
+    this.#storedFormat = this.#format
   }
 
   stop(): void {
@@ -75,10 +87,10 @@ export class HeadFile {
    * Overwrites the line, which has a constant length. The data reach the system's cache and not the disk, so nothing
    * waits for them.
    */
-  #write(): void {
+  #write(format = this.#storedFormat): void {
     if (this.#file === undefined) return
     const blocks = String(this.#block + 1).padStart(DIGITS, '0')
-    const content = `format ${this.#format} blocks ${blocks}`
+    const content = `format ${format} blocks ${blocks}`
     writeSync(this.#file, `${content} check ${checkOf(content)}\n`, 0, 'latin1')
   }
 }

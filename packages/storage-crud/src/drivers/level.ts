@@ -188,6 +188,7 @@ class LevelTables extends ByteTables implements LevelStorage {
 
   override async commit(batch: WriteBatch): Promise<void> {
     try {
+      this.#upgrade()
       await super.commit(batch)
     } catch (error) {
       if (error instanceof StorageWriteError) this.#onWriteFailure(error)
@@ -201,6 +202,24 @@ class LevelTables extends ByteTables implements LevelStorage {
         path: this.#path,
         reason: messageOf(error),
       })
+    }
+  }
+
+  override async rewrite(writes: readonly RowsOfKey[]): Promise<void> {
+    this.#upgrade()
+    await super.rewrite(writes)
+  }
+
+  override async load(rows: AsyncIterable<RowsOfKey>, blockNumber: number): Promise<void> {
+    this.#upgrade()
+    await super.load(rows, blockNumber)
+  }
+
+  #upgrade(): void {
+    try {
+      this.#head.upgrade()
+    } catch (error) {
+      throw new StorageWriteError(this.#path, messageOf(error), error)
     }
   }
 
