@@ -164,6 +164,25 @@ describe('events', () => {
     ])
   })
 
+  it('pause while their group is stopped, and go on without a gap', async () => {
+    const { listener, service, call, pushes, append, time } = await chainOfLogs()
+    const client = listener.connect()
+    await call(client, Type.registerEvent, { fromBlock: 31 })
+    const group = service.group(1)!
+    service.changes.emit({ group, isRunning: false })
+    append(31)
+    await time.pass(100)
+    expect(pushes(client)).toEqual([])
+    service.changes.emit({ group, isRunning: true })
+    await time.pass(100)
+    append(32)
+    await time.pass(100)
+    expect(pushes(client)).toEqual([
+      ['f', 0, [31]],
+      ['f', 0, [32]],
+    ])
+  })
+
   it('are waited for when they lie ahead', async () => {
     const { listener, call, pushes, append, time } = await chainOfLogs()
     const client = listener.connect()

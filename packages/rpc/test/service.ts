@@ -1,4 +1,4 @@
-import { fromHex } from '@bcos-ts/common'
+import { Emitter, fromHex } from '@bcos-ts/common'
 import { standardSuite as suite } from '@bcos-ts/crypto'
 import type { Transaction } from '@bcos-ts/protocol'
 import type {
@@ -7,6 +7,7 @@ import type {
   ConsensusEngine,
   ConsensusProgress,
   ConsensusStatus,
+  GroupChange,
   GroupService,
   ImportResult,
   NodeRole,
@@ -172,7 +173,8 @@ export class TestService implements NodeService {
     }
   }
 
-  onGroupChange: NodeService['onGroupChange'] = () => () => {}
+  readonly changes: Emitter<GroupChange> = new Emitter()
+  onGroupChange: NodeService['onGroupChange'] = (listener) => this.changes.on(listener)
 
   groups(): readonly GroupService[] {
     return [this.#group()]

@@ -408,12 +408,13 @@ export class ChannelServer implements Startable {
     this.#unwatch(group.id)
     const stop = group.chain.onCommit(({ block }) => this.#notify(group.id, block.header.number))
     this.#watchedGroups.set(group.id, stop)
+    this.#events.follow(group.id, group.chain)
   }
 
   #unwatch(groupId: number): void {
     this.#watchedGroups.get(groupId)?.()
     this.#watchedGroups.delete(groupId)
-    this.#events.endGroup(groupId)
+    this.#events.follow(groupId, undefined)
   }
 
   /** Notifies subscribers of a new block (protocol/pushes §2). */

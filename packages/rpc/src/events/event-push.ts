@@ -62,12 +62,18 @@ interface ActiveFilter {
   isWaiting?: boolean
 }
 
-interface Watch {
+interface RunningGroup {
   readonly groupId: number
   readonly chain: BlockStore
+}
+
+interface Watch {
+  readonly groupId: number
+  /** Absent while the group is stopped. */
+  chain: BlockStore | undefined
   /** In the order of service. A filter moves to the end after its step. */
   readonly filters: Set<ActiveFilter>
-  readonly stop: () => void
+  stop: () => void
   cancelPass: (() => void) | undefined
 }
 
@@ -117,16 +123,20 @@ export class EventPush {
     this.#removeWhere((filter) => filter.subscriber === subscriber)
   }
 
-  /** Ends all filters of a stopped group. */
-  endGroup(groupId: number): void {
+  /** A group has started with this chain, or has stopped. Its filters pause in between. */
+  follow(groupId: number, chain: BlockStore | undefined): void {
     const watch = this.#watches.get(groupId)
-    if (watch !== undefined) this.#close(watch)
+    if (watch === undefined || watch.chain === chain) return
+    watch.stop()
+    watch.chain = chain
+    watch.stop = chain?.onCommit(() => this.#schedulePass(watch)) ?? (() => {})
+    this.#schedulePass(watch)
   }
 
   /** Permissions may have changed: resumes paused filters even without a new block. */
   resume(): void {
     for (const watch of this.#watches.values()) {
-      if (hasWork(watch, watch.chain.height())) this.#schedulePass(watch)
+      if (hasWork(watch, watch.chain?.height() ?? -1)) this.#schedulePass(watch)
     }
   }
 
@@ -159,9 +169,9 @@ export class EventPush {
   }
 
   #watchOf(groupId: number, chain: BlockStore): Watch {
+    this.follow(groupId, chain)
     const known = this.#watches.get(groupId)
-    if (known?.chain === chain) return known
-    if (known !== undefined) this.#close(known)
+    if (known !== undefined) return known
     const stop = chain.onCommit(() => this.#schedulePass(watch))
     const watch: Watch = { groupId, chain, filters: new Set(), stop, cancelPass: undefined }
     this.#watches.set(groupId, watch)
@@ -196,14 +206,16 @@ export class EventPush {
 
   /** Serves all filters in turn until there is nothing to search or the time limit is reached. */
   #pass(watch: Watch): void {
+    const { chain, groupId } = watch
+    if (chain === undefined) return
     const { clock } = this.#parts
     const untilMs = clock.nowMs() + PASS_MS
-    const height = watch.chain.height()
+    const height = chain.height()
     let isOver = false
     do {
       for (const filter of Array.from(watch.filters)) {
         watch.filters.delete(filter)
-        if (this.#serve(watch, filter, height)) watch.filters.add(filter)
+        if (this.#serve({ chain, groupId }, filter, height)) watch.filters.add(filter)
         isOver = clock.nowMs() > untilMs
         if (isOver) break
       }
@@ -214,7 +226,7 @@ export class EventPush {
   }
 
   /** Searches the next blocks of a filter. Returns `false` at its end. */
-  #serve(watch: Watch, filter: ActiveFilter, height: number): boolean {
+  #serve(watch: RunningGroup, filter: ActiveFilter, height: number): boolean {
     const { subscriber, filterId, toBlock } = filter
     if (!subscriber.isOpen) return false
     // The client has no permission at present or too much unread data. The filter pauses.
@@ -247,7 +259,7 @@ export class EventPush {
 
   /** Collects the logs up to a block. Throws when a block cannot be read. */
   #search(
-    { chain, groupId }: Watch,
+    { chain, groupId }: RunningGroup,
     filter: ActiveFilter,
     { last, logs }: { readonly last: number; readonly logs: JsonObject[] },
   ): BcosError | undefined {

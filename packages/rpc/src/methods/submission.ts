@@ -42,7 +42,7 @@ function assertSigned(transaction: Transaction, { suite }: Call): void {
     )
   }
   if (!transaction.isWellFormed(suite)) {
-    const form = 'of the two good values of s only the lower one is taken, and v is 27 or 28'
+    const form = 'r and s must be in range, s must be the lower of its two values, and v 27 or 28'
     const reason = suite.name === 'standard' ? form : 'r, s or the public key is out of range'
     throw new RpcError('RPC_INTERNAL', `InvalidSignature: ${reason}`)
   }
