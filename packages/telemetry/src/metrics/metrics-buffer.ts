@@ -12,6 +12,8 @@ export class MetricsBuffer implements Metrics {
   #counts = new Map<string, number>()
   #gauges = new Map<string, number>()
   readonly #series: (readonly [Series, number[]])[] = []
+  /** A new series is sent also without values, so that a counter starts at 0. */
+  #sentSeries = 0
 
   count(name: string, by = 1): void {
     this.#counts.set(name, (this.#counts.get(name) ?? 0) + by)
@@ -38,8 +40,9 @@ export class MetricsBuffer implements Metrics {
   take(): MetricChanges | undefined {
     const [counts, gauges] = [this.#counts, this.#gauges]
     const series = this.#series
-      .filter(([, values]) => values.length > 0)
+      .filter(([, values], i) => values.length > 0 || i >= this.#sentSeries)
       .map(([one, values]) => [one, values.splice(0)] as const)
+    this.#sentSeries = this.#series.length
     if (counts.size + gauges.size + series.length === 0) return undefined
     this.#counts = new Map()
     this.#gauges = new Map()

@@ -102,6 +102,13 @@ describe.each([
   })
 })
 
+it('exports a counter of another thread before it has counted', async () => {
+  const [metrics, buffer] = [new PrometheusMetrics(), new MetricsBuffer()]
+  recorderOf(buffer, { name: 'refused_total', type: 'counter', labels: { group: 1 } })
+  applyMetricChanges(metrics, buffer.take()!)
+  expect(await scraped(metrics)).toContain('refused_total{group="1"} 0')
+})
+
 it('exports the series and the prom-client metrics of a program, but no gauge without a value', async () => {
   const metrics = new PrometheusMetrics()
   const labels = { shop: 'a"b' }
