@@ -179,7 +179,11 @@ async function dial(endpoint: LinkTarget, sdkFolder: string): Promise<SecureLink
     return await secureLinks({ credentials }).dial(endpoint)
   } catch (error) {
     const name = `${endpoint.host}:${endpoint.port}`
-    throw new BenchFailedError(`no Channel connection to ${name}: ${messageOf(error)}`, error)
+    const remedy = 'use the Channel port, and SDK certificates of this chain'
+    throw new BenchFailedError(
+      `no Channel connection to ${name}: ${messageOf(error)}; ${remedy}`,
+      error,
+    )
   }
 }
 

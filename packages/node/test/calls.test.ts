@@ -63,6 +63,8 @@ describe('a read-only call', () => {
 
   it('leaves the thread of consensus when it takes long, and ends at the limit', async () => {
     const { calls, hashing } = await open(LANE_THREAD, 20)
+    // Starts the thread, so that no later call exceeds its time in the queue.
+    await expect(async () => calls.call(hashing(FOR_EVER))).rejects.toThrow('was cancelled')
     const order: string[] = []
     const endless = Promise.resolve(calls.call(hashing(FOR_EVER))).catch((error: unknown) => {
       order.push('the call')

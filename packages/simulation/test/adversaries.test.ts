@@ -36,7 +36,8 @@ async function run(
     size,
     adversaries: [kind],
     faults,
-    hours: HOURS,
+    // A twin that leads divides the votes, so the first block may need a view change.
+    hours: kind.isTwin === true ? 2 * HOURS : HOURS,
     faultyMs: FAULTY_MS,
     engine: pbft,
   })

@@ -1,6 +1,12 @@
 /** Every rule of the checker can fail. `planted-mistakes.test.ts` has the mistakes in the protocol. */
 import { committeeOf, type PbftHost, proposalBlock } from '@bcos-ts/consensus'
-import { type Block, GENESIS_DEFAULTS, genesisHeader, hashHeader } from '@bcos-ts/protocol'
+import {
+  type Block,
+  GENESIS_DEFAULTS,
+  genesisHeader,
+  hashHeader,
+  type Transaction,
+} from '@bcos-ts/protocol'
 import type { ExecutedBlock } from '@bcos-ts/protocol/ports'
 import { createSimulatedSuite } from '@bcos-ts/testing/simulator'
 import { describe, expect, it } from 'vitest'
@@ -37,11 +43,11 @@ const withPool =
 
 /** Sealers overlook the transactions that `isOverlooked` selects. */
 const overlooking = (
-  isOverlooked: (one: Block['transactions'][number], host: PbftHost) => boolean,
+  isOverlooked: (one: Transaction, host: PbftHost, all: readonly Transaction[]) => boolean,
 ) =>
   withPool((host) => ({
     checkProposal: (all) =>
-      host.pool.checkProposal?.(all.filter((one) => !isOverlooked(one, host))),
+      host.pool.checkProposal?.(all.filter((one) => !isOverlooked(one, host, all))),
   }))
 
 /** All sealers change the block after its execution, and vote for the result. */
@@ -73,15 +79,21 @@ const withSignatures =
 
 const heightOf = (host: PbftHost): bigint => BigInt(host.chain.head().number)
 /** Transactions of clients have their nonce as their data. */
-const isOfClient = ({ nonce, data }: Block['transactions'][number]): boolean =>
+const isOfClient = ({ nonce, data }: Transaction): boolean =>
   nonce === BigInt(new DataView(data.buffer, data.byteOffset).getUint32(0))
+const hasRival = (one: Transaction, all: readonly Transaction[]): boolean =>
+  all.some(({ nonce, hashText }) => nonce === one.nonce && hashText !== one.hashText)
 
 const MISTAKES: readonly (readonly [
   finding: string,
   adversary: string | undefined,
   mistake: Alter,
 ])[] = [
-  ['repeats a transaction', 'replaying-leader', overlooking(isOfClient)],
+  [
+    'repeats a transaction',
+    'replaying-leader',
+    overlooking((one, _, all) => isOfClient(one) && !hasRival(one, all)),
+  ],
   ['repeats a nonce', 'replaying-leader', overlooking((one) => !isOfClient(one))],
   ['of another chain', 'smuggling-leader', overlooking(({ chainId }) => chainId !== 1n)],
   ['of another group', 'smuggling-leader', overlooking(({ groupId }) => groupId !== 1n)],

@@ -6,6 +6,7 @@ import { toHex } from '@bcos-ts/common'
 import { decodeList, type RlpList, RlpWriter } from '@bcos-ts/protocol'
 import type { SourceBlock } from '../block-source.ts'
 
+/** A block on its way to the thread of the index. */
 export interface PackedBlock extends Pick<SourceBlock, 'number' | 'hash' | 'parentHash' | 'time'> {
   /** The hash and the three addresses of each transaction, separated by spaces. */
   readonly texts: string
