@@ -65,6 +65,8 @@ interface ParallelComponents extends WorldComponents {
 const SAMPLED = 16
 /** Consecutive calls of one kind that are timed together. To read the clock twice costs a third of a cheap call. */
 const TIMED_TOGETHER = 16
+/** Until the engine has compiled the executor, cheap calls look expensive. In overheads of a segment: 100 ms. */
+const WARM_UP = 50
 
 export class ParallelExecution {
   readonly #init: ParallelInit
@@ -75,6 +77,8 @@ export class ParallelExecution {
   readonly #payoff: Pick<LanePayoff, 'mayTry' | 'note'>
   /** Microseconds per transaction in the last block. */
   #average = 0
+  /** Microseconds of all blocks so far. */
+  #total = 0
 
   constructor(init: ParallelInit, components: ParallelComponents) {
     this.#init = init
@@ -90,7 +94,9 @@ export class ParallelExecution {
     if (run.world.charging.isOn || run.calls.length === 0) return executeInOrder(run)
     const start = this.#spent()
     const receipts = this.#isWorthALook(run) ? this.#executePlanned(run) : executeInOrder(run)
-    this.#average = (this.#spent() - start) / run.calls.length
+    const took = this.#spent() - start
+    this.#average = took / run.calls.length
+    this.#total += took
     return receipts
   }
 
@@ -122,7 +128,8 @@ export class ParallelExecution {
       costs.map((cost) => ({ keys: [], cost })),
       options,
     )
-    const isTried = best?.type === 'parallel' && this.#payoff.mayTry()
+    const isWarm = this.#total >= WARM_UP * this.#overhead.segment
+    const isTried = isWarm && best?.type === 'parallel' && this.#payoff.mayTry()
     const others = isTried ? this.#init.pool.ready() : 0
     if (others === 0) {
       openConflicts(calls, world)
@@ -153,7 +160,9 @@ export class ParallelExecution {
       while (index < last && kindOfCall(callAt(calls, index)) === kind)
       const cost = (this.#spent() - spent) / (index - first)
       if (kind === undefined) continue
-      for (let at = first; at < index; at++) this.#profile.noteCost(kind, cost)
+      // A higher cost may be one pause of the thread, so it counts only once.
+      const weight = cost > this.#profile.costOf(kind) ? 1 : index - first
+      for (let i = 0; i < weight; i++) this.#profile.noteCost(kind, cost)
     }
   }
 
