@@ -1,0 +1,348 @@
+/**
+ * Runs a plan: two groups, their clients, a relay, a regulator and a subscriber, beside the model.
+ * @module
+ */
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { messageOf } from '@bcos-ts/common'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { Client } from '@bcos-ts/sdk'
+import { webSocketTransport } from '@bcos-ts/sdk/websocket'
+import { type DatabaseServer, type DatabaseSystem, reservePorts } from '@bcos-ts/testing/servers'
+import { audit } from './audit.ts'
+import { Books } from './books.ts'
+import { Bridge } from './bridge.ts'
+import { Clients } from './clients.ts'
+import { prove } from './evidence.ts'
+import { switchOn } from './extension.ts'
+import { type Finding, type Report, Violation } from './findings.ts'
+import { Group } from './group.ts'
+import { HiddenAsset } from './hidden.ts'
+import type { Crossing } from './model.ts'
+import { Network, type NetworkInit } from './network.ts'
+import {
+  describe,
+  GROUP_IDS,
+  type GroupId,
+  otherGroup,
+  PARTIES,
+  type Plan,
+  PUPPETS,
+  type Step,
+} from './plan.ts'
+import { select } from './servers.ts'
+import { CONTRACT_NAMES, contractOf, setUpContracts, setUpRights } from './set-up.ts'
+import { Subscriber } from './subscriber.ts'
+import { realTime, SimulatedTime } from './time.ts'
+
+/** Longer than every wait of the bridge for a named relay. */
+const PAUSE_MS = 61_000
+const ALLOWANCE = 1_000_000
+
+export interface Result {
+  /** The first finding of each fault. */
+  readonly findings: readonly Finding[]
+  /** How often things have really happened, such as `payment coin` or `node restore`. */
+  readonly counts: ReadonlyMap<string, number>
+}
+
+export interface RunOptions {
+  /** Gives the server for a plan whose first node has a database. */
+  readonly serverOf: (system: DatabaseSystem) => Promise<DatabaseServer>
+  readonly trace?: ((line: string) => void) | undefined
+}
+
+export async function runPlan(plan: Plan, { serverOf, trace }: RunOptions): Promise<Result> {
+  const { features } = plan
+  const { first, suite } = features
+  for (const name of CONTRACT_NAMES) contractOf(name, suite)
+  const server = first === 'postgres' || first === 'mysql' ? await serverOf(first) : undefined
+  // A disk in memory makes each sync of a vote or a block quick.
+  const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'bank-'))
+  const database = server && { server, name: `bank_${folder.slice(-6).toLowerCase()}` }
+  const findings = new Map<string, Finding>()
+  const report: Report = (rule, fault, details = '') => {
+    if (!findings.has(fault)) trace?.(`  ${rule}: ${fault}`)
+    if (!findings.has(fault)) findings.set(fault, { rule, fault, details })
+  }
+  const port = await reservePorts(1)
+  const time = first === 'own thread' ? realTime : new SimulatedTime()
+  const bank = new Bank({ features, folder, port, database, time, report })
+  try {
+    await bank.open()
+    for (const step of plan.steps) {
+      trace?.(describe(step))
+      await bank.take(step)
+    }
+    await bank.settle()
+  } catch (error) {
+    if (error instanceof Violation) report(error.rule, error.fault, error.details)
+    else
+      report(
+        'error',
+        messageOf(error).replaceAll(/(?:0x)?[\da-f]{8,}|\d+/g, '…'),
+        error instanceof Error ? error.stack : '',
+      )
+  } finally {
+    await bank.stop()
+    time.stop()
+    rmSync(folder, { recursive: true, force: true })
+  }
+  return { findings: [...findings.values()], counts: bank.counts() }
+}
+
+class Bank {
+  readonly #init: NetworkInit
+  readonly #network: Network
+  readonly #clients: Clients
+  readonly #books: Readonly<Record<GroupId, Books>>
+  readonly #subscriber: Subscriber
+  readonly #crossings: Crossing[] = []
+  readonly #hidden = new Map<GroupId, HiddenAsset>()
+  /** Nodes that have lost their history. */
+  readonly #renewed = new Set<number>()
+  readonly #happened: string[] = []
+  #bridge: Bridge | undefined
+
+  constructor(init: NetworkInit) {
+    const { features, time, report } = init
+    const network = new Network(init)
+    const shared = {
+      network,
+      features,
+      report,
+      crossings: this.#crossings,
+      executed: new Set<string>(),
+    }
+    const booksOf = (id: GroupId): Books => new Books(new Group(id, network), shared)
+    const { group: groupId, transport } = features.subscriber
+    const client =
+      transport === 'polling'
+        ? network.client(groupId)
+        : new Client({
+            groupId,
+            transport: webSocketTransport({ url: network.url.replace('http', 'ws') }),
+          })
+    this.#init = init
+    this.#network = network
+    this.#clients = new Clients(network, time)
+    this.#books = { 1: booksOf(1), 2: booksOf(2) }
+    this.#subscriber = new Subscriber(this.#books[groupId], client)
+  }
+
+  async open(): Promise<void> {
+    const { features, time } = this.#init
+    const network = this.#network
+    const groups = [this.#books[1].group, this.#books[2].group] as const
+    await network.start()
+    await Promise.all(
+      groups.map(async (group) => {
+        await network.agree(group.id)
+        group.chainId = await group.client.getEthereumChainId()
+        group.hasGenesisCoins = group.chainId !== undefined
+        await setUpRights(group, network, features)
+        await setUpContracts(group, network)
+      }),
+    )
+    if (features.hasBridge) this.#bridge = await Bridge.connect(groups, network, time)
+    await Promise.all(GROUP_IDS.map((id) => this.#distribute(id)))
+    await this.#subscriber.restart()
+  }
+
+  async #distribute(id: GroupId): Promise<void> {
+    const books = this.#books[id]
+    const { group } = books
+    const bank = this.#network.account('bank')
+    const paying = books.assets.flatMap((asset) => {
+      if (asset === 'wrapped' || asset === 'hidden') return []
+      return (asset === 'coin' ? PUPPETS : PARTIES).map(async (to) => {
+        const message = await group.encode({ do: 'pay', asset, to, amount: ALLOWANCE }, group)
+        await (asset === 'coin'
+          ? this.#clients.order(group, 'bank', message)
+          : group.client.send(bank, message))
+      })
+    })
+    await Promise.all(paying)
+    await books.open()
+    if (this.#init.features.groups[id].hasHidden) await this.#createHiddenAsset(id)
+  }
+
+  async #createHiddenAsset(id: GroupId): Promise<void> {
+    const hidden = new HiddenAsset(this.#books[id], this.#network)
+    await hidden.create()
+    this.#hidden.set(id, hidden)
+  }
+
+  async take(step: Step): Promise<void> {
+    if (step.isAfterPause === true) this.#init.time.leap(PAUSE_MS)
+    await (this.#actAsClient(step) ?? this.#actAsMember(step))
+    await this.#update()
+  }
+
+  async #update(): Promise<void> {
+    for (const id of GROUP_IDS) await this.#books[id].update()
+    await this.#bridge?.check(this.#init.report)
+  }
+
+  #actAsClient(step: Step): Promise<unknown> | undefined {
+    const { group } = this.#books[step.group]
+    const clients = this.#clients
+    switch (step.kind) {
+      case 'send':
+        return this.#send(step)
+      case 'retry':
+        return clients.retry()
+      case 'replay':
+        return clients.sendAgain(group, step.which)
+      case 'delegate': {
+        const nothing = { to: group.address('bank'), data: new Uint8Array(), value: 0n }
+        return clients.sendByWallet(
+          group,
+          step.by,
+          nothing,
+          step.isOn ? group.address('puppet') : ZERO_ADDRESS,
+        )
+      }
+      case 'payHidden':
+        return this.#hidden.get(step.group)?.pay(step, clients)
+      case 'restartSubscriber':
+        return this.#subscriber.restart()
+      case 'failListener':
+        this.#subscriber.isFailing = true
+        return undefined
+      default:
+        return undefined
+    }
+  }
+
+  async #send({
+    group: id,
+    by,
+    call,
+    via,
+    answer,
+  }: Step & { readonly kind: 'send' }): Promise<void> {
+    const { group } = this.#books[id]
+    const message = await group.encode(call, this.#books[otherGroup(id)].group)
+    const isByWallet = via === 'wallet' && group.chainId !== undefined
+    const clients = this.#clients
+    await Promise.all(
+      by.map((name) =>
+        isByWallet
+          ? clients.sendByWallet(group, name, message)
+          : clients.order(group, name, message, answer),
+      ),
+    )
+  }
+
+  async #actAsMember(step: Step): Promise<void> {
+    const network = this.#network
+    const books = [this.#books[step.group], this.#books[otherGroup(step.group)]] as const
+    if (step.kind === 'cheat') network.leaders[step.group].cheat = step.cheat
+    else if (step.kind === 'audit') await this.#audit(step.group, step.node)
+    else if (step.kind === 'node') await this.#operate(step)
+    else if (step.kind === 'switchOn') await this.#switchOn(step)
+    else if (step.kind === 'relay') this.#note('relay', await this.#bridge?.relay())
+    else if (step.kind === 'prove')
+      this.#note('proof', await prove({ ...this.#init, books, network }, step))
+  }
+
+  async #operate({ action, node }: Step & { readonly kind: 'node' }): Promise<void> {
+    if (!(await this.#network.operate(action, node))) return
+    this.#note(`node ${action}`, true)
+    if (action === 'restart' || action === 'backup') return
+    this.#renewed.add(node)
+    await this.#update()
+    // A sealer without its votes takes part again after the next block.
+    for (const id of GROUP_IDS) await this.#makeBlock(id)
+  }
+
+  async #switchOn(step: Step & { readonly kind: 'switchOn' }): Promise<void> {
+    const { group } = this.#books[step.group]
+    const isClosed = this.#init.features.groups[step.group].access === 'closed'
+    const isDone = await switchOn({ ...this.#init, group, isClosed, network: this.#network }, step)
+    this.#note(`switch ${step.extension}`, isDone)
+    await this.#network.agree(step.group)
+    group.chainId = await group.client.getEthereumChainId()
+    if (isDone && step.extension === 'hidden_transfers') await this.#createHiddenAsset(step.group)
+  }
+
+  async #audit(id: GroupId, wanted: number): Promise<void> {
+    const { features, database } = this.#init
+    const node = features.isSingle ? 0 : wanted
+    const { index } = this.#network.client(id, this.#network.transport(node))
+    const system = features.first === 'mysql' ? 'mysql' : 'postgres'
+    const address =
+      node === 0
+        ? database && { ...database.server, database: `${database.name}_${id}` }
+        : undefined
+    const tables = address && ((query: string) => select(system, address, query))
+    await audit({
+      ...this.#init,
+      books: this.#books[id],
+      index,
+      select: tables,
+      isWhole: !this.#renewed.has(node),
+    })
+  }
+
+  #makeBlock(id: GroupId): Promise<void> {
+    return this.#send({
+      kind: 'send',
+      group: id,
+      by: ['bank'],
+      via: 'sdk',
+      call: { do: 'pay', asset: 'token', to: 'bank', amount: 1 },
+    })
+  }
+
+  /** Everybody is honest from here on, and everything open must end. */
+  async settle(): Promise<void> {
+    const { time, report } = this.#init
+    for (const id of GROUP_IDS) this.#network.leaders[id].cheat = undefined
+    await this.#clients.retry()
+    await this.#bridge?.settle(report)
+    this.#subscriber.isFailing = false
+    for (const id of GROUP_IDS) await this.#makeBlock(id)
+    await this.#update()
+    if (this.#crossings.length > 0 && (await this.#bridge?.hasUnsettledAnswers()) !== true) {
+      report(
+        'balances',
+        'bridged tokens have neither arrived nor come back',
+        `${this.#crossings.length} transfers`,
+      )
+    }
+    for (const id of GROUP_IDS) {
+      this.#clients.checkOutcomes(this.#books[id], report)
+      await this.#hidden.get(id)?.check(report)
+      for (const node of new Set([0, ...this.#renewed])) await this.#audit(id, node)
+    }
+    await this.#subscriber.check(time, report)
+  }
+
+  async stop(): Promise<void> {
+    await this.#subscriber.stop()
+    for (const id of GROUP_IDS) await this.#books[id].group.client.close()
+    await this.#network.stop()
+  }
+
+  #note(what: string, hasHappened: boolean | undefined): void {
+    if (hasHappened === true) this.#happened.push(what)
+  }
+
+  counts(): ReadonlyMap<string, number> {
+    const counts = new Map<string, number>()
+    const add = (what: string, count = 1): void =>
+      void counts.set(what, (counts.get(what) ?? 0) + count)
+    for (const what of this.#happened) add(what)
+    for (const { model, height, openedAt, undone, group } of Object.values(this.#books)) {
+      for (const { asset, block } of model.payments) if (block > openedAt) add(`payment ${asset}`)
+      for (const cheat of this.#network.leaders[group.id].done) add(`cheat ${cheat}`)
+      add('block', height)
+      add('decision', model.decisions)
+      add('undone', undone.size)
+    }
+    return counts
+  }
+}

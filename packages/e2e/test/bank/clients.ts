@@ -1,0 +1,174 @@
+/**
+ * The programs of the accounts. They pay through the SDK as its guides say, or with a wallet of Ethereum.
+ * @module
+ */
+import { isBcosError, sleep, to0x, utf8 } from '@bcos-ts/common'
+import { decodeTransaction } from '@bcos-ts/protocol'
+import {
+  isOutcomeUnknown,
+  NoConnectionError,
+  RpcError,
+  type SigningAccount,
+  type Transport,
+} from '@bcos-ts/sdk'
+import type { Hex, SignedAuthorization } from 'viem'
+import { privateKeyToAccount } from 'viem/accounts'
+import type { Books } from './books.ts'
+import type { Report } from './findings.ts'
+import type { Group, Message } from './group.ts'
+import type { Network } from './network.ts'
+import type { AccountName, Answer } from './plan.ts'
+import type { Time } from './time.ts'
+
+const GAS = 15_000_000n
+/** Above every price that a plan votes for. */
+const FEE = 2000n
+/** A wallet gives up sooner than the SDK. Its transaction can still run later. */
+const WALLET_POLLS = 60
+const POLL_MS = 50
+
+/** What an account wants to happen once. */
+interface Order {
+  readonly group: Group
+  readonly by: AccountName
+  readonly name: string
+  readonly message: Message
+  /** The signed bytes, while their outcome is unknown. */
+  raw: Uint8Array | undefined
+}
+
+const hex = (digits: string): Hex => `0x${digits}`
+
+export class Clients {
+  /** Everything that was sent to a node. Any member can read it, and send it again. */
+  readonly signed: { readonly raw: string; readonly method: string }[] = []
+  readonly #network: Network
+  readonly #time: Time
+  readonly #open = new Set<Order>()
+  #orders = 0
+
+  constructor(network: Network, time: Time) {
+    this.#network = network
+    this.#time = time
+  }
+
+  order(group: Group, by: AccountName, message: Message, answer: Answer = 'true'): Promise<void> {
+    const order = { group, by, message, name: `order ${(this.#orders += 1)}`, raw: undefined }
+    return this.#attempt(order, answer)
+  }
+
+  async retry(): Promise<void> {
+    await Promise.all([...this.#open].map((order) => this.#attempt(order, 'true')))
+  }
+
+  /** An outcome is known once another transaction has used its nonce. */
+  checkOutcomes(books: Books, report: Report): void {
+    for (const { group, raw, name } of this.#open) {
+      if (raw === undefined || group !== books.group) continue
+      const { nonce, hash } = decodeTransaction(raw, this.#network.suite)
+      const user = books.entries.find(({ transaction }) => transaction.nonce === nonce)?.transaction
+      if (user !== undefined && user.hash !== to0x(hash))
+        report('outcome', 'a client does not learn that its transaction was displaced', name)
+    }
+  }
+
+  /** The table of the guide on unknown outcomes. */
+  async #attempt(order: Order, answer: Answer): Promise<void> {
+    const { group, by, message, name, raw } = order
+    const client = this.#network.client(group.id, this.#transport(answer))
+    const account = this.#network.account(by)
+    const paying: SigningAccount = {
+      ...account,
+      sign: (fields) => account.sign({ ...fields, value: message.value }),
+    }
+    this.#open.delete(order)
+    try {
+      await (raw === undefined
+        ? client.transact(paying, { ...message, extraData: utf8(name) })
+        : client.resend(raw))
+    } catch (error) {
+      if (isOutcomeUnknown(error)) order.raw = error.raw ?? raw
+      else if (isBcosError(error, 'SDK_TRANSACTION_REFUSED')) order.raw = undefined
+      else throw error
+      this.#open.add(order)
+    } finally {
+      await client.close()
+    }
+  }
+
+  /** A node that takes the first transaction, and may answer something else. */
+  #transport(first: Answer): Transport {
+    const honest = this.#network.transport()
+    let answer = first
+    return {
+      ...honest,
+      request: async (method, params) => {
+        if (method !== 'sendRawTransaction') return honest.request(method, params)
+        const given = answer
+        answer = 'true'
+        this.signed.push({ method, raw: String(params[1]) })
+        const hash = await honest.request(method, params)
+        if (given === 'lost')
+          throw new NoConnectionError('node0', 'the connection ended', { wasSent: true })
+        if (given === 'refusal')
+          throw new RpcError(method, -32_603, `InvalidGroupId, txHash=${String(hash)}`)
+        return hash
+      },
+    }
+  }
+
+  /** Sends an Ethereum transaction. With `delegate`, the account then runs the code of that contract. */
+  async sendByWallet(
+    group: Group,
+    by: AccountName,
+    message: Message,
+    delegate?: string,
+  ): Promise<void> {
+    const { chainId } = group
+    if (chainId === undefined) return
+    const wallet = privateKeyToAccount(hex(to0x(this.#network.keysOf(by).secretKey).slice(2)))
+    const nonce = Number(await group.ethereum('eth_getTransactionCount', wallet.address, 'pending'))
+    const fees = {
+      gas: GAS,
+      maxFeePerGas: group.hasGenesisCoins ? FEE : 0n,
+      maxPriorityFeePerGas: 0n,
+    }
+    const fields = {
+      chainId,
+      nonce,
+      ...fees,
+      to: hex(message.to),
+      value: message.value,
+      data: hex(to0x(message.data).slice(2)),
+    }
+    const authorizationList: SignedAuthorization[] =
+      delegate === undefined
+        ? []
+        : [await wallet.signAuthorization({ address: hex(delegate), chainId, nonce: nonce + 1 })]
+    const raw = await wallet.signTransaction(
+      delegate === undefined ? fields : { ...fields, authorizationList },
+    )
+    this.signed.push({ method: 'eth_sendRawTransaction', raw })
+    await this.sendAgain(group, 0)
+  }
+
+  /** Sends the bytes of a transaction, counted from the latest, to a group that may not be theirs. */
+  async sendAgain(group: Group, which: number): Promise<void> {
+    const sent = this.signed.at(-1 - which)
+    if (sent === undefined) return
+    const { method, raw } = sent
+    try {
+      const hash = String(
+        await (method === 'sendRawTransaction'
+          ? group.client.request(method, raw)
+          : group.ethereum(method, raw)),
+      )
+      for (let polls = 0; polls < WALLET_POLLS; polls++) {
+        if ((await group.client.getTransactionReceipt(hash)) !== undefined) return
+        await sleep(this.#time, POLL_MS)
+      }
+    } catch (error) {
+      if (!isBcosError(error, 'SDK_RPC_ERROR')) throw error
+    }
+  }
+}

@@ -1,0 +1,49 @@
+/**
+ * What the bank test promises, and its report of a broken promise.
+ * @module
+ */
+
+/**
+ * - `balances`: every balance and supply equals the model, over both chains.
+ * - `once`: an order, or a signed transaction, takes effect at most once.
+ * - `outcome`: a client learns that a transaction can never run, when the chain proves it.
+ * - `rights`: rights change only by the votes that the manual names.
+ * - `audit`: a list equals the model, or says what it lacks.
+ * - `evidence`: it verifies exactly when the transaction took effect in that group.
+ * - `events`: a subscriber gets every event once, in order.
+ * - `progress`: nodes agree, and neither they nor the bridge stop.
+ * - `error`: nothing fails in a way that the manual does not name.
+ */
+export type Rule =
+  | 'balances'
+  | 'once'
+  | 'outcome'
+  | 'rights'
+  | 'audit'
+  | 'evidence'
+  | 'events'
+  | 'progress'
+  | 'error'
+
+export interface Finding {
+  readonly rule: Rule
+  /** Names the kind of fault, without accounts or amounts. Shrinking keeps it. */
+  readonly fault: string
+  readonly details: string
+}
+
+export type Report = (rule: Rule, fault: string, details?: string) => void
+
+/** A finding after which a run cannot continue. */
+export class Violation extends Error implements Finding {
+  readonly rule: Rule
+  readonly fault: string
+  readonly details: string
+
+  constructor(rule: Rule, fault: string, details = '') {
+    super(`${rule}: ${fault}`)
+    this.rule = rule
+    this.fault = fault
+    this.details = details
+  }
+}

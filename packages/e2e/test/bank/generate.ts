@@ -1,0 +1,334 @@
+/**
+ * Turns a seed into a plan. Each seed uses few topics and few parties, so that its steps meet each other.
+ * @module
+ */
+import { Prng } from '@bcos-ts/testing/simulator'
+import {
+  type AccountName,
+  type Action,
+  type Call,
+  type Features,
+  type GroupFeatures,
+  type GroupId,
+  MEMBERS,
+  type Operation,
+  otherGroup,
+  type Party,
+  type Plan,
+  PUPPETS,
+  type Step,
+} from './plan.ts'
+
+const STEPS = 48
+const TOPICS = [
+  'tokens',
+  'coins',
+  'bridge',
+  'inbox',
+  'rights',
+  'outcomes',
+  'evidence',
+  'nodes',
+  'hidden',
+  'groups',
+] as const
+type Topic = (typeof TOPICS)[number]
+
+/** A weight, and what to make when it is drawn. */
+type Choice<T> = readonly [weight: number, make: () => T]
+
+export function planOf(seed: number): Plan {
+  const random = new Prng(seed)
+  const topics = new Set(random.shuffled(TOPICS).slice(0, random.pick([1, 2, 2, 3])))
+  const features = featuresOf(random, topics)
+  const writer = new StepWriter(random, topics, features)
+  return { seed, features, steps: Array.from({ length: STEPS }, () => writer.step()) }
+}
+
+function featuresOf(random: Prng, topics: ReadonlySet<Topic>): Features {
+  const suite = random.chance(0.15) ? 'guomi' : 'standard'
+  const hasBridge = topics.has('bridge') || topics.has('inbox')
+  const hasPeers = topics.has('outcomes') || topics.has('evidence') || topics.has('nodes')
+  const isSingle = random.chance(hasPeers ? 0.1 : 0.7)
+  const groupOf = (): GroupFeatures => {
+    const drawn = random.pick(['pbft', 'pbft', 'pbft', 'rpbft', 'raft'] as const)
+    const isPossible = drawn === 'raft' ? !hasBridge : !isSingle
+    const consensus = isPossible ? drawn : 'pbft'
+    const access = random.pick([
+      'open',
+      'open',
+      'restricted',
+      consensus === 'rpbft' ? 'restricted' : 'closed',
+    ] as const)
+    const hasEthereum = suite === 'standard' && random.chance(topics.has('coins') ? 0.85 : 0.55)
+    const gasPrice = hasEthereum && random.chance(0.25) ? 1 + random.below(1000) : 0
+    return {
+      consensus,
+      access,
+      hasEthereum,
+      gasPrice,
+      hasHidden: topics.has('hidden') && random.chance(0.7),
+    }
+  }
+  const servers = topics.has('nodes') ? (['postgres', 'mysql', 'postgres'] as const) : []
+  const first = random.chance(topics.has('nodes') ? 0.7 : 0.25)
+    ? random.pick(['lanes', 'encrypted', 'own thread', 'encrypted', 'lanes', ...servers] as const)
+    : 'plain'
+  return {
+    suite,
+    isSingle,
+    groups: { 1: groupOf(), 2: groupOf() },
+    hasBridge,
+    isLenient: !hasBridge && random.chance(0.25),
+    first,
+    subscriber: { group: random.pick([1, 2]), transport: random.pick(['polling', 'websocket']) },
+  }
+}
+
+class StepWriter {
+  readonly #random: Prng
+  readonly #topics: ReadonlySet<Topic>
+  /** Most steps happen here. */
+  readonly #home: GroupId
+  readonly #accounts: readonly [AccountName, ...AccountName[]]
+  readonly #puppets: readonly [Party, ...Party[]]
+  /** Accounts that have delegated to the code of the puppets. */
+  readonly #delegated: Party[] = []
+  readonly #canDelegate: boolean
+  #amount = 0
+
+  constructor(random: Prng, topics: ReadonlySet<Topic>, features: Features) {
+    this.#random = random
+    this.#topics = topics
+    this.#home = features.subscriber.group
+    const first = topics.has('inbox') ? 'relay' : topics.has('rights') ? 'member0' : 'alice'
+    const others = random.shuffled(['alice', 'bob', 'member1', 'bank'] as const)
+    this.#accounts = [first, ...others.slice(0, random.below(3))]
+    const [puppet = 'puppet', ...more] = random.shuffled(PUPPETS)
+    this.#puppets = [puppet, ...more.slice(0, random.below(2))]
+    this.#canDelegate = features.groups[this.#home].hasEthereum || topics.has('groups')
+  }
+
+  step(): Step {
+    const action = this.#action()
+    const isOutgoing = action.kind === 'send' && ['message', 'cross'].includes(action.call.do)
+    const isAway = this.#random.chance(isOutgoing ? 0.7 : this.#topics.has('groups') ? 0.4 : 0.1)
+    const group = isAway ? otherGroup(this.#home) : this.#home
+    if (action.kind === 'delegate' && action.isOn && !isAway) this.#delegated.push(action.by)
+    const isAfterPause = this.#random.chance(this.#on('inbox', 0.4) + 0.02)
+    return { group, ...action, ...(isAfterPause && { isAfterPause }) }
+  }
+
+  #action(): Action {
+    const random = this.#random
+    const node = random.pick([0, 0, 1, 2])
+    const [which, other] = [random.pick([0, 0, 1, random.below(30)]), random.below(30)]
+    const delegating = this.#delegated.length === 0 ? 6 : 1
+    return this.#draw<Action>([
+      [24, () => this.#send()],
+      [1 + this.#on('outcomes', 5), () => ({ kind: 'retry' })],
+      [this.#on('bridge', 3) + this.#on('inbox', 1), () => ({ kind: 'relay' })],
+      [
+        this.#on('tokens', 1) + this.#on('nodes', 1),
+        () => ({ kind: random.pick(['failListener', 'restartSubscriber']) }),
+      ],
+      [
+        this.#canDelegate ? delegating : 0,
+        () => ({ kind: 'delegate', by: this.#account(), isOn: random.chance(0.85) }),
+      ],
+      [
+        this.#on('hidden', 2),
+        () => ({
+          kind: 'payHidden',
+          by: random.pick(['alice', 'bob']),
+          amount: this.#nextAmount(),
+          ...(random.chance(0.2) && { through: this.#runner() }),
+        }),
+      ],
+      [0.5 + this.#on('groups', 5), () => ({ kind: 'replay', which })],
+      [0.3 + this.#on('groups', 3) + this.#on('hidden', 1), () => this.#switchOn()],
+      [
+        this.#on('outcomes', 5) + this.#on('evidence', 2),
+        () => ({
+          kind: 'cheat',
+          cheat: random.pick(['omit', 'displace', 'repeat', 'repeat', 'abandon']),
+        }),
+      ],
+      [
+        0.3 + this.#on('nodes', 4),
+        () => ({
+          kind: 'node',
+          node,
+          action: random.pick(['restart', 'backup', 'restore', 'join', 'standby']),
+        }),
+      ],
+      [0.5 + this.#on('nodes', 1), () => ({ kind: 'audit', node })],
+      [0.5 + this.#on('evidence', 4), () => ({ kind: 'prove', which, other })],
+      [
+        this.#on('evidence', 5),
+        () => ({
+          kind: 'prove',
+          which,
+          other,
+          forgery: random.pick(['anchors', 'anchors', 'later', 'changes', 'receipt', 'abandoned']),
+        }),
+      ],
+    ])
+  }
+
+  #switchOn(): Action {
+    const extension =
+      this.#topics.has('hidden') && this.#random.chance(0.7) ? 'hidden_transfers' : 'ethereum'
+    return { kind: 'switchOn', extension, chainId: this.#random.pick([7001, 7002]) }
+  }
+
+  #send(): Action {
+    const random = this.#random
+    const call = this.#draw<Call>([
+      [6, () => this.#call(0)],
+      [2, () => ({ do: 'run', on: this.#runner(), program: this.#program(1) })],
+      [
+        2,
+        () => ({
+          do: 'setHook',
+          on: this.#runner(),
+          program: random.chance(0.25) ? [] : this.#program(1),
+        }),
+      ],
+    ])
+    const by = this.#draw<readonly AccountName[]>([
+      [8, () => [this.#account()]],
+      [1, () => [...new Set(this.#accounts)]],
+      [
+        call.do === 'setHook' ? 0 : this.#on('rights', 6),
+        () => MEMBERS.slice(0, 2 + random.below(3)),
+      ],
+    ])
+    const answer =
+      random.chance(this.#on('outcomes', 0.15)) && random.pick(['lost', 'refusal'] as const)
+    return {
+      kind: 'send',
+      by,
+      call,
+      via: random.chance(0.35) ? 'wallet' : 'sdk',
+      ...(answer !== false && { answer }),
+    }
+  }
+
+  #call(depth: number): Call {
+    const random = this.#random
+    const [to, amount] = [this.#party(), this.#nextAmount()]
+    return this.#draw<Call>([
+      [
+        1 + this.#on('tokens', 8) + this.#on('evidence', 4),
+        () => ({ do: 'pay', asset: 'token', to, amount }),
+      ],
+      [
+        0.5 + this.#on('coins', 6) + this.#on('rights', 2),
+        () => ({ do: 'pay', asset: 'coin', to, amount }),
+      ],
+      [
+        this.#on('coins', 4),
+        () => ({
+          do: random.pick(['wrap', 'wrap', 'unwrap', 'burn']),
+          amount: random.chance(0.5) ? amount : 1,
+        }),
+      ],
+      [this.#on('coins', 1), () => ({ do: 'pay', asset: 'wrapped', to, amount: 1 })],
+      [this.#on('coins', 1) + this.#on('rights', 1), () => ({ do: 'mint', to, amount })],
+      [this.#on('bridge', 2), () => ({ do: 'pay', asset: 'bridged', to, amount })],
+      [this.#on('bridge', 6) + this.#on('inbox', 1), () => ({ do: 'cross', to, amount })],
+      [
+        depth > 0 ? 0 : this.#on('bridge', 1) + this.#on('inbox', 5),
+        () => ({ do: 'message', to: this.#runner() }),
+      ],
+      [
+        this.#on('bridge', 1) + this.#on('inbox', 12),
+        () => ({
+          do: random.pick([
+            'deliver',
+            'deliver',
+            'skip',
+            'skip',
+            'skip',
+            'acknowledge',
+            'skipAnswer',
+          ]),
+        }),
+      ],
+      [this.#on('rights', 8), () => this.#vote()],
+      [depth > 0 ? 0 : 0.5 + this.#on('nodes', 3), () => ({ do: 'insert', amount })],
+      [1 + this.#on('outcomes', 4), () => ({ do: 'visit', to: this.#runner() })],
+      [depth === 1 ? 3 : 0, () => ({ do: 'run', on: this.#runner(), program: this.#program(2) })],
+    ])
+  }
+
+  #vote(): Call {
+    const random = this.#random
+    const right = random.pick([
+      'committee',
+      'committee',
+      'operator',
+      'minter',
+      'minter',
+      'price',
+      'setting',
+    ] as const)
+    if (right === 'price' || right === 'setting')
+      return { do: 'grant', right, value: 500 + random.below(3) }
+    const value = random.pick<Party>(['alice', 'member2', ...this.#puppets])
+    return { do: random.chance(0.75) ? 'grant' : 'revoke', right, value }
+  }
+
+  #program(depth: number): readonly Operation[] {
+    const random = this.#random
+    const operation = (): Operation =>
+      this.#draw<Operation>([
+        [12, () => ({ op: 'call', call: this.#call(depth) })],
+        [1.5, () => ({ op: random.pick(['delegatecall', 'staticcall']), call: this.#call(depth) })],
+        [
+          1 + this.#on('tokens', 3),
+          () => ({
+            op: 'create',
+            to: this.#party(),
+            amount: random.chance(this.#on('coins', 0.7)) ? this.#nextAmount() : 0,
+          }),
+        ],
+        [depth, () => ({ op: random.pick(['revert', 'revert', 'outOfGas']) })],
+        [1, () => ({ op: 'write', slots: random.pick([1, 2, 3, 20]) })],
+        [this.#on('outcomes', 5), () => ({ op: 'tooMuchWork' })],
+      ])
+    return Array.from({ length: random.pick([1, 1, 2, 2, 3, 4]) }, operation)
+  }
+
+  #account(): AccountName {
+    return this.#random.chance(0.4) ? this.#accounts[0] : this.#random.pick(this.#accounts)
+  }
+
+  /** A party that probably has code. */
+  #runner(): Party {
+    const account = this.#delegated[this.#random.below(this.#delegated.length)]
+    return account !== undefined && this.#random.chance(0.65)
+      ? account
+      : this.#random.pick(this.#puppets)
+  }
+
+  #party(): Party {
+    return this.#random.chance(0.5) ? this.#runner() : this.#random.pick(['alice', 'bob'])
+  }
+
+  /** All amounts differ. A few exceed every balance of a token. */
+  #nextAmount(): number {
+    this.#amount += 1
+    return this.#amount + (this.#random.chance(0.03) ? 100_000_000 : 1)
+  }
+
+  #on(topic: Topic, weight: number): number {
+    return this.#topics.has(topic) ? weight : 0
+  }
+
+  #draw<T>(choices: readonly Choice<T>[]): T {
+    let rest = this.#random.next() * choices.reduce((sum, [weight]) => sum + weight, 0)
+    return (choices.find(([weight]) => (rest -= weight) < 0) ?? choices[0]!)[1]()
+  }
+}

@@ -1,0 +1,109 @@
+/**
+ * A hidden asset in one group, with the wallets of `alice` and `bob`.
+ * @module
+ */
+import { isBcosError } from '@bcos-ts/common'
+import {
+  createHiddenAsset,
+  HIDDEN_ASSET_ADDRESS,
+  type HiddenAssetContract,
+  HiddenWallet,
+  issueHiddenAsset,
+  createViewingKey,
+  publicViewingKey,
+  TransferProofs,
+} from '@bcos-ts/privacy'
+import { NativeContract } from '@bcos-ts/sdk'
+import type { Books } from './books.ts'
+import type { Clients } from './clients.ts'
+import type { Report } from './findings.ts'
+import { programOf } from './group.ts'
+import { NOWHERE } from './model.ts'
+import type { Network } from './network.ts'
+import type { Action } from './plan.ts'
+
+const ASSET = 'cny'
+const OWNERS = ['alice', 'bob'] as const
+const ISSUED = 1_000_000n
+const proofs = new TransferProofs()
+
+type Owner = (typeof OWNERS)[number]
+
+export class HiddenAsset {
+  readonly #books: Books
+  readonly #network: Network
+  readonly #viewingKeys = { alice: createViewingKey(), bob: createViewingKey() }
+
+  constructor(books: Books, network: Network) {
+    this.#books = books
+    this.#network = network
+  }
+
+  async create(): Promise<void> {
+    const { group, model } = this.#books
+    const bank = this.#contractOf('bank')
+    await createHiddenAsset(bank, ASSET, publicViewingKey(createViewingKey()))
+    await Promise.all(OWNERS.map((owner) => this.#walletOf(owner).open()))
+    await Promise.all(
+      OWNERS.map(async (to) => {
+        const { receipt } = await issueHiddenAsset(bank, ASSET, {
+          to: group.address(to),
+          amount: ISSUED,
+        })
+        const place = { transaction: receipt.transactionHash, block: receipt.blockNumber }
+        model.pay(place, { asset: 'hidden', from: NOWHERE, to, amount: ISSUED })
+        await this.#walletOf(to).collect()
+      }),
+    )
+  }
+
+  /** The wallet makes the proof. The transaction is an order like any other. */
+  async pay(
+    { by, amount, through }: Action & { readonly kind: 'payHidden' },
+    clients: Clients,
+  ): Promise<void> {
+    const { group } = this.#books
+    const to = by === 'alice' ? 'bob' : 'alice'
+    const native = this.#contractOf(by)
+    const contract: HiddenAssetContract = {
+      account: native.account,
+      read: (call) => native.read(call),
+      write: async ({ signature, values }) => {
+        const direct = group.message(HIDDEN_ASSET_ADDRESS, signature, ...values)
+        group.explain(direct.to, direct.data, { do: 'payHidden', from: by, to, amount })
+        const message =
+          through && group.message(group.address(through), 'run(bytes)', programOf('call', direct))
+        await clients.order(group, by, message ?? direct)
+      },
+    }
+    try {
+      await this.#walletOf(by, contract).pay(group.address(to), BigInt(amount))
+    } catch (error) {
+      // The amount exceeds the balance.
+      if (!isBcosError(error) || BigInt(amount) < ISSUED) throw error
+    }
+  }
+
+  async check(report: Report): Promise<void> {
+    for (const owner of OWNERS) {
+      const { available, pending } = await this.#walletOf(owner).balance()
+      const excess = available + pending - this.#books.model.balance('hidden', owner)
+      if (excess !== 0n)
+        report('balances', 'a hidden balance differs from the model', `${owner} has ${excess} more`)
+    }
+  }
+
+  #contractOf(name: Owner | 'bank'): NativeContract {
+    const user = { client: this.#books.group.client, account: this.#network.account(name) }
+    return new NativeContract(user, HIDDEN_ASSET_ADDRESS)
+  }
+
+  #walletOf(owner: Owner, contract: HiddenAssetContract = this.#contractOf(owner)): HiddenWallet {
+    return new HiddenWallet({
+      contract,
+      asset: ASSET,
+      viewingKey: this.#viewingKeys[owner],
+      proofs,
+    })
+  }
+}

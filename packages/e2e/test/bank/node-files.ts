@@ -1,0 +1,100 @@
+/**
+ * The files of the nodes. They are the shipping templates, with only the keys that a feature needs.
+ * @module
+ */
+import { genesisText, settingsText } from '@bcos-ts/node'
+import { SUPPORTED_VERSION_DEFAULT } from '@bcos-ts/protocol'
+import type { DatabaseServer } from '@bcos-ts/testing/servers'
+import { type AccountName, ACCOUNTS, type Features, type GroupId, MEMBERS } from './plan.ts'
+
+/** What each account has in a genesis with the extension `ethereum`. */
+export const GENESIS_COINS: bigint = 10n ** 24n
+/** Runs are short, so rotations and snapshots must come more often than by default. */
+const EPOCH_BLOCKS = 7
+const SNAPSHOT_BLOCKS = 16
+
+export interface NodePlace {
+  readonly features: Features
+  /** Where the first node keeps its groups, if not in its folder. */
+  readonly database?: { readonly server: DatabaseServer; readonly name: string } | undefined
+}
+
+/** The number of nodes in a group. rPBFT has one that rests. */
+export const nodesOf = ({ isSingle, groups }: Features, id: GroupId): number =>
+  isSingle ? 1 : groups[id].consensus === 'rpbft' ? 5 : 4
+
+export function membersOf(features: Features, id: GroupId): readonly AccountName[] {
+  return MEMBERS.slice(0, features.groups[id].access === 'closed' ? nodesOf(features, id) : 3)
+}
+
+export function configText({ suite }: Features, size: number): string {
+  const peers = Array.from({ length: size }, (_, index) => `node.${index}=n${index}:30300`)
+  const chain = ['[chain]', `sm_crypto=${suite === 'guomi'}`]
+  return [
+    '[p2p]',
+    ...peers,
+    ...chain,
+    '[compatibility]',
+    `supported_version=${SUPPORTED_VERSION_DEFAULT}`,
+  ].join('\n')
+}
+
+export function genesisOf(
+  features: Features,
+  groupId: GroupId,
+  {
+    sealers,
+    addressOf,
+  }: { readonly sealers: readonly string[]; addressOf(this: void, name: AccountName): string },
+): string {
+  const { consensus, access, hasEthereum, hasHidden } = features.groups[groupId]
+  let text = genesisText({
+    groupId,
+    sealers,
+    consensus,
+    timestamp: 1_700_000_000_000n,
+    isFreeStorage: false,
+  })
+  if (consensus === 'rpbft')
+    text = withKeys(text, { epoch_sealer_num: 4, epoch_block_num: EPOCH_BLOCKS })
+  const balances = ACCOUNTS.map(
+    (name, index) => `balance.${index}=0x${addressOf(name)}:${GENESIS_COINS}`,
+  )
+  const members = membersOf(features, groupId).map(
+    (name, index) => `member.${index}=${addressOf(name)}`,
+  )
+  const extensions = [
+    ...(hasEthereum ? ['ethereum=true', `ethereum_chain_id=${7000 + groupId}`, ...balances] : []),
+    ...(hasHidden ? ['hidden_transfers=true', 'hidden_assets_version=2'] : []),
+    ...(access === 'closed' ? ['closed_group=true', ...members] : []),
+  ]
+  return [text, '[extensions]', ...extensions].join('\n')
+}
+
+export function settingsOf(
+  { features, database }: NodePlace,
+  groupId: GroupId,
+  position: number,
+): string {
+  const first = position === 0 ? features.first : 'plain'
+  const execution = [
+    '[tx_execute]',
+    ...(first === 'lanes' ? ['lanes=4'] : []),
+    ...(first === 'own thread' ? ['own_thread=true'] : []),
+    ...(features.isLenient ? ['refuse_undone_writes=false'] : []),
+  ].join('\n')
+  if ((first === 'postgres' || first === 'mysql') && database !== undefined) {
+    const { port, user, password } = database.server
+    const access = { db_port: port, db_username: user, db_passwd: encodeURIComponent(password) }
+    return withKeys(settingsText(first, `${database.name}_${groupId}`), access) + execution
+  }
+  const hasSnapshots = !features.isSingle && features.groups[groupId].consensus !== 'raft'
+  const snapshots = `[sync]\nsnapshot_interval=${SNAPSHOT_BLOCKS}\nsnapshot_from=${SNAPSHOT_BLOCKS}`
+  return (hasSnapshots ? settingsText().replace('[sync]', snapshots) : settingsText()) + execution
+}
+
+function withKeys(text: string, keys: Readonly<Record<string, string | number>>): string {
+  return text.replaceAll(/^( *(\w+))=.*$/gm, (line, start: string, key: string) =>
+    key in keys ? `${start}=${keys[key]}` : line,
+  )
+}

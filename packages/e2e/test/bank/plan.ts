@@ -1,0 +1,125 @@
+/**
+ * The words of the bank test: who takes part, which features are on, and what a step can be. A plan is plain JSON.
+ * @module
+ */
+import type { SuiteName } from '@bcos-ts/crypto'
+import type { ConsensusType } from '@bcos-ts/protocol'
+
+/** They form the committee, or run the sealers of a closed group. */
+export const MEMBERS = ['member0', 'member1', 'member2', 'member3'] as const
+/** `bank` deploys and issues. `relay` is the relay that the channel names. */
+export const ACCOUNTS = ['alice', 'bob', 'relay', 'bank', ...MEMBERS] as const
+/** All three run the code of `Puppet`. */
+export const PUPPETS = ['puppet', 'proxy', 'clone'] as const
+export const PARTIES = [...ACCOUNTS, ...PUPPETS] as const
+
+export type AccountName = (typeof ACCOUNTS)[number]
+export type Party = (typeof PARTIES)[number]
+export type Asset = 'token' | 'bridged' | 'coin' | 'wrapped' | 'hidden'
+export type GroupId = 1 | 2
+export const GROUP_IDS: readonly GroupId[] = [1, 2]
+export const otherGroup = (id: GroupId): GroupId => (id === 1 ? 2 : 1)
+
+export interface GroupFeatures {
+  readonly consensus: ConsensusType
+  /** All have a committee. In a restricted group only `bank` deploys. */
+  readonly access: 'open' | 'restricted' | 'closed'
+  /** Extensions of the genesis. A step can switch the others on. */
+  readonly hasEthereum: boolean
+  readonly hasHidden: boolean
+  readonly gasPrice: number
+}
+
+export interface Features {
+  readonly suite: SuiteName
+  /** One node, or enough of them to bear a cheating sealer. Both groups run on the same nodes. */
+  readonly isSingle: boolean
+  readonly groups: Readonly<Record<GroupId, GroupFeatures>>
+  readonly hasBridge: boolean
+  /** Sealers accept undone writes, as C++ sealers do. */
+  readonly isLenient: boolean
+  /** How the first node runs. */
+  readonly first: 'plain' | 'lanes' | 'own thread' | 'encrypted' | 'postgres' | 'mysql'
+  /** The group whose token the subscriber follows, and how. */
+  readonly subscriber: { readonly group: GroupId; readonly transport: 'polling' | 'websocket' }
+}
+
+export type Right = 'committee' | 'operator' | 'minter' | 'price' | 'setting'
+
+/** What an account or a generated contract asks of a contract. */
+export type Call =
+  | {
+      readonly do: 'pay'
+      readonly asset: Exclude<Asset, 'hidden'>
+      readonly to: Party
+      readonly amount: number
+    }
+  | { readonly do: 'cross' | 'mint'; readonly to: Party; readonly amount: number }
+  | { readonly do: 'wrap' | 'unwrap' | 'burn' | 'insert'; readonly amount: number }
+  /** `value` is the account, or the number of a price or a setting. */
+  | { readonly do: 'grant' | 'revoke'; readonly right: Right; readonly value: Party | number }
+  | { readonly do: 'message' | 'visit'; readonly to: Party }
+  /** With what waits in the inbox when the step begins. */
+  | { readonly do: 'deliver' | 'skip' | 'acknowledge' | 'skipAnswer' }
+  | { readonly do: 'run' | 'setHook'; readonly on: Party; readonly program: readonly Operation[] }
+
+export type Operation =
+  | { readonly op: 'call' | 'delegatecall' | 'staticcall'; readonly call: Call }
+  /** A contract that destroys itself at once, and leaves its coins to `to`. */
+  | { readonly op: 'create'; readonly to: Party; readonly amount: number }
+  | { readonly op: 'revert' | 'outOfGas' | 'tooMuchWork' }
+  | { readonly op: 'write'; readonly slots: number }
+
+/** What the node of a client does with a transaction: it keeps it in every case. */
+export type Answer = 'true' | 'lost' | 'refusal'
+export type Cheat = 'omit' | 'displace' | 'repeat' | 'abandon'
+export type NodeAction = 'restart' | 'backup' | 'restore' | 'join' | 'standby'
+/** The member of an evidence file that a forger takes from another one. */
+export type Forgery = 'anchors' | 'later' | 'changes' | 'receipt' | 'abandoned'
+
+/** `which` and `other` choose among what has happened so far, counted from the latest. */
+export type Action =
+  /** All senders at the same time. */
+  | {
+      readonly kind: 'send'
+      readonly by: readonly AccountName[]
+      readonly call: Call
+      readonly via: 'sdk' | 'wallet'
+      readonly answer?: Answer
+    }
+  /** Clients do with their open orders what the guide on unknown outcomes says. */
+  | { readonly kind: 'retry' | 'relay' | 'failListener' | 'restartSubscriber' }
+  | { readonly kind: 'delegate'; readonly by: AccountName; readonly isOn: boolean }
+  | {
+      readonly kind: 'payHidden'
+      readonly by: 'alice' | 'bob'
+      readonly amount: number
+      readonly through?: Party
+    }
+  | { readonly kind: 'replay'; readonly which: number }
+  | {
+      readonly kind: 'switchOn'
+      readonly extension: 'ethereum' | 'hidden_transfers'
+      readonly chainId: number
+    }
+  | { readonly kind: 'cheat'; readonly cheat: Cheat }
+  | { readonly kind: 'node'; readonly action: NodeAction; readonly node: number }
+  | { readonly kind: 'audit'; readonly node: number }
+  | {
+      readonly kind: 'prove'
+      readonly which: number
+      readonly forgery?: Forgery
+      readonly other: number
+    }
+
+export type Step = Action & { readonly group: GroupId; readonly isAfterPause?: boolean }
+
+export interface Plan {
+  readonly seed: number
+  readonly features: Features
+  readonly steps: readonly Step[]
+}
+
+/** A value of a plan as one line, such as `{kind: send, by: [alice], …}`. */
+export const describe = (value: unknown): string =>
+  JSON.stringify(value).replaceAll('"', '').replaceAll(/[,:]/g, '$& ')
