@@ -67,6 +67,7 @@ function featuresOf(random: Prng, topics: ReadonlySet<Topic>): Features {
       access,
       hasEthereum,
       gasPrice,
+      hasSnapshots: !isSingle && consensus !== 'raft' && topics.has('nodes') && random.chance(0.3),
       hasHidden: topics.has('hidden') && random.chance(0.7),
     }
   }

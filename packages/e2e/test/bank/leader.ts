@@ -27,6 +27,15 @@ function withChanges<T extends object>(target: T, changes: Partial<T>): T {
   })
 }
 
+/** The packets of rPBFT's tree have other forms. */
+function envelopeOf(payload: Uint8Array): ReturnType<typeof decodeEnvelope> | undefined {
+  try {
+    return decodeEnvelope(payload)
+  } catch {
+    return undefined
+  }
+}
+
 export class CheatingLeader {
   /** The next proposal uses it. */
   cheat: Cheat | undefined
@@ -96,7 +105,7 @@ export class CheatingLeader {
   #networkOf({ network }: EngineHost): EngineHost['network'] {
     const receiversOf = (to: readonly string[], payload: Uint8Array): readonly string[] => {
       if (this.#abandoning === undefined) return to
-      const { packetId } = decodeEnvelope(payload)
+      const packetId = envelopeOf(payload)?.packetId
       if (packetId === PacketId.viewChange) this.#abandoning = undefined
       if (packetId !== PacketId.prepare || this.#abandoning !== 'proposal') return []
       this.#abandoning = 'votes'
@@ -114,14 +123,10 @@ export class CheatingLeader {
   }
 
   #overhear(payload: Uint8Array): void {
-    try {
-      const { packetId, data } = decodeEnvelope(payload)
-      if (packetId !== PacketId.sign) return
-      const { hash, index, signature } = decodeBody(data)
-      this.#noteVote(hash, String(index), signature)
-    } catch {
-      // Packets that are no votes have other forms.
-    }
+    const envelope = envelopeOf(payload)
+    if (envelope?.packetId !== PacketId.sign) return
+    const { hash, index, signature } = decodeBody(envelope.data)
+    this.#noteVote(hash, String(index), signature)
   }
 
   #noteVote(hash: string, voter: string, signature: Uint8Array): void {

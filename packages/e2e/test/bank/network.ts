@@ -47,6 +47,9 @@ import {
 import { realTime, type Time, until } from './time.ts'
 
 const suites = await createNodeSuites()
+const contracts = contractsOfParts(suites, undefined)
+/** A thread needs as long to start as a whole plan to run. */
+const { laneEntry: _, ...withoutThreads } = contracts
 /** The position of the sealer that can cheat. */
 const CHEATER = 3
 
@@ -205,6 +208,7 @@ export class Network {
     const { time, port, report } = this.#init
     const keys = this.nodeKeys[position]!
     const self = { nodeId: toHex(keys.publicKey), agency: 'agency', nodeName: `node${position}` }
+    const hasThreads = position === 0 && ['lanes', 'own thread'].includes(this.#init.features.first)
     let served: JsonRpc | undefined
     const node = createNode({
       ...this.#partsOf(position),
@@ -212,7 +216,7 @@ export class Network {
       registry: this.#registryOf(position),
       suite: this.suite,
       keys,
-      contracts: contractsOfParts(suites, undefined),
+      contracts: hasThreads ? contracts : withoutThreads,
       transport: memoryTransport({ hub: this.#hub, endpoint: `n${position}:30300`, self }),
       savePeers: async () => undefined,
       servers: (services) => {

@@ -11,7 +11,7 @@ import { type AccountName, ACCOUNTS, type Features, type GroupId, MEMBERS } from
 export const GENESIS_COINS: bigint = 10n ** 24n
 /** Runs are short, so rotations and snapshots must come more often than by default. */
 const EPOCH_BLOCKS = 7
-const SNAPSHOT_BLOCKS = 16
+const SNAPSHOT_BLOCKS = 24
 
 export interface NodePlace {
   readonly features: Features
@@ -88,7 +88,7 @@ export function settingsOf(
     const access = { db_port: port, db_username: user, db_passwd: encodeURIComponent(password) }
     return withKeys(settingsText(first, `${database.name}_${groupId}`), access) + execution
   }
-  const hasSnapshots = !features.isSingle && features.groups[groupId].consensus !== 'raft'
+  const { hasSnapshots } = features.groups[groupId]
   const snapshots = `[sync]\nsnapshot_interval=${SNAPSHOT_BLOCKS}\nsnapshot_from=${SNAPSHOT_BLOCKS}`
   return (hasSnapshots ? settingsText().replace('[sync]', snapshots) : settingsText()) + execution
 }

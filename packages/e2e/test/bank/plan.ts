@@ -28,6 +28,8 @@ export interface GroupFeatures {
   readonly hasEthereum: boolean
   readonly hasHidden: boolean
   readonly gasPrice: number
+  /** Otherwise a new node executes all blocks. */
+  readonly hasSnapshots: boolean
 }
 
 export interface Features {

@@ -12,6 +12,7 @@ const PLAIN_GROUP: GroupFeatures = {
   hasEthereum: false,
   hasHidden: false,
   gasPrice: 0,
+  hasSnapshots: false,
 }
 
 /** Fewer features first, because they make each later attempt quicker. */
