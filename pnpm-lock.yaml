@@ -516,6 +516,9 @@ importers:
       '@bcos-ts/node':
         specifier: workspace:^
         version: link:../node
+      '@bcos-ts/privacy':
+        specifier: workspace:^
+        version: link:../privacy
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol

@@ -129,6 +129,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'light-client',
     'relay',
     'secure-link',
+    'privacy',
     'protocol',
     'provision',
     'sdk',

@@ -26,7 +26,7 @@ import type {
   VmTransactionContext,
 } from '@bcos-ts/protocol/ports'
 import { Substate } from './substate.ts'
-import { errorOutput, type World } from './world.ts'
+import { errorOutput, noteOfNativeCall, type World } from './world.ts'
 
 /** Gas per byte of deployed code. */
 export const CODE_BYTE = 200
@@ -207,6 +207,7 @@ export class CallFrames implements VmHost {
     // Throws again when the contract has caught the error of the limit.
     work?.countNativeCall(message.data.length + answer.length)
     if (outcome.type === 'done' && outcome.gas <= message.gas) {
+      this.substate.note(noteOfNativeCall(message, outcome.output, this.#world))
       return { status: Status.none, gasLeft: message.gas - outcome.gas, output: outcome.output }
     }
     undo()
@@ -244,6 +245,7 @@ export class CallFrames implements VmHost {
     const { accounts, tables } = this.#world
     const refused = this.#refusedCreation(message)
     if (refused !== undefined) {
+      this.substate.hasUndoneWrites ||= tables.savepoint() > 0
       // C++ nodes revert to the start of the transaction here, and not of this frame (protocol/contract-creation §2).
       tables.rollback(0)
       this.#hasRefusedCreation = true

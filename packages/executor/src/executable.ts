@@ -4,6 +4,7 @@
  */
 import type { Address, Receipt } from '@bcos-ts/protocol'
 import type { EthereumFields } from '@bcos-ts/protocol/ethereum'
+import type { ExecutionNote } from '@bcos-ts/protocol/internal'
 
 /** Transaction fields that affect the result. A read-only call has the same fields. */
 export interface ExecutableTransaction {
@@ -33,4 +34,6 @@ export type EthereumTerms = Pick<
 export type UnrootedReceipt = Omit<Receipt, 'stateRoot' | 'gasUsed'> & {
   stateRoot: Uint8Array
   gasUsed: bigint
+  /** They move into the notes of the block. */
+  notes?: readonly ExecutionNote[] | undefined
 }

@@ -8,6 +8,7 @@ import {
   receiptsRoot,
   type Transaction,
 } from '@bcos-ts/protocol'
+import type { BlockNotes } from '@bcos-ts/protocol/internal'
 import {
   type BlockExecutor,
   type BlockSegment,
@@ -129,6 +130,7 @@ class TableBlockExecutor implements BlockExecutor {
       block: { ...block, header, receipts },
       hash: hashHeader(header, suite),
       tables,
+      notes: takeNotes(receipts),
     }
   }
 
@@ -163,6 +165,16 @@ export function executableOf(
   }
   const { to, value, data, gas, gasPrice, ethereum } = transaction
   return { origin, to, value, data, gas, gasPrice, isSigned: true, ethereum }
+}
+
+function takeNotes(receipts: readonly UnrootedReceipt[]): string {
+  const all: BlockNotes[number][] = []
+  receipts.forEach((receipt, index) => {
+    if (receipt.notes === undefined) return
+    all.push([index, receipt.notes])
+    receipt.notes = undefined
+  })
+  return JSON.stringify(all)
 }
 
 /** Each receipt contains the accumulated gas. */

@@ -119,7 +119,7 @@ class TransactionRun {
     const refund = this.#refund(left, BigInt(substate.refund + DESTROY_REFUND * destroyed.size))
     const gasUsed = this.#settle(left, refund)
     for (const address of destroyed) accounts.kill(address)
-    return {
+    const receipt: UnrootedReceipt = {
       stateRoot: ZERO_HASH,
       gasUsed: BigInt.asUintN(256, gasUsed),
       contractAddress: outcome.createdAddress ?? ZERO_ADDRESS,
@@ -129,6 +129,10 @@ class TransactionRun {
       remainGas: this.#remainGas() ?? 0n,
       logs: substate.logs,
     }
+    // The failure of a whole transaction undoes all its writes.
+    const notes = outcome.status === Status.none ? substate.notes : undefined
+    if (notes !== undefined) receipt.notes = notes
+    return receipt
   }
 
   /** The cap underflows when the gas limit is below the remaining gas, and then has no effect (protocol/execution §4). */

@@ -1,7 +1,9 @@
 import type { Address, LogEntry } from '@bcos-ts/protocol'
+import type { ExecutionNote } from '@bcos-ts/protocol/internal'
 
 interface Mark {
   readonly logs: number
+  readonly notes: number
   readonly destroyed: number
   readonly refund: number
 }
@@ -11,6 +13,9 @@ const NOTHING: ReadonlySet<Address> = new Set()
 /** Effects of a transaction apart from rows: logs, refunds, destroyed contracts. They are reverted with their frame. */
 export class Substate {
   readonly logs: LogEntry[] = []
+  /** No revert resets it, because the savepoints of all open frames are wrong then. */
+  hasUndoneWrites = false
+  #notes: ExecutionNote[] | undefined
   readonly #destroyed: Address[] = []
   #refund = 0
 
@@ -22,6 +27,14 @@ export class Substate {
     return this.#destroyed.length === 0 ? NOTHING : new Set(this.#destroyed)
   }
 
+  get notes(): readonly ExecutionNote[] | undefined {
+    return this.hasUndoneWrites ? [['undone']] : this.#notes
+  }
+
+  note(note: ExecutionNote | undefined): void {
+    if (note !== undefined) (this.#notes ??= []).push(note)
+  }
+
   addRefund(gas: number): void {
     this.#refund += gas
   }
@@ -31,11 +44,18 @@ export class Substate {
   }
 
   mark(): Mark {
-    return { logs: this.logs.length, destroyed: this.#destroyed.length, refund: this.#refund }
+    const notes = this.#notes?.length ?? 0
+    return {
+      logs: this.logs.length,
+      notes,
+      destroyed: this.#destroyed.length,
+      refund: this.#refund,
+    }
   }
 
   undoTo(mark: Mark): void {
     this.logs.length = mark.logs
+    if (this.#notes !== undefined) this.#notes.length = mark.notes
     this.#destroyed.length = mark.destroyed
     this.#refund = mark.refund
   }

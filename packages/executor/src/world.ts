@@ -9,6 +9,7 @@ import type {
 } from '@bcos-ts/protocol'
 import { encodeErrorText } from '@bcos-ts/protocol/abi'
 import type { AccessListEntry } from '@bcos-ts/protocol/ethereum'
+import { type ExecutionNote, HIDDEN_ASSET_ADDRESS, hiddenNoteOf } from '@bcos-ts/protocol/internal'
 import type {
   AccountState,
   EthereumContracts,
@@ -113,4 +114,14 @@ export function errorOutput(
   { suite, rules }: Pick<World, 'suite' | 'rules'>,
 ): Uint8Array {
   return rules.explainsRefusals ? encodeErrorText(textToBytes(text), suite) : EMPTY_BYTES
+}
+
+/** What a successful call of a native contract has moved. Hidden assets of version 1 have neither logs nor records. */
+export function noteOfNativeCall(
+  { codeAddress, data }: VmMessage,
+  output: Uint8Array,
+  { suite }: Pick<World, 'suite'>,
+): ExecutionNote | undefined {
+  const mayMove = codeAddress === HIDDEN_ASSET_ADDRESS && output.length === 0
+  return mayMove ? hiddenNoteOf(data, suite) : undefined
 }

@@ -18,8 +18,9 @@ import type { CryptoSuite } from '@bcos-ts/protocol'
 import type { ByteStore, ReportDatabase } from '@bcos-ts/protocol/ports'
 import type { BlockSource } from './block-source.ts'
 import { IndexUnavailableError, OtherChainError } from './errors.ts'
-import { FORMAT, IndexData, readHead } from './index-data.ts'
+import { FIRST_FORMAT, FORMAT, IndexData, readHead } from './index-data.ts'
 import type { IndexPlace } from './index-place.ts'
+import { keepOnlyRows } from './migration.ts'
 
 const POLL_MS = 500
 const RETRY_MS = 2000
@@ -92,7 +93,7 @@ export class Follower {
   async stop(): Promise<void> {
     this.#isStopping = true
     this.wake()
-    await this.#running
+    await Promise.all([this.#running, this.#init.source.close?.()])
     this.#running = undefined
     this.steps.emit()
   }
@@ -119,7 +120,7 @@ export class Follower {
       try {
         await this.#catchUp()
       } catch (error) {
-        this.#report(error)
+        if (!this.#isStopping) this.#report(error)
       }
       this.steps.emit()
       if (this.problem !== undefined) await this.#rest(RETRY_MS)
@@ -144,6 +145,7 @@ export class Follower {
       const block = await source.block(data.head.block + 1)
       const { hash = block.parentHash } = data.head
       if ((block.parentHash ?? hash) !== hash) throw new OtherChainError(data.head.block)
+      await data.proxies.prepare(block, source)
       await this.#guarded(() => data.add(block))
       this.#advanced(data.head.block)
     }
@@ -188,12 +190,19 @@ export class Follower {
       this.#store = store
     }
     const { format, block, hash } = this.data?.head ?? readHead(this.#store)
-    if (format !== FORMAT) return false
+    if (format !== FORMAT && format !== FIRST_FORMAT) return false
     if (block > this.latestBlock || (hash !== undefined && !(await source.has(block, hash)))) {
       throw new OtherChainError(block)
     }
-    if (this.data === undefined) this.#flushed = { block, atMs: this.#clock.nowMs() }
-    this.data ??= new IndexData(this.#store, suite)
+    if (this.data !== undefined) return true
+    if (format === FIRST_FORMAT) {
+      this.#logger.info('The index has an earlier format; it keeps its rows, and is built again')
+      await keepOnlyRows(this.#store)
+    }
+    const data = new IndexData(this.#store, suite)
+    if (data.head.block === 0) data.addGenesis(await source.genesis?.())
+    this.#flushed = { block: data.head.block, atMs: this.#clock.nowMs() }
+    this.data = data
     return true
   }
 

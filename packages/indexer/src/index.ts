@@ -16,13 +16,14 @@
  * ```
  * @module
  */
-export type { BlockSource, SourceBlock } from './block-source.ts'
+export type { BlockSource, SourceBlock, SourceGenesis } from './block-source.ts'
 export { type IndexErrorCode, indexErrorGuide } from './error-guide.ts'
 export { IndexError, IndexUnavailableError, InvalidFilterError, OtherChainError } from './errors.ts'
 export type { IndexerInit } from './follower.ts'
 export { indexFolder, type IndexPlace } from './index-place.ts'
 export { createIndexer, type Indexer } from './indexer.ts'
 export { chainSource, type ChainSourceInit } from './sources/chain-source.ts'
+export type { ReplayInit } from './sources/replay.ts'
 export { IndexDraft } from './rebuild.ts'
 export { type BlockClient, rpcSource } from './sources/rpc-source.ts'
 export { type IndexOwner, type IndexThread, serveIndexThread } from './thread/serve-index.ts'

@@ -6,6 +6,7 @@ import { IndexUnavailableError } from './errors.ts'
 import { Follower, type IndexerInit } from './follower.ts'
 import type { IndexData } from './index-data.ts'
 import { searchEvents } from './lists/events.ts'
+import { gapOf } from './lists/gaps.ts'
 import { ReportWriter } from './reports/report-writer.ts'
 import { type Budget, type Search, search } from './store/search.ts'
 
@@ -64,12 +65,14 @@ function createQueries(init: IndexerInit): Indexer {
     if (behind <= FRESH_BLOCKS) await reached(latest, FRESH_MS)
     return latest
   }
-  const query = async <T>(read: (data: IndexData) => T | Promise<T>): Promise<T> => {
-    await fresh()
+  const query = async <T>(
+    read: (data: IndexData, height: number) => T | Promise<T>,
+  ): Promise<T> => {
+    const height = await fresh()
     const { data, problem = 'it is not open yet' } = follower
     if (data === undefined) throw new IndexUnavailableError(problem)
     try {
-      return await read(data)
+      return await read(data, height)
     } catch (error) {
       follower.notice(error)
       throw error
@@ -78,10 +81,16 @@ function createQueries(init: IndexerInit): Indexer {
   const page =
     <T>(searchOf: (data: IndexData, filter: unknown) => Search<T>) =>
     (filter: unknown = {}): Promise<IndexPage<T>> =>
-      query(async (data) => {
+      query(async (data, height) => {
         const budget = await turns.budget()
         const indexedBlock = data.head.block
-        return { ...(await search(searchOf(data, filter), budget)), indexedBlock }
+        const wanted = searchOf(data, filter)
+        const found = { ...(await search(wanted, budget)), indexedBlock }
+        const gaps = [...(wanted.gaps?.(found.items) ?? [])]
+        const first = Math.max(indexedBlock + 1, wanted.scope.fromBlock)
+        const last = Math.min(height, wanted.scope.toBlock)
+        if (first <= last) gaps.push(gapOf('behind', first, last))
+        return gaps.length === 0 ? found : { ...found, gaps }
       })
   return {
     start: () => follower.start(),
@@ -95,15 +104,17 @@ function createQueries(init: IndexerInit): Indexer {
       const status = statusOf(follower, await fresh())
       return source.hasRows === false ? { ...status, rowsFrom: null } : status
     },
-    transactions: page((data, filter) => data.transactions.search(filter, data.contracts)),
-    events: page(({ events: list, contracts, suite }, filter) =>
-      searchEvents(filter, { list, contracts, suite }),
+    transactions: page((data, filter) =>
+      data.transactions.search(filter, data.contracts, data.gaps),
     ),
-    transfers: page((data, filter) => data.transfers.search(filter, data.events)),
-    balances: page((data, filter) => data.balances.search(filter)),
-    tokens: page((data, filter) => data.balances.searchTokens(filter)),
+    events: page(({ events: list, contracts, suite, gaps }, filter) =>
+      searchEvents(filter, { list, contracts, suite, gaps }),
+    ),
+    transfers: page((data, filter) => data.transfers.search(filter, data.events, data.gaps)),
+    balances: page((data, filter) => data.balances.search(filter, data.gaps, data.head.lacksCoin)),
+    tokens: page((data, filter) => data.balances.searchTokens(filter, data.gaps)),
     contracts: page((data, filter) => data.registrations.search(filter)),
-    rowChanges: page((data, filter) => data.rows.search(filter)),
+    rowChanges: page((data, filter) => data.rows.search(filter, data.gaps)),
     address: (filter) => query((data) => data.address(filter)),
   }
 }
@@ -112,12 +123,12 @@ function statusOf(
   { data, latestBlock, problem }: Follower,
   height: number,
 ): Awaited<ReturnType<ChainIndex['status']>> {
-  const { block = 0, transfers = 0, rowsFrom = 1 } = data?.head ?? {}
+  const { block = 0, events = 0, transfers = 0, rowsFrom = 1 } = data?.head ?? {}
   return {
     indexedBlock: block,
     latestBlock: Math.max(block, latestBlock, height),
     transactions: data?.transactions.list.count ?? 0,
-    events: data?.events.count ?? 0,
+    events,
     transfers,
     rowsFrom: data === undefined ? null : rowsFrom,
     problem: problem ?? null,

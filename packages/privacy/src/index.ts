@@ -67,6 +67,8 @@ export {
 } from './hidden/amounts.ts'
 export {
   type HiddenPayment,
+  auditedAmounts,
+  type ListedPayment,
   type PaymentAccess,
   type PaymentReader,
   readHiddenPayment,

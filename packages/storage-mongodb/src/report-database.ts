@@ -40,6 +40,10 @@ export function mongoReports(address: DatabaseAddress): ReportDatabase {
       if (writes.length > 0)
         await connection.db.collection<{ _id: string }>(name).bulkWrite(writes, { ordered: false })
     },
+    remove: async ({ name }, values) => {
+      const { db } = await open()
+      await db.collection(name).deleteMany(values)
+    },
     close: async () => {
       const connection = await opening?.catch(() => undefined)
       await connection?.client.close()

@@ -62,6 +62,14 @@ export function sqlReports(system: DatabaseSystem, address: DatabaseAddress): Re
       return cell === null ? undefined : Number(cell)
     },
     write: async (table, rows) => void (await run((dialect) => insertions(dialect, table, rows))),
+    remove: async ({ name, columns }, values) =>
+      void (await run((dialect) => {
+        const conditions = Object.entries(values).map(
+          ([column, value]) =>
+            `${dialect.quote(column)} = ${literal(dialect, columns[column]!, value)}`,
+        )
+        return [`DELETE FROM ${name} WHERE ${conditions.join(' AND ')}`]
+      })),
     close: async () => {
       isClosed = true
       link.close()

@@ -99,8 +99,8 @@ async function rebuild(
         ...rows,
         ...(await executionOf(node, groupId)),
         height,
-        follow: async (chain, { rowChanges }) => {
-          await draft.follow({ chain, suite, rowChanges })
+        follow: async (chain, executed) => {
+          await draft.follow({ chain, suite, rows: executed, genesis: stored.genesis })
           return (block) => draft.reached(block)
         },
         progress: (block) => terminal.status(`group ${groupId}: block ${block} of ${height}`),

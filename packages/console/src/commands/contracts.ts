@@ -91,7 +91,8 @@ export async function publishedAbi(
   address: string,
 ): Promise<readonly AbiItem[] | undefined> {
   try {
-    const { abi, token } = await session.client.index.address({ address })
+    const { abi, token, proxy } = await session.client.index.address({ address })
+    if (proxy !== undefined && proxy.abi.length > 0) return proxy.abi
     return abi ?? (token === null ? undefined : TOKEN_ABIS[token.standard])
   } catch (error) {
     // C++ nodes have no index.

@@ -8,7 +8,7 @@ import { type Address, SystemTableName, TransactionStatus as Status } from '@bco
 import { delegateIn } from '@bcos-ts/protocol/ethereum'
 import type { NestedResult, VmCode, VmFrame, VmMessage, VmResult } from '@bcos-ts/protocol/ports'
 import { CODE_BYTE, NATIVE_WORK_MAX_MS, newAddress, VM_STATUS } from '../call-frame.ts'
-import { errorOutput, type FrameEnd, type World } from '../world.ts'
+import { errorOutput, type FrameEnd, noteOfNativeCall, type World } from '../world.ts'
 import { NONCE_MAX } from './delegation.ts'
 import type { Host } from './host.ts'
 import type { Mark, TransactionState } from './transaction-state.ts'
@@ -173,6 +173,7 @@ export class Frames {
     work?.countNativeCall(message.data.length + answer.length)
     if (outcome.type === 'failed') return this.#settled(refused(outcome.text), mark)
     if (outcome.gas > message.gas) return this.#settled(burnt(Status.outOfGas), mark)
+    this.#state.note(noteOfNativeCall(message, outcome.output, this.#world))
     if (message.isStatic && this.#state.hasChangedSince(mark) && !this.#isCallerOlder()) {
       this.#state.undo(mark)
       if (!('isView' in outcome)) return refused('A native contract cannot write in a static call')

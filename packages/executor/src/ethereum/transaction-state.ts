@@ -4,8 +4,9 @@
  * @module
  */
 import { assert, bytesToText, EMPTY_BYTES } from '@bcos-ts/common'
-import type { Address, LogEntry } from '@bcos-ts/protocol'
+import { type Address, type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import type { AccessListEntry } from '@bcos-ts/protocol/ethereum'
+import type { ExecutionNote } from '@bcos-ts/protocol/internal'
 import type { EthereumAccountState, NativeBalances, VmCode } from '@bcos-ts/protocol/ports'
 import type { World } from '../world.ts'
 
@@ -60,6 +61,7 @@ class Account {
 export interface Mark {
   readonly changes: number
   readonly logs: number
+  readonly notes: number
   readonly refund: number
   readonly idleGas: number
   readonly savepoint: number
@@ -67,6 +69,7 @@ export interface Mark {
 
 export class TransactionState implements NativeBalances {
   readonly logs: LogEntry[] = []
+  readonly notes: ExecutionNote[] = []
   refund = 0
   /** Of cold accesses. A frame may fail to pay for one, so only those of successful frames count. */
   idleGas = 0
@@ -89,7 +92,8 @@ export class TransactionState implements NativeBalances {
   mark(): Mark {
     const savepoint = this.#world.tables.savepoint()
     const { refund, idleGas } = this
-    return { changes: this.#journal.length, logs: this.logs.length, refund, idleGas, savepoint }
+    const changes = this.#journal.length
+    return { changes, logs: this.logs.length, notes: this.notes.length, refund, idleGas, savepoint }
   }
 
   hasChangedSince({ changes, logs, savepoint }: Mark): boolean {
@@ -97,9 +101,10 @@ export class TransactionState implements NativeBalances {
     return now.changes > changes || now.logs > logs || now.savepoint > savepoint
   }
 
-  undo({ changes, logs, refund, idleGas, savepoint }: Mark): void {
+  undo({ changes, logs, notes, refund, idleGas, savepoint }: Mark): void {
     while (this.#journal.length > changes) this.#journal.pop()?.()
     this.logs.length = logs
+    this.notes.length = notes
     this.refund = refund
     this.idleGas = idleGas
     this.#world.tables.undo?.(savepoint)
@@ -131,6 +136,15 @@ export class TransactionState implements NativeBalances {
   transfer(from: Address, to: Address, amount: bigint): void {
     this.addBalance(from, -amount)
     this.addBalance(to, amount)
+    this.notePayment('coin', [from, to], amount)
+  }
+
+  note(note: ExecutionNote | undefined): void {
+    if (note !== undefined) this.notes.push(note)
+  }
+
+  notePayment(kind: 'coin' | 'fee', parties: readonly [Address, Address], amount: bigint): void {
+    if (amount !== 0n) this.notes.push([kind, parties[0], parties[1], String(amount)])
   }
 
   code(address: Address): VmCode {
@@ -183,9 +197,11 @@ export class TransactionState implements NativeBalances {
 
   /** EIP-6780. */
   selfDestruct(address: Address, beneficiary: Address): void {
-    this.transfer(address, beneficiary, this.balance(address))
+    const balance = this.balance(address)
+    if (beneficiary !== address) this.transfer(address, beneficiary, balance)
     const account = this.#account(address)
     if (account.managers === undefined) return
+    this.notePayment('coin', [address, ZERO_ADDRESS], this.balance(address))
     this.setBalance(address, 0n)
     this.#set(account, 'isDestroyed', true)
   }
@@ -246,6 +262,8 @@ export class TransactionState implements NativeBalances {
     for (const account of this.#accounts.values()) {
       const { address, nonce, balance, isDestroyed } = account
       if (isDestroyed) {
+        // What it has received since its destruction is burnt.
+        this.notePayment('coin', [address, ZERO_ADDRESS], this.balance(address))
         nonce.written = balance.written = 0n
         if (account.hasTable) this.#stored.kill(address)
       } else {

@@ -209,7 +209,7 @@ class TransactionRun {
     if (ethereum !== undefined) state.raiseNonce(origin)
     state.addBalance(origin, -BigInt(this.#leastGas) * (price - tip))
     state.commit()
-    return receiptOf(end, this.#leastGas, [], this.#world)
+    return this.#noted(receiptOf(end, this.#leastGas, [], this.#world), 0n)
   }
 
   #run(gas: number): UnrootedReceipt {
@@ -229,7 +229,19 @@ class TransactionRun {
     this.#world.tracer?.accessed?.(
       state.accessed().filter(({ address }) => !this.#host.isBuiltIn(address)),
     )
-    return receiptOf(this.#shown(end), used, state.logs, this.#world)
+    return this.#noted(receiptOf(this.#shown(end), used, state.logs, this.#world), tip)
+  }
+
+  #noted(receipt: UnrootedReceipt, paidTip: bigint): UnrootedReceipt {
+    const { origin } = this.#transaction
+    const { state, block } = this.#host
+    const { price, tip } = this.#fee
+    if (price > 0n) {
+      state.notePayment('fee', [origin, ZERO_ADDRESS], receipt.gasUsed * (price - tip))
+      state.notePayment('fee', [origin, block.coinbase], receipt.gasUsed * paidTip)
+    }
+    if (state.notes.length > 0) receipt.notes = state.notes
+    return receipt
   }
 
   /** The changes that stay when the first frame fails. A creation raises the nonce itself. */

@@ -44,6 +44,7 @@ export function cellName(table: string, key: string): string {
 export function packResult(result: LaneResult, to: Packer): void {
   to.integer(result.index)
   to.bytes(encodeReceipt(result.receipt))
+  to.text(result.receipt.notes === undefined ? '' : JSON.stringify(result.receipt.notes))
   to.list(result.cells, ({ cell, isWritten, seen }) => {
     to.text(cell)
     to.flag(isWritten)
@@ -55,7 +56,9 @@ export function packResult(result: LaneResult, to: Packer): void {
 
 export function unpackResult(from: Unpacker): LaneResult {
   const index = from.integer()
-  const receipt = decodeReceipt(decodeList(from.bytes()))
+  const receipt: UnrootedReceipt = decodeReceipt(decodeList(from.bytes()))
+  const notes = from.text()
+  if (notes !== '') receipt.notes = JSON.parse(notes)
   const cells = from.list(() => ({
     cell: from.text(),
     isWritten: from.flag(),

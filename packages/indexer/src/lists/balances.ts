@@ -1,24 +1,25 @@
 /**
  * Balances are the sums of transfers. A list has one record for each holding, written at its first transfer:
- * `token | holder | standard (1) | id`, with the id in decimal digits.
+ * `token | holder | standard (1) | id`, with the id in decimal digits. Hidden assets have only totals.
  * @module
  */
 import { bytesToText, fromHex, rangeToHex, textToBytes, toHex, writeHex } from '@bcos-ts/common'
 import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import type {
-  IndexedToken,
-  TokenBalance,
-  TokenStandard,
-  TokenTotals,
-} from '@bcos-ts/protocol/ports'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
+import type { IndexedToken, PaymentStandard, TokenBalance } from '@bcos-ts/protocol/ports'
 import { accepts, anyAddress, Filter } from '../filter.ts'
 import type { Entries } from '../store/entries.ts'
 import { type BlockTime, RecordList } from '../store/record-list.ts'
 import { keyOf } from '../store/search-keys.ts'
 import type { Search } from '../store/search.ts'
-import type { Transfer } from './transfers.ts'
+import type { Gaps } from './gaps.ts'
+import { assetName, type Payment } from './payments.ts'
+import { gapKindsOf, type Transfer } from './transfers.ts'
 
-const STANDARDS: readonly TokenStandard[] = ['erc20', 'erc721', 'erc1155']
+type Totals = Omit<IndexedToken, 'address' | 'asset'>
+
+const STANDARDS: readonly PaymentStandard[] = ['erc20', 'erc721', 'erc1155', 'coin']
 const [HOLDER_AT, STANDARD_AT, ID_AT] = [20, 40, 41]
 const [TOKEN, HOLDER] = [0, 1]
 /** Balances that stay in memory after they were saved. */
@@ -31,7 +32,7 @@ interface Holding {
 }
 
 interface Token {
-  readonly standard: TokenStandard
+  readonly standard: PaymentStandard
   transfers: number
   balances: number
   supply: bigint
@@ -51,7 +52,7 @@ export class Balances {
   constructor(entries: Entries) {
     this.#entries = entries
     this.#tokenList = new RecordList(entries, 'tokens', (body, keys) =>
-      keys.add(TOKEN, keyOf(body)),
+      keys.add(TOKEN, keyOf(body, 0, HOLDER_AT)),
     )
     this.list = new RecordList(entries, 'holdings', (body, keys) => {
       keys.add(TOKEN, keyOf(body, 0, HOLDER_AT))
@@ -85,6 +86,16 @@ export class Balances {
     }
   }
 
+  /** The name of the asset follows the address in the list of tokens. */
+  addHidden(block: BlockTime, asset: string, { token: address, from, to, amount }: Payment): void {
+    const token = this.#tokens.get(address + asset) ?? this.#loadToken(address + asset, 'hidden')
+    if (token.transfers === 0) this.#tokenList.append(block, fromHex(address + asset))
+    token.transfers += 1
+    token.isChanged = true
+    if (from === ZERO_ADDRESS) token.supply += amount
+    if (to === ZERO_ADDRESS) token.supply -= amount
+  }
+
   /** Passes what is only in memory to the entries. */
   save(): void {
     for (const holding of this.#changed) {
@@ -104,22 +115,30 @@ export class Balances {
     this.#tokenList.save()
   }
 
-  totals(address: Address): TokenTotals | undefined {
+  totals(address: Address): Totals | undefined {
     const token = this.#tokens.get(address)
-    return token ? totalsOf(token) : this.#entries.getJson<TokenTotals>(`token/${address}`)
+    return token ? totalsOf(token) : this.#entries.getJson<Totals>(`token/${address}`)
   }
 
-  search(input: unknown): Search<TokenBalance> {
+  /** Sums of some of the coin's payments would be false balances, so those are left out. */
+  search(input: unknown, gaps: Gaps, lacksCoin: boolean): Search<TokenBalance> {
     const filter = new Filter(input, ['token', 'holder'])
     const [tokens, holders] = [filter.addresses('token'), filter.addresses('holder')]
+    const scope = filter.scope()
+    const hidden = accepts(tokens, HIDDEN_ASSET_ADDRESS) ? (['hidden-amounts'] as const) : []
     return {
       list: this.list,
-      scope: filter.scope(),
+      scope,
+      gaps: () => [
+        ...gaps.ranges([...gapKindsOf(tokens), ...hidden], scope),
+        ...gaps.undone(scope),
+      ],
       plan: [[...anyAddress(tokens, TOKEN), ...anyAddress(holders, HOLDER)]],
       pick: (body) => {
         const token = rangeToHex(body, 0, HOLDER_AT)
         const holder = rangeToHex(body, HOLDER_AT, STANDARD_AT)
         if (!accepts(tokens, token) || !accepts(holders, holder)) return []
+        if (lacksCoin && token === BALANCES_ADDRESS) return []
         const standard = STANDARDS[body[STANDARD_AT]!]!
         const tokenId = bytesToText(body.subarray(ID_AT)) || null
         const name = tokenId === null ? holder : `${holder}${standard}${tokenId}`
@@ -131,21 +150,25 @@ export class Balances {
     }
   }
 
-  searchTokens(input: unknown): Search<IndexedToken> {
+  searchTokens(input: unknown, gaps: Gaps): Search<IndexedToken> {
     const filter = new Filter(input, ['token'])
     const tokens = filter.addresses('token')
+    const scope = filter.scope()
     return {
       list: this.#tokenList,
-      scope: filter.scope(),
+      scope,
+      gaps: () => [...gaps.ranges(gapKindsOf(tokens), scope), ...gaps.undone(scope)],
       plan: [anyAddress(tokens, TOKEN)],
       pick: (body) => {
-        const token = toHex(body)
-        return accepts(tokens, token) ? [{ address: `0x${token}`, ...this.totals(token)! }] : []
+        const token = rangeToHex(body, 0, HOLDER_AT)
+        if (!accepts(tokens, token)) return []
+        const asset = body.length > HOLDER_AT && { asset: assetName(body.subarray(HOLDER_AT)) }
+        return [{ address: `0x${token}`, ...this.totals(toHex(body))!, ...asset }]
       },
     }
   }
 
-  #loadToken(address: Address, first: TokenStandard): Token {
+  #loadToken(address: Address, first: PaymentStandard): Token {
     const { standard = first, transfers = 0, balances = 0, supply = 0 } = this.totals(address) ?? {}
     const totals = { standard, transfers, balances, supply: BigInt(supply) }
     const token: Token = { ...totals, isChanged: false, holdings: new Map() }
@@ -179,6 +202,6 @@ function recordOf(token: Address, holder: Address, { standard, id }: Transfer): 
   return body
 }
 
-function totalsOf({ standard, transfers, balances, supply }: Token): TokenTotals {
+function totalsOf({ standard, transfers, balances, supply }: Token): Totals {
   return { standard, transfers, balances, supply: String(supply) }
 }

@@ -16,6 +16,8 @@ import {
 import { InvalidFilterError } from '../errors.ts'
 import type { Addresses } from '../filter.ts'
 import type { Entries } from '../store/entries.ts'
+import type { Moment } from './position.ts'
+import type { Proxies } from './proxies.ts'
 import type { Registrations } from './registrations.ts'
 
 /** With more or longer declarations of one name, a search for it reads all records. */
@@ -39,16 +41,25 @@ export interface Wanted {
   /** Its declarations; `undefined` when not all are known. */
   readonly items: readonly AbiItem[] | undefined
   accepts(id: string | undefined, name: string | undefined): boolean
+  /** Whether something that no ABI decodes can be what is wanted. */
+  mayBe(id: string | undefined): boolean
 }
 
 export class Contracts {
   readonly #entries: Entries
   readonly #suite: CryptoSuite
   readonly #registrations: Registrations
+  readonly #proxies: Proxies
   readonly #items = new LruMap<Address, Items>(ITEMS_KEPT, ({ size }) => size + 1)
   readonly #standard: Items
 
-  constructor(entries: Entries, suite: CryptoSuite, registrations: Registrations) {
+  constructor(
+    entries: Entries,
+    suite: CryptoSuite,
+    registrations: Registrations,
+    proxies: Proxies,
+  ) {
+    this.#proxies = proxies
     this.#entries = entries
     this.#suite = suite
     this.#registrations = registrations
@@ -75,17 +86,30 @@ export class Contracts {
     return nativeAbi(address) ?? this.#registrations.abi(address)
   }
 
-  methodName(address: Address, selector: string): string | undefined {
-    return this.#declared(address, selector)[0]?.name
+  /** The ABI of a proxy, followed by what its implementations add. */
+  abiOfProxy(address: Address): readonly AbiItem[] {
+    const all = [address, ...this.#proxies.implementations(address)].flatMap((one, at) =>
+      (this.abi(one) ?? []).filter(({ type }) => at === 0 || type !== 'constructor'),
+    )
+    const items = new Map<string, AbiItem>()
+    for (const item of all) {
+      const id = `${item.type} ${signatureOf(item)}`
+      if (!items.has(id)) items.set(id, item)
+    }
+    return [...items.values()]
+  }
+
+  methodName(address: Address, selector: string, at: Moment): string | undefined {
+    return this.#declared(address, selector, at)[0]?.name
   }
 
   /** `undefined` when the event fits no known declaration. */
-  decode(log: LogEntry): KnownEvent | undefined {
+  decode(log: LogEntry, at: Moment): KnownEvent | undefined {
     const [topic] = log.topics
     if (topic === undefined) return undefined
     // The declarations were found by this hash.
     const suite = { ...this.#suite, hash: () => topic }
-    for (const item of this.#declared(log.address, toHex(topic))) {
+    for (const item of this.#declared(log.address, toHex(topic), at)) {
       const topics = 1 + (item.inputs ?? []).filter(({ indexed }) => indexed === true).length
       try {
         const event = topics === log.topics.length ? decodeEvent([item], log, suite) : undefined
@@ -108,14 +132,13 @@ export class Contracts {
   #wanted(kind: Kind, given: string, contracts: Addresses): Wanted {
     const text = given.replaceAll(/\s/g, '').replaceAll(/(?<=[(,]u?int)\b/g, '256')
     const isId = new RegExp(`^0x[0-9a-f]{${ID_DIGITS[kind]}}$`, 'i').test(text)
-    if (isId)
-      return { ids: [bareHex(text)], items: undefined, accepts: (id) => id === bareHex(text) }
+    if (isId) return withId(bareHex(text), undefined)
     const [name = ''] = text.split('(')
     const items = this.#named(kind, name, contracts)
     if (name !== text) {
       const wanted = this.#idOf(kind, text)
       const fitting = items?.filter((item) => signatureOf(item) === text)
-      return { ids: [wanted], items: fitting, accepts: (id) => id === wanted }
+      return withId(wanted, fitting)
     }
     if (items?.length === 0) {
       const condition = kind === 'event' ? 'event' : 'method'
@@ -123,12 +146,19 @@ export class Contracts {
       throw new InvalidFilterError(condition, reason)
     }
     const ids = items?.map((item) => this.#idOf(kind, signatureOf(item)))
-    return { ids: ids && [...new Set(ids)], items, accepts: (_, found) => found === name }
+    return {
+      ids: ids && [...new Set(ids)],
+      items,
+      accepts: (_, found) => found === name,
+      mayBe: (id) => id !== undefined && ids?.includes(id) !== false,
+    }
   }
 
   #named(kind: Kind, name: string, contracts: Addresses): readonly AbiItem[] | undefined {
     const registered =
-      contracts !== undefined && contracts.size <= DECLARATIONS_MAX
+      contracts !== undefined &&
+      contracts.size <= DECLARATIONS_MAX &&
+      ![...contracts].some((address) => this.#proxies.isProxy(address))
         ? [...contracts].flatMap((address) => [...this.#of(address).values()].flat())
         : this.#entries.getJson<readonly AbiItem[] | null>(keyOfName(kind, name))
     if (registered === null) return undefined
@@ -141,8 +171,11 @@ export class Contracts {
     return items.length > 2 * DECLARATIONS_MAX ? undefined : items
   }
 
-  #declared(address: Address, id: string): readonly AbiItem[] {
-    return [...(this.#of(address).get(id) ?? []), ...(this.#standard.get(id) ?? [])]
+  /** A proxy has its own declarations, and then those of its implementation at that time. */
+  #declared(address: Address, id: string, at: Moment): readonly AbiItem[] {
+    const implementation = this.#proxies.implementationAt(address, at)
+    const behind = implementation === undefined ? [] : [this.#of(implementation)]
+    return [this.#of(address), ...behind, this.#standard].flatMap((items) => items.get(id) ?? [])
   }
 
   #of(address: Address): Items {
@@ -168,6 +201,11 @@ export class Contracts {
   #idOf(kind: Kind, signature: string): string {
     return toHex(this.#suite.hash(utf8(signature))).slice(0, ID_DIGITS[kind])
   }
+}
+
+function withId(wanted: string, items: Wanted['items']): Wanted {
+  const isWanted = (id: string | undefined): boolean => id === wanted
+  return { ids: [wanted], items, accepts: isWanted, mayBe: isWanted }
 }
 
 const keyOfName = (kind: Kind, name: string): string => `${kind}/${utf8ToText(name.slice(0, 256))}`

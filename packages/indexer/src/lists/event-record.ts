@@ -1,6 +1,7 @@
 /**
- * All events: `position | index in the transaction (4) | number of topics (1) | topics | data`. Their search keys need no
- * ABI, so that an ABI which is registered later also finds earlier events.
+ * All events: `position | index in the transaction (4) | flags and number of topics (1) | topics | data`. Their search
+ * keys need no ABI, so that an ABI which is registered later also finds earlier events. A payment without an event of a token
+ * standard has a record in the form of one, so that all payments are in one order and have the same keys.
  * @module
  */
 import { writeHex } from '@bcos-ts/common'
@@ -38,10 +39,21 @@ export const VALUE_FIELDS: readonly number[] = Array.from(
 /** Finds the events with more data than keys. */
 export const LONG_DATA: KeyRange = exactly(CONTENT, ANY_KEY)
 
+/** Flags of a record. */
+export const Flag = { none: 0, paymentOnly: 0x40, undone: 0x80 } as const
+const COUNT_MASK = 0x3f
+
+export const hasFlag = (body: Uint8Array, flag: number): boolean => (body[COUNT_AT]! & flag) !== 0
+
 const reused = new Uint8Array(1024)
 
 /** The record of an event, valid until the next call. `transaction` is the record of its transaction. */
-export function eventRecord(transaction: Uint8Array, logIndex: number, log: LogEntry): Uint8Array {
+export function eventRecord(
+  transaction: Uint8Array,
+  logIndex: number,
+  log: LogEntry,
+  flag: number,
+): Uint8Array {
   const { address, topics, data } = log
   const dataAt = TOPICS_AT + WORD_BYTES * topics.length
   const length = dataAt + data.length
@@ -49,25 +61,26 @@ export function eventRecord(transaction: Uint8Array, logIndex: number, log: LogE
   body.set(transaction)
   writeHex(body, CONTRACT_AT, address)
   writeUint32(body, POSITION_BYTES, logIndex)
-  body[COUNT_AT] = topics.length
+  body[COUNT_AT] = topics.length | flag
   for (let i = 0; i < topics.length; i++) body.set(topics[i]!, TOPICS_AT + WORD_BYTES * i)
   body.set(data, dataAt)
   return body.subarray(0, length)
 }
 
-export const logIndexOf = (body: Uint8Array): number => readUint32(body, POSITION_BYTES)
+export const logIndexOf = (body: Uint8Array): number => readUint32(body, POSITION_BYTES) | 0
 
 export function logOf(body: Uint8Array): LogEntry {
   const topics = []
   let at = TOPICS_AT
-  while (topics.length < body[COUNT_AT]!) topics.push(body.subarray(at, (at += WORD_BYTES)))
+  while (topics.length < (body[COUNT_AT]! & COUNT_MASK))
+    topics.push(body.subarray(at, (at += WORD_BYTES)))
   return { address: contractOf(body), topics, data: body.subarray(at) }
 }
 
 export const eventKeys: KeysOf = (body, keys) => {
   positionKeys(body, keys)
   let at = TOPICS_AT
-  for (let topic = 0; topic < body[COUNT_AT]!; topic++) {
+  for (let topic = 0; topic < (body[COUNT_AT]! & COUNT_MASK); topic++) {
     const key = keyOf(body, at, (at += WORD_BYTES))
     keys.add(topicField(topic), key)
     // Decoders ignore what stands before an address, so a contract could hide one behind it.

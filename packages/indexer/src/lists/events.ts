@@ -13,8 +13,17 @@ import { exactly, type KeyCondition, keyOf, type Plan } from '../store/search-ke
 import type { Search } from '../store/search.ts'
 import { ArgumentCondition, type BoundCondition } from './argument-condition.ts'
 import type { Contracts, KnownEvent } from './contracts.ts'
-import { logIndexOf, logOf, LONG_DATA, topicField, VALUE_FIELDS } from './event-record.ts'
-import { CONTRACT, positionOf, SENDER, senderOf, WORD_BYTES } from './position.ts'
+import {
+  Flag,
+  hasFlag,
+  logIndexOf,
+  logOf,
+  LONG_DATA,
+  topicField,
+  VALUE_FIELDS,
+} from './event-record.ts'
+import { gapOver, type Gaps } from './gaps.ts'
+import { CONTRACT, momentOf, positionOf, SENDER, senderOf, WORD_BYTES } from './position.ts'
 
 const ARGUMENTS_MAX = 16
 
@@ -22,10 +31,11 @@ interface EventParts {
   readonly list: RecordList
   readonly contracts: Contracts
   readonly suite: CryptoSuite
+  readonly gaps: Gaps
 }
 
 export function searchEvents(input: unknown, parts: EventParts): Search<IndexedEvent> {
-  const { list, contracts, suite } = parts
+  const { list, contracts, suite, gaps } = parts
   const filter = new Filter(input, ['contract', 'sender', 'party', 'event', 'arguments', ...PERIOD])
   const [emitters, senders, parties] = ['contract', 'sender', 'party'].map((name) =>
     filter.addresses(name),
@@ -47,21 +57,34 @@ export function searchEvents(input: unknown, parts: EventParts): Search<IndexedE
       : [wanted.ids.map((id) => exactly(topicField(0), keyOf(fromHex(id))))]),
   ]
   const binder = new Binder(conditions)
+  const scope = filter.scope()
+  const undecoded = new Set<number>()
   return {
     list,
-    scope: filter.scope(),
+    scope,
+    gaps: () => [
+      ...gaps.ranges(['undone'], scope),
+      ...gaps.undone(scope),
+      ...gapOver('undecoded', undecoded),
+    ],
     plan:
       conditions.length > 0 && wanted?.items !== undefined
         ? binder.plan(wanted.items, shared)
         : [shared],
     pick: (body, record) => {
+      if (hasFlag(body, Flag.paymentOnly)) return []
       const [log, sender] = [logOf(body), senderOf(body)]
       if (!accepts(emitters, log.address) || !accepts(senders, sender)) return []
       if (!accepts(parties, sender) && !mentions(log, parties)) return []
-      const event = contracts.decode(log)
-      const isNamed = wanted?.accepts(log.topics[0] && toHex(log.topics[0]), event?.name) !== false
-      if (!isNamed || !binder.holds(event)) return []
-      return [{ ...positionOf(body, record), logIndex: logIndexOf(body), ...viewOf(log, event) }]
+      const logIndex = logIndexOf(body)
+      const event = contracts.decode(log, momentOf(body, record, logIndex))
+      const id = log.topics[0] && toHex(log.topics[0])
+      if (wanted?.accepts(id, event?.name) === false || !binder.holds(event)) {
+        if (event === undefined && wanted?.mayBe(id) === true) undecoded.add(record.number)
+        return []
+      }
+      const mark = hasFlag(body, Flag.undone) && { hasUndoneWrites: true }
+      return [{ ...positionOf(body, record), logIndex, ...viewOf(log, event), ...mark }]
     },
   }
 }

@@ -8,6 +8,9 @@ import type { ChainPosition } from '@bcos-ts/protocol/ports'
 import type { BlockTime, KeysOf } from '../store/record-list.ts'
 import { keyOf } from '../store/search-keys.ts'
 
+/** A place in the chain. A call comes before the events of its transaction, at -1. */
+export type Moment = readonly [block: number, transaction: number, log: number]
+
 export const HASH_AT = 4
 export const SENDER_AT = 36
 export const CONTRACT_AT = 56
@@ -37,6 +40,12 @@ export function positionOf(body: Uint8Array, { number, time }: BlockTime): Chain
     sender: `0x${senderOf(body)}`,
   }
 }
+
+export const momentOf = (body: Uint8Array, { number }: BlockTime, log: number): Moment => [
+  number,
+  readUint32(body, 0),
+  log,
+]
 
 export function readUint32(bytes: Uint8Array, at: number): number {
   return (

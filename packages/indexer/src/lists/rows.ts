@@ -9,6 +9,7 @@ import { type Entries, jsonOf } from '../store/entries.ts'
 import { type BlockTime, type KeysOf, RecordList } from '../store/record-list.ts'
 import { exactly, keyOfText } from '../store/search-keys.ts'
 import type { Search } from '../store/search.ts'
+import type { Gaps } from './gaps.ts'
 
 const [TABLE, KEY] = [0, 1]
 
@@ -39,12 +40,14 @@ export class Rows {
     this.list.append(block, body, (_, keys) => addKeys(change, keys))
   }
 
-  search(input: unknown): Search<IndexedRowChange> {
+  search(input: unknown, gaps: Gaps): Search<IndexedRowChange> {
     const filter = new Filter(input, ['table', 'key', ...PERIOD])
     const [table, key] = [filter.text('table'), filter.text('key')]
+    const scope = filter.scope()
     return {
       list: this.list,
-      scope: filter.scope(),
+      scope,
+      gaps: () => gaps.ranges(['rows'], scope),
       plan: [[...conditionOf(TABLE, table), ...conditionOf(KEY, key)]],
       pick: (body, { number, time }) => {
         const change = jsonOf<ChangedRow>(body)

@@ -1,8 +1,8 @@
 /**
- * All transactions: `position | outcome (1) | kind (1) | selector (4) | status (4)`.
+ * All transactions: `position | outcome (1) | kind (1) | selector (4) | status (4) | has undone writes (1) | value`.
  * @module
  */
-import { fromHex, rangeToHex, writeHex } from '@bcos-ts/common'
+import { bigIntToBytes, bytesToBigInt, fromHex, rangeToHex, writeHex } from '@bcos-ts/common'
 import { type Outcome, outcomeOf } from '@bcos-ts/protocol'
 import type { IndexedTransaction } from '@bcos-ts/protocol/ports'
 import type { SourceBlock } from '../block-source.ts'
@@ -12,11 +12,13 @@ import { RecordList } from '../store/record-list.ts'
 import { exactly, keyOf } from '../store/search-keys.ts'
 import type { Search } from '../store/search.ts'
 import type { Contracts } from './contracts.ts'
+import { gapOver, type Gaps, undoneGap } from './gaps.ts'
 import {
   CONTRACT,
   CONTRACT_AT,
   contractOf,
   HASH_AT,
+  momentOf,
   POSITION_BYTES,
   positionKeys,
   positionOf,
@@ -24,6 +26,7 @@ import {
   SENDER,
   SENDER_AT,
   senderOf,
+  WORD_BYTES,
   writeUint32,
 } from './position.ts'
 
@@ -31,14 +34,19 @@ const OUTCOME_AT = POSITION_BYTES
 const KIND_AT = OUTCOME_AT + 1
 const SELECTOR_AT = KIND_AT + 1
 const STATUS_AT = SELECTOR_AT + 4
+const UNDONE_AT = STATUS_AT + 4
+const VALUE_AT = UNDONE_AT + 1
 
 const OUTCOMES: readonly Outcome[] = ['success', 'failed', 'refused']
 const Kind = { call: 0, withoutSelector: 1, creation: 2 } as const
-const [OUTCOME, SELECTOR] = [2, 3]
+const [OUTCOME, SELECTOR, HASH] = [2, 3, 4]
+
+const keyOfHash = (bytes: Uint8Array, at: number): number => keyOf(bytes, at, at + 4)
 
 export class Transactions {
   readonly list: RecordList
-  readonly #body = new Uint8Array(STATUS_AT + 4)
+  readonly #withValue = new Uint8Array(VALUE_AT + WORD_BYTES)
+  readonly #withoutValue = new Uint8Array(VALUE_AT)
 
   constructor(entries: Entries) {
     this.list = new RecordList(entries, 'transactions', (body, keys) => {
@@ -46,14 +54,15 @@ export class Transactions {
       // To search for the usual outcome needs no keys.
       if (body[OUTCOME_AT] !== 0) keys.add(OUTCOME, body[OUTCOME_AT]!)
       keys.add(SELECTOR, keyOf(body, SELECTOR_AT, STATUS_AT))
+      keys.add(HASH, keyOfHash(body, HASH_AT))
     })
   }
 
   /** Returns its record, which is valid until the next call. */
-  add(block: SourceBlock, index: number): Uint8Array {
-    const { hashText, to, data } = block.transactions[index]!
+  add(block: SourceBlock, index: number, hasUndoneWrites: boolean): Uint8Array {
+    const { hashText, to, data, value = 0n } = block.transactions[index]!
     const receipt = block.receipts[index]!
-    const body = this.#body
+    const body = value === 0n ? this.#withoutValue : this.#withValue
     const kind =
       to === undefined ? Kind.creation : data.length < 4 ? Kind.withoutSelector : Kind.call
     writeUint32(body, 0, index)
@@ -64,17 +73,20 @@ export class Transactions {
     body[KIND_AT] = kind
     writeUint32(body, SELECTOR_AT, kind === Kind.call ? readUint32(data, 0) : 0)
     writeUint32(body, STATUS_AT, receipt.status)
+    body[UNDONE_AT] = Number(hasUndoneWrites)
+    if (value !== 0n) body.set(bigIntToBytes(value, WORD_BYTES), VALUE_AT)
     this.list.append(block, body)
     return body
   }
 
-  search(input: unknown, contracts: Contracts): Search<IndexedTransaction> {
+  search(input: unknown, contracts: Contracts, gaps: Gaps): Search<IndexedTransaction> {
     const filter = new Filter(input, [
       'sender',
       'contract',
       'address',
       'method',
       'outcome',
+      'transaction',
       ...PERIOD,
     ])
     const [senders, called, parties] = ['sender', 'contract', 'address'].map((name) =>
@@ -94,23 +106,46 @@ export class Transactions {
     if (method?.ids !== undefined) {
       conditions.push(method.ids.map((selector) => exactly(SELECTOR, keyOf(fromHex(selector)))))
     }
+    const hash = filter.hash('transaction')
+    if (hash !== undefined) conditions.push([exactly(HASH, keyOfHash(fromHex(hash), 0))])
+    const scope = filter.scope()
+    const undecoded = new Set<number>()
     return {
       list: this.list,
-      scope: filter.scope(),
+      scope,
+      gaps: (items) => [
+        ...(hash === undefined
+          ? [scope]
+          : items.map(({ blockNumber }) => ({
+              ...scope,
+              fromBlock: blockNumber,
+              toBlock: blockNumber,
+            }))
+        ).flatMap((period) => gaps.ranges(['undone'], period)),
+        ...items.flatMap((one) =>
+          one.hasUndoneWrites === true ? [undoneGap(one.blockNumber, one.transactionHash)] : [],
+        ),
+        ...gapOver('undecoded', undecoded),
+      ],
       plan: [conditions],
       pick: (body, record) => {
         const [sender, contract] = [senderOf(body), contractOf(body)]
         const found = OUTCOMES[body[OUTCOME_AT]!]!
         const isWanted =
           (outcome ?? found) === found &&
+          (hash === undefined || hash === rangeToHex(body, HASH_AT, SENDER_AT)) &&
           accepts(senders, sender) &&
           accepts(called, contract) &&
           (accepts(parties, sender) || accepts(parties, contract))
         if (!isWanted) return []
         const selector =
           body[KIND_AT] === Kind.call ? rangeToHex(body, SELECTOR_AT, STATUS_AT) : undefined
-        const name = selector && contracts.methodName(contract, selector)
-        if (method?.accepts(selector, name) === false) return []
+        const name =
+          selector && contracts.methodName(contract, selector, momentOf(body, record, -1))
+        if (method?.accepts(selector, name) === false) {
+          if (name === undefined && method.mayBe(selector)) undecoded.add(record.number)
+          return []
+        }
         return [
           {
             ...positionOf(body, record),
@@ -120,6 +155,8 @@ export class Transactions {
             method: name ?? null,
             outcome: found,
             status: readUint32(body, STATUS_AT),
+            value: String(bytesToBigInt(body.subarray(VALUE_AT))),
+            ...(body[UNDONE_AT] === 1 && { hasUndoneWrites: true }),
           },
         ]
       },

@@ -1,17 +1,30 @@
 /**
  * Transfers of tokens are the events that ERC-20, ERC-721 and ERC-1155 define. No registered ABI changes them.
+ * Other payments have records in the form of ERC-20.
  * @module
  */
 import { bytesToBigInt, equalBytes, isBcosError, rangeToHex, utf8 } from '@bcos-ts/common'
 import type { Address, CryptoSuite, LogEntry } from '@bcos-ts/protocol'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
-import type { IndexedTransfer, TokenStandard } from '@bcos-ts/protocol/ports'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
+import type { IndexedTransfer, PaymentStandard } from '@bcos-ts/protocol/ports'
 import { InvalidFilterError } from '../errors.ts'
-import { accepts, addressOf, anyAddress, Filter, PERIOD, UINT_MAX } from '../filter.ts'
+import {
+  accepts,
+  type Addresses,
+  addressOf,
+  anyAddress,
+  Filter,
+  PERIOD,
+  UINT_MAX,
+} from '../filter.ts'
 import type { RecordList } from '../store/record-list.ts'
 import { between, exactly, keyOf } from '../store/search-keys.ts'
 import type { Search } from '../store/search.ts'
-import { logIndexOf, logOf, topicField, wordField } from './event-record.ts'
+import { Flag, hasFlag, logIndexOf, logOf, topicField, wordField } from './event-record.ts'
+import { type GapKind, gapOver, type Gaps } from './gaps.ts'
+import { detailsOf, LOG_INDEX } from './payments.ts'
 import {
   CONTRACT,
   HASH_AT,
@@ -23,7 +36,7 @@ import {
 } from './position.ts'
 
 export interface Transfer {
-  readonly standard: TokenStandard
+  readonly standard: PaymentStandard
   readonly from: Address
   readonly to: Address
   readonly id: bigint | undefined
@@ -77,7 +90,7 @@ export class Transfers {
     return ids.map((id, at) => ({ standard: 'erc1155', from, to, id, amount: amounts[at]! }))
   }
 
-  search(input: unknown, list: RecordList): Search<IndexedTransfer> {
+  search(input: unknown, list: RecordList, gaps: Gaps): Search<IndexedTransfer> {
     const names = ['token', 'from', 'to', 'party', 'sender']
     const filter = new Filter(input, [
       ...names,
@@ -86,6 +99,7 @@ export class Transfers {
       'minAmount',
       'maxAmount',
       'limits',
+      'fees',
       ...PERIOD,
     ])
     const [tokens, payers, receivers, parties, senders] = names.map((name) =>
@@ -94,8 +108,11 @@ export class Transfers {
     const id = filter.amount('tokenId')
     const hash = filter.hash('transaction')
     const ranges = amountRanges(filter)
+    const hasFees = filter.oneOf('fees', ['true', 'false']) === 'true'
     const shared = [...anyAddress(tokens, CONTRACT), ...anyAddress(senders, SENDER)]
-    const plan = ranges.flatMap(({ tokens: limited, min, max }) => {
+    // A hidden amount can be within any limits.
+    const hidden = { tokens: new Set([HIDDEN_ASSET_ADDRESS]), min: 0n, max: UINT_MAX }
+    const plan = [...ranges, hidden].flatMap(({ tokens: limited, min, max }) => {
       const ofEvent = (name: Uint8Array, payer: number) => [
         [exactly(topicField(0), keyOf(name))],
         ...shared,
@@ -114,39 +131,61 @@ export class Transfers {
         ofEvent(this.#batch, 2),
       ]
     })
-    const isWanted = (token: Address, sender: Address, one: Transfer): boolean =>
-      ranges.some(
-        (range) =>
-          accepts(range.tokens, token) && one.amount >= range.min && one.amount <= range.max,
-      ) &&
+    const isInRange = (token: Address, { amount }: Transfer): boolean =>
+      ranges.some((one) => accepts(one.tokens, token) && amount >= one.min && amount <= one.max)
+    const isWanted = (sender: Address, one: Transfer): boolean =>
       (id ?? one.id) === one.id &&
       accepts(payers, one.from) &&
       accepts(receivers, one.to) &&
       [one.from, one.to, sender].some((party) => accepts(parties, party))
+    const scope = filter.scope()
+    const lacksFees = !hasFees && accepts(tokens, BALANCES_ADDRESS)
     return {
       list,
-      scope: filter.scope(),
+      scope,
+      gaps: (items) => [
+        ...gaps.ranges([...gapKindsOf(tokens), ...(lacksFees ? (['fees'] as const) : [])], scope),
+        ...gaps.undone(scope, hash),
+        ...gapOver(
+          'hidden-amounts',
+          items.filter((one) => one.isAmountHidden === true).map((one) => one.blockNumber),
+        ),
+      ],
       plan,
       pick: (body, record) => {
         if (hash !== undefined && hash !== rangeToHex(body, HASH_AT, SENDER_AT)) return []
-        const log = logOf(body)
+        const [log, logIndex] = [logOf(body), logIndexOf(body)]
+        if (hasFlag(body, Flag.undone) || (logIndex === LOG_INDEX.fee && !hasFees)) return []
         if (!accepts(tokens, log.address) || !accepts(senders, senderOf(body))) return []
-        return this.of(log)
-          .filter((one) => isWanted(log.address, senderOf(body), one))
+        const all = this.of(log)
+        const details = hasFlag(body, Flag.paymentOnly) ? detailsOf(log, logIndex, all[0]!) : {}
+        return all
+          .filter((one) => isWanted(senderOf(body), one))
+          .filter((one) => details.isAmountHidden === true || isInRange(log.address, one))
           .map((one) =>
-            Object.assign(positionOf(body, record), {
-              logIndex: logIndexOf(body),
-              token: `0x${log.address}`,
-              standard: one.standard,
-              tokenId: one.id === undefined ? null : String(one.id),
-              from: `0x${one.from}`,
-              to: `0x${one.to}`,
-              amount: String(one.amount),
-            }),
+            Object.assign(
+              positionOf(body, record),
+              {
+                logIndex,
+                token: `0x${log.address}`,
+                standard: one.standard,
+                tokenId: one.id === undefined ? null : String(one.id),
+                from: `0x${one.from}`,
+                to: `0x${one.to}`,
+                amount: String(one.amount),
+              },
+              details,
+            ),
           )
       },
     }
   }
+}
+
+/** The ranges of blocks that can concern the payments and balances of these tokens. */
+export function gapKindsOf(tokens: Addresses): readonly GapKind[] {
+  const hasNative = accepts(tokens, BALANCES_ADDRESS) || accepts(tokens, HIDDEN_ASSET_ADDRESS)
+  return hasNative ? ['undone', 'calls'] : ['undone']
 }
 
 interface AmountRange {

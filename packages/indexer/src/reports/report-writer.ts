@@ -3,10 +3,43 @@
  * @module
  */
 import { type Logger, messageOf, type Startable, systemTimers, type Timers } from '@bcos-ts/common'
-import type { ChainIndex, IndexPage, PeriodFilter, ReportDatabase } from '@bcos-ts/protocol/ports'
+import type {
+  ChainIndex,
+  IndexGap,
+  IndexPage,
+  PeriodFilter,
+  ReportDatabase,
+  ReportValue,
+  TransactionFilter,
+} from '@bcos-ts/protocol/ports'
 import { IndexUnavailableError } from '../errors.ts'
-import { CONTRACTS, EVENTS, ROWS, STATE, type Table, TRANSACTIONS, TRANSFERS } from './tables.ts'
+import { isOfCalls, ReportGaps } from './report-gaps.ts'
+import {
+  CONTRACTS,
+  COVERAGE,
+  EVENTS,
+  GAPS,
+  HIDDEN_PAYMENTS,
+  ROWS,
+  STATE,
+  type Table,
+  TRANSACTIONS,
+  TRANSFERS,
+  VALUES,
+} from './tables.ts'
 
+const TABLES = [
+  TRANSACTIONS,
+  VALUES,
+  EVENTS,
+  TRANSFERS,
+  HIDDEN_PAYMENTS,
+  CONTRACTS,
+  ROWS,
+  GAPS,
+  COVERAGE,
+  STATE,
+]
 const REST_MS = 1000
 /** Blocks between two writes of the state. */
 const STEP_BLOCKS = 256
@@ -24,6 +57,7 @@ export class ReportWriter implements Startable {
   /** Why the tables do not advance. */
   problem: string | undefined
   readonly #init: ReportWriterInit
+  readonly #gaps: ReportGaps
   /** `undefined` until it is read from the database. */
   #block: number | undefined
   #running: Promise<void> | undefined
@@ -32,6 +66,7 @@ export class ReportWriter implements Startable {
 
   constructor(init: ReportWriterInit) {
     this.#init = init
+    this.#gaps = new ReportGaps(init.database)
   }
 
   start(): void {
@@ -73,79 +108,102 @@ export class ReportWriter implements Startable {
   async #step(): Promise<boolean> {
     const { index, database } = this.#init
     if (this.#block === undefined) {
-      await database.create([TRANSACTIONS, EVENTS, TRANSFERS, CONTRACTS, ROWS, STATE])
-      this.#block = (await database.greatest(STATE, 'block_number')) ?? 0
+      await database.create(TABLES)
+      this.#block = await this.#gaps.open()
     }
     const { indexedBlock } = await index.status()
+    this.#block = await this.#gaps.heal(index, this.#block, indexedBlock)
+    if (indexedBlock <= this.#block) return false
     const blocks = {
-      fromBlock: this.#block + 1,
+      // Block 0 has the balances of the genesis.
+      fromBlock: this.#block === 0 ? 0 : this.#block + 1,
       toBlock: Math.min(indexedBlock, this.#block + STEP_BLOCKS),
     }
-    if (blocks.toBlock < blocks.fromBlock) return false
-    await this.#copy(TRANSACTIONS, index.transactions, blocks)
-    await this.#copy(EVENTS, index.events, blocks)
-    await this.#copy(TRANSFERS, index.transfers, blocks)
-    await this.#copy(ROWS, index.rowChanges, blocks)
+    const ofTransactions = await this.#copy([TRANSACTIONS, VALUES], index.transactions, blocks)
+    await this.#copy([EVENTS], index.events, blocks)
+    const withFees = { ...blocks, fees: true }
+    const ofPayments = await this.#copy([TRANSFERS, HIDDEN_PAYMENTS], index.transfers, withFees)
+    const ofRows = await this.#copy([ROWS], index.rowChanges, blocks)
     await this.#copyContracts(blocks)
+    await this.#gaps.write([...ofTransactions, ...ofPayments.filter(isOfCalls), ...ofRows])
+    // An earlier copy, which did not know the transaction's undone writes, has its events as payments.
+    for (const { fromBlock, transactionHash: hash } of ofTransactions) {
+      if (hash === undefined) continue
+      await database.remove?.(TRANSFERS, { block_number: fromBlock, transaction_hash: hash })
+    }
     await database.write(STATE, [[1, blocks.toBlock]])
     this.#block = blocks.toBlock
     return blocks.toBlock < indexedBlock
   }
 
-  /** An ABI that is registered late also decodes the earlier rows. */
+  /** An ABI that is registered late also decodes the earlier rows, and those of proxies. */
   async #copyContracts(blocks: {
     readonly fromBlock: number
     readonly toBlock: number
   }): Promise<void> {
     const { index, database } = this.#init
-    for await (const registrations of this.#pages(index.contracts, blocks)) {
-      for (const registration of registrations) {
-        const { abi, creation } = await index.address({ address: registration.address })
+    const decodeAgain = async (earlier: TransactionFilter): Promise<void> => {
+      const filter = { ...earlier, toBlock: blocks.fromBlock - 1 }
+      await this.#copy([TRANSACTIONS], index.transactions, filter)
+      await this.#copy([EVENTS], index.events, filter)
+    }
+    let proxiedFrom = blocks.fromBlock
+    for await (const { items } of this.#pages(index.contracts, blocks)) {
+      for (const registration of items) {
+        const { address } = registration
+        const { abi, creation, implementationSince = Infinity } = await index.address({ address })
         await database.write(CONTRACTS, [CONTRACTS.rowOf({ ...registration, abi }, 0)])
-        if ((creation?.blockNumber ?? 0) >= blocks.fromBlock) continue
-        const earlier = { contract: registration.address, toBlock: blocks.fromBlock - 1 }
-        await this.#copy(TRANSACTIONS, index.transactions, earlier)
-        await this.#copy(EVENTS, index.events, earlier)
+        proxiedFrom = Math.min(proxiedFrom, implementationSince)
+        if ((creation?.blockNumber ?? 0) < blocks.fromBlock)
+          await decodeAgain({ contract: address })
       }
     }
+    if (proxiedFrom < blocks.fromBlock) await decodeAgain({ fromBlock: proxiedFrom })
   }
 
+  /** Returns the gaps of the answers. */
   async #copy<T>(
-    table: Table<T>,
+    tables: readonly Table<T>[],
     query: (filter: PeriodFilter) => Promise<IndexPage<T>>,
     filter: PeriodFilter,
-  ): Promise<void> {
-    let [last, place] = ['', 0]
-    for await (const items of this.#pages(query, filter)) {
-      const rows = items.map((item) => {
-        const row = table.rowOf(item, 0)
-        if (!('item' in table.columns)) return row
-        const group = row.slice(0, table.keyLength - 1).join()
-        place = group === last ? place + 1 : 0
-        last = group
-        return place === 0 ? row : table.rowOf(item, place)
-      })
-      await this.#init.database.write(table, rows)
+  ): Promise<readonly IndexGap[]> {
+    const writers = tables.map((table) => ({ table, rowOf: numbered(table) }))
+    const found = new Map<string, IndexGap>()
+    for await (const { items, gaps = [] } of this.#pages(query, filter)) {
+      for (const gap of gaps) found.set(JSON.stringify(gap), gap)
+      for (const { table, rowOf } of writers) {
+        const rows = items.filter((item) => table.has?.(item) !== false).map(rowOf)
+        if (rows.length > 0) await this.#init.database.write(table, rows)
+      }
     }
+    return [...found.values()]
   }
 
   async *#pages<T>(
     query: (filter: PeriodFilter) => Promise<IndexPage<T>>,
     filter: PeriodFilter,
-  ): AsyncGenerator<readonly T[]> {
+  ): AsyncGenerator<IndexPage<T>> {
     let cursor: string | undefined
     do {
-      const { items, next, indexedBlock } = await query({
-        ...filter,
-        cursor,
-        order: 'oldest',
-        limit: 1000,
-      })
+      const page = await query({ ...filter, cursor, order: 'oldest', limit: 1000 })
       // An index goes back when it is opened again after a failed write.
-      if (this.#isStopping || indexedBlock < (filter.toBlock ?? 0))
+      if (this.#isStopping || page.indexedBlock < (filter.toBlock ?? 0))
         throw new IndexUnavailableError('it stops or starts')
-      if (items.length > 0) yield items
-      cursor = next ?? undefined
+      yield page
+      cursor = page.next ?? undefined
     } while (cursor !== undefined)
+  }
+}
+
+/** Counts consecutive items whose keys are otherwise equal. */
+function numbered<T>(table: Table<T>): (item: T) => readonly ReportValue[] {
+  let [last, place] = ['', 0]
+  return (item) => {
+    const row = table.rowOf(item, 0)
+    if (!('item' in table.columns)) return row
+    const group = row.slice(0, table.keyLength - 1).join()
+    place = group === last ? place + 1 : 0
+    last = group
+    return place === 0 ? row : table.rowOf(item, place)
   }
 }

@@ -10,6 +10,7 @@ import type {
   IndexedRowChange,
   IndexedTransaction,
   IndexedTransfer,
+  IndexGap,
   ReportTable,
   ReportValue,
 } from '@bcos-ts/protocol/ports'
@@ -20,11 +21,14 @@ const TEXT_MAX = 131_072
 export interface Table<T> extends ReportTable {
   /** `place` counts the items of one event or, for rows, of one block. */
   readonly rowOf: (item: T, place: number) => readonly ReportValue[]
+  /** Whether an item has a row. @default all have */
+  readonly has?: (item: T) => boolean
 }
 
 const POSITION = { block_number: 'integer', transaction_index: 'integer' } as const
 const SIGNED = { time: 'time', transaction_hash: 'word', sender: 'word' } as const
 const signed = (one: ChainPosition) => [one.time, one.transactionHash, one.sender]
+const amountsOf = (amount: string | null) => [amount, amount]
 const limited = (text: string | null): string | null =>
   text !== null && text.length > TEXT_MAX ? null : text
 /** PostgreSQL refuses JSON with this character. */
@@ -114,9 +118,49 @@ export const TRANSFERS: Table<IndexedTransfer> = {
     one.tokenId,
     one.from,
     one.to,
-    one.amount,
-    one.amount,
+    ...amountsOf(one.isAmountHidden === true ? null : one.amount),
   ],
+}
+
+// A node may create tables, but need not have the right to alter them. So later columns are in tables of their own.
+
+export const VALUES: Table<IndexedTransaction> = {
+  name: 'index_values',
+  columns: { ...POSITION, amount: 'amount', amount_text: 'word' },
+  keyLength: 2,
+  indexed: [],
+  has: ({ value = '0' }) => value !== '0',
+  rowOf: (one) => [one.blockNumber, one.transactionIndex, ...amountsOf(one.value ?? null)],
+}
+
+export const HIDDEN_PAYMENTS: Table<IndexedTransfer> = {
+  name: 'index_hidden_payments',
+  columns: { ...POSITION, log_index: 'integer', item: 'integer', asset: 'text' },
+  keyLength: 4,
+  indexed: [],
+  has: ({ standard }) => standard === 'hidden',
+  rowOf: (one, item) => [
+    one.blockNumber,
+    one.transactionIndex,
+    one.logIndex,
+    item,
+    one.asset ?? null,
+  ],
+}
+
+/** `transaction_hash` is empty for a range of blocks. */
+export const GAPS: Table<IndexGap> = {
+  name: 'index_gaps',
+  columns: {
+    from_block: 'integer',
+    kind: 'word',
+    transaction_hash: 'word',
+    to_block: 'integer',
+    reason: 'text',
+  },
+  keyLength: 3,
+  indexed: [],
+  rowOf: (one) => [one.fromBlock, one.kind, one.transactionHash ?? '', one.toBlock, one.reason],
 }
 
 export const CONTRACTS: Table<ContractRegistration & { readonly abi: readonly AbiItem[] | null }> =
@@ -168,10 +212,18 @@ export const ROWS: Table<IndexedRowChange> = {
   ],
 }
 
-/** One row with the block up to which all tables are complete. */
+/** One row with the block up to which all tables are complete, apart from {@link GAPS}. */
 export const STATE: ReportTable = {
   name: 'index_state',
   columns: { id: 'integer', block_number: 'integer' },
+  keyLength: 1,
+  indexed: [],
+}
+
+/** One row with the format of the tables, and the first and the last block of their ranges of gaps; 0 without any. */
+export const COVERAGE: ReportTable = {
+  name: 'index_coverage',
+  columns: { id: 'integer', format: 'integer', first_gap: 'integer', last_gap: 'integer' },
   keyLength: 1,
   indexed: [],
 }

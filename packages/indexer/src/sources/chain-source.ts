@@ -2,16 +2,25 @@ import { performance } from 'node:perf_hooks'
 import { setTimeout } from 'node:timers/promises'
 import { toHex, whenLoaded } from '@bcos-ts/common'
 import {
+  accountTable,
+  type Block,
   type CryptoSuite,
+  DEFAULT_RULES,
   hashHeader,
   recoverSenders,
   type SignatureBatches,
+  SystemTableName,
   type Transaction,
+  type VersionRules,
   ZERO_ADDRESS,
 } from '@bcos-ts/protocol'
+import { ETHEREUM_CHAIN_ID_KEY, type EthereumGenesis } from '@bcos-ts/protocol/ethereum'
 import type { BlockCommitted, BlockStore, ChangedRow } from '@bcos-ts/protocol/ports'
-import type { BlockSource } from '../block-source.ts'
+import type { StorageWithHistory } from '@bcos-ts/storage-crud/history'
+import type { BlockSource, SourceBlock } from '../block-source.ts'
 import { IndexUnavailableError } from '../errors.ts'
+import { type BlockEffects, Replay, type ReplayInit } from './replay.ts'
+import { type GroupTraits, lacksOf, visibleNotes } from './without-notes.ts'
 
 /** Committed blocks that wait for the index. Their senders are known, which saves most of the work. */
 const WAITING_MAX = 16
@@ -22,56 +31,152 @@ const BUSY_MS = 1000
 
 /** A chain in this process. */
 export interface ChainSourceInit {
-  readonly chain: Pick<BlockStore, 'height' | 'block' | 'onCommit' | 'numberOf'>
+  readonly chain: Pick<BlockStore, 'height' | 'block' | 'onCommit' | 'numberOf'> &
+    Partial<Pick<BlockStore, 'codeOf' | 'transactionCount'>>
   readonly suite: CryptoSuite
   /** Recovers the senders of old blocks on other cores. */
   readonly signatures?: SignatureBatches | undefined
-  /** What a block did to the tables of applications; `undefined` when that is not known. */
+  /** What a block did to the tables of applications; `undefined` when that is not known. @default that of `rows` */
   readonly rowChanges?: ((block: number) => readonly ChangedRow[] | undefined) | undefined
+  /** The state, and the notes of execution. Without it, lists lack the coin and hidden payments, and say so. */
+  readonly rows?: Pick<StorageWithHistory, 'select' | 'notes' | 'rowChanges'> | undefined
+  readonly genesis?:
+    | { readonly rules?: VersionRules | undefined; readonly ethereum?: EthereumGenesis | undefined }
+    | undefined
+  /** With it, blocks outside the history of state are executed again. */
+  readonly replay?: ReplayInit | undefined
 }
 
 /** The blocks of a group's own store. */
 export function chainSource(init: ChainSourceInit): BlockSource {
-  const { chain, suite, signatures, rowChanges } = init
-  const waiting = new Map<number, BlockCommitted>()
-  let busyUntilMs = 0
-  const recover = async (transactions: readonly Transaction[]): Promise<void> => {
-    for (let at = 0; at < transactions.length; at += RECOVERY_BATCH) {
-      const startMs = performance.now()
-      const batch = transactions.slice(at, at + RECOVERY_BATCH)
-      if (signatures !== undefined) await recoverSenders(batch, signatures)
-      else for (const transaction of batch) transaction.sender(suite)
-      // A busy chain keeps half of the time.
-      if (startMs < busyUntilMs) await setTimeout(performance.now() - startMs)
-    }
+  const { chain, suite, rows: state, genesis } = init
+  const { rowChanges = state?.rowChanges } = init
+  const reader = new BlockReader(init)
+  const replay = init.replay && new Replay(init.replay, reader)
+  const effectsOf = async ({ header, transactions }: Block): Promise<BlockEffects> => {
+    if (transactions.length === 0) return { rows: rowChanges && [], notes: '[]' }
+    const own = { rows: rowChanges?.(header.number), notes: state?.notes?.(header.number) }
+    if (own.rows === undefined || own.notes === undefined)
+      return (await replay?.effectsOf(header.number)) ?? own
+    await replay?.close()
+    return own
   }
   return {
     height: () => chain.height(),
     has: (number, hash) => whenLoaded(() => chain.numberOf(hash) === number),
-    onBlock: (listener) =>
-      chain.onCommit((committed) => {
-        const { header, transactions } = committed.block
-        waiting.set(header.number, committed)
-        waiting.delete(header.number - WAITING_MAX)
-        if (transactions.length > 0) busyUntilMs = performance.now() + BUSY_MS
+    onBlock: (listener) => {
+      if (replay !== undefined) replay.isStopped = false
+      return chain.onCommit((committed) => {
+        reader.note(committed)
         listener()
-      }),
+      })
+    },
     block: async (number) => {
-      const { block, hash } = waiting.get(number) ?? {}
-      waiting.delete(number)
-      const { header, transactions, receipts } =
-        block ?? present(await whenLoaded(() => chain.block(number)), number)
-      await recover(transactions.filter(({ isSenderKnown }) => !isSenderKnown))
+      const { block, hash } = await reader.read(number)
+      const { header, transactions, receipts } = block
+      const { rows, notes } = await effectsOf(block)
+      const senders = transactions.map((transaction) => transaction.sender(suite) ?? ZERO_ADDRESS)
+      const time = Number(header.timestamp)
+      const found = { number, hash: toHex(hash), time, transactions, senders, receipts, rows }
+      if (state === undefined) return { ...found, lacks: UNKNOWN }
+      const hasCoin = firstBlockOf(state, SystemTableName.config, ETHEREUM_CHAIN_ID_KEY) < number
+      if (notes !== undefined) return { ...found, hasCoin, notes: JSON.parse(notes) }
+      const traits = { hasCoin, ...traitsOf(state, number, suite) }
       return {
-        number,
-        hash: toHex(hash ?? hashHeader(header, suite)),
-        time: Number(header.timestamp),
-        transactions,
-        senders: transactions.map((transaction) => transaction.sender(suite) ?? ZERO_ADDRESS),
-        receipts,
-        rows: rowChanges && (transactions.length === 0 ? [] : rowChanges(number)),
+        ...found,
+        hasCoin,
+        notes: visibleNotes(found, traits),
+        lacks: lacksOf(found, traits),
       }
     },
+    genesis: async () => {
+      const { balances = [] } = genesis?.ethereum ?? {}
+      if (balances.length === 0) return undefined
+      const { header } = present(await whenLoaded(() => chain.block(0)), 0)
+      return { time: Number(header.timestamp), balances }
+    },
+    codeOf: (address) => chain.codeOf?.(address) ?? new Uint8Array(),
+    storageOf: (address, slot) => {
+      const table = accountTable(address, genesis?.rules ?? DEFAULT_RULES)
+      return BigInt(state?.select(table, String(slot))[0]?.fields.get('value') ?? 0)
+    },
+    close: async () => {
+      if (replay !== undefined) replay.isStopped = true
+      await replay?.close()
+    },
+  }
+}
+
+const UNKNOWN: SourceBlock['lacks'] = ['calls', 'undone']
+
+type State = Pick<StorageWithHistory, 'select'>
+
+/** The earliest block from which a row of this key applies, or applied before its removal. */
+function firstBlockOf(state: State, table: string, key: string): number {
+  return state
+    .select(table, key)
+    .map(({ fields, blockNumber }) => Number(fields.get('enable_num') ?? blockNumber) || 0)
+    .reduce((first, block) => Math.min(first, block), Infinity)
+}
+
+function traitsOf(state: State, block: number, suite: CryptoSuite): Omit<GroupTraits, 'hasCoin'> {
+  const { tables, tableAccess } = SystemTableName
+  return {
+    isDeploymentRestricted: firstBlockOf(state, tableAccess, tables) <= block,
+    hiddenAssets: firstBlockOf(state, tables, 'h_assets') <= block ? { suite } : undefined,
+  }
+}
+
+/** Reads blocks with their senders. A busy chain keeps half of the time. */
+class BlockReader {
+  readonly #init: ChainSourceInit
+  readonly #waiting = new Map<number, BlockCommitted>()
+  #busyUntilMs = 0
+
+  constructor(init: ChainSourceInit) {
+    this.#init = init
+  }
+
+  note(committed: BlockCommitted): void {
+    const { header, transactions } = committed.block
+    this.#waiting.set(header.number, committed)
+    this.#waiting.delete(header.number - WAITING_MAX)
+    if (transactions.length > 0) this.#busyUntilMs = performance.now() + BUSY_MS
+  }
+
+  size(): number {
+    const { chain } = this.#init
+    return chain.height() + (chain.transactionCount?.().total ?? Infinity)
+  }
+
+  async read(number: number): Promise<BlockCommitted> {
+    const { chain, suite } = this.#init
+    let committed = this.#waiting.get(number)
+    this.#waiting.delete(number)
+    if (committed === undefined) {
+      const block = present(await whenLoaded(() => chain.block(number)), number)
+      committed = { block, hash: hashHeader(block.header, suite) }
+    }
+    await this.#recover(committed.block.transactions.filter(({ isSenderKnown }) => !isSenderKnown))
+    return committed
+  }
+
+  async paced<T>(work: () => T): Promise<Awaited<T>> {
+    const startMs = performance.now()
+    const result = await work()
+    if (startMs < this.#busyUntilMs) await setTimeout(performance.now() - startMs)
+    return result
+  }
+
+  async #recover(transactions: readonly Transaction[]): Promise<void> {
+    const { suite, signatures } = this.#init
+    for (let at = 0; at < transactions.length; at += RECOVERY_BATCH) {
+      const batch = transactions.slice(at, at + RECOVERY_BATCH)
+      await this.paced(async () => {
+        if (signatures !== undefined) await recoverSenders(batch, signatures)
+        else for (const transaction of batch) transaction.sender(suite)
+      })
+    }
   }
 }
 

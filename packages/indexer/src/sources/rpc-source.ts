@@ -1,7 +1,8 @@
 import { bareHex, isBcosError } from '@bcos-ts/common'
-import { type Receipt, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { type CryptoSuite, type Receipt, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import type { BlockSource, SourceBlock } from '../block-source.ts'
 import { IndexUnavailableError } from '../errors.ts'
+import { lacksOf, visibleNotes } from './without-notes.ts'
 
 /** Blocks that are requested before they are needed. */
 const PREFETCH = 4
@@ -27,15 +28,19 @@ export interface BlockClient {
       readonly to: string
       readonly input: Uint8Array
       readonly extraData: Uint8Array
+      readonly value?: bigint
     }[]
   }>
   getBatchReceiptsByBlockNumberAndRange(
     number: number,
   ): Promise<{ readonly receipts: readonly ClientReceipt[] }>
   getTransactionReceipt(hash: string): Promise<ClientReceipt | undefined>
+  getCode?(address: string): Promise<Uint8Array>
+  getEthereumChainId?(): Promise<number | undefined>
+  suite?(): Promise<CryptoSuite>
 }
 
-/** The blocks of any node of 2.x, through its JSON-RPC. The node is trusted, and reports no changes of rows. */
+/** The blocks of any node of 2.x, through its JSON-RPC. The node is trusted, and reports nothing that only execution shows. */
 export function rpcSource(client: BlockClient): BlockSource {
   const requested = new Map<number, Promise<SourceBlock>>()
   let height = 0
@@ -43,6 +48,7 @@ export function rpcSource(client: BlockClient): BlockSource {
     hasRows: false,
     height: async () => (height = await client.getBlockNumber()),
     has: async (number, hash) => bareHex(await client.getBlockHashByNumber(number)) === hash,
+    codeOf: (address) => client.getCode?.(address) ?? new Uint8Array(),
     block: async (number) => {
       for (let next = number; next <= Math.min(number + PREFETCH, height); next++) {
         if (requested.has(next)) continue
@@ -76,7 +82,7 @@ async function readBlock(client: BlockClient, number: number): Promise<SourceBlo
     )
   }
   const results = receipts.filter((one) => one !== undefined)
-  return {
+  const block: SourceBlock = {
     number,
     hash: bareHex(hash),
     parentHash: bareHex(parentHash),
@@ -87,6 +93,7 @@ async function readBlock(client: BlockClient, number: number): Promise<SourceBlo
       to: bareHex(one.to) === ZERO_ADDRESS ? undefined : bareHex(one.to),
       data: one.input,
       extraData: one.extraData,
+      value: one.value ?? 0n,
     })),
     receipts: results.map(({ status, output, contractAddress, logs }) => ({
       status,
@@ -96,6 +103,17 @@ async function readBlock(client: BlockClient, number: number): Promise<SourceBlo
     })),
     rows: undefined,
   }
+  if (hashes.length === 0) return block
+  const [chainId, suite] = await Promise.all([client.getEthereumChainId?.(), client.suite?.()])
+  // The node does not say since when it has the extension. Without it, only a native contract answers at 0x4002.
+  const hasCoin = chainId !== undefined
+  const traits = { hasCoin: false, isDeploymentRestricted: true, hiddenAssets: undefined }
+  const lacks = [
+    ...lacksOf(block, traits),
+    ...(hasCoin ? lacksOf(block, { ...traits, hasCoin }) : []),
+  ]
+  const hiddenAssets = hasCoin || suite === undefined ? undefined : { suite }
+  return { ...block, hasCoin, lacks, notes: visibleNotes(block, { ...traits, hiddenAssets }) }
 }
 
 async function receiptsOf(

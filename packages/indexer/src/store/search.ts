@@ -1,4 +1,5 @@
-import { PAGE_RECORDS, type RecordList, type StoredRecord } from './record-list.ts'
+import type { IndexGap } from '@bcos-ts/protocol/ports'
+import { type BlockTime, PAGE_RECORDS, type RecordList, type StoredRecord } from './record-list.ts'
 import type { Plan } from './search-keys.ts'
 import { candidatesOf, type Extent, VOLUME_RECORDS } from './volume.ts'
 
@@ -20,6 +21,8 @@ export interface Search<T> {
   readonly plan: Plan
   /** The items of a record that meet all conditions, in their order. */
   readonly pick: (body: Uint8Array, record: StoredRecord) => readonly T[]
+  /** What a page with these items may lack. */
+  readonly gaps?: (items: readonly T[]) => readonly IndexGap[]
 }
 
 /** The time that a search may take. */
@@ -97,13 +100,13 @@ function nextMark(
   return first + (found < 0 ? VOLUME_RECORDS : found)
 }
 
-const overlaps = (a: Extent, b: Extent): boolean =>
+export const overlaps = (a: Extent, b: Extent): boolean =>
   a.fromBlock <= b.toBlock &&
   b.fromBlock <= a.toBlock &&
   a.fromTime <= b.toTime &&
   b.fromTime <= a.toTime
 
-const contains = (scope: Extent, { number, time }: StoredRecord): boolean =>
+export const contains = (scope: Extent, { number, time }: BlockTime): boolean =>
   number >= scope.fromBlock &&
   number <= scope.toBlock &&
   time >= scope.fromTime &&

@@ -2,28 +2,32 @@
  * A block on its way to the thread of the index. Objects would cost the sender as much as indexing them.
  * @module
  */
-import { toHex } from '@bcos-ts/common'
+import { bytesToBigInt, toHex } from '@bcos-ts/common'
 import { decodeList, type RlpList, RlpWriter } from '@bcos-ts/protocol'
 import type { SourceBlock } from '../block-source.ts'
 
 /** A block on its way to the thread of the index. */
-export interface PackedBlock extends Pick<SourceBlock, 'number' | 'hash' | 'parentHash' | 'time'> {
+export interface PackedBlock extends Pick<
+  SourceBlock,
+  'number' | 'hash' | 'parentHash' | 'time' | 'hasCoin' | 'lacks'
+> {
   /** The hash and the three addresses of each transaction, separated by spaces. */
   readonly texts: string
   /** RLP of the rest of each transaction and its receipt. */
   readonly items: Uint8Array
   /** JSON. */
   readonly rows: string | undefined
+  readonly notes?: string | undefined
 }
 
 const writer = new RlpWriter()
 
 export function packBlock(block: SourceBlock): PackedBlock {
-  const { transactions, senders, receipts, rows, ...about } = block
+  const { transactions, senders, receipts, rows, notes, ...about } = block
   const texts: string[] = []
   writer.clear()
   const all = writer.beginList()
-  transactions.forEach(({ hashText, to, data, extraData }, index) => {
+  transactions.forEach(({ hashText, to, data, extraData, value = 0n }, index) => {
     const { status, output, contractAddress, logs } = receipts[index]!
     const item = writer.beginList()
     texts.push(hashText, senders[index]!, to ?? '', contractAddress)
@@ -31,6 +35,7 @@ export function packBlock(block: SourceBlock): PackedBlock {
     writer.bytes(extraData)
     writer.integer(status)
     writer.bytes(output)
+    writer.integer(value)
     for (const log of logs) {
       const entry = writer.beginList()
       writer.hex(log.address)
@@ -46,17 +51,19 @@ export function packBlock(block: SourceBlock): PackedBlock {
     texts: texts.join(' '),
     items: writer.take(),
     rows: rows && JSON.stringify(rows),
+    notes: notes && JSON.stringify(notes),
   }
 }
 
 const TEXTS = 4
-const LOGS_FROM = 4
+const LOGS_FROM = 5
 const TOPICS_FROM = 2
 
 const rest = <T>(list: RlpList, from: number, read: (index: number) => T): T[] =>
   Array.from({ length: list.items.length - from }, (_, i) => read(from + i))
 
-export function unpackBlock({ texts: joined, items, rows, ...about }: PackedBlock): SourceBlock {
+export function unpackBlock(packed: PackedBlock): SourceBlock {
+  const { texts: joined, items, rows, notes = '[]', ...about } = packed
   const texts = joined.split(' ')
   const all = decodeList(items)
   const lists = rest(all, 0, (index) => all.list(index))
@@ -67,6 +74,7 @@ export function unpackBlock({ texts: joined, items, rows, ...about }: PackedBloc
       to: texts[TEXTS * at + 2] || undefined,
       data: item.bytes(0),
       extraData: item.bytes(1),
+      value: bytesToBigInt(item.bytes(4)),
     })),
     senders: lists.map((_, at) => texts[TEXTS * at + 1]!),
     receipts: lists.map((item, at) => ({
@@ -80,5 +88,6 @@ export function unpackBlock({ texts: joined, items, rows, ...about }: PackedBloc
       }),
     })),
     rows: rows === undefined ? undefined : JSON.parse(rows),
+    notes: JSON.parse(notes),
   }
 }

@@ -1,6 +1,7 @@
 import { createLogger, Emitter, type LogRecord, type WorkerChannel } from '@bcos-ts/common'
 import type { Served } from '@bcos-ts/common/threads'
-import type { HashText } from '@bcos-ts/protocol'
+import type { Address, HashText } from '@bcos-ts/protocol'
+import type { SourceGenesis } from '../block-source.ts'
 import type { IndexerInit } from '../follower.ts'
 import { createIndexer, type Indexer } from '../indexer.ts'
 import { type PackedBlock, unpackBlock } from './packed-block.ts'
@@ -10,6 +11,9 @@ export interface IndexOwner {
   height(): number | Promise<number>
   has(number: number, hash: HashText): Promise<boolean>
   block(number: number): Promise<PackedBlock>
+  genesis(): SourceGenesis | undefined | Promise<SourceGenesis | undefined>
+  codeOf(address: Address): Uint8Array | Promise<Uint8Array>
+  storageOf(address: Address, slot: bigint): bigint | Promise<bigint>
   log(record: LogRecord): void
 }
 
@@ -31,6 +35,9 @@ export async function serveIndexThread(
       height: () => owner.call('height'),
       has: (number, hash) => owner.call('has', number, hash),
       block: async (number) => unpackBlock(await owner.call('block', number)),
+      genesis: () => owner.call('genesis'),
+      codeOf: (address) => owner.call('codeOf', address),
+      storageOf: (address, slot) => owner.call('storageOf', address, slot),
       onBlock: (listener) => blocks.on(listener),
     },
     logger: createLogger({ isOn: () => true, write: (record) => owner.send('log', record) }),

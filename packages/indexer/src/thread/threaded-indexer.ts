@@ -25,6 +25,10 @@ export function createThreadedIndexer(init: ThreadedIndexerInit): Indexer {
     height: () => source.height(),
     has: (number, hash) => source.has(number, hash),
     block: async (number) => packBlock(await source.block(number)),
+    genesis: () => source.genesis?.(),
+    // A copy, because a view would take all its memory along.
+    codeOf: async (address) => new Uint8Array((await source.codeOf?.(address)) ?? []),
+    storageOf: (address, slot) => source.storageOf?.(address, slot) ?? 0n,
     log: ({ badges, level, message, fields }) =>
       logger.child(...badges).log(level, message, fields),
   }
@@ -54,7 +58,7 @@ export function createThreadedIndexer(init: ThreadedIndexerInit): Indexer {
       const running = thread
       thread = undefined
       for (const end of ends.splice(0)) end()
-      await running?.stop(STOP_MS)
+      await Promise.all([running?.stop(STOP_MS), source.close?.()])
     },
     reached: (block) => ask((one) => one.call('reached', block)),
     status: () =>

@@ -258,7 +258,7 @@ class TableBlockStore implements BlockStore {
     this.#writeBookkeeping(executed.tables, { block, hash: executed.hash })
     const batch = executed.tables.finish(number)
     const writes = [...batch.writes, ...this.#proofRow(number, proof)]
-    await this.#write(() => this.#storage.commit({ ...batch, writes }))
+    await this.#write(() => this.#storage.commit({ ...batch, writes, notes: executed.notes }))
     this.#blocks.set(number, { block, hash: executed.hash })
     this.#hashes.set(number, executed.hash)
     this.#head = { header: block.header, hash: executed.hash }

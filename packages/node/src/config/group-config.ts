@@ -25,7 +25,11 @@ export interface GroupConfig {
   }
   readonly storage: StorageConfig
   /** Whether the node keeps an index of the group, and its tables in a database server. @default both */
-  readonly index?: { readonly isOn: boolean; readonly hasTables: boolean }
+  readonly index?: {
+    readonly isOn: boolean
+    readonly hasTables: boolean
+    readonly replayMax?: number
+  }
   readonly execution: {
     /** Number of threads for block execution, including the node's own; 1 means serial execution. */
     readonly lanes: number
@@ -155,6 +159,7 @@ export function parseGroupConfig(
     index: {
       isOn: ini.boolean('index.enable', true),
       hasTables: ini.boolean('index.tables', true),
+      replayMax: ini.integer('index.replay_limit', 1_000_000, COUNT),
     },
     execution: readExecution(ini),
     pool: {

@@ -10,6 +10,7 @@ import {
 } from '@bcos-ts/indexer'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
 import type { GroupSettings } from '../config/group-settings.ts'
+import { openChain } from '../execution.ts'
 import { reportsIn } from '../parts/database-storage.ts'
 import type { GroupComponents } from './group-components.ts'
 import { stageOf } from './group-threads.ts'
@@ -20,8 +21,19 @@ export function openIndex(
   components: GroupComponents & ChainSourceInit,
 ): Indexer | undefined {
   if (settings.config.index?.isOn === false) return undefined
-  const { suite, encryption } = components
-  const chain = { source: chainSource(components), logger: components.logger.child('INDEX') }
+  const { genesis, config, dataFolder } = settings
+  const { suite, encryption, contracts, virtualMachine } = components
+  const logger = components.logger.child('INDEX')
+  const execution = { suite, genesis, ...contracts, virtualMachine, evm: config.execution.evm }
+  const isWithoutPlan = config.execution.isWithoutPlan === true
+  // The history of state is in the folder, so another machine that takes over the database has none.
+  const replay: ChainSourceInit['replay'] = config.storage.database && {
+    path: `${indexOf(dataFolder)}.replay`,
+    sizeMax: config.storage.historyBlocks === 0 ? 0 : (config.index?.replayMax ?? 0),
+    openChain: (storage) => openChain({ ...execution, isWithoutPlan, storage }),
+    logger,
+  }
+  const chain = { source: chainSource({ ...components, genesis, replay }), logger }
   const thread = stageOf(settings, components, settings)
   if (thread !== undefined) return createThreadedIndexer({ ...chain, ...thread })
   return createIndexer({ ...chain, ...indexPlaceOf(settings, encryption?.entries), suite })

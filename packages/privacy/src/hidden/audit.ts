@@ -1,4 +1,4 @@
-import { bytesToBigInt, concatBytes, equalBytes, fromUtf8, to0x } from '@bcos-ts/common'
+import { bytesToBigInt, concatBytes, equalBytes, fromHex, fromUtf8, to0x } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { POINT_BYTES } from '../curve/points.ts'
@@ -52,6 +52,30 @@ export interface PaymentAccess {
   readonly suite: CryptoSuite
   /** Skips payments of other assets. */
   readonly asset?: string
+}
+
+/** A hidden payment as the index lists it. */
+export interface ListedPayment {
+  readonly asset: string
+  readonly encryptedAmount: string
+}
+
+/**
+ * Reads the amounts of payments that the index lists, with the viewing key of their auditor. It sends nothing. The amounts
+ * of other auditors' assets are `undefined`. Throws `PRIVACY_INVALID_INPUT` for bytes that are no viewing key.
+ */
+export function auditedAmounts(
+  payments: readonly ListedPayment[],
+  viewingKey: Uint8Array,
+): readonly (bigint | undefined)[] {
+  // A search with a wrong key is long, and all payments of an asset have one auditor.
+  const ofOthers = new Set<string>()
+  return payments.map(({ asset, encryptedAmount }) => {
+    if (ofOthers.has(asset)) return undefined
+    const amount = readCredit(fromHex(encryptedAmount), viewingKey)
+    if (amount === undefined) ofOthers.add(asset)
+    return amount
+  })
 }
 
 /** The amount in the points that a sender chose. `undefined` for another key. */

@@ -34,6 +34,23 @@ export interface IndexPage<T> {
   readonly next: string | null
   /** The last block that was searched. */
   readonly indexedBlock: number
+  /** Present when the answer may lack something in the requested period. Collect those of all pages. */
+  readonly gaps?: readonly IndexGap[]
+}
+
+/** Something that an answer may lack. Both blocks are included. */
+export interface IndexGap {
+  /**
+   * `undone`, `calls`, `rows`, `fees`, `hidden-amounts`, `undecoded` or `behind`. Later releases can add kinds.
+   * docs/protocol/index.md explains each.
+   */
+  readonly kind: string
+  readonly fromBlock: number
+  readonly toBlock: number
+  /** Present when only this transaction is concerned. */
+  readonly transactionHash?: string
+  /** What is lacking, and the remedy, in English. */
+  readonly reason: string
 }
 
 /** One address, or any of several. */
@@ -49,6 +66,8 @@ export interface TransactionFilter extends PeriodFilter {
   /** Name, signature or selector of a function. */
   readonly method?: string | undefined
   readonly outcome?: Outcome | undefined
+  /** Its hash. */
+  readonly transaction?: string | undefined
 }
 
 /** Where something happened. */
@@ -74,6 +93,10 @@ export interface IndexedTransaction extends ChainPosition {
   readonly outcome: Outcome
   /** Status of the receipt. */
   readonly status: number
+  /** The signed value in wei. It is a payment only in a group with the extension `ethereum`, and only with success. */
+  readonly value?: string
+  /** A refused CREATE has undone writes, so its events do not show what it did. */
+  readonly hasUndoneWrites?: boolean
 }
 
 /** A condition on an argument of an event. Limits are included, and apply to integers. */
@@ -118,10 +141,15 @@ export interface IndexedEvent extends ChainPosition {
   readonly data: string
   readonly event: string | null
   readonly arguments: readonly EventArgument[] | null
+  /** A refused CREATE has undone writes of its transaction, so the event proves nothing. */
+  readonly hasUndoneWrites?: boolean
 }
 
 /** The standards whose transfers the index knows. */
 export type TokenStandard = 'erc20' | 'erc721' | 'erc1155'
+
+/** `coin` is the money of a group with the extension `ethereum`, at 0x4003. `hidden` is a hidden asset, at 0x4002. */
+export type PaymentStandard = TokenStandard | 'coin' | 'hidden'
 
 /** All conditions must hold. */
 export interface TransferFilter extends PeriodFilter {
@@ -134,11 +162,13 @@ export interface TransferFilter extends PeriodFilter {
   readonly sender?: AnyAddress | undefined
   /** Its hash. Give its block too, or all transfers are read. */
   readonly transaction?: string | undefined
-  /** In the smallest unit of the token. Both limits are included. */
+  /** In the smallest unit of the token. Both limits are included. A hidden amount passes all limits. */
   readonly minAmount?: string | undefined
   readonly maxAmount?: string | undefined
   /** Limits for each of up to 1,000 tokens, because their units differ. Other tokens are left out. */
   readonly limits?: readonly TokenLimits[] | undefined
+  /** Whether fees for gas are listed too. @default false */
+  readonly fees?: boolean | undefined
 }
 
 /** Limits of amounts in the smallest unit of one token. Both are included. */
@@ -148,15 +178,27 @@ export interface TokenLimits {
   readonly max?: string | undefined
 }
 
-/** A transfer, as the events of a token report it. The zero address stands for minting and burning. */
+/**
+ * A payment in a token, in the coin or in a hidden asset. The zero address stands for minting and burning. A balance of
+ * the genesis is minted in block 0, with zeros as hash and sender.
+ */
 export interface IndexedTransfer extends ChainPosition {
+  /** Of its event. Without one: -1 for the coin, -2 for a hidden asset, and -3 for a fee. */
   readonly logIndex: number
   readonly token: string
-  readonly standard: TokenStandard
+  readonly standard: PaymentStandard
   readonly tokenId: string | null
   readonly from: string
   readonly to: string
+  /** `0` while it is hidden. */
   readonly amount: string
+  /** The name of a hidden asset. One that is no UTF-8, or begins with `0x`, is given as `0x` and its bytes. */
+  readonly asset?: string
+  readonly isAmountHidden?: boolean
+  /** The amount for the viewing key of the auditor, 132 bytes. */
+  readonly encryptedAmount?: string
+  /** The price of gas, which is burnt, or the tip for a sealer. */
+  readonly isFee?: boolean
 }
 
 /** All conditions must hold. The order is that of the first transfer to or from each holder. */
@@ -168,7 +210,7 @@ export interface BalanceFilter extends PageFilter {
 /** The sum of the transfers of a holder, never 0. It is negative for a token that mints without an event. */
 export interface TokenBalance {
   readonly token: string
-  readonly standard: TokenStandard
+  readonly standard: PaymentStandard
   readonly tokenId: string | null
   readonly holder: string
   readonly amount: string
@@ -189,9 +231,12 @@ export interface TokenFilter extends PageFilter {
   readonly token?: AnyAddress | undefined
 }
 
-/** A contract that has reported a transfer. */
-export interface IndexedToken extends TokenTotals {
+/** A contract that has reported a transfer, the coin, or a hidden asset. */
+export interface IndexedToken extends Omit<TokenTotals, 'standard'> {
   readonly address: string
+  readonly standard: PaymentStandard
+  /** The name of a hidden asset. Its balances are not known, and count as 0. */
+  readonly asset?: string
 }
 
 /** The name and the ABI that somebody has published for a contract. */
@@ -219,6 +264,10 @@ export interface IndexedAddress {
   /** The registered ABI, or that of a native contract. */
   readonly abi: readonly AbiItem[] | null
   readonly token: TokenTotals | null
+  /** Present for a standard proxy or clone. `abi` has its own items, then those of its implementations, latest first. */
+  readonly proxy?: { readonly implementation: string; readonly abi: readonly AbiItem[] }
+  /** The first block in which a proxy or a clone used this contract. */
+  readonly implementationSince?: number
 }
 
 /** All conditions must hold. */

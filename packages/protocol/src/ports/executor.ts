@@ -11,6 +11,8 @@ export interface ExecutedBlock {
   /** Hash of the executed header, 32 bytes. */
   readonly hash: Uint8Array
   readonly tables: StateTables
+  /** ASCII text for the index: what execution saw and no receipt shows. It is outside every hash. */
+  readonly notes?: string | undefined
 }
 
 /** A read-only message call (protocol/transactions §6). */

@@ -30,6 +30,8 @@ export interface ReportDatabase {
   greatest(table: ReportTable, column: string): Promise<number | undefined>
   /** Adds rows, or replaces those with their keys. Each has its values in the order of the columns. */
   write(table: ReportTable, rows: readonly (readonly ReportValue[])[]): Promise<void>
+  /** Removes the rows that have all these values. */
+  remove?(table: ReportTable, values: Readonly<Record<string, string | number>>): Promise<void>
   /** Also ends a running call. */
   close(): Promise<void>
 }

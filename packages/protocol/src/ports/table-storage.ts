@@ -60,6 +60,8 @@ export interface WriteBatch {
   readonly writes: readonly KeyWrite[]
   /** The same row by row, by ascending table, for storages with {@link TableStorage.takesChanges}. */
   readonly changes?: readonly TableChanges[]
+  /** Those of the executed block. Only the history of state keeps them. */
+  readonly notes?: string | undefined
 }
 
 /**

@@ -1,5 +1,7 @@
 import { isBcosError } from '@bcos-ts/common'
 import { argumentsOf } from '@bcos-ts/protocol/abi'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
 import type {
   ChainPosition,
   ContractRegistration,
@@ -18,6 +20,13 @@ import { hasLimits, type Question, transferFilter } from './question.ts'
 
 /** Tokens whose amounts one question compares. */
 const TOKENS_MAX = 500
+
+const COIN: TokenDetails = { name: '', symbol: 'coin', decimals: 18 }
+/** The native contracts that keep money do not answer as tokens do. */
+const NATIVE: ReadonlyMap<string, TokenDetails> = new Map([
+  [`0x${BALANCES_ADDRESS}`, COIN],
+  [`0x${HIDDEN_ASSET_ADDRESS}`, { name: '', symbol: '', decimals: 0 }],
+])
 
 /** Who an account belongs to. */
 export interface Owner {
@@ -43,6 +52,8 @@ export class Audit {
 
   /** What a token says about itself, asked once. */
   token(address: string): Promise<TokenDetails> {
+    const native = NATIVE.get(address)
+    if (native !== undefined) return Promise.resolve(native)
     return cached(this.#tokens, address, () =>
       tokenDetails(this.#client, address).catch((error: unknown) => {
         // One token whose functions never end must not stop an audit of all.
@@ -79,6 +90,9 @@ export class Audit {
     ...(await this.#amount(one)),
     ...this.#signed(one),
     log_index: String(one.logIndex),
+    ...(one.asset !== undefined && { symbol: one.asset }),
+    ...(one.isAmountHidden === true && { amount: 'hidden', smallest_units: '' }),
+    ...(one.isFee === true && { standard: 'fee' }),
   })
 
   readonly event = async (one: IndexedEvent): Promise<ReportRow> => ({
@@ -90,6 +104,7 @@ export class Audit {
     arguments: one.arguments === null ? '' : JSON.stringify(Object.fromEntries(argumentsOf(one))),
     topics: one.topics.join(' '),
     data: one.data,
+    undone_writes: one.hasUndoneWrites === true ? 'true' : '',
   })
 
   readonly transaction = async (one: IndexedTransaction): Promise<ReportRow> => ({
@@ -98,6 +113,8 @@ export class Audit {
     method: one.isCreation ? '(creation)' : (one.method ?? one.selector ?? ''),
     outcome: one.outcome,
     ...this.#signed(one),
+    value: formatAmount(one.value ?? '0', COIN.decimals),
+    undone_writes: one.hasUndoneWrites === true ? 'true' : '',
   })
 
   readonly balance = async (one: TokenBalance): Promise<ReportRow> => ({

@@ -3,6 +3,8 @@
  * @module
  */
 export { Audit, type Owner, type ReportRow } from './audit.ts'
+export { GapList } from './gaps.ts'
+export { type AmountReader, withHiddenAmounts } from './hidden-amounts.ts'
 export { eventFilter, type Question, transactionFilter } from './question.ts'
 export { assertComplete, csvParts, eventRows, type Report, reportRows } from './report.ts'
 export { accountsOf, foldedName, type NamedOwner, type Organisation, ownersIn } from './names.ts'

@@ -13,7 +13,7 @@ import { InvalidQuestionError } from './errors.ts'
 
 const UINT_MAX = 2n ** 256n - 1n
 const TIME =
-  /^(\d{4})[-/.年](\d\d?)[-/.月](\d\d?)日?(?:[T ]\s*(\d\d?):(\d\d)(?::(\d\d))?)?\s*(Z|UTC|[+-]\d\d:?\d\d)?$/i
+  /^(\d{4})[-/.年](\d\d?)[-/.月](\d\d?)日?(?:[T ]\s*(\d\d?):(\d\d)(?::(\d\d)(?:[.,](\d{1,9}))?)?)?\s*(Z|(?:UTC|GMT)|(?:UTC|GMT)?[+-]\d\d(?::?\d\d)?)?$/i
 
 /** All texts may be empty. */
 export interface Question {
@@ -22,7 +22,7 @@ export interface Question {
   /** What the accounts did. Events and transactions know only `any` and `signed`. @default 'any' */
   readonly part?: 'any' | 'paid' | 'received' | 'signed' | undefined
   readonly contract?: string | undefined
-  /** The first and the last day or time: `2027-01-31`, `2027-01-31 14:00`. Without `Z` or `+08:00`, in the local zone. */
+  /** The first and the last day or time: `2027-01-31`, `2027-01-31 14:00`, `2027-01-31T06:00:00.542Z`. Without `Z` or `+08:00`, in the local zone. */
   readonly since?: string | undefined
   readonly until?: string | undefined
   /** Limits, both included: of a payment in whole tokens, or of the argument of an event. */
@@ -33,6 +33,8 @@ export interface Question {
   readonly equals?: string | undefined
   readonly method?: string | undefined
   readonly outcome?: TransactionFilter['outcome']
+  /** Whether payments include the fees for gas. */
+  readonly fees?: boolean | undefined
 }
 
 const given = (text: string | undefined): string | undefined => text?.trim() || undefined
@@ -48,7 +50,7 @@ function periodOf({ since, until, part = 'any', accounts }: Question): PeriodFil
   return { fromTime, toTime }
 }
 
-/** The first and the last millisecond of a day, a minute or a second. */
+/** The first and the last millisecond of a day, a minute, a second, or the fraction of a second that is given. */
 function timeOf(
   name: string,
   typed: string | undefined,
@@ -60,7 +62,8 @@ function timeOf(
     .slice(1, 7)
     .filter((field) => field !== undefined)
     .map(Number)
-  const zone = match[7]?.replace(/^(?:z|utc)$/i, '+0000').replace(':', '')
+  const [fraction, typedZone] = match.slice(7)
+  const zone = typedZone?.replaceAll(/[a-z:]/gi, '').padEnd(5, '0')
   const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = fields
   if (!isTime(fields)) {
     throw new InvalidQuestionError(
@@ -83,7 +86,10 @@ function timeOf(
       Date.UTC(...parts) - 60_000 * (60 * Math.trunc(Number(zone) / 100) + (Number(zone) % 100))
     )
   }
-  return { first: msOf(0), last: msOf(1) - 1 }
+  if (fraction === undefined) return { first: msOf(0), last: msOf(1) - 1 }
+  // Blocks have whole milliseconds.
+  const ms = (filler: string): number => msOf(0) + Number(fraction.padEnd(3, filler).slice(0, 3))
+  return { first: ms('0') + Number(/[1-9]/.test(fraction.slice(3))), last: ms('9') }
 }
 
 function isTime([year = 0, month = 0, day = 0, ...clock]: readonly number[]): boolean {
@@ -119,6 +125,7 @@ export function transferFilter(
     [field]: question.accounts,
     token: given(question.contract),
     limits: hasLimits(question) ? limits : undefined,
+    ...(question.fees === true && { fees: true }),
   }
 }
 

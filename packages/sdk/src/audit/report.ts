@@ -3,12 +3,15 @@ import { argumentsOf } from '@bcos-ts/protocol/abi'
 import type { EventFilter, IndexedEvent, IndexPage, PageFilter } from '@bcos-ts/protocol/ports'
 import type { Audit, ReportRow } from './audit.ts'
 import { IndexIncompleteError } from './errors.ts'
+import type { GapList } from './gaps.ts'
 
 /** A query, and the line of each item. */
 export interface Report<TFilter extends PageFilter, T> {
   readonly query: (filter?: TFilter) => Promise<IndexPage<T>>
   readonly filter: NoInfer<TFilter>
   readonly rowOf: (item: T) => Promise<ReportRow>
+  /** Receives what the pages lack. */
+  readonly gaps?: GapList | undefined
 }
 
 /** The lines of all pages, page by page. Pages can be empty. */
@@ -16,19 +19,25 @@ export async function* reportRows<TFilter extends PageFilter, T>({
   query,
   filter,
   rowOf,
+  gaps,
 }: Report<TFilter, T>): AsyncGenerator<readonly ReportRow[]> {
   let cursor: string | undefined
   do {
-    const { items, next } = await query({ limit: 1000, ...filter, cursor })
+    const { items, next, gaps: ofPage } = await query({ limit: 1000, ...filter, cursor })
+    gaps?.add(ofPage)
     yield await Promise.all(items.map((item) => rowOf(item)))
     cursor = next ?? undefined
   } while (cursor !== undefined)
 }
 
-/** The text of a CSV file in parts, with the number of lines in each. The first line has the columns of the first row. */
+/**
+ * The text of a CSV file in parts, with the number of lines in each. The first line has the columns of the first row.
+ * After the last row, each of `gaps` has a line that begins with `INCOMPLETE`.
+ */
 export async function* csvParts(
   pages: AsyncIterable<readonly ReportRow[]>,
   columnsIfEmpty: readonly string[] = [],
+  gaps?: GapList,
 ): AsyncGenerator<{ readonly text: string; readonly count: number }> {
   let columns: readonly string[] | undefined
   for await (const rows of pages) {
@@ -40,6 +49,8 @@ export async function* csvParts(
     yield { text, count: rows.length }
   }
   if (columns === undefined) yield { text: csvHead(columnsIfEmpty), count: 0 }
+  const empty = (columns ?? columnsIfEmpty).slice(1).map(() => '')
+  for (const line of gaps?.lines ?? []) yield { text: csvLine([line, ...empty]), count: 0 }
 }
 
 /** With one event in the filter, each of its arguments also has a column, so that a spreadsheet can add them. */

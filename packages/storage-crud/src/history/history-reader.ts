@@ -58,6 +58,11 @@ export class HistoryReader {
     )
   }
 
+  /** The notes of a block's execution, if it has left any. Throws `STORAGE_HISTORY_GAP`. */
+  notes(block: number, latest: Rows): string | undefined {
+    return (this.#records.get(block) ?? this.#load(block, latest)).notes
+  }
+
   #read(number: number, latest: Rows): UndoRecord {
     const record = this.#load(number, latest)
     this.#records.set(number, record)

@@ -9,7 +9,7 @@ import {
   writeSync,
 } from 'node:fs'
 import { promisify } from 'node:util'
-import { isBcosError, type Logger, messageOf, silentLogger } from '@bcos-ts/common'
+import { isBcosError, type Logger, LruMap, messageOf, silentLogger } from '@bcos-ts/common'
 import { SystemTableName } from '@bcos-ts/protocol'
 import type { ChangedRow, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { SpareScratch } from '../scratch.ts'
@@ -29,6 +29,9 @@ import { UndoEncoder } from './undo-record.ts'
 const BLOCKS = 1024
 /** Blocks whose rows wait in memory for an index. One that is further behind reads the files. */
 const WAITING_MAX = 4
+/** Characters of the notes that stay in memory. */
+const NOTES_KEPT = 2_097_152
+const NOTE_OVERHEAD = 256
 
 /** Where the history is kept, and how much of it. */
 export interface HistoryInit extends HistoryPlace {
@@ -44,6 +47,8 @@ export interface StorageWithHistory extends TableStorage {
   readonly history: HistoryReader
   /** What a block did to the tables of applications; `undefined` for a block outside the history. */
   readonly rowChanges?: (block: number) => readonly ChangedRow[] | undefined
+  /** The notes of a block's execution; `undefined` for a block outside the history. */
+  readonly notes?: (block: number) => string | undefined
 }
 
 /**
@@ -58,6 +63,16 @@ export function withHistory(inner: TableStorage, init: HistoryInit): StorageWith
   const withoutRows = new Set<number>()
   /** Exists from the first request on, because a node without an index never takes them. */
   let waiting: Map<number, readonly RowsOverTime[]> | undefined
+  const notes = new LruMap<number, string>(NOTES_KEPT, ({ length }) => length + NOTE_OVERHEAD)
+  const known = <T>(block: number, read: () => T): T | undefined => {
+    if (block <= writer.oldestBlock()) return undefined
+    try {
+      return read()
+    } catch (error) {
+      if (isBcosError(error, 'STORAGE_HISTORY_GAP')) return undefined
+      throw error
+    }
+  }
   return {
     takesDeltas: inner.takesDeltas ?? false,
     takesChanges: inner.takesChanges ?? false,
@@ -74,6 +89,7 @@ export function withHistory(inner: TableStorage, init: HistoryInit): StorageWith
       const { blockNumber } = batch
       const rows = rowsOverTime(batch)
       await writer.commit(batch)
+      if (batch.notes !== undefined) notes.set(blockNumber, batch.notes)
       if (rows?.length === 0) withoutRows.add(blockNumber)
       else if (rows !== undefined) waiting?.set(blockNumber, rows)
       withoutRows.delete(blockNumber - BLOCKS)
@@ -83,14 +99,11 @@ export function withHistory(inner: TableStorage, init: HistoryInit): StorageWith
       if (withoutRows.has(block)) return []
       const rows = (waiting ??= new Map()).get(block)
       waiting.delete(block)
-      if (block <= writer.oldestBlock()) return undefined
-      try {
-        return rows === undefined ? history.rowChanges(block, inner) : changedRows(rows)
-      } catch (error) {
-        if (isBcosError(error, 'STORAGE_HISTORY_GAP')) return undefined
-        throw error
-      }
+      return known(block, () =>
+        rows === undefined ? history.rowChanges(block, inner) : changedRows(rows),
+      )
     },
+    notes: (block) => notes.get(block) ?? known(block, () => history.notes(block, inner)),
     oldestBlock: () => writer.oldestBlock(),
     history,
     select: inner.select.bind(inner),

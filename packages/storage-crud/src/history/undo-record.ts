@@ -2,7 +2,8 @@
  * What one block has replaced: the former rows of every key of the state that it wrote.
  *
  * `mark | entry …`, with an entry as `table | key | length | undo`. An empty table is that of the entry before. Integers
- * are little-endian base 128, and texts are a length and their bytes.
+ * are little-endian base 128, and texts are a length and their bytes. The notes of the block's execution are the
+ * key of an entry without rows, in a table that no state has.
  * @module
  */
 import { bytesToText, type ByteText } from '@bcos-ts/common'
@@ -26,6 +27,7 @@ export function undone(rows: readonly StoredRow[], undo: Undo): readonly StoredR
 export const isState = (table: string): boolean =>
   table !== SystemTableName.numberToHash && SYSTEM_TABLES.get(table)?.isHashed !== false
 
+const NOTES = '\0notes'
 const LENGTH_BYTES = 4
 const INTEGER_BYTES = 8
 /** For shorter text a loop is faster than a call into native code. */
@@ -54,6 +56,10 @@ export class UndoEncoder {
       this.#text(table === written ? '' : table)
       written = table
       this.#entry(write, storage)
+    }
+    if (batch.notes !== undefined) {
+      this.#text(NOTES)
+      this.#entry({ table: NOTES, key: batch.notes, rows: [], before: [] }, storage)
     }
     return this.#scratch.bytes.subarray(0, this.#at)
   }
@@ -145,6 +151,11 @@ export class UndoRecord {
       keys.set(key, cursor.skip(length))
     }
     this.weight = 2 * bytes.length + (count + this.#places.size + 10) * INDEX_BYTES
+  }
+
+  /** `undefined` in a record of an earlier release. */
+  get notes(): string | undefined {
+    return this.#places.get(NOTES)?.keys().next().value
   }
 
   /** The tables that the block wrote, with their keys. */

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { open, rename, rm } from 'node:fs/promises'
 import { isBcosError } from '@bcos-ts/common'
-import { csvParts, type ReportRow } from '@bcos-ts/sdk/audit'
+import { csvParts, type GapList, type ReportRow } from '@bcos-ts/sdk/audit'
 import {
   OutputExistsError,
   systemReasonOf,
@@ -24,11 +24,13 @@ export interface OutputOptions {
 
 type Pages = AsyncIterable<readonly ReportRow[]>
 
+type Form = { readonly shown: readonly string[]; readonly gaps: GapList }
+
 /** Writes a report as a file, as JSON, or as a table with the columns `shown`. */
 export async function writeReport(
   terminal: Terminal,
   all: Pages,
-  options: OutputOptions & { readonly shown: readonly string[] },
+  options: OutputOptions & Form,
 ): Promise<void> {
   const { csv, json = false, shown } = options
   const isTable = csv === undefined && !json
@@ -37,7 +39,7 @@ export async function writeReport(
     min: 1,
     max,
   })
-  if (csv !== undefined) return writeCsv(terminal, first(all, limit), csv, shown)
+  if (csv !== undefined) return writeCsv(terminal, first(all, limit), csv, options)
   const rows: ReportRow[] = []
   for await (const page of first(all, isTable ? limit + 1 : limit)) {
     if (isTable) rows.push(...page)
@@ -88,7 +90,7 @@ async function writeCsv(
   terminal: Terminal,
   pages: Pages,
   path: string,
-  shown: readonly string[],
+  { shown, gaps }: Form,
 ): Promise<void> {
   if (existsSync(path)) throw new OutputExistsError(path)
   const draft = `${path}.part`
@@ -96,7 +98,7 @@ async function writeCsv(
   try {
     const file = await open(draft, 'w')
     try {
-      for await (const { text, count } of csvParts(pages, shown)) {
+      for await (const { text, count } of csvParts(pages, shown, gaps)) {
         await file.writeFile(text)
         terminal.status(`${(lines += count)} lines`)
       }

@@ -4,6 +4,7 @@
  */
 import type { AllianceControl, AllianceDirectory } from '@bcos-ts/alliance'
 import { isBcosError } from '@bcos-ts/common'
+import { auditedAmounts } from '@bcos-ts/privacy'
 import {
   connectAgent,
   groupNumber,
@@ -17,14 +18,26 @@ import {
   accountsOf,
   eventFilter,
   eventRows,
+  GapList,
   type Organisation,
   ownersIn,
   type Question,
   type ReportRow,
   reportRows,
   transactionFilter,
+  withHiddenAmounts,
 } from '@bcos-ts/sdk/audit'
-import { fieldsOf, ProbeFailedError, UsageError, wholeNumber } from '@bcos-ts/shell'
+import {
+  existingPassword,
+  fieldsOf,
+  keyOfFile,
+  openAccountFile,
+  ProbeFailedError,
+  type Terminal,
+  UsageError,
+  visible,
+  wholeNumber,
+} from '@bcos-ts/shell'
 import { type Command, Option } from 'commander'
 import { openNodeFiles } from '../../node-data/node-folder.ts'
 import type { CommandContext } from '../context.ts'
@@ -42,11 +55,14 @@ interface QueryOptions extends PlaceOptions, OutputOptions, Question {
   readonly table?: string
   readonly key?: string
   readonly name?: string
+  readonly viewingKey?: string
+  readonly passwordFile?: string
 }
 
 interface Asked {
   readonly index: Client['index']
   readonly audit: Audit
+  readonly gaps: GapList
   readonly question: QueryOptions
   readonly page: { readonly order: 'newest' | 'oldest' }
 }
@@ -96,68 +112,79 @@ const OPTIONS = {
   table: () => new Option('--table <name>', 'a table'),
   key: () => new Option('--key <value>', 'a value of its key field'),
   name: () => new Option('--name <text>', 'part of the name'),
+  fees: () => new Option('--fees', 'also list the fees for gas'),
+  viewingKey: () => new Option('--viewing-key <file>', "the auditor's key, for hidden amounts"),
+  password: () => new Option('--password-file <file>', 'password of that key'),
 } satisfies Readonly<Record<string, () => Option>>
 
 const WHO_AND_WHEN = ['organisation', 'account', 'contract', 'since', 'until'] as const
 
 const QUERIES: Readonly<Record<string, Query>> = {
   payments: {
-    description: 'list transfers of ERC-20, ERC-721 and ERC-1155 tokens',
-    options: [...WHO_AND_WHEN, 'part', 'min', 'max'],
+    description: 'list payments in the coin, in hidden assets, and in tokens',
+    options: [...WHO_AND_WHEN, 'part', 'min', 'max', 'fees', 'viewingKey', 'password'],
     shown: ['time', 'from', 'to', 'amount', 'token', 'sender', 'transaction'],
-    rows: async ({ index, audit, question, page }) =>
+    rows: async ({ index, audit, question, page, gaps }) =>
       reportRows({
         query: index.transfers,
         filter: { ...(await audit.transferFilter(question)), ...page },
         rowOf: audit.transfer,
+        gaps,
       }),
   },
   events: {
     description: 'list decoded events',
     options: [...WHO_AND_WHEN, 'signed', 'event', 'argument', 'equals', 'min', 'max'],
     shown: ['time', 'contract', 'event', 'arguments', 'transaction'],
-    rows: ({ index, audit, question, page }) => {
+    rows: ({ index, audit, question, page, gaps }) => {
       const filter = { ...eventFilter(question), ...page }
-      return reportRows({ query: index.events, filter, rowOf: eventRows(audit, filter) })
+      return reportRows({ query: index.events, filter, rowOf: eventRows(audit, filter), gaps })
     },
   },
   transactions: {
     description: 'list transactions',
     options: [...WHO_AND_WHEN, 'signed', 'method', 'outcome'],
-    shown: ['time', 'sender', 'contract', 'method', 'outcome', 'transaction'],
-    rows: ({ index, audit, question, page }) =>
+    shown: ['time', 'sender', 'contract', 'method', 'value', 'outcome', 'transaction'],
+    rows: ({ index, audit, question, page, gaps }) =>
       reportRows({
         query: index.transactions,
         filter: { ...transactionFilter(question), ...page },
         rowOf: audit.transaction,
+        gaps,
       }),
   },
   balances: {
-    description: 'list balances of tokens',
+    description: 'list balances of the coin and of tokens',
     options: ['organisation', 'account', 'contract'],
     shown: ['holder', 'amount', 'token'],
-    rows: ({ index, audit, question: { accounts: holder, contract: token }, page }) =>
+    rows: ({ index, audit, question: { accounts: holder, contract: token }, page, gaps }) =>
       reportRows({
         query: index.balances,
         filter: { holder, token, ...page },
         rowOf: audit.balance,
+        gaps,
       }),
   },
   contracts: {
     description: 'list registered contracts',
     options: ['name'],
     shown: ['time', 'address', 'name', 'sender', 'by_deployer', 'has_source'],
-    rows: ({ index, audit, question: { name }, page }) =>
-      reportRows({ query: index.contracts, filter: { name, ...page }, rowOf: audit.registration }),
+    rows: ({ index, audit, question: { name }, page, gaps }) =>
+      reportRows({
+        query: index.contracts,
+        filter: { name, ...page },
+        rowOf: audit.registration,
+        gaps,
+      }),
   },
   rows: {
     description: 'list what blocks did to the rows of tables',
     options: ['table', 'key', 'since', 'until'],
     shown: ['time', 'block', 'table', 'key', 'before', 'after'],
-    rows: ({ index, audit, question, page }) => {
+    rows: ({ index, audit, question, page, gaps }) => {
       const { fromTime, toTime } = transactionFilter(question)
       const filter = { table: question.table, key: question.key, fromTime, toTime, ...page }
-      return reportRows({ query: index.rowChanges, filter, rowOf: audit.rowChange })
+      return reportRows({ query: index.rowChanges, filter, rowOf: audit.rowChange, gaps })
     },
   },
 }
@@ -178,7 +205,6 @@ export function addIndexQueries(parent: Command, { terminal }: CommandContext): 
           assertComplete(status)
           if (name === 'rows' && status.rowsFrom === null)
             throw new ProbeFailedError(rowsText(null))
-          if (name === 'rows' && status.rowsFrom !== 1) terminal.say(rowsText(status.rowsFrom))
           const owners = ownersIn(organisations, client.groupId)
           const audit = new Audit(client, (address) => owners.get(address))
           const question = {
@@ -188,11 +214,10 @@ export function addIndexQueries(parent: Command, { terminal }: CommandContext): 
           const page = {
             order: options.csv === undefined && options.json !== true ? 'newest' : 'oldest',
           } as const
-          await writeReport(
-            terminal,
-            await query.rows({ index: client.index, audit, question, page }),
-            { ...options, shown: query.shown },
-          )
+          const [index, gaps] = [await withKey(client.index, terminal, options), new GapList()]
+          const rows = await query.rows({ index, audit, question, page, gaps })
+          await writeReport(terminal, rows, { ...options, shown: query.shown, gaps })
+          for (const line of gaps.lines) terminal.say(visible(line))
         }),
       )
   }
@@ -215,6 +240,15 @@ export function addIndexQueries(parent: Command, { terminal }: CommandContext): 
         )
       }),
   )
+}
+
+async function withKey(index: Client['index'], terminal: Terminal, options: QueryOptions) {
+  const { viewingKey: file, passwordFile } = options
+  if (file === undefined) return index
+  const opened = await openAccountFile(file, { curve: 'secp256k1' })
+  const key = await keyOfFile(opened, () => existingPassword(terminal, file, passwordFile))
+  const transfers = withHiddenAmounts(index.transfers, (all) => auditedAmounts(all, key.secretKey))
+  return { ...index, transfers }
 }
 
 const rowsText = (from: number | null): string =>

@@ -6,6 +6,7 @@ import { equalBytes, fromHex, messageOf } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { openKeyFile } from '@bcos-ts/crypto/key-file'
 import {
+  auditedAmounts,
   auditHiddenAsset,
   HIDDEN_ASSET_EVENTS,
   type HiddenAssetReader,
@@ -44,6 +45,8 @@ async function answer({
   question,
 }: HiddenJob): Promise<HiddenAnswer> {
   const viewingKey = openKeyFile(key).open(password).secretKey
+  if ('listed' in question)
+    return { records: [], amounts: auditedAmounts(question.listed, viewingKey) }
   if ('asset' in question) {
     if (!(await isAuditor(question.asset, viewingKey))) return { records: [], isWrongKey: true }
     const { since } = await hiddenAssetVersion(contract, question.asset)
@@ -62,7 +65,7 @@ async function answer({
 
 /** Payments of contracts are only in the records, which name the block and not the transaction. A log alone proves nothing. */
 async function ofLogs(
-  { logs, blockNumber }: Exclude<HiddenQuestion, { asset: string }>,
+  { logs, blockNumber }: Extract<HiddenQuestion, { blockNumber: number }>,
   viewingKey: Uint8Array,
   suite: typeof standardSuite,
 ): Promise<HiddenAnswer> {

@@ -1,12 +1,13 @@
 import type { SuiteName } from '@bcos-ts/crypto'
-import type { HiddenAssetReader, HiddenRecord } from '@bcos-ts/privacy'
+import type { HiddenAssetReader, HiddenRecord, ListedPayment } from '@bcos-ts/privacy'
 import type { ReceiptLog } from '@bcos-ts/sdk'
 
 /** Of the native contract `HiddenAsset`. The package `privacy` is loaded only by the worker. */
 export const HIDDEN_ADDRESS = `0x${'4002'.padStart(40, '0')}`
 
-/** The payments of an asset, or those of a transaction. `input` is that of a direct call of the contract. */
+/** The payments of an asset, those of a transaction, or those of a list. `input` is that of a direct call of the contract. */
 export type HiddenQuestion =
+  | { readonly listed: readonly ListedPayment[] }
   | { readonly asset: string; readonly fromBlock: number; readonly toBlock: number }
   | {
       readonly blockNumber: number
@@ -24,6 +25,8 @@ export interface HiddenJob {
 
 export interface HiddenAnswer {
   readonly records: readonly HiddenRecord[]
+  /** Of the payments of a list. */
+  readonly amounts?: readonly (bigint | undefined)[]
   readonly isWrongKey?: boolean
   /** The records begin with the upgrade of the asset in this block. */
   readonly since?: number

@@ -1,5 +1,14 @@
-import { accountsOf, eventFilter, type Question, transactionFilter } from '@bcos-ts/sdk/audit'
+import {
+  accountsOf,
+  type AmountReader,
+  eventFilter,
+  type Question,
+  transactionFilter,
+  withHiddenAmounts,
+} from '@bcos-ts/sdk/audit'
+import { useState } from 'preact/hooks'
 import { AuditForm, type AuditFields } from '../parts/audit-form.tsx'
+import { AuditorKey } from '../parts/auditor-key.tsx'
 import { EventList, TransactionList, TransferList } from '../parts/chain-lists.tsx'
 import { IndexNotice, isWithoutIndex } from '../parts/index-list.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
@@ -15,6 +24,9 @@ const KINDS = ['payments', 'events', 'transactions'] as const
 const SHARED = ['organisation', 'account', 'contract', 'since', 'sinceTime', 'until', 'untilTime']
 const PARTS = ['any', 'paid', 'received', 'signed'] as const
 const OUTCOMES = ['success', 'failed', 'refused'] as const
+
+/** The auditor's key of each group stays loaded from one question to the next, until the page is closed. */
+const readers = new WeakMap<object, AmountReader | undefined>()
 
 /** The address of a question, which can be sent to a colleague. */
 export function auditLink(groupId: number, fields: AuditFields): string {
@@ -71,6 +83,7 @@ function Answer({
 }) {
   const t = useText()
   const { client, groupId, names } = useChain()
+  const [read, setRead] = useState(() => readers.get(client))
   const { organisation, account } = fields
   const owned =
     organisation === undefined
@@ -84,14 +97,17 @@ function Answer({
       accounts: account?.trim().split(/[\s,;，、]+/) ?? owned,
       part: PARTS.find((one) => one === fields['part']),
       outcome: OUTCOMES.find((one) => one === fields['outcome']),
+      fees: fields['fees'] === 'yes',
     }
     // The pages of a list belong to one filter.
-    const key = question.accounts?.length
+    const key = `${question.accounts?.length} ${read === undefined}`
     if (kind === 'events') return <EventList key={key} filter={eventFilter(question)} />
     if (kind === 'transactions')
       return <TransactionList key={key} filter={transactionFilter(question)} />
-    return <TransferList key={key} filter={await auditOf(client).transferFilter(question)} />
-  }, [owned?.length])
+    const filter = await auditOf(client).transferFilter(question)
+    const query = read && withHiddenAmounts(client.index.transfers, read)
+    return <TransferList key={key} {...{ filter, query }} />
+  }, [owned?.length, read])
   if (isWithoutIndex(error)) return null
   return (
     <>
@@ -99,6 +115,15 @@ function Answer({
         <p class={owned.length === 0 ? 'notice warning' : 'note'}>
           {t('accountsCovered', { n: owned.length })}
         </p>
+      )}
+      {kind === 'payments' && (
+        <AuditorKey
+          isLoaded={read !== undefined}
+          onChange={(next) => {
+            readers.set(client, next)
+            setRead(() => next)
+          }}
+        />
       )}
       {list ?? <Loading error={error} />}
     </>

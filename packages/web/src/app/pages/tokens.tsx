@@ -1,3 +1,4 @@
+import type { PaymentStandard } from '@bcos-ts/protocol/ports'
 import { Amount, BalanceList, TokenLink, TransferList } from '../parts/chain-lists.tsx'
 import { IndexList, IndexNotice, isWithoutIndex } from '../parts/index-list.tsx'
 import { Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
@@ -11,6 +12,11 @@ import { addressIn } from './address.tsx'
 import { auditLink } from './audit.tsx'
 
 const STANDARDS = { erc20: 'ERC-20', erc721: 'ERC-721', erc1155: 'ERC-1155' } as const
+
+function standardText(standard: PaymentStandard, t: ReturnType<typeof useText>): string {
+  if (standard === 'coin') return t('standardCoin')
+  return standard === 'hidden' ? t('standardHidden') : STANDARDS[standard]
+}
 
 export function TokensPage() {
   const t = useText()
@@ -30,11 +36,11 @@ export function TokensPage() {
           { title: t('holdings'), kind: 'number' },
           { title: t('payments'), kind: 'number' },
         ]}
-        cells={({ address, standard, supply, balances, transfers }) => [
-          <TokenLink key="token" address={address} />,
-          STANDARDS[standard],
+        cells={({ address, standard, supply, balances, transfers, asset }) => [
+          <TokenLink key="token" address={address} asset={asset} />,
+          standardText(standard, t),
           <Amount key="supply" token={address} amount={supply} />,
-          number(balances),
+          standard === 'hidden' ? t('amountHidden') : number(balances),
           number(transfers),
         ]}
       />
@@ -58,7 +64,10 @@ function Token({ address }: { readonly address: string }) {
   const { client, groupId, height } = useChain()
   const { name = '', symbol = '', decimals } = useTokenDetails(address) ?? {}
   const { value: known, error } = useAnswer(() => client.index.address({ address }), [height])
-  const { token, creation } = known ?? {}
+  const { creation } = known ?? {}
+  const listed = useAnswer(() => client.index.tokens({ token: address }), [height]).value?.items
+  // Hidden assets share one address, and have their totals in the list of tokens.
+  const token = listed?.find(({ standard }) => standard !== 'hidden')
   return (
     <>
       <PageTitle title={name || symbol || t('token')}>
@@ -72,7 +81,7 @@ function Token({ address }: { readonly address: string }) {
             [t('address'), <Copyable key="address" text={address} />],
             [t('contract'), <AddressLink key="contract" address={address} />],
             [t('deployedBy'), creation ? <AddressLink address={creation.sender} /> : undefined],
-            [t('tokenStandard'), token ? STANDARDS[token.standard] : undefined],
+            [t('tokenStandard'), token ? standardText(token.standard, t) : undefined],
             [t('tokenSymbol'), symbol && <bdi>{symbol}</bdi>],
             [t('tokenDecimals'), decimals],
             [t('supply'), token ? <Amount token={address} amount={token.supply} /> : undefined],
@@ -80,7 +89,7 @@ function Token({ address }: { readonly address: string }) {
             [t('payments'), token ? number(token.transfers) : undefined],
           ]}
         />
-        <p class="note">{token === null ? t('noToken') : t('tokenText')}</p>
+        <p class="note">{listed?.length === 0 ? t('noToken') : t('tokenText')}</p>
       </Panel>
       <TransferList filter={{ token: address }} isOptional />
       <BalanceList filter={{ token: address, order: 'oldest' }} title={t('holders')} isOptional />

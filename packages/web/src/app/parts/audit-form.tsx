@@ -118,6 +118,10 @@ function OwnFields({
       <>
         {input('min', t('amountFrom'))}
         {input('max', t('amountTo'))}
+        {select('fees', t('gasFee'), [
+          ['', t('feesNotListed')],
+          ['yes', t('feesListed')],
+        ])}
       </>
     )
   const inputs = itemsOf('event').find(({ name }) => name === fields['event'])?.inputs ?? []

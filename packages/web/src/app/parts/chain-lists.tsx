@@ -1,8 +1,10 @@
 import { withoutBidi } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import type {
   ArgumentValue,
   BalanceFilter,
+  ChainIndex,
   EventFilter,
   IndexedEvent,
   TransactionFilter,
@@ -19,6 +21,7 @@ import { useTokenDetails } from '../state/index-pages.ts'
 import { useFormats, useText } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
 import { IndexList } from './index-list.tsx'
+import { Badge } from './layout.tsx'
 import { AddressLink, BlockLink, shortText, TransactionLink } from './references.tsx'
 import { OutcomeBadge } from './status.tsx'
 
@@ -45,6 +48,7 @@ export function TransactionList({ filter, title, isOptional }: ListProps<Transac
         { title: t('partSigned') },
         { title: t('contract') },
         { title: t('calledFunction') },
+        { title: t('coinValue'), kind: 'minor number' },
         { title: t('result') },
       ]}
       cells={(one) => [
@@ -64,7 +68,13 @@ export function TransactionList({ filter, title, isOptional }: ListProps<Transac
             {(one.method ?? one.selector ?? '—').slice(0, VALUE_MAX)}
           </bdi>
         ),
-        <OutcomeBadge key="outcome" outcome={one.outcome} />,
+        (one.value ?? '0') !== '0' && (
+          <Amount key="value" token={`0x${BALANCES_ADDRESS}`} amount={one.value ?? '0'} />
+        ),
+        <span key="outcome">
+          <OutcomeBadge outcome={one.outcome} />
+          {one.hasUndoneWrites === true && <Badge>{t('undoneWrites')}</Badge>}
+        </span>,
       ]}
     />
   )
@@ -73,13 +83,17 @@ export function TransactionList({ filter, title, isOptional }: ListProps<Transac
 const party = (address: string, nobody: string) =>
   address === `0x${ZERO_ADDRESS}` ? nobody : <AddressLink address={address} />
 
-export function TransferList({ filter, title, isOptional }: ListProps<TransferFilter>) {
+export function TransferList(
+  props: ListProps<TransferFilter> & { readonly query?: ChainIndex['transfers'] | undefined },
+) {
   const t = useText()
+  const { index } = useChain().client
+  const { filter, title, isOptional, query = index.transfers } = props
   return (
     <IndexList
       {...{ filter, isOptional }}
       title={title ?? t('payments')}
-      query={useChain().client.index.transfers}
+      query={query}
       report={['payments', (audit) => audit.transfer]}
       columns={[
         { title: t('transaction') },
@@ -100,9 +114,15 @@ export function TransferList({ filter, title, isOptional }: ListProps<TransferFi
             </small>
           )}
         </span>,
-        party(one.to, t('burnt')),
-        <Amount key="amount" token={one.token} amount={one.amount} />,
-        <TokenLink key="token" address={one.token} id={one.tokenId} />,
+        <span key="payee">
+          {party(one.to, t('burnt'))} {one.isFee === true && <Badge>{t('gasFee')}</Badge>}
+        </span>,
+        one.isAmountHidden === true ? (
+          t('amountHidden')
+        ) : (
+          <Amount key="amount" token={one.token} amount={one.amount} />
+        ),
+        <TokenLink key="token" address={one.token} id={one.tokenId} asset={one.asset} />,
       ]}
     />
   )
@@ -149,7 +169,10 @@ export function EventList({ filter, title, isOptional }: ListProps<EventFilter>)
         <TransactionLink key="hash" hash={one.transactionHash} />,
         <Time key="time" ms={one.time} />,
         <AddressLink key="contract" address={one.contract} />,
-        <bdi key="event">{one.event?.slice(0, VALUE_MAX) ?? t('eventWithoutAbi')}</bdi>,
+        <span key="event">
+          <bdi>{one.event?.slice(0, VALUE_MAX) ?? t('eventWithoutAbi')}</bdi>
+          {one.hasUndoneWrites === true && <Badge>{t('undoneWrites')}</Badge>}
+        </span>,
         <EventValues key="values" event={one} />,
       ]}
     />
@@ -209,13 +232,15 @@ export function Amount({ token, amount }: { readonly token: string; readonly amo
 export function TokenLink({
   address,
   id = null,
+  asset,
 }: {
   readonly address: string
   readonly id?: string | null
+  readonly asset?: string | undefined
 }) {
   const { groupId } = useChain()
   const { symbol = '', name = '' } = useTokenDetails(address) ?? {}
-  const text = symbol || name
+  const text = asset === undefined ? symbol || name : cut(asset)
   return (
     <span class="named">
       <a

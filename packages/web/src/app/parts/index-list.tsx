@@ -4,7 +4,14 @@
  */
 import { isBcosError } from '@bcos-ts/common'
 import type { PageFilter } from '@bcos-ts/protocol/ports'
-import { assertComplete, Audit, csvParts, type ReportRow, reportRows } from '@bcos-ts/sdk/audit'
+import {
+  assertComplete,
+  Audit,
+  csvParts,
+  GapList,
+  type ReportRow,
+  reportRows,
+} from '@bcos-ts/sdk/audit'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { useTask } from '../state/action.tsx'
@@ -14,6 +21,7 @@ import { type Query, useIndexPages } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
 import { ownersOf } from '../state/names.ts'
 import { useAnswer, usePeriodic } from '../state/use-answer.ts'
+import { GapNotices } from './gap-notices.tsx'
 import { Loading, Panel } from './layout.tsx'
 import { type Column, Pager, Table } from './table.tsx'
 
@@ -43,16 +51,19 @@ interface ListProps<TFilter, T> {
 export function IndexList<TFilter extends PageFilter, T>(props: ListProps<TFilter, T>) {
   const t = useText()
   const { title, query, filter, columns, cells, report, isOptional = false } = props
-  const { items, error, isSearching, number, hasNext, move } = useIndexPages(query, filter)
+  const { items, gaps, error, isSearching, number, hasNext, move } = useIndexPages(query, filter)
   const hasItems = items !== undefined && items.length > 0
-  if (isWithoutIndex(error) || (isOptional && !hasItems && number === 1 && error === undefined))
-    return null
+  // Fees and hidden balances are no reason to show an empty list on every page.
+  const mayLack = gaps.some(({ kind }) => kind === 'undone' || kind === 'calls')
+  const isEmpty = !hasItems && !mayLack && number === 1 && error === undefined
+  if (isWithoutIndex(error) || (isOptional && isEmpty)) return null
   return (
     <Panel
       title={title}
       actions={report && hasItems && <ExportButton {...{ query, filter, report }} />}
     >
       <Loading error={error} isQuiet />
+      <GapNotices gaps={gaps} />
       {(hasItems || (!isSearching && error === undefined)) && (
         <div class="index-list">
           <Table
@@ -107,9 +118,12 @@ function ExportButton<TFilter extends PageFilter, T>(
     const owners = ownersOf(chain)
     const audit = new Audit(chain.client, (address) => owners.get(address))
     const parts = []
+    const gaps = new GapList()
     let count = 0
     for await (const part of csvParts(
-      reportRows({ query, filter: { ...filter, order: 'oldest' }, rowOf: rowOf(audit) }),
+      reportRows({ query, filter: { ...filter, order: 'oldest' }, rowOf: rowOf(audit), gaps }),
+      [],
+      gaps,
     )) {
       parts.push(new Blob([part.text]))
       setLines((count += part.count))

@@ -1,10 +1,10 @@
-import type { IndexPage, PageFilter } from '@bcos-ts/protocol/ports'
+import type { IndexGap, IndexPage, PageFilter } from '@bcos-ts/protocol/ports'
 import type { Client, TokenDetails } from '@bcos-ts/sdk'
 /**
  * Lists of the index, page by page.
  * @module
  */
-import { Audit } from '@bcos-ts/sdk/audit'
+import { Audit, GapList } from '@bcos-ts/sdk/audit'
 import { useEffect, useState } from 'preact/hooks'
 import { useChain } from './chain.ts'
 import { useAnswer } from './use-answer.ts'
@@ -16,6 +16,7 @@ export type Query<TFilter, T> = (filter?: TFilter) => Promise<IndexPage<T>>
 export interface IndexPages<T> {
   /** `undefined` before the first answer. */
   readonly items: readonly T[] | undefined
+  readonly gaps: readonly IndexGap[]
   readonly error: unknown
   /** Whether the page is not full yet, and the search goes on. */
   readonly isSearching: boolean
@@ -28,6 +29,7 @@ export interface IndexPages<T> {
 interface Shown<T> {
   readonly key: string
   readonly items?: readonly T[]
+  readonly gaps?: readonly IndexGap[]
   readonly next?: string | null
   readonly error?: unknown
 }
@@ -49,15 +51,17 @@ export function useIndexPages<TFilter extends PageFilter, T>(
     const isRefresh = shown.key === key && shown.items !== undefined
     const load = async (): Promise<void> => {
       const items: T[] = []
+      const gaps = new GapList()
       let cursor = cursors.at(-1)
       do {
         const page = await query({ ...filter, cursor, limit: PAGE_ITEMS - items.length })
         if (!isCurrent) return
         items.push(...page.items)
+        gaps.add(page.gaps)
         cursor = page.next ?? undefined
         const isDone = cursor === undefined || items.length >= PAGE_ITEMS
         if (isDone || !isRefresh)
-          setShown({ key, items: [...items], ...(isDone && { next: page.next }) })
+          setShown({ key, items: [...items], gaps: gaps.all, ...(isDone && { next: page.next }) })
       } while (cursor !== undefined && items.length < PAGE_ITEMS)
     }
     setLoading({ isBusy: true, height: wantedHeight })
@@ -68,9 +72,10 @@ export function useIndexPages<TFilter extends PageFilter, T>(
       isCurrent = false
     }
   }, [key, wantedHeight])
-  const { items, next, error } = shown
+  const { items, gaps = [], next, error } = shown
   return {
     items,
+    gaps,
     error,
     isSearching: shown.key !== key || (next === undefined && error === undefined),
     number: cursors.length + 1,

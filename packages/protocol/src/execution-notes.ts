@@ -1,0 +1,68 @@
+/**
+ * What execution sees and no receipt shows. Notes are outside every hash. The history of state keeps them for the index.
+ * @module
+ */
+import { bytesToBigInt, equalBytes, rangeToHex, toHex } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
+import { selectorOf } from './abi/contract.ts'
+import { type Address, ZERO_ADDRESS } from './primitives.ts'
+
+/** One fact of a transaction that took effect. Amounts are decimal text, and bytes are hexadecimal text. */
+export type ExecutionNote =
+  /** Value has moved, or gas was paid. The zero address receives what is burnt. */
+  | readonly [kind: 'coin' | 'fee', from: Address, to: Address, amount: string]
+  /** A payment has the amount 0 and its `credit` for the auditor. An issue or a withdrawal has a public amount. */
+  | readonly [
+      kind: 'hidden',
+      from: Address,
+      to: Address,
+      amount: string,
+      asset: string,
+      credit: string,
+    ]
+  /** A refused CREATE has undone writes (protocol/contracts-on-2x §1). */
+  | readonly [kind: 'undone']
+
+/** The notes of the transactions that have any, by ascending position in the block. */
+export type BlockNotes = readonly (readonly [index: number, notes: readonly ExecutionNote[]])[]
+
+/** The native contract `HiddenAsset`. */
+export const HIDDEN_ASSET_ADDRESS: Address = '4002'.padStart(40, '0')
+
+const ISSUE = 'issue(string,address,uint256)'
+const TRANSFER = 'transfer(string,address,address,bytes32,bytes,bytes,bytes)'
+const WITHDRAW = 'withdraw(string,address,uint256,bytes,bytes,bytes)'
+const WORD = 32
+const POINT_BYTES = 33
+/** Both halves of an amount, each with the handle of the auditor. */
+const AUDITOR_POINTS = [0, 6, 1, 7]
+
+/** What a successful call of `HiddenAsset` with this input has moved, if anything. */
+export function hiddenNoteOf(input: Uint8Array, suite: CryptoSuite): ExecutionNote | undefined {
+  const called = [TRANSFER, ISSUE, WITHDRAW].find((signature) =>
+    equalBytes(input.subarray(0, 4), selectorOf(signature, suite)),
+  )
+  const values = input.subarray(4)
+  if (called === undefined || values.length < 3 * WORD) return undefined
+  const addressAt = (word: number) => rangeToHex(values, WORD * word + 12, WORD * (word + 1))
+  const asset = toHex(bytesAt(values, 0))
+  if (called === TRANSFER) {
+    const points = bytesAt(values, 4 * WORD)
+    const credit = AUDITOR_POINTS.map((at) =>
+      toHex(points.subarray(POINT_BYTES * at, POINT_BYTES * (at + 1))),
+    )
+    return ['hidden', addressAt(1), addressAt(2), '0', asset, credit.join('')]
+  }
+  const amount = String(bytesToBigInt(values, 2 * WORD, 3 * WORD))
+  return called === ISSUE
+    ? ['hidden', ZERO_ADDRESS, addressAt(1), amount, asset, '']
+    : ['hidden', addressAt(1), ZERO_ADDRESS, amount, asset, '']
+}
+
+/** Native contracts read only the last 64 bits of offsets and lengths (protocol/native-contracts §3). */
+function bytesAt(values: Uint8Array, head: number): Uint8Array {
+  const numberAt = (at: number): number =>
+    at + WORD > values.length ? Infinity : Number(bytesToBigInt(values, at + WORD - 8, at + WORD))
+  const offset = numberAt(head)
+  return values.subarray(offset + WORD, offset + WORD + numberAt(offset))
+}

@@ -1,0 +1,10 @@
+/**
+ * For the other packages of bcos-ts. It can change in any release.
+ * @module
+ */
+export {
+  type BlockNotes,
+  type ExecutionNote,
+  HIDDEN_ASSET_ADDRESS,
+  hiddenNoteOf,
+} from './execution-notes.ts'

@@ -1,0 +1,43 @@
+import type { ChainIndex, IndexedTransfer, TransferFilter } from '@bcos-ts/protocol/ports'
+
+/** Decrypts amounts, in their order, such as `auditedAmounts` of `@bcos-ts/privacy` with a viewing key. */
+export type AmountReader = (
+  payments: readonly { readonly asset: string; readonly encryptedAmount: string }[],
+) => readonly (bigint | undefined)[] | Promise<readonly (bigint | undefined)[]>
+
+/**
+ * The query for payments, with the hidden amounts that `read` knows. The limits of a filter then apply to them too. The node
+ * learns nothing of it. Amounts that stay hidden keep their gap.
+ */
+export function withHiddenAmounts(
+  query: ChainIndex['transfers'],
+  read: AmountReader,
+): ChainIndex['transfers'] {
+  return async (filter = {}) => {
+    const { gaps: given = [], ...page } = await query(filter)
+    const asked = page.items.flatMap((item) => {
+      const { asset = '', encryptedAmount } = item
+      return encryptedAmount === undefined ? [] : [{ item, asset, encryptedAmount }]
+    })
+    const amounts = asked.length === 0 ? [] : await read(asked)
+    const known = new Map(asked.map(({ item }, at) => [item, amounts[at]]))
+    const items = page.items.flatMap((item): IndexedTransfer[] => {
+      const amount = known.get(item)
+      if (amount === undefined) return [item]
+      const isWanted = isWithin(amount, item.token, filter)
+      return isWanted ? [{ ...item, amount: String(amount), isAmountHidden: false }] : []
+    })
+    const isHidden = items.some(({ isAmountHidden }) => isAmountHidden === true)
+    const gaps = given.filter(({ kind }) => isHidden || kind !== 'hidden-amounts')
+    return { ...page, items, ...(gaps.length > 0 && { gaps }) }
+  }
+}
+
+function isWithin(amount: bigint, token: string, filter: TransferFilter): boolean {
+  const isOfToken = (text: string): boolean => token.endsWith(text.slice(-40).toLowerCase())
+  const own = filter.limits?.filter((limit) => isOfToken(limit.token)) ?? []
+  return (own.length > 0 ? own : [{ min: undefined, max: undefined }]).some(
+    ({ min = filter.minAmount, max = filter.maxAmount }) =>
+      amount >= BigInt(min ?? 0) && (max === undefined || amount <= BigInt(max)),
+  )
+}
