@@ -233,6 +233,59 @@ describe('a node with a database server writes plain tables', { timeout: 300_000
     })
   }
 
+  it.skipIf(whyNoServer('mysql') !== undefined)(
+    'on a machine without its folder, finds the rows again, or names their blocks until it can',
+    async () => {
+      const server = await startDatabaseServer('mysql')
+      onTestFinished(() => server.dispose())
+      const node = await startOne((folder) => useDatabase(folder, 'mysql', server))
+      const { client, folder } = node
+      const select = (text: string) => runSql({ system: 'mysql', server }, 'node_group1', text)
+      const holds = (text: string, rows: readonly (readonly string[])[]) =>
+        vi.waitFor(async () => expect(await select(text)).toEqual(rows), WAIT)
+      const moveWith = async (replayLimit: string, ...statements: readonly string[]) => {
+        await node.stop()
+        for (const statement of statements) await select(statement)
+        for (const name of ['index', 'history'])
+          rmSync(join(folder, 'data', 'group1', name), { recursive: true, force: true })
+        setKeys(join(folder, 'conf', 'group.1.ini'), { 'index.replay_limit': replayLimit })
+        await startNodes([node])
+        await caughtUp(client)
+      }
+      const tables = new Tables(client, account)
+      await tables.create('t_loans', 'name', ['amount'])
+      for (const key of ['early', 'last']) await tables.insert('t_loans', key, { amount: '1' })
+      await holds('SELECT block_number FROM index_state', [['3']])
+
+      // As if the process had ended before it wrote block 3 into the tables.
+      await moveWith(
+        '0',
+        'DELETE FROM index_rows WHERE block_number = 3',
+        'UPDATE index_state SET block_number = 2',
+      )
+      await holds('SELECT kind, from_block, to_block FROM index_gaps', [['rows', '3', '3']])
+      expect(await client.index.rowChanges()).toMatchObject({
+        items: [],
+        gaps: [{ kind: 'rows', fromBlock: 1, toBlock: 3 }],
+      })
+
+      const keys = 'SELECT row_key FROM index_rows ORDER BY block_number'
+      await moveWith('100')
+      await holds(keys, [['early'], ['last']])
+      expect(await select('SELECT kind FROM index_gaps')).toEqual([])
+      const page = await client.index.rowChanges()
+      expect([page.items.length, page.gaps]).toEqual([2, undefined])
+
+      // Tables of an earlier release are written again.
+      await moveWith(
+        '100',
+        'DROP TABLE index_coverage, index_gaps, index_values, index_hidden_payments',
+        'DELETE FROM index_rows',
+      )
+      await holds(keys, [['early'], ['last']])
+    },
+  )
+
   it.skipIf(whyNoServer('mongodb') !== undefined)('in MongoDB', async () => {
     const server = await startServer('mongodb')
     onTestFinished(() => server.dispose())

@@ -83,14 +83,7 @@ function createQueries(init: IndexerInit): Indexer {
     (filter: unknown = {}): Promise<IndexPage<T>> =>
       query(async (data, height) => {
         const budget = await turns.budget()
-        const indexedBlock = data.head.block
-        const wanted = searchOf(data, filter)
-        const found = { ...(await search(wanted, budget)), indexedBlock }
-        const gaps = [...(wanted.gaps?.(found.items) ?? [])]
-        const first = Math.max(indexedBlock + 1, wanted.scope.fromBlock)
-        const last = Math.min(height, wanted.scope.toBlock)
-        if (first <= last) gaps.push(gapOf('behind', first, last))
-        return gaps.length === 0 ? found : { ...found, gaps }
+        return pageOf(searchOf(data, filter), budget, data.head.block, height)
       })
   return {
     start: () => follower.start(),
@@ -104,12 +97,8 @@ function createQueries(init: IndexerInit): Indexer {
       const status = statusOf(follower, await fresh())
       return source.hasRows === false ? { ...status, rowsFrom: null } : status
     },
-    transactions: page((data, filter) =>
-      data.transactions.search(filter, data.contracts, data.gaps),
-    ),
-    events: page(({ events: list, contracts, suite, gaps }, filter) =>
-      searchEvents(filter, { list, contracts, suite, gaps }),
-    ),
+    transactions: page((data, filter) => data.transactions.search(filter, data)),
+    events: page((data, filter) => searchEvents(filter, data)),
     transfers: page((data, filter) => data.transfers.search(filter, data.events, data.gaps)),
     balances: page((data, filter) => data.balances.search(filter, data.gaps, data.head.lacksCoin)),
     tokens: page((data, filter) => data.balances.searchTokens(filter, data.gaps)),
@@ -117,6 +106,20 @@ function createQueries(init: IndexerInit): Indexer {
     rowChanges: page((data, filter) => data.rows.search(filter, data.gaps)),
     address: (filter) => query((data) => data.address(filter)),
   }
+}
+
+async function pageOf<T>(
+  wanted: Search<T>,
+  budget: Budget,
+  indexedBlock: number,
+  height: number,
+): Promise<IndexPage<T>> {
+  const found = { ...(await search(wanted, budget)), indexedBlock }
+  const gaps = [...(wanted.gaps?.(found.items) ?? [])]
+  const first = Math.max(indexedBlock + 1, wanted.scope.fromBlock)
+  const last = Math.min(height, wanted.scope.toBlock)
+  if (first <= last) gaps.push(gapOf('behind', first, last))
+  return gaps.length === 0 ? found : { ...found, gaps }
 }
 
 function statusOf(

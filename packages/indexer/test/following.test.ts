@@ -85,3 +85,27 @@ it('answers nothing from the blocks of another chain, and replaces them only if 
   await replacing.reached(6)
   expect(await replacing.status()).toMatchObject({ transactions: 6 })
 })
+
+it('keeps the rows of an index of the first format, and builds the rest again', async () => {
+  const row = { table: 't', key: 'k', row: 0, before: null, after: { n: '1' } }
+  const blocks = blocksOf(5)
+  const withRows = (...numbers: readonly number[]) =>
+    blocks.map((one) => ({ ...one, rows: numbers.includes(one.number) ? [row] : undefined }))
+  const place = memoryPlace()
+  await (await indexOf(withRows(3, 4).slice(0, 4), place)).stop()
+  // The lists of rows have not changed since that format.
+  const head = { format: 1, block: 4, hash: blocks[3]?.hash, transfers: 0, rowsFrom: 3 }
+  await place.store.start()
+  await place.store.write([{ key: utf8('head'), value: utf8(JSON.stringify(head)) }])
+  await place.store.stop()
+  const index = await started({ source: sourceOf(withRows(4, 5)), place })
+  await index.reached(5)
+  expect(await index.status()).toMatchObject({ transactions: 201, rowsFrom: 3 })
+  expect(await index.rowChanges()).toMatchObject({
+    items: [5, 4, 3].map((blockNumber) => ({ blockNumber })),
+    gaps: [{ kind: 'rows', fromBlock: 1, toBlock: 2 }],
+  })
+  const fresh = await started({ source: sourceOf(blocks), place: memoryPlace() })
+  await fresh.reached(5)
+  expect(await index.balances({ limit: 1000 })).toEqual(await fresh.balances({ limit: 1000 }))
+})

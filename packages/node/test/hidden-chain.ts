@@ -23,7 +23,7 @@ import {
   encodeAbi,
   selectorOf,
 } from '@bcos-ts/protocol/abi'
-import { type MemoryChain, memoryChain, suite } from './memory-chain.ts'
+import { type MemoryChain, memoryChain, type MemoryChainInit, suite } from './memory-chain.ts'
 import { compiled } from './solidity.ts'
 
 const AGENT = `pragma solidity ^0.6.10;
@@ -118,8 +118,11 @@ export class HiddenChain {
   }
 
   /** By default, the genesis has only `hidden_transfers=true`. */
-  static async start(rules: VersionRules = withHiddenTransfers()): Promise<HiddenChain> {
-    const started = new HiddenChain(await memoryChain({ rules }))
+  static async start(
+    rules: VersionRules = withHiddenTransfers(),
+    init: MemoryChainInit = {},
+  ): Promise<HiddenChain> {
+    const started = new HiddenChain(await memoryChain({ ...init, rules }))
     agentCode ??= compiled(AGENT).get('Agent')!
     started.agent = (await started.send(ADMINISTRATOR, undefined, agentCode)).contractAddress
     for (const table of ['_sys_tables_', '_sys_config_']) {

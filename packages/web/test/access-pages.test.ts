@@ -225,6 +225,18 @@ describe.skipIf(reason !== undefined)(
         /,issue,euro,.*,9000,[^]*,payment,euro,.*,2517,/,
       )
       await check('hidden')
+
+      await page.goto(`${test.web.url}#/1/audit/min=2000`)
+      await page.getByRole('cell', { name: '(hidden)' }).waitFor()
+      expect(readFileSync(await saved(button('Export as CSV')), 'utf8')).toMatch(
+        /,hidden,euro,[^]*INCOMPLETE/,
+      )
+      await check('audit-hidden')
+      await page.getByLabel('Viewing key of the auditor').setInputFiles(key)
+      await button('Show the amounts').click()
+      await page.getByRole('cell', { name: '2,517' }).waitFor()
+      expect(await page.getByText('This list may be incomplete.').count()).toBe(0)
+      expect(readFileSync(await saved(button('Export as CSV')), 'utf8')).toContain(',2517,euro,')
       expect(
         sent.join() + String(await page.evaluate('JSON.stringify([localStorage, sessionStorage])')),
       ).not.toMatch(new RegExp(`${toHex(auditor.secretKey)}|PRIVATE`))

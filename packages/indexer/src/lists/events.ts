@@ -28,14 +28,14 @@ import { CONTRACT, momentOf, positionOf, SENDER, senderOf, WORD_BYTES } from './
 const ARGUMENTS_MAX = 16
 
 interface EventParts {
-  readonly list: RecordList
+  readonly events: RecordList
   readonly contracts: Contracts
   readonly suite: CryptoSuite
   readonly gaps: Gaps
 }
 
 export function searchEvents(input: unknown, parts: EventParts): Search<IndexedEvent> {
-  const { list, contracts, suite, gaps } = parts
+  const { events: list, contracts, suite, gaps } = parts
   const filter = new Filter(input, ['contract', 'sender', 'party', 'event', 'arguments', ...PERIOD])
   const [emitters, senders, parties] = ['contract', 'sender', 'party'].map((name) =>
     filter.addresses(name),

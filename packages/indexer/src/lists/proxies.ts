@@ -4,7 +4,7 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import { equalBytes, fromHex, LruMap, rangeToHex, toHex, utf8 } from '@bcos-ts/common'
+import { equalBytes, LruMap, rangeToHex, toHex, utf8 } from '@bcos-ts/common'
 import type { Address, CryptoSuite, LogEntry } from '@bcos-ts/protocol'
 import type { BlockSource, SourceBlock } from '../block-source.ts'
 import type { Entries } from '../store/entries.ts'
@@ -41,14 +41,14 @@ export class Proxies {
   readonly #entries: Entries
   readonly #upgraded: Uint8Array
   readonly #beaconUpgraded: Uint8Array
-  readonly #wrappedTopics: readonly Uint8Array[]
+  readonly #wrappedTopics: readonly Buffer[]
   readonly #seen = new LruMap<Address, true>(SEEN_KEPT)
 
   constructor(entries: Entries, suite: CryptoSuite) {
     this.#entries = entries
     this.#upgraded = suite.hash(utf8('Upgraded(address)'))
     this.#beaconUpgraded = suite.hash(utf8('BeaconUpgraded(address)'))
-    this.#wrappedTopics = WRAPPED_EVENTS.map((event) => suite.hash(utf8(event)))
+    this.#wrappedTopics = WRAPPED_EVENTS.map((event) => Buffer.from(suite.hash(utf8(event))))
   }
 
   /** Reads the code of the contracts that the next block is the first to use. It can be repeated after an error. */
@@ -90,7 +90,7 @@ export class Proxies {
         const clone = CLONE.exec(toHex(code.subarray(0, CLONE_BYTES)))
         let target = clone?.[1] ?? clone?.[2]
         if (beacons.has(address)) target = await readSlot(address, BEACON_SLOT)
-        else if (code.includes(fromHex(SLOT)))
+        else if (code.includes(SLOT, 0, 'hex'))
           target ??= await readSlot(address, BigInt(`0x${SLOT}`))
         return {
           address,

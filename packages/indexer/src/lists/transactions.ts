@@ -4,13 +4,14 @@
  */
 import { bigIntToBytes, bytesToBigInt, fromHex, rangeToHex, writeHex } from '@bcos-ts/common'
 import { type Outcome, outcomeOf } from '@bcos-ts/protocol'
-import type { IndexedTransaction } from '@bcos-ts/protocol/ports'
+import type { IndexedTransaction, IndexGap } from '@bcos-ts/protocol/ports'
 import type { SourceBlock } from '../block-source.ts'
 import { accepts, anyAddress, Filter, PERIOD } from '../filter.ts'
 import type { Entries } from '../store/entries.ts'
-import { RecordList } from '../store/record-list.ts'
+import { type BlockTime, RecordList } from '../store/record-list.ts'
 import { exactly, keyOf } from '../store/search-keys.ts'
 import type { Search } from '../store/search.ts'
+import type { Extent } from '../store/volume.ts'
 import type { Contracts } from './contracts.ts'
 import { gapOver, type Gaps, undoneGap } from './gaps.ts'
 import {
@@ -40,6 +41,8 @@ const VALUE_AT = UNDONE_AT + 1
 const OUTCOMES: readonly Outcome[] = ['success', 'failed', 'refused']
 const Kind = { call: 0, withoutSelector: 1, creation: 2 } as const
 const [OUTCOME, SELECTOR, HASH] = [2, 3, 4]
+
+const CONDITIONS = ['sender', 'contract', 'address', 'method', 'outcome', 'transaction', ...PERIOD]
 
 const keyOfHash = (bytes: Uint8Array, at: number): number => keyOf(bytes, at, at + 4)
 
@@ -79,16 +82,11 @@ export class Transactions {
     return body
   }
 
-  search(input: unknown, contracts: Contracts, gaps: Gaps): Search<IndexedTransaction> {
-    const filter = new Filter(input, [
-      'sender',
-      'contract',
-      'address',
-      'method',
-      'outcome',
-      'transaction',
-      ...PERIOD,
-    ])
+  search(
+    input: unknown,
+    { contracts, gaps }: { readonly contracts: Contracts; readonly gaps: Gaps },
+  ): Search<IndexedTransaction> {
+    const filter = new Filter(input, CONDITIONS)
     const [senders, called, parties] = ['sender', 'contract', 'address'].map((name) =>
       filter.addresses(name),
     )
@@ -114,17 +112,7 @@ export class Transactions {
       list: this.list,
       scope,
       gaps: (items) => [
-        ...(hash === undefined
-          ? [scope]
-          : items.map(({ blockNumber }) => ({
-              ...scope,
-              fromBlock: blockNumber,
-              toBlock: blockNumber,
-            }))
-        ).flatMap((period) => gaps.ranges(['undone'], period)),
-        ...items.flatMap((one) =>
-          one.hasUndoneWrites === true ? [undoneGap(one.blockNumber, one.transactionHash)] : [],
-        ),
+        ...gapsOf(items, gaps, hash === undefined ? scope : undefined),
         ...gapOver('undecoded', undecoded),
       ],
       plan: [conditions],
@@ -146,20 +134,45 @@ export class Transactions {
           if (name === undefined && method.mayBe(selector)) undecoded.add(record.number)
           return []
         }
-        return [
-          {
-            ...positionOf(body, record),
-            contract: `0x${contract}`,
-            isCreation: body[KIND_AT] === Kind.creation,
-            selector: selector === undefined ? null : `0x${selector}`,
-            method: name ?? null,
-            outcome: found,
-            status: readUint32(body, STATUS_AT),
-            value: String(bytesToBigInt(body.subarray(VALUE_AT))),
-            ...(body[UNDONE_AT] === 1 && { hasUndoneWrites: true }),
-          },
-        ]
+        return [itemOf(body, record, selector, name)]
       },
     }
   }
+}
+
+function itemOf(
+  body: Uint8Array,
+  block: BlockTime,
+  selector: string | undefined,
+  method: string | undefined,
+): IndexedTransaction {
+  return {
+    ...positionOf(body, block),
+    contract: `0x${contractOf(body)}`,
+    isCreation: body[KIND_AT] === Kind.creation,
+    selector: selector === undefined ? null : `0x${selector}`,
+    method: method ?? null,
+    outcome: OUTCOMES[body[OUTCOME_AT]!]!,
+    status: readUint32(body, STATUS_AT),
+    value: String(bytesToBigInt(body.subarray(VALUE_AT))),
+    ...(body[UNDONE_AT] === 1 && { hasUndoneWrites: true }),
+  }
+}
+
+/** Without a period, the question is about these transactions alone. */
+function gapsOf(
+  items: readonly IndexedTransaction[],
+  gaps: Gaps,
+  period: Extent | undefined,
+): readonly IndexGap[] {
+  const periods = period === undefined ? items.map(periodOf) : [period]
+  const marked = items.filter(({ hasUndoneWrites }) => hasUndoneWrites === true)
+  return [
+    ...periods.flatMap((one) => gaps.ranges(['undone'], one)),
+    ...marked.map((one) => undoneGap(one.blockNumber, one.transactionHash)),
+  ]
+}
+
+function periodOf({ blockNumber, time }: IndexedTransaction): Extent {
+  return { fromBlock: blockNumber, toBlock: blockNumber, fromTime: time, toTime: time }
 }

@@ -20,7 +20,7 @@ import {
   UINT_MAX,
 } from '../filter.ts'
 import type { RecordList } from '../store/record-list.ts'
-import { between, exactly, keyOf } from '../store/search-keys.ts'
+import { between, exactly, keyOf, type Plan } from '../store/search-keys.ts'
 import type { Search } from '../store/search.ts'
 import { Flag, hasFlag, logIndexOf, logOf, topicField, wordField } from './event-record.ts'
 import { type GapKind, gapOver, type Gaps } from './gaps.ts'
@@ -49,6 +49,11 @@ const BATCH = 'TransferBatch(address,address,address,uint256[],uint256[])'
 const LIMITS_MAX = 1000
 /** One for each number of decimals. */
 const RANGES_MAX = 78
+const PARTIES = ['token', 'from', 'to', 'party', 'sender']
+const AMOUNTS = ['minAmount', 'maxAmount', 'limits']
+const CONDITIONS = [...PARTIES, 'tokenId', 'transaction', ...AMOUNTS, 'fees', ...PERIOD]
+/** A hidden amount can be within any limits. */
+const ALL_HIDDEN: AmountRange = { tokens: new Set([HIDDEN_ASSET_ADDRESS]), min: 0n, max: UINT_MAX }
 const NONE: readonly Transfer[] = []
 
 const addressIn = (word: Uint8Array): Address => rangeToHex(word, 12, WORD_BYTES)
@@ -91,67 +96,25 @@ export class Transfers {
   }
 
   search(input: unknown, list: RecordList, gaps: Gaps): Search<IndexedTransfer> {
-    const names = ['token', 'from', 'to', 'party', 'sender']
-    const filter = new Filter(input, [
-      ...names,
-      'tokenId',
-      'transaction',
-      'minAmount',
-      'maxAmount',
-      'limits',
-      'fees',
-      ...PERIOD,
-    ])
-    const [tokens, payers, receivers, parties, senders] = names.map((name) =>
-      filter.addresses(name),
-    )
-    const id = filter.amount('tokenId')
+    const filter = new Filter(input, CONDITIONS)
+    const wanted = wantedOf(filter)
+    const { tokens, senders, ranges } = wanted
     const hash = filter.hash('transaction')
-    const ranges = amountRanges(filter)
     const hasFees = filter.oneOf('fees', ['true', 'false']) === 'true'
-    const shared = [...anyAddress(tokens, CONTRACT), ...anyAddress(senders, SENDER)]
-    // A hidden amount can be within any limits.
-    const hidden = { tokens: new Set([HIDDEN_ASSET_ADDRESS]), min: 0n, max: UINT_MAX }
-    const plan = [...ranges, hidden].flatMap(({ tokens: limited, min, max }) => {
-      const ofEvent = (name: Uint8Array, payer: number) => [
-        [exactly(topicField(0), keyOf(name))],
-        ...shared,
-        ...anyAddress(limited, CONTRACT),
-        ...anyAddress(payers, topicField(payer)),
-        ...anyAddress(receivers, topicField(payer + 1)),
-        ...anyAddress(parties, SENDER, topicField(payer), topicField(payer + 1)),
-      ]
-      const amountIn = (field: number) =>
-        min > 0n || max < UINT_MAX ? [[between(field, min, max)]] : []
-      const idIn = (field: number) => [between(field, id ?? 0n, id ?? UINT_MAX)]
-      return [
-        ...(id === undefined ? [[...ofEvent(this.#transfer, 1), ...amountIn(wordField(0))]] : []),
-        ...(min <= 1n && max >= 1n ? [[...ofEvent(this.#transfer, 1), idIn(topicField(3))]] : []),
-        [...ofEvent(this.#single, 2), idIn(wordField(0)), ...amountIn(wordField(1))],
-        ofEvent(this.#batch, 2),
-      ]
-    })
-    const isInRange = (token: Address, { amount }: Transfer): boolean =>
-      ranges.some((one) => accepts(one.tokens, token) && amount >= one.min && amount <= one.max)
-    const isWanted = (sender: Address, one: Transfer): boolean =>
-      (id ?? one.id) === one.id &&
-      accepts(payers, one.from) &&
-      accepts(receivers, one.to) &&
-      [one.from, one.to, sender].some((party) => accepts(parties, party))
+    const fees = !hasFees && accepts(tokens, BALANCES_ADDRESS) ? (['fees'] as const) : []
     const scope = filter.scope()
-    const lacksFees = !hasFees && accepts(tokens, BALANCES_ADDRESS)
     return {
       list,
       scope,
       gaps: (items) => [
-        ...gaps.ranges([...gapKindsOf(tokens), ...(lacksFees ? (['fees'] as const) : [])], scope),
+        ...gaps.ranges([...gapKindsOf(tokens), ...fees], scope),
         ...gaps.undone(scope, hash),
         ...gapOver(
           'hidden-amounts',
           items.filter((one) => one.isAmountHidden === true).map((one) => one.blockNumber),
         ),
       ],
-      plan,
+      plan: [...ranges, ALL_HIDDEN].flatMap((range) => this.#planOf(wanted, range)),
       pick: (body, record) => {
         if (hash !== undefined && hash !== rangeToHex(body, HASH_AT, SENDER_AT)) return []
         const [log, logIndex] = [logOf(body), logIndexOf(body)]
@@ -159,28 +122,66 @@ export class Transfers {
         if (!accepts(tokens, log.address) || !accepts(senders, senderOf(body))) return []
         const all = this.of(log)
         const details = hasFlag(body, Flag.paymentOnly) ? detailsOf(log, logIndex, all[0]!) : {}
+        const itemOf = (one: Transfer): IndexedTransfer => ({
+          ...positionOf(body, record),
+          logIndex,
+          token: `0x${log.address}`,
+          standard: one.standard,
+          tokenId: one.id === undefined ? null : String(one.id),
+          from: `0x${one.from}`,
+          to: `0x${one.to}`,
+          amount: String(one.amount),
+          ...details,
+        })
         return all
-          .filter((one) => isWanted(senderOf(body), one))
-          .filter((one) => details.isAmountHidden === true || isInRange(log.address, one))
-          .map((one) =>
-            Object.assign(
-              positionOf(body, record),
-              {
-                logIndex,
-                token: `0x${log.address}`,
-                standard: one.standard,
-                tokenId: one.id === undefined ? null : String(one.id),
-                from: `0x${one.from}`,
-                to: `0x${one.to}`,
-                amount: String(one.amount),
-              },
-              details,
-            ),
-          )
+          .filter((one) => isWanted(wanted, senderOf(body), one))
+          .filter((one) => details.isAmountHidden === true || isInRange(ranges, log.address, one))
+          .map(itemOf)
       },
     }
   }
+
+  #planOf(wanted: Wanted, { tokens: limited, min, max }: AmountRange): Plan {
+    const { tokens, payers, receivers, parties, senders, id } = wanted
+    const ofEvent = (name: Uint8Array, payer: number) => [
+      [exactly(topicField(0), keyOf(name))],
+      ...anyAddress(tokens, CONTRACT),
+      ...anyAddress(senders, SENDER),
+      ...anyAddress(limited, CONTRACT),
+      ...anyAddress(payers, topicField(payer)),
+      ...anyAddress(receivers, topicField(payer + 1)),
+      ...anyAddress(parties, SENDER, topicField(payer), topicField(payer + 1)),
+    ]
+    const amountIn = (field: number) =>
+      min > 0n || max < UINT_MAX ? [[between(field, min, max)]] : []
+    const idIn = (field: number) => [between(field, id ?? 0n, id ?? UINT_MAX)]
+    return [
+      ...(id === undefined ? [[...ofEvent(this.#transfer, 1), ...amountIn(wordField(0))]] : []),
+      ...(min <= 1n && max >= 1n ? [[...ofEvent(this.#transfer, 1), idIn(topicField(3))]] : []),
+      [...ofEvent(this.#single, 2), idIn(wordField(0)), ...amountIn(wordField(1))],
+      ofEvent(this.#batch, 2),
+    ]
+  }
 }
+
+type Wanted = ReturnType<typeof wantedOf>
+
+function wantedOf(filter: Filter) {
+  const [tokens, payers, receivers, parties, senders] = PARTIES.map((name) =>
+    filter.addresses(name),
+  )
+  const id = filter.amount('tokenId')
+  return { tokens, payers, receivers, parties, senders, id, ranges: amountRanges(filter) }
+}
+
+const isWanted = ({ id, payers, receivers, parties }: Wanted, sender: Address, one: Transfer) =>
+  (id ?? one.id) === one.id &&
+  accepts(payers, one.from) &&
+  accepts(receivers, one.to) &&
+  [one.from, one.to, sender].some((party) => accepts(parties, party))
+
+const isInRange = (ranges: readonly AmountRange[], token: Address, { amount }: Transfer) =>
+  ranges.some(({ tokens, min, max }) => accepts(tokens, token) && amount >= min && amount <= max)
 
 /** The ranges of blocks that can concern the payments and balances of these tokens. */
 export function gapKindsOf(tokens: Addresses): readonly GapKind[] {

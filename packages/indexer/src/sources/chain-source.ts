@@ -17,7 +17,7 @@ import {
 import { ETHEREUM_CHAIN_ID_KEY, type EthereumGenesis } from '@bcos-ts/protocol/ethereum'
 import type { BlockCommitted, BlockStore, ChangedRow } from '@bcos-ts/protocol/ports'
 import type { StorageWithHistory } from '@bcos-ts/storage-crud/history'
-import type { BlockSource, SourceBlock } from '../block-source.ts'
+import type { BlockSource } from '../block-source.ts'
 import { IndexUnavailableError } from '../errors.ts'
 import { type BlockEffects, Replay, type ReplayInit } from './replay.ts'
 import { type GroupTraits, lacksOf, visibleNotes } from './without-notes.ts'
@@ -107,7 +107,7 @@ export function chainSource(init: ChainSourceInit): BlockSource {
   }
 }
 
-const UNKNOWN: SourceBlock['lacks'] = ['calls', 'undone']
+const UNKNOWN = ['calls', 'undone'] as const
 
 type State = Pick<StorageWithHistory, 'select'>
 

@@ -79,6 +79,10 @@ export class Replay {
     return this.#inTurn(() => this.#discard())
   }
 
+  get #height(): number {
+    return this.#copy?.store.height() ?? 0
+  }
+
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
     const result = this.#running.then(work)
     this.#running = result.catch(() => {})
@@ -88,10 +92,10 @@ export class Replay {
   async #advance(number: number): Promise<BlockEffects | undefined> {
     if (this.#hasGivenUp) return undefined
     // An index goes back after a failed write.
-    if ((this.#copy?.store.height() ?? 0) > number) await this.#discard()
+    if (this.#height > number) await this.#discard()
     if (this.#copy === undefined && this.#original.size() > this.#init.sizeMax)
       return this.#giveUp('the chain is longer than index.replay_limit')
-    for (let next = (this.#copy?.store.height() ?? 0) + 1; next <= number; next++) {
+    for (let next = this.#height + 1; next <= number; next++) {
       if (this.isStopped) throw new IndexUnavailableError('it stops')
       const { block, hash } = await this.#original.read(next)
       try {

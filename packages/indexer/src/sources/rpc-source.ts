@@ -1,8 +1,9 @@
 import { bareHex, isBcosError } from '@bcos-ts/common'
 import { type CryptoSuite, type Receipt, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
 import type { BlockSource, SourceBlock } from '../block-source.ts'
 import { IndexUnavailableError } from '../errors.ts'
-import { lacksOf, visibleNotes } from './without-notes.ts'
+import { type GroupTraits, lacksOf, visibleNotes } from './without-notes.ts'
 
 /** Blocks that are requested before they are needed. */
 const PREFETCH = 4
@@ -37,6 +38,7 @@ export interface BlockClient {
   getTransactionReceipt(hash: string): Promise<ClientReceipt | undefined>
   getCode?(address: string): Promise<Uint8Array>
   getEthereumChainId?(): Promise<number | undefined>
+  call?(from: string, to: string, data: Uint8Array): Promise<{ readonly status: number }>
   suite?(): Promise<CryptoSuite>
 }
 
@@ -44,21 +46,28 @@ export interface BlockClient {
 export function rpcSource(client: BlockClient): BlockSource {
   const requested = new Map<number, Promise<SourceBlock>>()
   let height = 0
+  /** Read after the height, so they apply to all blocks up to it. */
+  let traits: Promise<GroupTraits> | undefined
+  const traitsOf = () => (traits ??= readTraits(client))
   return {
     hasRows: false,
-    height: async () => (height = await client.getBlockNumber()),
+    height: async () => {
+      height = await client.getBlockNumber()
+      traits = undefined
+      return height
+    },
     has: async (number, hash) => bareHex(await client.getBlockHashByNumber(number)) === hash,
     codeOf: (address) => client.getCode?.(address) ?? new Uint8Array(),
     block: async (number) => {
       for (let next = number; next <= Math.min(number + PREFETCH, height); next++) {
         if (requested.has(next)) continue
-        const block = readBlock(client, next)
+        const block = readBlock(client, next, traitsOf)
         // The error is reported when the block is needed.
         block.catch(() => {})
         requested.set(next, block)
       }
       try {
-        return await (requested.get(number) ?? readBlock(client, number))
+        return await (requested.get(number) ?? readBlock(client, number, traitsOf))
       } catch (error) {
         requested.clear()
         throw error
@@ -69,7 +78,11 @@ export function rpcSource(client: BlockClient): BlockSource {
   }
 }
 
-async function readBlock(client: BlockClient, number: number): Promise<SourceBlock> {
+async function readBlock(
+  client: BlockClient,
+  number: number,
+  traitsOf: () => Promise<GroupTraits>,
+): Promise<SourceBlock> {
   const { hash, parentHash, timestamp, transactions } = await client.getFullBlock(number)
   const hashes = transactions.map((one) => one.hash)
   const receipts = hashes.length === 0 ? [] : await receiptsOf(client, number, hashes)
@@ -104,16 +117,26 @@ async function readBlock(client: BlockClient, number: number): Promise<SourceBlo
     rows: undefined,
   }
   if (hashes.length === 0) return block
-  const [chainId, suite] = await Promise.all([client.getEthereumChainId?.(), client.suite?.()])
-  // The node does not say since when it has the extension. Without it, only a native contract answers at 0x4002.
-  const hasCoin = chainId !== undefined
-  const traits = { hasCoin: false, isDeploymentRestricted: true, hiddenAssets: undefined }
-  const lacks = [
-    ...lacksOf(block, traits),
-    ...(hasCoin ? lacksOf(block, { ...traits, hasCoin }) : []),
-  ]
-  const hiddenAssets = hasCoin || suite === undefined ? undefined : { suite }
-  return { ...block, hasCoin, lacks, notes: visibleNotes(block, { ...traits, hiddenAssets }) }
+  const traits = await traitsOf()
+  const { hasCoin } = traits
+  // The node does not say since when it has the extension, under whose rules a call of any address can succeed.
+  const older = { ...traits, hasCoin: false }
+  const lacks = [...new Set([...lacksOf(block, older), ...lacksOf(block, traits)])]
+  return { ...block, hasCoin, lacks, notes: hasCoin ? [] : visibleNotes(block, traits) }
+}
+
+/** What the group has now. It can have had restricted deployment at any time. */
+async function readTraits(client: BlockClient): Promise<GroupTraits> {
+  const [chainId, suite, probe] = await Promise.all([
+    client.getEthereumChainId?.(),
+    client.suite?.(),
+    client.call?.(ZERO_ADDRESS, HIDDEN_ASSET_ADDRESS, new Uint8Array(4)),
+  ])
+  return {
+    hasCoin: chainId !== undefined,
+    isDeploymentRestricted: true,
+    hiddenAssets: probe?.status === 0 && suite !== undefined ? { suite } : undefined,
+  }
 }
 
 async function receiptsOf(

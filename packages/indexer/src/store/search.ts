@@ -59,7 +59,7 @@ export async function search<T>(
 type Step = readonly [position: number, record?: StoredRecord]
 
 /** The records to check, in their order. Before each read of the store, the position alone is a chance to pause. */
-function* candidates({ list, scope, plan }: Search<unknown>): Generator<Step> {
+function* candidates({ list, scope, plan }: Omit<Search<unknown>, 'gaps'>): Generator<Step> {
   const start = scope.fromBlock > 0 ? list.pageOfBlock(scope.fromBlock) : 0
   const last =
     scope.toBlock < Infinity ? list.pageOfBlock(scope.toBlock + 1) + PAGE_RECORDS : Infinity

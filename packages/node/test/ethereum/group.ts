@@ -210,7 +210,9 @@ export class Group {
     const block = this.proposal(transactions)
     const executed = this.base.chain.executor.execute(block, { isWorkLimited: true })
     for (const other of this.#others) {
-      deepStrictEqual(other.execute(block, { isWorkLimited: true }).block, executed.block)
+      const again = other.execute(block, { isWorkLimited: true })
+      deepStrictEqual(again.block, executed.block)
+      equal(again.notes, executed.notes)
     }
     await this.store.commit(executed, [])
     return executed.block.receipts

@@ -58,6 +58,14 @@ export function TokenPage({ args }: PageProps) {
   )
 }
 
+/** Hidden assets share one address, and have their totals in the list of tokens. */
+function useTotals(address: string) {
+  const { client, height } = useChain()
+  const listed = useAnswer(() => client.index.tokens({ token: address }), [height]).value?.items
+  const token = listed?.find(({ standard }) => standard !== 'hidden')
+  return { token, isNoToken: listed?.length === 0 }
+}
+
 function Token({ address }: { readonly address: string }) {
   const t = useText()
   const { number } = useFormats()
@@ -65,9 +73,7 @@ function Token({ address }: { readonly address: string }) {
   const { name = '', symbol = '', decimals } = useTokenDetails(address) ?? {}
   const { value: known, error } = useAnswer(() => client.index.address({ address }), [height])
   const { creation } = known ?? {}
-  const listed = useAnswer(() => client.index.tokens({ token: address }), [height]).value?.items
-  // Hidden assets share one address, and have their totals in the list of tokens.
-  const token = listed?.find(({ standard }) => standard !== 'hidden')
+  const { token, isNoToken } = useTotals(address)
   return (
     <>
       <PageTitle title={name || symbol || t('token')}>
@@ -89,7 +95,7 @@ function Token({ address }: { readonly address: string }) {
             [t('payments'), token ? number(token.transfers) : undefined],
           ]}
         />
-        <p class="note">{listed?.length === 0 ? t('noToken') : t('tokenText')}</p>
+        <p class="note">{isNoToken ? t('noToken') : t('tokenText')}</p>
       </Panel>
       <TransferList filter={{ token: address }} isOptional />
       <BalanceList filter={{ token: address, order: 'oldest' }} title={t('holders')} isOptional />

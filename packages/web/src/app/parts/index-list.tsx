@@ -17,7 +17,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { useTask } from '../state/action.tsx'
 import { useChain } from '../state/chain.ts'
 import { download } from '../state/download.ts'
-import { type Query, useIndexPages } from '../state/index-pages.ts'
+import { type IndexPages, type Query, useIndexPages } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
 import { ownersOf } from '../state/names.ts'
 import { useAnswer, usePeriodic } from '../state/use-answer.ts'
@@ -53,9 +53,7 @@ export function IndexList<TFilter extends PageFilter, T>(props: ListProps<TFilte
   const { title, query, filter, columns, cells, report, isOptional = false } = props
   const { items, gaps, error, isSearching, number, hasNext, move } = useIndexPages(query, filter)
   const hasItems = items !== undefined && items.length > 0
-  // Fees and hidden balances are no reason to show an empty list on every page.
-  const mayLack = gaps.some(({ kind }) => kind === 'undone' || kind === 'calls')
-  const isEmpty = !hasItems && !mayLack && number === 1 && error === undefined
+  const isEmpty = isSurelyEmpty({ items, gaps, number, error })
   if (isWithoutIndex(error) || (isOptional && isEmpty)) return null
   return (
     <Panel
@@ -91,6 +89,13 @@ export function IndexList<TFilter extends PageFilter, T>(props: ListProps<TFilte
       />
     </Panel>
   )
+}
+
+/** Fees and hidden balances are no reason to show an empty list on every page. */
+function isSurelyEmpty(pages: Pick<IndexPages<unknown>, 'items' | 'gaps' | 'number' | 'error'>) {
+  const { items = [], gaps, number, error } = pages
+  const mayLack = gaps.some(({ kind }) => kind === 'undone' || kind === 'calls')
+  return items.length === 0 && !mayLack && number === 1 && error === undefined
 }
 
 function Overflow({ items = [] }: { readonly items: readonly unknown[] | undefined }) {

@@ -97,15 +97,16 @@ async function lookUp(client: Client, address: string): Promise<KnownContract | 
   if (!/^0x[0-9a-f]{40}$/.test(address)) return undefined
   if (NATIVE.test(address) || objectNumber(address) > 0) return nativeContract(address)
   const { registration, token, creation, ...known } = await client.index.address({ address })
-  const isProxy = known.proxy !== undefined && known.proxy.abi.length > 0
-  const abi = isProxy ? known.proxy.abi : known.abi
+  const ofProxy = known.proxy?.abi ?? []
+  const abi = ofProxy.length > 0 ? ofProxy : known.abi
   const standard = token?.standard
   // The CNS accepts any address, so a member could give a name to the account of another.
   const isContract = async () => creation !== null || (await client.getCode(address)).length > 0
   if (registration !== null && abi !== null && (await isContract())) {
     return { address, name: registration.name, abi, origin: 'registered', registration, standard }
   }
-  if (isProxy && abi !== null) return { address, name: undefined, abi, origin: 'token', standard }
+  if (ofProxy.length > 0)
+    return { address, name: undefined, abi: ofProxy, origin: 'token', standard }
   return (
     standard && { address, name: undefined, abi: TOKEN_ABIS[standard], origin: 'token', standard }
   )
