@@ -10,8 +10,9 @@ export interface SourceBlock {
   readonly parentHash?: HashText
   /** Milliseconds since 1970. */
   readonly time: number
-  readonly transactions: readonly (Pick<Transaction, 'hashText' | 'to' | 'data' | 'extraData'> &
-    Partial<Pick<Transaction, 'value'>>)[]
+  readonly transactions: readonly Pick<Transaction, 'hashText' | 'to' | 'data' | 'extraData'>[]
+  /** The signed values. @default 0 */
+  readonly values?: readonly bigint[]
   readonly senders: readonly Address[]
   readonly receipts: readonly Pick<Receipt, 'status' | 'output' | 'contractAddress' | 'logs'>[]
   /** `undefined` when they are not known. */

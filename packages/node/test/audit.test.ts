@@ -95,7 +95,7 @@ function storages() {
 }
 
 async function indexOf(chain: BlockStore, init: Partial<ChainSourceInit>): Promise<ChainIndex> {
-  const source = chainSource({ chain, suite, ...init })
+  const source = chainSource({ chain, store: chain, suite, ...init })
   const index = createIndexer({ source, place: indexFolder(folder()), suite })
   await index.start()
   onTestFinished(() => index.stop())

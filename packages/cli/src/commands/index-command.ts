@@ -100,7 +100,13 @@ async function rebuild(
         ...(await executionOf(node, groupId)),
         height,
         follow: async (chain, executed) => {
-          await draft.follow({ chain, suite, rows: executed, genesis: stored.genesis })
+          await draft.follow({
+            chain,
+            store: chain,
+            suite,
+            rows: executed,
+            genesis: stored.genesis,
+          })
           return (block) => draft.reached(block)
         },
         progress: (block) => terminal.status(`group ${groupId}: block ${block} of ${height}`),

@@ -55,7 +55,7 @@ export function assetName(bytes: Uint8Array): string {
 }
 
 /** Issues and withdrawals have public amounts. */
-export const isAmountHidden = ({ from, to }: Pick<Payment, 'from' | 'to'>): boolean =>
+const isAmountHidden = ({ from, to }: Pick<Payment, 'from' | 'to'>): boolean =>
   from !== ZERO_ADDRESS && to !== ZERO_ADDRESS
 
 /** How the item of such a record differs from that of an ERC-20 event. */

@@ -63,7 +63,8 @@ export class Transactions {
 
   /** Returns its record, which is valid until the next call. */
   add(block: SourceBlock, index: number, hasUndoneWrites: boolean): Uint8Array {
-    const { hashText, to, data, value = 0n } = block.transactions[index]!
+    const { hashText, to, data } = block.transactions[index]!
+    const value = block.values?.[index] ?? 0n
     const receipt = block.receipts[index]!
     const body = value === 0n ? this.#withoutValue : this.#withValue
     const kind =

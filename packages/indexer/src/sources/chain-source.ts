@@ -31,8 +31,9 @@ const BUSY_MS = 1000
 
 /** A chain in this process. */
 export interface ChainSourceInit {
-  readonly chain: Pick<BlockStore, 'height' | 'block' | 'onCommit' | 'numberOf'> &
-    Partial<Pick<BlockStore, 'codeOf' | 'transactionCount'>>
+  readonly chain: Pick<BlockStore, 'height' | 'block' | 'onCommit' | 'numberOf'>
+  /** The same chain. Without it, clones and wrapped coins are not recognised, and nothing is executed again. */
+  readonly store?: Pick<BlockStore, 'codeOf' | 'transactionCount'> | undefined
   readonly suite: CryptoSuite
   /** Recovers the senders of old blocks on other cores. */
   readonly signatures?: SignatureBatches | undefined
@@ -76,8 +77,18 @@ export function chainSource(init: ChainSourceInit): BlockSource {
       const { header, transactions, receipts } = block
       const { rows, notes } = await effectsOf(block)
       const senders = transactions.map((transaction) => transaction.sender(suite) ?? ZERO_ADDRESS)
+      const values = transactions.map(({ value }) => value)
       const time = Number(header.timestamp)
-      const found = { number, hash: toHex(hash), time, transactions, senders, receipts, rows }
+      const found = {
+        number,
+        hash: toHex(hash),
+        time,
+        transactions,
+        values,
+        senders,
+        receipts,
+        rows,
+      }
       if (state === undefined) return { ...found, lacks: UNKNOWN }
       const hasCoin = firstBlockOf(state, SystemTableName.config, ETHEREUM_CHAIN_ID_KEY) < number
       if (notes !== undefined) return { ...found, hasCoin, notes: JSON.parse(notes) }
@@ -95,7 +106,7 @@ export function chainSource(init: ChainSourceInit): BlockSource {
       const { header } = present(await whenLoaded(() => chain.block(0)), 0)
       return { time: Number(header.timestamp), balances }
     },
-    codeOf: (address) => chain.codeOf?.(address) ?? new Uint8Array(),
+    codeOf: (address) => init.store?.codeOf(address) ?? new Uint8Array(),
     storageOf: (address, slot) => {
       const table = accountTable(address, genesis?.rules ?? DEFAULT_RULES)
       return BigInt(state?.select(table, String(slot))[0]?.fields.get('value') ?? 0)
@@ -145,8 +156,8 @@ class BlockReader {
   }
 
   size(): number {
-    const { chain } = this.#init
-    return chain.height() + (chain.transactionCount?.().total ?? Infinity)
+    const { chain, store } = this.#init
+    return chain.height() + (store?.transactionCount().total ?? Infinity)
   }
 
   async read(number: number): Promise<BlockCommitted> {

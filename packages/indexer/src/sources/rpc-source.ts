@@ -29,7 +29,6 @@ export interface BlockClient {
       readonly to: string
       readonly input: Uint8Array
       readonly extraData: Uint8Array
-      readonly value?: bigint
     }[]
   }>
   getBatchReceiptsByBlockNumberAndRange(
@@ -101,12 +100,14 @@ async function readBlock(
     parentHash: bareHex(parentHash),
     time: Number(timestamp),
     senders: transactions.map(({ from }) => bareHex(from)),
+    values: transactions.map((one) =>
+      'value' in one && typeof one.value === 'bigint' ? one.value : 0n,
+    ),
     transactions: transactions.map((one) => ({
       hashText: bareHex(one.hash),
       to: bareHex(one.to) === ZERO_ADDRESS ? undefined : bareHex(one.to),
       data: one.input,
       extraData: one.extraData,
-      value: one.value ?? 0n,
     })),
     receipts: results.map(({ status, output, contractAddress, logs }) => ({
       status,

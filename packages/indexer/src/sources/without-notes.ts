@@ -20,7 +20,7 @@ export interface GroupTraits {
   readonly hiddenAssets: { readonly suite: CryptoSuite } | undefined
 }
 
-type Block = Pick<SourceBlock, 'transactions' | 'senders'> & {
+type Block = Pick<SourceBlock, 'transactions' | 'values' | 'senders'> & {
   readonly receipts: readonly (SourceBlock['receipts'][number] &
     Partial<Pick<Receipt, 'gasUsed'>>)[]
 }
@@ -43,11 +43,12 @@ export function lacksOf(
 
 /** The values of transactions, direct calls of hidden assets, and the events of their other payments. */
 export function visibleNotes(
-  { transactions, senders, receipts }: Block,
+  { transactions, values, senders, receipts }: Block,
   { hasCoin, hiddenAssets }: GroupTraits,
 ): NonNullable<SourceBlock['notes']> {
   if (!hasCoin && hiddenAssets === undefined) return []
-  return transactions.flatMap(({ to, data, value = 0n }, at) => {
+  return transactions.flatMap(({ to, data }, at) => {
+    const value = values?.[at] ?? 0n
     const { status, gasUsed = 0n, contractAddress, logs } = receipts[at]!
     if (status !== 0) return []
     const notes: (ExecutionNote | undefined)[] = []

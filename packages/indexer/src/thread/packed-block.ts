@@ -7,10 +7,9 @@ import { decodeList, type RlpList, RlpWriter } from '@bcos-ts/protocol'
 import type { SourceBlock } from '../block-source.ts'
 
 /** A block on its way to the thread of the index. */
-export interface PackedBlock extends Pick<
-  SourceBlock,
-  'number' | 'hash' | 'parentHash' | 'time' | 'hasCoin' | 'lacks'
-> {
+export interface PackedBlock extends Pick<SourceBlock, 'number' | 'hash' | 'parentHash' | 'time'> {
+  readonly hasCoin?: boolean
+  readonly lacks?: NonNullable<SourceBlock['lacks']>
   /** The hash and the three addresses of each transaction, separated by spaces. */
   readonly texts: string
   /** RLP of the rest of each transaction and its receipt. */
@@ -23,11 +22,11 @@ export interface PackedBlock extends Pick<
 const writer = new RlpWriter()
 
 export function packBlock(block: SourceBlock): PackedBlock {
-  const { transactions, senders, receipts, rows, notes, ...about } = block
+  const { transactions, values, senders, receipts, rows, notes, ...about } = block
   const texts: string[] = []
   writer.clear()
   const all = writer.beginList()
-  transactions.forEach(({ hashText, to, data, extraData, value = 0n }, index) => {
+  transactions.forEach(({ hashText, to, data, extraData }, index) => {
     const { status, output, contractAddress, logs } = receipts[index]!
     const item = writer.beginList()
     texts.push(hashText, senders[index]!, to ?? '', contractAddress)
@@ -35,7 +34,7 @@ export function packBlock(block: SourceBlock): PackedBlock {
     writer.bytes(extraData)
     writer.integer(status)
     writer.bytes(output)
-    writer.integer(value)
+    writer.integer(values?.[index] ?? 0)
     for (const log of logs) {
       const entry = writer.beginList()
       writer.hex(log.address)
@@ -74,8 +73,8 @@ export function unpackBlock(packed: PackedBlock): SourceBlock {
       to: texts[TEXTS * at + 2] || undefined,
       data: item.bytes(0),
       extraData: item.bytes(1),
-      value: bytesToBigInt(item.bytes(4)),
     })),
+    values: lists.map((item) => bytesToBigInt(item.bytes(4))),
     senders: lists.map((_, at) => texts[TEXTS * at + 1]!),
     receipts: lists.map((item, at) => ({
       status: item.number(2),

@@ -11,10 +11,14 @@ export interface IndexOwner {
   height(): number | Promise<number>
   has(number: number, hash: HashText): Promise<boolean>
   block(number: number): Promise<PackedBlock>
+  log(record: LogRecord): void
+}
+
+/** All that a `createThreadedIndexer` offers. */
+export interface ChainOwner extends IndexOwner {
   genesis(): SourceGenesis | undefined | Promise<SourceGenesis | undefined>
   codeOf(address: Address): Uint8Array | Promise<Uint8Array>
   storageOf(address: Address, slot: bigint): bigint | Promise<bigint>
-  log(record: LogRecord): void
 }
 
 /** The functions of the thread of an index. */
@@ -28,6 +32,8 @@ export async function serveIndexThread(
   init: Omit<IndexerInit, 'source' | 'logger'>,
   owner: WorkerChannel<IndexOwner>,
 ): Promise<Served<IndexThread>> {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the other side is a createThreadedIndexer
+  const chain = owner as WorkerChannel<ChainOwner>
   const blocks = new Emitter<void>()
   const index = createIndexer({
     ...init,
@@ -35,9 +41,9 @@ export async function serveIndexThread(
       height: () => owner.call('height'),
       has: (number, hash) => owner.call('has', number, hash),
       block: async (number) => unpackBlock(await owner.call('block', number)),
-      genesis: () => owner.call('genesis'),
-      codeOf: (address) => owner.call('codeOf', address),
-      storageOf: (address, slot) => owner.call('storageOf', address, slot),
+      genesis: () => chain.call('genesis'),
+      codeOf: (address) => chain.call('codeOf', address),
+      storageOf: (address, slot) => chain.call('storageOf', address, slot),
       onBlock: (listener) => blocks.on(listener),
     },
     logger: createLogger({ isOn: () => true, write: (record) => owner.send('log', record) }),

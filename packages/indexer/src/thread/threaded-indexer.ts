@@ -4,7 +4,7 @@ import { IndexUnavailableError } from '../errors.ts'
 import type { IndexerInit } from '../follower.ts'
 import type { Indexer } from '../indexer.ts'
 import { packBlock } from './packed-block.ts'
-import type { IndexOwner, IndexThread } from './serve-index.ts'
+import type { ChainOwner, IndexThread } from './serve-index.ts'
 
 const RESTART_MS = 10_000
 /** Time for the last batch of the index, and for that of a database server. */
@@ -21,7 +21,7 @@ export interface ThreadedIndexerInit extends Pick<IndexerInit, 'source' | 'logge
 /** An index that is built and searched on a thread of its own. A thread that ends is started again. */
 export function createThreadedIndexer(init: ThreadedIndexerInit): Indexer {
   const { source, entry, data, logger = silentLogger, timers = systemTimers } = init
-  const offers: IndexOwner = {
+  const offers: ChainOwner = {
     height: () => source.height(),
     has: (number, hash) => source.has(number, hash),
     block: async (number) => packBlock(await source.block(number)),

@@ -112,7 +112,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
       backup: (since) => backups.read(since),
       rowsOf: opened.rowsOf,
       inspector: calls.inspector,
-      index: openIndex(init, { ...executing, chain: store, rows: storage }),
+      index: openIndex(init, { ...executing, chain: store, store, rows: storage }),
       storage: { stop: () => stopAll(disk) },
       pool: ({ admission }) => createPool(base, admission),
       sync: (others) => createSync(base, others),
