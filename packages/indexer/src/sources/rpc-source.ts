@@ -1,7 +1,9 @@
 import { bareHex, isBcosError } from '@bcos-ts/common'
-import { type Receipt, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { type CryptoSuite, type Receipt, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
 import type { BlockSource, SourceBlock } from '../block-source.ts'
 import { IndexUnavailableError } from '../errors.ts'
+import { type GroupTraits, lacksOf, visibleNotes } from './without-notes.ts'
 
 /** Blocks that are requested before they are needed. */
 const PREFETCH = 4
@@ -33,26 +35,38 @@ export interface BlockClient {
     number: number,
   ): Promise<{ readonly receipts: readonly ClientReceipt[] }>
   getTransactionReceipt(hash: string): Promise<ClientReceipt | undefined>
+  getCode?(address: string): Promise<Uint8Array>
+  getEthereumChainId?(): Promise<number | undefined>
+  call?(from: string, to: string, data: Uint8Array): Promise<{ readonly status: number }>
+  suite?(): Promise<CryptoSuite>
 }
 
-/** The blocks of any node of 2.x, through its JSON-RPC. The node is trusted, and reports no changes of rows. */
+/** The blocks of any node of 2.x, through its JSON-RPC. The node is trusted, and reports nothing that only execution shows. */
 export function rpcSource(client: BlockClient): BlockSource {
   const requested = new Map<number, Promise<SourceBlock>>()
   let height = 0
+  /** Read after the height, so they apply to all blocks up to it. */
+  let traits: Promise<GroupTraits> | undefined
+  const traitsOf = () => (traits ??= readTraits(client))
   return {
     hasRows: false,
-    height: async () => (height = await client.getBlockNumber()),
+    height: async () => {
+      height = await client.getBlockNumber()
+      traits = undefined
+      return height
+    },
     has: async (number, hash) => bareHex(await client.getBlockHashByNumber(number)) === hash,
+    codeOf: (address) => client.getCode?.(address) ?? new Uint8Array(),
     block: async (number) => {
       for (let next = number; next <= Math.min(number + PREFETCH, height); next++) {
         if (requested.has(next)) continue
-        const block = readBlock(client, next)
+        const block = readBlock(client, next, traitsOf)
         // The error is reported when the block is needed.
         block.catch(() => {})
         requested.set(next, block)
       }
       try {
-        return await (requested.get(number) ?? readBlock(client, number))
+        return await (requested.get(number) ?? readBlock(client, number, traitsOf))
       } catch (error) {
         requested.clear()
         throw error
@@ -63,7 +77,11 @@ export function rpcSource(client: BlockClient): BlockSource {
   }
 }
 
-async function readBlock(client: BlockClient, number: number): Promise<SourceBlock> {
+async function readBlock(
+  client: BlockClient,
+  number: number,
+  traitsOf: () => Promise<GroupTraits>,
+): Promise<SourceBlock> {
   const { hash, parentHash, timestamp, transactions } = await client.getFullBlock(number)
   const hashes = transactions.map((one) => one.hash)
   const receipts = hashes.length === 0 ? [] : await receiptsOf(client, number, hashes)
@@ -76,12 +94,15 @@ async function readBlock(client: BlockClient, number: number): Promise<SourceBlo
     )
   }
   const results = receipts.filter((one) => one !== undefined)
-  return {
+  const block: SourceBlock = {
     number,
     hash: bareHex(hash),
     parentHash: bareHex(parentHash),
     time: Number(timestamp),
     senders: transactions.map(({ from }) => bareHex(from)),
+    values: transactions.map((one) =>
+      'value' in one && typeof one.value === 'bigint' ? one.value : 0n,
+    ),
     transactions: transactions.map((one) => ({
       hashText: bareHex(one.hash),
       to: bareHex(one.to) === ZERO_ADDRESS ? undefined : bareHex(one.to),
@@ -95,6 +116,27 @@ async function readBlock(client: BlockClient, number: number): Promise<SourceBlo
       logs: logs.map(({ address, topics, data }) => ({ address: bareHex(address), topics, data })),
     })),
     rows: undefined,
+  }
+  if (hashes.length === 0) return block
+  const traits = await traitsOf()
+  const { hasCoin } = traits
+  // The node does not say since when it has the extension, under whose rules a call of any address can succeed.
+  const older = { ...traits, hasCoin: false }
+  const lacks = [...new Set([...lacksOf(block, older), ...lacksOf(block, traits)])]
+  return { ...block, hasCoin, lacks, notes: hasCoin ? [] : visibleNotes(block, traits) }
+}
+
+/** What the group has now. It can have had restricted deployment at any time. */
+async function readTraits(client: BlockClient): Promise<GroupTraits> {
+  const [chainId, suite, probe] = await Promise.all([
+    client.getEthereumChainId?.(),
+    client.suite?.(),
+    client.call?.(ZERO_ADDRESS, HIDDEN_ASSET_ADDRESS, new Uint8Array(4)),
+  ])
+  return {
+    hasCoin: chainId !== undefined,
+    isDeploymentRestricted: true,
+    hiddenAssets: probe?.status === 0 && suite !== undefined ? { suite } : undefined,
   }
 }
 

@@ -1,6 +1,7 @@
 import { createLogger, Emitter, type LogRecord, type WorkerChannel } from '@bcos-ts/common'
 import type { Served } from '@bcos-ts/common/threads'
-import type { HashText } from '@bcos-ts/protocol'
+import type { Address, HashText } from '@bcos-ts/protocol'
+import type { SourceGenesis } from '../block-source.ts'
 import type { IndexerInit } from '../follower.ts'
 import { createIndexer, type Indexer } from '../indexer.ts'
 import { type PackedBlock, unpackBlock } from './packed-block.ts'
@@ -11,6 +12,13 @@ export interface IndexOwner {
   has(number: number, hash: HashText): Promise<boolean>
   block(number: number): Promise<PackedBlock>
   log(record: LogRecord): void
+}
+
+/** All that a `createThreadedIndexer` offers. */
+export interface ChainOwner extends IndexOwner {
+  genesis(): SourceGenesis | undefined | Promise<SourceGenesis | undefined>
+  codeOf(address: Address): Uint8Array | Promise<Uint8Array>
+  storageOf(address: Address, slot: bigint): bigint | Promise<bigint>
 }
 
 /** The functions of the thread of an index. */
@@ -24,6 +32,8 @@ export async function serveIndexThread(
   init: Omit<IndexerInit, 'source' | 'logger'>,
   owner: WorkerChannel<IndexOwner>,
 ): Promise<Served<IndexThread>> {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the other side is a createThreadedIndexer
+  const chain = owner as WorkerChannel<ChainOwner>
   const blocks = new Emitter<void>()
   const index = createIndexer({
     ...init,
@@ -31,6 +41,9 @@ export async function serveIndexThread(
       height: () => owner.call('height'),
       has: (number, hash) => owner.call('has', number, hash),
       block: async (number) => unpackBlock(await owner.call('block', number)),
+      genesis: () => chain.call('genesis'),
+      codeOf: (address) => chain.call('codeOf', address),
+      storageOf: (address, slot) => chain.call('storageOf', address, slot),
       onBlock: (listener) => blocks.on(listener),
     },
     logger: createLogger({ isOn: () => true, write: (record) => owner.send('log', record) }),

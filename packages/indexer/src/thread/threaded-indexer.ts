@@ -4,7 +4,7 @@ import { IndexUnavailableError } from '../errors.ts'
 import type { IndexerInit } from '../follower.ts'
 import type { Indexer } from '../indexer.ts'
 import { packBlock } from './packed-block.ts'
-import type { IndexOwner, IndexThread } from './serve-index.ts'
+import type { ChainOwner, IndexThread } from './serve-index.ts'
 
 const RESTART_MS = 10_000
 /** Time for the last batch of the index, and for that of a database server. */
@@ -21,10 +21,14 @@ export interface ThreadedIndexerInit extends Pick<IndexerInit, 'source' | 'logge
 /** An index that is built and searched on a thread of its own. A thread that ends is started again. */
 export function createThreadedIndexer(init: ThreadedIndexerInit): Indexer {
   const { source, entry, data, logger = silentLogger, timers = systemTimers } = init
-  const offers: IndexOwner = {
+  const offers: ChainOwner = {
     height: () => source.height(),
     has: (number, hash) => source.has(number, hash),
     block: async (number) => packBlock(await source.block(number)),
+    genesis: () => source.genesis?.(),
+    // A copy, because a view would take all its memory along.
+    codeOf: async (address) => new Uint8Array((await source.codeOf?.(address)) ?? []),
+    storageOf: (address, slot) => source.storageOf?.(address, slot) ?? 0n,
     log: ({ badges, level, message, fields }) =>
       logger.child(...badges).log(level, message, fields),
   }
@@ -54,7 +58,7 @@ export function createThreadedIndexer(init: ThreadedIndexerInit): Indexer {
       const running = thread
       thread = undefined
       for (const end of ends.splice(0)) end()
-      await running?.stop(STOP_MS)
+      await Promise.all([running?.stop(STOP_MS), source.close?.()])
     },
     reached: (block) => ask((one) => one.call('reached', block)),
     status: () =>
