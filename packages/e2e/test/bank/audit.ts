@@ -2,7 +2,7 @@
  * A regulator asks the index of a node. Each list must equal the model, or say what it lacks.
  * @module
  */
-import type { ChainIndex, IndexPage, PageFilter } from '@bcos-ts/protocol/ports'
+import type { ChainIndex, IndexGap, IndexPage, PageFilter } from '@bcos-ts/protocol/ports'
 import type { Books } from './books.ts'
 import type { Report } from './findings.ts'
 import { TABLE } from './group.ts'
@@ -10,18 +10,12 @@ import type { Payment } from './model.ts'
 import { type Asset, PARTIES, PUPPETS } from './plan.ts'
 import { type Time, until } from './time.ts'
 
-interface Gap {
-  readonly kind: string
-  readonly fromBlock: number
-  readonly toBlock: number
-  readonly transactionHash?: string
-}
-
 export interface AuditInit {
   readonly books: Books
   readonly index: ChainIndex
   /** Whether this node has always had its history. Then it has no reason to lack anything. */
   readonly isWhole: boolean
+  readonly isLenient: boolean
   /** The rows of a query in the node's database, if it has one. */
   readonly select: ((query: string) => Promise<readonly (readonly unknown[])[]>) | undefined
   readonly time: Time
@@ -30,13 +24,11 @@ export interface AuditInit {
 
 interface List<T> {
   readonly items: readonly T[]
-  readonly gaps: readonly Gap[]
+  readonly gaps: readonly IndexGap[]
 }
 
-async function listOf<T>(
-  query: (page: PageFilter) => Promise<IndexPage<T> & { readonly gaps?: readonly Gap[] }>,
-): Promise<List<T>> {
-  const [items, gaps]: [T[], Gap[]] = [[], []]
+async function listOf<T>(query: (page: PageFilter) => Promise<IndexPage<T>>): Promise<List<T>> {
+  const [items, gaps]: [T[], IndexGap[]] = [[], []]
   for (let cursor: string | null | undefined; cursor !== null;) {
     const page = await query({ limit: 37, order: 'oldest', cursor })
     items.push(...page.items)
@@ -46,8 +38,14 @@ async function listOf<T>(
   return { items, gaps }
 }
 
-const covers = (gaps: readonly Gap[], kind: string, block: number): boolean =>
-  gaps.some((gap) => gap.kind === kind && gap.fromBlock <= block && block <= gap.toBlock)
+const covers = (gaps: readonly IndexGap[], kind: string, block: number): boolean =>
+  gaps.some(
+    (gap) =>
+      gap.kind === kind &&
+      gap.transactionHash === undefined &&
+      gap.fromBlock <= block &&
+      block <= gap.toBlock,
+  )
 
 /** The members of the first list that the second one lacks, each as often as it lacks them. */
 function without<T>(
@@ -106,12 +104,16 @@ async function auditPayments(init: AuditInit): Promise<void> {
   )
   const isClear = ({ transaction }: Payment): boolean =>
     !marked.has(transaction) && !books.undone.has(transaction)
-  for (const [transaction, state] of books.undone) {
-    if (state === 'certain' && !marked.has(transaction))
-      report('audit', 'undone writes are not marked', transaction)
+  const isUnseen = (kind: string, block: number): boolean => !isWhole && covers(gaps, kind, block)
+  for (const { hash, blockNumber } of books.entries.map(({ transaction }) => transaction)) {
+    const isMarked = marked.has(hash) || isUnseen('undone', blockNumber)
+    if (books.undone.get(hash) === 'certain' && !isMarked)
+      report('audit', 'undone writes are not marked', hash)
   }
+  if (marked.size > 0 && !init.isLenient)
+    report('audit', 'a transaction is marked that sealers must refuse')
   const missing = without(model.payments, listed, textOf).filter(
-    (one) => isClear(one) && (isWhole || one.asset !== 'coin' || !covers(gaps, 'calls', one.block)),
+    (one) => isClear(one) && !(one.asset === 'coin' && isUnseen('calls', one.block)),
   )
   for (const one of missing)
     report('audit', `a payment in the asset ${one.asset} is missing`, textOf(one))
@@ -125,13 +127,17 @@ async function auditPayments(init: AuditInit): Promise<void> {
   for (const asset of books.assets) await auditBalances(init, asset)
 }
 
-async function auditBalances({ books, index, report }: AuditInit, asset: Asset): Promise<void> {
+async function auditBalances(
+  { books, index, isWhole, report }: AuditInit,
+  asset: Asset,
+): Promise<void> {
   const { group, model } = books
   const { items, gaps } = await listOf((page) =>
     index.balances({ ...page, token: `0x${group.address(asset)}` }),
   )
   const isLate = (await index.status()).indexedBlock > books.height
-  if (gaps.length > 0 || isLate || books.undone.size > 0) return
+  const isExcused = gaps.some((gap) => !isWhole || gap.transactionHash !== undefined)
+  if (isExcused || isLate || books.undone.size > 0) return
   for (const holder of PARTIES) {
     const listed = BigInt(items.find((one) => group.nameOf(one.holder) === holder)?.amount ?? 0)
     const right = model.balance(asset, holder)
@@ -146,12 +152,17 @@ async function auditBalances({ books, index, report }: AuditInit, asset: Asset):
 
 /** `bank` has published the ABI of the puppet. The other parties run its code. */
 async function auditEvents({ books, index, report }: AuditInit): Promise<void> {
-  const { items, gaps } = await listOf((page) => index.events({ ...page, event: 'Done', toBlock: books.height }))
+  const { items, gaps } = await listOf((page) =>
+    index.events({ ...page, event: 'Done', toBlock: books.height }),
+  )
   for (const party of PARTIES) {
     const count = books.logs('done', party).length
-    const listed = items.filter((one) => books.group.nameOf(one.contract) === party && one.event === 'Done').length
-    if (listed === count || (listed < count && gaps.length > 0)) continue
+    const listed = items.filter(
+      (one) => books.group.nameOf(one.contract) === party && one.event === 'Done',
+    ).length
     const kind = PUPPETS.find((one) => one === party) ?? 'delegated account'
+    const isExcused = kind === 'delegated account' && gaps.some((gap) => gap.kind === 'undecoded')
+    if (listed === count || (listed < count && isExcused)) continue
     report('audit', `events of a ${kind} are missing`, `${listed} of ${count}`)
   }
 }
@@ -192,8 +203,7 @@ async function auditRows({
     "SELECT from_block, to_block FROM index_gaps WHERE kind = 'rows'",
   ).catch(() => [])
   const isKnown = (block: number): boolean =>
-    blocks.has(block) ||
-    lacking.some(([from, to]) => Number(from) <= block && block <= Number(to))
+    blocks.has(block) || lacking.some(([from, to]) => Number(from) <= block && block <= Number(to))
   if (!rows.every(({ block }) => isKnown(block)))
     report('audit', 'the tables for reports lack a change of a row')
 }

@@ -283,6 +283,7 @@ class Bank {
       books: this.#books[id],
       index,
       select: tables,
+      isLenient: features.isLenient,
       isWhole: !this.#renewed.has(node),
     })
   }

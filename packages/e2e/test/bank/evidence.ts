@@ -64,7 +64,11 @@ export async function prove(
 
 async function verifyEverywhere(
   init: ProveInit,
-  { evidence, entry, isOwed }: { readonly evidence: Evidence; readonly entry: Entry; readonly isOwed: boolean },
+  {
+    evidence,
+    entry,
+    isOwed,
+  }: { readonly evidence: Evidence; readonly entry: Entry; readonly isOwed: boolean },
 ): Promise<boolean> {
   const { books, report } = init
   const [own] = books

@@ -7,7 +7,7 @@ import { bytesToText, fromHex, rangeToHex, textToBytes, toHex, writeHex } from '
 import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
-import type { IndexedToken, PaymentStandard, TokenBalance } from '@bcos-ts/protocol/ports'
+import type { IndexedToken, TokenBalance, TokenStandard } from '@bcos-ts/protocol/ports'
 import { accepts, anyAddress, Filter } from '../filter.ts'
 import type { Entries } from '../store/entries.ts'
 import { type BlockTime, RecordList } from '../store/record-list.ts'
@@ -19,7 +19,7 @@ import { gapKindsOf, type Transfer } from './transfers.ts'
 
 type Totals = Omit<IndexedToken, 'address' | 'asset'>
 
-const STANDARDS: readonly PaymentStandard[] = ['erc20', 'erc721', 'erc1155', 'coin']
+const STANDARDS: readonly TokenStandard[] = ['erc20', 'erc721', 'erc1155', 'coin']
 const [HOLDER_AT, STANDARD_AT, ID_AT] = [20, 40, 41]
 const [TOKEN, HOLDER] = [0, 1]
 /** Balances that stay in memory after they were saved. */
@@ -32,7 +32,7 @@ interface Holding {
 }
 
 interface Token {
-  readonly standard: PaymentStandard
+  readonly standard: TokenStandard
   transfers: number
   balances: number
   supply: bigint
@@ -168,7 +168,7 @@ export class Balances {
     }
   }
 
-  #loadToken(address: Address, first: PaymentStandard): Token {
+  #loadToken(address: Address, first: TokenStandard): Token {
     const { standard = first, transfers = 0, balances = 0, supply = 0 } = this.totals(address) ?? {}
     const totals = { standard, transfers, balances, supply: BigInt(supply) }
     const token: Token = { ...totals, isChanged: false, holdings: new Map() }

@@ -8,7 +8,7 @@ import type { Address, CryptoSuite, LogEntry } from '@bcos-ts/protocol'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
-import type { IndexedTransfer, PaymentStandard } from '@bcos-ts/protocol/ports'
+import type { IndexedTransfer, TokenStandard } from '@bcos-ts/protocol/ports'
 import { InvalidFilterError } from '../errors.ts'
 import {
   accepts,
@@ -36,7 +36,7 @@ import {
 } from './position.ts'
 
 export interface Transfer {
-  readonly standard: PaymentStandard
+  readonly standard: TokenStandard
   readonly from: Address
   readonly to: Address
   readonly id: bigint | undefined

@@ -145,11 +145,11 @@ export interface IndexedEvent extends ChainPosition {
   readonly hasUndoneWrites?: boolean
 }
 
-/** The standards whose transfers the index knows. */
-export type TokenStandard = 'erc20' | 'erc721' | 'erc1155'
-
-/** `coin` is the money of a group with the extension `ethereum`, at 0x4003. `hidden` is a hidden asset, at 0x4002. */
-export type PaymentStandard = TokenStandard | 'coin' | 'hidden'
+/**
+ * The kinds of money whose transfers the index knows. `coin` is that of a group with the extension `ethereum`, at 0x4003.
+ * `hidden` is a hidden asset, at 0x4002.
+ */
+export type TokenStandard = 'erc20' | 'erc721' | 'erc1155' | 'coin' | 'hidden'
 
 /** All conditions must hold. */
 export interface TransferFilter extends PeriodFilter {
@@ -186,7 +186,7 @@ export interface IndexedTransfer extends ChainPosition {
   /** Of its event. Without one: -1 for the coin, -2 for a hidden asset, and -3 for a fee. */
   readonly logIndex: number
   readonly token: string
-  readonly standard: PaymentStandard
+  readonly standard: TokenStandard
   readonly tokenId: string | null
   readonly from: string
   readonly to: string
@@ -210,7 +210,7 @@ export interface BalanceFilter extends PageFilter {
 /** The sum of the transfers of a holder, never 0. It is negative for a token that mints without an event. */
 export interface TokenBalance {
   readonly token: string
-  readonly standard: PaymentStandard
+  readonly standard: TokenStandard
   readonly tokenId: string | null
   readonly holder: string
   readonly amount: string
@@ -232,9 +232,8 @@ export interface TokenFilter extends PageFilter {
 }
 
 /** A contract that has reported a transfer, the coin, or a hidden asset. */
-export interface IndexedToken extends Omit<TokenTotals, 'standard'> {
+export interface IndexedToken extends TokenTotals {
   readonly address: string
-  readonly standard: PaymentStandard
   /** The name of a hidden asset. Its balances are not known, and count as 0. */
   readonly asset?: string
 }

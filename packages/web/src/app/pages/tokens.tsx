@@ -1,4 +1,4 @@
-import type { PaymentStandard } from '@bcos-ts/protocol/ports'
+import type { TokenStandard } from '@bcos-ts/protocol/ports'
 import { Amount, BalanceList, TokenLink, TransferList } from '../parts/chain-lists.tsx'
 import { IndexList, IndexNotice, isWithoutIndex } from '../parts/index-list.tsx'
 import { Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
@@ -13,7 +13,7 @@ import { auditLink } from './audit.tsx'
 
 const STANDARDS = { erc20: 'ERC-20', erc721: 'ERC-721', erc1155: 'ERC-1155' } as const
 
-function standardText(standard: PaymentStandard, t: ReturnType<typeof useText>): string {
+function standardText(standard: TokenStandard, t: ReturnType<typeof useText>): string {
   if (standard === 'coin') return t('standardCoin')
   return standard === 'hidden' ? t('standardHidden') : STANDARDS[standard]
 }
