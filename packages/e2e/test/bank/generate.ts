@@ -31,6 +31,7 @@ const TOPICS = [
   'nodes',
   'hidden',
   'groups',
+  'creations',
 ] as const
 type Topic = (typeof TOPICS)[number]
 
@@ -39,7 +40,7 @@ type Choice<T> = readonly [weight: number, make: () => T]
 
 export function planOf(seed: number): Plan {
   const random = new Prng(seed)
-  const topics = new Set(random.shuffled(TOPICS).slice(0, random.pick([1, 2, 2, 3])))
+  const topics = new Set(random.shuffled(TOPICS).slice(0, random.pick([1, 1, 2, 2, 3])))
   const features = featuresOf(random, topics)
   const writer = new StepWriter(random, topics, features)
   return { seed, features, steps: Array.from({ length: STEPS }, () => writer.step()) }
@@ -50,17 +51,19 @@ function featuresOf(random: Prng, topics: ReadonlySet<Topic>): Features {
   const hasBridge = topics.has('bridge') || topics.has('inbox')
   const hasPeers = topics.has('outcomes') || topics.has('evidence') || topics.has('nodes')
   const isSingle = random.chance(hasPeers ? 0.1 : 0.7)
+  const ethereumChance =
+    topics.has('coins') || topics.has('inbox') ? 0.85 : topics.has('creations') ? 0.25 : 0.5
   const groupOf = (): GroupFeatures => {
     const drawn = random.pick(['pbft', 'pbft', 'pbft', 'rpbft', 'raft'] as const)
     const isPossible = drawn === 'raft' ? !hasBridge : !isSingle
     const consensus = isPossible ? drawn : 'pbft'
     const access = random.pick([
       'open',
-      'open',
+      topics.has('creations') ? 'restricted' : 'open',
       'restricted',
       consensus === 'rpbft' ? 'restricted' : 'closed',
     ] as const)
-    const hasEthereum = suite === 'standard' && random.chance(topics.has('coins') ? 0.85 : 0.55)
+    const hasEthereum = suite === 'standard' && random.chance(ethereumChance)
     const gasPrice = hasEthereum && random.chance(0.25) ? 1 + random.below(1000) : 0
     return {
       consensus,
@@ -80,7 +83,7 @@ function featuresOf(random: Prng, topics: ReadonlySet<Topic>): Features {
     isSingle,
     groups: { 1: groupOf(), 2: groupOf() },
     hasBridge,
-    isLenient: !hasBridge && random.chance(0.25),
+    isLenient: !hasBridge && random.chance(topics.has('creations') ? 0.6 : 0.1),
     first,
     subscriber: { group: random.pick([1, 2]), transport: random.pick(['polling', 'websocket']) },
   }
@@ -113,10 +116,12 @@ class StepWriter {
   step(): Step {
     const action = this.#action()
     const isOutgoing = action.kind === 'send' && ['message', 'cross'].includes(action.call.do)
-    const isAway = this.#random.chance(isOutgoing ? 0.7 : this.#topics.has('groups') ? 0.4 : 0.1)
+    const isAway = this.#random.chance(
+      isOutgoing ? 0.7 + this.#on('inbox', 0.25) : this.#topics.has('groups') ? 0.4 : 0.1,
+    )
     const group = isAway ? otherGroup(this.#home) : this.#home
     if (action.kind === 'delegate' && action.isOn && !isAway) this.#delegated.push(action.by)
-    const isAfterPause = this.#random.chance(this.#on('inbox', 0.4) + 0.02)
+    const isAfterPause = this.#random.chance(this.#on('inbox', 0.35) + 0.02)
     return { group, ...action, ...(isAfterPause && { isAfterPause }) }
   }
 
@@ -128,14 +133,14 @@ class StepWriter {
     return this.#draw<Action>([
       [24, () => this.#send()],
       [1 + this.#on('outcomes', 5), () => ({ kind: 'retry' })],
-      [this.#on('bridge', 3) + this.#on('inbox', 1), () => ({ kind: 'relay' })],
+      [this.#on('bridge', 3) + this.#on('inbox', 0.5), () => ({ kind: 'relay' })],
       [
         this.#on('tokens', 1) + this.#on('nodes', 1),
         () => ({ kind: random.pick(['failListener', 'restartSubscriber']) }),
       ],
       [
         this.#canDelegate ? delegating : 0,
-        () => ({ kind: 'delegate', by: this.#account(), isOn: random.chance(0.85) }),
+        () => ({ kind: 'delegate', by: this.#account(), isOn: random.chance(0.9) }),
       ],
       [
         this.#on('hidden', 2),
@@ -149,10 +154,14 @@ class StepWriter {
       [0.5 + this.#on('groups', 5), () => ({ kind: 'replay', which })],
       [0.3 + this.#on('groups', 3) + this.#on('hidden', 1), () => this.#switchOn()],
       [
-        this.#on('outcomes', 5) + this.#on('evidence', 2),
+        this.#on('outcomes', 5) + this.#on('evidence', 4),
         () => ({
           kind: 'cheat',
-          cheat: random.pick(['omit', 'displace', 'repeat', 'repeat', 'abandon']),
+          cheat: random.pick(
+            this.#topics.has('outcomes')
+              ? ['omit', 'displace', 'repeat', 'repeat', 'abandon']
+              : ['abandon'],
+          ),
         }),
       ],
       [
@@ -164,14 +173,25 @@ class StepWriter {
         }),
       ],
       [0.5 + this.#on('nodes', 1), () => ({ kind: 'audit', node })],
-      [0.5 + this.#on('evidence', 4), () => ({ kind: 'prove', which, other })],
+      [
+        0.5 + this.#on('evidence', 4) + this.#on('creations', 3),
+        () => ({ kind: 'prove', which, other }),
+      ],
       [
         this.#on('evidence', 5),
         () => ({
           kind: 'prove',
           which,
           other,
-          forgery: random.pick(['anchors', 'anchors', 'later', 'changes', 'receipt', 'abandoned']),
+          forgery: random.pick([
+            'anchors',
+            'anchors',
+            'later',
+            'changes',
+            'receipt',
+            'abandoned',
+            'abandoned',
+          ]),
         }),
       ],
     ])
@@ -186,14 +206,17 @@ class StepWriter {
   #send(): Action {
     const random = this.#random
     const call = this.#draw<Call>([
-      [6, () => this.#call(0)],
-      [2, () => ({ do: 'run', on: this.#runner(), program: this.#program(1) })],
+      [6 + this.#on('inbox', 6), () => this.#call(0)],
       [
-        2,
+        2 + this.#on('creations', 8),
+        () => ({ do: 'run', on: this.#runner(), program: this.#program(1) }),
+      ],
+      [
+        2 + this.#on('inbox', 2) + this.#on('outcomes', 1),
         () => ({
           do: 'setHook',
           on: this.#runner(),
-          program: random.chance(0.25) ? [] : this.#program(1),
+          program: random.chance(0.1 + this.#on('outcomes', 0.3)) ? [] : this.#program(1),
         }),
       ],
     ])
@@ -221,7 +244,7 @@ class StepWriter {
     const [to, amount] = [this.#party(), this.#nextAmount()]
     return this.#draw<Call>([
       [
-        1 + this.#on('tokens', 8) + this.#on('evidence', 4),
+        1 + this.#on('tokens', 8) + this.#on('creations', 6) + this.#on('evidence', 4),
         () => ({ do: 'pay', asset: 'token', to, amount }),
       ],
       [
@@ -238,23 +261,17 @@ class StepWriter {
       [this.#on('coins', 1), () => ({ do: 'pay', asset: 'wrapped', to, amount: 1 })],
       [this.#on('coins', 1) + this.#on('rights', 1), () => ({ do: 'mint', to, amount })],
       [this.#on('bridge', 2), () => ({ do: 'pay', asset: 'bridged', to, amount })],
-      [this.#on('bridge', 6) + this.#on('inbox', 1), () => ({ do: 'cross', to, amount })],
+      [this.#on('bridge', 6) + this.#on('inbox', 0.5), () => ({ do: 'cross', to, amount })],
       [
-        depth > 0 ? 0 : this.#on('bridge', 1) + this.#on('inbox', 5),
+        depth > 0 ? 0 : this.#on('bridge', 1) + this.#on('inbox', 7),
         () => ({ do: 'message', to: this.#runner() }),
       ],
       [
         this.#on('bridge', 1) + this.#on('inbox', 12),
         () => ({
-          do: random.pick([
-            'deliver',
-            'deliver',
-            'skip',
-            'skip',
-            'skip',
-            'acknowledge',
-            'skipAnswer',
-          ]),
+          do: random.pick(
+            random.chance(0.85) ? ['deliver', 'skip', 'skip'] : ['acknowledge', 'skipAnswer'],
+          ),
         }),
       ],
       [this.#on('rights', 8), () => this.#vote()],
@@ -288,7 +305,7 @@ class StepWriter {
         [12, () => ({ op: 'call', call: this.#call(depth) })],
         [1.5, () => ({ op: random.pick(['delegatecall', 'staticcall']), call: this.#call(depth) })],
         [
-          1 + this.#on('tokens', 3),
+          1 + this.#on('creations', 7),
           () => ({
             op: 'create',
             to: this.#party(),
@@ -296,20 +313,20 @@ class StepWriter {
           }),
         ],
         [depth, () => ({ op: random.pick(['revert', 'revert', 'outOfGas']) })],
-        [1, () => ({ op: 'write', slots: random.pick([1, 2, 3, 20]) })],
+        [1 + this.#on('creations', 2), () => ({ op: 'write', slots: random.pick([1, 2, 3, 20]) })],
         [this.#on('outcomes', 5), () => ({ op: 'tooMuchWork' })],
       ])
     return Array.from({ length: random.pick([1, 1, 2, 2, 3, 4]) }, operation)
   }
 
   #account(): AccountName {
-    return this.#random.chance(0.4) ? this.#accounts[0] : this.#random.pick(this.#accounts)
+    return this.#random.chance(0.6) ? this.#accounts[0] : this.#random.pick(this.#accounts)
   }
 
   /** A party that probably has code. */
   #runner(): Party {
     const account = this.#delegated[this.#random.below(this.#delegated.length)]
-    return account !== undefined && this.#random.chance(0.65)
+    return account !== undefined && this.#random.chance(0.75)
       ? account
       : this.#random.pick(this.#puppets)
   }

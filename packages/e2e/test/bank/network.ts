@@ -49,7 +49,7 @@ import { realTime, type Time, until } from './time.ts'
 const suites = await createNodeSuites()
 const contracts = contractsOfParts(suites, undefined)
 /** A thread needs as long to start as a whole plan to run. */
-const { laneEntry: _, ...withoutThreads } = contracts
+const { laneEntry: _entry, ...withoutThreads } = contracts
 /** The position of the sealer that can cheat. */
 const CHEATER = 3
 
