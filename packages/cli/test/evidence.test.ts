@@ -6,6 +6,7 @@ import { standardSuite } from '@bcos-ts/crypto'
 import { startMemoryChain } from '@bcos-ts/node'
 import { Client, DagTransfer, generateAccount, httpTransport } from '@bcos-ts/sdk'
 import { expect, it, onTestFinished } from 'vitest'
+import older from '../../sdk/vectors/older-evidence.json' with { type: 'json' }
 import { bcosTs } from './support.ts'
 
 it('exports evidence, and verifies it without the node', async () => {
@@ -46,6 +47,17 @@ it('exports evidence, and verifies it without the node', async () => {
     })
   }
   expect(await verify()).toMatchObject({ exitCode: 2, out: expect.stringMatching(/^NOT PROVEN/) })
+  expect(await verify('--sealers', sealers.join(), '--group', '2')).toMatchObject({ exitCode: 1 })
+  writeFileSync(`${file}.early`, JSON.stringify(older.cases.withoutSuccessor.evidence))
+  expect(
+    await bcosTs([
+      'evidence',
+      'verify',
+      `${file}.early`,
+      '--genesis',
+      older.cases.withoutSuccessor.anchor,
+    ]),
+  ).toMatchObject({ exitCode: 3, out: expect.stringMatching(/^NOT FINAL.*Export it again/) })
   expect(await verify('--sealers', 'ab'.repeat(64))).toMatchObject({ exitCode: 1, out: '' })
   writeFileSync(file, text.replace('"value": "0"', '"value": "9"'))
   expect(await verify('--genesis', genesis)).toMatchObject({ exitCode: 1, out: '' })

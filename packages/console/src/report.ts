@@ -23,7 +23,10 @@ export function textReporter(terminal: Terminal, isVerbose: boolean): Reporter {
       reportError(terminal, error, isVerbose)
       if (!isOutcomeUnknown(error)) return
       terminal.say(`to find out: getTransactionReceipt ${error.details.hash}`)
-      if (error.raw) terminal.say(`to send it again safely: resendTransaction ${to0x(error.raw)}`)
+      if (error.raw === undefined) return
+      // A pool that has dropped a transaction refuses the same bytes.
+      const command = isBcosError(error, 'SDK_TRANSACTION_REFUSED') ? 'replace' : 'resend'
+      terminal.say(`to send it again safely: ${command}Transaction ${to0x(error.raw)}`)
     },
   }
 }

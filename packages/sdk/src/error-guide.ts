@@ -1,7 +1,7 @@
 import type { ErrorGuide } from '@bcos-ts/common'
 
 const IN_DOUBT =
-  'If `details.isOutcomeUnknown` is set, the transaction `details.hash` may be committed: ask for its receipt, or send the same signed bytes again.'
+  'If `details.isOutcomeUnknown` is set, the transaction `details.hash` may be committed: ask for its receipt, send the same signed bytes again, or replace it with `client.replace`.'
 
 const GUIDE = {
   SDK_NO_CONNECTION: {
@@ -42,10 +42,18 @@ const GUIDE = {
   },
   SDK_UNTRUSTED_EVIDENCE: {
     cause:
-      'The parts of the evidence fit together, but the trusted block or sealers do not confirm it. It is forged or from another chain, or the sealers have changed in a way that it cannot prove.',
+      'The parts of the evidence fit together, but the trusted block or sealers do not confirm it. It is forged or from another chain or group, it does not show its group, or the sealers have changed in a way that it cannot prove.',
     evidence: 'Thrown by `verifyEvidence` and `bcos-ts evidence verify`, with the reason.',
     remedy:
       'Check the trust anchor. If it is right, ask a member that you trust for the hash of the block of the transaction, and verify with that.',
+  },
+  SDK_INCONCLUSIVE_EVIDENCE: {
+    cause:
+      'The trusted sealers have signed the block. But no later block confirms it, or a refused CREATE may have undone the writes that its events report.',
+    evidence:
+      'Thrown by `verifyEvidence`; `details.doubt` is `notFinal` or `undone`. `bcos-ts evidence verify` prints NOT FINAL or MAY BE UNDONE and ends with status 3.',
+    remedy:
+      'If it is not final, export it again when the group has a later block, or verify it with the hash of its own block. If it is undone, do not believe its events: ask a member that you trust for the state of the contract.',
   },
   SDK_NO_EVIDENCE: {
     cause:
@@ -58,7 +66,7 @@ const GUIDE = {
       'The transaction was sent, but the client has no receipt. The group is slow or produces no blocks, or the connection was lost. It may be committed, now or later.',
     evidence: 'Thrown by the client, with the hash of the transaction.',
     remedy:
-      'Ask for the receipt of that hash again, or send the same signed bytes with `client.resend` or `resendTransaction` of the console. Do not sign the transaction again. If there is no receipt, check with `bcos-ts doctor` whether the group produces blocks.',
+      'Ask for the receipt of that hash again, or send the same signed bytes with `client.resend` or `resendTransaction` of the console. Sign it again only with `client.replace` or `replaceTransaction`. If there is no receipt, check with `bcos-ts doctor` whether the group produces blocks.',
   },
   SDK_TRANSACTION_FAILED: {
     cause: 'The transaction is in a block, but its execution failed.',
@@ -73,10 +81,16 @@ const GUIDE = {
     remedy: 'Correct the name, or use the ABI of the deployed contract.',
   },
   SDK_TRANSACTION_REFUSED: {
-    cause: 'The pool of the node refused or removed the transaction. It will not be in any block.',
-    evidence: 'Thrown by the client, with the status and its meaning.',
-    remedy:
-      'Run `bcos-ts explain` with the status. In most cases, the nonce was used before or the block limit has passed: sign a new transaction.',
+    cause:
+      'The pool of a node refused or removed the transaction. That alone is no proof: a leader that has its bytes can propose them until its block limit.',
+    evidence:
+      'Thrown by the client, with the status and its meaning. `details.never` is set when the chain proves that no block will contain the transaction.',
+    remedy: `Run \`bcos-ts explain\` with the status. Sign a new transaction only if \`details.never\` is \`expired\` or \`nonceUsed\`. ${IN_DOUBT}`,
+  },
+  SDK_INVALID_REPLACEMENT: {
+    cause: 'The transaction to replace was signed by another account, or for another group.',
+    evidence: 'Thrown by `client.replace` before it sends anything.',
+    remedy: 'Use the account and the group of the first transaction.',
   },
   SDK_CALL_FAILED: {
     cause: 'A read-only call failed in the contract.',

@@ -125,6 +125,21 @@ export class UntrustedEvidenceError extends SdkError<
   }
 }
 
+/** Why evidence of the trusted group is no proof: no later block confirms it, or its events may belong to undone writes. */
+export type EvidenceDoubt = 'notFinal' | 'undone'
+
+/** The trusted sealers have signed the block of the evidence, but that does not show that the transaction took effect. */
+export class InconclusiveEvidenceError extends SdkError<
+  'SDK_INCONCLUSIVE_EVIDENCE',
+  { readonly doubt: EvidenceDoubt; readonly reason: string }
+> {
+  constructor(doubt: EvidenceDoubt, reason: string) {
+    super('SDK_INCONCLUSIVE_EVIDENCE', `the evidence is no proof: ${reason}`, {
+      details: { doubt, reason },
+    })
+  }
+}
+
 /** The node cannot prove a transaction. */
 export class NoEvidenceError extends SdkError<'SDK_NO_EVIDENCE', { readonly hash: string }> {
   constructor(hash: string, reason: string) {
@@ -136,7 +151,7 @@ export class NoEvidenceError extends SdkError<'SDK_NO_EVIDENCE', { readonly hash
 
 const TOO_MUCH_WORK = '. It needs more work than sealers allow; split it into several transactions'
 
-/** The transaction will not be in a block: the pool refused or removed it. */
+/** A pool refused or removed the transaction. Test it with `isOutcomeUnknown` and `isNeverCommitted`. */
 export class TransactionRefusedError extends SdkError<
   'SDK_TRANSACTION_REFUSED',
   { readonly hash: string; readonly status: number; readonly reason: string }
@@ -149,6 +164,18 @@ export class TransactionRefusedError extends SdkError<
       `transaction ${hash} was refused: ${reason} (status ${status})${hint}`,
       { details: { hash, status, reason } },
     )
+  }
+}
+
+/** `Client.replace` was given a transaction of another account or group. Nothing was sent. */
+export class InvalidReplacementError extends SdkError<
+  'SDK_INVALID_REPLACEMENT',
+  { readonly hash: string }
+> {
+  constructor(hash: string, reason: string) {
+    super('SDK_INVALID_REPLACEMENT', `transaction ${hash} cannot be replaced: ${reason}`, {
+      details: { hash },
+    })
   }
 }
 

@@ -55,6 +55,7 @@ export {
   type OutgoingTransaction,
 } from './client/client.ts'
 export type { SubmitOptions } from './client/submitter.ts'
+export { isNeverCommitted, type NeverCommitted } from './client/never-committed.ts'
 export { isOutcomeUnknown, type UnknownOutcome } from './client/unknown-outcome.ts'
 export { type BlockName, GroupQueries, type ReceiptRange } from './client/group-queries.ts'
 export { NodeApi } from './client/node-api.ts'
@@ -100,7 +101,10 @@ export {
   CallFailedError,
   EventRefusedError,
   type FailureReason,
+  type EvidenceDoubt,
+  InconclusiveEvidenceError,
   InvalidAnswerError,
+  InvalidReplacementError,
   InvalidEvidenceError,
   NoEvidenceError,
   UntrustedEvidenceError,
@@ -193,6 +197,7 @@ export {
 export type { BlockWatchOptions } from './subscriptions/block-watch.ts'
 export type { EventWatchOptions, LogsListener } from './subscriptions/event-watch.ts'
 export type { EventLog, WatchedLogs } from './subscriptions/log-filter.ts'
+export { positionOf } from './subscriptions/position.ts'
 export type { Subscription, WatchOptions } from './subscriptions/subscription.ts'
 export type {
   EventHandler,
@@ -214,6 +219,7 @@ export type {
   Evidence,
   EvidenceBlocks,
   EvidenceInclusion,
+  EvidenceLineage,
   EvidenceNotes,
   EvidenceProof,
   EvidenceSummary,

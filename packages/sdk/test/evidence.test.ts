@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { bytesToBigInt, concatBytes, fromHex, startAll, stopAll, to0x } from '@bcos-ts/common'
+import { bytesToBigInt, fromHex, startAll, stopAll, to0x } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { memoryNodes, type MemoryNodesInit } from '@bcos-ts/node'
 import {
@@ -11,26 +11,36 @@ import {
   encodeHeader,
   encodeInteger,
   encodeList,
+  type TransactionFields,
 } from '@bcos-ts/protocol'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { expect, it } from 'vitest'
 import {
   Client,
   Consensus,
+  Contract,
   createEvidence,
   DagTransfer,
   describeEvidence,
   type Evidence,
   generateAccount,
+  Governance,
   httpTransport,
   inspectEvidence,
   verifyEvidence,
 } from '../src/index.ts'
-import { atEnd } from './support.ts'
+import older from '../vectors/older-evidence.json' with { type: 'json' }
+import { atEnd, NOTES_ABI, notesCode } from './support.ts'
 
 const LONG = { tags: 'long', timeout: 120_000 }
 const UNTRUSTED = expect.objectContaining({ code: 'SDK_UNTRUSTED_EVIDENCE' })
 const INVALID = expect.objectContaining({ code: 'SDK_INVALID_EVIDENCE' })
+const urls = new WeakMap<object, string>()
+const doubt = (name: string) =>
+  expect.objectContaining({
+    code: 'SDK_INCONCLUSIVE_EVIDENCE',
+    details: expect.objectContaining({ doubt: name }),
+  })
 
 async function start(size: number, init: Partial<MemoryNodesInit> = {}, isGuomi = false) {
   const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-evidence-'))
@@ -46,6 +56,7 @@ async function start(size: number, init: Partial<MemoryNodesInit> = {}, isGuomi 
     servers: ({ rpc, logger }, at) => [
       (servers[at] = new HttpServer({ host: '127.0.0.1', port: 0 }, { rpc, logger })),
     ],
+    alterSettings: (text) => text.replace(/(min_block_generation_time)=\d*/, '$1=20'),
     onFailure: () => {},
     ...init,
   })
@@ -57,7 +68,9 @@ async function start(size: number, init: Partial<MemoryNodesInit> = {}, isGuomi 
   })
   const client = new Client({
     transport: httpTransport({ url: `http://127.0.0.1:${servers[0]?.port}` }),
+    groupId: Number(Object.keys(init.groups ?? {})[0] ?? 1),
   })
+  urls.set(client.transport, `http://127.0.0.1:${servers[0]?.port}`)
   const account = generateAccount(suite)
   const send = async (via = client): Promise<string> =>
     (await new DagTransfer({ client: via, account }).userAdd('a\n\u001b[2J', 5)).receipt
@@ -151,8 +164,8 @@ it('follows changes of the sealers', LONG, async () => {
   }
   const hash = await send()
   const genesis = await block(0)
-  const evidence = await createEvidence(client, hash)
-  expect(verifyEvidence(evidence, genesis)).toMatchObject({ changes: 2, isFinal: false })
+  const evidence = await createEvidence(client, hash, { makeBlockWith: account })
+  expect(verifyEvidence(evidence, genesis)).toMatchObject({ changes: 2, isFinal: true })
   expect(() => verifyEvidence({ ...evidence, changes: [] }, genesis)).toThrow(UNTRUSTED)
   for (const changes of changed(evidence.changes))
     expect(() => verifyEvidence({ ...evidence, changes }, genesis)).toThrow(INVALID)
@@ -160,8 +173,9 @@ it('follows changes of the sealers', LONG, async () => {
   expect(verifyEvidence(short, await block(6))).toMatchObject({ changes: 0, trustedBlock: 6 })
 })
 
-it('follows the rotation of rPBFT from block 1', LONG, async () => {
-  const { client, send, block } = await start(5, {
+it.each([1, 2])('follows the rotation of rPBFT from block 1, in group %i', LONG, async (id) => {
+  const { client, account, send, block } = await start(5, {
+    groups: { [id]: [0, 1, 2, 3, 4] },
     alterGenesis: (text) =>
       text
         .replace('=pbft', '=rpbft')
@@ -169,7 +183,7 @@ it('follows the rotation of rPBFT from block 1', LONG, async () => {
         .replace('block_num=1000', 'block_num=2'),
   })
   for (let count = 0; count < 8; count++) await send()
-  const evidence = await createEvidence(client, await send())
+  const evidence = await createEvidence(client, await send(), { makeBlockWith: account })
   const [genesis, first] = [await block(0), await block(1)]
   expect(() => verifyEvidence(evidence, genesis)).toThrow(/trust block 1/)
   expect(verifyEvidence(evidence, first).provenBy).toBe('signatures')
@@ -191,29 +205,31 @@ it('proves a block of Raft only by the hash of a later one', LONG, async () => {
   expect(() => verifyEvidence(moved, last)).toThrow(INVALID)
 })
 
-it('proves a transaction of Ethereum', LONG, async () => {
-  const { client, suite, block } = await start(1, {
-    alterGenesis: (text) => `${text}[extensions]\nethereum=true\nethereum_chain_id=77\n`,
-  })
+const withEthereum = (text: string, chainId: number): string =>
+  `${text}[extensions]\nethereum=true\nethereum_chain_id=${chainId}\n`
+
+/** A call with a chain id, or a creation without one. */
+async function sendEthereum(client: Client, nonce: number, chainId?: number): Promise<string> {
+  const suite = await client.suite()
   const key = suite.keyPair(new Uint8Array(32).fill(7))
-  const items = [
-    ...[77, 0, 0, 0, 100_000].map(encodeInteger),
-    encodeBytes(new Uint8Array(20).fill(9)),
-    encodeInteger(0),
-    encodeBytes(new Uint8Array()),
-    encodeList([]),
-  ]
-  const encode = (...last: readonly bigint[]) =>
-    concatBytes(Uint8Array.of(2), encodeList([...items, ...last.map(encodeInteger)]))
-  const signature = suite.sign(suite.hash(encode()), key)
+  const to = encodeBytes(new Uint8Array(chainId === undefined ? 0 : 20).fill(9))
+  const items = [...[nonce, 0, 100_000].map(encodeInteger), to, ...[0, 0].map(encodeInteger)]
+  const encode = (...last: readonly bigint[]) => encodeList([...items, ...last.map(encodeInteger)])
+  const signed = chainId === undefined ? encode() : encode(BigInt(chainId), 0n, 0n)
+  const signature = suite.sign(suite.hash(signed), key)
   const raw = encode(
-    BigInt(signature[64] ?? 0),
+    BigInt((signature[64] ?? 0) + (chainId === undefined ? 27 : 35 + 2 * chainId)),
     bytesToBigInt(signature, 0, 32),
     bytesToBigInt(signature, 32, 64),
   )
-  await client.transport.request('eth_sendRawTransaction', [to0x(raw)])
-  const hash = to0x(suite.hash(raw))
-  await expect.poll(() => client.getTransactionReceipt(hash), { timeout: 60_000 }).toBeDefined()
+  const transport = httpTransport({ url: `${urls.get(client.transport)}/eth/${client.groupId}` })
+  await transport.request('eth_sendRawTransaction', [to0x(raw)])
+  return (await client.waitForReceipt(to0x(suite.hash(raw)))).transactionHash
+}
+
+it('proves a transaction of Ethereum', LONG, async () => {
+  const { client, block } = await start(1, { alterGenesis: (text) => withEthereum(text, 77) })
+  const hash = await sendEthereum(client, 0, 77)
   const { summary } = verifyEvidence(await createEvidence(client, hash), await block(0))
   expect(summary).toMatchObject({
     transactionHash: hash,
@@ -221,4 +237,130 @@ it('proves a transaction of Ethereum', LONG, async () => {
     chainId: '77',
     outcome: 'success',
   })
+})
+
+it('confirms a block only for its own group, with every kind of anchor', async () => {
+  const { client, send, block, ids } = await start(1, {
+    groups: { 1: [0], 2: [0] },
+    alterGenesis: (text) => (/^\s*id=2/m.test(text) ? withEthereum(text, 77) : text),
+  })
+  const test = client.group(2)
+  for (let count = 0; count < 2; count++) await Promise.all([send(), send(test)])
+  const real = await createEvidence(client, await send(), { trustedBlock: 2 })
+  expect(verifyEvidence(real, await block(2)).group).toBe(1)
+  await send(test)
+  const hashes = [await send(test), await sendEthereum(test, 0, 77), await sendEthereum(test, 1)]
+  for (const hash of hashes) {
+    const evidence = await createEvidence(test, hash)
+    const genesis = { blockHash: await test.getBlockHashByNumber(0) }
+    for (const anchor of [genesis, { sealers: ids, group: 2 }, { sealers: ids }])
+      expect(verifyEvidence(evidence, anchor).group).toBe(2)
+    for (const lineages of changed(evidence.lineages ?? []))
+      expect(() => verifyEvidence({ ...evidence, lineages }, genesis)).toThrow(INVALID)
+    // The genesis block of the other group, and a later block of this one.
+    const mixed = {
+      headers: real.anchors.headers.with(0, evidence.anchors.headers[0] ?? ''),
+      hashes: real.anchors.hashes.with(0, genesis.blockHash),
+    }
+    for (const anchors of [real.anchors, mixed]) {
+      for (const lineages of [evidence.lineages ?? [], real.lineages ?? [], []]) {
+        for (const anchor of [await block(0), await block(2), { sealers: ids, group: 1 }]) {
+          expect(() => verifyEvidence({ ...evidence, anchors, lineages }, anchor)).toThrow(
+            expect.objectContaining({ code: expect.stringMatching(/INVALID|UNTRUSTED/) }),
+          )
+        }
+      }
+    }
+  }
+})
+
+it('proves a block of several sealers only with a successor or with its own hash', async () => {
+  const { client, account, send, block, ids } = await start(2)
+  const hash = await send()
+  const early = await createEvidence(client, hash)
+  for (const anchor of [await block(0), { sealers: ids }])
+    expect(() => verifyEvidence(early, anchor)).toThrow(doubt('notFinal'))
+  expect(verifyEvidence(early, await block(1)).provenBy).toBe('hashes')
+  const evidence = await createEvidence(client, hash, { makeBlockWith: account })
+  const genesis = await block(0)
+  expect(verifyEvidence(evidence, genesis).isFinal).toBe(true)
+  const unsigned = { ...evidence, later: { ...evidence.later, signatures: [] } }
+  expect(() => verifyEvidence(unsigned, genesis)).toThrow(doubt('notFinal'))
+})
+
+it('does not prove events whose writes a refused CREATE has undone', async () => {
+  const { client, account, suite, block } = await start(1, {
+    alterSettings: (text) =>
+      text
+        .replace(/(min_block_generation_time)=\d*/, '$1=20')
+        .replace(/^.*refuse_undone_writes=.*$/m, '')
+        .replace('[tx_execute]', '[tx_execute]\nrefuse_undone_writes=false'),
+  })
+  const deploy = async (code: string) => {
+    const data = fromHex(
+      `60${(code.length / 2).toString(16).padStart(2, '0')}80600b6000396000f3${code}`,
+    )
+    return (await client.send(account, { data })).contractAddress.slice(2)
+  }
+  // Writes a slot, emits an event, and runs CREATE. The second contract calls it with little gas.
+  const till = await deploy('600160005560006000a0600060006000f000')
+  const careful = await deploy(`6000600060006000600073${till}62020000f100`)
+  const notes = await Contract.deploy({ client, account, abi: NOTES_ABI }, notesCode())
+  await new Governance({ client, account }).grantCommitteeMember(account.address)
+  await new Governance({ client, account }).grantOperator(generateAccount(suite).address)
+  const genesis = await block(0)
+  const evidenceOf = async (to: string) =>
+    createEvidence(
+      client,
+      (await client.send(account, { to, data: new Uint8Array() })).transactionHash,
+    )
+  const [plain, concealed] = [await evidenceOf(till), await evidenceOf(careful)]
+  for (const evidence of [plain, concealed, { ...plain, hasUndoneWrites: undefined }])
+    expect(() => verifyEvidence(evidence, genesis)).toThrow(doubt('undone'))
+  const stripped = verifyEvidence({ ...concealed, hasUndoneWrites: undefined }, genesis)
+  expect(describeEvidence(stripped)).toContainEqual(['limit', expect.stringContaining('undone')])
+  expect(verifyEvidence(await evidenceOf(notes.address), genesis).unproven.isTraced).toBe(true)
+})
+
+it('shows no payment for a value that has not moved, a failure, or a refusal', async () => {
+  const { client, account, send, block } = await start(1)
+  const linesOf = async (hash: string) =>
+    Object.fromEntries(
+      describeEvidence(verifyEvidence(await createEvidence(client, hash), await block(0))),
+    )
+  const withValue = {
+    ...account,
+    sign: (fields: TransactionFields) => account.sign({ ...fields, value: 500n }),
+  }
+  const notes = await Contract.deploy({ client, account: withValue, abi: NOTES_ABI }, notesCode())
+  const { receipt } = await notes.send('note', 1, 2)
+  expect((await linesOf(receipt.transactionHash))['value']).toMatch(/^no payment/)
+  const failed = await client.transact(withValue, { to: account.address, data: new Uint8Array() })
+  expect(await linesOf(failed.transactionHash)).toMatchObject({
+    value: expect.stringMatching(/^0;/),
+    result: expect.stringMatching(/^failed.*paid nothing/),
+  })
+  const hash = (await new Consensus({ client, account }).addSealer('ab')).receipt.transactionHash
+  expect(await linesOf(hash)).toMatchObject({
+    result: expect.stringMatching(/^refused/),
+    '  decoded *': expect.stringMatching(/^NOT DONE: addSealer/),
+  })
+  expect((await linesOf(await send()))['value']).toBe('0')
+})
+
+it('verifies files of older releases as far as they show a final block of the group', () => {
+  const { plain, ethereum, rotated, singleSealer, withoutSuccessor, fromBlock2 } = older.cases
+  for (const { evidence, anchor } of [plain, ethereum, rotated, singleSealer])
+    expect(verifyEvidence(evidence, { blockHash: anchor }).isFinal).toBe(true)
+  const { sealers } = inspectEvidence(ethereum.evidence)
+  expect(
+    verifyEvidence(ethereum.evidence, { sealers, group: 2, ethereumChainId: 7002 }).group,
+  ).toBe(2)
+  expect(verifyEvidence(ethereum.evidence, { sealers }).group).toBeUndefined()
+  const { evidence, anchor } = withoutSuccessor
+  expect(() => verifyEvidence(evidence, { blockHash: anchor })).toThrow(doubt('notFinal'))
+  expect(verifyEvidence(evidence, { blockHash: evidence.summary.blockHash }).isFinal).toBe(true)
+  const blockHash = fromBlock2.anchor
+  expect(() => verifyEvidence(fromBlock2.evidence, { blockHash })).toThrow(/Name the group/)
+  expect(verifyEvidence(fromBlock2.evidence, { blockHash, group: 1 }).trustedBlock).toBe(2)
 })

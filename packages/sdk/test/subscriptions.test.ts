@@ -71,8 +71,8 @@ describe.each(TRANSPORTS)('blocks over %s', (name) => {
     const errors: string[] = []
     client.watchBlocks(
       (number) => {
+        if (number === 7 && !errors.includes('mine')) throw new Error('mine')
         seen.push(number)
-        if (number === 7) throw new Error('mine')
       },
       { from: 0, onError: (error) => void errors.push(error.message) },
     )
@@ -195,6 +195,71 @@ describe.each(TRANSPORTS)('events over %s', (name) => {
     for (const key of [7, 9]) await notes.send('note', key, 5n)
     await subscription.ended
     expect(seen).toEqual([[7n, 5n, 2]])
+  })
+
+  /** Five notes: three in one block, and two in the next. */
+  async function fiveNotes() {
+    const all = await setup(name)
+    const notes = await deploy(all)
+    all.group.hold(true)
+    for (const key of numbers(1, 5)) {
+      await submitNote(all, notes, key)
+      if (key % 2 === 1 && key > 1) await all.group.mine()
+    }
+    return { ...all, notes }
+  }
+
+  it('are offered again after an error of the listener, also over a lost connection', async () => {
+    const { notes, node, client } = await fiveNotes()
+    const calls: number[] = []
+    const store = async ({ args }: { args: { key: bigint } }) => {
+      await Promise.resolve()
+      if (![2, 3].includes(calls.push(Number(args.key)))) return
+      node.dropClients()
+      throw new Error('the database is down')
+    }
+    await notes.events('Noted', store, { from: 0, to: 3, onError: () => {} }).ended
+    expect(calls).toEqual([1, 2, 2, 2, 3, 4, 5])
+    const stored: EventLog[] = []
+    let count = 0
+    const storeAll = (logs: readonly EventLog[]) => {
+      if (count++ === 0) throw new Error('the database is down')
+      stored.push(...logs)
+    }
+    await client.watchEvents({ from: 0, to: 3 }, storeAll, { onError: () => {} }).ended
+    expect(keysOf(stored)).toEqual(numbers(1, 5))
+  })
+
+  it('end with the error of the listener when nothing handles it', async () => {
+    const { notes, client } = await fiveNotes()
+    const rethrow = (error: Error) => {
+      throw error
+    }
+    for (const options of [{ from: 1 }, { from: 1, onError: rethrow }]) {
+      const seen: number[] = []
+      const take = (number: number) => {
+        if (seen.push(number) % 2 === 0) throw new Error('mine')
+      }
+      const events = notes.events('Noted', ({ args }) => take(Number(args.key)), options)
+      await expect(events.ended).rejects.toThrow('mine')
+      await expect(client.watchBlocks(take, options).ended).rejects.toThrow('mine')
+      expect(seen).toEqual([1, 2, 1, 2])
+    }
+  })
+
+  it('resume behind a position, also within a block', async () => {
+    const { notes } = await fiveNotes()
+    const events = await notes.pastEvents('Noted')
+    const positions = events.map(({ position }) => position)
+    expect([...new Set(positions)].toSorted()).toEqual(positions)
+    for (const [at, after] of positions.entries()) {
+      const seen: unknown[] = []
+      await notes.events('Noted', (event) => void seen.push(event), { after, to: 3 }).ended
+      expect(seen).toEqual(events.slice(at + 1))
+    }
+    await expect(notes.events('Noted', () => {}, { after: '2' }).ended).rejects.toMatchObject({
+      code: 'SDK_EVENT_REFUSED',
+    })
   })
 
   it('are refused with the reason', async () => {

@@ -5,7 +5,13 @@ import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { createGroup, createTxPool, type Group } from '@bcos-ts/ledger'
 import { chainContracts, openChain } from '@bcos-ts/node'
 import { helloWorld } from '@bcos-ts/precompiled'
-import { type Block, type CryptoSuite, GENESIS_DEFAULTS, merkleRoot } from '@bcos-ts/protocol'
+import {
+  type Block,
+  type CryptoSuite,
+  GENESIS_DEFAULTS,
+  merkleRoot,
+  type Transaction,
+} from '@bcos-ts/protocol'
 import type {
   BlockExecutor,
   BlockStore,
@@ -25,8 +31,8 @@ export interface TestGroup {
   readonly group: Group
   /** Transactions wait while this is on. */
   hold(isOn: boolean): void
-  /** A block of what waits, also of nothing. */
-  mine(): Promise<void>
+  /** A block of what waits, also of nothing, or of the transactions that a leader chooses. */
+  mine(chosen?: readonly Transaction[]): Promise<void>
 }
 
 /** A group that makes a block of whatever comes in. */
@@ -71,7 +77,7 @@ export async function testGroup(suiteName: SuiteName = 'standard', id = 1): Prom
   await group.start()
   if (miner === undefined) throw new Error('a group has an engine')
   const engine = miner
-  return { group, hold: (isOn) => (engine.isHeld = isOn), mine: () => engine.mine() }
+  return { group, hold: (isOn) => (engine.isHeld = isOn), mine: (chosen) => engine.mine(chosen) }
 }
 
 type MinerParts = Pick<Group, 'pool' | 'committer'> & {
@@ -104,14 +110,14 @@ class Miner implements ConsensusEngine {
     this.#stop()
   }
 
-  mine(): Promise<void> {
-    this.#last = this.#last.then(() => this.#mineNow())
+  mine(chosen?: readonly Transaction[]): Promise<void> {
+    this.#last = this.#last.then(() => this.#mineNow(chosen))
     return this.#last
   }
 
-  async #mineNow(): Promise<void> {
+  async #mineNow(chosen: readonly Transaction[] | undefined): Promise<void> {
     const { pool, committer, store, executor, suite } = this.#parts
-    const transactions = pool.fetch(1000, new Set())
+    const transactions = chosen ?? pool.fetch(1000, new Set())
     const head = store.head()
     const block: Block = {
       header: {

@@ -1,11 +1,13 @@
 import { systemTimers, to0x } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
+import type { TransactionFields } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
 import {
   type Client,
   failoverTransport,
   generateAccount,
   InvalidAnswerError,
+  isNeverCommitted,
   isOutcomeUnknown,
   NativeAddress,
   NoConnectionError,
@@ -20,6 +22,22 @@ import { startTestNode } from './test-node.ts'
 const account = generateAccount(standardSuite)
 const PAYMENT = { to: NativeAddress.dagTransfer, data: new Uint8Array(0) }
 const SEND = 'sendRawTransaction'
+
+const signed = (changes: Partial<TransactionFields>, by = account) =>
+  Promise.resolve(
+    by.sign({
+      ...PAYMENT,
+      nonce: 1n,
+      gasPrice: 1n,
+      gas: 1n,
+      blockLimit: 500n,
+      value: 0n,
+      chainId: 1n,
+      groupId: 1n,
+      extraData: new Uint8Array(0),
+      ...changes,
+    }),
+  )
 
 type Fault = (method: string, pass: () => Promise<unknown>) => Promise<unknown>
 
@@ -162,35 +180,118 @@ describe('a transaction', () => {
     expect(await sent).toMatchObject({ blockNumber: 1 })
   })
 
-  it('that no node has accepted has a known outcome', async () => {
+  it('has a known outcome only if it has not left the client, whatever a node answers', async () => {
     const { client } = await setup()
-    for (const failure of [
-      new NoConnectionError('node', 'ECONNREFUSED', { wasSent: false }),
-      new RpcError(SEND, -40_011, 'over the limit'),
-      refusal('InvalidSignature'),
-      refusal('QueryServer: this server only answers queries, txHash=de0938e6...'),
-      refusal('TransactionPoolIsFull'),
-    ]) {
-      const faulty = behind(client, (method, pass) =>
-        method === SEND ? Promise.reject(failure) : pass(),
-      )
-      for (const send of ['send', 'submit'] as const) {
-        await expect(faulty[send](account, PAYMENT)).rejects.toSatisfy(
-          (error) => !isOutcomeUnknown(error),
-        )
+    const failing = (failure: Error) =>
+      behind(client, (method, pass) => (method === SEND ? Promise.reject(failure) : pass()))
+    const unsent = new NoConnectionError('node', 'ECONNREFUSED', { wasSent: false })
+    const notHere = new RpcError(SEND, -40_001, 'GroupID does not exist')
+    const both = failoverTransport([failing(notHere).transport, failing(unsent).transport])
+    for (const send of ['send', 'submit'] as const) {
+      await expect(failing(unsent)[send](account, PAYMENT)).rejects.toBe(unsent)
+      await unknownOf(clientOf(both)[send](account, PAYMENT))
+      for (const failure of [
+        new RpcError(SEND, -40_011, 'over the limit'),
+        refusal('InvalidSignature'),
+        refusal('QueryServer: this server only answers queries, txHash=de0938e6...'),
+        refusal('TransactionPoolIsFull'),
+        refusal('TransactionTooMuchWork'),
+        refusal('InvalidGroupId'),
+        refusal('NonceCheckFail'),
+        refusal('BlockLimitCheckFailed'),
+      ]) {
+        await unknownOf(failing(failure)[send](account, PAYMENT))
       }
     }
     await expect(client.waitForReceipt('zz')).rejects.toSatisfy((error) => !isOutcomeUnknown(error))
   })
 
   it('is refused for good after its block limit', async () => {
-    const { client } = await setup()
-    const { raw } = await client.sign(account, PAYMENT)
-    const late = behind(client, async (method, pass) => {
+    const { client, group } = await setup()
+    const { raw } = await signed({ blockLimit: 2n })
+    await group.mine()
+    // A height without its blocks proves nothing.
+    const lying = behind(client, async (method, pass) => {
       if (method === SEND) throw refusal('BlockLimitCheckFailed')
       return method === 'getBlockNumber' ? '0x1f5' : pass()
     })
-    await expect(late.resend(raw)).rejects.toMatchObject({ code: 'SDK_TRANSACTION_REFUSED' })
+    await unknownOf(lying.resend(raw))
+    await group.mine()
+    const error: unknown = await client.resend(raw).catch((thrown: unknown) => thrown)
+    expect(error).toMatchObject({ code: 'SDK_TRANSACTION_REFUSED', details: { never: 'expired' } })
+    expect([isNeverCommitted(error), isOutcomeUnknown(error)]).toEqual([true, false])
+  })
+
+  it('is not signed again, or called expired, because a node that is behind has no receipt', async () => {
+    const { client, group } = await setup()
+    const { raw } = await signed({ blockLimit: 2n })
+    await client.transactRaw(raw)
+    await group.mine()
+    const lagging = behind(client, async (method, pass) =>
+      method === 'getTransactionReceipt' ? null : pass(),
+    )
+    await unknownOf(lagging.resend(raw))
+    await unknownOf(lagging.send(account, PAYMENT))
+    await until('it is committed', async () => (await client.getPendingTxSize()) === 0)
+    expect(await client.getTotalTransactionCount()).toMatchObject({ txSum: 2 })
+  })
+})
+
+describe.each(TRANSPORTS)('a transaction that leaves the pool, over %s', (name) => {
+  async function waiting() {
+    const all = await setup(name)
+    all.group.hold(true)
+    const sent = all.client.transact(account, PAYMENT)
+    const { pool } = all.group.group
+    await until('it waits', () => pool.size() === 1)
+    return { ...all, pool, sent, first: pool.pending()[0]! }
+  }
+
+  it('is signed again when a leader has used its nonce', async () => {
+    const { client, group, sent, first } = await waiting()
+    const rival = await signed({ nonce: first.nonce }, generateAccount(standardSuite))
+    await group.mine([rival])
+    group.hold(false)
+    expect(await sent).toMatchObject({ blockNumber: 2, from: `0x${account.address}` })
+    await expect(client.resend(first.raw)).rejects.toMatchObject({
+      details: { never: 'nonceUsed', usedBy: to0x(rival.hash) },
+    })
+    expect(await client.getTotalTransactionCount()).toMatchObject({ txSum: 2 })
+  })
+
+  it('is not signed again when its own account has replaced it', async () => {
+    const { group, sent, first } = await waiting()
+    const ended = sent.catch((error: unknown) => error)
+    await group.mine([await signed({ nonce: first.nonce })])
+    expect(await ended).toMatchObject({ details: { never: 'replaced' } })
+  })
+
+  it('is unknown after a drop, and runs once with its replacement', async () => {
+    const { client, group, pool, sent, first } = await waiting()
+    pool.dropForWork?.(first.hashText)
+    const { code, raw } = await unknownOf(sent)
+    expect(code).toBe('SDK_TRANSACTION_REFUSED')
+    await unknownOf(client.resend(raw!))
+    await expect(client.replace(generateAccount(standardSuite), raw!)).rejects.toMatchObject({
+      code: 'SDK_INVALID_REPLACEMENT',
+    })
+    group.hold(false)
+    const receipt = await client.replace(account, raw!)
+    expect(pool.checkProposal?.([first])).toContain('Nonce')
+    expect(await client.replace(account, raw!)).toEqual(receipt)
+    await expect(client.resend(raw!)).rejects.toMatchObject({
+      details: { never: 'replaced', usedBy: receipt.transactionHash },
+    })
+    expect(await client.getTotalTransactionCount()).toMatchObject({ txSum: 1 })
+  })
+
+  it('is the result of its replacement when a leader proposes it after all', async () => {
+    const { client, group, pool, sent, first } = await waiting()
+    pool.dropForWork?.(first.hashText)
+    const replaced = client.replace(account, (await unknownOf(sent)).raw!)
+    await until('the replacement waits', () => pool.size() === 1)
+    await group.mine([first])
+    expect(await replaced).toMatchObject({ transactionHash: to0x(first.hash) })
   })
 })
 

@@ -3,10 +3,11 @@
  * @module
  */
 import { to0x } from '@bcos-ts/common'
+import type { Client, TransactionReceipt } from '@bcos-ts/sdk'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { NotFoundError } from '../errors.ts'
-import { json, toJson, value } from '../output.ts'
+import { json, type Output, toJson, value } from '../output.ts'
 import type { Parameter } from '../parameter.ts'
 
 const BLOCK_HASH: Parameter = { name: 'blockHash', kind: 'hash', help: 'hash of the block' }
@@ -95,11 +96,25 @@ const RESEND: ConsoleCommand = {
   summary: 'send a transaction with an unknown outcome again; it is executed at most once',
   parameters: [{ name: 'signedBytes', kind: 'name', help: 'as the error has shown them' }],
   example: 'resendTransaction 0xf8d3a003…',
-  run: async ({ client }, args) => {
-    const receipt = await client.requireSuccess(await client.resend(args.get('signedBytes')))
-    const { transactionHash, blockNumber, contractAddress, output } = receipt
-    return json({ transactionHash, blockNumber, contractAddress, output: to0x(output) })
+  run: async ({ client }, args) => outcome(client, await client.resend(args.get('signedBytes'))),
+}
+
+const REPLACE: ConsoleCommand = {
+  name: 'replaceTransaction',
+  theme: 'blocks and transactions',
+  summary: 'sign a refused or dropped transaction again with its nonce; at most one is executed',
+  parameters: RESEND.parameters,
+  example: 'replaceTransaction 0xf8d3a003…',
+  run: async (session, args) => {
+    const { client, account } = await session.user()
+    return outcome(client, await client.replace(account, args.get('signedBytes')))
   },
+}
+
+async function outcome(client: Client, receipt: TransactionReceipt): Promise<Output> {
+  const { transactionHash, blockNumber, contractAddress, output } =
+    await client.requireSuccess(receipt)
+  return json({ transactionHash, blockNumber, contractAddress, output: to0x(output) })
 }
 
 export const BLOCK_COMMANDS: readonly ConsoleCommand[] = [
@@ -167,4 +182,5 @@ export const BLOCK_COMMANDS: readonly ConsoleCommand[] = [
     `${HASH_EXAMPLE} 0 10`,
   ),
   RESEND,
+  REPLACE,
 ]

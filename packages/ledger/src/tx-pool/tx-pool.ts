@@ -217,7 +217,7 @@ class FifoTxPool implements RunningTxPool {
     for (const [index, transaction] of block.transactions.entries()) {
       const waiting = this.#waiting.get(transaction.hashText)
       if (waiting === undefined) {
-        if (transaction.ethereum === undefined) this.#dropRival(transaction)
+        if (transaction.ethereum === undefined) this.#dropRival(transaction, block)
         continue
       }
       const receipt = block.receipts[index]
@@ -419,10 +419,21 @@ class FifoTxPool implements RunningTxPool {
   }
 
   /** Another transaction with the same nonce was mined, so this one never will be. */
-  #dropRival({ nonceText }: Transaction): void {
-    const rival = this.#byNonce.get(nonceText)
+  #dropRival(mined: Transaction, { header }: Block): void {
+    const rival = this.#byNonce.get(mined.nonceText)
     const waiting = rival === undefined ? undefined : this.#waiting.get(rival)
-    if (waiting !== undefined) this.#drop(waiting)
+    if (waiting === undefined) return
+    const { suite } = this.#components
+    // Heartbeats of all sealers have the same nonce.
+    if (!waiting.isHeartbeat && waiting.transaction.sender(suite) !== mined.sender(suite)) {
+      this.#logger.warn('A block has used the nonce of a transaction of another account', {
+        hash: rival,
+        usedBy: mined.hashText,
+        number: header.number,
+        leader: Number(header.sealer),
+      })
+    }
+    this.#drop(waiting)
   }
 
   /** A transaction that leaves without a block puts all later ones of its sender after a gap. */

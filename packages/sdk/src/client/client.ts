@@ -17,6 +17,7 @@ import { AmopClient } from '../amop/amop-client.ts'
 import type { AnyAbi } from '../contract/abi-types.ts'
 import {
   CallFailedError,
+  InvalidReplacementError,
   NoPushError,
   OtherSuiteError,
   TransactionFailedError,
@@ -45,6 +46,7 @@ import { reasonOf } from './failure.ts'
 import { GroupQueries } from './group-queries.ts'
 import { HeightTracker } from './height.ts'
 import { address0x } from './hex.ts'
+import { isNeverCommitted } from './never-committed.ts'
 import { newerCodeAdvice, unknownInstruction } from './newer-code.ts'
 import { NodeApi } from './node-api.ts'
 import { type SubmitOptions, Submitter } from './submitter.ts'
@@ -105,6 +107,8 @@ const BLOCK_LIMIT_AHEAD = 500
 const GAS = 300_000_000n
 const ANY_CALLER = 'f'.repeat(40)
 const NONCE_BYTES = 31
+/** How often `transact` signs, when leaders use its nonces for other transactions. */
+const SIGNATURES_MAX = 10
 const NO_BYTES: Uint8Array = new Uint8Array(0)
 
 /** One group of a chain: requests, transactions, subscriptions. */
@@ -138,7 +142,8 @@ export class Client extends GroupQueries {
     this.#groups = groups
     this.#groups.set(this.groupId, this)
     this.#heights = new HeightTracker(this, clock)
-    this.#submitter = new Submitter({ queries: this, timers, clock, receiptTimeoutMs })
+    const suite = (): Promise<CryptoSuite> => this.suite()
+    this.#submitter = new Submitter({ queries: this, timers, clock, receiptTimeoutMs, suite })
   }
 
   /** A client for another group of the same chain. To verify its answers, it needs a trusted block of that group. */
@@ -216,9 +221,9 @@ export class Client extends GroupQueries {
 
   /**
    * Signs and submits a transaction, and waits for the receipt of a success. Throws `SDK_TRANSACTION_FAILED` when it
-   * failed in its block, `SDK_TRANSACTION_REFUSED` when it will never be in a block, and `SDK_RECEIPT_TIMEOUT` when it
-   * is not in a block yet. Test any error with `isOutcomeUnknown` before you send the payload again. `abi` contains the
-   * errors of the contract.
+   * failed in its block, `SDK_TRANSACTION_REFUSED` when a node refused or dropped it, and `SDK_RECEIPT_TIMEOUT` when it
+   * is not in a block yet. Test any error with `isOutcomeUnknown` before you send the payload again. It signs again by
+   * itself when a block has used the nonce for another account. `abi` contains the errors of the contract.
    */
   async send(
     account: SigningAccount,
@@ -233,7 +238,16 @@ export class Client extends GroupQueries {
     account: SigningAccount,
     transaction: OutgoingTransaction,
   ): Promise<TransactionReceipt> {
-    return this.#submitter.transact(await this.sign(account, transaction))
+    for (let count = 1; ; count++) {
+      const signed = await this.sign(account, transaction)
+      const signedAt = Number(signed.blockLimit) - BLOCK_LIMIT_AHEAD
+      try {
+        return await this.#submitter.transact(signed, { signedAt })
+      } catch (error) {
+        const isCancelled = isNeverCommitted(error) && error.details.never === 'nonceUsed'
+        if (!isCancelled || count === SIGNATURES_MAX) throw error
+      }
+    }
   }
 
   /** Submits a signed transaction. Returns its hash. Throws `SDK_TRANSACTION_REFUSED`. */
@@ -247,11 +261,50 @@ export class Client extends GroupQueries {
   }
 
   /**
-   * The same as {@link transactRaw} for a transaction whose outcome is unknown. It is executed at most once, and
-   * `SDK_TRANSACTION_REFUSED` also applies to the copies that were sent before.
+   * The same as {@link transactRaw} for a transaction whose outcome is unknown. It is executed at most once. The error
+   * passes `isNeverCommitted` when the chain proves that it never will be.
    */
   async resend(raw: Uint8Array | string): Promise<TransactionReceipt> {
-    return this.#submitter.transact(await this.#decode(raw), true)
+    return this.#submitter.transact(await this.#decode(raw), { wasSent: true })
+  }
+
+  /**
+   * Sends a transaction with the nonce and the block limit of `raw`, so that at most one of them is executed. Without
+   * `transaction` it has the same content. Returns the receipt of the one that is committed, whatever its status. Throws
+   * `SDK_INVALID_REPLACEMENT`, and the errors of {@link resend}.
+   */
+  async replace(
+    account: SigningAccount,
+    raw: Uint8Array | string,
+    transaction?: OutgoingTransaction,
+  ): Promise<TransactionReceipt> {
+    const [old, suite] = [await this.#decode(raw), await this.suite()]
+    const { nonce, blockLimit, gas, value, chainId, groupId } = old
+    if (old.sender(suite) !== bareHex(account.address)) {
+      throw new InvalidReplacementError(to0x(old.hash), 'another account has signed it')
+    }
+    if (groupId !== BigInt(this.groupId) || chainId !== (await this.chainId())) {
+      throw new InvalidReplacementError(
+        to0x(old.hash),
+        `it is for chain ${chainId}, group ${groupId}`,
+      )
+    }
+    const { to, data, extraData = NO_BYTES } = transaction ?? old
+    const signed = await account.sign({
+      nonce,
+      // Pools refuse the hash of a dropped transaction. No group charges this field, so it makes the bytes differ.
+      gasPrice: GAS + bytesToBigInt(this.random.bytes(4)),
+      gas,
+      // With a later limit, nodes could forget the nonce of the first one while the second is still valid.
+      blockLimit,
+      to: to === undefined ? undefined : bareHex(to),
+      value: transaction === undefined ? value : 0n,
+      data,
+      chainId,
+      groupId,
+      extraData,
+    })
+    return this.#submitter.transact(signed, { wasSent: true, isReplacement: true })
   }
 
   /** The same as {@link transactRaw}, with proofs that transaction and receipt are in their block. */

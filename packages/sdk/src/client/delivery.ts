@@ -3,12 +3,15 @@ import { TransactionStatus } from '@bcos-ts/protocol'
 import { NoConnectionError, ReceiptTimeoutError, TransactionRefusedError } from '../errors.ts'
 import type { SubmitMethod } from '../transport.ts'
 import type { GroupQueries } from './group-queries.ts'
+import { isNeverCommitted, neverCommitted } from './never-committed.ts'
+import type { NonceSearch } from './nonce-search.ts'
 import {
-  isDuplicate,
-  isInvalid,
+  hasLeft,
+  isLasting,
   isKnown,
   isTemporary,
   mayBeAccepted,
+  mayBeSettled,
   readPushedReceipt,
   refusalStatus,
 } from './refusal.ts'
@@ -19,6 +22,9 @@ const POLL_FIRST_MS = 10
 const POLL_MS = 100
 /** Pause after a failure. */
 const RETRY_MS = 500
+/** Without pushed receipts, only the answer to the same bytes shows that a pool has lost them. The interval doubles. */
+const PROBE_FIRST_MS = 1000
+const PROBE_MAX_MS = 8000
 
 export interface DeliveryParts {
   readonly queries: GroupQueries
@@ -36,17 +42,27 @@ export interface DeliveryInit<T> {
   readonly method: SubmitMethod
   readonly readPushed: (json: unknown) => T
   /** Requests the result; `undefined` while the transaction is in no block. */
-  readonly request: () => Promise<T | undefined>
+  readonly request: (hash: string) => Promise<T | undefined>
+  /** Starts the search for the nonce. Absent without `raw`. */
+  readonly search?: () => NonceSearch
+  /** Whether any committed transaction of the account with this nonce is the result. */
+  readonly isReplacement?: boolean
 }
 
 /**
  * Sends one transaction and waits for its result, also through outages. The same bytes can be sent again, because the
- * nonce prevents a second execution. Once a node may have them, only a result or a final refusal ends the doubt.
+ * nonce prevents a second execution. Once they have left the client, only the chain ends the doubt: a refusal does not.
  */
 export class Delivery<T> {
   readonly #parts: DeliveryParts
   readonly #init: DeliveryInit<T>
   readonly #deadlineMs: number
+  /** Becomes that of another transaction with the same nonce, when that one is the result. */
+  #hash: string
+  #search: NonceSearch | undefined
+  #probeMs = PROBE_FIRST_MS
+  #probeAtMs = Infinity
+  /** A pool may have the transaction, so it is worth waiting. */
   #mayBeKnown: boolean
   /** A node has the transaction and will not push its receipt. */
   #isPolling: boolean
@@ -57,6 +73,7 @@ export class Delivery<T> {
     this.#parts = parts
     this.#init = init
     this.#deadlineMs = parts.clock.nowMs() + parts.receiptTimeoutMs
+    this.#hash = init.transaction.hash
     this.#mayBeKnown = init.wasSent
     this.#isPolling = init.transaction.raw === undefined
   }
@@ -67,8 +84,8 @@ export class Delivery<T> {
     for (let pauseMs = POLL_FIRST_MS; ; pauseMs = Math.min(2 * pauseMs, POLL_MS)) {
       try {
         // After a failure the transaction may be in a block, and a request costs less than its bytes.
-        const found = failure === undefined ? undefined : await this.#init.request()
-        const result = found ?? (await this.#send()) ?? (await this.#init.request())
+        const found = failure === undefined ? undefined : await this.#request()
+        const result = found ?? (await this.#send()) ?? (await this.#request())
         if (result !== undefined) return result
         failure = undefined
       } catch (error) {
@@ -85,10 +102,33 @@ export class Delivery<T> {
 
   /** Throws unless it is worth waiting after this error. */
   #assertTemporary(error: unknown): void {
-    if (!this.#mayBeKnown || isBcosError(error, 'SDK_TRANSACTION_REFUSED')) throw error
-    const status = refusalStatus(error)
-    if (status !== undefined) throw new TransactionRefusedError(this.#init.transaction.hash, status)
-    if (!isTemporary(error)) throw this.#unknown(error)
+    if (isNeverCommitted(error) || !(this.#mayBeKnown || hasLeft(error))) throw error
+    if (!this.#mayBeKnown || !isTemporary(error)) throw this.#unknown(error)
+  }
+
+  /** A node that has dropped the transaction says so instead of a receipt. */
+  async #request(): Promise<T | undefined> {
+    try {
+      return await this.#init.request(this.#hash)
+    } catch (error) {
+      const status = refusalStatus(error)
+      if (status === undefined) throw error
+      if (await this.#isCommitted()) return undefined
+      throw new TransactionRefusedError(this.#hash, status)
+    }
+  }
+
+  /** Whether a block has the result. Throws when the chain proves that none ever will. */
+  async #isCommitted(): Promise<boolean> {
+    const { search, isReplacement = false, transaction } = this.#init
+    this.#search ??= search?.()
+    const use = await this.#search?.find()
+    if (use === undefined) return false
+    if (use.type !== 'committed' && !(use.type === 'replaced' && isReplacement)) {
+      throw neverCommitted(transaction.hash, use)
+    }
+    this.#hash = use.hash
+    return true
   }
 
   #lateError(failure: unknown): unknown {
@@ -105,14 +145,26 @@ export class Delivery<T> {
   /** The result, if it is known without polling. */
   async #send(): Promise<T | undefined> {
     const { raw } = this.#init.transaction
-    if (!this.#mustSend) return undefined
+    const { clock } = this.#parts
+    if (!this.#mustSend && clock.nowMs() < this.#probeAtMs) return undefined
     this.#mustSend = false
     if (raw === undefined) return undefined
     const { status, json } = await this.#attempt(raw)
+    this.#probeAtMs = clock.nowMs() + this.#probeMs
+    this.#probeMs = Math.min(2 * this.#probeMs, PROBE_MAX_MS)
     if (status !== undefined && !isKnown(status)) return this.#afterRefusal(status)
     this.#mayBeKnown = true
     this.#isPolling = true
-    return json === undefined ? undefined : this.#init.readPushed(json)
+    if (json !== undefined) return this.#init.readPushed(json)
+    // Pools give this answer also for a transaction that they have dropped.
+    return status === TransactionStatus.alreadyInChain ? this.#settle() : undefined
+  }
+
+  /** The result, if the node has it. Throws when the chain proves that there will be none. */
+  async #settle(): Promise<T | undefined> {
+    const result = await this.#request()
+    if (result === undefined) await this.#isCommitted()
+    return result
   }
 
   /** The status of a refusal, or the pushed receipt, or neither when the transaction waits. */
@@ -137,25 +189,22 @@ export class Delivery<T> {
     }
   }
 
-  /** A node refuses a transaction that is in a block for its nonce or its block limit. */
+  /** A node also refuses a transaction that is in a block, for its nonce or its block limit. */
   async #afterRefusal(status: number): Promise<T | undefined> {
-    const { hash, blockLimit = Infinity } = this.#init.transaction
-    const isLate = status === TransactionStatus.blockLimitCheckFail
-    const wasInDoubt = this.#mayBeKnown && !isInvalid(status)
-    if (wasInDoubt || isLate || isDuplicate(status)) {
+    const wasInDoubt = this.#mayBeKnown
+    // A full pool is no reason to read blocks.
+    const isWorthSearch = mayBeSettled(status) || (wasInDoubt && isLasting(status))
+    if (wasInDoubt || isWorthSearch) {
       this.#mayBeKnown = true
-      // The height is read first: no block after it can contain the transaction.
-      const isOver =
-        !wasInDoubt || (isLate && (await this.#parts.queries.getBlockNumber()) > blockLimit)
-      const result = await this.#init.request()
-      if (result !== undefined) return result
-      if (!isOver) {
+      const result = await this.#request()
+      if (result !== undefined || (isWorthSearch && (await this.#isCommitted()))) return result
+      if (wasInDoubt && !isLasting(status)) {
         // Another node, or this one with a full pool, may have the earlier copy.
         this.#mustSend = true
         return undefined
       }
     }
-    throw new TransactionRefusedError(hash, status)
+    throw new TransactionRefusedError(this.#hash, status)
   }
 
   /** `undefined` after the time limit. */

@@ -3,14 +3,16 @@
  * @module
  */
 import { isBcosError } from '@bcos-ts/common'
-import { TransactionStatus } from '@bcos-ts/protocol'
-import type { NoConnectionError, RpcError } from '../errors.ts'
+import { TRANSACTION_BYTES_MAX, TransactionStatus } from '@bcos-ts/protocol'
+import type { NoConnectionError, RequestTooLongError, RpcError } from '../errors.ts'
 import { readReceipt } from '../json/receipt.ts'
 import type { TransactionReceipt } from '../receipt.ts'
 
 const INTERNAL_ERROR = -32_603
 /** The transaction is in the pool of one node only. */
 const NOT_HELD = -100_003
+/** A longer request has a transaction that no sealer accepts. It has two digits for each byte. */
+const REQUEST_BYTES_MAX = 2 * TRANSACTION_BYTES_MAX + 1000
 /** Refusals without a known status, such as that of a query server, end with the hash too. */
 const NOT_IN_POOL = /InvalidSignature|, txHash=/
 /** Errors that end by themselves: a failure inside the node; the group is not there or not ready; too many requests. */
@@ -38,12 +40,13 @@ export function isKnown(status: number): boolean {
   return status === TransactionStatus.alreadyKnown || status === TransactionStatus.alreadyInChain
 }
 
-/** The node already has this transaction or another one with its nonce. */
-export function isDuplicate(status: number): boolean {
-  return isKnown(status) || status === TransactionStatus.nonceCheckFail
+/** The refusal suggests that a block has used the nonce, or that the block limit has passed. */
+export function mayBeSettled(status: number): boolean {
+  const { nonceCheckFail, blockLimitCheckFail, transactionRefused } = TransactionStatus
+  return [nonceCheckFail, blockLimitCheckFail, transactionRefused].some((one) => one === status)
 }
 
-const INVALID: ReadonlySet<number> = new Set([
+const LASTING: ReadonlySet<number> = new Set([
   TransactionStatus.invalidChainId,
   TransactionStatus.invalidGroupId,
   TransactionStatus.malformedTx,
@@ -51,12 +54,19 @@ const INVALID: ReadonlySet<number> = new Set([
   TransactionStatus.outOfGasIntrinsic,
 ])
 
-/** The refusal is about the transaction itself, so it also applies to copies that were sent before. */
-export function isInvalid(status: number): boolean {
-  return INVALID.has(status)
+/** The node will refuse the same bytes again. That is no proof: a leader that has them can still propose them. */
+export function isLasting(status: number): boolean {
+  return LASTING.has(status)
 }
 
-/** Whether a node may have accepted a transaction although its submission failed with this error, which is no refusal. */
+/** Whether a transaction that sealers could accept may have left the client, although its submission failed with this error. */
+export function hasLeft(error: unknown): boolean {
+  if (isBcosError<NoConnectionError>(error, 'SDK_NO_CONNECTION')) return error.details.wasSent
+  if (!isBcosError<RequestTooLongError>(error, 'SDK_REQUEST_TOO_LONG')) return true
+  return error.details.bytes < REQUEST_BYTES_MAX
+}
+
+/** Whether an honest node may have accepted a transaction although its submission failed with this error, which is no refusal. */
 export function mayBeAccepted(error: unknown): boolean {
   if (isBcosError<NoConnectionError>(error, 'SDK_NO_CONNECTION')) return error.details.wasSent
   if (isBcosError<RpcError>(error, 'SDK_RPC_ERROR')) {

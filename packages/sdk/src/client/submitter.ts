@@ -1,10 +1,11 @@
 import { to0x } from '@bcos-ts/common'
-import type { Transaction } from '@bcos-ts/protocol'
+import type { CryptoSuite, Transaction } from '@bcos-ts/protocol'
 import { TransactionRefusedError } from '../errors.ts'
 import { type FullyProvenReceipt, readFullyProvenReceipt } from '../json/proof.ts'
 import type { TransactionReceipt } from '../receipt.ts'
-import { Delivery, type DeliveryParts } from './delivery.ts'
-import { isKnown, mayBeAccepted, readPushedReceipt, refusalStatus } from './refusal.ts'
+import { Delivery, type DeliveryInit, type DeliveryParts } from './delivery.ts'
+import { BlockNonces, NonceSearch } from './nonce-search.ts'
+import { hasLeft, readPushedReceipt, refusalStatus } from './refusal.ts'
 import { type KnownTransaction, withUnknownOutcome } from './unknown-outcome.ts'
 
 /** How safely a transaction must be stored before its submission counts as done. */
@@ -17,14 +18,30 @@ export interface SubmitOptions {
   readonly isHeld?: boolean
 }
 
+/** What the client knows about the past of a transaction. */
+export interface History {
+  /** An earlier call may have delivered the same bytes. */
+  readonly wasSent?: boolean
+  /** An earlier call may have delivered another transaction of the account with this nonce. */
+  readonly isReplacement?: boolean
+  /** The height at which the nonce was chosen. */
+  readonly signedAt?: number
+}
+
+type SubmitterParts = Omit<DeliveryParts, 'isClosed'> & {
+  readonly suite: () => Promise<CryptoSuite>
+}
+
 const HASH = /^(?:0x)?[0-9a-f]{64}$/i
 
 /** Submits signed transactions. Every error after which one may be committed passes `isOutcomeUnknown`. */
 export class Submitter {
-  readonly #parts: DeliveryParts
+  readonly #parts: DeliveryParts & SubmitterParts
+  readonly #blocks: BlockNonces
   #isClosed = false
 
-  constructor(parts: Omit<DeliveryParts, 'isClosed'>) {
+  constructor(parts: SubmitterParts) {
+    this.#blocks = new BlockNonces(parts.queries)
     this.#parts = { ...parts, isClosed: () => this.#isClosed }
   }
 
@@ -54,26 +71,27 @@ export class Submitter {
       const known = factsOf(transaction)
       const status = refusalStatus(error)
       const failure = status === undefined ? error : new TransactionRefusedError(known.hash, status)
-      const isInDoubt = status === undefined ? mayBeAccepted(error) : isKnown(status)
-      throw isInDoubt ? withUnknownOutcome(failure, known) : failure
+      throw hasLeft(error) ? withUnknownOutcome(failure, known) : failure
     }
   }
 
-  /** The receipt, whatever its status. `wasSent`: an earlier call may have delivered the same bytes. */
-  transact(transaction: Transaction, wasSent = false): Promise<TransactionReceipt> {
-    return this.#receiptOf(factsOf(transaction), wasSent)
+  /** The receipt, whatever its status. */
+  transact(transaction: Transaction, history: History = {}): Promise<TransactionReceipt> {
+    const { wasSent = false, isReplacement = false, signedAt } = history
+    const search = this.#searchOf(transaction, signedAt)
+    return this.#receiptOf({ transaction: factsOf(transaction), wasSent, isReplacement, search })
   }
 
   /** The same as {@link transact}, with proofs that transaction and receipt are in their block. */
   transactWithProof(transaction: Transaction): Promise<FullyProvenReceipt> {
     const method = 'sendRawTransactionAndGetProof'
-    const known = factsOf(transaction)
     return new Delivery(this.#parts, {
-      transaction: known,
+      transaction: factsOf(transaction),
       wasSent: false,
       method,
       readPushed: (json) => readFullyProvenReceipt(method, json),
-      request: () => this.#provenReceipt(known.hash),
+      request: (hash) => this.#provenReceipt(hash),
+      search: this.#searchOf(transaction, undefined),
     }).result()
   }
 
@@ -81,17 +99,23 @@ export class Submitter {
   async waitForReceipt(hash: string): Promise<TransactionReceipt> {
     // A node answers a malformed hash with the same code as an outage.
     if (!HASH.test(hash)) await this.#parts.queries.getTransactionReceipt(hash)
-    return this.#receiptOf({ hash }, true)
+    return this.#receiptOf({ transaction: { hash }, wasSent: true })
   }
 
-  #receiptOf(transaction: KnownTransaction, wasSent: boolean): Promise<TransactionReceipt> {
+  #searchOf(transaction: Transaction, signedAt: number | undefined): () => NonceSearch {
+    const { suite } = this.#parts
+    return () => new NonceSearch({ blocks: this.#blocks, transaction, suite, signedAt })
+  }
+
+  #receiptOf(
+    init: Omit<DeliveryInit<TransactionReceipt>, 'method' | 'readPushed' | 'request'>,
+  ): Promise<TransactionReceipt> {
     const method = 'sendRawTransaction'
     return new Delivery(this.#parts, {
-      transaction,
-      wasSent,
+      ...init,
       method,
       readPushed: (json) => readPushedReceipt(method, json).receipt,
-      request: () => this.#parts.queries.getTransactionReceipt(transaction.hash),
+      request: (hash) => this.#parts.queries.getTransactionReceipt(hash),
     }).result()
   }
 

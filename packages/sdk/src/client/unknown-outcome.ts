@@ -14,13 +14,14 @@ export interface UnknownOutcome extends BcosError {
     /** No later block can contain the transaction. Absent after `waitForReceipt`. */
     readonly blockLimit?: number
   }
-  /** The signed bytes, for `Client.resend`. Absent after `waitForReceipt`. */
+  /** The signed bytes, for `Client.resend` and `Client.replace`. Absent after `waitForReceipt`. */
   readonly raw?: Uint8Array
 }
 
 /**
- * Whether the transaction of an error may be committed, now or later. Do not sign it again: use `Client.resend` with
- * `error.raw`, or `Client.waitForReceipt` with `error.details.hash`.
+ * Whether the transaction of an error may be committed, now or later. That includes every refusal of a node that the chain
+ * does not confirm. Do not sign it again: use `Client.resend` or `Client.replace` with `error.raw`, or
+ * `Client.waitForReceipt` with `error.details.hash`.
  */
 export function isOutcomeUnknown(error: unknown): error is UnknownOutcome {
   return isBcosError(error) && error.details['isOutcomeUnknown'] === true
@@ -40,7 +41,7 @@ export function withUnknownOutcome(error: unknown, { raw, ...facts }: KnownTrans
     : new NoConnectionError('the transport', messageOf(error), { wasSent: true, cause: error })
   const message =
     `${failure.message} - It is not known whether transaction ${facts.hash} is committed. ` +
-    'Ask for its receipt, or send the same signed bytes again; a newly signed one can be executed in addition'
+    'Ask for its receipt, send the same signed bytes again, or replace it; one with a new nonce can be executed in addition'
   // The last request may not have been sent, but the transaction was.
   const sent = 'wasSent' in failure.details && { wasSent: true }
   const details = { ...failure.details, ...sent, ...facts, isOutcomeUnknown: true }

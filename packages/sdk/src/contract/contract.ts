@@ -15,6 +15,7 @@ import type { Client } from '../client/client.ts'
 import { InvalidArtifactError, NoAccountError } from '../errors.ts'
 import type { ReceiptLog, TransactionReceipt } from '../receipt.ts'
 import type { EventLog, WatchedLogs } from '../subscriptions/log-filter.ts'
+import { positionOf } from '../subscriptions/position.ts'
 import type { Subscription, WatchOptions } from '../subscriptions/subscription.ts'
 import {
   type Abi,
@@ -61,6 +62,8 @@ export interface WatchedEvent<
   TName extends string = string,
 > extends ContractEvent<TAbi, TName> {
   readonly log: EventLog
+  /** Store it with the event, and pass it as `after` to resume. Positions of a group sort as text. */
+  readonly position: string
 }
 
 /** Result of a transaction to a contract. */
@@ -73,7 +76,8 @@ export interface ContractResult<TAbi extends AnyAbi = Abi, TName extends string 
 }
 
 /** Narrows a subscription to a range of blocks and to indexed values. */
-export interface ContractEventsOptions extends WatchOptions, Pick<WatchedLogs, 'from' | 'to'> {
+export interface ContractEventsOptions
+  extends WatchOptions, Pick<WatchedLogs, 'from' | 'to' | 'after'> {
   /** Filters for indexed values, in order: a topic of 32 bytes as `0x` text, several, or `null` for any. */
   readonly topics?: readonly (string | readonly string[] | null)[]
 }
@@ -85,7 +89,7 @@ export interface EventArgumentsOption<TAbi extends AnyAbi, TName extends string>
 
 /** Narrows a search for past events. */
 export interface PastEventsOptions<TAbi extends AnyAbi, TName extends string>
-  extends EventArgumentsOption<TAbi, TName>, Pick<ContractEventsOptions, 'topics'> {
+  extends EventArgumentsOption<TAbi, TName>, Pick<ContractEventsOptions, 'topics' | 'after'> {
   /** First block. @default 0 */
   readonly from?: number
   /** Last block. @default the latest */
@@ -243,21 +247,22 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     options: ContractEventsOptions & EventArgumentsOption<TAbi, TName> = {},
   ): Subscription {
     const { abi, client } = this.#init
-    const { from, to, onError } = options
+    const { from, to, after, onError } = options
     return client.watchEvents(
       {
         addresses: [this.address],
         topics: topicsOf(eventNamed(abi, name), options, this.#suites),
         ...(from !== undefined && { from }),
         ...(to !== undefined && { to }),
+        after,
       },
       async (logs) => {
         for (const log of logs) {
           const event = this.#decode<TName>(log)
-          if (event !== undefined) await listener({ ...event, log })
+          if (event !== undefined) await listener({ ...event, log, position: positionOf(log) })
         }
       },
-      { ...(onError !== undefined && { onError }) },
+      { isOneByOne: true, ...(onError !== undefined && { onError }) },
     )
   }
 
@@ -270,7 +275,7 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     const { from = 0 } = options
     const to = Math.min(options.to ?? Infinity, await client.getBlockNumber())
     const found: WatchedEvent<TAbi, TName>[] = []
-    if (from > to) return found
+    if (from > to && options.after === undefined) return found
     let failure: Error | undefined
     const onError = (error: Error): void => {
       failure ??= error

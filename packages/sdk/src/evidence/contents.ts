@@ -2,7 +2,7 @@
  * Checks that the parts of evidence fit together. That does not say whose chain they come from.
  * @module
  */
-import { equalBytes, fromHex, to0x, utf8 } from '@bcos-ts/common'
+import { equalBytes, fromHex, to0x, toHex, utf8 } from '@bcos-ts/common'
 import { isIncluded, signersOf, step } from '@bcos-ts/light-client'
 import {
   type BlockHeader,
@@ -30,6 +30,9 @@ import {
 } from './format.ts'
 
 const TIME_MAX = 8_640_000_000_000_000n
+export const NATIVE: RegExp = /^0x0{36}[^0]/
+/** The contract that rotates the sealers of rPBFT. */
+export const WORKING_SEALERS: string = '1011'.padStart(40, '0')
 
 /** Linked headers. `signers` are a quorum of the sealers that the last one lists, or none. */
 export interface SignedBlocks {
@@ -40,6 +43,8 @@ export interface SignedBlocks {
 export interface Inclusion extends SignedBlocks {
   readonly header: BlockHeader
   readonly transaction: Transaction
+  /** Those of the transaction. A rotation of rPBFT has them swapped (protocol/rpbft §2). */
+  readonly ids: { readonly chain: bigint; readonly group: bigint }
 }
 
 /**
@@ -105,7 +110,14 @@ export function inclusionOf(given: EvidenceInclusion, suite: CryptoSuite): Inclu
   if (!isIncluded(claim, suite)) {
     throw new InvalidEvidenceError(`the transaction is not in block ${header.number}`)
   }
-  return { ...blocks, header, transaction }
+  const { to, chainId, groupId, ethereum } = transaction
+  const isRotation =
+    to === WORKING_SEALERS &&
+    ethereum === undefined &&
+    given.index === 0 &&
+    header.sealerList.some((id) => toHex(suite.address(fromHex(id))) === transaction.sender(suite))
+  const ids = isRotation ? { chain: groupId, group: chainId } : { chain: chainId, group: groupId }
+  return { ...blocks, header, transaction, ids }
 }
 
 function levelsOf(proof: EvidenceProof): MerkleLevel[] {
@@ -118,7 +130,7 @@ function levelsOf(proof: EvidenceProof): MerkleLevel[] {
 /** What the bytes say. A receipt belongs to the transaction at the same position of the block. */
 export function summaryOf(
   evidence: Pick<Evidence, 'block' | 'receipt' | 'receiptProof'>,
-  { header, transaction }: Inclusion,
+  { header, transaction, ids }: Inclusion,
   suite: CryptoSuite,
 ): EvidenceSummary {
   const bytes = fromHex(evidence.receipt)
@@ -137,8 +149,8 @@ export function summaryOf(
   if (header.timestamp > TIME_MAX) throw new InvalidEvidenceError('the block has no valid time')
   return {
     transactionHash: `0x${transaction.hashText}`,
-    group: transaction.ethereum === undefined ? Number(transaction.groupId) : null,
-    chainId: String(transaction.chainId),
+    group: transaction.ethereum === undefined ? Number(ids.group) : null,
+    chainId: String(ids.chain),
     blockNumber: header.number,
     blockHash: to0x(hashHeader(header, suite)),
     time: new Date(Number(header.timestamp)).toISOString(),

@@ -1,8 +1,8 @@
 /**
- * Collects evidence from a node. It uses only methods that every node of 2.x has.
+ * Collects evidence from a node. It needs only methods that every node of 2.x has.
  * @module
  */
-import { isBcosError, to0x } from '@bcos-ts/common'
+import { isBcosError, sleep, to0x } from '@bcos-ts/common'
 import { signersOf, trustedBlock } from '@bcos-ts/light-client'
 import {
   type BlockHeader,
@@ -15,20 +15,31 @@ import {
   versionRules,
 } from '@bcos-ts/protocol'
 import { TOKEN_ABIS } from '@bcos-ts/protocol/abi'
+import type { SigningAccount } from '../account.ts'
 import type { Client } from '../client/client.ts'
 import { NoEvidenceError } from '../errors.ts'
 import { chainReceiptOf } from '../json/proof.ts'
 import { chainHeaderOf, transactionOf } from '../verify/rebuild.ts'
-import { checksumOf, inclusionOf, isMajority, summaryOf } from './contents.ts'
+import {
+  checksumOf,
+  inclusionOf,
+  isMajority,
+  NATIVE,
+  summaryOf,
+  WORKING_SEALERS,
+} from './contents.ts'
 import {
   type Evidence,
   EVIDENCE_FORMAT,
   type EvidenceBlocks,
   type EvidenceInclusion,
+  type EvidenceLineage,
   type EvidenceNotes,
   type EvidenceProof,
   type EvidenceSummary,
 } from './format.ts'
+import { type Genesis, genesisOf } from './group.ts'
+import { canHaveUndoneWrites, findUndoneWrites } from './undone.ts'
 import { inspectEvidence } from './verify.ts'
 
 const CHANGES_MAX = 200
@@ -36,12 +47,24 @@ const LATER_MAX = 10_000
 /** Blocks after a change among which one with enough signatures of the former sealers is searched. */
 const TRIES_MAX = 10
 const REQUESTS_MAX = 20
-const NATIVE = /^0x0{36}[^0]/
+/** Earlier blocks among which a transaction that names the group is searched. Fewer when the genesis block has the chain id. */
+const LINEAGE_MAX = 2000
+const SHORT_LINEAGE_MAX = 20
+const POLL_MS = 200
+/** A native contract that changes nothing when it is called without data. */
+const SYSTEM_CONFIG = '1000'.padStart(40, '0')
 
 /** Notes for the evidence, and the block from which its verifier starts. Registered names and ABIs are added. */
 export interface EvidenceOptions extends EvidenceNotes {
   /** Number of a block whose hash the verifier knows, at most 10,000 after the transaction. The genesis block is always included. */
   readonly trustedBlock?: number | undefined
+  /**
+   * Time to wait for a later block, without which the evidence is not final.
+   * @default 0
+   */
+  readonly waitMs?: number | undefined
+  /** If there is no later block then, this account sends a transaction without effect, so that the group makes one. */
+  readonly makeBlockWith?: SigningAccount | undefined
 }
 
 interface Block {
@@ -51,7 +74,8 @@ interface Block {
 }
 
 /**
- * Evidence for a transaction, which {@link verifyEvidence} verifies without a node. Save it with `JSON.stringify`. Throws
+ * Evidence for a transaction, which {@link verifyEvidence} verifies without a node. Save it with `JSON.stringify`.
+ * `inspectEvidence` of it has `isFinal` and `undone`, which tell whether it can be proven. Throws
  * `SDK_NO_EVIDENCE`, and `SDK_INVALID_EVIDENCE` when the answers of the node do not fit together.
  */
 export async function createEvidence(
@@ -61,10 +85,7 @@ export async function createEvidence(
 ): Promise<Evidence> {
   const suite = await client.suite()
   const source = new Source(client, suite)
-  const [proven, height] = [
-    await client.getTransactionReceiptByHashWithProof(hash),
-    await client.getBlockNumber(),
-  ]
+  const proven = await client.getTransactionReceiptByHashWithProof(hash)
   if (proven === undefined)
     throw new NoEvidenceError(
       hash,
@@ -72,7 +93,7 @@ export async function createEvidence(
     )
   const number = proven.receipt.blockNumber
   const { trustedBlock: trusted = 0 } = options
-  const last = Math.min(height, number + LATER_MAX)
+  const last = Math.min(await client.getBlockNumber(), number + LATER_MAX)
   if (!Number.isInteger(trusted) || trusted < 0 || trusted > last) {
     throw new NoEvidenceError(hash, `the trusted block must be one from 0 to ${last}`)
   }
@@ -86,7 +107,16 @@ export async function createEvidence(
     receiptProof: proofOf(proven.proof),
   }
   const summary = summaryOf(parts, inclusionOf(parts.block, suite), suite)
-  const notes = await notesOf(client, summary, options)
+  const genesis = genesisOf(starts[0], suite)
+  const hasChainId = genesis.ethereumChainId !== undefined
+  const isUndone = canHaveUndoneWrites(summary, hasChainId)
+    ? await findUndoneWrites(client, hash)
+    : undefined
+  const notes = {
+    ...(await notesOf(client, summary, options)),
+    ...(isUndone === false && { isTraced: true as const }),
+  }
+  const lineages = await source.lineages(starts.at(-1)?.number ?? 0, summary, genesis)
   const evidence: Evidence = {
     format: EVIDENCE_FORMAT,
     summary,
@@ -98,9 +128,9 @@ export async function createEvidence(
     },
     changes: await source.changes(starts.at(-1), own),
     ...parts,
-    later: blocksOf(
-      await source.blocks(number + 1, Math.min(height, Math.max(trusted, number + 1))),
-    ),
+    later: blocksOf(await source.later(own, options)),
+    ...(lineages.length > 0 && { lineages }),
+    ...(isUndone === true && { hasUndoneWrites: true }),
   }
   inspectEvidence(evidence)
   return evidence
@@ -140,6 +170,61 @@ class Source {
       found.push(...headers.map((header) => ({ header, signers: [], signatures: [] })))
     }
     return first > last ? [] : [...found, await this.block(last)]
+  }
+
+  /** The blocks up to the trusted one, or up to the first that most sealers of this block have signed. */
+  async later(own: Block, options: EvidenceOptions): Promise<readonly Block[]> {
+    const { trustedBlock: trusted = 0, waitMs = 0, makeBlockWith: account } = options
+    const client = this.#client
+    const { number, sealerList } = own.header
+    const blocks = [...(await this.blocks(number + 1, trusted))]
+    const needsSuccessor = own.signers.length > 0 && sealerList.length > 1
+    const isDone = (): boolean =>
+      blocks.length > 0 &&
+      (!needsSuccessor || trusted > number || isMajority(sealerList, blocks.at(-1)?.signers ?? []))
+    let leftMs = waitMs
+    while (!isDone() && blocks.length < TRIES_MAX) {
+      const next = number + blocks.length + 1
+      if (next <= (await client.getBlockNumber())) blocks.push(await this.block(next))
+      else if (needsSuccessor && leftMs > 0) {
+        await sleep(client.timers, Math.min(POLL_MS, leftMs))
+        leftMs -= POLL_MS
+      } else if (needsSuccessor && account !== undefined) {
+        await client.transact(account, { to: SYSTEM_CONFIG, data: new Uint8Array() })
+      } else break
+    }
+    return isDone() ? blocks : blocks.slice(0, 1)
+  }
+
+  /** For the anchor, and for the block of an Ethereum transaction. */
+  async lineages(
+    start: number,
+    { group, chainId, blockNumber }: EvidenceSummary,
+    genesis: Genesis,
+  ): Promise<readonly EvidenceLineage[]> {
+    const ofStart = await this.#lineage(start, LINEAGE_MAX)
+    if (group !== null) return ofStart
+    const isNamed = start <= 1 && String(genesis.ethereumChainId) === chainId
+    const count = isNamed ? SHORT_LINEAGE_MAX : LINEAGE_MAX
+    return [...ofStart, ...(await this.#lineage(blockNumber, count))]
+  }
+
+  /** Shows the group of a block with at most `count` blocks up to it. Block 1 needs none: it follows the genesis block. */
+  async #lineage(last: number, count: number): Promise<readonly EvidenceLineage[]> {
+    if (last <= 1) return []
+    const headers: string[] = []
+    for (let number = last; number > last - count; number--) {
+      const block = await this.#client.getFullBlock(number)
+      headers.unshift(to0x(encodeHeader(chainHeaderOf(block))))
+      if (number === 1) return [{ headers, transactions: [] }]
+      // The evidence reveals this transaction, so a call of a native contract is preferred.
+      const named = block.transactions.filter(
+        ({ raw, to }) => raw === undefined && to !== `0x${WORKING_SEALERS}`,
+      )
+      const hash = (named.find(({ to }) => NATIVE.test(to)) ?? named[0])?.hash
+      if (hash !== undefined) return [{ headers, transactions: [await this.transaction(hash)] }]
+    }
+    return []
   }
 
   /** The genesis block of rPBFT does not always name the first working sealers. Block 1 does. */

@@ -13,6 +13,12 @@ const SHOWN_MAX = 1000
 /** Characters that end a line, move the cursor, or turn the direction of the text. */
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu
 
+const NO_EFFECT: Readonly<Record<EvidenceSummary['outcome'], string>> = {
+  success: '',
+  failed: ': the transaction has failed, and has paid nothing',
+  refused: ': the native contract has answered with an error code, and has not done it',
+}
+
 type Line = readonly [name: string, text: string]
 
 /**
@@ -22,6 +28,7 @@ type Line = readonly [name: string, text: string]
 export function describeEvidence(evidence: EvidenceContents | ProvenEvidence): readonly Line[] {
   const { summary, suite, signers, sealers, unproven } = evidence
   const { contract, input } = summary
+  const proven = 'provenBy' in evidence ? evidence : undefined
   const nameOf = (key: string): readonly Line[] => {
     const name = recordOf(unproven.names)[key]
     return typeof name === 'string' ? [['  name *', JSON.stringify(name)]] : []
@@ -34,7 +41,8 @@ export function describeEvidence(evidence: EvidenceContents | ProvenEvidence): r
     const found = summary.isCreation
       ? undefined
       : decodeInput(abiOf(contract), fromHex(input), suite)
-    return found && callText(found.name, Object.entries(found.args))
+    const prefix = summary.outcome === 'success' ? '' : 'NOT DONE: '
+    return found && prefix + callText(found.name, Object.entries(found.args))
   })
   const eventOf = (
     { contract: address, topics, data }: EvidenceSummary['events'][number],
@@ -56,11 +64,12 @@ export function describeEvidence(evidence: EvidenceContents | ProvenEvidence): r
     }),
   ]
   const lines: readonly Line[] = [
+    ['result', `${summary.outcome} (status ${summary.status})${NO_EFFECT[summary.outcome]}`],
     ['transaction', summary.transactionHash],
     [
       'chain',
       summary.group === null
-        ? `Ethereum chain id ${summary.chainId}`
+        ? `Ethereum chain id ${summary.chainId}${proven?.group === undefined ? '' : `, group ${proven.group}`}`
         : `chain id ${summary.chainId}, group ${summary.group}`,
     ],
     ['block', `${summary.blockNumber}, ${summary.blockHash}`],
@@ -69,12 +78,12 @@ export function describeEvidence(evidence: EvidenceContents | ProvenEvidence): r
     ...nameOf(summary.sender),
     [summary.isCreation ? 'created' : 'to', contract],
     ...nameOf(contract),
-    ['value', summary.value],
+    ['value', valueLine(summary, proven?.movedValue)],
     ['input', shortened(input)],
     ...call,
-    ['result', `${summary.outcome} (status ${summary.status})`],
     ['output', shortened(summary.output)],
     ...summary.events.flatMap(eventOf),
+    ...(proven?.isAtomic === false ? limitLines(proven) : []),
     ['signed by', `${signers.length} of the ${sealers.length} sealers that the block lists`],
     ...signers.flatMap((id) => nameOf(id).toSpliced(0, 0, ['  node', id])),
   ]
@@ -82,6 +91,32 @@ export function describeEvidence(evidence: EvidenceContents | ProvenEvidence): r
     name,
     text.replaceAll(INVISIBLE, (one) => `\\u{${one.codePointAt(0)?.toString(16)}}`),
   ])
+}
+
+function valueLine({ value, status, group }: EvidenceSummary, moved: string | undefined): string {
+  if (value === '0' || moved === value) return value
+  if (status !== 0) return `0; the transaction has asked for ${value}`
+  const rule = group === null ? '' : ', which moves coins only with the extension ethereum'
+  return `no payment is shown; the field says ${value}${rule}`
+}
+
+/** What the proven bytes cannot show in a group of 2.x. */
+function limitLines({ summary, unproven }: ProvenEvidence): readonly Line[] {
+  if (summary.events.length === 0 && summary.output === '0x') return []
+  const isDirect = summary.events.every(({ contract }) => contract === summary.contract)
+  const rule =
+    'On 2.x, a CREATE without permission takes back earlier writes and keeps their events'
+  const limit = isDirect
+    ? 'That needs a called contract that runs CREATE, or calls code that does'
+    : 'The called contract can have undone the events of other contracts in this way; ask a member for their state'
+  const traced =
+    unproven.isTraced === true
+      ? 'the exporting node has executed the transaction again, and has found none'
+      : 'the exporting node has not checked this'
+  return [
+    ['limit', `${rule}. ${limit}.`],
+    ['  checked *', traced],
+  ]
 }
 
 /** Nothing when the ABI does not fit. */

@@ -23,6 +23,15 @@ export interface EvidenceInclusion extends EvidenceBlocks {
   readonly proof: EvidenceProof
 }
 
+/**
+ * Consecutive headers that end with the block of the evidence or with an anchor, and show its group. The first one follows
+ * the genesis block, or has this transaction of 2.x.
+ */
+export interface EvidenceLineage {
+  readonly headers: readonly string[]
+  readonly transactions: readonly Omit<EvidenceInclusion, keyof EvidenceBlocks>[]
+}
+
 /** The siblings on each level of a Merkle tree. */
 export type EvidenceProof = readonly {
   readonly left: readonly string[]
@@ -43,6 +52,7 @@ export interface EvidenceSummary {
   /** The called or the created contract. */
   readonly contract: string
   readonly isCreation: boolean
+  /** The field of the transaction. `ProvenEvidence.movedValue` says whether it was paid. */
   readonly value: string
   readonly input: string
   readonly outcome: Outcome
@@ -69,7 +79,11 @@ export interface Evidence {
   /** Repeats the bytes below. Evidence with another summary is refused. */
   readonly summary: EvidenceSummary
   /** The checksum finds accidents only: whoever changes the notes can compute it too. */
-  readonly unproven: EvidenceNotes & { readonly checksum: string }
+  readonly unproven: EvidenceNotes & {
+    readonly checksum: string
+    /** The node has executed the transaction again, and has found no refused CREATE. */
+    readonly isTraced?: true
+  }
   readonly suite: SuiteName
   /** Headers from which a verifier can start: the genesis block, and perhaps a later one. */
   readonly anchors: { readonly headers: readonly string[]; readonly hashes: readonly string[] }
@@ -83,6 +97,10 @@ export interface Evidence {
   readonly receiptProof: EvidenceProof
   /** The blocks after it, which prove that it is final. */
   readonly later: EvidenceBlocks
+  /** Only for blocks whose group nothing else shows. */
+  readonly lineages?: readonly EvidenceLineage[]
+  /** The node has found a refused CREATE. It is not among the notes, so that older verifiers refuse the file. */
+  readonly hasUndoneWrites?: true
 }
 
 /** A check of a value, a list of one shape, or an object with exactly these members. */
@@ -99,12 +117,8 @@ const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
 
 const PROOF: Shape = [{ left: [isBytes], right: [isBytes] }]
 const BLOCKS = { headers: [isBytes], signatures: [isBytes] } as const
-const INCLUSION: Shape = {
-  ...BLOCKS,
-  transaction: isBytes,
-  index: Number.isSafeInteger,
-  proof: PROOF,
-}
+const TRANSACTION = { transaction: isBytes, index: Number.isSafeInteger, proof: PROOF } as const
+const INCLUSION: Shape = { ...BLOCKS, ...TRANSACTION }
 const FILE: Shape = {
   format: (value) => value === EVIDENCE_FORMAT,
   summary: isObject,
@@ -116,6 +130,8 @@ const FILE: Shape = {
   receipt: isBytes,
   receiptProof: PROOF,
   later: BLOCKS,
+  lineages: [{ headers: [isBytes], transactions: [TRANSACTION] }],
+  hasUndoneWrites: (value) => value === undefined || value === true,
 }
 
 /** Checks the form of evidence or of its JSON text. Other members are refused, because people could believe them. */
@@ -124,7 +140,7 @@ export function readEvidence(given: unknown): Evidence {
   if (!isObject(value) || value['format'] !== EVIDENCE_FORMAT) {
     throw new InvalidEvidenceError(`it does not have the format ${EVIDENCE_FORMAT}`)
   }
-  check(value, FILE, 'evidence')
+  check({ lineages: [], ...value }, FILE, 'evidence')
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- checked above; summary and notes are checked by the verifier
   return value as unknown as Evidence
 }

@@ -38,7 +38,11 @@ export class BlockWatch implements Subscription {
   ) {
     this.#parts = parts
     this.#listener = listener
-    this.#end = new SubscriptionEnd(options, parts.onOver)
+    this.#end = new SubscriptionEnd(options, () => {
+      this.#unsubscribe?.()
+      this.#cancelPoll()
+      parts.onOver()
+    })
     this.#next = options.from
     const { queries } = parts
     this.#unsubscribe = queries.transport.push?.onBlock(queries.groupId, (height) =>
@@ -52,10 +56,7 @@ export class BlockWatch implements Subscription {
   }
 
   stop(): void {
-    if (this.#end.isOver) return
     this.#end.finish()
-    this.#unsubscribe?.()
-    this.#cancelPoll()
   }
 
   async #poll(): Promise<void> {
@@ -85,16 +86,8 @@ export class BlockWatch implements Subscription {
     while (this.#next <= this.#height && !this.#end.isOver) {
       const number: number = this.#next
       this.#next = number + 1
-      await this.#tell(number)
+      await this.#end.offer(() => this.#listener(number), this.#parts.timers)
     }
     this.#isDelivering = false
-  }
-
-  async #tell(number: number): Promise<void> {
-    try {
-      await this.#listener(number)
-    } catch (error) {
-      this.#end.report(error)
-    }
   }
 }

@@ -12,10 +12,17 @@ import {
   readEventLog,
   type WatchedLogs,
 } from './log-filter.ts'
+import { isBehind, type Place, placeOf } from './position.ts'
 import { type Subscription, SubscriptionEnd, type WatchOptions } from './subscription.ts'
 
 /** Who receives the errors of a subscription to logs. The filter is a separate argument. */
-export type EventWatchOptions = WatchOptions
+export interface EventWatchOptions extends WatchOptions {
+  /**
+   * Calls the listener with one log at a time. Otherwise a listener that has failed gets its whole list again.
+   * @default false
+   */
+  readonly isOneByOne?: boolean
+}
 
 /** Logs of one or more blocks, in chain order. */
 export type LogsListener = (logs: readonly EventLog[]) => void | Promise<void>
@@ -26,27 +33,34 @@ export interface EventWatchParts extends WatchParts {
 }
 
 const RETRY_MS = 500
+/** With more logs that wait for the listener, the search of the node pauses. */
+const WAITING_MAX = 10_000
 /** Error code of a node for receipts that a block does not have. */
 const NO_RECEIPTS = -40_099
 
 /**
  * Reports every log once, in order. Nodes that can push search for the logs. Otherwise the receipts of every block are
- * read. Reported logs are remembered by their position, so that a search can start again with the last block.
+ * read. The position of the last reported log is kept, so that a search can start again with the last block.
  */
 export class EventWatch implements Subscription {
   readonly #parts: EventWatchParts
   readonly #end: SubscriptionEnd
   readonly #pattern: LogPattern | undefined
-  /** All earlier blocks are finished, and of this block the logs in {@link #delivered}. */
-  #block = 0
-  #delivered = new Set<string>()
+  readonly #isOneByOne: boolean
+  /** The listener has accepted all logs up to here. */
+  #place: Place = before(0)
+  #waiting = 0
   /** Reports are made one after the other. */
   #lastDelivery: Promise<void> = Promise.resolve()
   #stopSearch: () => void = () => {}
 
   constructor(parts: EventWatchParts, options: EventWatchOptions) {
     this.#parts = parts
-    this.#end = new SubscriptionEnd(options, parts.onOver)
+    this.#isOneByOne = options.isOneByOne ?? false
+    this.#end = new SubscriptionEnd(options, () => {
+      this.#stopSearch()
+      parts.onOver()
+    })
     this.#pattern = this.#checked()
     if (this.#pattern !== undefined) void this.#start()
   }
@@ -56,15 +70,14 @@ export class EventWatch implements Subscription {
   }
 
   stop(): void {
-    if (this.#end.isOver) return
     this.#end.finish()
-    this.#stopSearch()
   }
 
   #checked(): LogPattern | undefined {
-    const { from, to } = this.#parts.logs
+    const { from, to, after } = this.#parts.logs
     try {
-      if (typeof from === 'number' && to !== undefined && to < from) throw emptyRange(from, to)
+      if (after !== undefined) this.#place = placeOf(after)
+      else if (typeof from === 'number' && to !== undefined && to < from) throw emptyRange(from, to)
       return patternOf(this.#parts.logs)
     } catch (error) {
       // All errors are reported asynchronously.
@@ -77,13 +90,20 @@ export class EventWatch implements Subscription {
   async #start(): Promise<void> {
     const { logs, queries } = this.#parts
     try {
-      this.#block = typeof logs.from === 'number' ? logs.from : await queries.getBlockNumber()
+      if (logs.after === undefined) {
+        const { from } = logs
+        this.#place = before(typeof from === 'number' ? from : await queries.getBlockNumber())
+      }
     } catch (error) {
       this.#retry(error, () => this.#start())
       return
     }
-    if (logs.to !== undefined && logs.to < this.#block) {
-      this.#end.fail(emptyRange(this.#block, logs.to))
+    const { blockNumber } = this.#place
+    if (logs.to !== undefined && logs.to < blockNumber) {
+      // All results are reported asynchronously.
+      await Promise.resolve()
+      if (logs.after === undefined) this.#end.fail(emptyRange(blockNumber, logs.to))
+      else this.#end.finish()
       return
     }
     const { push } = queries.transport
@@ -95,29 +115,37 @@ export class EventWatch implements Subscription {
   async #search(push: PushTransport): Promise<void> {
     if (this.#end.isOver) return
     const { logs, queries } = this.#parts
-    let isLost = false
+    // Later logs of a search that has ended would follow a gap.
+    let isActive = true
+    let stop: (() => void) | undefined
+    const leave = (next: () => void): void => {
+      if (!isActive) return
+      isActive = false
+      stop?.()
+      void this.#lastDelivery.then(next)
+    }
     try {
-      const stop = await push.watchEvents(
+      stop = await push.watchEvents(
         {
           groupId: queries.groupId,
           addresses: logs.addresses ?? [],
           topics: logs.topics ?? [],
-          fromBlock: this.#block,
+          fromBlock: this.#place.blockNumber,
           toBlock: logs.to,
         },
         {
-          onLogs: (found) => this.#take(found),
-          onCompleted: () => void this.#lastDelivery.then(() => this.#end.finish()),
-          onLost: (error) => {
-            isLost = true
-            void this.#retryAfterDelivery(error, push)
+          onLogs: (found) => {
+            if (isActive) this.#take(found)
+            if (this.#waiting > WAITING_MAX) leave(() => void this.#search(push))
           },
+          onCompleted: () => leave(() => this.#end.finish()),
+          onLost: (error) => leave(() => this.#retry(error, () => this.#search(push))),
         },
       )
-      this.#stopSearch = stop
-      if (this.#end.isOver && !isLost) stop()
+      if (isActive && !this.#end.isOver) this.#stopSearch = stop
+      else stop()
     } catch (error) {
-      this.#onRefused(error, push)
+      leave(() => this.#onRefused(error, push))
     }
   }
 
@@ -132,21 +160,19 @@ export class EventWatch implements Subscription {
     }
   }
 
-  async #retryAfterDelivery(error: Error, push: PushTransport): Promise<void> {
-    await this.#lastDelivery
-    this.#retry(error, () => this.#search(push))
-  }
-
   #retry(error: unknown, again: () => Promise<void>): void {
     if (this.#end.isOver) return
-    this.#end.report(error)
     this.#stopSearch = this.#parts.timers.after(RETRY_MS, () => void again())
+    this.#end.report(error)
   }
 
   #take(found: readonly unknown[]): void {
     try {
       const logs = readList('eventPush', found, readEventLog)
-      this.#lastDelivery = this.#lastDelivery.then(() => this.#deliver(logs))
+      this.#waiting += logs.length
+      this.#lastDelivery = this.#lastDelivery
+        .then(() => this.#deliver(logs))
+        .finally(() => (this.#waiting -= logs.length))
     } catch (error) {
       this.#end.fail(error)
     }
@@ -154,16 +180,15 @@ export class EventWatch implements Subscription {
 
   /** Reads receipts block by block. */
   #scan(): void {
+    if (this.#end.isOver) return
     const { to } = this.#parts.logs
     const blocks = new BlockWatch(
       { ...this.#parts, onOver: () => {} },
       async (number) => {
         await this.#scanBlock(number)
-        if (to === undefined || number < to) return
-        this.#end.finish()
-        blocks.stop()
+        if (to !== undefined && number >= to) this.#end.finish()
       },
-      { from: this.#block, onError: (error) => this.#end.report(error) },
+      { from: this.#place.blockNumber, onError: (error) => this.#end.report(error) },
     )
     this.#stopSearch = () => blocks.stop()
   }
@@ -189,33 +214,33 @@ export class EventWatch implements Subscription {
     } catch (error) {
       const isEmpty =
         isBcosError<RpcError>(error, 'SDK_RPC_ERROR') && error.details.rpcCode === NO_RECEIPTS
-      if (isEmpty) return []
-      throw error
+      if (!isEmpty) throw error
+      // The code is a general one, so the block must confirm that it has no receipts.
+      const { transactions } = await this.#parts.queries.getBlockByNumber(number)
+      if (transactions.length > 0) throw error
+      return []
     }
   }
 
   async #deliver(logs: readonly EventLog[]): Promise<void> {
-    const fresh = logs.filter((log) => this.#isFresh(log))
-    if (fresh.length === 0 || this.#end.isOver) return
-    try {
-      await this.#parts.onLogs(fresh)
-    } catch (error) {
-      this.#end.report(error)
+    let last = this.#place
+    const fresh: EventLog[] = []
+    for (const log of logs) {
+      if (!isBehind(log, last)) continue
+      fresh.push(log)
+      last = log
     }
+    if (fresh.length === 0) return
+    const { onLogs, timers } = this.#parts
+    for (const list of this.#isOneByOne ? fresh.map((log) => [log]) : [fresh]) {
+      await this.#end.offer(() => onLogs(list), timers)
+    }
+    this.#place = last
   }
+}
 
-  /** Records the log. Returns `false` when it was reported before. */
-  #isFresh({ blockNumber, transactionIndex, logIndex }: EventLog): boolean {
-    if (blockNumber < this.#block) return false
-    if (blockNumber > this.#block) {
-      this.#block = blockNumber
-      this.#delivered = new Set()
-    }
-    const place = `${transactionIndex}/${logIndex}`
-    const isFresh = !this.#delivered.has(place)
-    this.#delivered.add(place)
-    return isFresh
-  }
+function before(blockNumber: number): Place {
+  return { blockNumber, transactionIndex: -1, logIndex: -1 }
 }
 
 function emptyRange(from: number, to: number): EventRefusedError {

@@ -27,6 +27,8 @@ export interface WatchedLogs extends LogFilter {
    * @default latest
    */
   readonly from?: number | 'latest'
+  /** The position of the last log that the application has stored. The subscription resumes behind it, whatever `from` is. */
+  readonly after?: string | undefined
   /** Last block. Default: no end. */
   readonly to?: number
 }

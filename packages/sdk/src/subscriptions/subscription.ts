@@ -1,3 +1,4 @@
+import { sleep, type Timers } from '@bcos-ts/common'
 import { asError } from '../as-error.ts'
 
 /** A running subscription. */
@@ -6,7 +7,7 @@ export interface Subscription {
   stop(): void
   /**
    * Resolves when the subscription was stopped or is complete. Rejects when it cannot continue and there is no
-   * `onError`.
+   * `onError`, and with an error that `onError` throws.
    */
   readonly ended: Promise<void>
 }
@@ -14,11 +15,16 @@ export interface Subscription {
 /** What all kinds of subscription accept. */
 export interface WatchOptions {
   /**
-   * Receives errors. The subscription continues after a lost connection and after an error of the listener. It ends
-   * when the node refuses it.
+   * Receives errors. After an error of the listener, the same block or event is offered again until the listener accepts
+   * it or you call `stop`. Without `onError`, such an error ends the subscription. It continues after a lost connection,
+   * and ends when the node refuses it.
    */
   readonly onError?: (error: Error) => void
 }
+
+/** Pause before a listener that has failed is called again. It doubles. */
+const AGAIN_FIRST_MS = 100
+const AGAIN_MAX_MS = 5000
 
 /** Ends a subscription and reports its errors. */
 export class SubscriptionEnd {
@@ -43,8 +49,28 @@ export class SubscriptionEnd {
     return this.#isOver
   }
 
+  /** Calls a listener until it succeeds or the subscription is over, so that nothing is skipped. */
+  async offer(listener: () => void | Promise<void>, timers: Timers): Promise<void> {
+    for (let ms = AGAIN_FIRST_MS; !this.#isOver; ms = Math.min(2 * ms, AGAIN_MAX_MS)) {
+      try {
+        return await listener()
+      } catch (error) {
+        if (this.#onError === undefined) this.fail(error)
+        else this.report(error)
+      }
+      if (!this.#isOver) await sleep(timers, ms)
+    }
+  }
+
+  /** An error of `onError` ends the subscription. */
   report(error: unknown): void {
-    if (!this.#isOver) this.#onError?.(asError(error))
+    if (this.#isOver) return
+    try {
+      this.#onError?.(asError(error))
+    } catch (thrown) {
+      this.#reject(asError(thrown))
+      this.finish()
+    }
   }
 
   finish(): void {
@@ -62,7 +88,11 @@ export class SubscriptionEnd {
       this.#reject(asError(error))
       return
     }
-    this.#onError(asError(error))
-    this.#resolve()
+    try {
+      this.#onError(asError(error))
+      this.#resolve()
+    } catch (thrown) {
+      this.#reject(asError(thrown))
+    }
   }
 }

@@ -115,11 +115,16 @@ class Failover implements Transport {
     let lastError: unknown = new NoConnectionError('(no node)', 'no node was given', {
       wasSent: false,
     })
+    let hasLeft = false
     for (const member of this.#inOrder(groupId)) {
       try {
         return await run(member)
       } catch (error) {
-        lastError = error
+        // The error of a change must show that an earlier node has received it.
+        const isSent =
+          !isBcosError<NoConnectionError>(error, 'SDK_NO_CONNECTION') || error.details.wasSent
+        if (isSent || !hasLeft) lastError = error
+        hasLeft ||= isChange && isSent
         if (!this.#mayGoOn(member, error, isChange)) throw error
       }
     }

@@ -6,6 +6,9 @@ import { sendJson } from './exchange.ts'
 import { answerInput } from './input.ts'
 import type { NodeProxy } from './node-proxy.ts'
 
+/** Evidence is final with a later block, which a busy group makes in this time. */
+const SUCCESSOR_WAIT_MS = 2000
+
 /** Makes evidence for `{ group, hash, abi }`. The ABI is that of the called contract as JSON text, or empty. */
 export function evidenceRoute(
   node: NodeProxy,
@@ -19,7 +22,8 @@ export function evidenceRoute(
         .act('evidence', { group, hash }, async () => {
           const { from = '', to = '' } = (await client.getTransactionByHash(hash)) ?? {}
           const abis = abi === '' ? {} : { [to]: parseAbi(abi) }
-          return createEvidence(client, hash, { abis, names: await namesOf(alliance, from, group) })
+          const names = await namesOf(alliance, from, group)
+          return createEvidence(client, hash, { abis, names, waitMs: SUCCESSOR_WAIT_MS })
         })
         .finally(() => void client.close())
       sendJson(exchange, 200, evidence)

@@ -1,4 +1,4 @@
-import type { Evidence } from '@bcos-ts/sdk'
+import { type Evidence, inspectEvidence } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { callServer } from '../net/server.ts'
 import { useTask } from '../state/action.tsx'
@@ -31,11 +31,17 @@ export function EvidenceButton({ hash, to }: { readonly hash: string; readonly t
         name,
       )
       const { anchors, block, summary } = evidence
-      const anchor = block.signatures.length === 0 ? summary.blockHash : anchors.hashes.at(-1)
+      const { isFinal, undone } = inspectEvidence(evidence)
+      if (undone !== undefined) return { isGood: false, text: t('evidenceUndone') }
+      const anchor = isFinal === true ? anchors.hashes.at(-1) : summary.blockHash
       setCommand(
         `bcos-ts evidence verify ${name} --${anchor === anchors.hashes[0] ? 'genesis' : 'block'} ${anchor}`,
       )
-      return { isGood: true, text: t('evidenceSaved') }
+      const isEarly = isFinal !== true && block.signatures.length > 0
+      return {
+        isGood: true,
+        text: `${t('evidenceSaved')}${isEarly ? ` ${t('evidenceNotFinal')}` : ''}`,
+      }
     })
   return (
     <Panel title={t('evidence')}>

@@ -1,5 +1,6 @@
-import { messageOf } from '@bcos-ts/common'
-import type { Account } from '@bcos-ts/sdk'
+import { bareHex, messageOf } from '@bcos-ts/common'
+import { errorCodeOf, outcomeOf as outcomeOfReceipt, resultCodeMessage } from '@bcos-ts/protocol'
+import { type Account, isOutcomeUnknown } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
 import { useChain } from './chain.ts'
@@ -9,6 +10,8 @@ import { useSigner } from './signer.tsx'
 export interface Outcome {
   readonly isGood: boolean
   readonly text: string
+  /** After an unknown outcome: sends a replacement with the same nonce. */
+  readonly again?: () => Promise<void>
 }
 
 export interface Task {
@@ -50,7 +53,25 @@ export function useTask(): Task {
 export function useAction(): Action {
   const signer = useSigner()
   const task = useTask()
-  const { hasAlliance, groupId: group } = useChain()
+  const t = useText()
+  const { client, hasAlliance, groupId: group } = useChain()
+  const replace = async (account: Account, raw: Uint8Array): Promise<Outcome> => {
+    const receipt = await client.requireSuccess(await client.replace(account, raw))
+    const code = errorCodeOf(bareHex(receipt.to), receipt.output)
+    const isGood = outcomeOfReceipt(bareHex(receipt.to), receipt) === 'success'
+    return { isGood, text: code === undefined ? t('done') : `${resultCodeMessage(code)} (${code})` }
+  }
+  const settled = (account: Account, sent: Promise<Outcome>): Promise<Outcome> =>
+    sent.catch((error: unknown) => {
+      if (!isOutcomeUnknown(error) || error.raw === undefined) throw error
+      const { raw, details, message } = error
+      const [cause = ''] = message.split(' - It is not known')
+      return {
+        isGood: false,
+        text: t('outcomeUnknown', { hash: details.hash, cause }),
+        again: () => task.run(() => settled(account, replace(account, raw))),
+      }
+    })
   return {
     ...task,
     run: async (work) => {
@@ -60,7 +81,7 @@ export function useAction(): Action {
         // After a failure the chain decides and gives its reason. Another member may have registered the account.
         if (hasAlliance)
           await alliance.registerKey({ account: account.address, group }).catch(() => {})
-        return work(account)
+        return settled(account, work(account))
       })
     },
   }
@@ -85,6 +106,11 @@ export function OutcomeText({ action }: { readonly action: Pick<Task, 'isBusy' |
       {isBusy && <p class="empty">{t('waitingForBlock')}</p>}
       {outcome !== undefined && (
         <p class={`notice ${outcome.isGood ? 'good' : 'bad'}`}>{outcome.text}</p>
+      )}
+      {outcome?.again !== undefined && (
+        <button type="button" onClick={() => void outcome.again?.()}>
+          {t('sendAgainSafely')}
+        </button>
       )}
     </div>
   )

@@ -17,6 +17,10 @@ export const en = {
   rowsChanged: 'Changed rows: {n}',
   rowsRemoved: 'Removed rows: {n}',
   evidence: 'Evidence',
+  evidenceNotFinal:
+    'No later block confirms this one yet, so only the hash of this block proves the file. For another anchor, export it again after the next block.',
+  evidenceUndone:
+    'The file is saved, but it proves nothing: a refused CREATE may have undone the writes that its events report.',
   evidenceSaved:
     'The file is saved. Its reader verifies it with this command, and must get the hash from a source that they trust, not together with the file.',
   evidenceText:
@@ -139,6 +143,9 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   rowsChanged: '已修改 {n} 行',
   rowsRemoved: '已删除 {n} 行',
   evidence: '存证凭证',
+  evidenceNotFinal:
+    '目前还没有后续区块确认本区块，因此只有本区块的哈希能证明该文件。如需使用其他信任锚，请在下一个区块产生后重新导出。',
+  evidenceUndone: '文件已保存，但不能作为证明：被拒绝的 CREATE 可能已撤销其事件所报告的写入。',
   evidenceSaved:
     '文件已保存。接收方可用以下命令验证；其中的哈希必须从其信任的渠道获得，不能随文件一起提供。',
   evidenceText: '一个包含本交易、回执和共识节点签名的文件，任何人无需访问区块链即可验证。',

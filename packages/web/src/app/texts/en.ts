@@ -291,6 +291,9 @@ export const en = {
   voteFor: 'Vote for it',
   votesOf: '{n} of {needed} votes',
   votingMember: 'member with a vote',
+  outcomeUnknown:
+    'It is not known whether transaction {hash} is committed. Do not repeat it with the form, because both could be executed. Cause: {cause}',
+  sendAgainSafely: 'Send again, at most one is executed',
   waitingForBlock: 'Signed and sent. Waiting for the block …',
   warning: 'warning',
   way: 'Propagation and commit',

@@ -285,6 +285,9 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   voteFor: '投赞成票',
   votesOf: '{n}/{needed} 票',
   votingMember: '有投票权的成员',
+  outcomeUnknown:
+    '尚不清楚交易 {hash} 是否已提交。请勿通过表单重复发送，否则两笔都可能执行。原因：{cause}',
+  sendAgainSafely: '再次发送（至多执行一笔）',
   waitingForBlock: '已签名并发送，正在等待上链…',
   warning: '警告',
   way: '传播与提交',
