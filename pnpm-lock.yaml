@@ -379,6 +379,18 @@ importers:
         specifier: workspace:^
         version: link:../../packages/consensus
 
+  examples/12-backend-that-resumes:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../../packages/common
+      '@bcos-ts/node':
+        specifier: workspace:^
+        version: link:../../packages/node
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../../packages/sdk
+
   packages/alliance:
     dependencies:
       '@bcos-ts/common':

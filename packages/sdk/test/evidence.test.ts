@@ -27,6 +27,7 @@ import {
   Governance,
   httpTransport,
   inspectEvidence,
+  SystemConfig,
   verifyEvidence,
 } from '../src/index.ts'
 import older from '../vectors/older-evidence.json' with { type: 'json' }
@@ -262,15 +263,12 @@ it('confirms a block only for its own group, with every kind of anchor', async (
       headers: real.anchors.headers.with(0, evidence.anchors.headers[0] ?? ''),
       hashes: real.anchors.hashes.with(0, genesis.blockHash),
     }
-    for (const anchors of [real.anchors, mixed]) {
-      for (const lineages of [evidence.lineages ?? [], real.lineages ?? [], []]) {
-        for (const anchor of [await block(0), await block(2), { sealers: ids, group: 1 }]) {
-          expect(() => verifyEvidence({ ...evidence, anchors, lineages }, anchor)).toThrow(
-            expect.objectContaining({ code: expect.stringMatching(/INVALID|UNTRUSTED/) }),
-          )
-        }
-      }
-    }
+    const files = [evidence.lineages ?? [], real.lineages ?? [], []].flatMap((lineages) =>
+      [real.anchors, mixed].map((anchors) => ({ ...evidence, anchors, lineages })),
+    )
+    const refused = expect.objectContaining({ code: expect.stringMatching(/INVALID|UNTRUSTED/) })
+    for (const anchor of [await block(0), await block(2), { sealers: ids, group: 1 }])
+      for (const file of files) expect(() => verifyEvidence(file, anchor)).toThrow(refused)
   }
 })
 
@@ -332,18 +330,19 @@ it('shows no payment for a value that has not moved, a failure, or a refusal', a
     ...account,
     sign: (fields: TransactionFields) => account.sign({ ...fields, value: 500n }),
   }
-  const notes = await Contract.deploy({ client, account: withValue, abi: NOTES_ABI }, notesCode())
-  const { receipt } = await notes.send('note', 1, 2)
+  const notes = await Contract.deploy({ client, account, abi: NOTES_ABI }, notesCode())
+  const { receipt } = await notes.as(withValue).send('note', 1, 2)
   expect((await linesOf(receipt.transactionHash))['value']).toMatch(/^no payment/)
   const failed = await client.transact(withValue, { to: account.address, data: new Uint8Array() })
   expect(await linesOf(failed.transactionHash)).toMatchObject({
     value: expect.stringMatching(/^0;/),
     result: expect.stringMatching(/^failed.*paid nothing/),
   })
-  const hash = (await new Consensus({ client, account }).addSealer('ab')).receipt.transactionHash
+  const hash = (await new SystemConfig({ client, account }).set('unknown', '1')).receipt
+    .transactionHash
   expect(await linesOf(hash)).toMatchObject({
     result: expect.stringMatching(/^refused/),
-    '  decoded *': expect.stringMatching(/^NOT DONE: addSealer/),
+    '  decoded *': expect.stringMatching(/^NOT DONE: setValueByKey/),
   })
   expect((await linesOf(await send()))['value']).toBe('0')
 })

@@ -299,12 +299,12 @@ describe.each(TRANSPORTS)('waiting transactions over %s', (name) => {
   it('have their own hashes when the client is closed', async () => {
     const { client, group } = await setup(name, { receiptTimeoutMs: 600_000 })
     group.hold(true)
-    const signed = [await client.sign(account, PAYMENT), await client.sign(account, PAYMENT)]
-    const errors = signed.map(({ raw }) => unknownOf(client.transactRaw(raw)))
+    const both = [await client.sign(account, PAYMENT), await client.sign(account, PAYMENT)]
+    const errors = both.map(({ raw }) => unknownOf(client.transactRaw(raw)))
     await until('both wait', () => group.group.pool.size() === 2)
     await client.close()
     expect((await Promise.all(errors)).map(({ details }) => details.hash)).toEqual(
-      signed.map(({ hash }) => to0x(hash)),
+      both.map(({ hash }) => to0x(hash)),
     )
   })
 

@@ -1,19 +1,14 @@
 import { readFile } from 'node:fs/promises'
-import { isBcosError, textOfFile } from '@bcos-ts/common'
+import { textOfFile } from '@bcos-ts/common'
 import { parseAbi } from '@bcos-ts/protocol/abi'
 import {
   Client,
   createEvidence,
-  describeEvidence,
   type EvidenceAnchor,
-  type EvidenceContents,
   generateAccount,
   httpTransport,
-  type InconclusiveEvidenceError,
-  inspectEvidence,
-  type ProvenEvidence,
-  verifyEvidence,
 } from '@bcos-ts/sdk'
+import { exportReport, verifyReport } from '@bcos-ts/sdk/internal'
 import {
   EXIT_OK,
   EXIT_USAGE,
@@ -30,10 +25,8 @@ import type { CommandContext } from './context.ts'
 const HASH = /^(?:0x)?([0-9a-f]{64})$/i
 const COMMENT = /(?:^|\s)[;#].*/gm
 const NODE_ID = /(?<![0-9a-f])[0-9a-f]{128}(?![0-9a-f])/gi
-/** The anchor confirms the signatures, but the file is no proof. */
-const EXIT_INCONCLUSIVE = 3
+const EXIT_CODES = { proven: EXIT_OK, noAnchor: EXIT_USAGE, inconclusive: 3 }
 const GROUPS = { min: 1, max: 32_767 }
-const DOUBTS = { notFinal: 'NOT FINAL', undone: 'MAY BE UNDONE' } as const
 
 interface ExportOptions {
   readonly url: string
@@ -97,20 +90,7 @@ async function exportOne(terminal: Terminal, given: string, options: ExportOptio
     const made = await createEvidence(client, hash, { trustedBlock, abis, waitMs, makeBlockWith })
     const { output = `evidence-${hash.slice(2, 14)}.json` } = options
     await writeNew(output, `${JSON.stringify(made, undefined, 2)}\n`, 0o644)
-    terminal.print(
-      `${output} is written. Its verifier needs one of these hashes, from another source than this file:`,
-    )
-    const contents = inspectEvidence(made)
-    const { isFinal, undone, anchors, signers, summary } = contents
-    const usable = anchors.filter(({ number }) => isFinal === true || number >= summary.blockNumber)
-    printAnchors(terminal, { ...contents, anchors: usable })
-    if (undone !== undefined)
-      terminal.print(`MAY BE UNDONE, so the file proves nothing: ${undone}.`)
-    else if (isFinal !== true && signers.length > 0 && made.later.headers.length === 0) {
-      terminal.print(
-        'NOT FINAL with any other anchor: the group has no later block. Export it again with --make-block, or later.',
-      )
-    }
+    for (const line of exportReport(made, output)) terminal.print(line)
   } finally {
     await client.close()
   }
@@ -125,58 +105,9 @@ async function verifyOne(
   const bytes = await readFile(file).catch((error: unknown) => {
     throw new UnreadableFileError(file, systemReasonOf(error), error)
   })
-  let proven: ProvenEvidence | undefined
-  let doubt: string | undefined
-  try {
-    proven = anchor && verifyEvidence(textOfFile(bytes), anchor)
-  } catch (error) {
-    if (!isBcosError<InconclusiveEvidenceError>(error, 'SDK_INCONCLUSIVE_EVIDENCE')) throw error
-    doubt = `${DOUBTS[error.details.doubt]}: ${error.details.reason}.`
-  }
-  const contents = proven ?? inspectEvidence(textOfFile(bytes))
-  const isSuccess = contents.summary.outcome === 'success'
-  terminal.print(
-    proven === undefined
-      ? `${doubt ?? 'NOT PROVEN: no trust anchor was given.'} The file claims:\n`
-      : `PROVEN${isSuccess ? '' : ' FAILURE: the transaction is in a block, but has had no effect'}\n`,
-  )
-  for (const [name, text] of describeEvidence(contents))
-    terminal.print(`${name.padEnd(12)} ${text}`)
-  if (proven !== undefined) terminal.print(trustText(proven, options))
-  terminal.print('\n* Not proven: names and ABIs are what the maker of the file says.')
-  if (proven !== undefined) return EXIT_OK
-  if (doubt !== undefined) return EXIT_INCONCLUSIVE
-  terminal.print(
-    '\nNOT PROVEN: anybody can make such a file with own sealers. Ask a member that you trust for the hash of one of\nthese blocks (--genesis, --block), for the genesis file, or for the sealers (--sealers):',
-  )
-  printAnchors(terminal, {
-    ...contents,
-    anchors: contents.anchors.map(({ number }) => ({ number, hash: '' })),
-  })
-  return EXIT_USAGE
-}
-
-function printAnchors(terminal: Terminal, { anchors }: EvidenceContents): void {
-  const shown = anchors.filter((_, at) => at < 3 || at === anchors.length - 1)
-  for (const line of new Set(
-    shown.map(({ number, hash }) => `  block ${number} ${hash}`.trimEnd()),
-  ))
-    terminal.print(line)
-}
-
-function trustText(
-  { trustedBlock, anchors, provenBy, changes }: ProvenEvidence,
-  options: VerifyOptions,
-): string {
-  const hash = anchors.find(({ number }) => number === trustedBlock)?.hash
-  const block = `${trustedBlock === 0 ? 'the genesis block' : `block ${trustedBlock}`}, ${hash}`
-  const anchor = hash === undefined ? `the sealers of ${options.genesis ?? 'your list'}` : block
-  const signed = `more than half of its sealers signed${changes > 0 ? `, after ${changes} signed changes of the sealers` : ''}`
-  return [
-    `trust anchor ${anchor}`,
-    `proven by    ${provenBy === 'hashes' ? 'the hashes of the blocks' : signed}`,
-    'final        yes',
-  ].join('\n')
+  const { verdict, lines } = verifyReport(textOfFile(bytes), anchor, options.genesis ?? 'your list')
+  for (const line of lines) terminal.print(line)
+  return EXIT_CODES[verdict]
 }
 
 async function anchorOf({

@@ -14,7 +14,7 @@ const NEEDS_A_CHAIN = '03-events'
 const SLOW = /^(?:0[5-9]|1[01])-/
 
 /** Their verdicts matter, so the output is compared with the README. */
-const STATED = /^(?:0[89]|1[01])-/
+const STATED = /^(?:0[89]|1[0-2])-/
 
 const names = readdirSync(EXAMPLES).filter(
   (name) => existsSync(join(EXAMPLES, name, 'src/main.ts')) && name !== NEEDS_A_CHAIN,

@@ -90,7 +90,8 @@ export const statusGuide: Readonly<Record<StatusName, ErrorGuide>> = {
     cause:
       'The nonce was used within the last 1000 blocks, or a transaction with the same nonce is in the pool. Nonces are random numbers on these chains, not counters.',
     evidence: `${REFUSED} \`TransactionNonceCheckFail\` or \`TxPoolNonceCheckFail\`; ${PUSHED} \`0xf\`.`,
-    remedy: 'Use a new random nonce of up to 32 bytes for each transaction, and sign again.',
+    remedy:
+      'Use a new random nonce of up to 32 bytes for each transaction. This one may itself have used the nonce: `client.resend` of the SDK finds out.',
   },
   blockLimitCheckFail: {
     cause: 'The block limit is not above the height of the chain, or is more than 1000 above it.',
@@ -160,7 +161,7 @@ export const statusGuide: Readonly<Record<StatusName, ErrorGuide>> = {
       'The node is more than 20 blocks behind. Or it accepted the transaction and later removed it, because it expired or because another transaction with the same nonce is in a block.',
     evidence: `${REFUSED} \`ImportResult::NodeIsSyncing\`; ${PUSHED} \`0x1d\`.`,
     remedy:
-      'Use a node that has all blocks, or wait. If the transaction expired, sign a new one with a new nonce and block limit.',
+      'Use a node that has all blocks, or wait. A leader can still propose a removed transaction until its block limit, so give its replacement the same nonce, as `client.replace` does.',
   },
   contractFrozen: {
     cause: 'The contract was frozen by one of its managers or by the committee.',
@@ -187,7 +188,7 @@ export const statusGuide: Readonly<Record<StatusName, ErrorGuide>> = {
     cause: 'The pool removed the same transaction a short time ago.',
     evidence: `${REFUSED} \`TransactionAlreadyInChain\`; ${PUSHED} \`0x2711\`.`,
     remedy:
-      'Request the receipt for its hash. If there is none, sign a new transaction with a new nonce.',
+      'Request the receipt for its hash. If there is none, a leader can still propose it until its block limit, so give its replacement the same nonce, as `client.replace` does.',
   },
   invalidChainId: {
     cause: 'The transaction was signed for another chain.',

@@ -52,6 +52,8 @@ const LASTING: ReadonlySet<number> = new Set([
   TransactionStatus.malformedTx,
   TransactionStatus.gasOverflow,
   TransactionStatus.outOfGasIntrinsic,
+  TransactionStatus.permissionDenied,
+  TransactionStatus.precompiledError,
 ])
 
 /** The node will refuse the same bytes again. That is no proof: a leader that has them can still propose them. */

@@ -118,11 +118,11 @@ export class EventWatch implements Subscription {
     // Later logs of a search that has ended would follow a gap.
     let isActive = true
     let stop: (() => void) | undefined
-    const leave = (next: () => void): void => {
+    const leave = (goOn: () => void): void => {
       if (!isActive) return
       isActive = false
       stop?.()
-      void this.#lastDelivery.then(next)
+      void this.#lastDelivery.then(goOn)
     }
     try {
       stop = await push.watchEvents(

@@ -1,4 +1,5 @@
 import { type Evidence, inspectEvidence } from '@bcos-ts/sdk'
+import { usableAnchors } from '@bcos-ts/sdk/internal'
 import { useState } from 'preact/hooks'
 import { callServer } from '../net/server.ts'
 import { useTask } from '../state/action.tsx'
@@ -30,14 +31,13 @@ export function EvidenceButton({ hash, to }: { readonly hash: string; readonly t
         new Blob([`${JSON.stringify(evidence, undefined, 2)}\n`], { type: 'application/json' }),
         name,
       )
-      const { anchors, block, summary } = evidence
-      const { isFinal, undone } = inspectEvidence(evidence)
+      const { isFinal, undone, signers } = inspectEvidence(evidence)
       if (undone !== undefined) return { isGood: false, text: t('evidenceUndone') }
-      const anchor = isFinal === true ? anchors.hashes.at(-1) : summary.blockHash
+      const [anchor] = usableAnchors(evidence)
       setCommand(
-        `bcos-ts evidence verify ${name} --${anchor === anchors.hashes[0] ? 'genesis' : 'block'} ${anchor}`,
+        `bcos-ts evidence verify ${name} --${anchor?.number === 0 ? 'genesis' : 'block'} ${anchor?.hash}`,
       )
-      const isEarly = isFinal !== true && block.signatures.length > 0
+      const isEarly = isFinal !== true && signers.length > 0
       return {
         isGood: true,
         text: `${t('evidenceSaved')}${isEarly ? ` ${t('evidenceNotFinal')}` : ''}`,
