@@ -338,7 +338,7 @@ it('shows no payment for a value that has not moved, a failure, or a refusal', a
     value: expect.stringMatching(/^0;/),
     result: expect.stringMatching(/^failed.*paid nothing/),
   })
-  const hash = (await new SystemConfig({ client, account }).set('unknown', '1')).receipt
+  const hash = (await new SystemConfig({ client, account }).setValueByKey('unknown', '1')).receipt
     .transactionHash
   expect(await linesOf(hash)).toMatchObject({
     result: expect.stringMatching(/^refused/),

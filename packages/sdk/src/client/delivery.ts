@@ -204,6 +204,11 @@ export class Delivery<T> {
         return undefined
       }
     }
+    if (status === TransactionStatus.transactionRefused) {
+      // The news of a removal can be faster than its block, when another node or thread answers the requests.
+      await sleep(this.#parts.timers, RETRY_MS)
+      if (await this.#isCommitted()) return undefined
+    }
     throw new TransactionRefusedError(this.#hash, status)
   }
 
