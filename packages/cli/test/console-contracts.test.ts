@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type DevNode, type MemoryChain, startDevNode, startMemoryChain } from '@bcos-ts/node'
+import { Client, createEvidence, httpTransport } from '@bcos-ts/sdk'
 import { COMPILERS } from '@bcos-ts/solidity'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { typeAt } from './screen.ts'
@@ -85,6 +86,17 @@ async function run(url: string, ...commands: readonly string[]): Promise<Results
   })
   return { exitCode, results, err }
 }
+
+it('replaceTransaction gives the receipt of a committed transaction, and executes nothing twice', async () => {
+  const [deployed] = (await run(guomi.url, 'deploy Store')).results
+  const client = new Client({ transport: httpTransport({ url: guomi.url }) })
+  const { transactionHash } = deployed
+  const raw = (await createEvidence(client, transactionHash)).block.transaction
+  const height = await client.getBlockNumber()
+  const { results } = await run(guomi.url, `replaceTransaction ${raw}`, `resendTransaction ${raw}`)
+  expect(results).toMatchObject([{ transactionHash }, { transactionHash }])
+  expect(await client.getBlockNumber()).toBe(height)
+})
 
 describe('contracts in the console', () => {
   it('take empty text, and show structs by name in events', async () => {

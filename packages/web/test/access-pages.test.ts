@@ -136,6 +136,33 @@ describe.skipIf(reason !== undefined)(
       await check('table')
     })
 
+    it('sends a transaction with an unknown outcome again, and it is executed once', async () => {
+      const tables = new Tables(test.client, test.account)
+      await page.route('**/api/rpc', async (route) => {
+        if (!route.request().postData()?.includes('sendRawTransaction')) return route.continue()
+        // The node takes the transaction, and says that it has not.
+        const answers: { id: number }[] = await (await route.fetch()).json()
+        const requests: { method: string }[] = route.request().postDataJSON()
+        const error = { code: -32_603, message: 'TransactionPoolIsFull' }
+        const json = answers.map((one) =>
+          requests[one.id]?.method === 'sendRawTransaction' ? { id: one.id, error } : one,
+        )
+        return route.fulfill({ json })
+      })
+      const { txSum } = await test.client.getTotalTransactionCount()
+      await button('Change k').last().click()
+      const dialog = page.getByRole('dialog')
+      await dialog.getByLabel('day').fill('2026-02-02')
+      await button('Sign and send').click()
+      await dialog.getByText('It is not known whether transaction 0x').waitFor()
+      await page.unrouteAll()
+      await button('Send again, at most one is executed').click()
+      await dialog.locator('.notice.good').waitFor()
+      await page.keyboard.press('Escape')
+      expect(await tables.select('t', 'k')).toMatchObject([{}, { day: '2026-02-02' }])
+      expect(await test.client.getTotalTransactionCount()).toMatchObject({ txSum: txSum + 1 })
+    })
+
     it('lets an administrator add a viewer and an alert, and export the log', async () => {
       await page.goto(`${test.web.url}#/1/settings`)
       await button('Add a user').click()

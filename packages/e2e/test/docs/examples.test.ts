@@ -10,8 +10,8 @@ const EXAMPLES = join(ROOT, 'examples')
 /** Runs against a network of processes, in ../scenario.test.ts. */
 const NEEDS_A_CHAIN = '03-events'
 
-/** Make proofs, compile many contracts or wait for timeouts, for features that the guides and the tests of their packages show too. */
-const SLOW = /^(?:0[5-9]|1[01])-/
+/** Make proofs, compile many contracts, start processes or wait for timeouts, for features that the guides and the tests of their packages show too. */
+const SLOW = /^(?:0[5-9]|1[0-2])-/
 
 /** Their verdicts matter, so the output is compared with the README. */
 const STATED = /^(?:0[89]|1[0-2])-/

@@ -46,9 +46,9 @@ export async function findUndoneWrites(client: Client, hash: string): Promise<bo
   if (trace === undefined || !('call' in trace)) return undefined
   const refused = refusedCreations(trace.call)
   if (refused.length === 0) return false
-  // With the extension, a refused creation uses no gas. A group may have switched it on after this block.
-  const isBurnt = refused.some(({ gasUsed }) => gasUsed > 0n)
-  return isBurnt || (await client.getEthereumChainId()) === undefined
+  // With the extension, a refused creation uses no gas and has a reason. A group may have switched it on after this block.
+  const isOf2x = refused.some(({ gasUsed, output }) => gasUsed > 0n || output.length === 0)
+  return isOf2x || (await client.getEthereumChainId()) === undefined
 }
 
 function refusedCreations({ calls }: TracedCall): readonly TracedCall[] {

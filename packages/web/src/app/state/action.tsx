@@ -59,7 +59,8 @@ export function useAction(): Action {
     const receipt = await client.requireSuccess(await client.replace(account, raw))
     const code = errorCodeOf(bareHex(receipt.to), receipt.output)
     const isGood = outcomeOfReceipt(bareHex(receipt.to), receipt) === 'success'
-    return { isGood, text: code === undefined ? t('done') : `${resultCodeMessage(code)} (${code})` }
+    const result = code === undefined ? t('done') : `${resultCodeMessage(code)} (${code})`
+    return { isGood, text: `${result} ${receipt.transactionHash}` }
   }
   const settled = (account: Account, sent: Promise<Outcome>): Promise<Outcome> =>
     sent.catch((error: unknown) => {
