@@ -263,9 +263,10 @@ it('confirms a block only for its own group, with every kind of anchor', async (
       headers: real.anchors.headers.with(0, evidence.anchors.headers[0] ?? ''),
       hashes: real.anchors.hashes.with(0, genesis.blockHash),
     }
-    const files = [evidence.lineages ?? [], real.lineages ?? [], []].flatMap((lineages) =>
-      [real.anchors, mixed].map((anchors) => ({ ...evidence, anchors, lineages })),
-    )
+    const files = [evidence.lineages ?? [], real.lineages ?? [], []].flatMap((lineages) => [
+      { ...evidence, anchors: real.anchors, lineages },
+      { ...evidence, anchors: mixed, lineages },
+    ])
     const refused = expect.objectContaining({ code: expect.stringMatching(/INVALID|UNTRUSTED/) })
     for (const anchor of [await block(0), await block(2), { sealers: ids, group: 1 }])
       for (const file of files) expect(() => verifyEvidence(file, anchor)).toThrow(refused)
@@ -342,7 +343,7 @@ it('shows no payment for a value that has not moved, a failure, or a refusal', a
     .transactionHash
   expect(await linesOf(hash)).toMatchObject({
     result: expect.stringMatching(/^refused/),
-    '  decoded *': expect.stringMatching(/^NOT DONE: setValueByKey/),
+    '  NOT DONE': 'the sender has only asked for this',
   })
   expect((await linesOf(await send()))['value']).toBe('0')
 })

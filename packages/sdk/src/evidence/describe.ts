@@ -21,6 +21,8 @@ const NO_EFFECT: Readonly<Record<EvidenceSummary['outcome'], string>> = {
 
 type Line = readonly [name: string, text: string]
 
+const NOT_DONE: Line = ['  NOT DONE', 'the sender has only asked for this']
+
 /**
  * The facts of evidence, as names and lines of text. What depends on its names and ABIs has a name that ends with `*`. The
  * text is safe for a terminal.
@@ -41,8 +43,7 @@ export function describeEvidence(evidence: EvidenceContents | ProvenEvidence): r
     const found = summary.isCreation
       ? undefined
       : decodeInput(abiOf(contract), fromHex(input), suite)
-    const prefix = summary.outcome === 'success' ? '' : 'NOT DONE: '
-    return found && prefix + callText(found.name, Object.entries(found.args))
+    return found && callText(found.name, Object.entries(found.args))
   })
   const eventOf = (
     { contract: address, topics, data }: EvidenceSummary['events'][number],
@@ -81,6 +82,7 @@ export function describeEvidence(evidence: EvidenceContents | ProvenEvidence): r
     ['value', valueLine(summary, proven?.movedValue)],
     ['input', shortened(input)],
     ...call,
+    ...(summary.outcome === 'success' ? [] : [NOT_DONE]),
     ['output', shortened(summary.output)],
     ...summary.events.flatMap(eventOf),
     ...(proven?.isAtomic === false ? limitLines(proven) : []),
