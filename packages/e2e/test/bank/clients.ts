@@ -5,6 +5,7 @@
 import { isBcosError, sleep, to0x, utf8 } from '@bcos-ts/common'
 import { decodeTransaction } from '@bcos-ts/protocol'
 import {
+  isNeverCommitted,
   isOutcomeUnknown,
   NoConnectionError,
   RpcError,
@@ -35,6 +36,7 @@ interface Order {
   readonly message: Message
   /** The signed bytes, while their outcome is unknown. */
   raw: Uint8Array | undefined
+  isRefused?: boolean
 }
 
 const hex = (digits: string): Hex => `0x${digits}`
@@ -83,13 +85,14 @@ export class Clients {
     }
     this.#open.delete(order)
     try {
-      await (raw === undefined
-        ? client.transact(paying, { ...message, extraData: utf8(name) })
-        : client.resend(raw))
+      if (raw === undefined) await client.transact(paying, { ...message, extraData: utf8(name) })
+      else await (order.isRefused ? client.replace(paying, raw) : client.resend(raw))
     } catch (error) {
+      order.isRefused = isBcosError(error, 'SDK_TRANSACTION_REFUSED')
       if (isOutcomeUnknown(error)) order.raw = error.raw ?? raw
-      else if (isBcosError(error, 'SDK_TRANSACTION_REFUSED')) order.raw = undefined
-      else throw error
+      else if (!isNeverCommitted(error)) throw error
+      else if (error.details.never === 'replaced') return
+      else order.raw = undefined
       this.#open.add(order)
     } finally {
       await client.close()

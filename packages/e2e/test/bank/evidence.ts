@@ -145,7 +145,8 @@ async function forge(
     donor.group.client,
     finalEntry(donor, other)!.transaction.hash,
   )
-  return { ...evidence, [forgery]: second[forgery] }
+  const lineages = [...(evidence.lineages ?? []), ...(second.lineages ?? [])]
+  return { ...evidence, [forgery]: second[forgery], ...(other % 2 === 0 && { lineages }) }
 }
 
 /** Evidence from the votes for a block of one transaction that the group has not committed. */

@@ -35,7 +35,7 @@ export class Subscriber {
           throw new Error('the database is down')
         }
         this.#stored.push(event.log.transactionHash)
-        this.#position = Reflect.get(event, 'position')
+        this.#position = event.position
       },
       { ...start, onError: () => {} },
     )
