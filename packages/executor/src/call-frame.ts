@@ -84,6 +84,8 @@ export class CallFrames implements VmHost {
   #nativeWorkMs = 0
   /** The savepoints of open frames are then too high, so a failure can undo only a part of a native call. */
   #hasRefusedCreation = false
+  /** A refused creation has undone writes, and no frame that began before the first write has failed since. */
+  #hasUndoneWrites = false
 
   constructor(world: World, context: VmTransactionContext) {
     this.#world = world
@@ -103,7 +105,10 @@ export class CallFrames implements VmHost {
       } else {
         if (this.#world.tracer !== undefined) this.#traceEnd(entered)
         const caller = open.at(-1)
-        if (caller === undefined) return entered
+        if (caller === undefined) {
+          if (this.#hasUndoneWrites) this.#world.work?.refuse('undoneWrites')
+          return entered
+        }
         caller.frame.resume(nestedResult(entered))
       }
       entered = this.#turn(open)
@@ -234,8 +239,10 @@ export class CallFrames implements VmHost {
   #undoPoint(): () => void {
     const savepoint = this.#world.tables.savepoint()
     const mark = this.substate.mark()
+    const hadUndoneWrites = this.#hasUndoneWrites
     return () => {
       this.#world.tables.rollback(savepoint)
+      if (savepoint === 0) this.#hasUndoneWrites = hadUndoneWrites
       this.substate.undoTo(mark)
     }
   }
@@ -245,6 +252,7 @@ export class CallFrames implements VmHost {
     const refused = this.#refusedCreation(message)
     if (refused !== undefined) {
       // C++ nodes revert to the start of the transaction here, and not of this frame (protocol/contract-creation §2).
+      if (tables.savepoint() > 0) this.#hasUndoneWrites = true
       tables.rollback(0)
       this.#hasRefusedCreation = true
       return refused

@@ -22,6 +22,14 @@ const GUIDE = {
     remedy:
       'Nothing on this node: the next leader proposes the other transactions. The limits grow with `tx_gas_limit`.',
   },
+  EXECUTOR_UNSAFE_TRANSACTION: {
+    cause:
+      'A proposed block has a transaction that sealers refuse. Either a refused CREATE undoes its earlier writes while their events stay, or a contract administers the group with the rights of the signer.',
+    evidence:
+      'Log: `The proposed block is refused`. The sender gets `TransactionUndoesWrites` with status 25, or `TransactionAdministersIndirectly` with status 21.',
+    remedy:
+      'Nothing on this node: the next leader proposes the other transactions. The sender needs the permission to deploy, or calls the native contract directly. `tx_execute.refuse_undone_writes` and `tx_execute.refuse_indirect_administration` switch the checks off.',
+  },
   EXECUTOR_OLDER_PART: {
     cause:
       'The group has the extension `ethereum`, and a custom part of this node knows only the rules of 2.x.',

@@ -1,5 +1,5 @@
 import { BcosError, type ErrorDetails } from '@bcos-ts/common'
-import type { WorkExcess } from '@bcos-ts/protocol/ports'
+import type { Hazard, UnsafeTransaction, WorkExcess } from '@bcos-ts/protocol/ports'
 import type { ExecutorErrorCode } from './error-guide.ts'
 
 export type { ExecutorErrorCode }
@@ -49,6 +49,22 @@ export class WorkLimitError extends ExecutorError<'EXECUTOR_WORK_LIMIT', WorkExc
     super('EXECUTOR_WORK_LIMIT', `${who} more work than ${limit} gas, the limit of a ${scope}`, {
       details,
     })
+  }
+}
+
+const HAZARDS: Readonly<Record<Hazard, string>> = {
+  undoneWrites: 'a refused CREATE undoes its earlier writes, and it goes on',
+  indirectAdministration: 'a contract administers the group with the rights of its signer',
+}
+
+/** A proposed block has a valid transaction that sealers refuse. */
+export class UnsafeTransactionError extends ExecutorError<
+  'EXECUTOR_UNSAFE_TRANSACTION',
+  UnsafeTransaction
+> {
+  constructor(details: UnsafeTransaction) {
+    const message = `transaction ${details.index} is unsafe: ${HAZARDS[details.hazard]}`
+    super('EXECUTOR_UNSAFE_TRANSACTION', message, { details })
   }
 }
 

@@ -19,6 +19,7 @@ import {
   deadlineOf,
   type ExecutedBlock,
   type ExecutionOptions,
+  type Hazard,
   type Patience,
   type TrackedTables,
 } from '@bcos-ts/protocol/ports'
@@ -42,6 +43,8 @@ export interface ExecutorComponents extends WorldComponents {
   readonly openTables: (parentNumber: number) => TrackedTables
   /** Lanes in addition to the caller's own. Without them, transactions are executed serially. */
   readonly parallel?: ParallelInit
+  /** What a proposed block may contain although it is unsafe. @default nothing */
+  readonly tolerated?: readonly Hazard[] | undefined
 }
 
 /** Runs transactions on the tables of a block, with the given virtual machine and native contracts. */
@@ -90,7 +93,7 @@ class TableBlockExecutor implements BlockExecutor {
   }
 
   #prepare(block: Block, { isWorkLimited = false }: ExecutionOptions = {}): BlockRun {
-    const { chain, suite } = this.#components
+    const { chain, suite, tolerated } = this.#components
     const parent = chain.head()
     const expected = parent.number + 1
     if (block.header.number !== expected) throw new WrongParentError(expected, block.header.number)
@@ -103,7 +106,7 @@ class TableBlockExecutor implements BlockExecutor {
       throw new InvalidBlockError(expected, reason)
     }
     const work = isWorkLimited
-      ? new WorkMeter(place.tables, world.txGasLimit, hasEthereum)
+      ? new WorkMeter(place.tables, world.txGasLimit, hasEthereum, tolerated)
       : undefined
     return { place, world: { ...world, work }, calls }
   }

@@ -16,6 +16,7 @@ export {
   NoHistoryError,
   TraceTooLargeError,
   OlderPartError,
+  UnsafeTransactionError,
   WorkLimitError,
   WrongParentError,
 } from './errors.ts'

@@ -4,8 +4,8 @@
  * @module
  */
 import { type Receipt, TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
-import type { StateTables, TableMeter, VmCode, VmMessage } from '@bcos-ts/protocol/ports'
-import { WorkLimitError } from './errors.ts'
+import type { Hazard, StateTables, TableMeter, VmCode, VmMessage } from '@bcos-ts/protocol/ports'
+import { UnsafeTransactionError, WorkLimitError } from './errors.ts'
 
 /** Limits, as multiples of the gas limit of a transaction. */
 const TRANSACTION_FACTOR = 1.5
@@ -123,12 +123,19 @@ export class WorkMeter {
   #used = 0
   #hasReports = false
   readonly #hasEthereum: boolean
+  readonly #tolerated: readonly Hazard[]
 
-  constructor(tables: Pick<StateTables, 'reportTo'>, txGasLimit: bigint, hasEthereum = false) {
+  constructor(
+    tables: Pick<StateTables, 'reportTo'>,
+    txGasLimit: bigint,
+    hasEthereum = false,
+    tolerated: readonly Hazard[] = [],
+  ) {
     const gas = Math.max(TX_GAS_LIMIT_DEFAULT, Number(txGasLimit))
     tables.reportTo?.(this.#tables)
     const scaled = (limit: number): number => Math.floor(limit * (gas / TX_GAS_LIMIT_DEFAULT))
     this.#hasEthereum = hasEthereum
+    this.#tolerated = tolerated
     this.#transactionMax = hasEthereum ? scaled(ETHEREUM.transaction) : TRANSACTION_FACTOR * gas
     this.#blockMax = hasEthereum ? scaled(ETHEREUM.block) : BLOCK_FACTOR * gas
   }
@@ -156,6 +163,12 @@ export class WorkMeter {
     if (this.#used <= this.#transactionMax) return
     const limit = this.#transactionMax
     throw new WorkLimitError({ scope: 'transaction', index: this.#index, limit })
+  }
+
+  /** For a hazard that has outlasted the current transaction. Throws {@link UnsafeTransactionError} unless it is tolerated. */
+  refuse(hazard: Hazard): void {
+    if (this.#tolerated.includes(hazard)) return
+    throw new UnsafeTransactionError({ index: this.#index, hazard })
   }
 
   readonly countInstructions = (work: number): void => {

@@ -59,6 +59,8 @@ export interface DevNodeInit extends StartOptions {
    * @default false
    */
   readonly hasHiddenTransfers?: boolean
+  /** `false` commits what `tx_execute.refuse_undone_writes` refuses, as C++ sealers do. @default true */
+  readonly refusesUndoneWrites?: boolean
 }
 
 /** The keys are the same in every development chain and publicly known. */
@@ -84,6 +86,7 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
     accountCount = ACCOUNTS,
     isGuomi = false,
     hasHiddenTransfers = false,
+    refusesUndoneWrites = true,
     contracts,
     parts: module,
     ...functions
@@ -106,7 +109,8 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
     suite,
     groups: { 1: [0] },
     alterGenesis: (text) => (hasHiddenTransfers ? `${text}${HIDDEN_TRANSFERS}` : text),
-    alterSettings: (text) => text.replace(/(min_block_generation_time)=\d*/, '$1=0'),
+    alterSettings: (text) =>
+      `${text.replace(/(min_block_generation_time)=\d*/, '$1=0')}[tx_execute]\nrefuse_undone_writes=${refusesUndoneWrites}\n`,
     servers: (services) => {
       http = new HttpServer(
         { host: HOST, port, ...observation(services.node, services.metrics) },

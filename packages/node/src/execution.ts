@@ -9,6 +9,7 @@ import { withEthereumjs } from '@bcos-ts/evm-ethereumjs'
 import {
   assertMachine,
   createBlockExecutor,
+  type ExecutorComponents,
   type ParallelInit,
   type WorldComponents,
 } from '@bcos-ts/executor'
@@ -51,6 +52,8 @@ export interface ChainInit {
   readonly parallel?: ParallelInit | undefined
   /** `tx_execute.enable_parallel=false`, which changes state roots of chains before 2.3. @default false */
   readonly isWithoutPlan?: boolean
+  /** What proposals may contain although it is unsafe. @default nothing */
+  readonly tolerated?: ExecutorComponents['tolerated']
 }
 
 /** The stored blocks of a group, and the executor of the next one. */
@@ -112,7 +115,7 @@ export async function openChain(init: ChainInit): Promise<Chain> {
     isWithoutPlan: init.isWithoutPlan === true && rules.mayExecuteWithoutPlan,
   }
   assertMachine(world.vm, store, init.evm)
-  const parallel = init.parallel && { parallel: init.parallel }
-  const executor = createBlockExecutor({ chain: store, openTables, ...world, ...parallel })
+  const options = { tolerated: init.tolerated, ...(init.parallel && { parallel: init.parallel }) }
+  const executor = createBlockExecutor({ chain: store, openTables, ...world, ...options })
   return { store, executor, inspected: { store, executor, world, storage, stateHash: hash } }
 }

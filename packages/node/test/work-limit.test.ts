@@ -1,12 +1,8 @@
 import { concatBytes, EMPTY_BYTES } from '@bcos-ts/common'
-import { createNodeSuites } from '@bcos-ts/crypto/node'
-import { createInterpreter, tableAccountState } from '@bcos-ts/evm-adapter'
-import { chainContracts } from '@bcos-ts/node'
 import { type Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
-import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import { describe, expect, it } from 'vitest'
-import { inlineLanes } from './inline-lanes.ts'
+import { chainWithLanes } from './chain-with-lanes.ts'
 import { assembled, deployer, memoryChain, type MemoryChain, suite } from './memory-chain.ts'
 
 const address = (digits: string): string => digits.padStart(40, '0')
@@ -133,37 +129,6 @@ describe('a proposed transaction', () => {
     expect(() => propose(chain, heavy)).toThrow(excess('transaction', 0, 1_500_000_000))
   })
 })
-
-async function chainWithLanes(): Promise<{
-  readonly chain: MemoryChain
-  readonly jobs: () => number
-}> {
-  const storage = createMemoryStorage()
-  const components = {
-    ...chainContracts(await createNodeSuites()),
-    suite,
-    openTables: (parentNumber: number) =>
-      createBlockTables({ storage, parentNumber, hash: suite.hash }),
-    accounts: tableAccountState(suite.hash),
-    vm: createInterpreter({ hash: suite.hash }),
-    isFreeStorage: false,
-    hashOf: () => undefined,
-  }
-  const pool = inlineLanes(components, () => [1, 2, 1, 2, 1, 2])
-  const parallel = {
-    pool,
-    now: () => 0,
-    overhead: { segment: 0, transaction: 0 },
-    payoff: { mayTry: () => true, note: () => {} },
-    profile: {
-      costOf: () => 100,
-      noteCost: () => {},
-      mayRunBeside: () => true,
-      noteConflict: () => {},
-    },
-  }
-  return { chain: await memoryChain({ storage, parallel }), jobs: pool.jobs }
-}
 
 it('ends a block at the same transaction with and without lanes', async () => {
   const lanes = await chainWithLanes()

@@ -14,7 +14,7 @@ const CONSTRUCTOR: AbiItem = {
 
 /** A chain for one test. */
 export async function startChain(name: string): Promise<ChainToConnect & { readonly url: string }> {
-  const node = await startDevNode()
+  const node = await startDevNode({ refusesUndoneWrites: false })
   onTestFinished(() => node.stop())
   const { url } = node
   return { name, url, client: new Client({ transport: httpTransport({ url }) }), account: operator }

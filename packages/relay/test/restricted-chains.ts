@@ -71,8 +71,12 @@ export function compiledHostile(): Promise<CompiledContract> {
   return hostileCode
 }
 
-export async function startRestrictedChains(): Promise<RestrictedChains> {
-  const nodes = [await startDevNode(), await startDevNode()] as const
+/** By default the sealers commit undone writes, as C++ sealers do. */
+export async function startRestrictedChains(
+  refusesUndoneWrites = false,
+): Promise<RestrictedChains> {
+  const init = { refusesUndoneWrites }
+  const nodes = [await startDevNode(init), await startDevNode(init)] as const
   const chainAt = (name: string, { url }: { readonly url: string }) => {
     const client = new Client({ transport: httpTransport({ url }) })
     return { name, client, account: relayer, deployer: operator }

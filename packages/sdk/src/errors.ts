@@ -134,7 +134,14 @@ export class NoEvidenceError extends SdkError<'SDK_NO_EVIDENCE', { readonly hash
   }
 }
 
-const TOO_MUCH_WORK = '. It needs more work than sealers allow; split it into several transactions'
+const HINTS: Readonly<Record<number, string>> = {
+  [TransactionStatus.gasOverflow]:
+    '. It needs more work than sealers allow; split it into several transactions',
+  [TransactionStatus.permissionDenied]:
+    '. Sealers refuse a transaction in which a CREATE without the permission to deploy undoes earlier writes',
+  [TransactionStatus.precompiledError]:
+    '. Sealers refuse a transaction in which a contract administers the group with the rights of the sender',
+}
 
 /** The transaction will not be in a block: the pool refused or removed it. */
 export class TransactionRefusedError extends SdkError<
@@ -143,7 +150,7 @@ export class TransactionRefusedError extends SdkError<
 > {
   constructor(hash: string, status: number, reason: string = statusMessage(status)) {
     // The name of this status in 2.x does not tell its cause.
-    const hint = status === TransactionStatus.gasOverflow ? TOO_MUCH_WORK : ''
+    const hint = HINTS[status] ?? ''
     super(
       'SDK_TRANSACTION_REFUSED',
       `transaction ${hash} was refused: ${reason} (status ${status})${hint}`,

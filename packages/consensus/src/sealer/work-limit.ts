@@ -1,11 +1,17 @@
 import { type BcosError, isBcosError } from '@bcos-ts/common'
 import type { Block } from '@bcos-ts/protocol'
-import type { BlockExecutor, ExecutedBlock, TxPool, WorkExcess } from '@bcos-ts/protocol/ports'
+import type {
+  BlockExecutor,
+  ExecutedBlock,
+  TxPool,
+  UnsafeTransaction,
+  WorkExcess,
+} from '@bcos-ts/protocol/ports'
 
 /** Why a proposed block gets no vote. */
 export interface Refusal {
   readonly reason: string
-  /** If it needs too much work: the number of its first transactions that are within the limit. */
+  /** If it needs too much work, or has an unsafe transaction: the number of its first transactions that may stay. */
   readonly fitting?: number
 }
 
@@ -14,7 +20,7 @@ export interface WorkLimitParts {
   readonly pool: Pick<TxPool, 'dropForWork'>
 }
 
-/** Executes a block that no quorum has signed. A transaction that needs too much work leaves the pool. */
+/** Executes a block that no quorum has signed. A transaction that needs too much work, or is unsafe, leaves the pool. */
 export function executeWithinLimit(
   block: Block,
   { executor, pool }: WorkLimitParts,
@@ -25,15 +31,18 @@ export function executeWithinLimit(
   } catch (error) {
     if (!isBcosError(error)) throw error
     const reason = error.message
-    if (!isWorkError(error)) return { reason }
-    const { scope, index } = error.details
-    const transaction = block.transactions[index]
-    if (scope === 'transaction' && transaction !== undefined)
-      pool.dropForWork?.(transaction.hashText)
-    return { reason, fitting: index }
+    if (!namesTransaction(error)) return { reason }
+    const { details } = error
+    const hash = block.transactions[details.index]?.hashText
+    if (hash === undefined) return { reason, fitting: details.index }
+    if ('hazard' in details) pool.dropForWork?.(hash, details.hazard)
+    else if (details.scope === 'transaction') pool.dropForWork?.(hash)
+    return { reason, fitting: details.index }
   }
 }
 
-function isWorkError(error: BcosError): error is BcosError<'EXECUTOR_WORK_LIMIT', WorkExcess> {
-  return error.code === 'EXECUTOR_WORK_LIMIT'
+function namesTransaction(
+  error: BcosError,
+): error is BcosError<string, WorkExcess | UnsafeTransaction> {
+  return error.code === 'EXECUTOR_WORK_LIMIT' || error.code === 'EXECUTOR_UNSAFE_TRANSACTION'
 }

@@ -23,6 +23,7 @@ export function openLane(block: LaneBlock, components: LaneComponents): Lane {
   const place = { header, tables, parentHash, hashOf: components.hashOf }
   const shared = openWorld(components, place)
   const hasEthereum = shared.extension !== undefined
+  // A lane tolerates no hazard. The block executes such a transaction again, and decides.
   const work = block.isWorkLimited
     ? new WorkMeter(tables, shared.txGasLimit, hasEthereum)
     : undefined

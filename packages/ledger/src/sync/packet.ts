@@ -16,6 +16,7 @@ import {
   type RlpList,
   type VersionRules,
 } from '@bcos-ts/protocol'
+import type { Hazard } from '@bcos-ts/protocol/ports'
 import { decodeListedRow, encodeListedRow, type ListedRow } from './difference/row-list.ts'
 import { InvalidSyncPacketError } from './errors.ts'
 
@@ -35,6 +36,8 @@ const SNAPSHOTS = 0x46
 const PIECE_REQUEST = 0x47
 const PIECE = 0x48
 const TOO_MUCH_WORK = 0x49
+/** By their number in that packet. It follows the version, so older releases read a report of work. */
+const HAZARDS: readonly Hazard[] = ['undoneWrites', 'indirectAdministration']
 /** Format version of those packets. */
 const VERSION = 1
 /** Snapshots of version 2 have headers and no blocks. Older releases cannot read them, and refuse their offers. */
@@ -116,8 +119,8 @@ export type SyncPacket =
   | { readonly type: 'proofRequest'; readonly hash: HashText }
   /** The proof, which consensus verifies. */
   | { readonly type: 'proof'; readonly hash: HashText; readonly proof: Uint8Array }
-  /** The sender has dropped this transaction, because it needs too much work. */
-  | { readonly type: 'tooMuchWork'; readonly hash: HashText }
+  /** The sender has dropped this transaction, because it needs too much work or has a hazard. */
+  | { readonly type: 'tooMuchWork'; readonly hash: HashText; readonly hazard?: Hazard }
   /** Asks which snapshots the node has. */
   | { readonly type: 'snapshotsRequest' }
   | { readonly type: 'snapshots'; readonly points: readonly SnapshotPoint[] }
@@ -161,8 +164,11 @@ export function encodeSyncPacket(
       return envelope(PROOF_REQUEST, [encodeBytes(fromHex(packet.hash))])
     case 'proof':
       return envelope(PROOF, [encodeBytes(fromHex(packet.hash)), encodeBytes(packet.proof)])
-    case 'tooMuchWork':
-      return envelope(TOO_MUCH_WORK, [encodeBytes(fromHex(packet.hash))])
+    case 'tooMuchWork': {
+      const more = packet.hazard === undefined ? [] : [1, HAZARDS.indexOf(packet.hazard)]
+      const numbers = more.map((number) => encodeInteger(number))
+      return envelope(TOO_MUCH_WORK, [encodeBytes(fromHex(packet.hash)), ...numbers])
+    }
     default:
       return encodeSnapshotPacket(packet)
   }
@@ -265,7 +271,10 @@ const READERS: Readonly<Record<number, PacketReader>> = {
     packet: 'tooMuchWork',
     itemsMax: FIELDS_MAX,
     versionAt: 1,
-    read: (list) => ({ type: 'tooMuchWork', hash: toHex(list.fixed(0, 32)) }),
+    read(list) {
+      const hazard = list.length > 2 ? HAZARDS[list.number(2)] : undefined
+      return { type: 'tooMuchWork', hash: toHex(list.fixed(0, 32)), ...(hazard && { hazard }) }
+    },
   },
   [SNAPSHOTS_REQUEST]: {
     packet: 'snapshotsRequest',

@@ -350,7 +350,9 @@ class GroupSynchronizer implements Synchronizer {
     const { self, consensusNodes } = this.#views.view
     if (!consensusNodes.includes(self)) return
     const isReader = (id: NodeId): boolean => this.#members.has(id) && this.#readsExtensions(id)
-    this.#send([...to].filter(isReader), encodeSyncPacket({ type: 'tooMuchWork', hash }))
+    const hazard = this.#components.pool.workRefusalOf?.(hash)?.hazard
+    const report = encodeSyncPacket({ type: 'tooMuchWork', hash, ...(hazard && { hazard }) })
+    this.#send([...to].filter(isReader), report)
   }
 
   #send(to: readonly NodeId[], payload: Uint8Array, packetType: number = ORDINARY): void {
@@ -457,7 +459,7 @@ class GroupSynchronizer implements Synchronizer {
       case 'transactionsRequest':
         return this.#gossip.onRequested(from, packet.hashes)
       case 'tooMuchWork':
-        return this.#workReports.note(packet.hash, from, this.#views.view.consensusNodes)
+        return this.#workReports.note(packet, from, this.#views.view.consensusNodes)
       case 'rowsRequest':
         return this.#rows.request(from, packet)
       case 'snapshots':

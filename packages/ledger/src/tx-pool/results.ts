@@ -1,5 +1,5 @@
 import { TRANSACTION_BYTES_MAX, TransactionStatus as Status } from '@bcos-ts/protocol'
-import type { ImportResult } from '@bcos-ts/protocol/ports'
+import type { Hazard, ImportResult } from '@bcos-ts/protocol/ports'
 
 /** What became of a transaction that was offered to the pool. All but `imported` are refusals. */
 export type PoolResultName =
@@ -48,9 +48,32 @@ export const PoolResult: Readonly<Record<PoolResultName, ImportResult>> = {
   },
 }
 
-export const TOO_MUCH_WORK: ImportResult = {
-  status: Status.gasOverflow,
-  reason: 'TransactionTooMuchWork: it needs more work than sealers allow, split it',
+/** Why sealers have dropped a valid transaction. */
+export type SealerRefusal = ImportResult & { readonly hazard?: Hazard }
+
+export const SEALER_REFUSALS: Readonly<Record<Hazard | 'work', SealerRefusal>> = {
+  work: {
+    status: Status.gasOverflow,
+    reason: 'TransactionTooMuchWork: it needs more work than sealers allow, split it',
+  },
+  undoneWrites: {
+    hazard: 'undoneWrites',
+    status: Status.permissionDenied,
+    reason:
+      'TransactionUndoesWrites: a contract runs CREATE although the sender may not deploy, which undoes earlier writes; get the permission to deploy',
+  },
+  indirectAdministration: {
+    hazard: 'indirectAdministration',
+    status: Status.precompiledError,
+    reason:
+      'TransactionAdministersIndirectly: a contract that it calls would administer the group with the rights of the sender; call native contracts directly',
+  },
+}
+
+const OF_SEALERS: ReadonlySet<ImportResult | undefined> = new Set(Object.values(SEALER_REFUSALS))
+
+export function isSealerRefusal(result: ImportResult | undefined): result is SealerRefusal {
+  return OF_SEALERS.has(result)
 }
 
 /** Its status is not a permanent one, because the same transaction may still arrive without the padding. */

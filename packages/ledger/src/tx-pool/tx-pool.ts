@@ -24,11 +24,17 @@ import {
   TransactionStatus,
 } from '@bcos-ts/protocol'
 import { type EthereumFields, isHeartbeat, isSkipped } from '@bcos-ts/protocol/ethereum'
-import type { BlockStore, ImportResult, SubmissionOutcome, TxPool } from '@bcos-ts/protocol/ports'
+import type {
+  BlockStore,
+  Hazard,
+  ImportResult,
+  SubmissionOutcome,
+  TxPool,
+} from '@bcos-ts/protocol/ports'
 import { type EthereumChain, EthereumRules, FULL, KNOWN, type LeastGas } from './ethereum-rules.ts'
 import { dataBytesOf, refusalOfLength } from './length.ts'
 import { NonceWindow } from './nonce-window.ts'
-import { PoolResult, TOO_MUCH_WORK } from './results.ts'
+import { isSealerRefusal, PoolResult, SEALER_REFUSALS, type SealerRefusal } from './results.ts'
 import { type Queued, SenderQueues } from './sender-queues.ts'
 
 /** Not a valid nonce: C++ nodes use this value for a field that they cannot read. */
@@ -260,13 +266,16 @@ class FifoTxPool implements RunningTxPool {
     return bytes > PROPOSED_BYTES_MAX ? `its transactions have ${bytes} bytes` : undefined
   }
 
-  dropForWork(hash: HashText): void {
+  dropForWork(hash: HashText, hazard?: Hazard): void {
     if (this.workRefusalOf(hash) !== undefined) return
     const waiting = this.#waiting.get(hash)
     const sender = waiting?.transaction.sender(this.#components.suite) ?? 'unknown'
-    this.#logger.warn('A transaction that needs too much work is dropped', { hash, sender })
-    if (waiting === undefined) this.#dropped.set(hash, TOO_MUCH_WORK)
-    else this.#drop(waiting, TOO_MUCH_WORK)
+    const refusal = SEALER_REFUSALS[hazard ?? 'work']
+    if (hazard === undefined) {
+      this.#logger.warn('A transaction that needs too much work is dropped', { hash, sender })
+    } else this.#logger.warn('An unsafe transaction is dropped', { hash, sender, hazard })
+    if (waiting === undefined) this.#dropped.set(hash, refusal)
+    else this.#drop(waiting, refusal)
     this.#dropExcess()
     this.#droppedForWork.emit(hash)
   }
@@ -275,8 +284,9 @@ class FifoTxPool implements RunningTxPool {
     return this.#droppedForWork.on(listener)
   }
 
-  workRefusalOf(hash: HashText): ImportResult | undefined {
-    return this.#dropped.get(hash) === TOO_MUCH_WORK ? TOO_MUCH_WORK : undefined
+  workRefusalOf(hash: HashText): SealerRefusal | undefined {
+    const result = this.#dropped.get(hash)
+    return isSealerRefusal(result) ? result : undefined
   }
 
   onAdded(listener: (transaction: Transaction, from: NodeId | undefined) => void): () => void {
@@ -438,7 +448,7 @@ class FifoTxPool implements RunningTxPool {
   #drop(waiting: Waiting, reason?: ImportResult): void {
     this.#forget(waiting)
     // A wallet that sends an Ethereum transaction again produces the same bytes.
-    if (waiting.queued === undefined || reason === TOO_MUCH_WORK) {
+    if (waiting.queued === undefined || isSealerRefusal(reason)) {
       this.#dropped.set(waiting.transaction.hashText, reason ?? PoolResult.alreadyInChain)
     }
     const status = reason?.status ?? TransactionStatus.transactionRefused

@@ -1,6 +1,7 @@
 import { plannedCores } from '@bcos-ts/common/threads'
 import { DEFAULT_RULES, type NodeId, type VersionRules } from '@bcos-ts/protocol'
 import { type IniFile, parseIni } from '@bcos-ts/protocol/ini'
+import type { Hazard } from '@bcos-ts/protocol/ports'
 import { sdkKeyOfModulus } from '@bcos-ts/rpc/channel'
 import { type FlowConfig, readFlow } from './node-config.ts'
 import { readStorage, type StorageConfig } from './storage-config.ts'
@@ -37,6 +38,8 @@ export interface GroupConfig {
     readonly hasOwnThread?: boolean
     /** The engine of a group with the extension `ethereum`. @default 'built-in' */
     readonly evm?: 'built-in' | 'ethereumjs'
+    /** Hazards for which this sealer refuses no transaction. @default none */
+    readonly tolerated?: readonly Hazard[]
   }
   readonly pool: {
     readonly limit: number
@@ -246,13 +249,20 @@ function readConsensus(ini: IniFile, { savesTraffic }: VersionRules): GroupConfi
 /** More lanes would only wait for the one that merges the results. */
 const LANES_MAX = 16
 
+const REFUSALS = [
+  ['tx_execute.refuse_undone_writes', 'undoneWrites'],
+  ['tx_execute.refuse_indirect_administration', 'indirectAdministration'],
+] as const
+
 /** Only `enable_parallel` exists in 2.x. 0 lanes means one per processor. */
 function readExecution(ini: IniFile): GroupConfig['execution'] {
   const isParallel = ini.boolean('tx_execute.enable_parallel', true)
   const configured = ini.integer('tx_execute.lanes', 0, { min: 0, max: LANES_MAX })
   const lanes = configured === 0 ? Math.min(plannedCores(), LANES_MAX) : configured
   const callSeconds = ini.integer('tx_execute.call_time_limit', 8, { min: 1, max: 3600 })
+  const tolerated = REFUSALS.flatMap(([key, hazard]) => (ini.boolean(key, true) ? [] : hazard))
   return {
+    ...(tolerated.length > 0 && { tolerated }),
     lanes: isParallel ? lanes : 1,
     callTimeLimitMs: 1000 * callSeconds,
     isWithoutPlan: !isParallel,

@@ -152,6 +152,7 @@ async function openExecution(
     ...contracts,
     virtualMachine,
     evm: config.execution.evm,
+    tolerated: config.execution.tolerated,
   })
   const { rules } = genesis
   return { ...chain, executor: prefetcher?.executor(executor, { suite, rules }) ?? executor }

@@ -131,7 +131,8 @@ export const statusGuide: Readonly<Record<StatusName, ErrorGuide>> = {
   permissionDenied: {
     cause:
       'The signer is not allowed to deploy contracts (`_sys_tables_` has an access list), or to write to this contract (it has its own access list). In a closed group: no sealer has registered the signer.',
-    evidence: 'Receipt with status `0x19`. Only a closed group puts the reason into the output.',
+    evidence:
+      'Receipt with status `0x19`. Only a closed group puts the reason into the output. Without a block, as `TransactionUndoesWrites`: the refused creation of a contract would undo earlier writes of a transaction that goes on.',
     remedy:
       'To deploy, ask the committee for `grantOperator` or for the permission on `_sys_tables_`. To write, ask a manager of the contract for `grantWrite` of Permission (0x1005). In a closed group, a member that seals it runs `bcos-ts account register`.',
   },

@@ -47,11 +47,21 @@ export interface BlockSegment {
 /** Limits on one execution of a block. */
 export interface ExecutionOptions {
   /**
-   * Throws `EXECUTOR_WORK_LIMIT`, with a {@link WorkExcess} as its details, when the block needs too much work. Only for
-   * proposals: a committed block is always executed to its end. @default false
+   * Throws `EXECUTOR_WORK_LIMIT`, with a {@link WorkExcess} as its details, when the block needs too much work, and
+   * `EXECUTOR_UNSAFE_TRANSACTION`, with an {@link UnsafeTransaction}, for one that sealers refuse. Only for proposals:
+   * a committed block is always executed to its end. @default false
    */
   readonly isWorkLimited?: boolean
 }
+
+/**
+ * Why sealers refuse a valid transaction. `undoneWrites`: a refused CREATE has undone earlier writes, and the transaction
+ * went on. `indirectAdministration`: a contract has administered the group with the rights of the signer.
+ */
+export type Hazard = 'undoneWrites' | 'indirectAdministration'
+
+/** The first transaction of a block that sealers refuse. */
+export type UnsafeTransaction = { readonly index: number; readonly hazard: Hazard }
 
 /** Where a block exceeds the limit of work. The transactions before `index` are within it. */
 export type WorkExcess = {

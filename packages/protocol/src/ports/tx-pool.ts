@@ -2,6 +2,7 @@ import type { Block } from '../block.ts'
 import type { Address, HashText, NodeId } from '../primitives.ts'
 import type { Receipt } from '../receipt.ts'
 import type { Transaction } from '../transaction.ts'
+import type { Hazard } from './executor.ts'
 
 /** `status` is 0, or a code of protocol/transactions §5. `reason` is the name of that code in C++ nodes, or geth's text for an Ethereum transaction. */
 export interface ImportResult {
@@ -19,7 +20,7 @@ export type SubmissionOutcome =
       readonly blockHash: Uint8Array
       readonly index: number
     }
-  /** Removed from the pool without a block: expired, its nonce or block limit became invalid, or it needs too much work. */
+  /** Removed from the pool without a block: expired, its nonce or block limit became invalid, or sealers refuse it. */
   | { readonly type: 'dropped'; readonly status: number }
 
 /** Pending transactions (protocol/transactions §3). */
@@ -48,11 +49,14 @@ export interface TxPool {
    * `anyGroup` is one of them whose chain and group ids have no meaning.
    */
   checkProposal?(transactions: readonly Transaction[], anyGroup?: Transaction): string | undefined
-  /** Removes a transaction that needs too much work, notifies its submitter, and refuses it when it arrives later. */
-  dropForWork?(hash: HashText): void
+  /**
+   * Removes a transaction that needs too much work, or has this hazard. Notifies its submitter, and refuses it when it
+   * arrives later.
+   */
+  dropForWork?(hash: HashText, hazard?: Hazard): void
   onDroppedForWork?(listener: (hash: HashText) => void): () => void
-  /** The reason why a transaction was removed, if it needs too much work. */
-  workRefusalOf?(hash: HashText): ImportResult | undefined
+  /** The reason why a transaction was removed, if `dropForWork` did it. */
+  workRefusalOf?(hash: HashText): (ImportResult & { readonly hazard?: Hazard }) | undefined
   /** Registers a listener for added transactions. `from` is the peer that sent it; `undefined` for a client. */
   onAdded(listener: (transaction: Transaction, from: NodeId | undefined) => void): () => void
 }

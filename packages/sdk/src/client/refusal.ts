@@ -27,6 +27,8 @@ const WORDS: readonly (readonly [string, number])[] = [
   ['InvalidGroupId', TransactionStatus.invalidGroupId],
   ['TransactionTooLong', TransactionStatus.overGroupMemoryLimit],
   ['TransactionTooMuchWork', TransactionStatus.gasOverflow],
+  ['TransactionUndoesWrites', TransactionStatus.permissionDenied],
+  ['TransactionAdministersIndirectly', TransactionStatus.precompiledError],
   ['OutOfGasIntrinsic', TransactionStatus.outOfGasIntrinsic],
   ['OverGroupMemoryLimit', TransactionStatus.overGroupMemoryLimit],
   ['NodeIsSyncing', TransactionStatus.transactionRefused],

@@ -1,18 +1,18 @@
 import { LruMap } from '@bcos-ts/common'
 import type { HashText, NodeId } from '@bcos-ts/protocol'
-import type { TxPool } from '@bcos-ts/protocol/ports'
+import type { Hazard, TxPool } from '@bcos-ts/protocol/ports'
 
 /** Number of transactions whose reports are kept. */
 const REPORTED_MAX = 4096
 
 /**
- * Only sealers that execute a transaction see that it needs too much work. They report it, so that it also leaves the
+ * Only sealers that execute a transaction see that it needs too much work, or is unsafe. They report it, so that it also leaves the
  * other pools, and the node of its sender can give the reason.
  */
 export class WorkReports {
   readonly #pool: Pick<TxPool, 'dropForWork'>
   readonly #toleratesLiars: boolean
-  readonly #reporters = new LruMap<HashText, Set<NodeId>>(REPORTED_MAX)
+  readonly #reporters = new LruMap<string, Set<NodeId>>(REPORTED_MAX)
 
   constructor(pool: Pick<TxPool, 'dropForWork'>, toleratesLiars: boolean) {
     this.#pool = pool
@@ -20,11 +20,16 @@ export class WorkReports {
   }
 
   /** Drops the transaction when an honest one of the voting `sealers` must be among its reporters. */
-  note(hash: HashText, from: NodeId, sealers: readonly NodeId[]): void {
+  note(
+    { hash, hazard }: { readonly hash: HashText; readonly hazard?: Hazard },
+    from: NodeId,
+    sealers: readonly NodeId[],
+  ): void {
     if (!sealers.includes(from)) return
-    const reporters = (this.#reporters.get(hash) ?? new Set<NodeId>()).add(from)
-    this.#reporters.set(hash, reporters)
+    const report = `${hash}${hazard ?? ''}`
+    const reporters = (this.#reporters.get(report) ?? new Set<NodeId>()).add(from)
+    this.#reporters.set(report, reporters)
     const liarsMax = this.#toleratesLiars ? Math.floor((sealers.length - 1) / 3) : 0
-    if (reporters.size > liarsMax) this.#pool.dropForWork?.(hash)
+    if (reporters.size > liarsMax) this.#pool.dropForWork?.(hash, hazard)
   }
 }

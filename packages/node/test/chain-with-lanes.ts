@@ -1,0 +1,38 @@
+import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { createInterpreter, tableAccountState } from '@bcos-ts/evm-adapter'
+import { chainContracts } from '@bcos-ts/node'
+import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
+import { inlineLanes } from './inline-lanes.ts'
+import { memoryChain, type MemoryChain, suite } from './memory-chain.ts'
+
+/** A chain that gives every block of several calls to lanes. */
+export async function chainWithLanes(): Promise<{
+  readonly chain: MemoryChain
+  readonly jobs: () => number
+}> {
+  const storage = createMemoryStorage()
+  const components = {
+    ...chainContracts(await createNodeSuites()),
+    suite,
+    openTables: (parentNumber: number) =>
+      createBlockTables({ storage, parentNumber, hash: suite.hash }),
+    accounts: tableAccountState(suite.hash),
+    vm: createInterpreter({ hash: suite.hash }),
+    isFreeStorage: false,
+    hashOf: () => undefined,
+  }
+  const pool = inlineLanes(components, () => [1, 2, 1, 2, 1, 2])
+  const parallel = {
+    pool,
+    now: () => 0,
+    overhead: { segment: 0, transaction: 0 },
+    payoff: { mayTry: () => true, note: () => {} },
+    profile: {
+      costOf: () => 100,
+      noteCost: () => {},
+      mayRunBeside: () => true,
+      noteConflict: () => {},
+    },
+  }
+  return { chain: await memoryChain({ storage, parallel }), jobs: pool.jobs }
+}
