@@ -44,12 +44,21 @@ contract Till is Connected {
 
     Token token;
     mapping(uint256 => Payment) payments;
+    bool isBusy;
+
+    /// `msg.sender == tx.origin` does not exclude re-entry where accounts can run code (EIP-7702).
+    modifier alone() {
+        require(!isBusy, "called again from within");
+        isBusy = true;
+        _;
+        isBusy = false;
+    }
 
     constructor(address ownMessenger, uint256 ownChannel, Token money) public Connected(ownMessenger, ownChannel) {
         token = money;
     }
 
-    function buy(uint256 item, uint256 amount) public {
+    function buy(uint256 item, uint256 amount) public alone {
         // On 2.x, a calling contract could keep the order and drop the last write, so that the seller is never paid.
         require(msg.sender == tx.origin, "only accounts can buy");
         require(token.transferFrom(msg.sender, address(this), amount), "not paid");
@@ -59,7 +68,7 @@ contract Till is Connected {
         payments[sequence] = Payment(msg.sender, amount);
     }
 
-    function onAnswer(uint256 from, uint256 sequence, uint256 status, bytes memory) public onlyChannel(from) {
+    function onAnswer(uint256 from, uint256 sequence, uint256 status, bytes memory) public onlyChannel(from) alone {
         Payment memory payment = payments[sequence];
         delete payments[sequence];
         require(token.transfer(status == 0 ? owner : payment.buyer, payment.amount), "not paid");

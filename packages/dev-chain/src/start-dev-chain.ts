@@ -141,7 +141,11 @@ async function open(init: DevChainInit, suites: NodeSuites, parts: LoadedParts |
     epochSealerCount: 1,
     timestamp: 1000n * BigInt(Math.floor(systemClock.nowMs() / 1000)),
     rules,
-    ethereum: { chainId: DEV_CHAIN_ID, balances: Array.from(keys.keys(), (one) => [one, BALANCE]) },
+    ethereum: {
+      chainId: DEV_CHAIN_ID,
+      balances: Array.from(keys.keys(), (one) => [one, BALANCE]),
+      hasDirectCalls: true,
+    },
   }
   const storage = new VersionedStorage()
   const execution = { ...contractsOfParts(suites, parts), virtualMachine: parts?.virtualMachine }

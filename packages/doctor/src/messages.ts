@@ -126,6 +126,22 @@ const TEXTS = {
     'assets of version 1 are allowed, in which a contract can act for its caller and payments leave no record',
   oldAssetsRemedy:
     'Update all nodes of the group. Then run upgradeHiddenGroup in the console, with an account that may change the system configuration.',
+  groupRules: 'group {group}: rules',
+  toleratesUnsafe: '{key} is off, so this node votes for unsafe transactions',
+  removeKeyRemedy: 'Remove the key from group.{group}.ini, and restart the node.',
+  noDirectCalls:
+    'it has ethereum without direct_calls: a contract that an account calls or pays has the permissions of this account, and only the policy of the sealers keeps it from administering the group',
+  noDirectCallsRemedy:
+    'Update all nodes of the group. Then vote: bcos-ts extension propose direct_calls -g {group}',
+  acceptsUnproven:
+    'after {seconds} seconds it accepts a block without proof of its commit, so one dishonest sealer can lead it to a fork',
+  acceptsUnprovenRemedy:
+    'If all sealers run bcos-ts, set undecided_wait=0 under [sync] in group.{group}.ini, and restart the node. With C++ sealers, set cpp_members=true there.',
+  chainIdsCheck: 'Ethereum chain ids',
+  sharedChainId:
+    'the groups {groups} have the chain id {id}, or a signed proposal for it: a transaction for one of them can be repeated in the others',
+  sharedChainIdRemedy:
+    'A chain id cannot be changed. Apply no proposal for it. Where two groups have it, let no account hold value or rights in both.',
   groupAssets: 'group {group}: hidden assets',
   noCallAnswer: 'the node does not answer the call',
   newAssets: 'version 2',

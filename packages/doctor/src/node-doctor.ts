@@ -11,6 +11,7 @@ import { checkData, checkGroups } from './groups.ts'
 import { say } from './messages.ts'
 import { type RunningNodeView, textOf, viewRunningNode } from './node-rpc.ts'
 import { checkHiddenAssets } from './old-hidden-assets.ts'
+import { checkRules } from './old-rules.ts'
 import { checkPeers } from './peers.ts'
 import { checkManagement, checkPorts } from './ports.ts'
 
@@ -36,9 +37,13 @@ export async function examineNode(folder: string, clock: Clock): Promise<readonl
       await checkRelease(view),
       ...(await checkGroups(groups, view, { clock, suite, nameOf })),
       ...(await checkHiddenAssets(groups, view, suite)),
+      ...(await checkRules(groups, files)),
     ]
   }
-  return [...findings, ...(await checkData(groups)), ...notRunning(folder, process.isOther)]
+  const data = await checkData(groups)
+  const isReadable = data.every(({ state }) => state === 'ok')
+  const rules = isReadable ? await checkRules(groups, undefined) : []
+  return [...findings, ...data, ...rules, ...notRunning(folder, process.isOther)]
 }
 
 /** Content of the node's folder. */

@@ -1,11 +1,14 @@
-import { findOldContracts, relayErrorGuide } from '@bcos-ts/relay'
+import { findUnsafeContracts, relayErrorGuide } from '@bcos-ts/relay'
 import { readRelayFile, type RelayChainSetting } from '@bcos-ts/relay/settings'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import { failed, type Finding, ok, warning, wrong } from './finding.ts'
 
 const TIMEOUT_MS = 5000
 
-/** Checks the version of the contracts on each 2.x chain in the settings of a relay. It reads no keys. */
+/** A chain that only receives. */
+type EthereumSetting = Readonly<Record<'name' | 'url' | 'messenger', string>>
+
+/** Checks the version of the contracts on each chain in the settings of a relay. It reads no keys. */
 export async function checkRelayContracts(file: string): Promise<readonly Finding[]> {
   const check = 'settings of the relay'
   try {
@@ -13,7 +16,8 @@ export async function checkRelayContracts(file: string): Promise<readonly Findin
     if (settings === undefined) {
       return [wrong(check, `there is no ${file}`, 'Name the file of `bcos-ts relay connect`.')]
     }
-    return await Promise.all(settings.chains.filter(hasContracts).map(checkChain))
+    const { chains, ethereumChains = [] } = settings
+    return await Promise.all([...chains.filter(hasContracts), ...ethereumChains].map(checkChain))
   } catch (error) {
     return [failed(check, error)]
   }
@@ -24,17 +28,19 @@ function hasContracts({ messenger = '' }: RelayChainSetting): boolean {
 }
 
 /** Another chain that is away is no fault of this node, so it is only a warning. */
-async function checkChain({ name, url, group, messenger }: RelayChainSetting): Promise<Finding> {
+async function checkChain(chain: RelayChainSetting | EthereumSetting): Promise<Finding> {
+  const { name, url, messenger = '' } = chain
   const check = `relay contracts on ${name}`
   const transport = httpTransport({ url, timeoutMs: TIMEOUT_MS })
-  const client = new Client({ transport, groupId: group })
+  const access =
+    'group' in chain ? { client: new Client({ transport, groupId: chain.group }) } : { transport }
   try {
-    const [old] = await findOldContracts([{ name, client, messenger }])
+    const [old] = await findUnsafeContracts([{ name, messenger, ...access }])
     if (old === undefined) return ok(check, 'no messenger of version 1 is in use')
     return warning(check, `${old.message} (${old.code})`, relayErrorGuide[old.code].remedy)
   } catch (error) {
     return { ...failed(check, error), state: 'warning' }
   } finally {
-    await client.close()
+    await (access.client ?? transport).close()
   }
 }

@@ -106,7 +106,10 @@ export async function openChain(init: ChainInit): Promise<Chain> {
   }
   const store = openBlockStore({ storage, suite, rules: genesis.rules })
   const configured = genesisHash(genesis, suite)
-  if (!equalBytes(store.genesisHash(), configured)) {
+  // A program may have written the file of an older group again, from today's template. The state has the rule, or not.
+  const older = genesis.ethereum && { ethereum: { ...genesis.ethereum, hasDirectCalls: false } }
+  const hashes = [configured, genesisHash({ ...genesis, ...older }, suite)]
+  if (!hashes.some((one) => equalBytes(store.genesisHash(), one))) {
     throw new OtherGenesisError(toHex(store.genesisHash()), toHex(configured))
   }
   const { isFreeStorage, rules = DEFAULT_RULES } = genesis

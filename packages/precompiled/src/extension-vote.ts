@@ -76,14 +76,18 @@ function isSigned(
   return nodes.size === 0 && (!needsVotes || votes / total > threshold)
 }
 
-function enable(tables: StateTables, { name, value }: ExtensionProposal): boolean {
+function enable(tables: StateTables, proposal: ExtensionProposal): boolean {
+  const { name, value, hasDirectCalls = false } = proposal
   const group = name === 'closed_group' ? decodeClosedGroup(value) : undefined
   if (group !== undefined && !hasTheSealers(tables, group)) return false
   // An earlier transaction of this block may have done it.
   if (readValue(tables, EXTENSION_KEYS[name]) !== '') return false
   if (group !== undefined) writeGroup(tables, group)
   else if (name !== 'ethereum') writeValue(tables, EXTENSION_KEYS[name], value)
-  else enableEthereum(tables, { chainId: Number(value), balances: [] }, tables.parentNumber + 1)
+  else {
+    const start = { chainId: Number(value), balances: [], hasDirectCalls }
+    enableEthereum(tables, start, tables.parentNumber + 1)
+  }
   return true
 }
 

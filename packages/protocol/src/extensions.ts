@@ -5,17 +5,22 @@
 import { utf8 } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { CLOSED_GROUP_KEY, decodeClosedGroup } from './closed-group.ts'
-import { ETHEREUM_CHAIN_ID_KEY, ETHEREUM_CHAIN_ID_MAX } from './ethereum/extension.ts'
+import {
+  DIRECT_CALLS_KEY,
+  ETHEREUM_CHAIN_ID_KEY,
+  ETHEREUM_CHAIN_ID_MAX,
+} from './ethereum/extension.ts'
 import type { VersionRules } from './version.ts'
 
 /** What a group can have beyond 2.x. */
-export type ExtensionName = 'ethereum' | 'hidden_transfers' | 'closed_group'
+export type ExtensionName = 'ethereum' | 'hidden_transfers' | 'closed_group' | 'direct_calls'
 
 /** The key in `_sys_config_` that each extension has once it is switched on. */
 export const EXTENSION_KEYS: Readonly<Record<ExtensionName, string>> = {
   ethereum: ETHEREUM_CHAIN_ID_KEY,
   hidden_transfers: 'hidden_transfers',
   closed_group: CLOSED_GROUP_KEY,
+  direct_calls: DIRECT_CALLS_KEY,
 }
 
 /** The function at `GROUP_MEMBERS_ADDRESS` that takes an encoded proposal and its signatures, in any order. */
@@ -24,11 +29,13 @@ export const ENABLE_EXTENSION = 'enable(string,bytes)'
 /** What all nodes and the committee sign. */
 export interface ExtensionProposal {
   readonly name: ExtensionName
-  /** The value of its key: the chain id, the version 2 of hidden assets, or the encoded members. */
+  /** The value of its key: the chain id, the version 2 of hidden assets, the encoded members, or 1. */
   readonly value: string
   /** The transaction must be in a block of this range. The extension applies from the following block on. */
   readonly firstBlock: number
   readonly lastBlock: number
+  /** For `ethereum`: whether `direct_calls` starts with it. @default false */
+  readonly hasDirectCalls?: boolean
 }
 
 /** The facts about a group that decide which extensions it can get. */
@@ -40,12 +47,15 @@ export interface ExtensionTerms {
   readonly config: (key: string) => string | undefined
 }
 
-const PROPOSAL = /^(\w+)=(\S+) in a block from (0|[1-9]\d{0,14}) to ([1-9]\d{0,14})$/
+const WITH_DIRECT_CALLS = ', with direct_calls'
+const PROPOSAL =
+  /^(\w+)=(\S+) in a block from (0|[1-9]\d{0,14}) to ([1-9]\d{0,14})(, with direct_calls)?$/
 
 const IS_VALUE: Readonly<Record<ExtensionName, (value: string) => boolean>> = {
   ethereum: (value) => /^[1-9]\d*$/.test(value) && Number(value) <= ETHEREUM_CHAIN_ID_MAX,
   hidden_transfers: (value) => value === '2',
   closed_group: (value) => decodeClosedGroup(value) !== undefined,
+  direct_calls: (value) => value === '1',
 }
 
 /** Whether a text names an extension. */
@@ -56,14 +66,17 @@ export function isExtensionName(name: string): name is ExtensionName {
 /** As one line that people can read, such as `ethereum=7001 in a block from 0 to 5000`. */
 export function encodeExtensionProposal(proposal: ExtensionProposal): string {
   const { name, value, firstBlock, lastBlock } = proposal
-  return `${name}=${value} in a block from ${firstBlock} to ${lastBlock}`
+  const more = proposal.hasDirectCalls === true ? WITH_DIRECT_CALLS : ''
+  return `${name}=${value} in a block from ${firstBlock} to ${lastBlock}${more}`
 }
 
 /** `undefined` for another text. */
 export function decodeExtensionProposal(text: string): ExtensionProposal | undefined {
-  const [, name = '', value = '', first, last] = PROPOSAL.exec(text) ?? []
+  const [, name = '', value = '', first, last, more] = PROPOSAL.exec(text) ?? []
   if (!isExtensionName(name) || !IS_VALUE[name](value)) return undefined
-  return { name, value, firstBlock: Number(first), lastBlock: Number(last) }
+  const proposal = { name, value, firstBlock: Number(first), lastBlock: Number(last) }
+  if (more === undefined) return proposal
+  return name === 'ethereum' ? { ...proposal, hasDirectCalls: true } : undefined
 }
 
 /** The signed hash. `genesis` is the hash of the group's block 0, 64 digits. */
@@ -92,6 +105,9 @@ export function obstacleToExtension(
   // The leaders of rPBFT change the nodes by transactions of their own.
   if (name === 'closed_group' && config('notify_rotate') !== undefined) {
     return 'it needs pbft or raft'
+  }
+  if (name === 'direct_calls' && !hasExtension('ethereum', terms)) {
+    return 'it needs the extension ethereum, whose vote includes it'
   }
   if (name !== 'ethereum') return undefined
   if (suite.name !== 'standard') return 'it needs the standard suite, not the national one'

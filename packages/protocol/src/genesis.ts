@@ -112,8 +112,9 @@ export function settingsInMark(mark: string): {
   }
 }
 
-function ethereumMark({ chainId, balances }: EthereumGenesis): readonly (number | string)[] {
-  return [chainId, balances.map(([account, balance]) => `${account}:${balance},`).join('')]
+function ethereumMark(ethereum: EthereumGenesis): readonly (number | string)[] {
+  const balances = ethereum.balances.map(([account, balance]) => `${account}:${balance},`).join('')
+  return [ethereum.chainId, balances, ...(ethereum.hasDirectCalls === true ? ['direct_calls'] : [])]
 }
 
 /** Header of block 0 (protocol/blocks §5). Throws {@link InvalidGenesisError}. */

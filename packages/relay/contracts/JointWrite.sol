@@ -264,11 +264,12 @@ contract JointWrite is AtomicCalls {
         }
     }
 
-    /// Stores a decision, and carries it out if there is gas for that. Parts that were refused or finished are left alone.
+    /// Stores a decision, and carries it out if there is gas for that and no other one is being carried out.
+    /// Parts that were refused or finished are left alone.
     function finish(bytes32 id, uint256 decision, uint256 gasLimit) private {
         if (targets[id] == address(0)) return;
         if (decisions[id] == 0) decisions[id] = decision;
-        if (gasLimit == 0 || !carryOut(id, gasLimit)) emit Unfinished(id);
+        if (gasLimit == 0 || isCalling() || !carryOut(id, gasLimit)) emit Unfinished(id);
     }
 
     function carryOut(bytes32 id, uint256 gasLimit) private atomic returns (bool isDone) {

@@ -103,8 +103,9 @@ contract Messenger is MessengerOutbox {
         return true;
     }
 
-    /// Only this contract calls it. Returns one byte for the outcome, and then the result. After a refused CREATE it reverts
-    /// with that byte, which undoes the later writes and all events if the transaction had written nothing before.
+    /// Only this contract calls it, and it is locked meanwhile. Returns one byte for the outcome, and then the result.
+    /// After a refused CREATE it reverts with that byte, which undoes the later writes and all events if the transaction
+    /// had written nothing before.
     function attempt(address target, uint256 gasLimit, bytes memory data) public {
         require(msg.sender == address(this), "MESSENGER_REFUSED");
         uint256 made = mark();
@@ -119,6 +120,7 @@ contract Messenger is MessengerOutbox {
                 revert(0, 1)
             }
         }
+        unlock();
         assembly {
             return(add(output, 32), mload(output))
         }

@@ -37,12 +37,19 @@ const GUIDE = {
     remedy:
       'Connect the chains again with a new settings file, and deploy your tokens and other contracts anew. The guide "Connect chains" has the steps, under "Move from version 1".',
   },
+  RELAY_REENTRANT_CONTRACTS: {
+    cause:
+      'The messenger has version 2, and runs on Ethereum or in a group with the extension `ethereum`. An account with code (EIP-7702) can call it again during a delivery. A transfer is then both credited and refunded.',
+    evidence: 'A warning of `bcos-ts relay` and `bcos-ts doctor`, with the chain.',
+    remedy:
+      'Connect the chains again with a new settings file, and deploy your tokens and other contracts anew. Then pause the old channel. The page "Upgrade" of the operating guide has the steps.',
+  },
   RELAY_DELIVERY_UNDONE: {
     cause:
       'A receiver tried to create a contract without permission. The chain undid the record of the delivery, but not the effects of later messages. A messenger of version 1 does not notice that.',
     evidence: 'In the log of the relay, which then leaves this direction alone until it restarts.',
     remedy:
-      'Stop all relays of the channel, and freeze the receiver and the messenger. Compare the balances of both chains. Then move to the contracts of version 2.',
+      'Stop all relays of the channel, and freeze the receiver and the messenger. Compare the balances of both chains. Then move to the current contracts.',
   },
   RELAY_ACCOUNT_HAS_RIGHTS: {
     cause:

@@ -66,6 +66,20 @@ export class OldContractsError extends RelayError<
   }
 }
 
+/** A chain with Ethereum's rules has the messenger of version 2, which an account with code can re-enter. */
+export class ReentrantContractsError extends RelayError<
+  'RELAY_REENTRANT_CONTRACTS',
+  { readonly chain: string; readonly messenger: string }
+> {
+  constructor(chain: string, messenger: string) {
+    super(
+      'RELAY_REENTRANT_CONTRACTS',
+      `the messenger of ${chain} has version 2, and accounts there can run code: a relay can create tokens and stop the channel`,
+      { details: { chain, messenger } },
+    )
+  }
+}
+
 /** A messenger of version 1 has not counted a delivery. Another try would repeat its effects. */
 export class DeliveryUndoneError extends RelayError<
   'RELAY_DELIVERY_UNDONE',

@@ -27,6 +27,7 @@ export {
   NotRepairableError,
   NotVerifiableError,
   OldContractsError,
+  ReentrantContractsError,
   RelayError,
   type RelayErrorCode,
   UnknownContractError,
@@ -35,6 +36,11 @@ export {
 export { connectToEthereum } from './ethereum/connect-to-ethereum.ts'
 export type { EthereumAccess } from './ethereum/ethereum-node.ts'
 export type { EthereumChain } from './ethereum/ethereum-port.ts'
-export { type DeployedMessenger, findOldContracts } from './old-contracts.ts'
+export {
+  type DeployedMessenger,
+  findOldContracts,
+  findUnsafeContracts,
+  type MessengerOnEthereum,
+} from './old-contracts.ts'
 export { Relay, type RelayInit } from './relay.ts'
 export { explainMessage, type MessageName } from './why.ts'

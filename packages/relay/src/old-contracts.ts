@@ -1,12 +1,15 @@
 /**
- * Recognises the contracts of version 1, which assume the rules of Ethereum (protocol/contracts-on-2x).
+ * Recognises unsafe contracts. Version 1 assumes the rules of Ethereum (protocol/contracts-on-2x), and version 2 assumes
+ * that accounts run no code.
  * @module
  */
+import { bareHex, bytesToBigInt, isBcosError, to0x } from '@bcos-ts/common'
+import { standardSuite } from '@bcos-ts/crypto'
 import { type Address, TransactionStatus, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { encodeCall } from '@bcos-ts/protocol/abi'
-import type { Client } from '@bcos-ts/sdk'
+import type { Client, Transport } from '@bcos-ts/sdk'
 import { CONTROL_ABI } from './abi.ts'
-import { OldContractsError } from './errors.ts'
+import { OldContractsError, ReentrantContractsError } from './errors.ts'
 import { functionOf } from './target-port.ts'
 
 /** A chain and its messenger. No account is needed. */
@@ -28,8 +31,52 @@ export async function findOldContracts(
   return found
 }
 
+/** An Ethereum chain and its messenger. */
+export interface MessengerOnEthereum {
+  readonly name: string
+  readonly transport: Transport
+  readonly messenger: Address
+}
+
+/** The same, and one `RELAY_REENTRANT_CONTRACTS` for each messenger of version 2 on a chain with Ethereum's rules. */
+export async function findUnsafeContracts(
+  chains: readonly (DeployedMessenger | MessengerOnEthereum)[],
+): Promise<readonly (OldContractsError | ReentrantContractsError)[]> {
+  const found: (OldContractsError | ReentrantContractsError)[] = []
+  for (const chain of chains) {
+    const { name, messenger = '' } = chain
+    if (messenger === '') continue
+    const isGroup = 'client' in chain
+    const version = await (isGroup ? versionOf(chain.client, messenger) : versionOnEthereum(chain))
+    if (version === 1) found.push(new OldContractsError(name, messenger))
+    if (version !== 2) continue
+    const runsAccounts = !isGroup || (await chain.client.getEthereumChainId()) !== undefined
+    if (runsAccounts) found.push(new ReentrantContractsError(name, messenger))
+  }
+  return found
+}
+
 export async function isOldMessenger(client: Client, messenger: Address): Promise<boolean> {
-  const data = encodeCall(functionOf(CONTROL_ABI, 'contractVersion'), [], await client.suite())
-  const { status } = await client.call(ZERO_ADDRESS, messenger, data)
-  return status === TransactionStatus.revertInstruction
+  return (await versionOf(client, messenger)) === 1
+}
+
+const VERSION = functionOf(CONTROL_ABI, 'contractVersion')
+
+/** `undefined` for a frozen messenger. */
+async function versionOf(client: Client, messenger: Address): Promise<number | undefined> {
+  const data = encodeCall(VERSION, [], await client.suite())
+  const { status, output } = await client.call(ZERO_ADDRESS, messenger, data)
+  if (status === TransactionStatus.revertInstruction) return 1
+  return status === TransactionStatus.none ? Number(bytesToBigInt(output)) : undefined
+}
+
+/** Nodes have no common error for a missing function. */
+async function versionOnEthereum({ transport, messenger }: MessengerOnEthereum): Promise<number> {
+  const call = { to: `0x${bareHex(messenger)}`, data: to0x(encodeCall(VERSION, [], standardSuite)) }
+  try {
+    return Number(await transport.request('eth_call', [call, 'latest']))
+  } catch (error) {
+    if (isBcosError(error, 'SDK_RPC_ERROR')) return 1
+    throw error
+  }
 }

@@ -12,9 +12,9 @@ import {
   type Timers,
 } from '@bcos-ts/common'
 import { ChainPort, type RelayChain } from './chain-port.ts'
-import { OldContractsError } from './errors.ts'
 import { type EthereumChain, EthereumPort } from './ethereum/ethereum-port.ts'
 import { refresh } from './follow.ts'
+import { findUnsafeContracts } from './old-contracts.ts'
 import { type RelayResult, relay } from './relay-round.ts'
 import { isManagerOf } from './rights.ts'
 import { findRoutes, type Route } from './routes.ts'
@@ -57,6 +57,7 @@ export class Relay {
   readonly #pollMs: number
   readonly #logger: Logger
   readonly #metrics: Metrics
+  readonly #ethereumChains: readonly EthereumChain[]
   readonly #timers: Timers
   readonly #clock: Clock
 
@@ -66,6 +67,7 @@ export class Relay {
       ...(init.ethereumChains ?? []).map((chain) => new EthereumPort(chain, init.timers)),
     ]
     this.#chains = init.chains
+    this.#ethereumChains = init.ethereumChains ?? []
     this.#clock = init.clock ?? systemClock
     this.#pollMs = init.pollMs ?? POLL_MS
     this.#logger = init.logger ?? silentLogger
@@ -93,9 +95,8 @@ export class Relay {
   }
 
   async #warn(): Promise<true> {
-    for (const port of this.#ports) {
-      if (!(await port.isOld())) continue
-      const { message, code } = new OldContractsError(port.name, port.messenger.address)
+    const unsafe = await findUnsafeContracts([...this.#chains, ...this.#ethereumChains])
+    for (const { message, code } of unsafe) {
       this.#logger.warn('The contracts are unsafe', { reason: message, code })
     }
     for (const chain of this.#chains) {

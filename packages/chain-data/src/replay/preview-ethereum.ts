@@ -51,7 +51,7 @@ function switched(
   { suite, rules }: ExecuteAgainInit,
 ): TableStorage {
   const tables = createBlockTables({ storage, parentNumber: height, hash: suite.hash, rules })
-  enableEthereum(tables, { chainId: CHAIN_ID, balances: [] }, height)
+  enableEthereum(tables, { chainId: CHAIN_ID, balances: [], hasDirectCalls: true }, height)
   const { writes } = tables.finish(height)
   return {
     start: () => {},

@@ -55,6 +55,7 @@ interface BuildChainFlags {
   readonly statistics?: boolean
   readonly bufferedLog?: boolean
   readonly freeStorage?: boolean
+  readonly cppMembers?: boolean
   readonly withoutAgencies?: boolean
   readonly copySdk?: boolean
   readonly docker?: boolean
@@ -96,6 +97,7 @@ export function addBuildChain({ program, terminal, clock }: CommandContext): voi
     .option('-S, --statistics', 'write statistics about network and gas')
     .option('-F, --buffered-log', 'do not flush the log after each line')
     .option('-E, --free-storage', 'low gas prices for storage')
+    .option('--cpp-members', 'C++ nodes will seal too')
     .option('--ethereum <chain id>', "Ethereum's transactions and rules; not with C++ nodes")
     .option('--balance <account:amount>', 'with --ethereum: a first balance, in 10^18 wei', append)
     .option('-N, --without-agencies', 'the chain CA signs the node certificates')
@@ -167,6 +169,7 @@ function switches(flags: BuildChainFlags) {
     hasStatistics: flags.statistics === true,
     isLogFlushed: flags.bufferedLog !== true,
     isFreeStorage: flags.freeStorage === true,
+    hasCppMembers: flags.cppMembers === true,
     hasAgencies: flags.withoutAgencies !== true,
     copiesSdk: flags.copySdk === true,
   }

@@ -13,6 +13,7 @@ import type {
   SyncedBlockEvidence,
   SyncedBlockVerdict,
 } from '@bcos-ts/protocol/ports'
+import { committeeOf } from '../committee.ts'
 import type { ChainSource } from '../driver/chain-view.ts'
 import { provesCommit } from '../pbft/commit-proof.ts'
 import { BcosTsPeers } from './bcos-ts-peers.ts'
@@ -28,6 +29,8 @@ export interface SyncedBlocksInit extends ChainSource {
 /** The engine reports messages here, to detect peers of this implementation. */
 export interface SyncedBlocks extends SyncedBlockCheck {
   noteMessage(message: P2pMessage, from: NodeId, index: number): void
+  /** Whether this proves the commit of the last block of the chain. */
+  provesHead?(proof: Uint8Array): boolean
 }
 
 /** Pass the same instance to the synchronisation and to the engine of a group. */
@@ -63,6 +66,18 @@ class SignedBlocks implements SyncedBlocks {
   commitProof(hash: HashText): Uint8Array | undefined {
     const { chain } = this.#init
     return toHex(chain.headHash()) === hash ? chain.commitProof() : undefined
+  }
+
+  provesHead(proof: Uint8Array): boolean {
+    const { chain, self, suite } = this.#init
+    const { number: height, sealerList: workingSealers } = chain.head()
+    const place = { height, hash: toHex(chain.headHash()) }
+    // The block may have changed the sealers. Its header lists all former ones in PBFT, and the working ones in rPBFT.
+    return [workingSealers, chain.membership().sealers].some((sealers) => {
+      const committee = committeeOf({ sealers, workingSealers }, self)
+      const isWhole = height > 0 && committee.working.length === workingSealers.length
+      return isWhole && provesCommit(proof, place, { committee, suite })
+    })
   }
 
   isBcosTsPeer(nodeId: NodeId): boolean {

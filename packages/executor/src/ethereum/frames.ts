@@ -10,7 +10,7 @@ import type { NestedResult, VmCode, VmFrame, VmMessage, VmResult } from '@bcos-t
 import { CODE_BYTE, NATIVE_WORK_MAX_MS, newAddress, VM_STATUS } from '../call-frame.ts'
 import { errorOutput, type FrameEnd, type World } from '../world.ts'
 import { NONCE_MAX } from './delegation.ts'
-import type { Host } from './host.ts'
+import type { Host, Payment } from './host.ts'
 import type { Mark, TransactionState } from './transaction-state.ts'
 
 /** No new code may start with it (EIP-3541). */
@@ -24,7 +24,10 @@ interface Activation {
   readonly frame: VmFrame
   readonly message: VmMessage
   readonly mark: Mark
+  readonly payment: Payment | undefined
 }
+
+const NOT_DIRECT = 'A contract cannot administer the group. Send the transaction directly'
 
 const isCreation = ({ kind }: VmMessage): boolean => kind === 'create' || kind === 'create2'
 const burnt = (status: number): FrameEnd => ({ status, gasLeft: 0, output: EMPTY_BYTES })
@@ -41,6 +44,7 @@ export class Frames {
   readonly #state: TransactionState
   readonly #open: Activation[] = []
   #nativeWorkMs = 0
+  #hasAdministeredIndirectly = false
 
   constructor(host: Host) {
     this.#host = host
@@ -57,18 +61,26 @@ export class Frames {
       } else {
         this.#world.tracer?.exit(entered)
         const caller = this.#open.at(-1)
-        if (caller === undefined) return entered
+        if (caller === undefined) return this.#ended(entered)
+        this.#host.payment = caller.payment
         caller.frame.resume(nestedResult(entered))
       }
       entered = this.#turn()
     }
   }
 
+  #ended(end: FrameEnd): FrameEnd {
+    if (this.#hasAdministeredIndirectly && end.status === Status.none) {
+      this.#world.work?.refuse('indirectAdministration')
+    }
+    return end
+  }
+
   /** Why the origin may not create contracts or set delegations. */
   deployRefusal(): Refusal | undefined {
-    const { origin } = this.#host.context
-    return this.#world.tables.open(SystemTableName.tables)?.isAuthorized(origin) === false
-      ? [Status.permissionDenied, `Account 0x${origin} has no permission to deploy`]
+    const { actor } = this.#host
+    return this.#world.tables.open(SystemTableName.tables)?.isAuthorized(actor) === false
+      ? [Status.permissionDenied, `Account 0x${actor} has no permission to deploy`]
       : undefined
   }
 
@@ -124,7 +136,12 @@ export class Frames {
   }
 
   #activate(message: VmMessage, code: VmCode, mark: Mark): Activation {
-    return { frame: this.#host.block.vm.start(code, message, this.#host), message, mark }
+    const host = this.#host
+    const isPayment = message.kind === 'call' && message.data.length === 0
+    if (isPayment && host.block.hasDirectCalls) {
+      host.payment = { payer: host.actor, receiver: message.recipient }
+    }
+    return { frame: host.block.vm.start(code, message, host), message, mark, payment: host.payment }
   }
 
   #refused(gasLeft: number, [status, text]: Refusal): FrameEnd {
@@ -149,12 +166,17 @@ export class Frames {
     if (message.value !== 0n && message.kind !== 'delegatecall') {
       return refused('A native contract takes no value')
     }
+    // The sender does not show this: a delegated account runs code as the origin.
+    const isIndirect =
+      message.depth > 0 &&
+      this.#host.native.administers?.(message.codeAddress, message.data) === true
+    if (isIndirect && this.#host.block.hasDirectCalls) return refused(NOT_DIRECT)
     this.#state.publish()
     const mark = this.#state.mark()
     const outcome = this.#host.native.call({
       address: message.codeAddress,
       input: message.data,
-      origin: this.#host.context.origin,
+      origin: this.#host.actor,
       sender: message.sender,
       isDelegated: message.kind === 'delegatecall' || message.kind === 'callcode',
       isStatic: message.isStatic,
@@ -177,6 +199,7 @@ export class Frames {
       this.#state.undo(mark)
       if (!('isView' in outcome)) return refused('A native contract cannot write in a static call')
     }
+    if (isIndirect && this.#state.hasChangedSince(mark)) this.#hasAdministeredIndirectly = true
     return done(message.gas - outcome.gas, outcome.output)
   }
 
@@ -216,7 +239,7 @@ export class Frames {
       case 'revert':
         return { status: Status.revertInstruction, gasLeft, output }
       case 'permissionDenied': {
-        const text = `Account 0x${this.#host.context.origin} has no permission to write to 0x${message.recipient}`
+        const text = `Account 0x${this.#host.writerOf(message.recipient)} has no permission to write to 0x${message.recipient}`
         return this.#refused(gasLeft, [Status.permissionDenied, text])
       }
       default:

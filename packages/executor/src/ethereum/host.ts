@@ -15,6 +15,13 @@ import { IDLE_GAS } from '../work.ts'
 import type { Extension, World } from '../world.ts'
 import { TransactionState } from './transaction-state.ts'
 
+/** A call without data. It lends no permissions to its receiver. */
+export interface Payment {
+  /** Whose permissions applied before. */
+  readonly payer: Address
+  readonly receiver: Address
+}
+
 export class Host implements EthereumHost {
   readonly world: World
   readonly block: Extension
@@ -23,6 +30,8 @@ export class Host implements EthereumHost {
   readonly native: NativeSession
   readonly deadline: Deadline | undefined
   readonly countWork: ((work: number) => void) | undefined
+  /** With `direct_calls`: the innermost plain payment whose receiver is running. */
+  payment: Payment | undefined
 
   constructor(world: World, extension: Extension, context: VmTransactionContext) {
     this.world = world
@@ -32,6 +41,11 @@ export class Host implements EthereumHost {
     this.native = extension.openNative()
     this.deadline = world.deadline
     this.countWork = world.work?.countInstructions
+  }
+
+  /** Whose permissions apply. */
+  get actor(): Address {
+    return this.payment?.receiver ?? this.context.origin
   }
 
   /** Precompiled and native contracts. They are always warm, and a delegation to one runs no code. */
@@ -81,7 +95,12 @@ export class Host implements EthereumHost {
   }
 
   mayWriteStorage(address: Address): boolean {
-    return this.world.accounts.mayWriteStorage(address, this.context.origin)
+    return this.world.accounts.mayWriteStorage(address, this.writerOf(address))
+  }
+
+  /** The access list of a receiver says who may pay it. */
+  writerOf(address: Address): Address {
+    return address === this.payment?.receiver ? this.payment.payer : this.actor
   }
 
   setStorage(address: Address, slot: bigint, value: bigint): void {

@@ -3,7 +3,7 @@
  * @module
  */
 import { SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { ETHEREUM_CHAIN_ID_KEY, GAS_PRICE_KEY } from '@bcos-ts/protocol/ethereum'
+import { DIRECT_CALLS_KEY, ETHEREUM_CHAIN_ID_KEY, GAS_PRICE_KEY } from '@bcos-ts/protocol/ethereum'
 import type {
   BlockStore,
   EthereumMachine,
@@ -62,6 +62,7 @@ export function withExtension(
     ...parameters,
     vm,
     hasOlderContracts: Number(setting?.fields.get('enable_num')) > 0,
+    hasDirectCalls: committedConfig(tables, DIRECT_CALLS_KEY) !== undefined,
     openNative,
   }
   return { ...world, ethereum, extension }

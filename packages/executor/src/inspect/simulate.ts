@@ -17,6 +17,8 @@ import { type InspectionSource, isSlot, type TrackedWorld, worldsAfter } from '.
 const STIPEND = 2300n
 /** Each list changes the gas, and so may lead the code elsewhere. */
 const LIST_ROUNDS_MAX = 16
+/** An estimate does not know the settings of the sealers. */
+const BY_SETTING = ['indirectAdministration'] as const
 const TOO_MUCH_WORK = 'TransactionTooMuchWork: it needs more work than sealers allow, split it'
 
 /** Runs one simulation any number of times. */
@@ -126,7 +128,9 @@ export class Simulator {
     world.deadline?.check()
     if (tracer instanceof AccessTracer) tracer.skip(world.extension?.coinbase)
     const hasLimit = isWorkLimited && world.extension !== undefined
-    const work = hasLimit ? new WorkMeter(world.tables, world.txGasLimit, true) : undefined
+    const work = hasLimit
+      ? new WorkMeter(world.tables, world.txGasLimit, true, BY_SETTING)
+      : undefined
     const receipt = executeNext(transaction, { ...world, tracer, work })
     const { status, gasUsed: gas, contractAddress } = receipt
     const isCreated = transaction.to === undefined && status === Status.none

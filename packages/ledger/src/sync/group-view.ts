@@ -22,6 +22,8 @@ export interface Moment {
   readonly nowMs: number
   /** Any integer from 0 to 2^32 - 1. */
   readonly dice: number
+  /** Whether no time limit replaces the evidence for a block. @default false */
+  readonly needsEvidence?: boolean
 }
 
 /** Shuffles the values with `dice`. */

@@ -36,7 +36,9 @@ import {
 } from '@bcos-ts/protocol/ports'
 import type { BlockCommitter } from '../committer.ts'
 import { BlockSyncDriver } from './blocks/driver.ts'
+import { HeadProof } from './blocks/head-proof.ts'
 import { importBlock } from './blocks/import-block.ts'
+import { hasOnlyBcosTs } from './blocks/only-bcos-ts.ts'
 import { BlockServer } from './blocks/server.ts'
 import { BLOCK_SYNC_DEFAULTS, type BlockSyncOptions } from './blocks/state.ts'
 import { type SyncCounters, syncCounters } from './counters.ts'
@@ -69,6 +71,8 @@ export interface SynchronizerInit {
   readonly transactions?: Partial<GossipOptions>
   /** Whether the word of one sealer is enough, as in Raft. @default false */
   readonly trustsSealers?: boolean
+  /** Whether `blocks.undecidedWaitMs` also applies to a group with an extension. @default false */
+  readonly isWaitExplicit?: boolean
 }
 
 /** The parts of a group that downloads and gossip read from and write to. */
@@ -92,6 +96,8 @@ export interface SynchronizerComponents {
   /** Adds blocks to the chain. Pass the instance that consensus uses. */
   readonly committer: Pick<BlockCommitter, 'exclusively'>
   readonly consensus: SyncedBlockCheck
+  /** With it, this node fetches the proof of its last block for a peer that needs one. */
+  readonly proofs?: { provesHead?(proof: Uint8Array): boolean }
   readonly network: P2pNetwork
   readonly clock: Clock
   readonly timers: Timers
@@ -163,6 +169,7 @@ class GroupSynchronizer implements Synchronizer {
   readonly #join: JoinDriver | undefined
   readonly #older: OlderBlocks
   readonly #workReports: WorkReports
+  readonly #headProof: HeadProof | undefined
   readonly #marked = new Map<NodeId, MarkedPeer>()
   #members: ReadonlySet<NodeId> = new Set()
   #connected: ReadonlySet<NodeId> = new Set()
@@ -182,6 +189,10 @@ class GroupSynchronizer implements Synchronizer {
     // Deadlines must not depend on changes of the system clock. Messages to peers contain the system clock.
     const clock = new SteadyClock(components.clock, { leapMaxMs: LEAP_MAX_MS })
     const shared = { ...components, clock, random, logger }
+    const provesHead = components.proofs?.provesHead?.bind(components.proofs)
+    const headHash = () => toHex(chain.headHash())
+    const request = (hash: HashText) => this.#requestProof([...this.#members], hash)
+    this.#headProof = provesHead && new HeadProof({ clock, headHash, provesHead, request })
     this.#blocks = new BlockSyncDriver(
       network.self,
       { ...BLOCK_SYNC_DEFAULTS, ...init.blocks },
@@ -194,10 +205,8 @@ class GroupSynchronizer implements Synchronizer {
             ...rules,
             onDifference: (found) => this.#reporter.open(found, from),
           }),
-        requestProof: (to, hash) => {
-          const peers = to.filter((id) => this.#readsExtensions(id))
-          this.#send(peers, encodeSyncPacket({ type: 'proofRequest', hash }))
-        },
+        requestProof: (to, hash) => void this.#requestProof(to, hash),
+        needsEvidence: () => init.isWaitExplicit !== true && hasOnlyBcosTs(chain, this.#rules),
         onResumed: () => this.#reporter.close(),
       },
     )
@@ -395,8 +404,9 @@ class GroupSynchronizer implements Synchronizer {
       case 'rows':
         return this.#reporter.onRows(from, packet)
       case 'proofRequest':
-        return this.#prove(from, packet.hash)
+        return this.#prove(from, packet.hash, this.#headProof)
       case 'proof':
+        this.#headProof?.onProof(from, packet.hash, packet.proof)
         return this.#blocks.onProof(from, packet.hash, packet.proof)
       default:
         this.#join?.onPacket(from, packet)
@@ -434,10 +444,16 @@ class GroupSynchronizer implements Synchronizer {
     if (isAsked && this.#readsExtensions(to)) this.#prove(to, toHex(chain.headHash()))
   }
 
+  #requestProof(to: readonly NodeId[], hash: HashText): readonly NodeId[] {
+    const peers = to.filter((id) => this.#connected.has(id) && this.#readsExtensions(id))
+    this.#send(peers, encodeSyncPacket({ type: 'proofRequest', hash }))
+    return peers
+  }
+
   /** The nodes that may receive blocks. */
-  #prove(to: NodeId, hash: HashText): void {
+  #prove(to: NodeId, hash: HashText, fetched?: HeadProof): void {
     if (this.#blocks.servedUpTo(to) === undefined) return
-    const proof = this.#components.consensus.commitProof?.(hash)
+    const proof = this.#components.consensus.commitProof?.(hash) ?? fetched?.find(hash)
     if (proof !== undefined) this.#send([to], encodeSyncPacket({ type: 'proof', hash, proof }))
   }
 

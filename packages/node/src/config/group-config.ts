@@ -56,6 +56,10 @@ export interface GroupConfig {
     readonly txsGossipPeersMax: number
     /** `Infinity`: blocks without proof of their commit are never accepted. */
     readonly undecidedWaitMs: number
+    /** Whether `sync.undecided_wait` is set. It then also applies to a group with an extension. @default false */
+    readonly isWaitExplicit?: boolean
+    /** `sync.cpp_members`, if it is set. */
+    readonly hasCppMembers?: boolean
     /** Blocks between two snapshots for new members; 0 for none. */
     readonly snapshotInterval?: number
     /** A new node starts from a snapshot when its group has this number of blocks; 0 for never. */
@@ -271,9 +275,12 @@ function readExecution(ini: IniFile): GroupConfig['execution'] {
   }
 }
 
-/** `undecided_wait`, in seconds, and the keys of snapshots exist only in this implementation. 0 disables them. */
+/** `cpp_members`, `undecided_wait`, in seconds, and the keys of snapshots exist only in this implementation. 0 disables them. */
 function readSync(ini: IniFile, { savesTraffic }: VersionRules): GroupConfig['sync'] {
+  const hasCppMembers = ini.boolean('sync.cpp_members', true)
   return {
+    ...(ini.entry('sync.cpp_members')?.value && { hasCppMembers }),
+    ...(ini.entry('sync.undecided_wait')?.value && { isWaitExplicit: true }),
     idleWaitMs: ini.integer('sync.idle_wait_ms', 200, COUNT),
     sendsTxsByTree: ini.boolean('sync.send_txs_by_tree', savesTraffic),
     sendsStatusByTree: ini.boolean('sync.sync_block_by_tree', savesTraffic),
@@ -282,7 +289,8 @@ function readSync(ini: IniFile, { savesTraffic }: VersionRules): GroupConfig['sy
     memoryBytes:
       MEGABYTE * ini.integer('sync.max_block_sync_memory_size', 512, { ...MEGABYTES, min: 32 }),
     txsGossipPeersMax: ini.integer('sync.txs_max_gossip_peers_num', 5, COUNT),
-    undecidedWaitMs: 1000 * ini.integer('sync.undecided_wait', 20, COUNT) || Infinity,
+    undecidedWaitMs:
+      1000 * ini.integer('sync.undecided_wait', hasCppMembers ? 20 : 0, COUNT) || Infinity,
     snapshotInterval: ini.integer('sync.snapshot_interval', 10_000, COUNT),
     snapshotFrom: ini.integer('sync.snapshot_from', 10_000, COUNT),
   }

@@ -1,4 +1,6 @@
+import { existsSync } from 'node:fs'
 import { performance } from 'node:perf_hooks'
+import { databaseOf } from '@bcos-ts/chain-data'
 import {
   assert,
   Emitter,
@@ -18,6 +20,7 @@ import type {
   NewGroup,
 } from '@bcos-ts/protocol/ports'
 import type { GroupSettings } from '../config/group-settings.ts'
+import { groupWithSameChainId } from './chain-ids.ts'
 import {
   type GroupOperation,
   type GroupState,
@@ -278,9 +281,25 @@ export class GroupManager implements GroupManagement, Startable {
         const message = `Group config file for group ${groupId} not found`
         return { code: GroupCode.settingsMissing, message }
       }
+      const other = this.#withSameChainId(groupId)
+      if (other !== undefined && this.#isNew(groupId)) {
+        const message = `Group ${other} has the same ethereum_chain_id, so each signed transaction would run in both: choose another id in group.${groupId}.genesis`
+        return { code: GroupCode.invalidParameter, message }
+      }
       await this.#run(groupId)
       return undefined
     })
+  }
+
+  #withSameChainId(groupId: number): number | undefined {
+    return groupWithSameChainId(groupId, this.#init.registry, (id) => this.group(id))
+  }
+
+  #isNew(groupId: number): boolean {
+    const { registry } = this.#init
+    const { config, dataFolder } = registry.read(groupId)
+    if (config.storage.database === undefined) return !existsSync(databaseOf(dataFolder))
+    return registry.status(groupId) === undefined
   }
 
   async stopGroup(groupId: number): Promise<ManagementResult> {
@@ -431,6 +450,11 @@ export class GroupManager implements GroupManagement, Startable {
       throw error
     }
     this.#running.set(groupId, { group, settings })
+    const other = this.#withSameChainId(groupId)
+    if (other !== undefined) {
+      const fields = { groupID: groupId, other }
+      this.#log.warn('Two groups have one Ethereum chain id: transactions can run in both', fields)
+    }
     this.#changes.emit({ group, isRunning: true })
   }
 }

@@ -216,6 +216,7 @@ function createSync(
     {
       groupId: init.genesis.groupId,
       trustsSealers: init.genesis.consensusType === 'raft',
+      isWaitExplicit: sync.isWaitExplicit === true,
       blocks: {
         isStatusByTree: hasTree && sync.sendsStatusByTree,
         gossipIntervalMs: sync.gossipIntervalMs,
@@ -236,6 +237,11 @@ function createSync(
       chain: store,
       executor,
       peerClock,
+      proofs: createSyncedBlocks(init.genesis.consensusType, {
+        chain: store,
+        self: components.network.self,
+        suite: components.suite,
+      }),
       ...snapshotsOf(base),
       keepDifference: differenceKeeper(init.dataFolder, logger, encryption?.entries),
     },

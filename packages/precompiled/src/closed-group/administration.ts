@@ -44,7 +44,7 @@ const OF_COMMITTEE: ReadonlySet<string> = new Set([
 const OF_CHARGERS: ReadonlySet<string> = new Set(['charge', 'deduct'])
 
 /** These act for their caller, which may be a contract. */
-const OF_OWNERS: ReadonlySet<string> = new Set(['mint', 'burn'])
+export const OF_OWNERS: ReadonlySet<string> = new Set(['mint', 'burn'])
 
 export interface AdministrativeCall<TSelf> {
   readonly address: Address

@@ -7,6 +7,7 @@ import type {
   NativeOutcome,
   NativeSession,
 } from '@bcos-ts/protocol/ports'
+import { administers } from '../administration.ts'
 import { isAdministrative, runByVote } from '../closed-group/administration.ts'
 import type { Gate } from '../closed-group/gate.ts'
 import { groupMembers } from '../closed-group/group-members.ts'
@@ -55,6 +56,12 @@ export class Session implements NativeSession {
 
   isNative(address: Address): boolean {
     return this.#contractAt(address) !== undefined || this.#objects.find(address) !== undefined
+  }
+
+  administers(address: Address, input: Uint8Array): boolean {
+    const contract = this.#contractAt(address)
+    const found = contract && this.#find(contract, input)
+    return found !== undefined && administers(address, found, this.#context)
   }
 
   call(call: NativeCall): NativeOutcome {

@@ -14,6 +14,9 @@ import type { Transaction } from '../transaction.ts'
 /** Key in `_sys_config_`. With it, the extension applies to all blocks after its `enable_num`. */
 export const ETHEREUM_CHAIN_ID_KEY = 'ethereum_chain_id'
 
+/** Key in `_sys_config_`. With it, only a transaction itself administers the group (protocol/ethereum-execution §8). */
+export const DIRECT_CALLS_KEY = 'direct_calls'
+
 /** Key in `_sys_config_`: the base fee, in wei. Without it, gas is free. */
 export const GAS_PRICE_KEY = 'gas_price'
 
@@ -43,12 +46,14 @@ export interface EthereumGenesis {
   readonly chainId: number
   /** In wei, each account once. */
   readonly balances: readonly (readonly [account: Address, balance: bigint])[]
+  /** Whether it starts with the extension `direct_calls`, as every new group should. @default false */
+  readonly hasDirectCalls?: boolean
 }
 
 /** Switches the extension on for all blocks after `blockNumber`, to which the tables belong. */
 export function enableEthereum(
   tables: StateTables,
-  { chainId, balances }: EthereumGenesis,
+  { chainId, balances, hasDirectCalls }: EthereumGenesis,
   blockNumber: number,
 ): void {
   const insert = (name: string, key: string, values: Record<string, bigint | number>): void => {
@@ -59,6 +64,9 @@ export function enableEthereum(
     table.insert(key, row, undefined)
   }
   insert(SystemTableName.config, ETHEREUM_CHAIN_ID_KEY, { value: chainId, enable_num: blockNumber })
+  if (hasDirectCalls === true) {
+    insert(SystemTableName.config, DIRECT_CALLS_KEY, { value: 1, enable_num: blockNumber })
+  }
   tables.create(ETHEREUM_ACCOUNTS, undefined)
   const supply = balances.reduce((sum, [, balance]) => sum + balance, 0n)
   for (const [key, balance] of [...balances, [TOTAL_SUPPLY_KEY, supply] as const]) {

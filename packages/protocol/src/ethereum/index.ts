@@ -6,6 +6,7 @@ export {
   BALANCES_ADDRESS,
   delegateIn,
   delegationCode,
+  DIRECT_CALLS_KEY,
   enableEthereum,
   ETHEREUM_ACCOUNTS,
   ETHEREUM_CHAIN_ID_KEY,

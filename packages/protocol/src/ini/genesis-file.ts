@@ -82,6 +82,8 @@ function closedOf(ini: IniFile): Pick<GenesisParameters, 'closed'> {
 }
 
 function ethereumOf(ini: IniFile): Pick<GenesisParameters, 'ethereum'> {
+  // Outside of [extensions], because every new genesis has it. It has no effect on a group of 2.x.
+  const hasDirectCalls = ini.boolean('tx.direct_calls', false)
   if (!ini.boolean('extensions.ethereum', false)) return {}
   const key = 'extensions.ethereum_chain_id'
   ini.required(key, 'a number that no other chain has')
@@ -92,7 +94,7 @@ function ethereumOf(ini: IniFile): Pick<GenesisParameters, 'ethereum'> {
       return [account.toLowerCase(), BigInt(wei)] as const
     throw ini.invalid(entry, 'an account of 40 hexadecimal digits, a colon and an amount in wei')
   })
-  return { ethereum: { chainId, balances } }
+  return { ethereum: { chainId, balances, ...(hasDirectCalls && { hasDirectCalls }) } }
 }
 
 function engineOf(ini: IniFile): Pick<GenesisParameters, 'engine'> {

@@ -22,7 +22,7 @@ export interface NativeContext {
 export interface NativeCall {
   readonly address: Address
   readonly input: Uint8Array
-  /** Signer of the transaction. */
+  /** Signer of the transaction. With `direct_calls`, during a plain payment: the receiver, which acts in its own name. */
   readonly origin: Address
   /** Immediate caller. */
   readonly sender: Address
@@ -87,6 +87,11 @@ export interface NativeSession {
   /** Without it, the contracts can run only open groups. */
   readonly gate?: GroupGate
   isNative(address: Address): boolean
+  /**
+   * Whether this call would use the rights of the origin to change settings, roles or permissions. It leaves no trace.
+   * Without this method, contracts can make such calls in every group.
+   */
+  administers?(address: Address, input: Uint8Array): boolean
   /** Never throws because of its input. */
   call(call: NativeCall): NativeOutcome
   /**

@@ -3,6 +3,7 @@
  * @module
  */
 import { genesisText } from '@bcos-ts/node'
+import { versionRules } from '@bcos-ts/protocol'
 import { type Authorities, makeAuthorities, makeCredentials } from './authorities.ts'
 import { authorityFiles, channelAuthorityFiles, opensslFiles } from './authority-files.ts'
 import { COMPOSE_FILE, composeText } from './containers.ts'
@@ -138,6 +139,8 @@ function memberFiles(
     configIni: nodeIni(place, all, settings),
     genesis: new Map(genesis),
     storage: settings.storage,
+    // Before 2.6, an observer cannot tell which peers have proofs.
+    hasCppMembers: settings.hasCppMembers || !versionRules(settings.supportedVersion).statusHasTime,
     launcher: settings.hasContainers
       ? undefined
       : `${settings.isDeployment ? '.' : '..'}/${LAUNCHER}`,

@@ -30,6 +30,7 @@ export interface Credentials {
 /** Content of a node folder other than its keys. */
 export interface NodeContents {
   readonly storage: StorageType
+  readonly hasCppMembers?: boolean
   readonly place: NodePlace
   readonly configIni: string
   /** Text of `group.N.genesis` by group. */
@@ -59,7 +60,10 @@ export function nodeFiles(
     storage === 'mongodb' ? databaseName(nodeIdOf(credentials), groupId) : ''
   const groups = [...genesis].flatMap(([groupId, text]) => [
     dataFile(`group.${groupId}.genesis`, text),
-    dataFile(`group.${groupId}.ini`, settingsText(storage, databaseOf(groupId))),
+    dataFile(
+      `group.${groupId}.ini`,
+      settingsText(storage, databaseOf(groupId), contents.hasCppMembers),
+    ),
   ])
   return [
     dataFile('config.ini', configIni),

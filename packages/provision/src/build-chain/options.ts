@@ -68,6 +68,8 @@ export interface ChainOptions {
   /** @default true */
   readonly isLogFlushed?: boolean
   readonly isFreeStorage?: boolean
+  /** C++ nodes will seal. Formats before 2.6 are always set up for them. */
+  readonly hasCppMembers?: boolean
   /** Switches the extension `ethereum` on. The chain id is that of group 1, and counts up with the group id. */
   readonly ethereum?: EthereumGenesis
   /** @default 'rocksdb' */
@@ -97,6 +99,7 @@ const DEFAULTS = {
   isRsaChannel: true,
   isRpcOpen: false,
   isIpv6: false,
+  hasCppMembers: false,
   hasAgencies: true,
   isDeployment: false,
   hasContainers: false,

@@ -9,6 +9,7 @@ import {
   encodeExtensionProposal,
   EXTENSION_KEYS,
   type ExtensionName,
+  type ExtensionProposal,
   GROUP_ID_MAX,
   type GroupMember,
   isExtensionName,
@@ -17,6 +18,7 @@ import {
 import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/ethereum'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import { ProbeFailedError, UsageError, wholeNumber, writeNew } from '@bcos-ts/shell'
+import { assertOwnChainId, runningChainIds } from './chain-ids.ts'
 import { proposalJson, type SignedProposal } from './proposal-file.ts'
 
 /** Signatures cannot be withdrawn, so a proposal lapses. */
@@ -46,13 +48,21 @@ export async function proposeExtension(
   }
   const group = wholeNumber('--group', options.group, { min: 1, max: GROUP_ID_MAX })
   return withClient(options.rpc, group, async (client) => {
-    await assertPossible(client, name)
+    const more = name === 'ethereum' && { hasDirectCalls: true }
+    await assertPossible(client, { name, ...more })
     const next = (await client.getBlockNumber()) + 1
     const firstBlock = wholeNumber('--first-block', options.firstBlock ?? `${next}`, BLOCKS)
     const from = Math.max(next, firstBlock)
     const last = options.lastBlock ?? `${from + BLOCKS_DEFAULT}`
     const lastBlock = wholeNumber('--last-block', last, { ...BLOCKS, min: from })
-    const proposal = { name, value: await valueOf(name, options, client), firstBlock, lastBlock }
+    const proposal = {
+      name,
+      value: await valueOf(name, options, client),
+      firstBlock,
+      lastBlock,
+      ...more,
+    }
+    if (name === 'ethereum') assertOwnChainId({ group, proposal }, await runningChainIds(client))
     if (decodeExtensionProposal(encodeExtensionProposal(proposal)) === undefined) {
       throw new UsageError('--member', 'name every node and every account once')
     }
@@ -69,6 +79,7 @@ async function valueOf(
   client: Client,
 ): Promise<string> {
   if (name === 'hidden_transfers') return '2'
+  if (name === 'direct_calls') return '1'
   if (name === 'ethereum') {
     if (chainId === undefined) throw new UsageError('--chain-id', 'add one that no other chain has')
     return String(wholeNumber('--chain-id', chainId, { min: 1, max: ETHEREUM_CHAIN_ID_MAX }))
@@ -101,19 +112,23 @@ export async function withClient<T>(
 }
 
 /** Throws `CLI_PROBE_FAILED` unless the node of the client knows the extension, and its group can have it. */
-export async function assertPossible(client: Client, name: ExtensionName): Promise<void> {
+export async function assertPossible(
+  client: Client,
+  { name, hasDirectCalls }: Pick<ExtensionProposal, 'name' | 'hasDirectCalls'>,
+): Promise<void> {
   const known = await client.request('getExtensions').catch((error: unknown) => {
     if (isBcosError(error, 'SDK_RPC_ERROR') && error.details['rpcCode'] === UNKNOWN_METHOD)
       return {}
     throw error
   })
-  const found = recordOf(known)[name]
-  if (found === undefined) {
+  const needed = hasDirectCalls === true ? [name, 'direct_calls'] : [name]
+  const unknown = needed.find((one) => recordOf(known)[one] === undefined)
+  if (unknown !== undefined) {
     throw new ProbeFailedError(
-      `the node does not know the extension ${name}: it is a C++ node or an older release; run this release on it`,
+      `the node does not know the extension ${unknown}: it is a C++ node or an older release; run this release on it`,
     )
   }
-  const { obstacle } = recordOf(found)
+  const { obstacle } = recordOf(recordOf(known)[name])
   if (typeof obstacle !== 'string') return
   throw new ProbeFailedError(`the group cannot switch ${name} on: ${obstacle}`)
 }

@@ -7,7 +7,7 @@ import { bareHex, concatBytes, fromHex, toHex } from '@bcos-ts/common'
 import { type CryptoSuite, type Signer, signWith } from '@bcos-ts/crypto'
 import { curveOf, type EcKeyPair, privateKeyFromPem } from '@bcos-ts/crypto/key-file'
 import { isPkcs11Uri } from '@bcos-ts/crypto/pkcs11'
-import { openNodeFolder } from '@bcos-ts/node'
+import { type NodeFolder, openNodeFolder } from '@bcos-ts/node'
 import {
   ENABLE_EXTENSION,
   encodeExtensionProposal,
@@ -28,6 +28,7 @@ import {
   writeJson,
 } from '@bcos-ts/shell'
 import { urlOfNode } from '../url-of-node.ts'
+import { assertOwnChainId, chainIdsOf, recordSigned, runningChainIds } from './chain-ids.ts'
 import { proposalJson, readProposal, type SignedProposal } from './proposal-file.ts'
 import { assertPossible, withClient } from './propose.ts'
 
@@ -74,6 +75,8 @@ export async function signProposal(
             `another node answers at ${node.url}; start that of the folder`,
           )
         }
+        if (node && signed.proposal.name === 'ethereum')
+          await takeChainId(node.folder, signed, client)
         return toHex(await signWith(signer, digest, suite))
       },
     )
@@ -89,6 +92,23 @@ export async function signProposal(
     await writeJson(file, proposalJson({ ...signed, signatures: signaturesOf(voters) }))
     printVoters(terminal, signed, voters)
   })
+}
+
+/** Every node must sign, and its folder shows all of its groups. */
+async function takeChainId(
+  node: NodeFolder,
+  signed: SignedProposal,
+  client: Client,
+): Promise<void> {
+  const others = node.registry.ids().filter((id) => id !== signed.group)
+  assertOwnChainId(
+    signed,
+    await chainIdsOf(
+      others.map((id) => node.group(id)),
+      client,
+    ),
+  )
+  recordSigned(node.group(signed.group), signed)
 }
 
 /** Shows the signatures, and sends them if they are enough and `isSent` holds. Resolves with whether they are enough. */
@@ -132,6 +152,9 @@ export async function applyProposal(
   })
 }
 
+const OLD_RELAY =
+  'With ethereum, accounts can run code. A relay can then create bridged tokens through a Messenger before version 3. If this group carries one, replace it first: bcos-ts doctor --relay FILE'
+
 const MISSING =
   'Every node must sign, and members of the committee with more than its threshold: bcos-ts extension sign'
 
@@ -152,7 +175,9 @@ function withGroup<T>(
     if (bareHex(await client.getBlockHashByNumber(0)) !== genesis) {
       throw new ProbeFailedError(`the proposal is for another chain than group ${group} at ${url}`)
     }
-    await assertPossible(client, proposal.name)
+    await assertPossible(client, proposal)
+    if (proposal.name === 'ethereum')
+      assertOwnChainId({ group, proposal }, await runningChainIds(client))
     if ((await client.getBlockNumber()) >= proposal.lastBlock) {
       throw new ProbeFailedError(
         `the proposal lapsed with block ${proposal.lastBlock}; make a new one`,
@@ -205,20 +230,22 @@ function printVoters(terminal: Terminal, signed: SignedProposal, voters: readonl
     signature === undefined ? 'missing' : 'signed',
   ])
   terminal.print(tableOf(terminal, ['node or account', 'role', 'signature'], rows))
+  if (signed.proposal.name === 'ethereum') terminal.print(OLD_RELAY)
 }
 
 async function openNodeKey(
   folder: string,
   { proposal }: SignedProposal,
-): Promise<{ url: string; keys: EcKeyPair }> {
-  const { files, parts, suite } = await openNodeFolder(join(folder, 'config.ini'))
+): Promise<{ url: string; keys: EcKeyPair; folder: NodeFolder }> {
+  const node = await openNodeFolder(join(folder, 'config.ini'))
+  const { files, parts, suite } = node
   const machine = parts?.virtualMachine?.({ hash: suite.hash })
   if (proposal.name === 'ethereum' && machine !== undefined && machine.ofEthereum === undefined) {
     throw new ProbeFailedError(
       `the node would stop: its virtual machine "${machine.name}" has no method ofEthereum`,
     )
   }
-  return { url: urlOfNode(files), keys: privateKeyFromPem(files.node.key) }
+  return { url: urlOfNode(files), keys: privateKeyFromPem(files.node.key), folder: node }
 }
 
 async function withSigner<T>(

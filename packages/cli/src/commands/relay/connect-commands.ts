@@ -1,4 +1,4 @@
-import { type ConnectedChain, type DeployedMessenger, findOldContracts } from '@bcos-ts/relay'
+import { type ConnectedChain, type DeployedMessenger, findUnsafeContracts } from '@bcos-ts/relay'
 import {
   connectAndSave,
   connectEthereumAndSave,
@@ -92,7 +92,7 @@ export async function warnOfOldContracts(
   terminal: Terminal,
   chains: readonly DeployedMessenger[],
 ): Promise<void> {
-  for (const { message, code } of await findOldContracts(chains)) {
+  for (const { message, code } of await findUnsafeContracts(chains)) {
     terminal.say(`warning: ${message}. See: bcos-ts explain ${code}`)
   }
 }

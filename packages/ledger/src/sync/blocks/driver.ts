@@ -56,6 +56,8 @@ export interface BlockSyncHost {
   ) => Promise<ImportOutcome>
   /** Requests proofs from peers that support them. */
   readonly requestProof: (to: readonly NodeId[], hash: HashText) => void
+  /** See {@link Moment.needsEvidence}. */
+  readonly needsEvidence?: () => boolean
   /** A block was added after a difference at this height. */
   readonly onResumed: () => void
 }
@@ -214,7 +216,9 @@ export class BlockSyncDriver {
 
   #moment(): Moment {
     const { clock, random } = this.#host
-    return { nowMs: clock.nowMs(), dice: randomBelow(random, 2 ** 32) }
+    const needsEvidence =
+      this.#state.undecided !== undefined && this.#host.needsEvidence?.() === true
+    return { nowMs: clock.nowMs(), dice: randomBelow(random, 2 ** 32), needsEvidence }
   }
 
   #carryOut(effect: BlockSyncEffect): void {

@@ -70,10 +70,10 @@ export function isHeldBack(
 export function isOverdue(
   state: BlockSyncState,
   { hash, number }: BlockCandidate,
-  { nowMs }: Moment,
+  { nowMs, needsEvidence }: Moment,
 ): boolean {
   const { undecided, claims, options } = state
-  if (undecided?.hash !== hash) return false
+  if (undecided?.hash !== hash || needsEvidence === true) return false
   if (nowMs < undecided.sinceMs + options.undecidedWaitMs) return false
   return sources(state, nowMs).every(
     ({ peer, latest }) => latest.number <= number || claims.has(peer),

@@ -117,6 +117,21 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   oldAssets: '仍允许版本 1 的资产：合约可以冒用调用者的身份，且支付不留记录',
   oldAssetsRemedy:
     '请升级群组的所有节点，再用有权修改系统配置的账户在控制台运行 upgradeHiddenGroup。',
+  groupRules: '群组 {group}：规则',
+  toleratesUnsafe: '{key} 已关闭，本节点会为不安全的交易投票',
+  removeKeyRemedy: '请从 group.{group}.ini 中删除该配置项，然后重启节点。',
+  noDirectCalls:
+    '已启用 ethereum，但未启用 direct_calls：账户调用或付款给的合约拥有该账户的权限，只有共识节点的策略阻止它管理群组',
+  noDirectCallsRemedy:
+    '请升级群组的所有节点，然后投票：bcos-ts extension propose direct_calls -g {group}',
+  acceptsUnproven: '{seconds} 秒后会接受没有提交证明的区块，一个不诚实的共识节点就能使它分叉',
+  acceptsUnprovenRemedy:
+    '如果所有共识节点都运行 bcos-ts，请在 group.{group}.ini 的 [sync] 下设置 undecided_wait=0，然后重启节点。如果有 C++ 共识节点，请在该处设置 cpp_members=true。',
+  chainIdsCheck: '以太坊链 ID',
+  sharedChainId:
+    '群组 {groups} 都使用链 ID {id}，或已签署使用它的提案：其中一个群组的交易可以在其他群组重放',
+  sharedChainIdRemedy:
+    '链 ID 无法更改。请不要应用使用它的提案。如果两个群组都已使用它，请勿让任何账户同时在两个群组中持有资产或权限。',
   groupAssets: '群组 {group}：隐私资产',
   noCallAnswer: '节点没有应答该调用',
   newAssets: '版本 2',

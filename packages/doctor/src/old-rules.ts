@@ -1,0 +1,79 @@
+/**
+ * Finds groups whose rules or settings are less safe than those of a new group (operating/upgrade).
+ * @module
+ */
+import type { NodeFiles, StoredGroup } from '@bcos-ts/node'
+import {
+  type ChainIdUse,
+  type GroupExtensions,
+  readExtensions,
+  usesOf,
+} from '@bcos-ts/provision/internal'
+import { urlOfNode } from '@bcos-ts/provision/organisation'
+import { Client, httpTransport } from '@bcos-ts/sdk'
+import { failed, type Finding, skipped, warning } from './finding.ts'
+import { say } from './messages.ts'
+
+const TIMEOUT_MS = 5000
+
+const KEYS = {
+  undoneWrites: 'tx_execute.refuse_undone_writes',
+  indirectAdministration: 'tx_execute.refuse_indirect_administration',
+} as const
+
+/** Only warnings. `running` are the files of the node if it runs. */
+export async function checkRules(
+  groups: readonly StoredGroup[],
+  running: NodeFiles | undefined,
+): Promise<readonly Finding[]> {
+  const client =
+    running &&
+    new Client({ transport: httpTransport({ url: urlOfNode(running), timeoutMs: TIMEOUT_MS }) })
+  const findings: Finding[] = []
+  const uses: ChainIdUse[] = []
+  for (const group of groups) {
+    try {
+      const extensions = await readExtensions(group, client)
+      findings.push(...checkGroup(group, extensions))
+      uses.push(...usesOf(group, extensions))
+    } catch (error) {
+      // The check of the data has the remedy.
+      const check = say('groupRules', { group: group.genesis.groupId })
+      findings.push(skipped(check, failed(check, error).detail))
+    }
+  }
+  await client?.close()
+  return [...findings, ...checkChainIds(uses)]
+}
+
+function checkGroup({ genesis, config }: StoredGroup, { names }: GroupExtensions): Finding[] {
+  const { groupId: group, consensusType } = genesis
+  const check = say('groupRules', { group })
+  const findings = (config.execution.tolerated ?? []).map((hazard) =>
+    warning(
+      check,
+      say('toleratesUnsafe', { key: KEYS[hazard] }),
+      say('removeKeyRemedy', { group }),
+    ),
+  )
+  if (names.has('ethereum') && !names.has('direct_calls')) {
+    findings.push(warning(check, say('noDirectCalls'), say('noDirectCallsRemedy', { group })))
+  }
+  const { undecidedWaitMs, isWaitExplicit = false, hasCppMembers = false } = config.sync
+  const isWanted = names.size === 0 ? hasCppMembers : !isWaitExplicit
+  if (consensusType !== 'raft' && undecidedWaitMs !== Infinity && !isWanted) {
+    const detail = say('acceptsUnproven', { seconds: undecidedWaitMs / 1000 })
+    findings.push(warning(check, detail, say('acceptsUnprovenRemedy', { group })))
+  }
+  return findings
+}
+
+function checkChainIds(uses: readonly ChainIdUse[]): Finding[] {
+  return [...Map.groupBy(uses, ({ chainId }) => chainId)].flatMap(([id, same]) => {
+    const groups = [...new Set(same.map(({ group }) => group))]
+    const detail = say('sharedChainId', { id, groups: groups.join(', ') })
+    return groups.length > 1
+      ? warning(say('chainIdsCheck'), detail, say('sharedChainIdRemedy'))
+      : []
+  })
+}

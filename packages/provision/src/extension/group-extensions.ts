@@ -1,0 +1,73 @@
+import { hasDatabase, readData } from '@bcos-ts/chain-data'
+import { isBcosError, recordOf } from '@bcos-ts/common'
+import type { StoredGroup } from '@bcos-ts/node'
+import {
+  EXTENSION_KEYS,
+  isExtensionName,
+  type ExtensionName,
+  SystemTableName,
+} from '@bcos-ts/protocol'
+import type { Client } from '@bcos-ts/sdk'
+
+/** What the genesis and the votes of a group have switched on. */
+export interface GroupExtensions {
+  readonly names: ReadonlySet<ExtensionName>
+  readonly chainId: number | undefined
+  readonly height: number
+}
+
+const NAMES = Object.keys(EXTENSION_KEYS).filter(isExtensionName)
+
+/**
+ * Asks the node if the group runs there, and otherwise reads its data. `client` is one of the node, if that runs. Throws
+ * the errors of data that cannot be read.
+ */
+export async function readExtensions(
+  group: StoredGroup,
+  client?: Client,
+): Promise<GroupExtensions> {
+  const { groupId, ethereum, closed, rules } = group.genesis
+  const isRunning = (await client?.node.getGroupList())?.includes(groupId) === true
+  const found = await (client && isRunning ? running(client.group(groupId)) : stored(group))
+  const isInGenesis = {
+    ethereum: ethereum !== undefined,
+    direct_calls: found === undefined && ethereum?.hasDirectCalls === true,
+    closed_group: closed !== undefined,
+    hidden_transfers: rules?.hasHiddenTransfers === true,
+  }
+  return {
+    names: new Set(NAMES.filter((name) => isInGenesis[name] || found?.names.has(name) === true)),
+    chainId: found?.chainId ?? ethereum?.chainId,
+    height: found?.height ?? 0,
+  }
+}
+
+async function running(client: Client): Promise<GroupExtensions | undefined> {
+  try {
+    const known = recordOf(await client.request('getExtensions'))
+    return {
+      names: new Set(NAMES.filter((name) => recordOf(known[name])['isOn'] === true)),
+      chainId: await client.getEthereumChainId(),
+      height: await client.getBlockNumber(),
+    }
+  } catch (error) {
+    // The node is no member of the group, or a C++ node.
+    if (isBcosError(error, 'SDK_RPC_ERROR')) return undefined
+    throw error
+  }
+}
+
+async function stored(group: StoredGroup): Promise<GroupExtensions | undefined> {
+  if (!hasDatabase(group)) return undefined
+  const data = await readData(group)
+  try {
+    const height = data.storage.committedBlock()
+    if (height === undefined) return undefined
+    const valueOf = (name: ExtensionName): string | undefined =>
+      data.storage.select(SystemTableName.config, EXTENSION_KEYS[name])[0]?.fields.get('value')
+    const names = new Set(NAMES.filter((name) => valueOf(name) !== undefined))
+    return { names, chainId: Number(valueOf('ethereum')) || undefined, height }
+  } finally {
+    await data.stop()
+  }
+}

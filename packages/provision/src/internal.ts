@@ -1,0 +1,6 @@
+/**
+ * For the other packages of bcos-ts. It can change in any release.
+ * @module
+ */
+export { type ChainIdUse, usesOf } from './extension/chain-ids.ts'
+export { type GroupExtensions, readExtensions } from './extension/group-extensions.ts'
