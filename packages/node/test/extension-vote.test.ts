@@ -102,6 +102,19 @@ describe('the vote on an extension', () => {
     expect(settingOf(group, ETHEREUM)).toBe('7001')
   })
 
+  it('switches direct_calls on with ethereum, or after it', async () => {
+    const direct: ExtensionProposal = { ...ETHEREUM, name: 'direct_calls', value: '1' }
+    const [older, newer] = [await governed(), await governed(2)]
+    const vote = (group: ClosedChain, proposal: ExtensionProposal) =>
+      group.send(one, enabling(group, proposal, [...nodes, chair.keys]))
+    expect(await vote(older, direct)).toBe(REFUSED)
+    await vote(older, ETHEREUM)
+    expect(settingOf(older, direct)).toBeUndefined()
+    await vote(older, direct)
+    await vote(newer, { ...ETHEREUM, hasDirectCalls: true })
+    expect([older, newer].map((group) => settingOf(group, direct))).toEqual(['1', '1'])
+  })
+
   it('refuses ethereum where it cannot work', async () => {
     const national = sealers.map((_, index) => partyOf(index + 1, suites.guomi))
     const inits = [

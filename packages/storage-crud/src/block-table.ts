@@ -9,6 +9,7 @@ import {
   type Table,
   type Writer,
 } from '@bcos-ts/protocol/ports'
+import { assertPlace } from './byte-text.ts'
 import type { ChangeLog } from './change-log.ts'
 import { KeyMatcher, type Matcher, TableCondition } from './condition.ts'
 import { UndeclaredFieldError } from './errors.ts'
@@ -82,6 +83,7 @@ export class BlockTable implements Table {
 
   insert(key: ByteText, entry: Entry, writer: Writer): number {
     if (!this.isAuthorized(writer)) return NOT_AUTHORIZED
+    assertPlace(this.name, key)
     const row = asRow(entry)
     this.#checkFields(row)
     row.write(this.keyField, key)

@@ -28,6 +28,7 @@ import {
 } from '@bcos-ts/protocol/ports'
 import { BlockTable, type BlockTableInit } from './block-table.ts'
 import { type PutRows, batchOf } from './block-writes.ts'
+import { assertPlace } from './byte-text.ts'
 import { ChangeLog } from './change-log.ts'
 import { TableCondition } from './condition.ts'
 import { StorageReadError } from './errors.ts'
@@ -87,6 +88,7 @@ class BlockTables implements TrackedTables {
   }
 
   create(definition: TableDefinition, writer: Writer): number {
+    assertPlace(definition.name, '')
     const catalogue = this.#system(SystemTableName.tables)
     if (catalogue.select(definition.name).length > 0) return TABLE_EXISTS
     const row = this.newEntry()
@@ -110,6 +112,7 @@ class BlockTables implements TrackedTables {
   }
 
   committedRows(table: string, key: ByteText): readonly StoredRow[] {
+    assertPlace(table, key)
     try {
       return this.#storage.select(table, key)
     } catch (error) {
@@ -243,6 +246,7 @@ class BlockTables implements TrackedTables {
   }
 
   #load(name: string, isGoverned: boolean): BlockTable | undefined {
+    assertPlace(name, '')
     const definition = SYSTEM_TABLES.get(name) ?? this.#lookUp(name)
     if (definition === undefined) {
       this.#absent.set(name, this.#catalogueWrites())

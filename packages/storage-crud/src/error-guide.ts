@@ -137,6 +137,14 @@ const GUIDE = {
     evidence: 'Thrown to the program that uses the storage.',
     remedy: 'Start a storage before the parts that read it, and stop it last.',
   },
+  STATE_NOT_BYTE_TEXT: {
+    cause:
+      'A table name, field name, key or value has a character above 255. Tables store bytes, one for each character.',
+    evidence:
+      'Thrown to a program that uses the tables or a storage itself. Nothing is written. In a custom native contract, the call fails with status 21.',
+    remedy:
+      'Store `bytesToText(utf8(text))`, and read with `fromUtf8(textToBytes(value))`. These functions are in `@bcos-ts/common`.',
+  },
   STATE_UNDECLARED_FIELD: {
     cause: 'A row was written with a field that its table does not declare.',
     evidence:

@@ -35,6 +35,20 @@ export class BlockGapError extends StorageError<
   }
 }
 
+/** A name, key or value has a character above 255. */
+export class NotByteTextError extends StorageError<
+  'STATE_NOT_BYTE_TEXT',
+  { readonly what: string }
+> {
+  constructor(what: string) {
+    super(
+      'STATE_NOT_BYTE_TEXT',
+      `${what} has a character above 255, which tables cannot store; convert it with bytesToText(utf8(text))`,
+      { details: { what } },
+    )
+  }
+}
+
 /** Stored rows cannot be decoded, or fail their checksum. */
 export class CorruptStorageError extends StorageError<
   'STORAGE_CORRUPT',

@@ -19,6 +19,7 @@ export {
   EncryptedDatabaseError,
   HistoryGapError,
   InvalidBackupError,
+  NotByteTextError,
   NotEncryptedError,
   StorageError,
   type StorageErrorCode,

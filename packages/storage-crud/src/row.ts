@@ -1,5 +1,6 @@
 import type { ByteText } from '@bcos-ts/common'
 import type { Entry, StoredRow } from '@bcos-ts/protocol/ports'
+import { assertField } from './byte-text.ts'
 
 /** Columns of every table in addition to its declared fields. */
 export const IMPLICIT_FIELDS: readonly string[] = ['_id_', '_num_', '_status_']
@@ -55,6 +56,7 @@ export class Row implements Entry {
   }
 
   set(field: string, value: ByteText): void {
+    assertField(value, field)
     this.isEdited = true
     this.write(field, value)
   }

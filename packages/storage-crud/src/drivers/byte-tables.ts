@@ -12,6 +12,7 @@ import type {
   TableStorage,
   WriteBatch,
 } from '@bcos-ts/protocol/ports'
+import { assertWrites } from '../byte-text.ts'
 import { BlockGapError, StorageNotOpenError } from '../errors.ts'
 import { SpareScratch } from '../scratch.ts'
 import { COMMITTED_KEY, PlaceWriter, readCommitted, writeCommitted } from './places.ts'
@@ -58,6 +59,7 @@ export class ByteTables implements TableStorage {
   async commit(batch: WriteBatch): Promise<void> {
     const expected = (this.committedBlock() ?? -1) + 1
     if (batch.blockNumber !== expected) throw new BlockGapError(expected, batch.blockNumber)
+    assertWrites(batch.writes)
     const before = this.#store.view()
     this.#before = before
     try {
@@ -95,6 +97,7 @@ export class ByteTables implements TableStorage {
   }
 
   async rewrite(writes: readonly RowsOfKey[]): Promise<void> {
+    assertWrites(writes)
     const view = this.#store.view()
     try {
       await this.#store.write(
@@ -110,6 +113,7 @@ export class ByteTables implements TableStorage {
     if (height !== undefined) throw new BlockGapError(height + 1, blockNumber)
     let writes: RowsOfKey[] = []
     const write = async (): Promise<void> => {
+      assertWrites(writes)
       const view = this.#store.view()
       try {
         await this.#store.write(this.#entriesOf({ blockNumber, writes }, view))

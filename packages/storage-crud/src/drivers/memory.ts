@@ -1,5 +1,6 @@
 import type { ByteText } from '@bcos-ts/common'
 import type { RowsOfKey, StoredRow, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
+import { assertWrites } from '../byte-text.ts'
 import { BlockGapError, StorageNotOpenError } from '../errors.ts'
 
 const NONE: readonly StoredRow[] = []
@@ -31,6 +32,7 @@ class MemoryStorage implements TableStorage {
     this.#assertOpen()
     const expected = (this.#committed ?? -1) + 1
     if (batch.blockNumber !== expected) throw new BlockGapError(expected, batch.blockNumber)
+    assertWrites(batch.writes)
     for (const { table, key, rows } of batch.writes) {
       const keys = this.#tables.get(table)
       if (keys === undefined) this.#tables.set(table, new Map([[key, rows]]))

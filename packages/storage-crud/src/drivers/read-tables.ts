@@ -4,6 +4,7 @@
  */
 import { bytesToText, type ByteText, compareBytes } from '@bcos-ts/common'
 import type { ByteRange, ByteReader, RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
+import { isStorablePlace } from '../byte-text.ts'
 import { CorruptStorageError } from '../errors.ts'
 import { placeOf, splitPlace } from '../place.ts'
 import { FIRST_TABLE, placeBytes, rangeOfTable } from './places.ts'
@@ -22,6 +23,7 @@ export function selectFrom(
   table: string,
   key: ByteText,
 ): readonly StoredRow[] {
+  if (!isStorablePlace(table, key)) return []
   return intact(table, () => {
     const packed = packedPlace(table, key)
     const value = packed && store.get(packed)

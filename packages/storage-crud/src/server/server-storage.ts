@@ -21,6 +21,7 @@ import type {
   TableStorage,
   WriteBatch,
 } from '@bcos-ts/protocol/ports'
+import { assertWrites, isStorablePlace } from '../byte-text.ts'
 import { isAscending } from '../delta.ts'
 import { HeadFile } from '../drivers/head-file.ts'
 import { BlockGapError, StorageNotOpenError } from '../errors.ts'
@@ -188,6 +189,7 @@ class ServerTables implements ServerStorage {
   }
 
   select(table: string, key: ByteText): readonly StoredRow[] {
+    if (!isStorablePlace(table, key)) return []
     const fetched = this.#fetched.get(placeOf(table, key))
     if (fetched !== undefined) return fetched
     const [found] = this.#read([{ table, key }])
@@ -212,6 +214,7 @@ class ServerTables implements ServerStorage {
     if (batch.blockNumber !== expected || this.#isCommitting) {
       throw new BlockGapError(expected, batch.blockNumber)
     }
+    assertWrites(batch.writes)
     this.#isCommitting = true
     try {
       this.#take(await client.call('commit', this.#packetOf(batch)))
@@ -269,6 +272,7 @@ class ServerTables implements ServerStorage {
   }
 
   async rewrite(writes: readonly RowsOfKey[]): Promise<void> {
+    assertWrites(writes)
     try {
       await this.#write(writes)
     } catch (error) {
@@ -288,6 +292,7 @@ class ServerTables implements ServerStorage {
 
   async #write(rows: AsyncIterable<RowsOfKey> | Iterable<RowsOfKey>): Promise<void> {
     for await (const batch of batchesOf(rows)) {
+      assertWrites(batch)
       this.#take(await this.#open.call('rewrite', packRows(batch)))
     }
   }

@@ -1,6 +1,7 @@
 import { type ByteText, type Logger, LruMap, silentLogger, type Startable } from '@bcos-ts/common'
 import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
 import type { StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
+import { isStorablePlace } from '../byte-text.ts'
 import { StorageNotOpenError } from '../errors.ts'
 import { placeOf } from '../place.ts'
 import { addressIn, type DatabaseAddress } from './address.ts'
@@ -99,6 +100,7 @@ class TablesView implements ServerView {
   }
 
   select(table: string, key: ByteText): readonly StoredRow[] {
+    if (!isStorablePlace(table, key)) return []
     const place = placeOf(table, key)
     const known = this.#rows.get(place)
     if (known !== undefined) return known
