@@ -36,7 +36,7 @@ async function checkChain(chain: RelayChainSetting | EthereumSetting): Promise<F
     'group' in chain ? { client: new Client({ transport, groupId: chain.group }) } : { transport }
   try {
     const [old] = await findUnsafeContracts([{ name, messenger, ...access }])
-    if (old === undefined) return ok(check, 'no messenger of version 1 is in use')
+    if (old === undefined) return ok(check, 'no unsafe messenger is in use')
     return warning(check, `${old.message} (${old.code})`, relayErrorGuide[old.code].remedy)
   } catch (error) {
     return { ...failed(check, error), state: 'warning' }

@@ -53,6 +53,10 @@ export interface SimNodeInit {
   readonly executor?: (real: BlockExecutor) => Pick<BlockExecutor, 'execute' | 'trace'>
   /** Who is known to be of this implementation. */
   readonly isBcosTsPeer?: (id: NodeId) => boolean
+  /** Replaces the check that takes every signed block as decided. */
+  readonly deciding?: (
+    chain: TestChain,
+  ) => Pick<SynchronizerComponents, 'consensus' | 'proofs' | 'rules'>
   readonly snapshots?: (chain: TestChain) => Pick<SynchronizerComponents, 'snapshots' | 'join'>
   /** Else everything is kept in {@link SimNode.log}. */
   readonly logger?: Logger
@@ -109,6 +113,7 @@ export class SimGroup {
         committer,
         written,
         consensus: { ...testEngine(chain.store), isBcosTsPeer: init.isBcosTsPeer ?? (() => false) },
+        ...init.deciding?.(chain),
         ...init.snapshots?.(chain),
         network,
         random: world.random,

@@ -1,5 +1,5 @@
 /**
- * Which functions administer a group with the rights of the signer (protocol/ethereum-execution §8).
+ * Which functions administer a group with the rights of the signer (protocol/ethereum-execution §9).
  * @module
  */
 import { type Address, GROUP_MEMBERS_ADDRESS, SystemTableName } from '@bcos-ts/protocol'

@@ -59,7 +59,7 @@ it(
 )
 
 it(
-  'a messenger of version 1 is recognised, and works with one of version 2',
+  'a messenger of version 1 is recognised, and works with a current one',
   { tags: 'long' },
   async () => {
     const [old] = await connectOldChains(await startChain('old'), await startChain('other'))

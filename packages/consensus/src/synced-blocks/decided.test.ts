@@ -9,6 +9,7 @@ import { voteBinding } from '../pbft/binding.ts'
 import { commitProofOf, encodeCommitProof } from '../pbft/commit-proof.ts'
 import type { VoteKind } from '../pbft/messages.ts'
 import { type Decision, decisionOn } from './decided.ts'
+import { createSyncedBlocks } from './synced-blocks.ts'
 
 const suite = createSimulatedSuite()
 const HEIGHT = 12
@@ -123,6 +124,16 @@ describe('a proof of a commit', () => {
     const made = commitProofOf(proposalHash, votes, committee.quorum)
     expect(made).toBeDefined()
     expect(decide({ proof: made && encodeCommitProof(made) })).toBe('this')
+  })
+
+  it('is recognised after its block has changed the sealers', () => {
+    const head = { number: HEIGHT, sealerList: sealers }
+    const membership = () => ({ sealers: sealers.slice(1) })
+    const chain = { head: () => head, headHash: () => hash, membership } as never
+    const synced = createSyncedBlocks('pbft', { chain, self: '', suite })
+    const votes = quorum.map((index) => vote(index))
+    const proofs = [votes, votes.slice(1)].map(proofBy)
+    expect(proofs.map((proof) => synced.provesHead?.(proof))).toEqual([true, false])
   })
 
   it('cannot be made where too many commits are those of the reference', () => {

@@ -4,6 +4,7 @@ import { versionRules } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
 import { parseGenesisFile } from '../../../protocol/src/ini/genesis-file.ts'
 import { parseIni } from '../../../protocol/src/ini/ini.ts'
+import { settingsText } from '../groups/group-template.ts'
 import { parseGroupConfig } from './group-config.ts'
 import { parseNodeConfig } from './node-config.ts'
 
@@ -68,6 +69,8 @@ describe('files of a real chain', () => {
     expect(waitOf('[sync]\n')).toBe(20_000)
     expect(waitOf('[sync]\nundecided_wait=60\n')).toBe(60_000)
     expect(waitOf('[sync]\nundecided_wait=0\n')).toBe(Infinity)
+    expect(waitOf(settingsText())).toBe(Infinity)
+    expect(waitOf(settingsText('rocksdb', '', true))).toBe(20_000)
     expect(() => waitOf('[sync]\nundecided_wait=-1\n')).toThrow(/undecided_wait/)
   })
 

@@ -1,5 +1,5 @@
 /** Small contracts by hand. They use no instruction that 2.x lacks. */
-import { bigIntToBytes, concatBytes, fromHex } from '@bcos-ts/common'
+import { bigIntToBytes, concatBytes, fromHex, toHex } from '@bcos-ts/common'
 import type { Address } from '@bcos-ts/protocol'
 import { type AbiValue, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { suite } from '../memory-chain.ts'
@@ -31,6 +31,13 @@ const CALLS = { call: '34 73@ 5a f1', static: '73@ 5a fa', delegate: '73@ 5a f4'
 /** Passes its input to another account. */
 export function forwarder(kind: keyof typeof CALLS, to: Address, ending = PASS_ON): string {
   return withLabels(`${COPY_INPUT} 6000 6000 36 6000 ${CALLS[kind].replace('@', to)} ${ending}`)
+}
+
+/** Code that makes this call whenever it is called or paid, and ignores its result. */
+export function always(to: Address, data: Uint8Array): string {
+  const size = data.length.toString(16).padStart(4, '0')
+  const call = `61${size} @data 6001 01 6000 39 6000 6000 61${size} 6000 6000 73${to} 5a f1 00`
+  return withLabels(`${call} :data ${toHex(data)}`)
 }
 
 /** Runs its input as init code. Returns the address, or reverts as the creation did. */

@@ -1,9 +1,9 @@
 /** Code that an account calls, pays or delegates to cannot use its permissions to administer the group. */
-import { EMPTY_BYTES, toHex } from '@bcos-ts/common'
+import { EMPTY_BYTES } from '@bcos-ts/common'
 import { type Address, GROUP_MEMBERS_ADDRESS, TransactionStatus as Status } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import { describe, expect, it } from 'vitest'
-import { at, callData, forwarder, withLabels } from './code.ts'
+import { always, at, callData, forwarder } from './code.ts'
 import {
   ALICE,
   authorization,
@@ -27,13 +27,6 @@ const [PERMISSION, GOVERNANCE, CHARGING] = [at(0x1005), at(0x1008), at(0x1009)]
 const open = (hasDirectCalls: boolean, isOpen = true): Promise<Group> => {
   const balances = [ALICE, MEMBER].map(({ address }) => [address, ETHER] as const)
   return Group.open({ isOpen, ethereum: { chainId: CHAIN_ID, balances, hasDirectCalls } })
-}
-
-/** Code that makes this call whenever it is called or paid, and ignores its result. */
-function always(to: Address, data: Uint8Array): string {
-  const size = data.length.toString(16).padStart(4, '0')
-  const call = `61${size} @data 6001 01 6000 39 6000 6000 61${size} 6000 6000 73${to} 5a f1 00`
-  return withLabels(`${call} :data ${toHex(data)}`)
 }
 
 const STRANGER = hex(BOB.address)

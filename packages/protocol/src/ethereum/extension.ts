@@ -14,7 +14,7 @@ import type { Transaction } from '../transaction.ts'
 /** Key in `_sys_config_`. With it, the extension applies to all blocks after its `enable_num`. */
 export const ETHEREUM_CHAIN_ID_KEY = 'ethereum_chain_id'
 
-/** Key in `_sys_config_`. With it, only a transaction itself administers the group (protocol/ethereum-execution §8). */
+/** Key in `_sys_config_`. With it, only a transaction itself administers the group (protocol/ethereum-execution §9). */
 export const DIRECT_CALLS_KEY = 'direct_calls'
 
 /** Key in `_sys_config_`: the base fee, in wei. Without it, gas is free. */

@@ -1,0 +1,150 @@
+/** One node with several groups: their chain ids, a relay between them, and what the doctor says. */
+import {
+  appendFileSync,
+  copyFileSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { bigIntToBytes, concatBytes, EMPTY_BYTES, to0x } from '@bcos-ts/common'
+import { standardSuite } from '@bcos-ts/crypto'
+import { startNode } from '@bcos-ts/node'
+import { compiledContract, connectChains } from '@bcos-ts/relay'
+import { accountOf, Client, Contract, httpTransport } from '@bcos-ts/sdk'
+import { reservePorts } from '@bcos-ts/testing/servers'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { always, callData } from '../../node/test/ethereum/code.ts'
+import {
+  ALICE,
+  authorization,
+  BOB,
+  CHAIN_ID,
+  ethereumTransaction,
+} from '../../node/test/ethereum/group.ts'
+import { deployer } from '../../node/test/memory-chain.ts'
+import { relayAll } from '../../relay/test/relay-all.ts'
+import version2 from '../../relay/vectors/version-2.json' with { type: 'json' }
+import { bcosTs } from './support.ts'
+
+const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-groups-'))
+const folder = join(parent, 'nodes', '127.0.0.1', 'node0')
+const confOf = (name: string): string => join(folder, 'conf', name)
+const relayer = accountOf(ALICE.keys.secretKey, standardSuite)
+let node: Awaited<ReturnType<typeof startNode>>
+let url: string
+
+const clientOf = (groupId: number) => new Client({ transport: httpTransport({ url }), groupId })
+const extension = (...words: string[]) => bcosTs(['extension', ...words, '--rpc', url])
+const fileOf = (group: number, id: number): string => join(parent, `${group}-${id}.json`)
+const propose = (group: number, id: number) =>
+  extension('propose', 'ethereum', '-g', `${group}`, '--chain-id', `${id}`, '-o', fileOf(group, id))
+const sign = (group: number, id: number) => extension('sign', fileOf(group, id), '--node', folder)
+
+function edit(name: string, change: (text: string) => string): void {
+  writeFileSync(confOf(name), change(readFileSync(confOf(name), 'utf8')))
+}
+
+/** Group 1 is one of an older release with the extension. */
+beforeAll(async () => {
+  const first = await reservePorts(3)
+  url = `http://127.0.0.1:${first + 2}`
+  writeFileSync(join(parent, 'hosts'), '127.0.0.1:1 agency 1,2,3\n')
+  const ports = [first, first + 1, first + 2].join()
+  const options = ['-f', join(parent, 'hosts'), '-R', '--listen-ip', '127.0.0.1', '-p', ports]
+  await bcosTs(['build-chain', ...options, '-o', join(parent, 'nodes')])
+  edit('group.1.genesis', (text) => text.replace('direct_calls=true', ''))
+  appendFileSync(
+    confOf('group.1.genesis'),
+    `[extensions]\nethereum=true\nethereum_chain_id=${CHAIN_ID}\n`,
+  )
+  edit('group.3.ini', (text) => text.replace('cpp_members=false', ''))
+  node = await startNode(join(folder, 'config.ini'))
+}, 60_000)
+
+afterAll(async () => {
+  await node.stop()
+  rmSync(parent, { recursive: true })
+})
+
+it('a relay whose account runs code cannot deliver a message again while it delivers it', async () => {
+  const [here, there] = await connectChains(
+    { name: 'plain', client: clientOf(2), account: relayer },
+    { name: 'ethereum', client: clientOf(1), account: relayer },
+  )
+  const { abi } = await compiledContract('Messenger')
+  const outbox = new Contract(here.messenger, { ...here, abi })
+  const inbox = new Contract(there.messenger, { ...there, abi })
+  await outbox.send('send', here.channel, relayer.address, EMPTY_BYTES, 0, 1_000_000)
+  const [message] = await outbox.call('messagesOf', here.channel, 0, 1)
+  const bytes = message as Uint8Array
+  const contents = concatBytes(bigIntToBytes(BigInt(bytes.length), 4), bytes)
+  const again = always(there.messenger, callData('deliver(uint256,bytes)', there.channel, contents))
+  const wallet = await Contract.deploy({ ...there, abi: [] }, deployer(again))
+  const ethereum = httpTransport({ url: `${url}/eth/1` })
+  const account = `0x${relayer.address}`
+  const nonce = BigInt(
+    String(await ethereum.request('eth_getTransactionCount', [account, 'latest'])),
+  )
+  const authorizations = [authorization(ALICE, wallet.address, nonce)]
+  const { raw } = ethereumTransaction(BOB, { to: BOB.address, authorizations })
+  await ethereum.request('eth_sendRawTransaction', [to0x(raw)])
+  await expect
+    .poll(() => ethereum.request('eth_getCode', [account, 'latest']), { timeout: 30_000 })
+    .not.toBe('0x')
+  expect(await relayAll([here, there])).toEqual([])
+  expect((await inbox.call('progressOf', there.channel))[1]).toBe(1n)
+}, 60_000)
+
+it('the doctor names a messenger of version 2 only where accounts can run code', async () => {
+  const chains = []
+  for (const group of [1, 2]) {
+    const init = { client: clientOf(group), account: relayer, abi: [] }
+    const { address: messenger } = await Contract.deploy(init, version2.Messenger)
+    chains.push({ name: `g${group}`, url, group, account: 'missing.pem', messenger })
+  }
+  const ethereumChains = [{ ...chains[0], name: 'public', url: `${url}/eth/1`, group: undefined }]
+  const file = join(parent, 'relay.json')
+  writeFileSync(file, JSON.stringify({ chains, ethereumChains }))
+  const { out } = await bcosTs(['doctor', '--relay', file])
+  const named = Array.from(out.matchAll(/messenger of (\w+) has version 2/g), ([, name]) => name)
+  expect(new Set(named)).toEqual(new Set(['g1', 'public']))
+})
+
+it('the doctor names the rules of older groups, and a vote brings direct calls', async () => {
+  const warnings = async () => (await bcosTs(['doctor', folder])).out
+  expect(await warnings()).toMatch(/group 1: rules.*without direct_calls/)
+  expect(await warnings()).toMatch(/group 3: rules.*without proof/)
+  const file = join(parent, 'direct.json')
+  await extension('propose', 'direct_calls', '-o', file)
+  await extension('sign', file, '--node', folder)
+  expect((await extension('apply', file)).out).toContain('has direct_calls from')
+  expect(await warnings()).not.toMatch(/group [12]: rules/)
+}, 60_000)
+
+it('a chain id belongs to one group, also while it is only signed, or its group is stopped', async () => {
+  expect((await propose(2, CHAIN_ID)).err).toContain('group 1 of this node has the chain id')
+  for (const group of [2, 3]) await propose(group, 9002)
+  expect((await sign(2, 9002)).err).toBe('')
+  expect((await sign(3, 9002)).err).toContain('group 2 of this node has a signed proposal')
+  await extension('apply', fileOf(2, 9002))
+  expect(await clientOf(2).request('getExtensions')).toMatchObject({ direct_calls: { isOn: true } })
+  rmSync(confOf('group.2.signed'))
+  const { node: management } = clientOf(1)
+  await management.stopGroup(2)
+  expect((await sign(3, 9002)).err).toContain('group 2 of this node has the chain id 9002')
+}, 60_000)
+
+it('a new group with a taken id is refused by a running node, and the doctor names both', async () => {
+  for (const kind of ['genesis', 'ini'])
+    copyFileSync(confOf(`group.1.${kind}`), confOf(`group.4.${kind}`))
+  edit('group.4.genesis', (text) => text.replace(' id=1', ' id=4'))
+  expect(await clientOf(1).node.startGroup(4)).toMatchObject({
+    message: expect.stringContaining('Group 1 has the same'),
+  })
+  expect((await bcosTs(['doctor', folder])).out).toContain(
+    `the groups 1, 4 have the chain id ${CHAIN_ID}`,
+  )
+}, 60_000)
