@@ -9,12 +9,11 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { bigIntToBytes, concatBytes, EMPTY_BYTES, to0x } from '@bcos-ts/common'
+import { bigIntToBytes, concatBytes, EMPTY_BYTES, fromHex, to0x } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { startNode } from '@bcos-ts/node'
 import { compiledContract, connectChains } from '@bcos-ts/relay'
 import { accountOf, Client, Contract, httpTransport } from '@bcos-ts/sdk'
-import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { always, callData } from '../../node/test/ethereum/code.ts'
 import {
@@ -27,6 +26,7 @@ import {
 import { deployer } from '../../node/test/memory-chain.ts'
 import { relayAll } from '../../relay/test/relay-all.ts'
 import version2 from '../../relay/vectors/version-2.json' with { type: 'json' }
+import { reservePorts } from '../../testing/src/servers/ports.ts'
 import { bcosTs } from './support.ts'
 
 const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-groups-'))
@@ -42,6 +42,11 @@ const fileOf = (group: number, id: number): string => join(parent, `${group}-${i
 const propose = (group: number, id: number) =>
   extension('propose', 'ethereum', '-g', `${group}`, '--chain-id', `${id}`, '-o', fileOf(group, id))
 const sign = (group: number, id: number) => extension('sign', fileOf(group, id), '--node', folder)
+
+function management(): Client['node'] {
+  const token = readFileSync(join(folder, 'management.token'), 'utf8').trim()
+  return new Client({ transport: httpTransport({ url, token }) }).node
+}
 
 function edit(name: string, change: (text: string) => string): void {
   writeFileSync(confOf(name), change(readFileSync(confOf(name), 'utf8')))
@@ -79,7 +84,7 @@ it('a relay whose account runs code cannot deliver a message again while it deli
   const inbox = new Contract(there.messenger, { ...there, abi })
   await outbox.send('send', here.channel, relayer.address, EMPTY_BYTES, 0, 1_000_000)
   const [message] = await outbox.call('messagesOf', here.channel, 0, 1)
-  const bytes = message as Uint8Array
+  const bytes = fromHex(message as string)
   const contents = concatBytes(bigIntToBytes(BigInt(bytes.length), 4), bytes)
   const again = always(there.messenger, callData('deliver(uint256,bytes)', there.channel, contents))
   const wallet = await Contract.deploy({ ...there, abi: [] }, deployer(again))
@@ -132,8 +137,7 @@ it('a chain id belongs to one group, also while it is only signed, or its group 
   await extension('apply', fileOf(2, 9002))
   expect(await clientOf(2).request('getExtensions')).toMatchObject({ direct_calls: { isOn: true } })
   rmSync(confOf('group.2.signed'))
-  const { node: management } = clientOf(1)
-  await management.stopGroup(2)
+  await management().stopGroup(2)
   expect((await sign(3, 9002)).err).toContain('group 2 of this node has the chain id 9002')
 }, 60_000)
 
@@ -141,7 +145,7 @@ it('a new group with a taken id is refused by a running node, and the doctor nam
   for (const kind of ['genesis', 'ini'])
     copyFileSync(confOf(`group.1.${kind}`), confOf(`group.4.${kind}`))
   edit('group.4.genesis', (text) => text.replace(' id=1', ' id=4'))
-  expect(await clientOf(1).node.startGroup(4)).toMatchObject({
+  expect(await management().startGroup(4)).toMatchObject({
     message: expect.stringContaining('Group 1 has the same'),
   })
   expect((await bcosTs(['doctor', folder])).out).toContain(

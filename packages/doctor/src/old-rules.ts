@@ -69,7 +69,8 @@ function checkGroup({ genesis, config }: StoredGroup, { names }: GroupExtensions
 }
 
 function checkChainIds(uses: readonly ChainIdUse[]): Finding[] {
-  return [...Map.groupBy(uses, ({ chainId }) => chainId)].flatMap(([id, same]) => {
+  return [...new Set(uses.map(({ chainId }) => chainId))].flatMap((id) => {
+    const same = uses.filter(({ chainId }) => chainId === id)
     const groups = [...new Set(same.map(({ group }) => group))]
     const detail = say('sharedChainId', { id, groups: groups.join(', ') })
     return groups.length > 1

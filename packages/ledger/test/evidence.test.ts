@@ -22,7 +22,8 @@ const deciding =
       checkSyncedBlock(block, hash, evidence) {
         const { claims, proof } = evidence
         const isDecided = claims.size > 1 || (proof !== undefined && equalBytes(proof, hash))
-        return { ...testEngine(store).checkSyncedBlock(block, hash, evidence), isDecided }
+        const verdict = testEngine(store).checkSyncedBlock(block, hash, evidence)
+        return verdict.refusal === undefined ? { ...verdict, isDecided } : verdict
       },
     },
   })

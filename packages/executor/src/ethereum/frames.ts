@@ -159,19 +159,27 @@ export class Frames {
     return output === undefined ? burnt(Status.precompiledError) : done(gas - price, output)
   }
 
-  /** Native contracts are charged after they run. */
+  /** The sender does not show whether a call is direct, because a delegated account runs code as the origin. */
   #callNative(message: VmMessage): FrameEnd {
+    const { native, block } = this.#host
+    const { depth, codeAddress, data, gas } = message
+    if (message.value !== 0n && message.kind !== 'delegatecall') {
+      return this.#refused(gas, [Status.precompiledError, 'A native contract takes no value'])
+    }
+    this.#state.publish()
+    if (depth === 0 || native.administers?.(codeAddress, data) !== true)
+      return this.#runNative(message)
+    if (block.hasDirectCalls) return this.#refused(gas, [Status.precompiledError, NOT_DIRECT])
+    const mark = this.#state.mark()
+    const end = this.#runNative(message)
+    this.#hasAdministeredIndirectly ||= this.#state.hasChangedSince(mark)
+    return end
+  }
+
+  /** Native contracts are charged after they run. */
+  #runNative(message: VmMessage): FrameEnd {
     const { work } = this.#world
     const refused = (text: string) => this.#refused(message.gas, [Status.precompiledError, text])
-    if (message.value !== 0n && message.kind !== 'delegatecall') {
-      return refused('A native contract takes no value')
-    }
-    // The sender does not show this: a delegated account runs code as the origin.
-    const isIndirect =
-      message.depth > 0 &&
-      this.#host.native.administers?.(message.codeAddress, message.data) === true
-    if (isIndirect && this.#host.block.hasDirectCalls) return refused(NOT_DIRECT)
-    this.#state.publish()
     const mark = this.#state.mark()
     const outcome = this.#host.native.call({
       address: message.codeAddress,
@@ -199,7 +207,6 @@ export class Frames {
       this.#state.undo(mark)
       if (!('isView' in outcome)) return refused('A native contract cannot write in a static call')
     }
-    if (isIndirect && this.#state.hasChangedSince(mark)) this.#hasAdministeredIndirectly = true
     return done(message.gas - outcome.gas, outcome.output)
   }
 

@@ -169,7 +169,7 @@ class GroupSynchronizer implements Synchronizer {
   readonly #join: JoinDriver | undefined
   readonly #older: OlderBlocks
   readonly #workReports: WorkReports
-  readonly #headProof: HeadProof | undefined
+  readonly #headProof: HeadProof
   readonly #marked = new Map<NodeId, MarkedPeer>()
   #members: ReadonlySet<NodeId> = new Set()
   #connected: ReadonlySet<NodeId> = new Set()
@@ -189,10 +189,7 @@ class GroupSynchronizer implements Synchronizer {
     // Deadlines must not depend on changes of the system clock. Messages to peers contain the system clock.
     const clock = new SteadyClock(components.clock, { leapMaxMs: LEAP_MAX_MS })
     const shared = { ...components, clock, random, logger }
-    const provesHead = components.proofs?.provesHead?.bind(components.proofs)
-    const headHash = () => toHex(chain.headHash())
-    const request = (hash: HashText) => this.#requestProof([...this.#members], hash)
-    this.#headProof = provesHead && new HeadProof({ clock, headHash, provesHead, request })
+    this.#headProof = new HeadProof(shared, (hash) => this.#requestProof([...this.#members], hash))
     this.#blocks = new BlockSyncDriver(
       network.self,
       { ...BLOCK_SYNC_DEFAULTS, ...init.blocks },
@@ -406,7 +403,7 @@ class GroupSynchronizer implements Synchronizer {
       case 'proofRequest':
         return this.#prove(from, packet.hash, this.#headProof)
       case 'proof':
-        this.#headProof?.onProof(from, packet.hash, packet.proof)
+        this.#headProof.onProof(from, packet.hash, packet.proof)
         return this.#blocks.onProof(from, packet.hash, packet.proof)
       default:
         this.#join?.onPacket(from, packet)
