@@ -105,14 +105,16 @@ export class CallFrames implements VmHost {
       } else {
         if (this.#world.tracer !== undefined) this.#traceEnd(entered)
         const caller = open.at(-1)
-        if (caller === undefined) {
-          if (this.#hasUndoneWrites) this.#world.work?.refuse('undoneWrites')
-          return entered
-        }
+        if (caller === undefined) return this.#ended(entered)
         caller.frame.resume(nestedResult(entered))
       }
       entered = this.#turn(open)
     }
+  }
+
+  #ended(outcome: Outcome): Outcome {
+    if (this.#hasUndoneWrites) this.#world.work?.refuse('undoneWrites')
+    return outcome
   }
 
   #traceEnd(outcome: Outcome): void {

@@ -73,8 +73,8 @@ export interface Extension extends EthereumParameters {
   readonly vm: EthereumMachine
   /** Whether a vote switched it on, so that there may be older contracts. */
   readonly hasOlderContracts: boolean
-  /** Whether the group has the extension `direct_calls`. */
-  readonly hasDirectCalls: boolean
+  /** Whether the group has the extension `direct_calls`. @default false */
+  readonly hasDirectCalls?: boolean
   /** Native contracts without the objects of earlier transactions. */
   readonly openNative: () => NativeSession
 }

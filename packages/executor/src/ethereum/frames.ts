@@ -138,7 +138,7 @@ export class Frames {
   #activate(message: VmMessage, code: VmCode, mark: Mark): Activation {
     const host = this.#host
     const isPayment = message.kind === 'call' && message.data.length === 0
-    if (isPayment && host.block.hasDirectCalls) {
+    if (isPayment && host.block.hasDirectCalls === true) {
       host.payment = { payer: host.actor, receiver: message.recipient }
     }
     return { frame: host.block.vm.start(code, message, host), message, mark, payment: host.payment }
@@ -169,7 +169,8 @@ export class Frames {
     this.#state.publish()
     if (depth === 0 || native.administers?.(codeAddress, data) !== true)
       return this.#runNative(message)
-    if (block.hasDirectCalls) return this.#refused(gas, [Status.precompiledError, NOT_DIRECT])
+    if (block.hasDirectCalls === true)
+      return this.#refused(gas, [Status.precompiledError, NOT_DIRECT])
     const mark = this.#state.mark()
     const end = this.#runNative(message)
     this.#hasAdministeredIndirectly ||= this.#state.hasChangedSince(mark)

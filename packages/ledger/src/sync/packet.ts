@@ -119,8 +119,10 @@ export type SyncPacket =
   | { readonly type: 'proofRequest'; readonly hash: HashText }
   /** The proof, which consensus verifies. */
   | { readonly type: 'proof'; readonly hash: HashText; readonly proof: Uint8Array }
-  /** The sender has dropped this transaction, because it needs too much work or has a hazard. */
-  | { readonly type: 'tooMuchWork'; readonly hash: HashText; readonly hazard?: Hazard }
+  /** The sender has dropped this transaction, because it needs too much work. */
+  | { readonly type: 'tooMuchWork'; readonly hash: HashText }
+  /** The same packet for a transaction with a hazard. */
+  | { readonly type: 'tooMuchWork'; readonly hash: HashText; readonly hazard: Hazard }
   /** Asks which snapshots the node has. */
   | { readonly type: 'snapshotsRequest' }
   | { readonly type: 'snapshots'; readonly points: readonly SnapshotPoint[] }
@@ -165,7 +167,7 @@ export function encodeSyncPacket(
     case 'proof':
       return envelope(PROOF, [encodeBytes(fromHex(packet.hash)), encodeBytes(packet.proof)])
     case 'tooMuchWork': {
-      const more = packet.hazard === undefined ? [] : [1, HAZARDS.indexOf(packet.hazard)]
+      const more = 'hazard' in packet ? [1, HAZARDS.indexOf(packet.hazard)] : []
       const numbers = more.map((number) => encodeInteger(number))
       return envelope(TOO_MUCH_WORK, [encodeBytes(fromHex(packet.hash)), ...numbers])
     }

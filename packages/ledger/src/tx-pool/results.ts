@@ -49,9 +49,7 @@ export const PoolResult: Readonly<Record<PoolResultName, ImportResult>> = {
 }
 
 /** Why sealers have dropped a valid transaction. */
-export type SealerRefusal = ImportResult & { readonly hazard?: Hazard }
-
-export const SEALER_REFUSALS: Readonly<Record<Hazard | 'work', SealerRefusal>> = {
+export const SEALER_REFUSALS: Readonly<Record<Hazard | 'work', ImportResult>> = {
   work: {
     status: Status.gasOverflow,
     reason: 'TransactionTooMuchWork: it needs more work than sealers allow, split it',
@@ -72,7 +70,7 @@ export const SEALER_REFUSALS: Readonly<Record<Hazard | 'work', SealerRefusal>> =
 
 const OF_SEALERS: ReadonlySet<ImportResult | undefined> = new Set(Object.values(SEALER_REFUSALS))
 
-export function isSealerRefusal(result: ImportResult | undefined): result is SealerRefusal {
+export function isSealerRefusal(result: ImportResult | undefined): boolean {
   return OF_SEALERS.has(result)
 }
 

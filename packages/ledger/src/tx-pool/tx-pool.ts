@@ -34,7 +34,7 @@ import type {
 import { type EthereumChain, EthereumRules, FULL, KNOWN, type LeastGas } from './ethereum-rules.ts'
 import { dataBytesOf, refusalOfLength } from './length.ts'
 import { NonceWindow } from './nonce-window.ts'
-import { isSealerRefusal, PoolResult, SEALER_REFUSALS, type SealerRefusal } from './results.ts'
+import { isSealerRefusal, PoolResult, SEALER_REFUSALS } from './results.ts'
 import { type Queued, SenderQueues } from './sender-queues.ts'
 
 /** Not a valid nonce: C++ nodes use this value for a field that they cannot read. */
@@ -284,7 +284,7 @@ class FifoTxPool implements RunningTxPool {
     return this.#droppedForWork.on(listener)
   }
 
-  workRefusalOf(hash: HashText): SealerRefusal | undefined {
+  workRefusalOf(hash: HashText): ImportResult | undefined {
     const result = this.#dropped.get(hash)
     return isSealerRefusal(result) ? result : undefined
   }

@@ -8,6 +8,8 @@ import type { Hazard } from './executor.ts'
 export interface ImportResult {
   readonly status: number
   readonly reason: string
+  /** If sealers have dropped the transaction for it. */
+  readonly hazard?: Hazard
 }
 
 /** Final state of a submitted transaction. */
@@ -56,7 +58,7 @@ export interface TxPool {
   dropForWork?(hash: HashText, hazard?: Hazard): void
   onDroppedForWork?(listener: (hash: HashText) => void): () => void
   /** The reason why a transaction was removed, if `dropForWork` did it. */
-  workRefusalOf?(hash: HashText): (ImportResult & { readonly hazard?: Hazard }) | undefined
+  workRefusalOf?(hash: HashText): ImportResult | undefined
   /** Registers a listener for added transactions. `from` is the peer that sent it; `undefined` for a client. */
   onAdded(listener: (transaction: Transaction, from: NodeId | undefined) => void): () => void
 }
