@@ -90,13 +90,23 @@ describe('the configuration of a chain', () => {
     expect(genesis).toEqual({
       ...reference['group.1.genesis'],
       'group.timestamp': genesis['group.timestamp'],
+      'tx.direct_calls': 'true',
       ...Object.fromEntries(ids.map((id, index) => [`consensus.node.${index}`, id])),
     })
     expect(entriesOf(textOf(plan, `${NODE0}/conf/group.1.ini`))).toEqual({
       ...reference['group.1.ini'],
       'consensus.min_block_generation_time': '',
+      'sync.cpp_members': 'false',
     })
   })
+
+  it.each([{ hasCppMembers: true }, { supportedVersion: '2.5.0' }])(
+    'is ready for C++ sealers with %o',
+    async (options) => {
+      const settings = textOf(await planChain(options), `${NODE0}/conf/group.1.ini`)
+      expect(entriesOf(settings)).toMatchObject({ 'sync.cpp_members': 'true' })
+    },
+  )
 
   it('listens on the address that is given', async () => {
     const plan = await planChain({ listenAddress: '10.1.2.3' })

@@ -45,6 +45,7 @@ export class Frames {
   readonly #open: Activation[] = []
   #nativeWorkMs = 0
   #hasAdministeredIndirectly = false
+  readonly #isNew = (contract: Address): boolean => this.#state.isNew(contract)
 
   constructor(host: Host) {
     this.#host = host
@@ -167,7 +168,7 @@ export class Frames {
       return this.#refused(gas, [Status.precompiledError, 'A native contract takes no value'])
     }
     this.#state.publish()
-    if (depth === 0 || native.administers?.(codeAddress, data) !== true)
+    if (depth === 0 || native.administers?.(codeAddress, data, this.#isNew) !== true)
       return this.#runNative(message)
     if (block.hasDirectCalls === true)
       return this.#refused(gas, [Status.precompiledError, NOT_DIRECT])

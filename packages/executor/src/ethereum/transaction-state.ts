@@ -168,6 +168,11 @@ export class TransactionState implements NativeBalances {
     return this.#account(address).newCode === undefined && this.#stored.isOlder(address)
   }
 
+  /** Whether this transaction has created the contract. */
+  isNew(address: Address): boolean {
+    return this.#accounts.get(address)?.managers !== undefined
+  }
+
   managers(address: Address): readonly Address[] {
     const { managers, hasTable } = this.#account(address)
     return managers === undefined || hasTable ? this.#stored.managers(address) : managers

@@ -1,8 +1,9 @@
 /** Code that an account calls, pays or delegates to cannot use its permissions to administer the group. */
-import { EMPTY_BYTES } from '@bcos-ts/common'
+import { EMPTY_BYTES, toHex } from '@bcos-ts/common'
 import { type Address, GROUP_MEMBERS_ADDRESS, TransactionStatus as Status } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import { describe, expect, it } from 'vitest'
+import { assembled } from '../memory-chain.ts'
 import { always, at, callData, forwarder } from './code.ts'
 import {
   ALICE,
@@ -103,6 +104,18 @@ describe('with direct_calls', () => {
     for (const to of [writing, creating]) await group.send(ALICE, to, Uint8Array.of(1))
     await group.one(group.older(ALICE, { to: counter }))
     expect(effects()).toEqual([1, 1n, 1])
+  })
+
+  it('a constructor manages its own contract', async () => {
+    const group = await open(true)
+    const selector = toHex(
+      callData('grantWrite(address,address)', STRANGER, STRANGER).subarray(0, 4),
+    )
+    const grant = `63${selector} 5f 52 30 6020 52 32 6040 52 5f 5f 6044 601c 5f 611005 5a f1 50`
+    const data = assembled(`${grant} 64 60015f5500 5f 52 6005 601b f3`)
+    const { contractAddress: to } = await group.one(group.eth(ALICE, { data }))
+    const receipts = await group.mine(group.eth(BOB, { to }), group.eth(ALICE, { to }))
+    expect(receipts.map(({ status }) => status)).toEqual([Status.permissionDenied, 0])
   })
 
   it('contracts still query, and register names while every account may', async () => {

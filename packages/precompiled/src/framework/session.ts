@@ -7,7 +7,7 @@ import type {
   NativeOutcome,
   NativeSession,
 } from '@bcos-ts/protocol/ports'
-import { administers } from '../administration.ts'
+import { administers, managedContract } from '../administration.ts'
 import { isAdministrative, runByVote } from '../closed-group/administration.ts'
 import type { Gate } from '../closed-group/gate.ts'
 import { groupMembers } from '../closed-group/group-members.ts'
@@ -58,10 +58,13 @@ export class Session implements NativeSession {
     return this.#contractAt(address) !== undefined || this.#objects.find(address) !== undefined
   }
 
-  administers(address: Address, input: Uint8Array): boolean {
+  administers(address: Address, input: Uint8Array, isNew: (contract: Address) => boolean): boolean {
     const contract = this.#contractAt(address)
     const found = contract && this.#find(contract, input)
-    return found !== undefined && administers(address, found, this.#context)
+    if (found === undefined || !administers(address, found, this.#context)) return false
+    // In a closed group such a call is a vote.
+    const managed = this.gate.isClosed ? undefined : managedContract(address, found, input)
+    return managed === undefined || !isNew(managed)
   }
 
   call(call: NativeCall): NativeOutcome {

@@ -89,9 +89,10 @@ export interface NativeSession {
   isNative(address: Address): boolean
   /**
    * Whether this call would use the rights of the origin to change settings, roles or permissions. It leaves no trace.
-   * Without this method, contracts can make such calls in every group.
+   * Managing a contract that the transaction has created, which `isNew` tells, does not count. Without this method,
+   * contracts can make such calls in every group.
    */
-  administers?(address: Address, input: Uint8Array): boolean
+  administers?(address: Address, input: Uint8Array, isNew: (contract: Address) => boolean): boolean
   /** Never throws because of its input. */
   call(call: NativeCall): NativeOutcome
   /**
