@@ -52,11 +52,11 @@ function edit(name: string, change: (text: string) => string): void {
   writeFileSync(confOf(name), change(readFileSync(confOf(name), 'utf8')))
 }
 
-/** Group 1 is one of an older release with the extension. */
+/** Groups 1 and 5 are those of an older release: one with the extension, and one of four sealers. */
 beforeAll(async () => {
   const first = await reservePorts(3)
   url = `http://127.0.0.1:${first + 2}`
-  writeFileSync(join(parent, 'hosts'), '127.0.0.1:1 agency 1,2,3\n')
+  writeFileSync(join(parent, 'hosts'), '127.0.0.1:1 agency 1,2,3,5\n')
   const ports = [first, first + 1, first + 2].join()
   const options = ['-f', join(parent, 'hosts'), '-R', '--listen-ip', '127.0.0.1', '-p', ports]
   await bcosTs(['build-chain', ...options, '-o', join(parent, 'nodes')])
@@ -65,7 +65,9 @@ beforeAll(async () => {
     confOf('group.1.genesis'),
     `[extensions]\nethereum=true\nethereum_chain_id=${CHAIN_ID}\n`,
   )
-  edit('group.3.ini', (text) => text.replace('cpp_members=false', ''))
+  edit('group.5.ini', (text) => text.replace('cpp_members=false', ''))
+  const others = ['1', '2', '3'].map((digit) => `node.${digit}=${digit.repeat(128)}\n`)
+  edit('group.5.genesis', (text) => text.replace('[state]', `${others.join('')}[state]`))
   node = await startNode(join(folder, 'config.ini'))
 }, 60_000)
 
@@ -121,7 +123,7 @@ it('the doctor names a messenger of version 2 only where accounts can run code',
 it('the doctor names the rules of older groups, and a vote brings direct calls', async () => {
   const warnings = async () => (await bcosTs(['doctor', folder])).out
   expect(await warnings()).toMatch(/group 1: rules.*without direct_calls/)
-  expect(await warnings()).toMatch(/group 3: rules.*without proof/)
+  expect(await warnings()).toMatch(/group 5: rules.*without proof/)
   const file = join(parent, 'direct.json')
   await extension('propose', 'direct_calls', '-o', file)
   await extension('sign', file, '--node', folder)

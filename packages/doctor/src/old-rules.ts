@@ -16,6 +16,8 @@ import { say } from './messages.ts'
 
 const TIMEOUT_MS = 5000
 
+const SEALERS_FOR_ONE_LIAR = 4
+
 const KEYS = {
   undoneWrites: 'tx_execute.refuse_undone_writes',
   indirectAdministration: 'tx_execute.refuse_indirect_administration',
@@ -46,7 +48,10 @@ export async function checkRules(
   return [...findings, ...checkChainIds(uses)]
 }
 
-function checkGroup({ genesis, config }: StoredGroup, { names }: GroupExtensions): Finding[] {
+function checkGroup(
+  { genesis, config }: StoredGroup,
+  { names, sealerCount }: GroupExtensions,
+): Finding[] {
   const { groupId: group, consensusType } = genesis
   const check = say('groupRules', { group })
   const findings = (config.execution.tolerated ?? []).map((hazard) =>
@@ -61,7 +66,8 @@ function checkGroup({ genesis, config }: StoredGroup, { names }: GroupExtensions
   }
   const { undecidedWaitMs, isWaitExplicit = false, hasCppMembers = false } = config.sync
   const isWanted = names.size === 0 ? hasCppMembers : !isWaitExplicit
-  if (consensusType !== 'raft' && undecidedWaitMs !== Infinity && !isWanted) {
+  const toleratesLiars = consensusType !== 'raft' && sealerCount >= SEALERS_FOR_ONE_LIAR
+  if (toleratesLiars && undecidedWaitMs !== Infinity && !isWanted) {
     const detail = say('acceptsUnproven', { seconds: undecidedWaitMs / 1000 })
     findings.push(warning(check, detail, say('acceptsUnprovenRemedy', { group })))
   }

@@ -71,11 +71,9 @@ export function compiledHostile(): Promise<CompiledContract> {
   return hostileCode
 }
 
-/** By default the sealers commit undone writes, as C++ sealers do. */
-export async function startRestrictedChains(
-  refusesUndoneWrites = false,
-): Promise<RestrictedChains> {
-  const init = { refusesUndoneWrites }
+/** The sealers commit undone writes, as C++ sealers do. */
+export async function startRestrictedChains(): Promise<RestrictedChains> {
+  const init = { refusesUndoneWrites: false }
   const nodes = [await startDevNode(init), await startDevNode(init)] as const
   const chainAt = (name: string, { url }: { readonly url: string }) => {
     const client = new Client({ transport: httpTransport({ url }) })

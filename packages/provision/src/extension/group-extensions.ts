@@ -9,11 +9,12 @@ import {
 } from '@bcos-ts/protocol'
 import type { Client } from '@bcos-ts/sdk'
 
-/** What the genesis and the votes of a group have switched on. */
+/** What the genesis and the votes of a group have switched on, and its size. */
 export interface GroupExtensions {
   readonly names: ReadonlySet<ExtensionName>
   readonly chainId: number | undefined
   readonly height: number
+  readonly sealerCount: number
 }
 
 const NAMES = Object.keys(EXTENSION_KEYS).filter(isExtensionName)
@@ -26,7 +27,7 @@ export async function readExtensions(
   group: StoredGroup,
   client?: Client,
 ): Promise<GroupExtensions> {
-  const { groupId, ethereum, closed, rules } = group.genesis
+  const { groupId, ethereum, closed, rules, sealers } = group.genesis
   const isRunning = (await client?.node.getGroupList())?.includes(groupId) === true
   const found = await (client && isRunning ? running(client.group(groupId)) : stored(group))
   const isInGenesis = {
@@ -39,6 +40,7 @@ export async function readExtensions(
     names: new Set(NAMES.filter((name) => isInGenesis[name] || found?.names.has(name) === true)),
     chainId: found?.chainId ?? ethereum?.chainId,
     height: found?.height ?? 0,
+    sealerCount: found?.sealerCount ?? sealers.length,
   }
 }
 
@@ -49,6 +51,7 @@ async function running(client: Client): Promise<GroupExtensions | undefined> {
       names: new Set(NAMES.filter((name) => recordOf(known[name])['isOn'] === true)),
       chainId: await client.getEthereumChainId(),
       height: await client.getBlockNumber(),
+      sealerCount: (await client.getSealerList()).length,
     }
   } catch (error) {
     // The node is no member of the group, or a C++ node.
@@ -66,7 +69,10 @@ async function stored(group: StoredGroup): Promise<GroupExtensions | undefined> 
     const valueOf = (name: ExtensionName): string | undefined =>
       data.storage.select(SystemTableName.config, EXTENSION_KEYS[name])[0]?.fields.get('value')
     const names = new Set(NAMES.filter((name) => valueOf(name) !== undefined))
-    return { names, chainId: Number(valueOf('ethereum')) || undefined, height }
+    const sealerCount = data.storage
+      .select(SystemTableName.consensus, 'node')
+      .filter(({ isRemoved, fields }) => !isRemoved && fields.get('type') !== 'observer').length
+    return { names, chainId: Number(valueOf('ethereum')) || undefined, height, sealerCount }
   } finally {
     await data.stop()
   }
