@@ -25,7 +25,8 @@ export async function examineNode(folder: string, clock: Clock): Promise<readonl
   const process = checkProcess(files, running)
   const ports = await checkPorts(files, process.isOurs)
   const findings = [...own, ...(await checkDisks(groups)), process.finding, ...ports]
-  findings.push(...(await checkDatabases(groups, suite)))
+  const databases = await checkDatabases(groups, suite)
+  findings.push(...databases)
   const view = process.isOurs ? running : undefined
   const alliance = await examineAlliance(folder)
   findings.push(...alliance.findings, ...(await checkPeers(files, view, alliance.nodes)))
@@ -37,14 +38,16 @@ export async function examineNode(folder: string, clock: Clock): Promise<readonl
       await checkRelease(view),
       ...(await checkGroups(groups, view, { clock, suite, nameOf })),
       ...(await checkHiddenAssets(groups, view, suite)),
-      ...(await checkRules(groups, files)),
+      ...(isReadable(databases) ? await checkRules(groups, files) : []),
     ]
   }
   const data = await checkData(groups)
-  const isReadable = data.every(({ state }) => state === 'ok')
-  const rules = isReadable ? await checkRules(groups, undefined) : []
+  const rules = isReadable([...databases, ...data]) ? await checkRules(groups, undefined) : []
   return [...findings, ...data, ...rules, ...notRunning(folder, process.isOther)]
 }
+
+const isReadable = (data: readonly Finding[]): boolean =>
+  data.every(({ state }) => state !== 'wrong')
 
 /** Content of the node's folder. */
 interface FoundFiles extends NodeFolder {

@@ -1,4 +1,4 @@
-import { hasDatabase, readData } from '@bcos-ts/chain-data'
+import { assertNoFormerNode, hasDatabase, readData } from '@bcos-ts/chain-data'
 import { isBcosError, recordOf } from '@bcos-ts/common'
 import type { StoredGroup } from '@bcos-ts/node'
 import {
@@ -60,8 +60,19 @@ async function running(client: Client): Promise<GroupExtensions | undefined> {
   }
 }
 
+/** The data of a C++ node have no extension, and opening their folder would write into it. */
+function awaitsImport({ dataFolder, storage }: StoredGroup): boolean {
+  try {
+    if (storage?.remote === undefined) assertNoFormerNode(dataFolder)
+    return false
+  } catch (error) {
+    if (isBcosError(error)) return true
+    throw error
+  }
+}
+
 async function stored(group: StoredGroup): Promise<GroupExtensions | undefined> {
-  if (!hasDatabase(group)) return undefined
+  if (!hasDatabase(group) || awaitsImport(group)) return undefined
   const data = await readData(group)
   try {
     const height = data.storage.committedBlock()
