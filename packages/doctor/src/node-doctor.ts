@@ -11,6 +11,7 @@ import { checkData, checkGroups } from './groups.ts'
 import { say } from './messages.ts'
 import { type RunningNodeView, textOf, viewRunningNode } from './node-rpc.ts'
 import { checkHiddenAssets } from './old-hidden-assets.ts'
+import { checkRules } from './old-rules.ts'
 import { checkPeers } from './peers.ts'
 import { checkManagement, checkPorts } from './ports.ts'
 
@@ -24,7 +25,8 @@ export async function examineNode(folder: string, clock: Clock): Promise<readonl
   const process = checkProcess(files, running)
   const ports = await checkPorts(files, process.isOurs)
   const findings = [...own, ...(await checkDisks(groups)), process.finding, ...ports]
-  findings.push(...(await checkDatabases(groups, suite)))
+  const databases = await checkDatabases(groups, suite)
+  findings.push(...databases)
   const view = process.isOurs ? running : undefined
   const alliance = await examineAlliance(folder)
   findings.push(...alliance.findings, ...(await checkPeers(files, view, alliance.nodes)))
@@ -36,10 +38,16 @@ export async function examineNode(folder: string, clock: Clock): Promise<readonl
       await checkRelease(view),
       ...(await checkGroups(groups, view, { clock, suite, nameOf })),
       ...(await checkHiddenAssets(groups, view, suite)),
+      ...(isReadable(databases) ? await checkRules(groups, files) : []),
     ]
   }
-  return [...findings, ...(await checkData(groups)), ...notRunning(folder, process.isOther)]
+  const data = await checkData(groups)
+  const rules = isReadable([...databases, ...data]) ? await checkRules(groups, undefined) : []
+  return [...findings, ...data, ...rules, ...notRunning(folder, process.isOther)]
 }
+
+const isReadable = (data: readonly Finding[]): boolean =>
+  data.every(({ state }) => state !== 'wrong')
 
 /** Content of the node's folder. */
 interface FoundFiles extends NodeFolder {

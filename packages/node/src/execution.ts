@@ -9,6 +9,7 @@ import { withEthereumjs } from '@bcos-ts/evm-ethereumjs'
 import {
   assertMachine,
   createBlockExecutor,
+  type ExecutorComponents,
   type ParallelInit,
   type WorldComponents,
 } from '@bcos-ts/executor'
@@ -51,6 +52,8 @@ export interface ChainInit {
   readonly parallel?: ParallelInit | undefined
   /** `tx_execute.enable_parallel=false`, which changes state roots of chains before 2.3. @default false */
   readonly isWithoutPlan?: boolean
+  /** What proposals may contain although it is unsafe. @default nothing */
+  readonly tolerated?: ExecutorComponents['tolerated']
 }
 
 /** The stored blocks of a group, and the executor of the next one. */
@@ -103,7 +106,10 @@ export async function openChain(init: ChainInit): Promise<Chain> {
   }
   const store = openBlockStore({ storage, suite, rules: genesis.rules })
   const configured = genesisHash(genesis, suite)
-  if (!equalBytes(store.genesisHash(), configured)) {
+  // A program may have written the file of an older group again, from today's template. The state has the rule, or not.
+  const older = genesis.ethereum && { ethereum: { ...genesis.ethereum, hasDirectCalls: false } }
+  const hashes = [configured, genesisHash({ ...genesis, ...older }, suite)]
+  if (!hashes.some((one) => equalBytes(store.genesisHash(), one))) {
     throw new OtherGenesisError(toHex(store.genesisHash()), toHex(configured))
   }
   const { isFreeStorage, rules = DEFAULT_RULES } = genesis
@@ -112,7 +118,7 @@ export async function openChain(init: ChainInit): Promise<Chain> {
     isWithoutPlan: init.isWithoutPlan === true && rules.mayExecuteWithoutPlan,
   }
   assertMachine(world.vm, store, init.evm)
-  const parallel = init.parallel && { parallel: init.parallel }
-  const executor = createBlockExecutor({ chain: store, openTables, ...world, ...parallel })
+  const options = { tolerated: init.tolerated, ...(init.parallel && { parallel: init.parallel }) }
+  const executor = createBlockExecutor({ chain: store, openTables, ...world, ...options })
   return { store, executor, inspected: { store, executor, world, storage, stateHash: hash } }
 }

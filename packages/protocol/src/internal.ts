@@ -8,3 +8,4 @@ export {
   HIDDEN_ASSET_ADDRESS,
   hiddenNoteOf,
 } from './execution-notes.ts'
+export { settingsText, type StorageType } from './ini/settings-template.ts'

@@ -1,6 +1,7 @@
 import { plannedCores } from '@bcos-ts/common/threads'
 import { DEFAULT_RULES, type NodeId, type VersionRules } from '@bcos-ts/protocol'
 import { type IniFile, parseIni } from '@bcos-ts/protocol/ini'
+import type { Hazard } from '@bcos-ts/protocol/ports'
 import { sdkKeyOfModulus } from '@bcos-ts/rpc/channel'
 import { type FlowConfig, readFlow } from './node-config.ts'
 import { readStorage, type StorageConfig } from './storage-config.ts'
@@ -41,6 +42,8 @@ export interface GroupConfig {
     readonly hasOwnThread?: boolean
     /** The engine of a group with the extension `ethereum`. @default 'built-in' */
     readonly evm?: 'built-in' | 'ethereumjs'
+    /** Hazards for which this sealer refuses no transaction. @default none */
+    readonly tolerated?: readonly Hazard[]
   }
   readonly pool: {
     readonly limit: number
@@ -57,6 +60,10 @@ export interface GroupConfig {
     readonly txsGossipPeersMax: number
     /** `Infinity`: blocks without proof of their commit are never accepted. */
     readonly undecidedWaitMs: number
+    /** Whether `sync.undecided_wait` is set. It then also applies to a group with an extension. @default false */
+    readonly isWaitExplicit?: boolean
+    /** `sync.cpp_members`, if it is set. */
+    readonly hasCppMembers?: boolean
     /** Blocks between two snapshots for new members; 0 for none. */
     readonly snapshotInterval?: number
     /** A new node starts from a snapshot when its group has this number of blocks; 0 for never. */
@@ -251,13 +258,20 @@ function readConsensus(ini: IniFile, { savesTraffic }: VersionRules): GroupConfi
 /** More lanes would only wait for the one that merges the results. */
 const LANES_MAX = 16
 
+const REFUSALS = [
+  ['tx_execute.refuse_undone_writes', 'undoneWrites'],
+  ['tx_execute.refuse_indirect_administration', 'indirectAdministration'],
+] as const
+
 /** Only `enable_parallel` exists in 2.x. 0 lanes means one per processor. */
 function readExecution(ini: IniFile): GroupConfig['execution'] {
   const isParallel = ini.boolean('tx_execute.enable_parallel', true)
   const configured = ini.integer('tx_execute.lanes', 0, { min: 0, max: LANES_MAX })
   const lanes = configured === 0 ? Math.min(plannedCores(), LANES_MAX) : configured
   const callSeconds = ini.integer('tx_execute.call_time_limit', 8, { min: 1, max: 3600 })
+  const tolerated = REFUSALS.flatMap(([key, hazard]) => (ini.boolean(key, true) ? [] : hazard))
   return {
+    ...(tolerated.length > 0 && { tolerated }),
     lanes: isParallel ? lanes : 1,
     callTimeLimitMs: 1000 * callSeconds,
     isWithoutPlan: !isParallel,
@@ -266,9 +280,12 @@ function readExecution(ini: IniFile): GroupConfig['execution'] {
   }
 }
 
-/** `undecided_wait`, in seconds, and the keys of snapshots exist only in this implementation. 0 disables them. */
+/** `cpp_members`, `undecided_wait`, in seconds, and the keys of snapshots exist only in this implementation. 0 disables them. */
 function readSync(ini: IniFile, { savesTraffic }: VersionRules): GroupConfig['sync'] {
+  const hasCppMembers = ini.boolean('sync.cpp_members', true)
   return {
+    ...(ini.entry('sync.cpp_members')?.value && { hasCppMembers }),
+    ...(ini.entry('sync.undecided_wait')?.value && { isWaitExplicit: true }),
     idleWaitMs: ini.integer('sync.idle_wait_ms', 200, COUNT),
     sendsTxsByTree: ini.boolean('sync.send_txs_by_tree', savesTraffic),
     sendsStatusByTree: ini.boolean('sync.sync_block_by_tree', savesTraffic),
@@ -277,7 +294,8 @@ function readSync(ini: IniFile, { savesTraffic }: VersionRules): GroupConfig['sy
     memoryBytes:
       MEGABYTE * ini.integer('sync.max_block_sync_memory_size', 512, { ...MEGABYTES, min: 32 }),
     txsGossipPeersMax: ini.integer('sync.txs_max_gossip_peers_num', 5, COUNT),
-    undecidedWaitMs: 1000 * ini.integer('sync.undecided_wait', 20, COUNT) || Infinity,
+    undecidedWaitMs:
+      1000 * ini.integer('sync.undecided_wait', hasCppMembers ? 20 : 0, COUNT) || Infinity,
     snapshotInterval: ini.integer('sync.snapshot_interval', 10_000, COUNT),
     snapshotFrom: ini.integer('sync.snapshot_from', 10_000, COUNT),
   }
