@@ -93,6 +93,7 @@ export {
   type EventArgumentsOption,
   type PastEventsOptions,
   type ReadingContractInit,
+  type ResumableEvent,
   type WatchedEvent,
 } from './contract/contract.ts'
 export {

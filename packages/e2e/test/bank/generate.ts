@@ -41,7 +41,7 @@ type Choice<T> = readonly [weight: number, make: () => T]
 export function planOf(seed: number): Plan {
   const random = new Prng(seed)
   const topics = new Set(random.shuffled(TOPICS).slice(0, random.pick([1, 1, 2, 2, 3])))
-  const features = featuresOf(random, topics)
+  const features = { ...featuresOf(random, topics), isOlder: seed % 3 === 0 }
   const writer = new StepWriter(random, topics, features)
   return { seed, features, steps: Array.from({ length: STEPS }, () => writer.step()) }
 }
@@ -153,6 +153,13 @@ class StepWriter {
       ],
       [0.5 + this.#on('groups', 5), () => ({ kind: 'replay', which })],
       [0.3 + this.#on('groups', 3) + this.#on('hidden', 1), () => this.#switchOn()],
+      ...this.#memberActions(node, which, other),
+    ])
+  }
+
+  #memberActions(node: number, which: number, other: number): readonly Choice<Action>[] {
+    const random = this.#random
+    return [
       [
         this.#on('outcomes', 5) + this.#on('evidence', 4),
         () => ({
@@ -194,7 +201,7 @@ class StepWriter {
           ]),
         }),
       ],
-    ])
+    ]
   }
 
   #switchOn(): Action {

@@ -57,6 +57,7 @@ export function genesisOf(
   })
   if (consensus === 'rpbft')
     text = withKeys(text, { epoch_sealer_num: 4, epoch_block_num: EPOCH_BLOCKS })
+  if (features.isOlder === true) text = withKeys(text, { direct_calls: 'false' })
   const balances = ACCOUNTS.map(
     (name, index) => `balance.${index}=0x${addressOf(name)}:${GENESIS_COINS}`,
   )

@@ -40,6 +40,8 @@ export interface Features {
   readonly hasBridge: boolean
   /** Sealers accept undone writes, as C++ sealers do. */
   readonly isLenient: boolean
+  /** The genesis is from before `direct_calls`, so only the policy of the sealers protects its rights. */
+  readonly isOlder?: boolean
   /** How the first node runs. */
   readonly first: 'plain' | 'lanes' | 'own thread' | 'encrypted' | 'postgres' | 'mysql'
   /** The group whose token the subscriber follows, and how. */

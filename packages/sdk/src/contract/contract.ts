@@ -62,6 +62,13 @@ export interface WatchedEvent<
   TName extends string = string,
 > extends ContractEvent<TAbi, TName> {
   readonly log: EventLog
+}
+
+/** An event from which a subscription can resume. */
+export interface ResumableEvent<
+  TAbi extends AnyAbi = Abi,
+  TName extends string = string,
+> extends WatchedEvent<TAbi, TName> {
   /** Store it with the event, and pass it as `after` to resume. Positions of a group sort as text. */
   readonly position: string
 }
@@ -232,18 +239,18 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
   /** The same, narrowed by the names of indexed values: `{ args: { to: account.address } }`. */
   events<TName extends EventName<TAbi>>(
     name: TName,
-    listener: (event: WatchedEvent<TAbi, TName>) => void | Promise<void>,
+    listener: (event: ResumableEvent<TAbi, TName>) => void | Promise<void>,
     options: ContractEventsOptions & EventArgumentsOption<TAbi, TName>,
   ): Subscription
   /** Reports every event of one type of this contract once, in order. Waits for the promise of a listener. */
   events<TName extends EventName<TAbi>>(
     name: TName,
-    listener: (event: WatchedEvent<TAbi, TName>) => void | Promise<void>,
+    listener: (event: ResumableEvent<TAbi, TName>) => void | Promise<void>,
     options?: ContractEventsOptions,
   ): Subscription
   events<TName extends EventName<TAbi>>(
     name: TName,
-    listener: (event: WatchedEvent<TAbi, TName>) => void | Promise<void>,
+    listener: (event: ResumableEvent<TAbi, TName>) => void | Promise<void>,
     options: ContractEventsOptions & EventArgumentsOption<TAbi, TName> = {},
   ): Subscription {
     const { abi, client } = this.#init
@@ -270,11 +277,11 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
   async pastEvents<TName extends EventName<TAbi>>(
     name: TName,
     options: PastEventsOptions<TAbi, TName> = {},
-  ): Promise<WatchedEvent<TAbi, TName>[]> {
+  ): Promise<ResumableEvent<TAbi, TName>[]> {
     const { client } = this.#init
     const { from = 0 } = options
     const to = Math.min(options.to ?? Infinity, await client.getBlockNumber())
-    const found: WatchedEvent<TAbi, TName>[] = []
+    const found: ResumableEvent<TAbi, TName>[] = []
     if (from > to && options.after === undefined) return found
     let failure: Error | undefined
     const onError = (error: Error): void => {
