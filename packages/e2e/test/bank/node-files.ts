@@ -83,6 +83,7 @@ export function settingsOf(
     ...(first === 'lanes' ? ['lanes=4'] : []),
     ...(first === 'own thread' ? ['own_thread=true'] : []),
     ...(features.isLenient ? ['refuse_undone_writes=false'] : []),
+    features.setting ?? '',
   ].join('\n')
   if ((first === 'postgres' || first === 'mysql') && database !== undefined) {
     const { port, user, password } = database.server

@@ -42,6 +42,8 @@ export interface Features {
   readonly isLenient: boolean
   /** The genesis is from before `direct_calls`, so only the policy of the sealers protects its rights. */
   readonly isOlder?: boolean
+  /** A further line of `[tx_execute]`. No seed has one. */
+  readonly setting?: string
   /** How the first node runs. */
   readonly first: 'plain' | 'lanes' | 'own thread' | 'encrypted' | 'postgres' | 'mysql'
   /** The group whose token the subscriber follows, and how. */

@@ -1,0 +1,63 @@
+import { whyNoDatabaseServer } from '@bcos-ts/testing/servers'
+import { afterAll, describe, expect, it } from 'vitest'
+import { runPlan } from './bank/bank.ts'
+import { planOf } from './bank/generate.ts'
+import type { Plan, Step } from './bank/plan.ts'
+import { Servers } from './bank/servers.ts'
+import { shrink } from './bank/shrink.ts'
+
+const servers = new Servers()
+afterAll(() => servers.stop())
+
+/** The counts show that a seed still does what it was chosen for. After a change of the generator, choose again. */
+async function expectNoFault(seed: number, happenings: readonly string[]): Promise<void> {
+  const { findings, counts } = await runPlan(planOf(seed), servers)
+  expect(findings, `pnpm --filter @bcos-ts/e2e bank --seed ${seed}`).toEqual([])
+  expect(happenings.filter((one) => (counts.get(one) ?? 0) === 0)).toEqual([])
+}
+
+describe('the bank', () => {
+  it.each([
+    [10, ['payment token']],
+    [14, ['payment token', 'proof']],
+    [22, ['decision']],
+    [34, ['payment hidden']],
+    [42, ['payment bridged', 'relay']],
+    [45, ['payment coin', 'payment wrapped']],
+  ])('keeps every promise with seed %i', expectNoFault)
+
+  it('keeps every promise when nodes are restored', { tags: 'long' }, () =>
+    expectNoFault(1, ['node restore']),
+  )
+
+  const noServer = whyNoDatabaseServer('postgres')
+  it.skipIf(noServer !== undefined)(
+    `keeps every promise when a standby takes over${noServer === undefined ? '' : ` (skipped: ${noServer})`}`,
+    { tags: 'long' },
+    () => expectNoFault(84, ['node standby']),
+  )
+
+  it('finds a rule that is switched off, and shrinks its steps', { tags: 'long' }, async () => {
+    const { features, steps } = planOf(12)
+    const grant = { do: 'grant', right: 'operator', value: 'alice' } as const
+    const send = { kind: 'send', group: 1, via: 'sdk' } as const
+    const faulty: readonly Step[] = [
+      {
+        ...send,
+        by: ['bob'],
+        call: { do: 'setHook', on: 'puppet', program: [{ op: 'call', call: grant }] },
+      },
+      { ...send, by: ['member0'], call: { do: 'pay', asset: 'coin', to: 'puppet', amount: 1 } },
+    ]
+
+    const plan: Plan = {
+      seed: 0,
+      features: { ...features, isOlder: true, setting: 'refuse_indirect_administration=false' },
+      steps: [steps[0]!, faulty[0]!, { kind: 'retry', group: 2 }, faulty[1]!],
+    }
+    const shows = async (one: Plan): Promise<boolean> =>
+      (await runPlan(one, servers)).findings.some(({ rule }) => rule === 'rights')
+
+    expect((await shrink(plan, shows)).steps).toEqual(faulty)
+  })
+})
