@@ -19,7 +19,7 @@ import { switchOn } from './extension.ts'
 import { type Finding, type Report, Violation } from './findings.ts'
 import { Group } from './group.ts'
 import { HiddenAsset } from './hidden.ts'
-import type { Crossing } from './model.ts'
+import { Crossings } from './model.ts'
 import { Network, type NetworkInit } from './network.ts'
 import {
   describe,
@@ -98,7 +98,7 @@ class Bank {
   readonly #clients: Clients
   readonly #books: Readonly<Record<GroupId, Books>>
   readonly #subscriber: Subscriber
-  readonly #crossings: Crossing[] = []
+  readonly #crossings = new Crossings()
   readonly #hidden = new Map<GroupId, HiddenAsset>()
   /** Nodes that have lost their history. */
   readonly #renewed = new Set<number>()
@@ -182,6 +182,7 @@ class Bank {
 
   async #update(): Promise<void> {
     for (const id of GROUP_IDS) await this.#books[id].update()
+    this.#crossings.check(this.#init.report)
     await this.#bridge?.check(this.#init.report)
   }
 
@@ -307,11 +308,11 @@ class Bank {
     this.#subscriber.isFailing = false
     for (const id of GROUP_IDS) await this.#makeBlock(id)
     await this.#update()
-    if (this.#crossings.length > 0 && (await this.#bridge?.hasUnsettledAnswers()) !== true) {
+    if (this.#crossings.open.length > 0 && (await this.#bridge?.hasUnsettledAnswers()) !== true) {
       report(
         'balances',
         'bridged tokens have neither arrived nor come back',
-        `${this.#crossings.length} transfers`,
+        `${this.#crossings.open.length} transfers`,
       )
     }
     for (const id of GROUP_IDS) {

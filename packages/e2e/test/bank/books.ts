@@ -15,7 +15,7 @@ import {
 import type { Report } from './findings.ts'
 import { CALLS, type Group } from './group.ts'
 import {
-  type Crossing,
+  type Crossings,
   type Effect,
   GroupModel,
   NOWHERE,
@@ -37,7 +37,7 @@ export interface Entry {
 export interface BooksInit {
   readonly network: Network
   readonly features: Features
-  readonly crossings: Crossing[]
+  readonly crossings: Crossings
   /** The hashes of transactions and the names of orders that have taken effect. */
   readonly executed: Set<string>
   readonly report: Report

@@ -2,7 +2,7 @@
  * The bridge between both groups: the shipping relay, and the proofs that any relay can bring.
  * @module
  */
-import { sleep } from '@bcos-ts/common'
+import { silentLogger, sleep } from '@bcos-ts/common'
 import { compiledContract, connectChains, type ConnectedChain, Relay } from '@bcos-ts/relay'
 import { ChainPort } from '../../../relay/src/chain-port.ts'
 import { encodeContents } from '../../../relay/src/encode.ts'
@@ -26,6 +26,8 @@ export class Bridge {
   readonly #ends: Pair<ConnectedChain>
   readonly #ports: Pair<ChainPort>
   readonly #time: Time
+  /** The last refusal or error in the log of the relay. */
+  #complaint = ''
 
   private constructor(ends: Pair<ConnectedChain>, time: Time) {
     this.#ends = ends
@@ -65,8 +67,17 @@ export class Bridge {
     const start = await this.#progress()
     if (await this.#isSettled()) return false
     const time = this.#time
+    const note = (text: string, fields?: object): void =>
+      void (this.#complaint = `${text}: ${JSON.stringify(fields)}`)
+    const logger = {
+      ...silentLogger,
+      warn: note,
+      error: note,
+      info: (text: string, fields?: object) =>
+        void (fields !== undefined && 'reasons' in fields && note(text, fields)),
+    }
     const stopping = new AbortController()
-    const running = new Relay({ chains: this.#ends, timers: time, clock: time }).run(
+    const running = new Relay({ chains: this.#ends, timers: time, clock: time, logger }).run(
       stopping.signal,
     )
     for (
@@ -85,7 +96,11 @@ export class Bridge {
     for (let idle = 0; !(await this.#isSettled());) {
       idle = (await this.relay()) ? 0 : idle + 1
       if (idle > IDLE_ROUNDS_MAX)
-        return report('progress', 'the bridge has stopped', await this.#progress())
+        return report(
+          'progress',
+          'the bridge has stopped',
+          `${await this.#progress()}. ${this.#complaint}`,
+        )
       this.#time.leap(WAIT_MS)
     }
   }

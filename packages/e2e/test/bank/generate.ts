@@ -41,7 +41,11 @@ type Choice<T> = readonly [weight: number, make: () => T]
 export function planOf(seed: number): Plan {
   const random = new Prng(seed)
   const topics = new Set(random.shuffled(TOPICS).slice(0, random.pick([1, 1, 2, 2, 3])))
-  const features = { ...featuresOf(random, topics), isOlder: seed % 3 === 0 }
+  const features = {
+    ...featuresOf(random, topics),
+    isOlder: seed % 3 === 0,
+    hasSmallEpochs: seed % 2 === 1,
+  }
   const writer = new StepWriter(random, topics, features)
   return { seed, features, steps: Array.from({ length: STEPS }, () => writer.step()) }
 }

@@ -50,12 +50,29 @@ export interface Effect {
 export type Rights = Readonly<Record<Right, readonly string[]>>
 const RIGHTS: readonly Right[] = ['committee', 'operator', 'minter', 'price', 'setting']
 
-/** Bridged tokens that have left one chain, and have not yet arrived or come back. */
-export interface Crossing {
+interface Crossing {
   readonly group: GroupId
   readonly payer: string
   readonly payee: string
   readonly amount: bigint
+}
+
+/** Bridged tokens that have left one chain, and have not yet arrived or come back. */
+export class Crossings {
+  readonly open: Crossing[] = []
+  /** What the bridged tokens have issued since the last check. */
+  readonly credits: Omit<Crossing, 'payer'>[] = []
+
+  /** Each credit must end a crossing. Call it when the blocks of both groups are read. */
+  check(report: Report): void {
+    for (const { group, payee, amount } of this.credits.splice(0)) {
+      const index = this.open.findIndex(
+        (one) => one.amount === amount && payee === (one.group === group ? one.payer : one.payee),
+      )
+      if (index < 0) report('balances', 'the bridge has created tokens', `${amount} for ${payee}`)
+      else this.open.splice(index, 1)
+    }
+  }
 }
 
 export interface GroupModelInit {
@@ -63,7 +80,7 @@ export interface GroupModelInit {
   /** The members of a closed group. */
   readonly sealers: readonly string[] | undefined
   /** Shared by both groups. */
-  readonly crossings: Crossing[]
+  readonly crossings: Crossings
   readonly rights: Rights
   readonly report: Report
 }
@@ -87,11 +104,6 @@ export class GroupModel {
 
   balance(asset: Asset, owner: string): bigint {
     return this.#balances.get(`${asset} ${owner}`) ?? 0n
-  }
-
-  /** What has been issued and not destroyed. */
-  supply(asset: Asset): bigint {
-    return -this.balance(asset, NOWHERE)
   }
 
   /** Changes two balances without a payment: for the genesis, and for fees. */
@@ -130,7 +142,7 @@ export class GroupModel {
       case 'pay':
         return meaning.asset === 'coin' ? undefined : pay(meaning.asset, caller, meaning.to)
       case 'cross':
-        this.#init.crossings.push({
+        this.#init.crossings.open.push({
           group: this.#init.group,
           payer: caller,
           payee: meaning.to,
@@ -159,14 +171,9 @@ export class GroupModel {
     }
   }
 
-  /** The bridged token has issued an amount. That must end a crossing: it arrives here, or it comes back. */
+  /** The bridged token has issued an amount. */
   credit(place: Place, to: string, amount: bigint): void {
-    const { crossings, group, report } = this.#init
-    const index = crossings.findIndex(
-      (one) => one.amount === amount && to === (one.group === group ? one.payer : one.payee),
-    )
-    if (index < 0) report('balances', 'the bridge has created tokens', `${amount} for ${to}`)
-    else crossings.splice(index, 1)
+    this.#init.crossings.credits.push({ group: this.#init.group, payee: to, amount })
     this.pay(place, { asset: 'bridged', from: NOWHERE, to, amount })
   }
 

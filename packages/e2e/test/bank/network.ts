@@ -36,7 +36,14 @@ import { BUILT_IN_ENGINES } from '../../../node/src/parts/built-in-engines.ts'
 import { readAnswer, requestText } from '../../../sdk/src/transports/json-rpc.ts'
 import type { Report } from './findings.ts'
 import { CheatingLeader } from './leader.ts'
-import { configText, genesisOf, type NodePlace, nodesOf, settingsOf } from './node-files.ts'
+import {
+  bearsFaults,
+  configText,
+  genesisOf,
+  type NodePlace,
+  nodesOf,
+  settingsOf,
+} from './node-files.ts'
 import {
   type AccountName,
   type Features,
@@ -160,7 +167,7 @@ export class Network {
   async operate(action: NodeAction, position: number): Promise<boolean> {
     const { features, database } = this.#init
     const isOnServer = position === 0 && database !== undefined
-    const hasCopies = !features.isSingle && !isOnServer
+    const hasCopies = GROUP_IDS.every((id) => bearsFaults(features, id)) && !isOnServer
     const isAllowed = {
       restart: true,
       backup: hasCopies,
@@ -249,7 +256,9 @@ export class Network {
       engine: (host, settings) => {
         const type = settings.genesis.consensusType
         // Raft trusts every sealer.
-        const own = type === 'raft' ? host : this.leaders[host.groupId === 1 ? 1 : 2].hostOf(host)
+        const id = host.groupId === 1 ? 1 : 2
+        const isHonest = type === 'raft' || !bearsFaults(this.#init.features, id)
+        const own = isHonest ? host : this.leaders[id].hostOf(host)
         return Object.assign(BUILT_IN_ENGINES[type].create(own, settings), { type })
       },
     }

@@ -10,7 +10,7 @@ import { type AccountName, ACCOUNTS, type Features, type GroupId, MEMBERS } from
 /** What each account has in a genesis with the extension `ethereum`. */
 export const GENESIS_COINS: bigint = 10n ** 24n
 /** Runs are short, so rotations and snapshots must come more often than by default. */
-const EPOCH_BLOCKS = 7
+const EPOCH_BLOCKS = 5
 const SNAPSHOT_BLOCKS = 24
 
 export interface NodePlace {
@@ -22,6 +22,11 @@ export interface NodePlace {
 /** The number of nodes in a group. rPBFT has one that rests. */
 export const nodesOf = ({ isSingle, groups }: Features, id: GroupId): number =>
   isSingle ? 1 : groups[id].consensus === 'rpbft' ? 5 : 4
+
+/** Whether a group continues while one sealer cheats, or has lost its votes. */
+export const bearsFaults = (features: Features, id: GroupId): boolean =>
+  !features.isSingle &&
+  !(features.groups[id].consensus === 'rpbft' && features.hasSmallEpochs === true)
 
 export function membersOf(features: Features, id: GroupId): readonly AccountName[] {
   return MEMBERS.slice(0, features.groups[id].access === 'closed' ? nodesOf(features, id) : 3)
@@ -56,7 +61,10 @@ export function genesisOf(
     isFreeStorage: false,
   })
   if (consensus === 'rpbft')
-    text = withKeys(text, { epoch_sealer_num: 4, epoch_block_num: EPOCH_BLOCKS })
+    text = withKeys(text, {
+      epoch_sealer_num: bearsFaults(features, groupId) ? 4 : 3,
+      epoch_block_num: EPOCH_BLOCKS,
+    })
   if (features.isOlder === true) text = withKeys(text, { direct_calls: 'false' })
   const balances = ACCOUNTS.map(
     (name, index) => `balance.${index}=0x${addressOf(name)}:${GENESIS_COINS}`,

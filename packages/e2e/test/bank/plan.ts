@@ -42,6 +42,8 @@ export interface Features {
   readonly isLenient: boolean
   /** The genesis is from before `direct_calls`, so only the policy of the sealers protects its rights. */
   readonly isOlder?: boolean
+  /** Three sealers of rPBFT work at a time, not four. Rotations then replace the majority, and no sealer may fail. */
+  readonly hasSmallEpochs?: boolean
   /** A further line of `[tx_execute]`. No seed has one. */
   readonly setting?: string
   /** How the first node runs. */

@@ -39,6 +39,8 @@ function tokenAbis(): typeof TOKEN_ABIS {
   const move = 'address from, address to'
   const moved = 'address indexed from, address indexed to'
   return {
+    coin: [],
+    hidden: [],
     erc20: [
       ...names,
       view('decimals', '', 'uint8'),
@@ -79,6 +81,10 @@ function tokenAbis(): typeof TOKEN_ABIS {
   }
 }
 
-/** ERC-20, ERC-721 and ERC-1155. `Transfer` has the same first topic in two of them, but three or four topics. */
-export const TOKEN_ABIS: Readonly<Record<'erc20' | 'erc721' | 'erc1155', readonly AbiItem[]>> =
-  /* @__PURE__ */ tokenAbis()
+/**
+ * ERC-20, ERC-721 and ERC-1155. `Transfer` has the same first topic in two of them, but three or four topics.
+ * The coin and hidden assets are in native contracts, so their lists are empty.
+ */
+export const TOKEN_ABIS: Readonly<
+  Record<'erc20' | 'erc721' | 'erc1155' | 'coin' | 'hidden', readonly AbiItem[]>
+> = /* @__PURE__ */ tokenAbis()
