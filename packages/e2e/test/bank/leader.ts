@@ -44,8 +44,8 @@ export class CheatingLeader {
   readonly #seen: Transaction[] = []
   readonly #executed = new Map<string, Block>()
   readonly #votes = new Map<string, Map<string, Uint8Array>>()
-  /** While it abandons a proposal, only two sealers get that, and none gets its votes. */
-  #abandoning: 'proposal' | 'votes' | undefined
+  /** Only two sealers get the proposal of this block. Then the sealer is silent until the group has such a block. */
+  #abandoned = { number: 0, isSent: false }
 
   constructor(accomplice: KeyPair) {
     this.#accomplice = accomplice
@@ -85,7 +85,7 @@ export class CheatingLeader {
     if (cheat === 'omit') return honest.slice(1)
     if (cheat === 'displace') return honest.map((one) => this.#withNonceOf(one, host))
     if (cheat === 'abandon') {
-      this.#abandoning = 'proposal'
+      this.#abandoned = { number: host.chain.head().number + 1, isSent: false }
       return honest.slice(0, 1)
     }
     const isValid = (one: Transaction) => host.pool.checkProposal?.([...honest, one]) === undefined
@@ -102,13 +102,12 @@ export class CheatingLeader {
     return signTransaction(fields, this.#accomplice, suite)
   }
 
-  #networkOf({ network }: EngineHost): EngineHost['network'] {
+  #networkOf({ network, chain }: EngineHost): EngineHost['network'] {
     const receiversOf = (to: readonly string[], payload: Uint8Array): readonly string[] => {
-      if (this.#abandoning === undefined) return to
-      const packetId = envelopeOf(payload)?.packetId
-      if (packetId === PacketId.viewChange) this.#abandoning = undefined
-      if (packetId !== PacketId.prepare || this.#abandoning !== 'proposal') return []
-      this.#abandoning = 'votes'
+      const abandoned = this.#abandoned
+      if (chain.head().number >= abandoned.number) return to
+      if (abandoned.isSent || envelopeOf(payload)?.packetId !== PacketId.prepare) return []
+      abandoned.isSent = true
       return to.slice(0, 2)
     }
     return withChanges(network, {
