@@ -84,8 +84,6 @@ export class CallFrames implements VmHost {
   #nativeWorkMs = 0
   /** The savepoints of open frames are then too high, so a failure can undo only a part of a native call. */
   #hasRefusedCreation = false
-  /** A refused creation has undone writes, and no frame that began before the first write has failed since. */
-  #hasUndoneWrites = false
 
   constructor(world: World, context: VmTransactionContext) {
     this.#world = world
@@ -113,7 +111,7 @@ export class CallFrames implements VmHost {
   }
 
   #ended(outcome: Outcome): Outcome {
-    if (this.#hasUndoneWrites) this.#world.work?.refuse('undoneWrites')
+    if (this.substate.hasUndoneWrites) this.#world.work?.refuse('undoneWrites')
     return outcome
   }
 
@@ -242,10 +240,10 @@ export class CallFrames implements VmHost {
   #undoPoint(): () => void {
     const savepoint = this.#world.tables.savepoint()
     const mark = this.substate.mark()
-    const hadUndoneWrites = this.#hasUndoneWrites
+    const { hasUndoneWrites } = this.substate
     return () => {
       this.#world.tables.rollback(savepoint)
-      if (savepoint === 0) this.#hasUndoneWrites = hadUndoneWrites
+      if (savepoint === 0) this.substate.hasUndoneWrites = hasUndoneWrites
       this.substate.undoTo(mark)
     }
   }
@@ -256,7 +254,7 @@ export class CallFrames implements VmHost {
     if (refused !== undefined) {
       this.substate.hasUndoneWrites ||= tables.savepoint() > 0
       // C++ nodes revert to the start of the transaction here, and not of this frame (protocol/contract-creation §2).
-      if (tables.savepoint() > 0) this.#hasUndoneWrites = true
+
       tables.rollback(0)
       this.#hasRefusedCreation = true
       return refused

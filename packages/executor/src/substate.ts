@@ -13,7 +13,10 @@ const NOTHING: ReadonlySet<Address> = new Set()
 /** Effects of a transaction apart from rows: logs, refunds, destroyed contracts. They are reverted with their frame. */
 export class Substate {
   readonly logs: LogEntry[] = []
-  /** No revert resets it, because the savepoints of all open frames are wrong then. */
+  /**
+   * A refused creation has undone writes, and no frame that began before the first write has failed since. Sealers refuse
+   * such a transaction, and the index marks it.
+   */
   hasUndoneWrites = false
   #notes: ExecutionNote[] | undefined
   readonly #destroyed: Address[] = []

@@ -45,8 +45,9 @@ export async function prove(
   const [own] = init.books
   const entry = finalEntry(own, which)!
   const { hash, to } = entry.transaction
-  // A lenient sealer may have let a puppet undo writes that changed no balance.
-  const mayBeUndone = features.isLenient && PUPPETS.some((one) => one === own.group.nameOf(to))
+  // Evidence of a refused CREATE is inconclusive, even if that has undone nothing.
+  const runsPuppets = [...PUPPETS, 'messenger'].includes(own.group.nameOf(to))
+  const mayBeUndone = runsPuppets && !features.groups[own.group.id].hasEthereum
   const isOwed = forgery === undefined && !mayBeUndone && !own.undone.has(hash)
   let evidence: Evidence | undefined
   try {
