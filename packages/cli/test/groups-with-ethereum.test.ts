@@ -124,6 +124,7 @@ it('the doctor names the rules of older groups, and a vote brings direct calls',
   const warnings = async () => (await bcosTs(['doctor', folder])).out
   expect(await warnings()).toMatch(/group 1: rules.*without direct_calls/)
   expect(await warnings()).toMatch(/group 5: rules.*without proof/)
+  expect(await warnings()).toMatch(/propose direct_calls -g 1[^]*undecided_wait=0/)
   const file = join(parent, 'direct.json')
   await extension('propose', 'direct_calls', '-o', file)
   await extension('sign', file, '--node', folder)

@@ -42,7 +42,7 @@ const GUIDE = {
       'The messenger has version 2, and runs on Ethereum or in a group with the extension `ethereum`. An account with code (EIP-7702) can call it again during a delivery. A transfer is then both credited and refunded.',
     evidence: 'A warning of `bcos-ts relay` and `bcos-ts doctor`, with the chain.',
     remedy:
-      'Connect the chains again with a new settings file, and deploy your tokens and other contracts anew. Then pause the old channel. The page "Upgrade" of the operating guide has the steps.',
+      'Let all messages be answered, and pause the channel at both ends. Then connect the chains again with a new settings file, and deploy your tokens and other contracts anew. The page "Upgrade" of the operating guide has the steps.',
   },
   RELAY_DELIVERY_UNDONE: {
     cause:

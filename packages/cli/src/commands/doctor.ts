@@ -57,7 +57,7 @@ async function examineFolder(
   ]
 }
 
-/** The first problem is shown at the top, because later ones may be its consequence. */
+/** The first problem is shown at the top, because later ones may be its consequence. Each warning has its own remedy. */
 function report(terminal: Terminal, findings: readonly Finding[]): number {
   const first =
     findings.find(({ state }) => state === 'wrong') ??
@@ -71,6 +71,10 @@ function report(terminal: Terminal, findings: readonly Finding[]): number {
       findings.map(({ state, check, detail }) => [state.toUpperCase(), check, detail]),
     ),
   )
+  const warnings = findings.filter((one) => one.state === 'warning' && one !== first)
+  for (const { check, remedy } of warnings) {
+    if (remedy !== undefined) terminal.print(`\n${terminal.colors.bold(`${check}:`)} ${remedy}`)
+  }
   return findings.some(({ state }) => state === 'wrong') ? EXIT_FAILURE : EXIT_OK
 }
 

@@ -26,8 +26,8 @@ export class Bridge {
   readonly #ends: Pair<ConnectedChain>
   readonly #ports: Pair<ChainPort>
   readonly #time: Time
-  /** The last refusal or error in the log of the relay. */
-  #complaint = ''
+  /** Of the relay. */
+  readonly #log: string[] = []
 
   private constructor(ends: Pair<ConnectedChain>, time: Time) {
     this.#ends = ends
@@ -67,24 +67,19 @@ export class Bridge {
     const start = await this.#progress()
     if (await this.#isSettled()) return false
     const time = this.#time
-    const note = (text: string, fields?: object): void =>
-      void (this.#complaint = `${text}: ${JSON.stringify(fields)}`)
-    const logger = {
-      ...silentLogger,
-      warn: note,
-      error: note,
-      info: (text: string, fields?: object) =>
-        void (fields !== undefined && 'reasons' in fields && note(text, fields)),
+    const note = (text: string, fields?: object): void => {
+      this.#log.push(`${text} ${JSON.stringify(fields)}`)
     }
+    const logger = { ...silentLogger, info: note, warn: note, error: note }
     const stopping = new AbortController()
     const running = new Relay({ chains: this.#ends, timers: time, clock: time, logger }).run(
       stopping.signal,
     )
-    for (
-      let before = '';
-      before !== (before = await this.#progress()) && !(await this.#isSettled());
-    ) {
+    for (let before = start; !(await this.#isSettled());) {
       await sleep(time, ROUND_MS)
+      const now = await this.#progress()
+      if (now === before) break
+      before = now
     }
     stopping.abort()
     await running
@@ -99,7 +94,7 @@ export class Bridge {
         return report(
           'progress',
           'the bridge has stopped',
-          `${await this.#progress()}. ${this.#complaint}`,
+          `${await this.#progress()}. ${this.#log.slice(-3).join('; ')}`,
         )
       this.#time.leap(WAIT_MS)
     }
