@@ -122,9 +122,10 @@ it('the doctor names a messenger of version 2 only where accounts can run code',
 
 it('the doctor names the rules of older groups, and a vote brings direct calls', async () => {
   const warnings = async () => (await bcosTs(['doctor', folder])).out
-  expect(await warnings()).toMatch(/group 1: rules.*without direct_calls/)
-  expect(await warnings()).toMatch(/group 5: rules.*without proof/)
-  expect(await warnings()).toMatch(/propose direct_calls -g 1[^]*undecided_wait=0/)
+  const before = await warnings()
+  expect(before).toMatch(/group 1: rules.*without direct_calls/)
+  expect(before).toMatch(/group 5: rules.*without proof/)
+  expect(before).toMatch(/propose direct_calls -g 1[^]*undecided_wait=0/)
   const file = join(parent, 'direct.json')
   await extension('propose', 'direct_calls', '-o', file)
   await extension('sign', file, '--node', folder)
