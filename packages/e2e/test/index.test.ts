@@ -22,6 +22,7 @@ import { startDatabaseServer } from '@bcos-ts/testing/servers'
 import { startWebConsole } from '@bcos-ts/web'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
+import { withAllPages } from '../../indexer/test/all-pages.ts'
 import { type NodeProcess, startNodes } from '../../provision/src/local-chain/node-process.ts'
 import { createConnection } from '../../storage-mongodb/src/connection.ts'
 import { runSql } from '../../storage-sql/test/databases.ts'
@@ -107,7 +108,7 @@ it('survives the end of its process, and equals a rebuilt index and that of a fo
   await caughtUp(client)
   const content = await contentOf(client.index)
   expect(content[0]).toHaveLength((await client.getTotalTransactionCount()).txSum)
-  const { items } = await client.index.rowChanges({
+  const { items } = await withAllPages(client.index).rowChanges({
     table: 't_loans',
     key: 'bank',
     order: 'oldest',
@@ -264,7 +265,7 @@ describe('a node with a database server writes plain tables', { timeout: 300_000
         'UPDATE index_state SET block_number = 2',
       )
       await holds('SELECT kind, from_block, to_block FROM index_gaps', [['rows', '3', '3']])
-      expect(await client.index.rowChanges()).toMatchObject({
+      expect(await withAllPages(client.index).rowChanges()).toMatchObject({
         items: [],
         gaps: [{ kind: 'rows', fromBlock: 1, toBlock: 3 }],
       })
@@ -273,7 +274,7 @@ describe('a node with a database server writes plain tables', { timeout: 300_000
       await moveWith('100')
       await holds(keys, [['early'], ['last']])
       expect(await select('SELECT kind FROM index_gaps')).toEqual([])
-      const page = await client.index.rowChanges()
+      const page = await withAllPages(client.index).rowChanges()
       expect([page.items.length, page.gaps]).toEqual([2, undefined])
 
       // Tables of an earlier release are written again.

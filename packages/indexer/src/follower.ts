@@ -20,6 +20,7 @@ import type { BlockSource } from './block-source.ts'
 import { IndexUnavailableError, OtherChainError } from './errors.ts'
 import { FIRST_FORMAT, FORMAT, IndexData, readHead } from './index-data.ts'
 import type { IndexPlace } from './index-place.ts'
+import { REBUILD } from './lists/gaps.ts'
 import { keepOnlyRows } from './migration.ts'
 
 const POLL_MS = 500
@@ -203,7 +204,20 @@ export class Follower {
     if (data.head.block === 0) data.addGenesis(await source.genesis?.())
     this.#flushed = { block: data.head.block, atMs: this.#clock.nowMs() }
     this.data = data
+    this.#logGaps(data)
     return true
+  }
+
+  /** The index does not return to these blocks by itself, whatever its configuration is now. */
+  #logGaps({ gaps }: IndexData): void {
+    const unseen = gaps.unseen()
+    if (unseen === undefined || this.#init.source.hasRows === false) return
+    const { fromBlock, toBlock } = unseen
+    this.#logger.info('The index lacks rows or payments of some blocks', {
+      fromBlock,
+      toBlock,
+      remedy: REBUILD,
+    })
   }
 
   async #flush(): Promise<void> {

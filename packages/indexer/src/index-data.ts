@@ -82,12 +82,12 @@ export class IndexData {
     this.transactions = new Transactions(entries)
     this.events = new RecordList(entries, 'events', eventKeys)
     this.transfers = new Transfers(suite)
-    this.balances = new Balances(entries)
+    this.gaps = new Gaps(entries)
+    this.balances = new Balances(entries, (block, token) => this.gaps.noteToken(block, token))
     this.registrations = new Registrations(entries, suite)
     this.proxies = new Proxies(entries, suite)
     this.contracts = new Contracts(entries, suite, this.registrations, this.proxies)
     this.rows = new Rows(entries)
-    this.gaps = new Gaps(entries)
     this.#payments = new Payments(suite, this.proxies)
   }
 
@@ -152,7 +152,9 @@ export class IndexData {
       }
       this.proxies.add(log, block.number, index, logIndex)
       const payment = this.#payments.ofEvent(log, logs, isCoinKnown ? notes : undefined)
-      if (payment !== undefined) this.#pay(block, body, logIndex, payment)
+      if (payment === 'uncertain')
+        this.gaps.noteDeposit(block, log.address, this.balances.totals(log.address) !== undefined)
+      else if (payment !== undefined) this.#pay(block, body, logIndex, payment)
     }
     this.#addNotes(block, body, notes, 'fee')
   }

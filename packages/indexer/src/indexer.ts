@@ -100,7 +100,7 @@ function createQueries(init: IndexerInit): Indexer {
     transactions: page((data, filter) => data.transactions.search(filter, data)),
     events: page((data, filter) => searchEvents(filter, data)),
     transfers: page((data, filter) => data.transfers.search(filter, data.events, data.gaps)),
-    balances: page((data, filter) => data.balances.search(filter, data.gaps, data.head.lacksCoin)),
+    balances: page((data, filter) => data.balances.search(filter, data.gaps, data.head)),
     tokens: page((data, filter) => data.balances.searchTokens(filter, data.gaps)),
     contracts: page((data, filter) => data.registrations.search(filter)),
     rowChanges: page((data, filter) => data.rows.search(filter, data.gaps)),

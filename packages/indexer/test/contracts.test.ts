@@ -2,6 +2,7 @@ import { concatBytes, EMPTY_BYTES, fromHex, utf8 } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { type AbiItem, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { expect, it, onTestFinished } from 'vitest'
+import { withAllPages } from './all-pages.ts'
 import {
   addressOf,
   blockOf,
@@ -24,7 +25,7 @@ const CNS = '1004'.padStart(40, '0')
 async function indexWith(...made: readonly Made[]) {
   const index = await indexOf(made.map((one, at) => blockOf(at + 1, [one])))
   onTestFinished(() => index.stop())
-  return index
+  return withAllPages(index)
 }
 
 function registration(
@@ -67,6 +68,28 @@ it('decodes earlier events with an ABI that is registered later', async () => {
     },
   ])
   expect((await found('note', long)).items).toMatchObject([{ blockNumber: 2 }])
+})
+
+it('finds by name what a contract without the ABI may have emitted, as a gap', async () => {
+  const index = await indexWith(deployment(bob, TOKEN, 'Ledger'), booking('rent', 5n))
+  for (const contract of [LEDGER, [LEDGER, TOKEN]]) {
+    expect(await index.events({ contract, event: 'Booked' })).toMatchObject({
+      items: [],
+      gaps: [{ kind: 'undecoded', fromBlock: 2, toBlock: 2 }],
+    })
+  }
+  await expect(index.events({ contract: LEDGER, event: 'booked' })).rejects.toThrow(
+    'no registered ABI',
+  )
+})
+
+it('gives every answer with a negative balance a gap', async () => {
+  const index = await indexWith({ sender: alice, to: TOKEN, logs: [transferLog(alice, bob, 7)] })
+  expect(await index.balances({ holder: alice })).toMatchObject({
+    items: [{ amount: '-7' }],
+    gaps: [{ kind: 'negative-balance', reason: expect.stringContaining('without transfers') }],
+  })
+  expect(await index.balances({ holder: bob })).not.toHaveProperty('gaps')
 })
 
 it('lets only the deployer replace a registration', async () => {

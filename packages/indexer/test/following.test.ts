@@ -1,8 +1,16 @@
-import { systemTimers, type Timers, toHex, utf8 } from '@bcos-ts/common'
+import {
+  createLogger,
+  type LogRecord,
+  systemTimers,
+  type Timers,
+  toHex,
+  utf8,
+} from '@bcos-ts/common'
 import type { ByteStore } from '@bcos-ts/protocol/ports'
 import { checkedStore } from '@bcos-ts/storage-crud/bytes'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { createIndexer, type IndexerInit, type SourceBlock } from '../src/index.ts'
+import { withAllPages } from './all-pages.ts'
 import { busyBlock, indexOf, memoryPlace, sourceOf, suite } from './made-chain.ts'
 
 const blocksOf = (count: number, size = 50): SourceBlock[] =>
@@ -13,7 +21,7 @@ async function started(init: Omit<IndexerInit, 'suite'>) {
   const index = createIndexer({ ...init, suite, timers })
   await index.start()
   onTestFinished(() => index.stop())
-  return index
+  return withAllPages(index)
 }
 
 async function digestOf(store: ByteStore): Promise<readonly string[]> {
@@ -84,6 +92,19 @@ it('answers nothing from the blocks of another chain, and replaces them only if 
   const replacing = await started({ source, place, replacesOtherChain: true })
   await replacing.reached(6)
   expect(await replacing.status()).toMatchObject({ transactions: 6 })
+})
+
+it('names its gaps and their remedy at each start', async () => {
+  const blocks = blocksOf(3)
+  const place = memoryPlace()
+  await (await indexOf([{ ...blocks[0]!, rows: undefined }], place)).stop()
+  const records: LogRecord[] = []
+  const logger = createLogger({ isOn: () => true, write: (record) => records.push(record) })
+  const index = await started({ source: sourceOf(blocks), place, logger })
+  await index.reached(3)
+  const remedy = expect.stringMatching(/index rebuild.*index\.replay_limit/)
+  expect(records).toMatchObject([{ fields: { fromBlock: 1, toBlock: 1, remedy } }])
+  expect((await index.rowChanges()).gaps).toMatchObject([{ kind: 'rows', reason: remedy }])
 })
 
 it('keeps the rows of an index of the first format, and builds the rest again', async () => {

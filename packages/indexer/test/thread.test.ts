@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { createLogger, systemTimers } from '@bcos-ts/common'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { createThreadedIndexer, type Indexer } from '../src/index.ts'
+import { withAllPages } from './all-pages.ts'
 import {
   addressOf,
   blockOf,
@@ -33,8 +34,9 @@ const BLOCKS = [
   ...[2, 3].map((number) => busyBlock(number, 20, 5)),
 ]
 
-const answersOf = (index: Indexer): Promise<unknown> =>
-  Promise.all([
+function answersOf(paged: Indexer): Promise<unknown> {
+  const index = withAllPages(paged)
+  return Promise.all([
     index.status(),
     index.transactions(),
     index.events(),
@@ -45,6 +47,18 @@ const answersOf = (index: Indexer): Promise<unknown> =>
     index.rowChanges(),
     index.address({ address: LEDGER }),
   ])
+}
+
+it('has the same answers when every page ends early', async () => {
+  const index = await indexOf(BLOCKS)
+  onTestFinished(() => index.stop())
+  const expected = await answersOf(index)
+  let nowMs = 0
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 200))
+  onTestFinished(() => clock.mockRestore())
+  expect((await index.transactions()).next).not.toBeNull()
+  expect(await answersOf(index)).toEqual(expected)
+})
 
 it('answers on its own thread as on that of the chain, also after that thread has ended', async () => {
   const path = mkdtempSync(join(tmpdir(), 'bcos-ts-index-'))

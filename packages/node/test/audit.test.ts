@@ -3,7 +3,13 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { concatBytes, fromHex } from '@bcos-ts/common'
-import { chainSource, type ChainSourceInit, createIndexer, indexFolder } from '@bcos-ts/indexer'
+import {
+  chainSource,
+  type ChainSourceInit,
+  createIndexer,
+  type Indexer,
+  indexFolder,
+} from '@bcos-ts/indexer'
 import {
   auditedAmounts,
   createHiddenAsset,
@@ -16,6 +22,7 @@ import type { BlockStore, ChainIndex, IndexPage, TransferFilter } from '@bcos-ts
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { withHistory } from '@bcos-ts/storage-crud/history'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
+import { withAllPages } from '../../indexer/test/all-pages.ts'
 import { at } from './ethereum/code.ts'
 import { ALICE, BOB, COINBASE, ETHER, Group, MEMBER, POOR } from './ethereum/group.ts'
 import * as hidden from './hidden-chain.ts'
@@ -68,6 +75,11 @@ contract Front {
   function upgrade(address to) public { assembly { sstore(SLOT, to) } emit Upgraded(to); }
   fallback() external { assembly { calldatacopy(0, 0, calldatasize()) pop(delegatecall(gas(), sload(SLOT), 0, calldatasize(), 0, 0)) } }
 }
+contract OddFront {
+  address immutable target;
+  constructor(address to) public { target = to; }
+  fallback() external payable { (bool isDone,) = target.delegatecall(msg.data); require(isDone); }
+}
 contract BeaconFront {
   event BeaconUpgraded(address indexed beacon);
   event Granted(uint256 amount);
@@ -94,13 +106,13 @@ function storages() {
   return { storage, reopened }
 }
 
-async function indexOf(chain: BlockStore, init: Partial<ChainSourceInit>): Promise<ChainIndex> {
+async function indexOf(chain: BlockStore, init: Partial<ChainSourceInit>): Promise<Indexer> {
   const source = chainSource({ chain, store: chain, suite, ...init })
   const index = createIndexer({ source, place: indexFolder(folder()), suite })
   await index.start()
   onTestFinished(() => index.stop())
   await index.reached(chain.height())
-  return index
+  return withAllPages(index)
 }
 
 const kindsOf = ({ gaps = [] }: IndexPage<unknown>): string[] => gaps.map(({ kind }) => kind)
@@ -215,6 +227,40 @@ describe('the coin', () => {
     const index = await indexOf(group.store, { rows: storage, genesis })
     const { items } = await index.balances({ token: to, order: 'oldest' })
     expect(items.map(({ amount }) => amount)).toEqual(['6', '23'])
+  })
+
+  it('counts a wrapped coin behind a clone, and reports a gap behind an unknown proxy', async () => {
+    const { storage } = storages()
+    await storage.start()
+    const group = await Group.open({ storage })
+    const deploy = async (data: Uint8Array) =>
+      (await group.one(group.older(ALICE, { data }))).contractAddress
+    const token = await deploy(CODE.get('Token')!)
+    const solady = `602c80600b6000396000f33d3d3d3d363d3d37363d73${token}5af43d3d93803e602a57fd5bf3`
+    const clone = await deploy(fromHex(solady))
+    const odd = await deploy(
+      concatBytes(CODE.get('OddFront')!, encodeAbi(['address'], [`0x${token}`])),
+    )
+    const callBoth = (data: Uint8Array, value = 0n) =>
+      group.mine(...[clone, odd].map((to) => group.older(ALICE, { to, data, value })))
+    await callBoth(callOf('deposit()'), 500n)
+    const fromBlock = group.store.height()
+    await callBoth(callOf('transfer(address,uint256)', `0x${BOB.address}`, 200n))
+    await callBoth(callOf('withdraw(uint256)', 100n))
+    const index = await indexOf(group.store, { rows: storage, genesis })
+    const known = await index.balances({ token: clone })
+    expect([known.items.map(({ amount }) => amount), known.gaps]).toEqual([
+      ['200', '200'],
+      undefined,
+    ])
+    const gaps = [{ kind: 'deposits', fromBlock, toBlock: fromBlock + 2 }]
+    for (const page of [
+      await index.transfers({ token: odd }),
+      await index.transfers({ toBlock: fromBlock }),
+      await index.tokens(),
+    ])
+      expect(page.gaps).toMatchObject(gaps)
+    expect(kindsOf(await index.balances({ token: odd }))).toEqual(['deposits', 'negative-balance'])
   })
 })
 
@@ -337,7 +383,7 @@ it('decodes proxies and clones with the ABI of their implementation at that time
   const upgrade = (to: Address) => chain.transaction(to, callOf('upgrade(address)', `0x${second}`))
   const index = await indexOf(chain.store, { rows: storage })
   await chain.mine(grant(proxy, 1n))
-  await index.status()
+  await index.reached(chain.store.height())
   await chain.mine(
     grant(proxy, 2n),
     upgrade(proxy),
@@ -358,6 +404,7 @@ it('decodes proxies and clones with the ABI of their implementation at that time
     const entry = [name, '1', `0x${address}`, JSON.stringify(abi)]
     await chain.send(at(0x1004), callOf('insert(string,string,string,string)', ...entry))
   }
+  await index.reached(chain.store.height())
   const events = await index.events({ event: 'Granted', order: 'oldest' })
   expect(
     events.items.map((one) => `${one.arguments?.[0]?.name} ${String(one.arguments?.[0]?.value)}`),

@@ -47,6 +47,41 @@ describe('the history of state', () => {
     await storage.stop()
   })
 
+  it('continues a file that a release without notes wrote', async () => {
+    const keysOf = (block: number) =>
+      [
+        ['u_t', 'k'],
+        [SystemTableName.numberToHash, String(block)],
+        [SystemTableName.currentState, 'current_id'],
+      ] as const
+    const batchOf = (blockNumber: number) => {
+      const row = {
+        id: 1,
+        blockNumber,
+        isRemoved: false,
+        fields: new Map([['value', `v${blockNumber}`]]),
+      }
+      return {
+        blockNumber,
+        writes: keysOf(blockNumber).map(([table, key]) => ({ table, key, rows: [row] })),
+      }
+    }
+    const inner = await lasting()
+    for (const block of [0, 1, 2]) await inner.commit(batchOf(block))
+    cpSync(new URL('vectors/without-notes.undo', import.meta.url), join(path, '0.undo'))
+    const storage = await open(inner)
+    await storage.commit({ ...batchOf(3), notes: '[]' })
+    expect([1, 2, 3].map((block) => storage.history.notes(block, storage))).toEqual([
+      undefined,
+      undefined,
+      '[]',
+    ])
+    expect([1, 2, 3].map((block) => storage.rowChanges?.(block))).toMatchObject(
+      ['v0', 'v1', 'v2'].map((value) => [{ table: 't', before: { value } }]),
+    )
+    await storage.stop()
+  })
+
   it('reads few records for a key that changes always, rarely or never', async () => {
     const storage = await open(createMemoryStorage())
     await grow(storage, 200)

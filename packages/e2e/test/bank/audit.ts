@@ -136,7 +136,9 @@ async function auditBalances(
     index.balances({ ...page, token: `0x${group.address(asset)}` }),
   )
   const isLate = (await index.status()).indexedBlock > books.height
-  const isExcused = gaps.some((gap) => !isWhole || gap.transactionHash !== undefined)
+  const isExcused = gaps.some(
+    (gap) => (!isWhole && gap.kind !== 'negative-balance') || gap.transactionHash !== undefined,
+  )
   if (isExcused || isLate || books.undone.size > 0) return
   for (const holder of PARTIES) {
     const listed = BigInt(items.find((one) => group.nameOf(one.holder) === holder)?.amount ?? 0)

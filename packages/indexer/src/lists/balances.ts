@@ -13,7 +13,7 @@ import type { Entries } from '../store/entries.ts'
 import { type BlockTime, RecordList } from '../store/record-list.ts'
 import { keyOf } from '../store/search-keys.ts'
 import type { Search } from '../store/search.ts'
-import type { Gaps } from './gaps.ts'
+import { gapOf, type Gaps } from './gaps.ts'
 import { assetName, type Payment } from './payments.ts'
 import { gapKindsOf, type Transfer } from './transfers.ts'
 
@@ -45,11 +45,14 @@ export class Balances {
   readonly list: RecordList
   readonly #tokenList: RecordList
   readonly #entries: Entries
+  readonly #onToken: (block: BlockTime, token: Address) => void
   readonly #tokens = new Map<Address, Token>()
   #changed: Holding[] = []
   #kept = 0
 
-  constructor(entries: Entries) {
+  /** `onToken` is called at the first transfer of each token. */
+  constructor(entries: Entries, onToken: (block: BlockTime, token: Address) => void) {
+    this.#onToken = onToken
     this.#entries = entries
     this.#tokenList = new RecordList(entries, 'tokens', (body, keys) =>
       keys.add(TOKEN, keyOf(body, 0, HOLDER_AT)),
@@ -63,7 +66,10 @@ export class Balances {
   add(block: BlockTime, address: Address, transfer: Transfer): void {
     const { standard, from, to, id, amount } = transfer
     const token = this.#tokens.get(address) ?? this.#loadToken(address, standard)
-    if (token.transfers === 0) this.#tokenList.append(block, fromHex(address))
+    if (token.transfers === 0) {
+      this.#tokenList.append(block, fromHex(address))
+      this.#onToken(block, address)
+    }
     token.transfers += 1
     token.isChanged = true
     for (let side = 0; side < 2; side++) {
@@ -121,7 +127,11 @@ export class Balances {
   }
 
   /** Sums of some of the coin's payments would be false balances, so those are left out. */
-  search(input: unknown, gaps: Gaps, lacksCoin: boolean): Search<TokenBalance> {
+  search(
+    input: unknown,
+    gaps: Gaps,
+    head: { readonly block: number; readonly lacksCoin: boolean },
+  ): Search<TokenBalance> {
     const filter = new Filter(input, ['token', 'holder'])
     const [tokens, holders] = [filter.addresses('token'), filter.addresses('holder')]
     const scope = filter.scope()
@@ -129,16 +139,20 @@ export class Balances {
     return {
       list: this.list,
       scope,
-      gaps: () => [
+      gaps: (items) => [
         ...gaps.ranges([...gapKindsOf(tokens), ...hidden], scope),
         ...gaps.undone(scope),
+        ...gaps.deposits(tokens, scope),
+        ...(items.some(({ amount }) => amount.startsWith('-'))
+          ? [gapOf('negative-balance', 0, head.block)]
+          : []),
       ],
       plan: [[...anyAddress(tokens, TOKEN), ...anyAddress(holders, HOLDER)]],
       pick: (body) => {
         const token = rangeToHex(body, 0, HOLDER_AT)
         const holder = rangeToHex(body, HOLDER_AT, STANDARD_AT)
         if (!accepts(tokens, token) || !accepts(holders, holder)) return []
-        if (lacksCoin && token === BALANCES_ADDRESS) return []
+        if (head.lacksCoin && token === BALANCES_ADDRESS) return []
         const standard = STANDARDS[body[STANDARD_AT]!]!
         const tokenId = bytesToText(body.subarray(ID_AT)) || null
         const name = tokenId === null ? holder : `${holder}${standard}${tokenId}`
@@ -157,7 +171,11 @@ export class Balances {
     return {
       list: this.#tokenList,
       scope,
-      gaps: () => [...gaps.ranges(gapKindsOf(tokens), scope), ...gaps.undone(scope)],
+      gaps: () => [
+        ...gaps.ranges(gapKindsOf(tokens), scope),
+        ...gaps.undone(scope),
+        ...gaps.deposits(tokens, scope),
+      ],
       plan: [anyAddress(tokens, TOKEN)],
       pick: (body) => {
         const token = rangeToHex(body, 0, HOLDER_AT)

@@ -155,11 +155,15 @@ export class Contracts {
   }
 
   #named(kind: Kind, name: string, contracts: Addresses): readonly AbiItem[] | undefined {
+    const isNamed = (item: AbiItem): boolean => item.type === kind && item.name === name
+    const few = contracts !== undefined && contracts.size <= DECLARATIONS_MAX ? [...contracts] : []
+    const own = few.map((address) =>
+      this.#proxies.isProxy(address) ? [] : [...this.#of(address).values()].flat().filter(isNamed),
+    )
+    // A contract without the name can be an unknown proxy of any contract that has it.
     const registered =
-      contracts !== undefined &&
-      contracts.size <= DECLARATIONS_MAX &&
-      ![...contracts].some((address) => this.#proxies.isProxy(address))
-        ? [...contracts].flatMap((address) => [...this.#of(address).values()].flat())
+      own.length > 0 && own.every(({ length }) => length > 0)
+        ? own.flat()
         : this.#entries.getJson<readonly AbiItem[] | null>(keyOfName(kind, name))
     if (registered === null) return undefined
     const all = [
@@ -167,7 +171,7 @@ export class Contracts {
       ...this.#standard.values(),
       ...nativeAbiAddresses().map((one) => nativeAbi(one) ?? []),
     ].flat()
-    const items = all.filter((item) => item.type === kind && item.name === name)
+    const items = all.filter(isNamed)
     return items.length > 2 * DECLARATIONS_MAX ? undefined : items
   }
 

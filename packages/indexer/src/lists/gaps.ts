@@ -3,19 +3,23 @@
  * @module
  */
 import { fromHex, toHex } from '@bcos-ts/common'
-import type { HashText } from '@bcos-ts/protocol'
+import type { Address, HashText } from '@bcos-ts/protocol'
 import type { IndexGap } from '@bcos-ts/protocol/ports'
+import type { Addresses } from '../filter.ts'
 import type { Entries } from '../store/entries.ts'
 import { type BlockTime, PAGE_RECORDS, RecordList } from '../store/record-list.ts'
 import { contains, overlaps } from '../store/search.ts'
 import type { Extent } from '../store/volume.ts'
 
-const REBUILD = '"bcos-ts index rebuild" on a node of bcos-ts finds them'
+export const REBUILD =
+  '"bcos-ts index rebuild" on a node of bcos-ts finds them. A group on a database server also finds them when you raise index.replay_limit and remove the folder of its index'
 
 export type GapKind =
   | 'rows'
   | 'calls'
   | 'undone'
+  | 'deposits'
+  | 'negative-balance'
   | 'fees'
   | 'hidden-amounts'
   | 'undecoded'
@@ -25,6 +29,10 @@ const REASONS: Readonly<Record<GapKind, string>> = {
   rows: `The changes of rows are not known. ${REBUILD}.`,
   calls: `Payments in the coin and in hidden assets may be missing, and balances of the coin are not shown: the index has not seen the execution of these blocks. ${REBUILD}.`,
   undone: `Transactions in which a refused CREATE undid writes are not marked, so events may be false or missing. ${REBUILD}.`,
+  deposits:
+    'A token has events Deposit or Withdrawal that are not listed and not counted, because its code does not show a wrapped coin. It may be an unknown proxy. Ask the token for the balances.',
+  'negative-balance':
+    'A balance is negative: its token changes balances without transfers, or another gap hides them. Ask the token for the balances.',
   fees: 'Fees for gas are not listed. The condition "fees" (--fees) adds them.',
   'hidden-amounts':
     "Amounts in hidden assets are encrypted, and pass all limits. The auditor's viewing key reads those of payments.",
@@ -43,8 +51,24 @@ const RANGES_MAX = 64
 /** One answer names so many transactions, and looks at so many pages of them. */
 const NAMED_MAX = 100
 const PAGES_MAX = 64
+/** Stands for all tokens. A filter with more tokens than `NAMED_MAX` gets their common gap. */
+const ALL_TOKENS = ''
 
 type Range = { -readonly [K in keyof Extent]: number } & { kind: GapKind; isOpen: boolean }
+
+const extentOf = ({ number, time }: BlockTime): Extent => ({
+  fromBlock: number,
+  toBlock: number,
+  fromTime: time,
+  toTime: time,
+})
+
+const joined = (a: Extent, b: Extent = a): Extent => ({
+  fromBlock: Math.min(a.fromBlock, b.fromBlock),
+  toBlock: Math.max(a.toBlock, b.toBlock),
+  fromTime: Math.min(a.fromTime, b.fromTime),
+  toTime: Math.max(a.toTime, b.toTime),
+})
 
 export const gapOf = (kind: GapKind, fromBlock: number, toBlock: number): IndexGap => ({
   kind,
@@ -87,14 +111,53 @@ export class Gaps {
       last.fromTime = Math.min(last.fromTime, time)
       last.toTime = Math.max(last.toTime, time)
     } else {
-      const extent = { fromBlock: number, toBlock: number, fromTime: time, toTime: time }
-      this.#ranges.push({ kind, ...extent, isOpen: true })
+      this.#ranges.push({ kind, ...extentOf({ number, time }), isOpen: true })
     }
   }
 
   noteUndone(block: BlockTime, hash: HashText): void {
     this.#undone.append(block, fromHex(hash))
     this.#entries.setJson(`undone/${hash}`, { number: block.number, time: block.time })
+  }
+
+  /** A deposit or a withdrawal is not counted. Other lists than the contract's own say so once it is a token. */
+  noteDeposit(block: BlockTime, contract: Address, isToken: boolean): void {
+    this.#widenDeposits(contract, extentOf(block))
+    if (isToken) this.#widenDeposits(ALL_TOKENS, extentOf(block))
+  }
+
+  /** The gap includes this block, so that a reader who has passed the deposits still meets it. */
+  noteToken(block: BlockTime, token: Address): void {
+    const earlier = this.#depositsOf(token)
+    if (earlier !== undefined) this.#widenDeposits(ALL_TOKENS, joined(earlier, extentOf(block)))
+  }
+
+  /** One gap over all deposits and withdrawals of these tokens that are not counted, if it touches the period. */
+  deposits(tokens: Addresses, period: Extent): IndexGap[] {
+    const asked = tokens === undefined || tokens.size > NAMED_MAX ? [ALL_TOKENS] : [...tokens]
+    const found = asked
+      .flatMap((one) => this.#depositsOf(one) ?? [])
+      .filter((one) => overlaps(one, period))
+    return gapOver(
+      'deposits',
+      found.flatMap(({ fromBlock, toBlock }) => [fromBlock, toBlock]),
+    )
+  }
+
+  #depositsOf(token: Address): Extent | undefined {
+    return this.#entries.getJson<Extent>(`deposits/${token}`)
+  }
+
+  #widenDeposits(token: Address, extent: Extent): void {
+    this.#entries.setJson(`deposits/${token}`, joined(extent, this.#depositsOf(token)))
+  }
+
+  /** The blocks whose execution the index has not seen, from the first to the last. */
+  unseen(): Extent | undefined {
+    const ranges: Extent[] = this.#ranges.filter(({ kind }) =>
+      ['rows', 'calls', 'undone'].includes(kind),
+    )
+    return ranges.length === 0 ? undefined : ranges.reduce((all, one) => joined(all, one))
   }
 
   save(): void {

@@ -108,12 +108,12 @@ export class Payments {
     }
   }
 
-  /** Minting and burning of the coin, or of a wrapped coin. */
+  /** Minting and burning of the coin, or of a wrapped coin. `uncertain` when the code does not show such a coin. */
   ofEvent(
     log: LogEntry,
     logs: WrapEvidence['logs'],
     notes: WrapEvidence['notes'],
-  ): Payment | undefined {
+  ): Payment | 'uncertain' | undefined {
     const { address: token, topics, data } = log
     const isCoin = token === BALANCES_ADDRESS
     if (data.length !== WORD_BYTES || (topics.length !== 2 && !isCoin)) return undefined
@@ -123,12 +123,12 @@ export class Payments {
     const [holder, amount] = [addressIn(topics.at(-1)!), bytesToBigInt(data)]
     const [from, to] = isMint ? [ZERO_ADDRESS, holder] : [holder, ZERO_ADDRESS]
     if (isCoin) return { token, from, to, amount }
-    if (!this.#proxies.mayWrap(token)) return undefined
     const evidence = { logs, notes }
     const facts = this.#factsOf(evidence)
     const way = isMint ? 'in' : 'out'
     const isPaid = evidence.notes === undefined || facts.has(`${way} ${token} ${amount}`)
-    return isPaid && !facts.has(`${way} ${token}`) ? { token, from, to, amount } : undefined
+    if (!isPaid || facts.has(`${way} ${token}`)) return undefined
+    return this.#proxies.mayWrap(token) ? { token, from, to, amount } : 'uncertain'
   }
 
   /** The coin that contracts received and paid, and the tokens whose own transfers report a deposit or a withdrawal. */

@@ -21,10 +21,9 @@ interface Upgrade {
 const SLOT = '360894a13ba1a3210667c828492db98dca3e2076cc3735a920a3ca505d382bbc'
 /** Where the beacons of OpenZeppelin 4, which emit no event at their creation, have their implementation. */
 const BEACON_SLOT = 1n
-/** EIP-1167, and its form with PUSH0 (ERC-7511). Arguments may follow. */
-const CLONE =
-  /^(?:363d3d373d3d3d363d73(\w{40})5af43d82803e903d91602b57fd5bf3|365f5f375f5f365f73(\w{40})5af43d5f5f3e5f3d91602a57fd5bf3)/
-const CLONE_BYTES = 45
+/** `PUSH20 address, GAS, DELEGATECALL` at the start of the code: EIP-1167, ERC-7511 and their variants. */
+const CLONE = /^(?:\w\w)*?73(\w{40})5af4/
+const CLONE_BYTES = 64
 const WRAPPED_EVENTS = [
   'Transfer(address,address,uint256)',
   'Deposit(address,uint256)',
@@ -88,7 +87,7 @@ export class Proxies {
         const code = Buffer.from((await source.codeOf?.(address)) ?? [])
         if (code.length === 0) return undefined
         const clone = CLONE.exec(toHex(code.subarray(0, CLONE_BYTES)))
-        let target = clone?.[1] ?? clone?.[2]
+        let target = clone?.[1]
         if (beacons.has(address)) target = await readSlot(address, BEACON_SLOT)
         else if (code.includes(SLOT, 0, 'hex'))
           target ??= await readSlot(address, BigInt(`0x${SLOT}`))

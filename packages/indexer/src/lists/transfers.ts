@@ -109,6 +109,7 @@ export class Transfers {
       gaps: (items) => [
         ...gaps.ranges([...gapKindsOf(tokens), ...fees], scope),
         ...gaps.undone(scope, hash),
+        ...gaps.deposits(tokens, scope),
         ...gapOver(
           'hidden-amounts',
           items.filter((one) => one.isAmountHidden === true).map((one) => one.blockNumber),

@@ -7,7 +7,7 @@ import { COVERAGE, GAPS, STATE } from './tables.ts'
 
 /** Tables of an earlier format lack kinds of payments. */
 const FORMAT = 2
-/** What the index has not seen. All other kinds follow from a filter, or show in the rows themselves. */
+/** What the index has not seen. Apart from `deposits`, all other kinds follow from a filter, or show in the rows themselves. */
 const KINDS: ReadonlySet<string> = new Set(['rows', 'calls', 'undone'])
 
 export class ReportGaps {
@@ -57,6 +57,8 @@ export class ReportGaps {
       const one = gap.transactionHash === undefined ? this.#joined(gap) : gap
       rows.set(`${one.kind} ${one.fromBlock} ${one.transactionHash}`, one)
     }
+    // No execution closes this gap, so it is outside the coverage.
+    for (const gap of found.filter(isOfDeposits)) rows.set(`${gap.kind} ${gap.fromBlock}`, gap)
     if (rows.size === 0) return
     await this.#writeCoverage()
     await this.#database.write(
@@ -81,7 +83,7 @@ export class ReportGaps {
   /** The state goes back first, so that no crash leaves it above a gap that has no row. */
   async #rewind(block: number, written: number): Promise<number> {
     if (block < written) await this.#database.write(STATE, [[1, block]])
-    await this.#database.remove?.(GAPS, { transaction_hash: '' })
+    for (const kind of KINDS) await this.#database.remove?.(GAPS, { kind, transaction_hash: '' })
     this.#latest.clear()
     this.#first = this.#last = 0
     await this.#writeCoverage()
@@ -95,3 +97,4 @@ export class ReportGaps {
 
 /** The transactions name their undone writes one by one, where a list of payments can sum them up. */
 export const isOfCalls = ({ kind }: IndexGap): boolean => kind === 'calls'
+export const isOfDeposits = ({ kind }: IndexGap): boolean => kind === 'deposits'

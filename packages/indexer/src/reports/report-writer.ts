@@ -13,7 +13,7 @@ import type {
   TransactionFilter,
 } from '@bcos-ts/protocol/ports'
 import { IndexUnavailableError } from '../errors.ts'
-import { isOfCalls, ReportGaps } from './report-gaps.ts'
+import { isOfCalls, isOfDeposits, ReportGaps } from './report-gaps.ts'
 import {
   CONTRACTS,
   COVERAGE,
@@ -125,7 +125,11 @@ export class ReportWriter implements Startable {
     const ofPayments = await this.#copy([TRANSFERS, HIDDEN_PAYMENTS], index.transfers, withFees)
     const ofRows = await this.#copy([ROWS], index.rowChanges, blocks)
     await this.#copyContracts(blocks)
-    await this.#gaps.write([...ofTransactions, ...ofPayments.filter(isOfCalls), ...ofRows])
+    await this.#gaps.write([
+      ...ofTransactions,
+      ...ofPayments.filter((gap) => isOfCalls(gap) || isOfDeposits(gap)),
+      ...ofRows,
+    ])
     // An earlier copy, which did not know the transaction's undone writes, has its events as payments.
     for (const { fromBlock, transactionHash: hash } of ofTransactions) {
       if (hash === undefined) continue

@@ -18,6 +18,7 @@ import { cachedStorage } from '@bcos-ts/storage-crud'
 import { type StorageWithHistory, withHistory } from '@bcos-ts/storage-crud/history'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { IndexUnavailableError } from '../errors.ts'
+import { REBUILD } from '../lists/gaps.ts'
 
 /** How a chain is executed again, and where. */
 export interface ReplayInit {
@@ -94,7 +95,9 @@ export class Replay {
     // An index goes back after a failed write.
     if (this.#height > number) await this.#discard()
     if (this.#copy === undefined && this.#original.size() > this.#init.sizeMax)
-      return this.#giveUp('the chain is longer than index.replay_limit')
+      return this.#giveUp(
+        `the chain has ${this.#original.size()} blocks and transactions, more than index.replay_limit`,
+      )
     for (let next = this.#height + 1; next <= number; next++) {
       if (this.isStopped) throw new IndexUnavailableError('it stops')
       const { block, hash } = await this.#original.read(next)
@@ -127,6 +130,7 @@ export class Replay {
     this.#hasGivenUp = true
     this.#logger.warn('The index cannot execute the chain again; its answers name what they lack', {
       reason,
+      remedy: REBUILD,
     })
     await this.#discard()
     return undefined

@@ -41,8 +41,8 @@ export interface IndexPage<T> {
 /** Something that an answer may lack. Both blocks are included. */
 export interface IndexGap {
   /**
-   * `undone`, `calls`, `rows`, `fees`, `hidden-amounts`, `undecoded` or `behind`. Later releases can add kinds.
-   * docs/protocol/index.md explains each.
+   * `undone`, `calls`, `rows`, `deposits`, `negative-balance`, `fees`, `hidden-amounts`, `undecoded` or `behind`.
+   * Later releases can add kinds. docs/protocol/index.md explains each.
    */
   readonly kind: string
   readonly fromBlock: number

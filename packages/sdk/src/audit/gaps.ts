@@ -33,4 +33,9 @@ export class GapList {
   }
 }
 
-const OF_ITEMS: ReadonlySet<string> = new Set(['hidden-amounts', 'undecoded', 'behind'])
+const OF_ITEMS: ReadonlySet<string> = new Set([
+  'hidden-amounts',
+  'negative-balance',
+  'undecoded',
+  'behind',
+])

@@ -7,6 +7,8 @@ const TEXTS = {
   undone: 'gapUndone',
   calls: 'gapCalls',
   rows: 'gapRows',
+  deposits: 'gapDeposits',
+  'negative-balance': 'gapNegative',
   fees: 'gapFees',
   'hidden-amounts': 'gapHidden',
   undecoded: 'gapUndecoded',

@@ -17,9 +17,13 @@ export const en = {
   gapBlocks: 'Blocks {from} to {to}:',
   gapCalls:
     'Payments in the coin and in hidden assets may be missing, and balances of the coin are not shown. The command bcos-ts index rebuild finds them.',
+  gapDeposits:
+    'A token has events Deposit or Withdrawal that are not listed and not counted, because its code does not show a wrapped coin. Ask the token for the balances.',
   gapFees: 'Fees for gas are not listed. The page Audit can list them.',
   gapHidden:
     "Amounts in hidden assets are encrypted, and pass all limits. The auditor's key shows those of payments on the page Audit.",
+  gapNegative:
+    'A balance is negative: its token changes balances without transfers, or another gap hides them. Ask the token for the balances.',
   gapRows: 'The changes of rows are not known.',
   gapTransaction:
     'A refused CREATE undid writes of this transaction, so its events prove nothing. Its payments, if it made any, are not listed and not counted in balances.',
@@ -137,8 +141,12 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   gapBlocks: '区块 {from} 至 {to}：',
   gapCalls:
     '可能缺少原生币和隐匿资产的转账，原生币余额也不予显示。运行 bcos-ts index rebuild 可补齐。',
+  gapDeposits:
+    '某个通证的 Deposit 或 Withdrawal 事件未列出，也未计入余额，因为无法从其代码确认它是封装币。请向通证合约查询余额。',
   gapFees: '未列出 gas 手续费。可在“审计”页面列出。',
   gapHidden: '隐匿资产的金额已加密，不受金额条件限制。在“审计”页面载入审计方密钥可查看转账金额。',
+  gapNegative:
+    '有余额为负：该通证不经转账就改变余额，或者转账因其他缺口而缺失。请向通证合约查询余额。',
   gapRows: '数据行的变更未知。',
   gapTransaction:
     '该交易中被拒绝的 CREATE 撤销了写入，因此其事件不能作为凭据。即使它有转账，也不会列出或计入余额。',
