@@ -94,7 +94,7 @@ export function IndexList<TFilter extends PageFilter, T>(props: ListProps<TFilte
 /** Fees and hidden balances are no reason to show an empty list on every page. */
 function isSurelyEmpty(pages: Pick<IndexPages<unknown>, 'items' | 'gaps' | 'number' | 'error'>) {
   const { items = [], gaps, number, error } = pages
-  const mayLack = gaps.some(({ kind }) => kind === 'undone' || kind === 'calls')
+  const mayLack = gaps.some(({ kind }) => ['undone', 'calls', 'deposits'].includes(kind))
   return items.length === 0 && !mayLack && number === 1 && error === undefined
 }
 
