@@ -48,3 +48,10 @@ describe('bcos-ts explain', () => {
     expect((await bcosTs(['explain', '0x'])).exitCode).toBe(2)
   })
 })
+
+it.each(['TransactionUndoesWrites', 'TransactionAdministersIndirectly'])(
+  'explains the refusal %s',
+  async (name) => {
+    expect((await bcosTs(['explain', name])).out).toContain('EXECUTOR_UNSAFE_TRANSACTION')
+  },
+)

@@ -121,6 +121,14 @@ const GUIDE = {
     evidence: 'Thrown by the client before it sends anything, with both suites.',
     remedy: 'Create the account with the suite of the chain, which `client.suite()` returns.',
   },
+  SDK_ABANDONED_BLOCK: {
+    cause:
+      'The group has another block where a subscription has its last event or its start. A restore has abandoned that block, or the position is of another chain.',
+    evidence:
+      'Passed to `onError`, or `ended` rejects with it. The number is in `details.blockNumber`.',
+    remedy:
+      'Take back the stored events of the blocks that `restore` has named. Subscribe again with the last remaining position as `after`. If the number of the block is not known, try the stored positions from the newest one: each abandoned one gives this error.',
+  },
   SDK_EVENT_REFUSED: {
     cause:
       'The node refused an event filter because of its range, its topics, or the permissions of the client.',

@@ -151,11 +151,11 @@ export class NoEvidenceError extends SdkError<'SDK_NO_EVIDENCE', { readonly hash
 
 const HINTS: Readonly<Record<number, string>> = {
   [TransactionStatus.gasOverflow]:
-    '. It needs more work than sealers allow; split it into several transactions',
+    '. TransactionTooMuchWork: it needs more work than sealers allow; split it into several transactions',
   [TransactionStatus.permissionDenied]:
-    '. Sealers refuse a transaction in which a CREATE without the permission to deploy undoes earlier writes',
+    '. TransactionUndoesWrites: sealers refuse a transaction in which a CREATE without the permission to deploy undoes earlier writes',
   [TransactionStatus.precompiledError]:
-    '. Sealers refuse a transaction in which a contract administers the group with the rights of the sender',
+    '. TransactionAdministersIndirectly: sealers refuse a transaction in which a contract administers the group with the rights of the sender',
 }
 
 /** A pool refused or removed the transaction. Test it with `isOutcomeUnknown` and `isNeverCommitted`. */
@@ -338,6 +338,20 @@ export class EventRefusedError extends SdkError<
     super('SDK_EVENT_REFUSED', `the events cannot be watched: ${reason} (${eventCode})`, {
       details: { eventCode },
     })
+  }
+}
+
+/** The group has another block where a subscription has its last event, so the subscription has ended. */
+export class AbandonedBlockError extends SdkError<
+  'SDK_ABANDONED_BLOCK',
+  { readonly blockNumber: number }
+> {
+  constructor(blockNumber: number) {
+    super(
+      'SDK_ABANDONED_BLOCK',
+      `the subscription cannot continue: the group has another block ${blockNumber}, so a restore has abandoned that block, or the position is of another chain. Take back the stored events of abandoned blocks, and resume after the last one that remains`,
+      { details: { blockNumber } },
+    )
   }
 }
 

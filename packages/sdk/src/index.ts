@@ -101,6 +101,7 @@ export {
   AmopFailedError,
   CallFailedError,
   EventRefusedError,
+  AbandonedBlockError,
   type FailureReason,
   type EvidenceDoubt,
   InconclusiveEvidenceError,

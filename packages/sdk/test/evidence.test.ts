@@ -30,6 +30,7 @@ import {
   SystemConfig,
   verifyEvidence,
 } from '../src/index.ts'
+import { exportReport } from '../src/internal.ts'
 import older from '../vectors/older-evidence.json' with { type: 'json' }
 import { atEnd, NOTES_ABI, notesCode } from './support.ts'
 
@@ -42,6 +43,9 @@ const doubt = (name: string) =>
     code: 'SDK_INCONCLUSIVE_EVIDENCE',
     details: expect.objectContaining({ doubt: name }),
   })
+
+const acceptingUndoneWrites = (text: string): string =>
+  `${text.replace(/(min_block_generation_time)=\d*/, '$1=20')}\n[tx_execute]\nrefuse_undone_writes=false\n`
 
 async function start(size: number, init: Partial<MemoryNodesInit> = {}, isGuomi = false) {
   const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-evidence-'))
@@ -289,11 +293,7 @@ it('proves a block of several sealers only with a successor or with its own hash
 
 it('does not prove events whose writes a refused CREATE has undone', async () => {
   const { client, account, suite, block } = await start(1, {
-    alterSettings: (text) =>
-      text
-        .replace(/(min_block_generation_time)=\d*/, '$1=20')
-        .replace(/^.*refuse_undone_writes=.*$/m, '')
-        .replace('[tx_execute]', '[tx_execute]\nrefuse_undone_writes=false'),
+    alterSettings: acceptingUndoneWrites,
   })
   const deploy = async (code: string) => {
     const data = fromHex(
@@ -320,6 +320,57 @@ it('does not prove events whose writes a refused CREATE has undone', async () =>
   expect(describeEvidence(stripped)).toContainEqual(['limit', expect.stringContaining('undone')])
   expect(verifyEvidence(await evidenceOf(notes.address), genesis).unproven.isTraced).toBe(true)
 })
+
+it.each([
+  ['history=1', 'enable=true', ['found', 'found', 'none']],
+  ['history=0', 'enable=true', ['possible', 'possible', 'unknown']],
+  ['history=1', 'enable=false', ['unknown', 'unknown', 'unknown']],
+])(
+  'judges undone writes without a trace, with %s and an index with %s',
+  async (history, index, verdicts) => {
+    const { client, account, suite, send, block } = await start(1, {
+      alterSettings: (text) =>
+        `${acceptingUndoneWrites(text).replace('[storage]', `[storage]\n${history}`)}[index]\n${index}\n`,
+    })
+    const deploy = async (code: string) => {
+      const data = fromHex(`60${(code.length / 2).toString(16)}80600b6000396000f3${code}`)
+      return (await client.send(account, { data })).contractAddress.slice(2)
+    }
+    const till = await deploy('600160005560006000a0600060006000f000')
+    const careful = await deploy(`6000600060006000600073${till}62020000f100`)
+    // Without data it writes, emits an event, and calls itself with little gas to run CREATE.
+    const sly = await deploy(
+      '36601e57600160005560006000a06000600060016000803062020000f1005b600060006000f000',
+    )
+    // Its bytes 0xf0 are constants.
+    const token = await deploy('60f060005560006000a000f0f0f0f0f0f0')
+    await new Governance({ client, account }).grantCommitteeMember(account.address)
+    await new Governance({ client, account }).grantOperator(generateAccount(suite).address)
+    const hashes: string[] = []
+    for (const to of [careful, sly, token])
+      hashes.push((await client.send(account, { to, data: new Uint8Array() })).transactionHash)
+    for (let count = 0; count < 3; count++) await send()
+    if (index === 'enable=true') {
+      const listed = async () => (await client.index.transactions({ transaction: hashes[2] })).items
+      await expect.poll(listed, { timeout: 20_000 }).toMatchObject([{ transactionHash: hashes[2] }])
+    }
+    const genesis = await block(0)
+    for (const [at, hash] of hashes.entries()) {
+      expect(await client.getTransactionTrace(hash)).not.toHaveProperty('call')
+      const evidence = await createEvidence(client, hash)
+      const verdict = verdicts[at]!
+      const verified = Promise.resolve().then(() => verifyEvidence(evidence, genesis))
+      expect(await verified.catch((error: unknown) => error)).toEqual(
+        ['found', 'possible'].includes(verdict)
+          ? doubt('undone')
+          : expect.objectContaining({ isFinal: true }),
+      )
+      expect(exportReport(evidence, 'file').join().includes('bcos-ts index rebuild')).toBe(
+        ['possible', 'unknown'].includes(verdict),
+      )
+    }
+  },
+)
 
 it('shows no payment for a value that has not moved, a failure, or a refusal', async () => {
   const { client, account, send, block } = await start(1)

@@ -63,10 +63,11 @@ export function nearestCodes(query: string): readonly string[] {
     .map(({ code }) => code)
 }
 
-/** The complete code, the code without its prefix, and the name in receipts. */
-function namesOf({ code, alias }: ErrorHelp): readonly string[] {
+/** The complete code, the code without its prefix, the name in receipts, and the names of refusals. */
+function namesOf({ code, alias, evidence }: ErrorHelp): readonly string[] {
+  const refusals = evidence.match(/(?<=`)Transaction[A-Z]\w+/g) ?? []
   const bare = code.slice(code.indexOf('_') + 1)
-  return [code, bare, ...(alias === undefined ? [] : [alias])].map(squeezed)
+  return [code, bare, ...(alias === undefined ? [] : [alias]), ...refusals].map(squeezed)
 }
 
 function squeezed(text: string): string {

@@ -60,7 +60,11 @@ export async function prove(
       report('evidence', 'evidence cannot be exported', messageOf(error))
     return false
   }
-  return verifyEverywhere(init, { evidence, entry, isOwed })
+  // After a restore, a node cannot vouch for the events of other contracts than the called one.
+  const { contract, events } = evidence.summary
+  const isInGap =
+    evidence.mayHaveUndoneWrites === true && events.some((one) => one.contract !== contract)
+  return verifyEverywhere(init, { evidence, entry, isOwed: isOwed && !isInGap })
 }
 
 async function verifyEverywhere(

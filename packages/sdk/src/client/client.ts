@@ -119,6 +119,7 @@ export class Client extends GroupQueries {
   readonly random: RandomSource
   /** Interval of requests where nodes cannot push, ms. */
   readonly pollMs: number
+  readonly #clock: Clock
   readonly #init: ClientInit
   readonly #chain: ChainInfo
   readonly #heights: HeightTracker
@@ -135,6 +136,7 @@ export class Client extends GroupQueries {
     this.timers = timers
     this.random = random
     this.pollMs = pollMs
+    this.#clock = clock
     const { node, chain, amop, groups } = shared ?? sharedOf(init, random)
     this.node = node
     this.#chain = chain
@@ -388,7 +390,7 @@ export class Client extends GroupQueries {
   #keep(start: (parts: WatchParts) => Subscription): Subscription {
     const onOver = (): void => void this.#subscriptions.delete(subscription)
     const { timers, pollMs } = this
-    const subscription = start({ queries: this, timers, pollMs, onOver })
+    const subscription = start({ queries: this, timers, clock: this.#clock, pollMs, onOver })
     this.#subscriptions.add(subscription)
     return subscription
   }

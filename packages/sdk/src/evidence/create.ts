@@ -109,12 +109,12 @@ export async function createEvidence(
   const summary = summaryOf(parts, inclusionOf(parts.block, suite), suite)
   const genesis = genesisOf(starts[0], suite)
   const hasChainId = genesis.ethereumChainId !== undefined
-  const isUndone = canHaveUndoneWrites(summary, hasChainId)
-    ? await findUndoneWrites(client, hash)
+  const undone = canHaveUndoneWrites(summary, hasChainId)
+    ? await findUndoneWrites(client, summary)
     : undefined
   const notes = {
     ...(await notesOf(client, summary, options)),
-    ...(isUndone === false && { isTraced: true as const }),
+    ...(undone !== undefined && undone !== 'found' && { isTraced: undone === 'none' }),
   }
   const lineages = await source.lineages(starts.at(-1)?.number ?? 0, summary, genesis)
   const evidence: Evidence = {
@@ -130,7 +130,8 @@ export async function createEvidence(
     ...parts,
     later: blocksOf(await source.later(own, options)),
     ...(lineages.length > 0 && { lineages }),
-    ...(isUndone === true && { hasUndoneWrites: true }),
+    ...(undone === 'found' && { hasUndoneWrites: true }),
+    ...(undone === 'possible' && { mayHaveUndoneWrites: true }),
   }
   inspectEvidence(evidence)
   return evidence

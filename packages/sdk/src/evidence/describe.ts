@@ -113,7 +113,7 @@ function limitLines({ summary, unproven }: ProvenEvidence): readonly Line[] {
     : 'The called contract can have undone the events of other contracts in this way; ask a member for their state'
   const traced =
     unproven.isTraced === true
-      ? 'the exporting node has executed the transaction again, and has found none'
+      ? 'the exporting node has checked the execution of the transaction, and has found none'
       : 'the exporting node has not checked this'
   return [
     ['limit', `${rule}. ${limit}.`],

@@ -81,8 +81,8 @@ export interface Evidence {
   /** The checksum finds accidents only: whoever changes the notes can compute it too. */
   readonly unproven: EvidenceNotes & {
     readonly checksum: string
-    /** The node has executed the transaction again, and has found no refused CREATE. */
-    readonly isTraced?: true
+    /** True: the trace or the index of the node shows no refused CREATE. False: the node says that it cannot tell. */
+    readonly isTraced?: boolean
   }
   readonly suite: SuiteName
   /** Headers from which a verifier can start: the genesis block, and perhaps a later one. */
@@ -101,6 +101,8 @@ export interface Evidence {
   readonly lineages?: readonly EvidenceLineage[]
   /** The node has found a refused CREATE. It is not among the notes, so that older verifiers refuse the file. */
   readonly hasUndoneWrites?: true
+  /** The index of the node has a gap in which a refused CREATE can have undone the events. */
+  readonly mayHaveUndoneWrites?: true
 }
 
 /** A check of a value, a list of one shape, or an object with exactly these members. */
@@ -132,6 +134,7 @@ const FILE: Shape = {
   later: BLOCKS,
   lineages: [{ headers: [isBytes], transactions: [TRANSACTION] }],
   hasUndoneWrites: (value) => value === undefined || value === true,
+  mayHaveUndoneWrites: (value) => value === undefined || value === true,
 }
 
 /** Checks the form of evidence or of its JSON text. Other members are refused, because people could believe them. */

@@ -6,6 +6,7 @@ import { isBcosError } from '@bcos-ts/common'
 import type { InconclusiveEvidenceError } from '../errors.ts'
 import { describeEvidence } from './describe.ts'
 import type { Evidence } from './format.ts'
+import { REBUILD } from './undone.ts'
 import {
   type EvidenceAnchor,
   type EvidenceContents,
@@ -68,13 +69,15 @@ export function usableAnchors(evidence: Evidence): EvidenceContents['anchors'] {
 
 /** What the maker of evidence must know about it. */
 export function exportReport(evidence: Evidence, file: string): readonly string[] {
-  const { isFinal, undone, signers } = inspectEvidence(evidence)
+  const { isFinal, undone, signers, unproven } = inspectEvidence(evidence)
   if (undone !== undefined) return [`${file} is written, but ${DOUBTS.undone}: ${undone}.`]
   const early = `${DOUBTS.notFinal} with any other anchor: no later block confirms it. Export it again later, or with --make-block.`
+  const unchecked = `WARNING: the node cannot tell whether a refused CREATE has undone writes of this transaction. ${REBUILD}.`
   return [
     `${file} is written. Its verifier needs one of these hashes, from another source than this file:`,
     ...anchorLines(usableAnchors(evidence)),
     ...(isFinal === true || signers.length === 0 ? [] : [early]),
+    ...(unproven.isTraced === false ? [unchecked] : []),
   ]
 }
 

@@ -3,13 +3,15 @@
  * receipt does not show that, so the export asks the node, and the verifier looks for the gas that it burns.
  * @module
  */
-import { isBcosError, recordOf } from '@bcos-ts/common'
+import { isBcosError } from '@bcos-ts/common'
 import { TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
-import { INDEX_METHODS } from '@bcos-ts/protocol/ports'
 import type { Client } from '../client/client.ts'
 import type { TracedCall } from '../json/trace.ts'
 import { NATIVE } from './contents.ts'
 import type { EvidenceSummary } from './format.ts'
+
+export const REBUILD =
+  'Run "bcos-ts index rebuild" on the exporting node, with its index switched on, and export the file again'
 
 /** Errors of a traced frame that the permissions of its origin cause. */
 const REFUSALS: ReadonlySet<string | undefined> = new Set(['permission denied', 'account frozen'])
@@ -33,18 +35,48 @@ export function hasBurntItsGas(gasUsed: bigint, genesisLimit: bigint | undefined
   )
 }
 
-/** What the node knows; `undefined` when it cannot execute the transaction again and its index has no mark. */
-export async function findUndoneWrites(client: Client, hash: string): Promise<boolean | undefined> {
-  const listed = await client
-    .request(INDEX_METHODS.transactions, { transaction: hash })
-    .catch(unlessRefused)
-  const { items } = recordOf(listed)
-  if (Array.isArray(items) && items.some((one) => recordOf(one)['hasUndoneWrites'] === true)) {
-    return true
+/**
+ * What the node knows. `possible`: it has not seen the execution, the group could refuse a CREATE, and the events depend
+ * on code that can run one. `unknown`: it says that it cannot tell. `undefined`: it has no such methods, as a C++ node.
+ */
+export type UndoneWrites = 'found' | 'none' | 'possible' | 'unknown' | undefined
+
+export async function findUndoneWrites(
+  client: Client,
+  { transactionHash: transaction, contract, events }: EvidenceSummary,
+): Promise<UndoneWrites> {
+  const listed = await client.index.transactions({ transaction }).catch(unlessRefused)
+  const [item] = listed?.items ?? []
+  if (item?.hasUndoneWrites === true) return 'found'
+  const trace = await client.getTransactionTrace(transaction).catch(unlessRefused)
+  if (trace !== undefined && 'call' in trace)
+    return (await hasRefusalOf2x(client, trace.call)) ? 'found' : 'none'
+  if (item === undefined) return trace === undefined ? undefined : 'unknown'
+  if (listed?.gaps?.some(({ kind }) => kind === 'undone') !== true) return 'none'
+  const isDirect = events.every((event) => event.contract === contract)
+  return isDirect && !hasCreate(await client.getCode(contract)) ? 'unknown' : 'possible'
+}
+
+const Op = { jumpdest: 0x5b, push1: 0x60, push32: 0x7f, create: 0xf0, create2: 0xf5 } as const
+/** STOP, JUMP, RETURN, REVERT, INVALID and SELFDESTRUCT: only a JUMPDEST can be reached behind them. */
+const ENDS: ReadonlySet<number> = new Set([0x00, 0x56, 0xf3, 0xfd, 0xfe, 0xff])
+
+/** Whether code has a CREATE among its instructions. Constants and the metadata of Solidity do not count. */
+function hasCreate(code: Uint8Array): boolean {
+  const metadataAt = code.length - 2 - (256 * (code.at(-2) ?? 0) + (code.at(-1) ?? 0))
+  const hasMetadata = (code[metadataAt] ?? 0) >> 4 === 0xa && ENDS.has(code[metadataAt - 1] ?? 1)
+  let isReachable = true
+  for (let at = 0; at < (hasMetadata ? metadataAt : code.length); at++) {
+    const op = code[at]!
+    if (isReachable && (op === Op.create || op === Op.create2)) return true
+    if (op >= Op.push1 && op <= Op.push32) at += op - Op.push1 + 1
+    else if (op === Op.jumpdest || ENDS.has(op)) isReachable = op === Op.jumpdest
   }
-  const trace = await client.getTransactionTrace(hash).catch(unlessRefused)
-  if (trace === undefined || !('call' in trace)) return undefined
-  const refused = refusedCreations(trace.call)
+  return false
+}
+
+async function hasRefusalOf2x(client: Client, call: TracedCall): Promise<boolean> {
+  const refused = refusedCreations(call)
   if (refused.length === 0) return false
   // With the extension, a refused creation uses no gas and has a reason. A group may have switched it on after this block.
   const isOf2x = refused.some(({ gasUsed, output }) => gasUsed > 0n || output.length === 0)

@@ -38,7 +38,7 @@ import {
   readEvidence,
 } from './format.ts'
 import { type Descent, descentsOf, type Genesis, genesisOf, namesGroup } from './group.ts'
-import { canHaveUndoneWrites, hasBurntItsGas } from './undone.ts'
+import { canHaveUndoneWrites, hasBurntItsGas, REBUILD } from './undone.ts'
 
 const UNDONE = 'a refused CREATE leaves the events of writes that it has undone'
 
@@ -309,6 +309,8 @@ function check(evidence: Evidence): Checked {
   const { gasUsed } = decodeReceipt(decodeList(fromHex(evidence.receipt)))
   const undoneOf = (hasEthereum: boolean): string | undefined => {
     if (evidence.hasUndoneWrites === true) return `${UNDONE}. The exporting node has found one`
+    if (evidence.mayHaveUndoneWrites === true)
+      return `${UNDONE}. The group could refuse one, and the exporting node has not seen this execution. ${REBUILD}`
     const isBurnt =
       canHaveUndoneWrites(summary, hasEthereum) && hasBurntItsGas(gasUsed, genesis.txGasLimit)
     return isBurnt ? `${UNDONE}. This transaction has burnt its gas as one does` : undefined

@@ -1,4 +1,4 @@
-import type { Timers } from '@bcos-ts/common'
+import type { Clock, Timers } from '@bcos-ts/common'
 import type { GroupQueries } from '../client/group-queries.ts'
 import { type Subscription, SubscriptionEnd, type WatchOptions } from './subscription.ts'
 
@@ -11,28 +11,38 @@ export interface BlockWatchOptions extends WatchOptions {
 export interface WatchParts {
   readonly queries: GroupQueries
   readonly timers: Timers
+  readonly clock: Clock
   /** Interval of requests where nodes cannot push, ms. */
   readonly pollMs: number
   /** Called once when the subscription ends. */
   readonly onOver: () => void
 }
 
+export interface BlockWatchParts extends WatchParts {
+  /** Called between blocks when the chain may have been restored. Finds the next block, and the height of the node. */
+  readonly realign?: () => Promise<{ readonly next: number; readonly height: number }>
+}
+
+/** A node can have been restored unnoticed during a longer silence. */
+const SILENCE_MS = 2000
 /** Interval of requests where nodes can push, because a notification may be lost. */
 const PUSH_POLL_MS = 10_000
 
 /** Reports every block number once, in order. Notifications only determine the latest number. */
 export class BlockWatch implements Subscription {
-  readonly #parts: WatchParts
+  readonly #parts: BlockWatchParts
   readonly #listener: (number: number) => void | Promise<void>
   readonly #end: SubscriptionEnd
   readonly #unsubscribe: (() => void) | undefined
   #next: number | undefined
   #height = -1
   #isDelivering = false
+  #isInDoubt = false
+  #heardAtMs = Infinity
   #cancelPoll: () => void = () => {}
 
   constructor(
-    parts: WatchParts,
+    parts: BlockWatchParts,
     listener: (number: number) => void | Promise<void>,
     options: BlockWatchOptions,
   ) {
@@ -59,6 +69,11 @@ export class BlockWatch implements Subscription {
     this.#end.finish()
   }
 
+  /** Lets `realign` choose the next block. */
+  doubt(): void {
+    this.#isInDoubt = true
+  }
+
   async #poll(): Promise<void> {
     const { queries, timers, pollMs } = this.#parts
     let isAnswered = false
@@ -68,6 +83,7 @@ export class BlockWatch implements Subscription {
       this.#next ??= height + 1
       this.#learn(height)
     } catch (error) {
+      this.doubt()
       this.#end.report(error)
     }
     if (this.#end.isOver) return
@@ -76,6 +92,9 @@ export class BlockWatch implements Subscription {
   }
 
   #learn(height: number): void {
+    const nowMs = this.#parts.clock.nowMs()
+    if (height < this.#height || nowMs - this.#heardAtMs > SILENCE_MS) this.doubt()
+    this.#heardAtMs = nowMs
     this.#height = Math.max(this.#height, height)
     void this.#deliver()
   }
@@ -83,7 +102,17 @@ export class BlockWatch implements Subscription {
   async #deliver(): Promise<void> {
     if (this.#isDelivering || this.#next === undefined) return
     this.#isDelivering = true
-    while (this.#next <= this.#height && !this.#end.isOver) {
+    const { realign } = this.#parts
+    while (!this.#end.isOver) {
+      if (this.#isInDoubt && realign !== undefined) {
+        this.#isInDoubt = false
+        this.#height = -1
+        const { next, height } = await realign()
+        this.#next = next
+        this.#height = Math.max(this.#height, height)
+        continue
+      }
+      if (this.#next > this.#height) break
       const number: number = this.#next
       this.#next = number + 1
       await this.#end.offer(() => this.#listener(number), this.#parts.timers)

@@ -1,9 +1,11 @@
 import { isBcosError, sleep } from '@bcos-ts/common'
 import { EventCode } from '@bcos-ts/protocol/channel'
+import type { GroupQueries } from '../client/group-queries.ts'
 import { EventRefusedError, type RpcError } from '../errors.ts'
 import { readList } from '../json/read.ts'
 import type { PushTransport } from '../transport.ts'
 import { BlockWatch, type WatchParts } from './block-watch.ts'
+import { hasReached, Trail } from './continuity.ts'
 import {
   type EventLog,
   type LogPattern,
@@ -92,7 +94,7 @@ export class EventWatch implements Subscription {
     try {
       if (logs.after === undefined) {
         const { from } = logs
-        this.#place = before(typeof from === 'number' ? from : await queries.getBlockNumber())
+        this.#place = typeof from === 'number' ? before(from) : await beforeLatest(queries)
       }
     } catch (error) {
       this.#retry(error, () => this.#start())
@@ -111,8 +113,22 @@ export class EventWatch implements Subscription {
     else await this.#search(push)
   }
 
+  /** Waits for a node that is behind the last log. Ends the subscription if the block of that log is abandoned. */
+  async #confirmPlace(): Promise<void> {
+    while (!this.#end.isOver) {
+      try {
+        if (await hasReached(this.#parts.queries, this.#place)) return
+      } catch (error) {
+        if (isBcosError(error, 'SDK_ABANDONED_BLOCK')) return this.#end.fail(error)
+        this.#end.report(error)
+      }
+      if (!this.#end.isOver) await sleep(this.#parts.timers, RETRY_MS)
+    }
+  }
+
   /** Lets a node search from the first unfinished block on. */
   async #search(push: PushTransport): Promise<void> {
+    await this.#confirmPlace()
     if (this.#end.isOver) return
     const { logs, queries } = this.#parts
     // Later logs of a search that has ended would follow a gap.
@@ -181,44 +197,61 @@ export class EventWatch implements Subscription {
   /** Reads receipts block by block. */
   #scan(): void {
     if (this.#end.isOver) return
-    const { to } = this.#parts.logs
-    const blocks = new BlockWatch(
-      { ...this.#parts, onOver: () => {} },
+    const trail = new Trail()
+    const blocks: BlockWatch = new BlockWatch(
+      { ...this.#parts, onOver: () => {}, realign: () => this.#realign(trail) },
       async (number) => {
-        await this.#scanBlock(number)
-        if (to !== undefined && number >= to) this.#end.finish()
+        if (!(await this.#scanBlock(number, trail))) blocks.doubt()
       },
       { from: this.#place.blockNumber, onError: (error) => this.#end.report(error) },
     )
+    blocks.doubt()
     this.#stopSearch = () => blocks.stop()
   }
 
-  /** Repeats until it succeeds, because no block may be skipped. */
-  async #scanBlock(number: number): Promise<void> {
-    while (!this.#end.isOver) {
+  /** Abandoned blocks that had no logs for the listener are no error: their successors are read. */
+  async #realign(trail: Trail): Promise<{ next: number; height: number }> {
+    const { queries, timers } = this.#parts
+    for (await this.#confirmPlace(); !this.#end.isOver; await this.#confirmPlace()) {
       try {
-        await this.#deliver(await this.#logsOfBlock(number))
-        return
+        const height = await queries.getBlockNumber()
+        return { next: (await trail.next(queries, height)) ?? this.#place.blockNumber, height }
       } catch (error) {
         this.#end.report(error)
-        await sleep(this.#parts.timers, RETRY_MS)
+        await sleep(timers, RETRY_MS)
       }
+    }
+    return { next: this.#place.blockNumber, height: -1 }
+  }
+
+  /** Returns whether it has succeeded. */
+  async #scanBlock(number: number, trail: Trail): Promise<boolean> {
+    try {
+      const { hash, logs } = await this.#logsOfBlock(number)
+      await this.#deliver(logs)
+      trail.add(number, hash)
+      if (number >= (this.#parts.logs.to ?? Infinity)) this.#end.finish()
+      return true
+    } catch (error) {
+      this.#end.report(error)
+      await sleep(this.#parts.timers, RETRY_MS)
+      return false
     }
   }
 
-  async #logsOfBlock(number: number): Promise<EventLog[]> {
+  async #logsOfBlock(number: number): Promise<{ hash: string; logs: EventLog[] }> {
     const pattern = this.#pattern ?? patternOf({})
     try {
       const block = await this.#parts.queries.getBatchReceiptsByBlockNumberAndRange(number)
-      return logsOf(block, pattern)
+      return { hash: block.blockHash, logs: logsOf(block, pattern) }
     } catch (error) {
       const isEmpty =
         isBcosError<RpcError>(error, 'SDK_RPC_ERROR') && error.details.rpcCode === NO_RECEIPTS
       if (!isEmpty) throw error
       // The code is a general one, so the block must confirm that it has no receipts.
-      const { transactions } = await this.#parts.queries.getBlockByNumber(number)
+      const { hash, transactions } = await this.#parts.queries.getBlockByNumber(number)
       if (transactions.length > 0) throw error
-      return []
+      return { hash, logs: [] }
     }
   }
 
@@ -241,6 +274,11 @@ export class EventWatch implements Subscription {
 
 function before(blockNumber: number): Place {
   return { blockNumber, transactionIndex: -1, logIndex: -1 }
+}
+
+async function beforeLatest(queries: GroupQueries): Promise<Place> {
+  const height = await queries.getBlockNumber()
+  return { ...before(height), blockHash: await queries.getBlockHashByNumber(height) }
 }
 
 function emptyRange(from: number, to: number): EventRefusedError {

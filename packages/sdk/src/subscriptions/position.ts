@@ -2,20 +2,30 @@
  * The position of a log as text. It is the same on every node and transport.
  * @module
  */
+import { bareHex } from '@bcos-ts/common'
 import { EventCode } from '@bcos-ts/protocol/channel'
 import { EventRefusedError } from '../errors.ts'
 import type { EventLog } from './log-filter.ts'
 
-export type Place = Pick<EventLog, 'blockNumber' | 'transactionIndex' | 'logIndex'>
-
-const POSITION = /^(\d{12})-(\d{8})-(\d{8})$/
-
-/** The position of a log, for the option `after`. Positions of a group sort as text. */
-export function positionOf(
-  log: Pick<EventLog, 'blockNumber' | 'transactionIndex' | 'logIndex'>,
-): string {
-  return `${digits(log.blockNumber, 12)}-${digits(log.transactionIndex, 8)}-${digits(log.logIndex, 8)}`
+export interface Place extends Pick<EventLog, 'blockNumber' | 'transactionIndex' | 'logIndex'> {
+  /** The hash of the block, or its first digits. A restore can give the number to another block. */
+  readonly blockHash?: string | undefined
 }
+
+const HASH_DIGITS = 16
+const POSITION = /^(\d{12})-(\d{8})-(\d{8})(?:-([0-9a-f]{16}))?$/
+
+/** The position of a log, for the option `after`. It identifies the block. Positions of a group sort as text. */
+export function positionOf(
+  log: Pick<EventLog, 'blockNumber' | 'transactionIndex' | 'logIndex'> & {
+    readonly blockHash?: string
+  },
+): string {
+  const block = log.blockHash === undefined ? '' : `-${shortHash(log.blockHash)}`
+  return `${digits(log.blockNumber, 12)}-${digits(log.transactionIndex, 8)}-${digits(log.logIndex, 8)}${block}`
+}
+
+export const shortHash = (hash: string): string => bareHex(hash).slice(0, HASH_DIGITS)
 
 const digits = (value: number, count: number): string => String(value).padStart(count, '0')
 
@@ -26,11 +36,12 @@ export function placeOf(position: string): Place {
     const reason = '`after` must be the position of an event, or undefined'
     throw new EventRefusedError(EventCode.invalidRequest, reason)
   }
-  const [, block, transaction, log] = found
+  const [, block, transaction, log, blockHash] = found
   return {
     blockNumber: Number(block),
     transactionIndex: Number(transaction),
     logIndex: Number(log),
+    blockHash,
   }
 }
 

@@ -1,0 +1,43 @@
+/**
+ * A restore can abandon blocks, and later blocks then get their numbers. These checks keep a subscription on one chain.
+ * @module
+ */
+import type { GroupQueries } from '../client/group-queries.ts'
+import { AbandonedBlockError } from '../errors.ts'
+import { type Place, shortHash } from './position.ts'
+
+/** A node that is further behind makes a subscription read again from its last event. */
+const TRAIL_BLOCKS = 1000
+
+/** False while the node is behind this place. Throws `SDK_ABANDONED_BLOCK` when it has another block there. */
+export async function hasReached(
+  queries: GroupQueries,
+  { blockNumber, blockHash }: Place,
+): Promise<boolean> {
+  if (blockHash === undefined) return true
+  if ((await queries.getBlockNumber()) < blockNumber) return false
+  if (shortHash(await queries.getBlockHashByNumber(blockNumber)) === shortHash(blockHash))
+    return true
+  throw new AbandonedBlockError(blockNumber)
+}
+
+/** The hashes of the latest blocks that a subscription has read, with or without events. */
+export class Trail {
+  readonly #hashes = new Map<number, string>()
+  #last = -1
+
+  add(number: number, hash: string): void {
+    this.#hashes.set(number, hash)
+    this.#hashes.delete(number - TRAIL_BLOCKS)
+    this.#last = number
+  }
+
+  /** The block after those that a node of this height shares with the trail; `undefined` when that is not known. */
+  async next(queries: GroupQueries, height: number): Promise<number | undefined> {
+    const number = Math.min(height, this.#last)
+    const hash = this.#hashes.get(number)
+    const isShared = hash !== undefined && hash === (await queries.getBlockHashByNumber(number))
+    if (!isShared) this.#hashes.clear()
+    return isShared ? number + 1 : undefined
+  }
+}
