@@ -52,6 +52,7 @@ async function start(size: number, init: Partial<MemoryNodesInit> = {}, isGuomi 
   const suites = await createNodeSuites()
   const suite = isGuomi ? suites.guomi : suites.standard
   const servers: HttpServer[] = []
+  const ports: number[] = []
   const members = memoryNodes({
     folder,
     size,
@@ -59,14 +60,15 @@ async function start(size: number, init: Partial<MemoryNodesInit> = {}, isGuomi 
     suite,
     groups: { 1: Array.from({ length: size }, (_, at) => at) },
     servers: ({ rpc, logger }, at) => [
-      (servers[at] = new HttpServer({ host: '127.0.0.1', port: 0 }, { rpc, logger })),
+      (servers[at] = new HttpServer({ host: '127.0.0.1', port: ports[at] ?? 0 }, { rpc, logger })),
     ],
     alterSettings: (text) => text.replace(/(min_block_generation_time)=\d*/, '$1=20'),
     onFailure: () => {},
     ...init,
   })
-  const nodes = members.map((one) => one.create())
+  let nodes = members.map((one) => one.create())
   await startAll(nodes)
+  const port = servers[0]?.port ?? 0
   atEnd(async () => {
     await stopAll(nodes)
     rmSync(folder, { recursive: true })
@@ -81,7 +83,23 @@ async function start(size: number, init: Partial<MemoryNodesInit> = {}, isGuomi 
     (await new DagTransfer({ client: via, account }).userAdd('a\n\u001b[2J', 5)).receipt
       .transactionHash
   const block = async (number: number) => ({ blockHash: await client.getBlockHashByNumber(number) })
-  return { client, account, suite, send, block, ids: members.map(({ nodeId }) => nodeId) }
+  /** The first node has neither an index nor notes in memory afterwards, as after a restore. */
+  const loseIndex = async (): Promise<void> => {
+    await stopAll(nodes)
+    rmSync(join(members[0]!.folder, 'data/group1/index'), { recursive: true })
+    ports[0] = port
+    nodes = members.map((one) => one.create())
+    await startAll(nodes)
+  }
+  return {
+    client,
+    account,
+    suite,
+    send,
+    block,
+    loseIndex,
+    ids: members.map(({ nodeId }) => nodeId),
+  }
 }
 
 /** Copies of a value, each with a change in one place. */
@@ -328,7 +346,7 @@ it.each([
 ])(
   'judges undone writes without a trace, with %s and an index with %s',
   async (history, index, verdicts) => {
-    const { client, account, suite, send, block } = await start(1, {
+    const { client, account, suite, send, block, loseIndex } = await start(1, {
       alterSettings: (text) =>
         `${acceptingUndoneWrites(text).replace('[storage]', `[storage]\n${history}`)}[index]\n${index}\n`,
     })
@@ -350,6 +368,7 @@ it.each([
     for (const to of [careful, sly, token])
       hashes.push((await client.send(account, { to, data: new Uint8Array() })).transactionHash)
     for (let count = 0; count < 3; count++) await send()
+    if (history === 'history=0') await loseIndex()
     if (index === 'enable=true') {
       const listed = async () => (await client.index.transactions({ transaction: hashes[2] })).items
       await expect.poll(listed, { timeout: 20_000 }).toMatchObject([{ transactionHash: hashes[2] }])

@@ -39,7 +39,7 @@ import {
   type EvidenceSummary,
 } from './format.ts'
 import { type Genesis, genesisOf } from './group.ts'
-import { canHaveUndoneWrites, findUndoneWrites } from './undone.ts'
+import { canHaveUndoneWrites, findUndoneWrites, type UndoneWrites } from './undone.ts'
 import { inspectEvidence } from './verify.ts'
 
 const CHANGES_MAX = 200
@@ -130,11 +130,15 @@ export async function createEvidence(
     ...parts,
     later: blocksOf(await source.later(own, options)),
     ...(lineages.length > 0 && { lineages }),
-    ...(undone === 'found' && { hasUndoneWrites: true }),
-    ...(undone === 'possible' && { mayHaveUndoneWrites: true }),
+    ...markOf(undone),
   }
   inspectEvidence(evidence)
   return evidence
+}
+
+function markOf(undone: UndoneWrites): Pick<Evidence, 'hasUndoneWrites' | 'mayHaveUndoneWrites'> {
+  if (undone === 'found') return { hasUndoneWrites: true }
+  return undone === 'possible' ? { mayHaveUndoneWrites: true } : {}
 }
 
 class Source {
