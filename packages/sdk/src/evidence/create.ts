@@ -39,7 +39,7 @@ import {
   type EvidenceSummary,
 } from './format.ts'
 import { type Genesis, genesisOf } from './group.ts'
-import { canHaveUndoneWrites, findUndoneWrites } from './undone.ts'
+import { canHaveUndoneWrites, findUndoneWrites, type UndoneWrites } from './undone.ts'
 import { inspectEvidence } from './verify.ts'
 
 const CHANGES_MAX = 200
@@ -109,12 +109,12 @@ export async function createEvidence(
   const summary = summaryOf(parts, inclusionOf(parts.block, suite), suite)
   const genesis = genesisOf(starts[0], suite)
   const hasChainId = genesis.ethereumChainId !== undefined
-  const isUndone = canHaveUndoneWrites(summary, hasChainId)
-    ? await findUndoneWrites(client, hash)
+  const undone = canHaveUndoneWrites(summary, hasChainId)
+    ? await findUndoneWrites(client, summary)
     : undefined
   const notes = {
     ...(await notesOf(client, summary, options)),
-    ...(isUndone === false && { isTraced: true as const }),
+    ...(undone !== undefined && undone !== 'found' && { isTraced: undone === 'none' }),
   }
   const lineages = await source.lineages(starts.at(-1)?.number ?? 0, summary, genesis)
   const evidence: Evidence = {
@@ -130,10 +130,15 @@ export async function createEvidence(
     ...parts,
     later: blocksOf(await source.later(own, options)),
     ...(lineages.length > 0 && { lineages }),
-    ...(isUndone === true && { hasUndoneWrites: true }),
+    ...markOf(undone),
   }
   inspectEvidence(evidence)
   return evidence
+}
+
+function markOf(undone: UndoneWrites): Pick<Evidence, 'hasUndoneWrites' | 'mayHaveUndoneWrites'> {
+  if (undone === 'found') return { hasUndoneWrites: true }
+  return undone === 'possible' ? { mayHaveUndoneWrites: true } : {}
 }
 
 class Source {
