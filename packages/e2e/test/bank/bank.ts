@@ -39,6 +39,8 @@ import { realTime, SimulatedTime } from './time.ts'
 /** Longer than every wait of the bridge for a named relay. */
 const PAUSE_MS = 61_000
 const ALLOWANCE = 1_000_000
+/** Plans run one after the other, and a process keeps the ports that it reserves. */
+const port = await reservePorts(1)
 
 export interface Result {
   /** The first finding of each fault. */
@@ -66,7 +68,7 @@ export async function runPlan(plan: Plan, { serverOf, trace }: RunOptions): Prom
     if (!findings.has(fault)) trace?.(`  ${rule}: ${fault}`)
     if (!findings.has(fault)) findings.set(fault, { rule, fault, details })
   }
-  const port = await reservePorts(1)
+
   const time = first === 'own thread' ? realTime : new SimulatedTime()
   const bank = new Bank({ features, folder, port, database, time, report })
   try {
