@@ -40,7 +40,9 @@ const [counter] = parts.contracts
 const [add] = counter.functions
 const run = (call, args) => {
   if (!isMainThread) writeFileSync('ran-on-a-thread', '')
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5)
+  // Lanes start for processor time, so a sleep would not do.
+  const start = process.cpuUsage()
+  for (let used = { user: 0, system: 0 }; used.user + used.system < 3000; ) used = process.cpuUsage(start)
   return add.run(call, args)
 }
 export default defineParts({ ...parts, contracts: [{ ...counter, functions: [{ ...add, run }] }] })
