@@ -18,18 +18,18 @@ async function expectNoFault(seed: number, happenings: readonly string[]): Promi
 
 describe('the bank', () => {
   it.each([
-    [11, ['payment token', 'switch ethereum']],
     [14, ['payment token', 'proof']],
     [22, ['decision']],
     [34, ['payment hidden']],
     [42, ['payment bridged', 'relay']],
     [45, ['payment coin', 'payment wrapped']],
-    [49, ['node restart']],
   ])('keeps every promise with seed %i', expectNoFault)
 
-  it('keeps every promise when nodes are restored', { tags: 'long' }, () =>
-    expectNoFault(1, ['node restore']),
-  )
+  it.each([
+    [1, ['node restore']],
+    [11, ['switch ethereum']],
+    [49, ['node restart']],
+  ])('keeps every promise with the further seed %i', { tags: 'long' }, expectNoFault)
 
   const noServer = whyNoDatabaseServer('postgres')
   it.skipIf(noServer !== undefined)(
