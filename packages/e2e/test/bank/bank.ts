@@ -301,7 +301,7 @@ class Bank {
     })
   }
 
-  /** Everybody is honest from here on, and everything open must end. */
+  /** Ends all cheating. Every open order and message must then complete. */
   async settle(): Promise<void> {
     const { time, report } = this.#init
     for (const id of GROUP_IDS) this.#network.leaders[id].cheat = undefined

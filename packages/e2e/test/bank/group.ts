@@ -38,7 +38,7 @@ export class Group {
   /** Of Ethereum. A step can switch the extension on. */
   chainId: number | undefined
   hasGenesisCoins = false
-  /** What waits for this end of the bridge, with its proof on the chain. */
+  /** Proves the pending messages or answers for this group, and returns their bytes. */
   inbox: (isAnswers: boolean) => Promise<Uint8Array> = async () => NO_BYTES
   readonly #network: Network
   readonly #addresses = new Map<string, Address>([

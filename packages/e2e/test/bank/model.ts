@@ -1,5 +1,5 @@
 /**
- * Who owns what, and who may do what. It knows nothing of nodes: it is told which calls have succeeded.
+ * Who owns what, and who may do what. It knows nothing of nodes: its input is the successful calls.
  * @module
  */
 import type { Report } from './findings.ts'

@@ -67,7 +67,7 @@ export type Call =
   /** `value` is the account, or the number of a price or a setting. */
   | { readonly do: 'grant' | 'revoke'; readonly right: Right; readonly value: Party | number }
   | { readonly do: 'message' | 'visit'; readonly to: Party }
-  /** With what waits in the inbox when the step begins. */
+  /** With the messages or answers that are pending when the step begins. */
   | { readonly do: 'deliver' | 'skip' | 'acknowledge' | 'skipAnswer' }
   | { readonly do: 'run' | 'setHook'; readonly on: Party; readonly program: readonly Operation[] }
 

@@ -48,7 +48,7 @@ const OF_MANY =
 
 /** Of one kind. With more, the last one grows. */
 const RANGES_MAX = 64
-/** One answer names so many transactions, and looks at so many pages of them. */
+/** Limits of one answer: the transactions that it names, and the pages of them that it reads. */
 const NAMED_MAX = 100
 const PAGES_MAX = 64
 /** Stands for all tokens. A filter with more tokens than `NAMED_MAX` gets their common gap. */
