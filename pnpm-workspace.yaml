@@ -19,6 +19,7 @@ catalog:
   fast-check: 4.10.2
   koffi: 3.3.6
   knip: 6.44.2
+  oxc-transform: 0.158.0
   oxfmt: 0.78.0
   oxlint: 1.93.0
   oxlint-tsgolint: 7.0.2007
@@ -83,6 +84,7 @@ publicHoistPattern:
   - '@changesets/cli'
   - '@types/node'
   - 'knip'
+  - 'oxc-transform'
   - 'oxfmt'
   - 'oxlint'
   - 'oxlint-tsgolint'

@@ -15,7 +15,7 @@ const manifest = {
   description,
   keywords: ['fisco-bcos', 'blockchain', name],
   license: 'Apache-2.0',
-  files: ['dist', 'src', '!**/*.test.ts', '!**/*.bench.ts', '!**/*.tsbuildinfo'],
+  files: ['dist', 'src', '!**/*.test.ts', '!**/*.bench.ts'],
   type: 'module',
   sideEffects: false,
   types: './dist/index.d.ts',
@@ -27,13 +27,12 @@ const manifest = {
     },
     './package.json': './package.json',
   },
-  scripts: { build: 'tsc -b' },
   dependencies: Object.fromEntries(dependencies.map((one) => [`@bcos-ts/${one}`, 'workspace:^'])),
   engines: { node: '>=20.19.0' },
 }
 const tsconfig = {
   extends: '../../tsconfig.base.json',
-  compilerOptions: { rootDir: 'src', outDir: 'dist', tsBuildInfoFile: 'dist/.tsbuildinfo' },
+  compilerOptions: { rootDir: 'src', outDir: 'dist' },
   include: ['src'],
   exclude: ['src/**/*.test.ts', 'src/**/*.bench.ts'],
   references: dependencies.map((one) => ({ path: `../${one}` })),

@@ -19,7 +19,7 @@ it.each(names)('the manifest of %s is complete', (name) => {
     description: expect.stringMatching(/\w \w/),
     keywords: expect.arrayContaining(['fisco-bcos', 'blockchain']),
     license,
-    files: expect.arrayContaining(['dist', 'src', '!**/*.test.ts', '!**/*.tsbuildinfo']),
+    files: expect.arrayContaining(['dist', 'src', '!**/*.test.ts']),
     type: 'module',
     types: manifest.exports['.'].types,
     exports: { './package.json': './package.json' },

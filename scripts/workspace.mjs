@@ -12,7 +12,7 @@ import {
 } from 'node:fs'
 import { dirname, join } from 'node:path'
 
-const ROOT = join(import.meta.dirname, '..')
+export const ROOT = join(import.meta.dirname, '..')
 /** Of the packages of this repository. */
 export const SCOPE = '@bcos-ts/'
 export const PACKAGES = join(ROOT, 'packages')
@@ -65,16 +65,16 @@ function installIfChanged() {
     .update(readFileSync(join(ROOT, 'pnpm-lock.yaml')))
     .digest('hex')
   if (existsSync(STAMP) && readFileSync(STAMP, 'utf8') === lock) return
-  console.log('Installing packages …')
+  console.log('Installing packages (about half a minute, the first time) …')
   must(pnpm(['install', '--frozen-lockfile']), 'the installation')
   writeFileSync(STAMP, lock)
 }
 
-/** Installs and builds; both take no time when nothing has changed. */
+/** Installs and builds. That takes a few seconds when nothing has changed. */
 export function ensureBuilt() {
   installIfChanged()
-  console.log('Building …')
-  must(pnpm(['exec', 'turbo', 'run', 'build', '--output-logs=errors-only']), 'the build')
+  console.log('Building the packages and the web console (about ten seconds) …')
+  must(pnpm(['run', '--silent', 'build']), 'the build')
 }
 
 /** The package.json of a package, by the name of its folder. */
