@@ -1,6 +1,7 @@
 import { defaultServerConditions } from 'vite'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { BUILT_FILES, builtCode } from './scripts/test-run/built-code.ts'
+import { PlatformTests } from './scripts/test-run/platform-tests.ts'
 import { SlowestFirst } from './scripts/test-run/sequencer.ts'
 import { SummaryReporter } from './scripts/test-run/summary-reporter.ts'
 
@@ -9,6 +10,10 @@ const run = process.env['BCOS_TS_TEST_RUN']
 // Vitest alone runs on the sources, with breakpoints where the code is.
 const isBuilt = run !== undefined
 const conditions = [...(isBuilt ? [] : ['@bcos-ts/source']), ...defaultServerConditions]
+
+const platformTests = new PlatformTests(import.meta.dirname)
+const isSelective = run === 'long' && process.env['BCOS_TS_PLATFORMS'] === 'changed'
+const leftOut = isSelective ? platformTests.unchanged() : []
 
 /** A test file belongs to the first project that matches it. */
 const FILES = {
@@ -32,7 +37,7 @@ const projects = Object.entries(FILES).map(
     test: {
       name,
       include,
-      exclude: ['**/node_modules/**', ...Object.values(FILES).slice(0, index).flat()],
+      exclude: ['**/node_modules/**', ...leftOut, ...Object.values(FILES).slice(0, index).flat()],
       globalSetup: SETUP[name] ?? [],
       benchmark: { include: name === 'unit' ? ['packages/*/{src,bench}/**/*.bench.ts'] : [] },
     },
@@ -49,7 +54,7 @@ export default defineConfig({
       { name: 'long', description: 'Repeats a feature at length.', timeout: 600_000 },
       { name: 'processor', description: 'Needs a feature of the processor.' },
     ],
-    reporters: ['default', new SummaryReporter(run === 'long')],
+    reporters: ['default', platformTests, new SummaryReporter(run === 'long', leftOut)],
     sequence: { sequencer: SlowestFirst },
     server: { deps: { external: [BUILT_FILES] } },
     // A worker loads the packages once for all its files, so a test must undo what it changes in its process.

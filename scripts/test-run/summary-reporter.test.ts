@@ -20,16 +20,21 @@ describe.skip('a server (skipped: install a (new) server)', () => {
 it('gives up', ({ skip }) => skip('install a browser'))`
 
 it.each([
-  { noSkips: '', status: 0, counts: '1 0\n' },
-  { noSkips: '1', status: 1, counts: '1 3\n' },
+  { noSkips: '', allowed: '', status: 0, counts: '1 0\n' },
+  { noSkips: '1', allowed: 'browser|printer', status: 1, counts: '1 2\n' },
 ])('lists skipped tests, and ends with $status for BCOS_TS_NO_SKIPS=$noSkips', (wanted) => {
   const cwd = mkdtempSync(join(tmpdir(), 'bcos-ts-reporter-'))
   onTestFinished(() => rmSync(cwd, { recursive: true }))
   writeFileSync(join(cwd, 'vitest.config.mjs'), CONFIG)
   writeFileSync(join(cwd, 'a.test.js'), TESTS)
-  const env = { BCOS_TS_NO_SKIPS: wanted.noSkips, BCOS_TS_COUNTS: join(cwd, 'counts') }
+  const env = {
+    BCOS_TS_NO_SKIPS: wanted.noSkips,
+    BCOS_TS_ALLOWED_SKIPS: wanted.allowed,
+    BCOS_TS_COUNTS: join(cwd, 'counts'),
+  }
   const args = [VITEST, 'run', '--tags-filter=!long']
   const { status, stdout } = spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8' })
+  expect(stdout).toMatch(/The slowest files:\n +\d+ s {2}a\.test\.js\n/)
   expect(stdout).toContain(`Skipped tests, and what they need:
   needs AVX-512 (1 skipped)
     a.test.js

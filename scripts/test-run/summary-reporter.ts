@@ -3,17 +3,21 @@ import type { Reporter, TestCase, TestModule } from 'vitest/node'
 
 /** The end of the title of a skipped test, or of one of its suites. */
 const REASON = /\(skipped: (.*?)\)(?: >|$)/
+const SLOWEST_COUNT = 10
 
 /**
- * Ends a run with the list of skipped tests. `BCOS_TS_NO_SKIPS=1` makes a skip a failure, except for processor features.
+ * Ends a run with its slowest files and the list of skipped tests. `BCOS_TS_NO_SKIPS=1` makes a skip a failure, except
+ * for processor features and for reasons that match the regular expression in `BCOS_TS_ALLOWED_SKIPS`.
  * `BCOS_TS_COUNTS=FILE` appends the numbers of passed and failed tests to a file.
  */
 export class SummaryReporter implements Reporter {
   readonly #isLong: boolean
+  readonly #leftOut: readonly string[]
 
   /** A run has either the long tests or the others. The rest is not skipped: it belongs to the other run. */
-  constructor(isLong: boolean) {
+  constructor(isLong: boolean, leftOut: readonly string[] = []) {
     this.#isLong = isLong
+    this.#leftOut = leftOut
   }
 
   onTestRunEnd(modules: readonly TestModule[]): void {
@@ -22,9 +26,11 @@ export class SummaryReporter implements Reporter {
       .filter(({ tags }) => tags.includes('long') === this.#isLong)
     const withState = (state: string) => tests.filter((test) => test.result().state === state)
     const skipped = withState('skipped')
-    console.log(listOf(skipped))
+    console.log(`${listSlowest(modules)}\n${listOf(skipped)}`)
+    for (const file of this.#leftOut)
+      console.log(`Left out, because it has passed with the same inputs (--all runs it): ${file}`)
     const isStrict = process.env['BCOS_TS_NO_SKIPS'] === '1'
-    const refused = skipped.filter(({ tags }) => isStrict && !tags.includes('processor')).length
+    const refused = isStrict ? skipped.filter((test) => !maySkip(test)).length : 0
     if (refused > 0) {
       console.log(`BCOS_TS_NO_SKIPS is set, so ${refused} skipped tests count as failures.`)
       process.exitCode = 1
@@ -36,6 +42,26 @@ export class SummaryReporter implements Reporter {
       `${withState('passed').length} ${withState('failed').length + refused}\n`,
     )
   }
+}
+
+function maySkip(test: TestCase): boolean {
+  const allowed = process.env['BCOS_TS_ALLOWED_SKIPS'] ?? ''
+  return (
+    test.tags.includes('processor') || (allowed !== '' && new RegExp(allowed).test(reasonOf(test)))
+  )
+}
+
+/** The time of a file includes its imports and hooks. */
+function listSlowest(modules: readonly TestModule[]): string {
+  const lines = modules
+    .map((module) => {
+      const { duration, collectDuration } = module.diagnostic()
+      return { file: module.relativeModuleId, seconds: (duration + collectDuration) / 1000 }
+    })
+    .toSorted((a, b) => b.seconds - a.seconds)
+    .slice(0, SLOWEST_COUNT)
+    .map(({ file, seconds }) => `${seconds.toFixed(0).padStart(5)} s  ${file}`)
+  return ['The slowest files:', ...lines].join('\n')
 }
 
 function reasonOf(test: TestCase): string {
