@@ -570,12 +570,6 @@ importers:
       mongodb:
         specifier: 'catalog:'
         version: 7.10.1
-      mysql2:
-        specifier: 'catalog:'
-        version: 3.26.6(@types/node@20.19.25)
-      pg:
-        specifier: 'catalog:'
-        version: 8.23.1
       solc-0.6:
         specifier: 'catalog:'
         version: solc@0.6.10
@@ -1110,6 +1104,9 @@ importers:
       '@bcos-ts/secure-link':
         specifier: workspace:^
         version: link:../secure-link
+      '@bcos-ts/test-core':
+        specifier: workspace:^
+        version: link:../test-core
       snappyjs:
         specifier: 'catalog:'
         version: 0.7.0
@@ -1538,9 +1535,9 @@ importers:
       '@bcos-ts/shell':
         specifier: workspace:^
         version: link:../shell
-      '@bcos-ts/testing':
+      '@bcos-ts/test-core':
         specifier: workspace:^
-        version: link:../testing
+        version: link:../test-core
     devDependencies:
       '@bcos-ts/crypto':
         specifier: workspace:^
@@ -1554,6 +1551,9 @@ importers:
       '@bcos-ts/rpc':
         specifier: workspace:^
         version: link:../rpc
+      '@bcos-ts/testing':
+        specifier: workspace:^
+        version: link:../testing
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.25
@@ -1621,12 +1621,15 @@ importers:
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
-      '@bcos-ts/storage-sql':
-        specifier: workspace:^
-        version: link:../storage-sql
       classic-level:
         specifier: 'catalog:'
         version: 3.0.0
+      mysql2:
+        specifier: 'catalog:'
+        version: 3.26.6(@types/node@20.19.25)
+      pg:
+        specifier: 'catalog:'
+        version: 8.23.1
     devDependencies:
       '@bcos-ts/crypto':
         specifier: workspace:^
@@ -1637,6 +1640,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.25
+      '@types/pg':
+        specifier: 'catalog:'
+        version: 8.23.1
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
@@ -1674,19 +1680,19 @@ importers:
 
   packages/storage-sql:
     dependencies:
-      '@bcos-ts/common':
-        specifier: workspace:^
-        version: link:../common
-      '@bcos-ts/protocol':
-        specifier: workspace:^
-        version: link:../protocol
       '@bcos-ts/storage-crud':
         specifier: workspace:^
         version: link:../storage-crud
     devDependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../crypto
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
       '@bcos-ts/testing':
         specifier: workspace:^
         version: link:../testing
@@ -1728,6 +1734,22 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
 
+  packages/test-core:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.25
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
+
   packages/testing:
     dependencies:
       '@bcos-ts/common':
@@ -1739,6 +1761,9 @@ importers:
       '@bcos-ts/protocol':
         specifier: workspace:^
         version: link:../protocol
+      '@bcos-ts/test-core':
+        specifier: workspace:^
+        version: link:../test-core
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2

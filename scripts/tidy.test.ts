@@ -20,15 +20,16 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'evm-ethereumjs': ['common', 'protocol'],
   executor: ['common', 'protocol'],
   consensus: ['common', 'protocol'],
-  // `testing` is an optional peer, for the deprecated entry `./compliance`.
-  network: ['common', 'crypto', 'protocol', 'secure-link', 'testing'],
+  // `test-core` is for the deprecated entry `./compliance`.
+  network: ['common', 'crypto', 'protocol', 'secure-link', 'test-core'],
   ledger: ['common', 'protocol'],
   rpc: ['common', 'crypto', 'protocol', 'secure-link'],
   telemetry: ['common', 'protocol'],
   'light-client': ['common', 'protocol'],
   sdk: ['common', 'crypto', 'light-client', 'secure-link', 'protocol'],
-  testing: ['common', 'crypto', 'protocol'],
-  simulation: ['common', 'protocol', 'consensus', 'ledger', 'shell', 'testing'],
+  'test-core': ['common', 'protocol'],
+  testing: ['common', 'crypto', 'protocol', 'test-core'],
+  simulation: ['common', 'protocol', 'consensus', 'ledger', 'shell', 'test-core'],
   workers: ['common', 'protocol', 'executor', 'ledger', 'storage-crud', 'telemetry'],
   'chain-data': [
     'common',

@@ -16,7 +16,7 @@ const PROGRAMS = [
   'crypto/dist/node/batches/batch-worker.js',
   'node/dist/threads/thread.js',
   'storage-mongodb/dist/mongo-thread.js',
-  'storage-sql/dist/database-thread.js',
+  'storage-crud/dist/sql/database-thread.js',
 ].map((file) => join(PACKAGES, file))
 
 /** Packages that load native code from their own folder, and a driver that few tests need. */

@@ -1,5 +1,5 @@
 /**
- * Needs the optional peer `@bcos-ts/testing`.
+ * Needs `vitest`.
  * @deprecated Import from `@bcos-ts/testing/compliance`.
  * @module
  */
@@ -8,5 +8,5 @@ export {
   describeTransport,
   /** @deprecated Import it from `@bcos-ts/testing/compliance`. */
   type TransportSetup,
-} from '@bcos-ts/testing/compliance'
+} from '@bcos-ts/test-core/internal/transport-suite'
 export type * from './transport.ts'

@@ -9,7 +9,7 @@ import {
   type NodeEnvironment,
   Prng,
   SimulatedCluster,
-} from '@bcos-ts/testing/simulator'
+} from '@bcos-ts/test-core/internal'
 import { Adversary } from './adversary.ts'
 import { Checker } from './checker.ts'
 import type { MembershipSchedule } from './model/chain.ts'

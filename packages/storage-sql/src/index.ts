@@ -1,18 +1,6 @@
 /**
- * The tables of a chain in MySQL, MariaDB or PostgreSQL. Install the driver of your server too: `mysql2` or `pg`. It is
- * loaded when a database is opened.
+ * The tables of a chain in MySQL, MariaDB or PostgreSQL. The driver, `mysql2` or `pg`, is loaded
+ * when a database is opened.
  * @module
  */
-export type { DatabaseAddress, DatabaseState, DatabaseTls } from '@bcos-ts/storage-crud/server'
-export type { DatabaseSystem } from './dialect.ts'
-export { inspectDatabase } from './inspect.ts'
-export {
-  createSqlStorage,
-  createSqlView,
-  sqlKind,
-  type SqlStorage,
-  type SqlStorageInit,
-  type SqlView,
-  type SqlViewInit,
-} from './sql-storage.ts'
-export { sqlReports } from './report-database.ts'
+export * from '@bcos-ts/storage-crud/internal/sql'

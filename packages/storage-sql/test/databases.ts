@@ -13,8 +13,8 @@ import {
   whyNoDatabaseServer,
 } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, describe, inject } from 'vitest'
-import type { ResultRows } from '../src/dialect.ts'
-import { loadDialect } from '../src/load-dialect.ts'
+import type { ResultRows } from '../../storage-crud/src/sql/dialect.ts'
+import { loadDialect } from '../../storage-crud/src/sql/load-dialect.ts'
 import type { ServerAddress } from './shared-servers.ts'
 
 /** The thread runs the built package. */

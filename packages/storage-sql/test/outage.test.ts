@@ -128,8 +128,8 @@ async function takeAway(
   { system, server, nameOf }: ReturnType<Parameters<Parameters<typeof withEachDatabase>[1]>[0]>,
   database: number,
 ): Promise<void> {
-  const { mysqlDialect } = await import('../src/mysql-dialect.ts')
-  const { postgresDialect } = await import('../src/postgres-dialect.ts')
+  const { mysqlDialect } = await import('../../storage-crud/src/sql/mysql-dialect.ts')
+  const { postgresDialect } = await import('../../storage-crud/src/sql/postgres-dialect.ts')
   const dialect = system === 'mysql' ? mysqlDialect : postgresDialect
   const connection = await dialect.connect({ ...server, database: nameOf(database) })
   await connection.run("UPDATE _bcos_ts_state_ SET holder = '', beat = 0")

@@ -16,7 +16,7 @@ import { LinkFailedError } from '../failure.ts'
 import { Alert, alertOfPeer, isAboutCertificates, refusal, unexpected } from './alert.ts'
 import { ClientHandshake } from './client-handshake.ts'
 import { faultOfOwn, type LinkCredentials } from './credentials.ts'
-import type { HandshakeEngine, RecordEngineInit } from './engine-ports.ts'
+import type { HandshakeEngine, RecordEngine, UncheckedRecordEngine } from './engine-ports.ts'
 import { completeEngine, fastestEngine, fastestHandshakeEngine } from './engine.ts'
 import type { HandshakeOutput, HandshakeSettings } from './handshake.ts'
 import { MessageReader } from './messages.ts'
@@ -64,7 +64,7 @@ export interface NationalLinkInit {
   /** Server: whether clients need a certificate. Suites with ECDHE always require one. @default 'required' */
   readonly clientCertificate?: 'required' | 'optional' | 'none'
   /** @default OpenSSL if it supports SM3 and SM4 */
-  readonly engine?: RecordEngineInit
+  readonly engine?: RecordEngine | UncheckedRecordEngine
   /** SM2 for the handshake. @default OpenSSL and WebAssembly where they exist */
   readonly sm2?: HandshakeEngine
 }

@@ -7,7 +7,7 @@ import {
   type NodeEnvironment,
   Prng,
   SimulatedCluster,
-} from '@bcos-ts/testing/simulator'
+} from '@bcos-ts/test-core/internal'
 import { ByzantineNode } from '../adversaries/byzantine-node.ts'
 import { Checker } from '../checker.ts'
 import { workersAt } from '../model/epoch.ts'

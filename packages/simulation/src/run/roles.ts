@@ -1,5 +1,5 @@
 import type { PbftOptions } from '@bcos-ts/consensus'
-import type { DiskOptions, Prng, Skew } from '@bcos-ts/testing/simulator'
+import type { DiskOptions, Prng, Skew } from '@bcos-ts/test-core/internal'
 import type { AdversaryKind } from '../adversaries/adversary.ts'
 import { ADVERSARIES } from '../adversaries/registry.ts'
 import type { CompanionKind } from '../model/companion.ts'

@@ -38,8 +38,7 @@ import {
   type Synchronizer,
   type TxPool,
 } from '@bcos-ts/protocol/ports'
-import { Prng } from '../simulator/prng.ts'
-import type { World } from '../simulator/world.ts'
+import { Prng, type World } from '../simulator.ts'
 
 const LINK_MS = 5
 const DISK_MS = 2

@@ -10,7 +10,7 @@ import {
   type VmStatus,
 } from '@bcos-ts/protocol/ports'
 import { describe, expect, it } from 'vitest'
-import { simulatedHash } from '../simulator/suite.ts'
+import { simulatedHash } from '../simulator.ts'
 
 /** What the suite gives a machine. It is an `InterpreterInit` of `@bcos-ts/evm-adapter`. */
 export interface VirtualMachineTestInit {

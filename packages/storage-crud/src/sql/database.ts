@@ -1,11 +1,7 @@
 import { type ByteText, textToUtf8 } from '@bcos-ts/common'
 import { SystemTableName as Name, versionRules } from '@bcos-ts/protocol'
 import type { RowsOfKey, TableKey } from '@bcos-ts/protocol/ports'
-import {
-  DatabaseUnavailableError,
-  StorageNotOpenError,
-  StorageOpenError,
-} from '@bcos-ts/storage-crud'
+import { DatabaseUnavailableError, StorageNotOpenError, StorageOpenError } from '../index.ts'
 import {
   DatabaseBehindError,
   type DatabaseEvents,
@@ -14,7 +10,7 @@ import {
   type ScanPage,
   type ServerDatabase,
   type ThreadData,
-} from '@bcos-ts/storage-crud/server'
+} from '../server/index.ts'
 import { listBacklog, readBacklog } from './backlog.ts'
 import { connect } from './connect.ts'
 import type { ServerTraits, SqlConnection, SqlDialect } from './dialect.ts'

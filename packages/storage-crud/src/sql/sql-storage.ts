@@ -6,7 +6,7 @@ import {
   type ServerStorageInit,
   type ServerView,
   type ServerViewInit,
-} from '@bcos-ts/storage-crud/server'
+} from '../server/index.ts'
 import type { DatabaseSystem } from './dialect.ts'
 
 /** A database for one group of one node. */

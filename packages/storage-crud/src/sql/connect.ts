@@ -3,14 +3,14 @@
  * @module
  */
 import { createSecureContext } from 'node:tls'
-import { StorageOpenError } from '@bcos-ts/storage-crud'
+import { StorageOpenError } from '../index.ts'
 import {
   type Credentials,
   type DatabaseAddress,
   databaseNameOf,
   readCredentials,
   reasonOf,
-} from '@bcos-ts/storage-crud/server'
+} from '../server/index.ts'
 import type { DatabaseSystem, Failure, SqlConnection, SqlDialect } from './dialect.ts'
 
 const REMEDIES: Partial<Record<Failure, string>> = {

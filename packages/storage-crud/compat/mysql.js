@@ -1,5 +1,0 @@
-/**
- * @deprecated Import from `@bcos-ts/storage-sql/mysql`.
- * @module
- */
-export * from '@bcos-ts/storage-sql/mysql'
