@@ -1,6 +1,8 @@
 // Lays out a new package in the shape all packages share: node scripts/create-package.mjs NAME "DESCRIPTION" [dependency …]
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { sharedFields } from './manifests.mjs'
+import { manifestOf } from './workspace.mjs'
 
 const [name, description, ...dependencies] = process.argv.slice(2)
 if (name === undefined || description === undefined) {
@@ -11,10 +13,10 @@ const folder = join(import.meta.dirname, '..', 'packages', name)
 mkdirSync(join(folder, 'src'), { recursive: true })
 const manifest = {
   name: `@bcos-ts/${name}`,
-  version: '0.1.0',
+  version: manifestOf('cli').version,
   description,
   keywords: ['fisco-bcos', 'blockchain', name],
-  license: 'Apache-2.0',
+  ...sharedFields(name),
   files: ['dist', 'src', '!**/*.test.ts', '!**/*.bench.ts'],
   type: 'module',
   sideEffects: false,
@@ -28,7 +30,6 @@ const manifest = {
     './package.json': './package.json',
   },
   dependencies: Object.fromEntries(dependencies.map((one) => [`@bcos-ts/${one}`, 'workspace:^'])),
-  engines: { node: '>=20.19.0' },
 }
 const tsconfig = {
   extends: '../../tsconfig.base.json',

@@ -3,30 +3,51 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { installEachAlone, installedEntries, loadFailures, typeErrors } from './api/installed.ts'
+import { unexplainedLosses } from './api/known-losses.ts'
 import { publicModules } from './api/modules.ts'
+import { releaseNames } from './api/releases.ts'
+import type { Entries } from './api/type-losses.ts'
 
 const ROOT = join(import.meta.dirname, '..')
 const names = [...new Set(publicModules(ROOT).map(({ packageName }) => packageName))]
 const manifestIn = (folder: string) =>
   JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
-const { license, engines } = manifestIn(ROOT)
+const { homepage, license, engines } = manifestIn(ROOT)
 
 it.each(names)('the manifest of %s is complete', (name) => {
   const manifest = manifestIn(join(ROOT, 'packages', name))
   expect(manifest).toMatchObject({
     name: `@bcos-ts/${name}`,
-    version: expect.stringMatching(/^\d+\.\d+\.\d+/),
+    version: manifestIn(join(ROOT, 'packages', 'cli')).version,
     description: expect.stringMatching(/\w \w/),
     keywords: expect.arrayContaining(['fisco-bcos', 'blockchain']),
+    // `node scripts/set-repository.mjs URL` writes these five.
+    homepage: `${homepage}/tree/main/packages/${name}#readme`,
+    bugs: `${homepage}/issues`,
+    repository: { type: 'git', url: `git+${homepage}.git`, directory: `packages/${name}` },
+    publishConfig: { access: 'public' },
     license,
     files: expect.arrayContaining(['dist', 'src', '!**/*.test.ts']),
     type: 'module',
-    types: manifest.exports['.'].types,
     exports: { './package.json': './package.json' },
     engines,
   })
+  expect(manifest.types).toBe(manifest.exports['.']?.types)
   // The scripts that pack know paths, and exclusions by suffix.
   expect(manifest.files.filter((one: string) => !/^(?:!\*\*\/\*)?[\w./-]+$/.test(one))).toEqual([])
+})
+
+it('no package depends on itself through others, not even for its tests', () => {
+  const needs = (name: string): readonly string[] => {
+    const manifest = manifestIn(join(ROOT, 'packages', name))
+    const all = { ...manifest.dependencies, ...manifest.devDependencies, ...manifest.peerDependencies }
+    return names.filter((other) => `@bcos-ts/${other}` in all)
+  }
+  const left = new Map(names.map((name) => [name, needs(name)]))
+  for (const _ of names)
+    for (const [name, others] of left) if (!others.some((one) => left.has(one))) left.delete(name)
+  expect([...left.keys()]).toEqual([])
 })
 
 describe('the archive', { tags: 'long' }, () => {
@@ -61,5 +82,30 @@ describe('the archive', { tags: 'long' }, () => {
       'resolutionKind' in problem &&
       ['node10', 'node16-cjs'].includes(String(problem.resolutionKind))
     expect(problems.filter((problem) => !isForCommonJs(problem))).toEqual([])
+  })
+
+  describe('of each package, installed alone,', () => {
+    let projects = ''
+    let installed: Entries
+
+    beforeAll(async () => {
+      projects = join(folder, 'projects')
+      const specifierOf = (name: string): string => `file:${archiveOf(name)}`
+      const overrides = Object.fromEntries(names.map((one) => [`@bcos-ts/${one}`, specifierOf(one)]))
+      await installEachAlone(projects, specifierOf, { overrides, preferOffline: true })
+      installed = installedEntries(projects)
+    }, 600_000)
+
+    it('loads with every entry', async () => {
+      expect(await loadFailures(projects)).toBe('')
+    })
+
+    it('compiles under `strict`, without `skipLibCheck`', () => {
+      expect(typeErrors(installed)).toEqual([])
+    })
+
+    it.each(releaseNames())('has the entries and types of %s', (release) => {
+      expect(unexplainedLosses(release, installed)).toEqual([])
+    })
   })
 })

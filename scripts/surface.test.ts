@@ -1,30 +1,58 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { unexplainedLosses } from './api/known-losses.ts'
 import { missingComments } from './api/missing-comments.ts'
 import { missingLines } from './api/outline.ts'
 import { publicSources } from './api/public-types.ts'
-import { publicSurface, SURFACE_FOLDER } from './api/surface.ts'
+import { entriesOf, isInternal, readRelease, releaseNames } from './api/releases.ts'
+import { surfacePages } from './api/surface.ts'
+import { exportsOf } from './api/type-losses.ts'
 
-const REMEDY =
-  'These lines have changed. Keep old names, and make new members optional: see docs/reference/surface/README.md'
-
-const kept = readdirSync(SURFACE_FOLDER).filter((name) => name.endsWith('.txt'))
+const REMEDY = 'Keep old names, and make new members optional: see docs/reference/surface/README.md'
 const ROOT = join(import.meta.dirname, '..')
 const sources = publicSources(ROOT)
-const now = await publicSurface(sources)
+const files = new Map(sources.modules.map(({ name, source }) => [name, source]))
+const now = { program: sources.program, files }
+const pages = await surfacePages()
+const latest = releaseNames().at(-1)!
 
-// Programs name these things. Keep an old name beside its new one, marked `@deprecated`. Where a line only says the same
-// in other words, write the pages anew: pnpm docs:surface
-// A line under `required members` disappears when its type requires more. Make the new member optional.
+/** The words of all pages and examples. */
+function documentedWords(): ReadonlySet<string> {
+  const below = (folder: string): string[] =>
+    readdirSync(join(ROOT, folder), { withFileTypes: true })
+      .filter(({ name }) => !/^(?:node_modules|dist|api|\..*)$/.test(name))
+      .flatMap((one) => (one.isDirectory() ? below(join(folder, one.name)) : join(folder, one.name)))
+  const texts = below('.')
+    .filter((path) => /\.md$|^examples.*\.ts$/.test(path))
+    .map((path) => readFileSync(join(ROOT, path), 'utf8'))
+  return new Set(texts.flatMap((text) => text.match(/\w+/g) ?? []))
+}
+
+// The long tests of packages.test.ts compare the types of every release with installed archives.
 describe('what programs and files outside rely on', () => {
-  it.each(kept)('is still there: %s', (name) => {
-    const before = readFileSync(join(SURFACE_FOLDER, name), 'utf8')
-    expect(missingLines(before, now.get(name) ?? ''), REMEDY).toEqual([])
+  it.each(releaseNames())('has the commands, methods and keys of %s', (release) => {
+    const before = Object.entries(readRelease(release).pages)
+    const missing = before.flatMap(([name, text]) => missingLines(text, pages[name] ?? ''))
+    expect(missing, REMEDY).toEqual([])
   })
 
-  it('has a page for everything', () => {
-    expect(kept.toSorted()).toEqual([...now.keys()].toSorted())
+  it('has the entries and types of the latest release', () => {
+    expect(unexplainedLosses(latest, now), REMEDY).toEqual([])
+  })
+
+  it('has a new value only if a page or an example uses it', () => {
+    const [before, words] = [entriesOf(latest), documentedWords()]
+    const old = new Set([...before.files.keys()].flatMap((one) => [...exportsOf(before, one).keys()]))
+    const unused = [...files.keys()]
+      .filter((entry) => !isInternal(entry))
+      .flatMap((entry) =>
+        [...exportsOf(now, entry)]
+          .filter(([name, symbol]) => symbol.valueDeclaration !== undefined && !old.has(name))
+          .filter(([name]) => !words.has(name) && !name.endsWith('Error'))
+          .map(([name]) => `${entry} ${name}`),
+      )
+    expect(unused, 'Show it in a page, or export it from ./internal').toEqual([])
   })
 })
 
@@ -32,21 +60,24 @@ it('every export of an entry file has a doc comment: pnpm docs:comments lists th
   expect(Object.fromEntries(missingComments(sources, ROOT))).toEqual({})
 })
 
-describe('a changed surface', () => {
-  const before = 'function f(a: string): void\n  b?: number\nrequired members\n  Init: a\n'
+describe('a changed outline', () => {
+  const before = 'start\n  --config <file>\n  --name <text>, to be given\nini\n  type = a; a, b\n'
 
   it.each([
-    ['an optional argument more', before.replace('b?: number', 'b?: number\n  c?: number')],
-    ['a further export', `const x = 1\n${before}`],
+    ['a further flag', before.replace('start\n', 'start\n  --quiet\n')],
+    ['a further command', `stop\n${before}`],
+    ['a further choice', before.replace('a, b', 'a, b, c')],
+    ['a flag that may now be left out', before.replace(', to be given', '')],
   ])('may have %s', (_, after) => {
     expect(missingLines(before, after)).toEqual([])
   })
 
   it.each([
-    ['an argument that must be given', before.replace('a: string', 'a: string, c: number'), 1],
-    ['a field that must be given', before.replace('Init: a', 'Init: a, b'), 1],
-    ['one export fewer', before.slice(before.indexOf('required')), 1],
-  ])('may not have %s', (_, after, count) => {
-    expect(missingLines(before, after)).toHaveLength(count)
+    ['a flag that must now be given', before.replace('<file>', '<file>, to be given')],
+    ['another default', before.replace('= a', '= b')],
+    ['one choice fewer', before.replace('a, b', 'a')],
+    ['one command fewer', before.slice(before.indexOf('ini'))],
+  ])('may not have %s', (_, after) => {
+    expect(missingLines(before, after)).toHaveLength(1)
   })
 })

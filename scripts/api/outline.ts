@@ -32,9 +32,13 @@ function pathsOf(text: string): readonly string[] {
 
 /** What `before` has and `now` lacks. What stood below a missing line is not told again. */
 export function missingLines(before: string, now: string): readonly string[] {
-  // What was only named by exports may be one itself by now.
-  const there = new Set(pathsOf(now).flatMap((path) => [path, path.replace('export ', '')]))
-  const missing = pathsOf(before).filter((path) => !there.has(path))
+  const there = new Set(pathsOf(now))
+  const isKept = (path: string): boolean =>
+    there.has(path) || there.has(path.replace(/, to be given$/, '')) || isExtended(path)
+  // A key may get a default, and further choices.
+  const isExtended = (path: string): boolean =>
+    [...there].some((line) => line.startsWith(path.includes('; ') ? `${path}, ` : `${path} = `))
+  const missing = pathsOf(before).filter((path) => !isKept(path))
   const gone = new Set(missing)
   return missing.filter((path) => !gone.has(path.slice(0, Math.max(0, path.lastIndexOf(' › ')))))
 }

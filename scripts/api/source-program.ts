@@ -16,7 +16,7 @@ const OPTIONS: ts.CompilerOptions = {
 
 /** The sources behind the public modules. Packages of others are left out: reading them takes longest. */
 export function sourceProgram(
-  modules: readonly PublicModule[],
+  modules: readonly Pick<PublicModule, 'name' | 'source'>[],
   read: (path: string) => string = (path) => readFileSync(path, 'utf8'),
 ): ts.Program {
   const sources = new Map(modules.map(({ name, source }) => [name, source]))

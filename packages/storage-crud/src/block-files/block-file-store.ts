@@ -22,6 +22,8 @@ export interface BlockFileStoreInit {
   readonly isGuest?: boolean
   /** Size from which the next block starts a new file. @default 67_108_864 */
   readonly blockFileBytes?: number
+  /** @deprecated Use `blockFileBytes`. */
+  readonly fileBytes?: number
   /** Receives messages about damaged files. @default silent */
   readonly logger?: Logger | undefined
 }
@@ -65,7 +67,7 @@ class FiledBlocks implements BlockFileStore {
     this.#inner = inner
     this.#init = init
     this.#folder = new BlockFolder(init.path)
-    const fileBytes = init.blockFileBytes ?? FILE_BYTES_DEFAULT
+    const fileBytes = init.blockFileBytes ?? init.fileBytes ?? FILE_BYTES_DEFAULT
     this.#writer = new BlockWriter({ store: inner, folder: this.#folder, fileBytes })
   }
 

@@ -1,0 +1,56 @@
+name: Release
+
+on:
+  push:
+    tags: ['v*']
+
+permissions:
+  contents: read
+
+concurrency: release
+
+jobs:
+  # The job that may publish runs no test, so that it runs less code of others.
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 20
+      - name: The tag is the version, and the version has a record
+        run: |
+          version=$(node -p "require('./packages/cli/package.json').version")
+          test "$GITHUB_REF_NAME" = "v$version"
+          test -f "scripts/releases/$version.json.br"
+      - run: npm run test:long -- packages/e2e/test/docs/registry.test.ts scripts/packages.test.ts
+
+  publish:
+    needs: test
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    environment: npm
+    permissions:
+      contents: read
+      # npm signs the provenance with it.
+      id-token: write
+    env:
+      REGISTRY: https://registry.npmjs.org
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          registry-url: ${{ env.REGISTRY }}
+          package-manager-cache: false
+      # The registry refuses provenance from another repository than the manifest names.
+      - run: node scripts/set-repository.mjs "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+      - run: npm run release:publish -- --registry "$REGISTRY"
+        env:
+          NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
+          NPM_CONFIG_PROVENANCE: 'true'

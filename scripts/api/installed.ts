@@ -1,0 +1,97 @@
+/**
+ * Installs each package alone, in a project of its own. pnpm does this in one run, and lets a package see only what its
+ * manifest names.
+ * @module
+ */
+import { execFile } from 'node:child_process'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import ts from 'typescript'
+import { publicModules } from './modules.ts'
+import type { Entries } from './type-losses.ts'
+
+const ROOT = join(import.meta.dirname, '..', '..')
+const modules = publicModules(ROOT)
+const names = [...new Set(modules.map(({ packageName }) => packageName))]
+const { packageManager } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
+
+/** What a user installs to check types and to run the compliance suites. */
+const TOOLS = Object.fromEntries(
+  ['@types/node', 'vitest'].map((name) => [
+    name,
+    JSON.parse(readFileSync(join(ROOT, 'node_modules', name, 'package.json'), 'utf8')).version,
+  ]),
+)
+
+const STRICT: ts.CompilerOptions = {
+  module: ts.ModuleKind.NodeNext,
+  target: ts.ScriptTarget.ES2023,
+  lib: ['lib.es2023.d.ts'],
+  types: ['node'],
+  strict: true,
+  exactOptionalPropertyTypes: true,
+  skipLibCheck: false,
+  noEmit: true,
+}
+
+async function run(folder: string, command: string, args: readonly string[]): Promise<string> {
+  // The variables of the package manager that runs the tests would change this one.
+  const env = Object.entries(process.env).filter(([name]) => !/^(?:npm_|NODE_PATH)/.test(name))
+  const options = { cwd: folder, env: Object.fromEntries(env) }
+  const { stdout } = await promisify(execFile)(command, args, options).catch((error) => {
+    throw new Error(`${error.message}${error.stdout}`)
+  })
+  return stdout
+}
+
+const programOf = (folder: string, name: string): string => join(folder, name, 'program.mjs')
+
+/** `specifierOf` says where a package comes from. `settings` are those of pnpm. */
+export async function installEachAlone(
+  folder: string,
+  specifierOf: (name: string) => string,
+  settings: object,
+): Promise<void> {
+  const write = (path: string, value: object): void =>
+    writeFileSync(join(folder, path), JSON.stringify(value))
+  for (const name of names) {
+    mkdirSync(join(folder, name), { recursive: true })
+    write(`${name}/package.json`, { dependencies: { [`@bcos-ts/${name}`]: specifierOf(name) } })
+    const imports = modules
+      .filter(({ packageName }) => packageName === name)
+      .map((entry, index) => `export * as entry${index} from '${entry.name}'\n`)
+    writeFileSync(programOf(folder, name), imports.join(''))
+  }
+  write('package.json', { dependencies: TOOLS })
+  write('pnpm-workspace.yaml', { packages: names, hoist: false, ignoreScripts: true, ...settings })
+  await run(folder, 'npm', ['exec', '--yes', '--package', packageManager, '--', 'pnpm', 'install'])
+}
+
+/** Why entries do not load, one line for each package. */
+export function loadFailures(folder: string): Promise<string> {
+  const program = `for (const name of ${JSON.stringify(names)})
+    await import(\`./\${name}/program.mjs\`).catch((error) => console.log(name, error.message))`
+  return run(folder, process.execPath, ['--input-type=module', '-e', program])
+}
+
+/** The installed declarations, as a strict program sees them. */
+export function installedEntries(folder: string): Entries {
+  const options = { ...STRICT, typeRoots: [join(folder, 'node_modules', '@types')] }
+  const files = modules.map(({ name, packageName }): [string, string] => {
+    const from = programOf(folder, packageName)
+    const { resolvedModule } = ts.resolveModuleName(name, from, options, ts.sys)
+    if (resolvedModule?.extension !== ts.Extension.Dts) throw new Error(`${name} has no types`)
+    return [name, resolvedModule.resolvedFileName]
+  })
+  const roots = files.map(([, file]) => file)
+  return { program: ts.createProgram(roots, options), files: new Map(files) }
+}
+
+/** The errors of the compiler, also in the declarations of dependencies. */
+export function typeErrors({ program }: Entries): readonly string[] {
+  return ts.getPreEmitDiagnostics(program).map(({ file, messageText }) => {
+    const path = file?.fileName.split('/node_modules/').at(-1)
+    return `${path}: ${ts.flattenDiagnosticMessageText(messageText, ' ')}`
+  })
+}
