@@ -106,3 +106,15 @@ export class NewerDataError extends ProtocolError<
     )
   }
 }
+
+/** A program has passed an option that a function cannot use. */
+export class InvalidOptionError extends ProtocolError<
+  'PROTOCOL_INVALID_OPTION',
+  { readonly option: string; readonly expected: string }
+> {
+  constructor(option: string, expected: string, value: number | string) {
+    super('PROTOCOL_INVALID_OPTION', `the option ${option} is ${value}: give ${expected}`, {
+      details: { option, expected },
+    })
+  }
+}

@@ -9,6 +9,12 @@ const GUIDE = {
     remedy:
       'Send the transaction exactly as the SDK signed it, as hexadecimal text with or without 0x.',
   },
+  PROTOCOL_INVALID_OPTION: {
+    cause:
+      'A program has passed an option that the function cannot use, such as a port above 65535.',
+    evidence: 'The call throws. The message names the option, its value and the expected form.',
+    remedy: 'Pass a value of that form, or leave the option out to use its default.',
+  },
   PROTOCOL_INVALID_TRANSACTION: {
     cause:
       'The bytes are valid RLP but not a transaction: a field is missing, too long, or of a wrong type.',

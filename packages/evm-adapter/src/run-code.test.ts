@@ -1,0 +1,62 @@
+import { bytesToBigInt, toHex } from '@bcos-ts/common'
+import { keccak256 as hash, sm3 } from '@bcos-ts/crypto'
+import { describe, expect, it } from 'vitest'
+import { runCode } from './run-code.ts'
+
+/** Returns the word on top of the stack. */
+const RETURN = '60005260206000f3'
+/** Adds the first word of the call data to slot 0, and emits an empty log. */
+const ADD = '6000356000540160005560006000a0'
+const FIVE = '5'.padStart(64, '0')
+
+describe('code without a chain', () => {
+  it('returns its output and the remaining gas', () => {
+    const { status, output, gasLeft } = runCode(`0x602a${RETURN}`, { hash, gas: 100 })
+    expect([status, bytesToBigInt(output), gasLeft]).toEqual(['success', 42n, 82])
+    expect(runCode(`602a${RETURN}`, { hash, gas: 17 }).status).toBe('outOfGas')
+  })
+
+  it('sees its sender, its block and the hash function', () => {
+    const sender = `0x${'aB'.repeat(20)}`
+    const wordOf = (code: string) =>
+      runCode(code + RETURN, { hash: sm3, sender, context: { blockNumber: 7 } }).output
+    expect(['33', '32', '43'].map((code) => bytesToBigInt(wordOf(code)))).toEqual([
+      BigInt(sender),
+      BigInt(sender),
+      7n,
+    ])
+    expect(toHex(wordOf('6000600020'))).toBe(toHex(sm3(new Uint8Array())))
+  })
+
+  it('continues with the storage of an earlier run', () => {
+    const first = runCode(ADD, { hash, data: FIVE })
+    const second = runCode(ADD, { hash, data: FIVE, storage: first.storage })
+    expect([first.storage.get(0n), second.storage.get(0n), second.logs.length]).toEqual([
+      5n,
+      10n,
+      1,
+    ])
+  })
+
+  it('leaves neither writes nor logs after a revert', () => {
+    const storage = new Map([[0n, 1n]])
+    const result = runCode(`${ADD}60006000fd`, { hash, data: FIVE, storage })
+    expect([result.status, [...result.storage], result.logs]).toEqual(['revert', [[0n, 1n]], []])
+  })
+
+  it('reports a call, which fails', () => {
+    const { output, calls } = runCode(`${'6000'.repeat(5)}6099610100f1${RETURN}`, { hash })
+    expect(bytesToBigInt(output)).toBe(0n)
+    expect(calls).toMatchObject([{ kind: 'call', recipient: '99'.padStart(40, '0') }])
+  })
+
+  it.each([
+    ['zz', {}, 'COMMON_INVALID_HEX'],
+    ['00', { gas: -1 }, 'PROTOCOL_INVALID_OPTION'],
+    ['00', { sender: '0x12' }, 'PROTOCOL_INVALID_OPTION'],
+  ])('refuses %s with %j', (code, options, error) => {
+    expect(() => runCode(code, { hash, ...options })).toThrow(
+      expect.objectContaining({ code: error }),
+    )
+  })
+})

@@ -1,0 +1,91 @@
+import { bareHex, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
+import { type Address, type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { InvalidOptionError } from '@bcos-ts/protocol/internal'
+import type { VmHost, VmMessage, VmResult, VmTransactionContext } from '@bcos-ts/protocol/ports'
+import { createInterpreter, type InterpreterInit } from './interpreter/interpreter.ts'
+
+/** The gas limit of a transaction in a new chain. */
+const GAS = 300_000_000
+
+/** The input of {@link runCode}. Only `hash` is required. */
+export interface RunCodeOptions extends InterpreterInit {
+  /** Call data, as bytes or hexadecimal text. @default none */
+  readonly data?: Uint8Array | string
+  /** A whole number from 0 to 2^53 - 1. @default 300_000_000 */
+  readonly gas?: number
+  /** CALLER and ORIGIN, with or without `0x`. @default the zero address */
+  readonly sender?: Address
+  /** Values by slot before the run. The map is not changed. @default empty */
+  readonly storage?: ReadonlyMap<bigint, bigint>
+  /** @default all zero */
+  readonly context?: Partial<Omit<VmTransactionContext, 'origin'>>
+}
+
+/** How the code ended, and what it did. A run that fails has no logs, and leaves the storage as it was. */
+export interface RunCodeResult extends VmResult {
+  /** Values by slot after the run. Pass it to the next run to continue. */
+  readonly storage: ReadonlyMap<bigint, bigint>
+  readonly logs: readonly LogEntry[]
+  /** The calls and creations that the code tried. Each has failed, because there is no other account. */
+  readonly calls: readonly VmMessage[]
+}
+
+/**
+ * Runs the code of one contract at the zero address, with its storage in memory. The code is bytes or hexadecimal text.
+ * Throws `COMMON_INVALID_HEX` and `PROTOCOL_INVALID_OPTION`. A failure of the code is a `status`.
+ */
+export function runCode(code: Uint8Array | string, options: RunCodeOptions): RunCodeResult {
+  const { gas = GAS, storage: before = new Map<bigint, bigint>() } = options
+  if (!Number.isSafeInteger(gas) || gas < 0) {
+    throw new InvalidOptionError('gas', 'a whole number from 0 to 2^53 - 1', gas)
+  }
+  const sender = bareHex(options.sender ?? ZERO_ADDRESS)
+  if (!/^[\da-f]{40}$/.test(sender)) {
+    throw new InvalidOptionError('sender', '40 hexadecimal digits', sender)
+  }
+  const bytes = toBytes(code)
+  const storage = new Map(before)
+  const logs: LogEntry[] = []
+  const calls: VmMessage[] = []
+  const getCode = (address: Address): Uint8Array => (address === ZERO_ADDRESS ? bytes : EMPTY_BYTES)
+  const block = { gasPrice: 0n, blockNumber: 0, timestamp: 0n, gasLimit: 0n }
+  const host: VmHost = {
+    context: { ...block, ...options.context, origin: sender },
+    getStorage: (_, slot) => storage.get(slot) ?? 0n,
+    mayWriteStorage: () => true,
+    setStorage: (_, slot, value) =>
+      void (value === 0n ? storage.delete(slot) : storage.set(slot, value)),
+    getBalance: () => 0n,
+    getCode,
+    getCodeSize: (address) => getCode(address).length,
+    getCodeHash: (address) => (address === ZERO_ADDRESS ? options.hash(bytes) : undefined),
+    getBlockHash: () => undefined,
+    emitLog: (entry) => void logs.push(entry),
+    addRefund: () => {},
+    selfDestruct: () => storage.clear(),
+  }
+  const message: VmMessage = {
+    kind: 'call',
+    isStatic: false,
+    depth: 0,
+    gas,
+    sender,
+    recipient: ZERO_ADDRESS,
+    codeAddress: ZERO_ADDRESS,
+    value: 0n,
+    data: toBytes(options.data ?? EMPTY_BYTES),
+  }
+  const frame = createInterpreter(options).start({ bytes }, message, host)
+  let turn = frame.run()
+  for (; turn.type === 'call'; turn = frame.run()) {
+    calls.push(turn.message)
+    frame.resume({ isSuccess: false, gasLeft: turn.message.gas, returnData: EMPTY_BYTES })
+  }
+  return turn.result.status === 'success'
+    ? { ...turn.result, storage, logs, calls }
+    : { ...turn.result, storage: before, logs: [], calls }
+}
+
+function toBytes(value: Uint8Array | string): Uint8Array {
+  return typeof value === 'string' ? fromHex(value) : value
+}
