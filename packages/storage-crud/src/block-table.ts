@@ -6,7 +6,6 @@ import {
   NOT_AUTHORIZED,
   type RowChange,
   type StoredRow,
-  type Table,
   type Writer,
 } from '@bcos-ts/protocol/ports'
 import { assertPlace } from './byte-text.ts'
@@ -28,7 +27,7 @@ export interface BlockTableInit {
 }
 
 /** One table in one block: committed rows and the changes of the block. */
-export class BlockTable implements Table {
+export class BlockTable implements EditableTable {
   readonly name: string
   readonly keyField: string
   readonly valueFields: readonly string[]
@@ -81,7 +80,7 @@ export class BlockTable implements Table {
     return this.#select(key, condition)
   }
 
-  insert(key: ByteText, entry: Entry, writer: Writer): number {
+  insert(key: ByteText, entry: Entry, writer?: Writer): number {
     if (!this.isAuthorized(writer)) return NOT_AUTHORIZED
     assertPlace(this.name, key)
     const row = asRow(entry)
@@ -96,11 +95,7 @@ export class BlockTable implements Table {
     return 1
   }
 
-  update(
-    key: ByteText,
-    values: Entry,
-    write: { readonly condition?: Condition; readonly writer: Writer },
-  ): number {
+  update(key: ByteText, values: Entry, write: WriteOptions = {}): number {
     if (!this.isAuthorized(write.writer)) return NOT_AUTHORIZED
     const source = asRow(values)
     this.#checkFields(source)
@@ -121,10 +116,7 @@ export class BlockTable implements Table {
     return rows.length
   }
 
-  remove(
-    key: ByteText,
-    write: { readonly condition?: Condition; readonly writer: Writer },
-  ): number {
+  remove(key: ByteText, write: WriteOptions = {}): number {
     if (!this.isAuthorized(write.writer)) return NOT_AUTHORIZED
     const rows = this.#select(key, write.condition)
     for (const row of rows) {

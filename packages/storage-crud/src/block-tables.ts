@@ -16,13 +16,11 @@ import {
   NOT_AUTHORIZED,
   type RowChange,
   type StoredRow,
-  type Table,
   TABLE_EXISTS,
   type TableChange,
   type TableDefinition,
   type TableMeter,
   type TableStorage,
-  type TrackedTables,
   type WriteBatch,
   type Writer,
 } from '@bcos-ts/protocol/ports'
@@ -31,6 +29,7 @@ import { type PutRows, batchOf } from './block-writes.ts'
 import { assertPlace } from './byte-text.ts'
 import { ChangeLog } from './change-log.ts'
 import { TableCondition } from './condition.ts'
+import type { EditableTable, EditableTables, NewTable } from './editable-tables.ts'
 import { StorageReadError } from './errors.ts'
 import { Row } from './row.ts'
 import { type Hash, hashedRowsOf, hashTables, rootOf } from './state-hash.ts'
@@ -47,12 +46,19 @@ export interface BlockTablesInit {
   readonly rules?: VersionRules | undefined
 }
 
-/** The tables of one block. */
-export function createBlockTables(init: BlockTablesInit): TrackedTables {
-  return new BlockTables(init)
+/** Without `parentNumber`, the block follows the last one of the storage. */
+interface NextBlockInit extends Omit<BlockTablesInit, 'parentNumber'> {
+  readonly storage: Pick<TableStorage, 'select' | 'takesDeltas' | 'committedBlock'>
+  readonly parentNumber?: undefined
 }
 
-class BlockTables implements TrackedTables {
+/** The tables of one block. Without `parentNumber`, it follows the last block of the storage. */
+export function createBlockTables(init: BlockTablesInit | NextBlockInit): EditableTables {
+  if (init.parentNumber !== undefined) return new BlockTables(init)
+  return new BlockTables({ ...init, parentNumber: init.storage.committedBlock() ?? -1 })
+}
+
+class BlockTables implements EditableTables {
   readonly parentNumber: number
   readonly accountGas: Map<Address, bigint> = new Map()
   readonly #storage: Pick<TableStorage, 'select' | 'takesDeltas'>
@@ -79,7 +85,7 @@ class BlockTables implements TrackedTables {
     this.#rules = init.rules ?? DEFAULT_RULES
   }
 
-  open(name: string): Table | undefined {
+  open(name: string): EditableTable | undefined {
     const table = this.#open(name, true)
     // Callers keep the tables of accounts, so the number of their openings depends on the lanes.
     if (table === undefined || isUserTable(name))
@@ -87,14 +93,15 @@ class BlockTables implements TrackedTables {
     return table
   }
 
-  create(definition: TableDefinition, writer: Writer): number {
+  create(definition: NewTable, writer?: Writer): number {
     assertPlace(definition.name, '')
     const catalogue = this.#system(SystemTableName.tables)
     if (catalogue.select(definition.name).length > 0) return TABLE_EXISTS
     const row = this.newEntry()
     row.set('table_name', definition.name)
     row.set('key_field', definition.keyField)
-    row.set('value_field', definition.valueFields)
+    const { valueFields } = definition
+    row.set('value_field', typeof valueFields === 'string' ? valueFields : valueFields.join(','))
     const savepoint = this.savepoint()
     if (catalogue.insert(definition.name, row, writer) === NOT_AUTHORIZED) return NOT_AUTHORIZED
     // Opened immediately: it stays open for the rest of the block even when its creation is reverted.

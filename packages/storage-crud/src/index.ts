@@ -10,6 +10,7 @@ export {
   type CachedStorageInit,
   type CachedTableStorage,
 } from './cached.ts'
+export type { EditableTable, EditableTables, NewTable, WriteOptions } from './editable-tables.ts'
 export { createMemoryStorage } from './drivers/memory.ts'
 export {
   ArchiveError,

@@ -1,0 +1,38 @@
+/**
+ * The tables of a block as a program uses them. The ports require a writer, so that no contract can forget the check of
+ * permissions.
+ * @module
+ */
+import type { ByteText } from '@bcos-ts/common'
+import type {
+  Condition,
+  Entry,
+  Table,
+  TableDefinition,
+  TrackedTables,
+  Writer,
+} from '@bcos-ts/protocol/ports'
+
+/** Which rows of a key a write changes, and whose permission it needs. @default all rows, without a check */
+export interface WriteOptions {
+  readonly condition?: Condition
+  readonly writer?: Writer
+}
+
+/** A table whose writes check permissions only when they name a writer. */
+export interface EditableTable extends Table {
+  insert(key: ByteText, entry: Entry, writer?: Writer): number
+  update(key: ByteText, values: Entry, write?: WriteOptions): number
+  remove(key: ByteText, write?: WriteOptions): number
+}
+
+/** The definition of a table, whose fields may be a list. */
+export interface NewTable extends Omit<TableDefinition, 'valueFields'> {
+  readonly valueFields: string | readonly string[]
+}
+
+/** The result of `createBlockTables`. */
+export interface EditableTables extends TrackedTables {
+  open(name: string): EditableTable | undefined
+  create(definition: NewTable, writer?: Writer): number
+}
