@@ -1,7 +1,7 @@
 // Four members keep the same seat plan, because PBFT gives them all bookings in one order.
 import { createHash, generateKeyPairSync, sign, verify } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { createOrderer, type Orderer } from '@bcos-ts/consensus'
+import { createOrderer, type Orderer } from '@bcos-ts/consensus/orderer'
 
 const keys = [0, 1, 2, 3].map(() => generateKeyPairSync('ed25519'))
 const members = keys.map(({ publicKey }) => publicKey.export({ type: 'spki', format: 'der' }))

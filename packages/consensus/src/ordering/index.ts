@@ -1,0 +1,7 @@
+/**
+ * Orders byte strings among a fixed set of members with PBFT, without a chain.
+ * @module
+ */
+export { InvalidOrdererError } from '../errors.ts'
+export type { Orderer, OrdererInit, OrdererStore } from './init.ts'
+export { createOrderer } from './orderer.ts'
