@@ -46,6 +46,8 @@ export interface NodeInit extends ReplaceableParts {
   readonly keys: KeyPair
   /** Verifies signatures on other cores. Without it, this thread does. */
   readonly signatures?: SignatureBatches | undefined
+  /** The cores for which the node plans its threads. @default `BCOS_TS_CORES`, or all */
+  readonly cores?: number | undefined
   /** How many groups get their own thread without `tx_execute.own_thread`. @default 0 */
   readonly groupThreadsMax?: number | undefined
   readonly contracts: ChainContracts
@@ -114,7 +116,11 @@ export function createNode(
       }
       const used = groups.groups().filter((group) => 'handleInWorker' in group).length
       return getsThread(settings, components, { max: init.groupThreadsMax, used })
-        ? openWorkerGroup(settings, components, { config, node: aboutNode(service) })
+        ? openWorkerGroup(settings, components, {
+            config,
+            node: aboutNode(service),
+            cores: init.cores,
+          })
         : openGroup(settings, components)
     },
     logger,
@@ -179,7 +185,10 @@ function serviceOf(init: NodeInit, network: P2pHost, groups: GroupManager) {
     identity: {
       agency: transport.self.agency,
       nodeName: transport.self.nodeName,
-      endpoint: formatEndpoint(config.p2p.listen.host, config.p2p.listen.port),
+      get endpoint() {
+        const { host, port } = config.p2p.listen
+        return port === 0 ? network.endpoint : formatEndpoint(host, port)
+      },
     },
     chainId: config.chain.id,
     engines: init.engines ?? suite.engines,

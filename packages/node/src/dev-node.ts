@@ -41,7 +41,7 @@ const ACCOUNTS = 10
 const HIDDEN_TRANSFERS = '\n[extensions]\n    hidden_transfers=true\n    hidden_assets_version=2\n'
 
 /** Options of a development chain. */
-export interface DevNodeInit extends StartOptions {
+export interface DevNodeInit extends Omit<StartOptions, 'ports' | 'cores'> {
   /**
    * Port of JSON-RPC and WebSocket on 127.0.0.1. 0 selects a free one.
    * @default 0

@@ -5,7 +5,6 @@
 import { equalBytes, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { createInterpreter, type InterpreterInit, tableAccountState } from '@bcos-ts/evm-adapter'
-import { withEthereumjs } from '@bcos-ts/evm-ethereumjs'
 import {
   assertMachine,
   createBlockExecutor,
@@ -65,7 +64,7 @@ export interface Chain {
 }
 
 /** Parts that execute transactions, on the node's thread and in lanes. */
-export function worldOf(
+export async function worldOf(
   chain: {
     readonly suite: CryptoSuite
     readonly rules: VersionRules
@@ -77,7 +76,7 @@ export function worldOf(
     virtualMachine = createInterpreter,
     evm,
   }: Pick<ChainInit, 'native' | 'ethereum' | 'virtualMachine' | 'evm'>,
-): Omit<WorldComponents, 'isWithoutPlan'> {
+): Promise<Omit<WorldComponents, 'isWithoutPlan'>> {
   const { suite, rules } = chain
   const vm = virtualMachine({ ...chain, hash: suite.hash })
   if (typeof vm?.start !== 'function')
@@ -87,7 +86,7 @@ export function worldOf(
     accounts: tableAccountState(suite.hash, rules),
     native,
     ethereum: ethereum.ofChain?.(suite, rules) ?? ethereum,
-    vm: evm === 'ethereumjs' ? withEthereumjs(vm) : vm,
+    vm: evm === 'ethereumjs' ? (await import('@bcos-ts/evm-ethereumjs')).withEthereumjs(vm) : vm,
   }
 }
 
@@ -114,7 +113,7 @@ export async function openChain(init: ChainInit): Promise<Chain> {
   }
   const { isFreeStorage, rules = DEFAULT_RULES } = genesis
   const world = {
-    ...worldOf({ suite, rules, isFreeStorage }, init),
+    ...(await worldOf({ suite, rules, isFreeStorage }, init)),
     isWithoutPlan: init.isWithoutPlan === true && rules.mayExecuteWithoutPlan,
   }
   assertMachine(world.vm, store, init.evm)

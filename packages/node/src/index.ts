@@ -58,6 +58,7 @@ export { defineParts, type EngineHost, type EnginePart, type Parts } from './par
 export type { Feature } from './parts/features.ts'
 export { type LoadedParts, loadParts } from './parts/load-parts.ts'
 export type { ReplaceableParts } from './parts/replaceable-parts.ts'
+export type { NodePorts } from './ports.ts'
 export {
   type QueryServer,
   type QueryServerInit,
@@ -66,7 +67,7 @@ export {
 export { defaultComponents, executionOf, replay, type ReplayComponents } from './replay.ts'
 export { savePeers } from './save-peers.ts'
 export { serviceOfGroups } from '@bcos-ts/workers'
-export { type RunningNode, startNode, type StartOptions } from './start-node.ts'
+export { type RunningNode, type StartedNode, startNode, type StartOptions } from './start-node.ts'
 export { serveLane } from './threads/serve-lane.ts'
 export { type UnlockedFiles, unlockFiles } from './unlock-files.ts'
 export { NodeError, type NodeErrorCode } from '@bcos-ts/protocol'

@@ -2,6 +2,7 @@ import { existsSync, writeSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { join, resolve } from 'node:path'
 import {
+  assert,
   createLogger,
   Emitter,
   type Logger,
@@ -21,8 +22,10 @@ import {
   enginesInUse,
   type NodeSuites,
 } from '@bcos-ts/crypto/node'
-import { formatEndpoint } from '@bcos-ts/network'
+import { formatEndpoint, parseEndpoint } from '@bcos-ts/network'
 import { tlsTransport } from '@bcos-ts/network/tls'
+import { InvalidOptionError } from '@bcos-ts/protocol/internal'
+import type { GroupService } from '@bcos-ts/protocol/ports'
 import { answerMemory } from '@bcos-ts/rpc'
 import { ChannelServer, TlsListener } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
@@ -42,6 +45,7 @@ import { observation } from './observation.ts'
 import { assertUsed } from './parts/group-parts.ts'
 import { checkAtStart, partsOfNode } from './parts/load-parts.ts'
 import type { ReplaceableParts } from './parts/replaceable-parts.ts'
+import { type NodePorts, withPorts } from './ports.ts'
 import { reloadNetwork, type ReloadNetworkParts } from './reload-network.ts'
 import { savePeers } from './save-peers.ts'
 import { withFixedGroups } from './standby.ts'
@@ -56,12 +60,24 @@ export interface RunningNode {
   reloadLogLevel?(): void
 }
 
+/** The result of {@link startNode}. */
+export interface StartedNode extends RunningNode {
+  /** The ports in use, also those that the system has chosen. */
+  readonly ports: NodePorts
+  /** The groups that run now. */
+  groups(): readonly GroupService[]
+}
+
 /** Extensions and replaced parts of a node that starts from its files. */
 export interface StartOptions extends ReplaceableParts {
   /** Path or URL of a module that exports `defineParts({ … })`. @default `parts.module` of `config.ini` */
   readonly parts?: string | URL | undefined
   /** Refuses to manage groups at run time, because a second process of this node would not know the changes. */
   readonly hasStandby?: boolean
+  /** Replaces ports of `config.ini`. 0 selects a free one. */
+  readonly ports?: Partial<NodePorts>
+  /** The cores for which the node plans its threads. @default `BCOS_TS_CORES`, or all */
+  readonly cores?: number | undefined
   /** How many groups get their own thread without `tx_execute.own_thread`. @default 0 */
   readonly groupThreadsMax?: number | undefined
   /** @default `chainContracts(suites)`: those of a 2.9 chain */
@@ -71,9 +87,14 @@ export interface StartOptions extends ReplaceableParts {
 /** Starts a node from its `config.ini`. Resolves when it serves clients. Throws a typed error when it cannot start. */
 export async function startNode(
   configFile: string,
-  { hasStandby = false, ...options }: StartOptions = {},
-): Promise<RunningNode> {
-  const files = hasStandby ? withFixedGroups(readNodeFiles(configFile)) : readNodeFiles(configFile)
+  { hasStandby = false, ports = {}, ...options }: StartOptions = {},
+): Promise<StartedNode> {
+  const { cores } = options
+  if (cores !== undefined && !(Number.isInteger(cores) && cores >= 1)) {
+    throw new InvalidOptionError('cores', 'a whole number from 1', cores)
+  }
+  const stored = withPorts(readNodeFiles(configFile), ports)
+  const files = hasStandby ? withFixedGroups(stored) : stored
   const log = openLog(files.folder, files.config.log)
   try {
     return await start(files, log, options)
@@ -88,11 +109,11 @@ async function start(
   storedFiles: NodeFiles,
   log: OpenLog,
   { contracts, parts: module, ...functions }: StartOptions,
-): Promise<RunningNode> {
+): Promise<StartedNode> {
   const { config } = storedFiles
   const { logger } = log
   logWarnings(storedFiles, logger)
-  const registry = groupRegistryOf(storedFiles)
+  const registry = groupRegistryOf(storedFiles, functions.cores)
   const parts = await partsOfNode(storedFiles, module)
   assertUsed(parts, registry)
   await checkAtStart(parts, { contracts })
@@ -100,7 +121,7 @@ async function start(
   const suite = config.chain.isGuomi ? suites.guomi : suites.standard
   const { files, encryption } = await unlockFiles(storedFiles, suite, { logger })
   const engines = enginesInUse(suites)
-  const batches = createSignatureBatches(suite)
+  const batches = createSignatureBatches(suite, { cores: functions.cores })
   logger.info('Engines in use', { ...engines, ...(parts && { parts: parts.module }) })
   const failures = new Emitter<Error>()
   const failure = new Promise<Error>((resolveFailure) => void failures.on(resolveFailure))
@@ -112,6 +133,7 @@ async function start(
   })
   const unlock = async (locked: NodeFiles): Promise<NodeFiles> =>
     (await unlockFiles(locked, suite, { logger })).files
+  let clients: ClientServers | undefined
   const node = createNode({
     encryption,
     traces,
@@ -126,10 +148,10 @@ async function start(
     contracts: contracts?.(suites) ?? contractsOfParts(suites, parts),
     transport,
     savePeers: async (endpoints) => savePeers(config.file, endpoints),
-    servers: (services) => [
-      ...(traces === undefined ? [] : [traces]),
-      ...createServers(files, services, { transport, unlock }),
-    ],
+    servers: (services) => {
+      clients = createServers(files, services, { transport, unlock })
+      return traces === undefined ? clients.all : [traces, ...clients.all]
+    },
     clock: systemClock,
     timers: systemTimers,
     random: systemRandom,
@@ -141,7 +163,11 @@ async function start(
     },
   })
   await startAll([{ start: () => {}, stop: () => batches.close() }, node])
+  assert(clients !== undefined, 'createNode creates the servers')
+  const p2p = parseEndpoint(node.network.endpoint).port
   return {
+    ports: { http: clients.http.port, channel: clients.listener.port, p2p },
+    groups: () => node.service.groups(),
     failure,
     reloadLogLevel: () => reloadLogLevel(config.file, log),
     stop: async () => {
@@ -171,12 +197,18 @@ function tracesOf(
   return new TraceExporter({ ...telemetry, node }, parts)
 }
 
+interface ClientServers {
+  readonly all: readonly Startable[]
+  readonly http: HttpServer
+  readonly listener: TlsListener
+}
+
 /** Servers start last and stop first, because they depend on everything else. */
 function createServers(
   files: NodeFiles,
   { node, groups, network, rpc, flow, settingsOf, logger, metrics }: ServerServices,
   reload: Pick<ReloadNetworkParts, 'transport' | 'unlock'>,
-): Startable[] {
+): ClientServers {
   const { config } = files
   // The certificates in use, which a signal can replace.
   const used = { node: files.node, channel: files.channel }
@@ -240,7 +272,8 @@ function createServers(
     timers: systemTimers,
     logger,
   })
-  return [channel, http, signals, certificates, ...statisticsOf(files, { node, metrics })]
+  const statistics = statisticsOf(files, { node, metrics })
+  return { all: [channel, http, signals, certificates, ...statistics], http, listener }
 }
 
 /** `GET /backup?group=1&since=120`. */

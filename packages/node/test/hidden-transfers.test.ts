@@ -33,7 +33,7 @@ async function parallelChain(): Promise<{ chain: MemoryChain; jobs: () => number
   await storage.start()
   const place: { hashOf?: (number: number) => Uint8Array | undefined } = {}
   const components = {
-    ...worldOf({ suite, rules, isFreeStorage: false }, chainContracts(suites)),
+    ...(await worldOf({ suite, rules, isFreeStorage: false }, chainContracts(suites))),
     openTables: (parentNumber: number) =>
       createBlockTables({ storage, parentNumber, hash: suite.hash, rules }),
     hashOf: (number: number) => place.hashOf?.(number),

@@ -51,4 +51,4 @@ export function nodeEnvironment(own: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   return { ...ALLOCATOR, ...own, NODE_OPTIONS: `${YOUNG_ROOM} ${own['NODE_OPTIONS'] ?? ''}`.trim() }
 }
 
-export { type ThreadPlan, threadPlanOf } from './thread-plan.ts'
+export { type ThreadPlan, threadPlanOf } from '@bcos-ts/node/internal'

@@ -2,11 +2,11 @@ import { availableParallelism } from 'node:os'
 import { dirname, resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { startAsStandby, startNode } from '@bcos-ts/node'
+import { threadPlanOf } from '@bcos-ts/node/internal'
 import {
   HEAP_GROWTH,
   LESS_INLINING,
   STAY_YOUNG,
-  threadPlanOf,
   YOUNG_ALONE,
 } from '@bcos-ts/provision/process-options'
 import { EXIT_FAILURE, EXIT_OK, reportError } from '@bcos-ts/shell'
@@ -37,8 +37,6 @@ export function addStart({ program, terminal, clock, action }: CommandContext): 
         if (!process.stdout.isTTY) process.on('SIGHUP', () => {})
         const { cores, nodes, groupThreadsMax } = threadPlanOf(dirname(resolve(config)))
         if (nodes > 1 && cores < availableParallelism()) {
-          // Every part and thread of the node plans by this variable.
-          process.env['BCOS_TS_CORES'] = String(cores)
           say(
             `Planning for ${cores} cores, because ${nodes} nodes share this machine; BCOS_TS_CORES changes it`,
           )
@@ -49,6 +47,7 @@ export function addStart({ program, terminal, clock, action }: CommandContext): 
           return startNode(resolve(config), {
             parts,
             hasStandby: standby === true,
+            cores,
             groupThreadsMax,
           })
         }

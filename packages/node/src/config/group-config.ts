@@ -157,6 +157,7 @@ export function parseGroupConfig(
   text: string,
   file: string,
   rules: VersionRules = DEFAULT_RULES,
+  cores?: number,
 ): GroupConfig {
   const ini = parseIni(text, file)
   if (rules.needsTwoMembers === true) refuseReconfirming(ini)
@@ -168,7 +169,7 @@ export function parseGroupConfig(
       hasTables: ini.boolean('index.tables', true),
       replayMax: ini.integer('index.replay_limit', 1_000_000, COUNT),
     },
-    execution: readExecution(ini),
+    execution: readExecution(ini, cores),
     pool: {
       limit: ini.integer('tx_pool.limit', 102_400, COUNT),
       memoryBytes: MEGABYTE * ini.integer('tx_pool.memory_limit', 512, MEGABYTES),
@@ -264,10 +265,10 @@ const REFUSALS = [
 ] as const
 
 /** Only `enable_parallel` exists in 2.x. 0 lanes means one per processor. */
-function readExecution(ini: IniFile): GroupConfig['execution'] {
+function readExecution(ini: IniFile, cores: number | undefined): GroupConfig['execution'] {
   const isParallel = ini.boolean('tx_execute.enable_parallel', true)
   const configured = ini.integer('tx_execute.lanes', 0, { min: 0, max: LANES_MAX })
-  const lanes = configured === 0 ? Math.min(plannedCores(), LANES_MAX) : configured
+  const lanes = configured === 0 ? Math.min(cores ?? plannedCores(), LANES_MAX) : configured
   const callSeconds = ini.integer('tx_execute.call_time_limit', 8, { min: 1, max: 3600 })
   const tolerated = REFUSALS.flatMap(([key, hazard]) => (ini.boolean(key, true) ? [] : hazard))
   return {

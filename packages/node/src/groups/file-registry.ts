@@ -18,16 +18,17 @@ const STATUS_FILE = '.group_status'
 const GENESIS_FILE = /^group\.([1-9]\d{0,4})\.genesis$/
 
 /** The groups of a node's folder. */
-export function groupRegistryOf({
-  folder,
-  config,
-}: Omit<NodeFiles, 'config'> & { readonly config: NodeConfigInit }): FileGroupRegistry {
+export function groupRegistryOf(
+  { folder, config }: Omit<NodeFiles, 'config'> & { readonly config: NodeConfigInit },
+  cores?: number,
+): FileGroupRegistry {
   return new FileGroupRegistry(
     {
       config: resolve(folder, config.group.configPath),
       data: resolve(folder, config.group.dataPath),
     },
     completeConfig(config).rules,
+    cores,
   )
 }
 
@@ -36,12 +37,18 @@ export class FileGroupRegistry implements GroupRegistry {
   readonly #configFolder: string
   readonly #dataFolder: string
   readonly #rules: VersionRules | undefined
+  readonly #cores: number | undefined
 
-  /** `rules` are those of the chains' format version, by default 2.9. */
-  constructor(folders: { readonly config: string; readonly data: string }, rules?: VersionRules) {
+  /** `rules` are those of the chains' format version, by default 2.9. `cores` is the default number of lanes. */
+  constructor(
+    folders: { readonly config: string; readonly data: string },
+    rules?: VersionRules,
+    cores?: number,
+  ) {
     this.#configFolder = folders.config
     this.#dataFolder = folders.data
     this.#rules = rules
+    this.#cores = cores
   }
 
   ids(): readonly number[] {
@@ -88,7 +95,7 @@ export class FileGroupRegistry implements GroupRegistry {
     const text = existsSync(paths.settings) ? readText(paths.settings) : ''
     return {
       genesis: file.genesis,
-      config: parseGroupConfig(text, paths.settings, this.#rules),
+      config: parseGroupConfig(text, paths.settings, this.#rules, this.#cores),
       events: { blockRangeMax: file.eventBlockRangeMax, blocksPerPass: file.eventBlocksPerPass },
       settingsFile: paths.settings,
       dataFolder: paths.data,

@@ -22,6 +22,7 @@ export interface OwnThreadData {
   readonly telemetry: NodeConfig['telemetry']
   /** Whether signatures may be verified on other cores. */
   readonly hasSignatureThreads: boolean
+  readonly cores: number | undefined
 }
 
 const KEY_OUTSIDE = 'the key of the node is outside of its process'
@@ -60,7 +61,11 @@ function whyNoThread(settings: GroupSettings, components: GroupComponents): stri
 export async function openWorkerGroup(
   settings: GroupSettings,
   components: GroupComponents,
-  { config, node }: { readonly config: NodeConfig; readonly node: AboutNode },
+  {
+    config,
+    node,
+    cores,
+  }: Pick<OwnThreadData, 'cores'> & { readonly config: NodeConfig; readonly node: AboutNode },
 ): Promise<ManagedGroup> {
   const { suite, contracts, traces, signatures } = components
   const { groupId, rules } = settings.genesis
@@ -80,6 +85,7 @@ export async function openWorkerGroup(
     nodeRules: config.rules,
     telemetry: traces && config.telemetry,
     hasSignatureThreads: signatures !== undefined,
+    cores,
   }
   const cipher = components.encryption?.entries
   const group = new WorkerGroup(

@@ -66,7 +66,10 @@ async function open(
     const { serveOwnThread } = await import('./serve-own-thread.ts')
     return serveOwnThread({ ...group, ...own, dataKey, suite, parts, contracts }, owner)
   }
-  const world = worldOf({ suite, rules, isFreeStorage }, { ...contracts, virtualMachine, evm })
+  const world = await worldOf(
+    { suite, rules, isFreeStorage },
+    { ...contracts, virtualMachine, evm },
+  )
   const history = { ...place, path: historyOf(dirname(path)) }
   const stateHash = stateHashOf(suite, rules)
   return openLane({ reader: openReader(place), world, stateHash, history })

@@ -44,7 +44,7 @@ async function open(init: OwnThreadInit, host: GroupHost): Promise<OpenedGroup> 
     ...host,
     ...system,
     suite,
-    hasStages: plannedCores() >= 4,
+    hasStages: (init.cores ?? plannedCores()) >= 4,
     keys,
     parts,
     contracts,

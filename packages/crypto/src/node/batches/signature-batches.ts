@@ -30,6 +30,8 @@ const PIPELINE_CORES = 4
 export interface SignatureBatchesOptions {
   /** Threads in addition to this one. Default: one for every two planned cores, at most 8. */
   readonly threads?: number
+  /** The cores to plan for. @default `BCOS_TS_CORES`, or all */
+  readonly cores?: number | undefined
   /** The compiled `batch-worker.js`. Needed only when uncompiled sources run. */
   readonly workerFile?: URL
   /** Milliseconds that never go back. @default performance.now */
@@ -46,7 +48,7 @@ export function createSignatureBatches(
   suite: BatchSuite,
   options: SignatureBatchesOptions = {},
 ): SignatureBatches {
-  const cores = plannedCores()
+  const { cores = plannedCores() } = options
   const threads = options.threads ?? Math.min(cores - 1, Math.ceil(cores / 2), THREADS_MAX)
   if (threads === 0) return inlineSignatureBatches(suite)
   return new ThreadedBatches(suite, { ...options, threads }, cores >= PIPELINE_CORES)

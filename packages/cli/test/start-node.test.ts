@@ -1,0 +1,47 @@
+import { once } from 'node:events'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { connect } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { groupRegistryOf, readNodeFiles, savePeers, startNode } from '@bcos-ts/node'
+import { Client, httpTransport } from '@bcos-ts/sdk'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { bcosTs } from './support.ts'
+
+const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-start-node-'))
+const config = join(parent, 'nodes', '127.0.0.1', 'node0', 'config.ini')
+
+beforeAll(async () => {
+  const options = ['-l', '127.0.0.1:1', '-R', '--listen-ip', '127.0.0.1']
+  await bcosTs(['build-chain', ...options, '-o', join(parent, 'nodes')])
+  // The only peer is the node itself, at a port that this test does not own.
+  expect(savePeers(config, [])).toBeUndefined()
+})
+afterAll(() => rmSync(parent, { recursive: true }))
+
+it('returns the groups, and the ports that the system has chosen', async () => {
+  const node = await startNode(config, { ports: { http: 0, channel: 0, p2p: 0 }, cores: 1 })
+  onTestFinished(() => node.stop())
+  const { http, channel, p2p } = node.ports
+  const client = new Client({ transport: httpTransport({ url: `http://127.0.0.1:${http}` }) })
+  expect(await client.node.getGroupList()).toEqual(node.groups().map(({ id }) => id))
+  expect(node.groups()).toHaveLength(1)
+  expect(Object.values(await client.node.getNodeInfo())).toContain(`127.0.0.1:${p2p}`)
+  expect(new Set([http, channel, p2p]).size).toBe(3)
+  for (const port of [channel, p2p]) {
+    const socket = connect(port, '127.0.0.1')
+    await once(socket, 'connect')
+    socket.destroy()
+  }
+})
+
+it('gives a group one lane for each planned core', () => {
+  const { config: group } = groupRegistryOf(readNodeFiles(config), 5).read(1)
+  expect(group.execution.lanes).toBe(5)
+})
+
+it.each([{ ports: { http: 70_000 } }, { cores: 0 }])('refuses %j', async (options) => {
+  await expect(startNode(config, options)).rejects.toMatchObject({
+    code: 'PROTOCOL_INVALID_OPTION',
+  })
+})
