@@ -46,7 +46,7 @@ const init = concatBytes(
 )
 
 const notes = await Contract.deploy({ client, account, abi: ABI }, init)
-console.log(`contract 0x${notes.address}`)
+console.log(`contract ${notes.address0x}`)
 
 const blocks = client.watchBlocks((number) => console.log(`block ${number}`))
 const height = await client.getBlockNumber()

@@ -44,7 +44,7 @@ async function inspect(chain: Chain, secretHash: Uint8Array, terms: Terms): Prom
   const [id = ''] = await chain.swap.call('idOf', terms.payer, secretHash)
   const [lockedToken, , receiver, amount, deadline] = await chain.swap.call('locks', id)
   const isAgreed =
-    lockedToken === `0x${chain.token.address}` &&
+    lockedToken === chain.token.address0x &&
     receiver === `0x${terms.receiver}` &&
     amount === terms.amount &&
     Number(deadline) >= terms.until

@@ -63,7 +63,7 @@ async function buy(item: number, amount: number): Promise<void> {
   }
   const [owner] = await store.call('ownerOf', item)
   const [left] = await token.call('balanceOf', buyer.address)
-  const isSold = owner === `0x${buyer.address}`
+  const isSold = owner === buyer.address0x
   console.log(`item ${item} is ${isSold ? '' : 'not '}released; the buyer has ${String(left)} left`)
 }
 

@@ -24,10 +24,11 @@ import {
   Transaction,
   type TransactionFields,
 } from '@bcos-ts/protocol'
+import { addressOf, type WithAddress0x } from './address.ts'
 
 /** Signs transactions. Its key may be outside of this process: see {@link accountOfSigner}. */
 export interface SigningAccount {
-  /** 40 digits without `0x`. To compare it with a result, use `addressOf(account)`. */
+  /** 40 digits without `0x`. Answers contain the form of {@link WithAddress0x.address0x}. */
   readonly address: Address
   /** X || Y, 64 bytes. */
   readonly publicKey: Uint8Array
@@ -41,17 +42,28 @@ export interface Account extends SigningAccount {
 }
 
 /** The account of 64 hexadecimal digits, with or without `0x`. Throws `CRYPTO_INVALID_KEY`. */
-export function accountOf(secretKey: string | Uint8Array, suite: CryptoSuite): Account
+export function accountOf(
+  secretKey: string | Uint8Array,
+  suite: CryptoSuite,
+): Account & WithAddress0x
 /** Throws `CRYPTO_INVALID_KEY` for an invalid secret key. */
-export function accountOf(secretKey: Uint8Array, suite: CryptoSuite): Account
-export function accountOf(secretKey: string | Uint8Array, suite: CryptoSuite): Account {
+export function accountOf(secretKey: Uint8Array, suite: CryptoSuite): Account & WithAddress0x
+export function accountOf(
+  secretKey: string | Uint8Array,
+  suite: CryptoSuite,
+): Account & WithAddress0x {
   const keys: KeyPair = suite.keyPair(typeof secretKey === 'string' ? keyOf(secretKey) : secretKey)
   return {
-    address: toHex(suite.address(keys.publicKey)),
+    ...addressesOf(keys.publicKey, suite),
     publicKey: keys.publicKey,
     suite,
     sign: (fields) => signTransaction(fields, keys, suite),
   }
+}
+
+function addressesOf(publicKey: Uint8Array, suite: CryptoSuite) {
+  const address = toHex(suite.address(publicKey))
+  return { address, address0x: addressOf(address) }
 }
 
 /** The error must not show the text. */
@@ -65,10 +77,13 @@ function keyOf(text: string): Uint8Array {
  * The account of a key in a hardware module or a key service. `sign` throws `CRYPTO_FOREIGN_SIGNATURE` and the errors of the
  * signer.
  */
-export function accountOfSigner(signer: Signer, suite: CryptoSuite): SigningAccount {
+export function accountOfSigner(
+  signer: Signer,
+  suite: CryptoSuite,
+): SigningAccount & WithAddress0x {
   const { publicKey } = signer
   return {
-    address: toHex(suite.address(publicKey)),
+    ...addressesOf(publicKey, suite),
     publicKey,
     suite,
     sign: async (fields) => {
@@ -79,7 +94,10 @@ export function accountOfSigner(signer: Signer, suite: CryptoSuite): SigningAcco
 }
 
 /** A new account. */
-export function generateAccount(suite: CryptoSuite, random: RandomSource = systemRandom): Account {
+export function generateAccount(
+  suite: CryptoSuite,
+  random: RandomSource = systemRandom,
+): Account & WithAddress0x {
   return accountOf(generateAccountKey(curveOf(suite.name), random).secretKey, suite)
 }
 
@@ -87,12 +105,12 @@ export function generateAccount(suite: CryptoSuite, random: RandomSource = syste
  * The account of a PEM file (PKCS#8 or SEC1). The curve of its key determines the suite. Throws `CRYPTO_INVALID_PEM`,
  * `CRYPTO_WRONG_PASSWORD` and the errors of its content.
  */
-export function accountFromPem(pem: string, password?: string): Account {
+export function accountFromPem(pem: string, password?: string): Account & WithAddress0x {
   return accountOfKey(privateKeyFromPem(pem, password))
 }
 
 /** The account of a PKCS#12 file. Throws `CRYPTO_WRONG_PASSWORD`, `CRYPTO_INVALID_DER`, `CRYPTO_UNSUPPORTED`. */
-export function accountFromPkcs12(bytes: Uint8Array, password: string): Account {
+export function accountFromPkcs12(bytes: Uint8Array, password: string): Account & WithAddress0x {
   return accountOfKey(decodePkcs12(bytes, password).key)
 }
 
@@ -113,10 +131,10 @@ export interface AccountFileOptions {
 export function accountFromFile(
   bytes: Uint8Array,
   { password, suite = standardSuite }: AccountFileOptions = {},
-): Account {
+): Account & WithAddress0x {
   return accountOfKey(openKeyFile(bytes, { curve: curveOf(suite.name) }).open(password))
 }
 
-function accountOfKey({ curve, secretKey }: EcKeyPair): Account {
+function accountOfKey({ curve, secretKey }: EcKeyPair): Account & WithAddress0x {
   return accountOf(secretKey, curve === 'sm2' ? guomiSuite : standardSuite)
 }

@@ -1,9 +1,14 @@
 import { bareHex } from '@bcos-ts/common'
 import { InvalidAbiError } from '@bcos-ts/protocol'
 
+/** A contract, or an account that this package has created. */
+export interface WithAddress0x {
+  /** The address as in every answer: `0x` and 40 lower-case digits. Compare with it, as in `receipt.from === account.address0x`. */
+  readonly address0x: `0x${string}`
+}
+
 /**
- * The address of an account, a contract or a text in the form of results and events: `0x` and small letters. Compare
- * addresses in this form, as in `owner === addressOf(account)`. Throws `PROTOCOL_INVALID_ABI`.
+ * Converts an address to the form of {@link WithAddress0x.address0x}, for example text that a user has typed. Throws `PROTOCOL_INVALID_ABI`.
  */
 export function addressOf(owner: string | { readonly address: string }): `0x${string}` {
   const digits = bareHex(typeof owner === 'string' ? owner : owner.address)

@@ -25,7 +25,7 @@ export {
   generateAccount,
   type SigningAccount,
 } from './account.ts'
-export { addressOf } from './address.ts'
+export { addressOf, type WithAddress0x } from './address.ts'
 export {
   type ChainSetting,
   type ChainSettings,

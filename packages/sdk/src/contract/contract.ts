@@ -113,7 +113,7 @@ export interface ReadingContractInit<TAbi extends AnyAbi = Abi> extends Omit<
 
 /** A deployed contract. With an ABI declared `as const`, the compiler checks names, arguments and results. */
 export class Contract<const TAbi extends AnyAbi = Abi> {
-  /** 40 digits without `0x`. To compare it with a result, use `addressOf(contract)`. */
+  /** 40 digits without `0x`. Answers contain the form of {@link address0x}. */
   readonly address: Address
   readonly #init: ReadingContractInit<TAbi>
   /** Without an account both are tried, because the methods that decode cannot wait for the node. */
@@ -125,6 +125,11 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
     this.address = bareHex(address)
     this.#init = init
     this.#suites = init.account === undefined ? [standardSuite, guomiSuite] : [init.account.suite]
+  }
+
+  /** The address as in every answer: `0x` and 40 lower-case digits. */
+  get address0x(): `0x${string}` {
+    return `0x${this.address}`
   }
 
   /**
