@@ -156,10 +156,33 @@ const isPure = (name: string, from: string): boolean =>
   PURE.has(name) && !/^common node:(?:worker_threads|os|fs)$/.test(`${name} ${from}`)
 
 const LINES_MAX = 500
-const COMPOSITION_LINES_MAX = 6000
 const READ_KEY = /\.(?:boolean|integer|countOrAll|decimal|text|oneOf|required)\('[\w.]+'/g
 const ERROR_CODE = /'[A-Z]+(?:_[A-Z]+)+'/g
 const IMPORT = /^(?:import|export)\s+(type\s)?[^'"]*?from\s+'([^']+)'/gm
+
+/**
+ * What `node` and `cli` leave to other packages, and the code that shows it. They may read and write whole files, ask
+ * a parser for the keys of their configuration, read their arguments, and print.
+ */
+const FOREIGN_WORK: Readonly<Record<string, RegExp>> = {
+  'a socket or server':
+    /'node:(?:https?|http2|tls|dgram|dns)'|(?<!\{ isIP \} from )'node:net'|(?<![\w.])fetch\(|\.listen\(|\bnew WebSocket\(/,
+  'an HTTP route': /\bURLSearchParams\b|'\/[a-z][\w/-]*':/,
+  'a binary format':
+    /'node:(?:zlib|crypto)'|\b(?:DataView|Buffer\.|RlpWriter|(?:en|de)code(?:List|Bytes|Integer)\b)/,
+  'a text format': /(?:^|[`']|\\n)\[[a-z_]+\](?:$|\\n)|\\s\*=/m,
+  'a parser of JSON': /\bJSON\.parse\(/,
+  'a third-party library':
+    /(?:^(?:import|export|\}) .*from |\bimport\()'(?!\.|node:|@bcos-ts\/|commander')/m,
+}
+
+/** It reads the version in its own `package.json`. */
+const COMPOSITION_EXCEPTIONS: ReadonlySet<string> = new Set([
+  `${join('node', 'src', 'build-info.ts')}: a parser of JSON`,
+])
+
+const findForeignWork = (code: string): string[] =>
+  Object.entries(FOREIGN_WORK).flatMap(([work, sign]) => (sign.test(code) ? [work] : []))
 
 /** The private package `e2e` has only tests. */
 const names = readdirSync(PACKAGES).filter(
@@ -249,11 +272,30 @@ describe('the repository', () => {
     },
   )
 
-  it.each(['node', 'cli'])('%s only composes, and stays small', (name) => {
-    const lines = sourcesOf(name).map(
-      (file) => readFileSync(join(PACKAGES, file), 'utf8').split('\n').length - 1,
+  it.each(['node', 'cli'])('%s contains no file format, protocol or server', (name) => {
+    const complaints = sourcesOf(name).flatMap((file) =>
+      findForeignWork(readFileSync(join(PACKAGES, file), 'utf8'))
+        .map((work) => `${file}: ${work}`)
+        .filter((complaint) => !COMPOSITION_EXCEPTIONS.has(complaint)),
     )
-    expect(lines.reduce((sum, count) => sum + count)).toBeLessThan(COMPOSITION_LINES_MAX)
+    expect(complaints).toEqual([])
+  })
+
+  it.each([
+    ["import { createServer } from 'node:http'", 'a socket or server'],
+    ["import { connect, isIP } from 'node:net'", 'a socket or server'],
+    ['await fetch(url)', 'a socket or server'],
+    ["const routes = { '/backup': (query) => query }", 'an HTTP route'],
+    ['new DataView(bytes.buffer)', 'a binary format'],
+    ['encodeList([encodeInteger(1n)])', 'a binary format'],
+    ["await import('node:zlib')", 'a binary format'],
+    ['const text = `[consensus]\n  ttl=2`', 'a text format'],
+    ["const text = '\\n[extensions]\\n'", 'a text format'],
+    ['/^\\s*id\\s*=/m.exec(text)', 'a text format'],
+    ['JSON.parse(text)', 'a parser of JSON'],
+    ["import { parse } from 'yaml'", 'a third-party library'],
+  ])('finds in %s: %s', (code, work) => {
+    expect(findForeignWork(code)).toEqual([work])
   })
 
   it.each(names)('%s starts threads only with the typed channel', (name) => {

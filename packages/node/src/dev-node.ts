@@ -26,6 +26,7 @@ import {
 } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { withKeys } from '@bcos-ts/protocol/ini'
 import { ChannelServer } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'
@@ -37,8 +38,7 @@ import type { StartOptions } from './start-node.ts'
 
 const HOST = '127.0.0.1'
 const ACCOUNTS = 10
-
-const HIDDEN_TRANSFERS = '\n[extensions]\n    hidden_transfers=true\n    hidden_assets_version=2\n'
+const HIDDEN_TRANSFERS = { hidden_transfers: 'true', hidden_assets_version: '2' }
 
 /** Options of a development chain. */
 export interface DevNodeInit extends Omit<StartOptions, 'ports' | 'cores'> {
@@ -108,9 +108,12 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
     suites,
     suite,
     groups: { 1: [0] },
-    alterGenesis: (text) => (hasHiddenTransfers ? `${text}${HIDDEN_TRANSFERS}` : text),
+    alterGenesis: (text) =>
+      hasHiddenTransfers ? withKeys(text, 'extensions', HIDDEN_TRANSFERS) : text,
     alterSettings: (text) =>
-      `${text.replace(/(min_block_generation_time)=\d*/, '$1=0')}[tx_execute]\nrefuse_undone_writes=${refusesUndoneWrites}\n`,
+      withKeys(withKeys(text, 'consensus', { min_block_generation_time: '0' }), 'tx_execute', {
+        refuse_undone_writes: String(refusesUndoneWrites),
+      }),
     servers: (services) => {
       http = new HttpServer(
         { host: HOST, port, ...observation(services.node, services.metrics) },

@@ -36,7 +36,7 @@ export {
   genesisText,
   settingsText,
   type StorageType,
-} from './groups/group-template.ts'
+} from '@bcos-ts/protocol/internal'
 export { openGroup } from './groups/open-group.ts'
 export {
   type MemoryChain,

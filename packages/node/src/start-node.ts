@@ -29,6 +29,7 @@ import type { GroupService } from '@bcos-ts/protocol/ports'
 import { answerMemory } from '@bcos-ts/rpc'
 import { ChannelServer, TlsListener } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
+import { backupDownloads } from '@bcos-ts/rpc/internal'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'
 import { FileSink, Statistics, TraceExporter } from '@bcos-ts/telemetry'
 import { PrometheusMetrics } from '@bcos-ts/telemetry/prometheus'
@@ -237,7 +238,7 @@ function createServers(
       answers,
       management,
       ...observation(node, metrics),
-      downloads: { '/backup': (query) => backupFor(node, query) },
+      downloads: backupDownloads(node),
     },
     { rpc, logger },
   )
@@ -274,16 +275,6 @@ function createServers(
   })
   const statistics = statisticsOf(files, { node, metrics })
   return { all: [channel, http, signals, certificates, ...statistics], http, listener }
-}
-
-/** `GET /backup?group=1&since=120`. */
-function backupFor(
-  node: ServerServices['node'],
-  query: URLSearchParams,
-): AsyncIterable<Uint8Array> | undefined {
-  const [group, since] = [query.get('group') ?? '', query.get('since') ?? '-1'].map(Number)
-  if (!Number.isInteger(group) || !Number.isInteger(since)) return undefined
-  return node.group(group ?? 0)?.backup?.(since)
 }
 
 function statisticsOf(

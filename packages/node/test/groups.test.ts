@@ -4,8 +4,8 @@ import { gunzipSync } from 'node:zlib'
 import { to0x, utf8 } from '@bcos-ts/common'
 import { genesisHash } from '@bcos-ts/protocol'
 import { parseGenesisFile } from '@bcos-ts/protocol/ini'
+import { genesisText } from '@bcos-ts/protocol/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { genesisText } from '../src/groups/group-template.ts'
 import { Cluster, type ClusterNode, suites, until } from './cluster.ts'
 
 const RECORDINGS = join(import.meta.dirname, '..', 'vectors', 'recordings', 'groups')

@@ -9,4 +9,5 @@ export {
   HIDDEN_ASSET_ADDRESS,
   hiddenNoteOf,
 } from './execution-notes.ts'
+export { type GenesisChoices, genesisText } from './ini/genesis-template.ts'
 export { settingsText, type StorageType } from './ini/settings-template.ts'

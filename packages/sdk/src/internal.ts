@@ -3,3 +3,4 @@
  * @module
  */
 export { exportReport, usableAnchors, verifyReport } from './evidence/report.ts'
+export { parseSealerList } from './evidence/sealer-list.ts'

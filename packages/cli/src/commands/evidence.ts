@@ -8,7 +8,7 @@ import {
   generateAccount,
   httpTransport,
 } from '@bcos-ts/sdk'
-import { exportReport, verifyReport } from '@bcos-ts/sdk/internal'
+import { exportReport, parseSealerList, verifyReport } from '@bcos-ts/sdk/internal'
 import {
   EXIT_OK,
   EXIT_USAGE,
@@ -23,8 +23,6 @@ import {
 import type { CommandContext } from './context.ts'
 
 const HASH = /^(?:0x)?([0-9a-f]{64})$/i
-const COMMENT = /(?:^|\s)[;#].*/gm
-const NODE_ID = /(?<![0-9a-f])[0-9a-f]{128}(?![0-9a-f])/gi
 const EXIT_CODES = { proven: EXIT_OK, noAnchor: EXIT_USAGE, inconclusive: 3 }
 const GROUPS = { min: 1, max: 32_767 }
 
@@ -127,18 +125,12 @@ async function anchorOf({
   ) {
     return { blockHash: hashOf(block === undefined ? '--genesis' : '--block', given), group }
   }
-  const text =
-    given.match(NODE_ID) === null ? (await readText(given)).replaceAll(COMMENT, '') : given
-  const ids = text.match(NODE_ID)
-  if (ids === null)
+  const list = parseSealerList(given) ?? parseSealerList(await readText(given))
+  if (list === undefined)
     throw new UnreadableFileError(given, 'it has no node id of 128 hexadecimal digits')
-  const setting = (key: string): number | undefined =>
-    Number(new RegExp(`^\\s*${key}\\s*=\\s*(\\d+)`, 'm').exec(text)?.[1]) || undefined
-  if (group !== undefined && group !== (setting('id') ?? group))
+  if (group !== undefined && group !== (list.group ?? group))
     throw new UsageError('--group', `${given} is the file of another group`)
-  const hasEthereum = /^\s*ethereum\s*=\s*(?:true|1)/im.test(text)
-  const ethereumChainId = hasEthereum ? setting('ethereum_chain_id') : undefined
-  return { sealers: ids, group: group ?? setting('id'), ethereumChainId }
+  return { ...list, group: group ?? list.group }
 }
 
 function hashOf(option: string, text: string): string {

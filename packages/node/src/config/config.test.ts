@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { versionRules } from '@bcos-ts/protocol'
+import { settingsText } from '@bcos-ts/protocol/internal'
 import { describe, expect, it } from 'vitest'
 import { parseGenesisFile } from '../../../protocol/src/ini/genesis-file.ts'
 import { parseIni } from '../../../protocol/src/ini/ini.ts'
-import { settingsText } from '../groups/group-template.ts'
 import { parseGroupConfig } from './group-config.ts'
 import { parseNodeConfig } from './node-config.ts'
 

@@ -1,13 +1,12 @@
-import type { ConsensusType, NodeId } from '@bcos-ts/protocol'
-import type { NewGroup } from '@bcos-ts/protocol/ports'
-
-export { settingsText, type StorageType } from '@bcos-ts/protocol/internal'
+import type { ConsensusType } from '../genesis.ts'
+import type { NewGroup } from '../ports/node-management.ts'
+import type { NodeId } from '../primitives.ts'
 
 /** Variable values of a genesis. The others have the defaults of 2.x. */
 export interface GenesisChoices extends NewGroup {
   readonly sealers: readonly NodeId[]
   readonly consensus: ConsensusType
-  /** Name of an own consensus engine. */
+  /** Name of a custom consensus engine. */
   readonly engine?: string | undefined
 }
 
