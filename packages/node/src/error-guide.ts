@@ -1,12 +1,11 @@
 import { chainDataErrorGuide } from '@bcos-ts/chain-data'
 import type { ErrorGuide } from '@bcos-ts/common'
-import type { NodeErrorCode } from '@bcos-ts/protocol'
 import { workersErrorGuide } from '@bcos-ts/workers'
 
 const NO_START =
   'The node does not start; the last line of `nohup.out` contains the error, exit code 1.'
 
-export const nodeErrorGuide: Readonly<Record<NodeErrorCode, ErrorGuide>> = {
+export const nodeErrorGuide: Readonly<Record<string, ErrorGuide>> = {
   CONFIG_UNREADABLE: {
     cause:
       'A configuration, key or certificate file, or the folder of the groups, is missing or not readable.',

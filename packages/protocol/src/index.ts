@@ -156,6 +156,7 @@ export {
   versionRules,
   withHiddenTransfers,
 } from './version.ts'
-export { NodeError, type NodeErrorCode } from './node-error.ts'
+export type { NodeErrorCode } from './deprecated.ts'
+export { NodeError } from './node-error.ts'
 export { PART_NAME } from './genesis.ts'
 export { errorCodeOf, type Outcome, outcomeOf } from './outcome.ts'

@@ -14,21 +14,24 @@ export class DatabaseBehindError extends DatabaseUnavailableError {
   }
 }
 
-const KINDS = {
-  STORAGE_UNAVAILABLE: DatabaseUnavailableError,
-  STORAGE_LEASE_LOST: LeaseLostError,
-  STORAGE_IN_USE: DatabaseInUseError,
-  STORAGE_OTHER_OWNER: OtherOwnerError,
-  STORAGE_OPEN_FAILED: StorageOpenError,
-  STORAGE_CORRUPT: CorruptStorageError,
-} as const
-
 /** An error of the database thread with its class again. Every unknown one means that the database cannot be used. */
 export function storageErrorOf(error: unknown, database: string): StorageError {
-  const Kind = Object.entries(KINDS).find(([code]) => isBcosError(error, code))?.[1]
-  if (Kind === undefined || !isBcosError(error)) {
-    return new DatabaseUnavailableError(database, messageOf(error))
+  if (!isBcosError(error)) return new DatabaseUnavailableError(database, messageOf(error))
+  const detail = (name: string): string => String(error.details[name] ?? '')
+  switch (error.code) {
+    case 'STORAGE_UNAVAILABLE':
+      return new DatabaseUnavailableError(detail('database'), detail('reason'))
+    case 'STORAGE_LEASE_LOST':
+      return new LeaseLostError(detail('database'), detail('holder'))
+    case 'STORAGE_IN_USE':
+      return new DatabaseInUseError(detail('database'), detail('holder'))
+    case 'STORAGE_OTHER_OWNER':
+      return new OtherOwnerError(detail('database'), detail('owner'))
+    case 'STORAGE_OPEN_FAILED':
+      return new StorageOpenError(detail('path'), detail('reason'))
+    case 'STORAGE_CORRUPT':
+      return new CorruptStorageError(detail('table'), detail('reason'))
+    default:
+      return new DatabaseUnavailableError(database, error.message)
   }
-  const [first = '', second = ''] = Object.values(error.details).map(String)
-  return new Kind(first, second)
 }
