@@ -31,7 +31,7 @@ export class BackupThreads implements Startable {
     const thread = new Thread<BackupThread>({
       entry,
       name: 'backup',
-      data: { ...data, job },
+      data: { ...data, role: 'job', job },
       timers: this.#timers,
     })
     const ask = (): Promise<Uint8Array | string | undefined> => thread.call('next').catch(reasonOf)

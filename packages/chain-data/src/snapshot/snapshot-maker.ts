@@ -89,7 +89,7 @@ export class SnapshotMaker implements SnapshotSource {
     return new Thread({
       entry: thread.entry,
       name: 'snapshots',
-      data: { ...thread.data, job },
+      data: { ...thread.data, role: 'job', job },
       timers,
       onLost,
     })

@@ -1,8 +1,8 @@
 import { BackupThreads, databaseOf, GroupBackups, type ThreadProgram } from '@bcos-ts/chain-data'
 import type { Startable } from '@bcos-ts/common'
-import type { LaneThreadData } from '@bcos-ts/workers'
 import { THREAD_ENTRY } from '../chain-crypto.ts'
 import type { GroupSettings } from '../config/group-settings.ts'
+import type { GroupData, Stage } from '../config/thread-data.ts'
 import { archivePlaceOf } from './archive-of.ts'
 import type { GroupComponents } from './group-components.ts'
 
@@ -10,7 +10,7 @@ import type { GroupComponents } from './group-components.ts'
 export function threadProgramOf(
   { genesis: { isFreeStorage, rules }, dataFolder, config }: GroupSettings,
   { suite, encryption, parts }: GroupComponents,
-): ThreadProgram & { readonly data: LaneThreadData } {
+): ThreadProgram & { readonly data: GroupData } {
   const path = databaseOf(dataFolder)
   const data = {
     suiteName: suite.name,
@@ -29,11 +29,11 @@ export function threadProgramOf(
 export function stageOf(
   settings: GroupSettings,
   components: GroupComponents,
-  stage: 'storage' | GroupSettings,
+  stage: Stage,
 ): ThreadProgram | undefined {
   if (components.hasStages !== true) return undefined
   const { entry, data } = threadProgramOf(settings, components)
-  return { entry, data: { ...data, stage, parts: undefined } }
+  return { entry, data: { ...data, ...stage, parts: undefined } }
 }
 
 /** The backups of a group whose storage has a reader. Stop them before the storage. */

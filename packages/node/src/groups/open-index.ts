@@ -34,7 +34,7 @@ export function openIndex(
     logger,
   }
   const chain = { source: chainSource({ ...components, genesis, replay }), logger }
-  const thread = stageOf(settings, components, settings)
+  const thread = stageOf(settings, components, { role: 'index', settings })
   if (thread !== undefined) return createThreadedIndexer({ ...chain, ...thread })
   return createIndexer({ ...chain, ...indexPlaceOf(settings, encryption?.entries), suite })
 }

@@ -55,7 +55,7 @@ export function openStorage(
   const { storage: engine, storageKind } = parts
   const cipher = encryption?.entries
   const place = { path: databaseOf(dataFolder), cipher, logger, onWriteFailure, isShared: true }
-  const writer = stageOf(settings, components, 'storage')
+  const writer = stageOf(settings, components, { role: 'storage' })
   const open = () => engine.open({ ...place, ...(engine === levelEngine && { writer }) })
   const inner = storageKind === 'function' ? open() : ofPart(`the storage "${engine.name}"`, open)
   const missing = engine.can?.find(
@@ -70,7 +70,7 @@ export function openStorage(
   const shared = {
     lock: storageKind === 'folder' ? [lockData({ dataFolder, storage: engine })] : [],
     votes:
-      components.voteStore?.(settings) ??
+      parts.voteStore?.(settings) ??
       groupVotes({ ...settings, self, encryption }, storageKind === 'function' ? undefined : inner),
     assertNotMoved: () => assertNotMoved({ dataFolder, storage: engine }, inner),
     rowsOf: (table: string, from: string) => rowsOf(inner, table, from),

@@ -1,9 +1,9 @@
 import { importFormerNode } from '@bcos-ts/chain-data'
 import type { KeyPair } from '@bcos-ts/crypto'
-import type { VersionRules } from '@bcos-ts/protocol'
 import { type AboutNode, WorkerGroup } from '@bcos-ts/workers'
 import type { GroupSettings } from '../config/group-settings.ts'
 import type { NodeConfig } from '../config/node-config.ts'
+import type { OwnThreadData } from '../config/thread-data.ts'
 import { OwnThreadNotOfferedError } from '../errors.ts'
 import { assertOffered, whyNot } from '../parts/features.ts'
 import { groupPartsOf } from '../parts/group-parts.ts'
@@ -11,19 +11,6 @@ import { archiveOf } from './archive-of.ts'
 import type { GroupComponents } from './group-components.ts'
 import type { ManagedGroup } from './group-manager.ts'
 import { backupsInThreads, threadProgramOf } from './group-threads.ts'
-
-/** What the thread of a group needs to open it. */
-export interface OwnThreadData {
-  readonly settings: GroupSettings
-  readonly keys: KeyPair
-  /** URL of the module of its own threads. */
-  readonly entry: string
-  readonly nodeRules: VersionRules
-  readonly telemetry: NodeConfig['telemetry']
-  /** Whether signatures may be verified on other cores. */
-  readonly hasSignatureThreads: boolean
-  readonly cores: number | undefined
-}
 
 const KEY_OUTSIDE = 'the key of the node is outside of its process'
 

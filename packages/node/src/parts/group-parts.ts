@@ -28,6 +28,7 @@ export interface GroupParts {
   readonly storageKind: 'folder' | 'server' | 'function'
   readonly engine: EnginePart
   readonly virtualMachine: Parts['virtualMachine']
+  readonly voteStore: ReplaceableParts['voteStore']
   /** The parts that the program has given as functions, which no other thread can have. */
   readonly functions: readonly string[]
 }
@@ -57,6 +58,7 @@ export function groupPartsOf(settings: GroupSettings, given: GivenParts): GroupP
     ...storageOf(settings, given),
     engine: engineOf(settings, given),
     virtualMachine: given.virtualMachine ?? parts?.virtualMachine,
+    voteStore: given.voteStore,
     functions,
   }
 }

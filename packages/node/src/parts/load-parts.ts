@@ -6,6 +6,7 @@ import { Thread } from '@bcos-ts/common/threads'
 import { PART_NAME } from '@bcos-ts/protocol'
 import { flawOfMethod } from '@bcos-ts/rpc'
 import { THREAD_ENTRY } from '../chain-crypto.ts'
+import type { Probe } from '../config/thread-data.ts'
 import { InvalidPartsError } from '../errors.ts'
 import type { Parts } from './define-parts.ts'
 
@@ -66,7 +67,7 @@ async function assertOnThreads({ module }: LoadedParts): Promise<void> {
   const thread = new Thread({
     entry: THREAD_ENTRY,
     name: 'parts',
-    data: { parts: module, isProbe: true },
+    data: { role: 'probe', parts: module } satisfies Probe,
     openMs: 2 * IMPORT_MS,
   })
   try {

@@ -14,9 +14,9 @@ import {
   serveGroup,
   serviceOfGroups,
 } from '@bcos-ts/workers'
+import type { OwnThreadData } from '../config/thread-data.ts'
 import type { GroupComponents } from '../groups/group-components.ts'
 import { openGroup } from '../groups/open-group.ts'
-import type { OwnThreadData } from '../groups/open-worker-group.ts'
 
 interface OwnThreadInit
   extends GroupThreadData, OwnThreadData, Pick<GroupComponents, 'parts' | 'contracts'> {

@@ -88,7 +88,7 @@ export class WorkerGroup implements Group {
     this.#thread = new Thread({
       entry,
       name: `group ${groupId}`,
-      data: { ...data, group },
+      data: { ...data, role: 'group', group },
       offers: this.#offers(),
       onLost: (reason) => this.#onLost(reason),
       keepsAlive: true,

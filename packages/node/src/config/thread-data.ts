@@ -1,0 +1,49 @@
+/**
+ * What a thread of a node gets at its start.
+ * @module
+ */
+import type { DataJob } from '@bcos-ts/chain-data'
+import type { KeyPair } from '@bcos-ts/crypto'
+import type { VersionRules } from '@bcos-ts/protocol'
+import type { GroupThreadData, LaneThreadData } from '@bcos-ts/workers'
+import type { GroupSettings } from './group-settings.ts'
+import type { NodeConfig } from './node-config.ts'
+import type { DatabaseConfig } from './storage-config.ts'
+
+/** How a thread finds the parts and the data of its group. */
+export interface GroupData extends LaneThreadData {
+  readonly database?: DatabaseConfig | undefined
+}
+
+/** What the thread of a group needs to open it. */
+export interface OwnThreadData {
+  readonly settings: GroupSettings
+  readonly keys: KeyPair
+  /** URL of the module of its own threads. */
+  readonly entry: string
+  readonly nodeRules: VersionRules
+  readonly telemetry: NodeConfig['telemetry']
+  /** Whether signatures may be verified on other cores. */
+  readonly hasSignatureThreads: boolean
+  readonly cores: number | undefined
+}
+
+/** The work after a block. */
+export type Stage =
+  | { readonly role: 'storage' }
+  | { readonly role: 'index'; readonly settings: GroupSettings }
+
+/** Only loads the module of parts. */
+export interface Probe {
+  readonly role: 'probe'
+  readonly parts: string
+}
+
+type Role =
+  /** A lane, or the thread of long calls. Programs pass its data to `createThreadLanes`, so it has no tag. */
+  | { readonly role?: undefined }
+  | { readonly role: 'job'; readonly job: DataJob }
+  | { readonly role: 'group'; readonly group: GroupThreadData; readonly own: OwnThreadData }
+  | Stage
+
+export type ThreadData = Probe | (GroupData & Role)
