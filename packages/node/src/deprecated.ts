@@ -2,6 +2,7 @@
  * Names that have moved or changed. Programs that import them from here keep working.
  * @module
  */
+import { NodeError } from '@bcos-ts/protocol'
 
 /** @deprecated Import from `@bcos-ts/chain-data`. */
 export {
@@ -70,3 +71,18 @@ export {
   nodeErrorHelp as nodeErrorStories,
   helpOf as storiesOf,
 } from './error-help.ts'
+
+/** @deprecated Nodes support national TLS. Nothing throws this error any more. */
+export class GuomiTransportError extends NodeError<
+  'NODE_GUOMI_TRANSPORT',
+  { readonly file: string }
+> {
+  constructor(file: string) {
+    super(
+      'NODE_GUOMI_TRANSPORT',
+      `${file}: chain.sm_crypto is on, but TLS of national cryptography between nodes is not supported yet; ` +
+        'build the chain without -g',
+      { details: { file } },
+    )
+  }
+}

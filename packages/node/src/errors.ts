@@ -80,21 +80,6 @@ export class NothingToServeError extends NodeError<
   }
 }
 
-/** @deprecated Nodes support national TLS. Nothing throws this error any more. */
-export class GuomiTransportError extends NodeError<
-  'NODE_GUOMI_TRANSPORT',
-  { readonly file: string }
-> {
-  constructor(file: string) {
-    super(
-      'NODE_GUOMI_TRANSPORT',
-      `${file}: chain.sm_crypto is on, but TLS of national cryptography between nodes is not supported yet; ` +
-        'build the chain without -g',
-      { details: { file } },
-    )
-  }
-}
-
 /** A group cannot have its own thread. */
 export class OwnThreadNotOfferedError extends NodeError<
   'NODE_OWN_THREAD_NOT_OFFERED',

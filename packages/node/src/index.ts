@@ -19,7 +19,6 @@ export {
   EncryptedKeyError,
   EncryptionNotOfferedError,
   FeatureNotOfferedError,
-  GuomiTransportError,
   InvalidPartsError,
   LaterReleaseError,
   NothingToServeError,

@@ -13,17 +13,11 @@ import {
   textToBytes,
 } from '@bcos-ts/common'
 import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { nativeAddress } from '../framework/address.ts'
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import type { NativeHiddenTransfers } from '../native-hidden-transfers.ts'
-import {
-  addHolder,
-  addRecords,
-  HIDDEN_ASSET_ADDRESS,
-  markPaid,
-  pendingAt,
-} from './hidden-asset-records.ts'
+import { addHolder, addRecords, markPaid, pendingAt } from './hidden-asset-records.ts'
 import {
   type AccountId,
   accountOf,
@@ -284,7 +278,7 @@ function negated(points: Uint8Array): Uint8Array {
 /** What a proof is bound to: contract, accounts, the number of changes of the balance, memo and asset. */
 function contextOf({ asset, from, to, memo }: Order, { counter }: HiddenAccount): Uint8Array {
   return concatBytes(
-    ...[nativeAddress(HIDDEN_ASSET_ADDRESS), from, to].map(fromHex),
+    ...[HIDDEN_ASSET_ADDRESS, from, to].map(fromHex),
     bigIntToBytes(counter, 8),
     memo ?? NO_MEMO,
     textToBytes(asset),

@@ -6,8 +6,8 @@
 import { type ByteText, fromHex, textToBytes, toHex, utf8 } from '@bcos-ts/common'
 import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
 import type { Entry, TableDefinition } from '@bcos-ts/protocol/ports'
-import { nativeAddress } from '../framework/address.ts'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import {
@@ -18,7 +18,6 @@ import {
 } from './hidden-asset-rows.ts'
 import { fieldOf, newRow, ownTable, putRow } from './rows.ts'
 
-export const HIDDEN_ASSET_ADDRESS = 0x4002
 const EVENT = 'HiddenTransfer(address,address,string,bytes32,uint256)'
 
 /** The number of holders of an asset, and of records of an account. */
@@ -100,7 +99,7 @@ export function addRecords(
     put(call, COUNTS, keyOf(asset, owner), { count: String(index + 1n) })
   }
   call.emitLog?.({
-    address: nativeAddress(HIDDEN_ASSET_ADDRESS),
+    address: HIDDEN_ASSET_ADDRESS,
     topics: [
       call.suite.hash(utf8(EVENT)),
       ...[from, to].map((one) => encodeAbi(['address'], [one])),

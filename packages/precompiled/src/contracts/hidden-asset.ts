@@ -3,17 +3,11 @@
  * it on in their genesis have it.
  * @module
  */
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
 import { native, type NativeContract, type NativeFunction } from '../framework/declaration.ts'
 import type { NativeHiddenTransfers } from '../native-hidden-transfers.ts'
 import { AssetBook } from './hidden-asset-book.ts'
-import {
-  finalRecord,
-  HIDDEN_ASSET_ADDRESS,
-  holderAt,
-  holderCount,
-  payerOf,
-  recordCount,
-} from './hidden-asset-records.ts'
+import { finalRecord, holderAt, holderCount, payerOf, recordCount } from './hidden-asset-records.ts'
 import { accountKey, accountOf, assetNamed, supplyOf } from './hidden-asset-rows.ts'
 import { upgradeAsset, upgradeGroup, upgradeOf } from './hidden-asset-versions.ts'
 
@@ -24,7 +18,7 @@ export function hiddenAsset(proofs: NativeHiddenTransfers): NativeContract {
   const book = new AssetBook(proofs)
   return {
     name: 'HiddenAsset',
-    address: HIDDEN_ASSET_ADDRESS,
+    address: Number.parseInt(HIDDEN_ASSET_ADDRESS, 16),
     summary: 'Assets with encrypted balances and payments, and an auditor as an option.',
     memory: 'calldata',
     unknown: 'empty',

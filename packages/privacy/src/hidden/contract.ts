@@ -4,10 +4,11 @@
  */
 import { fromHex, isBcosError } from '@bcos-ts/common'
 import type { AbiItem, AbiValue, DecodedAbiValue } from '@bcos-ts/protocol/abi'
+import { HIDDEN_ASSET_ADDRESS as ADDRESS } from '@bcos-ts/protocol/internal'
 import { OldHiddenRulesError } from '../errors.ts'
 
 /** Address of the contract, 40 digits. Only groups that switch it on in their genesis have it. */
-export const HIDDEN_ASSET_ADDRESS: string = '4002'.padStart(40, '0')
+export const HIDDEN_ASSET_ADDRESS: string = ADDRESS
 
 /**
  * The event of each payment, issue and withdrawal. It is a reason to read the records, and no proof: a refused creation

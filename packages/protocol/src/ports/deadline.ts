@@ -4,7 +4,7 @@ export interface Deadline {
   readonly gas: number
   /** Throws to stop the code. `ahead` is the gas of the next operation, which cannot be interrupted. */
   check(ahead?: number): void
-  /** @deprecated Use {@link check}. */
+  /** @deprecated Use {@link check}. It stays required, because custom machines call it without a check. */
   ask(ahead?: number): void
 }
 

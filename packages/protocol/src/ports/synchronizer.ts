@@ -31,7 +31,7 @@ export interface Synchronizer extends Startable {
    * that gossip still collects.
    */
   prioritize?(transactions: readonly HashText[]): void
-  /** @deprecated Use {@link prioritize}. */
+  /** @deprecated Use {@link prioritize}. It stays required, because custom engines call it without a check. */
   hasten(transactions: readonly HashText[]): void
   /**
    * Resolves with `true` when f + 1 sealers, and at least two, have a transaction of this node's pool, or when a block

@@ -2,9 +2,9 @@ import { createMetrics, type Metrics, recorderById, recorderOf } from '@bcos-ts/
 import type { GroupService, NodeService } from '@bcos-ts/protocol/ports'
 import { Gauge } from 'prom-client'
 import { describe, expect, it } from 'vitest'
+import { metricsText } from '../deprecated.ts'
 import { recordBlocks } from './block-metrics.ts'
 import { applyMetricChanges, MetricsBuffer } from './metrics-buffer.ts'
-import { metricsText } from './metrics-text.ts'
 import { PrometheusMetrics, scrapeMetrics } from './prometheus.ts'
 
 const group = {

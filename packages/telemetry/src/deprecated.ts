@@ -1,7 +1,7 @@
 import type { Metrics } from '@bcos-ts/common'
 import type { NodeService } from '@bcos-ts/protocol/ports'
-import { FAMILIES } from './families.ts'
-import { samplesOfNode, samplesOfSnapshot } from './samples.ts'
+import { FAMILIES } from './metrics/families.ts'
+import { samplesOfNode, samplesOfSnapshot } from './metrics/samples.ts'
 
 /**
  * The state of a node in the text format of Prometheus, without histograms.

@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { World } from '../../test/world.ts'
-import { createPeerClock, type MeasuringPeerClock } from './peer-clock.ts'
+import { createPeerClock } from './deprecated.ts'
+import type { MeasuringPeerClock } from './sync/peer-clock.ts'
 
 const MINUTE = 60_000
 
