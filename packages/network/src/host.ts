@@ -132,7 +132,7 @@ export class P2pHost implements P2pNetwork {
       transport: init.transport,
       log: this.#log,
       isConnected: (nodeId) => this.isConnected(nodeId),
-      onConnection: (connection) => this.#welcome(connection, 'outbound'),
+      onConnection: (connection) => this.#accept(connection, 'outbound'),
     })
     this.#dialer.configure(init.peers)
     this.#router.register(P2pModule.topic, (frame, from) => this.#topics.onRequest(frame, from))
@@ -147,7 +147,7 @@ export class P2pHost implements P2pNetwork {
   async start(): Promise<void> {
     const { timers } = this.#parts
     this.#endpoint = await this.#transport.listen((connection) =>
-      this.#welcome(connection, 'inbound'),
+      this.#accept(connection, 'inbound'),
     )
     this.#stops = [
       every(timers, HEARTBEAT_MS, () => this.#heartbeat()),
@@ -249,7 +249,7 @@ export class P2pHost implements P2pNetwork {
     })
   }
 
-  #welcome(connection: Connection, direction: 'inbound' | 'outbound'): void {
+  #accept(connection: Connection, direction: 'inbound' | 'outbound'): void {
     const { nodeId } = connection.peer
     const refusal = this.#refusal(nodeId)
     if (refusal !== undefined) {

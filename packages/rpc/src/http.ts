@@ -50,7 +50,7 @@ const REQUEST_MS = 30_000
 const KEEP_ALIVE_MS = 60_000
 /** Characters. Longer answers are sent in parts and counted until the client has read them. */
 const SHORT_ANSWER = 65_536
-const CARE_MS = 1000
+const TICK_MS = 1000
 
 /** Options of the caller. */
 export interface HttpServerInit {
@@ -129,7 +129,7 @@ export class HttpServer implements Startable {
   /** Connections that switched to another protocol. */
   readonly #upgraded = new Set<Duplex>()
   readonly #failures = new DownloadFailures()
-  #stopCare: (() => void) | undefined
+  #stopTicks: (() => void) | undefined
 
   constructor(init: HttpServerInit, { rpc, logger }: HttpServerComponents) {
     this.#init = init
@@ -152,7 +152,7 @@ export class HttpServer implements Startable {
       },
       (request, response) => this.#onRequest(request, response),
     )
-    this.#server.on('connection', (socket: Socket) => this.#welcome(socket))
+    this.#server.on('connection', (socket: Socket) => this.#accept(socket))
     this.#server.on('clientError', (_error, socket) => void socket.destroy())
   }
 
@@ -170,7 +170,7 @@ export class HttpServer implements Startable {
         reject(new RpcListenFailedError(`${host}:${port}`, error.message, error)),
       )
       this.#server.listen(port, host, () => {
-        this.#stopCare = every(systemTimers, CARE_MS, () => this.#answers.dropStalled())
+        this.#stopTicks = every(systemTimers, TICK_MS, () => this.#answers.dropStalled())
         resolve()
       })
     })
@@ -181,7 +181,7 @@ export class HttpServer implements Startable {
     return managementRefusal(request, this.#init.management)
   }
 
-  #welcome(socket: Socket): void {
+  #accept(socket: Socket): void {
     // The same client arrives a second time after its upgrade request was ignored.
     if (this.#places.has(socket)) return
     const place = this.#share.enter(socket.remoteAddress, () => socket.destroy())
@@ -224,7 +224,7 @@ export class HttpServer implements Startable {
   }
 
   stop(): Promise<void> {
-    this.#stopCare?.()
+    this.#stopTicks?.()
     if (!this.#server.listening) return Promise.resolve()
     return new Promise((resolve) => {
       this.#server.close(() => resolve())

@@ -3,3 +3,4 @@
  * @module
  */
 export { backupDownloads } from './backup-downloads.ts'
+export { validateMethod } from './own-methods.ts'

@@ -40,7 +40,7 @@ export interface GroupMethod extends Declared {
 export type OwnMethods = Readonly<Record<string, NodeMethod | GroupMethod>>
 
 /** What is wrong with the declaration of a method; `undefined` when nothing is. */
-export function flawOfMethod(
+export function validateMethod(
   name: string,
   own: Partial<NodeMethod | GroupMethod> | undefined,
 ): string | undefined {

@@ -4,7 +4,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { isBcosError, messageOf } from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
 import { PART_NAME } from '@bcos-ts/protocol'
-import { flawOfMethod } from '@bcos-ts/rpc'
+import { validateMethod } from '@bcos-ts/rpc/internal'
 import { THREAD_ENTRY } from '../chain-crypto.ts'
 import type { Probe } from '../config/thread-data.ts'
 import { InvalidPartsError } from '../errors.ts'
@@ -144,7 +144,7 @@ function* flawsOf(parts: Parts | undefined): Generator<string> {
     yield 'contracts must be a list of native contracts, each with a number as its address'
   if (!isObject(rpcMethods)) return yield 'rpcMethods must be an object with a method for each name'
   for (const [name, method] of Object.entries(rpcMethods)) {
-    const flaw = flawOfMethod(name, method)
+    const flaw = validateMethod(name, method)
     if (flaw !== undefined) yield `rpcMethods.${name} ${flaw}`
   }
 }

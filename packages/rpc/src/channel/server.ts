@@ -40,7 +40,7 @@ import { TextClient } from './text-client.ts'
 
 const IDLE_MS = 60_000
 /** Interval to close idle sessions and to resume event filters. */
-const CARE_MS = 1000
+const TICK_MS = 1000
 /** The time is read at every interval. A larger step means that the clock was changed or the process was suspended. */
 const LEAP_MAX_MS = 10_000
 const SEND_QUEUE_BYTES_MAX = 134_217_728
@@ -111,7 +111,7 @@ interface Client extends EventSubscriber {
   readonly requests: RequestQueue
 }
 
-/** Serves SDKs: requests, receipts, block and event notifications, AMOP (protocol/channel–12). */
+/** Serves SDKs: requests, receipts, block and event notifications, AMOP (protocol/channel §7, §12, §13). */
 export class ChannelServer implements Startable {
   readonly #init: ChannelServerInit
   readonly #parts: ChannelServerComponents
@@ -161,11 +161,11 @@ export class ChannelServer implements Startable {
         if (isRunning) this.#watch(group)
         else this.#unwatch(group.id)
       }),
-      every(timers, Math.min(CARE_MS, this.#limits.idleMs), () => this.#care()),
+      every(timers, Math.min(TICK_MS, this.#limits.idleMs), () => this.#tick()),
     ]
     try {
       for (const listener of this.#init.listeners) {
-        await listener.listen((connection) => this.#welcome(connection))
+        await listener.listen((connection) => this.#accept(connection))
       }
     } catch (error) {
       await this.stop()
@@ -182,7 +182,7 @@ export class ChannelServer implements Startable {
     await Promise.all(this.#init.listeners.map((listener) => listener.close()))
   }
 
-  #welcome(connection: ClientConnection): void {
+  #accept(connection: ClientConnection): void {
     const session = new ChannelSession(connection, {
       ...this.#parts,
       log: this.#log,
@@ -431,7 +431,7 @@ export class ChannelServer implements Startable {
     }
   }
 
-  #care(): void {
+  #tick(): void {
     for (const session of this.#clients.keys()) session.checkIdle()
     this.#answers.dropStalled()
     this.#events.resume()

@@ -19,6 +19,8 @@ export interface BlockFileStoreInit {
   /** Encrypts the blocks in the files. @default no encryption */
   readonly cipher?: StoreCipher | undefined
   /** Another thread writes and checks the files. @default false */
+  readonly isSecondary?: boolean
+  /** @deprecated Use {@link isSecondary}. */
   readonly isGuest?: boolean
   /** Size from which the next block starts a new file. @default 67_108_864 */
   readonly blockFileBytes?: number
@@ -71,7 +73,7 @@ class FiledBlocks implements BlockFileStore {
 
   async start(): Promise<void> {
     await this.#inner.start()
-    if (this.#init.isGuest === true) return
+    if ((this.#init.isSecondary ?? this.#init.isGuest) === true) return
     try {
       const files = filesOf(this.#inner)
       for (const valid of files) {

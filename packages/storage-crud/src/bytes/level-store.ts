@@ -36,6 +36,8 @@ export interface LevelByteStoreInit {
    * Another thread of this process has opened it and checks its files.
    * @default false
    */
+  readonly isSecondary?: boolean
+  /** @deprecated Use {@link isSecondary}. */
   readonly isGuest?: boolean
   /**
    * Maximum number of open files of 2 MiB. Each uses about 80 KiB for its index and its filter. Its pages that were read
@@ -84,16 +86,17 @@ class LevelFolder implements LevelByteStore {
   }
 
   async start(): Promise<void> {
-    const { path, cacheBytes = CACHE_BYTES_DEFAULT, isShared = false, isGuest = false } = this.#init
-    const unread = isGuest ? [] : await this.#examine()
+    const { path, cacheBytes = CACHE_BYTES_DEFAULT, isShared = false } = this.#init
+    const isSecondary = this.#init.isSecondary ?? this.#init.isGuest ?? false
+    const unread = isSecondary ? [] : await this.#examine()
     const level: Level = new ClassicLevel(path, {
       keyEncoding: 'view',
       valueEncoding: 'view',
-      createIfMissing: !isGuest,
+      createIfMissing: !isSecondary,
       cacheSize: cacheBytes,
       maxOpenFiles: this.#init.openFiles ?? OPEN_FILES_DEFAULT,
       writeBufferSize: WRITE_BUFFER_BYTES,
-      multithreading: isShared || isGuest,
+      multithreading: isShared || isSecondary,
     })
     try {
       await level.open()

@@ -45,8 +45,8 @@ export function createLevelReader({
   cipher,
   cachesViews = true,
 }: LevelReaderInit): LevelReader {
-  const level = createLevelByteStore({ path, cachesViews, isGuest: true })
-  const store = withLayers(level, { path, cipher, isGuest: true })
+  const level = createLevelByteStore({ path, cachesViews, isSecondary: true })
+  const store = withLayers(level, { path, cipher, isSecondary: true })
   return new ByteTablesReader(store)
 }
 

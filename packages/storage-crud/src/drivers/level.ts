@@ -59,7 +59,7 @@ export {
 
 /** Options of the caller. */
 export interface LevelStorageInit
-  extends Omit<LevelByteStoreInit, 'isGuest'>, Pick<StoragePlace, 'writer'> {
+  extends Omit<LevelByteStoreInit, 'isSecondary' | 'isGuest'>, Pick<StoragePlace, 'writer'> {
   /** Called after a failed write. Nothing can be written until the storage is opened again. */
   readonly onWriteFailure?: (error: StorageWriteError) => void
   /** Size from which the next large block starts a new file. @default 67_108_864 */

@@ -31,10 +31,10 @@ export interface LevelWriter {
 
 /** Writes to a database that another thread has opened with `writer`. Return it from `serveThread`. */
 export async function serveLevelWriter(
-  init: Omit<BlockFileStoreInit, 'isGuest'>,
+  init: Omit<BlockFileStoreInit, 'isSecondary' | 'isGuest'>,
 ): Promise<Served<LevelWriter>> {
-  const level = createLevelByteStore({ path: init.path, isGuest: true })
-  const store = withLayers(level, { ...init, isGuest: true })
+  const level = createLevelByteStore({ path: init.path, isSecondary: true })
+  const store = withLayers(level, { ...init, isSecondary: true })
   await store.start()
   return { write: (batch) => store.write(entriesOf(batch)), close: () => store.stop() }
 }

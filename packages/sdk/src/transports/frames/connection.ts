@@ -56,7 +56,7 @@ interface OpenRequest {
   readonly cancelTimeout: () => void
 }
 
-/** One connection to a node, from its handshake to its end (protocol/channel–6). */
+/** One connection to a node, from its handshake to its end (protocol/channel §12, §14, §15). */
 export class Connection {
   readonly #parts: ConnectionParts
   readonly #decoder = new ChannelFrameDecoder()
