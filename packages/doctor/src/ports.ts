@@ -5,7 +5,10 @@ import { type Finding, ok, type Text, warning, wrong } from './finding.ts'
 import { say } from './messages.ts'
 
 /** Whether each port belongs to the node while it runs, or is free while it is stopped. */
-export async function checkPorts({ config }: NodeFiles, isRunning: boolean): Promise<Finding[]> {
+export async function checkPorts(
+  { config }: Pick<NodeFiles, 'config'>,
+  isRunning: boolean,
+): Promise<Finding[]> {
   const ports: readonly (readonly [name: string, target: LinkTarget])[] = [
     ['P2P', config.p2p.listen],
     ['Channel', config.rpc.channel],

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { World } from '../../test/world.ts'
+import { World } from '../test/world.ts'
 import { createPeerClock } from './deprecated.ts'
 import type { MeasuringPeerClock } from './sync/peer-clock.ts'
 

@@ -37,7 +37,7 @@ import { reloadNodeLists, SdkAllowLists } from './access-lists.ts'
 import { certificateWatch } from './certificate-watch.ts'
 import { type ChainContracts, contractsOfParts } from './chain-crypto.ts'
 import type { LogConfig } from './config/node-config.ts'
-import { createNode, type ServerServices } from './create-node.ts'
+import { type BcosNode, createNode, type ServerServices } from './create-node.ts'
 import { FileSignals } from './file-signals.ts'
 import { groupRegistryOf } from './groups/file-registry.ts'
 import { openManagement } from './management-token.ts'
@@ -51,6 +51,8 @@ import { reloadNetwork, type ReloadNetworkParts } from './reload-network.ts'
 import { savePeers } from './save-peers.ts'
 import { withFixedGroups } from './standby.ts'
 import { unlockFiles } from './unlock-files.ts'
+
+const SYSTEM = { clock: systemClock, timers: systemTimers, random: systemRandom }
 
 /** A running node. */
 export interface RunningNode {
@@ -128,10 +130,8 @@ async function start(
   const failure = new Promise<Error>((resolveFailure) => void failures.on(resolveFailure))
   const keys = readKeys(files.node.key)
   const traces = tracesOf(config, keys, logger)
-  const transport = tlsTransport({
-    listen: formatEndpoint(config.p2p.listen.host, config.p2p.listen.port),
-    ...files.node,
-  })
+  const { host, port } = config.p2p.listen
+  const transport = tlsTransport({ listen: formatEndpoint(host, port), ...files.node })
   const unlock = async (locked: NodeFiles): Promise<NodeFiles> =>
     (await unlockFiles(locked, suite, { logger })).files
   let clients: ClientServers | undefined
@@ -153,9 +153,7 @@ async function start(
       clients = createServers(files, services, { transport, unlock })
       return traces === undefined ? clients.all : [traces, ...clients.all]
     },
-    clock: systemClock,
-    timers: systemTimers,
-    random: systemRandom,
+    ...SYSTEM,
     logger,
     metrics: new PrometheusMetrics(),
     onFailure: (error) => {
@@ -164,10 +162,8 @@ async function start(
     },
   })
   await startAll([{ start: () => {}, stop: () => batches.close() }, node])
-  assert(clients !== undefined, 'createNode creates the servers')
-  const p2p = parseEndpoint(node.network.endpoint).port
   return {
-    ports: { http: clients.http.port, channel: clients.listener.port, p2p },
+    ports: portsInUse(node, clients),
     groups: () => node.service.groups(),
     failure,
     reloadLogLevel: () => reloadLogLevel(config.file, log),
@@ -177,6 +173,12 @@ async function start(
       log.close()
     },
   }
+}
+
+function portsInUse({ network }: BcosNode, clients: ClientServers | undefined): NodePorts {
+  assert(clients !== undefined, 'createNode creates the servers')
+  const p2p = parseEndpoint(network.endpoint).port
+  return { http: clients.http.port, channel: clients.listener.port, p2p }
 }
 
 function logWarnings({ config, folder }: NodeFiles, logger: Logger): void {
@@ -253,7 +255,7 @@ function createServers(
       eventLimitsOf: (groupId) => settingsOf(groupId)?.events,
       isSdkAllowed: (groupId, key) => sdkLists.isAllowed(groupId, key),
     },
-    { rpc, node, clock: systemClock, timers: systemTimers, random: systemRandom, logger, metrics },
+    { ...SYSTEM, rpc, node, logger, metrics },
   )
   const signals = new FileSignals(
     config.file,

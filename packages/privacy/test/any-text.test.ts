@@ -1,7 +1,9 @@
+import { isDeepStrictEqual } from 'node:util'
 import { utf8ToText } from '@bcos-ts/common'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { createPrivacyVerifier } from '../src/index.ts'
+import { readRingNumbers, readRingSignature } from '../src/ring/verify.ts'
 import { readBase64, writeBase64 } from '../src/texts.ts'
 import { found, groups, paillier, ring } from './vectors.ts'
 
@@ -26,15 +28,35 @@ const changedInside = (text: string) =>
     { weight: 1, arbitrary: changed(text) },
   )
 
+/** The product modulo n², if both texts are ciphertexts with the same length and the same odd modulus. */
+function expectedSum(first: string, second: string, digitCount: number): string | undefined {
+  const end = 4 + (digitCount - 4) / 3
+  const head = first.slice(0, end)
+  const isCiphertext = (text: string) =>
+    text.length === digitCount && text.startsWith(head) && /^[\da-f]+$/i.test(text.slice(4))
+  if (!isCiphertext(first) || !isCiphertext(second)) return undefined
+  const [n = 0n, a = 0n, b = 0n] = [head.slice(4), first.slice(end), second.slice(end)].map(
+    (digits) => BigInt(`0x${digits}`),
+  )
+  if (n % 2n === 0n) return undefined
+  return (
+    head.slice(4) + ((a * b) % n ** 2n).toString(16).padStart(digitCount - end, '0')
+  ).toUpperCase()
+}
+
 describe('the contracts answer any text', () => {
   it('as ciphertext', () => {
     const { cipher1, cipher2 } = found(paillier.add[0])
     const property = fc.property(changed(cipher1), changed(cipher2), (first, second) => {
       for (const pair of [[first, second] as const, [first, first] as const]) {
-        expect(['string', 'undefined']).toContain(typeof verifier.addPaillier(...pair))
+        const sum = verifier.addPaillier(...pair)
+        // The contract reads the four digits of the length leniently.
+        const isOtherLength = !pair[0].startsWith(cipher1.slice(0, 4))
+        if (isOtherLength && sum === undefined) continue
+        expect(sum?.slice(4)).toBe(expectedSum(...pair, cipher1.length))
       }
     })
-    fc.assert(property, { numRuns: 200 })
+    fc.assert(property, { numRuns: 200, examples: [[cipher1, cipher2]] })
   })
 
   it('as ring signature', () => {
@@ -44,7 +66,15 @@ describe('the contracts answer any text', () => {
       fc.oneof(fc.constant(paramInfo), changedInside(paramInfo)),
       (changedSignature, parameters) => {
         const claim = { signature: changedSignature, message: utf8ToText(message), parameters }
-        expect([true, false, undefined, 'failed']).toContain(verifier.verifyRingSignature(claim))
+        const answer = verifier.verifyRingSignature(claim)
+        const [signed, numbers] = [readRingSignature(changedSignature), readRingNumbers(parameters)]
+        expect(answer === undefined).toBe(signed === undefined || numbers === undefined)
+        // C++ nodes accept a ring without members.
+        if (signed?.keys.length === 0) return
+        const isSame = isDeepStrictEqual(signed, readRingSignature(signature))
+        if (isDeepStrictEqual(numbers, readRingNumbers(paramInfo)))
+          expect(answer === true).toBe(isSame)
+        else if (!isSame) expect(answer).not.toBe(true)
       },
     )
     fc.assert(property, { numRuns: 200 })
@@ -64,4 +94,29 @@ describe('the contracts answer any text', () => {
     )
     fc.assert(property, { numRuns: 40 })
   })
+
+  it.each(groups)(
+    'and refuse a group signature with another digit: $name',
+    ({ gpk, param, cases }) => {
+      const { signature, message } = found(cases[0])
+      const verify = (text: string) =>
+        verifier.verifyGroupSignature({
+          signature: writeBase64(text),
+          message: utf8ToText(message),
+          groupKey: gpk,
+          parameters: param,
+        })
+      const json = found(readBase64(signature))
+      const lastDigits = [...json.matchAll(/(?<=: *"[^"]*)[\da-f](?=\W*")/gi)].map(
+        ({ index }) => index,
+      )
+      expect(verify(json)).toBe(true)
+      const property = fc.property(fc.constantFrom(...lastDigits), (at) => {
+        expect(
+          verify(json.slice(0, at) + (json[at] === '1' ? '2' : '1') + json.slice(at + 1)),
+        ).toBe(false)
+      })
+      fc.assert(property, { numRuns: 3 })
+    },
+  )
 })

@@ -1,3 +1,4 @@
+import { toHex, utf8 } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { startDevNode } from '@bcos-ts/node'
 import { expect, it, onTestFinished } from 'vitest'
@@ -27,7 +28,7 @@ const abi = [
 
 /** `echo` emits `Seen(msg.sender, this)`, and returns `(this, msg.sender)`. */
 function echoCode(topic: Uint8Array): string {
-  const code = `3060005233602052337f${Buffer.from(topic).toString('hex')}60206000a260406000f3`
+  const code = `3060005233602052337f${toHex(topic)}60206000a260406000f3`
   return `60${(code.length / 2).toString(16)}80600b6000396000f3${code}`
 }
 
@@ -39,7 +40,7 @@ it.each([standardSuite, guomiSuite])(
     const client = new Client({ transport: httpTransport({ url: node.url }) })
     onTestFinished(() => client.close())
     const account = generateAccount(suite)
-    const code = echoCode(suite.hash(Buffer.from('Seen(address,address)')))
+    const code = echoCode(suite.hash(utf8('Seen(address,address)')))
     const contract = await Contract.deploy({ client, account, abi }, code)
     const { receipt, values, events } = await contract.send('echo', account.address0x)
     const transaction = await client.getTransactionByHash(receipt.transactionHash)

@@ -42,7 +42,15 @@ describe('what stands at the top level of a source', () => {
     const piece = fc.constantFrom('import', ' ', '"a"', "'", '{', '}', ';', '/*', '*/', '//', '\n')
     fc.assert(
       fc.property(fc.array(piece), (pieces) => {
-        expect(outlineOf(pieces.join('')).imports.every((path) => path.length <= 1000)).toBe(true)
+        const text = pieces.join('')
+        const { imports } = outlineOf(text)
+        expect(outlineOf(`import "A.sol";${text}`)).toEqual({
+          pragmas: [],
+          imports: ['A.sol', ...imports],
+          libraries: [],
+        })
+        const comment = `/* ${text.replaceAll('*/', '* /')} */`
+        expect(outlineOf(`${comment} import ${comment} "B.sol";`).imports).toEqual(['B.sol'])
       }),
     )
   })

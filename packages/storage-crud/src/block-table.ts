@@ -11,6 +11,7 @@ import {
 import { assertPlace } from './byte-text.ts'
 import type { ChangeLog } from './change-log.ts'
 import { KeyMatcher, type Matcher, TableCondition } from './condition.ts'
+import type { EditableTable, WriteOptions } from './editable-tables.ts'
 import { UndeclaredFieldError } from './errors.ts'
 import { capacityOf, IMPLICIT_FIELDS, Row } from './row.ts'
 

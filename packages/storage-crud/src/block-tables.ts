@@ -18,7 +18,6 @@ import {
   type StoredRow,
   TABLE_EXISTS,
   type TableChange,
-  type TableDefinition,
   type TableMeter,
   type TableStorage,
   type WriteBatch,

@@ -259,6 +259,7 @@ class TableBlockStore implements BlockStore {
     const batch = executed.tables.finish(number)
     const writes = [...batch.writes, ...this.#proofRow(number, proof)]
     await this.#write(() => this.#storage.commit({ ...batch, writes, notes: executed.notes }))
+    assert(this.height() === number - 1, 'the head stays the same while a block is written')
     this.#blocks.set(number, { block, hash: executed.hash })
     this.#hashes.set(number, executed.hash)
     this.#head = { header: block.header, hash: executed.hash }

@@ -306,6 +306,7 @@ class FifoTxPool implements RunningTxPool {
     if (verdict !== undefined && 'status' in verdict) return verdict
     // Copies the bytes, so that the packet or request can be freed.
     transaction.detach(this.#memory)
+    const count = this.#waiting.size
     this.#waiting.set(hashText, {
       transaction,
       bytes,
@@ -315,6 +316,7 @@ class FifoTxPool implements RunningTxPool {
       queued: verdict,
       isHeartbeat: isHeartbeat(transaction),
     })
+    assert(this.#waiting.size > count, 'a transaction waits only once')
     this.#bytes += bytes
     if (verdict === undefined) this.#byNonce.set(nonceText, hashText)
     else this.#enqueue(verdict)

@@ -16,6 +16,7 @@ import {
 import { createNodeSuites, enginesInUse } from '@bcos-ts/crypto/node'
 import { JsonRpc } from '@bcos-ts/rpc'
 import { HttpServer, type HttpServerInit } from '@bcos-ts/rpc/http'
+import { healthProbes } from '@bcos-ts/telemetry/internal'
 import { scrapeMetrics } from '@bcos-ts/telemetry/prometheus'
 import { serviceOfGroups } from '@bcos-ts/workers'
 import { contractsOfParts } from '../chain-crypto.ts'
@@ -105,10 +106,7 @@ function probesOf(groups: readonly QueryGroup[]): Required<HttpServerInit>['prob
       ...(!isFresh && { problem: 'the database cannot be read' }),
     })),
   })
-  return {
-    '/health': () => ({ isOk: true, details: details() }),
-    '/ready': () => ({ isOk: details().isReady, details: details() }),
-  }
+  return healthProbes(details)
 }
 
 /** Shows every new block. A database that does not answer is asked again. */

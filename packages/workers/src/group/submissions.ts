@@ -83,6 +83,7 @@ export class Submitters {
     }
     const results = all.map(() => PASSED_ON)
     for (const [i, result] of await send(packed)) {
+      assert(i < all.length, 'a refusal belongs to a transaction of its batch')
       results[i] = result
       this.#waiting.delete(firstId + i)
     }
@@ -109,6 +110,7 @@ export class Submitters {
     const { blockHash, ids, indexes } = packed
     const block = blockOf(decodeHeader(decodeList(packed.header)))
     const receipts = decodeList(packed.receipts)
+    assert(ids.length === indexes.length, 'each outcome has a position in its block')
     for (const [i, id] of ids.entries()) {
       const receipt = decodeReceipt(receipts.list(i))
       const index = indexes[i]!
@@ -188,6 +190,7 @@ export class PoolEntrance {
       const result = this.#pool.submit(transaction, onOutcome)
       if (result.status !== TransactionStatus.none) refusals.push([i, result])
     }
+    assert(at === raws.length, 'a batch contains its transactions and nothing else')
     return refusals
   }
 
