@@ -15,7 +15,8 @@ beforeAll(async () => {
   const options = ['-l', '127.0.0.1:1', '-R', '--listen-ip', '127.0.0.1']
   await bcosTs(['build-chain', ...options, '-o', join(parent, 'nodes')])
   // The only peer is the node itself, at a port that this test does not own.
-  expect(savePeers(config, [])).toBeUndefined()
+  const problem = savePeers(config, [])
+  if (problem !== undefined) throw new Error(problem)
 })
 afterAll(() => rmSync(parent, { recursive: true }))
 

@@ -90,6 +90,9 @@ describe('the contracts answer any text', () => {
         const claim = { message: utf8ToText(message), groupKey, parameters }
         const answer = verifier.verifyGroupSignature({ ...claim, signature: changedSignature })
         expect([true, false, undefined]).toContain(answer)
+        const isUnchanged =
+          changedSignature === signature && groupKey === gpk && parameters === param
+        expect(isUnchanged && answer).toBe(isUnchanged)
       },
     )
     fc.assert(property, { numRuns: 40 })
