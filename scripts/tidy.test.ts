@@ -294,7 +294,7 @@ describe('the repository', () => {
     ['/^\\s*id\\s*=/m.exec(text)', 'a text format'],
     ['JSON.parse(text)', 'a parser of JSON'],
     ["import { parse } from 'yaml'", 'a third-party library'],
-  ])('finds in %s: %s', (code, work) => {
+  ])('finds in %j: %s', (code, work) => {
     expect(findForeignWork(code)).toEqual([work])
   })
 
