@@ -4,8 +4,9 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { isBcosError, messageOf } from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
 import { PART_NAME } from '@bcos-ts/protocol'
-import { flawOfMethod } from '@bcos-ts/rpc'
+import { validateMethod } from '@bcos-ts/rpc/internal'
 import { THREAD_ENTRY } from '../chain-crypto.ts'
+import type { Probe } from '../config/thread-data.ts'
 import { InvalidPartsError } from '../errors.ts'
 import type { Parts } from './define-parts.ts'
 
@@ -66,7 +67,7 @@ async function assertOnThreads({ module }: LoadedParts): Promise<void> {
   const thread = new Thread({
     entry: THREAD_ENTRY,
     name: 'parts',
-    data: { parts: module, isProbe: true },
+    data: { role: 'probe', parts: module } satisfies Probe,
     openMs: 2 * IMPORT_MS,
   })
   try {
@@ -143,7 +144,7 @@ function* flawsOf(parts: Parts | undefined): Generator<string> {
     yield 'contracts must be a list of native contracts, each with a number as its address'
   if (!isObject(rpcMethods)) return yield 'rpcMethods must be an object with a method for each name'
   for (const [name, method] of Object.entries(rpcMethods)) {
-    const flaw = flawOfMethod(name, method)
+    const flaw = validateMethod(name, method)
     if (flaw !== undefined) yield `rpcMethods.${name} ${flaw}`
   }
 }

@@ -14,9 +14,9 @@ import {
   serveGroup,
   serviceOfGroups,
 } from '@bcos-ts/workers'
+import type { OwnThreadData } from '../config/thread-data.ts'
 import type { GroupComponents } from '../groups/group-components.ts'
 import { openGroup } from '../groups/open-group.ts'
-import type { OwnThreadData } from '../groups/open-worker-group.ts'
 
 interface OwnThreadInit
   extends GroupThreadData, OwnThreadData, Pick<GroupComponents, 'parts' | 'contracts'> {
@@ -44,7 +44,7 @@ async function open(init: OwnThreadInit, host: GroupHost): Promise<OpenedGroup> 
     ...host,
     ...system,
     suite,
-    hasStages: plannedCores() >= 4,
+    hasStages: (init.cores ?? plannedCores()) >= 4,
     keys,
     parts,
     contracts,
