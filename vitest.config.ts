@@ -15,34 +15,31 @@ const platformTests = new PlatformTests(import.meta.dirname)
 const isSelective = run === 'long' && process.env['BCOS_TS_PLATFORMS'] === 'changed'
 const leftOut = isSelective ? platformTests.unchanged() : []
 
-/** A test file belongs to the first project that matches it. */
-const FILES = {
-  e2e: ['packages/e2e/test/**/*.test.ts'],
-  simulation: ['packages/{simulation,consensus,ledger}/test/**/*.test.ts'],
-  integration: [
-    'packages/{alliance,cli,network,node,provision,relay,rpc,sdk,storage-mongodb,storage-sql,web}/test/**/*.test.ts',
-  ],
-  unit: ['{packages/*/{src,test},scripts}/**/*.test.ts'],
-}
+const E2E = 'packages/e2e/test/**/*.test.ts'
 
-/** What the files of a project share. */
-const SETUP: Readonly<Record<string, string>> = {
-  e2e: 'packages/e2e/test/bundle-command.ts',
-  integration: 'packages/storage-sql/test/shared-servers.ts',
-}
-
-const projects = Object.entries(FILES).map(
-  ([name, include], index): TestProjectInlineConfiguration => ({
+/** A worker serves one project, so every further project would load the packages again. */
+const projects: TestProjectInlineConfiguration[] = [
+  {
     extends: true,
     test: {
-      name,
-      include,
-      exclude: ['**/node_modules/**', ...leftOut, ...Object.values(FILES).slice(0, index).flat()],
-      globalSetup: SETUP[name] ?? [],
-      benchmark: { include: name === 'unit' ? ['packages/*/{src,bench}/**/*.bench.ts'] : [] },
+      name: 'e2e',
+      include: [E2E],
+      exclude: ['**/node_modules/**', ...leftOut],
+      globalSetup: 'packages/e2e/test/bundle/setup.ts',
+      benchmark: { include: [] },
     },
-  }),
-)
+  },
+  {
+    extends: true,
+    test: {
+      name: 'packages',
+      include: ['{packages/*/{src,test},scripts}/**/*.test.ts'],
+      exclude: ['**/node_modules/**', ...leftOut, E2E],
+      globalSetup: 'packages/storage-sql/test/shared-servers.ts',
+      benchmark: { include: ['packages/*/{src,bench}/**/*.bench.ts'] },
+    },
+  },
+]
 
 export default defineConfig({
   plugins: isBuilt ? [builtCode()] : [],

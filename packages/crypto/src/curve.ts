@@ -1,7 +1,9 @@
+import { bytesToBigInt } from '@bcos-ts/common'
 import type { Curve } from '@bcos-ts/common/crypto'
+import { secp256k1 } from '@noble/curves/secp256k1.js'
 import { OID } from './der/oid.ts'
-import { portableEcdsa } from './secp256k1.ts'
-import { portableSm2 } from './sm2.ts'
+import { assertEcdsaSecretKey } from './secp256k1.ts'
+import { assertSm2SecretKey, Sm2Point } from './sm2.ts'
 import type { SuiteName } from './suite.ts'
 
 export type { Curve }
@@ -22,7 +24,10 @@ export function curveOfOid(oid: string): Curve | undefined {
 
 /** X || Y of a secret key. Throws `CRYPTO_INVALID_KEY`. */
 export function publicKeyOf(curve: Curve, secretKey: Uint8Array): Uint8Array {
-  return curve === 'secp256k1'
-    ? portableEcdsa.publicKey(secretKey)
-    : portableSm2.publicKey(secretKey)
+  if (curve === 'secp256k1') assertEcdsaSecretKey(secretKey)
+  else assertSm2SecretKey(secretKey)
+  const Point = curve === 'secp256k1' ? secp256k1.Point : Sm2Point
+  // A copy has no table of multiples. Building that table takes ten times as long as one key.
+  const generator = Point.fromAffine(Point.BASE.toAffine())
+  return generator.multiply(bytesToBigInt(secretKey)).toBytes(false).slice(1)
 }

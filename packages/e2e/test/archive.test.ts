@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { Tables } from '@bcos-ts/sdk'
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
 import {
   allConnected,
@@ -61,8 +61,8 @@ const archiveTo = (node: NodeProcess, before: number) =>
   bcosTs(['archive', node.folder, '--before', String(before), '--to', archive])
 
 describe('an archive of old blocks', { tags: 'long' }, () => {
-  it('is read by the node, and grows', async () => {
-    const [node, other] = [chain.nodes[0]!, chain.nodes[1]!]
+  beforeAll(async () => {
+    const node = chain.nodes[0]!
     const running = await archiveTo(node, 5)
     expect(running).toMatchObject({ exitCode: 1, err: expect.stringMatching(/stop the node/) })
     await node.stop()
@@ -71,8 +71,12 @@ describe('an archive of old blocks', { tags: 'long' }, () => {
       out: expect.stringMatching(/blocks 1 to 4 are in/),
     })
     expect(await archiveTo(node, 9)).toMatchObject({ exitCode: 0 })
-    expect(readdirSync(archive)).toHaveLength(2)
     await restart(node)
+  }, 300_000)
+
+  it('is read by the node, and grows', async () => {
+    const [node, other] = [chain.nodes[0]!, chain.nodes[1]!]
+    expect(readdirSync(archive)).toHaveLength(2)
     for (const number of [2, 7, 10]) {
       expect(await answersOf(node, number)).toEqual(await answersOf(other, number))
     }
@@ -124,12 +128,12 @@ const note =
 describe.skipIf(rclone === undefined)(`an archive in an object storage${note}`, () => {
   let server: ObjectServer
 
-  beforeAll(async () => {
+  beforeEach(async () => {
     server = await startObjectServer(rclone ?? '', join(archive, '..', 'objects'))
     for (const [name, value] of Object.entries(server.environment)) vi.stubEnv(name, value)
   }, 60_000)
 
-  afterAll(async () => {
+  afterEach(async () => {
     vi.unstubAllEnvs()
     await server.stop()
   })
@@ -153,12 +157,14 @@ describe.skipIf(rclone === undefined)(`an archive in an object storage${note}`, 
   }, 300_000)
 
   it('is named in the answer when its server is away, without the key', async () => {
-    const node = chain.nodes[3]!
+    const node = chain.nodes[2]!
+    const address = `${server.address}/node2`
     await node.stop()
+    const archived = await bcosTs(['archive', node.folder, '--before', '5', '--to', address])
+    expect(archived).toMatchObject({ exitCode: 0 })
     await restart(node)
     await server.stop()
-    const failure = await answersOf(node, 2).catch(String)
-    expect(failure).toContain(`${server.address}/node3`)
+    expect(await answersOf(node, 2).catch(String)).toContain(address)
     await new Tables(node.client, account).insert('t_fruit', 'after', { price: '1' })
     const files = readdirSync(join(node.folder, 'log')).map((name) => join('log', name))
     for (const file of [...files, join('conf', 'group.1.ini')]) {

@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { transformWithOxc } from 'vite'
 import type { TestContext } from 'vitest'
+import { importFromBundle } from '../bundle/imports.ts'
 import { COMMAND } from '../chain-kit.ts'
 import { localAddresses, withDefaults } from './addresses.ts'
 import { type Block, commandsOf, isLeftOut, PROMPT, ROOT } from './blocks.ts'
@@ -30,6 +31,7 @@ export class Reader {
   /** Puts the addresses of this reader into a text. */
   readonly local: (text: string) => string
   readonly #stated = new StatedOutput()
+  readonly #isWorkspace: boolean
   #console = 'bcos-ts console'
 
   /** `modules` is the `node_modules` of the project: by default that of the workspace, with the built packages. */
@@ -48,7 +50,8 @@ export class Reader {
     this.shell = new Shell(['.commands', join(modules, '.bin'), join(ROOT, 'node_modules/.bin')])
     this.local = local
     symlinkSync(modules, join(this.shell.root, 'node_modules'))
-    if (modules === WORKSPACE) {
+    this.#isWorkspace = modules === WORKSPACE
+    if (this.#isWorkspace) {
       mkdirSync(join(this.shell.root, '.commands'))
       symlinkSync(COMMAND, join(this.shell.root, '.commands', 'bcos-ts'))
     }
@@ -129,7 +132,8 @@ export class Reader {
     const isTest = marks.has('before test')
     const parts = [marks.get(isTest ? 'before test' : 'before'), shown, marks.get('after')]
     const file = `${place.replaceAll(/\W/g, '-')}${isTest ? '.test' : ''}.js`
-    this.save(file, (await transformWithOxc(this.local(parts.join('\n')), 'snippet.ts')).code)
+    const { code: program } = await transformWithOxc(this.local(parts.join('\n')), 'snippet.ts')
+    this.save(file, this.#isWorkspace && !isTest ? importFromBundle(program) : program)
     const printed = await this.shell.run(`${isTest ? 'vitest run' : 'node'} ${file}`)
     if (!isTest && output === undefined) {
       const results = Array.from(shown.matchAll(RESULT_COMMENT), ([, result]) => result)

@@ -1,0 +1,119 @@
+/**
+ * Bundles the built packages into one file for a test run. Node.js 20 needs more than a second to load their thousand
+ * modules, and the tests start hundreds of processes and threads. `binary.test.ts`, the examples and
+ * `docs/installation.test.ts` run the code as built.
+ * @module
+ */
+import {
+  copyFileSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
+import { createRequire } from 'node:module'
+import { tmpdir } from 'node:os'
+import { basename, dirname, join, resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { build, type Plugin } from 'esbuild'
+import { isBundled } from './imports.ts'
+
+const PACKAGES = join(import.meta.dirname, '..', '..', '..')
+const COMMAND = join(PACKAGES, 'cli/bin/bcos-ts.js')
+const MAIN = join(PACKAGES, 'cli/dist/main.js')
+const THREADS = [
+  'crypto/dist/node/batches/batch-worker.js',
+  'evm-ethereumjs/dist/evm-thread.js',
+  'node/dist/threads/thread.js',
+  'storage-mongodb/dist/mongo-thread.js',
+  'storage-crud/dist/sql/database-thread.js',
+].map((file) => join(PACKAGES, file))
+
+/** Packages that load native code from their own folder, and a driver that few tests need. */
+const UNBUNDLED = /^(?:classic-level|koffi|mongodb)$/
+const FILE_URL = /new URL\("([^"]+)", import\.meta\.url\)/g
+
+const urlOf = (file: string): string => JSON.stringify(pathToFileURL(file).href)
+const starterOf = (folder: string, program: string): string =>
+  join(folder, `${basename(program, '.js')}.cjs`)
+
+/** Text of one byte per character loads faster. Only regular expressions have others. */
+const toAscii = (code: string): string =>
+  code.replaceAll(/[^\0-~]/g, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`)
+
+/** Each module still finds the files beside it. Where it starts a program, it gets the bundled one. */
+function keepPaths(folder: string): Plugin {
+  const relocate = (file: string): string =>
+    readFileSync(file, 'utf8')
+      .replaceAll(FILE_URL, (text, path: string) => {
+        const target = resolve(dirname(file), path)
+        const isProgram = target === COMMAND || THREADS.includes(target)
+        return isProgram ? `new URL(${urlOf(starterOf(folder, target))})` : text
+      })
+      .replaceAll('import.meta.url', () => urlOf(file))
+      .replaceAll('import.meta.dirname', () => JSON.stringify(dirname(file)))
+      // A script has neither `await` at its top level nor an `import()` of its own.
+      .replace(/^await /m, '')
+      .replace('import(href)', 'importFile(href)')
+  return {
+    name: 'keep-paths',
+    setup(bundler) {
+      bundler.onResolve({ filter: UNBUNDLED }, ({ path, importer }) => ({
+        path: createRequire(importer).resolve(path),
+        external: true,
+      }))
+      bundler.onLoad({ filter: /\.js$/ }, ({ path }) =>
+        path.startsWith(PACKAGES) ? { contents: relocate(path) } : undefined,
+      )
+    },
+  }
+}
+
+/** The name and the file of each entry of the packages. */
+function listEntries(): (readonly [string, string])[] {
+  return readdirSync(PACKAGES).flatMap((folder) => {
+    const manifest: { name: string; exports?: Record<string, { default?: string }> } = JSON.parse(
+      readFileSync(join(PACKAGES, folder, 'package.json'), 'utf8'),
+    )
+    return Object.entries(manifest.exports ?? {}).flatMap(([entry, { default: file }]) => {
+      const name = manifest.name + entry.slice(1)
+      return file !== undefined && isBundled(name) ? [[name, join(PACKAGES, folder, file)]] : []
+    })
+  })
+}
+
+/** Workers find the command in `BCOS_TS_TEST_COMMAND`. */
+export async function setup(): Promise<() => void> {
+  const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-command-'))
+  const modules = [
+    ...listEntries(),
+    ...[MAIN, ...THREADS].map((file) => [basename(file), file]),
+  ].map(([name, file]) => `'${name}': () => require(${JSON.stringify(file)})`)
+  const { outputFiles } = await build({
+    stdin: { contents: `module.exports = {${modules.join(',')}}`, resolveDir: PACKAGES },
+    write: false,
+    bundle: true,
+    platform: 'node',
+    // Errors take their names from their classes.
+    keepNames: true,
+    supported: { 'dynamic-import': false },
+    minifyWhitespace: true,
+    lineLimit: 200,
+    legalComments: 'none',
+    ignoreAnnotations: true,
+    banner: { js: "(function (module, require, importFile) { 'use strict'" },
+    footer: { js: '})' },
+    plugins: [keepPaths(folder)],
+  })
+  writeFileSync(join(folder, 'code.js'), toAscii(outputFiles[0]?.text ?? ''))
+  copyFileSync(join(import.meta.dirname, 'load.cjs'), join(folder, 'load.cjs'))
+  const writeStarter = (program: string, call: string): void => {
+    const text = `#!/usr/bin/env node\nrequire('./load.cjs')${call}\n`
+    writeFileSync(starterOf(folder, program), text, { mode: 0o755 })
+  }
+  for (const file of THREADS) writeStarter(file, `('${basename(file)}')`)
+  writeStarter(COMMAND, "('main.js').runProcess()")
+  process.env['BCOS_TS_TEST_COMMAND'] = starterOf(folder, COMMAND)
+  return () => rmSync(folder, { recursive: true })
+}
