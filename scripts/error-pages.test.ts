@@ -1,18 +1,27 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { execFileSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
 import { errorHelp } from '../packages/cli/src/index.ts'
-import { ERROR_PAGES_FOLDER, errorPages } from './error-pages.ts'
+import { errorPages } from './error-pages.ts'
+
+const ERROR_LINK = String.raw`\[.[A-Z_]+.\]\([^)]*errors\.md\)`
 
 describe('the pages of errors', () => {
-  it('are those that the code makes: run pnpm docs:errors', () => {
-    const written = readdirSync(ERROR_PAGES_FOLDER)
-    const pages = errorPages()
-    expect(written.toSorted()).toEqual([...pages.keys()].toSorted())
-    const old = written.filter(
-      (name) => readFileSync(join(ERROR_PAGES_FOLDER, name), 'utf8') !== pages.get(name),
-    )
-    expect(old).toEqual([])
+  it('have cause, evidence and remedy under the heading of each code', () => {
+    const sections = errorPages().flatMap(({ text }) => text.split('\n## '))
+    const incomplete = errorHelp.filter(({ code, cause, evidence, remedy }) => {
+      const section = sections.find((one) => one.startsWith(`${code}\n`)) ?? ''
+      return ![cause, evidence, remedy].every((text) => section.includes(text))
+    })
+    expect(incomplete).toEqual([])
+  })
+
+  it('explain every code that a page links to', () => {
+    const links = execFileSync('git', ['grep', '-ohE', ERROR_LINK, '--', ':/*.md'], {
+      encoding: 'utf8',
+    })
+    const linked = links.match(/(?<=`)\w+(?=`)/g) ?? []
+    expect(linked).not.toEqual([])
+    expect(errorPages().flatMap(({ codes }) => codes)).toEqual(expect.arrayContaining(linked))
   })
 
   it('tell cause, evidence and remedy in sentences, under codes that are used once', () => {

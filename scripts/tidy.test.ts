@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, sep } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { errorPages } from './error-pages.ts'
 
 const ROOT = join(import.meta.dirname, '..')
 const PACKAGES = join(ROOT, 'packages')
@@ -296,13 +297,13 @@ describe('the repository', () => {
 })
 
 describe('the index of errors', () => {
-  const page = readFileSync(join(ROOT, 'docs', 'reference', 'errors', 'README.md'), 'utf8')
+  const listed = new Set(errorPages().flatMap(({ codes }) => codes))
 
   it.each(names)('names every code of %s', (name) => {
     const codes = sourcesOf(name)
       .filter((file) => file.endsWith('errors.ts'))
       .flatMap((file) => readFileSync(join(PACKAGES, file), 'utf8').match(ERROR_CODE) ?? [])
-    expect(codes.filter((code) => !page.includes(`\`${code.slice(1, -1)}\``))).toEqual([])
+    expect(codes.filter((code) => !listed.has(code.slice(1, -1)))).toEqual([])
   })
 })
 
