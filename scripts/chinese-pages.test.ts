@@ -4,14 +4,20 @@ import { expect, it } from 'vitest'
 
 const ROOT = join(import.meta.dirname, '..')
 
-const guidesIn = (folder: string): string[] =>
+const pagesIn = (folder: string): string[] =>
   readdirSync(join(ROOT, folder)).filter((name) => name.endsWith('.md'))
 
 /** Paths of English pages with those of their translations. */
 const PAGES: readonly (readonly [english: string, chinese: string])[] = [
   ['README.md', 'docs/zh/README.md'],
-  ...guidesIn('docs/guides').map(
+  ...pagesIn('docs/guides').map(
     (name) => [`docs/guides/${name}`, `docs/zh/guides/${name}`] as const,
+  ),
+  // Not all of these have a translation.
+  ...['operating', 'reference'].flatMap((folder) =>
+    pagesIn(`docs/zh/${folder}`).map(
+      (name) => [`docs/${folder}/${name}`, `docs/zh/${folder}/${name}`] as const,
+    ),
   ),
 ]
 
@@ -40,5 +46,5 @@ it.each(PAGES)('%s has the same structure in Chinese, and both link to each othe
 })
 
 it('no translation is left of a page that does not exist', () => {
-  expect(guidesIn('docs/zh/guides')).toEqual(guidesIn('docs/guides'))
+  expect(pagesIn('docs/zh/guides')).toEqual(pagesIn('docs/guides'))
 })

@@ -1,18 +1,21 @@
-// `pnpm docs:api [FOLDER]`: writes the API reference of all entry files, by default into docs/api. Fails for a broken link.
+// `pnpm docs:api [FOLDER]`: writes the API reference of all entry files, by default into site/dist/api. Fails for a broken link.
 import { join } from 'node:path'
 import { Application } from 'typedoc'
 import { publicModules } from './api/modules.ts'
 
 const ROOT = join(import.meta.dirname, '..')
-const [folder = join(ROOT, 'docs', 'api')] = process.argv.slice(2)
-// Entries that only have a declaration file are deprecated names of others.
-const modules = publicModules(ROOT).filter(({ source }) => !source.endsWith('.d.ts'))
+const [folder = join(ROOT, 'site', 'dist', 'api')] = process.argv.slice(2)
+// Entries that only have a declaration file are deprecated names of others. Internal ones are for sibling packages.
+const modules = publicModules(ROOT).filter(
+  ({ name, source }) => !source.endsWith('.d.ts') && !name.includes('/internal'),
+)
 
 const app = await Application.bootstrap({
   name: 'bcos-ts',
   entryPoints: modules.map(({ source }) => source.replaceAll('\\', '/')),
   tsconfig: join(import.meta.dirname, 'api', 'tsconfig.typedoc.json'),
   readme: 'none',
+  titleLink: process.env['BCOS_TS_SITE_BASE'] ?? '/',
   // The linter checks the types.
   skipErrorChecking: true,
   disableSources: true,

@@ -97,7 +97,7 @@ export const levelEngine: StorageEngine = {
 
 /** Stored in the directory of LevelDB, which ignores unknown files. */
 const HEAD_FILE = 'HEAD'
-/** See docs/operating/data.md. Format 1 has no such file. */
+/** See docs/operating/upgrade.md. Format 1 has no such file. */
 const FORMAT = 5
 /** Enough for ten million small rows. A read from a closed file costs three times as much. */
 const OPEN_FILES = 256
