@@ -19,7 +19,6 @@ export {
   EncryptedKeyError,
   EncryptionNotOfferedError,
   FeatureNotOfferedError,
-  GuomiTransportError,
   InvalidPartsError,
   LaterReleaseError,
   NothingToServeError,
@@ -36,7 +35,7 @@ export {
   genesisText,
   settingsText,
   type StorageType,
-} from './groups/group-template.ts'
+} from '@bcos-ts/protocol/internal'
 export { openGroup } from './groups/open-group.ts'
 export {
   type MemoryChain,
@@ -58,6 +57,7 @@ export { defineParts, type EngineHost, type EnginePart, type Parts } from './par
 export type { Feature } from './parts/features.ts'
 export { type LoadedParts, loadParts } from './parts/load-parts.ts'
 export type { ReplaceableParts } from './parts/replaceable-parts.ts'
+export type { NodePorts } from './ports.ts'
 export {
   type QueryServer,
   type QueryServerInit,
@@ -66,7 +66,7 @@ export {
 export { defaultComponents, executionOf, replay, type ReplayComponents } from './replay.ts'
 export { savePeers } from './save-peers.ts'
 export { serviceOfGroups } from '@bcos-ts/workers'
-export { type RunningNode, startNode, type StartOptions } from './start-node.ts'
+export { type RunningNode, type StartedNode, startNode, type StartOptions } from './start-node.ts'
 export { serveLane } from './threads/serve-lane.ts'
 export { type UnlockedFiles, unlockFiles } from './unlock-files.ts'
 export { NodeError, type NodeErrorCode } from '@bcos-ts/protocol'

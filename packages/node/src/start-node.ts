@@ -2,6 +2,7 @@ import { existsSync, writeSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { join, resolve } from 'node:path'
 import {
+  assert,
   createLogger,
   Emitter,
   type Logger,
@@ -21,11 +22,14 @@ import {
   enginesInUse,
   type NodeSuites,
 } from '@bcos-ts/crypto/node'
-import { formatEndpoint } from '@bcos-ts/network'
+import { formatEndpoint, parseEndpoint } from '@bcos-ts/network'
 import { tlsTransport } from '@bcos-ts/network/tls'
+import { InvalidOptionError } from '@bcos-ts/protocol/internal'
+import type { GroupService } from '@bcos-ts/protocol/ports'
 import { answerMemory } from '@bcos-ts/rpc'
 import { ChannelServer, TlsListener } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
+import { backupDownloads } from '@bcos-ts/rpc/internal'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'
 import { FileSink, Statistics, TraceExporter } from '@bcos-ts/telemetry'
 import { PrometheusMetrics } from '@bcos-ts/telemetry/prometheus'
@@ -33,7 +37,7 @@ import { reloadNodeLists, SdkAllowLists } from './access-lists.ts'
 import { certificateWatch } from './certificate-watch.ts'
 import { type ChainContracts, contractsOfParts } from './chain-crypto.ts'
 import type { LogConfig } from './config/node-config.ts'
-import { createNode, type ServerServices } from './create-node.ts'
+import { type BcosNode, createNode, type ServerServices } from './create-node.ts'
 import { FileSignals } from './file-signals.ts'
 import { groupRegistryOf } from './groups/file-registry.ts'
 import { openManagement } from './management-token.ts'
@@ -42,10 +46,13 @@ import { observation } from './observation.ts'
 import { assertUsed } from './parts/group-parts.ts'
 import { checkAtStart, partsOfNode } from './parts/load-parts.ts'
 import type { ReplaceableParts } from './parts/replaceable-parts.ts'
+import { type NodePorts, withPorts } from './ports.ts'
 import { reloadNetwork, type ReloadNetworkParts } from './reload-network.ts'
 import { savePeers } from './save-peers.ts'
 import { withFixedGroups } from './standby.ts'
 import { unlockFiles } from './unlock-files.ts'
+
+const SYSTEM = { clock: systemClock, timers: systemTimers, random: systemRandom }
 
 /** A running node. */
 export interface RunningNode {
@@ -56,12 +63,24 @@ export interface RunningNode {
   reloadLogLevel?(): void
 }
 
+/** The result of {@link startNode}. */
+export interface StartedNode extends RunningNode {
+  /** The ports in use, also those that the system has chosen. */
+  readonly ports: NodePorts
+  /** The groups that run now. */
+  groups(): readonly GroupService[]
+}
+
 /** Extensions and replaced parts of a node that starts from its files. */
 export interface StartOptions extends ReplaceableParts {
   /** Path or URL of a module that exports `defineParts({ … })`. @default `parts.module` of `config.ini` */
   readonly parts?: string | URL | undefined
   /** Refuses to manage groups at run time, because a second process of this node would not know the changes. */
   readonly hasStandby?: boolean
+  /** Replaces ports of `config.ini`. 0 selects a free one. */
+  readonly ports?: Partial<NodePorts>
+  /** The cores for which the node plans its threads. @default `BCOS_TS_CORES`, or all */
+  readonly cores?: number | undefined
   /** How many groups get their own thread without `tx_execute.own_thread`. @default 0 */
   readonly groupThreadsMax?: number | undefined
   /** @default `chainContracts(suites)`: those of a 2.9 chain */
@@ -71,9 +90,14 @@ export interface StartOptions extends ReplaceableParts {
 /** Starts a node from its `config.ini`. Resolves when it serves clients. Throws a typed error when it cannot start. */
 export async function startNode(
   configFile: string,
-  { hasStandby = false, ...options }: StartOptions = {},
-): Promise<RunningNode> {
-  const files = hasStandby ? withFixedGroups(readNodeFiles(configFile)) : readNodeFiles(configFile)
+  { hasStandby = false, ports = {}, ...options }: StartOptions = {},
+): Promise<StartedNode> {
+  const { cores } = options
+  if (cores !== undefined && !(Number.isInteger(cores) && cores >= 1)) {
+    throw new InvalidOptionError('cores', 'a whole number from 1', cores)
+  }
+  const stored = withPorts(readNodeFiles(configFile), ports)
+  const files = hasStandby ? withFixedGroups(stored) : stored
   const log = openLog(files.folder, files.config.log)
   try {
     return await start(files, log, options)
@@ -88,11 +112,11 @@ async function start(
   storedFiles: NodeFiles,
   log: OpenLog,
   { contracts, parts: module, ...functions }: StartOptions,
-): Promise<RunningNode> {
+): Promise<StartedNode> {
   const { config } = storedFiles
   const { logger } = log
   logWarnings(storedFiles, logger)
-  const registry = groupRegistryOf(storedFiles)
+  const registry = groupRegistryOf(storedFiles, functions.cores)
   const parts = await partsOfNode(storedFiles, module)
   assertUsed(parts, registry)
   await checkAtStart(parts, { contracts })
@@ -100,18 +124,17 @@ async function start(
   const suite = config.chain.isGuomi ? suites.guomi : suites.standard
   const { files, encryption } = await unlockFiles(storedFiles, suite, { logger })
   const engines = enginesInUse(suites)
-  const batches = createSignatureBatches(suite)
+  const batches = createSignatureBatches(suite, { cores: functions.cores })
   logger.info('Engines in use', { ...engines, ...(parts && { parts: parts.module }) })
   const failures = new Emitter<Error>()
   const failure = new Promise<Error>((resolveFailure) => void failures.on(resolveFailure))
   const keys = readKeys(files.node.key)
   const traces = tracesOf(config, keys, logger)
-  const transport = tlsTransport({
-    listen: formatEndpoint(config.p2p.listen.host, config.p2p.listen.port),
-    ...files.node,
-  })
+  const { host, port } = config.p2p.listen
+  const transport = tlsTransport({ listen: formatEndpoint(host, port), ...files.node })
   const unlock = async (locked: NodeFiles): Promise<NodeFiles> =>
     (await unlockFiles(locked, suite, { logger })).files
+  let clients: ClientServers | undefined
   const node = createNode({
     encryption,
     traces,
@@ -126,13 +149,11 @@ async function start(
     contracts: contracts?.(suites) ?? contractsOfParts(suites, parts),
     transport,
     savePeers: async (endpoints) => savePeers(config.file, endpoints),
-    servers: (services) => [
-      ...(traces === undefined ? [] : [traces]),
-      ...createServers(files, services, { transport, unlock }),
-    ],
-    clock: systemClock,
-    timers: systemTimers,
-    random: systemRandom,
+    servers: (services) => {
+      clients = createServers(files, services, { transport, unlock })
+      return traces === undefined ? clients.all : [traces, ...clients.all]
+    },
+    ...SYSTEM,
     logger,
     metrics: new PrometheusMetrics(),
     onFailure: (error) => {
@@ -142,6 +163,8 @@ async function start(
   })
   await startAll([{ start: () => {}, stop: () => batches.close() }, node])
   return {
+    ports: portsInUse(node, clients),
+    groups: () => node.service.groups(),
     failure,
     reloadLogLevel: () => reloadLogLevel(config.file, log),
     stop: async () => {
@@ -150,6 +173,12 @@ async function start(
       log.close()
     },
   }
+}
+
+function portsInUse({ network }: BcosNode, clients: ClientServers | undefined): NodePorts {
+  assert(clients !== undefined, 'createNode creates the servers')
+  const p2p = parseEndpoint(network.endpoint).port
+  return { http: clients.http.port, channel: clients.listener.port, p2p }
 }
 
 function logWarnings({ config, folder }: NodeFiles, logger: Logger): void {
@@ -171,12 +200,18 @@ function tracesOf(
   return new TraceExporter({ ...telemetry, node }, parts)
 }
 
+interface ClientServers {
+  readonly all: readonly Startable[]
+  readonly http: HttpServer
+  readonly listener: TlsListener
+}
+
 /** Servers start last and stop first, because they depend on everything else. */
 function createServers(
   files: NodeFiles,
   { node, groups, network, rpc, flow, settingsOf, logger, metrics }: ServerServices,
   reload: Pick<ReloadNetworkParts, 'transport' | 'unlock'>,
-): Startable[] {
+): ClientServers {
   const { config } = files
   // The certificates in use, which a signal can replace.
   const used = { node: files.node, channel: files.channel }
@@ -205,7 +240,7 @@ function createServers(
       answers,
       management,
       ...observation(node, metrics),
-      downloads: { '/backup': (query) => backupFor(node, query) },
+      downloads: backupDownloads(node),
     },
     { rpc, logger },
   )
@@ -220,7 +255,7 @@ function createServers(
       eventLimitsOf: (groupId) => settingsOf(groupId)?.events,
       isSdkAllowed: (groupId, key) => sdkLists.isAllowed(groupId, key),
     },
-    { rpc, node, clock: systemClock, timers: systemTimers, random: systemRandom, logger, metrics },
+    { ...SYSTEM, rpc, node, logger, metrics },
   )
   const signals = new FileSignals(
     config.file,
@@ -240,17 +275,8 @@ function createServers(
     timers: systemTimers,
     logger,
   })
-  return [channel, http, signals, certificates, ...statisticsOf(files, { node, metrics })]
-}
-
-/** `GET /backup?group=1&since=120`. */
-function backupFor(
-  node: ServerServices['node'],
-  query: URLSearchParams,
-): AsyncIterable<Uint8Array> | undefined {
-  const [group, since] = [query.get('group') ?? '', query.get('since') ?? '-1'].map(Number)
-  if (!Number.isInteger(group) || !Number.isInteger(since)) return undefined
-  return node.group(group ?? 0)?.backup?.(since)
+  const statistics = statisticsOf(files, { node, metrics })
+  return { all: [channel, http, signals, certificates, ...statistics], http, listener }
 }
 
 function statisticsOf(

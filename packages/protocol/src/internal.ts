@@ -2,10 +2,12 @@
  * For the other packages of bcos-ts. It can change in any release.
  * @module
  */
+export { InvalidOptionError } from './errors.ts'
 export {
   type BlockNotes,
   type ExecutionNote,
   HIDDEN_ASSET_ADDRESS,
   hiddenNoteOf,
 } from './execution-notes.ts'
+export { type GenesisChoices, genesisText } from './ini/genesis-template.ts'
 export { settingsText, type StorageType } from './ini/settings-template.ts'

@@ -1,0 +1,46 @@
+import type { ConsensusType } from '../genesis.ts'
+import type { NewGroup } from '../ports/node-management.ts'
+import type { NodeId } from '../primitives.ts'
+
+/** Variable values of a genesis. The others have the defaults of 2.x. */
+export interface GenesisChoices extends NewGroup {
+  readonly sealers: readonly NodeId[]
+  readonly consensus: ConsensusType
+  /** Name of a custom consensus engine. */
+  readonly engine?: string | undefined
+}
+
+/** Creates `group.N.genesis`, which is equal on all members and never changes (protocol/files §2). */
+export function genesisText(choices: GenesisChoices): string {
+  const { groupId, sealers, consensus, engine, timestamp, isFreeStorage } = choices
+  return `[consensus]
+    ; pbft, rpbft or raft
+    consensus_type=${consensus}${engine === undefined || engine === consensus ? '' : `\n    engine=${engine}`}
+    ; most transactions in a block
+    max_trans_num=1000
+    ; seconds until the next node takes the lead, at least 3
+    consensus_timeout=3
+    ; rpbft: how many nodes seal at a time, and for how many blocks
+    epoch_sealer_num=${sealers.length}
+    epoch_block_num=1000
+    ; the sealers of block 0, by node id
+${sealers.map((id, index) => `    node.${index}=${id}`).join('\n')}
+
+[state]
+    type=storage
+
+[tx]
+    ; most gas that a transaction may use
+    gas_limit=300000000
+    ; only with extensions.ethereum: no contract administers the group in the name of a signer
+    direct_calls=true
+
+[group]
+    id=${groupId}
+    ; of block 0, milliseconds since 1970
+    timestamp=${timestamp}
+
+[evm]
+    enable_free_storage=${isFreeStorage}
+`
+}

@@ -1,0 +1,15 @@
+/**
+ * The thread that owns the connections to a database.
+ * @module
+ */
+import { serveDatabase } from '../server/index.ts'
+import { DatabaseView } from './database-view.ts'
+import { Database } from './database.ts'
+import type { DatabaseSystem } from './dialect.ts'
+import { loadDialect } from './load-dialect.ts'
+
+await serveDatabase<DatabaseSystem>({
+  database: async (data, events) =>
+    new Database(data, await loadDialect(data.system, data.address), events),
+  view: async (data) => new DatabaseView(data, await loadDialect(data.system, data.address)),
+})
