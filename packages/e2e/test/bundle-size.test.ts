@@ -5,14 +5,14 @@ import { expect, it } from 'vitest'
 
 /** In kB, minified and gzipped. Each limit is about a tenth above the size. */
 const LIMITS: readonly (readonly [names: string, entry: string, kilobytes: number])[] = [
-  ['sm3', 'crypto/sm3', 0],
-  ['keccak256', 'crypto/keccak256', 0],
-  ['standardSuite', 'crypto', 0],
-  ['guomiSuite', 'crypto', 0],
-  ['Client', 'sdk', 0],
-  ['Client, Contract, generateAccount, httpTransport', 'sdk', 0],
-  ['ChainFollower', 'light-client', 0],
-  ['createInterpreter', 'evm-adapter', 0],
+  ['sm3', 'crypto/sm3', 2.4],
+  ['keccak256', 'crypto/keccak256', 2.9],
+  ['standardSuite', 'crypto', 22],
+  ['guomiSuite', 'crypto', 16],
+  ['Client', 'sdk', 56],
+  ['Client, Contract, generateAccount, httpTransport', 'sdk', 63],
+  ['ChainFollower', 'light-client', 4.1],
+  ['createInterpreter', 'evm-adapter', 17.5],
 ]
 
 it.each(LIMITS)('{ %s } of %s adds at most %d kB', async (names, entry, kilobytes) => {
