@@ -9,7 +9,7 @@ import { entriesOf, isInternal, readRelease, releaseNames } from './api/releases
 import { surfacePages } from './api/surface.ts'
 import { exportsOf } from './api/type-losses.ts'
 
-const REMEDY = 'Keep old names, and make new members optional: see docs/reference/surface/README.md'
+const REMEDY = 'Keep old names, and make new members optional: see docs/reference/releases.md'
 const ROOT = join(import.meta.dirname, '..')
 const sources = publicSources(ROOT)
 const files = new Map(sources.modules.map(({ name, source }) => [name, source]))

@@ -1,5 +1,5 @@
 /**
- * The digest of typed data (EIP-712).
+ * The digest of typed data (EIP-712). ox has it too, but would add 15 MB to the installation of the command.
  * @module
  */
 import { bigIntToBytes, concatBytes, fromHex, utf8 } from '@bcos-ts/common'

@@ -1,5 +1,5 @@
 /**
- * Creates archives in the ustar format (POSIX.1-1988) with gzip.
+ * Creates archives in the ustar format (POSIX.1-1988) with gzip. nanotar would cut paths after 100 bytes without an error.
  * @module
  */
 import { gzipSync } from 'node:zlib'

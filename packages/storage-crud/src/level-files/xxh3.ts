@@ -1,5 +1,6 @@
 /**
  * XXH3 with 64 bits and without a seed, the default checksum of tables from RocksDB 7.8 on.
+ * That of hash-wasm starts asynchronously, and `readLevelFolder` is synchronous.
  * @module
  */
 import { fromHex } from '@bcos-ts/common'
