@@ -1,5 +1,5 @@
 // @module-tag long
-/** Builds the site as a user does, and reads it in Chromium. */
+/** Builds the site as a user does, and reads it in Chromium. A broken link of the API reference fails the build. */
 import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
@@ -44,6 +44,10 @@ it('has the file and the heading of every link', () => {
   expect(links).toContain('/files/scripts/tidy.test.ts.txt')
   expect(links).toContain('/reference/errors/the-chain-on-disk.html#storage_lease_lost')
   expect(broken).toEqual([])
+})
+
+it('has the API reference', () => {
+  expect(read('api/index.html')).toContain('@bcos-')
 })
 
 /** Opens a page, and checks at the end of the test that there was no error and no request to another host. */

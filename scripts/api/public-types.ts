@@ -1,6 +1,6 @@
 import type ts from 'typescript'
 import { type PublicModule, publicModules } from './modules.ts'
-import { sourceProgram } from './source-program.ts'
+import { readDeclarations, sourceProgram } from './source-program.ts'
 
 /** The entry files of all packages, with the program of their sources. Reading them takes seconds, so do it once. */
 export interface PublicSources {
@@ -10,5 +10,5 @@ export interface PublicSources {
 
 export function publicSources(root: string): PublicSources {
   const modules = publicModules(root)
-  return { modules, program: sourceProgram(modules) }
+  return { modules, program: sourceProgram(modules, readDeclarations) }
 }

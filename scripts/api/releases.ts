@@ -7,10 +7,9 @@ import { createHash } from 'node:crypto'
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib'
-import { isolatedDeclarationSync } from 'oxc-transform'
 import ts from 'typescript'
 import { publicModules } from './modules.ts'
-import { sourceProgram } from './source-program.ts'
+import { readDeclarations, sourceProgram } from './source-program.ts'
 import type { Entries } from './type-losses.ts'
 
 type Texts = Readonly<Record<string, string>>
@@ -54,10 +53,7 @@ export function writeRelease(name: string, release: Release): void {
 export function declarationsIn(root: string): Omit<Release, 'pages'> {
   const printer = ts.createPrinter({ removeComments: true })
   const modules = publicModules(root)
-  const program = sourceProgram(modules, (path) => {
-    const text = readFileSync(path, 'utf8')
-    return path.endsWith('.d.ts') ? text : isolatedDeclarationSync(path, text).code
-  })
+  const program = sourceProgram(modules, readDeclarations)
   const own = program.getSourceFiles().filter((file) => !program.isSourceFileDefaultLibrary(file))
   const pathOf = (file: string): string => `/${relative(root, file)}`
   return {
@@ -71,6 +67,13 @@ export const isInternal = (entry: string): boolean => entry.split('/')[2] === 'i
 
 /** The entries that programs of a release may rely on. A record named after a commit also promises the internal ones. */
 export function entriesOf(release: string): Entries {
+  if (latest?.release !== release) latest = { release, entries: readEntries(release) }
+  return latest.entries
+}
+
+let latest: { readonly release: string; readonly entries: Entries } | undefined
+
+function readEntries(release: string): Entries {
   const { entries, files } = readRelease(release)
   const isVersion = release.includes('.')
   const promised = Object.entries(entries).filter(([name]) => !(isVersion && isInternal(name)))

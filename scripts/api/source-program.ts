@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
+import { isolatedDeclarationSync } from 'oxc-transform'
 import ts from 'typescript'
 import type { PublicModule } from './modules.ts'
 
@@ -12,6 +13,12 @@ const OPTIONS: ts.CompilerOptions = {
   exactOptionalPropertyTypes: true,
   allowImportingTsExtensions: true,
   noEmit: true,
+}
+
+/** A source without the bodies of its functions, and without the imports that only those need. */
+export function readDeclarations(path: string): string {
+  const text = readFileSync(path, 'utf8')
+  return path.endsWith('.d.ts') ? text : isolatedDeclarationSync(path, text).code
 }
 
 /** The sources behind the public modules. Packages of others are left out: reading them takes longest. */

@@ -27,6 +27,8 @@ function tokenize(text) {
   )
 }
 
+const CHINESE = /[\p{sc=Han}，。；：、（）]/u
+
 const chineseSearch = {
   button: { buttonText: '搜索', buttonAriaLabel: '搜索' },
   modal: {
@@ -54,6 +56,12 @@ export default {
     attrs: { disable: true },
     anchor: { slugify },
     config(markdown) {
+      // A line break between Chinese characters is no space.
+      markdown.renderer.rules.softbreak = (tokens, index) =>
+        CHINESE.test(tokens[index - 1].content.at(-1) ?? '') &&
+        CHINESE.test(tokens[index + 1]?.content[0] ?? '')
+          ? ''
+          : '\n'
       markdown.renderer.rules.code_inline = (tokens, index) =>
         `<code v-pre>${markdown.utils.escapeHtml(tokens[index].content)}</code>`
     },
