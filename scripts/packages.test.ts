@@ -41,7 +41,11 @@ it.each(names)('the manifest of %s is complete', (name) => {
 it('no package depends on itself through others, not even for its tests', () => {
   const needs = (name: string): readonly string[] => {
     const manifest = manifestIn(join(ROOT, 'packages', name))
-    const all = { ...manifest.dependencies, ...manifest.devDependencies, ...manifest.peerDependencies }
+    const all = {
+      ...manifest.dependencies,
+      ...manifest.devDependencies,
+      ...manifest.peerDependencies,
+    }
     return names.filter((other) => `@bcos-ts/${other}` in all)
   }
   const left = new Map(names.map((name) => [name, needs(name)]))
@@ -91,7 +95,9 @@ describe('the archive', { tags: 'long' }, () => {
     beforeAll(async () => {
       projects = join(folder, 'projects')
       const specifierOf = (name: string): string => `file:${archiveOf(name)}`
-      const overrides = Object.fromEntries(names.map((one) => [`@bcos-ts/${one}`, specifierOf(one)]))
+      const overrides = Object.fromEntries(
+        names.map((one) => [`@bcos-ts/${one}`, specifierOf(one)]),
+      )
       await installEachAlone(projects, specifierOf, { overrides, preferOffline: true })
       installed = installedEntries(projects)
     }, 600_000)

@@ -22,7 +22,9 @@ function documentedWords(): ReadonlySet<string> {
   const below = (folder: string): string[] =>
     readdirSync(join(ROOT, folder), { withFileTypes: true })
       .filter(({ name }) => !/^(?:node_modules|dist|api|\..*)$/.test(name))
-      .flatMap((one) => (one.isDirectory() ? below(join(folder, one.name)) : join(folder, one.name)))
+      .flatMap((one) =>
+        one.isDirectory() ? below(join(folder, one.name)) : join(folder, one.name),
+      )
   const texts = below('.')
     .filter((path) => /\.md$|^examples.*\.ts$/.test(path))
     .map((path) => readFileSync(join(ROOT, path), 'utf8'))
@@ -43,7 +45,9 @@ describe('what programs and files outside rely on', () => {
 
   it('has a new value only if a page or an example uses it', () => {
     const [before, words] = [entriesOf(latest), documentedWords()]
-    const old = new Set([...before.files.keys()].flatMap((one) => [...exportsOf(before, one).keys()]))
+    const old = new Set(
+      [...before.files.keys()].flatMap((one) => [...exportsOf(before, one).keys()]),
+    )
     const unused = [...files.keys()]
       .filter((entry) => !isInternal(entry))
       .flatMap((entry) =>
