@@ -1699,18 +1699,12 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.25
-      '@types/pg':
-        specifier: 'catalog:'
-        version: 8.23.1
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
       mysql2:
         specifier: 'catalog:'
         version: 3.26.6(@types/node@20.19.25)
-      pg:
-        specifier: 'catalog:'
-        version: 8.23.1
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))

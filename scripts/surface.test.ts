@@ -46,7 +46,7 @@ describe('what programs and files outside rely on', () => {
   it('has a new value only if a page or an example uses it', () => {
     const [before, words] = [entriesOf(latest), documentedWords()]
     const old = new Set(
-      [...before.files.keys()].flatMap((one) => [...exportsOf(before, one).keys()]),
+      [...before.files.keys()].flatMap((one) => Array.from(exportsOf(before, one).keys())),
     )
     const unused = [...files.keys()]
       .filter((entry) => !isInternal(entry))

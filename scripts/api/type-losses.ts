@@ -202,7 +202,7 @@ class Comparison {
       place.use === 'writes' && (!isClass || hasModifier(member, ts.ModifierFlags.Abstract))
     for (const [name, member] of now) {
       const old = before.get(name)
-      if (isWritten(member) && !isOptional(member) && (old === undefined || isOptional(old)))
+      if (isWritten(member) && isRequired(member) && !isRequired(old))
         this.#lose(inside(place, `.${name}`), 'is required')
     }
     for (const [name, old] of before) {
@@ -248,6 +248,9 @@ const covers = (wide: ts.Type, type: ts.Type): boolean =>
     (type.isLiteral() && JSON.stringify(wide.value) === JSON.stringify(type.value)))
 
 const isOptional = ({ flags }: ts.Symbol): boolean => (flags & SymbolFlags.Optional) !== 0
+
+const isRequired = (member: ts.Symbol | undefined): boolean =>
+  member !== undefined && !isOptional(member)
 
 const hasModifier = ({ valueDeclaration }: ts.Symbol, flag: ts.ModifierFlags): boolean =>
   valueDeclaration !== undefined && (ts.getCombinedModifierFlags(valueDeclaration) & flag) !== 0
