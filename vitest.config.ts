@@ -36,6 +36,8 @@ const projects: TestProjectInlineConfiguration[] = [
       include: ['{packages/*/{src,test},scripts}/**/*.test.ts'],
       exclude: ['**/node_modules/**', ...leftOut, E2E],
       globalSetup: 'packages/storage-sql/test/shared-servers.ts',
+      // The long tests start the threads as built.
+      setupFiles: run === 'short' ? ['packages/node/test/bundled-threads.ts'] : [],
       benchmark: { include: ['packages/*/{src,bench}/**/*.bench.ts'] },
     },
   },

@@ -9,7 +9,7 @@ import { entriesOf, isInternal, readRelease, releaseNames } from './api/releases
 import { surfacePages } from './api/surface.ts'
 import { exportsOf } from './api/type-losses.ts'
 
-const REMEDY = 'Keep old names, and make new members optional: see docs/reference/surface/README.md'
+const REMEDY = 'Keep old names, and make new members optional: see docs/reference/releases.md'
 const ROOT = join(import.meta.dirname, '..')
 const sources = publicSources(ROOT)
 const files = new Map(sources.modules.map(({ name, source }) => [name, source]))
@@ -46,7 +46,7 @@ describe('what programs and files outside rely on', () => {
   it('has a new value only if a page or an example uses it', () => {
     const [before, words] = [entriesOf(latest), documentedWords()]
     const old = new Set(
-      [...before.files.keys()].flatMap((one) => [...exportsOf(before, one).keys()]),
+      [...before.files.keys()].flatMap((one) => Array.from(exportsOf(before, one).keys())),
     )
     const unused = [...files.keys()]
       .filter((entry) => !isInternal(entry))

@@ -1,5 +1,5 @@
 /**
- * Long tests that repeat the same code on other platforms, or in an installation. A run leaves one out when it has
+ * Long tests that repeat the same code on other platforms, in an installation or in the site. A run leaves one out when it has
  * passed with the same inputs before. `platform-passes.json` records those inputs.
  * @module
  */
@@ -18,6 +18,16 @@ const PACKAGING = [...DEPENDENCIES, 'package.json', 'scripts/*.mjs', 'packages/c
 
 const INPUTS: PlatformInputs = {
   'packages/e2e/test/docs/installation.test.ts': [...PACKAGING, 'docs/guides/install.md'],
+  'packages/e2e/test/docs/registry.test.ts': [
+    ...PACKAGING,
+    'packages/e2e/test/docs/local-registry.ts',
+  ],
+  'scripts/site.test.ts': [
+    'site',
+    'scripts/site',
+    'scripts/docs.mjs',
+    'scripts/write-api-reference.ts',
+  ],
   'packages/e2e/test/arm64.test.ts': [...DEPENDENCIES, ...BINARIES, 'packages/crypto/src'],
   'packages/e2e/test/node-releases.test.ts': [...DEPENDENCIES, ...BINARIES, 'packages/cli/bin'],
   'packages/crypto/test/wasm-binaries.test.ts': [...DEPENDENCIES, ...BINARIES],

@@ -7,7 +7,7 @@ const { isMainThread, threadId } = require('node:worker_threads')
 /** Where V8 notes its options in bytecode. A node sets some after its start, but none that changes the bytecode. */
 const OPTIONS_HASH = [12, 16]
 /** A thread is terminated without an event. By this time it has run most of its code. */
-const THREAD_WARM_MS = 2000
+const THREAD_WARM_MS = 500
 
 const script = require.main === undefined ? 'program' : basename(require.main.filename)
 const command = /^[a-z-]+$/.exec(process.argv[2] ?? '')?.[0] ?? ''
