@@ -18,7 +18,10 @@ import { loadDialect } from '../../storage-crud/src/sql/load-dialect.ts'
 import type { ServerAddress } from './shared-servers.ts'
 
 /** The thread runs the built package. */
-export const THREAD_FILE: URL = new URL('../dist/database-thread.js', import.meta.url)
+export const THREAD_FILE: URL = new URL(
+  '../../storage-crud/dist/sql/database-thread.js',
+  import.meta.url,
+)
 
 /** Address of a running server that replaces those of this machine. */
 const GIVEN: readonly string[] = [process.env['BCOS_TS_TEST_SERVER'] ?? []].flat()
