@@ -1,20 +1,15 @@
 import { concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
 import type { SuiteName } from '@bcos-ts/crypto'
-import { afterEach } from 'vitest'
+import { onTestFinished } from 'vitest'
 import { channelTransport } from '../src/channel.ts'
 import { Client, type ClientInit, httpTransport, type Transport } from '../src/index.ts'
 import { webSocketTransport } from '../src/websocket.ts'
 import { suiteOf, testGroup, type TestGroup } from './test-chain.ts'
 import { credentialsOf, startTestNode, type TestNode } from './test-node.ts'
 
-const cleanups: (() => unknown)[] = []
-
-afterEach(async () => {
-  for (const cleanup of cleanups.splice(0).toReversed()) await cleanup()
-})
-
+/** Runs after the current test, the last one first. A hook of this module would belong to one file of each worker only. */
 export function atEnd(cleanup: () => unknown): void {
-  cleanups.push(cleanup)
+  onTestFinished(async () => void (await cleanup()))
 }
 
 export type TransportName = 'http' | 'websocket' | 'channel'
