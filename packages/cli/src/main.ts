@@ -1,4 +1,4 @@
-import { type Clock, systemClock } from '@bcos-ts/common'
+import { type Clock, systemClock, systemTimers, type Timers } from '@bcos-ts/common'
 import {
   EXIT_OK,
   EXIT_USAGE,
@@ -109,6 +109,7 @@ export async function main(
   args: readonly string[],
   terminal: Terminal,
   clock: Clock = systemClock,
+  timers: Timers = systemTimers,
 ): Promise<number> {
   const line = withCommand(args)
   const outcome = { exitCode: EXIT_OK, isVerbose: false }
@@ -120,6 +121,7 @@ export async function main(
     program,
     terminal,
     clock,
+    timers,
     action:
       (perform) =>
       async (...given) => {

@@ -23,6 +23,7 @@ import {
   CHAIN_ID,
   ethereumTransaction,
 } from '../../node/test/ethereum/group.ts'
+import { fastTime } from '../../node/test/fast-time.ts'
 import { deployer } from '../../node/test/memory-chain.ts'
 import { relayAll } from '../../relay/test/relay-all.ts'
 import version2 from '../../relay/vectors/version-2.json' with { type: 'json' }
@@ -42,6 +43,9 @@ const fileOf = (group: number, id: number): string => join(parent, `${group}-${i
 const propose = (group: number, id: number) =>
   extension('propose', 'ethereum', '-g', `${group}`, '--chain-id', `${id}`, '-o', fileOf(group, id))
 const sign = (group: number, id: number) => extension('sign', fileOf(group, id), '--node', folder)
+
+/** The doctor waits 15 s for a block or view of group 5, whose other sealers do not exist. */
+const examine = async () => (await bcosTs(['doctor', folder], { timers: fastTime(15).timers })).out
 
 function management(): Client['node'] {
   const token = readFileSync(join(folder, 'management.token'), 'utf8').trim()
@@ -121,8 +125,7 @@ it('the doctor names a messenger of version 2 only where accounts can run code',
 })
 
 it('the doctor names the rules of older groups, and a vote brings direct calls', async () => {
-  const warnings = async () => (await bcosTs(['doctor', folder])).out
-  const before = await warnings()
+  const before = await examine()
   expect(before).toMatch(/group 1: rules.*without direct_calls/)
   expect(before).toMatch(/group 5: rules.*without proof/)
   expect(before).toMatch(/propose direct_calls -g 1[^]*undecided_wait=0/)
@@ -130,7 +133,7 @@ it('the doctor names the rules of older groups, and a vote brings direct calls',
   await extension('propose', 'direct_calls', '-o', file)
   await extension('sign', file, '--node', folder)
   expect((await extension('apply', file)).out).toContain('has direct_calls from')
-  expect(await warnings()).not.toMatch(/group [12]: rules/)
+  expect(await examine()).not.toMatch(/group [12]: rules/)
 }, 60_000)
 
 it('a chain id belongs to one group, also while it is only signed, or its group is stopped', async () => {
@@ -152,7 +155,5 @@ it('a new group with a taken id is refused by a running node, and the doctor nam
   expect(await management().startGroup(4)).toMatchObject({
     message: expect.stringContaining('Group 1 has the same'),
   })
-  expect((await bcosTs(['doctor', folder])).out).toContain(
-    `the groups 1, 4 have the chain id ${CHAIN_ID}`,
-  )
+  expect(await examine()).toContain(`the groups 1, 4 have the chain id ${CHAIN_ID}`)
 }, 60_000)

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { PassThrough } from 'node:stream'
 import { text } from 'node:stream/consumers'
-import { type Clock, systemClock } from '@bcos-ts/common'
+import { type Clock, systemClock, type Timers } from '@bcos-ts/common'
 import { main, Terminal } from '../src/index.ts'
 
 /** What a command line did. */
@@ -16,6 +16,7 @@ interface Circumstances {
   /** What a user types at the terminal, line by line; there is nobody without. */
   readonly typed?: readonly string[]
   readonly clock?: Clock
+  readonly timers?: Timers
   /** Standard error is a terminal. */
   readonly isTty?: boolean
 }
@@ -23,7 +24,7 @@ interface Circumstances {
 /** Runs a command line in this process. */
 export async function bcosTs(
   args: readonly string[],
-  { typed, clock = systemClock, isTty = false }: Circumstances = {},
+  { typed, clock = systemClock, timers, isTty = false }: Circumstances = {},
 ): Promise<Outcome> {
   const output = collect()
   const errors = collect()
@@ -33,7 +34,7 @@ export async function bcosTs(
     errors: Object.assign(errors.stream, { isTTY: isTty }),
     hasColors: false,
   })
-  const exitCode = await main(args, terminal, clock)
+  const exitCode = await main(args, terminal, clock, timers)
   return { exitCode, out: output.text(), err: errors.text() }
 }
 

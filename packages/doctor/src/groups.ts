@@ -3,7 +3,7 @@
  * @module
  */
 import { genesisHashOf, inspectGroup } from '@bcos-ts/chain-data'
-import { type Clock, recordOf } from '@bcos-ts/common'
+import { type Clock, recordOf, sleep, type Timers } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type GroupSettings, type StoredGroup } from '@bcos-ts/node'
 import type { ConsensusType } from '@bcos-ts/protocol'
@@ -22,6 +22,7 @@ const NO_GROUP = -40_001
 
 export interface GroupTerms {
   readonly clock: Clock
+  readonly timers: Timers
   readonly suite: CryptoSuite
   /** The organisation of a node, or the start of its id. */
   readonly nameOf: (nodeId: string) => string
@@ -61,7 +62,7 @@ export async function checkGroups(
 async function checkGroup(
   { genesis }: GroupSettings,
   running: RunningNodeView,
-  { clock, suite, nameOf }: GroupTerms,
+  { clock, timers, suite, nameOf }: GroupTerms,
 ): Promise<Finding[]> {
   const { groupId, consensusType } = genesis
   const { ask } = running
@@ -87,7 +88,12 @@ async function checkGroup(
     checkQuorum(name('Sealers'), { members, consensusType, forwarded, nameOf }, running),
     await checkHeight(name('Height'), groupId, ask),
     await checkClock(name('Clock'), { groupId, ask }, clock),
-    await checkConsensus(name('Progress'), { members, genesis, nodeId: running.nodeId }, ask),
+    await checkConsensus(
+      name('Progress'),
+      { members, genesis, nodeId: running.nodeId },
+      ask,
+      timers,
+    ),
   ]
 }
 
@@ -244,39 +250,50 @@ async function checkConsensus(
     readonly nodeId: string
   },
   ask: Ask,
+  timers: Timers,
 ): Promise<Finding> {
   if (engine !== undefined) return skipped(check, say('engineRests', { engine }))
   if (!members.sealers.includes(nodeId)) {
     return skipped(check, say('onlySealers'))
   }
-  if (consensusType === 'raft') return checkLeader(check, groupId, ask)
+  if (consensusType === 'raft') return checkLeader(check, groupId, ask, timers)
   return members.working.includes(nodeId)
-    ? checkProgress(check, groupId, ask)
+    ? checkProgress(check, groupId, ask, timers)
     : skipped(check, say('notWorking'))
 }
 
 /** An idle Raft group shows no activity, but it has a leader. */
-async function checkLeader(check: Text, groupId: number, ask: Ask): Promise<Finding> {
+async function checkLeader(
+  check: Text,
+  groupId: number,
+  ask: Ask,
+  timers: Timers,
+): Promise<Finding> {
   for (let waitedMs = 0; waitedMs < PROGRESS_MS; waitedMs += POLL_MS) {
     const [status] = listOf((await ask('getConsensusStatus', [groupId])).result)
     const leader = textOf(recordOf(status)['leaderId'])
     if (leader !== undefined && /^[0-9a-f]{128}$/.test(leader)) {
       return ok(check, say('leads', { leader: leader.slice(0, 8) }))
     }
-    await new Promise((resolve) => void setTimeout(resolve, POLL_MS))
+    await sleep(timers, POLL_MS)
   }
   return wrong(check, say('noLeader'), say('noLeaderRemedy'))
 }
 
 /** Whether block or view change during the check. */
-async function checkProgress(check: Text, groupId: number, ask: Ask): Promise<Finding> {
+async function checkProgress(
+  check: Text,
+  groupId: number,
+  ask: Ask,
+  timers: Timers,
+): Promise<Finding> {
   const read = async () => ({
     block: numberOf((await ask('getBlockNumber', [groupId])).result),
     view: numberOf((await ask('getPbftView', [groupId])).result),
   })
   const before = await read()
   for (let waitedMs = 0; waitedMs < PROGRESS_MS; waitedMs += POLL_MS) {
-    await new Promise((resolve) => void setTimeout(resolve, POLL_MS))
+    await sleep(timers, POLL_MS)
     const { block, view } = await read()
     if (block !== before.block || view !== before.view)
       return ok(

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Clock, recordOf } from '@bcos-ts/common'
+import { type Clock, recordOf, systemTimers, type Timers } from '@bcos-ts/common'
 import { type NodeFiles, type NodeFolder, openNodeFolder, type StoredGroup } from '@bcos-ts/node'
 import { examineAlliance } from './alliance.ts'
 import { checkCertificates, nodeIdOfPem } from './certificates.ts'
@@ -16,7 +16,11 @@ import { checkPeers } from './peers.ts'
 import { checkManagement, checkPorts } from './ports.ts'
 
 /** Checks a node's folder, its process and its peers. Causes come before their effects. */
-export async function examineNode(folder: string, clock: Clock): Promise<readonly Finding[]> {
+export async function examineNode(
+  folder: string,
+  clock: Clock,
+  timers: Timers = systemTimers,
+): Promise<readonly Finding[]> {
   const found = await readFiles(join(folder, 'config.ini'))
   if (!('files' in found)) return [found]
   const { files, suite, groups } = found
@@ -36,7 +40,7 @@ export async function examineNode(folder: string, clock: Clock): Promise<readonl
     return [
       ...findings,
       await checkRelease(view),
-      ...(await checkGroups(groups, view, { clock, suite, nameOf })),
+      ...(await checkGroups(groups, view, { clock, timers, suite, nameOf })),
       ...(await checkHiddenAssets(groups, view, suite)),
       ...(isReadable(databases) ? await checkRules(groups, files) : []),
     ]

@@ -1,4 +1,4 @@
-import type { Clock } from '@bcos-ts/common'
+import type { Clock, Timers } from '@bcos-ts/common'
 import type { Terminal } from '@bcos-ts/shell'
 import type { Command } from 'commander'
 
@@ -7,6 +7,7 @@ export interface CommandContext {
   readonly program: Command
   readonly terminal: Terminal
   readonly clock: Clock
+  readonly timers: Timers
   /** Wraps an action whose result is the exit code. Any other action exits with 0, unless it throws. */
   readonly action: <TArguments extends readonly unknown[]>(
     run: (...given: TArguments) => Promise<number>,

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Clock } from '@bcos-ts/common'
+import type { Clock, Timers } from '@bcos-ts/common'
 import { checkRelayContracts, examineNode, examineSdk, type Finding } from '@bcos-ts/doctor'
 import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import {
@@ -19,7 +19,7 @@ interface DoctorOptions {
   readonly relay?: string
 }
 
-export function addDoctor({ program, terminal, clock, action }: CommandContext): void {
+export function addDoctor({ program, terminal, clock, timers, action }: CommandContext): void {
   program
     .command('doctor')
     .description('check files, process, peers and groups of a node, or the connection of an SDK')
@@ -34,7 +34,7 @@ export function addDoctor({ program, terminal, clock, action }: CommandContext):
         }
         const findings =
           sdk === undefined || connect === undefined
-            ? await examineFolder(folder, relay, clock)
+            ? await examineFolder(folder, relay, clock, timers)
             : await examineSdk(sdk, parseEndpointText(connect, '--connect'), clock)
         return report(terminal, findings)
       }),
@@ -46,13 +46,14 @@ async function examineFolder(
   folder: string,
   relay: string | undefined,
   clock: Clock,
+  timers: Timers,
 ): Promise<readonly Finding[]> {
   const own = join(folder, 'relay.json')
   const file = relay ?? [own, 'relay.json'].find((one) => existsSync(one))
   const isOnlyRelay =
     (relay !== undefined || file === own) && !existsSync(join(nodeFolderOf(folder), 'config.ini'))
   return [
-    ...(isOnlyRelay ? [] : await examineNode(nodeFolderOf(folder), clock)),
+    ...(isOnlyRelay ? [] : await examineNode(nodeFolderOf(folder), clock, timers)),
     ...(file === undefined ? [] : await checkRelayContracts(file)),
   ]
 }
