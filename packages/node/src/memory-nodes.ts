@@ -5,6 +5,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import {
+  type Clock,
   Emitter,
   silentLogger,
   type Startable,
@@ -13,6 +14,7 @@ import {
   systemClock,
   systemRandom,
   systemTimers,
+  type Timers,
   toHex,
 } from '@bcos-ts/common'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
@@ -51,6 +53,10 @@ export interface MemoryNodesInit extends ReplaceableParts {
   readonly registry?: (files: GroupRegistry, position: number) => GroupRegistry
   /** Contracts of a node, requested for each start. Default: those of 2.9. */
   readonly contracts?: (position: number) => ChainContracts
+  /** A group on its own thread has the system's clock and timers. @default the system's */
+  readonly clock?: Clock
+  /** @default the system's */
+  readonly timers?: Timers
   /** Creates the servers of a node. */
   readonly servers: (services: ServerServices, position: number) => readonly Startable[]
   readonly onFailure: (error: Error) => void
@@ -135,8 +141,8 @@ function createOne(
     }),
     savePeers: async () => undefined,
     servers: (services) => init.servers(services, position),
-    clock: systemClock,
-    timers: systemTimers,
+    clock: init.clock ?? systemClock,
+    timers: init.timers ?? systemTimers,
     random: systemRandom,
     logger: silentLogger,
     metrics: new PrometheusMetrics(),

@@ -16,6 +16,7 @@ import {
 import { type Block, decodeTransaction, signTransaction } from '@bcos-ts/protocol'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
 import type { JsonRpc, RpcCaller } from '@bcos-ts/rpc'
+import { fastTime } from './fast-time.ts'
 import { LANE_THREAD } from './lane-thread.ts'
 
 export const suites = await createNodeSuites()
@@ -134,6 +135,8 @@ export interface ClusterInit {
   readonly groups: Readonly<Record<number, readonly number[]>>
   readonly size: number
   readonly suite?: CryptoSuite
+  /** How many times faster than real time the timeouts of the nodes pass. */
+  readonly speed?: number
   /** Changes what the groups have alike. */
   readonly alterGenesis?: (text: string) => string
   /** The contracts of a node, asked for each time it starts. */
@@ -157,6 +160,7 @@ export class Cluster {
     const nodes = memoryNodes({
       suite: suites.standard,
       ...(init.ownThreads !== undefined && ownThreads(init.ownThreads)),
+      ...(init.speed !== undefined && fastTime(init.speed)),
       ...init,
       folder: this.#folder,
       suites,

@@ -88,6 +88,7 @@ describe('a part that misbehaves', () => {
       groups: { 1: [0, 1] },
       parts: { ...example, engine },
       alterSettings,
+      speed: 5,
     })
     cluster.nodes[0]!.submit(1, DAG_TRANSFER, utf8('\0\0\0\0'))
     await until('the engine was asked again', () => checks > 1)

@@ -10,6 +10,7 @@ describe('a group with Raft', () => {
     cluster = new Cluster({
       groups: { 1: [0, 1, 2] },
       size: 3,
+      speed: 2,
       alterGenesis: (text) => text.replace('consensus_type=pbft', 'consensus_type=raft'),
     })
     await cluster.start()

@@ -113,6 +113,7 @@ describe('four nodes, three of which work for two blocks at a time', () => {
     cluster = new Cluster({
       groups: { 1: [0, 1, 2, 3] },
       size: 4,
+      speed: 3,
       alterGenesis: (text) =>
         text
           .replace('consensus_type=pbft', 'consensus_type=rpbft')

@@ -1,15 +1,8 @@
-/** Members with a chain and its snapshot, and a new node, in one process and on real time. */
+/** Members with a chain and its snapshot, and a new node, in one process. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import {
-  Emitter,
-  type Logger,
-  systemClock,
-  systemRandom,
-  systemTimers,
-  toHex,
-} from '@bcos-ts/common'
+import { Emitter, type Logger, systemRandom, toHex } from '@bcos-ts/common'
 import type { SnapshotPoint, SnapshotSource } from '@bcos-ts/ledger'
 import type { HashText } from '@bcos-ts/protocol'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
@@ -21,6 +14,7 @@ import { writeSnapshot } from '../../chain-data/src/snapshot/write-snapshot.ts'
 import { openTestChain, type TestNode, testNodes } from '../../ledger/test/chain-kit.ts'
 import { SimHub } from '../../ledger/test/sim-network.ts'
 import { SimGroup, type SimNode } from '../../ledger/test/sim-node.ts'
+import { fastTime } from './fast-time.ts'
 
 export const PEERS = 4
 const LATE = 4
@@ -31,10 +25,9 @@ export const newcomer: TestNode = testNodes(PEERS + 1).find(
   ({ id }) => !members.some((member) => member.id === id),
 )!
 
-const world = {
-  nowMs: () => systemClock.nowMs(),
-  after: (delayMs: number, run: () => void) => systemTimers.after(delayMs, run),
-  random: systemRandom,
+function createWorld() {
+  const { clock, timers } = fastTime(4)
+  return { ...clock, ...timers, random: systemRandom }
 }
 
 /** One database for all members: none of them writes. */
@@ -68,7 +61,7 @@ export type ChangePiece = (piece: Uint8Array, index: number) => Uint8Array
 
 export class SnapshotGroup {
   readonly folder: string = mkdtempSync(join(tmpdir(), 'bcos-ts-join-'))
-  readonly hub = new SimHub(world, 0)
+  readonly hub = new SimHub(createWorld(), 0)
   readonly group: SimGroup
   readonly #storage: TableStorage
   readonly #files = new PieceFiles(join(this.folder, 'snapshots'))
