@@ -63,7 +63,19 @@ export function headerOf(text: string): BlockHeader {
   return header
 }
 
-export function signedBlocksOf(blocks: EvidenceBlocks, suite: CryptoSuite): SignedBlocks {
+/** Recovers the key of each signature once. That is most of the work, and the light client asks for the same keys. */
+function rememberSigners(suite: CryptoSuite): CryptoSuite {
+  const keys = new Map<string, Uint8Array | undefined>()
+  const recover: CryptoSuite['recover'] = (signature, digest) => {
+    const id = to0x(signature) + to0x(digest)
+    if (!keys.has(id)) keys.set(id, suite.recover(signature, digest))
+    return keys.get(id)
+  }
+  return { ...suite, recover }
+}
+
+export function signedBlocksOf(blocks: EvidenceBlocks, given: CryptoSuite): SignedBlocks {
+  const suite = rememberSigners(given)
   const headers = blocks.headers.map(headerOf)
   requireLinked(headers, suite)
   const last = headers.at(-1)
