@@ -1,11 +1,14 @@
 import { toHex } from '@bcos-ts/common'
-import { type CryptoSuite, type KeyPair, standardSuite } from '@bcos-ts/crypto'
+import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
 import { issueChainCa } from '@bcos-ts/crypto/certificate'
 import { type EcKeyPair, generateNodeKey } from '@bcos-ts/crypto/key-file'
+import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { applyEntry, type Outcome } from '../src/log/apply.ts'
 import type { Content, Founded, Organisation } from '../src/log/content.ts'
 import { type AllianceState, NO_ALLIANCE } from '../src/log/state.ts'
 import { idOf, proofDigest, signStatement, statementId } from '../src/log/statement.ts'
+
+const { standard } = await createNodeSuites()
 
 export const HOUR_MS = 3_600_000
 
@@ -18,7 +21,7 @@ export class TestOrganisation {
   readonly suite: CryptoSuite
   readonly organisation: Organisation
 
-  constructor(name: string, suite: CryptoSuite = standardSuite) {
+  constructor(name: string, suite: CryptoSuite = standard) {
     const curve = suite.name === 'guomi' ? 'sm2' : 'secp256k1'
     this.name = name
     this.suite = suite
@@ -56,7 +59,7 @@ export class TestLog {
     ).refusal
   }
 
-  add(bytes: Uint8Array, suite: CryptoSuite = standardSuite): Outcome {
+  add(bytes: Uint8Array, suite: CryptoSuite = standard): Outcome {
     const entry = { timeMs: this.nowMs, bytes }
     const outcome = applyEntry(this.state, entry, suite)
     this.entries.push(entry)

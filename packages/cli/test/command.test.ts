@@ -70,7 +70,7 @@ describe('build-chain', () => {
   it('builds on chain authorities that exist, and keeps their keys where they are', async () => {
     await writeChain(await planChain({ isGuomi: true }), join(folder, 'first'))
     const authority = (name: string) => join(folder, 'first', name)
-    const given = ['-g', '-k', authority('cert'), '-K', authority('gmcert')]
+    const given = ['-R', '-g', '-k', authority('cert'), '-K', authority('gmcert')]
     expect((await build(...given)).exitCode).toBe(0)
     const before = readFileSync(join(authority('gmcert'), 'gmca.crt'), 'utf8')
     expect(read('127.0.0.1/node0/conf/gmca.crt')).toBe(before)
@@ -89,7 +89,7 @@ describe('build-chain', () => {
     copy('agency/agency.crt', 'ca.crt')
     copy('agency/agency.key', 'ca.key')
     copy('ca.crt', 'root.crt')
-    expect((await build('-k', ca)).exitCode).toBe(0)
+    expect((await build('-R', '-k', ca)).exitCode).toBe(0)
     const conf = join(output, '127.0.0.1', 'node0', 'conf')
     expect(readFileSync(join(conf, 'ca.crt'), 'utf8')).toBe(
       readFileSync(join(from, 'ca.crt'), 'utf8'),
@@ -152,14 +152,14 @@ describe('build-chain', () => {
     ['-e /usr/bin/fisco-bcos', 'BCOS_TS'],
     ['-G', '-g'],
   ])('makes the chain, and says that %s has no effect', async (flags, word) => {
-    const { exitCode, err } = await build('-v', 'v2.9.1', ...flags.split(' '))
+    const { exitCode, err } = await build('-R', '-v', 'v2.9.1', ...flags.split(' '))
     expect(exitCode).toBe(0)
     expect(err).toMatch(new RegExp(`^warning: .*no effect.*${word}`, 'm'))
     expect(read('127.0.0.1/node0/config.ini')).toContain('supported_version=2.9.1')
   })
 
   it.each(['mysql', 'Postgres'])('prepares nodes for a database server: -s %s', async (type) => {
-    const { exitCode, out } = await build('-s', type)
+    const { exitCode, out } = await build('-R', '-s', type)
     expect(exitCode).toBe(0)
     expect(out).toContain('db_name')
     const file = join(folder, 'nodes', '127.0.0.1', 'node0', 'conf', 'group.1.ini')

@@ -3,7 +3,7 @@
  * @module
  */
 import { bigIntToBytes, fromHex, utf8 } from '@bcos-ts/common'
-import { standardSuite } from '@bcos-ts/crypto'
+import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { type AbiItem, encodeAbi, encodeDescription } from '@bcos-ts/protocol/abi'
 import type { ByteStore } from '@bcos-ts/protocol/ports'
@@ -16,7 +16,7 @@ import {
   type SourceBlock,
 } from '../src/index.ts'
 
-export const suite = standardSuite
+export const suite = (await createNodeSuites()).standard
 export const START_MS = 1_800_000_000_000
 const NO_BYTES = new Uint8Array()
 

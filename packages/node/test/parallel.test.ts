@@ -1,3 +1,4 @@
+import { deepStrictEqual } from 'node:assert'
 import { concatBytes, toHex } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { createInterpreter, tableAccountState } from '@bcos-ts/evm-adapter'
@@ -358,7 +359,8 @@ async function mineBoth(
   expect(
     actual.tables.hashedTables().map(({ table, preimage }) => [table, toHex(preimage)]),
   ).toEqual(expected.tables.hashedTables().map(({ table, preimage }) => [table, toHex(preimage)]))
-  expect(actual.block.receipts).toEqual(expected.block.receipts)
+  // `toEqual` would take longer than the execution, because it treats each byte as a property.
+  deepStrictEqual(actual.block.receipts, expected.block.receipts)
   expect(toHex(actual.hash)).toBe(toHex(expected.hash))
   return expected.block.receipts
 }
@@ -421,7 +423,7 @@ describe('a block in lanes', () => {
             )
             await mineBoth(pair, transactions)
           }
-          expect(await rowsOf(pair.lanes.storage)).toEqual(await rowsOf(pair.serial.storage))
+          deepStrictEqual(await rowsOf(pair.lanes.storage), await rowsOf(pair.serial.storage))
           inLanes += pair.jobs()
         },
       ),

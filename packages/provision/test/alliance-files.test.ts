@@ -26,12 +26,18 @@ beforeEach(() => {
 
 afterEach(() => rmSync(parent, { recursive: true }))
 
-async function create(isGuomi: boolean): Promise<void> {
+function plan(isGuomi: boolean): ReturnType<typeof planOrganisation> {
   const ports = { p2p: 30_300, channel: 20_200, rpc: 8545, reception: 30_400 }
   const origin = { kind: 'founder', title: 'trade', approvals: 'majority' } as const
   const settings = { name: '银行a', host: '10.0.0.1', isLocalHost: true, ports, isGuomi, origin }
-  const files = await planOrganisation({ settings, command: ['bcos-ts'], nowMs: NOW_MS })
-  await writeChain({ files }, folder)
+  return planOrganisation({ settings, command: ['bcos-ts'], nowMs: NOW_MS })
+}
+
+/** Made once, because RSA keys take long. */
+const [standard, guomi] = await Promise.all([plan(false), plan(true)])
+
+async function create(isGuomi: boolean): Promise<void> {
+  await writeChain({ files: isGuomi ? guomi : standard }, folder)
   await issueNodeCertificates(folder, { isGuomi, nowMs: NOW_MS })
 }
 

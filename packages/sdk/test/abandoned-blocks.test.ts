@@ -1,12 +1,11 @@
 /** Subscriptions across a restore: a node comes back at the same address with the first blocks of its chain. */
-import { standardSuite } from '@bcos-ts/crypto'
 import { describe, expect, it } from 'vitest'
 import { Contract, generateAccount } from '../src/index.ts'
 import { atEnd, clientOf, NOTES_ABI, notesCode, transportTo, until } from './support.ts'
-import { type TestGroup, testGroup } from './test-chain.ts'
+import { suiteOf, type TestGroup, testGroup } from './test-chain.ts'
 import { startTestNode } from './test-node.ts'
 
-const account = generateAccount(standardSuite)
+const account = generateAccount(suiteOf('standard'))
 const abandoned = (blockNumber: number) => ({
   code: 'SDK_ABANDONED_BLOCK',
   details: { blockNumber },

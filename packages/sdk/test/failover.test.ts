@@ -1,4 +1,3 @@
-import { standardSuite } from '@bcos-ts/crypto'
 import { describe, expect, it } from 'vitest'
 import {
   Contract,
@@ -9,10 +8,10 @@ import {
   type Transport,
 } from '../src/index.ts'
 import { atEnd, clientOf, NOTES_ABI, notesCode, transportTo, TRANSPORTS, until } from './support.ts'
-import { testGroup, type TestGroup } from './test-chain.ts'
+import { suiteOf, testGroup, type TestGroup } from './test-chain.ts'
 import { startTestNode, type TestNode } from './test-node.ts'
 
-const account = generateAccount(standardSuite)
+const account = generateAccount(suiteOf('standard'))
 
 async function nodeWith(...groups: readonly TestGroup[]): Promise<TestNode> {
   const node = await startTestNode({ groups })

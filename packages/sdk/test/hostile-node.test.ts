@@ -1,5 +1,5 @@
 import { createServer } from 'node:net'
-import { deflateSync } from 'node:zlib'
+import { constants, deflateSync } from 'node:zlib'
 import { fromUtf8, isBcosError, utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { ChannelType, EventCode, PUSH_SEQ } from '@bcos-ts/protocol/channel'
@@ -62,7 +62,7 @@ describe('what a node answers', () => {
   })
 
   it('unpacks to a bounded text only', async () => {
-    const bomb = deflateSync(new Uint8Array(300_000_000))
+    const bomb = deflateSync(new Uint8Array(300_000_000), { strategy: constants.Z_RLE })
     const client = clientWith(() => bomb.toString('base64'))
     await expect(client.getBatchReceiptsByBlockNumberAndRange(1)).rejects.toThrow(/does not unpack/)
     for (const packed of ['!', 'AAAA', deflateSync('{').toString('base64')]) {

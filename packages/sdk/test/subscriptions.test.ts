@@ -1,5 +1,4 @@
 import { toHex, utf8 } from '@bcos-ts/common'
-import { standardSuite } from '@bcos-ts/crypto'
 import { describe, expect, it, vi } from 'vitest'
 import {
   Contract,
@@ -20,13 +19,13 @@ import {
   TRANSPORTS,
   until,
 } from './support.ts'
-import { testGroup } from './test-chain.ts'
+import { suiteOf, testGroup } from './test-chain.ts'
 import { startTestNode } from './test-node.ts'
 
-const NOTED = `0x${toHex(standardSuite.hash(utf8('Noted(uint256,uint256)')))}`
+const NOTED = `0x${toHex(suiteOf('standard').hash(utf8('Noted(uint256,uint256)')))}`
 const word = (value: number) => `0x${value.toString(16).padStart(64, '0')}`
 
-const account = generateAccount(standardSuite)
+const account = generateAccount(suiteOf('standard'))
 const deploy = ({ client }: Pick<Setup, 'client'>) =>
   Contract.deploy({ client, account, abi: NOTES_ABI }, notesCode())
 

@@ -1,5 +1,4 @@
 import { systemTimers, to0x } from '@bcos-ts/common'
-import { standardSuite } from '@bcos-ts/crypto'
 import type { TransactionFields } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
 import {
@@ -16,10 +15,10 @@ import {
   type UnknownOutcome,
 } from '../src/index.ts'
 import { atEnd, clientOf, setup, TRANSPORTS, until } from './support.ts'
-import { testGroup } from './test-chain.ts'
+import { suiteOf, testGroup } from './test-chain.ts'
 import { startTestNode } from './test-node.ts'
 
-const account = generateAccount(standardSuite)
+const account = generateAccount(suiteOf('standard'))
 const PAYMENT = { to: NativeAddress.dagTransfer, data: new Uint8Array(0) }
 const SEND = 'sendRawTransaction'
 
@@ -249,7 +248,7 @@ describe.each(TRANSPORTS)('a transaction that leaves the pool, over %s', (name) 
 
   it('is signed again when a leader has used its nonce', async () => {
     const { client, group, sent, first } = await waiting()
-    const rival = await signed({ nonce: first.nonce }, generateAccount(standardSuite))
+    const rival = await signed({ nonce: first.nonce }, generateAccount(suiteOf('standard')))
     await group.mine([rival])
     group.hold(false)
     expect(await sent).toMatchObject({ blockNumber: 2, from: `0x${account.address}` })
@@ -272,7 +271,7 @@ describe.each(TRANSPORTS)('a transaction that leaves the pool, over %s', (name) 
     const { code, raw } = await unknownOf(sent)
     expect(code).toBe('SDK_TRANSACTION_REFUSED')
     await unknownOf(client.resend(raw!))
-    await expect(client.replace(generateAccount(standardSuite), raw!)).rejects.toMatchObject({
+    await expect(client.replace(generateAccount(suiteOf('standard')), raw!)).rejects.toMatchObject({
       code: 'SDK_INVALID_REPLACEMENT',
     })
     group.hold(false)

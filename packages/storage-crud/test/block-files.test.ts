@@ -17,8 +17,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { silentLogger, utf8 } from '@bcos-ts/common'
-import { standardSuite } from '@bcos-ts/crypto'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
+import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { SystemTableName } from '@bcos-ts/protocol'
 import type { RowsOfKey, TableStorage } from '@bcos-ts/protocol/ports'
 import { archivedRows } from '@bcos-ts/storage-crud/archive'
@@ -31,6 +31,8 @@ import {
   type LevelStorageInit,
 } from '@bcos-ts/storage-crud/level'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+
+const { standard: suite } = await createNodeSuites()
 
 const BLOCKS = SystemTableName.hashToBlock
 const BLOCK_BYTES = 40_000
@@ -108,7 +110,7 @@ async function start(init: Partial<LevelStorageInit> = {}): Promise<LevelStorage
 
 describe.each([
   { kind: 'plain', cipher: undefined },
-  { kind: 'encrypted', cipher: createEntryCipher(standardSuite, utf8('data key')) },
+  { kind: 'encrypted', cipher: createEntryCipher(suite, utf8('data key')) },
 ])('$kind blocks', ({ cipher }) => {
   it('are in files and are read back, also after a restart', async () => {
     const first = await start({ cipher })

@@ -1,8 +1,10 @@
 /** Blocks that change rows at different intervals, for tests of the history. */
-import { standardSuite } from '@bcos-ts/crypto'
+import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { SystemTableName } from '@bcos-ts/protocol'
 import type { StoredRow, Table, TableStorage } from '@bcos-ts/protocol/ports'
 import { createBlockTables } from '../src/index.ts'
+
+const { standard: suite } = await createNodeSuites()
 
 const KEYS = ['hot', 'warm', 'rare', 'long', 'never']
 const NOBODY = { writer: undefined }
@@ -22,7 +24,7 @@ export async function grow(storage: TableStorage, count: number, fork = ''): Pro
     const tables = createBlockTables({
       storage,
       parentNumber: number - 1,
-      hash: standardSuite.hash,
+      hash: suite.hash,
     })
     const entry = (value: string) => {
       const row = tables.newEntry()

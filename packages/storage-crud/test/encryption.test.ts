@@ -2,8 +2,8 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { utf8 } from '@bcos-ts/common'
-import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
+import { createNodeSuites } from '@bcos-ts/crypto/node'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import {
   createLevelReader,
@@ -12,6 +12,8 @@ import {
 } from '@bcos-ts/storage-crud/level'
 import { describeTableStorage } from '@bcos-ts/testing/compliance'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+
+const { standard: standardSuite, guomi: guomiSuite } = await createNodeSuites()
 
 let folder = ''
 beforeEach(() => {

@@ -1,8 +1,8 @@
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { standardSuite } from '@bcos-ts/crypto'
 import { createEntryCipher } from '@bcos-ts/crypto/entry-cipher'
+import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { SystemTableName } from '@bcos-ts/protocol'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
@@ -10,6 +10,8 @@ import { createLevelStorage } from '../src/drivers/level.ts'
 import { type HistoryInit, HistoryReader, withHistory } from '../src/history/index.ts'
 import { createMemoryStorage } from '../src/index.ts'
 import { grow, stateOf } from './changing-rows.ts'
+
+const { standard: suite } = await createNodeSuites()
 
 let folder: string
 let path: string
@@ -138,7 +140,7 @@ describe('the history of state', () => {
       if (event === 'blocks without it') await grow(inner, 2)
       if (event === 'another chain') await grow((inner = await lasting()), 10, '-fork')
       if (event === 'a torn end') writeFileSync(file, readFileSync(file).subarray(0, -3))
-      const cipher = createEntryCipher(standardSuite, new Uint8Array(32))
+      const cipher = createEntryCipher(suite, new Uint8Array(32))
       const storage = await open(inner, event === 'a new key' ? { cipher } : {})
       const [head, state] = [storage.committedBlock()!, stateOf(storage)]
       await grow(storage, 3)

@@ -2,12 +2,14 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { standardSuite } from '@bcos-ts/crypto'
+import { createNodeSuites } from '@bcos-ts/crypto/node'
 import type { StateTables, TableStorage } from '@bcos-ts/protocol/ports'
 import { cachedStorage, createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import fc from 'fast-check'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+
+const { standard: suite } = await createNodeSuites()
 
 let folder: string
 
@@ -94,7 +96,7 @@ it('has the same rows and roots on disk as in memory, whatever blocks do to many
             const tables = createBlockTables({
               storage,
               parentNumber: number - 1,
-              hash: standardSuite.hash,
+              hash: suite.hash,
             })
             if (number === 0) {
               tables.create({ name: 'u_t', keyField: 'key', valueFields: 'value' }, undefined)

@@ -33,6 +33,8 @@ export function openBrowser(): Promise<Browser> {
   return chromium.launch({
     executablePath: findBrowser() ?? NAME,
     args: [
+      // Without a graphics card, its emulation costs more than the pages.
+      '--disable-gpu',
       '--disable-quic',
       '--no-first-run',
       '--disable-background-networking',
@@ -57,7 +59,8 @@ const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-pra
 
 /** What people with disabilities could not use or read on the shown page, by the rules of WCAG 2.2 AA. */
 export async function barriersOf(page: Page): Promise<unknown> {
-  await page.evaluate(readFileSync(AXE, 'utf8'))
+  if (await page.evaluate("typeof axe === 'undefined'"))
+    await page.evaluate(readFileSync(AXE, 'utf8'))
   return page.evaluate(
     `axe.run({ runOnly: ${JSON.stringify(RULES)} }).then(({ violations }) =>
       violations.map(({ help, nodes }) => [help, ...nodes.map(({ html }) => html)]))`,
