@@ -2,10 +2,12 @@ import { readdir, readFile } from 'node:fs/promises'
 import { extname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { brotliCompress } from 'node:zlib'
+import { brotliCompress, constants } from 'node:zlib'
 import type { Exchange } from './exchange.ts'
 
 const compress = promisify(brotliCompress)
+/** The default saves a tenth more, but takes fifty times as long, and the first visitor would wait seconds for it. */
+const QUICK = { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } }
 
 /** The built pages. This path is the same from the sources and from the built package. */
 const FOLDER = fileURLToPath(new URL('../../dist/app', import.meta.url))
@@ -78,7 +80,7 @@ export class StaticFiles {
     const file = this.#files.get(path)
     if (file === undefined) return false
     const isCompressed = /\bbr\b/.test(String(request.headers['accept-encoding']))
-    if (isCompressed) file.compressed ??= compress(file.bytes)
+    if (isCompressed) file.compressed ??= compress(file.bytes, QUICK)
     const body = (isCompressed ? await file.compressed : undefined) ?? file.bytes
     response.writeHead(200, {
       'Content-Type': file.type,
