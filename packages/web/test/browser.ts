@@ -8,6 +8,22 @@ import { delimiter, join } from 'node:path'
 import { type Browser, chromium, type Page } from 'playwright-core'
 
 const NAME = 'chromium'
+/** This list replaces that of Playwright. The first two are pages that every window would load for its address bar. */
+const UNUSED_FEATURES = [
+  'WebUIOmniboxPopup',
+  'WebUIOmniboxAimPopup',
+  'SpareRendererForSitePerProcess',
+  'AimEnabled',
+  'DestroyProfileOnBrowserClose',
+  'DialMediaRouteProvider',
+  'HttpsUpgrades',
+  'LensOverlay',
+  'MediaRouter',
+  'NetworkTimeServiceQuerying',
+  'OptimizationHints',
+  'PaintHolding',
+  'Translate',
+]
 
 /** Why the tests are skipped; `undefined` when there is a browser. */
 export function whyNoBrowser(): string | undefined {
@@ -35,6 +51,7 @@ export function openBrowser(): Promise<Browser> {
     args: [
       // Without a graphics card, its emulation costs more than the pages.
       '--disable-gpu',
+      `--disable-features=${UNUSED_FEATURES.join()}`,
       '--disable-quic',
       '--no-first-run',
       '--disable-background-networking',

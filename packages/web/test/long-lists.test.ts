@@ -51,9 +51,12 @@ describe.skipIf(reason !== undefined)(`long lists${note}`, () => {
 
   /** The first cells of all rows from the first to the last page, and the largest number of rows in the document. */
   const readAll = async (name: string): Promise<{ all: readonly string[]; most: number }> => {
-    const rows = page.getByRole('table', { name }).locator('tbody tr')
+    await page.getByRole('table', { name }).waitFor()
     const pager = page.getByRole('navigation', { name, exact: true })
-    const next = pager.getByRole('button', { name: 'Next' })
+    await pager.getByRole('button', { name: 'Next' }).waitFor()
+    // A search by role computes the names of all cells, which is too slow for every page.
+    const rows = page.locator(`table:has(> caption:text("${name}")) tbody tr`)
+    const next = page.locator(`nav[aria-label="${name}"] button`, { hasText: 'Next' })
     const all: string[] = []
     let most = 0
     for (;;) {
