@@ -8,10 +8,10 @@ import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { type Health, healthOf } from '@bcos-ts/telemetry'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { Cluster, suites, until } from './cluster.ts'
-import { TROUBLE, trouble, troubleCall } from './trouble-contract.ts'
+import { TROUBLE, trouble, troubleCall } from './trouble-contract.mjs'
 
 const DAG_TRANSFER = '5002'.padStart(40, '0')
-const THREAD = new URL('./trouble-thread-on-sources.mjs', import.meta.url)
+const THREAD = new URL('./trouble-thread.mjs', import.meta.url)
 
 let folder: string
 

@@ -1,15 +1,15 @@
-/** A native contract that blocks the thread of its group, or ends it. */
+/** A native contract that blocks the thread of its group, or ends it. In JavaScript, so that threads need no loader. */
 import { existsSync, writeFileSync } from 'node:fs'
 import { concatBytes } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
-import { native, type NativeContract } from '@bcos-ts/precompiled'
+import { native } from '@bcos-ts/precompiled'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 
-export const TROUBLE: string = '5fff'.padStart(40, '0')
+export const TROUBLE = '5fff'.padStart(40, '0')
 
 const sleepingPlace = new Int32Array(new SharedArrayBuffer(4))
 
-export const trouble: NativeContract = {
+export const trouble = {
   name: 'Trouble',
   address: 0x5fff,
   summary: 'Blocks or ends its thread.',
@@ -35,6 +35,6 @@ export const trouble: NativeContract = {
   ],
 }
 
-export function troubleCall(name: 'waitFor' | 'endThread', file: string): Uint8Array {
+export function troubleCall(name, file) {
   return concatBytes(selectorOf(`${name}(string)`, standardSuite), encodeAbi(['string'], [file]))
 }

@@ -1,9 +1,8 @@
 /** The threads of a chain with a contract that blocks or ends them. */
-import { register } from 'tsx/esm/api'
-
-// Built code loads much faster before the loader of TypeScript is there.
-if (process.env['BCOS_TS_TEST_RUN'] !== undefined) await import('@bcos-ts/node')
-register()
-const { serveLane } = await import('@bcos-ts/node')
-const { trouble } = await import('./trouble-contract.ts')
+const isBuilt = process.env['BCOS_TS_TEST_RUN'] !== undefined
+if (!isBuilt) await import('tsx')
+const { serveLane } = await import(
+  isBuilt ? '../dist/threads/serve-lane.js' : '../src/threads/serve-lane.ts'
+)
+const { trouble } = await import('./trouble-contract.mjs')
 await serveLane([trouble])
