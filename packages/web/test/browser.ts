@@ -8,6 +8,22 @@ import { delimiter, join } from 'node:path'
 import { type Browser, chromium, type Page } from 'playwright-core'
 
 const NAME = 'chromium'
+/** This list replaces that of Playwright. The first two are pages that every window would load for its address bar. */
+const UNUSED_FEATURES = [
+  'WebUIOmniboxPopup',
+  'WebUIOmniboxAimPopup',
+  'SpareRendererForSitePerProcess',
+  'AimEnabled',
+  'DestroyProfileOnBrowserClose',
+  'DialMediaRouteProvider',
+  'HttpsUpgrades',
+  'LensOverlay',
+  'MediaRouter',
+  'NetworkTimeServiceQuerying',
+  'OptimizationHints',
+  'PaintHolding',
+  'Translate',
+]
 
 /** Why the tests are skipped; `undefined` when there is a browser. */
 export function whyNoBrowser(): string | undefined {
@@ -33,6 +49,9 @@ export function openBrowser(): Promise<Browser> {
   return chromium.launch({
     executablePath: findBrowser() ?? NAME,
     args: [
+      // Without a graphics card, its emulation costs more than the pages.
+      '--disable-gpu',
+      `--disable-features=${UNUSED_FEATURES.join()}`,
       '--disable-quic',
       '--no-first-run',
       '--disable-background-networking',
@@ -57,7 +76,8 @@ const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-pra
 
 /** What people with disabilities could not use or read on the shown page, by the rules of WCAG 2.2 AA. */
 export async function barriersOf(page: Page): Promise<unknown> {
-  await page.evaluate(readFileSync(AXE, 'utf8'))
+  if (await page.evaluate("typeof axe === 'undefined'"))
+    await page.evaluate(readFileSync(AXE, 'utf8'))
   return page.evaluate(
     `axe.run({ runOnly: ${JSON.stringify(RULES)} }).then(({ violations }) =>
       violations.map(({ help, nodes }) => [help, ...nodes.map(({ html }) => html)]))`,
