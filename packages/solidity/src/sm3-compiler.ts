@@ -23,15 +23,11 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
   '0.8.39': wasmEdits(1),
   '0.6.10': wasmEdits(3),
   '0.5.2': [['function EVa(a,c){', '$&return hashInto(HEAPU8,a,c);']],
-  '0.4.25': [
-    ['function _Oa(a,b){', '$&hashInto(HEAPU8,HEAP32[b>>2],a);return 1;'],
-    // Engines would warn that it is not asm.js.
-    ['"use asm";', ''],
-  ],
+  '0.4.25': [['function _Oa(a,b){', '$&hashInto(HEAPU8,HEAP32[b>>2],a);return 1;']],
 }
 
 /** Without these, the program assumes a bare engine, and leaves the process or the page alone. */
-const HIDDEN = 'process, require, module, window, importScripts, print'
+export const HIDDEN = 'process, require, module, window, importScripts, print'
 
 /** What the program of a compiler defines. Old releases have `compileStandard` instead of `solidity_compile`. */
 interface Solidity {
@@ -49,11 +45,13 @@ export function loadSm3Compiler(
   program: string,
 ): (input: string) => string {
   const edits = EDITS[version]
-  if (edits?.every(([from]) => program.replace(from, '') !== program) !== true) {
+  if (edits?.every(([from]) => program.replace(from, '').length < program.length) !== true) {
     const reason = `the hash function of Solidity ${version} was not found in it; install exactly that release`
     throw new CompilationError(packageName, reason)
   }
-  const edited = edits.reduce((text, [from, to]) => text.replace(from, to), program)
+  // Engines would warn that 0.4 is not asm.js.
+  const plain = program.replace('"use asm";', '')
+  const edited = edits.reduce((text, [from, to]) => text.replace(from, to), plain)
   // oxlint-disable-next-line typescript/no-implied-eval -- the text is the installed compiler
   const start = new Function(`hashInto, redirect, ${HIDDEN}`, `${edited}\nreturn Module`)
   const solidity: Solidity = start(hashInto, redirect)
