@@ -5,6 +5,7 @@ import { type DevNode, type MemoryChain, startDevNode, startMemoryChain } from '
 import { Client, createEvidence, httpTransport } from '@bcos-ts/sdk'
 import { COMPILERS } from '@bcos-ts/solidity'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { ContractFolder } from '../../console/src/contract-folder.ts'
 import { typeAt } from './screen.ts'
 import { bcosTs } from './support.ts'
 
@@ -14,13 +15,17 @@ let folder: string
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'bcos-ts-contracts-'))
-  chain = await startDevNode({ port: 0 })
-  guomi = await startDevNode({ port: 0, isGuomi: true })
   mkdirSync(join(folder, 'contracts'))
   for (const [name, text] of Object.entries(CONTRACTS)) {
     writeFileSync(join(folder, 'contracts', `${name}.sol`), text)
   }
-})
+  // Each console would load the compilers again on its thread. Now it finds their output in the cache of the run.
+  const contracts = new ContractFolder(join(folder, 'contracts'))
+  for (const name of [...Object.keys(CONTRACTS), 'HelloWorld']) await contracts.find(name)
+  for (const name of ['Store', 'Linked', 'Bank']) await contracts.find(name, { suite: 'guomi' })
+  chain = await startDevNode({ port: 0 })
+  guomi = await startDevNode({ port: 0, isGuomi: true })
+}, 200_000)
 
 afterAll(async () => {
   await Promise.all([chain.stop(), guomi.stop()])
