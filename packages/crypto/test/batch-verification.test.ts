@@ -1,4 +1,4 @@
-import { bigIntToBytes, bytesToBigInt, concatBytes, equalBytes } from '@bcos-ts/common'
+import { bigIntToBytes, bytesToBigInt, concatBytes, equalBytes, toHex } from '@bcos-ts/common'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
 import * as fc from 'fast-check'
 import { afterEach, describe, expect, it, vi } from 'vitest'
@@ -32,14 +32,15 @@ interface Item {
 
 /** A signature with a nonce that is chosen. */
 function signed(d: bigint, k: bigint, e: bigint): Item {
-  const nonce = Point.BASE.multiply(k).toAffine()
-  const r = mod(nonce.x)
+  const nonce = node.keyPair(word(k)).publicKey
+  const x = bytesToBigInt(nonce.subarray(0, 32))
+  const r = mod(x)
   const s = mod(Fn.inv(k) * (mod(e) + r * d))
-  const v = Number(nonce.y & 1n) | (nonce.x >= N ? 2 : 0)
+  const v = (nonce[63]! & 1) | (x >= N ? 2 : 0)
   return {
     digest: word(e),
     signature: concatBytes(word(r), word(s), Uint8Array.of(v)),
-    publicKey: portableEcdsa.publicKey(word(d)),
+    publicKey: node.keyPair(word(d)).publicKey,
   }
 }
 
@@ -68,9 +69,13 @@ function packed(items: readonly Item[]): SignedBatch {
   }
 }
 
+const recovered = new Map<string, Uint8Array | undefined>()
+
 /** What the batch is held to: recovery one by one, in portable code. */
 function isGood({ digest, signature, publicKey }: Item): boolean {
-  const signer = portableEcdsa.recover(signature, digest)
+  const name = `${toHex(signature)} ${toHex(digest)}`
+  if (!recovered.has(name)) recovered.set(name, portableEcdsa.recover(signature, digest))
+  const signer = recovered.get(name)
   return signer !== undefined && equalBytes(signer, publicKey)
 }
 

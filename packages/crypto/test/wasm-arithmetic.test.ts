@@ -1,8 +1,7 @@
 import { bigIntToBytes, bytesToBigInt, concatBytes } from '@bcos-ts/common'
-import { secp256k1 } from '@noble/curves/secp256k1.js'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { portableEcdsa, portableSm2 } from '../src/index.ts'
+import { type CryptoSuite, portableEcdsa, portableSm2 } from '../src/index.ts'
 import { loadAddon, x64Ecdsa } from '../src/node/x64-ecdsa.ts'
 import { x64Sm2 } from '../src/node/x64-sm2.ts'
 import { SECP256K1_ORDER } from '../src/secp256k1.ts'
@@ -10,11 +9,18 @@ import { SM2_ORDER, Sm2Point } from '../src/sm2.ts'
 import { SM2_WASM } from '../src/wasm/binaries/sm2.ts'
 import { wasmEcdsa, wasmSm2, wasmSm3 } from '../src/wasm/index.ts'
 import { wasmSource } from '../src/wasm/load.ts'
+import { guomiSuite, standardSuite } from './fast-suites.ts'
 
 // Scalars are chosen so that the short addition formulas meet what they cannot add: equal and opposite points.
 
 const word = (value: bigint): Uint8Array => bigIntToBytes(value, 32)
 const mod = (value: bigint, n: bigint): bigint => ((value % n) + n) % n
+
+/** k · G, by the library that makes the suite's keys. */
+function pointOf(suite: CryptoSuite, k: bigint): { readonly x: bigint; readonly y: bigint } {
+  const { publicKey } = suite.keyPair(word(k))
+  return { x: bytesToBigInt(publicKey.subarray(0, 32)), y: bytesToBigInt(publicKey.subarray(32)) }
+}
 
 function power(base: bigint, exponent: bigint, n: bigint): bigint {
   let result = 1n
@@ -51,7 +57,7 @@ describe('secp256k1 in WebAssembly', () => {
 
   /** A signature whose signer is u1 · G + u2 · k · G. */
   function signatureOf(k: bigint, u1: bigint, u2: bigint): readonly [Uint8Array, Uint8Array] {
-    const point = secp256k1.Point.BASE.multiply(k).toAffine()
+    const point = pointOf(standardSuite, k)
     const r = mod(point.x, N)
     const v = Number(point.y & 1n) | (point.x >= N ? 2 : 0)
     const signature = concatBytes(word(r), word(mod(u2 * r, N)), Uint8Array.of(v))
@@ -129,8 +135,11 @@ describe('secp256k1 in WebAssembly', () => {
 
   it('forgets signers, and knows them again', () => {
     const keys = Array.from({ length: 1500 }, (_, i) => BigInt(i + 1))
+    const [signature] = signatureOf(3n, 1n, 7n)
+    const r = bytesToBigInt(signature.subarray(0, 32))
     const known = keys.filter((k) => {
-      const [signature, digest] = signatureOf(3n, k, 7n)
+      // That of `signatureOf(3n, k, 7n)`, whose signature is the same for every k.
+      const digest = word(mod(-k * r, N))
       const signer = wasm.recover(signature, digest)!
       know(signer)
       return wasm.verifyKnown(signature, digest, signer) === true
@@ -188,11 +197,11 @@ describe.each([
     const property = fc.property(scalar, scalar, scalar, (d, s, t) => {
       const r = mod(t - s, N)
       const secret = d === N - 1n ? 1n : d
-      const publicKey = portableSm2.publicKey(word(secret))
+      const { publicKey } = guomiSuite.keyPair(word(secret))
       const k = mod(s + t * secret, N)
       if (r === 0n || k === 0n) return
-      const { x } = Sm2Point.BASE.multiply(k).toAffine()
-      const e = mod(r - x, N)
+      // No key is n - 1, and the opposite point has the same x.
+      const e = mod(r - pointOf(guomiSuite, k === N - 1n ? 1n : k).x, N)
       // The third time a key has its table.
       for (let i = 0; i < 4; i++) expect(verify(r, s, e, publicKey)).toBe(true)
       expect(verify(r, s, mod(e + 1n, N), publicKey)).toBe(false)

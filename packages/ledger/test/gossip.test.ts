@@ -1,4 +1,4 @@
-import { inlineSignatureBatches, standardSuite } from '@bcos-ts/crypto'
+import { inlineSignatureBatches } from '@bcos-ts/crypto'
 import { decodeSyncPacket, encodeSyncPacket, type SyncPacket } from '@bcos-ts/ledger'
 import {
   decodeTransaction,
@@ -11,6 +11,7 @@ import {
 import { type P2pMessage, protocolIdOf } from '@bcos-ts/protocol/ports'
 import fc from 'fast-check'
 import { beforeEach, describe, expect, it } from 'vitest'
+import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { GROUP_ID, membershipChange, suite, testNodes, transaction } from './chain-kit.ts'
 import { SimHub } from './sim-network.ts'
 import { SimGroup, type SimNode, type SimNodeInit } from './sim-node.ts'

@@ -1,5 +1,4 @@
 import { fromHex, toHex } from '@bcos-ts/common'
-import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import {
   type BlockHeader,
   type BlockSignature,
@@ -13,6 +12,7 @@ import {
 } from '@bcos-ts/protocol'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { guomiSuite, standardSuite } from '../../crypto/test/fast-suites.ts'
 import {
   ChainFollower,
   isIncluded,

@@ -1,5 +1,5 @@
 import { bigIntToBytes, bytesToBigInt, concatBytes, EMPTY_BYTES, equalBytes } from '@bcos-ts/common'
-import { guomiSuite, inlineSignatureBatches, standardSuite as suite } from '@bcos-ts/crypto'
+import { inlineSignatureBatches } from '@bcos-ts/crypto'
 import {
   adoptClaims,
   batchOfClaims,
@@ -14,6 +14,7 @@ import {
 } from '@bcos-ts/protocol'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { guomiSuite, standardSuite as suite } from '../../crypto/test/fast-suites.ts'
 
 /** Order of the group of secp256k1 (SEC 2 §2.4.1). */
 const ORDER = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { concatBytes, fromHex } from '@bcos-ts/common'
-import { type CryptoSuite, guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type DevNode, startDevNode } from '@bcos-ts/node'
 import { type BlockHeader, decodeHeader, decodeList } from '@bcos-ts/protocol'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
@@ -14,6 +14,7 @@ import {
 } from '@bcos-ts/solidity'
 import { compileWith, loadSm3Compiler } from '@bcos-ts/solidity/browser'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { guomiSuite, standardSuite } from '../../crypto/test/fast-suites.ts'
 import {
   largeCase,
   type LightCase,
@@ -75,6 +76,8 @@ async function check(one: LightCase, suite: CryptoSuite, { send, call }: Deploye
     expect(await call('isReceipt', ...claim), `position ${index}`).toEqual([isIncluded])
   }
 }
+
+const nationalCases = lightCases(guomiSuite)
 
 const named = (cases: readonly LightCase[]) => cases.map((one) => [one.name, one] as const)
 
@@ -184,8 +187,8 @@ describe.each([
     })
     afterAll(() => node.stop())
 
-    it.each(named(other === 'guomi' ? lightCases(guomiSuite) : vectors))('%s', async (_, one) => {
-      const client = new Client({ transport: httpTransport({ url: node.url }) })
+    it.each(named(other === 'guomi' ? nationalCases : vectors))('%s', async (_, one) => {
+      const client = new Client({ transport: httpTransport({ url: node.url }), suite: ownSuite })
       const account = accountOf(node.accounts[0]!.secretKey, ownSuite)
       const { abi, code } = compiled
       const contract = await Contract.deploy({ client, account, abi }, code, trustOf(one, suite))

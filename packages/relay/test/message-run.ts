@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { randomBelow, systemRandom, toHex } from '@bcos-ts/common'
-import { guomiSuite, standardSuite, type SuiteName } from '@bcos-ts/crypto'
+import type { SuiteName } from '@bcos-ts/crypto'
 import { startDevNode, startMemoryChain } from '@bcos-ts/node'
 import {
   type Account,
@@ -18,6 +18,7 @@ import {
   httpTransport,
 } from '@bcos-ts/sdk'
 import type { CompiledContract } from '@bcos-ts/solidity'
+import { guomiSuite, standardSuite } from '../../crypto/test/fast-suites.ts'
 import { type ConnectedChain, connectChains, contractSources } from '../src/index.ts'
 import { compileBetweenRequests } from './compile.ts'
 

@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { toHex } from '@bcos-ts/common'
-import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import type { SignedHeader } from '@bcos-ts/light-client'
 import { encodeReceipt, merkleProof } from '@bcos-ts/protocol'
 import { chainHeaderOf, chainReceiptOf, Client, type Transport } from '@bcos-ts/sdk'
 import { expect, it } from 'vitest'
+import { guomiSuite, standardSuite } from '../../crypto/test/fast-suites.ts'
 import {
   compiledContract,
   encodeHeaders,

@@ -2,7 +2,6 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
-import { standardSuite } from '@bcos-ts/crypto'
 import { startDevNode } from '@bcos-ts/node'
 import { type AbiValue, encodeAbi, encodeCall } from '@bcos-ts/protocol/abi'
 import {
@@ -15,6 +14,7 @@ import {
 } from '@bcos-ts/sdk'
 import type { CompiledContract } from '@bcos-ts/solidity'
 import { vi } from 'vitest'
+import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { ChainPort } from '../src/chain-port.ts'
 import {
   ChannelControl,
