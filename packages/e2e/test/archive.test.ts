@@ -60,19 +60,21 @@ async function expectExport({ folder }: NodeProcess): Promise<void> {
 const archiveTo = (node: NodeProcess, before: number) =>
   bcosTs(['archive', node.folder, '--before', String(before), '--to', archive])
 
+async function archiveInTwoSteps(): Promise<void> {
+  const node = chain.nodes[0]!
+  const running = await archiveTo(node, 5)
+  expect(running).toMatchObject({ exitCode: 1, err: expect.stringMatching(/stop the node/) })
+  await node.stop()
+  expect(await archiveTo(node, 5)).toMatchObject({
+    exitCode: 0,
+    out: expect.stringMatching(/blocks 1 to 4 are in/),
+  })
+  expect(await archiveTo(node, 9)).toMatchObject({ exitCode: 0 })
+  await restart(node)
+}
+
 describe('an archive of old blocks', { tags: 'long' }, () => {
-  beforeAll(async () => {
-    const node = chain.nodes[0]!
-    const running = await archiveTo(node, 5)
-    expect(running).toMatchObject({ exitCode: 1, err: expect.stringMatching(/stop the node/) })
-    await node.stop()
-    expect(await archiveTo(node, 5)).toMatchObject({
-      exitCode: 0,
-      out: expect.stringMatching(/blocks 1 to 4 are in/),
-    })
-    expect(await archiveTo(node, 9)).toMatchObject({ exitCode: 0 })
-    await restart(node)
-  }, 300_000)
+  beforeAll(archiveInTwoSteps, 300_000)
 
   it('is read by the node, and grows', async () => {
     const [node, other] = [chain.nodes[0]!, chain.nodes[1]!]

@@ -26,7 +26,7 @@ beforeEach(() => {
 
 afterEach(() => rmSync(parent, { recursive: true }))
 
-function plan(isGuomi: boolean): ReturnType<typeof planOrganisation> {
+function planMember(isGuomi: boolean): ReturnType<typeof planOrganisation> {
   const ports = { p2p: 30_300, channel: 20_200, rpc: 8545, reception: 30_400 }
   const origin = { kind: 'founder', title: 'trade', approvals: 'majority' } as const
   const settings = { name: '银行a', host: '10.0.0.1', isLocalHost: true, ports, isGuomi, origin }
@@ -34,7 +34,7 @@ function plan(isGuomi: boolean): ReturnType<typeof planOrganisation> {
 }
 
 /** Made once, because RSA keys take long. */
-const [standard, guomi] = await Promise.all([plan(false), plan(true)])
+const [standard, guomi] = await Promise.all([planMember(false), planMember(true)])
 
 async function create(isGuomi: boolean): Promise<void> {
   await writeChain({ files: isGuomi ? guomi : standard }, folder)

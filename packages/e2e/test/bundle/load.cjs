@@ -1,6 +1,6 @@
 // Loads a module of the bundle beside this file. The first run of each program leaves its bytecode for the next ones.
 const { existsSync, readFileSync, renameSync, writeFileSync } = require('node:fs')
-const { basename, join } = require('node:path')
+const path = require('node:path')
 const { Script } = require('node:vm')
 const { isMainThread, threadId } = require('node:worker_threads')
 
@@ -9,9 +9,9 @@ const OPTIONS_HASH = [12, 16]
 /** A thread is terminated without an event. By this time it has run most of its code. */
 const THREAD_WARM_MS = 500
 
-const script = require.main === undefined ? 'program' : basename(require.main.filename)
+const script = require.main === undefined ? 'program' : path.basename(require.main.filename)
 const command = /^[a-z-]+$/.exec(process.argv[2] ?? '')?.[0] ?? ''
-const cache = join(__dirname, [script, command, process.version, process.arch].join('-'))
+const cache = path.join(__dirname, [script, command, process.version, process.arch].join('-'))
 
 function readCache() {
   if (!existsSync(cache)) return undefined
@@ -31,7 +31,7 @@ function writeCache() {
   }
 }
 
-const filename = join(__dirname, 'code.js')
+const filename = path.join(__dirname, 'code.js')
 const code = new Script(readFileSync(filename, 'latin1'), { filename, cachedData: readCache() })
 if (isMainThread) process.on('exit', writeCache)
 else setTimeout(writeCache, THREAD_WARM_MS).unref()
