@@ -63,8 +63,11 @@ export function headerOf(text: string): BlockHeader {
   return header
 }
 
-/** Recovers the key of each signature once. That is most of the work, and the light client asks for the same keys. */
-function rememberSigners(suite: CryptoSuite): CryptoSuite {
+/**
+ * Recovers the key of each signature once. That is most of the work, and the light client asks for the same keys.
+ * Only for the built-in suites: a copy of a custom one would lack the methods of its class.
+ */
+export function rememberSigners(suite: CryptoSuite): CryptoSuite {
   const keys = new Map<string, Uint8Array | undefined>()
   const recover: CryptoSuite['recover'] = (signature, digest) => {
     const id = to0x(signature) + to0x(digest)
@@ -74,8 +77,7 @@ function rememberSigners(suite: CryptoSuite): CryptoSuite {
   return { ...suite, recover }
 }
 
-export function signedBlocksOf(blocks: EvidenceBlocks, given: CryptoSuite): SignedBlocks {
-  const suite = rememberSigners(given)
+export function signedBlocksOf(blocks: EvidenceBlocks, suite: CryptoSuite): SignedBlocks {
   const headers = blocks.headers.map(headerOf)
   requireLinked(headers, suite)
   const last = headers.at(-1)

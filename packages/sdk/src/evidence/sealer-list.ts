@@ -1,7 +1,7 @@
 const COMMENT = /(?:^|\s)[;#].*/gm
 const NODE_ID = /(?<![0-9a-f])[0-9a-f]{128}(?![0-9a-f])/gi
 
-/** The sealers that somebody trusts, and what their file says about the group. */
+/** The trusted sealers, and what their file says about the group. */
 export interface SealerList {
   readonly sealers: readonly string[]
   readonly group: number | undefined

@@ -24,6 +24,7 @@ import {
   inclusionOf,
   isMajority,
   NATIVE,
+  rememberSigners,
   requireLinked,
   signedBlocksOf,
   type SignedBlocks,
@@ -274,7 +275,7 @@ function checked(given: unknown): Checked {
 }
 
 function check(evidence: Evidence): Checked {
-  const suite = evidence.suite === 'guomi' ? guomiSuite : standardSuite
+  const suite = rememberSigners(evidence.suite === 'guomi' ? guomiSuite : standardSuite)
   const block = inclusionOf(evidence.block, suite)
   const later = signedBlocksOf(evidence.later, suite)
   if (block.headers.length > 1) throw new InvalidEvidenceError('the transaction has several blocks')
