@@ -15,6 +15,9 @@ import { describe, expect, it } from 'vitest'
 import type { Signer } from './signer.ts'
 import type { CryptoSuite, KeyPair, SuiteName } from './suite.ts'
 
+/** The tests judge answers and not speed. Vitest's default of 5 s would fail a slow engine, or a busy machine. */
+const ANY_SPEED = { timeout: 60_000 }
+
 /** Known answers that every implementation must reproduce. Other programs made the signatures. */
 interface Facts {
   readonly signatureBytes: number
@@ -114,7 +117,7 @@ export function describeCryptoSuite(
     const facts = FACTS[suite.name]
     return { suite, facts, keys: suite.keyPair(fromHex(facts.secretKey)) }
   }
-  describe(`CryptoSuite compliance: ${engine}`, () => {
+  describe(`CryptoSuite compliance: ${engine}`, ANY_SPEED, () => {
     testHash(subject)
     testKeys(subject)
     testSigning(subject)
@@ -311,15 +314,18 @@ function testMany(subject: GetSubject): void {
       const digest = suite.hash(Uint8Array.of(i))
       return { digest, signature: suite.sign(digest, keys), publicKey: keys.publicKey.slice() }
     })
+    const isValid = ({ signature, digest, publicKey }: (typeof items)[number]): boolean =>
+      suite.verify(signature, digest, publicKey)
     const expectAnswers = (bad: readonly number[]): void => {
       const digests = concatBytes(...items.map(({ digest }) => digest))
       const signatures = concatBytes(...items.map(({ signature }) => signature))
       const publicKeys = concatBytes(...items.map(({ publicKey }) => publicKey))
       const batch = { count: items.length, digests, signatures, publicKeys }
-      const single = items.map((one) => suite.verify(one.signature, one.digest, one.publicKey))
-      expect(single).toEqual(items.map((_, i) => !bad.includes(i)))
-      expect([...(suite.verifyMany?.(batch) ?? [])]).toEqual(single.map(Number))
+      expect(items.filter((_, i) => bad.includes(i)).filter(isValid)).toEqual([])
+      const answers = items.map((_, i) => (bad.includes(i) ? 0 : 1))
+      expect([...(suite.verifyMany?.(batch) ?? [])]).toEqual(answers)
     }
+    expect(items.filter(isValid)).toHaveLength(items.length)
     expectAnswers([])
     // Invalid input: a zero r, another key, a key that is not a point, and another digest.
     items[2]?.signature.fill(0, 0, 32)
@@ -385,7 +391,7 @@ export function describeSigner(
   suite: CryptoSuite,
   open: () => Signer | Promise<Signer>,
 ): void {
-  describe(`the signer ${name}`, () => {
+  describe(`the signer ${name}`, ANY_SPEED, () => {
     it('signs every digest with its key, in the form of transactions', async () => {
       const signer = await open()
       for (const digest of DIGESTS) {
