@@ -22,12 +22,17 @@ export function curveOfOid(oid: string): Curve | undefined {
   return oid === OID.sm2 ? 'sm2' : undefined
 }
 
+/** A table of multiples makes keys faster, but building it takes as long as this many keys. Most programs need fewer. */
+const KEYS_WITHOUT_TABLE = 10
+const keyCounts: Record<Curve, number> = { secp256k1: 0, sm2: 0 }
+
 /** X || Y of a secret key. Throws `CRYPTO_INVALID_KEY`. */
 export function publicKeyOf(curve: Curve, secretKey: Uint8Array): Uint8Array {
   if (curve === 'secp256k1') assertEcdsaSecretKey(secretKey)
   else assertSm2SecretKey(secretKey)
   const Point = curve === 'secp256k1' ? secp256k1.Point : Sm2Point
-  // A copy has no table of multiples. Building that table takes ten times as long as one key.
-  const generator = Point.fromAffine(Point.BASE.toAffine())
+  // A copy of the generator has no table.
+  const generator =
+    keyCounts[curve]++ < KEYS_WITHOUT_TABLE ? Point.fromAffine(Point.BASE.toAffine()) : Point.BASE
   return generator.multiply(bytesToBigInt(secretKey)).toBytes(false).slice(1)
 }
