@@ -88,7 +88,8 @@ function withCommand(args: readonly string[]): readonly string[] {
 
 /** Adds the requested command, or all of them for help and suggestions. */
 async function addCommands(args: readonly string[], context: CommandContext): Promise<void> {
-  const requested = args.find((arg) => !arg.startsWith('-'))
+  const isVersion = args[0] === '-v' || args[0] === '--version'
+  const requested = isVersion ? 'version' : args.find((arg) => !arg.startsWith('-'))
   const named = COMMANDS.filter(({ name }) => name === requested)
   const wanted = named.length === 0 ? COMMANDS : named
   const loaded = await Promise.all(

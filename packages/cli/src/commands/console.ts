@@ -1,6 +1,5 @@
 import { join } from 'node:path'
 import { type ConsoleOptions, runConsole } from '@bcos-ts/console'
-import { readNodeFiles } from '@bcos-ts/node'
 import { nodeFolderOf, registerOwnAccount, urlOfNode } from '@bcos-ts/provision/organisation'
 import { CONTRACT_FOLDER } from '@bcos-ts/relay'
 import { ACCOUNT_FOLDER_DEFAULT, UsageError } from '@bcos-ts/shell'
@@ -43,7 +42,7 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
     .option('-y, --yes', 'do not ask for confirmation')
     .option('--json', 'print one line of JSON per command')
     .action(
-      action((folder: string | undefined, options: ConsoleOptions) => {
+      action(async (folder: string | undefined, options: ConsoleOptions) => {
         if (
           folder !== undefined &&
           (options.url ?? options.channel ?? options.websocket) !== undefined
@@ -53,9 +52,7 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
         const pin = tokenPin()
         return runConsole(terminal, clock, {
           ...options,
-          ...(folder !== undefined && {
-            url: urlOfNode(readNodeFiles(join(nodeFolderOf(folder), 'config.ini'))),
-          }),
+          ...(folder !== undefined && { url: await readUrl(folder) }),
           includedContracts: [CONTRACT_FOLDER],
           ...(pin !== undefined && { pin }),
           beforeFirstWrite: (signer) =>
@@ -63,6 +60,12 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
         })
       }),
     )
+}
+
+/** The package of the node takes long to load, and only this needs it. */
+async function readUrl(folder: string): Promise<string> {
+  const { readNodeFiles } = await import('@bcos-ts/node')
+  return urlOfNode(readNodeFiles(join(nodeFolderOf(folder), 'config.ini')))
 }
 
 function groupOf(text: string): number {
