@@ -119,6 +119,14 @@ function* changed(value: unknown): Generator {
   } else yield typeof value === 'number' ? value + 1 : value !== true
 }
 
+it('creates evidence with a suite whose methods are inherited, like those of a class', async () => {
+  const { client, send, block } = await start(1)
+  const suite = Object.create(await client.suite())
+  const hash = await send()
+  const evidence = await createEvidence(new Client({ transport: client.transport, suite }), hash)
+  expect(verifyEvidence(evidence, await block(0)).summary.transactionHash).toBe(hash)
+})
+
 it.each([false, true])(
   'proves a transaction, and refuses every change (SM: %s)',
   LONG,

@@ -13,7 +13,7 @@ interface Solc {
 }
 
 /** None of these changes an output. A release that lacks the text runs as it is. */
-const SHORTCUTS: readonly (readonly [from: string, to: string])[] = [
+export const SHORTCUTS: readonly (readonly [from: string, to: string])[] = [
   // 0.8 and 0.6 would decode their WebAssembly character by character.
   ['uncompress(base64DecToArr(source),', 'uncompress(Buffer.from(source, "base64"),'],
   ['typeof ENVIRONMENT_IS_NODE==="boolean"&&ENVIRONMENT_IS_NODE', 'true'],
