@@ -2,7 +2,6 @@ import { defaultServerConditions } from 'vite'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { BUILT_FILES, builtCode } from './scripts/test-run/built-code.ts'
 import { PlatformTests } from './scripts/test-run/platform-tests.ts'
-import { SlowestFirst } from './scripts/test-run/sequencer.ts'
 import { SummaryReporter } from './scripts/test-run/summary-reporter.ts'
 
 /** `short` for `npm test` and `long` for `npm run test:long`. Both build first, and test the built code. */
@@ -16,6 +15,20 @@ const isSelective = run === 'long' && process.env['BCOS_TS_PLATFORMS'] === 'chan
 const leftOut = isSelective ? platformTests.unchanged() : []
 
 const E2E = 'packages/e2e/test/**/*.test.ts'
+const INSTALLATION = 'packages/e2e/test/docs/installation.test.ts'
+
+/**
+ * Node.js 20 would spend a quarter of the short run on optimising code that a test soon leaves. Later releases have a
+ * cheaper compiler for such code, and lack the first option.
+ */
+const LATE_OPTIMISATION =
+  run === 'short' && process.version.startsWith('v20.')
+    ? [
+        '--interrupt-budget=1000000',
+        '--max-inlined-bytecode-size-cumulative=200',
+        '--no-flush-bytecode',
+      ]
+    : []
 
 /** A worker serves one project, so every further project would load the packages again. */
 const projects: TestProjectInlineConfiguration[] = [
@@ -24,7 +37,7 @@ const projects: TestProjectInlineConfiguration[] = [
     test: {
       name: 'e2e',
       include: [E2E],
-      exclude: ['**/node_modules/**', ...leftOut],
+      exclude: ['**/node_modules/**', ...leftOut, INSTALLATION],
       globalSetup: 'packages/e2e/test/bundle/setup.ts',
       benchmark: { include: [] },
     },
@@ -41,6 +54,17 @@ const projects: TestProjectInlineConfiguration[] = [
       benchmark: { include: ['packages/*/{src,bench}/**/*.bench.ts'] },
     },
   },
+  {
+    extends: true,
+    test: {
+      name: 'installation',
+      include: [INSTALLATION],
+      exclude: leftOut,
+      // It runs after all others. Its commands load unbundled code, and starve beside the nodes of other files.
+      sequence: { groupOrder: 1 },
+      benchmark: { include: [] },
+    },
+  },
 ]
 
 export default defineConfig({
@@ -54,14 +78,14 @@ export default defineConfig({
       { name: 'processor', description: 'Needs a feature of the processor.' },
     ],
     reporters: ['default', platformTests, new SummaryReporter(run === 'long', leftOut)],
-    sequence: { sequencer: SlowestFirst },
     server: { deps: { external: [BUILT_FILES] } },
     // A worker loads the packages once for all its files, so a test must undo what it changes in its process.
     isolate: false,
     // One more than two cores, because tests with processes often wait.
     maxWorkers: 3,
     // Tests allocate much, and a larger young generation saves collections.
-    execArgv: ['--max-semi-space-size=64', '--no-parallel-scavenge'],
+    execArgv: ['--max-semi-space-size=64', '--no-parallel-scavenge', ...LATE_OPTIMISATION],
+    setupFiles: ['scripts/test-run/equal-bytes.ts'],
     testTimeout: 60_000,
     hookTimeout: 60_000,
   },

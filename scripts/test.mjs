@@ -26,7 +26,7 @@ function runTests() {
   const env = {
     BCOS_TS_TEST_RUN: half,
     BCOS_TS_PLATFORMS: isAll || namesFiles ? 'all' : 'changed',
-    BCOS_TS_SOLC_CACHE: mkdtempSync(join(folder, 'solc-')),
+    BCOS_TS_SOLC_CACHE: process.env['BCOS_TS_SOLC_CACHE'] ?? mkdtempSync(join(folder, 'solc-')),
     TMPDIR: folder,
     // Each of the many processes would load these certificates. Only long tests reach a registry.
     ...(!isLong && { NODE_EXTRA_CA_CERTS: undefined }),

@@ -16,6 +16,9 @@ function options(change: Partial<RunOptions> = {}): RunOptions {
 }
 
 describe('a run of one seed', () => {
+  let ordinary: ReturnType<typeof runGroups> | undefined
+  const runOrdinary = () => (ordinary ??= runGroups(options()))
+
   it('goes the same way again, line for line', async () => {
     const traces = [[], []] as string[][]
     for (const trace of traces) {
@@ -29,7 +32,7 @@ describe('a run of one seed', () => {
     const report = await runGroups(options({ groups: 3 }))
     expect(report.violation).toBeUndefined()
     expect(report.groups).toBe(3)
-    const alone = await runGroups(options())
+    const alone = await runOrdinary()
     expect(report.blocks).toBeGreaterThan(alone.blocks)
   })
 
@@ -42,7 +45,7 @@ describe('a run of one seed', () => {
   })
 
   it('counts what went wrong', async () => {
-    const summary = summarize([await runGroups(options()), await runGroups(options({ seed: 8 }))])
+    const summary = summarize([await runOrdinary(), await runGroups(options({ seed: 8 }))])
     expect(summary.seeds).toBe(2)
     expect(summary.violations).toEqual([])
     expect(Object.keys(summary.faults)).toEqual(

@@ -133,7 +133,7 @@ const plants: readonly (readonly [
       alterHost: (host) => ({ ...host, suite: { ...host.suite, verify: () => true } }),
     },
     /validity|agreement|progress/,
-    { first: 170 },
+    { first: 268 },
   ],
   [
     'view changes that are not sent',
