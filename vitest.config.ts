@@ -18,14 +18,15 @@ const E2E = 'packages/e2e/test/**/*.test.ts'
 const INSTALLATION = 'packages/e2e/test/docs/installation.test.ts'
 
 /**
- * Node.js 20 would spend a quarter of the short run on optimising code that a test soon leaves. Later releases have a
- * cheaper compiler for such code, and lack the first option.
+ * Node.js 20 would spend a quarter of a run on optimising code that a test soon leaves. Later releases have a cheaper
+ * compiler for such code, and lack the first option. Benchmarks keep the defaults.
  */
 const LATE_OPTIMISATION =
-  run === 'short' && process.version.startsWith('v20.')
+  isBuilt && process.version.startsWith('v20.')
     ? [
         '--interrupt-budget=1000000',
-        '--max-inlined-bytecode-size-cumulative=200',
+        '--wasm-tiering-budget=50000000',
+        '--max-inlined-bytecode-size-cumulative=300',
         '--no-flush-bytecode',
       ]
     : []

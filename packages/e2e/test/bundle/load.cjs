@@ -12,7 +12,7 @@ const THREAD_WARM_MS = 500
 
 // Most of these processes end before optimised code would pay for its compilation.
 if (isMainThread && process.version.startsWith('v20.'))
-  setFlagsFromString('--interrupt-budget=1000000')
+  setFlagsFromString('--interrupt-budget=1000000 --wasm-tiering-budget=50000000')
 
 const script = require.main === undefined ? 'program' : path.basename(require.main.filename)
 const command = /^[a-z-]+$/.exec(process.argv[2] ?? '')?.[0] ?? ''
