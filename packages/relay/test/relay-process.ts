@@ -1,7 +1,7 @@
 /** Relays messages until it is killed. */
 import { fromHex } from '@bcos-ts/common'
+import { Relay } from '@bcos-ts/relay'
 import { accountOf, Client, httpTransport } from '@bcos-ts/sdk'
-import { Relay } from '../src/index.ts'
 
 interface ChainSetting {
   readonly name: string
