@@ -47,7 +47,7 @@ export class Reader {
   ): Promise<Reader> {
     const reader = await Reader.open(modules)
     // A timeout does not say whether one block hung, or all were slow.
-    onTestFailed(() => console.error(`The blocks began at:\n${reader.#begun.join('\n')}`))
+    onTestFailed(() => void process.stderr.write(`The blocks began at:\n${reader.#begun.join('')}`))
     onTestFinished(() => reader.shell.close())
     return reader
   }
@@ -72,7 +72,7 @@ export class Reader {
     perform = (block: Block): Promise<string> => this.perform(block),
   ): Promise<void> {
     for (const block of blocks.filter((one) => !isLeftOut(one))) {
-      this.#begun.push(`${new Date().toISOString()} ${block.place}`)
+      this.#begun.push(`${new Date().toISOString()} ${block.place}\n`)
       try {
         const printed = await perform(block)
         if (block.output !== undefined) this.#stated.compare(printed, this.local(block.output))
