@@ -45,11 +45,15 @@ export async function viewRunningNode(files: NodeFiles): Promise<RunningNodeView
   }
   const nodeId = textOf(recordOf((await ask('getNodeInfo')).result)['NodeID'])
   if (nodeId === undefined) return undefined
-  const peers = listOf((await ask('getPeers', [1])).result).map((peer) => ({
+  return { nodeId, peers: await readPeers(ask), ask }
+}
+
+/** The peers that the node lists now. */
+export async function readPeers(ask: Ask): Promise<readonly Peer[]> {
+  return listOf((await ask('getPeers', [1])).result).map((peer) => ({
     endpoint: textOf(recordOf(peer)['IPAndPort']) ?? '',
     nodeId: textOf(recordOf(peer)['NodeID']) ?? '',
   }))
-  return { nodeId, peers, ask }
 }
 
 /** The value if it is a list, otherwise an empty one. */

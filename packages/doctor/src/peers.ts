@@ -16,7 +16,7 @@ import type { KnownNode } from './alliance.ts'
 import { nodeIdOfCertificate, nodeIdOfPem } from './certificates.ts'
 import { type Finding, ok, skipped, type Text, warning, wrong } from './finding.ts'
 import { say } from './messages.ts'
-import type { RunningNodeView } from './node-rpc.ts'
+import { type Peer, readPeers, type RunningNodeView } from './node-rpc.ts'
 
 /** A node that accepts a session immediately sends a heartbeat with its topics (protocol/p2p §12). */
 const GREETING_MS = 3000
@@ -74,7 +74,7 @@ async function checkPeer(
   try {
     const nodeId = idOf(facts)
     if (nodeId === own) return undefined
-    const isConnected = running?.peers.some((one) => one.nodeId === nodeId) === true
+    const isConnected = await staysConnected(running, nodeId)
     return (
       distrusted(check, facts) ??
       excluded(check, files, nodeId ?? '') ??
@@ -85,6 +85,18 @@ async function checkPeer(
   } finally {
     link.abort()
   }
+}
+
+/**
+ * A node lists a peer from the end of the handshake on, even if the peer then refuses it. Such a session has ended by the
+ * time of the doctor's own handshake, so the node is asked again.
+ */
+async function staysConnected(
+  running: RunningNodeView | undefined,
+  nodeId: string | undefined,
+): Promise<boolean> {
+  const isPeer = (one: Peer): boolean => one.nodeId === nodeId
+  return running?.peers.some(isPeer) === true && (await readPeers(running.ask)).some(isPeer)
 }
 
 /** One side of a connection is enough. The agent writes the list of peers, so nobody should correct it. */

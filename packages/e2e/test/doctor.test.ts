@@ -5,10 +5,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
+import { readNodeFiles } from '@bcos-ts/node'
 import { parseHostFile, writeChain } from '@bcos-ts/provision'
 import { Consensus, generateAccount } from '@bcos-ts/sdk'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs, type Outcome } from '../../cli/test/support.ts'
+import { checkPeers } from '../../doctor/src/peers.ts'
 import { NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
 import { planChain, textOf } from '../../provision/test/support.ts'
 import { COMMAND, testPorts } from './chain-kit.ts'
@@ -176,6 +178,15 @@ describe('bcos-ts doctor, with one thing broken at a time', () => {
     await until('it is out', 10_000, async () => (await nodes[2]!.peerCount()) === 1)
     const { out } = await examine(2)
     expect(out).toMatch(/WRONG peer 127.0.0.2.*it closes the connection after TLS/)
+    // A node lists a refused session for a moment after each attempt.
+    const nodeId = readFileSync(file(1, 'conf/node.nodeid'), 'utf8').trim()
+    const moment = {
+      nodeId: denied,
+      peers: [{ endpoint: '', nodeId }],
+      ask: async () => ({ result: [] }),
+    }
+    const findings = await checkPeers(readNodeFiles(file(2, 'config.ini')), moment, [])
+    expect(JSON.stringify(findings)).toContain('peerRefuses')
     restore()
     await signal(1, 'reset_certificate_whitelist')
     await connected()
