@@ -1,4 +1,4 @@
-import { messageOf } from '@bcos-ts/common'
+import { messageOf, systemTimers } from '@bcos-ts/common'
 import { NoConnectionError, RequestTooLongError } from '../errors.ts'
 import type { Transport } from '../transport.ts'
 import { readAnswer, requestText } from './json-rpc.ts'
@@ -7,10 +7,10 @@ declare function fetch(
   url: string,
   init: { method: string; headers: Record<string, string>; body: string; signal: unknown },
 ): Promise<{ readonly status: number; text(): Promise<string> }>
-declare const AbortSignal: { timeout(ms: number): unknown; any(signals: unknown[]): unknown }
+declare const DOMException: new (message: string, name: string) => Error
 declare class AbortController {
-  readonly signal: { readonly aborted: boolean }
-  abort(): void
+  readonly signal: unknown
+  abort(reason?: Error): void
 }
 
 /** The JSON-RPC port of one node, and how long a request may take. */
@@ -53,19 +53,19 @@ export function httpTransport({
     ...(token !== undefined && { Authorization: `Bearer ${token}` }),
   }
   let id = 0
-  const closing = new AbortController()
+  let isClosed = false
+  const pending = new Set<AbortController>()
   const post = async (body: string): Promise<string> => {
-    if (closing.signal.aborted) {
-      throw new NoConnectionError(url, 'the transport was closed', { wasSent: false })
-    }
+    if (isClosed) throw new NoConnectionError(url, 'the transport was closed', { wasSent: false })
+    // Node.js 20 can collect a timeout inside `AbortSignal.any` as garbage, and the request then has no deadline.
+    const request = new AbortController()
+    const cancelDeadline = systemTimers.after(timeoutMs, () =>
+      request.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError')),
+    )
+    pending.add(request)
     let answer: { readonly status: number; readonly text: string }
     try {
-      const response = await fetch(url, {
-        method: 'POST',
-        headers,
-        body,
-        signal: AbortSignal.any([closing.signal, AbortSignal.timeout(timeoutMs)]),
-      })
+      const response = await fetch(url, { method: 'POST', headers, body, signal: request.signal })
       answer = { status: response.status, text: await response.text() }
     } catch (error) {
       const reason = causeOf(error)
@@ -77,6 +77,9 @@ export function httpTransport({
         ...(/invalid url|unknown scheme/i.test(reason.text) && { advice: NO_URL }),
         ...(reason.text === 'bad port' && { advice: REFUSED_PORT }),
       })
+    } finally {
+      cancelDeadline()
+      pending.delete(request)
     }
     if (answer.status === TOO_LONG) throw new RequestTooLongError(url, body.length)
     return answer.text
@@ -87,7 +90,8 @@ export function httpTransport({
       return readAnswer(method, await post(requestText(method, params, id)))
     },
     close() {
-      closing.abort()
+      isClosed = true
+      for (const request of pending) request.abort()
       return Promise.resolve()
     },
   }

@@ -69,7 +69,8 @@ export class NodeProxy {
     try {
       const request = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params })
       const answer = await this.#post(request, timeoutMs)
-      return recordOf(await answer.json())['result']
+      const { result } = recordOf(await answer.json())
+      return answer.ok ? result : undefined
     } catch {
       // A node that is stopped, or another server.
       return undefined
@@ -96,7 +97,8 @@ export class NodeProxy {
   }
 
   #options(timeoutMs: number = TIMEOUT_MS): RequestInit {
-    return { signal: AbortSignal.timeout(timeoutMs), redirect: 'error' }
+    // With `redirect: 'error'`, Node.js 20 can lose the deadline while it reads the body.
+    return { signal: AbortSignal.timeout(timeoutMs), redirect: 'manual' }
   }
 }
 
