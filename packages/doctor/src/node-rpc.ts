@@ -45,12 +45,14 @@ export async function viewRunningNode(files: NodeFiles): Promise<RunningNodeView
   }
   const nodeId = textOf(recordOf((await ask('getNodeInfo')).result)['NodeID'])
   if (nodeId === undefined) return undefined
-  return { nodeId, peers: await readPeers(ask), ask }
+  return { nodeId, peers: (await readPeers(ask)) ?? [], ask }
 }
 
-/** The peers that the node lists now. */
-export async function readPeers(ask: Ask): Promise<readonly Peer[]> {
-  return listOf((await ask('getPeers', [1])).result).map((peer) => ({
+/** The peers that the node lists now; `undefined` when it does not answer. */
+export async function readPeers(ask: Ask): Promise<readonly Peer[] | undefined> {
+  const { result } = await ask('getPeers', [1])
+  if (result === undefined) return undefined
+  return listOf(result).map((peer) => ({
     endpoint: textOf(recordOf(peer)['IPAndPort']) ?? '',
     nodeId: textOf(recordOf(peer)['NodeID']) ?? '',
   }))

@@ -3,6 +3,7 @@
  * @module
  */
 import { networkInterfaces } from 'node:os'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { endpointOf } from '@bcos-ts/alliance'
 import type { NodeFiles } from '@bcos-ts/node'
 import type { LinkTarget, SecureLink } from '@bcos-ts/protocol/ports'
@@ -20,6 +21,9 @@ import { type Peer, readPeers, type RunningNodeView } from './node-rpc.ts'
 
 /** A node that accepts a session immediately sends a heartbeat with its topics (protocol/p2p §12). */
 const GREETING_MS = 3000
+const FURTHER_LISTS = 4
+/** Shorter than a node's shortest pause between two attempts to connect. */
+const LIST_INTERVAL_MS = 50
 const FRAME_HEADER_BYTES = 16
 const HEARTBEAT = { protocolId: 2, packetType: 1 }
 
@@ -88,29 +92,34 @@ async function checkPeer(
 }
 
 /**
- * A node lists a peer from the end of the handshake on, even if the peer then refuses it. Such a session has ended by the
- * time of the doctor's own handshake, so the node is asked again.
+ * A node lists a peer from the end of the handshake on, even if the peer then refuses it. It pauses before its next attempt,
+ * so one of several lists lacks such a peer. When the node stops answering, its earlier lists count.
  */
 async function staysConnected(
   running: RunningNodeView | undefined,
   nodeId: string | undefined,
 ): Promise<boolean> {
   const isPeer = (one: Peer): boolean => one.nodeId === nodeId
-  return running?.peers.some(isPeer) === true && (await readPeers(running.ask)).some(isPeer)
+  if (running?.peers.some(isPeer) !== true) return false
+  for (let count = 0; count < FURTHER_LISTS; count++) {
+    await sleep(LIST_INTERVAL_MS)
+    const peers = await readPeers(running.ask)
+    if (peers === undefined) break
+    if (!peers.some(isPeer)) return false
+  }
+  return true
 }
 
 /** One side of a connection is enough. The agent writes the list of peers, so nobody should correct it. */
-function unreachableMember(
+async function unreachableMember(
   check: Text,
   {
     member,
     running,
   }: { readonly member: KnownNode; readonly running: RunningNodeView | undefined },
   reason: string,
-): Finding {
-  if (running?.peers.some(({ nodeId }) => nodeId === member.nodeId) === true) {
-    return ok(check, say('peerInbound'))
-  }
+): Promise<Finding> {
+  if (await staysConnected(running, member.nodeId)) return ok(check, say('peerInbound'))
   if (member.isIndirect === true) {
     return warning(check, say('peerIndirect'), say('peerIndirectRemedy'))
   }

@@ -10,6 +10,7 @@ import { parseHostFile, writeChain } from '@bcos-ts/provision'
 import { Consensus, generateAccount } from '@bcos-ts/sdk'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs, type Outcome } from '../../cli/test/support.ts'
+import { viewRunningNode } from '../../doctor/src/node-rpc.ts'
 import { checkPeers } from '../../doctor/src/peers.ts'
 import { NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
 import { planChain, textOf } from '../../provision/test/support.ts'
@@ -180,16 +181,24 @@ describe('bcos-ts doctor, with one thing broken at a time', () => {
     expect(out).toMatch(/WRONG peer 127.0.0.2.*it closes the connection after TLS/)
     // A node lists a refused session for a moment after each attempt.
     const nodeId = readFileSync(file(1, 'conf/node.nodeid'), 'utf8').trim()
+    const lists = [[{ NodeID: nodeId }], [], [{ NodeID: nodeId }]]
     const moment = {
       nodeId: denied,
       peers: [{ endpoint: '', nodeId }],
-      ask: async () => ({ result: [] }),
+      ask: async () => ({ result: lists.shift() }),
     }
     const findings = await checkPeers(readNodeFiles(file(2, 'config.ini')), moment, [])
     expect(JSON.stringify(findings)).toContain('peerRefuses')
     restore()
     await signal(1, 'reset_certificate_whitelist')
     await connected()
+  })
+
+  it('keeps the first list of peers when the node does not answer again', async () => {
+    const files = readNodeFiles(file(2, 'config.ini'))
+    const silent = { ...(await viewRunningNode(files))!, ask: async () => ({}) }
+    const findings = await checkPeers(files, silent, [])
+    expect(JSON.stringify(findings).match(/peerConnected/g)).toHaveLength(2)
   })
 
   it('finds that it is not in a group that it runs', async () => {
