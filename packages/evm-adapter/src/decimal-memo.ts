@@ -6,6 +6,9 @@ const PAIRS = 4096
 const SMALL = BigInt(Number.MAX_SAFE_INTEGER)
 const SMALL_DIGITS = 15
 const MIX_BITS = 32
+/** Copying them is much faster than `Array.from`. */
+const ZEROS: readonly bigint[] = Array.from<bigint>({ length: PAIRS }).fill(0n)
+const ZERO_TEXTS: readonly ByteText[] = Array.from<ByteText>({ length: PAIRS }).fill('0')
 
 /**
  * Caches conversions between numbers and decimal text, the form of slots and values in tables. A conversion of 256 bits
@@ -16,8 +19,8 @@ const MIX_BITS = 32
  * latest entry.
  */
 export class DecimalMemo {
-  readonly #values: bigint[] = Array.from<bigint>({ length: PAIRS }).fill(0n)
-  readonly #texts: ByteText[] = Array.from<ByteText>({ length: PAIRS }).fill('0')
+  readonly #values: bigint[] = ZEROS.slice()
+  readonly #texts: ByteText[] = ZERO_TEXTS.slice()
   #young = new Map<ByteText, bigint>()
   #old: ReadonlyMap<ByteText, bigint> = new Map()
 

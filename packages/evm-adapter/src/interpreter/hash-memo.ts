@@ -8,13 +8,15 @@ const ENTRIES = 4096
 const MESSAGE_BYTES_MAX = 64
 const LIMBS = MESSAGE_BYTES_MAX / 4
 const FACTOR = 0x9e3779b1
+/** Copying it is much faster than `Array.from`. */
+const NO_ANSWERS: readonly Word[] = Array.from({ length: ENTRIES }, (): Word => 0)
 
 /** The hash function of contracts with a cache for short messages, one entry per place. */
 export class HashMemo {
   readonly #hash: Hash
   readonly #lengths = new Uint8Array(ENTRIES)
   readonly #messages = new Int32Array(ENTRIES * LIMBS)
-  readonly #answers: Word[] = Array.from({ length: ENTRIES }, (): Word => 0)
+  readonly #answers: Word[] = NO_ANSWERS.slice()
 
   constructor(hash: Hash) {
     this.#hash = hash
