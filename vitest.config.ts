@@ -1,7 +1,10 @@
+import { devNull } from 'node:os'
 import { defaultServerConditions } from 'vite'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { BUILT_FILES, builtCode } from './scripts/test-run/built-code.ts'
+import { findShortFiles, longFilesGuard } from './scripts/test-run/long-files.ts'
 import { PlatformTests } from './scripts/test-run/platform-tests.ts'
+import { SlowestFirst } from './scripts/test-run/slowest-first.ts'
 import { SummaryReporter } from './scripts/test-run/summary-reporter.ts'
 
 /** `short` for `npm test` and `long` for `npm run test:long`. Both build first, and test the built code. */
@@ -13,8 +16,9 @@ const conditions = [...(isBuilt ? [] : ['@bcos-ts/source']), ...defaultServerCon
 const platformTests = new PlatformTests(import.meta.dirname)
 const isSelective = run === 'long' && process.env['BCOS_TS_PLATFORMS'] === 'changed'
 const leftOut = isSelective ? platformTests.unchanged() : []
+const shortFiles = run === 'long' ? findShortFiles(import.meta.dirname) : []
 
-const E2E = 'packages/e2e/test/**/*.test.ts'
+const REGISTRY = 'packages/e2e/test/docs/registry.test.ts'
 const INSTALLATION = 'packages/e2e/test/docs/installation.test.ts'
 
 /**
@@ -24,22 +28,35 @@ const INSTALLATION = 'packages/e2e/test/docs/installation.test.ts'
 const LATE_OPTIMISATION =
   isBuilt && process.version.startsWith('v20.')
     ? [
-        '--interrupt-budget=1000000',
+        '--interrupt-budget=200000',
         '--wasm-tiering-budget=50000000',
-        '--max-inlined-bytecode-size-cumulative=300',
+        '--max-inlined-bytecode-size-cumulative=100',
         '--no-flush-bytecode',
+        '--wasm-lazy-validation',
       ]
     : []
+
+/** All cores are busy, so further threads of the collector only add work. A larger young generation saves collections. */
+const COLLECTOR = [
+  '--max-semi-space-size=64',
+  ...(isBuilt ? ['--single-threaded-gc', '--no-memory-reducer'] : ['--no-parallel-scavenge']),
+]
+
+/** These tests reach no public server. Each process with TLS would parse the certificates of all public authorities. */
+const NO_PUBLIC_AUTHORITIES = {
+  NODE_OPTIONS: `--use-openssl-ca ${process.env['NODE_OPTIONS'] ?? ''}`.trim(),
+  NODE_EXTRA_CA_CERTS: '',
+  SSL_CERT_FILE: devNull,
+}
 
 /** A worker serves one project, so every further project would load the packages again. */
 const projects: TestProjectInlineConfiguration[] = [
   {
     extends: true,
     test: {
-      name: 'e2e',
-      include: [E2E],
-      exclude: ['**/node_modules/**', ...leftOut, INSTALLATION],
-      globalSetup: 'packages/e2e/test/bundle/setup.ts',
+      name: 'repository',
+      include: ['scripts/**/*.test.ts', REGISTRY],
+      exclude: ['**/node_modules/**', ...leftOut],
       benchmark: { include: [] },
     },
   },
@@ -47,11 +64,14 @@ const projects: TestProjectInlineConfiguration[] = [
     extends: true,
     test: {
       name: 'packages',
-      include: ['{packages/*/{src,test},scripts}/**/*.test.ts'],
-      exclude: ['**/node_modules/**', ...leftOut, E2E],
-      globalSetup: 'packages/storage-sql/test/shared-servers.ts',
-      // The long tests start the threads as built.
-      setupFiles: run === 'short' ? ['packages/node/test/bundled-threads.ts'] : [],
+      include: ['packages/*/{src,test}/**/*.test.ts'],
+      exclude: ['**/node_modules/**', ...leftOut, ...shortFiles, REGISTRY, INSTALLATION],
+      env: NO_PUBLIC_AUTHORITIES,
+      globalSetup: [
+        'packages/e2e/test/bundle/setup.ts',
+        'packages/storage-sql/test/shared-servers.ts',
+      ],
+      setupFiles: isBuilt ? ['packages/node/test/bundled-threads.ts'] : [],
       benchmark: { include: ['packages/*/{src,bench}/**/*.bench.ts'] },
     },
   },
@@ -78,15 +98,20 @@ export default defineConfig({
       { name: 'long', description: 'Repeats a feature at length.', timeout: 600_000 },
       { name: 'processor', description: 'Needs a feature of the processor.' },
     ],
-    reporters: ['default', platformTests, new SummaryReporter(run === 'long', leftOut)],
+    reporters: [
+      'default',
+      platformTests,
+      longFilesGuard,
+      new SummaryReporter(run === 'long', leftOut),
+    ],
     server: { deps: { external: [BUILT_FILES] } },
     // A worker loads the packages once for all its files, so a test must undo what it changes in its process.
     isolate: false,
     // One more than two cores, because tests with processes often wait.
     maxWorkers: 3,
-    // Tests allocate much, and a larger young generation saves collections.
-    execArgv: ['--max-semi-space-size=64', '--no-parallel-scavenge', ...LATE_OPTIMISATION],
-    setupFiles: ['scripts/test-run/equal-bytes.ts'],
+    sequence: { sequencer: SlowestFirst },
+    execArgv: [...COLLECTOR, ...LATE_OPTIMISATION],
+    setupFiles: ['scripts/test-run/equal-bytes.ts', 'scripts/test-run/async-hooks.ts'],
     testTimeout: 60_000,
     hookTimeout: 60_000,
   },

@@ -1,10 +1,13 @@
 import { whyNoDatabaseServer } from '@bcos-ts/testing/servers'
 import { afterAll, describe, expect, it } from 'vitest'
+import { recoverEachSignatureOnce } from '../../sdk/test/known-signers.ts'
 import { runPlan } from './bank/bank.ts'
 import { planOf } from './bank/generate.ts'
 import type { Plan, Step } from './bank/plan.ts'
 import { Servers } from './bank/servers.ts'
 import { shrink } from './bank/shrink.ts'
+
+recoverEachSignatureOnce()
 
 const servers = new Servers()
 afterAll(() => servers.stop())

@@ -22,6 +22,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { bcosTs } from '../../cli/test/support.ts'
 import { deployRecorder, numbersOf } from '../../relay/test/message-run.ts'
 import { relayAll } from '../../relay/test/relay-all.ts'
+import { runSolc } from '../../solidity/test/solc.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 import { allReach, expectEqualBlocks, heightOf, Load } from './load.ts'
 
@@ -45,10 +46,10 @@ contract Counter {
 
 /** With the defaults of the compiler. */
 function compile(): { abi: Abi; bytecode: Hex } {
-  const solc: { compile(input: string): string } = createRequire(import.meta.url)('solc-latest')
+  const solc = createRequire(import.meta.url).resolve('solc-latest')
   const settings = { outputSelection: { '*': { '*': ['abi', 'evm.bytecode.object'] } } }
   const input = { language: 'Solidity', sources: { a: { content: SOURCE } }, settings }
-  const { abi, evm } = JSON.parse(solc.compile(JSON.stringify(input))).contracts.a.Counter
+  const { abi, evm } = JSON.parse(runSolc(solc, input)).contracts.a.Counter
   return { abi, bytecode: `0x${evm.bytecode.object}` }
 }
 

@@ -1,6 +1,6 @@
 /**
  * One chain of four processes for all test files of a worker. Each user gets its own group, and can stop and kill nodes.
- * Tests that change the settings of nodes start their own chain. The nodes end with the worker.
+ * Tests that change the settings of nodes start their own chain. The nodes stop when no test uses them.
  * @module
  */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -26,13 +26,22 @@ export interface TestGroup {
   dispose(): Promise<void>
 }
 
+/** Idle nodes take a tenth of a core. After this time they have cost as much as a new start. */
+const IDLE_MS = 40_000
+
 let shared: Promise<TestChain> | undefined
 let lastId = 1
+let groupCount = 0
+let idleTimer: NodeJS.Timeout | undefined
+let stopping: Promise<unknown> | undefined
 
 /** A new group of all four nodes. Its files are those of group 1, after this change of the genesis. */
 export async function startGroup(
   alterGenesis: (text: string) => string = (text) => text,
 ): Promise<TestGroup> {
+  groupCount += 1
+  clearTimeout(idleTimer)
+  await stopping
   const { nodes } = await (shared ??= startTestChain({
     prepare: (chain) => chain.nodes.forEach(({ folder }) => allowManagement(folder)),
   }))
@@ -53,7 +62,13 @@ export async function startGroup(
   return {
     id,
     nodes: members,
-    dispose: async () => void (await Promise.all(nodes.map((node) => removeGroup(node, id)))),
+    dispose: async () => {
+      await Promise.all(nodes.map((node) => removeGroup(node, id)))
+      if (--groupCount > 0) return
+      idleTimer = setTimeout(() => {
+        stopping = Promise.all(nodes.map((node) => node.stop()))
+      }, IDLE_MS).unref()
+    },
   }
 }
 

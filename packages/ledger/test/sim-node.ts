@@ -149,9 +149,10 @@ export class SimGroup {
     const [leader] = committing
     if (leader === undefined) throw new Error('nobody makes a block')
     const proposal = propose(leader.chain.store, transactions)
+    let signatures: ReturnType<typeof sign> | undefined
     for (const { chain, committer } of committing) {
       const executed = chain.executor.execute(proposal)
-      const signatures = sign(chain.store, executed.hash, this.identities)
+      signatures ??= sign(chain.store, executed.hash, this.identities)
       await committer.commit(executed, signatures)
     }
   }

@@ -7,11 +7,15 @@ import { existsSync } from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { dirname, join } from 'node:path'
 import threads, { type WorkerOptions } from 'node:worker_threads'
+import { expect } from 'vitest'
 
 const BUILT_PROGRAM = /\/packages\/[^/]+\/dist\/(?:.*\/)?([^/]+)\.js$/
 const command = process.env['BCOS_TS_TEST_COMMAND']
 
 function findProgram(entry: string | URL, folder: string): string | URL {
+  // The long tests of single packages start the threads as built.
+  const isLong = process.env['BCOS_TS_TEST_RUN'] === 'long'
+  if (isLong && expect.getState().testPath?.includes('/e2e/test/') !== true) return entry
   const name = BUILT_PROGRAM.exec(String(entry))?.[1]
   const starter = join(folder, `${name}.cjs`)
   return existsSync(starter) ? starter : entry

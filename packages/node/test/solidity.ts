@@ -1,6 +1,7 @@
 /** Contracts for tests and benches, compiled where they are used. */
 import { createRequire } from 'node:module'
 import { fromHex } from '@bcos-ts/common'
+import { runSolc } from '../../solidity/test/solc.ts'
 
 interface CompilerOutput {
   readonly contracts: {
@@ -11,7 +12,7 @@ interface CompilerOutput {
 }
 
 const require = createRequire(import.meta.url)
-const solc: { compile(input: string): string } = require('solc')
+const solc = require.resolve('solc')
 
 /** Init code of each contract, by its name. */
 export function compiled(source: string): ReadonlyMap<string, Uint8Array> {
@@ -20,7 +21,7 @@ export function compiled(source: string): ReadonlyMap<string, Uint8Array> {
     outputSelection: { '*': { '*': ['evm.bytecode.object'] } },
   }
   const input = { language: 'Solidity', sources: { 'bench.sol': { content: source } }, settings }
-  const output: CompilerOutput = JSON.parse(solc.compile(JSON.stringify(input)))
+  const output: CompilerOutput = JSON.parse(runSolc(solc, input))
   return new Map(
     Object.entries(output.contracts['bench.sol']).map(([name, { evm }]) => [
       name,

@@ -5,6 +5,7 @@ import { createPrivacyVerifier } from '@bcos-ts/privacy'
 import { ZERO_HASH } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { describe, expect, it } from 'vitest'
+import { runSolc } from '../../solidity/test/solc.ts'
 import { parseSignature } from '../src/framework/signature.ts'
 import {
   abiOf,
@@ -85,14 +86,14 @@ describe('the built-in contracts', () => {
 })
 
 const require = createRequire(import.meta.url)
-const solc: { compile(input: string): string } = require('solc')
+const solc = require.resolve('solc')
 
 /** Errors that the compiler finds in a source file. */
 function solidityErrors(content: string): readonly string[] {
   const settings = { outputSelection: { '*': { '*': ['abi'] } } }
   const input = { language: 'Solidity', sources: { 'all.sol': { content } }, settings }
   const output: { errors?: readonly { severity: string; formattedMessage: string }[] } = JSON.parse(
-    solc.compile(JSON.stringify(input)),
+    runSolc(solc, input),
   )
   return (output.errors ?? [])
     .filter(({ severity }) => severity === 'error')

@@ -10,12 +10,13 @@ import { silentLogger } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { type BcosNode, memoryNodes } from '@bcos-ts/node'
-import { accountOf, Client, httpTransport, type Transport } from '@bcos-ts/sdk'
+import { accountOf, Client, type Transport } from '@bcos-ts/sdk'
 import { expect } from 'vitest'
 import { NodeReconciler } from '../../alliance/src/agent/node-reconciler.ts'
 import { listsOf } from '../../alliance/src/control/view.ts'
 import type { TestLog, TestOrganisation } from '../../alliance/test/organisations.ts'
 import { HttpServer } from '../../rpc/src/http.ts'
+import { plainHttp } from '../../sdk/test/plain-http.ts'
 import { closedSection } from '../src/alliance/closed-genesis.ts'
 import { FileNodeHost } from '../src/alliance/file-node-host.ts'
 
@@ -88,7 +89,7 @@ export class Members {
         start: async () => {
           const node = nodes[position]!.create()
           await node.start()
-          http = httpTransport({ url: `http://127.0.0.1:${servers[position]!.port}` })
+          http = plainHttp(`http://127.0.0.1:${servers[position]!.port}`)
           this.#running.set(one, node)
         },
         stop: async () => {

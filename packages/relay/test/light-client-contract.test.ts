@@ -4,7 +4,7 @@ import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type DevNode, startDevNode } from '@bcos-ts/node'
 import { type BlockHeader, decodeHeader, decodeList } from '@bcos-ts/protocol'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
-import { accountOf, Client, Contract, httpTransport } from '@bcos-ts/sdk'
+import { accountOf, Client, Contract } from '@bcos-ts/sdk'
 import {
   compileContract,
   type CompiledContract,
@@ -22,6 +22,7 @@ import {
   randomCases,
 } from '../../light-client/test/cases.ts'
 import vectors from '../../light-client/vectors/light-client.json' with { type: 'json' }
+import { plainHttp } from '../../sdk/test/plain-http.ts'
 import { NATIONAL_LIMITS } from '../src/ethereum/ethereum-port.ts'
 import {
   compiledContract,
@@ -188,7 +189,7 @@ describe.each([
     afterAll(() => node.stop())
 
     it.each(named(other === 'guomi' ? nationalCases : vectors))('%s', async (_, one) => {
-      const client = new Client({ transport: httpTransport({ url: node.url }), suite: ownSuite })
+      const client = new Client({ transport: plainHttp(node.url), suite: ownSuite })
       const account = accountOf(node.accounts[0]!.secretKey, ownSuite)
       const { abi, code } = compiled
       const contract = await Contract.deploy({ client, account, abi }, code, trustOf(one, suite))

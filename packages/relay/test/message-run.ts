@@ -9,16 +9,10 @@ import { fileURLToPath } from 'node:url'
 import { randomBelow, systemRandom, toHex } from '@bcos-ts/common'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { startDevNode, startMemoryChain } from '@bcos-ts/node'
-import {
-  type Account,
-  accountOf,
-  Client,
-  Contract,
-  generateAccount,
-  httpTransport,
-} from '@bcos-ts/sdk'
+import { type Account, accountOf, Client, Contract, generateAccount } from '@bcos-ts/sdk'
 import type { CompiledContract } from '@bcos-ts/solidity'
 import { guomiSuite, standardSuite } from '../../crypto/test/fast-suites.ts'
+import { plainHttp } from '../../sdk/test/plain-http.ts'
 import { type ConnectedChain, connectChains, contractSources } from '../src/index.ts'
 import { compileBetweenRequests } from './compile.ts'
 
@@ -77,7 +71,7 @@ export async function startTwoChains(
     await startChain(sealers, suites[0] === 'guomi'),
     await startChain(sealers, suites[1] === 'guomi'),
   ] as const
-  const clients = nodes.map(({ url }) => new Client({ transport: httpTransport({ url }) }))
+  const clients = nodes.map(({ url }) => new Client({ transport: plainHttp(url) }))
   const [first, second] = clients
   if (first === undefined || second === undefined) throw new Error('there are two chains')
   const relays = [accountOf(RELAY_KEY, standardSuite).address]

@@ -1,7 +1,8 @@
 import { startDevNode } from '@bcos-ts/node'
 import type { AbiItem } from '@bcos-ts/protocol/abi'
-import { Client, Contract, httpTransport } from '@bcos-ts/sdk'
+import { Client, Contract } from '@bcos-ts/sdk'
 import { onTestFinished } from 'vitest'
+import { plainHttp } from '../../sdk/test/plain-http.ts'
 import { messengerOf, trustIn } from '../src/connect.ts'
 import type { ChainToConnect, ConnectedChain, RelayChain } from '../src/index.ts'
 import code from '../vectors/version-1.json' with { type: 'json' }
@@ -17,7 +18,7 @@ export async function startChain(name: string): Promise<ChainToConnect & { reado
   const node = await startDevNode({ refusesUndoneWrites: false })
   onTestFinished(() => node.stop())
   const { url } = node
-  return { name, url, client: new Client({ transport: httpTransport({ url }) }), account: operator }
+  return { name, url, client: new Client({ transport: plainHttp(url) }), account: operator }
 }
 
 /** Deploys the messenger and the courier of version 1. */

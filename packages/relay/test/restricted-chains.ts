@@ -4,17 +4,11 @@ import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
 import { startDevNode } from '@bcos-ts/node'
 import { type AbiValue, encodeAbi, encodeCall } from '@bcos-ts/protocol/abi'
-import {
-  type Account,
-  Client,
-  Contract,
-  generateAccount,
-  Governance,
-  httpTransport,
-} from '@bcos-ts/sdk'
+import { type Account, Client, Contract, generateAccount, Governance } from '@bcos-ts/sdk'
 import type { CompiledContract } from '@bcos-ts/solidity'
 import { vi } from 'vitest'
 import { standardSuite } from '../../crypto/test/fast-suites.ts'
+import { plainHttp } from '../../sdk/test/plain-http.ts'
 import { ChainPort } from '../src/chain-port.ts'
 import {
   ChannelControl,
@@ -76,7 +70,7 @@ export async function startRestrictedChains(): Promise<RestrictedChains> {
   const init = { refusesUndoneWrites: false }
   const nodes = [await startDevNode(init), await startDevNode(init)] as const
   const chainAt = (name: string, { url }: { readonly url: string }) => {
-    const client = new Client({ transport: httpTransport({ url }) })
+    const client = new Client({ transport: plainHttp(url) })
     return { name, client, account: relayer, deployer: operator }
   }
   const ends = await connectChains(chainAt('a', nodes[0]), chainAt('b', nodes[1]))

@@ -3,6 +3,7 @@ import { fromHex } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { type AbiItem, encodeAbi, encodeCall, selectorOf } from '@bcos-ts/protocol/abi'
 import { beforeAll, describe, expect, it } from 'vitest'
+import { runSolc } from '../../solidity/test/solc.ts'
 import { Contract, decodeContractError, decodeInput, generateAccount } from '../src/index.ts'
 import { setup } from './support.ts'
 
@@ -67,7 +68,7 @@ const require = createRequire(import.meta.url)
 type Artifact = { readonly abi: readonly AbiItem[]; readonly code: Uint8Array }
 
 function compile(): Readonly<Record<'Inner' | 'Vault', Artifact>> {
-  const solc: { compile(input: string): string } = require('solc-latest')
+  const solc = require.resolve('solc-latest')
   const input = {
     language: 'Solidity',
     sources: { a: { content: SOURCE } },
@@ -76,7 +77,7 @@ function compile(): Readonly<Record<'Inner' | 'Vault', Artifact>> {
       outputSelection: { '*': { '*': ['abi', 'evm.bytecode.object'] } },
     },
   }
-  const { contracts } = JSON.parse(solc.compile(JSON.stringify(input)))
+  const { contracts } = JSON.parse(runSolc(solc, input))
   const artifactOf = (name: string): Artifact => ({
     abi: contracts.a[name].abi,
     code: fromHex(contracts.a[name].evm.bytecode.object),

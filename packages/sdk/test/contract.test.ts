@@ -3,6 +3,7 @@ import { fromHex } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { type AbiItem, parseAbi } from '@bcos-ts/protocol/abi'
 import { describe, expect, expectTypeOf, it } from 'vitest'
+import { runSolc } from '../../solidity/test/solc.ts'
 import { Contract, generateAccount, type WatchedEvent } from '../src/index.ts'
 import { setup } from './support.ts'
 
@@ -124,7 +125,7 @@ const SHOP_ABI = [
 const require = createRequire(import.meta.url)
 
 function compile(): { abi: readonly AbiItem[]; code: Uint8Array } {
-  const solc: { compile(input: string): string } = require('solc')
+  const solc = require.resolve('solc')
   const input = {
     language: 'Solidity',
     sources: { 'shop.sol': { content: SOURCE } },
@@ -133,7 +134,7 @@ function compile(): { abi: readonly AbiItem[]; code: Uint8Array } {
       outputSelection: { '*': { '*': ['abi', 'evm.bytecode.object'] } },
     },
   }
-  const { contracts } = JSON.parse(solc.compile(JSON.stringify(input)))
+  const { contracts } = JSON.parse(runSolc(solc, input))
   const { abi, evm } = contracts['shop.sol'].Shop
   return { abi: parseAbi(JSON.stringify(abi)), code: fromHex(evm.bytecode.object) }
 }

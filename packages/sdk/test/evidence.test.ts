@@ -32,7 +32,10 @@ import {
 } from '../src/index.ts'
 import { exportReport } from '../src/internal.ts'
 import older from '../vectors/older-evidence.json' with { type: 'json' }
+import { recoverEachSignatureOnce } from './known-signers.ts'
 import { atEnd, NOTES_ABI, notesCode } from './support.ts'
+
+recoverEachSignatureOnce()
 
 const LONG = { tags: 'long', timeout: 120_000 }
 const UNTRUSTED = expect.objectContaining({ code: 'SDK_UNTRUSTED_EVIDENCE' })

@@ -3,6 +3,7 @@ import { createRequire } from 'node:module'
 import { to0x } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { describe, expect, expectTypeOf, it } from 'vitest'
+import { runSolc } from '../../solidity/test/solc.ts'
 import {
   accountOf,
   addressOf,
@@ -54,10 +55,10 @@ const abi = [
   },
 ] as const
 
-const solc: { compile(input: string): string } = createRequire(import.meta.url)('solc')
+const solc = createRequire(import.meta.url).resolve('solc')
 const settings = { outputSelection: { '*': { '*': ['abi', 'evm.bytecode.object'] } } }
 const input = { language: 'Solidity', sources: { a: { content: SOURCE } }, settings }
-const output = JSON.parse(solc.compile(JSON.stringify(input))).contracts.a.Club
+const output = JSON.parse(runSolc(solc, input)).contracts.a.Club
 const Club = { abi, bytecode: `0x${output.evm.bytecode.object}` }
 
 const account = generateAccount(standardSuite)

@@ -17,6 +17,7 @@ import { tmpdir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build, type Plugin } from 'esbuild'
+import type { TestProject } from 'vitest/node'
 import { isBundled } from './imports.ts'
 
 const PACKAGES = join(import.meta.dirname, '..', '..', '..')
@@ -83,8 +84,9 @@ function listEntries(): (readonly [string, string])[] {
   })
 }
 
-/** Workers find the command in `BCOS_TS_TEST_COMMAND`. */
-export async function setup(): Promise<() => void> {
+/** Workers find the command in `BCOS_TS_TEST_COMMAND`. A run without a test of this package has no bundle. */
+export async function setup({ vitest }: TestProject): Promise<(() => void) | undefined> {
+  if (!vitest.state.getPaths().some((path) => path.includes('/e2e/test/'))) return undefined
   const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-command-'))
   const modules = [
     ...listEntries(),

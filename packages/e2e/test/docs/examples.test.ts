@@ -10,6 +10,9 @@ const EXAMPLES = join(ROOT, 'examples')
 /** Runs against a network of processes, in ../scenario.test.ts. */
 const NEEDS_A_CHAIN = '03-events'
 
+/** Its `start` runs the built files. */
+const BUILT = '04-own-node'
+
 /** Make proofs, compile many contracts, start processes or wait for timeouts, for features that the guides and the tests of their packages show too. */
 const SLOW = /^(?:0[5-9]|1[0-2])-/
 
@@ -25,7 +28,7 @@ for (const name of names) {
   it(`example ${name} runs to its end`, options, async () => {
     const { stdout, stderr } = await promisify(execFile)(
       process.execPath,
-      ['--import', 'tsx', 'src/main.ts'],
+      name === BUILT ? ['dist/main.js'] : ['--import', 'tsx', 'src/main.ts'],
       { cwd: join(EXAMPLES, name), timeout: 300_000 },
     )
     expect(stderr).toBe('')

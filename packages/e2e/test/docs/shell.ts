@@ -5,6 +5,8 @@ import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from '
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join, resolve } from 'node:path'
 
+const INHERITED = ['HOME', 'BCOS_TS_SOLC_CACHE', 'NODE_OPTIONS', 'SSL_CERT_FILE']
+
 export interface Job {
   readonly output: () => string
   /** Resolves with the exit code. */
@@ -48,8 +50,7 @@ export class Shell {
       detached: true,
       env: {
         PATH: path.join(delimiter),
-        HOME: process.env['HOME'],
-        BCOS_TS_SOLC_CACHE: process.env['BCOS_TS_SOLC_CACHE'],
+        ...Object.fromEntries(INHERITED.map((name) => [name, process.env[name]])),
       },
     })
     // A command need not read its input.

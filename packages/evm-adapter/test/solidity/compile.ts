@@ -1,23 +1,18 @@
 import { createRequire } from 'node:module'
 import { fromHex } from '@bcos-ts/common'
+import { runSolc } from '../../../solidity/test/solc.ts'
 
 const require = createRequire(import.meta.url)
 
 /** The compilers of a release line, and the machine they are told to compile for. */
 export const COMPILERS = {
-  '0.4.25': { load: (): Solc => require('solc-0.4'), evmVersion: 'byzantium' },
-  '0.5.2': { load: (): Solc => require('solc-0.5'), evmVersion: 'constantinople' },
-  '0.6.10': { load: (): Solc => require('solc'), evmVersion: 'istanbul' },
-  '0.8.19': { load: (): Solc => require('solc-0.8'), evmVersion: 'istanbul' },
+  '0.4.25': { solc: require.resolve('solc-0.4'), evmVersion: 'byzantium' },
+  '0.5.2': { solc: require.resolve('solc-0.5'), evmVersion: 'constantinople' },
+  '0.6.10': { solc: require.resolve('solc'), evmVersion: 'istanbul' },
+  '0.8.19': { solc: require.resolve('solc-0.8'), evmVersion: 'istanbul' },
 } as const
 
 export type Compiler = keyof typeof COMPILERS
-
-interface Solc {
-  readonly compile: (input: string) => string
-  /** In 0.4, whose `compile` wants something else. */
-  readonly compileStandardWrapper?: (input: string) => string
-}
 
 interface Output {
   readonly errors?: readonly { readonly severity: string; readonly formattedMessage: string }[]
@@ -35,8 +30,7 @@ export function compile(
   compiler: Compiler,
   isOptimized = true,
 ): ReadonlyMap<string, Uint8Array> {
-  const { load, evmVersion } = COMPILERS[compiler]
-  const solc = load()
+  const { solc, evmVersion } = COMPILERS[compiler]
   const input = {
     language: 'Solidity',
     sources: { 'a.sol': { content: source } },
@@ -46,9 +40,7 @@ export function compile(
       outputSelection: { '*': { '*': ['evm.bytecode.object'] } },
     },
   }
-  const output: Output = JSON.parse(
-    (solc.compileStandardWrapper ?? solc.compile)(JSON.stringify(input)),
-  )
+  const output: Output = JSON.parse(runSolc(solc, input))
   const errors = (output.errors ?? []).filter(({ severity }) => severity === 'error')
   if (errors.length > 0) throw new Error(errors.map((one) => one.formattedMessage).join('\n'))
   return new Map(
