@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { groupRegistryOf, readNodeFiles, savePeers, startNode } from '@bcos-ts/node'
+import { groupRegistryOf, readNodeFiles, savePeers, startDevNode, startNode } from '@bcos-ts/node'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { bcosTs } from './support.ts'
@@ -36,6 +36,19 @@ it('returns the groups, and the ports that the system has chosen', async () => {
   }
 })
 
+it.each([0, 1])(
+  'refuses a second node on its folder, with %i group threads',
+  async (groupThreadsMax) => {
+    const options = { ports: { http: 0, channel: 0, p2p: 0 }, cores: 1 }
+    const node = await startNode(config, { ...options, groupThreadsMax })
+    onTestFinished(() => node.stop())
+    await expect(startNode(config, options)).rejects.toMatchObject({
+      code: 'STORAGE_OPEN_FAILED',
+      message: expect.stringContaining('this process already uses it'),
+    })
+  },
+)
+
 it('gives a group one lane for each planned core', () => {
   const { config: group } = groupRegistryOf(readNodeFiles(config), 5).read(1)
   expect(group.execution.lanes).toBe(5)
@@ -45,4 +58,10 @@ it.each([{ ports: { http: 70_000 } }, { cores: 0 }])('refuses %j', async (option
   await expect(startNode(config, options)).rejects.toMatchObject({
     code: 'PROTOCOL_INVALID_OPTION',
   })
+})
+
+it('gives the accounts of a development chain in the form of answers', async () => {
+  const chain = await startDevNode()
+  onTestFinished(() => chain.stop())
+  expect(chain.accounts[0]?.address0x).toBe('0x8d28a8dd9b362a8866513e7681c6e35d8f144238')
 })

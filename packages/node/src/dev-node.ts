@@ -67,6 +67,8 @@ export interface DevNodeInit extends Omit<StartOptions, 'ports' | 'cores'> {
 export interface DevAccount {
   /** 40 hexadecimal digits. */
   readonly address: string
+  /** With `0x`, as in every answer of the SDK. */
+  readonly address0x?: string
   readonly secretKey: Uint8Array
 }
 
@@ -153,5 +155,6 @@ function channelOver(http: HttpServer, { rpc, node, logger }: ServerServices): C
 function accountOf(suite: CryptoSuite, index: number): DevAccount {
   const secretKey = suite.hash(utf8(`bcos-ts dev account ${index}`))
   const { publicKey } = suite.keyPair(secretKey)
-  return { address: toHex(suite.address(publicKey)), secretKey }
+  const address = toHex(suite.address(publicKey))
+  return { address, address0x: `0x${address}`, secretKey }
 }

@@ -1,3 +1,4 @@
+import { resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { type Logger, silentLogger } from '@bcos-ts/common'
 import type { ByteRange, ByteStore, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
@@ -10,7 +11,7 @@ import {
   StorageWriteError,
 } from '../errors.ts'
 import { cutLogs, damageOfOpenTable, examineLevelFolder } from '../level-files/check-folder.ts'
-import { isInUse, isLockError } from '../level-files/lock.ts'
+import { isInUse, isLockError, isOpenInProcess } from '../level-files/lock.ts'
 import { assertKnownFiles } from '../level-files/unknown-files.ts'
 
 /** The folder of a LevelDB database, its cache, and its use by other threads. */
@@ -57,6 +58,10 @@ const WRITE_BUFFER_BYTES = 8_388_608
 /** Pause between two tables of 2 MiB. */
 const TABLE_REST_MS = 100
 const IN_USE = 'another process uses it; stop that process first'
+const IN_USE_HERE = 'this process already uses it; stop that node or storage first'
+
+/** Folders that this thread is opening. Their lock files are not open yet. */
+const opening = new Set<string>()
 
 type Level = ClassicLevel<Uint8Array, Uint8Array>
 
@@ -65,8 +70,16 @@ type Level = ClassicLevel<Uint8Array, Uint8Array>
  * understand. So the files are checked before LevelDB opens them.
  */
 export function createLevelByteStore(init: LevelByteStoreInit): LevelByteStore {
-  return new LevelFolder(init)
+  return new LevelFolder(init, init.isShared !== true && !isSecondaryStore(init))
 }
+
+/** The same for the only writer of a database. Even with `isShared`, it refuses one that is already open. */
+export function createOwningLevelStore(init: LevelByteStoreInit): LevelByteStore {
+  return new LevelFolder(init, true)
+}
+
+const isSecondaryStore = (init: LevelByteStoreInit): boolean =>
+  init.isSecondary ?? init.isGuest ?? false
 
 /** Bytes in a LevelDB database on the local disk. */
 export interface LevelByteStore extends ByteStore {
@@ -76,18 +89,29 @@ export interface LevelByteStore extends ByteStore {
 
 class LevelFolder implements LevelByteStore {
   readonly #init: LevelByteStoreInit
+  readonly #isOwner: boolean
   #level: Level | undefined
   /** A failed write may have left a partial record in the log, and LevelDB would lose everything after it. */
   #failure: StorageWriteError | undefined
   #damage: DamagedDatabaseError | undefined
 
-  constructor(init: LevelByteStoreInit) {
+  constructor(init: LevelByteStoreInit, isOwner: boolean) {
     this.#init = init
+    this.#isOwner = isOwner
   }
 
   async start(): Promise<void> {
+    if (!this.#isOwner) return this.#start()
+    const folder = resolve(this.#init.path)
+    if (opening.has(folder) || isOpenInProcess(folder))
+      throw new StorageOpenError(this.#init.path, IN_USE_HERE)
+    opening.add(folder)
+    await this.#start().finally(() => opening.delete(folder))
+  }
+
+  async #start(): Promise<void> {
     const { path, cacheBytes = CACHE_BYTES_DEFAULT, isShared = false } = this.#init
-    const isSecondary = this.#init.isSecondary ?? this.#init.isGuest ?? false
+    const isSecondary = isSecondaryStore(this.#init)
     const unread = isSecondary ? [] : await this.#examine()
     const level: Level = new ClassicLevel(path, {
       keyEncoding: 'view',

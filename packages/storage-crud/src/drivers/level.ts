@@ -32,7 +32,7 @@ import type {
 import type { BlockFileStore } from '../block-files/block-file-store.ts'
 import { ENCRYPTION_MARK, type StoreCipher } from '../bytes/encrypted-store.ts'
 import {
-  createLevelByteStore,
+  createOwningLevelStore,
   type LevelByteStore,
   type LevelByteStoreInit,
 } from '../bytes/level-store.ts'
@@ -114,7 +114,7 @@ class LevelTables extends ByteTables implements LevelStorage {
   readonly #reported = new Set<string>()
 
   constructor(init: LevelStorageInit) {
-    const level = createLevelByteStore({ openFiles: OPEN_FILES, ...init })
+    const level = createOwningLevelStore({ openFiles: OPEN_FILES, ...init })
     const { path, cipher, writer } = init
     const layers = withLayers(level, init)
     super(writer === undefined ? layers : withWriterThread(layers, { ...init, writer }))

@@ -1,15 +1,46 @@
-import { existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
+import {
+  existsSync,
+  fstatSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { ClassicLevel } from 'classic-level'
 
+/** Lists the open files of this process. Windows has no such folder. */
+const DESCRIPTORS = '/dev/fd'
+
 /**
- * Whether another process has the database open. Node.js cannot query a file lock, and opening the database would
+ * Whether any thread of this process has the database open, under any path. A file lock belongs to the whole process: it
+ * does not stop a second use here, and closing the file a second time would release it.
+ */
+export function isOpenInProcess(path: string): boolean {
+  const lock = resolve(path, 'LOCK')
+  if (!existsSync(lock) || !existsSync(DESCRIPTORS)) return false
+  const { dev, ino } = statSync(lock, { bigint: true })
+  return readdirSync(DESCRIPTORS).some((descriptor) => {
+    try {
+      const file = fstatSync(Number(descriptor), { bigint: true })
+      return file.dev === dev && file.ino === ino
+    } catch {
+      // It was closed after the listing.
+      return false
+    }
+  })
+}
+
+/**
+ * Whether any process has the database open. Node.js cannot query a file lock, and opening the database would
  * change it. So an empty database is opened whose lock file is a link to the one in question.
  */
 export async function isInUse(path: string): Promise<boolean> {
   const lock = resolve(path, 'LOCK')
   if (!existsSync(lock)) return false
+  if (isOpenInProcess(path)) return true
   const probe = mkdtempSync(join(tmpdir(), 'bcos-ts-lock-'))
   try {
     symlinkSync(lock, join(probe, 'LOCK'))
