@@ -51,6 +51,19 @@ describe('code without a chain', () => {
   })
 
   it.each([
+    ['hash is undefined', ['00']],
+    ['code is 42 (number)', [42, { hash }]],
+    ['gas is 100 (bigint)', ['00', { hash, gas: 100n }]],
+    ['storage is 0 (number)', ['00', { hash, storage: new Map([[0, 7]]) }]],
+    ['storage is -1 (bigint)', ['00', { hash, storage: new Map([[0n, -1n]]) }]],
+    ['give a Map', ['00', { hash, storage: { 0: 7 } }]],
+    ['context.blockNumber is -1', ['00', { hash, context: { blockNumber: -1 } }]],
+    ['context.timestamp is 5 (number)', ['00', { hash, context: { timestamp: 5 } }]],
+  ])('says: %s', (message, args) => {
+    expect(() => Reflect.apply(runCode, undefined, args)).toThrow(message)
+  })
+
+  it.each([
     ['zz', {}, 'COMMON_INVALID_HEX'],
     ['00', { gas: -1 }, 'PROTOCOL_INVALID_OPTION'],
     ['00', { sender: '0x12' }, 'PROTOCOL_INVALID_OPTION'],

@@ -35,15 +35,13 @@ export interface RunCodeResult extends VmResult {
  * Throws `COMMON_INVALID_HEX` and `PROTOCOL_INVALID_OPTION`. A failure of the code is a `status`.
  */
 export function runCode(code: Uint8Array | string, options: RunCodeOptions): RunCodeResult {
+  assertOptions(options)
   const { gas = GAS, storage: before = new Map<bigint, bigint>() } = options
-  if (!Number.isSafeInteger(gas) || gas < 0) {
-    throw new InvalidOptionError('gas', 'a whole number from 0 to 2^53 - 1', gas)
-  }
   const sender = bareHex(options.sender ?? ZERO_ADDRESS)
   if (!/^[\da-f]{40}$/.test(sender)) {
     throw new InvalidOptionError('sender', '40 hexadecimal digits', sender)
   }
-  const bytes = toBytes(code)
+  const bytes = toBytes('code', code)
   const storage = new Map(before)
   const logs: LogEntry[] = []
   const calls: VmMessage[] = []
@@ -73,7 +71,7 @@ export function runCode(code: Uint8Array | string, options: RunCodeOptions): Run
     recipient: ZERO_ADDRESS,
     codeAddress: ZERO_ADDRESS,
     value: 0n,
-    data: toBytes(options.data ?? EMPTY_BYTES),
+    data: toBytes('data', options.data ?? EMPTY_BYTES),
   }
   const frame = createInterpreter(options).start({ bytes }, message, host)
   let turn = frame.run()
@@ -86,6 +84,36 @@ export function runCode(code: Uint8Array | string, options: RunCodeOptions): Run
     : { ...turn.result, storage: before, logs: [], calls }
 }
 
-function toBytes(value: Uint8Array | string): Uint8Array {
-  return typeof value === 'string' ? fromHex(value) : value
+/** Programs in JavaScript can pass any type. */
+function assertOptions({
+  hash,
+  gas = GAS,
+  storage,
+  context = {},
+}: Partial<RunCodeOptions> = {}): void {
+  if (typeof hash !== 'function') refuse('hash', 'keccak256 or sm3 of @bcos-ts/crypto', hash)
+  const { blockNumber = 0, timestamp = 0n, gasPrice = 0n, gasLimit = 0n } = context
+  for (const [name, value] of Object.entries({ gas, 'context.blockNumber': blockNumber })) {
+    if (!Number.isSafeInteger(value) || value < 0)
+      refuse(name, 'a whole number from 0 to 2^53 - 1', value)
+  }
+  for (const [name, value] of Object.entries({ timestamp, gasPrice, gasLimit }))
+    assertWord(`context.${name}`, value)
+  if (storage === undefined) return
+  if (!(Symbol.iterator in Object(storage))) refuse('storage', 'a Map', storage)
+  for (const entry of storage) for (const word of entry) assertWord('storage', word)
+}
+
+function assertWord(option: string, value: unknown): void {
+  if (typeof value !== 'bigint' || value >> 256n !== 0n)
+    refuse(option, 'bigints from 0 to 2^256 - 1', value)
+}
+
+function refuse(option: string, expected: string, value: unknown): never {
+  throw new InvalidOptionError(option, expected, `${String(value)} (${typeof value})`)
+}
+
+function toBytes(option: string, value: Uint8Array | string): Uint8Array {
+  if (typeof value === 'string') return fromHex(value)
+  return ArrayBuffer.isView(value) ? value : refuse(option, 'bytes or hexadecimal text', value)
 }

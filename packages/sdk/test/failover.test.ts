@@ -4,6 +4,7 @@ import {
   DagTransfer,
   failoverTransport,
   generateAccount,
+  InvalidAnswerError,
   NoConnectionError,
   type Transport,
 } from '../src/index.ts'
@@ -41,6 +42,31 @@ const gone = (wasSent: boolean) => () => {
 }
 
 const at = (height: number) => (method: string) => (method === 'getGroupList' ? [1] : `0x${height}`)
+
+describe('a node with unreadable answers', () => {
+  const spoiling = (spoilt: RegExp, honest: Transport): Transport =>
+    new ScriptedTransport((method, params) => {
+      if (spoilt.test(method)) throw new InvalidAnswerError(method, 'it is no object')
+      return honest.request(method, params)
+    })
+
+  it.each([/./, /^send|Receipt/])(
+    'to %s does not keep a client from the next one',
+    async (spoilt) => {
+      const honest = transportTo(await nodeWith(await testGroup()), 'http')
+      const client = clientOf(failoverTransport([spoiling(spoilt, honest), honest]))
+      await Contract.deploy({ client, account, abi: NOTES_ABI }, notesCode())
+      expect(await client.getBlockNumber()).toBe(1)
+    },
+  )
+
+  it('may have made a change, so the next one does not get it', async () => {
+    const next = new ScriptedTransport(at(1))
+    const answer = failoverTransport([spoiling(/./, next), next]).request('stopGroup', [1])
+    await expect(answer).rejects.toMatchObject({ code: 'SDK_INVALID_ANSWER' })
+    expect(next.asked).toEqual([])
+  })
+})
 
 describe.each(TRANSPORTS)('two nodes over %s', (name) => {
   it('serve as one while one of them is away', async () => {

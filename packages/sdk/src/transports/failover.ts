@@ -55,8 +55,8 @@ const OF_NODE: ReadonlySet<string> = new Set([
 ])
 
 /**
- * Combines several nodes. Requests use the first node that works, has the group and is up to date. Without an answer
- * they use the next one, unless that could execute an operation twice.
+ * Combines several nodes. Requests use the first node that works, has the group and is up to date. Without a readable
+ * answer they use the next one, unless that could execute an operation twice.
  */
 export function failoverTransport(
   transports: readonly PushingTransport[],
@@ -137,6 +137,10 @@ class Failover implements Transport {
       member.failedAtMs = this.#clock.nowMs()
       return !isChange || !error.details.wasSent
     }
+    if (isBcosError(error, 'SDK_INVALID_ANSWER')) {
+      member.failedAtMs = this.#clock.nowMs()
+      return !isChange
+    }
     if (isBcosError<EventRefusedError>(error, 'SDK_EVENT_REFUSED')) {
       return error.details.eventCode === EventCode.groupNotFound
     }
@@ -186,7 +190,8 @@ class Failover implements Transport {
         member.learnHeight(groupId, readNumber('getBlockNumber', height))
       }
     } catch (error) {
-      if (isBcosError(error, 'SDK_NO_CONNECTION')) member.failedAtMs = this.#clock.nowMs()
+      if (isBcosError(error, 'SDK_NO_CONNECTION') || isBcosError(error, 'SDK_INVALID_ANSWER'))
+        member.failedAtMs = this.#clock.nowMs()
       throw error
     }
   }

@@ -2,10 +2,17 @@ import { messageOf, systemTimers } from '@bcos-ts/common'
 import { NoConnectionError, RequestTooLongError } from '../errors.ts'
 import type { Transport } from '../transport.ts'
 import { readAnswer, requestText } from './json-rpc.ts'
+import { assertTimeout } from './timeout.ts'
 
 declare function fetch(
   url: string,
-  init: { method: string; headers: Record<string, string>; body: string; signal: unknown },
+  init: {
+    method: string
+    headers: Record<string, string>
+    body: string
+    signal: unknown
+    redirect: 'follow' | 'manual'
+  },
 ): Promise<{ readonly status: number; text(): Promise<string> }>
 declare const DOMException: new (message: string, name: string) => Error
 declare class AbortController {
@@ -23,10 +30,17 @@ export interface HttpTransportInit {
   readonly timeoutMs?: number
   /** Token of the node (`management.token` in its folder), needed to change groups and peers. */
   readonly token?: string | undefined
+  /**
+   * Set it to `false` for the node of another member: a redirect can send the request to any address.
+   * @default true
+   */
+  readonly followsRedirects?: boolean
 }
 
 const TIMEOUT_MS_DEFAULT = 10_000
 const TOO_LONG = 413
+/** Browsers show every redirect as 0. */
+const REDIRECTS: ReadonlySet<number> = new Set([0, 301, 302, 303, 307, 308])
 const NO_URL = 'the address of a node looks like http://127.0.0.1:8545'
 const REFUSED_PORT =
   'browsers and Node.js refuse this port: set another rpc.jsonrpc_listen_port in the config.ini of the node'
@@ -45,13 +59,16 @@ export function httpTransport({
   url: given,
   timeoutMs = TIMEOUT_MS_DEFAULT,
   token,
+  followsRedirects = true,
 }: HttpTransportInit): Transport {
+  assertTimeout(timeoutMs)
   // Other text without a scheme may be a path of the page in a browser.
   const url = /^(?:[\w.-]+|\[[\da-f:]+\]):\d+(?:\/|$)/i.test(given) ? `http://${given}` : given
   const headers = {
     'Content-Type': 'application/json',
     ...(token !== undefined && { Authorization: `Bearer ${token}` }),
   }
+  const redirect = followsRedirects ? 'follow' : 'manual'
   let id = 0
   let isClosed = false
   const pending = new Set<AbortController>()
@@ -65,7 +82,13 @@ export function httpTransport({
     pending.add(request)
     let answer: { readonly status: number; readonly text: string }
     try {
-      const response = await fetch(url, { method: 'POST', headers, body, signal: request.signal })
+      const response = await fetch(url, {
+        method: 'POST',
+        headers,
+        body,
+        redirect,
+        signal: request.signal,
+      })
       answer = { status: response.status, text: await response.text() }
     } catch (error) {
       const reason = causeOf(error)
@@ -82,6 +105,10 @@ export function httpTransport({
       pending.delete(request)
     }
     if (answer.status === TOO_LONG) throw new RequestTooLongError(url, body.length)
+    if (REDIRECTS.has(answer.status)) {
+      const advice = 'give the address of the node itself'
+      throw new NoConnectionError(url, 'it redirects the request', { wasSent: true, advice })
+    }
     return answer.text
   }
   return {

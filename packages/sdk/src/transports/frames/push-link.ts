@@ -29,6 +29,7 @@ import type {
   VerifyChallenge,
 } from '../../transport.ts'
 import { readAnswer, requestText } from '../json-rpc.ts'
+import { assertTimeout } from '../timeout.ts'
 import { Connection } from './connection.ts'
 import { EventFilters } from './event-filters.ts'
 import { checkTopic, Topics } from './topics.ts'
@@ -85,6 +86,7 @@ export class PushLink implements Transport, PushTransport {
   #isClosed = false
 
   constructor(init: PushLinkInit) {
+    assertTimeout(init.timeoutMs ?? TIMEOUT_MS_DEFAULT)
     this.#init = init
     this.#timers = init.timers ?? systemTimers
     this.#random = init.random ?? systemRandom
