@@ -20,8 +20,9 @@ export function x64Sm2(
   addon: Addon | undefined = loadAddon(),
 ): Sm2Verifier | undefined {
   if (addon === undefined) return undefined
-  // The system provides the pages of this memory when keys begin to use them.
-  const tables = new BigUint64Array(addon.sm2TablesBytes / BigUint64Array.BYTES_PER_ELEMENT)
+  // The system provides the pages of this memory when keys begin to use them. No other thread gets it, but V8 would count
+  // all of a plain buffer as used, and start full collections for it.
+  const tables = new BigUint64Array(new SharedArrayBuffer(addon.sm2TablesBytes))
   const identities = new Uint8Array(IDENTITY_BYTES * CHUNK)
   for (let i = 0; i < CHUNK; i++) identities.set(Z_HEAD, IDENTITY_BYTES * i)
   const pairs = new Uint8Array(64 * CHUNK)
