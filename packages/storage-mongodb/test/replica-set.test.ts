@@ -51,7 +51,8 @@ describe.skipIf(!hasMongo)(`a replica set with users and TLS${MONGO_NOTE}`, () =
   })
 
   beforeAll(async () => {
-    cluster = new Cluster()
+    // The cache that the guide requires. With a smaller one, the server can refuse the vote of 20 MB.
+    cluster = new Cluster(1)
     for (const name of ['server', 'client', 'other']) makeCertificate(name)
     writeFileSync(file('members'), 'secretofmembers', { mode: 0o600 })
     const pem = joined('server.pem', 'server.crt', 'server.key')
