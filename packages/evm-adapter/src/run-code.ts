@@ -99,7 +99,10 @@ function assertOptions({
   }
   for (const [name, value] of Object.entries({ timestamp, gasPrice, gasLimit }))
     assertWord(`context.${name}`, value)
-  if (storage === undefined) return
+  if (storage !== undefined) assertStorage(storage)
+}
+
+function assertStorage(storage: ReadonlyMap<bigint, bigint>): void {
   if (!(Symbol.iterator in Object(storage))) refuse('storage', 'a Map', storage)
   for (const entry of storage) for (const word of entry) assertWord('storage', word)
 }
