@@ -2,6 +2,7 @@ import { devNull } from 'node:os'
 import { defaultServerConditions } from 'vite'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { BUILT_FILES, builtCode } from './scripts/test-run/built-code.ts'
+import { findCompilerCache } from './scripts/test-run/compiler-cache.ts'
 import { findShortFiles, longFilesGuard } from './scripts/test-run/long-files.ts'
 import { PlatformTests } from './scripts/test-run/platform-tests.ts'
 import { SlowestFirst } from './scripts/test-run/slowest-first.ts'
@@ -66,7 +67,7 @@ const projects: TestProjectInlineConfiguration[] = [
       name: 'packages',
       include: ['packages/*/{src,test}/**/*.test.ts'],
       exclude: ['**/node_modules/**', ...leftOut, ...shortFiles, REGISTRY, INSTALLATION],
-      env: NO_PUBLIC_AUTHORITIES,
+      env: { ...NO_PUBLIC_AUTHORITIES, BCOS_TS_SOLC_CACHE: findCompilerCache(import.meta.dirname) },
       globalSetup: [
         'packages/e2e/test/bundle/setup.ts',
         'packages/storage-sql/test/shared-servers.ts',

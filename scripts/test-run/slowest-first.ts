@@ -1,7 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
-/** The ends of the paths of slow files, for each half of the tests. A missing or stale line only costs time. */
+/**
+ * The ends of the paths of slow files, for each half of the tests. Files with many processes alternate with others. A missing
+ * or stale line only costs time.
+ */
 const SLOW_FILES: Readonly<Record<string, readonly string[]>> = JSON.parse(
   readFileSync(new URL('slow-files.json', import.meta.url), 'utf8'),
 )

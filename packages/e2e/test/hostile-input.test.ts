@@ -4,10 +4,10 @@ import { connect as connectTcp, type Socket } from 'node:net'
 import { join } from 'node:path'
 import { connect as connectTls } from 'node:tls'
 import { fromHex, to0x } from '@bcos-ts/common'
-import { standardSuite } from '@bcos-ts/crypto'
 import { signTransaction } from '@bcos-ts/protocol'
 import { accountOf } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 
 const ROUNDS = 230

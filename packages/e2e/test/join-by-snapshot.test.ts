@@ -1,11 +1,11 @@
 // @module-tag long
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { standardSuite } from '@bcos-ts/crypto'
 import { parseIni } from '@bcos-ts/protocol/ini'
 import { Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
+import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { joinGroups } from '../../provision/src/add-node/join-groups.ts'
 import { NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
 import { COMMAND, startTestChain, type TestChain } from './chain-kit.ts'

@@ -1,7 +1,7 @@
 import { systemRandom } from '@bcos-ts/common'
-import { standardSuite } from '@bcos-ts/crypto'
 import { accountOf } from '@bcos-ts/sdk'
 import { expect } from 'vitest'
+import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { type NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
 
 export const DAG_TRANSFER = '5002'.padStart(40, '0')

@@ -93,7 +93,9 @@ describe('the scripts of a chain', () => {
         return readFileSync(node('nohup.out'), 'utf8').split('\n').at(-3) ?? ''
       }
       const own = 'MALLOC_ARENA_MAX=4 NODE_OPTIONS=--max-semi-space-size=8'
-      expect(await start('env -u NODE_OPTIONS')).toBe('allocator 1 options --max-semi-space-size=8 ')
+      expect(await start('env -u NODE_OPTIONS')).toBe(
+        'allocator 1 options --max-semi-space-size=8 ',
+      )
       expect(await start(own)).toBe(
         'allocator 4 options --max-semi-space-size=8 --max-semi-space-size=8',
       )

@@ -10,12 +10,13 @@ import threads, { type WorkerOptions } from 'node:worker_threads'
 import { expect } from 'vitest'
 
 const BUILT_PROGRAM = /\/packages\/[^/]+\/dist\/(?:.*\/)?([^/]+)\.js$/
+/** The long tests of all other files start the threads as built, also those for SQL and MongoDB. */
+const MANY_THREADS = /\/e2e\/test\/|\/storage-sql\/test\/(?!same-rows)|\/shards\.test/
 const command = process.env['BCOS_TS_TEST_COMMAND']
 
 function findProgram(entry: string | URL, folder: string): string | URL {
-  // The long tests of single packages start the threads as built.
   const isLong = process.env['BCOS_TS_TEST_RUN'] === 'long'
-  if (isLong && expect.getState().testPath?.includes('/e2e/test/') !== true) return entry
+  if (isLong && !MANY_THREADS.test(expect.getState().testPath ?? '')) return entry
   const name = BUILT_PROGRAM.exec(String(entry))?.[1]
   const starter = join(folder, `${name}.cjs`)
   return existsSync(starter) ? starter : entry

@@ -1,7 +1,7 @@
 // @module-tag long
-import { standardSuite } from '@bcos-ts/crypto'
 import { Chains, Cns, Consensus, Contract, generateAccount } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { compiledContract, connectAccounts, Relay } from '../src/index.ts'
 import { startTwoChains, type TwoChains } from './message-run.ts'
 import { relayAll } from './relay-all.ts'

@@ -2,11 +2,11 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
-import { standardSuite } from '@bcos-ts/crypto'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
 import { Contract, generateAccount } from '@bcos-ts/sdk'
 import { compileContract } from '@bcos-ts/solidity'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { compiledContract } from '../src/index.ts'
 import {
   killRelay,

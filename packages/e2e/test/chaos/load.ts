@@ -1,9 +1,9 @@
 /** An application that sends whether or not anybody answers, and remembers what was promised to it. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isBcosError, systemRandom, bytesToBigInt, to0x } from '@bcos-ts/common'
-import { standardSuite } from '@bcos-ts/crypto'
 import type { Transaction } from '@bcos-ts/protocol'
 import { type Account, generateAccount } from '@bcos-ts/sdk'
+import { standardSuite } from '../../../crypto/test/fast-suites.ts'
 import type { HeightMonitor } from './height-monitor.ts'
 import { SeededRandom } from './seeded-random.ts'
 import type { Victim } from './victim.ts'

@@ -7,6 +7,7 @@ import { generateAccount } from '@bcos-ts/sdk'
 import { type ChannelTransport, channelTransport } from '@bcos-ts/sdk/channel'
 import { expect } from 'vitest'
 import type { NodeProcess } from '../../../provision/src/local-chain/node-process.ts'
+import { postText } from '../../../sdk/test/plain-http.ts'
 import { allowManagement, setBlockInterval, startTestChain, type TestChain } from '../chain-kit.ts'
 
 export type Json = Readonly<Record<string, unknown>>
@@ -51,11 +52,8 @@ export class Member {
   /** The answer to a request as it is, error or not. */
   async post(body: Json | readonly Json[]): Promise<Json> {
     for (const one of [body].flat()) this.#journal.methods.add(String(Object(one).method))
-    const response = await fetch(`http://127.0.0.1:${this.ports.rpc}`, {
-      method: 'POST',
-      body: JSON.stringify(body),
-    })
-    const answer: Json = JSON.parse(await response.text())
+    const url = `http://127.0.0.1:${this.ports.rpc}`
+    const answer: Json = JSON.parse(await postText(url, JSON.stringify(body)))
     return answer
   }
 

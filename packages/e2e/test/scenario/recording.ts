@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { fromHex, to0x, toHex } from '@bcos-ts/common'
-import { standardSuite } from '@bcos-ts/crypto'
 import { decodeTransaction, signTransaction } from '@bcos-ts/protocol'
+import { standardSuite } from '../../../crypto/test/fast-suites.ts'
 import type { Json } from './network.ts'
 
 const RECORDINGS = join(import.meta.dirname, '..', '..', '..', 'node', 'vectors', 'recordings')

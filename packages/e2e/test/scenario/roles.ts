@@ -1,8 +1,8 @@
 /** A node that joins a running group: free, observer, sealer, and back. */
 import { copyFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { standardSuite } from '@bcos-ts/crypto'
 import { Client, Consensus, generateAccount } from '@bcos-ts/sdk'
+import { standardSuite } from '../../../crypto/test/fast-suites.ts'
 import { evenHeight, hasten, makeGroup, type Member, mine, type Network, soon } from './network.ts'
 
 const GROUP = 6
