@@ -1,3 +1,5 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -68,14 +70,20 @@ describe('a database that was cut off anywhere', () => {
 
 describe('LevelDB driver', () => {
   it('says which process to stop when another one holds the database', async () => {
-    const first = createLevelStorage({ path: join(folder, 'db') })
-    await first.start()
+    const hold = `const level = new (require('classic-level').ClassicLevel)(process.argv[1])
+      level.open().then(() => console.log('open'))
+      process.stdin.resume()`
+    const first = spawn(process.execPath, ['-e', hold, join(folder, 'db')], {
+      cwd: import.meta.dirname,
+    })
+    await once(first.stdout, 'data')
     const second = createLevelStorage({ path: join(folder, 'db') })
     await expect(second.start()).rejects.toMatchObject({
       code: 'STORAGE_OPEN_FAILED',
       message: expect.stringContaining('stop that process'),
     })
-    await first.stop()
+    first.stdin.end()
+    await once(first, 'exit')
   })
 
   it('refuses to work before it is started and after it is stopped', async () => {

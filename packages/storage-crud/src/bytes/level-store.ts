@@ -101,6 +101,7 @@ class LevelFolder implements LevelByteStore {
   }
 
   async start(): Promise<void> {
+    if (this.#level !== undefined) return
     if (!this.#isOwner) return this.#start()
     const folder = resolve(this.#init.path)
     if (opening.has(folder) || isOpenInProcess(folder))
