@@ -31,7 +31,7 @@ const LATE_OPTIMISATION =
     ? [
         '--interrupt-budget=200000',
         '--wasm-tiering-budget=50000000',
-        '--max-inlined-bytecode-size-cumulative=100',
+        '--max-inlined-bytecode-size-cumulative=300',
         '--no-flush-bytecode',
         '--wasm-lazy-validation',
       ]
