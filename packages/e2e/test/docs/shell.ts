@@ -5,8 +5,6 @@ import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from '
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join, resolve } from 'node:path'
 
-const INHERITED = ['HOME', 'BCOS_TS_SOLC_CACHE', 'NODE_OPTIONS', 'SSL_CERT_FILE']
-
 export interface Job {
   readonly output: () => string
   /** Resolves with the exit code. */
@@ -50,7 +48,8 @@ export class Shell {
       detached: true,
       env: {
         PATH: path.join(delimiter),
-        ...Object.fromEntries(INHERITED.map((name) => [name, process.env[name]])),
+        HOME: process.env['HOME'],
+        BCOS_TS_SOLC_CACHE: process.env['BCOS_TS_SOLC_CACHE'],
       },
     })
     // A command need not read its input.
