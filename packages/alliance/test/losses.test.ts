@@ -76,6 +76,33 @@ describe('writers and hidden transfers', () => {
   })
 })
 
+describe('hidden settlement and documents', () => {
+  function extensionsOf(name: string, hasHiddenTransfers = true) {
+    const privateExtensions = ['documents', 'hidden_settlement'] as const
+    log.post(a, {
+      kind: 'group',
+      name,
+      sealers: [a.id],
+      observers: [],
+      hasHiddenTransfers,
+      privateExtensions,
+    })
+    const genesis = groupPlans(log.state, a.id).at(-1)?.genesis
+    return [genesis?.hasHiddenTransfers, genesis?.privateExtensions]
+  }
+
+  it('count only when all know them, and only with the extension that they need', () => {
+    log.post(a, { kind: 'revision', revision: 3 })
+    expect(extensionsOf('early')).toEqual([true, undefined])
+    update()
+    expect(extensionsOf('both')).toEqual([true, ['hidden_settlement', 'documents']])
+    expect(extensionsOf('plain', false)).toEqual([undefined, ['documents']])
+    startLoans()
+    log.release = { revision: 3 }
+    expect(log.ask(spare, log.invite(a, 'spare'))).toMatch(/needs a newer release/)
+  })
+})
+
 describe('a new root key', () => {
   const invite = (by: TestOrganisation, name = 'd') =>
     log.post(by, {

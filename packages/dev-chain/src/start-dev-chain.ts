@@ -52,7 +52,7 @@ const BALANCE = 10_000n * 10n ** 18n
 /** Options of a development chain for Ethereum's tools. */
 export interface DevChainInit extends Pick<
   DevNodeInit,
-  'host' | 'port' | 'accountCount' | 'hasHiddenTransfers'
+  'host' | 'port' | 'accountCount' | 'hasHiddenTransfers' | 'hasHiddenSettlement'
 > {
   /** @default 31337 */
   readonly chainId?: number
@@ -127,11 +127,12 @@ async function open(init: DevChainInit, suites: NodeSuites, parts: LoadedParts |
   const sealer = suite.keyPair(suite.hash(utf8('bcos-ts dev sealer')))
   const nodeId = toHex(sealer.publicKey)
   const rules =
-    init.hasHiddenTransfers === true
+    init.hasHiddenTransfers === true || init.hasHiddenSettlement === true
       ? { ...withHiddenTransfers(), hasHiddenAssetsV2: true }
       : DEFAULT_RULES
   const genesis: GenesisParameters = {
     ...GENESIS_DEFAULTS,
+    ...(init.hasHiddenSettlement === true && { privateExtensions: ['hidden_settlement'] }),
     groupId: 1,
     sealers: [nodeId],
     epochSealerCount: 1,

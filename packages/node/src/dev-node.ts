@@ -61,6 +61,8 @@ export interface DevNodeInit extends Omit<StartOptions, 'ports' | 'cores'> {
    * @default false
    */
   readonly hasHiddenTransfers?: boolean
+  /** Hidden transfers with deposits of tokens, offers and replaceable viewing keys. @default false */
+  readonly hasHiddenSettlement?: boolean
   /** `false` commits what `tx_execute.refuse_undone_writes` refuses, as C++ sealers do. @default true */
   readonly refusesUndoneWrites?: boolean
 }
@@ -90,7 +92,8 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
     port = 0,
     accountCount = ACCOUNTS,
     isGuomi = false,
-    hasHiddenTransfers = false,
+    hasHiddenTransfers,
+    hasHiddenSettlement = false,
     refusesUndoneWrites = true,
     contracts,
     parts: module,
@@ -114,7 +117,12 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
     suite,
     groups: { 1: [0] },
     alterGenesis: (text) =>
-      hasHiddenTransfers ? withKeys(text, 'extensions', HIDDEN_TRANSFERS) : text,
+      hasHiddenTransfers === true || hasHiddenSettlement
+        ? withKeys(text, 'extensions', {
+            ...HIDDEN_TRANSFERS,
+            hidden_settlement: String(hasHiddenSettlement),
+          })
+        : text,
     alterSettings: (text) =>
       withKeys(withKeys(text, 'consensus', { min_block_generation_time: '0' }), 'tx_execute', {
         refuse_undone_writes: String(refusesUndoneWrites),

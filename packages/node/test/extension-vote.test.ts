@@ -81,6 +81,18 @@ describe('the vote on an extension', () => {
     expect(settingOf(group, ETHEREUM)).toBeUndefined()
   })
 
+  it('switches an extension on only after the one on which it builds', async () => {
+    const group = await governed()
+    const vote = (proposal: ExtensionProposal) =>
+      group.send(one, enabling(group, proposal, [...nodes, chair.keys]))
+    const settlement = { ...HIDDEN, name: 'hidden_settlement', value: '1' } as const
+    expect(await vote(settlement)).toBe(REFUSED)
+    expect(await vote({ ...settlement, name: 'documents' })).toBe(REFUSED)
+    await vote(HIDDEN)
+    await vote(settlement)
+    expect(settingOf(group, settlement)).toBe('1')
+  })
+
   it('switches ethereum on once, from the next block on', async () => {
     const group = await governed()
     const call = enabling(group, ETHEREUM, [chair.keys, ...nodes.toReversed()])

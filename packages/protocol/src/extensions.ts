@@ -12,8 +12,30 @@ import {
 } from './ethereum/extension.ts'
 import type { VersionRules } from './version.ts'
 
+/** The extensions for private business. Each is switched on by the value 1. */
+export type PrivateExtension = 'hidden_settlement' | 'documents'
+
+/** In the order in which block 0 names them. */
+export const PRIVATE_EXTENSIONS: readonly PrivateExtension[] = ['hidden_settlement', 'documents']
+
+/** The extension on which each of them builds. */
+export const BASE_EXTENSION = {
+  hidden_settlement: 'hidden_transfers',
+  documents: 'closed_group',
+} as const
+
+/** Those among the names, in the order of block 0. */
+export function privateExtensionsIn(names: readonly unknown[] = []): readonly PrivateExtension[] {
+  return PRIVATE_EXTENSIONS.filter((name) => names.includes(name))
+}
+
 /** What a group can have beyond 2.x. */
-export type ExtensionName = 'ethereum' | 'hidden_transfers' | 'closed_group' | 'direct_calls'
+export type ExtensionName =
+  | 'ethereum'
+  | 'hidden_transfers'
+  | 'closed_group'
+  | 'direct_calls'
+  | PrivateExtension
 
 /** The key in `_sys_config_` that each extension has once it is switched on. */
 export const EXTENSION_KEYS: Readonly<Record<ExtensionName, string>> = {
@@ -21,6 +43,8 @@ export const EXTENSION_KEYS: Readonly<Record<ExtensionName, string>> = {
   hidden_transfers: 'hidden_transfers',
   closed_group: CLOSED_GROUP_KEY,
   direct_calls: DIRECT_CALLS_KEY,
+  hidden_settlement: 'hidden_settlement',
+  documents: 'documents',
 }
 
 /** The function at `GROUP_MEMBERS_ADDRESS` that takes an encoded proposal and its signatures, in any order. */
@@ -56,6 +80,8 @@ const IS_VALUE: Readonly<Record<ExtensionName, (value: string) => boolean>> = {
   hidden_transfers: (value) => value === '2',
   closed_group: (value) => decodeClosedGroup(value) !== undefined,
   direct_calls: (value) => value === '1',
+  hidden_settlement: (value) => value === '1',
+  documents: (value) => value === '1',
 }
 
 /** Whether a text names an extension. */
@@ -109,6 +135,8 @@ export function obstacleToExtension(
   if (name === 'direct_calls' && !hasExtension('ethereum', terms)) {
     return 'it needs the extension ethereum, whose vote includes it'
   }
+  const [base] = privateExtensionsIn([name]).map((one) => BASE_EXTENSION[one])
+  if (base !== undefined && !hasExtension(base, terms)) return `it needs the extension ${base}`
   if (name !== 'ethereum') return undefined
   if (suite.name !== 'standard') return 'it needs the standard suite, not the national one'
   if (!rules.receiptHasRemainGas) return 'it needs supported_version 2.9.0 or later'

@@ -6,6 +6,7 @@ import { hashHeader } from './codec/block.ts'
 import { InvalidGenesisError } from './errors.ts'
 import { ETHEREUM_CHAIN_ID_MAX, type EthereumGenesis } from './ethereum/extension.ts'
 import { accountsProblem, accountsText } from './ethereum/genesis-accounts.ts'
+import { BASE_EXTENSION, type PrivateExtension, privateExtensionsIn } from './extensions.ts'
 import { GROUP_ID_MAX, TX_COUNT_LIMIT_DEFAULT, TX_GAS_LIMIT_DEFAULT } from './limits.ts'
 import { type Address, type NodeId, sortNodeIds, ZERO_ADDRESS, ZERO_HASH } from './primitives.ts'
 import { DEFAULT_RULES, type VersionRules } from './version.ts'
@@ -44,6 +45,8 @@ export interface GenesisParameters {
   }
   /** Switches the extension `ethereum` on, which no C++ node can run (protocol/ethereum). */
   readonly ethereum?: EthereumGenesis
+  /** Further extensions that are on from block 0 (protocol/extensions). */
+  readonly privateExtensions?: readonly PrivateExtension[]
 }
 
 /** Defaults for optional values of a genesis file. */
@@ -97,6 +100,7 @@ export function genesisMark(genesis: GenesisParameters, suite?: CryptoSuite): st
     ...(rules.hasHiddenTransfers === true ? ['hidden_transfers'] : []),
     ...(rules.hasHiddenAssetsV2 === true ? ['hidden_assets_v2'] : []),
     ...(genesis.closed === undefined ? [] : ['closed_group', genesisMembers(genesis)]),
+    ...privateExtensionsIn(genesis.privateExtensions),
     ...(genesis.engine === undefined ? [] : ['engine', genesis.engine]),
     ...(genesis.ethereum === undefined
       ? []
@@ -181,6 +185,14 @@ function checkGenesis(genesis: GenesisParameters): void {
   }
   const problem = closingProblem(genesis)
   if (problem !== undefined) throw new InvalidGenesisError('closed group', problem)
+  const has = {
+    hidden_transfers: genesis.rules?.hasHiddenTransfers === true,
+    closed_group: genesis.closed !== undefined,
+  }
+  for (const name of privateExtensionsIn(genesis.privateExtensions)) {
+    const base = BASE_EXTENSION[name]
+    if (!has[base]) throw new InvalidGenesisError(name, `it needs ${base}=true`)
+  }
   const flaw = genesis.ethereum && ethereumProblem(genesis, genesis.ethereum)
   if (flaw !== undefined) throw new InvalidGenesisError('ethereum', flaw)
 }

@@ -84,6 +84,7 @@ export {
   type ExtensionTerms,
   hasExtension,
   isExtensionName,
+  type PrivateExtension,
   obstacleToExtension,
 } from './extensions.ts'
 export { hashTextsOf } from './hash-each.ts'

@@ -51,3 +51,4 @@ export {
 export { Packer, Unpacker } from './packing.ts'
 export { textAt } from './text-at.ts'
 export { hasVersion2, mayWrite } from './closed-group.ts'
+export { PRIVATE_EXTENSIONS, privateExtensionsIn } from './extensions.ts'

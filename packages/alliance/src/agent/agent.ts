@@ -22,7 +22,7 @@ import type { HistoryEvent } from '../log/history.ts'
 import { nextStatement } from '../log/next-statement.ts'
 import { furtherNodes, REVISION } from '../log/notes.ts'
 import { canLoseOne } from '../log/plan.ts'
-import { earlierReading, obstacleIn } from '../log/revision.ts'
+import { obstacleTo } from '../log/revision.ts'
 import type { AllianceState } from '../log/state.ts'
 import { idOf, type LogEntry, proofDigest, statementId } from '../log/statement.ts'
 import { type AgentInit, firstPhase } from './agent-init.ts'
@@ -137,7 +137,7 @@ export class AllianceAgent implements Startable, JoinEndpoint {
         `the agent cannot read the log yet: ${this.#problem ?? 'it is starting'}`,
       )
     }
-    const obstacle = earlierReading(content) === content ? undefined : obstacleIn(this.state)
+    const obstacle = obstacleTo(this.state, content)
     if (obstacle !== undefined) throw new RefusedError(obstacle)
     await this.#inTurn(async () => this.#publish(this.#sign(content)))
   }

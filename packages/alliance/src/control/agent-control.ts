@@ -76,6 +76,7 @@ export class AgentControl implements AllianceControl {
       title: state.title,
       id: state.id,
       version: state.version,
+      revision: REVISION,
       self: this.#init.name,
       phrase: isAsking && request !== undefined ? phraseOf(request) : undefined,
       digits: isAsking && request !== undefined ? digitsOf(request) : undefined,
@@ -317,7 +318,9 @@ export class AgentControl implements AllianceControl {
     const sealers = [...new Set([this.#agent.self, ...others])]
     const writers = (init.writers ?? []).map((name) => this.#idOf(name))
     const observers = [...init.observers.map((name) => this.#idOf(name)), ...writers]
-    const { name, ethereumChainId, hasHiddenTransfers } = init
+    const { name, ethereumChainId, privateExtensions = [] } = init
+    const hasHiddenTransfers =
+      init.hasHiddenTransfers === true || privateExtensions.includes('hidden_settlement')
     if (ethereumChainId !== undefined) {
       await this.#assertChainId(name, ethereumChainId)
       assertUpdated(this.#agent.state, [...sealers.slice(1), ...observers])
@@ -329,6 +332,7 @@ export class AgentControl implements AllianceControl {
       observers,
       ...(ethereumChainId !== undefined && { ethereumChainId }),
       ...(hasHiddenTransfers && { hasHiddenTransfers }),
+      ...(privateExtensions.length > 0 && { privateExtensions }),
       ...(writers.length > 0 && { writers }),
     })
   }

@@ -5,13 +5,14 @@
  */
 import type { SuiteName } from '@bcos-ts/crypto'
 import { RefusedError } from '../errors.ts'
-import { nameOf, notesOf, SINCE } from '../log/notes.ts'
+import { nameOf, SINCE } from '../log/notes.ts'
+import { revisionOf } from '../log/revision.ts'
 import type { AllianceState } from '../log/state.ts'
 
 /** An earlier agent would write another genesis. Throws `ALLIANCE_REFUSED`. */
 export function assertUpdated(state: AllianceState, members: readonly string[]): void {
   const behind = members.filter(
-    (id) => (notesOf(state).revisions.get(id) ?? 0) < SINCE.ethereumGroups,
+    (id) => revisionOf(state, state.members.get(id) ?? { id }) < SINCE.ethereumGroups,
   )
   if (behind.length === 0) return
   const names = behind.map((id) => nameOf(state, id)).join(', ')

@@ -14,6 +14,7 @@ import { GROUP_ID_MAX } from '@bcos-ts/protocol'
  * @module
  */
 import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/ethereum'
+import { privateExtensionsIn } from '@bcos-ts/protocol/internal'
 import {
   type Exchange,
   type HttpListener,
@@ -66,6 +67,11 @@ const METHODS: { readonly [K in keyof AllianceControl]-?: Method } = {
       observers: fields.texts('observers', isText),
       ...(fields.has('writers') && { writers: fields.texts('writers', isText) }),
       ...(fields.is('hasHiddenTransfers', true) && { hasHiddenTransfers: true }),
+      ...(fields.has('privateExtensions') && {
+        privateExtensions: privateExtensionsIn(
+          fields.texts('privateExtensions', (name) => privateExtensionsIn([name]).length > 0),
+        ),
+      }),
       ...(fields.has('ethereumChainId') && {
         ethereumChainId: fields.number('ethereumChainId', { min: 1, max: ETHEREUM_CHAIN_ID_MAX }),
       }),

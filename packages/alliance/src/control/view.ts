@@ -2,6 +2,7 @@
  * What people see of their alliance, for commands and the web console.
  * @module
  */
+import type { PrivateExtension } from '@bcos-ts/protocol'
 import { type AgreedGroup, agreedGroups } from '../log/agreed-group.ts'
 import type { Protection, Role } from '../log/content.ts'
 import {
@@ -108,6 +109,7 @@ export interface GroupView {
   /** If it was proposed with the extension `ethereum`. */
   readonly ethereumChainId?: number | undefined
   readonly hasHiddenTransfers?: boolean | undefined
+  readonly privateExtensions?: readonly PrivateExtension[] | undefined
   /** Whether it stops while any one of its agreed sealers is down. */
   readonly needsAllSealers?: boolean
   /** The agreed roles. */
@@ -139,6 +141,8 @@ export type Phase = 'founding' | 'asking' | 'declined' | 'joining' | 'member' | 
 
 /** All that an agent shows of its alliance. */
 export interface AllianceView {
+  /** What the agent knows of the log. Agents before revision 4 do not say it. */
+  readonly revision?: number
   readonly phase: Phase
   /** Why there is no progress at present. */
   readonly problem: string | undefined
@@ -276,6 +280,7 @@ function groupView(
     proposedBy: nameOf(proposedBy),
     ethereumChainId: group.ethereumChainId,
     hasHiddenTransfers: group.hasHiddenTransfers,
+    privateExtensions: group.privateExtensions,
     needsAllSealers: status !== 'ended' && !canLoseOne(sealers.length),
     members: participants(roles),
     waiting: participants(waiting),

@@ -28,7 +28,15 @@ interface Signed {
 
 export function applyGroupProposed(
   state: AllianceState,
-  { name, sealers, observers, ethereumChainId, hasHiddenTransfers, writers }: GroupProposed,
+  {
+    name,
+    sealers,
+    observers,
+    ethereumChainId,
+    hasHiddenTransfers,
+    privateExtensions,
+    writers,
+  }: GroupProposed,
   { by, timeMs }: Signed,
 ): Change {
   if (findGroup(state, name) !== undefined) return `there is a group ${name} already`
@@ -50,6 +58,7 @@ export function applyGroupProposed(
     votes: new Map(),
     ...(ethereumChainId !== undefined && { ethereumChainId }),
     ...(hasHiddenTransfers && { hasHiddenTransfers }),
+    ...(privateExtensions && { privateExtensions }),
     ...(writers && { writers: new Set(writers.filter((id) => observers.includes(id))) }),
     ...(state.protection && { protection: state.protection }),
   }
@@ -199,7 +208,7 @@ function withRole(group: AllianceGroup, member: string, role: FullRole): Allianc
 function startIfReady(state: AllianceState, group: AllianceGroup, timeMs: number): AllianceGroup {
   if (group.status !== 'proposed' || group.waiting.size > 0) return group
   const numbers = [...state.groups.values()].map(({ number = 1 }) => number)
-  const { ethereumChainId, hasHiddenTransfers } = group
+  const { ethereumChainId, hasHiddenTransfers, privateExtensions } = group
   const members = sealersOf(group)
   const sealers = members.flatMap((id) => state.members.get(id)?.place.nodeId ?? [])
   const closed = group.protection === 'closed' && {
@@ -214,6 +223,7 @@ function startIfReady(state: AllianceState, group: AllianceGroup, timeMs: number
       timeMs,
       ...closed,
       ...(hasHiddenTransfers && { hasHiddenTransfers }),
+      ...(privateExtensions && { privateExtensions }),
       ...(ethereumChainId !== undefined && { ethereumChainId }),
     },
   }

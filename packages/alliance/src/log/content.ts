@@ -2,6 +2,7 @@
  * What organisations state in the log of their alliance.
  * @module
  */
+import type { PrivateExtension } from '@bcos-ts/protocol'
 
 /** How many members must agree: more than half, all, or a number. */
 export type Approvals = 'majority' | 'all' | number
@@ -113,6 +114,7 @@ export interface GroupProposed {
   /** With it, the group starts with the extension `ethereum`. Earlier releases ignore it. */
   readonly ethereumChainId?: number
   readonly hasHiddenTransfers?: boolean
+  readonly privateExtensions?: readonly PrivateExtension[]
   /** The observers whose accounts write. */
   readonly writers?: readonly string[]
 }

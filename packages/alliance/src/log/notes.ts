@@ -7,9 +7,14 @@ import { sameName } from '../names.ts'
 import type { AllianceState, FurtherNode, Member, Notes, OpenInvitation } from './state.ts'
 
 /** The revision from which agents know a feature. */
-export const SINCE = { furtherNodes: 1, ethereumGroups: 2, recovery: 3 } as const
+export const SINCE = {
+  furtherNodes: 1,
+  ethereumGroups: 2,
+  recovery: 3,
+  privateExtensions: 4,
+} as const
 /** That of this release. */
-export const REVISION: number = SINCE.recovery
+export const REVISION: number = SINCE.privateExtensions
 
 const NO_NOTES: Notes = {
   lastAt: new Map(),

@@ -1,5 +1,5 @@
 /**
- * Parts of statements that earlier releases ignore: writers, standbys, new root keys and hidden transfers. They count only
+ * Parts of statements that earlier releases ignore: writers, standbys, new root keys and extensions. They count only
  * when all members know them, so that all compute the same state.
  * @module
  */
@@ -7,8 +7,8 @@ import type { Content } from './content.ts'
 import { notesOf, SINCE } from './notes.ts'
 import type { AllianceState, Member } from './state.ts'
 
-/** A statement as earlier releases read it. Returns the same object when they read all of it. */
-export function earlierReading(content: Content): Content {
+/** A statement as releases before `SINCE.recovery` read it. Returns the same object when they read all of it. */
+function earlierReading(content: Content): Content {
   switch (content.kind) {
     case 'invite': {
       const { replaces, ...rest } = content
@@ -28,17 +28,27 @@ export function earlierReading(content: Content): Content {
 }
 
 /** Why the newer parts of a statement would not count. */
-export function obstacleIn(state: AllianceState): string | undefined {
+export function obstacleTo(state: AllianceState, content: Content): string | undefined {
+  if (content.kind === 'group' && content.privateExtensions !== undefined)
+    return obstacleIn(state, SINCE.privateExtensions)
+  return earlierReading(content) === content ? undefined : obstacleIn(state, SINCE.recovery)
+}
+
+function obstacleIn(state: AllianceState, revision: number): string | undefined {
   if (state.protection !== 'closed')
     return 'this needs a closed alliance; all members run "bcos-ts group close 1" first'
   const behind = [...state.members.values()].filter(
-    (member) => revisionOf(state, member) < SINCE.recovery,
+    (member) => revisionOf(state, member) < revision,
   )
   if (behind.length === 0) return undefined
   return `the agents of these members must run a newer release first: ${behind.map(({ name }) => name).join(', ')}`
 }
 
-function revisionOf(state: AllianceState, { id, revision = 0 }: Member): number {
+/** The latest that a member has named, when it joined or since. */
+export function revisionOf(
+  state: AllianceState,
+  { id, revision = 0 }: Pick<Member, 'id' | 'revision'>,
+): number {
   return Math.max(revision, notesOf(state).revisions.get(id) ?? 0)
 }
 
@@ -47,8 +57,14 @@ export function readingOf(
   state: AllianceState,
   content: Content,
 ): readonly [AllianceState, Content] {
+  if (content.kind === 'group' && content.privateExtensions !== undefined) {
+    if (obstacleTo(state, content) === undefined)
+      return [{ ...state, revisionMin: SINCE.privateExtensions }, content]
+    const { privateExtensions: _, ...rest } = content
+    return readingOf(state, rest)
+  }
   const earlier = earlierReading(content)
   const isNewer = earlier !== content || content.kind === 'revoke'
-  if (!isNewer || obstacleIn(state) !== undefined) return [state, earlier]
-  return [{ ...state, revisionMin: SINCE.recovery }, content]
+  if (!isNewer || obstacleIn(state, SINCE.recovery) !== undefined) return [state, earlier]
+  return [{ ...state, revisionMin: state.revisionMin ?? SINCE.recovery }, content]
 }

@@ -2,6 +2,7 @@
  * What the log of an alliance means: members, invitations, requests and groups. All members compute the same state.
  * @module
  */
+import type { PrivateExtension } from '@bcos-ts/protocol'
 import type { Approvals, KeyCopied, Organisation, Place, Protection, Role } from './content.ts'
 
 /** The ledger with the log of the alliance. */
@@ -42,6 +43,7 @@ export interface GroupGenesis {
   readonly timeMs: number
   readonly ethereumChainId?: number
   readonly hasHiddenTransfers?: boolean
+  readonly privateExtensions?: readonly PrivateExtension[]
   /** For a closed group: its rule, and the member of each sealer. */
   readonly closed?: { readonly approvals: Approvals; readonly members: readonly string[] }
 }
@@ -63,6 +65,7 @@ export interface AllianceGroup {
   /** If it starts with the extension `ethereum`. */
   readonly ethereumChainId?: number
   readonly hasHiddenTransfers?: boolean
+  readonly privateExtensions?: readonly PrivateExtension[]
   /** Members that take part. */
   readonly roles: ReadonlyMap<string, Role>
   /** Members that were asked to take part and have not answered. */

@@ -6,6 +6,7 @@ import { concatBytes, fromUtf8, isBcosError, parseJsonText, toHex, utf8 } from '
 import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
 import { GROUP_ID_MAX } from '@bcos-ts/protocol'
 import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/ethereum'
+import { privateExtensionsIn } from '@bcos-ts/protocol/internal'
 import { isDisplayName } from '../display-names.ts'
 import { InvalidStatementError } from '../errors.ts'
 import { isHost, isName, isTitle } from '../names.ts'
@@ -151,13 +152,18 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
   group: (fields) => {
     const ethereumChainId = fields.countIfValid('ethereumChainId', ETHEREUM_CHAIN_ID_MAX)
     const writers = fields.textsIfValid('writers', isId)
+    const hasHiddenTransfers = fields.is('hasHiddenTransfers', true)
+    const privateExtensions = privateExtensionsIn(
+      fields.textsIfValid('privateExtensions', () => true),
+    ).filter((name) => hasHiddenTransfers || name !== 'hidden_settlement')
     return {
       kind: 'group',
       name: fields.text('name', isName),
       sealers: fields.texts('sealers', isId),
       observers: fields.texts('observers', isId),
       ...(ethereumChainId !== undefined && { ethereumChainId }),
-      ...(fields.is('hasHiddenTransfers', true) && { hasHiddenTransfers: true }),
+      ...(hasHiddenTransfers && { hasHiddenTransfers }),
+      ...(privateExtensions.length > 0 && { privateExtensions }),
       ...(writers.length > 0 && { writers }),
     }
   },

@@ -24,6 +24,7 @@ interface DevOptions {
   readonly ethereum?: boolean
   readonly parts?: string
   readonly hiddenTransfers?: boolean
+  readonly hiddenSettlement?: boolean
 }
 
 const PORT_MAX = 65_535
@@ -42,6 +43,7 @@ export function addDev({ program, terminal, action }: CommandContext): void {
     .option('-e, --ethereum', "for today's Solidity, Hardhat, Foundry and wallets")
     .option('--chain-id <number>', `with --ethereum (default: ${DEV_CHAIN_ID})`)
     .option('--hidden-transfers', 'native contracts for assets with hidden balances and payments')
+    .option('--hidden-settlement', 'also hidden deposits of tokens, and delivery against payment')
     .option('--parts <module>', 'module with own parts')
     .action(action((options: DevOptions) => run(terminal, options)))
 }
@@ -77,6 +79,7 @@ async function run(terminal: Terminal, options: DevOptions): Promise<number> {
     ...(ethereum && { chainId, onLog }),
     isGuomi: guomi,
     hasHiddenTransfers: options.hiddenTransfers === true,
+    hasHiddenSettlement: options.hiddenSettlement === true,
   })
   const id = ethereum ? `, chain id ${chainId}` : ''
   terminal.print(`JSON-RPC and WebSocket: ${chain.url}, group 1${id}\n`)

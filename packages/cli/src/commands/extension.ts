@@ -25,7 +25,9 @@ const PASSWORD = ['--password-file <file>', 'password of the account'] as const
 export function addExtension(context: CommandContext): void {
   const { program, terminal, action } = context
   const extension = program.command('extension')
-  extension.description('switch ethereum, direct_calls, hidden_transfers or closed_group on')
+  extension.description(
+    'switch ethereum, direct_calls, hidden_transfers, hidden_settlement, closed_group or documents on',
+  )
   extension
     .command('propose <extension>')
     .description('write the file that all nodes and the committee sign')

@@ -1,4 +1,5 @@
 import { type AllianceControl, type Role, stopText, unreachableIn } from '@bcos-ts/alliance'
+import { privateExtensionsIn } from '@bcos-ts/protocol/internal'
 import { connectAgent, groupNumber, namesIn } from '@bcos-ts/provision/organisation'
 import { askYesNo, isTty, type Terminal, UsageError } from '@bcos-ts/shell'
 import { chainIdOf, ETHEREUM_OPTION, type EthereumFlags } from './alliance/ethereum-option.ts'
@@ -34,6 +35,8 @@ interface CreateFlags extends FolderFlag, EthereumFlags {
   readonly observers: string
   readonly writers: string
   readonly hiddenTransfers?: boolean
+  readonly hiddenSettlement?: boolean
+  readonly documents?: boolean
 }
 
 function addCreate({ group, terminal }: Parts): void {
@@ -50,18 +53,27 @@ function addCreate({ group, terminal }: Parts): void {
     )
     .option(...ETHEREUM_OPTION)
     .option('--hidden-transfers', 'assets with encrypted amounts')
+    .option('--hidden-settlement', 'also hidden deposits of tokens, and delivery against payment')
+    .option('--documents', 'files that only named members can read')
     .option(...FOLDER_OPTION)
     .action(async (name: string, flags: CreateFlags) => {
       const ethereumChainId = chainIdOf(flags)
       const control = connectAgent(flags.folder)
       const observers = namesIn(flags.observers)
-      if (flags.writers !== '' || flags.hiddenTransfers === true) await assertNewAgent(control)
+      const privateExtensions = privateExtensionsIn([
+        flags.hiddenSettlement && 'hidden_settlement',
+        flags.documents && 'documents',
+      ])
+      const hasPrivateExtensions = privateExtensions.length > 0
+      if (flags.writers !== '' || flags.hiddenTransfers === true || hasPrivateExtensions)
+        await assertNewAgent(control, { hasPrivateExtensions })
       await control.proposeGroup({
         name,
         sealers: namesIn(flags.with),
         observers,
         writers: namesIn(flags.writers),
         hasHiddenTransfers: flags.hiddenTransfers,
+        privateExtensions,
         ethereumChainId,
       })
       await printGroup(terminal, control, name)
@@ -233,6 +245,7 @@ async function printGroup(
       text[status],
       ...id,
       ...(group.hasHiddenTransfers === true ? ['hidden transfers'] : []),
+      ...(group.privateExtensions ?? []).map((one) => one.replace('_', ' ')),
       ...open,
     ].join('; '),
   )

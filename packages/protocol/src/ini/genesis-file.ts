@@ -1,5 +1,6 @@
 import { fromHex } from '@bcos-ts/common'
 import { ETHEREUM_CHAIN_ID_MAX, type GenesisAccount } from '../ethereum/extension.ts'
+import { PRIVATE_EXTENSIONS } from '../extensions.ts'
 import {
   GENESIS_DEFAULTS,
   type GenesisParameters,
@@ -33,6 +34,9 @@ export function parseGenesisFile(text: string, file: string, rules?: VersionRule
   if (ini.isEmpty) throw new EmptyGenesisError(file)
   const sealers = sealersOf(ini)
   ini.oneOf('state.type', 'storage', ['storage'])
+  const privateExtensions = PRIVATE_EXTENSIONS.filter((name) =>
+    ini.boolean(`extensions.${name}`, false),
+  )
   const genesis: GenesisParameters = {
     groupId: ini.integer('group.id', 1, { min: 1, max: GROUP_ID_MAX }),
     sealers,
@@ -52,6 +56,7 @@ export function parseGenesisFile(text: string, file: string, rules?: VersionRule
     ...closedOf(ini),
     ...engineOf(ini),
     ...ethereumOf(ini),
+    ...(privateExtensions.length > 0 && { privateExtensions }),
   }
   return {
     genesis,

@@ -29,9 +29,11 @@ export function sectionOfGroup({
   closed,
   ethereumChainId,
   hasHiddenTransfers,
+  privateExtensions = [],
 }: GroupPlan['genesis']): string {
-  // Only closed alliances have hidden transfers, so the section exists.
+  // Only closed alliances have these extensions, so the section exists.
   const hidden =
     hasHiddenTransfers === true ? '    hidden_transfers=true\n    hidden_assets_version=2\n' : ''
-  return extensionsSection(closed, ethereumChainId) + hidden
+  const more = privateExtensions.map((name) => `    ${name}=true\n`).join('')
+  return extensionsSection(closed, ethereumChainId) + hidden + more
 }

@@ -5,6 +5,7 @@ import {
   EXTENSION_KEYS,
   isExtensionName,
   type ExtensionName,
+  type PrivateExtension,
   SystemTableName,
 } from '@bcos-ts/protocol'
 import type { Client } from '@bcos-ts/sdk'
@@ -30,11 +31,15 @@ export async function readExtensions(
   const { groupId, ethereum, closed, rules, sealers } = group.genesis
   const isRunning = (await client?.node.getGroupList())?.includes(groupId) === true
   const found = await (client && isRunning ? running(client.group(groupId)) : stored(group))
+  const isNamed = (name: PrivateExtension): boolean =>
+    group.genesis.privateExtensions?.includes(name) === true
   const isInGenesis = {
     ethereum: ethereum !== undefined,
     direct_calls: found === undefined && ethereum?.hasDirectCalls === true,
     closed_group: closed !== undefined,
     hidden_transfers: rules?.hasHiddenTransfers === true,
+    hidden_settlement: isNamed('hidden_settlement'),
+    documents: isNamed('documents'),
   }
   return {
     names: new Set(NAMES.filter((name) => isInGenesis[name] || found?.names.has(name) === true)),

@@ -80,11 +80,11 @@ async function valueOf(
   client: Client,
 ): Promise<string> {
   if (name === 'hidden_transfers') return '2'
-  if (name === 'direct_calls') return '1'
   if (name === 'ethereum') {
     if (chainId === undefined) throw new UsageError('--chain-id', 'add one that no other chain has')
     return String(wholeNumber('--chain-id', chainId, { min: 1, max: ETHEREUM_CHAIN_ID_MAX }))
   }
+  if (name !== 'closed_group') return '1'
   const [sealers, nodes] = await Promise.all([client.getSealerList(), client.getGroupPeers()])
   const members = member.map((text): GroupMember => {
     const [, account, nodeId] = /^(?:0x)?(\w{40}):(\w{128})$/.exec(text.toLowerCase()) ?? []

@@ -1,4 +1,5 @@
 import type { AllianceControl } from '@bcos-ts/alliance'
+import { privateExtensionsIn } from '@bcos-ts/protocol/internal'
 import type { Caller } from './caller.ts'
 import { type Exchange, sendJson } from './exchange.ts'
 import { answerInput, type Input } from './input.ts'
@@ -54,6 +55,9 @@ const CALLS: ReadonlyMap<string, Call> = new Map<string, Call>([
         observers: input.texts('observers'),
         ...(input.has('writers') && { writers: input.texts('writers') }),
         ...(input.has('ethereumChainId') && { ethereumChainId: input.number('ethereumChainId') }),
+        ...(input.has('privateExtensions') && {
+          privateExtensions: privateExtensionsIn(input.texts('privateExtensions')),
+        }),
         ...(input.has('hasHiddenTransfers') && {
           hasHiddenTransfers: input.boolean('hasHiddenTransfers'),
         }),

@@ -116,10 +116,16 @@ export function printGroups(terminal: Terminal, view: AllianceView): void {
   }
 }
 
-function titleOf({ name, ethereumChainId, hasHiddenTransfers }: GroupView): string {
+function titleOf({
+  name,
+  ethereumChainId,
+  hasHiddenTransfers,
+  privateExtensions = [],
+}: GroupView): string {
   const extensions = [
     ethereumChainId && `ethereum ${ethereumChainId}`,
     hasHiddenTransfers && 'hidden transfers',
+    ...privateExtensions.map((one) => one.replace('_', ' ')),
   ].filter(Boolean)
   return extensions.length === 0 ? name : `${name} (${extensions.join(', ')})`
 }

@@ -47,8 +47,12 @@ export async function warnOfAssets(
   return items.length > 0
 }
 
-/** An agent of an earlier release would ignore options for writers, standbys and hidden transfers. Throws `ALLIANCE_REFUSED`. */
-export async function assertNewAgent(control: AllianceControl): Promise<void> {
-  if ((await control.view()).ledger?.needsAllSealers !== undefined) return
+/** An agent of an earlier release would ignore options for writers, standbys and extensions. Throws `ALLIANCE_REFUSED`. */
+export async function assertNewAgent(
+  control: AllianceControl,
+  { hasPrivateExtensions = false }: { readonly hasPrivateExtensions?: boolean } = {},
+): Promise<void> {
+  const { revision, ledger } = await control.view()
+  if ((hasPrivateExtensions ? revision : ledger?.needsAllSealers) !== undefined) return
   throw new RefusedError('the running agent is of an earlier release; restart node and agent')
 }

@@ -6,7 +6,12 @@ export function hasOnlyBcosTs(
   chain: Pick<BlockStore, 'systemConfig'>,
   rules: VersionRules,
 ): boolean {
-  const keys = Object.values(EXTENSION_KEYS)
+  // Every other extension builds on one of these.
+  const keys = [
+    EXTENSION_KEYS.ethereum,
+    EXTENSION_KEYS.hidden_transfers,
+    EXTENSION_KEYS.closed_group,
+  ]
   return (
     rules.hasHiddenTransfers === true || keys.some((key) => chain.systemConfig(key) !== undefined)
   )
