@@ -2,10 +2,11 @@
  * What execution sees and no receipt shows. Notes are outside every hash. The history of state keeps them for the index.
  * @module
  */
-import { bytesToBigInt, equalBytes, rangeToHex, toHex } from '@bcos-ts/common'
+import { bytesToBigInt, equalBytes, rangeToHex, toHex, utf8 } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { selectorOf } from './abi/contract.ts'
 import { type Address, ZERO_ADDRESS } from './primitives.ts'
+import type { LogEntry } from './receipt.ts'
 
 /** One fact of a transaction that took effect. Amounts are decimal text, and bytes are hexadecimal text. */
 export type ExecutionNote =
@@ -32,6 +33,7 @@ export const HIDDEN_ASSET_ADDRESS: Address = '4002'.padStart(40, '0')
 const ISSUE = 'issue(string,address,uint256)'
 const TRANSFER = 'transfer(string,address,address,bytes32,bytes,bytes,bytes)'
 const WITHDRAW = 'withdraw(string,address,uint256,bytes,bytes,bytes)'
+const SETTLEMENT = 'HiddenSettlement(bytes32,address,address,string,bytes)'
 const WORD = 32
 const POINT_BYTES = 33
 /** Both halves of an amount, each with the handle of the auditor. */
@@ -47,16 +49,36 @@ export function hiddenNoteOf(input: Uint8Array, suite: CryptoSuite): ExecutionNo
   const addressAt = (word: number) => rangeToHex(values, WORD * word + 12, WORD * (word + 1))
   const asset = toHex(bytesAt(values, 0))
   if (called === TRANSFER) {
-    const points = bytesAt(values, 4 * WORD)
-    const credit = AUDITOR_POINTS.map((at) =>
-      toHex(points.subarray(POINT_BYTES * at, POINT_BYTES * (at + 1))),
-    )
-    return ['hidden', addressAt(1), addressAt(2), '0', asset, credit.join('')]
+    return [
+      'hidden',
+      addressAt(1),
+      addressAt(2),
+      '0',
+      asset,
+      auditorCredit(bytesAt(values, 4 * WORD)),
+    ]
   }
   const amount = String(bytesToBigInt(values, 2 * WORD, 3 * WORD))
   return called === ISSUE
     ? ['hidden', ZERO_ADDRESS, addressAt(1), amount, asset, '']
     : ['hidden', addressAt(1), ZERO_ADDRESS, amount, asset, '']
+}
+
+/** What the log of a settlement has moved. The call that settles an offer does not contain its payment. */
+export function settlementNoteOf(
+  { address, topics, data }: LogEntry,
+  suite: CryptoSuite,
+): ExecutionNote | undefined {
+  if (address !== HIDDEN_ASSET_ADDRESS || topics.length !== 4) return undefined
+  if (!equalBytes(topics[0]!, suite.hash(utf8(SETTLEMENT)))) return undefined
+  const [from = '', to = ''] = topics.slice(2).map((word) => rangeToHex(word, 12, WORD))
+  return ['hidden', from, to, '0', toHex(bytesAt(data, 0)), auditorCredit(bytesAt(data, WORD))]
+}
+
+function auditorCredit(points: Uint8Array): string {
+  return AUDITOR_POINTS.map((at) =>
+    toHex(points.subarray(POINT_BYTES * at, POINT_BYTES * (at + 1))),
+  ).join('')
 }
 
 /** Native contracts read only the last 64 bits of offsets and lengths (protocol/native-contracts §3). */
