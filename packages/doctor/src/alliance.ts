@@ -53,3 +53,17 @@ export async function examineAlliance(
     }
   }
 }
+
+/** Adds that a member can recover a node key that is missing or damaged. */
+export function withRecovery(nodeFolder: string, findings: readonly Finding[]): readonly Finding[] {
+  const folder = dirname(resolve(nodeFolder))
+  const isAboutKey = findings.some(
+    ({ state, check, detail }) =>
+      state === 'wrong' && /^node: key|node\.key/.test(`${check} ${detail}`),
+  )
+  if (!isAboutKey || !isOrganisation(folder)) return findings
+  return [
+    ...findings,
+    warning(say('agentCheck'), say('keyHasCopy'), `bcos-ts alliance recover --folder ${folder}`),
+  ]
+}

@@ -116,6 +116,8 @@ const TEXTS = {
   hasEnded: 'it was started, and has ended by itself',
   isStopped: 'the node is stopped',
   hasEndedRemedy: 'nohup.out and the newest file in log/ say why it ended; then run start.sh.',
+  twinWaits: 'this twin waits until the databases are free',
+  keyHasCopy: 'the root key can recover a lost node key',
   isStoppedRemedy: 'Run start.sh.',
   runningCheck: 'running',
   otherNodeRemedy:

@@ -2,8 +2,9 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Clock, recordOf, systemTimers, type Timers } from '@bcos-ts/common'
 import { type NodeFiles, type NodeFolder, openNodeFolder, type StoredGroup } from '@bcos-ts/node'
+import { isWaiting } from '@bcos-ts/provision/internal/twin'
 import { checkAccess, checkRulesInForce, checkTls } from './access.ts'
-import { examineAlliance } from './alliance.ts'
+import { examineAlliance, withRecovery } from './alliance.ts'
 import { checkCertificates, nodeIdOfPem } from './certificates.ts'
 import { checkDatabases } from './databases.ts'
 import { checkDisks } from './disk.ts'
@@ -23,10 +24,10 @@ export async function examineNode(
   timers: Timers = systemTimers,
 ): Promise<readonly Finding[]> {
   const found = await readFiles(join(folder, 'config.ini'))
-  if (!('files' in found)) return [found]
+  if (!('files' in found)) return withRecovery(folder, [found])
   const { files, suite, groups } = found
   const running = await viewRunningNode(files)
-  const own = checkOwnFiles(found, clock)
+  const own = withRecovery(folder, checkOwnFiles(found, clock))
   const process = checkProcess(files, running)
   const ports = await checkPorts(files, process.isOurs)
   const findings = [...own, ...(await checkDisks(groups)), process.finding, ...ports]
@@ -34,6 +35,9 @@ export async function examineNode(
   findings.push(...databases)
   const view = process.isOurs ? running : undefined
   const alliance = await examineAlliance(folder)
+  // The peers know the twin that runs by the same key, so they would refuse a probe.
+  if (isWaiting(folder, clock.nowMs()))
+    return [...findings, ...alliance.findings, ok(say('runningCheck'), say('twinWaits'))]
   findings.push(...alliance.findings, ...(await checkPeers(files, view, alliance.nodes)))
   const nameOf = (nodeId: string): string =>
     alliance.nodes.find((one) => one.nodeId === nodeId)?.name ?? `${nodeId.slice(0, 8)}…`

@@ -222,6 +222,8 @@ describe.skipIf(note !== '')(
       const lost = c.nodeId()
       await script(c, 'stop_all.sh')
       await moveToDatabase(c)
+      writeFileSync(join(folderOf(c), 'node0/conf/node.key'), 'damaged')
+      expect((await c.run('doctor', 'alliance')).out).toContain('alliance recover')
       rmSync(join(folderOf(c), 'node0/conf/node.key'))
       expect(await c.do('alliance', 'recover')).toContain('The node has a new key')
       expect(c.nodeId()).not.toBe(lost)

@@ -40,8 +40,8 @@ const REPORT_MS = 10_000
  * heartbeats. C++ nodes wait 60 s (protocol/p2p §4), during which a split group would not make progress.
  */
 const SESSION_IDLE_MS = 20_000
-/** Two missed heartbeats. A peer that connects again after that time has lost its old session. */
-const SESSION_DOUBTFUL_MS = 12_000
+/** A missed heartbeat. A peer that connects again after that time has lost its old session. */
+const SESSION_DOUBTFUL_MS = 7000
 /** The time is read at every heartbeat. A larger step means that the clock was changed or the process was suspended. */
 const LEAP_MAX_MS = 2 * HEARTBEAT_MS
 const SEND_QUEUE_BYTES_MAX = 134_217_728

@@ -4,13 +4,19 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isBcosError, messageOf } from '@bcos-ts/common'
-import { BEAT_MS, noteHeight } from '@bcos-ts/storage-crud/server'
+import { BEAT_MS, type DatabaseState, noteHeight } from '@bcos-ts/storage-crud/server'
 import { FeatureNotOfferedError } from './errors.ts'
 import { readNodeFolder } from './groups/node-folder.ts'
 import type { NodeFiles } from './node-files.ts'
 import { inspectDatabase } from './parts/database-storage.ts'
 
 const POLL_MS = 500
+
+export interface SharedDatabase {
+  readonly groupId: number
+  readonly settingsFile: string
+  readonly inspect: () => Promise<DatabaseState>
+}
 
 /**
  * Calls `start` when no process holds a database of this node, and again when another standby was faster. `report` gets
@@ -23,7 +29,7 @@ export async function startAsStandby<T>(
   report: (reason: string) => void,
 ): Promise<T> {
   for (;;) {
-    await waitForDatabases(configFile, report)
+    await waitForDatabases(sharedDatabases(configFile), report)
     try {
       return await start()
     } catch (error) {
@@ -32,25 +38,38 @@ export async function startAsStandby<T>(
   }
 }
 
-async function waitForDatabases(configFile: string, report: (reason: string) => void) {
+/** The databases of all groups. Throws `NODE_FEATURE_NOT_OFFERED` for a group without one. */
+export function sharedDatabases(configFile: string): readonly SharedDatabase[] {
   const { registry } = readNodeFolder(configFile)
-  const databases = registry.ids().map((id) => {
-    const { config, settingsFile, dataFolder } = registry.read(id)
+  return registry.ids().map((groupId) => {
+    const { config, settingsFile, dataFolder } = registry.read(groupId)
     const { database } = config.storage
     if (database !== undefined)
-      return async () => noteHeight(dataFolder, await inspectDatabase(database))
-    const reason = 'the data of the group are inside the node'
+      return {
+        groupId,
+        settingsFile,
+        inspect: async () => noteHeight(dataFolder, await inspectDatabase(database)),
+      }
     throw new FeatureNotOfferedError(settingsFile, {
       feature: 'standby',
-      reason,
+      reason: 'the data of the group are inside the node',
       remedy: 'move them to a database server',
     })
   })
+}
+
+/** Resolves when no process holds one of them, or when `signal` aborts. */
+export async function waitForDatabases(
+  databases: readonly SharedDatabase[],
+  report: (reason: string) => void,
+  signal?: AbortSignal,
+): Promise<void> {
   let reported = ''
   for (let notBeforeMs = 0; ; await sleep(POLL_MS)) {
+    if (signal?.aborted === true) return
     let reason: string | undefined
     try {
-      const holder = (await Promise.all(databases.map((inspect) => inspect()))).find(
+      const holder = (await Promise.all(databases.map(({ inspect }) => inspect()))).find(
         (one) => one.holder !== undefined,
       )?.holder
       if (holder === undefined && performance.now() >= notBeforeMs) return

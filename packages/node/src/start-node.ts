@@ -71,6 +71,8 @@ export interface StartedNode extends RunningNode {
   readonly ports: NodePorts
   /** The groups that run now. */
   groups(): readonly GroupService[]
+  /** Ends all connections to other nodes at once. Only `stop` may follow. */
+  disconnect?(): Promise<void>
 }
 
 /** Extensions and replaced parts of a node that starts from its files. */
@@ -167,6 +169,7 @@ async function start(
   return {
     ports: portsInUse(node, clients),
     groups: () => node.service.groups(),
+    disconnect: () => node.network.stop(),
     failure,
     reloadLogLevel: () => reloadLogLevel(config.file, log),
     stop: async () => {

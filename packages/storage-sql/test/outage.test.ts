@@ -2,6 +2,8 @@
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import type { SqlStorage } from '@bcos-ts/storage-sql/mysql'
 import { afterEach, expect, it } from 'vitest'
+import { Lease } from '../../storage-crud/src/sql/lease.ts'
+import { loadDialect } from '../../storage-crud/src/sql/load-dialect.ts'
 import { withEachDatabase } from './databases.ts'
 
 const row = (value: string, blockNumber: number): StoredRow => ({
@@ -90,6 +92,29 @@ withEachDatabase(
       await storage.stop()
       expect((await start()).committedBlock()).toBe(1)
     })
+
+    it(
+      'takes over from a process that was cut off inside a transaction',
+      { tags: 'long' },
+      async () => {
+        database += 1
+        const first = await start()
+        await commit(first, 0)
+        await first.stop()
+        const { system, server, nameOf } = databases()
+        const address = { ...server, database: nameOf(database) }
+        const dialect = await loadDialect(system, address)
+        const silent = await dialect.connect(address)
+        const lease = new Lease(dialect, '', '')
+        await silent.run(`BEGIN; ${lease.guard}; ${lease.beat}, block = 7`)
+        expect((await start()).committedBlock()).toBe(0)
+        const refusal = await silent
+          .run(lease.commit)
+          .catch((error: unknown) => dialect.failureOf(error))
+        silent.destroy()
+        expect(refusal).toBe('outage')
+      },
+    )
 
     it('writes nothing after another process has taken over', async () => {
       database += 1

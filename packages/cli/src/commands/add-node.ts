@@ -8,6 +8,7 @@ import {
   suiteOfNode,
   writeNode,
 } from '@bcos-ts/provision'
+import { addTwin } from '@bcos-ts/provision/internal'
 import { connectAgent, filesOf, isOrganisation } from '@bcos-ts/provision/organisation'
 import { UsageError } from '@bcos-ts/shell'
 import type { Command } from 'commander'
@@ -24,6 +25,7 @@ interface AddNodeFlags {
   readonly ports?: string
   readonly start: boolean
   readonly standby?: boolean
+  readonly twin?: boolean
   readonly nodeKey?: string
   readonly days: string
 }
@@ -43,6 +45,10 @@ export function addAddNode({ program, terminal, clock }: CommandContext): void {
     .option('-p, --ports <p2p,channel,rpc,reception>', 'in an alliance: its ports')
     .option('--standby', 'in an alliance: it seals when the first node fails')
     .option(
+      '--twin',
+      'in an alliance: the same, also in small groups; it shares keys and databases',
+    )
+    .option(
       '--node-key <pkcs11:…>',
       'in an alliance: its key in a PKCS#11 token (default: a new file)',
     )
@@ -50,7 +56,8 @@ export function addAddNode({ program, terminal, clock }: CommandContext): void {
     .option('-X, --days <number>', 'validity of its certificates in days', '36500')
     .action(async (chain: string, flags: AddNodeFlags, self: Command) => {
       const request = memberRequest(chain, flags, self)
-      if (request !== undefined) return addToMember(request, { terminal, clock })
+      if (request !== undefined)
+        return (flags.twin === true ? addTwinOf : addToMember)(request, { terminal, clock })
       const { host, agency, role } = flags
       if (role !== 'sealer' && role !== 'observer') {
         throw new UsageError('--role', `"${role}" is neither sealer nor observer`)
@@ -93,9 +100,9 @@ function memberRequest(
 ): FurtherNodeRequest | undefined {
   const isGiven = (name: string): boolean => command.getOptionValueSource(name) === 'cli'
   const isMember = isOrganisation(folder)
-  const foreign = (isMember ? ['agency', 'days'] : ['output', 'ports', 'standby', 'nodeKey']).find(
-    isGiven,
-  )
+  const foreign = (
+    isMember ? ['agency', 'days'] : ['output', 'ports', 'standby', 'twin', 'nodeKey']
+  ).find(isGiven)
   if (foreign !== undefined)
     throw new UsageError(
       `--${foreign.replace('Key', '-key')}`,
@@ -139,5 +146,22 @@ async function addToMember(
     request.isStandby === true
       ? 'It takes over by itself in closed groups with four or more sealers. Before planned work, run "bcos-ts alliance hand-over standby". Keep a backup of this folder.'
       : 'It does not vote: when the first node fails, the groups lose that sealer as before.',
+  )
+}
+
+async function addTwinOf(
+  request: FurtherNodeRequest,
+  { terminal }: Pick<CommandContext, 'terminal' | 'clock'>,
+): Promise<void> {
+  const { folder, settings, isStarted, outside } = await addTwin(request, {
+    onProgress: (text) => terminal.status(text),
+  })
+  terminal.clearStatus()
+  terminal.print(`Made ${folder}. It has all keys of ${settings.name}, also the root key.`)
+  if (!isStarted)
+    terminal.print(`Move it to ${settings.host}, and start it with: sh ${filesOf(folder).startAll}`)
+  for (const file of outside) terminal.print(`It also needs ${file}`)
+  terminal.print(
+    `It takes over when the databases are free. JSON-RPC then: http://127.0.0.1:${settings.ports.rpc}`,
   )
 }

@@ -22,6 +22,21 @@ export function addGroup({ program, terminal }: CommandContext): void {
   addRoles(parts)
   addClose(parts)
   group
+    .command('past')
+    .description('let the node answer queries, audits and evidence of a group after leaving it')
+    .argument('<group>', 'its name or number')
+    .option('--off', 'close the group again')
+    .option(...FOLDER_OPTION)
+    .action(
+      async (name: string, { folder, off = false }: FolderFlag & { readonly off?: boolean }) => {
+        const { servePast } = await import('@bcos-ts/provision/internal')
+        const number = await servePast(folder, name, !off)
+        terminal.print(
+          `While you take no part in group ${number}, the node ${off ? 'keeps it closed' : 'serves it up to its last block'}. That applies in a few seconds.`,
+        )
+      },
+    )
+  group
     .command('list')
     .description('show all groups, the roles on their chains, and why one has stopped')
     .option(...FOLDER_OPTION)

@@ -1,8 +1,15 @@
 import { availableParallelism } from 'node:os'
 import { dirname, resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
-import { startAsStandby, startNode } from '@bcos-ts/node'
+import {
+  type RunningNode,
+  startAsStandby,
+  type StartedNode,
+  startNode,
+  type StartOptions as NodeOptions,
+} from '@bcos-ts/node'
 import { threadPlanOf } from '@bcos-ts/node/internal'
+import { hasTwin, runTwin } from '@bcos-ts/provision/internal/twin'
 import {
   HEAP_GROWTH,
   LESS_INLINING,
@@ -41,21 +48,12 @@ export function addStart({ program, terminal, clock, action }: CommandContext): 
             `Planning for ${cores} cores, because ${nodes} nodes share this machine; BCOS_TS_CORES changes it`,
           )
         }
-        const start = () => {
-          // Scripts wait for these texts (protocol/files §5).
-          say('Initializing...')
-          return startNode(resolve(config), {
-            parts,
-            hasStandby: standby === true,
-            cores,
-            groupThreadsMax,
-          })
-        }
-        const node = await (standby === true
-          ? startAsStandby(config, start, (reason) => say(`Standby: ${reason}`))
-          : start())
+        const node = await startOrWait(
+          resolve(config),
+          { parts, hasStandby: standby === true, cores, groupThreadsMax },
+          say,
+        )
         process.on('SIGUSR2', () => node.reloadLogLevel?.())
-        say('The FISCO-BCOS is running...')
         const isOver = new AbortController()
         const failure = await Promise.race([node.failure, stopSignal(isOver.signal)])
         // Listeners of an IPC channel would keep this process alive.
@@ -69,6 +67,30 @@ export function addStart({ program, terminal, clock, action }: CommandContext): 
         return EXIT_OK
       }),
     )
+}
+
+/** Scripts wait for `Initializing...` and `is running...` (protocol/files §5). */
+async function startOrWait(
+  configFile: string,
+  options: NodeOptions,
+  say: (text: string) => void,
+): Promise<RunningNode> {
+  const isTwin = hasTwin(dirname(configFile))
+  const start = async (): Promise<StartedNode> => {
+    say('Initializing...')
+    const node = await startNode(configFile, { ...options, ...(isTwin && { hasStandby: false }) })
+    // After the caller has begun to listen for signals.
+    setImmediate(() => say('The FISCO-BCOS is running...'))
+    return node
+  }
+  if (isTwin)
+    return runTwin({
+      configFile,
+      start,
+      report: (reason) => say(`The twin is running... It waits: ${reason}`),
+    })
+  if (options.hasStandby !== true) return start()
+  return startAsStandby(configFile, start, (reason) => say(`Standby: ${reason}`))
 }
 
 /** `2026-11-22 08:30:00` in the host's time zone. */

@@ -10,6 +10,8 @@ const PAYEE = `0x${'77'.repeat(20)}`
 export class Payments {
   /** Their hashes, in the order of the amounts. */
   readonly acknowledged: string[] = []
+  /** How long each has waited for its receipt. */
+  readonly waitsMs: number[] = []
   readonly #clients: readonly Client[]
   readonly #running: Promise<void>
   #turn = 0
@@ -36,11 +38,13 @@ export class Payments {
   async #run(account: Account, to: string): Promise<void> {
     const selector = selectorOf('transfer(address,uint256)', account.suite)
     while (this.#isOn) {
+      const startMs = performance.now()
       const amount = this.acknowledged.length + 1
       const data = concatBytes(selector, encodeAbi(['address', 'uint256'], [PAYEE, amount]))
       const signed = await this.#atAnyNode((client) => client.sign(account, { to, data }))
       const { transactionHash } = await this.#atAnyNode((client) => client.resend(signed.raw))
       this.acknowledged.push(transactionHash)
+      this.waitsMs.push(Math.round(performance.now() - startMs))
       await sleep(PERIOD_MS)
     }
   }

@@ -5,6 +5,9 @@ import type { GroupSettings } from '../config/group-settings.ts'
 
 /** A file beside the settings decides it, so that an agent or an operator needs no restart. */
 export function withPast<T extends GroupService>(group: T, { settingsFile }: GroupSettings): T {
-  const servesPast = (): boolean => existsSync(join(dirname(settingsFile), 'former-member'))
+  const servesPast = (): boolean =>
+    ['former-member', `group.${group.id}.past`].some((name) =>
+      existsSync(join(dirname(settingsFile), name)),
+    )
   return Object.assign(group, { servesPast })
 }

@@ -12,6 +12,8 @@ const NOT_IN_GROUP = -40_009
 /** With the extension `ethereum` the contract stores seconds. As milliseconds, this would be in 1973. */
 const SECONDS_MAX = 10 ** 11
 
+export const timeMsOf = (stored: number): number => (stored < SECONDS_MAX ? 1000 * stored : stored)
+
 interface Access {
   /** Of the first group. */
   readonly client: Client
@@ -102,6 +104,6 @@ export class ChainLog implements StatementLog {
   async #entry(index: number): Promise<LogEntry> {
     const [time, statement] = await this.#contract.call('at', index)
     this.#hasSeconds = Number(time) < SECONDS_MAX
-    return { timeMs: Number(time) * (this.#hasSeconds ? 1000 : 1), bytes: fromHex(statement) }
+    return { timeMs: timeMsOf(Number(time)), bytes: fromHex(statement) }
   }
 }

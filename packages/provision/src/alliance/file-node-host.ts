@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Holding, RefusedError } from '@bcos-ts/alliance'
 import type {
@@ -18,6 +18,7 @@ import { ChainLog, createChainLog } from './chain-log.ts'
 import { ChainRules, type ChainRulesInit } from './chain-rules.ts'
 import { sectionOfGroup } from './closed-genesis.ts'
 import { forwardedSealers, heardSealers } from './forwarded-sealers.ts'
+import { pastFileOf } from './group-past.ts'
 import { writeNetworkFiles } from './network-files.ts'
 import { prepareNodeKeys, runScript, usePreparedKeys } from './next-node.ts'
 import { issueNodeCertificates } from './node-certificates.ts'
@@ -84,7 +85,7 @@ export class FileNodeHost implements NodeHost {
       })
       await this.#startGroup(number, text + sectionOfGroup(genesis))
     }
-    for (const number of ended) if (existsSync(this.#genesisFile(number))) await this.#end(number)
+    for (const number of ended) if (this.hasGroup(number)) await this.#end(number)
   }
 
   chainIds(): Promise<readonly ChainIdUse[]> {
@@ -178,6 +179,25 @@ export class FileNodeHost implements NodeHost {
     writeFileSync(`${this.#files.config}.${name}`, '')
   }
 
+  /** Ends what the host has opened. */
+  close(): Promise<void> {
+    return Promise.resolve()
+  }
+
+  protected hasGroup(group: number): boolean {
+    return existsSync(this.#genesisFile(group))
+  }
+
+  /** The text of a new `group.N.ini`. */
+  protected settingsOf(_group: number): string {
+    return withHistory(settingsText())
+  }
+
+  /** The settings of the first group may have passed on a password. */
+  #settingsMode(): number | undefined {
+    return statSync(join(this.#files.conf, 'group.1.ini'), { throwIfNoEntry: false })?.mode
+  }
+
   #genesisFile(group: number): string {
     return join(this.#files.conf, `group.${group}.genesis`)
   }
@@ -186,12 +206,16 @@ export class FileNodeHost implements NodeHost {
     const file = this.#genesisFile(group)
     if (!existsSync(file)) {
       const settings = join(this.#files.conf, `group.${group}.ini`)
-      if (!existsSync(settings)) replaceFile(settings, withHistory(settingsText()))
+      if (!existsSync(settings)) replaceFile(settings, this.settingsOf(group), this.#settingsMode())
       replaceFile(file, genesis)
       this.signal('append_group')
       return
     }
-    // A group that the organisation had left.
+    await this.#resume(group)
+  }
+
+  /** Starts a group that the organisation had left. */
+  async #resume(group: number): Promise<void> {
     const { node } = this.#init.client
     if ((await node.queryGroupStatus(group)).status !== 'DELETED') return
     await node.recoverGroup(group)
@@ -200,6 +224,7 @@ export class FileNodeHost implements NodeHost {
 
   /** Stops a group as soon as it no longer counts on this node. */
   async #end(group: number): Promise<void> {
+    if (existsSync(pastFileOf(this.#init.folder, group))) return this.#resume(group)
     const { client, nodeId } = this.#init
     if ((await client.node.queryGroupStatus(group)).status !== 'RUNNING') return
     const roles = await this.rolesOf(group)

@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { isHost, nodeDigest } from '@bcos-ts/alliance'
+import { isHost, type MemberView, nodeDigest } from '@bcos-ts/alliance'
 import type { AgentMemory } from '@bcos-ts/alliance/agent'
 import { replaceFile } from '@bcos-ts/chain-data'
 import { isBcosError, toHex } from '@bcos-ts/common'
@@ -54,17 +54,9 @@ export async function addFurtherNode(
   request: FurtherNodeRequest,
   { command, clock, onProgress }: OrganisationParts,
 ): Promise<AddedNode> {
-  const { folder, output = freeName(folder) } = request
+  const { folder } = request
+  const { output, title, own, isHere, place } = await planSite(request)
   const first = readSettings(folder)
-  if (first.furtherNodeOf !== undefined) {
-    throw new UsageError(folder, 'this is a further node; name the folder of the first one')
-  }
-  if (existsSync(output)) throw new OutputExistsError(output, '--output')
-  const control = connectAgent(folder)
-  const { title, members } = await control.view()
-  const own = members.find(({ isSelf }) => isSelf)
-  if (own === undefined) throw new UsageError(folder, 'this organisation is not a member')
-  const { isHere, ...place } = await placeOf(request, own.endpoint.replaceAll(/^\[|\]?:\d+$/g, ''))
   const { name, isGuomi } = first
   // The origin is never used, because the agent of this node begins as a member.
   const origin = { kind: 'founder', title, approvals: 'majority' } as const
@@ -89,7 +81,7 @@ export async function addFurtherNode(
     copyMembership(folder, output, settings)
     onProgress('announcing the node')
     const proof = toHex(suite.sign(nodeDigest(own.id, suite), keys))
-    await control.addNode({
+    await connectAgent(folder).addNode({
       nodeId,
       host: place.host,
       port: place.ports.p2p,
@@ -107,6 +99,31 @@ export async function addFurtherNode(
     startScript(filesOf(output).startAll)
   }
   return { folder: output, nodeId, settings, isStarted }
+}
+
+interface Site {
+  readonly output: string
+  readonly title: string
+  readonly own: MemberView
+  readonly firstHost: string
+  readonly isHere: boolean
+  readonly place: Pick<AllianceSettings, 'host' | 'ports'>
+}
+
+/** Chooses the folder and the address of another node of a member. Throws `CLI_…` and `ALLIANCE_NO_AGENT`. */
+export async function planSite(request: FurtherNodeRequest): Promise<Site> {
+  const { folder, output = freeName(folder) } = request
+  const first = readSettings(folder)
+  if (first.furtherNodeOf !== undefined) {
+    throw new UsageError(folder, 'this is a further node; name the folder of the first one')
+  }
+  if (existsSync(output)) throw new OutputExistsError(output, '--output')
+  const { title, members } = await connectAgent(folder).view()
+  const own = members.find(({ isSelf }) => isSelf)
+  if (own === undefined) throw new UsageError(folder, 'this organisation is not a member')
+  const firstHost = own.endpoint.replaceAll(/^\[|\]?:\d+$/g, '')
+  const { isHere, ...place } = await placeOf(request, firstHost)
+  return { output, title, own, firstHost, isHere, place }
 }
 
 async function placeOf({ host: given, ports }: FurtherNodeRequest, firstHost: string) {

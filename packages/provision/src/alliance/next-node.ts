@@ -87,8 +87,13 @@ export function assertNextKey(folder: string, node: PresentNode): void {
   )
 }
 
-/** Creates the keys unless they exist. Returns the node id. Throws as {@link assertNextKey} does. */
-export function prepareNodeKeys(folder: string, suite: PresentNode): string {
+export function preparedNodeId(folder: string, suite: Suite): string | undefined {
+  const file = nextKeyFile(folder, suite)
+  return existsSync(file) ? nodeIdIn(file) : undefined
+}
+
+/** Creates the keys unless they exist. `given` is that of the node id. Returns the node id. Throws as {@link assertNextKey} does. */
+export function prepareNodeKeys(folder: string, suite: PresentNode, given?: EcKeyPair): string {
   assertNextKey(folder, suite)
   const next = nextFolder(folder)
   mkdirSync(next, { recursive: true })
@@ -96,7 +101,9 @@ export function prepareNodeKeys(folder: string, suite: PresentNode): string {
   for (const name of names) {
     const file = join(next, `${name}.key`)
     if (existsSync(file)) continue
-    const keys = generateNodeKey(suite.isGuomi ? 'sm2' : 'secp256k1', systemRandom)
+    const keys =
+      (name === names[0] ? given : undefined) ??
+      generateNodeKey(suite.isGuomi ? 'sm2' : 'secp256k1', systemRandom)
     replaceFile(file, privateKeyToPem(keys), SECRET_MODE)
   }
   return nodeIdIn(nextKeyFile(folder, suite))

@@ -36,6 +36,8 @@ import { accountOfSigner, Client } from '@bcos-ts/sdk'
 import type { Credentials } from '@bcos-ts/secure-link'
 import { nodeTransport } from '@bcos-ts/shell'
 import { localTokenOf } from '@bcos-ts/shell/internal'
+import { hasTwin } from '../twin/files.ts'
+import { TwinHost } from '../twin/twin-host.ts'
 import { FileNodeHost } from './file-node-host.ts'
 import { saveKeyCopy } from './key-copy.ts'
 import { renewIfDue } from './node-certificates.ts'
@@ -77,15 +79,10 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
   const getToken = localTokenOf(filesOf(folder).node)
   const client = new Client({ transport: nodeTransport({ url, getToken }), suite, pollMs: POLL_MS })
   const { nodeId } = organisation.place
-  const host = new FileNodeHost({
-    folder,
-    nodeId,
-    nodeKeys,
-    isGuomi,
-    client,
-    account,
-    member: furtherNodeOf,
-  })
+  const node = { folder, nodeId, nodeKeys, isGuomi, client, account, member: furtherNodeOf }
+  const host: FileNodeHost = hasTwin(filesOf(folder).node)
+    ? new TwinHost(node, () => agent)
+    : new FileNodeHost(node)
   const common = { suite, clock, timers: systemTimers, logger }
   const origin = originOf(settings, credentials)
   const memory = memoryFile(folder)
@@ -118,7 +115,10 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
   const all = furtherNodeOf === undefined ? [desk, agent, ...duties, server] : [agent, server]
   all.push(statusFile(folder, agent, logger))
   await startAll(all)
-  return { start: () => {}, stop: () => stopAll(all) }
+  return {
+    start: () => {},
+    stop: () => stopAll([{ start: () => {}, stop: () => host.close() }, ...all]),
+  }
 }
 
 interface FirstNode {
@@ -142,7 +142,9 @@ function dutiesOf(
     if (isRenewed) host.signal('reload_network')
   })
   const address = repeated(ADDRESS_CHECK_MS, logger, async () => {
-    if (settings.isLocalHost && agent.phase === 'member') await keepAddress(control)
+    if (agent.phase !== 'member') return
+    if (host instanceof TwinHost) await announceSite(control, readSettings(folder))
+    else if (settings.isLocalHost) await keepAddress(control)
   })
   const introduction = repeated(INTRODUCTION_CHECK_MS, logger, async () => {
     await control.introduce(settings.displayName)
@@ -234,4 +236,16 @@ async function keepAddress(control: AllianceControl): Promise<void> {
   if (addresses.includes(targetOf(own.endpoint).host)) return
   const next = await addressTowards(targetOf(other.endpoint))
   if (next !== undefined && addresses.includes(next)) await control.move({ host: next })
+}
+
+/** The twin that runs announces its own address. */
+async function announceSite(
+  control: AllianceControl,
+  { host, ports }: AllianceSettings,
+): Promise<void> {
+  const { ledger, members } = await control.view()
+  const own = members.find(({ isSelf }) => isSelf)
+  const isRunning = ledger?.chain !== undefined && ledger.chain.stop === undefined
+  if (isRunning && own?.isRevoked === false)
+    await control.move({ host, port: ports.p2p, reception: ports.reception })
 }

@@ -324,7 +324,7 @@ export class Database implements ServerDatabase<ScanPosition> {
         isFirst = false
       }
       if (blockNumber !== undefined) await this.#keepState()
-      await connection.run('COMMIT')
+      await connection.run(this.#lease.commit)
     })
   }
 

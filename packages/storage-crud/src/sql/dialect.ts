@@ -96,6 +96,8 @@ export interface SqlDialect {
   isExactly(column: string, values: readonly string[]): string
   /** Starts a transaction that sees the current state until its end. */
   readonly beginSnapshot: string
+  /** Makes the server end this transaction when its client is silent for so long. `commit` ends it, and the limit. */
+  idleLimit(ms: number): { readonly set: string; readonly commit: string }
   /** The server's clock in milliseconds. */
   readonly nowMs: string
   /** Creates the tables that only this implementation has. */

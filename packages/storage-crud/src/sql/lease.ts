@@ -26,11 +26,21 @@ export class Lease {
   readonly #database: string
   readonly #owner: string
   #token = -1
+  /** Follows `BEGIN` in a transaction that writes. The rows of its first query are the argument of {@link verify}. */
+  readonly guard: string
+  /** Ends such a transaction. */
+  readonly commit: string
+  /** A process that is cut off inside a transaction would otherwise keep the row locked against its successor. */
+  readonly #idleLimit: string
 
   constructor(dialect: SqlDialect, database: string, owner: string) {
     this.#dialect = dialect
     this.#database = database
     this.#owner = owner
+    const { set, commit } = dialect.idleLimit(TERM_MS)
+    this.#idleLimit = set
+    this.guard = `SELECT token, holder, block FROM ${TABLE} WHERE id = 1 FOR UPDATE; ${set}`
+    this.commit = commit
   }
 
   /** Throws `STORAGE_IN_USE` and `STORAGE_OTHER_OWNER`. */
@@ -49,7 +59,7 @@ export class Lease {
     const { nowMs } = this.#dialect
     const { tryLock } = connection
     const [, rows, locks] = await connection.run(
-      `BEGIN; SELECT token, holder, owner, ${nowMs} - beat FROM ${TABLE} WHERE id = 1 FOR UPDATE; ${tryLock ?? 'SELECT 0'}`,
+      `BEGIN; SELECT token, holder, owner, ${nowMs} - beat FROM ${TABLE} WHERE id = 1 FOR UPDATE; ${tryLock ?? 'SELECT 0'}; ${this.#idleLimit}`,
     )
     const [token, holder, owner, ageMs] = rows?.[0] ?? []
     if (owner !== '' && owner !== this.#owner) {
@@ -65,14 +75,11 @@ export class Lease {
       `process ${pid} on ${hostname()}${tryLock === undefined ? POOLED : ''}`,
     )
     await connection.run(
-      `UPDATE ${TABLE} SET token = ${next}, holder = ${name}, owner = ${this.#dialect.text(this.#owner)}, beat = ${nowMs}; COMMIT`,
+      `UPDATE ${TABLE} SET token = ${next}, holder = ${name}, owner = ${this.#dialect.text(this.#owner)}, beat = ${nowMs}; ${this.commit}`,
     )
     this.#token = next
     return undefined
   }
-
-  /** First query of a transaction that writes. Its rows are the argument of {@link verify}. */
-  readonly guard: string = `SELECT token, holder, block FROM ${TABLE} WHERE id = 1 FOR UPDATE`
 
   /** Returns the last block. Throws `STORAGE_LEASE_LOST` and {@link DatabaseBehindError}. */
   verify(rows: ResultRows | undefined): number {

@@ -56,7 +56,12 @@ export const mysqlDialect: SqlDialect = {
   isExactly: (column, values) =>
     `${column} IN (${values.join()}) AND CAST(${column} AS BINARY) IN (${values.join()})`,
   beginSnapshot: 'START TRANSACTION WITH CONSISTENT SNAPSHOT',
-  nowMs: 'CAST(UNIX_TIMESTAMP(NOW(3)) * 1000 AS UNSIGNED)',
+  idleLimit: (ms) => ({
+    set: `SET SESSION wait_timeout = ${Math.ceil(ms / 1000)}`,
+    commit: 'COMMIT; SET SESSION wait_timeout = DEFAULT',
+  }),
+  // Signed, because a statement that has waited for a lock can see a later time than its own.
+  nowMs: 'CAST(UNIX_TIMESTAMP(NOW(3)) * 1000 AS SIGNED)',
   ownTables: [
     `CREATE TABLE IF NOT EXISTS ${OWN}state_ (id INT PRIMARY KEY, format INT NOT NULL, token BIGINT NOT NULL, ` +
       'holder VARCHAR(255) NOT NULL, owner VARCHAR(255) NOT NULL, beat BIGINT NOT NULL, block BIGINT NOT NULL) ENGINE=InnoDB',

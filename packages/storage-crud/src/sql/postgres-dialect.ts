@@ -48,6 +48,10 @@ export const postgresDialect: SqlDialect = {
   keeping: ' ON CONFLICT DO NOTHING',
   isExactly: (column, values) => `${column} IN (${values.join()})`,
   beginSnapshot: BEGIN_SNAPSHOT,
+  idleLimit: (ms) => ({
+    set: `SET LOCAL idle_in_transaction_session_timeout = ${ms}`,
+    commit: 'COMMIT',
+  }),
   nowMs: '(extract(epoch FROM clock_timestamp()) * 1000)::bigint',
   ownTables: [
     `CREATE TABLE IF NOT EXISTS ${OWN}state_ (id int PRIMARY KEY, format int NOT NULL, token bigint NOT NULL, ` +

@@ -47,7 +47,9 @@ function addMembers({ alliance, terminal }: AllianceParts): void {
     .argument('<address>', 'host name or IP address')
     .option(...FOLDER_OPTION)
     .action(async (host: string, { folder }: FolderFlag) => {
+      const { saveTwinAddress } = await import('@bcos-ts/provision/internal/twin')
       await connectAgent(folder).move({ host })
+      saveTwinAddress(folder, { host })
       terminal.print(`The other members now use ${host}.`)
     })
   alliance

@@ -108,6 +108,8 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
   hasEnded: '节点启动后已自行退出',
   isStopped: '节点已停止',
   hasEndedRemedy: '退出原因见 nohup.out 和 log/ 中最新的文件，处理后请运行 start.sh。',
+  twinWaits: '该孪生节点正在等待数据库空闲',
+  keyHasCopy: '根密钥可以恢复丢失的节点密钥',
   isStoppedRemedy: '请运行 start.sh。',
   runningCheck: '运行状态',
   otherNodeRemedy:

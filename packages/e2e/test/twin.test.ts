@@ -1,0 +1,212 @@
+// @module-tag long
+/** A bank with twins pays in a group of two sealers, which needs its vote for every block. Pauses are reported. */
+import { execFile } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { systemClock } from '@bcos-ts/common'
+import { standardSuite } from '@bcos-ts/crypto'
+import { isWaiting } from '@bcos-ts/provision/internal/twin'
+import { connectAgent } from '@bcos-ts/provision/organisation'
+import { compiledContract } from '@bcos-ts/relay'
+import { Client, Contract, everyItem, generateAccount, httpTransport } from '@bcos-ts/sdk'
+import { reservePorts } from '@bcos-ts/testing/servers'
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { type Cable, layCable } from './alliance/cable.ts'
+import { Machine, soon } from './alliance/machines.ts'
+import { Payments } from './alliance/payments.ts'
+import { type AnyServer, startServer, type System, whyNoServer } from './use-database.ts'
+
+const SYSTEM = (process.env['BCOS_TS_TWIN_SERVER'] ?? 'postgres') as System
+const [FIRST, SECOND, PARTNER] = ['a/alliance', 'a/alliance-2', 'b/alliance'] as const
+const SITES: readonly string[] = [FIRST, SECOND, PARTNER]
+const LONG_MS = 300_000
+const payer = generateAccount(standardSuite)
+
+let parent: string
+let firstPort: number
+let a: Machine, b: Machine
+let server: AnyServer
+let cable: Cable
+let payments: Payments
+let token: string
+
+const portsOf = (site: string): number[] =>
+  [0, 1, 2, 3].map((one) => firstPort + 4 * SITES.indexOf(site) + one)
+const read = (site: string, file: string): string =>
+  readFileSync(join(parent, site, file), 'utf8').trim()
+const script = (site: string, name: string) => promisify(execFile)('sh', [join(parent, site, name)])
+const viewOf = (site: string) => connectAgent(join(parent, site)).view()
+const waits = (site: string): boolean => isWaiting(join(parent, site, 'node0'), systemClock.nowMs())
+
+function clientOf(site: string): Client {
+  const url = `http://127.0.0.1:${portsOf(site)[2]}`
+  return new Client({ transport: httpTransport({ url }), groupId: 2, suite: standardSuite })
+}
+
+function editTwin(from: string, to: string): void {
+  const file = 'node0/conf/group.1.ini'
+  writeFileSync(join(parent, SECOND, file), read(SECOND, file).replace(from, to))
+}
+
+/** One payment may have had its votes already. */
+async function paymentsGoOn(): Promise<void> {
+  const count = payments.acknowledged.length
+  await soon('payments go on', () => payments.acknowledged.length > count + 1)
+}
+
+const obstacle = whyNoServer(SYSTEM)
+const note = obstacle === undefined ? '' : ` (skipped: ${obstacle})`
+
+describe.skipIf(note !== '')(`twins${note}`, { timeout: LONG_MS }, () => {
+  beforeAll(async () => {
+    parent = mkdtempSync(join(tmpdir(), 'bcos-ts-twin-'))
+    firstPort = await reservePorts(13)
+    const machine = (site: string) =>
+      new Machine(join(parent, site, '..'), undefined, [
+        '--host',
+        '127.0.0.1',
+        '--ports',
+        portsOf(site).join(),
+      ])
+    ;[a, b] = [machine(FIRST), machine(PARTNER)]
+    ;[server] = await Promise.all([startServer(SYSTEM), a.create('bank-a')])
+    cable = await layCable(firstPort + 12, server.port)
+  }, LONG_MS)
+
+  afterEach(({ task }) => {
+    if (task.result?.state !== 'fail') return
+    const logs = SITES.flatMap((site) =>
+      ['node0', 'agent'].map((one) => read(site, `${one}/nohup.out`).slice(-900)),
+    )
+    throw new Error(logs.join('\n---\n'))
+  })
+
+  afterAll(async () => {
+    payments?.abort()
+    cable.setCut(false)
+    await Promise.allSettled(SITES.map((site) => script(site, 'stop_all.sh')))
+    cable.close()
+    await server.dispose()
+    rmSync(parent, { recursive: true, force: true })
+  }, LONG_MS)
+
+  it('start only on one shared database', async () => {
+    const add = ['add-node', 'alliance', '--twin', '--no-start', '--ports', portsOf(SECOND).join()]
+    expect((await a.run(...add)).err).toContain('group 1 is inside the node')
+    await script(FIRST, 'node0/stop.sh')
+    writeFileSync(join(a.folder, 'password'), server.password)
+    const login =
+      server.user === '' ? '' : ` --db-username ${server.user} --db-passwd-file password`
+    await a.do(
+      ...`move alliance --to ${SYSTEM} --db-name twins --db-ip 127.0.0.1 --db-port ${firstPort + 12}${login}`.split(
+        ' ',
+      ),
+    )
+    expect(await a.do(...add)).toContain('also the root key')
+    editTwin(`db_port=${firstPort + 12}`, `db_port=${server.port}`)
+    editTwin('db_name=twins', 'db_name=other')
+    await expect(script(SECOND, 'node0/start.sh')).rejects.toMatchObject({
+      stdout: expect.stringContaining('both would sign'),
+    })
+    editTwin('db_name=other', 'db_name=twins')
+    await script(SECOND, 'start_all.sh')
+    expect([FIRST, SECOND].map(waits)).toEqual([false, true])
+  })
+
+  it('learn of later members and groups while they wait', async () => {
+    await a.do(
+      'alliance',
+      'approve',
+      'bank-b',
+      await b.startJoining(await a.do('alliance', 'invite', 'bank-b')),
+    )
+    await b.joined()
+    await b.do('group', 'create', 'payments', '--with', 'bank-a')
+    await soon('both are asked', async () =>
+      (await Promise.all(SITES.map(viewOf))).every(({ groups }) => groups.length > 0),
+    )
+    expect((await a.run('group', 'accept', 'payments', '--folder', 'alliance-2')).err).toContain(
+      'this twin waits',
+    )
+    await a.do('group', 'accept', 'payments')
+    await soon('the group runs', async () => (await viewOf(PARTNER)).groups[0]?.chain !== undefined)
+    await b.do('account', 'register', payer.address)
+    const { abi, code } = await compiledContract('Token', 'standard')
+    token = (
+      await Contract.deploy({ client: clientOf(PARTNER), account: payer, abi }, code, [
+        'Yuan',
+        10 ** 9,
+      ])
+    ).address
+    payments = new Payments([clientOf(PARTNER)], payer, token)
+    expect(await a.do('doctor', 'alliance-2')).toContain('waits')
+  })
+
+  it('change over when one loses its database, but still reaches the members', async () => {
+    cable.setCut(true)
+    await paymentsGoOn()
+    expect(await clientOf(SECOND).getSealerList()).toContain(a.nodeId())
+    cable.setCut(false)
+    await soon('the first one waits', () => waits(FIRST))
+    await soon(
+      'the members know the address',
+      async () =>
+        (await viewOf(PARTNER)).members[0]?.endpoint === `127.0.0.1:${portsOf(SECOND)[0]}`,
+    )
+  })
+
+  it('both get the next key', async () => {
+    const old = a.nodeId()
+    await connectAgent(join(parent, SECOND)).revoke({ node: old })
+    await soon('both have it', () =>
+      [FIRST, SECOND].every(
+        (site) =>
+          read(site, 'node0/conf/node.nodeid') !== old &&
+          !read(site, 'agent/memory.json').includes('nextNode'),
+      ),
+    )
+    await soon('it seals', async () =>
+      (await clientOf(PARTNER).getSealerList()).includes(a.nodeId()),
+    )
+    expect(read(SECOND, 'node0/conf/node.nodeid')).toBe(a.nodeId())
+  })
+
+  it('change over when a site freezes, and that site waits when it returns', async () => {
+    await soon('one waits', () => waits(FIRST) !== waits(SECOND))
+    const [running, next] = waits(FIRST) ? [SECOND, FIRST] : [FIRST, SECOND]
+    const pids = ['node0/node.pid', 'agent/agent.pid'].map((file) => Number(read(running, file)))
+    for (const pid of pids) process.kill(pid, 'SIGSTOP')
+    await paymentsGoOn().finally(() => pids.forEach((pid) => process.kill(pid, 'SIGCONT')))
+    await soon('it waits', () => waits(running))
+    expect(await clientOf(next).getSealerList()).toHaveLength(2)
+  })
+
+  it('leave each payment once in the audit, which the partner can read after it has left', async ({
+    annotate,
+  }) => {
+    await payments.stop()
+    const client = clientOf(PARTNER)
+    const height = await client.getBlockNumber()
+    await b.do('group', 'leave', 'payments')
+    await soon(
+      'the group is closed',
+      async () => (await client.node.queryGroupStatus(2)).status === 'DELETED',
+    )
+    await b.do('group', 'past', 'Payments')
+    await soon('the index answers', () =>
+      client.index.status().then(
+        ({ indexedBlock }) => indexedBlock >= height,
+        () => false,
+      ),
+    )
+    const audited = []
+    for await (const one of everyItem(client.index.transfers, { token })) audited.push(one)
+    const paid = audited.toSorted((x, y) => x.blockNumber - y.blockNumber).slice(1)
+    expect(paid.map(({ transactionHash }) => transactionHash.slice(-64))).toEqual(
+      payments.acknowledged.map((hash) => hash.slice(-64)),
+    )
+    await annotate(`pauses in ms: ${payments.waitsMs.filter((ms) => ms > 3000).join(', ')}`)
+  })
+})

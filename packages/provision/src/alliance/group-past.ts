@@ -1,0 +1,32 @@
+/**
+ * An agent closes a group that its organisation has left, unless a file asks the node to serve its past.
+ * @module
+ */
+import { existsSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { replaceFile } from '@bcos-ts/chain-data'
+import { UsageError } from '@bcos-ts/shell'
+import { connectAgent } from './connect-agent.ts'
+import { filesOf } from './settings.ts'
+
+export const pastFileOf = (folder: string, group: number): string =>
+  join(filesOf(folder).conf, `group.${group}.past`)
+
+/** Resolves with the number of the group. Throws `CLI_USAGE` and `ALLIANCE_NO_AGENT`. */
+export async function servePast(folder: string, name: string, isOn: boolean): Promise<number> {
+  const { groups } = await connectAgent(folder).view()
+  const own = groups.filter(({ number }) =>
+    existsSync(join(filesOf(folder).conf, `group.${number}.genesis`)),
+  )
+  const number = own.findLast((one) =>
+    [String(one.number), one.name.toLowerCase()].includes(name.toLowerCase()),
+  )?.number
+  if (number === undefined)
+    throw new UsageError(
+      name,
+      `this node has never run such a group; it has ${own.map((one) => one.name).join(', ') || 'none'}`,
+    )
+  if (isOn) replaceFile(pastFileOf(folder, number), '')
+  else rmSync(pastFileOf(folder, number), { force: true })
+  return number
+}

@@ -1,0 +1,119 @@
+/**
+ * Makes the folder of a twin from that of its organisation.
+ * @module
+ */
+import { cpSync, existsSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { isAbsolute, join, relative, resolve } from 'node:path'
+import { replaceFile } from '@bcos-ts/chain-data'
+import { editTextFile, systemRandom, toHex } from '@bcos-ts/common'
+import { readNodeFolder } from '@bcos-ts/node/internal'
+import { withKeys } from '@bcos-ts/protocol/ini'
+import { UsageError } from '@bcos-ts/shell'
+import { startScript } from '../add-node/join-groups.ts'
+import type { OrganisationParts } from '../alliance/create-organisation.ts'
+import { type AddedNode, type FurtherNodeRequest, planSite } from '../alliance/further-node.ts'
+import { runScript } from '../alliance/next-node.ts'
+import { type AllianceSettings, filesOf, readSettings } from '../alliance/settings.ts'
+import { hasTwin, saveTwinAddress, type TwinFile, twinFileOf, twinSecretOf } from './files.ts'
+
+/** What belongs to the processes of one site. */
+const LOCAL =
+  /^node0\/(?:log|config\.ini\..*|[^/]*\.token)$|^(?:node0|agent)\/(?:nohup\.out|control\.json|\w+\.(?:pid|status|waiting))$/
+
+/** The first node restarts once. `outside` lists the files that its settings name outside the folder. Throws `CLI_…` and `ALLIANCE_…`. */
+export async function addTwin(
+  request: FurtherNodeRequest,
+  { onProgress }: Pick<OrganisationParts, 'onProgress'>,
+): Promise<AddedNode & { readonly outside: readonly string[] }> {
+  if (request.isStandby === true || request.nodeKey !== undefined)
+    throw new UsageError(
+      '--twin',
+      'it has the key of the first node, so it takes neither --standby nor --node-key',
+    )
+  const { folder } = request
+  const { output, own, firstHost, isHere, place } = await planSite(request)
+  if (isInside(folder, output))
+    throw new UsageError('--output', `choose a folder outside ${folder}`)
+  const first = filesOf(folder)
+  const { groups, outside } = databasesOf(folder)
+  const data = resolve(first.node, readNodeFolder(first.config).config.group.dataPath)
+  if (isHere && !isInside(folder, data))
+    throw new UsageError('--host', `both twins would use ${data}; name another machine`)
+  const needsRestart = !hasTwin(first.node)
+  if (!existsSync(twinSecretOf(folder)))
+    replaceFile(twinSecretOf(folder), `${toHex(systemRandom.bytes(32))}\n`, 0o600)
+  replaceFile(twinFileOf(first.node), `${JSON.stringify({ groups } satisfies TwinFile)}\n`)
+  if (needsRestart) {
+    saveTwinAddress(folder, { host: firstHost })
+    onProgress('restarting the first node and its agent')
+    await runScript(first.stopAll)
+    startScript(first.startAll)
+  }
+  try {
+    cpSync(folder, output, {
+      recursive: true,
+      verbatimSymlinks: true,
+      filter: (path) => resolve(path) !== data && !LOCAL.test(relative(folder, path)),
+    })
+    saveTwinAddress(output, place)
+    listenAt(filesOf(output).config, place, firstHost)
+  } catch (error) {
+    rmSync(output, { recursive: true, force: true })
+    throw error
+  }
+  const isStarted = isHere && request.start
+  if (isStarted) {
+    onProgress('starting the twin and its agent')
+    startScript(filesOf(output).startAll)
+  }
+  return { folder: output, nodeId: own.nodeId, settings: readSettings(output), isStarted, outside }
+}
+
+function isInside(folder: string, path: string): boolean {
+  const rest = relative(folder, path)
+  return !rest.startsWith('..') && !isAbsolute(rest)
+}
+
+function databasesOf(folder: string): TwinFile & { readonly outside: readonly string[] } {
+  const { registry } = readNodeFolder(filesOf(folder).config)
+  const groups = registry.ids()
+  const files = groups.flatMap((id) => {
+    const { database, archive } = registry.read(id).config.storage
+    if (database === undefined) {
+      throw new UsageError(
+        '--twin',
+        `twins share their databases, and group ${id} is inside the node; stop it, and run "bcos-ts move ${folder} --group ${id} --to …"`,
+      )
+    }
+    const { caFile, certFile, keyFile } = database.tls ?? {}
+    return [database.passwordFile, caFile, certFile, keyFile, archive].flatMap((file) => file ?? [])
+  })
+  return {
+    groups,
+    outside: [...new Set(files)].filter((file) => !isInside(join(folder, 'node0', 'conf'), file)),
+  }
+}
+
+function listenAt(
+  file: string,
+  { host, ports }: Pick<AllianceSettings, 'host' | 'ports'>,
+  firstHost: string,
+): void {
+  const { p2p, rpc } = readNodeFolder(file).config
+  const any = host.includes(':') ? '::' : '0.0.0.0'
+  const moved = (ip: string): string => (ip === firstHost && ip !== host ? any : ip)
+  const edit = (text: string): string =>
+    withKeys(
+      withKeys(text, 'p2p', {
+        listen_ip: host.startsWith('127.') ? host : moved(p2p.listen.host),
+        listen_port: String(ports.p2p),
+      }),
+      'rpc',
+      {
+        channel_listen_ip: host.startsWith('127.') ? host : moved(rpc.channel.host),
+        channel_listen_port: String(ports.channel),
+        jsonrpc_listen_port: String(ports.rpc),
+      },
+    )
+  replaceFile(file, editTextFile(readFileSync(file), edit), statSync(file).mode)
+}

@@ -1,0 +1,24 @@
+/**
+ * Twins have no link to each other, so both derive the key that follows a revoked one.
+ * @module
+ */
+import { hkdfSync } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
+import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
+import { twinSecretOf } from './files.ts'
+
+export function keyAfter(
+  folder: string,
+  nodeId: string,
+  { isGuomi }: { readonly isGuomi: boolean },
+): EcKeyPair {
+  const secret = readFileSync(twinSecretOf(folder), 'utf8').trim()
+  const bytes = new Uint8Array(hkdfSync('sha256', secret, nodeId, 'next node key', 32))
+  // Below the order of both curves.
+  bytes[0]! &= 0x7f
+  return {
+    ...(isGuomi ? guomiSuite : standardSuite).keyPair(bytes),
+    curve: isGuomi ? 'sm2' : 'secp256k1',
+  }
+}
