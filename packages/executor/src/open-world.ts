@@ -120,8 +120,8 @@ function openSession(
 
 function openNative(
   { native, suite, rules, isFreeStorage }: WorldComponents,
-  { tables, parentHash }: WorldPlace,
+  { tables, parentHash, header: { timestamp } }: WorldPlace,
   hasEthereum: boolean,
 ): NativeSession {
-  return native.open({ tables, suite, rules, parentHash, isFreeStorage, hasEthereum })
+  return native.open({ tables, suite, rules, parentHash, timestamp, isFreeStorage, hasEthereum })
 }

@@ -13,7 +13,7 @@ import {
   TransactionStatus as Status,
 } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS, HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import { mayWrite } from '@bcos-ts/protocol/internal'
+import { DOCUMENTS_ADDRESS, mayWrite } from '@bcos-ts/protocol/internal'
 import type { ImportResult, Standing } from '@bcos-ts/protocol/ports'
 import { committedConfig } from './committed-config.ts'
 import { feeOf } from './ethereum/fees.ts'
@@ -83,8 +83,10 @@ export class Standings {
       return { status: Status.permissionDenied, reason: `SenderNotRegistered: ${reason}` }
     }
     // Any member can register any account. It must not thereby draw the account of another into its own share.
-    const standing = { member: this.#membersOf(group, sender, 'write').join() }
-    if (to !== group.observerContract) this.#registered.set(sender, standing)
+    const standing = { member: this.#membersOf(group, sender, 'write').join() || sender }
+    // Observers and nodes may write to these two only.
+    if (to !== group.observerContract && to !== DOCUMENTS_ADDRESS)
+      this.#registered.set(sender, standing)
     return standing
   }
 

@@ -53,6 +53,10 @@ export interface GroupInit {
   readonly inspector?: GroupService['inspector']
   /** Started last and stopped first. */
   readonly index?: (ChainIndex & Startable) | undefined
+  /** Keeps the content of documents. */
+  readonly documents?: (
+    parts: Pick<GroupParts, 'pool' | 'sync'>,
+  ) => GroupService['documents'] & Startable
   /** Storage of the chain. Already started; stopped last. */
   readonly storage: Pick<Startable, 'stop'>
   /** For a storage that may be closed during a write, and whose server may never answer. @default no limit */
@@ -110,12 +114,15 @@ export function createGroup(init: GroupInit): Group {
   const consensus = init.consensus({ pool, committer, sync })
   engine.made = consensus
   const clients = init.clients?.({ pool }) ?? []
+  const documents = init.documents?.({ pool, sync })
 
   const order: readonly (readonly [string, Startable])[] = [
     ...(init.foundations ?? []).map((one) => ['foundation', one] as const),
     ...Object.entries({ pool, committer, sync, consensus }),
     ...clients.map((one) => ['client', one] as const),
-    ...(init.index === undefined ? [] : [['index', init.index] as const]),
+    ...Object.entries({ documents, index: init.index }).flatMap(([name, part]) =>
+      part === undefined ? [] : [[name, part] as const],
+    ),
   ]
   return {
     id,
@@ -125,6 +132,7 @@ export function createGroup(init: GroupInit): Group {
     sync,
     committer,
     role,
+    documents,
     wantBlock: clients.find((one) => one.wantBlock !== undefined)?.wantBlock,
     call: (request: CallRequest): CallResult => executor.call(request),
     ...(callAsync !== undefined && { callAsync, callApart: callAsync }),

@@ -20,8 +20,10 @@ import type { CryptoSuite } from '@bcos-ts/crypto'
 import { encryptKeyFile } from '@bcos-ts/crypto/disk-encryption'
 import { parseEndpoint } from '@bcos-ts/network'
 import { withKeys } from '@bcos-ts/protocol/ini'
+import { openDocumentKey } from '@bcos-ts/storage-crud/internal/documents'
 import { assertKnownFiles } from '@bcos-ts/storage-crud/level'
 import { parseNodeConfig } from './config/node-config.ts'
+import { documentPlaceOf } from './groups/document-place.ts'
 import { groupRegistryOf } from './groups/file-registry.ts'
 import { type NodeFiles, readNodeFiles, readPem, readText } from './node-files.ts'
 import { assertOffered } from './parts/features.ts'
@@ -64,6 +66,8 @@ export async function encryptNode(init: EncryptNodeInit): Promise<void> {
   }
   const encryption = await enableEncryption(init)
   encryptKeys(files, encryption)
+  for (const id of registry.ids())
+    await openDocumentKey(documentPlaceOf(registry.read(id), { ...init, encryption }))
   for (const group of groups) {
     const progress = (keys: number): void => init.progress?.(databaseOf(group.dataFolder), keys)
     await encryptGroup({ ...group, encryption, progress })

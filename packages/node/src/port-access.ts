@@ -12,13 +12,14 @@ type Folder = Pick<NodeFiles, 'folder' | 'config'>
 export function portAccess(
   { folder, config }: Folder,
   encryption: DataEncryption | undefined,
-): Pick<HttpServerInit, 'allowedOrigins' | 'trustedProxies' | 'access' | 'tls'> {
+): Pick<HttpServerInit, 'allowedOrigins' | 'trustedProxies' | 'access' | 'tls' | 'tokenFolder'> {
   const { allowedOrigins, trustedProxies, access, tls } = config.rpc
   const place = (path: string): string => (path.includes('://') ? path : resolve(folder, path))
   const jwt = access?.jwt && { ...access.jwt, keys: place(access.jwt.keys) }
   return {
     allowedOrigins,
     trustedProxies,
+    tokenFolder: folder,
     access: access && { ...access, jwt, folder },
     tls:
       tls &&
@@ -30,14 +31,13 @@ export function portAccess(
 }
 
 /**
- * The token of the node's own commands, for a port on which their address proves nothing. Start it after the port is
- * open, so that a second process cannot replace the token of the first.
+ * The token of the node's own commands, for documents and for a port on which their address proves nothing.
+ * Start it after the port is open, so that a second process cannot replace the token of the first.
  */
 export function localToken(
-  { folder, config: { rpc } }: Folder,
+  { folder }: Folder,
   logger: Logger,
 ): Startable & { readonly token?: string } {
-  if ((rpc.access ?? rpc.trustedProxies) === undefined) return { start: () => {}, stop: () => {} }
   const token = toHex(systemRandom.bytes(32))
   const file = join(folder, 'local.token')
   const attempt = (change: () => void) => (): void => {

@@ -118,3 +118,10 @@ export class InvalidOptionError extends ProtocolError<
     })
   }
 }
+
+/** A document cannot be sent, stored or read. */
+export class DocumentError extends ProtocolError<'PROTOCOL_DOCUMENT', { readonly reason: string }> {
+  constructor(reason: string) {
+    super('PROTOCOL_DOCUMENT', reason, { details: { reason } })
+  }
+}

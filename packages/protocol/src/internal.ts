@@ -12,7 +12,7 @@ export {
 export { writeBlock } from './codec/block.ts'
 export { ReceiptList } from './codec/receipt-list.ts'
 export { distinctReceipts } from './distinct-receipts.ts'
-export { InvalidOptionError } from './errors.ts'
+export { DocumentError, InvalidOptionError } from './errors.ts'
 export { openTransactionList } from './codec/transaction-list.ts'
 export { adoptSigners, signatureBatchOf } from './senders.ts'
 export {
@@ -28,6 +28,7 @@ export {
   type ExecutionNote,
   HIDDEN_ASSET_ADDRESS,
   hiddenNoteOf,
+  settlementNoteOf,
 } from './execution-notes.ts'
 export { type GenesisChoices, genesisText } from './ini/genesis-template.ts'
 export { settingsText, type StorageType } from './ini/settings-template.ts'
@@ -52,3 +53,36 @@ export { Packer, Unpacker } from './packing.ts'
 export { textAt } from './text-at.ts'
 export { hasVersion2, mayWrite } from './closed-group.ts'
 export { PRIVATE_EXTENSIONS, privateExtensionsIn } from './extensions.ts'
+export {
+  decodeManifest,
+  DOCUMENT_NAME_BYTES_MAX,
+  encodeManifest,
+  isPieceOf,
+  lastPieceOf,
+  type Manifest,
+  PIECE_BYTES,
+  pieceBytesOf,
+} from './documents/manifest.ts'
+export type {
+  DocumentCheck,
+  DocumentCopy,
+  DocumentDraft,
+  DocumentService,
+  DocumentStore,
+} from './documents/ports.ts'
+export {
+  decodeDocumentLimits,
+  decodeDocumentRecord,
+  DOCUMENT_BYTES_MAX,
+  DOCUMENT_PAGE,
+  documentId,
+  DocumentKey,
+  type DocumentLimits,
+  type DocumentRecipient,
+  type DocumentRecord,
+  DOCUMENTS_ADDRESS,
+  documentSpace,
+  encodeDocumentRecord,
+  memberOfNodeAccount,
+  partiesOf,
+} from './documents/records.ts'

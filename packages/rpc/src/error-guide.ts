@@ -187,6 +187,13 @@ export const rpcErrorGuide: Readonly<Record<RpcErrorCode, ErrorGuide>> = {
     remedy:
       'Use a token with that set or group. The set `management` is only for the operator: run `bcos-ts console` with the folder of the node.',
   },
+  RPC_DOCUMENT: {
+    cause:
+      'The node cannot give or take a document: its member is no party, the content is erased, damaged or still on its way, or there is no room.',
+    evidence: 'Error -100030. The message names the case.',
+    remedy:
+      'Ask the node of your own organisation. For content on its way, ask again later. `bcos-ts doctor` lists missing and damaged documents.',
+  },
   RPC_MANAGEMENT_TOKEN: {
     cause:
       'A client over HTTP or WebSocket tried to change groups or peers without the token of the node (`rpc.management=token`).',

@@ -42,6 +42,7 @@ const FAILURES = {
     'This server has no index of the group: a node needs index.enable=true; query servers and dev --ethereum have none',
   ],
   RPC_INVALID_FILTER: [-100_011, ''],
+  RPC_DOCUMENT: [-100_030, ''],
   RPC_TOKEN_REFUSED: [-100_020, 'Unauthorized: '],
   RPC_ACCESS_DENIED: [-100_021, 'Forbidden: '],
   // Ethereum's methods (protocol/ethereum-rpc §5).

@@ -379,12 +379,14 @@ class HttpCaller implements RpcCaller {
   readonly path: string
   readonly client: string
   readonly admit: RpcCaller['admit']
+  readonly mayUseDocuments: boolean | undefined
   readonly chargeAnswer: RpcCaller['chargeAnswer']
   readonly groups: ReadonlySet<number> | undefined
   readonly #request: IncomingMessage
   readonly #gate: Gate
 
-  constructor(request: IncomingMessage, gate: Gate, { client, grant }: Visitor) {
+  constructor(request: IncomingMessage, gate: Gate, { client, grant, hasToken }: Visitor) {
+    this.mayUseDocuments = hasToken
     this.path = pathOf(request)
     this.client = client
     this.admit = grant?.admit

@@ -55,6 +55,8 @@ export interface RpcCaller {
   readonly expectReceipt?: (() => void) | undefined
   /** Why this caller may not change groups and peers; absent when it may. */
   readonly managementRefusal?: string | undefined
+  /** Whether this caller may read and upload the content of documents. @default false */
+  readonly mayUseDocuments?: boolean | undefined
   /** Checks rate limits and permissions. Throws {@link RpcError}. Called before the method is looked up. */
   readonly admit?: ((method: string, groupId: number | undefined) => void) | undefined
   /** Only for a client with a rate. Counts an answer, or returns `false` when a refusal must take its place. */

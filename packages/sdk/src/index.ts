@@ -247,3 +247,11 @@ export {
 } from './contract/registration.ts'
 export type { ExpiredTrace, TracedCall, TransactionTrace } from './json/trace.ts'
 export { formatAmount, parseAmount, type TokenDetails, tokenDetails } from './contract/token.ts'
+export type { DocumentContent, DocumentSource, OpenDocument } from './documents/content.ts'
+export { Documents, type ListedDocument, type OutgoingDocument } from './documents/documents.ts'
+export type {
+  DocumentCopy,
+  DocumentLimits,
+  DocumentRecipient,
+  DocumentRecord,
+} from '@bcos-ts/protocol/internal'

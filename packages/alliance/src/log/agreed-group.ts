@@ -25,6 +25,8 @@ export interface AgreedGroup extends ClosedGroup {
   readonly closingVotes: ReadonlyMap<string, ClosingVote>
   /** The further nodes of its members. A closed group has one node for each account, so each has an account without a key. */
   readonly further?: readonly GroupMember[]
+  /** The members that receive every document. */
+  readonly regulators?: readonly string[]
   /** The standbys of its sealers. */
   readonly standbys?: readonly FurtherNode[]
   /** Whether its chain should have version 2 of the rules of closed groups. */
@@ -63,9 +65,24 @@ export function agreedGroups(state: AllianceState): readonly AgreedGroup[] {
       closingVotes,
       further,
       standbys,
+      regulators: number === ALLIANCE_GROUP ? [] : regulatorsOf(state, group),
       isVersion2,
     })
   })
+}
+
+/** Those who were invited only to observe. A sealer or a writer can step down alone, and must gain nothing by it. */
+function regulatorsOf(
+  { members }: AllianceState,
+  { roles, writers, formerWriters }: Pick<AllianceGroup, 'roles' | 'writers' | 'formerWriters'>,
+): readonly string[] {
+  return [...roles.keys()].filter(
+    (id) =>
+      roles.get(id) === 'observer' &&
+      members.get(id)?.isObserver === true &&
+      !writers?.has(id) &&
+      !formerWriters?.has(id),
+  )
 }
 
 function accountOfNode(nodeId: string): string {

@@ -145,14 +145,16 @@ function roleOfNode(role: FullRole): Role {
 }
 
 function writersAfter(
-  { writers }: AllianceGroup,
+  { writers, formerWriters }: AllianceGroup,
   member: string,
   role: FullRole,
-): Pick<AllianceGroup, 'writers'> {
+): Pick<AllianceGroup, 'writers' | 'formerWriters'> {
   if (role === 'writer') return { writers: new Set(writers).add(member) }
-  return writers === undefined
-    ? {}
-    : { writers: new Set([...writers].filter((id) => id !== member)) }
+  if (writers?.has(member) !== true) return {}
+  return {
+    writers: new Set([...writers].filter((id) => id !== member)),
+    formerWriters: new Set(formerWriters).add(member),
+  }
 }
 
 /**
@@ -176,6 +178,9 @@ export function passMembership(
       ...group,
       roles: withEntry(group.roles, to, roleOfNode(role)),
       ...writersAfter(group, to, role),
+      ...(group.formerWriters?.has(from) && {
+        formerWriters: new Set(group.formerWriters).add(to),
+      }),
     }
   }
   return new Map(Array.from(groups, ([key, group]) => [key, pass(group)]))

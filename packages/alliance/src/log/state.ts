@@ -72,6 +72,8 @@ export interface AllianceGroup {
   readonly waiting: ReadonlyMap<string, Role>
   /** The observers whose accounts write, also those that have not answered. */
   readonly writers?: ReadonlySet<string>
+  /** Members that were writers once. They never become regulators. */
+  readonly formerWriters?: ReadonlySet<string>
   /** Votes for changes that are not decided, by member and role. */
   readonly votes: ReadonlyMap<string, ReadonlySet<string>>
   /** @default 'open' */

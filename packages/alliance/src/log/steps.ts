@@ -12,6 +12,7 @@ import { type ActualRoles, roleSteps } from './plan.ts'
 /** A transaction of the organisation, other than a change of a role in an open group. */
 export type RuleStep =
   | MemberStep
+  | { readonly kind: 'regulators'; readonly members: string }
   | { readonly kind: 'observerContract'; readonly address: string }
   | { readonly kind: 'close'; readonly group: ClosedGroup; readonly signatures: readonly string[] }
   /** A vote in the committee of 2.x. */
@@ -54,8 +55,14 @@ export function stepsOf(agreed: AgreedGroup, actual: ActualRoles, self: string):
     ...(closed.observerContract === address
       ? []
       : [{ kind: 'observerContract', address } as const]),
+    ...regulatorSteps(agreed, actual),
     ...memberSteps({ wanted: nodesOf(agreed), present: closed.members, actual, isVersion2 }),
   ]
+}
+
+function regulatorSteps({ regulators = [] }: AgreedGroup, actual: ActualRoles): readonly Step[] {
+  const members = regulators.toSorted().join() || 'none'
+  return (actual.regulators ?? members) === members ? [] : [{ kind: 'regulators', members }]
 }
 
 function closingSteps(agreed: AgreedGroup): readonly Step[] {

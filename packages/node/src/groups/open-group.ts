@@ -29,6 +29,7 @@ import {
   type SynchronizerComponents,
   type TxPoolComponents,
 } from '@bcos-ts/ledger'
+import { GroupDocuments } from '@bcos-ts/ledger/internal'
 import type {
   BlockExecutor,
   BlockStore,
@@ -37,6 +38,7 @@ import type {
   TableStorage,
   TxPool,
 } from '@bcos-ts/protocol/ports'
+import { DocumentFolder } from '@bcos-ts/storage-crud/internal/documents'
 import { recordBlocks, TransactionTimes } from '@bcos-ts/telemetry'
 import { laneClocks, openCalls } from '@bcos-ts/workers'
 import { stateHashOf } from '../chain-crypto.ts'
@@ -47,6 +49,7 @@ import type { EngineHost } from '../parts/define-parts.ts'
 import { checkFeatures, whyNot } from '../parts/features.ts'
 import { type GroupParts, groupPartsOf } from '../parts/group-parts.ts'
 import { ofPart } from '../parts/load-parts.ts'
+import { documentPlaceOf } from './document-place.ts'
 import { withPast } from './former-member.ts'
 import type { GroupComponents } from './group-components.ts'
 import { backupsInThreads, callsOf, lanesOf, threadProgramOf } from './group-threads.ts'
@@ -117,6 +120,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
       stopLimit: stopLimitOf(init, components),
       pool: ({ admission }) => createPool(base, { admission, standingOf, hasCppMembers }, opened),
       sync: (others) => createSync(base, others),
+      documents: (others) => createDocuments(base, others),
       clients: ({ pool }) => [
         createIdleBlocks({ ...components, heartbeatMs, groupId, chain: store, pool }),
       ],
@@ -261,6 +265,20 @@ function createSync(
       keepDifference: differenceKeeper(init.dataFolder, logger, encryption?.entries),
     },
   )
+}
+
+function createDocuments(
+  { init, components, store }: Base,
+  others: Pick<Group, 'pool' | 'sync'>,
+): GroupDocuments {
+  return new GroupDocuments({
+    ...components,
+    ...others,
+    groupId: init.genesis.groupId,
+    chain: store,
+    store: new DocumentFolder(documentPlaceOf(init, components)),
+    logger: components.logger.child('DOCUMENTS'),
+  })
 }
 
 function snapshotsOf({

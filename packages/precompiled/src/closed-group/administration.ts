@@ -83,7 +83,7 @@ export function runByVote<TSelf>(
 }
 
 /** The own account of a member votes only for this member, whoever has registered it. */
-function votersOf(call: NativeFrame<unknown>, group: ClosedGroup): readonly Address[] {
+export function votersOf(call: NativeFrame<unknown>, group: ClosedGroup): readonly Address[] {
   const { tables, origin } = call
   const isOwn = group.members.some(({ member }) => member === origin)
   const rights = rightsIn(readValue(tables, rightsKey(origin)))

@@ -10,10 +10,12 @@ import {
   closingDigest,
   decodeClosedGroup,
   DEFAULT_RULES,
+  EXTENSION_KEYS,
   GROUP_MEMBERS_ADDRESS,
   refusalOfSender,
 } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
+import { DOCUMENTS_ADDRESS, memberOfNodeAccount } from '@bcos-ts/protocol/internal'
 import type { GroupGate, NativeContext } from '@bcos-ts/protocol/ports'
 import { committedConfig, ConfigKey } from '../contracts/system-config.ts'
 import { enableExtension, genesisOf, hasTheSealers } from '../extension-vote.ts'
@@ -44,10 +46,23 @@ export class Gate implements GroupGate {
   refusalOf(origin: Address, to: Address | undefined): string | undefined {
     const group = this.#closed()
     const config = (key: string) => committedConfig(this.#context.tables, key)?.value
-    return group && refusalOfSender(group, { origin, to }, config)
+    const refusal = group && refusalOfSender(group, { origin, to }, config)
+    if (group === undefined || refusal === undefined || !this.isDocuments(to)) return refusal
+    return memberOfNodeAccount(group, origin, this.#context.suite) === undefined
+      ? refusal
+      : undefined
+  }
+
+  /** Whether this is the contract of the extension `documents`. Other addresses cost no read. */
+  isDocuments(address: Address | undefined): boolean {
+    return (
+      address === DOCUMENTS_ADDRESS &&
+      committedConfig(this.#context.tables, EXTENSION_KEYS.documents) !== undefined
+    )
   }
 
   isAdministrative(to: Address | undefined): boolean {
+    if (this.isDocuments(to)) return true
     return (
       (to === GROUP_MEMBERS_ADDRESS || isAdministrative(to ?? '', this.#context)) && this.isClosed
     )

@@ -29,6 +29,8 @@ export interface NativeFrame<TSelf = undefined> {
   readonly blockNumber: number
   /** Hash of the previous block, 32 bytes. */
   readonly parentHash: Uint8Array
+  /** Time of the block, ms since 1970. */
+  readonly timestamp?: bigint | undefined
   /** Signer of the transaction. Access lists refer to it. */
   readonly origin: Address
   /** Immediate caller: a contract, or the origin itself. */
@@ -90,7 +92,7 @@ export interface FunctionDetails<TSelf, S extends string> {
    */
   readonly criticalFields?: (...args: ArgumentsOf<S>) => readonly ByteText[]
   /** Whether chains of a format have the function. @default all do */
-  readonly existsIn?: (rules: VersionRules) => boolean
+  readonly existsIn?: (rules: VersionRules, tables?: StateTables) => boolean
   /** The text to hash for the selector, if it is not the canonical signature. The function is then not in the ABI. */
   readonly selectorText?: string
   run(call: NativeFrame<TSelf>, ...args: ArgumentsOf<S>): ResultOf<S> | CodeWord
@@ -107,7 +109,7 @@ export interface NativeFunction<TSelf = undefined> {
   readonly isCallable: boolean
   readonly permission: string | undefined
   readonly charges: readonly Operation[]
-  readonly existsIn?: ((rules: VersionRules) => boolean) | undefined
+  readonly existsIn?: ((rules: VersionRules, tables?: StateTables) => boolean) | undefined
   readonly criticalFields: ((args: readonly ArgumentValue[]) => readonly ByteText[]) | undefined
   run(call: NativeFrameInit<TSelf>, args: readonly ArgumentValue[]): NativeResult
 }

@@ -9,6 +9,7 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import { administers, managedContract } from '../administration.ts'
 import { isAdministrative, runByVote } from '../closed-group/administration.ts'
+import { documents } from '../closed-group/documents.ts'
 import type { Gate } from '../closed-group/gate.ts'
 import { groupMembers } from '../closed-group/group-members.ts'
 import { ethereumBalances } from '../contracts/balances.ts'
@@ -105,6 +106,7 @@ export class Session implements NativeSession {
 
   #contractAt(address: Address): NativeContract | undefined {
     if (address === BALANCES_ADDRESS && this.#context.hasEthereum === true) return ethereumBalances
+    if (this.gate.isDocuments(address)) return documents
     if (address !== GROUP_MEMBERS_ADDRESS) return this.#contracts.get(address)
     return this.gate.isClosed ? groupMembers : undefined
   }
@@ -130,6 +132,7 @@ export class Session implements NativeSession {
       rules,
       blockNumber,
       parentHash,
+      timestamp: this.#context.timestamp,
       origin,
       sender,
       gas,
@@ -165,7 +168,7 @@ export class Session implements NativeSession {
 
   #find<TSelf>(table: FunctionTable<TSelf>, input: Uint8Array): NativeFunction<TSelf> | undefined {
     const found = this.#dispatcher.find(table, input)
-    return found?.existsIn?.(this.#rules) === false ? undefined : found
+    return found?.existsIn?.(this.#rules, this.#context.tables) === false ? undefined : found
   }
 
   #declaredFields(contract: NativeContract, input: Uint8Array): readonly string[] | undefined {

@@ -9,6 +9,14 @@ const GUIDE = {
     remedy:
       'Send the transaction exactly as the SDK signed it, as hexadecimal text with or without 0x.',
   },
+  PROTOCOL_DOCUMENT: {
+    cause:
+      'A document exceeds a limit or differs from its hash, the group lacks the extension `documents`, or the key of the files cannot be read.',
+    evidence:
+      'Thrown by `Documents` of the SDK, and by `backup` and `restore`. The message names the case.',
+    remedy:
+      'Follow the message. `bcos-ts doctor` checks the documents of a node; docs/guides/documents.md lists the limits.',
+  },
   PROTOCOL_INVALID_OPTION: {
     cause:
       'A program has passed an option that the function cannot use, such as a port above 65535.',

@@ -1,4 +1,5 @@
 import type { ByteText } from '@bcos-ts/common'
+import type { DocumentService } from '../documents/ports.ts'
 import type { JsonObject } from '../json.ts'
 import type { HashText, NodeId } from '../primitives.ts'
 import type { Transaction } from '../transaction.ts'
@@ -33,6 +34,8 @@ export interface GroupService {
   readonly inspector?: StateInspector | undefined
   /** Transactions, events and tokens by address and time. */
   readonly index?: ChainIndex | undefined
+  /** The content of documents, for the JSON-RPC methods. It can change in any release. */
+  readonly documents?: DocumentService | undefined
   /**
    * Tells an idle group with the extension `ethereum` that a client watches its height. With `asker`, the client also needs a
    * recent time, and should wait for the promise, which never rejects (protocol/ethereum §4).

@@ -12,6 +12,8 @@ export interface NativeContext {
   readonly rules?: VersionRules | undefined
   /** Hash of the parent block, 32 bytes. */
   readonly parentHash: Uint8Array
+  /** Time of the block, ms since 1970. */
+  readonly timestamp?: bigint | undefined
   /** Whether the chain uses the gas prices of `evm.enable_free_storage`. */
   readonly isFreeStorage: boolean
   /** Whether the group has the extension `ethereum`. A session then serves one transaction. @default false */

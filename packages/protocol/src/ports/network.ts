@@ -10,6 +10,7 @@ export const P2pModule = {
   txPool: 10,
   raft: 11,
   idle: 64,
+  documents: 65,
 } as const
 
 /** `(groupId << 16) | moduleId`. Modules of the node use group 0. */

@@ -16,7 +16,8 @@ import {
   ResultCode,
   resultCodeMessage,
 } from '@bcos-ts/protocol'
-import { type AbiValue, decodeAbi } from '@bcos-ts/protocol/abi'
+import { type AbiValue, decodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal'
 import {
   type Client,
   Governance,
@@ -57,7 +58,9 @@ export class ChainRules implements GroupRules {
   /** What protects a group at present. */
   async protectionOf(
     group: number,
-  ): Promise<Pick<ActualRoles, 'closed' | 'consents' | 'committee' | 'hasOperators'>> {
+  ): Promise<
+    Pick<ActualRoles, 'closed' | 'consents' | 'regulators' | 'committee' | 'hasOperators'>
+  > {
     const text = await this.#read(group, 'describe()').catch((error: unknown) => {
       // An open group has no contract at this address.
       if (isBcosError(error, 'SDK_CALL_FAILED')) return ''
@@ -67,6 +70,7 @@ export class ChainRules implements GroupRules {
     if (closed !== undefined)
       return {
         closed,
+        regulators: await this.#regulatorsOf(group),
         consents: await this.#read(group, 'rightsOf(address)', `0x${GROUP_MEMBERS_ADDRESS}`),
       }
     const governance = new Governance(this.#userOf(group))
@@ -143,6 +147,17 @@ export class ChainRules implements GroupRules {
     return rights.match(/[0-9a-f]{40}/g) ?? []
   }
 
+  /** `undefined` without the extension `documents`. */
+  async #regulatorsOf(group: number): Promise<string | undefined> {
+    const { address, suite } = this.#init.account
+    const { status, output } = await this.#clientOf(group).call(
+      address,
+      DOCUMENTS_ADDRESS,
+      selectorOf('regulators()', suite),
+    )
+    return status === 0 && output.length > 0 ? String(decodeAbi(['string'], output)[0]) : undefined
+  }
+
   async #list(
     group: number,
     member: string,
@@ -198,6 +213,8 @@ function callOf(step: RuleStep): Call {
         nodeId,
       ]
     }
+    case 'regulators':
+      return [DOCUMENTS_ADDRESS, 'setRegulators(string)', step.members]
     case 'observerContract':
       return [GROUP_MEMBERS_ADDRESS, 'setObserverContract(address)', `0x${step.address}`]
     case 'close': {

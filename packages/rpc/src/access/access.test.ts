@@ -99,7 +99,7 @@ it('lets readers call only what is about the chain', () => {
       .toSorted()
       .join(' '),
   ).toBe(
-    'call getAddressInfo getBalance getClientVersion getCode getExtensions getIndexStatus getSystemConfigByKey getTableRows getTables getTotalTransactionCount rpc_modules',
+    'call getAddressInfo getBalance getClientVersion getCode getDocumentCopies getExtensions getIndexStatus getSystemConfigByKey getTableRows getTables getTotalTransactionCount rpc_modules',
   )
 })
 

@@ -12,7 +12,7 @@ import { Grant, type GrantRates, type Holder } from './grant.ts'
 import { JwtIssuer, type JwtSettings } from './jwt.ts'
 import { Rates } from './rates.ts'
 import { EXPIRED, Refusal, TOO_MUCH } from './refusal.ts'
-import type { Rights } from './rights.ts'
+import { type Rights, setOf } from './rights.ts'
 import { type TokenEntry, TokenFolder } from './token-folder.ts'
 
 /** The rights of clients without a token, and of those with a JWT. */
@@ -25,6 +25,8 @@ export interface AccessRules {
 export interface GateInit {
   /** With the folder of the node, which has its tokens. @default every client may call every method */
   readonly access?: (AccessRules & { readonly folder: string }) | undefined
+  /** The folder of the node. Without `access`, its tokens matter only for documents. */
+  readonly tokenFolder?: string | undefined
   /** Addresses or ranges of the proxies whose `X-Forwarded-For` is believed. @default none */
   readonly trustedProxies?: readonly string[] | undefined
   /** The token of the node's own commands. `access` does not limit it, but `management` does. */
@@ -39,6 +41,8 @@ export interface Visitor {
   readonly client: string
   /** Absent for a client without limits. */
   readonly grant?: Grant | undefined
+  /** Whether it has shown a valid token. Only then can it use documents, as far as its grant allows. */
+  readonly hasToken?: boolean
 }
 
 /** Signatures that are checked for one address, per second. */
@@ -64,7 +68,8 @@ export class Gate {
     this.#init = init
     this.#clock = clock
     this.#log = log
-    this.#tokens = access && new TokenFolder(access.folder)
+    const folder = access?.folder ?? init.tokenFolder
+    this.#tokens = folder === undefined ? undefined : new TokenFolder(folder)
     this.#issuer = access?.jwt && new JwtIssuer(access.jwt, clock)
     this.#rates = { requests: new Rates(clock), bytes: new Rates(clock) }
     this.#checks = new Rates(clock)
@@ -83,14 +88,15 @@ export class Gate {
   ): Promise<Visitor | Refusal> {
     const { access, localToken, management } = this.#init
     const client = shareOf(address)
-    if (access === undefined) return { client }
     const token = tokenOf(request)
+    if (access === undefined) return this.#ofOpenPort(client, token)
     if (token === undefined) {
       return access.anonymous.methods.length > 0 || isHealthCheck
         ? this.#visitorOf({ ...access.anonymous, client })
         : new Refusal(401, 'send a token as "Authorization: Bearer …", or add ?token=… to the URL')
     }
-    if (isSame(token, localToken) || isSame(token, management?.token)) return { client: 'operator' }
+    if (isSame(token, localToken) || isSame(token, management?.token))
+      return { client: 'operator', hasToken: true }
     const holder = token.includes('.') ? await this.#ofJwt(token, client) : this.#ofToken(token)
     return holder instanceof Refusal ? holder : this.#visitorOf(holder)
   }
@@ -111,10 +117,28 @@ export class Gate {
       : ': send what is in local.token, in the folder of the node, as "Authorization: Bearer …"'
   }
 
+  /** Without rules of access, only a token for documents counts. */
+  #ofOpenPort(client: string, token: string | undefined): Visitor {
+    if (token === undefined) return { client }
+    if (isSame(token, this.#init.localToken)) return { client, hasToken: true }
+    const holder = this.#ofToken(token)
+    if (
+      holder instanceof Refusal ||
+      !holder.methods.some((one) => (setOf(one) ?? one) === 'documents')
+    )
+      return { client }
+    const visitor = this.#visitorOf(holder)
+    return visitor instanceof Refusal ? { client } : visitor
+  }
+
   #visitorOf(holder: Holder): Visitor | Refusal {
     const reason = holder.ended?.()
     if (reason !== undefined) return new Refusal(401, reason)
-    return { client: holder.client, grant: new Grant(holder, this.#rates) }
+    return {
+      client: holder.client,
+      grant: new Grant(holder, this.#rates),
+      hasToken: holder.ended !== undefined,
+    }
   }
 
   #ofToken(token: string): Holder | Refusal {

@@ -1,4 +1,5 @@
 import { GROUP_ID_MAX } from '@bcos-ts/protocol'
+import { documentMethods } from '../methods/documents.ts'
 import { methods as builtIn } from '../methods/index.ts'
 
 /** What a client may do. */
@@ -11,7 +12,7 @@ export interface Rights {
   readonly rate?: number | undefined
 }
 
-const SETS = ['read', 'send', 'node', 'trace', 'amop', 'metrics', 'all', 'none']
+const SETS = ['read', 'send', 'node', 'trace', 'amop', 'metrics', 'documents', 'all', 'none']
 
 /** The form of a list of methods, for messages. */
 export const METHODS_FORM: string = `sets (${SETS.join(', ')}) or methods (getCode, eth_*), separated by commas`
@@ -27,6 +28,7 @@ const OF_THE_NODE =
 export function setOf(method: string): string | undefined {
   if (!builtIn.has(method) && !ETHEREUM.test(method)) return undefined
   if (/^(?:eth_)?send/.test(method)) return 'send'
+  if (Object.hasOwn(documentMethods, method)) return 'documents'
   if (MANAGEMENT.test(method)) return 'management'
   if (method.startsWith('debug_') || method === 'getTransactionTrace') return 'trace'
   return OF_THE_NODE.test(method) ? 'node' : 'read'
@@ -43,6 +45,8 @@ export function isRepeatable(method: string): boolean {
 export function includesMethod(list: readonly string[], method: string): boolean {
   const set = setOf(method)
   if (set === 'management') return false
+  // Neither `all` nor `get*` was meant to include secrets.
+  if (set === 'documents') return list.includes(set) || list.includes(method)
   return list.some(
     (one) =>
       one === 'all' ||

@@ -97,9 +97,17 @@ export class RpcFrames {
   }
 
   #caller(refusals: RpcCaller['refusals']): RpcCaller {
-    const { client, grant, managementRefusal } = this.#session
+    const { client, grant, managementRefusal, mayUseDocuments } = this.#session
     const [groups, chargeAnswer] = [grant?.groups, grant?.chargeAnswer]
-    return { refusals, client, groups, chargeAnswer, managementRefusal, admit: this.#parts.admit }
+    return {
+      refusals,
+      client,
+      groups,
+      chargeAnswer,
+      managementRefusal,
+      mayUseDocuments,
+      admit: this.#parts.admit,
+    }
   }
 
   /** A handshake changes it. */

@@ -158,6 +158,11 @@ export class ChannelSession {
     return this.#connection.sdkKey
   }
 
+  /** A certificate is not enough: the authority of any member can issue one under any name. */
+  get mayUseDocuments(): boolean {
+    return this.#connection.visitor?.hasToken === true
+  }
+
   get managementRefusal(): string | undefined {
     return this.#connection.managementRefusal
   }

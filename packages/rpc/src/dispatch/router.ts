@@ -4,6 +4,7 @@ import { RpcError } from '../errors.ts'
 import { invalidParams } from '../ethereum/errors.ts'
 import { type EthereumMethods, isEthereumPath } from '../ethereum/methods.ts'
 import type { Method, MethodTable, RpcCaller, Target } from '../method.ts'
+import { documentMethods } from '../methods/documents.ts'
 import { SUBMISSIONS } from '../methods/execution.ts'
 import { groupMethods, methods, ownGroupMethods } from '../methods/index.ts'
 import { methodOf, type OwnMethods } from '../own-methods.ts'
@@ -70,6 +71,11 @@ export class Router {
   /** Throws when the caller lacks the right, or has used up its rate. */
   admit(caller: RpcCaller, method: string, groupId: number | undefined): void {
     caller.admit?.(method, groupId)
+    if (caller.mayUseDocuments === true || !Object.hasOwn(documentMethods, method)) return
+    throw new RpcError(
+      'RPC_ACCESS_DENIED',
+      'the content of documents needs a token with the set "documents", over HTTP or WebSocket; on the machine of the node, name its folder',
+    )
   }
 
   /** A method of 2.x. Throws `RPC_METHOD_NOT_FOUND`. */

@@ -4,6 +4,7 @@
  */
 import type { Method, MethodTable } from '../method.ts'
 import * as chain from './chain.ts'
+import { documentMethods, getDocumentCopies } from './documents.ts'
 import * as execution from './execution.ts'
 import { getExtensions } from './extensions.ts'
 import * as groups from './groups.ts'
@@ -31,6 +32,7 @@ const OF_A_GROUP: Readonly<Record<string, Method>> = {
   getCode: chain.getCode,
   getConsensusProgress: status.getConsensusProgress,
   getConsensusStatus: status.getConsensusStatus,
+  getDocumentCopies,
   getEpochSealersList: chain.getEpochSealersList,
   getExecutionDifference: status.getExecutionDifference,
   getExtensions,
@@ -61,6 +63,7 @@ const OF_A_GROUP: Readonly<Record<string, Method>> = {
   sendRawTransactionAndHold: execution.sendRawTransactionAndHold,
   startGroup: groups.startGroup,
   stopGroup: groups.stopGroup,
+  ...documentMethods,
   ...indexMethods,
 }
 

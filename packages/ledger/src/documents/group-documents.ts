@@ -1,0 +1,235 @@
+/**
+ * The documents of one group on one node (protocol/documents). Without the extension it only waits for a vote.
+ * @module
+ */
+import { messageOf, type Startable } from '@bcos-ts/common'
+import {
+  type Address,
+  EXTENSION_KEYS,
+  GROUP_MEMBERS_ADDRESS,
+  type HashText,
+  type NodeId,
+} from '@bcos-ts/protocol'
+import {
+  type DocumentCheck,
+  type DocumentCopy,
+  DocumentError,
+  type DocumentService,
+} from '@bcos-ts/protocol/internal'
+import { ChainView } from './chain-view.ts'
+import { Exchange } from './exchange.ts'
+import type { DocumentsInit } from './init.ts'
+import { Keeper } from './keeper.ts'
+import { Uploads } from './uploads.ts'
+
+const TURN_MS = 500
+/** A check answers after this time, with what it has read. */
+const CHECK_MS = 1500
+/** The node checks by itself this often. */
+const CHECK_PERIOD_MS = 600_000
+
+const REFUSALS: Readonly<Record<Exclude<DocumentCopy, 'here'>, string>> = {
+  none: 'the member of this node is no party to such a document',
+  missing: 'the document has not reached this node yet',
+  damaged: 'the copy on this node is damaged; the node asks the other parties for theirs',
+  erased: 'the document has been erased',
+  restored: 'this node was restored, and shows documents when it has caught up with its group',
+}
+
+export class GroupDocuments implements DocumentService, Startable {
+  readonly #init: DocumentsInit
+  readonly #view: ChainView
+  readonly #exchange: Exchange
+  readonly #keeper: Keeper
+  readonly #uploads: Uploads
+  readonly #undelivered = new Set<HashText>()
+  #state: 'off' | 'opening' | 'open' | 'stopped' = 'off'
+  #fault: string | undefined
+  #followedHeight = -1
+  #unchecked: HashText[] = []
+  #checkedMs: number
+  #checking: { count: number; isOver: boolean; done?: Promise<void> } | undefined
+  #turn: Promise<void> | undefined
+  #isWanted = false
+  #cancel: (() => void) | undefined
+  #unwatch: (() => void) | undefined
+
+  constructor(init: DocumentsInit) {
+    this.#init = init
+    this.#view = new ChainView(init)
+    this.#exchange = new Exchange(init, (id, index, to) => this.#serve(id, index, to))
+    this.#keeper = new Keeper(init, this.#view, this.#exchange, () => this.#wake())
+    this.#uploads = new Uploads(init, this.#view)
+    this.#checkedMs = init.clock.nowMs()
+  }
+
+  async start(): Promise<void> {
+    this.#unwatch = this.#init.chain.onCommit(({ block }) => {
+      if (
+        this.#state !== 'off' ||
+        block.transactions.some(({ to }) => to === GROUP_MEMBERS_ADDRESS)
+      )
+        this.#wake()
+    })
+    await (this.#turn = this.#takeTurn())
+  }
+
+  async stop(): Promise<void> {
+    this.#state = 'stopped'
+    this.#unwatch?.()
+    this.#cancel?.()
+    this.#exchange.stop()
+    await Promise.all([this.#turn, this.#checking?.done, this.#keeper.whenIdle()])
+  }
+
+  member(): Address | undefined {
+    return this.#view.memberOf()
+  }
+
+  copyOf(id: HashText): DocumentCopy {
+    const { store, clock } = this.#init
+    const record = this.#view.record(id)
+    if (store.erased.has(id)) return 'erased'
+    if (record === undefined) return 'none'
+    if (record.erasedBlock !== undefined || clock.nowMs() >= (record.expiresMs ?? Infinity))
+      return 'erased'
+    if (!store.held.has(id) && !store.uploads.has(id))
+      return this.#view.isParty(record) ? 'missing' : 'none'
+    if (store.isRestored) return 'restored'
+    return this.#keeper.damaged.has(id) ? 'damaged' : 'here'
+  }
+
+  async begin(account: Address, manifest: Uint8Array): Promise<HashText> {
+    this.#requireOpen()
+    return this.#uploads.begin(account, manifest)
+  }
+
+  put(id: HashText, index: number, piece: Uint8Array): Promise<void> {
+    return this.#uploads.put(id, index, piece)
+  }
+
+  async piece(id: HashText, index: number): Promise<Uint8Array> {
+    this.#requireOpen()
+    const copy = this.copyOf(id)
+    if (copy !== 'here') throw new DocumentError(REFUSALS[copy])
+    const piece = await this.#init.store.read(id, index)
+    if (piece?.length === 0) throw new DocumentError(`the document has no piece ${index}`)
+    if (piece !== undefined) return piece
+    this.#keeper.noteDamage(id)
+    throw new DocumentError(REFUSALS[this.#init.store.erased.has(id) ? 'erased' : 'damaged'])
+  }
+
+  async check(): Promise<DocumentCheck> {
+    if (this.#state === 'off') this.#requireOpen()
+    const { held } = this.#init.store
+    const checked = await this.#checkSome()
+    const { missing, fault } = this.#keeper.problems()
+    const present = (ids: Iterable<HashText>) => [...ids].filter((id) => held.has(id))
+    const [damaged, undelivered] = [present(this.#keeper.damaged), present(this.#undelivered)]
+    return { held: held.size, checked, missing, damaged, undelivered, fault: this.#fault ?? fault }
+  }
+
+  #requireOpen(): void {
+    if (this.#state === 'open') return
+    throw new DocumentError(
+      this.#state === 'off'
+        ? 'this group lacks the extension documents'
+        : (this.#fault ?? 'the group starts or stops; try again'),
+    )
+  }
+
+  /** A node that is far behind would trust keys that have been replaced. */
+  async #serve(id: HashText, index: number, to: NodeId): Promise<Uint8Array | undefined> {
+    const { store, sync } = this.#init
+    if (!(store.held.has(id) || store.uploads.has(id)) || sync.isFarBehind()) return undefined
+    // A former member does not learn who else has left.
+    if (this.member() === undefined) return undefined
+    const record = this.#view.record(id)
+    return record && this.#view.isParty(record, to) ? this.piece(id, index) : undefined
+  }
+
+  #wake(delayMs = 0): void {
+    this.#isWanted = true
+    if (this.#turn !== undefined || this.#state === 'stopped') return
+    this.#cancel?.()
+    this.#cancel = this.#init.timers.after(delayMs, () => void (this.#turn = this.#takeTurn()))
+  }
+
+  /** A failure of the folder never stops the chain. */
+  async #takeTurn(): Promise<void> {
+    this.#isWanted = false
+    try {
+      await this.#open()
+      if (this.#state === 'open') await this.#work()
+      this.#fault = undefined
+    } catch (error) {
+      const reason = messageOf(error)
+      if (reason !== this.#fault)
+        this.#init.logger.error('Documents are not kept up to date', { reason })
+      this.#fault = reason
+    }
+    this.#turn = undefined
+    if (this.#isWanted) this.#wake()
+    else if (this.#state !== 'off' || this.#fault !== undefined) this.#wake(TURN_MS)
+  }
+
+  async #open(): Promise<void> {
+    if (this.#state === 'off' && this.#view.value(EXTENSION_KEYS.documents) !== '') {
+      this.#state = 'opening'
+      this.#exchange.start()
+    }
+    if (this.#state === 'opening') await this.#init.store.open()
+    if (this.#state === 'opening') this.#state = 'open'
+  }
+
+  async #work(): Promise<void> {
+    const { store, chain, sync, clock } = this.#init
+    const height = chain.height()
+    if (height === this.#followedHeight || (await this.#keeper.follow()))
+      this.#followedHeight = height
+    else this.#isWanted = true
+    if (store.isRestored && this.#view.hasCaughtUp()) await store.endRestore()
+    await this.#uploads.sweep()
+    if (this.#state !== 'open' || sync.isFarBehind()) return
+    this.#keeper.startTasks()
+    if (Math.abs(clock.nowMs() - this.#checkedMs) >= CHECK_PERIOD_MS) void this.#checkSome()
+  }
+
+  /** Resolves with the number of files that have been read. A long one is finished afterwards. */
+  async #checkSome(): Promise<number> {
+    const { timers, clock, logger } = this.#init
+    this.#checkedMs = clock.nowMs()
+    const run = (this.#checking ??= { count: 0, isOver: false })
+    run.done ??= this.#checkFiles(run)
+      .catch((error: unknown) =>
+        logger.warn('Documents cannot be checked', { reason: messageOf(error) }),
+      )
+      .finally(() => (this.#checking = undefined))
+    let cancel: (() => void) | undefined
+    await Promise.race([
+      run.done,
+      new Promise<void>((resolve) => (cancel = timers.after(CHECK_MS, resolve))),
+    ])
+    cancel?.()
+    run.isOver = true
+    return run.count
+  }
+
+  async #checkFiles(run: { count: number; readonly isOver: boolean }): Promise<void> {
+    const { store } = this.#init
+    while (!run.isOver && run.count < store.held.size && this.#state === 'open') {
+      if (this.#unchecked.length === 0) this.#unchecked = [...store.held]
+      const id = this.#unchecked.pop()!
+      if (!store.held.has(id)) continue
+      const record = this.#view.record(id)
+      const isLacking = record?.recipients.some(
+        ({ status }) => status === 'missing' || status === 'wrong',
+      )
+      if (isLacking === true && record?.sender === this.member()) this.#undelivered.add(id)
+      else this.#undelivered.delete(id)
+      if (await store.isIntact(id)) this.#keeper.damaged.delete(id)
+      else this.#keeper.noteDamage(id)
+      run.count += 1
+    }
+  }
+}

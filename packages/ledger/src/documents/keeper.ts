@@ -1,0 +1,210 @@
+/**
+ * Makes the folder of a node agree with the chain: fetches, acknowledges and erases. It keeps no state on disk, so an
+ * empty folder, a restored one and a new node key all take the same path.
+ * @module
+ */
+import { messageOf } from '@bcos-ts/common'
+import type { Address, HashText } from '@bcos-ts/protocol'
+import { DocumentKey, type DocumentRecord } from '@bcos-ts/protocol/internal'
+import type { ChainView } from './chain-view.ts'
+import { Download } from './download.ts'
+import type { Exchange } from './exchange.ts'
+import type { DocumentsInit } from './init.ts'
+import { Statements } from './statements.ts'
+
+/** Rows may be on a server, so one turn reads only so many records. */
+const RECORDS_PER_TURN = 16
+const PAUSE_MS = { first: 250, last: 30_000 }
+/** A recipient reports content as missing after it has asked for this long. */
+const PATIENCE_MS = 30_000
+
+/** A document for which something remains to be done. */
+interface Task {
+  readonly sender: Address
+  dueMs: number
+  pauseMs: number
+  download?: Download
+  failingSinceMs?: number
+  isChecked?: boolean
+  fault?: string | undefined
+}
+
+export class Keeper {
+  readonly damaged: Set<HashText> = new Set()
+  readonly #init: DocumentsInit
+  readonly #view: ChainView
+  readonly #exchange: Exchange
+  readonly #statements: Statements
+  readonly #wake: () => void
+  readonly #tasks = new Map<HashText, Task>()
+  /** One task of each sender runs at a time, so none can delay the documents of another. */
+  readonly #running = new Map<Address, Promise<void>>()
+  /** How much of the two lists of the chain has been read, and for whom. */
+  #read: { readonly member: Address | undefined; sent: number; erased: number } | undefined
+
+  constructor(init: DocumentsInit, view: ChainView, exchange: Exchange, wake: () => void) {
+    this.#init = init
+    this.#view = view
+    this.#exchange = exchange
+    this.#wake = wake
+    this.#statements = new Statements(init)
+  }
+
+  /** Documents that could not be fetched, and the last failure of the own disk. */
+  problems(): { readonly missing: readonly HashText[]; readonly fault: string | undefined } {
+    const { held, erased } = this.#init.store
+    const failing = [...this.#tasks].filter(
+      ([, one]) => (one.failingSinceMs ?? one.fault) !== undefined,
+    )
+    return {
+      missing: failing.map(([id]) => id).filter((id) => !held.has(id) && !erased.has(id)),
+      fault: failing.find(([, { fault }]) => fault !== undefined)?.[1].fault,
+    }
+  }
+
+  noteDamage(id: HashText): void {
+    if (this.damaged.has(id) || !this.#init.store.held.has(id)) return
+    this.#init.logger.warn('A document is damaged, and will be fetched again', { id })
+    this.damaged.add(id)
+    this.#plan(this.#view.record(id))
+    this.#wake()
+  }
+
+  /** Reads some new records. Resolves with whether there were none left. */
+  async follow(): Promise<boolean> {
+    const view = this.#view
+    const member = view.memberOf()
+    if (this.#read === undefined || this.#read.member !== member)
+      this.#read = { member, sent: 0, erased: 0 }
+    const read = this.#read
+    let left = RECORDS_PER_TURN
+    for (const list of ['erased', 'sent'] as const) {
+      for (
+        const length = Number(view.value(DocumentKey[list]));
+        read[list] < length;
+        read[list]++
+      ) {
+        if (left-- === 0) return false
+        await this.#notice(view.value(`${DocumentKey[list]}_${read[list]}`))
+      }
+    }
+    return true
+  }
+
+  startTasks(): void {
+    const nowMs = this.#init.clock.nowMs()
+    const next = new Map<Address, readonly [HashText, Task]>()
+    for (const entry of this.#tasks) {
+      const { sender, dueMs } = entry[1]
+      if (!this.#running.has(sender) && dueMs < (next.get(sender)?.[1].dueMs ?? nowMs + 1))
+        next.set(sender, entry)
+    }
+    for (const [sender, [id, task]] of next) this.#running.set(sender, this.#run(id, task))
+  }
+
+  async whenIdle(): Promise<void> {
+    await Promise.all(this.#running.values())
+  }
+
+  async #notice(id: HashText): Promise<void> {
+    const { store } = this.#init
+    const record = this.#view.record(id)
+    const isHere = store.held.has(id) || store.uploads.has(id)
+    if (record === undefined || !(isHere || this.#view.isParty(record))) return
+    if (record.erasedBlock === undefined) {
+      if (store.uploads.has(id)) await store.keepUpload(id)
+      const isSettled =
+        store.held.has(id) && !this.damaged.has(id) && this.#statusOf(record) === 'received'
+      return this.#plan(record, isSettled ? (record.expiresMs ?? Infinity) : 0)
+    }
+    if (isHere || !store.erased.has(id)) await store.erase(id)
+    this.damaged.delete(id)
+    if (this.#tasks.has(id)) this.#plan(record)
+  }
+
+  #plan(record: DocumentRecord | undefined, dueMs = 0): void {
+    if (record === undefined || dueMs === Infinity) return
+    const task = this.#tasks.get(record.id) ?? { sender: record.sender }
+    this.#tasks.set(record.id, Object.assign(task, { dueMs, pauseMs: PAUSE_MS.first }))
+  }
+
+  /** Whoever is no recipient has nothing to acknowledge. */
+  #statusOf({ recipients }: DocumentRecord): string {
+    const own = this.#view.memberOf()
+    return recipients.find(({ member }) => member === own)?.status ?? 'received'
+  }
+
+  async #run(id: HashText, task: Task): Promise<void> {
+    const { clock, logger } = this.#init
+    task.dueMs = Infinity
+    let dueMs: number | undefined
+    try {
+      dueMs = await this.#step(id, task)
+      task.fault = undefined
+    } catch (error) {
+      if (task.fault === undefined)
+        logger.warn('A document cannot be stored', { id, reason: messageOf(error) })
+      task.fault = messageOf(error)
+    }
+    // It may have been planned again meanwhile.
+    task.dueMs = Math.min(task.dueMs, dueMs ?? clock.nowMs() + task.pauseMs)
+    task.pauseMs = Math.min(2 * task.pauseMs, PAUSE_MS.last)
+    if (dueMs !== undefined) this.#statements.forget(id)
+    if (task.dueMs === Infinity) this.#tasks.delete(id)
+    this.#running.delete(task.sender)
+    this.#wake()
+  }
+
+  /** Resolves with the time of the next step, or with `undefined` for another attempt soon. */
+  async #step(id: HashText, task: Task): Promise<number | undefined> {
+    const { store, clock } = this.#init
+    const record = this.#view.record(id)
+    if (record === undefined || record.erasedBlock !== undefined || store.erased.has(id)) {
+      await task.download?.discard()
+      return Infinity
+    }
+    const { expiresMs = Infinity } = record
+    if (clock.nowMs() >= expiresMs) {
+      // One wrong clock must delete nothing, so the chain decides. A former member hears no more of it.
+      if (this.#view.memberOf() === undefined) await store.erase(id)
+      else this.#statements.make('expire', id)
+      return undefined
+    }
+    if (this.#view.isParty(record))
+      return (await this.#receive(record, task)) ? expiresMs : undefined
+    await task.download?.discard()
+    return expiresMs
+  }
+
+  /** Resolves with whether the content is here, and the chain knows it. */
+  async #receive(record: DocumentRecord, task: Task): Promise<boolean> {
+    const { id } = record
+    const isHere = await this.#obtain(record, task)
+    const status = this.#statusOf(record)
+    if (status === 'received') return isHere
+    const wrongFrom = task.download?.wrongFrom
+    const waitedMs = this.#init.clock.nowMs() - (task.failingSinceMs ?? Infinity)
+    if (wrongFrom !== undefined && status !== 'wrong')
+      this.#statements.make('complain', id, wrongFrom)
+    else if (isHere) this.#statements.make('acknowledge', id)
+    else if (status === 'waiting' && waitedMs >= PATIENCE_MS) this.#statements.make('complain', id)
+    return false
+  }
+
+  async #obtain(record: DocumentRecord, task: Task): Promise<boolean> {
+    const { store, clock } = this.#init
+    const { id } = record
+    if (store.held.has(id) && !this.damaged.has(id)) {
+      task.isChecked ||= await store.isIntact(id)
+      if (task.isChecked) return true
+      this.noteDamage(id)
+    }
+    task.download ??= new Download(this.#init, this.#exchange, record)
+    task.isChecked = await task.download.attempt(this.#view.members())
+    if (task.isChecked) {
+      this.damaged.delete(id)
+      task.pauseMs = PAUSE_MS.first
+    } else task.failingSinceMs ??= clock.nowMs()
+    return task.isChecked
+  }
+}

@@ -1,0 +1,58 @@
+import { bytesToBigInt, concatBytes, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
+import { type Address, type HashText, signTransaction } from '@bcos-ts/protocol'
+import { selectorOf } from '@bcos-ts/protocol/abi'
+import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal'
+import type { DocumentsInit } from './init.ts'
+
+const PAUSE_MS = { first: 5000, last: 600_000 }
+const BLOCKS_VALID = 100
+
+/** The transactions that a node signs with its own key. It repeats one, ever more slowly, while it is asked to. */
+export class Statements {
+  readonly #init: DocumentsInit
+  readonly #secret: Uint8Array
+  readonly #last = new Map<
+    HashText,
+    { readonly text: string; readonly atMs: number; readonly pauseMs: number }
+  >()
+
+  constructor(init: DocumentsInit) {
+    this.#init = init
+    this.#secret = init.random.bytes(32)
+  }
+
+  make(name: 'acknowledge' | 'complain' | 'expire', id: HashText, wrongFrom?: Address): void {
+    const { chain, pool, suite, keys, clock, chainId, groupId } = this.#init
+    const [text, atMs, last] = [`${name} ${wrongFrom}`, clock.nowMs(), this.#last.get(id)]
+    const pauseMs = last?.text === text ? last.pauseMs : 0
+    if (Math.abs(atMs - (last?.atMs ?? 0)) < pauseMs) return
+    this.#last.set(id, {
+      text,
+      atMs,
+      pauseMs: Math.min(2 * pauseMs || PAUSE_MS.first, PAUSE_MS.last),
+    })
+    const [types, more] =
+      name === 'complain'
+        ? ['bytes32,address', (wrongFrom ?? '').padStart(64, '0')]
+        : ['bytes32', '']
+    const data = concatBytes(selectorOf(`${name}(${types})`, suite), fromHex(id + more))
+    const fields = {
+      // While the group makes no blocks, repetitions have one nonce and do not fill the pool.
+      nonce: bytesToBigInt(suite.hash(concatBytes(this.#secret, chain.headHash(), data))),
+      gasPrice: 0n,
+      gas: 30_000_000n,
+      blockLimit: BigInt(chain.height() + BLOCKS_VALID),
+      to: DOCUMENTS_ADDRESS,
+      value: 0n,
+      data,
+      chainId: BigInt(chainId),
+      groupId: BigInt(groupId),
+      extraData: EMPTY_BYTES,
+    }
+    pool.submit(signTransaction(fields, keys, suite))
+  }
+
+  forget(id: HashText): void {
+    this.#last.delete(id)
+  }
+}

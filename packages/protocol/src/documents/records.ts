@@ -1,0 +1,139 @@
+/**
+ * What the chain knows about documents (protocol/documents §2).
+ * @module
+ */
+import { fromHex, toHex } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/common/crypto'
+import type { ClosedGroup } from '../closed-group.ts'
+import type { Address, HashText } from '../primitives.ts'
+
+export const DOCUMENTS_ADDRESS: Address = '0000000000000000000000000000000000004011'
+export const DOCUMENT_BYTES_MAX = 1_073_741_824
+/** Records in one answer. */
+export const DOCUMENT_PAGE = 100
+const SPACE_UNIT = 65_536
+const QUOTA_DEFAULT = 10_737_418_240
+
+/** Keys in `_sys_config_`. The two lists have their length under this key, and their items under `KEY_INDEX`. */
+export const DocumentKey = {
+  sent: 'documents_sent',
+  erased: 'documents_erased',
+  regulators: 'documents_regulators',
+  limits: 'documents_limits',
+  record: (id: HashText): string => `document_${id}`,
+  used: (member: Address): string => `documents_used_${member}`,
+} as const
+
+const STATUSES = ['waiting', 'received', 'missing', 'wrong'] as const
+
+/** What the node of a recipient has said on the chain. */
+export interface DocumentRecipient {
+  readonly member: string
+  /** `received`: stored, and equal to the hash. `missing`: no party has supplied it. `wrong`: one has supplied other bytes. */
+  readonly status: (typeof STATUSES)[number]
+  /** The block with this status. */
+  readonly block: number
+  readonly isRegulator: boolean
+  /** The member that has supplied other bytes, according to this recipient. It stays after `received`. */
+  readonly wrongFrom?: string | undefined
+}
+
+/** A document as every member of the group sees it. */
+export interface DocumentRecord {
+  readonly id: string
+  /** The salted hash of name and content. */
+  readonly hash: string
+  /** The member that has sent it, and the account that has signed. */
+  readonly sender: string
+  readonly account: string
+  /** Its size in bytes, rounded up to 64 KiB. */
+  readonly space: number
+  readonly block: number
+  readonly sentMs: number
+  /** It cannot be erased before this time. */
+  readonly keptUntilMs: number
+  /** Nodes erase it at this time. */
+  readonly expiresMs?: number | undefined
+  readonly erasedBlock?: number | undefined
+  readonly recipients: readonly DocumentRecipient[]
+}
+
+/** The limits on which the sealers of a group vote. */
+export interface DocumentLimits {
+  /** The space of all documents of one sender that are not erased. */
+  readonly quotaBytes: number
+  /** A new document cannot be erased for this time. */
+  readonly keepSeconds: number
+}
+
+export function decodeDocumentLimits(text = ''): DocumentLimits {
+  const [quotaBytes = QUOTA_DEFAULT, keepSeconds = 0] =
+    text === '' ? [] : text.split(';').map(Number)
+  return { quotaBytes, keepSeconds }
+}
+
+export function encodeDocumentRecord(record: DocumentRecord): string {
+  const { id, hash, sender, account, space, block, sentMs, keptUntilMs } = record
+  const recipients = record.recipients.map((one) =>
+    [one.member, one.status, one.block, Number(one.isRegulator), one.wrongFrom].join(':'),
+  )
+  const times = [sentMs, keptUntilMs, record.expiresMs, record.erasedBlock]
+  return [id, hash, sender, account, space, block, ...times, recipients.join(',')].join(';')
+}
+
+const optional = (text: string | undefined): number | undefined => (text ? Number(text) : undefined)
+
+/** `prefix` is put before each address and hash. */
+export function decodeDocumentRecord(text: string, prefix = ''): DocumentRecord | undefined {
+  const [id, hash, sender, account, space, block, sent, kept, expires, erased, list] =
+    text.split(';')
+  if (list === undefined) return undefined
+  return {
+    id: prefix + id,
+    hash: prefix + hash,
+    sender: prefix + sender,
+    account: prefix + account,
+    space: Number(space),
+    block: Number(block),
+    sentMs: Number(sent),
+    keptUntilMs: Number(kept),
+    expiresMs: optional(expires),
+    erasedBlock: optional(erased),
+    recipients: list.split(',').map((item) => {
+      const [member, status, since, isRegulator, wrongFrom] = item.split(':')
+      return {
+        member: prefix + member,
+        status: STATUSES.find((one) => one === status) ?? 'waiting',
+        block: Number(since),
+        isRegulator: isRegulator === '1',
+        wrongFrom: wrongFrom ? prefix + wrongFrom : undefined,
+      }
+    }),
+  }
+}
+
+/** Whoever copies a hash from a waiting transaction gets another id, for which no node has content. */
+export function documentId(
+  { sender, account, hash }: Pick<DocumentRecord, 'sender' | 'account' | 'hash'>,
+  suite: Pick<CryptoSuite, 'hash'>,
+): HashText {
+  return toHex(suite.hash(fromHex(sender + account + hash)))
+}
+
+export function documentSpace(bytes: number): number {
+  return Math.max(1, Math.ceil(bytes / SPACE_UNIT)) * SPACE_UNIT
+}
+
+/** The sender, then the recipients. */
+export function partiesOf({ sender, recipients }: DocumentRecord): readonly Address[] {
+  return [sender, ...recipients.map(({ member }) => member)]
+}
+
+/** The member whose node key has this address. */
+export function memberOfNodeAccount(
+  { members }: ClosedGroup,
+  account: Address,
+  suite: Pick<CryptoSuite, 'address'>,
+): Address | undefined {
+  return members.find(({ nodeId }) => toHex(suite.address(fromHex(nodeId))) === account)?.member
+}

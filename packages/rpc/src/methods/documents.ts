@@ -1,0 +1,75 @@
+/**
+ * The content of documents (protocol/documents §6). Only in this implementation.
+ * @module
+ */
+import { bareHex, InvariantViolation, messageOf, to0x } from '@bcos-ts/common'
+import { DOCUMENT_PAGE, type DocumentService, PIECE_BYTES } from '@bcos-ts/protocol/internal'
+import type { JsonValue } from '@bcos-ts/protocol/json'
+import { RpcError } from '../errors.ts'
+import { type Call, memberGroupOf, method, type Method } from '../method.ts'
+import { parseAddress, parseBytes } from '../params.ts'
+
+async function using(
+  call: Call,
+  groupId: number,
+  use: (documents: DocumentService) => JsonValue | Promise<JsonValue>,
+): Promise<JsonValue> {
+  const { documents } = memberGroupOf(call, groupId)
+  if (documents === undefined)
+    throw new RpcError('RPC_DOCUMENT', 'this server keeps no documents; ask the node')
+  try {
+    return await use(documents)
+  } catch (error) {
+    if (error instanceof RpcError || error instanceof InvariantViolation) throw error
+    throw new RpcError('RPC_DOCUMENT', messageOf(error))
+  }
+}
+
+function requireValid(isValid: boolean): void {
+  if (!isValid) throw new RpcError('RPC_INVALID_PARAMS')
+}
+
+function idOf(text: string): string {
+  const id = bareHex(text)
+  requireValid(/^[0-9a-f]{64}$/.test(id))
+  return id
+}
+
+function pieceOf(text: string): Uint8Array {
+  requireValid(text.length <= 2 * PIECE_BYTES + 2)
+  return parseBytes(text)
+}
+
+/** Says nothing about content, so it is an ordinary reading method. */
+export const getDocumentCopies: Method = method(['i', 's'], (call, [groupId, list]) =>
+  using(call, groupId, (documents) => {
+    const ids = list === '' ? [] : list.split(',', DOCUMENT_PAGE + 1)
+    requireValid(ids.length <= DOCUMENT_PAGE)
+    const member = documents.member()
+    return { member: member && `0x${member}`, copies: ids.map((id) => documents.copyOf(idOf(id))) }
+  }),
+)
+
+/** The set `documents`, which a caller must have been given by name. */
+export const documentMethods: Readonly<Record<string, Method>> = {
+  beginDocument: method(['i', 's', 's'], (call, [groupId, account, manifest]) =>
+    using(
+      call,
+      groupId,
+      async (documents) => `0x${await documents.begin(parseAddress(account), pieceOf(manifest))}`,
+    ),
+  ),
+  putDocumentPiece: method(['i', 's', 'i', 's'], (call, [groupId, id, index, piece]) =>
+    using(call, groupId, async (documents) => {
+      await documents.put(idOf(id), index, pieceOf(piece))
+      return true
+    }),
+  ),
+  getDocumentPiece: method(['i', 's', 'i'], (call, [groupId, id, index]) => {
+    requireValid(index >= 0)
+    return using(call, groupId, async (documents) => to0x(await documents.piece(idOf(id), index)))
+  }),
+  checkDocuments: method(['i'], (call, [groupId]) =>
+    using(call, groupId, (documents) => documents.check()),
+  ),
+}

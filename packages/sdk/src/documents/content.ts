@@ -1,0 +1,120 @@
+/**
+ * Moves the content of a document between a program and its own node, a piece at a time.
+ * @module
+ */
+import { concatBytes, fromHex, systemRandom, to0x, utf8 } from '@bcos-ts/common'
+import {
+  decodeManifest,
+  DOCUMENT_BYTES_MAX,
+  DOCUMENT_NAME_BYTES_MAX,
+  DocumentError,
+  type DocumentRecord,
+  encodeManifest,
+  isPieceOf,
+  lastPieceOf,
+  PIECE_BYTES,
+} from '@bcos-ts/protocol/internal'
+import type { Client } from '../client/client.ts'
+
+/** A `Blob`, a `File`, or the result of `fs.openAsBlob`. It is read twice, and never as a whole. */
+export interface DocumentSource {
+  readonly size: number
+  slice(start: number, end: number): { arrayBuffer(): Promise<ArrayBuffer> }
+}
+
+/** What only the parties of a document see. */
+export interface DocumentContent {
+  /** Up to 255 bytes, such as the name of a file. */
+  readonly name: string
+  /** Up to 1 GiB. Text is sent as UTF-8. */
+  readonly content: string | Uint8Array | DocumentSource
+  /** Called with numbers from 0 to 1. */
+  readonly onProgress?: ((fraction: number) => void) | undefined
+}
+
+/** A document on the own node. */
+export interface OpenDocument {
+  /** The sender has chosen it. Never use it as a path. */
+  readonly name: string
+  readonly size: number
+  /** With name and content, it proves the hash to a third party. */
+  readonly salt: string
+  /** Each piece has been compared with the hash on the chain. */
+  pieces(): AsyncIterable<Uint8Array>
+}
+
+export class Upload {
+  readonly size: number
+  readonly #client: Client
+  readonly #document: DocumentContent
+  readonly #source: Uint8Array | DocumentSource
+
+  constructor(client: Client, document: DocumentContent) {
+    const { name, content } = document
+    this.#client = client
+    this.#document = document
+    this.#source = typeof content === 'string' ? utf8(content) : content
+    this.size = 'size' in this.#source ? this.#source.size : this.#source.length
+    if (!(this.size <= DOCUMENT_BYTES_MAX))
+      throw new DocumentError('a document is text, a Uint8Array or a Blob of up to 1 GiB')
+    if (utf8(name).length > DOCUMENT_NAME_BYTES_MAX)
+      throw new DocumentError(`the name of a document has up to ${DOCUMENT_NAME_BYTES_MAX} bytes`)
+  }
+
+  /** Resolves with the salted hash when the node has stored everything. */
+  async run(account: string): Promise<Uint8Array> {
+    const [client, { name, onProgress }, size] = [this.#client, this.#document, this.size]
+    const [suite, last] = [await client.suite(), lastPieceOf(size)]
+    const hashes: Uint8Array[] = []
+    for (let index = 1; index <= last; index++) {
+      hashes.push(suite.hash(await this.#piece(index)))
+      onProgress?.(index / last / 2)
+    }
+    // Not the source of the client, which a program may have seeded.
+    const manifest = encodeManifest({
+      salt: systemRandom.bytes(32),
+      size,
+      hashes: concatBytes(...hashes),
+      name,
+    })
+    const id = await client.request('beginDocument', account, to0x(manifest))
+    for (let index = 1; index <= last; index++) {
+      await client.request('putDocumentPiece', id, index, to0x(await this.#piece(index)))
+      onProgress?.((last + index) / last / 2)
+    }
+    return suite.hash(manifest)
+  }
+
+  async #piece(index: number): Promise<Uint8Array> {
+    const piece = this.#source.slice(
+      (index - 1) * PIECE_BYTES,
+      Math.min(index * PIECE_BYTES, this.size),
+    )
+    return 'arrayBuffer' in piece ? new Uint8Array(await piece.arrayBuffer()) : piece
+  }
+}
+
+export async function openContent(
+  client: Client,
+  { id, hash }: DocumentRecord,
+): Promise<OpenDocument> {
+  const suite = await client.suite()
+  const read = async (index: number) =>
+    fromHex(String(await client.request('getDocumentPiece', id, index)))
+  const wrong = (): Error => new DocumentError(`the node returns other bytes than those of ${id}`)
+  const first = await read(0)
+  const manifest = decodeManifest(first)
+  if (manifest === undefined || to0x(suite.hash(first)) !== hash) throw wrong()
+  return {
+    name: manifest.name,
+    size: manifest.size,
+    salt: to0x(manifest.salt),
+    async *pieces() {
+      for (let index = 1; index <= lastPieceOf(manifest.size); index++) {
+        const piece = await read(index)
+        if (!isPieceOf(manifest, index, piece, suite)) throw wrong()
+        yield piece
+      }
+    },
+  }
+}

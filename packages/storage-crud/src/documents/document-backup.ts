@@ -1,0 +1,94 @@
+/**
+ * Copies encrypted documents between a node and its backup. Erasures travel the same way.
+ * @module
+ */
+import { existsSync } from 'node:fs'
+import { copyFile, rename, rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { HashText } from '@bcos-ts/protocol'
+import { DocumentFiles, syncPath } from './document-file.ts'
+import { type DocumentPlace, eraseIn, idsIn, prepareFolder, RESTORED } from './document-folder.ts'
+import { openDocumentKey } from './document-key.ts'
+
+export interface CopiedDocuments {
+  /** The intact documents of the source that the target has now. */
+  readonly intact: number
+  /** Damaged in both places, or encrypted with another key. */
+  readonly unreadable: readonly HashText[]
+}
+
+type Progress = (done: number, all: number) => void
+
+/** The node may run. `undefined` for a group without documents. */
+export async function backUpDocuments(
+  place: DocumentPlace,
+  to: string,
+  progress?: Progress,
+): Promise<CopiedDocuments | undefined> {
+  if (!existsSync(place.folder)) return undefined
+  await prepareFolder(to)
+  return copyAll(place, place.folder, to, progress)
+}
+
+/** The node must be stopped. It shows no content until it has caught up with its group. */
+export async function restoreDocuments(
+  place: DocumentPlace,
+  from: string,
+  progress?: Progress,
+): Promise<CopiedDocuments | undefined> {
+  if (!existsSync(from)) return undefined
+  await prepareFolder(place.folder)
+  await writeFile(join(place.folder, RESTORED), '')
+  await syncPath(place.folder)
+  return copyAll(place, from, place.folder, progress)
+}
+
+async function copyAll(
+  place: DocumentPlace,
+  from: string,
+  to: string,
+  progress?: Progress,
+): Promise<CopiedDocuments> {
+  const [erased, present] = [await idsIn(to, '.erased'), await idsIn(to)]
+  for (const id of await idsIn(from, '.erased')) {
+    if (!erased.has(id) || present.has(id)) await eraseIn(to, id)
+    erased.add(id)
+  }
+  const key = await openDocumentKey(place)
+  const files = key && new DocumentFiles(key, place)
+  const ids = [...(await idsIn(from))].filter((id) => !erased.has(id))
+  const unreadable: HashText[] = []
+  let intact = 0
+  for (const [done, id] of ids.entries()) {
+    progress?.(done, ids.length)
+    const source = join(from, id)
+    if (files && (await copy(files, id, source, join(to, id)))) intact += 1
+    else if (existsSync(source)) unreadable.push(id)
+  }
+  await syncPath(to)
+  return { intact, unreadable }
+}
+
+/** Only a copy that has been read back replaces a file, and only a damaged one. */
+async function copy(
+  files: DocumentFiles,
+  id: HashText,
+  source: string,
+  target: string,
+): Promise<boolean> {
+  if (await files.isIntact(target, id)) return true
+  const draft = `${target}.partial`
+  try {
+    await copyFile(source, draft)
+    await syncPath(draft)
+    if (!(await files.isIntact(draft, id))) return false
+    await rename(draft, target)
+    return true
+  } catch (error) {
+    // The node may have erased it meanwhile.
+    if (existsSync(source)) throw error
+    return false
+  } finally {
+    await rm(draft, { force: true })
+  }
+}
