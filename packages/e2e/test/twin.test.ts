@@ -1,5 +1,5 @@
 // @module-tag long
-/** A bank with twins pays in a group of two sealers, which needs its vote for every block. Pauses are reported. */
+/** A bank with twins pays in a group of two sealers, which needs its vote for every block. Pauses are reported. `BCOS_TS_TWIN_SERVER` selects another server. */
 import { execFile } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -144,22 +144,26 @@ describe.skipIf(note !== '')(`twins${note}`, { timeout: LONG_MS }, () => {
     expect(await a.do('doctor', 'alliance-2')).toContain('waits')
   })
 
-  it('change over when one loses its database, but still reaches the members', async () => {
-    cable.setCut(true)
-    await paymentsGoOn()
-    expect(await clientOf(SECOND).getSealerList()).toContain(a.nodeId())
-    cable.setCut(false)
-    await soon('the first one waits', () => waits(FIRST))
-    await soon(
-      'the members know the address',
-      async () =>
-        (await viewOf(PARTNER)).members[0]?.endpoint === `127.0.0.1:${portsOf(SECOND)[0]}`,
-    )
-  })
+  // The driver of MongoDB learns the server's own address, and goes around the cable.
+  it.skipIf(SYSTEM === 'mongodb')(
+    'change over when one loses its database, but still reaches the members',
+    async () => {
+      cable.setCut(true)
+      await paymentsGoOn()
+      expect(await clientOf(SECOND).getSealerList()).toContain(a.nodeId())
+      cable.setCut(false)
+      await soon('the first one waits', () => waits(FIRST))
+      await soon(
+        'the members know the address',
+        async () =>
+          (await viewOf(PARTNER)).members[0]?.endpoint === `127.0.0.1:${portsOf(SECOND)[0]}`,
+      )
+    },
+  )
 
   it('both get the next key', async () => {
     const old = a.nodeId()
-    await connectAgent(join(parent, SECOND)).revoke({ node: old })
+    await connectAgent(join(parent, waits(FIRST) ? SECOND : FIRST)).revoke({ node: old })
     await soon('both have it', () =>
       [FIRST, SECOND].every(
         (site) =>
