@@ -14,7 +14,7 @@ import { Statements } from './statements.ts'
 
 /** Rows may be on a server, so one turn reads only so many records. */
 const RECORDS_PER_TURN = 16
-const PAUSE_MS = { first: 250, last: 30_000 }
+const PAUSE_MS = { first: 250, last: 16_000 }
 /** A recipient reports content as missing after it has asked for this long. */
 const PATIENCE_MS = 30_000
 
