@@ -14,6 +14,7 @@ import {
   SystemTableName,
   TransactionStatus as Status,
 } from '@bcos-ts/protocol'
+import { settlementNoteOf } from '@bcos-ts/protocol/internal'
 import type {
   Deadline,
   NestedResult,
@@ -204,7 +205,10 @@ export class CallFrames implements VmHost {
       sender: message.sender,
       isDelegated: message.kind === 'delegatecall' || message.kind === 'callcode',
       isStatic: message.isStatic || this.#hasRefusedCreation,
-      emitLog: (entry) => this.emitLog(entry),
+      emitLog: (entry) => {
+        this.emitLog(entry)
+        this.substate.note(settlementNoteOf(entry, this.#world.suite))
+      },
       noteWork: work?.countMs,
       mayWork: (ms) => {
         this.#nativeWorkMs += ms

@@ -1,5 +1,5 @@
 /** Hidden assets on a chain on which only one account may deploy, with a contract that tries the odd rules of 2.x on them. */
-import { concatBytes, toHex } from '@bcos-ts/common'
+import { bareHex, concatBytes, toHex } from '@bcos-ts/common'
 import type { KeyPair } from '@bcos-ts/crypto'
 import {
   createViewingKey,
@@ -139,14 +139,16 @@ export class HiddenChain {
   }
 
   /** The client of the signer's account. With a route, its calls go through the agent. */
-  client(signer: KeyPair, route?: Route): Client {
+  client(signer: KeyPair, route?: Route, to: Address = HIDDEN_ASSET_ADDRESS): Client {
     return {
       account: { address: addressOf(signer) },
       write: async (call) =>
         route === undefined
-          ? this.send(signer, HIDDEN_ASSET_ADDRESS, encode(call))
+          ? this.send(signer, to, encode(call))
           : this.send(signer, this.agent, routed(route, encode(call))),
-      read: async ({ outputs, ...call }) => this.read(encode(call), outputs),
+      read: async ({ outputs, ...call }) => this.read(encode(call), outputs, to),
+      at: (other) => this.client(signer, route, bareHex(other)),
+      deploy: (codeFor) => this.send(signer, undefined, codeFor(suite.name)),
     }
   }
 
@@ -170,8 +172,12 @@ export class HiddenChain {
     return data
   }
 
-  read(data: Uint8Array, outputs: readonly string[]): readonly DecodedAbiValue[] {
-    const call = { from: addressOf(BOB), to: HIDDEN_ASSET_ADDRESS, value: 0n, data }
+  read(
+    data: Uint8Array,
+    outputs: readonly string[],
+    to: Address = HIDDEN_ASSET_ADDRESS,
+  ): readonly DecodedAbiValue[] {
+    const call = { from: addressOf(BOB), to, value: 0n, data }
     return decodeAbi(outputs, succeeded(this.chain.executor.call(call)).output)
   }
 

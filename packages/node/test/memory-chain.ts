@@ -7,6 +7,7 @@ import { type Chain, chainContracts, openChain } from '@bcos-ts/node'
 import {
   type Block,
   GENESIS_DEFAULTS,
+  type GenesisParameters,
   type Receipt,
   signTransaction,
   type Transaction,
@@ -45,14 +46,16 @@ export interface MemoryChainInit {
   readonly parallel?: ParallelInit
   readonly rules?: VersionRules
   readonly ethereum?: EthereumGenesis | undefined
+  readonly privateExtensions?: GenesisParameters['privateExtensions']
+  readonly timestamp?: bigint
 }
 
 export async function memoryChain({
   txGasLimit = 300_000_000,
   storage = createMemoryStorage(),
   parallel,
-  rules,
   ethereum,
+  ...choices
 }: MemoryChainInit = {}): Promise<MemoryChain> {
   await storage.start()
   const genesis = {
@@ -61,7 +64,7 @@ export async function memoryChain({
     sealers: ['ab'.repeat(64)],
     epochSealerCount: 1,
     txGasLimit,
-    rules,
+    ...choices,
     ...(ethereum && { ethereum }),
   }
   const contracts = chainContracts(suites)

@@ -20,7 +20,7 @@ export function administers(
   context: NativeContext,
 ): boolean {
   if (mutability === 'view' || mutability === 'pure') return false
-  if (address === HIDDEN_ASSET) return name === 'upgradeGroup'
+  if (address === HIDDEN_ASSET) return name === 'upgradeGroup' || name === 'allowAuditor'
   if (address === CNS) return hasRestrictedNames(context)
   if (address === GROUP_MEMBERS_ADDRESS) return true
   return isAdministrative(address, context) && !OF_OWNERS.has(name)

@@ -6,6 +6,8 @@
 
 /** The cryptography that the contract of hidden assets needs. `@bcos-ts/privacy` has the proofs. */
 export interface NativeHiddenTransfers {
+  /** Without it, the functions of the extension `hidden_settlement` are missing. */
+  readonly settlement?: NativeHiddenSettlement
   /** The key that assets without an auditor use. */
   readonly noAuditor: Uint8Array
   /** Whether these bytes are a public viewing key. */
@@ -31,4 +33,22 @@ export interface NativeHiddenTransfers {
     readonly tag: Uint8Array
     readonly signature: Uint8Array
   }): boolean
+}
+
+/** The same for hidden settlement (protocol/hidden-settlement). */
+export interface NativeHiddenSettlement {
+  /** The code that creates `HiddenVault`. */
+  vaultCode(suite: string): Uint8Array
+  readonly verifyReencryption: NativeHiddenTransfers['verifyTransfer']
+  /** Whether the prover has the private keys to all points of the statement. */
+  readonly verifyKeys: NativeHiddenTransfers['verifyTransfer']
+  /** A tally has pairs of an auditor's key and a sum of handles. `amounts` are the points of a record. */
+  addToTally(
+    tally: Uint8Array,
+    payment: {
+      readonly auditor: Uint8Array
+      readonly amounts: Uint8Array
+      readonly isSent: boolean
+    },
+  ): Uint8Array
 }

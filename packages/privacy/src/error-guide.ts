@@ -15,6 +15,13 @@ const GUIDE = {
     remedy:
       'Update all nodes of the group. Then let the issuer run `upgradeHiddenAsset` in the console, or an administrator `upgradeHiddenGroup`.',
   },
+  PRIVACY_REFUSED: {
+    cause:
+      'The group lacks the extension `hidden_settlement`, or an asset, offer or account is not as the step expects: another token backs it, it has other terms, or it has asked for no recovery.',
+    evidence: 'Thrown to the program: `refused: …`. The step has moved no money.',
+    remedy:
+      'Compare your terms with `getHiddenAsset` and `listHiddenOffers` in the console. A group switches the extension on with `bcos-ts extension`.',
+  },
   PRIVACY_UNKNOWN_BALANCE: {
     cause:
       'The note of a hidden account does not fit its balance. The balance is too large to be searched for, and the records do not go back far enough.',

@@ -60,3 +60,14 @@ export class UnsignableMessageError extends PrivacyError<
     })
   }
 }
+
+/** A step of hidden settlement that the state of the chain does not allow. Its transaction was not sent. */
+export class HiddenRefusalError extends PrivacyError<
+  'PRIVACY_REFUSED',
+  { readonly reason: string }
+> {
+  override readonly name = 'HiddenRefusalError'
+  constructor(reason: string) {
+    super('PRIVACY_REFUSED', `refused: ${reason}`, { details: { reason } })
+  }
+}

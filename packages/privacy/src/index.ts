@@ -53,7 +53,31 @@ export {
   upgradeHiddenAsset,
   upgradeHiddenGroup,
 } from './hidden/contract.ts'
-export { type HiddenBalance, HiddenWallet, type HiddenWalletInit } from './hidden/wallet.ts'
+export { type HiddenBalance, HiddenWallet } from './hidden/wallet.ts'
+export type { HiddenWalletInit } from './hidden/own-account.ts'
+export {
+  type BackedAssetInit,
+  createBackedAsset,
+  hiddenAssetBacking,
+  type HiddenBacking,
+} from './settlement/vault.ts'
+export {
+  type HiddenDelivery,
+  type HiddenOfferTerms,
+  type HiddenSale,
+  type MadeOffer,
+  releaseHiddenOffer,
+} from './settlement/offers.ts'
+export type { HiddenOffer } from './settlement/read-offers.ts'
+export { answerHiddenRecovery, type RecoveryRequest } from './settlement/key-change.ts'
+export {
+  allowHiddenAuditor,
+  createAuditorChange,
+  replaceHiddenAuditor,
+} from './settlement/auditor.ts'
+export { earlierAuditorKeys } from './settlement/key-ring.ts'
+export { type HiddenDisclosure, verifyHiddenDisclosure } from './settlement/disclosure.ts'
+export { type HiddenEvent, type HiddenReport, reportHiddenAsset } from './settlement/report.ts'
 export { createHiddenInvoice, type HiddenInvoice } from './hidden/invoice.ts'
 export {
   auditHiddenAsset,
@@ -83,6 +107,7 @@ export { createPrivacyVerifier, type PrivacyVerifier, type RingClaim } from './v
 export { type Bn254Contracts, createBn254Contracts } from './snark/contracts.ts'
 export type { GroupClaim } from './group/verify.ts'
 export {
+  HiddenRefusalError,
   InvalidPrivacyInputError,
   OldHiddenRulesError,
   PrivacyError,

@@ -38,4 +38,30 @@ contract HiddenAsset {
     function recordCount(string memory asset, address owner) public view returns (uint256 count, uint256 payments) {}
     function recordAt(string memory asset, address owner, uint256 index) public view returns (uint256 blockNumber, address from, address to, bytes32 memo, uint256 amount, bytes memory amounts) {}
     function payerOf(string memory asset, address to, bytes32 invoice) public view returns (address) {}
+    // For: HiddenVault.
+    function createBackedAsset(string memory asset, bytes memory auditor, address token, uint256 unit, address maker, address manager) public {}
+    function backingOf(string memory asset) public view returns (address vault, address token, uint256 unit) {}
+    // For: owner of the account.
+    function offer(string memory asset, address from, address to, bytes32 memo, bytes memory amounts, bytes memory proof, bytes memory note, bytes memory terms) public {}
+    // For: contract that the offer names.
+    function settle(bytes32 id, bytes memory input) public returns (string memory asset, address from, address to, bytes32 invoice) {}
+    // For: receiver of the offer.
+    function swap(string memory asset, address from, address to, bytes32 invoice, bytes memory amounts, bytes memory proof, bytes memory note, bytes32 id) public {}
+    // For: receiver of the offer; anyone when it has expired or is void.
+    function release(bytes32 id) public {}
+    function offerOf(bytes32 id) public view returns (string memory state, string memory asset, address to, bytes32 memo, bytes memory statement, bytes memory terms, uint256 blockNumber, uint256 endBlock) {}
+    // For: owner of the account.
+    function announceKey(string memory asset, address owner, bytes memory viewingKey) public {}
+    // For: owner of the account.
+    function tallyRecords(string memory asset, address owner) public {}
+    // For: owner of the account.
+    function replaceKey(string memory asset, address owner, bytes memory balance, bytes memory link, bytes memory proof, bytes memory note) public {}
+    // For: access list of _sys_config_; in a closed group, a vote.
+    function allowAuditor(string memory asset, bytes memory auditor) public returns (int256 code) {}
+    // For: two of: creator of the asset, old key, group.
+    function replaceAuditor(string memory asset, bytes memory auditor, bytes memory link, bytes memory proof) public {}
+    function standingOf(string memory asset, address owner) public view returns (uint256 offers, bytes memory openOffers, uint256 keyChanges, bytes memory nextKey, uint256 tallied, bytes memory tally) {}
+    function offerAt(string memory asset, address owner, uint256 index) public view returns (bytes32 id) {}
+    function keyChangeAt(string memory asset, address owner, uint256 index) public view returns (uint256 blockNumber, bytes memory oldKey, bytes memory newKey, bytes memory link) {}
+    function paymentAt(string memory asset, address owner, uint256 index) public view returns (uint256 blockNumber, address from, address to, bytes32 memo, uint256 amount, bytes memory amounts, bytes memory keys, bytes32 offerId) {}
 }

@@ -214,6 +214,7 @@ interface IHiddenTransfers {
 /// Assets with encrypted balances and payments, and an auditor as an option. At address 0x4002.
 interface IHiddenAsset {
     event HiddenTransfer(address indexed from, address indexed to, string asset, bytes32 memo, uint256 amount);
+    event HiddenSettlement(bytes32 indexed offer, address indexed from, address indexed to, string asset, bytes amounts);
     function createAsset(string memory asset, bytes memory auditor) external;
     // For: owner of the account.
     function openAccount(string memory asset, address owner, bytes memory viewingKey) external;
@@ -240,6 +241,32 @@ interface IHiddenAsset {
     function recordCount(string memory asset, address owner) external view returns (uint256 count, uint256 payments);
     function recordAt(string memory asset, address owner, uint256 index) external view returns (uint256 blockNumber, address from, address to, bytes32 memo, uint256 amount, bytes memory amounts);
     function payerOf(string memory asset, address to, bytes32 invoice) external view returns (address);
+    // For: HiddenVault.
+    function createBackedAsset(string memory asset, bytes memory auditor, address token, uint256 unit, address maker, address manager) external;
+    function backingOf(string memory asset) external view returns (address vault, address token, uint256 unit);
+    // For: owner of the account.
+    function offer(string memory asset, address from, address to, bytes32 memo, bytes memory amounts, bytes memory proof, bytes memory note, bytes memory terms) external;
+    // For: contract that the offer names.
+    function settle(bytes32 id, bytes memory input) external returns (string memory asset, address from, address to, bytes32 invoice);
+    // For: receiver of the offer.
+    function swap(string memory asset, address from, address to, bytes32 invoice, bytes memory amounts, bytes memory proof, bytes memory note, bytes32 id) external;
+    // For: receiver of the offer; anyone when it has expired or is void.
+    function release(bytes32 id) external;
+    function offerOf(bytes32 id) external view returns (string memory state, string memory asset, address to, bytes32 memo, bytes memory statement, bytes memory terms, uint256 blockNumber, uint256 endBlock);
+    // For: owner of the account.
+    function announceKey(string memory asset, address owner, bytes memory viewingKey) external;
+    // For: owner of the account.
+    function tallyRecords(string memory asset, address owner) external;
+    // For: owner of the account.
+    function replaceKey(string memory asset, address owner, bytes memory balance, bytes memory link, bytes memory proof, bytes memory note) external;
+    // For: access list of _sys_config_; in a closed group, a vote.
+    function allowAuditor(string memory asset, bytes memory auditor) external returns (int256 code);
+    // For: two of: creator of the asset, old key, group.
+    function replaceAuditor(string memory asset, bytes memory auditor, bytes memory link, bytes memory proof) external;
+    function standingOf(string memory asset, address owner) external view returns (uint256 offers, bytes memory openOffers, uint256 keyChanges, bytes memory nextKey, uint256 tallied, bytes memory tally);
+    function offerAt(string memory asset, address owner, uint256 index) external view returns (bytes32 id);
+    function keyChangeAt(string memory asset, address owner, uint256 index) external view returns (uint256 blockNumber, bytes memory oldKey, bytes memory newKey, bytes memory link);
+    function paymentAt(string memory asset, address owner, uint256 index) external view returns (uint256 blockNumber, address from, address to, bytes32 memo, uint256 amount, bytes memory amounts, bytes memory keys, bytes32 offerId);
 }
 
 /// An open table; several rows may share a key.

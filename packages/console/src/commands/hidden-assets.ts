@@ -5,86 +5,48 @@
 import { fromHex, to0x } from '@bcos-ts/common'
 import { generateAccountKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
 import {
-  type BlockRange,
   createHiddenAsset,
-  HIDDEN_ASSET_ADDRESS,
   hiddenAssetVersion,
-  HiddenWallet,
   issueHiddenAsset,
   publicViewingKey,
   upgradeHiddenAsset,
   upgradeHiddenGroup,
 } from '@bcos-ts/privacy'
-import { accountOf, NativeContract, type NativeResult, type SigningAccount } from '@bcos-ts/sdk'
-import { keyOfFile, openAccountFile, writeNew } from '@bcos-ts/shell'
+import { writeNew } from '@bcos-ts/shell'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
-import { ConsoleStateError } from '../errors.ts'
 import { resultOutput } from '../native.ts'
 import { fields, type Output } from '../output.ts'
-import type { Parameter } from '../parameter.ts'
 import type { Session } from '../session.ts'
-import { auditOutput, oldRulesWarning, recordsOutput } from './hidden-records.ts'
+import { HIDDEN_KEY_COMMANDS } from './hidden-keys.ts'
+import { auditOutput, historyOutput, oldRulesWarning } from './hidden-records.ts'
+import { HIDDEN_SETTLEMENT_COMMANDS } from './hidden-settlement.ts'
+import {
+  AMOUNT,
+  ASSET,
+  BLOCKS,
+  blocksOf,
+  contract,
+  KEY_FILE,
+  readOnly,
+  THEME,
+  viewingKeyIn,
+  wallet,
+} from './hidden-shared.ts'
 import { ACCOUNT, ACCOUNT_EXAMPLE } from './shared.ts'
 
-const ASSET: Parameter = { name: 'asset', kind: 'name', help: 'name of the asset' }
-const AMOUNT: Parameter = { name: 'amount', kind: 'amount', help: 'number of units' }
-const KEY_FILE: Parameter = {
-  name: 'viewingKeyFile',
-  kind: 'file',
-  help: 'file with your viewing key, from newViewingKey',
-}
-const BLOCKS: readonly Parameter[] = [
-  { name: 'fromBlock', kind: 'number', help: 'first block', isOptional: true },
-  { name: 'toBlock', kind: 'number', help: 'last block', isOptional: true },
-]
-const THEME = 'hidden assets'
 const NEEDS = 'Only groups with the extension hidden_transfers have hidden assets.'
 
 const ALL_NODES =
   'Update all nodes of the group first: a node of an older release would compute other results.'
 
-const ANY_FUNCTION = new Uint8Array(4)
-/** An auditor only reads, and needs no account of their own. */
-const ANY_KEY = new Uint8Array(32).fill(1)
-
-/** Throws `CONSOLE_STATE` for a group without hidden assets. */
-async function contract(session: Session, reader?: SigningAccount): Promise<NativeContract> {
-  const { client } = session
-  const account = reader ?? (await session.user()).account
-  const answer = await client.call(account.address, HIDDEN_ASSET_ADDRESS, ANY_FUNCTION)
-  if (answer.status === 0) return new NativeContract({ client, account }, HIDDEN_ASSET_ADDRESS)
-  throw new ConsoleStateError(
-    `group ${session.groupId}`,
-    'its genesis does not contain hidden_transfers=true in the section [extensions]; a running group votes on it with "bcos-ts extension"',
-  )
-}
-
-async function viewingKeyIn(session: Session, file: string): Promise<Uint8Array> {
-  const opened = await openAccountFile(file, { curve: 'secp256k1' })
-  const { secretKey } = await keyOfFile(opened, () => session.askPassword(file))
-  return secretKey
-}
-
-async function wallet(session: Session, args: Arguments): Promise<HiddenWallet<NativeResult>> {
-  const viewingKey = await viewingKeyIn(session, args.get('viewingKeyFile'))
-  return new HiddenWallet({
-    contract: await contract(session),
-    asset: args.get('asset'),
-    viewingKey,
-  })
-}
-
-async function blocksOf({ client }: Session, args: Arguments): Promise<Required<BlockRange>> {
-  const toBlock = args.optionalNumber('toBlock', await client.getBlockNumber())
-  return { fromBlock: args.optionalNumber('fromBlock', 0), toBlock }
-}
-
 async function audit(session: Session, args: Arguments): Promise<Output> {
   const viewingKey = await viewingKeyIn(session, args.get('viewingKeyFile'))
   const range = await blocksOf(session, args)
-  const reader = await contract(session, accountOf(ANY_KEY, await session.suite()))
-  return auditOutput(reader, { asset: args.get('asset'), viewingKey, ...range })
+  const reader = await readOnly(session)
+  return session.whileShowing('reading the records', () =>
+    auditOutput(reader, { asset: args.get('asset'), viewingKey, ...range }),
+  )
 }
 
 export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
@@ -94,7 +56,7 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
     summary: 'create a key that reads an account or, for an auditor, an asset',
     parameters: [{ ...KEY_FILE, help: 'the new file' }],
     details:
-      'Who has the file can read the amounts, but not spend. Without it, the balance is lost.',
+      'Who has the file can read the amounts, but not spend. Without it, the balance is lost, unless requestHiddenRecovery can recover it.',
     example: 'newViewingKey viewing.pem',
     run: async (_session, args) => {
       const key = generateAccountKey('secp256k1')
@@ -159,12 +121,13 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
     parameters: [ASSET, KEY_FILE],
     example: 'getHiddenBalance gold viewing.pem',
     run: async (session, args) => {
-      const { available, pending } = await (await wallet(session, args)).balance()
+      const { available, pending, locked } = await (await wallet(session, args)).balance()
       const asset = args.get('asset')
       const { version } = await hiddenAssetVersion(await contract(session), asset)
       return fields([
         ['available', available.toString()],
         ['pending', pending.toString()],
+        ...(locked === undefined ? [] : [['locked', locked.toString()] as const]),
         ...(version === 1 ? [['warning', oldRulesWarning(asset)] as const] : []),
       ])
     },
@@ -193,7 +156,8 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
   {
     name: 'withdrawHidden',
     theme: THEME,
-    summary: 'take units out of the asset; everyone can see the amount',
+    summary:
+      'take units out of the asset, for its token if it has one; everyone can see the amount',
     parameters: [ASSET, AMOUNT, KEY_FILE],
     example: 'withdrawHidden gold 100 viewing.pem',
     run: async (session, args) => {
@@ -217,7 +181,7 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
     example: 'listHiddenPayments gold viewing.pem',
     run: async (session, args) => {
       const range = await blocksOf(session, args)
-      return recordsOutput(await (await wallet(session, args)).history(range))
+      return historyOutput(await (await wallet(session, args)).history(range))
     },
   },
   {
@@ -253,4 +217,6 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
     run: async (session) =>
       resultOutput('upgradeHiddenGroup', await upgradeHiddenGroup(await contract(session))),
   },
+  ...HIDDEN_SETTLEMENT_COMMANDS,
+  ...HIDDEN_KEY_COMMANDS,
 ]

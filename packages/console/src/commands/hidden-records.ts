@@ -3,27 +3,62 @@
  * @module
  */
 import {
-  auditHiddenAsset,
   HIDDEN_ASSET_ADDRESS,
   hiddenAssetVersion,
   type HiddenAudit,
+  type HiddenBacking,
+  type HiddenEvent,
   type HiddenRecord,
   readHiddenPayment,
+  reportHiddenAsset,
 } from '@bcos-ts/privacy'
 import type { NativeContract } from '@bcos-ts/sdk'
 import type { Output } from '../output.ts'
 
+type Row = readonly (string | number)[]
+
+const HEAD = ['block', 'from', 'to', 'amount', 'kind', 'memo']
+export const UNREADABLE = 'not for this key'
 const INCOMPLETE = 'payments by contracts, issues and withdrawals are missing here'
 
 export function oldRulesWarning(asset: string): string {
   return `${asset} has the unsafe version 1 of the rules; its issuer can run upgradeHiddenAsset`
 }
 
-export function recordsOutput(records: readonly HiddenRecord[], warning?: string): Output {
-  const rows = records.map(({ blockNumber, from, to, amount = 'not for this key', kind, memo }) => {
-    return [blockNumber, from, to, String(amount), kind, /^0x0*$/.test(memo) ? '' : memo]
-  })
-  const head = ['block', 'from', 'to', 'amount', 'kind', 'memo']
+export function backingText(backing: HiddenBacking | undefined): string {
+  if (backing === undefined) return 'none: the issuer can create units at will'
+  const { token, reserve, owed = 0n } = backing
+  if (reserve === undefined) return `UNKNOWN: the vault or its token ${token} does not answer`
+  const held = `the vault has ${reserve} of ${token} and owes ${owed}`
+  return reserve < owed ? `SHORT by ${owed - reserve}: ${held}` : held
+}
+
+/** With the numbers for discloseHiddenPayment, where the group has it. */
+export function historyOutput(records: readonly HiddenRecord[]): Output {
+  if (records[0]?.index === undefined) return tableOf(HEAD, records.map(rowOf))
+  const rows = records.map((one) => rowOf(one).concat(one.index ?? '', one.offer ?? ''))
+  return tableOf([...HEAD, 'record', 'offer'], rows)
+}
+
+function rowOf({ blockNumber, from, to, amount, kind, memo }: HiddenRecord | HiddenEvent): Row {
+  return [
+    blockNumber,
+    from,
+    to,
+    String(amount ?? UNREADABLE),
+    kind,
+    /^0x0*$/.test(memo) ? '' : memo,
+  ]
+}
+
+/** The column of amounts has only money that has changed its owner. */
+function eventRow(event: HiddenEvent): Row {
+  const { isMovement, offer, amount = UNREADABLE, detail = '' } = event
+  if (isMovement) return [...rowOf(event), detail]
+  return [...rowOf(event).with(3, ''), offer === undefined ? detail : `${amount} for ${detail}`]
+}
+
+function tableOf(head: readonly string[], rows: readonly Row[], warning?: string): Output {
   if (warning === undefined) {
     return { kind: 'table', head, rows, empty: 'These blocks contain no payments.' }
   }
@@ -39,13 +74,22 @@ export async function auditOutput(
   const { version, since } = await hiddenAssetVersion(contract, asset)
   if (version === 1) {
     const warning = `Warning: ${oldRulesWarning(asset)}. Until then, ${INCOMPLETE}.`
-    return recordsOutput(await unrecordedPayments(contract, audit), warning)
+    return tableOf(HEAD, (await unrecordedPayments(contract, audit)).map(rowOf), warning)
   }
-  const records = await auditHiddenAsset(contract, audit)
-  if (since === 0 || since < fromBlock) return recordsOutput(records)
-  const before = await unrecordedPayments(contract, { ...audit, toBlock: Math.min(toBlock, since) })
-  const warning = `Warning: up to its upgrade in block ${since}, ${INCOMPLETE}.`
-  return recordsOutput([...before, ...records], warning)
+  const { events, backing, hasSettlement } = await reportHiddenAsset(contract, audit)
+  const isWhole = since === 0 || since < fromBlock
+  const before = isWhole
+    ? []
+    : await unrecordedPayments(contract, { ...audit, toBlock: Math.min(toBlock, since) })
+  const warning = isWhole
+    ? undefined
+    : `Warning: up to its upgrade in block ${since}, ${INCOMPLETE}.`
+  if (!hasSettlement) return tableOf(HEAD, [...before, ...events].map(rowOf), warning)
+  // A row, so that programs get it too.
+  const kind = backing?.isCovered === true ? 'reserve' : 'shortfall'
+  const reserve = backing === undefined ? [] : [['', '', '', '', kind, '', backingText(backing)]]
+  const rows = [...before.map((one) => rowOf(one).concat('')), ...events.map(eventRow), ...reserve]
+  return tableOf([...HEAD, 'detail'], rows, warning)
 }
 
 /** Payments in successful transactions to the contract. Those with a log have a record too. */

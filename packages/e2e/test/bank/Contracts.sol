@@ -115,3 +115,25 @@ contract Wrapped {
         return true;
     }
 }
+
+/// Enough of ERC-721 for a sale. In every second story, a delivery runs the hook of the puppet.
+contract Deeds {
+    address[2] private firstOwners;
+    address private puppet;
+    mapping(uint256 => address) private owners;
+
+    constructor(address even, address odd, address hook) public {
+        firstOwners = [even, odd];
+        puppet = hook;
+    }
+
+    function ownerOf(uint256 id) public view returns (address) {
+        return owners[id] == address(0) ? firstOwners[id % 2] : owners[id];
+    }
+
+    function transferFrom(address from, address to, uint256 id) public {
+        require(ownerOf(id) == from);
+        if (id % 8 >= 4) puppet.call{gas: gasleft() / 2}("");
+        owners[id] = to;
+    }
+}

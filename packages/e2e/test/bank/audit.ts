@@ -7,7 +7,7 @@ import type { Books } from './books.ts'
 import type { Report } from './findings.ts'
 import { TABLE } from './group.ts'
 import type { Payment } from './model.ts'
-import { type Asset, PARTIES, PUPPETS } from './plan.ts'
+import { type Asset, HIDDEN_ASSETS, PARTIES, PUPPETS } from './plan.ts'
 import { type Time, until } from './time.ts'
 
 export interface AuditInit {
@@ -61,7 +61,7 @@ function without<T>(
 }
 
 const textOf = ({ transaction, asset, from, to, amount }: Payment): string =>
-  `${asset === 'hidden' ? 'some' : amount} ${asset} from ${from} to ${to} in ${transaction}`
+  `${HIDDEN_ASSETS.some((one) => one === asset) ? 'some' : amount} ${asset} from ${from} to ${to} in ${transaction}`
 
 export async function audit(init: AuditInit): Promise<void> {
   const { books, index, time } = init
@@ -82,8 +82,8 @@ async function auditPayments(init: AuditInit): Promise<void> {
     index.transfers({ ...page, fromBlock: 1, toBlock: books.height }),
   )
   const listed = items.flatMap((one): Payment[] => {
-    const name = 'asset' in one ? 'hidden' : group.nameOf(one.token)
-    const asset = [...books.assets, 'hidden' as const].find((known) => known === name)
+    const name = one.asset === 'cny' ? 'hidden' : (one.asset ?? group.nameOf(one.token))
+    const asset = [...books.assets, ...HIDDEN_ASSETS].find((known) => known === name)
     const [from, to] = [group.nameOf(one.from), group.nameOf(one.to)]
     // Code of a token that ran by DELEGATECALL reports the transfers of another token.
     return asset === undefined

@@ -14,6 +14,7 @@ import { audit } from './audit.ts'
 import { Books } from './books.ts'
 import { Bridge } from './bridge.ts'
 import { Clients } from './clients.ts'
+import { DocumentSteps } from './documents.ts'
 import { prove } from './evidence.ts'
 import { switchOn } from './extension.ts'
 import { type Finding, type Report, Violation } from './findings.ts'
@@ -33,7 +34,8 @@ import {
 } from './plan.ts'
 import { Seats } from './seats.ts'
 import { select } from './servers.ts'
-import { CONTRACT_NAMES, contractOf, setUpContracts, setUpRights } from './set-up.ts'
+import { contractNames, contractOf, setUpContracts, setUpRights } from './set-up.ts'
+import { Settlement } from './settlement.ts'
 import { flood } from './shares.ts'
 import { Subscriber } from './subscriber.ts'
 import { realTime, SimulatedTime } from './time.ts'
@@ -60,7 +62,7 @@ export interface RunOptions {
 export async function runPlan(plan: Plan, { serverOf, trace }: RunOptions): Promise<Result> {
   const { features } = plan
   const { first, suite } = features
-  for (const name of CONTRACT_NAMES) contractOf(name, suite)
+  for (const name of contractNames(features)) contractOf(name, suite)
   const server = first === 'postgres' || first === 'mysql' ? await serverOf(first) : undefined
   // A disk in memory makes each sync of a vote or a block quick.
   const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'bank-'))
@@ -101,6 +103,7 @@ class Bank {
   readonly #network: Network
   readonly #clients: Clients
   readonly #books: Readonly<Record<GroupId, Books>>
+  readonly #documents: DocumentSteps
   readonly #subscriber: Subscriber
   readonly #crossings = new Crossings()
   readonly #hidden = new Map<GroupId, HiddenAsset>()
@@ -108,6 +111,7 @@ class Bank {
   readonly #renewed = new Set<number>()
   readonly #happened: string[] = []
   #bridge: Bridge | undefined
+  #settlement: Settlement | undefined
   #seats: Seats | undefined
 
   constructor(init: NetworkInit) {
@@ -131,6 +135,7 @@ class Bank {
           })
     this.#init = init
     this.#network = network
+    this.#documents = new DocumentSteps(init, network)
     this.#clients = new Clients(network, time)
     this.#books = { 1: booksOf(1), 2: booksOf(2) }
     this.#subscriber = new Subscriber(this.#books[groupId], client)
@@ -160,7 +165,7 @@ class Bank {
     const { group } = books
     const bank = this.#network.account('bank')
     const paying = books.assets.flatMap((asset) => {
-      if (asset === 'wrapped' || asset === 'hidden') return []
+      if (asset === 'wrapped') return []
       return (asset === 'coin' ? PUPPETS : PARTIES).map(async (to) => {
         const message = await group.encode({ do: 'pay', asset, to, amount: ALLOWANCE }, group)
         await (asset === 'coin'
@@ -170,7 +175,12 @@ class Bank {
     })
     await Promise.all(paying)
     await books.open()
-    if (this.#init.features.groups[id].hasHidden) await this.#createHiddenAsset(id)
+    const { hasHidden, settles: reserve } = this.#init.features.groups[id]
+    if (hasHidden) await this.#createHiddenAsset(id)
+    if (reserve === undefined) return
+    const parts = { books, network: this.#network, clients: this.#clients }
+    this.#settlement = new Settlement({ ...this.#init, ...parts, reserve })
+    await this.#settlement.create()
   }
 
   async #createHiddenAsset(id: GroupId): Promise<void> {
@@ -197,6 +207,9 @@ class Bank {
     switch (step.kind) {
       case 'send':
         return this.#send(step)
+      case 'document':
+        this.#note(`document ${step.action}`, true)
+        return this.#documents.take(step)
       case 'retry':
         return clients.retry()
       case 'flood':
@@ -218,6 +231,8 @@ class Bank {
       }
       case 'payHidden':
         return this.#hidden.get(step.group)?.pay(step, clients)
+      case 'deal':
+        return this.#settlement?.take(step)
       case 'restartSubscriber':
         return this.#subscriber.restart()
       case 'failListener':
@@ -347,7 +362,9 @@ class Bank {
       await this.#hidden.get(id)?.check(report)
       for (const node of new Set([0, ...this.#renewed])) await this.#audit(id, node)
     }
+    await this.#settlement?.check()
     await this.#subscriber.check(time, report)
+    await this.#documents.settle()
   }
 
   async stop(): Promise<void> {
@@ -365,6 +382,7 @@ class Bank {
     const add = (what: string, count = 1): void =>
       void counts.set(what, (counts.get(what) ?? 0) + count)
     for (const what of this.#happened) add(what)
+    for (const what of this.#settlement?.model.happened ?? []) add(`hidden ${what}`)
     for (const { model, height, openedAt, undone, group } of Object.values(this.#books)) {
       for (const { asset, block } of model.payments) if (block > openedAt) add(`payment ${asset}`)
       for (const cheat of this.#network.leaders[group.id].done) add(`cheat ${cheat}`)

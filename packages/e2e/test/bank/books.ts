@@ -24,7 +24,7 @@ import {
 } from './model.ts'
 import type { Network } from './network.ts'
 import { GENESIS_COINS, membersOf } from './node-files.ts'
-import { ACCOUNTS, type Asset, type Features, PARTIES, PUPPETS } from './plan.ts'
+import { ACCOUNTS, type Features, PARTIES, type PublicAsset, PUPPETS } from './plan.ts'
 import { SUPPLY } from './set-up.ts'
 
 /** A transaction in a block. */
@@ -87,7 +87,7 @@ export class Books {
     return this.blockHashes.length
   }
 
-  get assets(): readonly Asset[] {
+  get assets(): readonly PublicAsset[] {
     const { group } = this
     return [
       'token',
@@ -138,7 +138,7 @@ export class Books {
 
   async #readBlock(block: number): Promise<void> {
     const { group } = this
-    const { hash, transactions } = await group.client.getFullBlock(block)
+    const { hash, transactions, timestamp } = await group.client.getFullBlock(block)
     const { receipts } = await group.client.getBatchReceiptsByBlockNumberAndRange(block)
     const hasEthereum = this.#hasEthereum
     const header = hasEthereum
@@ -153,7 +153,7 @@ export class Books {
       if (receipt.status === 0)
         this.#enter(
           { transaction, receipt },
-          { transaction: transaction.hash, block, origin, hasEthereum },
+          { transaction: transaction.hash, block, timeMs: Number(timestamp), origin, hasEthereum },
         )
     }
     this.blockHashes.push(hash)

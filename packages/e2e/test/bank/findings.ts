@@ -12,6 +12,7 @@
  * - `evidence`: it verifies exactly when the transaction took effect in that group.
  * - `events`: a subscriber gets every event once, in order.
  * - `shares`: senders take turns, and strangers store nothing in a group that is closed or has a price.
+ * - `documents`: exactly the parties can read a document, until it is erased, and the chain shows who lacks it.
  * - `progress`: nodes agree, and neither they nor the bridge stop.
  * - `error`: nothing fails in a way that the manual does not name.
  */
@@ -24,6 +25,7 @@ export type Rule =
   | 'evidence'
   | 'events'
   | 'shares'
+  | 'documents'
   | 'progress'
   | 'error'
 

@@ -3,6 +3,7 @@
  * @module
  */
 import { Prng } from '@bcos-ts/testing/simulator'
+import { withDocuments } from './documents.ts'
 import {
   type AccountName,
   type Action,
@@ -19,6 +20,7 @@ import {
   PUPPETS,
   type Step,
 } from './plan.ts'
+import { withSettlement } from './settlement-plan.ts'
 
 const STEPS = 48
 const TOPICS = [
@@ -39,7 +41,9 @@ type Topic = (typeof TOPICS)[number]
 /** A weight, and what to make when it is drawn. */
 type Choice<T> = readonly [weight: number, make: () => T]
 
-export function planOf(seed: number): Plan {
+export const planOf = (seed: number): Plan => withDocuments(drawPlan(seed))
+
+function drawPlan(seed: number): Plan {
   const random = new Prng(seed)
   const topics = new Set(random.shuffled(TOPICS).slice(0, random.pick([1, 1, 2, 2, 3])))
   const features = {
@@ -62,7 +66,7 @@ export function planOf(seed: number): Plan {
     if (group !== undefined)
       steps.splice(1 + random.below(STEPS), 0, { kind: 'seat', group, action })
   }
-  return { seed, features, steps }
+  return withSettlement({ seed, features, steps })
 }
 
 function featuresOf(random: Prng, topics: ReadonlySet<Topic>): Features {

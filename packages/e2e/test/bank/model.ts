@@ -22,12 +22,14 @@ export interface Payment {
 export interface Place {
   readonly transaction: string
   readonly block: number
+  readonly timeMs: number
   readonly origin: string
   readonly hasEthereum: boolean
 }
 
 export type Meaning =
   | Call
+  | { readonly do: 'deal'; readonly apply: (place: Place, caller: string) => void }
   | { readonly do: 'selfdestruct'; readonly to: string }
   | {
       readonly do: 'payHidden'
@@ -131,7 +133,8 @@ export class GroupModel {
     if (how === 'delegatecall' || how === 'staticcall') return
     if (place.hasEthereum && value > 0n)
       this.pay(place, { asset: 'coin', from: caller, to: target, amount: value })
-    if (meaning !== undefined) this.#applyMeaning(place, effect, meaning)
+    if (meaning?.do === 'deal') meaning.apply(place, caller)
+    else if (meaning !== undefined) this.#applyMeaning(place, effect, meaning)
   }
 
   #applyMeaning(place: Place, { caller, target, value }: Effect, meaning: Meaning): void {

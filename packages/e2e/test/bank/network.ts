@@ -27,11 +27,13 @@ import {
   type ReplaceableParts,
   type ServerServices,
 } from '@bcos-ts/node'
+import { documentPlaceOf } from '@bcos-ts/node/internal'
 import type { JsonRpc } from '@bcos-ts/rpc'
 import { ChannelServer } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'
 import { type Account, accountOf, Client, NoConnectionError, type Transport } from '@bcos-ts/sdk'
+import { backUpDocuments, restoreDocuments } from '@bcos-ts/storage-crud/internal/documents'
 import { BUILT_IN_ENGINES } from '../../../node/src/parts/built-in-engines.ts'
 import { readAnswer, requestText } from '../../../sdk/src/transports/json-rpc.ts'
 import type { Report } from './findings.ts'
@@ -139,6 +141,24 @@ export class Network {
     await Promise.all([...this.#running.keys()].map((position) => this.#stop(position)))
   }
 
+  nodeAt(position: number): BcosNode {
+    return this.#running.get(position)!.node
+  }
+
+  /** Stops a node for some work. */
+  async without<T>(position: number, work: () => Promise<T>): Promise<T> {
+    await this.#stop(position)
+    const result = await work()
+    await this.#start(position)
+    return result
+  }
+
+  #documentsOf(position: number, id: GroupId) {
+    const parts = { ...this.#partsOf(position), suite: this.suite }
+    const place = documentPlaceOf(this.#registryOf(position).read(id), parts)
+    return [place, join(this.#backupFolder(position), `documents${id}`)] as const
+  }
+
   /** JSON-RPC without a socket. */
   transport(position = 0, path = '/'): Transport {
     return {
@@ -148,7 +168,11 @@ export class Network {
           throw new NoConnectionError(`node${position}`, 'it is stopped', { wasSent: false })
         return readAnswer(
           method,
-          await rpc.handle(requestText(method, params, 1), { refusals: 'now', path }),
+          await rpc.handle(requestText(method, params, 1), {
+            refusals: 'now',
+            path,
+            mayUseDocuments: true,
+          }),
         )
       },
       close: async () => {},
@@ -209,6 +233,7 @@ export class Network {
       await pipeline(pieces, createWriteStream(draft))
       const header = await checkBackup(draft, this.#partsOf(position).encryption?.entries)
       publishFile(draft, join(folder, backupFileName(header)))
+      await backUpDocuments(...this.#documentsOf(position, id))
     }
   }
 
@@ -216,6 +241,7 @@ export class Network {
     const { encryption } = this.#partsOf(position)
     for (const id of this.#groupsOf(position)) {
       const series = seriesOf(backupsIn(this.#backupFolder(position), id))
+      await restoreDocuments(...this.#documentsOf(position, id))
       await restoreGroup({
         ...this.#registryOf(position).read(id),
         series,

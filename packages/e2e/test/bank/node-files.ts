@@ -52,7 +52,7 @@ export function genesisOf(
     addressOf,
   }: { readonly sealers: readonly string[]; addressOf(this: void, name: AccountName): string },
 ): string {
-  const { consensus, access, hasEthereum, hasHidden } = features.groups[groupId]
+  const { consensus, access, hasEthereum, hasHidden, settles } = features.groups[groupId]
   let text = genesisText({
     groupId,
     sealers,
@@ -82,7 +82,9 @@ export function genesisOf(
     ...(hasEthereum ? ['ethereum=true', `ethereum_chain_id=${7000 + groupId}`, ...balances] : []),
     ...(hasEthereum && features.isOlder !== true ? accounts : []),
     ...(hasHidden ? ['hidden_transfers=true', 'hidden_assets_version=2'] : []),
+    ...(settles === undefined ? [] : ['hidden_settlement=true']),
     ...(access === 'closed' ? ['closed_group=true', ...members] : []),
+    ...(access === 'closed' && features.groups[groupId].hasDocuments ? ['documents=true'] : []),
   ]
   return [text, '[extensions]', ...extensions].join('\n')
 }

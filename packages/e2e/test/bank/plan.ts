@@ -4,6 +4,7 @@
  */
 import type { SuiteName } from '@bcos-ts/crypto'
 import type { ConsensusType } from '@bcos-ts/protocol'
+import type { DocumentAction } from './document-plan.ts'
 
 /** They form the committee, or run the sealers of a closed group. */
 export const MEMBERS = ['member0', 'member1', 'member2', 'member3'] as const
@@ -15,7 +16,9 @@ export const PARTIES = [...ACCOUNTS, ...PUPPETS] as const
 
 export type AccountName = (typeof ACCOUNTS)[number]
 export type Party = (typeof PARTIES)[number]
-export type Asset = 'token' | 'bridged' | 'coin' | 'wrapped' | 'hidden'
+export type PublicAsset = 'token' | 'bridged' | 'coin' | 'wrapped'
+export const HIDDEN_ASSETS = ['hidden', 'backed', 'bond'] as const
+export type Asset = PublicAsset | (typeof HIDDEN_ASSETS)[number]
 export type GroupId = 1 | 2
 export const GROUP_IDS: readonly GroupId[] = [1, 2]
 export const otherGroup = (id: GroupId): GroupId => (id === 1 ? 2 : 1)
@@ -27,6 +30,9 @@ export interface GroupFeatures {
   /** Extensions of the genesis. A step can switch the others on. */
   readonly hasEthereum: boolean
   readonly hasHidden: boolean
+  readonly hasDocuments?: boolean
+  /** With the extension `hidden_settlement`: what its vault keeps. */
+  readonly settles?: 'token' | 'coin'
   readonly gasPrice: number
   /** Otherwise a new node executes all blocks. */
   readonly hasSnapshots: boolean
@@ -58,7 +64,7 @@ export type Right = 'committee' | 'operator' | 'minter' | 'price' | 'setting'
 export type Call =
   | {
       readonly do: 'pay'
-      readonly asset: Exclude<Asset, 'hidden'>
+      readonly asset: PublicAsset
       readonly to: Party
       readonly amount: number
     }
@@ -87,6 +93,30 @@ export type SeatAction = 'exchange' | 'newKey' | 'newAccount'
 /** The member of an evidence file that a forger takes from another one. */
 export type Forgery = 'anchors' | 'later' | 'changes' | 'receipt' | 'abandoned'
 
+/** A step of hidden settlement. Those of one `story` concern the same offer. */
+export interface Deal {
+  readonly act:
+    | 'deposit'
+    | 'withdraw'
+    | 'collect'
+    | 'pay'
+    | 'offer'
+    | 'offerSwap'
+    | 'take'
+    | 'takeForLess'
+    | 'release'
+    | 'replaceKey'
+    | 'replaceAuditor'
+    | 'loseKey'
+    | 'recover'
+    | 'disclose'
+  readonly by: 'alice' | 'bob'
+  readonly story: number
+  readonly amount: number
+  readonly isShort?: boolean
+  readonly through?: Party
+}
+
 /** `which` and `other` choose among what has happened so far, counted from the latest. */
 export type Action =
   /** All senders at the same time. */
@@ -106,6 +136,8 @@ export type Action =
       readonly amount: number
       readonly through?: Party
     }
+  | ({ readonly kind: 'deal' } & Deal)
+  | DocumentAction
   | { readonly kind: 'flood'; readonly count: number }
   | { readonly kind: 'replay'; readonly which: number }
   | {

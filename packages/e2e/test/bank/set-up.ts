@@ -10,7 +10,7 @@ import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import { compiledContract } from '@bcos-ts/relay'
 import { type CompiledContract, Contract, NativeAddress, Tables } from '@bcos-ts/sdk'
-import { compileText } from '@bcos-ts/solidity'
+import { compileContract, compileText, INCLUDED_FOLDER, sourcesOfFile } from '@bcos-ts/solidity'
 import { type Group, type Message, TABLE } from './group.ts'
 import type { Network } from './network.ts'
 import { membersOf } from './node-files.ts'
@@ -18,16 +18,24 @@ import { type AccountName, ACCOUNTS, type Features, MEMBERS } from './plan.ts'
 
 export const SUPPLY = 20_000_000
 const SOURCE = readFileSync(join(import.meta.dirname, 'Contracts.sol'), 'utf8')
+const SALE = await sourcesOfFile(join(INCLUDED_FOLDER, 'HiddenNftSale.sol'), INCLUDED_FOLDER)
 const compiled = new Map<string, CompiledContract>()
 
 /** Compile before the nodes start, because the compiler blocks the thread. */
 export function contractOf(name: string, suite: SuiteName): CompiledContract {
-  const contract = compiled.get(`${name} ${suite}`) ?? compileText(SOURCE, name, suite)
+  const contract =
+    compiled.get(`${name} ${suite}`) ??
+    (name === 'HiddenNftSale'
+      ? compileContract({ ...SALE, suite })
+      : compileText(SOURCE, name, suite))
   compiled.set(`${name} ${suite}`, contract)
   return contract
 }
 
-export const CONTRACT_NAMES: readonly string[] = ['Puppet', 'Proxy', 'Wrapped']
+export function contractNames({ groups }: Features): readonly string[] {
+  const isSettling = Object.values(groups).some(({ settles }) => settles !== undefined)
+  return ['Puppet', 'Proxy', 'Wrapped', ...(isSettling ? ['Deeds', 'HiddenNftSale'] : [])]
+}
 
 export async function setUpRights(
   group: Group,

@@ -6,6 +6,7 @@
 import { assert, EMPTY_BYTES } from '@bcos-ts/common'
 import { type Address, SystemTableName, TransactionStatus as Status } from '@bcos-ts/protocol'
 import { delegateIn } from '@bcos-ts/protocol/ethereum'
+import { settlementNoteOf } from '@bcos-ts/protocol/internal'
 import type { NestedResult, VmCode, VmFrame, VmMessage, VmResult } from '@bcos-ts/protocol/ports'
 import { CODE_BYTE, NATIVE_WORK_MAX_MS, newAddress, VM_STATUS } from '../call-frame.ts'
 import { errorOutput, type FrameEnd, noteOfNativeCall, type World } from '../world.ts'
@@ -193,7 +194,10 @@ export class Frames {
       isDelegated: message.kind === 'delegatecall' || message.kind === 'callcode',
       isStatic: message.isStatic,
       balances: this.#state,
-      emitLog: (entry) => this.#host.addLog(entry),
+      emitLog: (entry) => {
+        this.#host.addLog(entry)
+        this.#state.note(settlementNoteOf(entry, this.#world.suite))
+      },
       noteWork: work?.countMs,
       mayWork: (ms) => {
         this.#nativeWorkMs += ms

@@ -47,10 +47,12 @@ export function paymentOfNote(note: Exclude<ExecutionNote, readonly ['undone']>)
   return { ...payment, token: HIDDEN_ASSET_ADDRESS, hidden: [note[4], note[5]] }
 }
 
-/** The name of a hidden asset. Different bytes give different texts. */
+const INVISIBLE = /[\p{C}\p{Default_Ignorable_Code_Point}\u2800]|[^\S ]|^ | $| {2}/u
+
+/** The name of a hidden asset. Different bytes give different texts, and no difference is invisible. */
 export function assetName(bytes: Uint8Array): string {
   const text = fromUtf8(bytes)
-  const isPlain = equalBytes(utf8(text), bytes) && !text.startsWith('0x')
+  const isPlain = equalBytes(utf8(text), bytes) && !text.startsWith('0x') && !INVISIBLE.test(text)
   return isPlain ? text : `0x${rangeToHex(bytes, 0, bytes.length)}`
 }
 

@@ -6,7 +6,12 @@ import { equalBytes, rangeToHex, utf8 } from '@bcos-ts/common'
 import { type CryptoSuite, type LogEntry, type Receipt, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import { type ExecutionNote, HIDDEN_ASSET_ADDRESS, hiddenNoteOf } from '@bcos-ts/protocol/internal'
+import {
+  type ExecutionNote,
+  HIDDEN_ASSET_ADDRESS,
+  hiddenNoteOf,
+  settlementNoteOf,
+} from '@bcos-ts/protocol/internal'
 import type { SourceBlock } from '../block-source.ts'
 
 const HIDDEN_EVENT = 'HiddenTransfer(address,address,string,bytes32,uint256)'
@@ -57,11 +62,19 @@ export function visibleNotes(
       notes.push(['coin', senders[at]!, to ?? contractAddress, String(value)])
     if (hiddenAssets !== undefined) {
       const { suite } = hiddenAssets
-      if (to === HIDDEN_ASSET_ADDRESS) notes.push(hiddenNoteOf(data, suite))
-      else for (const log of logs) notes.push(noteOfEvent(log, suite))
+      const direct = to === HIDDEN_ASSET_ADDRESS ? hiddenNoteOf(data, suite) : undefined
+      notes.push(...(direct === undefined ? notesOfEvents(logs, suite) : [direct]))
     }
     const found = notes.filter((note) => note !== undefined)
     return found.length === 0 ? [] : [[at, found] as const]
+  })
+}
+
+/** The log of a settlement follows that of its payment, and has the encrypted amount. */
+function notesOfEvents(logs: readonly LogEntry[], suite: CryptoSuite) {
+  return logs.map((log, at) => {
+    const next = logs[at + 1]
+    return (next && settlementNoteOf(next, suite)) ?? noteOfEvent(log, suite)
   })
 }
 

@@ -11,13 +11,21 @@ import {
   equalBytes,
   fromHex,
   textToBytes,
+  toHex,
 } from '@bcos-ts/common'
 import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import type { NativeHiddenTransfers } from '../native-hidden-transfers.ts'
-import { addHolder, addRecords, markPaid, pendingAt } from './hidden-asset-records.ts'
+import {
+  addHolder,
+  addRecords,
+  keyOf,
+  markPaid,
+  pendingAt,
+  recordCount,
+} from './hidden-asset-records.ts'
 import {
   type AccountId,
   accountOf,
@@ -38,6 +46,7 @@ import {
   startWithVersion2,
   upgradeOf,
 } from './hidden-asset-versions.ts'
+import { assertNotPaused, DETAILS, firstAuditor, vaultManager } from './hidden-settlement-rows.ts'
 import { chargeTransfer, chargeWork } from './hidden-transfers.ts'
 
 const NOTE_BYTES_MAX = 64
@@ -48,14 +57,14 @@ const AMOUNTS_BYTES = 10 * POINT_BYTES
 /** The same without the rest. */
 const RECORDED_BYTES = 8 * POINT_BYTES
 const NO_BALANCE = new Uint8Array(2 * POINT_BYTES)
-const NO_CREDIT = new Uint8Array(4 * POINT_BYTES)
+export const NO_CREDIT: Uint8Array = new Uint8Array(4 * POINT_BYTES)
 const NO_MEMO = new Uint8Array(32)
 const GAS = 20_000
 /** Milliseconds on a slow processor for reading and adding the points of a call. */
 const WORK = 4
 
 /** The arguments of a transfer. */
-interface Order {
+export interface Order {
   readonly asset: ByteText
   readonly from: Address
   readonly to: Address
@@ -63,6 +72,13 @@ interface Order {
   readonly amounts: Uint8Array
   readonly proof: Uint8Array
   readonly note: Uint8Array
+}
+
+interface Taking {
+  /** Who may ask for it. */
+  readonly caller?: Address
+  /** What the proof is bound to besides its usual context. */
+  readonly prefix?: Uint8Array
 }
 
 interface Collection {
@@ -124,21 +140,35 @@ export class AssetBook {
     const supply = supplyOf(call, asset) + amount
     if (supply > SUPPLY_MAX) refuse('the supply is below 2^64')
     setSupply(call, asset, supply)
-    const receiver = this.#pay(call, [asset, to], this.#proofs.publicCredit(amount))
+    const receiver = this.pay(call, [asset, to], this.#proofs.publicCredit(amount))
     const movement = { from: ZERO_ADDRESS, to, memo: NO_MEMO, amount, amounts: EMPTY_BYTES }
     if (isV2) addRecords(call, asset, movement, receiver)
   }
 
   transfer(call: NativeFrame, order: Order): void {
-    const { asset, from, to, memo = NO_MEMO } = order
-    const isV2 = beginChange(call, asset)
-    const credit = this.#proofs.creditOf(this.#take(call, order))
-    const receiver = this.#pay(call, [asset, to], credit)
-    if (!isV2) return
-    const amounts = order.amounts.subarray(0, RECORDED_BYTES)
+    const isV2 = beginChange(call, order.asset)
+    const statement = this.take(call, order)
+    if (isV2) this.deliver(call, order, statement)
+    else this.pay(call, [order.asset, order.to], this.#proofs.creditOf(statement))
+  }
+
+  /** Gives the receiver what `take` has taken, and records the payment. */
+  deliver(
+    call: NativeFrame,
+    { asset, from, to, memo = NO_MEMO }: Pick<Order, 'asset' | 'from' | 'to' | 'memo'>,
+    statement: Uint8Array,
+    offer = '',
+  ): void {
+    const receiver = this.pay(call, [asset, to], this.#proofs.creditOf(statement))
+    const amounts = statement.subarray(-AMOUNTS_BYTES).subarray(0, RECORDED_BYTES)
     const movement = { from, to, memo, amount: 0n, amounts }
-    if (this.#isInvoiceOf(memo, credit)) markPaid(call, asset, movement)
+    const isInvoice = !equalBytes(memo, NO_MEMO) && equalBytes(this.commitmentOf(statement), memo)
+    if (isInvoice) markPaid(call, asset, movement)
     addRecords(call, asset, movement, receiver)
+    if (offer === '' && firstAuditor(call, asset).length === 0) return
+    const details = { offer, auditor: toHex(assetNamed(call, asset).auditor) }
+    for (const owner of new Set([from, to]))
+      DETAILS.put(call, keyOf(asset, owner, recordCount(call, [asset, owner]) - 1n), details)
   }
 
   withdraw(call: NativeFrame, amount: bigint, order: Order): void {
@@ -146,7 +176,11 @@ export class AssetBook {
     const isV2 = beginChange(call, asset)
     const supply = supplyOf(call, asset)
     if (amount > supply) refuse('the balance does not cover this')
-    const statement = this.#take(call, order)
+    // Otherwise the units would be destroyed, and their reserve would stay in the vault.
+    const caller = vaultManager(call, asset) === undefined ? from : assetNamed(call, asset).issuer
+    if (caller !== from && caller !== call.sender)
+      refuse('a backed asset is withdrawn through its vault')
+    const statement = this.take(call, order, { caller })
     // Equal to the public amount, with no blinding factor.
     if (!equalBytes(this.#proofs.creditOf(statement), this.#proofs.publicCredit(amount))) {
       refuse('the proof is for another amount')
@@ -168,7 +202,7 @@ export class AssetBook {
   /** Moves the payments that the owner has read into the balance that the owner has read. Later ones stay pending. */
   collectPayments(call: NativeFrame, counter: bigint, collection: Collection): void {
     const { asset, owner, payments } = collection
-    if (!beginChange(call, asset)) refuse('this needs an asset of version 2')
+    beginV2Change(call, asset)
     const account = collectingAccount(call, collection)
     if (counter !== account.counter) refuse('the balance has changed')
     const later = account.payments - payments
@@ -209,10 +243,15 @@ export class AssetBook {
   }
 
   /** Takes a proven amount from the sender. Keys and balance come from the state, never from the caller. */
-  #take(call: NativeFrame, order: Order): Uint8Array {
+  take(
+    call: NativeFrame,
+    order: Order,
+    { caller = order.from, prefix = EMPTY_BYTES }: Taking = {},
+  ): Uint8Array {
     chargeTransfer(call)
     const { asset, from, to, amounts, proof, note } = order
-    assertOwner(call, from)
+    assertOwner(call, caller)
+    assertNotPaused(call, [asset, from])
     assertNote(note)
     if (amounts.length !== AMOUNTS_BYTES) refuse('the proof is invalid')
     const { auditor } = assetNamed(call, asset)
@@ -220,7 +259,7 @@ export class AssetBook {
     const receiver = accountOf(call, asset, to)
     const keys = [sender.viewingKey, receiver.viewingKey, auditor]
     const statement = concatBytes(...keys, sender.balance, amounts)
-    const context = contextOf(order, sender)
+    const context = concatBytes(prefix, contextOf(order, sender))
     if (!this.#proofs.verifyTransfer({ context, statement, proof })) refuse('the proof is invalid')
     putAccount(call, [asset, from], {
       ...sender,
@@ -232,8 +271,9 @@ export class AssetBook {
   }
 
   /** Returns the account as it was before. */
-  #pay(call: NativeFrame, [asset, to]: AccountId, credit: Uint8Array): HiddenAccount {
+  pay(call: NativeFrame, [asset, to]: AccountId, credit: Uint8Array): HiddenAccount {
     const receiver = accountOf(call, asset, to)
+    assertNotPaused(call, [asset, to])
     const pending = this.#proofs.addEncrypted(receiver.pending, credit)
     if (pending === undefined) refuse()
     putAccount(call, [asset, to], { ...receiver, pending, payments: receiver.payments + 1n })
@@ -241,10 +281,9 @@ export class AssetBook {
   }
 
   /** The id of an invoice is the x coordinate of a commitment to its amount. No other amount has that commitment. */
-  #isInvoiceOf(memo: Uint8Array, credit: Uint8Array): boolean {
-    if (equalBytes(memo, NO_MEMO)) return false
-    const whole = this.#proofs.addCredit(NO_BALANCE, credit)
-    return whole !== undefined && equalBytes(whole.subarray(1, POINT_BYTES), memo)
+  commitmentOf(statement: Uint8Array): Uint8Array {
+    const whole = this.#proofs.addCredit(NO_BALANCE, this.#proofs.creditOf(statement)) ?? refuse()
+    return whole.subarray(1, POINT_BYTES)
   }
 
   #assertKey(bytes: Uint8Array): void {
@@ -261,6 +300,10 @@ function beginChange(call: NativeFrame, asset: ByteText): boolean {
   assertPlainCall(call)
   chargeWork(call, WORK)
   return true
+}
+
+export function beginV2Change(call: NativeFrame, asset: ByteText): void {
+  if (!beginChange(call, asset)) refuse('this needs an asset of version 2')
 }
 
 function collectingAccount(call: NativeFrame, { asset, owner, note }: Collection): HiddenAccount {
@@ -286,10 +329,10 @@ function contextOf({ asset, from, to, memo }: Order, { counter }: HiddenAccount)
 }
 
 /** Arguments name the accounts, because lanes plan with arguments only. */
-function assertOwner({ sender }: NativeFrame, owner: Address): void {
+export function assertOwner({ sender }: NativeFrame, owner: Address): void {
   if (sender !== owner) refuse('only the owner of the account can do this')
 }
 
-function assertNote(note: Uint8Array): void {
+export function assertNote(note: Uint8Array): void {
   if (note.length > NOTE_BYTES_MAX) refuse('a note has at most 64 bytes')
 }

@@ -120,8 +120,16 @@ export function finalRecord(
 ): Movement & { readonly blockNumber: number } {
   const row = find(call, RECORDS, keyOf(...account, index))
   if (!isFinal(call, row)) refuse('no earlier block has this record')
+  return { blockNumber: Number(fieldOf(row, 'block')), ...movementOf(row) }
+}
+
+/** Also one of the current block. */
+export function storedRecord(call: Tables, account: AccountId, index: bigint): Movement {
+  return movementOf(find(call, RECORDS, keyOf(...account, index)) ?? refuse())
+}
+
+function movementOf(row: Entry): Movement {
   return {
-    blockNumber: Number(fieldOf(row, 'block')),
     from: fieldOf(row, 'sender'),
     to: fieldOf(row, 'receiver'),
     memo: fromHex(fieldOf(row, 'memo')),

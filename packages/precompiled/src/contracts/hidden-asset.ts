@@ -10,6 +10,7 @@ import { AssetBook } from './hidden-asset-book.ts'
 import { finalRecord, holderAt, holderCount, payerOf, recordCount } from './hidden-asset-records.ts'
 import { accountKey, accountOf, assetNamed, supplyOf } from './hidden-asset-rows.ts'
 import { upgradeAsset, upgradeGroup, upgradeOf } from './hidden-asset-versions.ts'
+import { settlementFunctions } from './hidden-settlement.ts'
 
 const OWNER = 'owner of the account'
 const ISSUER = 'issuer of the asset'
@@ -24,8 +25,14 @@ export function hiddenAsset(proofs: NativeHiddenTransfers): NativeContract {
     unknown: 'empty',
     events: [
       'HiddenTransfer(address indexed from, address indexed to, string asset, bytes32 memo, uint256 amount)',
+      'HiddenSettlement(bytes32 indexed offer, address indexed from, address indexed to, string asset, bytes amounts)',
     ],
-    functions: [...commonFunctions(book), ...version2Functions(book), ...recordFunctions()],
+    functions: [
+      ...commonFunctions(book),
+      ...version2Functions(book),
+      ...recordFunctions(),
+      ...settlementFunctions(book, proofs),
+    ],
   }
 }
 

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { concatBytes, utf8 } from '@bcos-ts/common'
 import {
   createHiddenAsset,
@@ -113,10 +112,11 @@ describe('the contracts for hidden transfers', () => {
     }
   })
 
-  it('have the Solidity interface that the console ships', () => {
-    const file = new URL('../../../solidity/contracts/HiddenTransfers.sol', import.meta.url)
+  it('have the Solidity interface that the console ships', async () => {
     const extra = hiddenTransferContracts(createHiddenTransferVerifier())
-    expect(solidityOf(...extra)).toBe(readFileSync(file, 'utf8'))
+    await expect(solidityOf(...extra)).toMatchFileSnapshot(
+      '../../../solidity/contracts/HiddenTransfers.sol',
+    )
   })
 
   it('verify the signature of a ring', async () => {

@@ -58,7 +58,7 @@ function sumsOf(a: readonly CurvePoint[], b: readonly CurvePoint[]): Uint8Array 
 }
 
 /** Both halves of a credit together, as the two points of a balance. */
-function wholeOf(credit: Uint8Array): readonly CurvePoint[] | undefined {
+export function wholeOf(credit: Uint8Array): readonly CurvePoint[] | undefined {
   const points = credit.length === CREDIT_BYTES ? readPoints(credit) : undefined
   if (points === undefined) return undefined
   const [low = ZERO, lowHandle = ZERO, high = ZERO, highHandle = ZERO] = points
@@ -108,7 +108,7 @@ function valuesOf(
   })
 }
 
-function readPoints(bytes: Uint8Array): readonly CurvePoint[] | undefined {
+export function readPoints(bytes: Uint8Array): readonly CurvePoint[] | undefined {
   if (bytes.length % POINT_BYTES !== 0) return undefined
   const points: CurvePoint[] = []
   for (let at = 0; at < bytes.length; at += POINT_BYTES) {
@@ -125,6 +125,12 @@ function shifted(point: CurvePoint): CurvePoint {
 
 /** Numbers that half an amount can be. */
 const LIMB_SIZE = 2 ** 32
+
+/** A quick test of the key. It is also false for amounts from 2^54 on. */
+export function isLikelyFor(credit: Uint8Array, viewingKey: Uint8Array): boolean {
+  const [high] = valuesOf(credit.subarray(BALANCE_BYTES), viewingKey) ?? []
+  return high !== undefined && findAmount(high, 2 ** 22) !== undefined
+}
 
 /** Balances are searched in a range of this size, which takes a fraction of a second. */
 const BALANCE_RANGE = 2 ** 40

@@ -2,7 +2,7 @@ import { bytesToBigInt, concatBytes, equalBytes, fromHex, fromUtf8, to0x } from 
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { POINT_BYTES } from '../curve/points.ts'
-import { readCredit } from './amounts.ts'
+import { isLikelyFor, readCredit } from './amounts.ts'
 
 /** Whose viewing key reads a payment. */
 export type PaymentReader = 'auditor' | 'receiver' | 'sender'
@@ -62,19 +62,29 @@ export interface ListedPayment {
 
 /**
  * Reads the amounts of payments that the index lists, with the viewing key of their auditor. It sends nothing. The amounts
- * of other auditors' assets are `undefined`. Throws `PRIVACY_INVALID_INPUT` for bytes that are no viewing key.
+ * of other auditors' assets are `undefined`, as are those for a replaced key, unless it is among `earlierAuditorKeys`.
+ * Throws `PRIVACY_INVALID_INPUT` for bytes that are no viewing key.
  */
 export function auditedAmounts(
   payments: readonly ListedPayment[],
   viewingKey: Uint8Array,
+  earlierKeys: readonly Uint8Array[] = [],
 ): readonly (bigint | undefined)[] {
-  // A search with a wrong key is long, and all payments of an asset have one auditor.
+  // A search with a wrong key is long, so only a quick test follows it in the same asset.
+  const keys = [viewingKey, ...earlierKeys]
   const ofOthers = new Set<string>()
   return payments.map(({ asset, encryptedAmount }) => {
+    const credit = fromHex(encryptedAmount)
+    const isDoubtful = keys.length > 1 || ofOthers.has(asset)
+    const likely = isDoubtful ? keys.find((key) => isLikelyFor(credit, key)) : undefined
+    if (likely !== undefined) ofOthers.delete(asset)
     if (ofOthers.has(asset)) return undefined
-    const amount = readCredit(fromHex(encryptedAmount), viewingKey)
-    if (amount === undefined) ofOthers.add(asset)
-    return amount
+    for (const key of likely === undefined ? keys : [likely]) {
+      const amount = readCredit(credit, key)
+      if (amount !== undefined) return amount
+    }
+    ofOthers.add(asset)
+    return undefined
   })
 }
 
@@ -84,10 +94,15 @@ export function readAmount(
   viewingKey: Uint8Array,
   reader: PaymentReader,
 ): bigint | undefined {
+  return readCredit(creditFor(points, reader), viewingKey)
+}
+
+/** Both halves of the amount in these points, each with the handle of the reader. */
+export function creditFor(points: Uint8Array, reader: PaymentReader): Uint8Array {
   const at = (index: number): Uint8Array =>
     points.subarray(POINT_BYTES * index, POINT_BYTES * (index + 1))
   const handle = HANDLES[reader]
-  return readCredit(concatBytes(at(0), at(handle), at(1), at(handle + 1)), viewingKey)
+  return concatBytes(at(0), at(handle), at(1), at(handle + 1))
 }
 
 /** Native contracts read only the last 64 bits of offsets and lengths (protocol/native-contracts §3). */

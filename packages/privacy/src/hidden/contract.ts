@@ -5,7 +5,7 @@
 import { fromHex, isBcosError } from '@bcos-ts/common'
 import type { AbiItem, AbiValue, DecodedAbiValue } from '@bcos-ts/protocol/abi'
 import { HIDDEN_ASSET_ADDRESS as ADDRESS } from '@bcos-ts/protocol/internal'
-import { OldHiddenRulesError } from '../errors.ts'
+import { InvalidPrivacyInputError, OldHiddenRulesError } from '../errors.ts'
 
 /** Address of the contract, 40 digits. Only groups that switch it on in their genesis have it. */
 export const HIDDEN_ASSET_ADDRESS: string = ADDRESS
@@ -37,14 +37,22 @@ export interface HiddenAssetContract<TResult = unknown> {
   read(
     call: ContractCall & { readonly outputs: readonly string[] },
   ): Promise<readonly DecodedAbiValue[]>
+  /** The same for another contract. Vaults and deliveries need it. */
+  at?(address: string): HiddenAssetContract<TResult>
+  /** Deploys the code for the name of the chain's suite. `createBackedAsset` needs it. */
+  deploy?(codeFor: (suite: string) => Uint8Array): Promise<TResult>
 }
 
 /** A client that only reads. */
-export type HiddenAssetReader = Pick<HiddenAssetContract, 'read'>
+export interface HiddenAssetReader extends Pick<HiddenAssetContract, 'read'> {
+  at?(address: string): HiddenAssetReader
+}
 
 interface ContractCall {
   readonly signature: string
   readonly values: readonly AbiValue[]
+  /** Coins to pay. */
+  readonly value?: bigint
 }
 
 /** The rules of an asset. */
@@ -115,18 +123,26 @@ async function writeV2<TResult>(
   throw new OldHiddenRulesError('the node is of an older release')
 }
 
-/** `undefined` for an older node, which answers with no output. */
+/** `undefined` for an older node. */
 async function findVersion(
   contract: HiddenAssetReader,
   asset: string,
 ): Promise<HiddenAssetVersion | undefined> {
+  const found = await readIfKnown(contract, {
+    signature: 'versionOf(string)',
+    values: [asset],
+    outputs: ['uint256', 'uint256'],
+  })
+  return found && { version: integerOf(found[0]) === 1n ? 1 : 2, since: Number(found[1]) }
+}
+
+/** `undefined` for a function that the group does not have, which answers with no output. */
+export async function readIfKnown(
+  contract: HiddenAssetReader,
+  call: Parameters<HiddenAssetReader['read']>[0],
+): Promise<readonly DecodedAbiValue[] | undefined> {
   try {
-    const [version, since] = await contract.read({
-      signature: 'versionOf(string)',
-      values: [asset],
-      outputs: ['uint256', 'uint256'],
-    })
-    return { version: integerOf(version) === 1n ? 1 : 2, since: Number(integerOf(since)) }
+    return await contract.read(call)
   } catch (error) {
     if (isBcosError(error, 'PROTOCOL_INVALID_ABI')) return undefined
     throw error
@@ -182,4 +198,9 @@ export function integerOf(value: DecodedAbiValue | undefined): bigint {
 
 export function bareAddress(address: string): string {
   return address.replace(/^0x/, '').toLowerCase()
+}
+
+export function contractAt<T>(contract: { at?(address: string): T }, address: string): T {
+  if (contract.at !== undefined) return contract.at(address)
+  throw new InvalidPrivacyInputError('contract', 'it lacks the method "at" of NativeContract')
 }

@@ -39,9 +39,12 @@ export function assertInvoice({ id, amount, secret }: HiddenInvoice): void {
   throw new InvalidPrivacyInputError('invoice', 'its amount and secret do not give its id')
 }
 
-function idOf(amount: bigint, secret: Uint8Array): Uint8Array {
-  if (amount !== BigInt.asUintN(64, amount)) {
-    throw new InvalidPrivacyInputError('amount', 'it is negative, or not below 2^64')
-  }
+export function idOf(amount: bigint, secret: Uint8Array): Uint8Array {
+  assertAmount(amount)
   return pointBytes(times(BASE, scalarAt(secret, 0)).add(times(VALUE, amount))).slice(1)
+}
+
+export function assertAmount(amount: bigint): void {
+  if (amount === BigInt.asUintN(64, amount)) return
+  throw new InvalidPrivacyInputError('amount', 'it is negative, or not below 2^64')
 }

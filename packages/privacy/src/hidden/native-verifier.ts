@@ -1,6 +1,7 @@
 import { equalBytes } from '@bcos-ts/common'
 import { INFINITY, readPoint } from '../curve/points.ts'
 import { verifyLinkable } from '../linkable/linkable.ts'
+import { SETTLEMENT_VERIFIER, type SettlementVerifier } from '../settlement/native-verifier.ts'
 import { addCredit, addEncrypted, balanceAfter, creditOf, publicCredit } from './amounts.ts'
 import { NO_AUDITOR } from './generators.ts'
 import { TransferProofs } from './transfer-proofs.ts'
@@ -17,6 +18,7 @@ export interface RingSignatureClaim {
 
 /** What the native contracts 0x4001 and 0x4002 compute. No function throws because of its input. */
 export interface HiddenTransferVerifier {
+  readonly settlement?: SettlementVerifier
   readonly noAuditor: Uint8Array
   isKey(bytes: Uint8Array): boolean
   verifyTransfer(claim: TransferClaim): boolean
@@ -32,6 +34,7 @@ export interface HiddenTransferVerifier {
 export function createHiddenTransferVerifier(): HiddenTransferVerifier {
   const proofs = new TransferProofs()
   return {
+    settlement: SETTLEMENT_VERIFIER,
     noAuditor: NO_AUDITOR,
     isKey: (bytes) => readPoint(bytes) !== undefined && !equalBytes(bytes, INFINITY),
     verifyTransfer: (claim) => proofs.verify(claim),

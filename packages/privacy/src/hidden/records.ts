@@ -3,23 +3,35 @@
  * that took effect, also those of contracts.
  * @module
  */
-import { equalBytes } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { type HiddenPayment, readAmount } from './audit.ts'
+import type { DecodedAbiValue } from '@bcos-ts/protocol/abi'
+import { POINT_BYTES } from '../curve/points.ts'
+import { type KeyRing, readKeyRing } from '../settlement/key-ring.ts'
+import { type HiddenPayment, type PaymentReader, readAmount } from './audit.ts'
 import {
   assertVersion2,
   bareAddress,
   bytesOf,
   type HiddenAssetReader,
   integerOf,
-  readAuditor,
 } from './contract.ts'
-import { publicViewingKey } from './keys.ts'
+
+const FIELDS = ['uint256', 'address', 'address', 'bytes32', 'uint256', 'bytes']
+const RECORD_AT = { signature: 'recordAt(string,address,uint256)', outputs: FIELDS }
+/** The same with the keys and the offer, in a group with the extension `hidden_settlement`. */
+export const PAYMENT_AT: { readonly signature: string; readonly outputs: readonly string[] } = {
+  signature: 'paymentAt(string,address,uint256)',
+  outputs: [...FIELDS, 'bytes', 'bytes32'],
+}
 
 /** An issue comes from the zero address, and a withdrawal goes to it. */
 export interface HiddenRecord extends HiddenPayment {
   readonly kind: 'issue' | 'payment' | 'withdrawal'
   readonly blockNumber: number
+  /** Its position in the account's list; in an audit, in the sender's. Only with the extension `hidden_settlement`. */
+  readonly index?: number
+  /** The id of the offer that the payment has settled. */
+  readonly offer?: string
 }
 
 /** Both ends are included. By default, all blocks. */
@@ -43,7 +55,13 @@ interface RecordList extends BlockRange {
 }
 
 /** A record, and for a payment the points that encrypt its amount. */
-type StoredRecord = readonly [record: HiddenRecord, amounts: Uint8Array]
+interface StoredRecord {
+  readonly record: HiddenRecord
+  readonly amounts: Uint8Array
+  /** The public keys of that time, if they can have changed. */
+  readonly ownerKey: Uint8Array | undefined
+  readonly auditorKey: Uint8Array | undefined
+}
 
 /**
  * All payments, issues and withdrawals of an asset since it has version 2, by block. Their order within a block is not
@@ -53,49 +71,74 @@ export async function auditHiddenAsset(
   contract: HiddenAssetReader,
   { asset, viewingKey, fromBlock = 0, toBlock = Infinity }: HiddenAudit,
 ): Promise<readonly HiddenRecord[]> {
-  const isAuditor = equalBytes(await readAuditor(contract, asset), publicViewingKey(viewingKey))
+  const keys = await readKeyRing(contract, { asset, owner: ZERO_ADDRESS, viewingKey })
   await assertVersion2(contract, asset)
-  const [holders, lastBlock] = await contract.read({
-    signature: 'holderCount(string)',
-    values: [asset],
-    outputs: ['uint256', 'uint256'],
-  })
+  const { holders, lastBlock } = await readHolders(contract, asset)
   // All accounts are read up to the same block, while the chain grows.
-  const range = { fromBlock, toBlock: Math.min(toBlock, Number(integerOf(lastBlock))) }
+  const range = { fromBlock, toBlock: Math.min(toBlock, lastBlock) }
   const records: HiddenRecord[] = []
-  for (let index = 0n; index < integerOf(holders); index++) {
-    const call = { signature: 'holderAt(string,uint256)', values: [asset, index] }
-    const owner = String((await contract.read({ ...call, outputs: ['address'] }))[0])
+  for (const owner of holders) {
     const { count } = await countRecords(contract, asset, owner)
-    for await (const [record, amounts] of newestFirst(contract, {
-      asset,
-      owner,
-      count,
-      ...range,
-    })) {
+    for await (const stored of newestFirst(contract, { asset, owner, count, ...range }, keys)) {
       // A payment is in the records of both parties.
-      if (record.kind === 'payment' && record.from !== owner) continue
-      const isReadable = isAuditor && record.kind === 'payment'
-      records.push(
-        isReadable ? { ...record, amount: readAmount(amounts, viewingKey, 'auditor') } : record,
-      )
+      if (stored.record.kind === 'payment' && stored.record.from !== owner) continue
+      records.push(opened(stored, keys, 'auditor'))
     }
   }
   return records.toReversed().toSorted((a, b) => a.blockNumber - b.blockNumber)
 }
 
-/** Records of an account with the amounts that its owner reads, oldest first. */
+/** The accounts of an asset, and the last complete block. */
+export async function readHolders(
+  contract: HiddenAssetReader,
+  asset: string,
+): Promise<{ readonly holders: readonly string[]; readonly lastBlock: number }> {
+  const [count, lastBlock] = await contract.read({
+    signature: 'holderCount(string)',
+    values: [asset],
+    outputs: ['uint256', 'uint256'],
+  })
+  const holders: string[] = []
+  for (let index = 0n; index < integerOf(count); index++) {
+    const call = { signature: 'holderAt(string,uint256)', values: [asset, index] }
+    holders.push(String((await contract.read({ ...call, outputs: ['address'] }))[0]))
+  }
+  return { holders, lastBlock: Number(lastBlock) }
+}
+
+/** Records of an account with the amounts that its owner or the auditor reads, oldest first. */
 export async function readOwnRecords(
   contract: HiddenAssetReader,
   list: RecordList,
   viewingKey: Uint8Array,
+  as?: 'auditor',
 ): Promise<readonly HiddenRecord[]> {
+  const owner = as === 'auditor' ? ZERO_ADDRESS : list.owner
+  const keys = await readKeyRing(contract, { asset: list.asset, owner, viewingKey })
   const records: HiddenRecord[] = []
-  for await (const [record, amounts] of newestFirst(contract, list)) {
-    const reader = bareAddress(record.from) === bareAddress(list.owner) ? 'sender' : 'receiver'
-    records.push({ ...record, amount: record.amount ?? readAmount(amounts, viewingKey, reader) })
-  }
+  for await (const stored of newestFirst(contract, list, keys))
+    records.push(opened(stored, keys, as ?? roleOf(stored.record, owner)))
   return records.toReversed()
+}
+
+export function roleOf({ from }: Pick<HiddenRecord, 'from'>, owner: string): PaymentReader {
+  return bareAddress(from) === bareAddress(owner) ? 'sender' : 'receiver'
+}
+
+/** What the readable records have added to the account. */
+export function sumOfRecords(records: readonly HiddenRecord[], owner: string): bigint {
+  let sum = 0n
+  for (const { from, to, amount = 0n } of records) {
+    if (bareAddress(to) === bareAddress(owner)) sum += amount
+    if (bareAddress(from) === bareAddress(owner)) sum -= amount
+  }
+  return sum
+}
+
+function opened(stored: StoredRecord, keys: KeyRing, reader: PaymentReader): HiddenRecord {
+  const { record, amounts } = stored
+  const key = keys.secretFor(reader === 'auditor' ? stored.auditorKey : stored.ownerKey)
+  return { ...record, amount: record.amount ?? (key && readAmount(amounts, key, reader)) }
 }
 
 /** The number of records of an account, and that of its pending payments at the same moment. */
@@ -115,23 +158,41 @@ export async function countRecords(
 async function* newestFirst(
   contract: HiddenAssetReader,
   { asset, owner, count, fromBlock = 0, toBlock = Infinity }: RecordList,
+  { hasSettlement }: KeyRing,
 ): AsyncGenerator<StoredRecord> {
   for (let index = count - 1n; index >= 0n; index--) {
-    const [block, sender, receiver, memo, amount, amounts] = await contract.read({
-      signature: 'recordAt(string,address,uint256)',
-      values: [asset, owner, index],
-      outputs: ['uint256', 'address', 'address', 'bytes32', 'uint256', 'bytes'],
-    })
-    const blockNumber = Number(integerOf(block))
-    if (blockNumber < fromBlock) return
-    if (blockNumber > toBlock) continue
-    const [from, to] = [String(sender), String(receiver)]
-    const kind = kindOf(from, to)
-    const record = { kind, blockNumber, asset, from, to, memo: String(memo) }
-    yield [
-      { ...record, amount: kind === 'payment' ? undefined : integerOf(amount) },
-      bytesOf(amounts),
-    ]
+    const call = { ...(hasSettlement ? PAYMENT_AT : RECORD_AT), values: [asset, owner, index] }
+    const stored = storedRecordOf(asset, Number(index), await contract.read(call))
+    if (stored.record.blockNumber < fromBlock) return
+    if (stored.record.blockNumber <= toBlock) yield stored
+  }
+}
+
+/** From the answer of `recordAt` or `paymentAt`. */
+export function storedRecordOf(
+  asset: string,
+  index: number,
+  values: readonly DecodedAbiValue[],
+): StoredRecord {
+  const [block, sender, receiver, memo, amount, amounts, both, offer] = values
+  const [from, to] = [String(sender), String(receiver)]
+  const kind = kindOf(from, to)
+  const keys = both === undefined ? undefined : bytesOf(both)
+  return {
+    record: {
+      kind,
+      blockNumber: Number(block),
+      asset,
+      from,
+      to,
+      memo: String(memo),
+      amount: kind === 'payment' ? undefined : integerOf(amount),
+      ...(keys && { index }),
+      ...(keys && integerOf(offer) !== 0n && { offer: String(offer) }),
+    },
+    amounts: bytesOf(amounts),
+    ownerKey: keys?.subarray(0, POINT_BYTES),
+    auditorKey: keys?.subarray(POINT_BYTES),
   }
 }
 

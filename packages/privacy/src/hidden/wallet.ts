@@ -2,42 +2,26 @@
  * Accounts of hidden assets, over a client of the native contract `HiddenAsset` (protocol/hidden-transfers §6).
  * @module
  */
+import { UnknownBalanceError } from '../errors.ts'
+import { disclose, type HiddenDisclosure } from '../settlement/disclosure.ts'
+import { announceKey, recover, replaceKey, requestRecovery } from '../settlement/key-change.ts'
 import {
-  bigIntToBytes,
-  bytesToBigInt,
-  concatBytes,
-  equalBytes,
-  fromHex,
-  utf8,
-} from '@bcos-ts/common'
-import { keccak256 } from '@bcos-ts/crypto/keccak256'
-import { InvalidPrivacyInputError, UnknownBalanceError } from '../errors.ts'
-import { addCredit, balanceAfter, NO_BALANCE, opens, readBalance, readCredit } from './amounts.ts'
-import {
-  type AccountView,
-  assertVersion2,
-  bareAddress,
-  HIDDEN_ASSET_ADDRESS,
-  type HiddenAssetContract,
-  hiddenAssetVersion,
-  readAccount,
-  readAuditor,
-} from './contract.ts'
+  type HiddenOfferTerms,
+  type HiddenSale,
+  makeOffer,
+  type MadeOffer,
+  offerSwap,
+  takeOffer,
+  takeSwap,
+} from '../settlement/offers.ts'
+import { type HiddenOffer, ownOffers } from '../settlement/read-offers.ts'
+import { deposit, findVault } from '../settlement/vault.ts'
+import { addCredit, NO_BALANCE, readBalance } from './amounts.ts'
+import { assertVersion2, contractAt } from './contract.ts'
 import { assertInvoice, type HiddenInvoice } from './invoice.ts'
 import { publicViewingKey } from './keys.ts'
-import { type BlockRange, countRecords, type HiddenRecord, readOwnRecords } from './records.ts'
-import { AT, pointsOf, STATEMENT_POINTS } from './statement.ts'
-import { TransferProofs } from './transfer-proofs.ts'
-
-/** One account's access to one hidden asset. */
-export interface HiddenWalletInit<TResult = unknown> {
-  readonly contract: HiddenAssetContract<TResult>
-  readonly asset: string
-  /** Of `createViewingKey`, 32 bytes. Everyone who has it can read the account, but not spend from it. */
-  readonly viewingKey: Uint8Array
-  /** Share them between wallets. */
-  readonly proofs?: TransferProofs
-}
+import { type Debit, type HiddenWalletInit, OwnAccount } from './own-account.ts'
+import { type BlockRange, countRecords, type HiddenRecord } from './records.ts'
 
 /** What the owner of a viewing key can read. */
 export interface HiddenBalance {
@@ -45,6 +29,8 @@ export interface HiddenBalance {
   readonly available: bigint
   /** Received, and available after `collect`. */
   readonly pending: bigint
+  /** In offers that are neither taken nor released. Absent when it is 0. */
+  readonly locked?: bigint
 }
 
 /**
@@ -52,34 +38,24 @@ export interface HiddenBalance {
  * refuses the later one, which can then be repeated.
  */
 export class HiddenWallet<TResult = unknown> {
-  readonly #contract: HiddenAssetContract<TResult>
-  readonly #asset: string
-  readonly #viewingKey: Uint8Array
-  readonly #proofs: TransferProofs
-  #publicKey: Uint8Array | undefined
-  /** An asset never goes back to version 1. */
-  #isKnownAsV2 = false
-  /** The balance that this wallet computed last. It need not be decrypted when the chain has it. */
-  #expected: { readonly balance: Uint8Array; readonly amount: bigint } | undefined
+  readonly #own: OwnAccount<TResult>
 
-  constructor({ contract, asset, viewingKey, proofs }: HiddenWalletInit<TResult>) {
-    this.#contract = contract
-    this.#asset = asset
-    this.#viewingKey = viewingKey
-    this.#proofs = proofs ?? new TransferProofs()
+  constructor(init: HiddenWalletInit<TResult>) {
+    this.#own = new OwnAccount(init)
   }
 
   /** Registers the viewing key. Once for each account and asset. */
   async open(): Promise<TResult> {
-    return this.#contract.write({
+    return this.#own.contract.write({
       signature: 'openAccount(string,address,bytes)',
-      values: [this.#asset, this.#owner, publicViewingKey(this.#viewingKey)],
+      values: [this.#own.asset, this.#own.owner, publicViewingKey(this.#own.viewingKey)],
     })
   }
 
   async balance(): Promise<HiddenBalance> {
-    const account = await this.#account()
-    return { available: await this.#availableIn(account), pending: this.#pendingIn(account) }
+    const account = await this.#own.read()
+    const [available, locked] = [await this.#own.availableIn(account), await this.#own.locked()]
+    return { available, pending: this.#own.pendingIn(account), ...(locked > 0n && { locked }) }
   }
 
   /** Pays an account. Only sender, receiver and auditor can read the amount. `memo` is public and has 32 bytes. */
@@ -90,7 +66,7 @@ export class HiddenWallet<TResult = unknown> {
   /** Pays an invoice of `createHiddenInvoice`, once. From the next block on, `payerOf` of the contract names this account. */
   async payInvoice(to: string, invoice: HiddenInvoice): Promise<TResult> {
     assertInvoice(invoice)
-    await assertVersion2(this.#contract, this.#asset)
+    await assertVersion2(this.#own.contract, this.#own.asset)
     return this.#transfer({
       to,
       amount: invoice.amount,
@@ -101,30 +77,30 @@ export class HiddenWallet<TResult = unknown> {
 
   /** Makes received payments available. Those that arrive in the meantime stay pending. */
   async collect(): Promise<TResult> {
-    const isV2 = await this.#isV2()
-    const account = await this.#account()
+    const isV2 = await this.#own.isV2()
+    const account = await this.#own.read()
     const { balance, pending, payments, counter } = account
-    const available = (await this.#availableIn(account)) + this.#pendingIn(account)
-    const note = this.#note(addCredit(balance, pending) ?? NO_BALANCE, available)
-    return this.#contract.write(
+    const available = (await this.#own.availableIn(account)) + this.#own.pendingIn(account)
+    const note = this.#own.note(addCredit(balance, pending) ?? NO_BALANCE, available)
+    return this.#own.contract.write(
       isV2
         ? {
             signature: 'collectPayments(string,address,uint256,uint256,bytes)',
-            values: [this.#asset, this.#owner, counter, payments, note],
+            values: [this.#own.asset, this.#own.owner, counter, payments, note],
           }
         : {
             signature: 'collect(string,address,uint256,bytes)',
-            values: [this.#asset, this.#owner, payments, note],
+            values: [this.#own.asset, this.#own.owner, payments, note],
           },
     )
   }
 
   /** The payments, issues and withdrawals of the account, oldest first. Throws `PRIVACY_OLD_RULES` for version 1. */
   async history(range: BlockRange = {}): Promise<readonly HiddenRecord[]> {
-    await assertVersion2(this.#contract, this.#asset)
-    await this.#account()
-    const { count } = await countRecords(this.#contract, this.#asset, this.#owner)
-    return this.#records(count, range)
+    await assertVersion2(this.#own.contract, this.#own.asset)
+    await this.#own.read()
+    const { count } = await countRecords(this.#own.contract, this.#own.asset, this.#own.owner)
+    return this.#own.records(count, range)
   }
 
   /**
@@ -132,130 +108,112 @@ export class HiddenWallet<TResult = unknown> {
    * 2^40 below it.
    */
   async restore(available: bigint): Promise<TResult> {
-    const { balance } = await this.#account()
-    const amount = readBalance(balance, this.#viewingKey, available)
-    if (amount === undefined) throw new UnknownBalanceError(this.#asset)
-    this.#expected = { balance, amount }
+    const { balance } = await this.#own.read()
+    const amount = readBalance(balance, this.#own.viewingKey, available)
+    if (amount === undefined) throw new UnknownBalanceError(this.#own.asset)
+    this.#own.note(balance, amount)
     return this.collect()
   }
 
-  /** Takes units out of the asset. Everyone can see the amount, but not what is left. */
+  /** Takes units out of the asset; a backed asset pays its token for them. Everyone can see the amount, but not what is left. */
   async withdraw(amount: bigint): Promise<TResult> {
-    const account = await this.#account()
-    const order = { amount, to: this.#owner, memo: new Uint8Array(32), isPublic: true }
-    const taken = await this.#take(account, { ...order, receiver: account.viewingKey })
-    return this.#contract.write({
+    const account = await this.#own.read()
+    const order = { amount, to: this.#own.owner, memo: new Uint8Array(32), isPublic: true }
+    const taken = await this.#own.take(account, { ...order, receiver: account.viewingKey })
+    const backing = await findVault(this.#own.contract, this.#own.asset)
+    if (backing !== undefined) {
+      const call = { signature: 'withdraw(uint256,bytes,bytes,bytes)', values: [amount, ...taken] }
+      return contractAt(this.#own.contract, backing.vault).write(call)
+    }
+    return this.#own.contract.write({
       signature: 'withdraw(string,address,uint256,bytes,bytes,bytes)',
-      values: [this.#asset, this.#owner, amount, ...taken],
+      values: [this.#own.asset, this.#own.owner, amount, ...taken],
     })
   }
 
-  get #owner(): string {
-    return this.#contract.account.address
+  /**
+   * Puts tokens into the vault of a backed asset, for `amount` pending units less the token's fee. It approves the vault first.
+   * This method and the following ones need the extension `hidden_settlement`, and throw `PRIVACY_REFUSED`.
+   */
+  async deposit(token: string, amount: bigint): Promise<TResult> {
+    return deposit(this.#own, token, amount)
   }
 
-  async #isV2(): Promise<boolean> {
-    this.#isKnownAsV2 ||= (await hiddenAssetVersion(this.#contract, this.#asset)).version === 2
-    return this.#isKnownAsV2
+  /** Locks an amount. The receiver gets it in the transaction that makes the delivery, and in no other way. */
+  async offer(
+    terms: HiddenOfferTerms & HiddenSale & { readonly invoice?: HiddenInvoice },
+  ): Promise<MadeOffer<TResult>> {
+    return makeOffer(this.#own, terms)
+  }
+
+  /** Locks an amount, which the receiver gets for a hidden price in another asset. */
+  async offerSwap(
+    terms: HiddenOfferTerms & {
+      readonly price: { readonly asset: string; readonly amount: bigint }
+    },
+  ): Promise<MadeOffer<TResult>> {
+    return offerSwap(this.#own, terms)
+  }
+
+  /** Makes the delivery, if the offer pays this amount of this asset for it. Never take `delivery` from the offer: you sign it. */
+  async take(id: string, sale: HiddenSale): Promise<TResult> {
+    return takeOffer(this.#own, id, sale)
+  }
+
+  /** Pays the price from your wallet of the other asset, if the offer gives this amount for it. */
+  async takeSwap(
+    id: string,
+    {
+      amount,
+      price,
+    }: {
+      readonly amount: bigint
+      readonly price: { readonly wallet: HiddenWallet; readonly amount: bigint }
+    },
+  ): Promise<TResult> {
+    return takeSwap(this.#own, id, { amount, price: price.amount, payer: price.wallet.#own })
+  }
+
+  /** The offers that the account has made or got in these blocks, oldest first. */
+  async offers(range: BlockRange = {}): Promise<readonly HiddenOffer[]> {
+    await this.#own.read()
+    return ownOffers(this.#own.contract, this.#own, range)
+  }
+
+  /**
+   * Moves balance and pending payments to a new viewing key, which also reads the history. Store it first, and use a
+   * wallet with it afterwards. The account is paused between the two transactions: after a failure, call this again.
+   */
+  async replaceKey(newKey: Uint8Array): Promise<TResult> {
+    return replaceKey(this.#own, newKey)
+  }
+
+  /** For a wallet with a new key, when the old one is lost. Pauses the account, and prepares it for `answerHiddenRecovery`. */
+  async requestRecovery(): Promise<TResult> {
+    return requestRecovery(this.#own)
+  }
+
+  /** Gives the account the key of this wallet, with the answer of the auditor. */
+  async recover(answer: Uint8Array): Promise<TResult> {
+    return recover(this.#own, answer)
+  }
+
+  /** Ends the pause of `requestRecovery` or of an interrupted `replaceKey`. The old key stays. */
+  async cancelKeyChange(): Promise<TResult> {
+    return announceKey(this.#own, new Uint8Array(0))
+  }
+
+  /** Proves the amount of the payment with this `index` in the history. Give it away with the evidence of the transaction. */
+  async disclose(
+    index: number,
+  ): Promise<{ readonly disclosure: HiddenDisclosure; readonly result: TResult }> {
+    return disclose(this.#own, index)
   }
 
   async #transfer(order: Omit<Debit, 'receiver'>): Promise<TResult> {
-    const account = await this.#account()
-    const receiver = await readAccount(this.#contract, this.#asset, order.to)
-    const taken = await this.#take(account, { ...order, receiver: receiver.viewingKey })
-    return this.#contract.write({
+    return this.#own.contract.write({
       signature: 'transfer(string,address,address,bytes32,bytes,bytes,bytes)',
-      values: [this.#asset, this.#owner, order.to, order.memo, ...taken],
+      values: await this.#own.payment(order),
     })
   }
-
-  /** The amounts, the proof and the note for the contract. */
-  async #take(
-    account: AccountView,
-    { to, memo, ...order }: Debit,
-  ): Promise<readonly [Uint8Array, Uint8Array, Uint8Array]> {
-    const auditor = await readAuditor(this.#contract, this.#asset)
-    const balanceAmount = await this.#availableIn(account)
-    const { statement, proof } = this.#proofs.prove({
-      ...order,
-      viewingKey: this.#viewingKey,
-      auditor,
-      balance: account.balance,
-      balanceAmount,
-      context: concatBytes(
-        ...[HIDDEN_ASSET_ADDRESS, this.#owner, bareAddress(to)].map(fromHex),
-        bigIntToBytes(account.counter, 8),
-        memo,
-        utf8(this.#asset),
-      ),
-    })
-    const note = this.#note(balanceAfter(statement), balanceAmount - order.amount)
-    return [pointsOf(statement, AT.amount, STATEMENT_POINTS - AT.amount), proof, note]
-  }
-
-  async #availableIn(account: AccountView): Promise<bigint> {
-    const { balance, note } = account
-    if (this.#expected && equalBytes(this.#expected.balance, balance)) return this.#expected.amount
-    const viewingKey = this.#viewingKey
-    const noted = bytesToBigInt(this.#mask(balance, note))
-    if (opens(balance, { viewingKey, amount: noted })) return noted
-    // Another program changed the balance last, and left no note or a wrong one.
-    const amount = readBalance(balance, viewingKey) ?? (await this.#availableByRecords(account))
-    if (amount === undefined) throw new UnknownBalanceError(this.#asset)
-    this.#expected = { balance, amount }
-    return amount
-  }
-
-  /** The sum of the records. What the account had before the asset got version 2 is searched for. */
-  async #availableByRecords(account: AccountView): Promise<bigint | undefined> {
-    if (!(await this.#isV2())) return undefined
-    const { count, payments } = await countRecords(this.#contract, this.#asset, this.#owner)
-    // Without the payments that have arrived since the account was read.
-    const records = await this.#records(count - (payments - account.payments))
-    let sum = -this.#pendingIn(account)
-    for (const { from, to, amount = 0n } of records) {
-      if (bareAddress(to) === bareAddress(this.#owner)) sum += amount
-      if (bareAddress(from) === bareAddress(this.#owner)) sum -= amount
-    }
-    return readBalance(account.balance, this.#viewingKey, sum)
-  }
-
-  async #records(count: bigint, range: BlockRange = {}): Promise<readonly HiddenRecord[]> {
-    const list = { asset: this.#asset, owner: this.#owner, count, ...range }
-    return readOwnRecords(this.#contract, list, this.#viewingKey)
-  }
-
-  #pendingIn({ pending, payments }: AccountView): bigint {
-    const amount = payments === 0n ? 0n : readCredit(pending, this.#viewingKey, Number(payments))
-    if (amount !== undefined) return amount
-    throw new InvalidPrivacyInputError('viewing key', 'it does not open the payments')
-  }
-
-  /** Remembers the new balance, and writes it for the owner only. Balances are too large to be searched for. */
-  #note(balance: Uint8Array, amount: bigint): Uint8Array {
-    this.#expected = { balance, amount }
-    return this.#mask(balance, bigIntToBytes(amount, 8))
-  }
-
-  /** Each encrypted balance has a mask of its own. */
-  #mask(balance: Uint8Array, note: Uint8Array): Uint8Array {
-    const mask = keccak256(concatBytes(utf8('bcos-ts balance note v1'), this.#viewingKey, balance))
-    return note.slice(0, 8).map((byte, i) => byte ^ (mask[i] ?? 0))
-  }
-
-  async #account(): Promise<AccountView> {
-    const account = await readAccount(this.#contract, this.#asset, this.#owner)
-    this.#publicKey ??= publicViewingKey(this.#viewingKey)
-    if (equalBytes(account.viewingKey, this.#publicKey)) return account
-    throw new InvalidPrivacyInputError('viewing key', 'the account was opened with another one')
-  }
-}
-
-interface Debit {
-  readonly amount: bigint
-  readonly to: string
-  readonly memo: Uint8Array
-  readonly receiver: Uint8Array
-  readonly isPublic?: boolean
-  readonly blinding?: Uint8Array
 }

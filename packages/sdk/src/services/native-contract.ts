@@ -1,4 +1,4 @@
-import { concatBytes } from '@bcos-ts/common'
+import { bareHex, concatBytes } from '@bcos-ts/common'
 import { type Address, resultCodeMessage } from '@bcos-ts/protocol'
 import {
   type AbiValue,
@@ -30,6 +30,8 @@ export interface NativeCall {
   readonly values: readonly AbiValue[]
   /** Types of the return values. */
   readonly outputs?: readonly string[]
+  /** Coins that a transaction pays, in a group with the extension `ethereum`. */
+  readonly value?: bigint
 }
 
 /** Client and account for native contracts. */
@@ -50,6 +52,17 @@ export class NativeContract {
     this.address = at
   }
 
+  /** The same client and account for another contract. */
+  at(address: string): NativeContract {
+    return new NativeContract(this, bareHex(address).toLowerCase())
+  }
+
+  /** Deploys the code that `codeFor` gives for the name of the chain's suite. Throws the errors of `Client.send`. */
+  async deploy(codeFor: (suite: string) => Uint8Array): Promise<NativeResult> {
+    const receipt = await this.client.send(this.account, { data: codeFor(this.account.suite.name) })
+    return { receipt, code: 0, message: resultCodeMessage(0) }
+  }
+
   /** Throws the errors of `Client.send`. */
   async write(call: NativeCall): Promise<NativeResult> {
     const { receipt, code, message } = await this.writeAndDecode(call)
@@ -61,7 +74,8 @@ export class NativeContract {
     call: NativeCall,
   ): Promise<NativeResult & { readonly values: readonly DecodedAbiValue[] }> {
     const data = this.#encode(call)
-    const receipt = await this.client.send(this.account, { to: this.address, data })
+    const payer = call.value === undefined ? this.account : paying(this.account, call.value)
+    const receipt = await this.client.send(payer, { to: this.address, data })
     const code = codeOf(receipt.output) ?? 0
     const values =
       call.outputs === undefined || receipt.output.length === 0
@@ -90,6 +104,11 @@ export class NativeContract {
     const types = typesOf(signature)
     return concatBytes(selectorOf(signature, this.account.suite), encodeAbi(types, values))
   }
+}
+
+function paying(account: SigningAccount, value: bigint): SigningAccount {
+  const { address, publicKey, suite } = account
+  return { address, publicKey, suite, sign: (fields) => account.sign({ ...fields, value }) }
 }
 
 function typesOf(signature: string): string[] {

@@ -1,13 +1,13 @@
 import type { AllianceControl, AllianceDirectory } from '@bcos-ts/alliance'
 import { isBcosError } from '@bcos-ts/common'
-import { auditedAmounts } from '@bcos-ts/privacy'
+import { auditedAmounts, earlierAuditorKeys, HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
 import {
   connectAgent,
   groupNumber,
   isOrganisation,
   urlOfNode,
 } from '@bcos-ts/provision/organisation'
-import { Client, httpTransport } from '@bcos-ts/sdk'
+import { accountOf, Client, httpTransport, NativeContract } from '@bcos-ts/sdk'
 import {
   assertComplete,
   Audit,
@@ -215,7 +215,7 @@ export function addIndexQueries(parent: Command, { terminal }: CommandContext): 
           const page = {
             order: options.csv === undefined && options.json !== true ? 'newest' : 'oldest',
           } as const
-          const [index, gaps] = [await withKey(client.index, terminal, options), new GapList()]
+          const [index, gaps] = [await withKey(client, terminal, options), new GapList()]
           const rows = await query.rows({ index, audit, question, page, gaps })
           await writeReport(terminal, rows, { ...options, shown: query.shown, gaps })
           for (const line of gaps.lines) terminal.say(visible(line))
@@ -243,13 +243,29 @@ export function addIndexQueries(parent: Command, { terminal }: CommandContext): 
   )
 }
 
-async function withKey(index: Client['index'], terminal: Terminal, options: QueryOptions) {
+async function withKey(client: Client, terminal: Terminal, options: QueryOptions) {
+  const { index } = client
   const { viewingKey: file, passwordFile } = options
   if (file === undefined) return index
   const opened = await openAccountFile(file, { curve: 'secp256k1' })
   const key = await keyOfFile(opened, () => existingPassword(terminal, file, passwordFile))
-  const transfers = withHiddenAmounts(index.transfers, (all) => auditedAmounts(all, key.secretKey))
+  const transfers = withHiddenAmounts(index.transfers, async (all) => {
+    const assets = all.map(({ asset }) => asset)
+    return auditedAmounts(all, key.secretKey, await earlierKeys(client, assets, key.secretKey))
+  })
   return { ...index, transfers }
+}
+
+/** "index serve" answers no calls. Amounts for earlier keys then stay hidden, and a gap says so. */
+async function earlierKeys(client: Client, assets: readonly string[], viewingKey: Uint8Array) {
+  try {
+    const account = accountOf(new Uint8Array(32).fill(1), await client.suite())
+    const contract = new NativeContract({ client, account }, HIDDEN_ASSET_ADDRESS)
+    return await earlierAuditorKeys(contract, assets, viewingKey)
+  } catch (error) {
+    if (isBcosError(error, 'SDK_RPC_ERROR')) return []
+    throw error
+  }
 }
 
 const rowsText = (from: number | null): string =>

@@ -1,0 +1,338 @@
+/**
+ * Hidden settlement in one group: the asset `backed` hides the token or the coin, and buys deeds and the asset `bond`.
+ * @module
+ */
+import { isBcosError, to0x } from '@bcos-ts/common'
+import {
+  answerHiddenRecovery,
+  auditHiddenAsset,
+  createAuditorChange,
+  createBackedAsset,
+  createHiddenAsset,
+  createViewingKey,
+  HIDDEN_ASSET_ADDRESS,
+  type HiddenAssetContract,
+  hiddenAssetBacking,
+  HiddenWallet,
+  issueHiddenAsset,
+  publicViewingKey,
+  releaseHiddenOffer,
+  replaceHiddenAuditor,
+  TransferProofs,
+  verifyHiddenDisclosure,
+} from '@bcos-ts/privacy'
+import { NativeContract } from '@bcos-ts/sdk'
+import type { Books } from './books.ts'
+import type { Clients } from './clients.ts'
+import type { Report } from './findings.ts'
+import { programOf } from './group.ts'
+import { NOWHERE, type Place } from './model.ts'
+import type { Network } from './network.ts'
+import type { AccountName, Deal, Party } from './plan.ts'
+import { contractOf, deploy } from './set-up.ts'
+import { deedOf, type Offer, type Owner, SettlementModel, UNIT } from './settlement-model.ts'
+
+const OWNERS = ['alice', 'bob'] as const
+const START = 20_000
+/** A pause ends a short offer. */
+const LIFE_MS = { short: 50_000, long: 86_400_000 } as const
+const proofs = new TransferProofs()
+
+/** What each function means when it succeeds, by its name. */
+type Effects = Readonly<Record<string, (place: Place, caller: string) => void>>
+interface Sender {
+  readonly by: AccountName
+  readonly through?: Party
+}
+
+export interface SettlementInit {
+  readonly books: Books
+  readonly network: Network
+  readonly clients: Clients
+  readonly reserve: 'token' | 'coin'
+  readonly report: Report
+}
+
+export class Settlement {
+  readonly model: SettlementModel
+  readonly #init: SettlementInit
+  readonly #bondKey = createViewingKey()
+  /** Those of `backed`, as far as the model knows. */
+  readonly #keys = { alice: createViewingKey(), bob: createViewingKey(), auditor: this.#bondKey }
+  readonly #announced = new Map<Owner, Uint8Array>()
+  readonly #offers = new Map<number, readonly [id: string, offer: Offer]>()
+  readonly #disclosures: (() => void)[] = []
+
+  constructor(init: SettlementInit) {
+    this.#init = init
+    this.model = new SettlementModel(init.books.model, init.report)
+  }
+
+  async create(): Promise<void> {
+    const { books, network, reserve } = this.#init
+    const { group, model } = books
+    const auditor = publicViewingKey(this.#keys.auditor)
+    const own = (name: string, source: string, ...args: readonly string[]) =>
+      deploy(group, network, { name, contract: contractOf(source, network.suite.name) }, args)
+    const backing = { token: group.address(reserve), unit: UNIT, auditor }
+    await Promise.all([
+      createBackedAsset(this.#native(), 'backed', backing),
+      createHiddenAsset(this.#native(), 'bond', auditor),
+      own('sale', 'HiddenNftSale'),
+      own('deeds', 'Deeds', ...[...OWNERS, 'puppet'].map((one) => group.address(one))),
+    ])
+    group.name('vault', (await hiddenAssetBacking(this.#native(), 'backed'))!.vault)
+    const amount = BigInt(START)
+    await Promise.all(
+      OWNERS.map(async (by) => {
+        const wallets = [this.#wallet({ by }), this.#bonds({ by })]
+        await Promise.all(wallets.map((wallet) => wallet.open()))
+        const issue = (place: Place) =>
+          model.pay(place, { asset: 'bond', from: NOWHERE, to: by, amount })
+        const bank = this.#contract({ by: 'bank' }, { issue })
+        await issueHiddenAsset(bank, 'bond', { to: group.address(by), amount })
+        await this.take({ act: 'deposit', by, amount: START, story: 0 })
+        await Promise.all(wallets.map((wallet) => wallet.collect()))
+      }),
+    )
+  }
+
+  async take(deal: Deal): Promise<void> {
+    try {
+      await (this.#pay(deal) ?? this.#changeKey(deal))
+    } catch (error) {
+      // A wallet refuses what the state does not allow, such as an offer that never reached a block.
+      if (!isBcosError(error, 'PRIVACY_REFUSED') && !isBcosError(error, 'PRIVACY_INVALID_INPUT'))
+        throw error
+    }
+  }
+
+  #pay(deal: Deal): Promise<unknown> | undefined {
+    const { books, reserve } = this.#init
+    const { by } = deal
+    const [to, amount] = [by === 'alice' ? 'bob' : 'alice', BigInt(deal.amount)] as const
+    const wallet = this.#wallet(deal, {
+      deposit: (place, caller) => this.model.deposit(place, reserve, caller, amount),
+      withdraw: (place, caller) => this.model.withdraw(place, reserve, caller, amount),
+      transfer: (place, from) => books.model.pay(place, { asset: 'backed', from, to, amount }),
+    })
+    switch (deal.act) {
+      case 'deposit':
+        return wallet.deposit(books.group.address(reserve), amount)
+      case 'withdraw':
+        return wallet.withdraw(amount)
+      case 'collect':
+        return wallet.collect()
+      case 'pay':
+        return wallet.pay(books.group.address(to), amount)
+      case 'offer':
+      case 'offerSwap':
+        return this.#offer(deal, to)
+      case 'take':
+      case 'takeForLess':
+      case 'release':
+        return this.#end(deal)
+      case 'disclose':
+        return this.#disclose(by)
+      default:
+        return undefined
+    }
+  }
+
+  async #offer(deal: Deal, to: Owner): Promise<void> {
+    const { group, height } = this.#init.books
+    const { timestamp } = await group.client.getBlockHeaderByNumber(height)
+    const expiresAt = Number(timestamp) + LIFE_MS[deal.isShort === true ? 'short' : 'long']
+    const amount = BigInt(deal.amount)
+    const price = deal.act === 'offerSwap' ? amount + 1n : undefined
+    const offer = { from: deal.by, to, amount, expiresAt, price, deed: deedOf(deal.story, to) }
+    const wallet = this.#wallet(deal, { offer: (place) => this.model.offer(place, offer) })
+    const terms = { to: group.address(to), amount, expiresAt }
+    const { id } = await (price === undefined
+      ? wallet.offer({ ...terms, delivery: this.#delivery(offer.deed) })
+      : wallet.offerSwap({ ...terms, price: { asset: 'bond', amount: price } }))
+    this.#offers.set(deal.story, [id, offer])
+  }
+
+  #delivery(deed: number) {
+    const { group } = this.#init.books
+    const values = [group.address('deeds'), deed]
+    return { contract: group.address('sale'), signature: 'sell(bytes32,address,uint256)', values }
+  }
+
+  /** Sales go around the checks of the wallet, so that the chain must make them. */
+  async #end(deal: Deal): Promise<unknown> {
+    const [id, offer] = this.#offers.get(deal.story) ?? []
+    if (id === undefined || offer === undefined) return undefined
+    const take = (place: Place, caller: string) => this.model.take(place, offer, caller)
+    const effects: Effects = {
+      sell: take,
+      swap: take,
+      release: (place, caller) => this.model.release(place, offer, caller),
+    }
+    if (deal.act === 'release') return releaseHiddenOffer(this.#contract(deal, effects), id)
+    const less = deal.act === 'takeForLess' ? 2 : 0
+    if (offer.price !== undefined) {
+      const price = { wallet: this.#bonds(deal, effects), amount: offer.price - BigInt(less) }
+      return this.#wallet(deal, effects).takeSwap(id, { amount: offer.amount, price })
+    }
+    const { contract, signature, values } = this.#delivery(offer.deed + less)
+    return this.#contract(deal, effects, contract).write({ signature, values: [id, ...values] })
+  }
+
+  async #changeKey(deal: Deal): Promise<unknown> {
+    const { act, by } = deal
+    const viewingKey = act === 'recover' ? this.#announced.get(by) : createViewingKey()
+    if (viewingKey === undefined) return undefined
+    const effects: Effects = {
+      announceKey: () => this.#announced.set(by, viewingKey),
+      replaceKey: () => {
+        this.#keys[by] = viewingKey
+        this.#announced.delete(by)
+        this.model.replaceKey(act === 'recover' ? 'recovery' : 'key', by)
+      },
+      replaceAuditor: () => {
+        this.#keys.auditor = viewingKey
+        this.model.replaceKey('auditor')
+      },
+    }
+    const [asset, oldKey] = ['backed', this.#keys.auditor]
+    if (act === 'replaceKey') return this.#wallet(deal, effects).replaceKey(viewingKey)
+    if (act === 'replaceAuditor') {
+      const change = await createAuditorChange(this.#native(), { asset, oldKey, viewingKey })
+      return replaceHiddenAuditor(this.#contract({ ...deal, by: 'bank' }, effects), asset, change)
+    }
+    const wallet = this.#wallet(deal, effects, viewingKey)
+    if (act === 'loseKey') return wallet.requestRecovery()
+    const request = { asset, owner: this.#address(by), newKey: publicViewingKey(viewingKey) }
+    return wallet.recover(
+      await answerHiddenRecovery(this.#native(), { ...request, viewingKey: oldKey }),
+    )
+  }
+
+  /** The latest payment must verify with its amount, and with no other. */
+  async #disclose(by: Owner): Promise<void> {
+    const { books, network, report } = this.#init
+    const history = await this.#wallet({ by }).history()
+    const last = history.findLast(({ kind }) => kind === 'payment')
+    if (last?.index === undefined) return
+    const { disclosure } = await this.#wallet({ by }).disclose(last.index)
+    const signature = 'paymentAt(string,address,uint256)'
+    const values = ['backed', this.#address(by), last.index]
+    const input = to0x(books.group.message(HIDDEN_ASSET_ADDRESS, signature, ...values).data)
+    this.#disclosures.push(() => {
+      const { receipt } = books.entries.find((one) => to0x(one.transaction.input) === input) ?? {}
+      if (receipt?.status !== 0) return
+      const summary = {
+        contract: HIDDEN_ASSET_ADDRESS,
+        status: 0,
+        input,
+        output: to0x(receipt.output),
+      }
+      const proves = (amount: bigint): boolean => {
+        try {
+          const claim = { ...disclosure, amount: String(amount) }
+          return verifyHiddenDisclosure(claim, { summary, suite: network.suite }).amount === amount
+        } catch (error) {
+          if (isBcosError(error, 'PRIVACY_INVALID_INPUT')) return false
+          throw error
+        }
+      }
+      const paid = books.model.payments.filter(({ block }) => block === last.blockNumber)
+      if (!paid.some(({ amount }) => proves(amount) && !proves(amount + 1n)))
+        report('evidence', 'a disclosure does not prove exactly the amount of its payment')
+      this.model.happened.push('disclosure')
+    })
+  }
+
+  async check(): Promise<void> {
+    const { books, report } = this.#init
+    const { group, model } = books
+    for (const by of OWNERS) {
+      const wallets = [
+        ['backed', this.#wallet({ by })],
+        ['bond', this.#bonds({ by })],
+      ] as const
+      for (const [asset, wallet] of wallets) {
+        const { available, pending, locked = 0n } = await wallet.balance()
+        if (available + pending + locked !== model.balance(asset, by))
+          report('balances', 'a hidden balance differs from the model', `${asset} of ${by}`)
+        if (asset === 'backed' && locked !== this.model.locked(by))
+          report('balances', 'offers lock another amount than in the model', by)
+      }
+    }
+    const backing = await hiddenAssetBacking(this.#native(), 'backed')
+    const owed = -UNIT * model.balance('backed', NOWHERE)
+    if (backing?.reserve !== owed || backing.owed !== owed)
+      report('balances', 'the reserve differs from the hidden supply')
+    for (const [deed, owner] of this.model.deeds) {
+      const call = { signature: 'ownerOf(uint256)', values: [deed], outputs: ['address'] }
+      const [found] = await this.#native().at(group.address('deeds')).read(call)
+      if (group.nameOf(String(found)) !== owner)
+        report('balances', 'a deed and its payment have not moved together', `deed ${deed}`)
+    }
+    for (const verify of this.#disclosures) verify()
+    await this.#checkRecords()
+  }
+
+  async #checkRecords(): Promise<void> {
+    const { group, model } = this.#init.books
+    const audit = { asset: 'backed', viewingKey: this.#keys.auditor }
+    const listed = (await auditHiddenAsset(this.#native(), audit)).map(
+      (one) => `${one.blockNumber} ${group.nameOf(one.from)} ${group.nameOf(one.to)} ${one.amount}`,
+    )
+    const paid = model.payments.flatMap(({ asset, block, from, to, amount }) =>
+      asset === 'backed' ? `${block} ${from} ${to} ${amount}` : [],
+    )
+    if (listed.toSorted().join() !== paid.toSorted().join())
+      this.#init.report(
+        'audit',
+        'the records of a hidden asset differ from the model',
+        listed.join(),
+      )
+  }
+
+  #address(name: string): string {
+    return this.#init.books.group.address(name)
+  }
+
+  #native(by: AccountName = 'bank'): NativeContract {
+    const { books, network } = this.#init
+    const user = { client: books.group.client, account: network.account(by) }
+    return new NativeContract(user, HIDDEN_ASSET_ADDRESS)
+  }
+
+  /** Each write is an order like any other: a node may refuse it, and it may run later or never. */
+  #contract(sender: Sender, effects: Effects, at = HIDDEN_ASSET_ADDRESS): HiddenAssetContract {
+    const { by, through } = sender
+    const { group } = this.#init.books
+    const native = this.#native(by).at(at)
+    return {
+      account: native.account,
+      at: (other) => this.#contract(sender, effects, other),
+      read: (call) => native.read(call),
+      write: async ({ signature, values, value = 0n }) => {
+        const direct = { ...group.message(native.address, signature, ...values), value }
+        const apply = effects[signature.slice(0, signature.indexOf('('))]
+        if (apply !== undefined) group.explain(direct.to, direct.data, { do: 'deal', apply })
+        const message =
+          through && group.message(group.address(through), 'run(bytes)', programOf('call', direct))
+        await this.#init.clients.order(group, by, message ?? direct)
+      },
+    }
+  }
+
+  #wallet(
+    sender: Sender & Pick<Deal, 'by'>,
+    effects: Effects = {},
+    viewingKey = this.#keys[sender.by],
+  ) {
+    const contract = this.#contract(sender, effects)
+    return new HiddenWallet({ contract, asset: 'backed', viewingKey, proofs })
+  }
+
+  #bonds(sender: Sender, effects: Effects = {}): HiddenWallet {
+    const contract = this.#contract(sender, effects)
+    return new HiddenWallet({ contract, asset: 'bond', viewingKey: this.#bondKey, proofs })
+  }
+}

@@ -1,0 +1,123 @@
+/**
+ * Rows of the extension `hidden_settlement` (protocol/hidden-settlement §7). Without it, nothing here opens a table.
+ * @module
+ */
+import { type ByteText, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
+import { type Address, EXTENSION_KEYS, SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import type { StateTables, TableDefinition } from '@bcos-ts/protocol/ports'
+import type { NativeFrame } from '../framework/declaration.ts'
+import { refuse } from '../framework/refusal.ts'
+import { keyOf } from './hidden-asset-records.ts'
+import type { AccountId, Tables } from './hidden-asset-rows.ts'
+import { fieldOf, newRow, ownTable, putRow } from './rows.ts'
+import { committedConfig } from './system-config.ts'
+
+export function hasSettlement(tables: StateTables): boolean {
+  return committedConfig(tables, EXTENSION_KEYS.hidden_settlement) !== undefined
+}
+
+/** Gives the text of a field. */
+export type Row<TField extends string> = (field: TField) => ByteText
+
+/** A table with one row for each key. */
+class Rows<TField extends string> {
+  readonly #definition: TableDefinition
+
+  constructor(name: string, fields: readonly TField[]) {
+    this.#definition = { name, keyField: 'item', valueFields: fields.join() }
+  }
+
+  find({ tables }: Tables, key: ByteText): Row<TField> | undefined {
+    if (!hasSettlement(tables)) return undefined
+    const [row] = tables.open(this.#definition.name)?.select(key) ?? []
+    return row && ((field) => fieldOf(row, field))
+  }
+
+  /** Other fields keep their values. */
+  put(
+    { tables, gas }: NativeFrame,
+    key: ByteText,
+    fields: { readonly [F in TField]?: ByteText },
+  ): void {
+    const table = this.#definition
+    gas.charge('Insert')
+    // A table whose creation was undone is still open, and would lose its rows.
+    if (tables.committedRows(SystemTableName.tables, table.name).length === 0)
+      tables.create(table, undefined)
+    const values = Object.entries(fields).map(([name, value]) => [name, String(value)] as const)
+    putRow(ownTable(tables, table), key, newRow(tables, Object.fromEntries(values)), undefined)
+  }
+}
+
+const OFFER_FIELDS = [
+  'asset',
+  'sender',
+  'receiver',
+  'memo',
+  'points',
+  'terms',
+  'state',
+  'block',
+  'end_block',
+] as const
+export type OfferField = (typeof OFFER_FIELDS)[number]
+
+/** By id. */
+export const OFFERS: Rows<OfferField> = new Rows('h_offers', OFFER_FIELDS)
+/** By asset. */
+export const VAULTS: Rows<'token' | 'unit' | 'manager'> = new Rows('h_vaults', [
+  'token',
+  'unit',
+  'manager',
+])
+/** By account and number. The zero address stands for the auditor. `records` is the length of the account's list then. */
+export const KEY_CHANGES: Rows<'block' | 'records' | 'old_key' | 'new_key' | 'link'> = new Rows(
+  'h_key_changes',
+  ['block', 'records', 'old_key', 'new_key', 'link'],
+)
+/** By record, if it settles an offer or its auditor's key is not the first one. */
+export const DETAILS: Rows<'offer' | 'auditor'> = new Rows('h_record_details', ['offer', 'auditor'])
+/** By account and number: the offers that it has made or got. */
+export const OFFER_LISTS: Rows<'offer'> = new Rows('h_offer_lists', ['offer'])
+
+const STANDING = {
+  offers: '0',
+  open_offers: '',
+  key_changes: '0',
+  next_key: '',
+  tallied: '0',
+  tally: '',
+}
+type StandingField = 'offers' | 'open_offers' | 'key_changes' | 'next_key' | 'tallied' | 'tally'
+const STANDINGS = new Rows('h_standings', Object.keys(STANDING))
+
+/** What the extension knows of an account, or of the auditor. */
+export function standingOf(call: Tables, account: AccountId): Row<StandingField> {
+  return STANDINGS.find(call, keyOf(...account)) ?? ((field) => STANDING[field])
+}
+
+export function putStanding(
+  call: NativeFrame,
+  account: AccountId,
+  fields: { readonly [F in StandingField]?: ByteText },
+): void {
+  const key = keyOf(...account)
+  STANDINGS.put(call, key, STANDINGS.find(call, key) ? fields : { ...STANDING, ...fields })
+}
+
+/** The proof of a new key is for a fixed sum, so nothing may enter or leave meanwhile. */
+export function assertNotPaused(call: Tables, account: AccountId): void {
+  if (standingOf(call, account)('next_key') !== '')
+    refuse(`the account 0x${account[1]} is replacing its viewing key`)
+}
+
+/** Empty while the asset has never had another one. */
+export function firstAuditor(call: Tables, asset: ByteText): Uint8Array {
+  const first = KEY_CHANGES.find(call, keyOf(asset, ZERO_ADDRESS, 0n))
+  return first === undefined ? EMPTY_BYTES : fromHex(first('old_key'))
+}
+
+/** Who has created the vault of a backed asset. */
+export function vaultManager(call: Tables, asset: ByteText): Address | undefined {
+  return VAULTS.find(call, keyOf(asset))?.('manager')
+}

@@ -1,0 +1,188 @@
+/**
+ * Reads an account with its viewing key, and proves what leaves it.
+ * @module
+ */
+import {
+  bigIntToBytes,
+  bytesToBigInt,
+  concatBytes,
+  EMPTY_BYTES,
+  equalBytes,
+  fromHex,
+  utf8,
+} from '@bcos-ts/common'
+import { keccak256 } from '@bcos-ts/crypto/keccak256'
+import type { AbiValue } from '@bcos-ts/protocol/abi'
+import { InvalidPrivacyInputError, UnknownBalanceError } from '../errors.ts'
+import { readOffer } from '../settlement/read-offers.ts'
+import { findStanding } from '../settlement/standing.ts'
+import { balanceAfter, opens, readBalance, readCredit } from './amounts.ts'
+import { readAmount } from './audit.ts'
+import {
+  type AccountView,
+  bareAddress,
+  HIDDEN_ASSET_ADDRESS,
+  type HiddenAssetContract,
+  hiddenAssetVersion,
+  readAccount,
+  readAuditor,
+} from './contract.ts'
+import { publicViewingKey } from './keys.ts'
+import {
+  type BlockRange,
+  countRecords,
+  type HiddenRecord,
+  readOwnRecords,
+  sumOfRecords,
+} from './records.ts'
+import { AT, pointsOf, STATEMENT_POINTS } from './statement.ts'
+import { TransferProofs } from './transfer-proofs.ts'
+
+/** One account's access to one hidden asset. */
+export interface HiddenWalletInit<TResult = unknown> {
+  readonly contract: HiddenAssetContract<TResult>
+  readonly asset: string
+  /** Of `createViewingKey`, 32 bytes. Everyone who has it can read the account, but not spend from it. */
+  readonly viewingKey: Uint8Array
+  /** Share them between wallets. */
+  readonly proofs?: TransferProofs
+}
+
+export class OwnAccount<TResult = unknown> {
+  readonly contract: HiddenAssetContract<TResult>
+  readonly asset: string
+  readonly viewingKey: Uint8Array
+  readonly #proofs: TransferProofs
+  #publicKey: Uint8Array | undefined
+  /** An asset never goes back to version 1. */
+  #isKnownAsV2 = false
+  /** The balance that this wallet computed last. It need not be decrypted when the chain has it. */
+  #expected: { readonly balance: Uint8Array; readonly amount: bigint } | undefined
+
+  constructor({ contract, asset, viewingKey, proofs }: HiddenWalletInit<TResult>) {
+    this.contract = contract
+    this.asset = asset
+    this.viewingKey = viewingKey
+    this.#proofs = proofs ?? new TransferProofs()
+  }
+
+  get owner(): string {
+    return this.contract.account.address
+  }
+
+  async isV2(): Promise<boolean> {
+    this.#isKnownAsV2 ||= (await hiddenAssetVersion(this.contract, this.asset)).version === 2
+    return this.#isKnownAsV2
+  }
+
+  /** The arguments of `transfer`, with which those of `offer` and `swap` begin. */
+  async payment(order: Omit<Debit, 'receiver'>): Promise<readonly AbiValue[]> {
+    const account = await this.read()
+    const receiver = await readAccount(this.contract, this.asset, order.to)
+    const taken = await this.take(account, { ...order, receiver: receiver.viewingKey })
+    return [this.asset, this.owner, order.to, order.memo, ...taken]
+  }
+
+  /** What its open offers keep. */
+  async locked(): Promise<bigint> {
+    const standing = await findStanding(this.contract, this.asset, this.owner)
+    let sum = 0n
+    for (const id of standing?.openOffers ?? []) {
+      const { amounts } = await readOffer(this.contract, id)
+      sum += readAmount(amounts, this.viewingKey, 'sender') ?? 0n
+    }
+    return sum
+  }
+
+  /** The amounts, the proof and the note for the contract. */
+  async take(
+    account: AccountView,
+    { to, memo, prefix = EMPTY_BYTES, ...order }: Debit,
+  ): Promise<readonly [Uint8Array, Uint8Array, Uint8Array]> {
+    const auditor = await readAuditor(this.contract, this.asset)
+    const balanceAmount = await this.availableIn(account)
+    const { statement, proof } = this.#proofs.prove({
+      ...order,
+      viewingKey: this.viewingKey,
+      auditor,
+      balance: account.balance,
+      balanceAmount,
+      context: concatBytes(
+        prefix,
+        ...[HIDDEN_ASSET_ADDRESS, this.owner, bareAddress(to)].map(fromHex),
+        bigIntToBytes(account.counter, 8),
+        memo,
+        utf8(this.asset),
+      ),
+    })
+    const note = this.note(balanceAfter(statement), balanceAmount - order.amount)
+    return [pointsOf(statement, AT.amount, STATEMENT_POINTS - AT.amount), proof, note]
+  }
+
+  async availableIn(account: AccountView): Promise<bigint> {
+    const { balance, note } = account
+    if (this.#expected && equalBytes(this.#expected.balance, balance)) return this.#expected.amount
+    const viewingKey = this.viewingKey
+    const noted = bytesToBigInt(this.#mask(balance, note))
+    if (opens(balance, { viewingKey, amount: noted })) return noted
+    // Another program changed the balance last, and left no note or a wrong one.
+    const amount = readBalance(balance, viewingKey) ?? (await this.#availableByRecords(account))
+    if (amount === undefined) throw new UnknownBalanceError(this.asset)
+    this.#expected = { balance, amount }
+    return amount
+  }
+
+  /** The sum of the records. What the account had before the asset got version 2 is searched for. */
+  async #availableByRecords(account: AccountView): Promise<bigint | undefined> {
+    if (!(await this.isV2())) return undefined
+    const { count, payments } = await countRecords(this.contract, this.asset, this.owner)
+    // Without the payments that have arrived since the account was read.
+    const records = await this.records(count - (payments - account.payments))
+    const sum = sumOfRecords(records, this.owner) - this.pendingIn(account) - (await this.locked())
+    return readBalance(account.balance, this.viewingKey, sum)
+  }
+
+  async records(count: bigint, range: BlockRange = {}): Promise<readonly HiddenRecord[]> {
+    const list = { asset: this.asset, owner: this.owner, count, ...range }
+    return readOwnRecords(this.contract, list, this.viewingKey)
+  }
+
+  pendingIn({ pending, payments }: AccountView): bigint {
+    const amount = payments === 0n ? 0n : readCredit(pending, this.viewingKey, Number(payments))
+    if (amount !== undefined) return amount
+    throw new InvalidPrivacyInputError('viewing key', 'it does not open the payments')
+  }
+
+  /** Remembers the new balance, and writes it for the owner only. Balances are too large to be searched for. */
+  note(balance: Uint8Array, amount: bigint): Uint8Array {
+    this.#expected = { balance, amount }
+    return this.#mask(balance, bigIntToBytes(amount, 8))
+  }
+
+  /** Each encrypted balance has a mask of its own. */
+  #mask(balance: Uint8Array, note: Uint8Array): Uint8Array {
+    const mask = keccak256(concatBytes(utf8('bcos-ts balance note v1'), this.viewingKey, balance))
+    return note.slice(0, 8).map((byte, i) => byte ^ (mask[i] ?? 0))
+  }
+
+  async read(): Promise<AccountView> {
+    const account = await readAccount(this.contract, this.asset, this.owner)
+    this.#publicKey ??= publicViewingKey(this.viewingKey)
+    if (equalBytes(account.viewingKey, this.#publicKey)) return account
+    throw new InvalidPrivacyInputError(
+      'viewing key',
+      'the account was opened with another one, or has replaced it',
+    )
+  }
+}
+
+export interface Debit {
+  readonly amount: bigint
+  readonly to: string
+  readonly memo: Uint8Array
+  readonly receiver: Uint8Array
+  /** The terms of an offer. */
+  readonly prefix?: Uint8Array
+  readonly isPublic?: boolean
+  readonly blinding?: Uint8Array
+}
