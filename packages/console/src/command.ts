@@ -23,6 +23,7 @@ export const THEMES = [
   'gas',
   'coin',
   'hidden assets',
+  'documents',
   'groups',
   'messages and events',
 ] as const

@@ -8,7 +8,7 @@ import { sessionNames } from './known-names.ts'
 import { Repl } from './repl.ts'
 import { jsonReporter, type Reporter, textReporter } from './report.ts'
 import { runScript } from './script.ts'
-import { type BeforeFirstWrite, Session } from './session.ts'
+import { type BeforeFirstWrite, Session, type SessionInit } from './session.ts'
 import { welcome } from './welcome.ts'
 
 /** The flags of `bcos-ts console`, and what the program that runs the console adds to them. */
@@ -38,6 +38,8 @@ export interface ConsoleOptions extends ConnectionOptions {
   readonly verbose?: boolean
   /** For example to register the account in a closed group. */
   readonly beforeFirstWrite?: BeforeFirstWrite
+  /** Lets commands take and show the names of members. */
+  readonly organisations?: SessionInit['organisations']
 }
 
 /** Runs the console, and resolves with its exit code. */
@@ -77,6 +79,7 @@ class ConsoleProgram {
       stateFolder: state,
       clock,
       beforeFirstWrite: this.#options.beforeFirstWrite,
+      organisations: this.#options.organisations,
       askPassword: async (what, isNew) => this.#askPassword(what, isNew),
       say: (line) => terminal.say(line),
       confirm: async (warning) => this.#confirm(warning),

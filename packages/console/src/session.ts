@@ -9,6 +9,7 @@ import {
   NodeApi,
   type SigningAccount,
 } from '@bcos-ts/sdk'
+import type { Organisation } from '@bcos-ts/sdk/audit'
 import {
   type CompiledContract,
   CompilerThread,
@@ -54,6 +55,8 @@ export interface SessionInit {
   /** Shows incoming data. `source` is the command that subscribed to them. */
   readonly announce: (source: string, output: Output) => void
   readonly beforeFirstWrite?: BeforeFirstWrite | undefined
+  /** The members of the alliance to which the node belongs. */
+  readonly organisations?: (() => Promise<readonly Organisation[]>) | undefined
 }
 
 /** Called before an account signs its first transaction for a group. `endpoint` is `HOST:PORT` of the node. */
@@ -126,10 +129,13 @@ export class Session {
   }
 
   /** Shows a description while waiting, on a terminal only. */
-  async whileShowing<T>(text: string, work: () => Promise<T>): Promise<T> {
+  async whileShowing<T>(
+    text: string,
+    work: (show: (text: string) => void) => Promise<T>,
+  ): Promise<T> {
     this.#init.progress(text)
     try {
-      return await work()
+      return await work(this.#init.progress)
     } finally {
       this.#init.progress(undefined)
     }
@@ -252,19 +258,37 @@ export class Session {
   }
 
   #announcing(account: SigningAccount): SigningAccount {
-    const { beforeFirstWrite, connection } = this.#init
-    if (beforeFirstWrite === undefined) return account
+    if (this.#init.beforeFirstWrite === undefined) return account
     return {
       ...account,
       sign: async (fields) => {
-        const { address } = account
-        const signer = { address, groupId: Number(fields.groupId), endpoint: connection.endpoint }
-        const key = `${address} ${signer.groupId}`
-        if (!this.#announced.has(key)) this.#announced.set(key, beforeFirstWrite(signer))
-        await this.#announced.get(key)
+        await this.#announce(account.address, Number(fields.groupId))
         return account.sign(fields)
       },
     }
+  }
+
+  async #announce(address: string, groupId: number): Promise<void> {
+    const { beforeFirstWrite, connection } = this.#init
+    const key = `${address} ${groupId}`
+    if (beforeFirstWrite !== undefined && !this.#announced.has(key))
+      this.#announced.set(
+        key,
+        beforeFirstWrite({ address, groupId, endpoint: connection.endpoint }),
+      )
+    await this.#announced.get(key)
+  }
+
+  /** {@link user}, for a command whose account needs its rights before it signs. */
+  async registeredUser(): Promise<NativeUser> {
+    const user = await this.user()
+    await this.#announce(user.account.address, this.groupId)
+    return user
+  }
+
+  /** Empty outside of an alliance. */
+  async organisations(): Promise<readonly Organisation[]> {
+    return (await this.#init.organisations?.()) ?? []
   }
 
   /** The chains in the settings file. Throws `CONSOLE_STATE`, `CLI_FILE_UNREADABLE`, and errors of key files. */

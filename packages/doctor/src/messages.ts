@@ -144,6 +144,18 @@ const TEXTS = {
     'the groups {groups} have the chain id {id}, or a signed proposal for it: a transaction for one of them can be repeated in the others',
   sharedChainIdRemedy:
     'A chain id cannot be changed. Apply no proposal for it. Where two groups have it, let no account hold value or rights in both.',
+  groupDocuments: 'group {group}: documents',
+  documentsIntact: '{count} on this node; {checked} were read now, and are intact',
+  documentsDamaged: 'damaged on this node: {count}, such as {id}',
+  documentsMissing: 'missing on this node: {count}, such as {id}',
+  documentsRemedy:
+    'The node keeps asking the other parties. If this stays, check that their nodes run and are connected, or restore a backup with its key conf/documents.N.key.',
+  documentsUndelivered: 'sent, but a recipient could not get them: {count}, such as {id}',
+  documentsUndeliveredRemedy:
+    'getDocument in the console names the recipient. Its node needs a connection or a tunnel to a party.',
+  documentsFault: 'they cannot be stored or read: {reason}',
+  documentsFaultRemedy:
+    'Free space on the disk, or repair the named file. The node then continues by itself.',
   groupAssets: 'group {group}: hidden assets',
   noCallAnswer: 'the node does not answer the call',
   newAssets: 'version 2',

@@ -8,6 +8,7 @@ import { examineAlliance, withRecovery } from './alliance.ts'
 import { checkCertificates, nodeIdOfPem } from './certificates.ts'
 import { checkDatabases } from './databases.ts'
 import { checkDisks } from './disk.ts'
+import { checkDocuments } from './documents.ts'
 import { failed, type Finding, ok, skipped, warning, wrong } from './finding.ts'
 import { checkData, checkGroups } from './groups.ts'
 import { say } from './messages.ts'
@@ -48,6 +49,7 @@ export async function examineNode(
       ...(await checkRulesInForce(files)),
       ...(await checkGroups(groups, view, { clock, timers, suite, nameOf })),
       ...(await checkHiddenAssets(groups, view, suite)),
+      ...(await checkDocuments(groups, view)),
       ...(isReadable(databases) ? await checkRules(groups, files) : []),
     ]
   }

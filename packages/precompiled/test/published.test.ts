@@ -1,6 +1,7 @@
 /** The interfaces and ABIs that `@bcos-ts/solidity` ships. `vitest -u` writes them. */
 import { createPrivacyVerifier, createHiddenTransferVerifier } from '@bcos-ts/privacy'
 import { expect, it } from 'vitest'
+import { documents } from '../src/closed-group/documents.ts'
 import { groupMembers } from '../src/closed-group/group-members.ts'
 import {
   abiOf,
@@ -16,6 +17,7 @@ import { nativeCrypto } from './world.ts'
 const all = [
   ethereumBalances,
   groupMembers,
+  documents,
   ...builtInContracts(nativeCrypto(), createPrivacyVerifier()),
   ...hiddenTransferContracts(createHiddenTransferVerifier()),
   ...tableObjects,

@@ -14,6 +14,7 @@ import {
 import type { NodeFolder } from '@bcos-ts/node'
 import { isOrganisation } from '@bcos-ts/provision/organisation'
 import { type Terminal } from '@bcos-ts/shell'
+import { copyDocuments } from '../node-data/copy-documents.ts'
 import { groupsFor, openNode } from '../node-data/node-folder.ts'
 import { blockHashes, openBackup } from '../node-data/open-backup.ts'
 import { prepareTarget } from '../node-data/target-folder.ts'
@@ -46,6 +47,7 @@ export function addBackup({ program, terminal }: CommandContext): void {
       for (const { genesis } of groups) {
         await backUp(terminal, { node, to, groupId: genesis.groupId, full })
       }
+      for (const one of groups) await copyDocuments(terminal, 'backup', one, to)
     })
 }
 

@@ -1,6 +1,13 @@
 import { join } from 'node:path'
+import { isBcosError } from '@bcos-ts/common'
 import { type ConsoleOptions, runConsole } from '@bcos-ts/console'
-import { nodeFolderOf, registerOwnAccount, urlOfNode } from '@bcos-ts/provision/organisation'
+import {
+  connectAgent,
+  isOrganisation,
+  nodeFolderOf,
+  registerOwnAccount,
+  urlOfNode,
+} from '@bcos-ts/provision/organisation'
 import { CONTRACT_FOLDER } from '@bcos-ts/relay'
 import { ACCOUNT_FOLDER_DEFAULT, UsageError } from '@bcos-ts/shell'
 import { InvalidArgumentError } from 'commander'
@@ -60,11 +67,23 @@ export function addConsole({ program, terminal, clock, action }: CommandContext)
           }),
           includedContracts: [CONTRACT_FOLDER],
           ...(pin !== undefined && { pin }),
+          organisations: () => organisationsOf(folder),
           beforeFirstWrite: (signer) =>
             registerOwnAccount(signer, (line) => terminal.say(line), folder),
         })
       }),
     )
+}
+
+/** Without an agent, commands show addresses. */
+async function organisationsOf(folder: string | undefined) {
+  if (folder === undefined || !isOrganisation(folder)) return []
+  try {
+    return (await connectAgent(folder).directory()).organisations
+  } catch (error) {
+    if (!isBcosError(error)) throw error
+    return []
+  }
 }
 
 /** The package of the node takes long to load, and only this needs it. */

@@ -1,6 +1,7 @@
 import { type LaterBlocks, restoreGroup, settleLaterBlocks } from '@bcos-ts/chain-data'
 import { nodeIdOfPem } from '@bcos-ts/doctor'
 import { wholeNumber } from '@bcos-ts/shell'
+import { copyDocuments } from '../node-data/copy-documents.ts'
 import { assertNotServed, backupSeries, groupsFor, openNode } from '../node-data/node-folder.ts'
 import type { CommandContext } from './context.ts'
 
@@ -39,6 +40,7 @@ export function addRestore({ program, terminal }: CommandContext): void {
         terminal.print(`group ${groupId}: ${whatFollows(restored, later)}`)
         for (const path of later.movedTo ?? [])
           terminal.print(`group ${groupId}: data with abandoned blocks are now in ${path}`)
+        await copyDocuments(terminal, 'restore', data, from)
       }
     })
 }

@@ -71,7 +71,7 @@ function tokensIn(place: string, terminal: Terminal): TokenFolder {
   const { folder, config } = readNodeFolder(join(nodeFolderOf(place), 'config.ini'))
   if (config.rpc.access === undefined) {
     terminal.say(
-      `warning: this node serves every client and ignores tokens; set rpc.anonymous_methods in ${config.file} and start it again`,
+      `warning: this node serves every client and ignores tokens, except for documents; set rpc.anonymous_methods in ${config.file} and start it again`,
     )
   }
   return new TokenFolder(folder)

@@ -12,6 +12,7 @@ import { COMMITTEE_COMMANDS } from './committee.ts'
 import { CONSOLE_COMMANDS, helpCommand } from './console.ts'
 import { CONTRACT_COMMANDS } from './contracts.ts'
 import { DECODE_COMMANDS } from './decode.ts'
+import { DOCUMENT_COMMANDS } from './documents.ts'
 import { GAS_COMMANDS } from './gas.ts'
 import { GROUP_COMMANDS } from './groups.ts'
 import { HIDDEN_ASSET_COMMANDS } from './hidden-assets.ts'
@@ -43,6 +44,7 @@ export const COMMANDS: readonly ConsoleCommand[] = [
   ...GAS_COMMANDS,
   ...COIN_COMMANDS,
   ...HIDDEN_ASSET_COMMANDS,
+  ...DOCUMENT_COMMANDS,
   ...GROUP_COMMANDS,
   ...MESSAGE_COMMANDS,
 ]

@@ -79,11 +79,16 @@ const FUNCTIONS: Readonly<Record<NativeContractName, string>> = {
 const OF_CLOSED_GROUPS = `setMember(address member,string role,string nodeId) setObserverContract(address observer)
   setAccounts(string accounts,string right) close(string group,bytes signatures)`
 
+const OF_DOCUMENTS = `send(address sender,bytes32 hash,uint256 space,string recipients,uint256 period)
+  erase(bytes32 id) acknowledge(bytes32 id) complain(bytes32 id,address wrongFrom) expire(bytes32 id)
+  setRegulators(string members) setLimits(uint256 quotaBytes,uint256 keepSeconds)`
+
 const BY_ADDRESS: ReadonlyMap<Address, string> = new Map([
   ...Object.entries(NativeAddress).map(
     ([name, address]) => [address, new Map(Object.entries(FUNCTIONS)).get(name) ?? ''] as const,
   ),
   [addressOf(0x4010), OF_CLOSED_GROUPS],
+  [addressOf(0x4011), OF_DOCUMENTS],
 ])
 
 /** The addresses for which {@link nativeAbi} has an ABI. */

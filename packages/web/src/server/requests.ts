@@ -25,8 +25,10 @@ const READING: readonly string[] = [
   'getCode',
   'getConsensusProgress',
   'getConsensusStatus',
+  'getDocumentCopies',
   'getEpochSealersList',
   'getExecutionDifference',
+  'getExtensions',
   'getGroupList',
   'getGroupPeers',
   'getNodeIDList',
@@ -51,10 +53,12 @@ const READING: readonly string[] = [
   'queryGroupStatus',
 ]
 const SUBMITTING: readonly string[] = ['sendRawTransaction', 'sendRawTransactionAndHold']
+const OF_CONTENT: readonly string[] = ['beginDocument', 'putDocumentPiece', 'getDocumentPiece']
 const PASSED: ReadonlySet<string> = new Set([
   ...READING,
   ...Object.values(INDEX_METHODS),
   ...SUBMITTING,
+  ...OF_CONTENT,
 ])
 const BATCH_MAX = 200
 /** Transactions have up to 8 MB, in hexadecimal digits. */
@@ -72,12 +76,28 @@ export async function forwardRequests(
   if ('refusal' in checked) return caller.refuse(checked.refusal)
   const submitted = checked.requests.filter(({ method }) => SUBMITTING.includes(String(method)))
   if (!(await caller.permit(submitted.length > 0 ? 'rpc submit' : 'rpc read'))) return undefined
+  if (!(await permitContent(caller, checked.requests))) return undefined
   const transactions = submitted
     .map(({ params }) => transactionIn(params))
     .filter((one) => one !== undefined)
   if (transactions.length < submitted.length) return caller.refuse('this is no signed transaction')
   if (transactions.length > 0) await caller.note('transaction', ...transactions)
   return node.forward(exchange, checked.text)
+}
+
+/** Every piece is logged, because a reader can skip any of them. */
+async function permitContent(caller: Caller, requests: readonly Request[]): Promise<boolean> {
+  if (!requests.some(({ method }) => OF_CONTENT.includes(String(method)))) return true
+  if (!(await caller.permit('rpc documents'))) return false
+  const read = requests.flatMap(({ method, params }) => {
+    if (method !== 'getDocumentPiece' || !Array.isArray(params)) return []
+    const [group, id, piece] = params
+      .slice(0, 3)
+      .map((one) => (typeof one === 'object' ? '' : String(one).slice(0, 66)))
+    return [{ group, id, piece }]
+  })
+  if (read.length > 0) await caller.note('document', ...read)
+  return true
 }
 
 /** What the log says about a transaction. Its signature fits only one of the suites. */

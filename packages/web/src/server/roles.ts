@@ -42,6 +42,7 @@ const LEAST_ROLES: ReadonlyMap<string, WebRole> = new Map<string, WebRole>([
   ['POST /api/rpc', 'viewer'],
   ['rpc read', 'viewer'],
   ['rpc submit', 'developer'],
+  ['rpc documents', 'developer'],
 
   ['POST /api/alliance', 'viewer'],
   ['alliance directory', 'viewer'],

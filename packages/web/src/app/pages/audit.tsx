@@ -14,6 +14,7 @@ import { IndexNotice, isWithoutIndex } from '../parts/index-list.tsx'
 import { Loading, PageTitle, Panel } from '../parts/layout.tsx'
 import type { PageProps } from '../shell/page-props.ts'
 import { useChain } from '../state/chain.ts'
+import { useHasDocuments } from '../state/has-documents.ts'
 import { auditOf } from '../state/index-pages.ts'
 import { useText } from '../state/language.ts'
 import { linkTo } from '../state/route.ts'
@@ -40,6 +41,7 @@ export function auditLink(groupId: number, fields: AuditFields): string {
 export function AuditPage({ args: [text = ''] }: PageProps) {
   const t = useText()
   const { groupId, names } = useChain()
+  const hasDocuments = useHasDocuments()
   const fields: AuditFields = Object.fromEntries(new URLSearchParams(text))
   const kind = KINDS.find((one) => one === fields['kind']) ?? 'payments'
   const shared = Object.fromEntries(SHARED.map((name) => [name, fields[name]]))
@@ -61,6 +63,7 @@ export function AuditPage({ args: [text = ''] }: PageProps) {
               {t(one)}
             </a>
           ))}
+          {hasDocuments && <a href={linkTo(groupId, 'documents')}>{t('documentsPage')}</a>}
         </nav>
         <AuditForm
           {...{ kind, fields }}

@@ -42,6 +42,7 @@ const NAMES: Readonly<Record<string, TextName>> = {
   start: 'logStart',
   testAlert: 'testAlert',
   transaction: 'transaction',
+  document: 'document',
 }
 
 const pageBefore = (before: number | undefined) =>

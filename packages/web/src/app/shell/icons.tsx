@@ -3,6 +3,7 @@ const PATHS = {
   overview: 'M2 7.5 8 2l6 5.5V14h-4v-4H6v4H2z',
   assets: 'M1.5 4h13v8h-13zM8 6.3a1.7 1.7 0 1 0 .01 0M4 8h.01M12 8h.01',
   transactions: 'M2 5h12l-3-3M14 11H2l3 3',
+  documentsPage: 'M1.5 3.5h13v9h-13zM1.5 4 8 9l6.5-5',
   audit: 'M7 2a5 5 0 1 0 .01 0M10.6 10.6 14 14M5 7l1.5 1.5L9 5.7',
   alliance: 'M2 6l6-4 6 4zM4 8.5v3M8 8.5v3M12 8.5v3M2 14h12',
   accounts: 'M8 2a2.8 2.8 0 1 0 .01 0M2.5 14c0-5.3 11-5.3 11 0',

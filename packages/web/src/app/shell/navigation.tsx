@@ -8,6 +8,7 @@ import { BlockPage } from '../pages/block.tsx'
 import { BlocksPage } from '../pages/blocks.tsx'
 import { ContractPage } from '../pages/contract.tsx'
 import { ContractsPage } from '../pages/contracts.tsx'
+import { DocumentsPage } from '../pages/documents.tsx'
 import { HiddenPage } from '../pages/hidden.tsx'
 import { NodesPage } from '../pages/nodes.tsx'
 import { OverviewPage } from '../pages/overview.tsx'
@@ -21,6 +22,7 @@ import { TokenPage, TokensPage } from '../pages/tokens.tsx'
 import { TransactionPage } from '../pages/transaction.tsx'
 import { TransactionsPage } from '../pages/transactions.tsx'
 import { useChain } from '../state/chain.ts'
+import { useHasDocuments } from '../state/has-documents.ts'
 import { useText } from '../state/language.ts'
 import { useHasRole } from '../state/role.tsx'
 import { linkTo, type Route } from '../state/route.ts'
@@ -51,6 +53,7 @@ const PAGES: Readonly<Record<string, Page>> = {
   '': { view: OverviewPage, title: 'overview', section: 'sectionBusiness' },
   tokens: { view: TokensPage, title: 'assets', section: 'sectionBusiness' },
   transactions: { view: TransactionsPage, title: 'transactions', section: 'sectionBusiness' },
+  documents: { view: DocumentsPage, title: 'documentsPage', section: 'sectionBusiness' },
   audit: { view: AuditPage, title: 'audit', section: 'sectionBusiness' },
   alliance: {
     view: AlliancePage,
@@ -100,7 +103,10 @@ export function Navigation({ route }: { readonly route: Route }) {
   const current = pageOf(route.page)?.parent ?? route.page
   // Only a phone folds the entries away.
   const [isOpen, setOpen] = useState(false)
-  const offered = Object.entries(PAGES).filter(([, page]) => isOffered(page))
+  const hasDocuments = useHasDocuments()
+  const offered = Object.entries(PAGES).filter(
+    ([name, page]) => isOffered(page) && (hasDocuments || name !== 'documents'),
+  )
   return (
     <nav class="pages" aria-label={t('pages')}>
       <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>

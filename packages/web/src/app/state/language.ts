@@ -4,6 +4,7 @@ import * as access from '../texts/access.ts'
 import * as alliance from '../texts/alliance.ts'
 import * as audit from '../texts/audit.ts'
 import * as contracts from '../texts/contracts.ts'
+import * as documents from '../texts/documents.ts'
 import { en as sharedEn } from '../texts/en.ts'
 import * as overview from '../texts/overview.ts'
 import { zh as sharedZh } from '../texts/zh.ts'
@@ -15,6 +16,7 @@ const en = {
   ...alliance.en,
   ...audit.en,
   ...contracts.en,
+  ...documents.en,
   ...overview.en,
 }
 const zh = {
@@ -23,6 +25,7 @@ const zh = {
   ...alliance.zh,
   ...audit.zh,
   ...contracts.zh,
+  ...documents.zh,
   ...overview.zh,
 }
 

@@ -134,6 +134,17 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
     '群组 {groups} 都使用链 ID {id}，或已签署使用它的提案：其中一个群组的交易可以在其他群组重放',
   sharedChainIdRemedy:
     '链 ID 无法更改。请不要应用使用它的提案。如果两个群组都已使用它，请勿让任何账户同时在两个群组中持有资产或权限。',
+  groupDocuments: '群组 {group}：文档',
+  documentsIntact: '本节点有 {count} 份；本次读取了 {checked} 份，均完好',
+  documentsDamaged: '本节点上有 {count} 份已损坏，例如 {id}',
+  documentsMissing: '本节点缺少 {count} 份，例如 {id}',
+  documentsRemedy:
+    '节点会持续向其他参与方索取。若问题持续，请确认对方节点在运行且已连接，或用密钥 conf/documents.N.key 恢复备份。',
+  documentsUndelivered: '有 {count} 份已发送但接收方未能取得，例如 {id}',
+  documentsUndeliveredRemedy:
+    '控制台的 getDocument 会列出该接收方。其节点需要与某个参与方直连或建立隧道。',
+  documentsFault: '无法存储或读取：{reason}',
+  documentsFaultRemedy: '请释放磁盘空间或修复所指文件，节点随后会自动继续。',
   groupAssets: '群组 {group}：隐私资产',
   noCallAnswer: '节点没有应答该调用',
   newAssets: '版本 2',

@@ -1,0 +1,325 @@
+/**
+ * Commands of a group with the extension `documents`.
+ * @module
+ */
+import { existsSync, openAsBlob } from 'node:fs'
+import { access, constants, rename, rm, stat, writeFile } from 'node:fs/promises'
+import { basename } from 'node:path'
+import { isBcosError, systemRandom, toHex, withoutBidi } from '@bcos-ts/common'
+import { ResultCode } from '@bcos-ts/protocol'
+import {
+  type DocumentRecord,
+  Documents,
+  type DocumentSource,
+  type NativeResult,
+  type OpenDocument,
+} from '@bcos-ts/sdk'
+import { foldedName, ownersIn } from '@bcos-ts/sdk/audit'
+import {
+  OutputExistsError,
+  systemReasonOf,
+  UnreadableFileError,
+  UnwritableFileError,
+} from '@bcos-ts/shell'
+import type { Arguments } from '../arguments.ts'
+import type { ConsoleCommand } from '../command.ts'
+import { ArgumentError } from '../errors.ts'
+import { resultOutput, voteOutput } from '../native.ts'
+import { fields, message, type Output, table } from '../output.ts'
+import type { Parameter } from '../parameter.ts'
+import type { Session } from '../session.ts'
+
+const DAY_SECONDS = 86_400
+const MEBIBYTE = 1_048_576
+const LISTED = 20
+const theme = 'documents'
+const ID: Parameter = {
+  name: 'document',
+  kind: 'name',
+  help: 'its id, or its number in listDocuments',
+}
+const MEMBERS: Parameter = {
+  name: 'members',
+  kind: 'name',
+  help: 'names in the alliance, or own accounts of members, separated by commas',
+}
+const BY_VOTE = 'More than half of the sealers send the same command, with accounts that may vote.'
+
+const readerOf = ({ client }: Session): Documents => new Documents({ client })
+const timeOf = (ms: number | undefined): string | null =>
+  ms === undefined ? null : new Date(ms).toJSON()
+
+async function idOf(command: string, session: Session, args: Arguments): Promise<string> {
+  const text = args.get(ID.name)
+  if (!/^\d{1,15}$/.test(text)) return text
+  const [found] = await readerOf(session).list({ before: Number(text) + 1, limit: 1 })
+  if (found?.position === Number(text)) return found.id
+  throw new ArgumentError(command, ID.name, `there is no document ${text}`)
+}
+
+/** Only the fixed names count, because a member can change its display name. */
+async function membersOf(
+  command: string,
+  session: Session,
+  list: string,
+): Promise<readonly string[]> {
+  const all = await session.organisations()
+  return list.split(/[,，]/).map((word) => {
+    if (/^(?:0x)?[0-9a-f]{40}$/i.test(word.trim())) return word.trim()
+    const named = all.find(({ name }) => foldedName(name) === foldedName(word))
+    const own = named?.accounts.findLast(({ group }) => group === undefined)
+    if (own !== undefined) return own.address
+    const remedy =
+      all.length === 0
+        ? 'names need the folder of an organisation whose agent runs'
+        : `there are ${all.map(({ name }) => name).join(', ')}`
+    throw new ArgumentError(command, MEMBERS.name, `"${word}" is no member; ${remedy}`)
+  })
+}
+
+async function namesOf(session: Session) {
+  const owners = ownersIn(await session.organisations(), session.groupId)
+  const nameOf = (address: string): string => owners.get(address)?.names[0] ?? address
+  const recipientsOf = ({ recipients }: DocumentRecord): string =>
+    recipients
+      .map(
+        ({ member, status, wrongFrom }) =>
+          `${nameOf(member)}: ${status}${wrongFrom ? ` (wrong bytes from ${nameOf(wrongFrom)})` : ''}`,
+      )
+      .join(', ')
+  return { nameOf, recipientsOf }
+}
+
+async function sourceOf(file: string): Promise<DocumentSource> {
+  const fail = (error: unknown): never => {
+    throw new UnreadableFileError(file, systemReasonOf(error), error)
+  }
+  await access(file, constants.R_OK).catch(fail)
+  const found = await stat(file)
+  if (!found.isFile()) fail(new Error('it is not a plain file'))
+  const blob = await openAsBlob(file)
+  // The size of a Blob wraps at 4 GiB.
+  return {
+    size: found.size,
+    slice: (start, end) => ({
+      arrayBuffer: () => blob.slice(start, end).arrayBuffer().catch(fail),
+    }),
+  }
+}
+
+/** The file appears only when it is complete. */
+async function save(
+  document: OpenDocument,
+  file: string,
+  show: (text: string) => void,
+): Promise<void> {
+  if (existsSync(file)) throw new OutputExistsError(file)
+  const draft = `${file}.${toHex(systemRandom.bytes(4))}.part`
+  async function* counted(): AsyncIterable<Uint8Array> {
+    let bytes = 0
+    for await (const piece of document.pieces()) {
+      show(`saving: ${Math.floor((100 * (bytes += piece.length)) / document.size)}%`)
+      yield piece
+    }
+  }
+  try {
+    await writeFile(draft, counted(), { mode: 0o600, flag: 'wx' })
+    await rename(draft, file)
+  } catch (error) {
+    await rm(draft, { force: true }).catch(() => {})
+    throw isBcosError(error) ? error : new UnwritableFileError(file, systemReasonOf(error), error)
+  }
+}
+
+const outputOfVote = (command: string, result: NativeResult): Output =>
+  voteOutput(command, result.code === ResultCode.voteCounted ? { ...result, code: 0 } : result)
+
+export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
+  {
+    name: 'sendDocument',
+    theme,
+    summary: 'send a file to some members; the chain gets only a salted hash',
+    parameters: [
+      { name: 'file', kind: 'file', help: 'up to 1 GiB' },
+      MEMBERS,
+      {
+        name: 'days',
+        kind: 'number',
+        help: 'erase it after so many days (default: never)',
+        isOptional: true,
+      },
+    ],
+    details:
+      'The regulators of the group receive it too. Start the console with the folder of your organisation, or with a token for documents.',
+    example: 'sendDocument invoice.pdf bank-b,bank-c 365',
+    run: async (session, args) => {
+      const file = args.get('file')
+      const days = args.optional('days') === undefined ? undefined : args.number('days')
+      if (days === 0)
+        throw new ArgumentError(
+          'sendDocument',
+          'days',
+          'it is at least 1; leave it out to keep the document',
+        )
+      const to = await membersOf('sendDocument', session, args.get(MEMBERS.name))
+      const document = {
+        to,
+        name: basename(file),
+        content: await sourceOf(file),
+        eraseAfterSeconds: days && days * DAY_SECONDS,
+      }
+      const documents = new Documents(await session.registeredUser())
+      const { id, receipt } = await session.whileShowing('sending', (show) =>
+        documents.send({
+          ...document,
+          onProgress: (part) => show(`sending: ${Math.floor(100 * part)}%`),
+        }),
+      )
+      const { recipientsOf } = await namesOf(session)
+      return fields([
+        ['id', id],
+        ['to', recipientsOf(await documents.get(id))],
+        ['transaction', receipt.transactionHash],
+      ])
+    },
+  },
+  {
+    name: 'listDocuments',
+    theme,
+    summary: 'list the latest documents of the group, and who has received them',
+    parameters: [
+      { name: 'before', kind: 'number', help: 'only those below this number', isOptional: true },
+    ],
+    example: 'listDocuments',
+    run: async (session, args) => {
+      const before = args.optional('before') === undefined ? undefined : args.number('before')
+      const listed = await readerOf(session).list({ before, limit: LISTED })
+      const { nameOf, recipientsOf } = await namesOf(session)
+      const older = listed.at(-1)?.position ?? 0
+      if (older > 0) session.say(`older ones: listDocuments ${older}`)
+      return table(
+        ['number', 'time', 'from', 'to', 'copy'],
+        listed.map((one) => [
+          one.position,
+          timeOf(one.sentMs),
+          nameOf(one.sender),
+          recipientsOf(one),
+          one.copy,
+        ]),
+        'There are no documents.',
+      )
+    },
+  },
+  {
+    name: 'getDocument',
+    theme,
+    summary: 'show what the chain says about a document',
+    parameters: [ID],
+    example: 'getDocument 0',
+    run: async (session, args) => {
+      const record = await readerOf(session).get(await idOf('getDocument', session, args))
+      const { nameOf, recipientsOf } = await namesOf(session)
+      return fields([
+        ['id', record.id],
+        ['hash', record.hash],
+        ['from', nameOf(record.sender)],
+        ['account', record.account],
+        ['to', recipientsOf(record)],
+        ['space', record.space],
+        ['block', record.block],
+        ['sent', timeOf(record.sentMs)],
+        ['keptUntil', timeOf(record.keptUntilMs)],
+        ['expires', timeOf(record.expiresMs)],
+        ['erasedBlock', record.erasedBlock ?? null],
+      ])
+    },
+  },
+  {
+    name: 'saveDocument',
+    theme,
+    summary: 'write a document into a new file, after comparing it with its hash',
+    parameters: [ID, { name: 'file', kind: 'file', help: 'the new file, which is not encrypted' }],
+    example: 'saveDocument 0 invoice.pdf',
+    run: async (session, args) => {
+      const file = args.get('file')
+      const document = await readerOf(session).open(await idOf('saveDocument', session, args))
+      await session.whileShowing('saving', (show) => save(document, file, show))
+      const { name, size, salt } = document
+      return message(`${file}: ${size} bytes, sent as ${JSON.stringify(withoutBidi(name))}`, {
+        file,
+        name,
+        size,
+        salt,
+      })
+    },
+  },
+  {
+    name: 'eraseDocument',
+    theme,
+    summary: 'delete the content of a document of your organisation on all nodes; the hash stays',
+    parameters: [ID],
+    example: 'eraseDocument 0',
+    run: async (session, args) => {
+      const id = await idOf('eraseDocument', session, args)
+      if (!(await session.confirm(`All nodes delete the content of ${id} for good.`)))
+        return message('Nothing is erased.')
+      return resultOutput('eraseDocument', await new Documents(await session.user()).erase(id))
+    },
+  },
+  {
+    name: 'getDocumentRules',
+    theme,
+    summary: 'show the regulators, the limits, and the space that your organisation has used',
+    parameters: [],
+    example: 'getDocumentRules',
+    run: async (session) => {
+      const documents = readerOf(session)
+      const { regulators, quotaBytes, keepSeconds } = await documents.rules()
+      const [member, { nameOf }] = [await documents.member(), await namesOf(session)]
+      return fields([
+        ['regulators', regulators?.map(nameOf) ?? 'not decided'],
+        ['keepDays', keepSeconds / DAY_SECONDS],
+        ['quotaBytes', quotaBytes],
+        ['member', member ?? null],
+        ['usedBytes', member === undefined ? null : await documents.usedBy(member)],
+      ])
+    },
+  },
+  {
+    name: 'setDocumentLimits',
+    theme,
+    summary: 'vote on the space of each sender, and on how long new documents must be kept',
+    parameters: [
+      { name: 'quota', kind: 'number', help: 'MiB for each sending member' },
+      { name: 'days', kind: 'number', help: 'nobody can erase a document earlier' },
+    ],
+    details: BY_VOTE,
+    example: 'setDocumentLimits 20480 30',
+    run: async (session, args) => {
+      const limits = {
+        quotaBytes: args.number('quota') * MEBIBYTE,
+        keepSeconds: args.number('days') * DAY_SECONDS,
+      }
+      return outputOfVote(
+        'setDocumentLimits',
+        await new Documents(await session.user()).voteLimits(limits),
+      )
+    },
+  },
+  {
+    name: 'setDocumentRegulators',
+    theme,
+    summary: 'vote on the members that receive every new document',
+    parameters: [{ ...MEMBERS, help: 'own accounts of members, separated by commas, or none' }],
+    details: `${BY_VOTE} In an alliance the agents vote, and undo any other decision.`,
+    example: 'setDocumentRegulators none',
+    run: async (session, args) => {
+      const list = args.get(MEMBERS.name)
+      const members = list === 'none' ? [] : await membersOf('setDocumentRegulators', session, list)
+      return outputOfVote(
+        'setDocumentRegulators',
+        await new Documents(await session.user()).voteRegulators(members),
+      )
+    },
+  },
+]

@@ -1,0 +1,39 @@
+import { recordOf } from '@bcos-ts/common'
+import { type Finding, ok, warning, wrong } from './finding.ts'
+import { say } from './messages.ts'
+import { listOf, numberOf, type RunningNodeView, textOf } from './node-rpc.ts'
+
+/** Lets the node read the documents of each group that has the extension. */
+export async function checkDocuments(
+  groups: readonly { readonly genesis: { readonly groupId: number } }[],
+  { ask }: Pick<RunningNodeView, 'ask'>,
+): Promise<Finding[]> {
+  const findings: Finding[] = []
+  for (const { genesis } of groups) {
+    const { result } = await ask('checkDocuments', [genesis.groupId])
+    if (result !== undefined) findings.push(...findingsOf(genesis.groupId, recordOf(result)))
+  }
+  return findings
+}
+
+function findingsOf(group: number, answer: Readonly<Record<string, unknown>>): readonly Finding[] {
+  const check = say('groupDocuments', { group })
+  const fault = textOf(answer['fault'])
+  const found =
+    fault === undefined
+      ? []
+      : [wrong(check, say('documentsFault', { reason: fault }), say('documentsFaultRemedy'))]
+  for (const [list, detail, remedy] of [
+    ['damaged', 'documentsDamaged', 'documentsRemedy'],
+    ['missing', 'documentsMissing', 'documentsRemedy'],
+    ['undelivered', 'documentsUndelivered', 'documentsUndeliveredRemedy'],
+  ] as const) {
+    const ids = listOf(answer[list])
+    if (ids.length > 0)
+      found.push(
+        warning(check, say(detail, { count: ids.length, id: `0x${textOf(ids[0])}` }), say(remedy)),
+      )
+  }
+  const counts = { count: numberOf(answer['held']) ?? 0, checked: numberOf(answer['checked']) ?? 0 }
+  return found.length > 0 ? found : [ok(check, say('documentsIntact', counts))]
+}

@@ -1,0 +1,143 @@
+import { textOfFile, withoutBidi } from '@bcos-ts/common'
+import { Documents, type ListedDocument } from '@bcos-ts/sdk'
+import { useState } from 'preact/hooks'
+import { type Outcome, outcomeOf, OutcomeText, useAction, useTask } from '../../state/action.tsx'
+import { useChain } from '../../state/chain.ts'
+import { download } from '../../state/download.ts'
+import { useFormats, useText } from '../../state/language.ts'
+import { useMayWrite } from '../../state/rights.tsx'
+import { useHasRole } from '../../state/role.tsx'
+import { useAnswer } from '../../state/use-answer.ts'
+import { Facts, Loading, PageTitle, Panel } from '../layout.tsx'
+import { AddressLink, BlockLink, Copyable } from '../references.tsx'
+import { TaskOutcome } from '../task-outcome.tsx'
+import { LongText } from '../values.tsx'
+import { Recipients, useDocuments } from './shared.tsx'
+
+const SHOWN_BYTES_MAX = 262_144
+
+export function Details({ position }: { readonly position: number }) {
+  const t = useText()
+  const { time } = useFormats()
+  const mayRead = useHasRole('developer')
+  const { value: listed, error, reload } = useDocuments(position + 1, 1)
+  if (listed === undefined) return <Loading error={error} />
+  const [found] = listed
+  if (found?.position !== position) return <p class="empty">{t('noSuchPage')}</p>
+  const { id, copy, sentMs, keptUntilMs, expiresMs, erasedBlock } = found
+  return (
+    <>
+      <PageTitle title={`${t('document')} ${position}`} />
+      <Panel>
+        <Facts
+          facts={[
+            [t('document'), <Copyable key="id" text={id} />],
+            [t('documentHash'), <Copyable key="hash" text={found.hash} />],
+            [t('documentFrom'), <AddressLink key="from" address={found.sender} />],
+            [t('documentTo'), <Recipients key="to" recipients={found.recipients} />],
+            [t('time'), time(sentMs)],
+            [t('block'), <BlockLink key="block" number={found.block} />],
+            [t('documentKept'), keptUntilMs > sentMs && time(keptUntilMs)],
+            [t('documentExpires'), expiresMs && time(expiresMs)],
+            [t('documentErasedIn'), erasedBlock && <BlockLink key="erased" number={erasedBlock} />],
+          ]}
+        />
+      </Panel>
+      <Panel title={t('documentContent')}>
+        {copy === 'here' && mayRead ? (
+          <Content id={id} />
+        ) : (
+          <p>{t(copy === 'here' ? 'documentNeedsRole' : `copy_${copy}`)}</p>
+        )}
+      </Panel>
+      {erasedBlock === undefined && <Erase {...found} onErased={reload} />}
+    </>
+  )
+}
+
+/** `undefined` for a file that is no text. */
+async function textOf(blob: Blob): Promise<string | undefined> {
+  if (blob.size > SHOWN_BYTES_MAX) return undefined
+  try {
+    const text = textOfFile(new Uint8Array(await blob.arrayBuffer()))
+    return /^%PDF|\uFFFD|(?![\t\n\r])\p{Cc}/u.test(text) ? undefined : withoutBidi(text)
+  } catch {
+    return undefined
+  }
+}
+
+/** Another organisation has written it, so it is shown as plain text or saved, and never rendered. */
+function Content({ id }: { readonly id: string }) {
+  const t = useText()
+  const { client } = useChain()
+  const task = useTask()
+  const [progress, setProgress] = useState(0)
+  const [file, setFile] = useState<{ name: string; blob: Blob; text: string | undefined }>()
+  const read = async (): Promise<Outcome> => {
+    const opened = await new Documents({ client }).open(id)
+    const parts: Blob[] = []
+    let bytes = 0
+    for await (const piece of opened.pieces()) {
+      parts.push(new Blob([piece.slice()]))
+      setProgress((bytes += piece.length) / opened.size)
+    }
+    const blob = new Blob(parts, { type: 'application/octet-stream' })
+    setFile({ name: withoutBidi(opened.name), blob, text: await textOf(blob) })
+    return { isGood: true, text: t('documentChecked', { n: bytes }) }
+  }
+  return (
+    <>
+      {file === undefined ? (
+        <p>
+          <button type="button" disabled={task.isBusy} onClick={() => void task.run(read)}>
+            {t('documentRead')}
+          </button>{' '}
+          {task.isBusy && <progress aria-label={t('documentRead')} value={progress} />}
+        </p>
+      ) : (
+        <p>
+          <bdi class="long">{file.name}</bdi>{' '}
+          <button type="button" onClick={() => download(file.blob, file.name)}>
+            {t('documentSave')}
+          </button>
+        </p>
+      )}
+      {file?.text !== undefined && (
+        <p>
+          <LongText text={file.text} />
+        </p>
+      )}
+      <TaskOutcome task={task} />
+    </>
+  )
+}
+
+function Erase({
+  id,
+  sender,
+  sentMs,
+  keptUntilMs,
+  onErased,
+}: ListedDocument & { readonly onErased: () => void }) {
+  const t = useText()
+  const { client } = useChain()
+  const action = useAction()
+  const { value: own } = useAnswer(() => new Documents({ client }).member(), [])
+  const isKept = keptUntilMs > Math.max(sentMs, new Date().getTime())
+  if (!useMayWrite() || own !== sender || isKept) return null
+  const erase = async (): Promise<void> => {
+    if (!confirm(t('documentEraseQuestion'))) return
+    await action.run(async (account) =>
+      outcomeOf(await new Documents({ client, account }).erase(id), t('done')),
+    )
+    onErased()
+  }
+  return (
+    <div>
+      <button type="button" disabled={action.isBusy} onClick={() => void erase()}>
+        {t('documentErase')}
+      </button>
+      <OutcomeText action={action} />
+    </div>
+  )
+}

@@ -1,0 +1,4 @@
+import { Details } from './details.tsx'
+import { List } from './list.tsx'
+
+export const PAGES = { Details, List }

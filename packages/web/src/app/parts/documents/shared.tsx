@@ -1,0 +1,40 @@
+import { type DocumentRecord, Documents, type ListedDocument } from '@bcos-ts/sdk'
+import { useRef } from 'preact/hooks'
+import { useChain } from '../../state/chain.ts'
+import { useText } from '../../state/language.ts'
+import { type Answer, useAnswer, usePeriodic } from '../../state/use-answer.ts'
+import { Badge } from '../layout.tsx'
+import { AddressLink } from '../references.tsx'
+
+const TONES = { waiting: 'warning', received: 'good', missing: 'bad', wrong: 'bad' } as const
+const REFRESH_MS = 2000
+
+/** Content can arrive without a new block, so the list is read again by time. */
+export function useDocuments(before: number, limit: number): Answer<readonly ListedDocument[]> {
+  const { client } = useChain()
+  const answer = useAnswer(() => new Documents({ client }).list({ before, limit }), [before])
+  const isLoading = useRef(true)
+  isLoading.current = answer.isLoading
+  usePeriodic(async () => (isLoading.current ? undefined : answer.reload()), REFRESH_MS, [])
+  return answer
+}
+
+export function Recipients({ recipients }: Pick<DocumentRecord, 'recipients'>) {
+  const t = useText()
+  return (
+    <div>
+      {recipients.map(({ member, status, isRegulator, wrongFrom }) => (
+        <div key={member}>
+          <AddressLink address={member} /> {isRegulator && `(${t('documentRegulator')}) `}
+          <Badge tone={TONES[status]}>{t(`delivery_${status}`)}</Badge>
+          {wrongFrom !== undefined && (
+            <>
+              {' '}
+              {t('documentWrongFrom')} <AddressLink address={wrongFrom} />
+            </>
+          )}
+        </div>
+      ))}
+    </div>
+  )
+}
