@@ -38,6 +38,36 @@ interface IGroupMembers {
     function listAccounts(address member, uint256 from) external view returns (string memory);
 }
 
+/// The hashes, parties and receipts of documents, whose content is not on the chain. At address 0x4011.
+interface IDocuments {
+    event DocumentSent(bytes32 indexed id, address indexed member);
+    event DocumentReceived(bytes32 indexed id, address indexed member);
+    event DocumentMissing(bytes32 indexed id, address indexed member);
+    event DocumentWrong(bytes32 indexed id, address indexed member);
+    event DocumentErased(bytes32 indexed id, address indexed member);
+    // For: an account of the sending member.
+    function send(address sender, bytes32 hash, uint256 space, string memory recipients, uint256 period) external returns (int256);
+    // For: an account of the sending member.
+    function erase(bytes32 id) external returns (int256);
+    // For: the node key of a recipient.
+    function acknowledge(bytes32 id) external returns (int256);
+    // For: the node key of a recipient.
+    function complain(bytes32 id, address wrongFrom) external returns (int256);
+    // For: the node key of a member.
+    function expire(bytes32 id) external returns (int256);
+    // For: the sealers, by vote.
+    function setRegulators(string memory members) external returns (int256);
+    // For: the sealers, by vote.
+    function setLimits(uint256 quotaBytes, uint256 keepSeconds) external returns (int256);
+    function regulators() external view returns (string memory);
+    function limits() external view returns (string memory);
+    function usedBy(address member) external view returns (uint256);
+    function count() external view returns (uint256);
+    function list(uint256 from, uint256 count) external view returns (string memory);
+    function get(bytes32 id) external view returns (string memory);
+    function hasReceived(bytes32 id, address member) external view returns (bool);
+}
+
 /// Parameters that all nodes of a chain share. At address 0x1000.
 interface ISystemConfig {
     // For: access list of _sys_config_.
