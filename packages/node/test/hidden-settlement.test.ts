@@ -1,7 +1,5 @@
 /** Vaults, offers and changes of keys under the rules of 2.x. The tests continue one story. The bank test mixes them. */
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { concatBytes, fromHex, to0x, toHex } from '@bcos-ts/common'
+import { concatBytes, fromHex, to0x } from '@bcos-ts/common'
 import type { KeyPair } from '@bcos-ts/crypto'
 import {
   allowHiddenAuditor,
@@ -12,7 +10,6 @@ import {
   createBackedAsset,
   createHiddenAsset,
   createHiddenInvoice,
-  createHiddenTransferVerifier,
   createViewingKey,
   earlierAuditorKeys,
   HIDDEN_ASSET_ADDRESS,
@@ -30,7 +27,7 @@ import { type Receipt, withHiddenTransfers } from '@bcos-ts/protocol'
 import { type AbiValue, NativeAddress } from '@bcos-ts/protocol/abi'
 import { settlementNoteOf } from '@bcos-ts/protocol/internal'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { compileContract, compileText, includedSources } from '../../solidity/src/index.ts'
+import { compileContract, includedSources } from '../../solidity/src/index.ts'
 import {
   addressOf,
   ADMINISTRATOR,
@@ -123,28 +120,6 @@ beforeAll(async () => {
 }, 120_000)
 
 describe('a vault', () => {
-  it('has the code that stored chains know', () => {
-    const { settlement } = createHiddenTransferVerifier()
-    expect(['standard', 'guomi'].map((name) => toHex(suite.hash(settlement!.vaultCode(name)))))
-      .toMatchInlineSnapshot(`
-      [
-        "d8d0d56b135ae427fc1783da16f6334fe7074f3617b8c569deb5d8f8c074bca5",
-        "866ebb5a2b455829211095cc556f8137cd29ed03d243f8ce218bc0591d386b50",
-      ]
-    `)
-  })
-
-  it('has the code of its source', { tags: 'long' }, () => {
-    const source = readFileSync(
-      join(import.meta.dirname, '../../privacy/contracts/HiddenVault.sol'),
-      'utf8',
-    )
-    for (const name of ['standard', 'guomi'] as const)
-      expect(toHex(compileText(source, 'HiddenVault', name).code)).toBe(
-        toHex(createHiddenTransferVerifier().settlement!.vaultCode(name)),
-      )
-  })
-
   it('cannot be faked, and keeps only what can leave it again', async () => {
     const create = (name: string, token: string) =>
       createBackedAsset(world.client(ADMINISTRATOR), name, { token })

@@ -46,7 +46,7 @@ export interface MemoryChainInit {
   readonly parallel?: ParallelInit
   readonly rules?: VersionRules
   readonly ethereum?: EthereumGenesis | undefined
-  readonly privateExtensions?: GenesisParameters['privateExtensions']
+  readonly privateExtensions?: NonNullable<GenesisParameters['privateExtensions']>
   readonly timestamp?: bigint
 }
 

@@ -33,7 +33,7 @@ function print(platform: string, all: Awaited<ReturnType<typeof timeAll>>): void
     const sorted = times.toSorted((one, other) => one - other)
     const [shortest = 0, median = 0] = [sorted[0], sorted[COUNT / 2]]
     process.stdout.write(
-      `${platform}, ${name}: shortest ${shortest.toFixed(0)} ms, median ${median.toFixed(0)} ms\n`,
+      `${platform}, ${name}: shortest ${shortest.toFixed(1)} ms, median ${median.toFixed(1)} ms\n`,
     )
   }
 }

@@ -8,6 +8,7 @@ import {
   TransferProofs,
 } from '../src/index.ts'
 import { found, groups, unusualSignatures } from '../test/vectors.ts'
+import { settlementRuns } from './settlement-runs.ts'
 import { transferOrder } from './transfer-order.ts'
 
 /** Milliseconds for each of `count` runs, by operation. Throws for a wrong result. */
@@ -25,7 +26,8 @@ export async function timeAll(
   const group = new SignatureGroup({ groupKey: gpk, parameters: param })
   const sign = () => group.sign('yes', found(members[0]).gsk)
   const signature = sign()
-  if (!proofs.verify(proofs.prove(order)) || !group.verify(signature, 'yes'))
+  const claim = proofs.prove(order)
+  if (!proofs.verify(claim) || !group.verify(signature, 'yes'))
     throw new Error('a proof is invalid')
   const keys = Array.from({ length: 16 }, () => createViewingKey())
   const vote = {
@@ -41,6 +43,8 @@ export async function timeAll(
     })
   return {
     'prove a hidden transfer': time(() => proofs.prove(order)),
+    'verify a hidden transfer': time(() => proofs.verify(claim)),
+    ...Object.fromEntries(settlementRuns(order).map(([name, run]) => [name, time(run)])),
     'sign in a linkable ring of 16': time(() => signLinkable(vote, found(keys[0]))),
     'sign for a group': time(sign),
     'verify a group signature': time(() => group.verify(signature, 'yes')),

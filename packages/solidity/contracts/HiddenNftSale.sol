@@ -15,7 +15,9 @@ contract HiddenNftSale is HiddenDelivery {
     /// The seller must have approved this contract for the token.
     function sell(bytes32 offer, SoldNft nft, uint256 id) external atomic {
         Payment memory paid = takePayment(offer);
-        nft.transferFrom(paid.seller, paid.buyer, id);
+        try nft.transferFrom(paid.seller, paid.buyer, id) {} catch {
+            revert("the token was not transferred: the seller must own it, and approve this contract");
+        }
         require(nft.ownerOf(id) == paid.buyer, "the token was not delivered");
         emit Sold(offer, address(nft), id, paid.seller, paid.buyer);
     }

@@ -34,8 +34,8 @@ export function sourceReader(
   hasEthereum = false,
 ): ReadSource {
   return async (unit, importer) => {
-    // Files of two releases do not fit together.
-    const hasOwn = [root, ...folders].some(hasOpenZeppelin)
+    // Files of two releases do not fit together. Our own templates lie beside the release for Ethereum.
+    const hasOwn = root !== INCLUDED_FOLDER && [root, ...folders].some(hasOpenZeppelin)
     const bundled = hasOwn ? undefined : await openZeppelinSource(unit, hasEthereum)
     if (bundled !== undefined) return bundled
     const beside = importer === undefined ? [] : [dirname(importer)]

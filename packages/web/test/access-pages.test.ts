@@ -18,6 +18,7 @@ import type { Browser, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { setWebPassword } from '../src/index.ts'
 import { barriersOf, errorsOf, openBrowser, whyNoBrowser } from './browser.ts'
+import { tradeInBrowser } from './hidden-trade.ts'
 import { startTestConsole, type TestConsole } from './support.ts'
 
 const PATIENCE_MS = 120_000
@@ -30,9 +31,12 @@ describe.skipIf(reason !== undefined)(
   { tags: 'long' },
   () => {
     const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-access-'))
+    const auditor = generateAccountKey('secp256k1')
     let test: TestConsole
     let browser: Browser
     let page: Page
+    /** The private key of the browser's account. */
+    let owner: Uint8Array
     let errors: readonly string[]
 
     const button = (name: string, within: Page | Locator = page) =>
@@ -53,7 +57,7 @@ describe.skipIf(reason !== undefined)(
       await setWebPassword(passwordFile, { name: 'ann', password: PASSWORD })
       test = await startTestConsole(
         { passwordFile, dataFolder: folder },
-        { hasHiddenTransfers: true },
+        { hasHiddenSettlement: true },
       )
       browser = await openBrowser()
       page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-GB' })
@@ -105,11 +109,16 @@ describe.skipIf(reason !== undefined)(
       expect(
         new Set(files.map((bytes) => toHex(openKeyFile(bytes).open(PASSWORD).secretKey))).size,
       ).toBe(1)
+      owner = openKeyFile(files[2]!).open('').secretKey
       await button('Lock key').click()
       await create('again', pem)
       // It has the same address, and so replaces the first.
       expect(await button('Export the key first').count()).toBe(0)
       await check('keys')
+    })
+
+    it('deposits, trades and recovers hidden money, and shows it to the auditor', async () => {
+      await tradeInBrowser({ test, page, folder, owner, auditor, saved, check })
     })
 
     it('changes one field of one row, and asks before it removes one', async () => {
@@ -188,7 +197,6 @@ describe.skipIf(reason !== undefined)(
 
     it('lets the viewer decrypt payments and export evidence, and change nothing', async () => {
       const { client, account, chain } = test
-      const auditor = generateAccountKey('secp256k1')
       const other = accountOf(chain.accounts[1]?.secretKey ?? new Uint8Array(), account.suite)
       const contract = new NativeContract({ client, account }, HIDDEN_ASSET_ADDRESS)
       await createHiddenAsset(contract, 'euro', publicViewingKey(auditor.secretKey))
@@ -252,13 +260,16 @@ describe.skipIf(reason !== undefined)(
       expect(readFileSync(await saved(button('Export as CSV')), 'utf8')).toMatch(
         /,issue,euro,.*,9000,[^]*,payment,euro,.*,2517,/,
       )
+      expect(await page.getByLabel('Action').locator('option').allTextContents()).toEqual([
+        'As the auditor, answer a recovery',
+      ])
       await check('hidden')
       await page.goto(`${test.web.url}#/1/address/0x${HIDDEN_ASSET_ADDRESS}`)
       for (const name of ['openAccount', 'HiddenTransfer'])
         await page.getByRole('cell', { name, exact: true }).first().waitFor()
 
       await page.goto(`${test.web.url}#/1/audit/min=2000`)
-      await page.getByRole('cell', { name: '(hidden)' }).waitFor()
+      await page.getByRole('cell', { name: '(hidden)' }).first().waitFor()
       expect(readFileSync(await saved(button('Export as CSV')), 'utf8')).toMatch(
         /,hidden,euro,[^]*INCOMPLETE/,
       )

@@ -180,7 +180,8 @@ export const HIDDEN_SETTLEMENT_COMMANDS: readonly ConsoleCommand[] = [
     example: `takeHiddenOffer cny ${OFFER_EXAMPLE} 950 ${SALE_EXAMPLE}`,
     run: async (session, args) => {
       const sale = { amount: amountIn(args), delivery: await deliveryOf(session, args) }
-      const { receipt } = await (await wallet(session, args)).take(args.get('offer'), sale)
+      const seller = await wallet(session, args)
+      const { receipt } = await seller.take(args.get('offer'), sale)
       // What the function returns is no code of a native contract.
       return resultOutput('takeHiddenOffer', { code: 0, message: 'success', receipt })
     },

@@ -4,6 +4,7 @@
  */
 import { isBcosError, to0x } from '@bcos-ts/common'
 import {
+  allowHiddenAuditor,
   answerHiddenRecovery,
   auditHiddenAsset,
   createAuditorChange,
@@ -28,7 +29,8 @@ import type { Report } from './findings.ts'
 import { programOf } from './group.ts'
 import { NOWHERE, type Place } from './model.ts'
 import type { Network } from './network.ts'
-import type { AccountName, Deal, Party } from './plan.ts'
+import { membersOf } from './node-files.ts'
+import type { AccountName, Deal, Features, Party } from './plan.ts'
 import { contractOf, deploy } from './set-up.ts'
 import { deedOf, type Offer, type Owner, SettlementModel, UNIT } from './settlement-model.ts'
 
@@ -46,6 +48,7 @@ interface Sender {
 }
 
 export interface SettlementInit {
+  readonly features: Features
   readonly books: Books
   readonly network: Network
   readonly clients: Clients
@@ -191,23 +194,47 @@ export class Settlement {
         this.#announced.delete(by)
         this.model.replaceKey(act === 'recover' ? 'recovery' : 'key', by)
       },
-      replaceAuditor: () => {
-        this.#keys.auditor = viewingKey
-        this.model.replaceKey('auditor')
-      },
     }
     const [asset, oldKey] = ['backed', this.#keys.auditor]
     if (act === 'replaceKey') return this.#wallet(deal, effects).replaceKey(viewingKey)
-    if (act === 'replaceAuditor') {
-      const change = await createAuditorChange(this.#native(), { asset, oldKey, viewingKey })
-      return replaceHiddenAuditor(this.#contract({ ...deal, by: 'bank' }, effects), asset, change)
-    }
+    if (act === 'replaceAuditor') return this.#replaceAuditor(deal, viewingKey)
     const wallet = this.#wallet(deal, effects, viewingKey)
     if (act === 'loseKey') return wallet.requestRecovery()
     const request = { asset, owner: this.#address(by), newKey: publicViewingKey(viewingKey) }
     return wallet.recover(
       await answerHiddenRecovery(this.#native(), { ...request, viewingKey: oldKey }),
     )
+  }
+
+  /** Either the creator sends the change, or an owner does after some members have agreed. */
+  async #replaceAuditor(deal: Deal, viewingKey: Uint8Array): Promise<void> {
+    const { features, books, report } = this.#init
+    const members = membersOf(features, books.group.id)
+    const needed = features.groups[books.group.id].access === 'closed' ? members.length / 2 : 0
+    const votes = new Set<string>()
+    const effects: Effects = {
+      allowAuditor: (_, caller) => votes.add(caller),
+      replaceAuditor: (_, caller) => {
+        if (caller !== 'bank' && votes.size <= needed)
+          report('rights', "the auditor's key was replaced without creator or group")
+        if (caller !== 'bank') this.model.happened.push('consent')
+        this.#keys.auditor = viewingKey
+        this.model.replaceKey('auditor')
+      },
+    }
+    const [asset, by] = ['backed', deal.by === 'alice' ? 'bank' : 'bob'] as const
+    for (const member of by === 'bank' ? [] : members.slice(0, deal.amount % 5))
+      await allowHiddenAuditor(
+        this.#contract({ by: member }, effects),
+        asset,
+        publicViewingKey(viewingKey),
+      )
+    const change = await createAuditorChange(this.#native(), {
+      asset,
+      oldKey: this.#keys.auditor,
+      viewingKey,
+    })
+    await replaceHiddenAuditor(this.#contract({ ...deal, by }, effects), asset, change)
   }
 
   /** The latest payment must verify with its amount, and with no other. */

@@ -38,7 +38,7 @@ export function readHiddenPayment(
   const word = (index: number): Uint8Array => values.subarray(WORD * index, WORD * (index + 1))
   const [name, amounts] = [bytesAt(values, 0), bytesAt(values, 4 * WORD)]
   if (name === undefined || amounts?.length !== AMOUNTS_BYTES) return undefined
-  const asset = fromUtf8(name)
+  const asset = exactText(name)
   if (wanted !== undefined && asset !== wanted) return undefined
   const [from, to] = [to0x(word(1).subarray(12)), to0x(word(2).subarray(12))]
   return { asset, from, to, memo: to0x(word(3)), amount: readAmount(amounts, viewingKey, as) }
@@ -112,4 +112,9 @@ function bytesAt(values: Uint8Array, head: number): Uint8Array | undefined {
   const offset = numberAt(head)
   const end = offset + WORD + numberAt(offset)
   return end > values.length ? undefined : values.subarray(offset + WORD, end)
+}
+
+/** A decoder drops a leading byte-order mark, which would give a name the look of another one. */
+export function exactText(bytes: Uint8Array): string {
+  return fromUtf8(concatBytes(Uint8Array.of(0x20), bytes)).slice(1)
 }

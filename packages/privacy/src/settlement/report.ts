@@ -51,7 +51,7 @@ export interface HiddenReport {
 /** The records of `auditHiddenAsset` with deposits and settlements told apart, offers, changes of keys, and the reserve. */
 export async function reportHiddenAsset(
   contract: HiddenAssetReader,
-  audit: HiddenAudit,
+  audit: HiddenAudit & { readonly hasOnlyMovements?: boolean },
 ): Promise<HiddenReport> {
   const { asset, fromBlock = 0 } = audit
   const keys = await readKeyRing(contract, { ...audit, owner: ZERO_ADDRESS })
@@ -64,7 +64,7 @@ export async function reportHiddenAsset(
   const isWanted = (block: number): boolean => fromBlock <= block && block <= toBlock
   const events: HiddenEvent[] = []
   for (const owner of [NOBODY, ...holders])
-    if (hasSettlement)
+    if (hasSettlement && audit.hasOnlyMovements !== true)
       for await (const one of eventsOf(contract, { asset, owner, keys, isWanted })) events.push(one)
   for (const record of await auditHiddenAsset(contract, { ...audit, toBlock }))
     events.push(await eventOf(contract, record, backing !== undefined))

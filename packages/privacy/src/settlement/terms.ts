@@ -14,6 +14,7 @@ import {
 } from '@bcos-ts/common'
 import { type AbiValue, decodeAbi, encodeAbi } from '@bcos-ts/protocol/abi'
 import { InvalidPrivacyInputError } from '../errors.ts'
+import { exactText } from '../hidden/audit.ts'
 
 const SIGNATURE = /^[\w$]{1,64}\(bytes32[\w,[\]]{0,128}\)$/
 const ARGUMENT_BYTES_MAX = 1024
@@ -75,8 +76,11 @@ function argumentsText(signature: string, args: Uint8Array): string {
   const types = typesOf(signature)
   try {
     if (!signature.includes('[')) {
-      const texts = decodeAbi(types, args).map((value, at) =>
-        types[at] === 'string' ? quoted(String(value)) : String(value),
+      const texts = decodeAbi(
+        types.map((type) => type.replace('string', 'bytes')),
+        args,
+      ).map((value, at) =>
+        types[at] === 'string' ? quoted(exactText(fromHex(String(value)))) : String(value),
       )
       return texts.slice(1).join(', ')
     }

@@ -1,42 +1,55 @@
 /**
- * Decrypts hidden payments. This thread has the auditor's key, and its policy forbids all connections: the page reads the chain for it.
+ * Decrypts and proves hidden payments. This thread has the viewing key, and its policy forbids all connections: the page reads the chain for it.
  * @module
  */
-import { equalBytes, fromHex, messageOf } from '@bcos-ts/common'
+import { BcosError, fromHex, messageOf } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { openKeyFile } from '@bcos-ts/crypto/key-file'
 import {
   auditedAmounts,
-  auditHiddenAsset,
+  earlierAuditorKeys,
+  HIDDEN_ASSET_ADDRESS,
   HIDDEN_ASSET_EVENTS,
-  type HiddenAssetReader,
+  type HiddenAssetContract,
   hiddenAssetVersion,
-  type HiddenRecord,
-  publicViewingKey,
+  type HiddenBacking,
+  type HiddenEvent,
   readHiddenPayment,
+  reportHiddenAsset,
 } from '@bcos-ts/privacy'
-import { decodeEvent, type DecodedAbiValue } from '@bcos-ts/protocol/abi'
-import type { FromWorker, HiddenAnswer, HiddenJob, HiddenQuestion } from './read-hidden.ts'
+import { decodeAbi, decodeEvent, type DecodedAbiValue } from '@bcos-ts/protocol/abi'
+import { perform } from './perform.ts'
+import type {
+  CallAnswer,
+  FromWorker,
+  HiddenAnswer,
+  HiddenJob,
+  HiddenQuestion,
+  WorkerCall,
+} from './read-hidden.ts'
 
 const post = (message: FromWorker): void => self.postMessage(message, {})
-let onValues: ((values: readonly DecodedAbiValue[]) => void) | undefined
+let onAnswer: ((answer: CallAnswer) => void) | undefined
 
-const contract: HiddenAssetReader = {
-  read: (call) =>
-    new Promise((resolve) => {
-      onValues = resolve
-      post({ call })
-    }),
-}
-
-async function isAuditor(asset: string, viewingKey: Uint8Array): Promise<boolean> {
-  const [, auditor] = await contract.read({
-    signature: 'assetOf(string)',
-    values: [asset],
-    outputs: ['address', 'bytes', 'uint256'],
+async function ask(call: WorkerCall): Promise<readonly DecodedAbiValue[]> {
+  const given = await new Promise<CallAnswer>((resolve) => {
+    onAnswer = resolve
+    post(call)
   })
-  return equalBytes(fromHex(String(auditor)), publicViewingKey(viewingKey))
+  if ('values' in given) return given.values
+  throw new BcosError(given.code, given.message, { details: {} })
 }
+
+function contractOf(address: string, at = HIDDEN_ASSET_ADDRESS): HiddenAssetContract<string> {
+  return {
+    account: { address },
+    at: (other) => contractOf(address, other),
+    read: (call) => ask({ call, at, isWrite: false }),
+    write: async (call) => String(await ask({ call, at, isWrite: true })),
+  }
+}
+
+const contract = contractOf('')
 
 async function answer({
   key,
@@ -44,21 +57,43 @@ async function answer({
   suite: suiteName,
   question,
 }: HiddenJob): Promise<HiddenAnswer> {
-  const viewingKey = openKeyFile(key).open(password).secretKey
-  if ('listed' in question)
-    return { records: [], amounts: auditedAmounts(question.listed, viewingKey) }
+  const keyIn = (file: Uint8Array): Uint8Array => openKeyFile(file).open(password).secretKey
+  const viewingKey = keyIn(key)
+  if ('act' in question)
+    return {
+      records: [],
+      done: await perform(contractOf(question.owner), question, viewingKey, keyIn),
+    }
+  if ('listed' in question) {
+    const earlier = await earlierAuditorKeys(
+      contract,
+      question.listed.map(({ asset }) => asset),
+      viewingKey,
+    )
+    return { records: [], amounts: auditedAmounts(question.listed, viewingKey, earlier) }
+  }
   if ('asset' in question) {
-    if (!(await isAuditor(question.asset, viewingKey))) return { records: [], isWrongKey: true }
-    const { since } = await hiddenAssetVersion(contract, question.asset)
-    const records = await auditHiddenAsset(contract, { ...question, viewingKey })
-    return { records, ...(since > 0 && since >= question.fromBlock && { since }) }
+    const { asset, fromBlock } = question
+    const { events, backing, hasSettlement, isAuditor } = await reportHiddenAsset(contract, {
+      ...question,
+      viewingKey,
+    })
+    const { since } = await hiddenAssetVersion(contract, asset)
+    return {
+      records: events,
+      isWrongKey: !isAuditor,
+      backings: hasSettlement ? [[asset, backing]] : [],
+      ...(since > 0 && since >= fromBlock && { since }),
+    }
   }
   const suite = suiteName === 'guomi' ? guomiSuite : standardSuite
   const { input, blockNumber } = question
   const direct = input && readHiddenPayment(input, { viewingKey, as: 'auditor', suite })
-  if (direct === undefined) return ofLogs(question, viewingKey, suite)
+  // The records also know the earlier keys of the auditor.
+  if (direct === undefined || (direct.amount === undefined && question.logs.length > 0))
+    return ofLogs(question, viewingKey, suite)
   return {
-    records: [{ ...direct, kind: 'payment', blockNumber }],
+    records: [{ ...direct, kind: 'payment', isMovement: true, blockNumber }],
     isWrongKey: direct.amount === undefined,
   }
 }
@@ -69,40 +104,45 @@ async function ofLogs(
   viewingKey: Uint8Array,
   suite: typeof standardSuite,
 ): Promise<HiddenAnswer> {
-  const logged = logs.map(
-    (log) =>
-      decodeEvent(HIDDEN_ASSET_EVENTS, log, suite)?.values.map(({ value }) => String(value)) ?? [],
-  )
-  const keys = new Set(logged.map((values) => JSON.stringify(values.slice(0, 4))))
-  const records: HiddenRecord[] = []
-  for (const asset of new Set(logged.flatMap((values) => values[2] ?? []))) {
-    records.push(
-      ...(await auditHiddenAsset(contract, {
-        asset,
-        viewingKey,
-        fromBlock: blockNumber,
-        toBlock: blockNumber,
-      })),
+  const logged = logs.map((log) => {
+    const values = decodeEvent(HIDDEN_ASSET_EVENTS, log, suite)?.values.map(({ value }) =>
+      String(value),
     )
+    if (values === undefined) return []
+    // Without its byte-order mark, the name would be that of another asset.
+    const name = fromHex(String(decodeAbi(['bytes'], log.data)))
+    return values.with(2, new TextDecoder('utf-8', { ignoreBOM: true }).decode(name))
+  })
+  const keys = new Set(logged.map((values) => JSON.stringify(values.slice(0, 4))))
+  const records: HiddenEvent[] = []
+  const backings: [string, HiddenBacking | undefined][] = []
+  for (const asset of new Set(logged.flatMap((values) => values[2] ?? []))) {
+    const report = await reportHiddenAsset(contract, {
+      asset,
+      viewingKey,
+      fromBlock: blockNumber,
+      toBlock: blockNumber,
+      hasOnlyMovements: true,
+    })
+    records.push(...report.events)
+    if (report.hasSettlement) backings.push([asset, report.backing])
   }
   const own = records.filter(({ from, to, asset, memo }) =>
     keys.has(JSON.stringify([from, to, asset, memo])),
   )
   return {
     records: own,
+    backings,
     isWrongKey: own.some(({ amount }) => amount === undefined),
-    isOfBlock: own.length > logs.length,
+    isOfBlock: own.length > logged.filter((values) => values.length > 0).length,
   }
 }
 
-self.addEventListener(
-  'message',
-  ({ data }: MessageEvent<HiddenJob | { values: readonly DecodedAbiValue[] }>) => {
-    if ('values' in data) onValues?.(data.values)
-    else
-      answer(data).then(
-        (found) => post({ found }),
-        (error: unknown) => post({ problem: messageOf(error) }),
-      )
-  },
-)
+self.addEventListener('message', ({ data }: MessageEvent<HiddenJob | CallAnswer>) => {
+  if (!('question' in data)) onAnswer?.(data)
+  else
+    answer(data).then(
+      (found) => post({ found }),
+      (error: unknown) => post({ problem: messageOf(error) }),
+    )
+})

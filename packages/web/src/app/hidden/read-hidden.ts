@@ -1,12 +1,22 @@
+import { bareHex, isBcosError, messageOf } from '@bcos-ts/common'
 import type { SuiteName } from '@bcos-ts/crypto'
-import type { HiddenAssetReader, HiddenRecord, ListedPayment } from '@bcos-ts/privacy'
-import type { ReceiptLog } from '@bcos-ts/sdk'
+import type { HiddenBacking, HiddenEvent, ListedPayment } from '@bcos-ts/privacy'
+import type { DecodedAbiValue } from '@bcos-ts/protocol/abi'
+import {
+  isOutcomeUnknown,
+  type NativeCall,
+  NativeContract,
+  type NativeUser,
+  type ReceiptLog,
+} from '@bcos-ts/sdk'
+import type { ActOrder, ActResult } from './acts.ts'
 
 /** Of the native contract `HiddenAsset`. The package `privacy` is loaded only by the worker. */
 export const HIDDEN_ADDRESS = `0x${'4002'.padStart(40, '0')}`
 
 /** The payments of an asset, those of a transaction, or those of a list. `input` is that of a direct call of the contract. */
 export type HiddenQuestion =
+  | ActOrder
   | { readonly listed: readonly ListedPayment[] }
   | { readonly asset: string; readonly fromBlock: number; readonly toBlock: number }
   | {
@@ -24,7 +34,11 @@ export interface HiddenJob {
 }
 
 export interface HiddenAnswer {
-  readonly records: readonly HiddenRecord[]
+  readonly records: readonly HiddenEvent[]
+  /** By asset, in a group with the extension `hidden_settlement`. */
+  readonly backings?: readonly (readonly [asset: string, backing: HiddenBacking | undefined])[]
+  /** Of an act, unless it was interrupted. */
+  readonly done?: ActResult
   /** Of the payments of a list. */
   readonly amounts?: readonly (bigint | undefined)[]
   readonly isWrongKey?: boolean
@@ -34,26 +48,66 @@ export interface HiddenAnswer {
   readonly isOfBlock?: boolean
 }
 
+/** The worker has no connection and no key of an account, so the page calls contracts for it. */
+export interface WorkerCall {
+  readonly call: NativeCall
+  readonly at: string
+  readonly isWrite: boolean
+}
+
+/** A write gives the hash of its transaction. */
+export type CallAnswer =
+  | { readonly values: readonly DecodedAbiValue[] }
+  | { readonly code: string; readonly message: string }
+
 export type FromWorker =
-  | { readonly call: Parameters<HiddenAssetReader['read']>[0] }
+  | WorkerCall
   | { readonly found: HiddenAnswer }
   | { readonly problem: string }
 
+/** Sending only these again would look as if the whole act were done. */
+const PREPARATION = /^(?:approve|announceKey|tallyRecords|paymentAt|versionOf)\(/
+
 /** Runs a thread, which ends with its key when it has answered, or at the signal. */
 export function readHidden(
-  contract: HiddenAssetReader,
+  user: NativeUser,
   job: HiddenJob,
-  signal: AbortSignal,
+  { signal, onCall }: { readonly signal?: AbortSignal; readonly onCall?: () => void } = {},
 ): Promise<HiddenAnswer> {
   const worker = new Worker(new URL('./hidden-worker.ts', import.meta.url))
+  const post = (message: HiddenJob | CallAnswer): void => worker.postMessage(message, [])
   return new Promise<HiddenAnswer>((resolve, reject) => {
-    signal.addEventListener('abort', () => resolve({ records: [] }))
+    let failure: unknown
+    const serve = async ({ call, at, isWrite }: WorkerCall): Promise<void> => {
+      const contract = new NativeContract(user, bareHex(at).toLowerCase())
+      onCall?.()
+      try {
+        post({
+          values: isWrite
+            ? [(await contract.write(call)).receipt.transactionHash]
+            : await contract.read(call),
+        })
+      } catch (error) {
+        failure = error
+        const isLost = isOutcomeUnknown(error) && !isBcosError(failure, 'SDK_TRANSACTION_REFUSED')
+        if (!isOutcomeUnknown(error) || !PREPARATION.test(call.signature))
+          post({ code: isBcosError(error) ? error.code : '', message: messageOf(error) })
+        else if (isLost) resolve({ records: [] })
+        else reject(new Error(error.message.split(' - It is not known')[0]))
+      }
+    }
+    signal?.addEventListener('abort', () => resolve({ records: [] }))
     worker.addEventListener('error', ({ message }) => reject(new Error(message)))
     worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => {
       if ('found' in data) resolve(data.found)
-      else if ('problem' in data) reject(new Error(data.problem))
-      else contract.read(data.call).then((values) => worker.postMessage({ values }, []), reject)
+      else if ('call' in data) void serve(data)
+      else
+        reject(
+          failure instanceof Error && failure.message === data.problem
+            ? failure
+            : new Error(data.problem),
+        )
     })
-    worker.postMessage(job, [])
+    post(job)
   }).finally(() => worker.terminate())
 }

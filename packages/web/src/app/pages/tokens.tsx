@@ -1,4 +1,5 @@
 import type { TokenStandard } from '@bcos-ts/protocol/ports'
+import { HIDDEN_ADDRESS } from '../hidden/read-hidden.ts'
 import { Amount, BalanceList, TokenLink, TransferList } from '../parts/chain-lists.tsx'
 import { IndexList, IndexNotice, isWithoutIndex } from '../parts/index-list.tsx'
 import { Facts, Loading, PageTitle, Panel } from '../parts/layout.tsx'
@@ -7,6 +8,7 @@ import type { PageProps } from '../shell/page-props.ts'
 import { useChain } from '../state/chain.ts'
 import { useTokenDetails } from '../state/index-pages.ts'
 import { useFormats, useText } from '../state/language.ts'
+import { linkTo } from '../state/route.ts'
 import { useAnswer } from '../state/use-answer.ts'
 import { addressIn } from './address.tsx'
 import { auditLink } from './audit.tsx'
@@ -21,13 +23,20 @@ function standardText(standard: TokenStandard, t: ReturnType<typeof useText>): s
 export function TokensPage() {
   const t = useText()
   const { number } = useFormats()
+  const { client, groupId } = useChain()
+  const { value: probe } = useAnswer(
+    () => client.call(HIDDEN_ADDRESS, HIDDEN_ADDRESS, new Uint8Array(4)),
+    [client],
+  )
   return (
     <>
-      <PageTitle title={t('assets')} />
+      <PageTitle title={t('assets')}>
+        {probe?.status === 0 && <a href={linkTo(groupId, 'hidden')}>{t('hiddenPayments')}</a>}
+      </PageTitle>
       <IndexNotice />
       <IndexList
         title={t('tokensWithTransfers')}
-        query={useChain().client.index.tokens}
+        query={client.index.tokens}
         filter={{ order: 'oldest' }}
         columns={[
           { title: t('token') },

@@ -1,16 +1,13 @@
 import { utf8 } from '@bcos-ts/common'
-import type { HiddenAssetReader } from '@bcos-ts/privacy'
 import type { AmountReader } from '@bcos-ts/sdk/audit'
 import { useState } from 'preact/hooks'
 import { HIDDEN_ADDRESS, readHidden } from '../hidden/read-hidden.ts'
 import { useChain } from '../state/chain.ts'
 import { useText } from '../state/language.ts'
+import { useReader } from '../state/signer.tsx'
 import { useAnswer } from '../state/use-answer.ts'
 import { Form, type FormValues } from './form.tsx'
 import { Field, Loading, Panel } from './layout.tsx'
-
-/** The amounts of a list need nothing of the chain. */
-const NO_CONTRACT: HiddenAssetReader = { read: async () => [] }
 
 /** Loads the auditor's viewing key, in a group with hidden assets. The key stays in this page, and only a worker opens it. */
 export function AuditorKey(props: {
@@ -19,6 +16,7 @@ export function AuditorKey(props: {
 }) {
   const t = useText()
   const { client, suite } = useChain()
+  const account = useReader()
   const [error, setError] = useState<unknown>()
   const { value: assets } = useAnswer(
     () => client.index.tokens({ token: HIDDEN_ADDRESS, limit: 1 }),
@@ -29,8 +27,7 @@ export function AuditorKey(props: {
     const key = (await values.file('key')) ?? utf8('')
     const job = { key, password: values.text('password'), suite: suite.name }
     const read: AmountReader = async (listed) => {
-      const { signal } = new AbortController()
-      return (await readHidden(NO_CONTRACT, { ...job, question: { listed } }, signal)).amounts ?? []
+      return (await readHidden({ client, account }, { ...job, question: { listed } })).amounts ?? []
     }
     try {
       // Shows a wrong password here, and not in the list.

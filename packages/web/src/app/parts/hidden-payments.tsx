@@ -1,6 +1,7 @@
-import { isBcosError, utf8 } from '@bcos-ts/common'
-import type { HiddenAssetReader, HiddenRecord } from '@bcos-ts/privacy'
-import { type Client, NativeContract, type TransactionReceipt } from '@bcos-ts/sdk'
+import { equalBytes, isBcosError, utf8 } from '@bcos-ts/common'
+import type { HiddenBacking, HiddenEvent } from '@bcos-ts/privacy'
+import { selectorOf } from '@bcos-ts/protocol/abi'
+import type { Client, TransactionReceipt } from '@bcos-ts/sdk'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useState } from 'preact/hooks'
 import {
@@ -21,17 +22,32 @@ import { AddressLink, BlockLink } from './references.tsx'
 import { Pager, Table } from './table.tsx'
 
 const PAGE = 100
-const TRANSFER_INPUT_MIN = 600
+const TRANSFER = 'transfer(string,address,address,bytes32,bytes,bytes,bytes)'
+
+type Listed = Omit<HiddenEvent, 'isMovement'> & { readonly isMovement?: boolean }
+
+/** Anybody can create an asset whose name looks like another one. */
+const shownName = (asset: string): string =>
+  asset.replaceAll(
+    /[^!-~\u4000-\u9FFF ]|^ | $/gu,
+    (one) => `\\u{${one.codePointAt(0)?.toString(16)}}`,
+  )
+
+/** The column of amounts has only money that has changed its owner. */
+const detailOf = ({ isMovement, offer, amount, detail = '' }: Listed): string =>
+  isMovement === false && offer !== undefined ? `${amount ?? '?'} → ${detail}` : detail
 
 /** For a successful transaction with hidden payments. Nothing for any other. */
 export function HiddenPaymentsOf({ receipt }: { readonly receipt: TransactionReceipt }) {
   const t = useText()
-  const { groupId } = useChain()
+  const { groupId, suite } = useChain()
   const { blockNumber, status, to } = receipt
   const logs = receipt.logs.filter(({ address }) => address === HIDDEN_ADDRESS)
   // Payments of version 1 have no log.
   const input =
-    to === HIDDEN_ADDRESS && receipt.input.length >= TRANSFER_INPUT_MIN ? receipt.input : undefined
+    to === HIDDEN_ADDRESS && equalBytes(receipt.input.subarray(0, 4), selectorOf(TRANSFER, suite))
+      ? receipt.input
+      : undefined
   if (status !== 0 || (logs.length === 0 && input === undefined)) return null
   return (
     <Panel
@@ -82,14 +98,8 @@ function HiddenReader(props: {
   const closed = useMemo(() => new AbortController(), [])
   useEffect(() => () => closed.abort(), [])
   const read = async (values: FormValues): Promise<void> => {
-    const native = new NativeContract({ client, account }, HIDDEN_ADDRESS.slice(2))
     let reads = 0
-    const contract: HiddenAssetReader = {
-      read: (call) => {
-        setState({ reads: ++reads })
-        return native.read(call)
-      },
-    }
+    const onCall = (): void => setState({ reads: ++reads })
     setState({ reads })
     try {
       const key = (await values.file('key')) ?? utf8('')
@@ -99,7 +109,9 @@ function HiddenReader(props: {
         suite: suite.name,
         question: props.questionOf(values),
       }
-      setState({ answer: await readHidden(contract, job, closed.signal) })
+      setState({
+        answer: await readHidden({ client, account }, job, { signal: closed.signal, onCall }),
+      })
     } catch (error) {
       setState({ error: isBcosError(error, 'SDK_CALL_FAILED') ? t('hiddenNotOn') : error })
     }
@@ -130,13 +142,50 @@ function HiddenReader(props: {
           <p class="notice warning">{t('hiddenSince', { n: answer.since })}</p>
         )}
         {answer?.isOfBlock === true && <p class="notice warning">{t('hiddenOfBlock')}</p>}
+        {answer?.backings?.map(([asset, backing]) => (
+          <Backing key={asset} asset={asset} backing={backing} />
+        ))}
       </div>
       {answer !== undefined && <Records records={answer.records} />}
     </>
   )
 }
 
-function Records({ records }: { readonly records: readonly HiddenRecord[] }) {
+/** What stands behind an asset. */
+export function Backing({
+  asset,
+  backing,
+}: {
+  readonly asset?: string
+  readonly backing: HiddenBacking | undefined
+}) {
+  const t = useText()
+  const name = asset !== undefined && `${shownName(asset)}: `
+  if (backing === undefined)
+    return (
+      <p class="notice warning">
+        {name}
+        {t('backedNot')}
+      </p>
+    )
+  const { isCovered, reserve, owed = 0n, token } = backing
+  return (
+    <p class={`notice ${isCovered ? 'good' : 'bad'}`}>
+      {name}
+      {reserve !== undefined && !isCovered && `${t('backedShort')} `}
+      {reserve === undefined ? t('backedUnknown') : t('backed', { reserve, owed })}{' '}
+      <span class="code long">{token}</span>
+    </p>
+  )
+}
+
+export function Records({
+  records,
+  hasNumbers = false,
+}: {
+  readonly records: readonly Listed[]
+  readonly hasNumbers?: boolean
+}) {
   const t = useText()
   const { client } = useChain()
   const { number } = useFormats()
@@ -147,33 +196,36 @@ function Records({ records }: { readonly records: readonly HiddenRecord[] }) {
       <Table
         label={t('hiddenPayments')}
         columns={[
+          ...(hasNumbers ? [{ title: t('recordField') }] : []),
           { title: t('block') },
           { title: t('hiddenKind') },
           { title: t('hiddenAmount'), kind: 'number' },
           { title: t('hiddenAsset'), kind: 'minor' },
           { title: t('from') },
           { title: t('to') },
-          { title: t('hiddenMemo'), kind: 'minor' },
+          { title: t('hiddenDetail'), kind: 'minor' },
         ]}
-        rows={records
-          .slice(first, first + PAGE)
-          .map(({ blockNumber, kind, asset, from, to, amount, memo }, key) => ({
-            key,
-            cells: [
-              <BlockLink key="block" number={blockNumber} />,
-              <Badge key="kind">{t(`${kind}Record`)}</Badge>,
-              amount === undefined ? '?' : number(amount),
-              <bdi key="asset">{asset}</bdi>,
-              kind !== 'issue' && <AddressLink key="from" address={from} />,
-              kind !== 'withdrawal' && <AddressLink key="to" address={to} />,
-              BigInt(memo) > 0n && (
-                <span key="memo" class="code long">
-                  {memo}
-                </span>
-              ),
-            ],
-          }))}
+        rows={records.slice(first, first + PAGE).map((one, key) => ({
+          key,
+          cells: [
+            ...(hasNumbers ? [one.index] : []),
+            <BlockLink key="block" number={one.blockNumber} />,
+            <Badge key="kind">{t(`${one.kind}Record`)}</Badge>,
+            one.isMovement !== false && (one.amount === undefined ? '?' : number(one.amount)),
+            <bdi key="asset">{shownName(one.asset)}</bdi>,
+            BigInt(one.from) > 0n && <AddressLink key="from" address={one.from} />,
+            BigInt(one.to) > 0n && <AddressLink key="to" address={one.to} />,
+            (one.detail !== undefined || BigInt(one.memo) > 0n) && (
+              <bdi key="detail" class="code long">
+                {detailOf(one)} {BigInt(one.memo) > 0n && one.memo}
+              </bdi>
+            ),
+          ],
+        }))}
       />
+      {records.some(({ amount }) => amount === undefined) && (
+        <p class="note">{t('hiddenUnread')}</p>
+      )}
       <Pager
         label={t('hiddenPayments')}
         hasPrevious={first > 0}
@@ -195,25 +247,27 @@ function Records({ records }: { readonly records: readonly HiddenRecord[] }) {
   )
 }
 
-async function saveCsv(client: Client, records: readonly HiddenRecord[]): Promise<void> {
-  const lines = [csvHead(['block', 'time', 'kind', 'asset', 'from', 'to', 'amount', 'memo'])]
+async function saveCsv(client: Client, records: readonly Listed[]): Promise<void> {
+  const lines = [
+    csvHead(['block', 'time', 'kind', 'asset', 'from', 'to', 'amount', 'memo', 'detail']),
+  ]
   for (let first = 0; first < records.length; first += PAGE) {
-    const page = records
-      .slice(first, first + PAGE)
-      .map(async ({ blockNumber, kind, asset, from, to, amount, memo }) => {
-        const { timestamp } = await client.getBlockHeaderByNumber(blockNumber)
-        const time = new Date(Number(timestamp)).toISOString()
-        return csvLine([
-          String(blockNumber),
-          time,
-          kind,
-          asset,
-          from,
-          to,
-          String(amount ?? ''),
-          memo,
-        ])
-      })
+    const page = records.slice(first, first + PAGE).map(async (one) => {
+      const { blockNumber, kind, asset, from, to, amount, memo } = one
+      const { timestamp } = await client.getBlockHeaderByNumber(blockNumber)
+      const time = new Date(Number(timestamp)).toISOString()
+      return csvLine([
+        String(blockNumber),
+        time,
+        kind,
+        shownName(asset),
+        from,
+        to,
+        one.isMovement === false ? '' : String(amount ?? ''),
+        memo,
+        detailOf(one),
+      ])
+    })
     lines.push(...(await Promise.all(page)))
   }
   download(new Blob(lines, { type: 'text/csv' }), 'hidden-payments.csv')

@@ -8,8 +8,10 @@ import {
   curveOf,
   ecKeyPair,
   encodePkcs12,
+  generateAccountKey,
   openKeyFile,
   privateKeyToEncryptedPem,
+  privateKeyToPem,
 } from '@bcos-ts/crypto/key-file'
 
 export function readKeyFile(bytes: Uint8Array, password: string, suite: SuiteName): Uint8Array {
@@ -29,4 +31,9 @@ export function writeKeyFile(
   return format === 'p12'
     ? encodePkcs12(key, password)
     : utf8(privateKeyToEncryptedPem(key, password))
+}
+
+/** Viewing keys have the same curve in both suites. */
+export function newViewingKeyFile(): string {
+  return privateKeyToPem(generateAccountKey('secp256k1'))
 }

@@ -1,5 +1,8 @@
+import * as hidden from './hidden.ts'
+
 /** Texts of users, keys, alerts, evidence and hidden payments. */
 export const en = {
+  ...hidden.en,
   comparedAsNumbers:
     'Numbers are compared. Values that are no numbers do not match; for a date, enter a whole one such as 2027-10-01.',
   comparedAsText:
@@ -67,7 +70,6 @@ export const en = {
   hiddenFrom: 'From block',
   hiddenKey: 'Viewing key of the auditor',
   hiddenKind: 'Kind',
-  hiddenMemo: 'Memo',
   hiddenNotOn: 'This group has no such hidden asset.',
   hiddenOfBlock:
     'The block has more payments with the same parties and memo. All of them are shown.',
@@ -129,6 +131,7 @@ export const en = {
 }
 
 export const zh: Readonly<Record<keyof typeof en, string>> = {
+  ...hidden.zh,
   comparedAsNumbers: '按数值比较，非数字的值不会匹配；比较日期时请输入完整日期，如 2027-10-01。',
   comparedAsText: '按文本顺序比较；以年份开头的日期可以正确比较。',
   equalRows: '有 {n} 行的值与此相同，只会修改或删除这一行。',
@@ -190,7 +193,6 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   hiddenFrom: '起始区块',
   hiddenKey: '审计方的查看密钥',
   hiddenKind: '类型',
-  hiddenMemo: '附言',
   hiddenNotOn: '本群组中没有这个隐匿资产。',
   hiddenOfBlock: '该区块中还有收付双方和附言都相同的其他支付，已一并列出。',
   hiddenPayments: '隐匿支付',

@@ -1,0 +1,62 @@
+/**
+ * What an owner or an auditor can do in the browser, and the fields that each act needs besides asset and viewing key.
+ * @module
+ */
+import type {
+  HiddenBacking,
+  HiddenBalance,
+  HiddenDisclosure,
+  HiddenOffer,
+  HiddenRecord,
+} from '@bcos-ts/privacy'
+
+const SALE = ['sale', 'goods', 'item'] as const
+const PRICE = ['priceAsset', 'price'] as const
+
+export const ACTS = {
+  show: [],
+  open: [],
+  deposit: ['token', 'amount'],
+  collect: [],
+  pay: ['account', 'amount'],
+  withdraw: ['amount'],
+  offer: ['account', 'amount', 'minutes', ...SALE],
+  take: ['offer', 'amount', ...SALE],
+  offerSwap: ['account', 'amount', 'minutes', ...PRICE],
+  takeSwap: ['offer', 'amount', ...PRICE, 'priceKey'],
+  release: ['offer'],
+  disclose: ['record'],
+  replaceKey: ['newKey'],
+  requestRecovery: [],
+  recover: ['answer'],
+  cancel: [],
+  answer: ['account', 'publicKey'],
+} as const
+
+export type Act = keyof typeof ACTS
+export type ActField = (typeof ACTS)[Act][number]
+
+export interface ActOrder {
+  readonly act: Act
+  readonly asset: string
+  readonly owner: string
+  /** The time of the group. */
+  readonly nowMs: number
+  readonly texts: Readonly<Record<string, string>>
+  /** The content of the act's file, if it has one. */
+  readonly file: Uint8Array | undefined
+}
+
+export interface ActResult {
+  /** For the other party: the id of an offer, or a public key. */
+  readonly text?: string
+  /** Of the auditor. */
+  readonly answer?: string
+  readonly disclosed?: { readonly disclosure: HiddenDisclosure; readonly result: string }
+  readonly account?: {
+    readonly balance: HiddenBalance
+    readonly backing: HiddenBacking | undefined
+    readonly offers: readonly HiddenOffer[]
+    readonly history: readonly HiddenRecord[]
+  }
+}

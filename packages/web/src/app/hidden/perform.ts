@@ -1,0 +1,80 @@
+/**
+ * Performs an act in the worker that has the viewing key.
+ * @module
+ */
+import { fromHex, isBcosError, textOfFile, to0x } from '@bcos-ts/common'
+import {
+  answerHiddenRecovery,
+  hiddenAssetBacking,
+  type HiddenAssetContract,
+  HiddenWallet,
+  publicViewingKey,
+  releaseHiddenOffer,
+} from '@bcos-ts/privacy'
+import type { Act, ActField, ActOrder, ActResult } from './acts.ts'
+
+/** The result of a write is the hash of its transaction. `keyIn` opens a further key file. */
+export async function perform(
+  contract: HiddenAssetContract<string>,
+  { act, asset, nowMs, texts, file = new Uint8Array() }: ActOrder,
+  viewingKey: Uint8Array,
+  keyIn: (file: Uint8Array) => Uint8Array,
+): Promise<ActResult> {
+  const text = (field: ActField): string => texts[field] ?? ''
+  const wallet = new HiddenWallet({ contract, asset, viewingKey })
+  const [to, amount] = [text('account'), BigInt(text('amount'))]
+  const terms = { to, amount, expiresAt: nowMs + 60_000 * Number(text('minutes')) }
+  const price = { asset: text('priceAsset'), amount: BigInt(text('price')) }
+  const delivery = {
+    contract: text('sale'),
+    signature: `sell(bytes32,${text('goods').startsWith('0x') ? 'address,uint256' : 'string,string'})`,
+    values: [text('goods'), text('item')],
+  }
+  const acts: Readonly<Record<Act, () => Promise<ActResult | string>>> = {
+    show: async () => ({
+      account: {
+        balance: await wallet.balance(),
+        backing: await hiddenAssetBacking(contract, asset),
+        offers: await wallet.offers().catch(noneWithoutExtension),
+        history: await wallet.history(),
+      },
+    }),
+    open: () => wallet.open(),
+    deposit: () => wallet.deposit(text('token'), amount),
+    collect: () => wallet.collect(),
+    pay: () => wallet.pay(to, amount),
+    withdraw: () => wallet.withdraw(amount),
+    offer: async () => ({ text: (await wallet.offer({ ...terms, delivery })).id }),
+    take: () => wallet.take(text('offer'), { amount, delivery }),
+    offerSwap: async () => ({ text: (await wallet.offerSwap({ ...terms, price })).id }),
+    takeSwap: () => {
+      const payer = new HiddenWallet({ contract, asset: price.asset, viewingKey: keyIn(file) })
+      return wallet.takeSwap(text('offer'), { amount, price: { ...price, wallet: payer } })
+    },
+    release: () => releaseHiddenOffer(contract, text('offer')),
+    disclose: async () => {
+      const disclosed = await wallet.disclose(Number(text('record')))
+      // Evidence is final only with a later block.
+      await contract.write({ signature: 'versionOf(string)', values: [asset] })
+      return { disclosed }
+    },
+    replaceKey: () => wallet.replaceKey(keyIn(file)),
+    requestRecovery: async () => {
+      await wallet.requestRecovery()
+      return { text: to0x(publicViewingKey(viewingKey)) }
+    },
+    recover: () => wallet.recover(fromHex(textOfFile(file).replaceAll(/\s/g, ''))),
+    cancel: () => wallet.cancelKeyChange(),
+    answer: async () => {
+      const request = { asset, owner: to, newKey: fromHex(text('publicKey')), viewingKey }
+      return { answer: to0x(await answerHiddenRecovery(contract, request)) }
+    },
+  }
+  const result = await acts[act]()
+  return typeof result === 'string' ? {} : result
+}
+
+function noneWithoutExtension(error: unknown): readonly never[] {
+  if (isBcosError(error, 'PRIVACY_REFUSED')) return []
+  throw error
+}

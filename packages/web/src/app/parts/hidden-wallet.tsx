@@ -1,0 +1,232 @@
+import { systemClock, utf8 } from '@bcos-ts/common'
+import { type Evidence, NativeContract, type SigningAccount } from '@bcos-ts/sdk'
+import { useState } from 'preact/hooks'
+import { type Act, type ActField, type ActResult, ACTS } from '../hidden/acts.ts'
+import { HIDDEN_ADDRESS, readHidden } from '../hidden/read-hidden.ts'
+import { callServer } from '../net/server.ts'
+import { type Outcome, OutcomeText, useAction, useTask } from '../state/action.tsx'
+import { type Chain, useChain } from '../state/chain.ts'
+import { download } from '../state/download.ts'
+import { useFormats, useText } from '../state/language.ts'
+import { useMayWrite } from '../state/rights.tsx'
+import { useReader } from '../state/signer.tsx'
+import { useAnswer } from '../state/use-answer.ts'
+import { Form, type FormValues } from './form.tsx'
+import { Backing, Records } from './hidden-payments.tsx'
+import { Badge, Facts, Field, Panel } from './layout.tsx'
+import { AddressLink } from './references.tsx'
+import { Table } from './table.tsx'
+
+const WITHOUT_SETTLEMENT: readonly Act[] = ['show', 'open', 'collect', 'pay', 'withdraw']
+const FILES: ReadonlySet<ActField> = new Set(['priceKey', 'newKey', 'answer'])
+const [NUMBER, ADDRESS] = [String.raw`\d{1,20}`, '0x[0-9a-fA-F]{40}']
+const PATTERNS: Readonly<Partial<Record<ActField, string>>> = {
+  amount: NUMBER,
+  price: NUMBER,
+  minutes: NUMBER,
+  record: NUMBER,
+  account: ADDRESS,
+  sale: ADDRESS,
+}
+
+const isAct = (name: string): name is Act => name in ACTS
+
+/** The acts that the group and the user's role allow. The auditor's answer sends nothing. */
+function useActs(): readonly Act[] {
+  const { client } = useChain()
+  const contract = new NativeContract({ client, account: useReader() }, HIDDEN_ADDRESS.slice(2))
+  const mayWrite = useMayWrite()
+  const { value } = useAnswer(
+    () => contract.readOutput({ signature: 'backingOf(string)', values: [''] }),
+    [client],
+  )
+  if (value === undefined) return []
+  const all = value.length > 0 ? Object.keys(ACTS).filter(isAct) : WITHOUT_SETTLEMENT
+  return all.filter((act) => mayWrite || act === 'answer')
+}
+
+/** The hidden account of the user's key. */
+export function HiddenWalletPanel() {
+  const t = useText()
+  const [chain, reader, acts] = [useChain(), useReader(), useActs()]
+  const [action, task] = [useAction(), useTask()]
+  const [chosen, choose] = useState('')
+  const [result, setResult] = useState<ActResult>({})
+  const act = acts.find((one) => one === chosen) ?? acts[0]
+  if (act === undefined) return null
+  const send = (values: FormValues): Promise<void> => {
+    const work = async (account: SigningAccount): Promise<Outcome> => {
+      setResult({})
+      const done = await run(chain, account, act, values)
+      setResult(done ?? {})
+      return { isGood: done !== undefined, text: t(done ? 'done' : 'walletInterrupted') }
+    }
+    return act === 'answer' ? task.run(() => work(reader)) : action.run(work)
+  }
+  const onChoose = (name: string): void => {
+    choose(name)
+    for (const one of [action, task]) one.clear()
+  }
+  const keyLabel = act === 'requestRecovery' || act === 'recover' ? 'newKeyField' : 'walletKey'
+  return (
+    <Panel
+      title={t('wallet')}
+      actions={
+        <button type="button" onClick={() => void saveNewKey()}>
+          {t('walletNewKey')}
+        </button>
+      }
+    >
+      <Form class="stack" aria-label={t('wallet')} onSend={send}>
+        <div class="row">
+          <Field label={t('walletAct')}>
+            <select value={act} onChange={(event) => onChoose(event.currentTarget.value)}>
+              {acts.map((one) => (
+                <option key={one} value={one}>
+                  {t(`${one}Act`)}
+                </option>
+              ))}
+            </select>
+          </Field>
+          <Field label={t('walletAsset')}>
+            <input name="asset" required spellcheck={false} />
+          </Field>
+          <Field label={t(keyLabel)}>
+            <input name="key" type="file" required />
+          </Field>
+          <Field label={t('keyFilePassword')} hint={t('ifEncrypted')}>
+            <input name="password" type="password" autoComplete="off" />
+          </Field>
+        </div>
+        <ActFields act={act} isBusy={action.isBusy || task.isBusy} />
+      </Form>
+      <OutcomeText action={act === 'answer' ? task : action} />
+      {result.text !== undefined && (
+        <p>
+          {t('walletPassOn')} <output class="code long">{result.text}</output>
+        </p>
+      )}
+      {result.account !== undefined && <Account {...result.account} />}
+    </Panel>
+  )
+}
+
+function ActFields({ act, isBusy }: { readonly act: Act; readonly isBusy: boolean }) {
+  const t = useText()
+  const hasNote =
+    act === 'offer' ||
+    act === 'take' ||
+    act === 'replaceKey' ||
+    act === 'requestRecovery' ||
+    act === 'answer'
+  return (
+    <>
+      {hasNote && <p class="note">{t(`${act}Note`)}</p>}
+      <div class="row">
+        {ACTS[act].map((field) => (
+          <Field key={field} label={t(`${field}Field`)}>
+            {FILES.has(field) ? (
+              <input name="file" type="file" required />
+            ) : (
+              <input
+                name={field}
+                pattern={PATTERNS[field]}
+                required
+                autoComplete="off"
+                spellcheck={false}
+              />
+            )}
+          </Field>
+        ))}
+        <button type="submit" class="main" disabled={isBusy}>
+          {t(`${act}Act`)}
+        </button>
+      </div>
+    </>
+  )
+}
+
+function Account({ balance, backing, offers, history }: NonNullable<ActResult['account']>) {
+  const t = useText()
+  const { number, time } = useFormats()
+  const withKind = (one: (typeof history)[number]) => {
+    const kind = backing !== undefined && one.kind === 'issue' ? 'deposit' : one.kind
+    return { ...one, kind: one.offer === undefined ? kind : 'settlement' } as const
+  }
+  const waiting = offers.filter(({ endBlock }) => endBlock === 0)
+  return (
+    <>
+      <Facts
+        facts={[
+          [t('walletAvailable'), number(balance.available)],
+          [t('walletPending'), number(balance.pending)],
+          [t('walletLocked'), number(balance.locked ?? 0)],
+        ]}
+      />
+      <Backing backing={backing} />
+      {waiting.length > 0 && (
+        <Table
+          label={t('offerRecord')}
+          columns={[
+            { title: t('offerField') },
+            { title: t('hiddenAmount'), kind: 'number' },
+            { title: t('from') },
+            { title: t('to') },
+            { title: t('walletExpires') },
+            { title: t('hiddenDetail'), kind: 'minor' },
+          ]}
+          rows={waiting.map(({ id, amount, from, to, state, expiresAt, contract, call }) => ({
+            key: id,
+            cells: [
+              <span key="id" class="code long">
+                {id}
+              </span>,
+              amount === undefined ? '?' : number(amount),
+              <AddressLink key="from" address={from} />,
+              <AddressLink key="to" address={to} />,
+              state === 'open' && expiresAt > systemClock.nowMs() ? (
+                time(expiresAt)
+              ) : (
+                <Badge key="state">{t('walletLapsed')}</Badge>
+              ),
+              <bdi key="call" class="code long">{`${contract}.${call}`}</bdi>,
+            ],
+          }))}
+        />
+      )}
+      <Records records={history.map(withKind)} hasNumbers />
+    </>
+  )
+}
+
+async function run(
+  { client, suite, groupId: group }: Chain,
+  account: SigningAccount,
+  act: Act,
+  values: FormValues,
+): Promise<ActResult | undefined> {
+  const { timestamp } = await client.getBlockHeaderByNumber(await client.getBlockNumber())
+  const question = {
+    act,
+    asset: values.text('asset').trim(),
+    owner: account.address,
+    nowMs: Math.max(Math.floor(systemClock.nowMs()), Number(timestamp)),
+    texts: Object.fromEntries(ACTS[act].map((field) => [field, values.text(field).trim()])),
+    file: await values.file('file'),
+  }
+  const key = (await values.file('key')) ?? utf8('')
+  const job = { key, password: values.text('password'), suite: suite.name, question }
+  const { done } = await readHidden({ client, account }, job)
+  if (done?.answer !== undefined) download(new Blob([done.answer]), 'answer.txt')
+  if (done?.disclosed !== undefined) {
+    const { disclosure, result: hash } = done.disclosed
+    const evidence = await callServer<Evidence>('evidence', { group, hash, abi: '' })
+    download(new Blob([JSON.stringify({ disclosure, evidence }, undefined, 2)]), 'payment.json')
+  }
+  return done
+}
+
+async function saveNewKey(): Promise<void> {
+  const { newViewingKeyFile } = await import('../state/key-files.ts')
+  download(new Blob([newViewingKeyFile()]), 'viewing.pem')
+}
