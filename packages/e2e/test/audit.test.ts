@@ -12,7 +12,7 @@ import { createInterface } from 'node:readline'
 import { systemClock, to0x, toHex, utf8 } from '@bcos-ts/common'
 import { addressOf } from '@bcos-ts/sdk'
 import type { Browser, Locator, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import {
   barriersOf,
   cutTablesOf,
@@ -349,6 +349,89 @@ describe.skipIf(reason !== undefined)(
       for (const [path, data] of Object.entries(requests)) {
         expect((await page.request.post(`${url}api/${path}`, { data })).status(), path).toBe(403)
       }
+    })
+
+    it('cannot read an invoice, which its administrator reads until the sender erases it', async () => {
+      const [china, harbour, regulator] = [machines[0]!, machines[1]!, banks.regulator]
+      const invoice = `发票 7731\r\n${MARKUP}`
+      const type = (machine: Machine, line: string) =>
+        machine.do('console', 'alliance', '-g', String(GROUP), '-c', line)
+      const open = async (link: string): Promise<Page> => {
+        const opened = await browser.newPage({ viewport: DESKTOP, locale: 'en-GB' })
+        await opened.goto(link)
+        await opened.getByRole('link', { name: 'Documents', exact: true }).click()
+        return opened
+      }
+      const shot = async (of: Page, name: string): Promise<void> => {
+        expect(await barriersOf(of)).toEqual([])
+        if (pictures !== undefined) await of.screenshot({ path: join(pictures, `${name}.png`) })
+      }
+      writeFileSync(join(china.folder, 'invoice.txt'), invoice)
+      expect(await type(china, 'sendDocument invoice.txt bank-b 30')).toMatch(
+        /bank-b: \w+, regulator: /,
+      )
+      await page.goto(`${url}#/${GROUP}/documents/0`)
+      await page.getByText('阅读内容需要开发者角色').waitFor()
+      await page.getByText('已接收').nth(1).waitFor()
+      await type(harbour, 'saveDocument 0 copy.txt')
+      expect(readFileSync(join(harbour.folder, 'copy.txt'), 'utf8')).toBe(invoice)
+      await page.goto(`${url}#/${GROUP}/documents`)
+      expect(await saved('导出 CSV', 'documents.csv')).toMatch(
+        /Bank of China.*Central Bank.*true.*received/,
+      )
+      expect(
+        await regulator.do('index', 'documents', 'alliance', '--organisation', 'bank-b'),
+      ).toMatch(/Bank of China +Harbour Bank +received/)
+      await shot(page, 'documents-zh')
+
+      const reader = await open(loginUrl)
+      await reader.getByRole('link', { name: 'Document 0' }).click()
+      await reader.getByRole('button', { name: 'Read', exact: true }).click()
+      await reader.getByText(MARKUP).waitFor()
+      const [file] = await Promise.all([
+        reader.waitForEvent('download'),
+        reader.getByRole('button', { name: 'Save the file' }).click(),
+      ])
+      expect(readFileSync(await file.path(), 'utf8')).toBe(invoice)
+      await shot(reader, 'document')
+
+      const command = spawn(process.execPath, [COMMAND, 'web', 'alliance', '-p', '0'], {
+        cwd: china.folder,
+      })
+      onTestFinished(() => void command.kill())
+      const sender = await open(
+        await new Promise((resolve) => {
+          createInterface(command.stdout).on(
+            'line',
+            (line) => line.includes('#login=') && resolve(line),
+          )
+        }),
+      )
+      await sender.getByLabel('File, up to').setInputFiles(join(china.folder, 'invoice.txt'))
+      await sender.getByRole('checkbox', { name: 'Harbour Bank' }).check()
+      await sender.getByRole('button', { name: 'Sign and send' }).click()
+      await sender.getByLabel('Name of the key').fill('ann')
+      for (const label of ['New passphrase', 'Repeat the passphrase'])
+        await sender.getByLabel(label).fill('correct horse')
+      await sender.getByRole('button', { name: 'Create' }).click()
+      await sender
+        .getByRole('row', { name: /Document 1.*Harbour Bank.*Received.*Central Bank.*Received/ })
+        .waitFor()
+      await shot(sender, 'documents')
+      await sender.getByRole('link', { name: 'Document 0' }).click()
+      sender.once('dialog', (dialog) => void dialog.accept())
+      await sender.getByRole('button', { name: 'Erase on all nodes' }).click()
+      await reader.getByText('Erased', { exact: true }).waitFor()
+      await Promise.all([reader.close(), sender.close()])
+
+      expect(
+        await regulator.do('backup', 'alliance', '-g', String(GROUP), '--to', 'backups'),
+      ).toContain('group2-documents: 1,')
+      for (const { folder } of machines)
+        rmSync(join(folder, 'alliance/node0/data/group2/documents'), { recursive: true })
+      expect(JSON.stringify(await regulator.run('doctor', 'alliance'))).toContain(
+        'damaged on this node: 1',
+      )
     })
 
     it('sees when the group stops, and verifies the evidence when no node runs', async () => {

@@ -67,6 +67,7 @@ export interface ClosedChainInit {
   readonly sealers: readonly Party[]
   readonly approvals?: ClosedGroup['approvals']
   readonly isOpen?: boolean
+  readonly hasDocuments?: boolean
   readonly groupId?: number
   readonly suite?: CryptoSuite
   readonly rules?: VersionRules
@@ -100,6 +101,7 @@ export class ClosedChain {
       rules,
       ...(init.ethereum !== undefined && { ethereum: init.ethereum }),
       ...(init.isOpen !== true && { closed }),
+      ...(init.hasDocuments && { privateExtensions: ['documents' as const] }),
     }
     if (init.storage === undefined) await storage.start()
     const chain = await openChain({ suite, storage, genesis, parallel, ...chainContracts(suites) })

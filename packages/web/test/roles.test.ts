@@ -56,6 +56,8 @@ it('allows each route from its role on', async () => {
     [0, 'history'],
     [0, 'alliance', { method: 'view' }],
     [1, 'rpc', [READ, await submission()]],
+    [1, 'rpc', [READ, { method: 'getDocumentPiece', params: [1, '', 1] }]],
+    [1, 'rpc', [{ method: 'beginDocument', params: [1, '', ''] }]],
     [1, 'alliance', { method: 'registerKey' }],
     [2, 'alliance', { method: 'vote' }],
     [2, 'alliance', { method: 'invite' }],

@@ -82,7 +82,8 @@ export async function startBanks(parent: string, machines: Machine[]): Promise<B
     await a.do('alliance', 'approve', name, words)
     await machine.joined()
   }
-  await a.do('group', 'create', 'payments', '--with', 'bank-b', '--observers', 'regulator')
+  const terms = ['--with', 'bank-b', '--observers', 'regulator', '--documents']
+  await a.do('group', 'create', 'payments', ...terms)
   await Promise.all([b, regulator].map((machine) => machine.do('group', 'accept', 'payments')))
   await soon('the group runs', async () =>
     (await Promise.all(machines.map((one) => one.ask('getBlockNumber', GROUP)))).every(Boolean),

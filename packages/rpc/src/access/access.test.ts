@@ -52,6 +52,7 @@ async function serve(rules: AccessRules | undefined, init: Partial<HttpServerIni
       port: 0,
       access: rules && { ...rules, folder },
       localToken: 'local',
+      tokenFolder: folder,
       metrics: () => 'up 1',
       probes: { '/ready': () => ({ isOk: true, details: { groups: [1, 2] } }) },
       downloads: { '/backup': () => Readable.from([utf8('rows')]) },
@@ -119,6 +120,37 @@ it('checks each request of a batch, in both dialects', async () => {
   ])
   expect(await ask(bearer('wrong'))).toEqual([REFUSED])
 })
+
+it.each([undefined, { anonymous: { methods: ['all', 'documents'] } }])(
+  'gives documents only to tokens that name them, with the rules %j',
+  async (rules) => {
+    const { ask, dial, tokens } = await serve(rules)
+    // The test server has no documents.
+    const ADMITTED = -100_030
+    const read = ['getDocumentPiece', 1, '0'.repeat(64), 0]
+    const calls = [
+      read,
+      ['beginDocument', 1, '', ''],
+      ['putDocumentPiece', 1, '', 1, ''],
+      ['checkDocuments', 1],
+    ]
+    const clerk = bearer(tokens.create({ name: 'clerk', methods: ['documents'] }))
+    for (const [headers, code] of [
+      [{}, DENIED],
+      [bearer(tokens.create({ name: 'all', methods: ['all', 'read', 'get*'] })), DENIED],
+      [bearer(tokens.create({ name: 'other', methods: ['documents'], groups: [2] })), DENIED],
+      [bearer('local'), ADMITTED],
+      [clerk, ADMITTED],
+    ] as const) {
+      expect(await ask(headers, calls)).toEqual(calls.map(() => code))
+      const { socket, end } = await dial('/', headers)
+      socket.send(JSON.stringify({ jsonrpc: '2.0', id: 1, method: read[0], params: read.slice(1) }))
+      expect(String(await once(socket, 'message'))).toContain(String(code))
+      socket.close()
+      await end
+    }
+  },
+)
 
 it('does not show the pool to readers, or another group at a mistyped path', async () => {
   const { ask } = await serve({ anonymous: { methods: ['read'] } })

@@ -10,11 +10,13 @@ const PAGE = 100
 const timeOf = (ms: number | undefined): string =>
   ms === undefined ? '' : (new Date(ms).toJSON() ?? String(ms))
 
-/** One row for each recipient of each document, the newest first. It reads the state, so it needs no index and has no gaps. */
+/** One row for each recipient of each document, by default the oldest first. It reads the state, so it needs no index and has no gaps. */
 export async function* documentRows(
   client: Client,
   organisations: readonly Organisation[],
-  question: Pick<Question, 'accounts' | 'since' | 'until'> = {},
+  question: Pick<Question, 'accounts' | 'since' | 'until'> & {
+    readonly order?: 'newest' | 'oldest'
+  } = {},
 ): AsyncIterable<readonly ReportRow[]> {
   const { fromTime = 0, toTime = Infinity } = transactionFilter(question)
   const accounts =
@@ -45,9 +47,12 @@ export async function* documentRows(
       expires: timeOf(document.expiresMs),
       erased_block: String(document.erasedBlock ?? ''),
     }))
-  for (let before = Infinity; before > 0;) {
-    const page = await new Documents({ client }).list({ before, limit: PAGE })
-    yield page.filter(isAsked).flatMap(rowsOf)
-    before = page.at(-1)?.position ?? 0
+  const documents = new Documents({ client })
+  const count = ((await documents.list({ limit: 1 }))[0]?.position ?? -1) + 1
+  const isNewest = question.order === 'newest'
+  for (let done = 0; done < count; done += PAGE) {
+    const limit = Math.min(PAGE, count - done)
+    const page = await documents.list({ before: isNewest ? count - done : done + limit, limit })
+    yield (isNewest ? page : page.toReversed()).filter(isAsked).flatMap(rowsOf)
   }
 }

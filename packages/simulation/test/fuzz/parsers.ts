@@ -27,6 +27,7 @@ import {
 } from '@bcos-ts/protocol'
 import { decodeAbi, parseAbi, parseAbiType } from '@bcos-ts/protocol/abi'
 import { ChannelFrameDecoder, splitTopic } from '@bcos-ts/protocol/channel'
+import { decodeManifest } from '@bcos-ts/protocol/internal'
 import type { NodeService } from '@bcos-ts/protocol/ports'
 import { JsonRpc } from '@bcos-ts/rpc'
 import { channelReader } from './channel-client.ts'
@@ -131,6 +132,7 @@ export const PARSERS: readonly Parser[] = [
     read: (bytes) => decodeTransactionsAnswer(bytes),
   },
   { name: 'Raft message', kind: 'bytes', read: (bytes) => decodeRaftMessage(bytes) },
+  { name: 'manifest of a document', kind: 'bytes', read: (bytes) => decodeManifest(bytes) },
   { name: 'JSON', kind: 'json', read: text((one) => parseJsonText(one, { isLenient: true })) },
   { name: 'JSON-RPC', kind: 'json', read: text((one) => rpc.handle(one, { refusals: 'now' })) },
   { name: 'Channel client', kind: 'json', read: readAsChannelClient },

@@ -12,6 +12,7 @@ import {
   assertComplete,
   Audit,
   accountsOf,
+  documentRows,
   eventFilter,
   eventRows,
   GapList,
@@ -61,6 +62,8 @@ interface QueryOptions extends PlaceOptions, OutputOptions, Question {
 }
 
 interface Asked {
+  readonly client: Client
+  readonly organisations: readonly Organisation[]
   readonly index: Client['index']
   readonly audit: Audit
   readonly gaps: GapList
@@ -154,6 +157,13 @@ const QUERIES: Readonly<Record<string, Query>> = {
         gaps,
       }),
   },
+  documents: {
+    description: 'list documents, with a line for each recipient',
+    options: ['organisation', 'account', 'since', 'until'],
+    shown: ['time', 'from', 'to', 'status', 'erased_block', 'document'],
+    rows: ({ client, organisations, question, page }) =>
+      documentRows(client, organisations, { ...question, ...page }),
+  },
   balances: {
     description: 'list balances of the coin and of tokens',
     options: ['organisation', 'account', 'contract'],
@@ -216,7 +226,15 @@ export function addIndexQueries(parent: Command, { terminal }: CommandContext): 
             order: options.csv === undefined && options.json !== true ? 'newest' : 'oldest',
           } as const
           const [index, gaps] = [await withKey(client, terminal, options), new GapList()]
-          const rows = await query.rows({ index, audit, question, page, gaps })
+          const rows = await query.rows({
+            client,
+            organisations,
+            index,
+            audit,
+            question,
+            page,
+            gaps,
+          })
           await writeReport(terminal, rows, { ...options, shown: query.shown, gaps })
           for (const line of gaps.lines) terminal.say(visible(line))
         }),

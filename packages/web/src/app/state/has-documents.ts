@@ -2,9 +2,15 @@ import { recordOf } from '@bcos-ts/common'
 import { useChain } from './chain.ts'
 import { useAnswer } from './use-answer.ts'
 
+/** An extension stays on, so later pages need not wait for the answer. */
+const known = new WeakSet<object>()
+
 /** Whether the selected group has the extension `documents`. */
 export function useHasDocuments(): boolean {
   const { client } = useChain()
-  const { value, error } = useAnswer(() => client.request('getExtensions'), [client])
-  return error === undefined && recordOf(recordOf(value)['documents'])['isOn'] === true
+  useAnswer(async () => {
+    const { documents } = recordOf(await client.request('getExtensions'))
+    if (recordOf(documents)['isOn'] === true) known.add(client)
+  }, [client])
+  return known.has(client)
 }
