@@ -77,6 +77,30 @@ describe('writers and hidden transfers', () => {
 })
 
 describe('hidden settlement and documents', () => {
+  it('have as regulators only those that were invited to observe', () => {
+    const [regulator, supplier] = [named('regulator'), named('supplier')]
+    for (const one of [regulator, supplier]) log.admit(one, [a], true)
+    update()
+    const observers = [b, regulator, supplier]
+    const members = {
+      sealers: [a.id],
+      observers: observers.map(({ id }) => id),
+      writers: [supplier.id],
+    }
+    log.post(a, { kind: 'group', name: 'loans', ...members })
+    for (const one of observers) log.post(one, { kind: 'answer', groups: ['loans'], isYes: true })
+    const regulators = () => agreedGroups(log.state)[1]?.regulators
+    expect(regulators()).toEqual([regulator.id])
+    const stepDown = {
+      kind: 'role',
+      groups: ['loans'],
+      member: supplier.id,
+      role: 'observer',
+    } as const
+    expect(log.post(supplier, stepDown)).toBeUndefined()
+    expect(regulators()).toEqual([regulator.id])
+  })
+
   function extensionsOf(name: string, hasHiddenTransfers = true) {
     const privateExtensions = ['documents', 'hidden_settlement'] as const
     log.post(a, {

@@ -381,7 +381,7 @@ describe.skipIf(reason !== undefined)(
       )
       expect(
         await regulator.do('index', 'documents', 'alliance', '--organisation', 'bank-b'),
-      ).toMatch(/Bank of China +Harbour Bank +received/)
+      ).toMatch(/Bank of China\W+Harbour Bank\W+received/)
       await shot(page, 'documents-zh')
 
       const reader = await open(loginUrl)

@@ -60,7 +60,7 @@ async function copyAll(
   const unreadable: HashText[] = []
   let intact = 0
   for (const [done, id] of ids.entries()) {
-    progress?.(done, ids.length)
+    if (done % 100 === 0) progress?.(done, ids.length)
     const source = join(from, id)
     if (files && (await copy(files, id, source, join(to, id)))) intact += 1
     else if (existsSync(source)) unreadable.push(id)
