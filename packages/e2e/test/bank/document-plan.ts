@@ -17,7 +17,7 @@ export type DocumentAction = { readonly kind: 'document'; readonly node: number 
   | { readonly action: 'erase' | 'damage' | 'intrude' | 'regulate'; readonly which: number }
 )
 
-type NodeStep = { kind: 'node'; action: 'backup' | 'restore' | 'join'; node: number }
+type NodeStep = { kind: 'node'; action: 'backup' | 'restore' | 'join' | 'standby'; node: number }
 
 export function documentActions(seed: number): readonly (DocumentAction | NodeStep)[] {
   const random = new Prng(seed + 1)
@@ -42,5 +42,6 @@ export function documentActions(seed: number): readonly (DocumentAction | NodeSt
     ...random.shuffled([...sends, ...others]),
     { kind: 'node', action: 'restore', node },
     { kind: 'node', action: 'join', node: random.below(3) },
+    { kind: 'node', action: 'standby', node: 0 },
   ]
 }
