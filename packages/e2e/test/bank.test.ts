@@ -32,6 +32,7 @@ describe('the bank', () => {
     [1, ['node restore', 'seat exchange', 'seat newKey', 'seat newAccount']],
     [11, ['switch ethereum']],
     [49, ['node restart']],
+    [1021, ['hidden withdrawal', 'hidden swap', 'hidden release', 'hidden recovery']],
     [1026, ['document send', 'document erase', 'node restore', 'seat newKey']],
   ])('keeps every promise with the further seed %i', { tags: 'long' }, expectNoFault)
 

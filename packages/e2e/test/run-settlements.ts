@@ -1,7 +1,7 @@
 /**
  * Sales of NFTs for hidden deposit money on four node processes. Needs a build:
  *
- *     pnpm --filter @bcos-ts/e2e exec tsx test/run-settlements.ts [--accounts 200] [--rounds 3] [--guomi]
+ *     pnpm --filter @bcos-ts/e2e settlements [--accounts 200] [--rounds 3] [--guomi]
  *
  * In each round every account buys a token of the next one. A sale is two transactions: the offer, with its proof, and the
  * settlement. Proofs are made before the clock starts, because each buyer has a machine of its own.

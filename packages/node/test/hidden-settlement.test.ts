@@ -47,7 +47,8 @@ const ODD = `pragma solidity ^0.8.0;
 import "./HiddenDelivery.sol";
 contract Odd is HiddenDelivery {
     mapping(address => uint256) public balanceOf;
-    uint256 fee; uint256 surcharge; address hook; bytes data;
+    uint256 fee; uint256 surcharge; address hook; bytes data; bool mayFail; bytes public answer;
+    function tryHook(address target, bytes memory input) public { setHook(target, input); mayFail = true; }
     function set(address owner, uint256 balance) public { balanceOf[owner] = balance; }
     function charge(uint256 less, uint256 more) public { (fee, surcharge) = (less, more); }
     function setHook(address target, bytes memory input) public { (hook, data) = (target, input); }
@@ -59,11 +60,12 @@ contract Odd is HiddenDelivery {
         balanceOf[to] += value - fee;
     }
     function sell(bytes32 offer, bytes32 invoice) public atomic { require(takePayment(offer).invoice == invoice, "another price"); run(); }
-    function run() private { if (data.length > 0) { (bool isDone, ) = hook.call{gas: 3000000}(data); require(isDone); } }
+    function run() private { if (data.length > 0) { bool isDone; (isDone, answer) = hook.call{gas: 3000000}(data); require(isDone || mayFail); } }
 }`
 const [alice, bob] = [addressOf(ALICE), addressOf(BOB)]
 const asset = '存款'
 const keys = new Map([ALICE, BOB].map((one) => [one, createViewingKey()]))
+const codes = new Map<string, Uint8Array>()
 let world: HiddenChain
 let [odd, rowSale, vault] = ['', '', '']
 let sold: Receipt
@@ -98,8 +100,8 @@ beforeAll(async () => {
       [main, text],
       ...imports.map((one) => [one, included.get(one)!] as const),
     ])
-    return (await world.send(ADMINISTRATOR, undefined, compileContract({ sources, main }).code))
-      .contractAddress
+    codes.set(main, compileContract({ sources, main }).code)
+    return (await world.send(ADMINISTRATOR, undefined, codes.get(main)!)).contractAddress
   }
   odd = await deploy('Odd.sol', ODD, 'HiddenDelivery.sol')
   rowSale = await deploy(
@@ -463,4 +465,30 @@ it('a group without the extension answers as for an unknown function, and the wa
   await expect(plain.wallet(plain.client(BOB)).deposit('coin', 1n)).rejects.toThrow(
     'extension hidden_settlement',
   )
+})
+
+it('a token cannot enter the vault again under the rules of Ethereum, where contracts may call it', async () => {
+  const ethereum = { chainId: 7, balances: [] }
+  const other = await HiddenChain.start(withHiddenTransfers(), {
+    ethereum,
+    privateExtensions: ['hidden_settlement'],
+  })
+  const token = (await other.send(ADMINISTRATOR, undefined, codes.get('Odd.sol')!)).contractAddress
+  const contract = other.client(ADMINISTRATOR)
+  await createBackedAsset(contract, 'euro', { token })
+  const own = other.wallet(contract)
+  await own.open()
+  await other.send(BANK, token, callOf('set(address,uint256)', contract.account.address, 9))
+  await own.deposit(token, 1n)
+  const target = (await hiddenAssetBacking(contract, 'euro'))!.vault
+  await other.send(
+    BANK,
+    token,
+    callOf('tryHook(address,bytes)', target, callOf('deposit(uint256)', 1)),
+  )
+  await own.deposit(token, 2n)
+  expect(other.read(callOf('answer()'), ['string'], token)[0]).toContain(
+    'the vault was entered again',
+  )
+  expect(await hiddenAssetBacking(contract, 'euro')).toMatchObject({ reserve: 3n, owed: 3n })
 })

@@ -157,6 +157,7 @@ class Bank {
     )
     if (features.hasBridge) this.#bridge = await Bridge.connect(groups, network, time)
     await Promise.all(GROUP_IDS.map((id) => this.#distribute(id)))
+    await this.#update()
     await this.#subscriber.restart()
   }
 
