@@ -36,6 +36,7 @@ const REFUSALS: Readonly<Record<Exclude<DocumentCopy, 'here'>, string>> = {
   restored: 'this node was restored, and shows documents when it has caught up with its group',
 }
 
+/** Serves clients and peers, and follows the chain. It can be started and stopped once. */
 export class GroupDocuments implements DocumentService, Startable {
   readonly #init: DocumentsInit
   readonly #view: ChainView

@@ -7,7 +7,9 @@ import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import type { ClosedGroup } from '../closed-group.ts'
 import type { Address, HashText } from '../primitives.ts'
 
+/** The native contract. Only groups with the extension `documents` have it. */
 export const DOCUMENTS_ADDRESS: Address = '0000000000000000000000000000000000004011'
+/** 1 GiB. */
 export const DOCUMENT_BYTES_MAX = 1_073_741_824
 /** Records in one answer. */
 export const DOCUMENT_PAGE = 100
@@ -66,12 +68,14 @@ export interface DocumentLimits {
   readonly keepSeconds: number
 }
 
+/** An empty text gives the defaults. */
 export function decodeDocumentLimits(text = ''): DocumentLimits {
   const [quotaBytes = QUOTA_DEFAULT, keepSeconds = 0] =
     text === '' ? [] : text.split(';').map(Number)
   return { quotaBytes, keepSeconds }
 }
 
+/** The value of its row. */
 export function encodeDocumentRecord(record: DocumentRecord): string {
   const { id, hash, sender, account, space, block, sentMs, keptUntilMs } = record
   const recipients = record.recipients.map((one) =>
@@ -120,6 +124,7 @@ export function documentId(
   return toHex(suite.hash(fromHex(sender + account + hash)))
 }
 
+/** What a size counts towards the quota. The chain never sees the exact size. */
 export function documentSpace(bytes: number): number {
   return Math.max(1, Math.ceil(bytes / SPACE_UNIT)) * SPACE_UNIT
 }

@@ -53,7 +53,7 @@ const offsetOf = (index: number, manifestBytes: number): number =>
     ? HEAD_BYTES
     : HEAD_BYTES + manifestBytes + index * TAG_BYTES + (index - 1) * PIECE_BYTES
 
-export async function withFile<T>(
+async function withFile<T>(
   path: string,
   flags: string,
   use: (file: FileHandle) => Promise<T>,

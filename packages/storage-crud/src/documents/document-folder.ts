@@ -21,6 +21,7 @@ export const RESTORED = 'restored'
 /** Documents leave this much of the disk to the chain, or a tenth of a small one. */
 const RESERVE_BYTES = 268_435_456
 
+/** Where a node keeps the documents of a group, and how it encrypts them. */
 export interface DocumentPlace extends KeyPlace, DocumentCrypto {
   readonly folder: string
 }
@@ -45,6 +46,7 @@ export async function eraseIn(folder: string, id: HashText): Promise<void> {
   await writeFile(join(folder, `${id}.erased`), '')
 }
 
+/** Touches the disk only from `open` on. */
 export class DocumentFolder implements DocumentStore {
   held: Set<HashText> = new Set()
   erased: Set<HashText> = new Set()
