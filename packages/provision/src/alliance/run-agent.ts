@@ -36,8 +36,6 @@ import { accountOfSigner, Client } from '@bcos-ts/sdk'
 import type { Credentials } from '@bcos-ts/secure-link'
 import { nodeTransport } from '@bcos-ts/shell'
 import { localTokenOf } from '@bcos-ts/shell/internal'
-import { hasTwin } from '../twin/files.ts'
-import { TwinHost } from '../twin/twin-host.ts'
 import { FileNodeHost } from './file-node-host.ts'
 import { saveKeyCopy } from './key-copy.ts'
 import { renewIfDue } from './node-certificates.ts'
@@ -45,6 +43,8 @@ import { openCredentials } from './node-credentials.ts'
 import { addressTowards, localAddresses, targetOf } from './own-address.ts'
 import { readRootKey, rootFileOf } from './root-key.ts'
 import { type AllianceSettings, filesOf, readJson, readSettings } from './settings.ts'
+import { hasTwin } from './twin-files.ts'
+import { TwinHost } from './twin-host.ts'
 
 const POLL_MS = 200
 const INTRODUCTION_CHECK_MS = 2000

@@ -14,7 +14,13 @@ import type { OrganisationParts } from '../alliance/create-organisation.ts'
 import { type AddedNode, type FurtherNodeRequest, planSite } from '../alliance/further-node.ts'
 import { runScript } from '../alliance/next-node.ts'
 import { type AllianceSettings, filesOf, readSettings } from '../alliance/settings.ts'
-import { hasTwin, saveTwinAddress, type TwinFile, twinFileOf, twinSecretOf } from './files.ts'
+import {
+  hasTwin,
+  saveTwinAddress,
+  type TwinFile,
+  twinFileOf,
+  twinSecretOf,
+} from '../alliance/twin-files.ts'
 
 /** What belongs to the processes of one site. */
 const LOCAL =

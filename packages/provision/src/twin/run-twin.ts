@@ -17,7 +17,7 @@ import {
   waitForDatabases,
 } from '@bcos-ts/node/internal/standby'
 import { UsageError } from '@bcos-ts/shell'
-import { readTwinFile, waitingFileOf } from './files.ts'
+import { readTwinFile, waitingFileOf } from '../alliance/twin-files.ts'
 
 const TICK_MS = 1000
 /** As long as a lease. */

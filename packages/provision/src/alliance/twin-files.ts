@@ -5,7 +5,7 @@
 import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { replaceFile } from '@bcos-ts/chain-data'
-import { type AllianceSettings, filesOf, readJson, readSettings } from '../alliance/settings.ts'
+import { type AllianceSettings, filesOf, readJson, readSettings } from './settings.ts'
 
 const FRESH_MS = 5000
 
@@ -23,6 +23,7 @@ export const waitingFileOf = (nodeFolder: string): string => join(nodeFolder, 't
 /** Both twins derive their next node key from it. It lies beside the root key, and is as secret. */
 export const twinSecretOf = (folder: string): string => join(folder, 'cert', 'twin.secret')
 
+/** True in the node folders of both twins. */
 export const hasTwin = (nodeFolder: string): boolean => existsSync(twinFileOf(nodeFolder))
 
 export const readTwinFile = (nodeFolder: string): TwinFile => readJson(twinFileOf(nodeFolder))

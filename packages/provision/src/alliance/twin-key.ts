@@ -6,7 +6,7 @@ import { hkdfSync } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
-import { twinSecretOf } from './files.ts'
+import { twinSecretOf } from './twin-files.ts'
 
 export function keyAfter(
   folder: string,
