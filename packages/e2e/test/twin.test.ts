@@ -106,6 +106,7 @@ describe.skipIf(note !== '')(`twins${note}`, { timeout: LONG_MS }, () => {
     )
     expect(await a.do(...add)).toContain('also the root key')
     editTwin(`db_port=${firstPort + 12}`, `db_port=${server.port}`)
+    expect((await a.run('move', 'alliance-2', '--to', 'embedded')).err).toContain('twins share')
     editTwin('db_name=twins', 'db_name=other')
     await expect(script(SECOND, 'node0/start.sh')).rejects.toMatchObject({
       stdout: expect.stringContaining('both would sign'),

@@ -82,12 +82,22 @@ withEachDatabase(
 
     it('is not opened by two processes at a time', { tags: 'long', timeout: 120_000 }, async () => {
       database += 1
+      // The holder of this database has taken over from a process that still had the lock of its session.
+      const former = await start()
+      await takeAway(databases(), database)
+      await start()
+      await former.stop()
+      database += 1
       const storage = await start()
       await commit(storage, 0)
-      await expect(databases().open(database).start()).rejects.toMatchObject({
-        code: 'STORAGE_IN_USE',
-        details: { holder: expect.stringContaining(`process ${process.pid}`) },
-      })
+      await Promise.all(
+        [database - 1, database].map((one) =>
+          expect(databases().open(one).start()).rejects.toMatchObject({
+            code: 'STORAGE_IN_USE',
+            details: { holder: expect.stringContaining(`process ${process.pid}`) },
+          }),
+        ),
+      )
       await commit(storage, 1)
       await storage.stop()
       expect((await start()).committedBlock()).toBe(1)

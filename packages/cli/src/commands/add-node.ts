@@ -109,6 +109,8 @@ function memberRequest(
       `it is ${isMember ? 'not' : 'only'} for a member of an alliance`,
     )
   if (!isMember) return undefined
+  if (isGiven('role') && flags.twin === true)
+    throw new UsageError('--role', 'a twin has the roles of the first node')
   if (isGiven('role') && flags.role !== 'observer') {
     throw new UsageError('--role', 'a member has one vote, so its further nodes are observers')
   }

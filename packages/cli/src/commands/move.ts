@@ -4,6 +4,7 @@ import { databaseOf, moveGroup, replaceFile, withStorage } from '@bcos-ts/chain-
 import { editTextFile, textOfFile, textToUtf8, utf8ToText } from '@bcos-ts/common'
 import { nodeIdOfPem } from '@bcos-ts/doctor'
 import { archivePlaceOf, storageAfterMove } from '@bcos-ts/node'
+import { hasTwin } from '@bcos-ts/provision/internal/twin'
 import { UsageError, wholeNumber } from '@bcos-ts/shell'
 import { Option } from 'commander'
 import { assertNotServed, openNode } from '../node-data/node-folder.ts'
@@ -51,6 +52,11 @@ export function addMove({ program, terminal }: CommandContext): void {
     const to = storageAfterMove(node, groupId, textOfFile(changed()))
     const [source, target] = [storage, to].map(({ remote }) => remote ?? databaseOf(dataFolder))
     if (source === target) return terminal.print(`group ${groupId}: already in ${target}`)
+    if (to.remote === undefined && hasTwin(node.files.folder))
+      throw new UsageError(
+        '--to',
+        'twins share a database server; first delete the other site, and then conf/twin.json',
+      )
     await assertNotServed(node, group)
     const isReplacing = to.remote === undefined && existsSync(databaseOf(dataFolder))
     const { height, keys } = await moveGroup({

@@ -118,8 +118,13 @@ export async function planSite(request: FurtherNodeRequest): Promise<Site> {
     throw new UsageError(folder, 'this is a further node; name the folder of the first one')
   }
   if (existsSync(output)) throw new OutputExistsError(output, '--output')
-  const { title, members } = await connectAgent(folder).view()
+  const { title, members, phase } = await connectAgent(folder).view()
   const own = members.find(({ isSelf }) => isSelf)
+  if (phase === 'member' && members.length === 0)
+    throw new UsageError(
+      folder,
+      'the agent has not read the log yet; start the node, and repeat this',
+    )
   if (own === undefined) throw new UsageError(folder, 'this organisation is not a member')
   const firstHost = own.endpoint.replaceAll(/^\[|\]?:\d+$/g, '')
   const { isHere, ...place } = await placeOf(request, firstHost)

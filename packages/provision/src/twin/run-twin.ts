@@ -56,7 +56,7 @@ export function runTwin(init: TwinInit): RunningNode {
     while (!end.signal.aborted) {
       await turn().catch((error: unknown) => {
         if (!isTakenOver(error) && outageOf(error) !== 'STORAGE_UNAVAILABLE') throw error
-        init.report(messageOf(error))
+        init.report(isTakenOver(error) ? 'another process has the databases' : messageOf(error))
       })
     }
   }

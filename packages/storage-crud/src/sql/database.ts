@@ -366,6 +366,7 @@ export class Database implements ServerDatabase<ScanPosition> {
   /** Throws `STORAGE_LEASE_LOST` and {@link DatabaseBehindError}. */
   async beat(): Promise<void> {
     await this.#write([this.#lease.beat])
+    await this.#writer.use((connection) => this.#lease.lockSession(connection))
     this.#events.onReadable(true)
   }
 

@@ -11,8 +11,9 @@ const WAIT_MS = TERM_MS + 3000
 const POLL_MS = 500
 
 const TABLE = `${OWN}state_`
-/** Ends the name of a holder without a lock. */
+/** These end the name of a holder without a lock. A silent predecessor keeps the lock until its session ends. */
 const POOLED = ' through a pooler'
+const SUCCESSOR = ' after a takeover'
 
 /**
  * The right to write to a database. Every holder gets a higher number, and every transaction that writes first locks
@@ -26,6 +27,7 @@ export class Lease {
   readonly #database: string
   readonly #owner: string
   #token = -1
+  #lockedIn: SqlConnection | undefined
   /** Follows `BEGIN` in a transaction that writes. The rows of its first query are the argument of {@link verify}. */
   readonly guard: string
   /** Ends such a transaction. */
@@ -65,19 +67,19 @@ export class Lease {
     if (owner !== '' && owner !== this.#owner) {
       throw new OtherOwnerError(this.#database, owner ?? '')
     }
-    const hasEnded = isLocked(locks) && holder?.endsWith(POOLED) !== true
+    const hasEnded = isLocked(locks) && ![POOLED, SUCCESSOR].some((end) => holder?.endsWith(end))
     if (!hasEnded && holder !== '' && Number(ageMs) < TERM_MS) {
       await connection.run('ROLLBACK')
       return holder ?? ''
     }
+    const why = tryLock === undefined ? POOLED : SUCCESSOR
     const next = Number(token) + 1
-    const name = this.#dialect.text(
-      `process ${pid} on ${hostname()}${tryLock === undefined ? POOLED : ''}`,
-    )
+    const name = this.#dialect.text(`process ${pid} on ${hostname()}${isLocked(locks) ? '' : why}`)
     await connection.run(
       `UPDATE ${TABLE} SET token = ${next}, holder = ${name}, owner = ${this.#dialect.text(this.#owner)}, beat = ${nowMs}; ${this.commit}`,
     )
     this.#token = next
+    if (isLocked(locks)) this.#lockedIn = connection
     return undefined
   }
 
@@ -98,10 +100,11 @@ export class Lease {
     return `UPDATE ${TABLE} SET beat = ${this.#dialect.nowMs}`
   }
 
-  /** After a new connection. Without the lock the holder would look dead. */
+  /** After a new connection, and with each beat until an earlier session has let go. Without the lock the holder would look dead. */
   async lockSession(connection: SqlConnection): Promise<void> {
-    if (this.#token >= 0 && connection.tryLock !== undefined)
-      await connection.run(connection.tryLock)
+    if (this.#token < 0 || connection.tryLock === undefined || connection === this.#lockedIn) return
+    const [rows] = await connection.run(connection.tryLock)
+    if (isLocked(rows)) this.#lockedIn = connection
   }
 
   /** Lets the next process start without waiting. */
