@@ -45,13 +45,18 @@ describe('contracts of a folder', () => {
     expect(code.length).toBeGreaterThan(100)
   })
 
+  // The templates of hidden settlement are written for Solidity 0.8.
+  const only08 = new Set(['HiddenDelivery', 'HiddenNftSale', 'HiddenRowSale', 'Receivables'])
+
   for (const pragma of ['^0.4.25', '^0.6.0', '^0.8.0'])
     it(
-      `all that come with it compile by ${pragma}`,
+      `all that come with it for ${pragma} compile together`,
       { tags: pragma === '^0.8.0' ? [] : 'long', timeout: 300_000 },
       async () => {
         const contracts = new ContractFolder(folder)
-        const imports = (await contracts.names()).map((name) => `import "${name}.sol";`)
+        const imports = (await contracts.names())
+          .filter((name) => pragma === '^0.8.0' || !only08.has(name))
+          .map((name) => `import "${name}.sol";`)
         write('All.sol', `pragma solidity ${pragma}; ${imports.join(' ')} contract All {}`)
         expect((await contracts.find('All')).name).toBe('All')
       },
