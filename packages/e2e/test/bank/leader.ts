@@ -105,7 +105,9 @@ export class CheatingLeader {
   #networkOf({ network, chain }: EngineHost): EngineHost['network'] {
     const receiversOf = (to: readonly string[], payload: Uint8Array): readonly string[] => {
       const abandoned = this.#abandoned
-      if (chain.head().number >= abandoned.number) return to
+      // While a seat moves, three sealers are left. PBFT then promises no progress without one of them.
+      const isNeeded = chain.membership().sealers.length < 4
+      if (isNeeded || chain.head().number >= abandoned.number) return to
       if (abandoned.isSent || envelopeOf(payload)?.packetId !== PacketId.prepare) return []
       abandoned.isSent = true
       return to.slice(0, 2)
