@@ -397,6 +397,27 @@ importers:
         specifier: workspace:^
         version: link:../../packages/sdk
 
+  examples/13-supply-chain-finance:
+    dependencies:
+      '@bcos-ts/cli':
+        specifier: workspace:^
+        version: link:../../packages/cli
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../../packages/crypto
+      '@bcos-ts/privacy':
+        specifier: workspace:^
+        version: link:../../packages/privacy
+      '@bcos-ts/relay':
+        specifier: workspace:^
+        version: link:../../packages/relay
+      '@bcos-ts/sdk':
+        specifier: workspace:^
+        version: link:../../packages/sdk
+      '@bcos-ts/solidity':
+        specifier: workspace:^
+        version: link:../../packages/solidity
+
   packages/alliance:
     dependencies:
       '@bcos-ts/common':

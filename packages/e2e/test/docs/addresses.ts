@@ -15,7 +15,7 @@ const PORTS = [
 /** Commands that use a default address or ask at the terminal, and the option that prevents it. */
 const DEFAULTS: readonly (readonly [command: RegExp, option: string])[] = [
   [/bcos-ts dev(?!.*--port)/, '--port 8545'],
-  [/bcos-ts console(?!.*--(?:url|channel|websocket))/, '--url http://127.0.0.1:8545'],
+  [/bcos-ts console(?! [a-z]|.*--(?:url|channel|websocket))/, '--url http://127.0.0.1:8545'],
   [/bcos-ts build-chain(?!.* -p )/, '-p 30300,20200,8545'],
   [/bcos-ts build-chain/, '--listen-ip 127.0.0.1'],
   [/bcos-ts alliance (?:create|join)(?!.*--ports)/, '--ports 30300,20200,8545,30400'],

@@ -7,8 +7,8 @@ import { ROOT } from './blocks.ts'
 
 const EXAMPLES = join(ROOT, 'examples')
 
-/** Runs against a network of processes, in ../scenario.test.ts. */
-const NEEDS_A_CHAIN = '03-events'
+/** Run against networks of processes, in ../scenario.test.ts and supply-chain.test.ts. */
+const NEED_A_CHAIN = /^(?:03|13)-/
 
 /** Its `start` runs the built files. */
 const BUILT = '04-own-node'
@@ -20,7 +20,7 @@ const SLOW = /^(?:0[5-9]|1[0-2])-/
 const STATED = /^(?:0[89]|1[0-2])-/
 
 const names = readdirSync(EXAMPLES).filter(
-  (name) => existsSync(join(EXAMPLES, name, 'src/main.ts')) && name !== NEEDS_A_CHAIN,
+  (name) => existsSync(join(EXAMPLES, name, 'src/main.ts')) && !NEED_A_CHAIN.test(name),
 )
 
 for (const name of names) {
