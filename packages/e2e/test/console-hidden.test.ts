@@ -96,15 +96,20 @@ it(
       `depositHidden cny ${token} 2000 bank.pem`,
       'collectHidden cny bank.pem',
       `offerHidden cny ${seller} 950 0 bank.pem ${sale}`,
+      `offerHidden cny ${seller} 950 60 bank.pem HiddenNftSale ${nft} sell ${shop} 1`,
+      `offerHidden CNY ${seller} 950 60 bank.pem ${sale}`,
       `offerHidden cny ${seller} 950 60 bank.pem ${sale}`,
       `offerHiddenSwap cny ${seller} 40 60 bank.pem gold 2`,
       'getHiddenBalance cny bank.pem',
     )
-    expect(offered).toMatch(/locked: 990[^]*an offer lasts from 1/)
+    expect(offered).toMatch(/locked: 990[^]*an offer lasts from 1[^]*has no function sell[^]*opened none in "CNY"/)
     const [offer, swap] = offered.match(/(?<="offer": ")\w+/g) ?? []
     const take = `takeHiddenOffer cny ${offer} 950 seller.pem ${sale}`
     const sold = await as(
       'seller',
+      `freezeContract ${shop}`,
+      take,
+      `unfreezeContract ${shop}`,
       take,
       `call Receivables ${nft} approve ${shop} 1`,
       take,
@@ -127,6 +132,7 @@ it(
     )
     expect(sold).toContain(`Return values: ["${bank}"]`)
     expect(sold.match(/^error.*/gim)).toEqual([
+      expect.stringContaining('the contract is frozen'),
       expect.stringContaining('approve this contract'),
       expect.stringContaining('settled already'),
     ])

@@ -29,7 +29,7 @@ it('a stored chain with vaults, offers and changes of keys keeps its states and 
   expect([successes, toHex(chain.store.headHash())]).toMatchInlineSnapshot(`
     [
       170,
-      "2eaf0b31a7d5c82c21711b4f82c0abe6a28d7823fff8627e4a8f550e795d3226",
+      "57353ea09e0275c11458479f528cbab5ecb92474b3ec64f5014807f9c5313272",
     ]
   `)
 })

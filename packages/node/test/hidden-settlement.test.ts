@@ -149,6 +149,12 @@ describe('a vault', () => {
     await expect(wallet(ALICE).deposit(rowSale, 1n)).rejects.toThrow('not by this token')
   })
 
+  it('cannot be frozen by its creator', async () => {
+    await send(ADMINISTRATOR, NativeAddress.contractLifeCycle, 'grantManager(address,address)', vault, bob)
+    for (const one of [ADMINISTRATOR, BOB]) await send(one, NativeAddress.contractLifeCycle, 'freeze(address)', vault)
+    expect(await backing()).toMatchObject({ isCovered: true })
+  })
+
   it('issues what arrives of a token with a fee and no return value', async () => {
     const charge = (fee: number, more: number) =>
       send(BANK, odd, 'charge(uint256,uint256)', fee, more)
@@ -158,6 +164,8 @@ describe('a vault', () => {
     await expect(wallet(ALICE).deposit(odd, 100n)).rejects.toThrow('no whole number')
     await charge(20, 0)
     await wallet(ALICE).deposit(odd, 1102n)
+    await expect(offer(5n)).rejects.toThrow(`the balance is 0 in ${asset}; collect the pending payments`)
+    await expect(Reflect.apply(offer, undefined, [5])).rejects.toThrow('it is no bigint')
     await wallet(ALICE).collect()
     await wallet(ALICE).withdraw(100n)
     await charge(0, 0)
@@ -420,6 +428,7 @@ describe('a viewing key', () => {
     const recovering = wallet(BOB, asset, next)
     await recovering.requestRecovery()
     await expect(answerFor(bob, next, third)).rejects.toThrow('a lost key of the auditor')
+    expect(await wallet(BOB).balance()).toMatchObject({ isPaused: true })
     await recovering.cancelKeyChange()
     await wallet(BOB).replaceKey(renewed)
     await recovering.requestRecovery()
@@ -456,6 +465,11 @@ it('a frozen account takes no offer, but its own can still be taken', async () =
   await take()
 })
 
+it('the committee can freeze a vault', async () => {
+  await send(BANK, NativeAddress.contractLifeCycle, 'freeze(address)', vault)
+  await expect(send(BOB, vault, 'deposit(uint256)', 1)).rejects.toThrow('Frozen contract')
+})
+
 it('a group without the extension answers as for an unknown function, and the wallet says so', async () => {
   const plain = await HiddenChain.start()
   const call = (name: string) =>
@@ -481,6 +495,7 @@ it('a token cannot enter the vault again under the rules of Ethereum, where cont
   await other.send(BANK, token, callOf('set(address,uint256)', contract.account.address, 9))
   await own.deposit(token, 1n)
   const target = (await hiddenAssetBacking(contract, 'euro'))!.vault
+  await other.send(ADMINISTRATOR, NativeAddress.contractLifeCycle, callOf('freeze(address)', target))
   await other.send(
     BANK,
     token,

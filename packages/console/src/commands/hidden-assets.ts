@@ -37,6 +37,8 @@ import { ACCOUNT, ACCOUNT_EXAMPLE } from './shared.ts'
 
 const NEEDS = 'Only groups with the extension hidden_transfers have hidden assets.'
 
+const PAUSED = 'finish the change of the viewing key, or run cancelViewingKeyChange'
+
 const ALL_NODES =
   'Update all nodes of the group first: a node of an older release would compute other results.'
 
@@ -121,13 +123,14 @@ export const HIDDEN_ASSET_COMMANDS: readonly ConsoleCommand[] = [
     parameters: [ASSET, KEY_FILE],
     example: 'getHiddenBalance gold viewing.pem',
     run: async (session, args) => {
-      const { available, pending, locked } = await (await wallet(session, args)).balance()
+      const { available, pending, locked, isPaused } = await (await wallet(session, args)).balance()
       const asset = args.get('asset')
       const { version } = await hiddenAssetVersion(await contract(session), asset)
       return fields([
         ['available', available.toString()],
         ['pending', pending.toString()],
         ...(locked === undefined ? [] : [['locked', locked.toString()] as const]),
+        ...(isPaused === true ? [['paused', PAUSED] as const] : []),
         ...(version === 1 ? [['warning', oldRulesWarning(asset)] as const] : []),
       ])
     },

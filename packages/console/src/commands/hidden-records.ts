@@ -28,7 +28,7 @@ export function oldRulesWarning(asset: string): string {
 export function backingText(backing: HiddenBacking | undefined): string {
   if (backing === undefined) return 'none: the issuer can create units at will'
   const { token, reserve, owed = 0n } = backing
-  if (reserve === undefined) return `UNKNOWN: the vault or its token ${token} does not answer`
+  if (reserve === undefined) return `UNKNOWN: the vault or its token ${token} does not answer, and may be frozen`
   const held = `the vault has ${reserve} of ${token} and owes ${owed}`
   return reserve < owed ? `SHORT by ${owed - reserve}: ${held}` : held
 }
@@ -53,7 +53,7 @@ function rowOf({ blockNumber, from, to, amount, kind, memo }: HiddenRecord | Hid
 
 /** The column of amounts has only money that has changed its owner. */
 function eventRow(event: HiddenEvent): Row {
-  const { isMovement, offer, amount = UNREADABLE, detail = '' } = event
+  const { isMovement, offer, amount = 'a hidden amount', detail = '' } = event
   if (isMovement) return [...rowOf(event), detail]
   return [...rowOf(event).with(3, ''), offer === undefined ? detail : `${amount} for ${detail}`]
 }

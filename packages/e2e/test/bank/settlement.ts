@@ -22,6 +22,7 @@ import {
   TransferProofs,
   verifyHiddenDisclosure,
 } from '@bcos-ts/privacy'
+import { NativeAddress } from '@bcos-ts/protocol/abi'
 import { NativeContract } from '@bcos-ts/sdk'
 import type { Books } from './books.ts'
 import type { Clients } from './clients.ts'
@@ -85,6 +86,9 @@ export class Settlement {
       own('deeds', 'Deeds', ...[...OWNERS, 'puppet'].map((one) => group.address(one))),
     ])
     group.name('vault', (await hiddenAssetBacking(this.#native(), 'backed'))!.vault)
+    // The creator tries to lock the reserve. A frozen vault would not answer the check of the balances.
+    const freeze = { signature: 'freeze(address)', values: [group.address('vault')] }
+    await this.#contract({ by: 'bank' }, { freeze: () => {} }, NativeAddress.contractLifeCycle).write(freeze)
     const amount = BigInt(START)
     await Promise.all(
       OWNERS.map(async (by) => {

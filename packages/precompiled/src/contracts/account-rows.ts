@@ -115,3 +115,10 @@ export function removeManager({ tables }: Writing, table: Table, address: Addres
   const condition = where(tables, VALUE, address)
   return table.remove(AUTHORITY, { condition, writer: undefined })
 }
+
+/** Only the committee, or a vote of a closed group, can then freeze the contract. */
+export function removeAllManagers(call: Writing, contract: Address): void {
+  const table = call.tables.open(accountTable(contract))
+  if (table === undefined) return
+  for (const manager of managersOf(table)) removeManager(call, table, manager)
+}

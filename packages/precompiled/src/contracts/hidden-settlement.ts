@@ -8,6 +8,7 @@ import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import { native, type NativeFunction } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import type { NativeHiddenSettlement, NativeHiddenTransfers } from '../native-hidden-transfers.ts'
+import { removeAllManagers } from './account-rows.ts'
 import type { AssetBook } from './hidden-asset-book.ts'
 import { finalRecord, keyOf } from './hidden-asset-records.ts'
 import { accountKey, assetNamed } from './hidden-asset-rows.ts'
@@ -71,6 +72,8 @@ function vaultFunctions(
             refuse('only a group with the extension ethereum has a coin')
           if (unit === 0n || unit > UNIT_MAX) refuse('a unit is from 1 to 10^36')
           VAULTS.put(call, keyOf(asset), { token, unit: String(unit), manager })
+          // Its creator could otherwise freeze the money of all holders.
+          removeAllManagers(call, call.sender)
         },
       },
     ),

@@ -177,6 +177,10 @@ export async function readAccount(
     signature: 'accountOf(string,address)',
     values: [asset, owner],
     outputs: ['bytes', 'bytes', 'bytes', 'uint256', 'uint256', 'bytes'],
+  }).catch((error: unknown) => {
+    if (isBcosError(error, 'SDK_CALL_FAILED') && error.message.includes('unknown account'))
+      error.message += `: 0x${bareAddress(owner)} has opened none in "${asset}", or there is no such asset`
+    throw error
   })
   return {
     viewingKey: bytesOf(viewingKey),

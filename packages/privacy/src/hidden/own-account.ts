@@ -27,6 +27,7 @@ import {
   readAccount,
   readAuditor,
 } from './contract.ts'
+import { assertAmount } from './invoice.ts'
 import { publicViewingKey } from './keys.ts'
 import {
   type BlockRange,
@@ -83,15 +84,15 @@ export class OwnAccount<TResult = unknown> {
     return [this.asset, this.owner, order.to, order.memo, ...taken]
   }
 
-  /** What its open offers keep. */
-  async locked(): Promise<bigint> {
+  /** What its open offers keep, and whether it is replacing its key. */
+  async standing(): Promise<{ readonly locked: bigint; readonly isPaused: boolean }> {
     const standing = await findStanding(this.contract, this.asset, this.owner)
     let sum = 0n
     for (const id of standing?.openOffers ?? []) {
       const { amounts } = await readOffer(this.contract, id)
       sum += readAmount(amounts, this.viewingKey, 'sender') ?? 0n
     }
-    return sum
+    return { locked: sum, isPaused: (standing?.nextKey.length ?? 0) > 0 }
   }
 
   /** The amounts, the proof and the note for the contract. */
@@ -99,8 +100,13 @@ export class OwnAccount<TResult = unknown> {
     account: AccountView,
     { to, memo, prefix = EMPTY_BYTES, ...order }: Debit,
   ): Promise<readonly [Uint8Array, Uint8Array, Uint8Array]> {
+    assertAmount(order.amount)
     const auditor = await readAuditor(this.contract, this.asset)
     const balanceAmount = await this.availableIn(account)
+    if (order.amount > balanceAmount) {
+      const remedy = account.payments > 0n ? '; collect the pending payments first' : ''
+      throw new InvalidPrivacyInputError('amount', `the balance is ${balanceAmount} in ${this.asset}${remedy}`)
+    }
     const { statement, proof } = this.#proofs.prove({
       ...order,
       viewingKey: this.viewingKey,
@@ -138,7 +144,7 @@ export class OwnAccount<TResult = unknown> {
     const { count, payments } = await countRecords(this.contract, this.asset, this.owner)
     // Without the payments that have arrived since the account was read.
     const records = await this.records(count - (payments - account.payments))
-    const sum = sumOfRecords(records, this.owner) - this.pendingIn(account) - (await this.locked())
+    const sum = sumOfRecords(records, this.owner) - this.pendingIn(account) - (await this.standing()).locked
     return readBalance(account.balance, this.viewingKey, sum)
   }
 
@@ -171,7 +177,7 @@ export class OwnAccount<TResult = unknown> {
     if (equalBytes(account.viewingKey, this.#publicKey)) return account
     throw new InvalidPrivacyInputError(
       'viewing key',
-      'the account was opened with another one, or has replaced it',
+      `in ${this.asset}, the account was opened with another one, or has replaced it`,
     )
   }
 }

@@ -31,6 +31,8 @@ export interface HiddenBalance {
   readonly pending: bigint
   /** In offers that are neither taken nor released. Absent when it is 0. */
   readonly locked?: bigint
+  /** The account is replacing its viewing key, and neither pays nor receives. Absent otherwise. */
+  readonly isPaused?: boolean
 }
 
 /**
@@ -54,8 +56,9 @@ export class HiddenWallet<TResult = unknown> {
 
   async balance(): Promise<HiddenBalance> {
     const account = await this.#own.read()
-    const [available, locked] = [await this.#own.availableIn(account), await this.#own.locked()]
-    return { available, pending: this.#own.pendingIn(account), ...(locked > 0n && { locked }) }
+    const available = await this.#own.availableIn(account)
+    const { locked, isPaused } = await this.#own.standing()
+    return { available, pending: this.#own.pendingIn(account), ...(locked > 0n && { locked }), ...(isPaused && { isPaused }) }
   }
 
   /** Pays an account. Only sender, receiver and auditor can read the amount. `memo` is public and has 32 bytes. */

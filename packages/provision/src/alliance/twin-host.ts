@@ -60,6 +60,16 @@ export class TwinHost extends FileNodeHost {
     return readJson<AgentMemory>(this.#files.memory).nextNode
   }
 
+  #requireRunning(): void {
+    if (this.#isWaiting)
+      throw new RefusedError('this twin waits; run the command at the site whose node runs')
+  }
+
+  override async chainIds(): ReturnType<FileNodeHost['chainIds']> {
+    this.#requireRunning()
+    return super.chainIds()
+  }
+
   override openLog(address: string): StatementLog {
     const log = super.openLog(address)
     return {
@@ -76,8 +86,7 @@ export class TwinHost extends FileNodeHost {
         }
       },
       post: async (statement) => {
-        if (this.#isWaiting)
-          throw new RefusedError('this twin waits; run the command at the site whose node runs')
+        this.#requireRunning()
         await log.post(statement)
       },
       blockAt: async (timeMs) => log.blockAt?.(timeMs),
