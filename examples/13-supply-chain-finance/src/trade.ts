@@ -63,7 +63,8 @@ await receivablesOf(buyer).send('confirm', 1)
 const delivery = { contract: sale.address, signature: 'sell(bytes32,address,uint256)', values: [receivables.address, 1] }
 const terms = { amount: PRICE, delivery }
 await catchUp(bank, buyer)
-const offer = await money.offer({ ...terms, to: addressOf(supplier.account), expiresAt: Date.now() + 3_600_000 })
+const { timestamp } = await bank.client.getBlockHeaderByNumber(await bank.client.getBlockNumber())
+const offer = await money.offer({ ...terms, to: addressOf(supplier.account), expiresAt: Number(timestamp) + 3_600_000 })
 await catchUp(supplier, bank)
 await income.take(offer.id, terms)
 const [owner] = await receivablesOf(supplier).call('ownerOf', 1)

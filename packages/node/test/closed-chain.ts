@@ -68,6 +68,7 @@ export interface ClosedChainInit {
   readonly approvals?: ClosedGroup['approvals']
   readonly isOpen?: boolean
   readonly hasDocuments?: boolean
+  readonly hasHiddenSettlement?: boolean
   readonly groupId?: number
   readonly suite?: CryptoSuite
   readonly rules?: VersionRules
@@ -101,6 +102,7 @@ export class ClosedChain {
       rules,
       ...(init.ethereum !== undefined && { ethereum: init.ethereum }),
       ...(init.isOpen !== true && { closed }),
+      ...(init.hasHiddenSettlement && { privateExtensions: ['hidden_settlement' as const] }),
       ...(init.hasDocuments && { privateExtensions: ['documents' as const] }),
     }
     if (init.storage === undefined) await storage.start()

@@ -29,7 +29,7 @@ it('a stored chain with vaults, offers and changes of keys keeps its states and 
   expect([successes, toHex(chain.store.headHash())]).toMatchInlineSnapshot(`
     [
       170,
-      "57353ea09e0275c11458479f528cbab5ecb92474b3ec64f5014807f9c5313272",
+      "d4beb48f034848c64aabf66cad28ebfe063fc4674ebec9df8649fa03d66922fa",
     ]
   `)
 })

@@ -423,6 +423,11 @@ describe('a viewing key', () => {
       await expect(allowHiddenAuditor(other, asset, publicViewingKey(third))).rejects.toThrow(
         'system configuration',
       )
+    const setRight = (verb: string) => send(ADMINISTRATOR, NativeAddress.permission, `${verb}(string,string)`, '_sys_config_', `0x${bob}`)
+    await setRight('insert')
+    await allowHiddenAuditor(world.client(BOB), asset, publicViewingKey(third))
+    await setRight('remove')
+    await expect(replaceHiddenAuditor(creator, asset, change)).rejects.toThrow('two of three')
     await allowHiddenAuditor(creator, asset, publicViewingKey(third))
     await replaceHiddenAuditor(creator, asset, change)
     const recovering = wallet(BOB, asset, next)

@@ -3,17 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
 import { type generateAccountKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
-import {
-  createBackedAsset,
-  createHiddenAsset,
-  createViewingKey,
-  HIDDEN_ASSET_ADDRESS,
-  hiddenAssetBacking,
-  HiddenWallet,
-  issueHiddenAsset,
-  publicViewingKey,
-  verifyHiddenDisclosure,
-} from '@bcos-ts/privacy'
+import { createBackedAsset, createHiddenAsset, createViewingKey, HIDDEN_ASSET_ADDRESS, hiddenAssetBacking, HiddenWallet, issueHiddenAsset, publicViewingKey, reportHiddenAsset, verifyHiddenDisclosure } from '@bcos-ts/privacy'
 import { accountOf, NativeContract, verifyEvidence } from '@bcos-ts/sdk'
 import { compileContract, compileText, INCLUDED_FOLDER, sourcesOfFile } from '@bcos-ts/solidity'
 import type { Locator, Page } from 'playwright-core'
@@ -102,10 +92,11 @@ export async function tradeInBrowser(init: TradeInit): Promise<void> {
   const { newKey, fill, perform, told } = await openForm(init)
   const key = await newKey()
   await perform('open', { key })
-  await perform('deposit', { token: goods, amount: '1900' })
+  await perform('deposit', { token: goods, amount: '1,900' })
   await perform('open', { asset: 'bond' })
   await perform('collect')
   const item = { sale, goods, item: '7' }
+  await perform('offer', { ...item, sale: other, account: other, amount: '1', minutes: '60' }, 'no contract has this address')
   await perform('offer', { ...item, account: other, amount: '1234', minutes: '60' })
   const offer = await told()
   await check('offer')
@@ -148,7 +139,21 @@ export async function tradeInBrowser(init: TradeInit): Promise<void> {
   )
   await perform('recover', { key: found, file: answer })
   await perform('withdraw', { amount: '600' })
+  await createAndChangeAuditor(init, market)
   await audit(init, market, receipt.transactionHash)
+}
+
+async function createAndChangeAuditor(init: TradeInit, { contract, goods, auditorFile }: Awaited<ReturnType<typeof setUp>>): Promise<void> {
+  const { newKey, fill, perform, told } = await openForm(init)
+  const [asset, next] = ['fen', await newKey()]
+  await perform('showKey', { key: auditorFile })
+  await perform('create', { asset, token: goods, unit: '100', auditorKey: await told() })
+  expect(await hiddenAssetBacking(contract, asset)).toMatchObject({ unit: 100n })
+  const file = await init.saved(await fill('changeAuditor', { asset, file: next }))
+  await perform('replaceAuditor', { asset, file })
+  await perform('showKey', { key: next })
+  const { events } = await reportHiddenAsset(contract, { asset, viewingKey: init.auditor.secretKey })
+  expect(events).toMatchObject([{ kind: 'auditor', detail: await told() }])
 }
 
 async function audit(
@@ -164,6 +169,7 @@ async function audit(
   await page.getByLabel('Asset', { exact: true }).fill('cny')
   await decrypt()
   await page.getByText('The vault has 1,300 and owes 1,300').waitFor()
+  await page.getByText('in one hidden unit: 1').waitFor()
   for (const name of ['Deposit', 'Withdrawal', 'New key', 'Recovery'])
     await page.getByRole('cell', { name, exact: true }).waitFor()
   await set((await hiddenAssetBacking(contract, 'cny'))!.vault, 1000)

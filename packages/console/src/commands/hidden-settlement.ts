@@ -2,7 +2,7 @@
  * Commands that hide a token, and that buy and swap with hidden money.
  * @module
  */
-import { to0x, toHex } from '@bcos-ts/common'
+import { to0x } from '@bcos-ts/common'
 import {
   createBackedAsset,
   createHiddenTransferVerifier,
@@ -11,8 +11,6 @@ import {
   type HiddenOfferTerms,
   releaseHiddenOffer,
 } from '@bcos-ts/privacy'
-import { TransactionStatus, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { encodeCall } from '@bcos-ts/protocol/abi'
 import type { Arguments } from '../arguments.ts'
 import type { ConsoleCommand } from '../command.ts'
 import { functionCallOf } from '../contract-call.ts'
@@ -68,24 +66,14 @@ const amountIn = (args: Arguments, name = 'amount'): bigint => BigInt(args.get(n
 async function deliveryOf(session: Session, args: Arguments): Promise<HiddenDelivery> {
   const name = args.get('contract')
   const address = await addressOf(session, name, args.get('contractAddress'))
-  const code = String(await session.ask('getCode', address))
-  if (code === '0x')
-    throw new ConsoleStateError(address, 'no contract has this address')
   const anyOffer = { text: OFFER_EXAMPLE, isQuoted: false, start: 0 }
-  const { item, signature, values } = functionCallOf({
+  const { signature, values } = functionCallOf({
     abi: await abiOf(session, name, address),
     address,
     function: args.get('function'),
     values: { fitting: (counts) => [anyOffer, ...args.fitting(counts.map((count) => count - 1))] },
     errors: [],
   })
-  // An offer for a wrong contract would lock its money until it expires. A proxy lacks the selector, but gives a reason.
-  const data = encodeCall(item, values, await session.suite())
-  const { status, output } = await session.client.call(ZERO_ADDRESS, address, data)
-  if (status === TransactionStatus.contractFrozen) throw new ConsoleStateError(address, 'the contract is frozen')
-  const selector = toHex(data.subarray(0, 4)).replace(/^(?:00)+/, '')
-  if (output.length === 0 && !code.includes(selector))
-    throw new ConsoleStateError(address, `the contract at this address has no function ${signature}`)
   return { contract: address, signature, values: values.slice(1) }
 }
 

@@ -4,6 +4,7 @@
  */
 import { bareHex, fromHex, isHex } from '@bcos-ts/common'
 import { type BlockRange, HIDDEN_ASSET_ADDRESS, HiddenWallet } from '@bcos-ts/privacy'
+import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { accountOf, NativeContract, type NativeResult, type SigningAccount } from '@bcos-ts/sdk'
 import { keyOfFile, openAccountFile } from '@bcos-ts/shell'
 import type { Arguments } from '../arguments.ts'
@@ -32,7 +33,7 @@ const ANY_KEY = new Uint8Array(32).fill(1)
 export async function contract(session: Session, reader?: SigningAccount): Promise<NativeContract> {
   const { client } = session
   const account = reader ?? (await session.user()).account
-  const answer = await client.call(account.address, HIDDEN_ASSET_ADDRESS, ANY_FUNCTION)
+  const answer = await client.call(ZERO_ADDRESS, HIDDEN_ASSET_ADDRESS, ANY_FUNCTION)
   if (answer.status === 0) return new NativeContract({ client, account }, HIDDEN_ASSET_ADDRESS)
   throw new ConsoleStateError(
     `group ${session.groupId}`,

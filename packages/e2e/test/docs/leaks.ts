@@ -1,4 +1,5 @@
 /** Collects what an organisation has stored and received, and searches it for a secret in the usual encodings. */
+import { Buffer } from 'node:buffer'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { bigIntToBytes } from '@bcos-ts/common'

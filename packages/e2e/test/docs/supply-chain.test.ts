@@ -1,5 +1,6 @@
 // @module-tag long
 /** The guide and the example, on one alliance. `BCOS_TS_SCREENSHOTS=FOLDER` also writes the pictures of the guide. */
+import { Buffer } from 'node:buffer'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Client, Documents, httpTransport } from '@bcos-ts/sdk'
@@ -88,7 +89,7 @@ describe('supply-chain finance', () => {
     const [, link = ''] = await reader.start(web).printed(/(http:\S+#login=\S+)\n/)
     const browser = await openBrowser()
     onTestFinished(() => browser.close())
-    const page = await browser.newPage({ viewport: { width: 1440, height: 720 }, locale: 'en-GB' })
+    const page = await browser.newPage({ viewport: { width: 1440, height: 860 }, locale: 'en-GB' })
     const errors = errorsOf(page)
     const follow = (name: string) => page.getByRole('link', { name, exact: true }).click()
     await page.goto(link)

@@ -27,14 +27,7 @@ import {
   type HiddenAccount,
   putAccount,
 } from './hidden-asset-rows.ts'
-import {
-  DETAILS,
-  firstAuditor,
-  KEY_CHANGES,
-  putStanding,
-  standingOf,
-  vaultManager,
-} from './hidden-settlement-rows.ts'
+import { CONSENTS, DETAILS, firstAuditor, KEY_CHANGES, putStanding, standingOf, vaultManager } from './hidden-settlement-rows.ts'
 import { chargeTransfer, chargeWork } from './hidden-transfers.ts'
 import { systemTable } from './rows.ts'
 import { committedConfig } from './system-config.ts'
@@ -42,6 +35,7 @@ import { committedConfig } from './system-config.ts'
 const POINT_BYTES = 33
 const PAIR_BYTES = 2 * POINT_BYTES
 const LINK_BYTES = 32
+const VOTE = 'vote'
 const TALLY_RECORDS = 100n
 const GAS = { call: 20_000, record: 3000 } as const
 /** Milliseconds on a slow processor. */
@@ -138,21 +132,22 @@ export class KeyBook {
 
   /** The group agrees to a new key of the auditor. An empty key takes that back. */
   allowAuditor(call: NativeFrame, asset: ByteText, key: Uint8Array): number {
-    const { tables, origin, sender } = call
+    const { origin, sender } = call
     const old = this.#auditorOf(call, asset)
     if (key.length > 0) this.#assertNew(key, old)
-    if (committedConfig(tables, CLOSED_GROUP_KEY) !== undefined) {
+    if (isClosed(call)) {
       const called = native('allowAuditor(string asset, string key)', { run: () => undefined })
       const args = [keyOf(asset), toHex(key)]
       const vote = runByVote(call, { address: HIDDEN_ASSET_ADDRESS, called, args })
       if (vote instanceof CodeWord) return vote.code
     } else if (
       sender !== origin ||
-      !systemTable(tables, SystemTableName.config).isAuthorized(origin)
+      !speaksForGroup(call, origin)
     ) {
       refuse('only an account that may change the system configuration can do this')
     }
     putStanding(call, [asset, ZERO_ADDRESS], { next_key: toHex(key) })
+    CONSENTS.put(call, keyOf(asset), { giver: isClosed(call) ? VOTE : origin })
     return 1
   }
 
@@ -167,7 +162,8 @@ export class KeyBook {
     const old = this.#auditorOf(call, asset)
     const { issuer } = assetNamed(call, asset)
     const isCreator = call.sender === (vaultManager(call, asset) ?? issuer)
-    const isAllowed = standingOf(call, id)('next_key') === toHex(key)
+    const giver = CONSENTS.find(call, keyOf(asset))?.('giver')
+    const isAllowed = standingOf(call, id)('next_key') === toHex(key) && giver !== undefined && speaksForGroup(call, giver)
     this.#assertNew(key, old)
     if ([isCreator, !isLost(link), isAllowed].filter(Boolean).length < 2)
       refuse(
@@ -194,6 +190,15 @@ export class KeyBook {
     if (!this.#proofs.isKey(key)) refuse('a viewing key is a compressed point of 33 bytes')
     if (equalBytes(key, old)) refuse('this is the present key')
   }
+}
+
+function isClosed({ tables }: NativeFrame): boolean {
+  return committedConfig(tables, CLOSED_GROUP_KEY) !== undefined
+}
+
+/** A consent ends with the right of its giver, such as when the group gets a committee or is closed. */
+function speaksForGroup(call: NativeFrame, giver: string): boolean {
+  return isClosed(call) ? giver === VOTE : systemTable(call.tables, SystemTableName.config).isAuthorized(giver)
 }
 
 export function auditorOfRecord(call: NativeFrame, id: AccountId, index: bigint): Uint8Array {

@@ -79,6 +79,8 @@ export const KEY_CHANGES: Rows<'block' | 'records' | 'old_key' | 'new_key' | 'li
 export const DETAILS: Rows<'offer' | 'auditor'> = new Rows('h_record_details', ['offer', 'auditor'])
 /** By account and number: the offers that it has made or got. */
 export const OFFER_LISTS: Rows<'offer'> = new Rows('h_offer_lists', ['offer'])
+/** By asset: the account that has agreed to the auditor's next key for the group, or `vote`. */
+export const CONSENTS: Rows<'giver'> = new Rows('h_consents', ['giver'])
 
 const STANDING = {
   offers: '0',

@@ -41,6 +41,8 @@ export interface HiddenAssetContract<TResult = unknown> {
   at?(address: string): HiddenAssetContract<TResult>
   /** Deploys the code for the name of the chain's suite. `createBackedAsset` needs it. */
   deploy?(codeFor: (suite: string) => Uint8Array): Promise<TResult>
+  /** With it, a wallet refuses an offer whose contract is missing or frozen, or lacks the function. */
+  whyNotCallable?(call: ContractCall): Promise<string | undefined>
 }
 
 /** A client that only reads. */

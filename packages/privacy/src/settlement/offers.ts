@@ -60,6 +60,7 @@ export async function makeOffer<TResult>(
   if (invoice !== undefined && invoice.amount !== amount)
     throw new InvalidPrivacyInputError('invoice', 'it is for another amount')
   await assertSettlement(own.contract)
+  await assertDeliverable(own, id, delivery)
   const memo = invoice?.id ?? new Uint8Array(32)
   const payment = await own.payment({
     to,
@@ -99,6 +100,7 @@ export async function takeOffer<TResult>(
   const { offer } = stored
   if (!asksFor(stored, delivery))
     refuse(`the offer is for another delivery: ${offer.call} of ${offer.contract}`)
+  await assertDeliverable(own, offer.id, delivery)
   const call = { signature: delivery.signature, values: [offer.id, ...delivery.values] }
   return contractAt(own.contract, delivery.contract).write(call)
 }
@@ -145,6 +147,13 @@ async function offerFor(own: OwnAccount, id: string, amount: bigint): Promise<St
   if (!opens(offered, { viewingKey: own.viewingKey, amount }))
     refuse('the offer pays another amount')
   return stored
+}
+
+/** An offer for a wrong contract would lock its money until it expires. */
+async function assertDeliverable(own: OwnAccount, id: string, { contract, signature, values }: HiddenDelivery): Promise<void> {
+  if (contract === HIDDEN_ASSET_ADDRESS) return
+  const reason = await own.contract.at?.(contract).whyNotCallable?.({ signature, values: [id, ...values] })
+  if (reason !== undefined) refuse(`0x${bareAddress(contract)} cannot deliver: ${reason}`)
 }
 
 function asksFor({ offer, terms }: StoredOffer, delivery: HiddenDelivery): boolean {

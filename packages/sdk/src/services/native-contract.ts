@@ -1,5 +1,5 @@
-import { bareHex, concatBytes } from '@bcos-ts/common'
-import { type Address, resultCodeMessage } from '@bcos-ts/protocol'
+import { bareHex, concatBytes, toHex } from '@bcos-ts/common'
+import { type Address, resultCodeMessage, TransactionStatus } from '@bcos-ts/protocol'
 import {
   type AbiValue,
   decodeAbi,
@@ -92,6 +92,19 @@ export class NativeContract {
   /** The returned bytes of a function. */
   readOutput(call: NativeCall): Promise<Uint8Array> {
     return this.client.read(this.account.address, this.address, this.#encode(call))
+  }
+
+  /** Why a deployed contract can run this function for nobody. `undefined` when no such reason is seen. */
+  async whyNotCallable(call: NativeCall): Promise<string | undefined> {
+    const code = String(await this.client.request('getCode', `0x${this.address}`))
+    if (code === '0x') return 'no contract has this address'
+    const data = this.#encode(call)
+    const { status, output } = await this.client.call(this.account.address, this.address, data)
+    if (status === TransactionStatus.contractFrozen) return 'the contract is frozen'
+    // A proxy lacks the selector, but passes on a result or a reason.
+    const selector = toHex(data.subarray(0, 4)).replace(/^(?:00)+/, '')
+    const isKnown = status === 0 || output.length > 0 || code.includes(selector)
+    return isKnown ? undefined : `the contract has no function ${call.signature}`
   }
 
   /** The parsed JSON text that a function returns. */

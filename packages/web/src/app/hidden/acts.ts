@@ -1,5 +1,5 @@
 /**
- * What an owner or an auditor can do in the browser, and the fields that each act needs besides asset and viewing key.
+ * What an owner, a creator or an auditor can do in the browser, and the fields that each act needs besides asset and viewing key.
  * @module
  */
 import type {
@@ -31,10 +31,19 @@ export const ACTS = {
   recover: ['answer'],
   cancel: [],
   answer: ['account', 'publicKey'],
+  showKey: [],
+  create: ['token', 'unit', 'auditorKey'],
+  changeAuditor: ['newKey'],
+  replaceAuditor: ['change'],
 } as const
 
 export type Act = keyof typeof ACTS
 export type ActField = (typeof ACTS)[Act][number]
+
+export const needsKey = (act: Act): boolean => !['release', 'cancel', 'create', 'replaceAuditor'].includes(act)
+
+/** These send no transaction, so a regulator may use them. */
+export const isLocal = (act: Act): boolean => ['answer', 'showKey', 'changeAuditor'].includes(act)
 
 export interface ActOrder {
   readonly act: Act
@@ -50,7 +59,7 @@ export interface ActOrder {
 export interface ActResult {
   /** For the other party: the id of an offer, or a public key. */
   readonly text?: string
-  /** Of the auditor. */
+  /** Of the auditor: for a recovery, or for the change of its own key. */
   readonly answer?: string
   readonly disclosed?: { readonly disclosure: HiddenDisclosure; readonly result: string }
   readonly account?: {

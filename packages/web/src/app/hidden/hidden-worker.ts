@@ -18,6 +18,7 @@ import {
   reportHiddenAsset,
 } from '@bcos-ts/privacy'
 import { decodeAbi, decodeEvent, type DecodedAbiValue } from '@bcos-ts/protocol/abi'
+import { needsKey } from './acts.ts'
 import { perform } from './perform.ts'
 import type {
   CallAnswer,
@@ -44,8 +45,9 @@ function contractOf(address: string, at = HIDDEN_ASSET_ADDRESS): HiddenAssetCont
   return {
     account: { address },
     at: (other) => contractOf(address, other),
-    read: (call) => ask({ call, at, isWrite: false }),
-    write: async (call) => String(await ask({ call, at, isWrite: true })),
+    read: (call) => ask({ call, at, kind: 'read' }),
+    write: async (call) => String(await ask({ call, at, kind: 'write' })),
+    whyNotCallable: async (call) => String(await ask({ call, at, kind: 'check' })) || undefined,
   }
 }
 
@@ -58,12 +60,13 @@ async function answer({
   question,
 }: HiddenJob): Promise<HiddenAnswer> {
   const keyIn = (file: Uint8Array): Uint8Array => openKeyFile(file).open(password).secretKey
+  if ('act' in question) {
+    const deploy = async (codeFor: (suite: string) => Uint8Array): Promise<string> =>
+      String(await ask({ call: { signature: '', values: [codeFor(suiteName)] }, at: '', kind: 'deploy' }))
+    const viewingKey = needsKey(question.act) ? keyIn(key) : key
+    return { records: [], done: await perform({ ...contractOf(question.owner), deploy }, question, viewingKey, keyIn) }
+  }
   const viewingKey = keyIn(key)
-  if ('act' in question)
-    return {
-      records: [],
-      done: await perform(contractOf(question.owner), question, viewingKey, keyIn),
-    }
   if ('listed' in question) {
     const earlier = await earlierAuditorKeys(
       contract,

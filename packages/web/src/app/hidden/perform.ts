@@ -3,14 +3,7 @@
  * @module
  */
 import { fromHex, isBcosError, textOfFile, to0x } from '@bcos-ts/common'
-import {
-  answerHiddenRecovery,
-  hiddenAssetBacking,
-  type HiddenAssetContract,
-  HiddenWallet,
-  publicViewingKey,
-  releaseHiddenOffer,
-} from '@bcos-ts/privacy'
+import { answerHiddenRecovery, createAuditorChange, createBackedAsset, hiddenAssetBacking, type HiddenAssetContract, HiddenWallet, publicViewingKey, releaseHiddenOffer, replaceHiddenAuditor } from '@bcos-ts/privacy'
 import type { Act, ActField, ActOrder, ActResult } from './acts.ts'
 
 /** The result of a write is the hash of its transaction. `keyIn` opens a further key file. */
@@ -21,10 +14,12 @@ export async function perform(
   keyIn: (file: Uint8Array) => Uint8Array,
 ): Promise<ActResult> {
   const text = (field: ActField): string => texts[field] ?? ''
+  const number = (field: ActField): bigint => BigInt(text(field).replaceAll(',', ''))
+  const bytesInFile = (): Uint8Array => fromHex(textOfFile(file).replaceAll(/\s/g, ''))
   const wallet = new HiddenWallet({ contract, asset, viewingKey })
-  const [to, amount] = [text('account'), BigInt(text('amount'))]
-  const terms = { to, amount, expiresAt: nowMs + 60_000 * Number(text('minutes')) }
-  const price = { asset: text('priceAsset'), amount: BigInt(text('price')) }
+  const [to, amount] = [text('account'), number('amount')]
+  const terms = { to, amount, expiresAt: nowMs + 60_000 * Number(number('minutes')) }
+  const price = { asset: text('priceAsset'), amount: number('price') }
   const delivery = {
     contract: text('sale'),
     signature: `sell(bytes32,${text('goods').startsWith('0x') ? 'address,uint256' : 'string,string'})`,
@@ -53,7 +48,7 @@ export async function perform(
     },
     release: () => releaseHiddenOffer(contract, text('offer')),
     disclose: async () => {
-      const disclosed = await wallet.disclose(Number(text('record')))
+      const disclosed = await wallet.disclose(Number(number('record')))
       // Evidence is final only with a later block.
       await contract.write({ signature: 'versionOf(string)', values: [asset] })
       return { disclosed }
@@ -63,12 +58,19 @@ export async function perform(
       await wallet.requestRecovery()
       return { text: to0x(publicViewingKey(viewingKey)) }
     },
-    recover: () => wallet.recover(fromHex(textOfFile(file).replaceAll(/\s/g, ''))),
+    recover: () => wallet.recover(bytesInFile()),
     cancel: () => wallet.cancelKeyChange(),
     answer: async () => {
       const request = { asset, owner: to, newKey: fromHex(text('publicKey')), viewingKey }
       return { answer: to0x(await answerHiddenRecovery(contract, request)) }
     },
+    showKey: async () => ({ text: to0x(publicViewingKey(viewingKey)) }),
+    create: () => createBackedAsset(contract, asset, { token: text('token'), unit: number('unit'), auditor: fromHex(text('auditorKey')) }),
+    changeAuditor: async () => {
+      const keys = { asset, oldKey: viewingKey, viewingKey: keyIn(file) }
+      return { answer: to0x(await createAuditorChange(contract, keys)) }
+    },
+    replaceAuditor: () => replaceHiddenAuditor(contract, asset, bytesInFile()),
   }
   const result = await acts[act]()
   return typeof result === 'string' ? {} : result

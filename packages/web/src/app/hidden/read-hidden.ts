@@ -52,7 +52,8 @@ export interface HiddenAnswer {
 export interface WorkerCall {
   readonly call: NativeCall
   readonly at: string
-  readonly isWrite: boolean
+  /** `deploy` has the code as its only value. */
+  readonly kind: 'read' | 'write' | 'check' | 'deploy'
 }
 
 /** A write gives the hash of its transaction. */
@@ -68,6 +69,16 @@ export type FromWorker =
 /** Sending only these again would look as if the whole act were done. */
 const PREPARATION = /^(?:approve|announceKey|tallyRecords|paymentAt|versionOf)\(/
 
+type Service = (contract: NativeContract, call: NativeCall) => Promise<readonly DecodedAbiValue[]>
+const SERVICES: Readonly<Record<WorkerCall['kind'], Service>> = {
+  read: (contract, call) => contract.read(call),
+  write: async (contract, call) => [(await contract.write(call)).receipt.transactionHash],
+  check: async (contract, call) => [(await contract.whyNotCallable(call)) ?? ''],
+  deploy: async (contract, { values: [code] }) => [
+    (await contract.deploy(() => (code instanceof Uint8Array ? code : new Uint8Array()))).receipt.transactionHash,
+  ],
+}
+
 /** Runs a thread, which ends with its key when it has answered, or at the signal. */
 export function readHidden(
   user: NativeUser,
@@ -78,15 +89,11 @@ export function readHidden(
   const post = (message: HiddenJob | CallAnswer): void => worker.postMessage(message, [])
   return new Promise<HiddenAnswer>((resolve, reject) => {
     let failure: unknown
-    const serve = async ({ call, at, isWrite }: WorkerCall): Promise<void> => {
+    const serve = async ({ call, at, kind }: WorkerCall): Promise<void> => {
       const contract = new NativeContract(user, bareHex(at).toLowerCase())
       onCall?.()
       try {
-        post({
-          values: isWrite
-            ? [(await contract.write(call)).receipt.transactionHash]
-            : await contract.read(call),
-        })
+        post({ values: await SERVICES[kind](contract, call) })
       } catch (error) {
         failure = error
         const isLost = isOutcomeUnknown(error) && !isBcosError(failure, 'SDK_TRANSACTION_REFUSED')

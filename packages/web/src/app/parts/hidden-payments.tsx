@@ -168,13 +168,15 @@ export function Backing({
         {t('backedNot')}
       </p>
     )
-  const { isCovered, reserve, owed = 0n, token } = backing
+  const { isCovered, reserve, owed = 0n, token, unit } = backing
   return (
     <p class={`notice ${isCovered ? 'good' : 'bad'}`}>
       {name}
       {reserve !== undefined && !isCovered && `${t('backedShort')} `}
       {reserve === undefined ? t('backedUnknown') : t('backed', { reserve, owed })}{' '}
       <span class="code long">{token}</span>
+      <br />
+      {t('backedUnit', { unit })}
     </p>
   )
 }

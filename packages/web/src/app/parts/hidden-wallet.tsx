@@ -1,7 +1,7 @@
 import { systemClock, utf8 } from '@bcos-ts/common'
 import { type Evidence, NativeContract, type SigningAccount } from '@bcos-ts/sdk'
 import { useState } from 'preact/hooks'
-import { type Act, type ActField, type ActResult, ACTS } from '../hidden/acts.ts'
+import { type Act, type ActField, type ActResult, ACTS, isLocal, needsKey } from '../hidden/acts.ts'
 import { HIDDEN_ADDRESS, readHidden } from '../hidden/read-hidden.ts'
 import { callServer } from '../net/server.ts'
 import { type Outcome, OutcomeText, useAction, useTask } from '../state/action.tsx'
@@ -18,20 +18,21 @@ import { AddressLink } from './references.tsx'
 import { Table } from './table.tsx'
 
 const WITHOUT_SETTLEMENT: readonly Act[] = ['show', 'open', 'collect', 'pay', 'withdraw']
-const FILES: ReadonlySet<ActField> = new Set(['priceKey', 'newKey', 'answer'])
-const [NUMBER, ADDRESS] = [String.raw`\d{1,20}`, '0x[0-9a-fA-F]{40}']
+const FILES: ReadonlySet<ActField> = new Set(['priceKey', 'newKey', 'answer', 'change'])
+const [NUMBER, ADDRESS] = [String.raw`\d{1,37}|[1-9]\d{0,2}(,\d{3}){1,12}`, '0x[0-9a-fA-F]{40}']
 const PATTERNS: Readonly<Partial<Record<ActField, string>>> = {
   amount: NUMBER,
   price: NUMBER,
   minutes: NUMBER,
   record: NUMBER,
+  unit: NUMBER,
   account: ADDRESS,
   sale: ADDRESS,
 }
 
 const isAct = (name: string): name is Act => name in ACTS
 
-/** The acts that the group and the user's role allow. The auditor's answer sends nothing. */
+/** The acts that the group and the user's role allow. */
 function useActs(): readonly Act[] {
   const { client } = useChain()
   const contract = new NativeContract({ client, account: useReader() }, HIDDEN_ADDRESS.slice(2))
@@ -42,7 +43,7 @@ function useActs(): readonly Act[] {
   )
   if (value === undefined) return []
   const all = value.length > 0 ? Object.keys(ACTS).filter(isAct) : WITHOUT_SETTLEMENT
-  return all.filter((act) => mayWrite || act === 'answer')
+  return all.filter((act) => mayWrite || isLocal(act))
 }
 
 /** The hidden account of the user's key. */
@@ -61,7 +62,7 @@ export function HiddenWalletPanel() {
       setResult(done ?? {})
       return { isGood: done !== undefined, text: t(done ? 'done' : 'walletInterrupted') }
     }
-    return act === 'answer' ? task.run(() => work(reader)) : action.run(work)
+    return isLocal(act) ? task.run(() => work(reader)) : action.run(work)
   }
   const onChoose = (name: string): void => {
     choose(name)
@@ -89,10 +90,10 @@ export function HiddenWalletPanel() {
             </select>
           </Field>
           <Field label={t('walletAsset')}>
-            <input name="asset" required spellcheck={false} />
+            <input name="asset" required={act !== 'showKey'} spellcheck={false} />
           </Field>
           <Field label={t(keyLabel)}>
-            <input name="key" type="file" required />
+            <input name="key" type="file" required disabled={!needsKey(act)} />
           </Field>
           <Field label={t('keyFilePassword')} hint={t('ifEncrypted')}>
             <input name="password" type="password" autoComplete="off" />
@@ -100,7 +101,7 @@ export function HiddenWalletPanel() {
         </div>
         <ActFields act={act} isBusy={action.isBusy || task.isBusy} />
       </Form>
-      <OutcomeText action={act === 'answer' ? task : action} />
+      <OutcomeText action={isLocal(act) ? task : action} />
       {result.text !== undefined && (
         <p>
           {t('walletPassOn')} <output class="code long">{result.text}</output>
@@ -163,6 +164,7 @@ function Account({ balance, backing, offers, history }: NonNullable<ActResult['a
           [t('walletLocked'), number(balance.locked ?? 0)],
         ]}
       />
+      {balance.isPaused === true && <p class="notice warning">{t('walletPaused')}</p>}
       <Backing backing={backing} />
       {waiting.length > 0 && (
         <Table
@@ -217,7 +219,7 @@ async function run(
   const key = (await values.file('key')) ?? utf8('')
   const job = { key, password: values.text('password'), suite: suite.name, question }
   const { done } = await readHidden({ client, account }, job)
-  if (done?.answer !== undefined) download(new Blob([done.answer]), 'answer.txt')
+  if (done?.answer !== undefined) download(new Blob([done.answer]), `${act}.txt`)
   if (done?.disclosed !== undefined) {
     const { disclosure, result: hash } = done.disclosed
     const evidence = await callServer<Evidence>('evidence', { group, hash, abi: '' })

@@ -246,5 +246,5 @@ export const zh: Readonly<Record<keyof typeof en, string>> = {
   viewerUser: '只读用户',
   waitingRequestAlert: '有申请等待本机构处理',
   wecomWebhook: '企业微信',
-  withdrawalRecord: '赎回',
+  withdrawalRecord: '提取',
 }
