@@ -5,7 +5,14 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/privacy'
-import { Client, Documents, generateAccount, httpTransport, NativeContract, type SigningAccount } from '@bcos-ts/sdk'
+import {
+  Client,
+  Documents,
+  generateAccount,
+  httpTransport,
+  NativeContract,
+  type SigningAccount,
+} from '@bcos-ts/sdk'
 
 const NAMES = ['bank-a', 'bank-b', 'supplier', 'buyer', 'regulator']
 
@@ -35,7 +42,11 @@ export async function connect(name: string): Promise<Party> {
   const isReady = async () => (await new Documents({ client }).rules()).regulators !== undefined
   await until(`the group runs at ${name}`, () => isReady().catch(() => false))
   const user = { client, account: generateAccount(await client.suite()) }
-  return { ...user, documents: new Documents(user), hidden: new NativeContract(user, HIDDEN_ASSET_ADDRESS) }
+  return {
+    ...user,
+    documents: new Documents(user),
+    hidden: new NativeContract(user, HIDDEN_ASSET_ADDRESS),
+  }
 }
 
 /** Also lets the new account write in the name of its organisation. */
@@ -55,5 +66,8 @@ export async function until(what: string, holds: () => Promise<boolean>): Promis
 /** Each party asks its own node, which gets a block a moment after the sealers. */
 export async function catchUp(party: Party, other: Party): Promise<void> {
   const height = await other.client.getBlockNumber()
-  await until('the node has all blocks', async () => (await party.client.getBlockNumber()) >= height)
+  await until(
+    'the node has all blocks',
+    async () => (await party.client.getBlockNumber()) >= height,
+  )
 }

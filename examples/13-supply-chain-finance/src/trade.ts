@@ -2,7 +2,13 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { generateAccountKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
-import { createBackedAsset, createViewingKey, HiddenWallet, publicViewingKey, reportHiddenAsset } from '@bcos-ts/privacy'
+import {
+  createBackedAsset,
+  createViewingKey,
+  HiddenWallet,
+  publicViewingKey,
+  reportHiddenAsset,
+} from '@bcos-ts/privacy'
 import { compiledContract } from '@bcos-ts/relay'
 import { addressOf, Contract } from '@bcos-ts/sdk'
 import { compileContract, INCLUDED_FOLDER, sourcesOfFile } from '@bcos-ts/solidity'
@@ -43,7 +49,10 @@ writeFileSync(`regulator/${asset}.pem`, privateKeyToPem(auditor), { mode: 0o600 
 const money = await openWallet(bank)
 await money.deposit(token, DEPOSIT)
 await money.collect()
-const [receivablesOf, saleOf] = [await deploy(bank, 'Receivables'), await deploy(bank, 'HiddenNftSale')]
+const [receivablesOf, saleOf] = [
+  await deploy(bank, 'Receivables'),
+  await deploy(bank, 'HiddenNftSale'),
+]
 const [receivables, sale] = [receivablesOf(bank), saleOf(bank)]
 
 // The supplier names only the buyer. The chain adds the regulator.
@@ -60,11 +69,19 @@ await catchUp(buyer, supplier)
 await receivablesOf(buyer).send('confirm', 1)
 
 // The bank locks the price for one call. That call moves the money and the receivable together.
-const delivery = { contract: sale.address, signature: 'sell(bytes32,address,uint256)', values: [receivables.address, 1] }
+const delivery = {
+  contract: sale.address,
+  signature: 'sell(bytes32,address,uint256)',
+  values: [receivables.address, 1],
+}
 const terms = { amount: PRICE, delivery }
 await catchUp(bank, buyer)
 const { timestamp } = await bank.client.getBlockHeaderByNumber(await bank.client.getBlockNumber())
-const offer = await money.offer({ ...terms, to: addressOf(supplier.account), expiresAt: Number(timestamp) + 3_600_000 })
+const offer = await money.offer({
+  ...terms,
+  to: addressOf(supplier.account),
+  expiresAt: Number(timestamp) + 3_600_000,
+})
 await catchUp(supplier, bank)
 await income.take(offer.id, terms)
 const [owner] = await receivablesOf(supplier).call('ownerOf', 1)
@@ -76,7 +93,10 @@ for (const [name, party, viewingKey] of [
   ['The other bank', rival, createViewingKey()],
 ] as const) {
   await catchUp(party, supplier)
-  const invoice = await party.documents.read(id).then(({ content }) => new TextDecoder().decode(content), (error: Error) => error.message)
+  const invoice = await party.documents.read(id).then(
+    ({ content }) => new TextDecoder().decode(content),
+    (error: Error) => error.message,
+  )
   const { events } = await reportHiddenAsset(party.hidden, { asset, viewingKey })
   const price = events.find(({ kind }) => kind === 'settlement')!.amount
   console.log(`${name} sees\n  invoice: ${invoice}\n  price: ${price ?? 'hidden'}`)

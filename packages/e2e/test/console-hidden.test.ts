@@ -102,7 +102,9 @@ it(
       `offerHiddenSwap cny ${seller} 40 60 bank.pem gold 2`,
       'getHiddenBalance cny bank.pem',
     )
-    expect(offered).toMatch(/locked: 990[^]*an offer lasts from 1[^]*has no function sell[^]*opened none in "CNY"/)
+    expect(offered).toMatch(
+      /locked: 990[^]*an offer lasts from 1[^]*has no function sell[^]*opened none in "CNY"/,
+    )
     const [offer, swap] = offered.match(/(?<="offer": ")\w+/g) ?? []
     const take = `takeHiddenOffer cny ${offer} 950 seller.pem ${sale}`
     const sold = await as(

@@ -1,6 +1,7 @@
 import { concatBytes, toHex } from '@bcos-ts/common'
 import { createInterpreter, tableAccountState } from '@bcos-ts/evm-adapter'
 import { chainContracts, genesisText } from '@bcos-ts/node'
+import { publicViewingKey } from '@bcos-ts/privacy'
 import {
   type Address,
   type ClosedGroup,
@@ -11,6 +12,7 @@ import {
   ResultCode,
   TransactionStatus,
   versionRules,
+  withHiddenTransfers,
   ZERO_ADDRESS,
 } from '@bcos-ts/protocol'
 import { parseGenesisFile } from '@bcos-ts/protocol/ini'
@@ -438,6 +440,34 @@ describe.each([suites.standard, suites.guomi])('a running group ($name)', (suite
       }
     },
   )
+
+  it('forgets the consent that a stranger gave to a new auditor while it was open', async () => {
+    group = await ClosedChain.open({
+      sealers,
+      suite,
+      isOpen: true,
+      rules: withHiddenTransfers(),
+      hasHiddenSettlement: true,
+    })
+    const [first, next] = [one, two].map(({ keys }) => publicViewingKey(keys.secretKey))
+    const allow: Call = [native('4002'), 'allowAuditor(string,bytes)', 'gold', next!]
+    const replace: Call = [
+      native('4002'),
+      'replaceAuditor(string,bytes,bytes,bytes)',
+      'gold',
+      next!,
+      '0x',
+      '0x',
+    ]
+    await group.send(one, [native('4002'), 'createAssetV2(string,bytes)', 'gold', first!])
+    await group.send(watcher, allow)
+    // The proof is checked last.
+    expect(await group.send(one, replace)).toMatch('the proof is invalid')
+    await group.send(one, closing(closedWith(sealers), sealers))
+    expect(await group.send(one, replace)).toMatch('two of three')
+    await group.sendAll(sealers, allow)
+    expect(await group.send(one, replace)).toMatch('the proof is invalid')
+  })
 
   it('is closed by the nodes of all sealers, which ends the power of its committee', async () => {
     group = await ClosedChain.open({ sealers, suite, isOpen: true })

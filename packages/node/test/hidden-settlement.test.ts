@@ -150,8 +150,15 @@ describe('a vault', () => {
   })
 
   it('cannot be frozen by its creator', async () => {
-    await send(ADMINISTRATOR, NativeAddress.contractLifeCycle, 'grantManager(address,address)', vault, bob)
-    for (const one of [ADMINISTRATOR, BOB]) await send(one, NativeAddress.contractLifeCycle, 'freeze(address)', vault)
+    await send(
+      ADMINISTRATOR,
+      NativeAddress.contractLifeCycle,
+      'grantManager(address,address)',
+      vault,
+      bob,
+    )
+    for (const one of [ADMINISTRATOR, BOB])
+      await send(one, NativeAddress.contractLifeCycle, 'freeze(address)', vault)
     expect(await backing()).toMatchObject({ isCovered: true })
   })
 
@@ -164,7 +171,9 @@ describe('a vault', () => {
     await expect(wallet(ALICE).deposit(odd, 100n)).rejects.toThrow('no whole number')
     await charge(20, 0)
     await wallet(ALICE).deposit(odd, 1102n)
-    await expect(offer(5n)).rejects.toThrow(`the balance is 0 in ${asset}; collect the pending payments`)
+    await expect(offer(5n)).rejects.toThrow(
+      `the balance is 0 in ${asset}; collect the pending payments`,
+    )
     await expect(Reflect.apply(offer, undefined, [5])).rejects.toThrow('it is no bigint')
     await wallet(ALICE).collect()
     await wallet(ALICE).withdraw(100n)
@@ -423,7 +432,14 @@ describe('a viewing key', () => {
       await expect(allowHiddenAuditor(other, asset, publicViewingKey(third))).rejects.toThrow(
         'system configuration',
       )
-    const setRight = (verb: string) => send(ADMINISTRATOR, NativeAddress.permission, `${verb}(string,string)`, '_sys_config_', `0x${bob}`)
+    const setRight = (verb: string) =>
+      send(
+        ADMINISTRATOR,
+        NativeAddress.permission,
+        `${verb}(string,string)`,
+        '_sys_config_',
+        `0x${bob}`,
+      )
     await setRight('insert')
     await allowHiddenAuditor(world.client(BOB), asset, publicViewingKey(third))
     await setRight('remove')
@@ -500,7 +516,11 @@ it('a token cannot enter the vault again under the rules of Ethereum, where cont
   await other.send(BANK, token, callOf('set(address,uint256)', contract.account.address, 9))
   await own.deposit(token, 1n)
   const target = (await hiddenAssetBacking(contract, 'euro'))!.vault
-  await other.send(ADMINISTRATOR, NativeAddress.contractLifeCycle, callOf('freeze(address)', target))
+  await other.send(
+    ADMINISTRATOR,
+    NativeAddress.contractLifeCycle,
+    callOf('freeze(address)', target),
+  )
   await other.send(
     BANK,
     token,

@@ -262,6 +262,8 @@ describe.skipIf(reason !== undefined)(
       )
       expect(await page.getByLabel('Action').locator('option').allTextContents()).toEqual([
         'As the auditor, answer a recovery',
+        'Show the public key',
+        'As the auditor, agree to a new key',
       ])
       await check('hidden')
       await page.goto(`${test.web.url}#/1/address/0x${HIDDEN_ASSET_ADDRESS}`)

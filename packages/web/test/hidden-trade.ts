@@ -3,7 +3,18 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
 import { type generateAccountKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
-import { createBackedAsset, createHiddenAsset, createViewingKey, HIDDEN_ASSET_ADDRESS, hiddenAssetBacking, HiddenWallet, issueHiddenAsset, publicViewingKey, reportHiddenAsset, verifyHiddenDisclosure } from '@bcos-ts/privacy'
+import {
+  createBackedAsset,
+  createHiddenAsset,
+  createViewingKey,
+  HIDDEN_ASSET_ADDRESS,
+  hiddenAssetBacking,
+  HiddenWallet,
+  issueHiddenAsset,
+  publicViewingKey,
+  reportHiddenAsset,
+  verifyHiddenDisclosure,
+} from '@bcos-ts/privacy'
 import { accountOf, NativeContract, verifyEvidence } from '@bcos-ts/sdk'
 import { compileContract, compileText, INCLUDED_FOLDER, sourcesOfFile } from '@bcos-ts/solidity'
 import type { Locator, Page } from 'playwright-core'
@@ -96,7 +107,11 @@ export async function tradeInBrowser(init: TradeInit): Promise<void> {
   await perform('open', { asset: 'bond' })
   await perform('collect')
   const item = { sale, goods, item: '7' }
-  await perform('offer', { ...item, sale: other, account: other, amount: '1', minutes: '60' }, 'no contract has this address')
+  await perform(
+    'offer',
+    { ...item, sale: other, account: other, amount: '1', minutes: '60' },
+    'no contract has this address',
+  )
   await perform('offer', { ...item, account: other, amount: '1234', minutes: '60' })
   const offer = await told()
   await check('offer')
@@ -143,7 +158,10 @@ export async function tradeInBrowser(init: TradeInit): Promise<void> {
   await audit(init, market, receipt.transactionHash)
 }
 
-async function createAndChangeAuditor(init: TradeInit, { contract, goods, auditorFile }: Awaited<ReturnType<typeof setUp>>): Promise<void> {
+async function createAndChangeAuditor(
+  init: TradeInit,
+  { contract, goods, auditorFile }: Awaited<ReturnType<typeof setUp>>,
+): Promise<void> {
   const { newKey, fill, perform, told } = await openForm(init)
   const [asset, next] = ['fen', await newKey()]
   await perform('showKey', { key: auditorFile })
@@ -152,7 +170,10 @@ async function createAndChangeAuditor(init: TradeInit, { contract, goods, audito
   const file = await init.saved(await fill('changeAuditor', { asset, file: next }))
   await perform('replaceAuditor', { asset, file })
   await perform('showKey', { key: next })
-  const { events } = await reportHiddenAsset(contract, { asset, viewingKey: init.auditor.secretKey })
+  const { events } = await reportHiddenAsset(contract, {
+    asset,
+    viewingKey: init.auditor.secretKey,
+  })
   expect(events).toMatchObject([{ kind: 'auditor', detail: await told() }])
 }
 

@@ -28,7 +28,8 @@ export function oldRulesWarning(asset: string): string {
 export function backingText(backing: HiddenBacking | undefined): string {
   if (backing === undefined) return 'none: the issuer can create units at will'
   const { token, reserve, owed = 0n } = backing
-  if (reserve === undefined) return `UNKNOWN: the vault or its token ${token} does not answer, and may be frozen`
+  if (reserve === undefined)
+    return `UNKNOWN: the vault or its token ${token} does not answer, and may be frozen`
   const held = `the vault has ${reserve} of ${token} and owes ${owed}`
   return reserve < owed ? `SHORT by ${owed - reserve}: ${held}` : held
 }

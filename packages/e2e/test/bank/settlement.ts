@@ -88,7 +88,11 @@ export class Settlement {
     group.name('vault', (await hiddenAssetBacking(this.#native(), 'backed'))!.vault)
     // The creator tries to lock the reserve. A frozen vault would not answer the check of the balances.
     const freeze = { signature: 'freeze(address)', values: [group.address('vault')] }
-    await this.#contract({ by: 'bank' }, { freeze: () => {} }, NativeAddress.contractLifeCycle).write(freeze)
+    await this.#contract(
+      { by: 'bank' },
+      { freeze: () => {} },
+      NativeAddress.contractLifeCycle,
+    ).write(freeze)
     const amount = BigInt(START)
     await Promise.all(
       OWNERS.map(async (by) => {

@@ -12,24 +12,31 @@ export type Places = ReadonlyMap<string, Buffer>
 function encodings(bytes: Buffer): readonly (Buffer | string)[] {
   const hex = bytes.toString('hex')
   const base64 = [0, 1, 2].map((shift) =>
-    Buffer.concat([Buffer.alloc(shift), bytes]).toString('base64').slice(Math.ceil((4 * shift) / 3), Math.floor((4 * (shift + bytes.length)) / 3)),
+    Buffer.concat([Buffer.alloc(shift), bytes])
+      .toString('base64')
+      .slice(Math.ceil((4 * shift) / 3), Math.floor((4 * (shift + bytes.length)) / 3)),
   )
   return [bytes, hex, hex.toUpperCase(), ...base64]
 }
 
 /** An amount must have more than 32 bits, or random bytes would contain it. Proofs split it at that bit. */
 function formsOf(secret: bigint | string): readonly (Buffer | string)[] {
-  if (typeof secret === 'string') return [Buffer.from(secret), Buffer.from(secret, 'utf16le')].flatMap(encodings)
+  if (typeof secret === 'string')
+    return [Buffer.from(secret), Buffer.from(secret, 'utf16le')].flatMap(encodings)
   const numbers = [bigIntToBytes(secret, 5), bigIntToBytes(secret % 2n ** 32n, 8)]
   return [
-    ...numbers.flatMap((bytes) => [bytes, bytes.toReversed()]).flatMap((bytes) => encodings(Buffer.from(bytes))),
+    ...numbers
+      .flatMap((bytes) => [bytes, bytes.toReversed()])
+      .flatMap((bytes) => encodings(Buffer.from(bytes))),
     ...[String(secret), secret.toLocaleString('en'), `0x${secret.toString(16)}`].flatMap(formsOf),
   ]
 }
 
 export function placesWith(secret: bigint | string, places: Places): readonly string[] {
   const forms = formsOf(secret)
-  return [...places].filter(([, bytes]) => forms.some((form) => bytes.includes(form))).map(([name]) => name)
+  return [...places]
+    .filter(([, bytes]) => forms.some((form) => bytes.includes(form)))
+    .map(([name]) => name)
 }
 
 export function filesIn(folder: string): Places {
@@ -47,7 +54,8 @@ export function packetsOf(organisation: string, records: string): Places {
     const payloads: Uint8Array[] = [bytes]
     const frames = new FrameDecoder()
     if (name.includes('.node0.')) frames.push(bytes)
-    for (let frame = frames.next(); frame !== undefined; frame = frames.next()) payloads.push(frame.payload)
+    for (let frame = frames.next(); frame !== undefined; frame = frames.next())
+      payloads.push(frame.payload)
     packets.set(name, Buffer.concat(payloads))
   }
   return packets

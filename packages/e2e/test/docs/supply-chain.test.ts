@@ -42,7 +42,9 @@ describe('supply-chain finance', () => {
     return (
       new Set(heights).size === 1 &&
       (await documents.rules()).regulators !== undefined &&
-      (await documents.list()).every(({ recipients }) => recipients.every(({ status }) => status === 'received'))
+      (await documents.list()).every(({ recipients }) =>
+        recipients.every(({ status }) => status === 'received'),
+      )
     )
   }
 
@@ -50,15 +52,28 @@ describe('supply-chain finance', () => {
   async function answersToRival(): Promise<Map<string, Buffer>> {
     const client = clientOf('bank-b')
     const answers = new Map<string, Buffer>()
-    const keep = (name: string, answer: unknown): void => void answers.set(name, Buffer.from(JSON.stringify(answer)))
+    const keep = (name: string, answer: unknown): void =>
+      void answers.set(name, Buffer.from(JSON.stringify(answer)))
     for (let number = await client.getBlockNumber(); number > 0; number--) {
       keep(`block ${number}`, await client.request('getBlockByNumber', String(number), true))
-      keep(`receipts ${number}`, await client.request('getBatchReceiptsByBlockNumberAndRange', String(number), '0', '-1', false))
+      keep(
+        `receipts ${number}`,
+        await client.request(
+          'getBatchReceiptsByBlockNumberAndRange',
+          String(number),
+          '0',
+          '-1',
+          false,
+        ),
+      )
     }
     for (const { id } of await new Documents({ client }).list())
       for (const name of NAMES)
-        await expect(clientOf(name, 'bank-b').request('getDocumentPiece', id, 1)).rejects.toThrow(/no party|token/)
-    for (const list of ['payments', 'documents']) keep(list, await reader.type(`bcos-ts index ${list} bank-b`))
+        await expect(clientOf(name, 'bank-b').request('getDocumentPiece', id, 1)).rejects.toThrow(
+          /no party|token/,
+        )
+    for (const list of ['payments', 'documents'])
+      keep(list, await reader.type(`bcos-ts index ${list} bank-b`))
     return answers
   }
 
@@ -66,17 +81,22 @@ describe('supply-chain finance', () => {
     reader = await Reader.open()
     firstPort = await reservePorts(4 * NAMES.length)
     const recorder = join(import.meta.dirname, 'record-tls.cjs')
-    await reader.type(`mkdir .packets && export BCOS_TS_TLS_RECORDS="$PWD/.packets" NODE_OPTIONS='--require "${recorder}"'`)
+    await reader.type(
+      `mkdir .packets && export BCOS_TS_TLS_RECORDS="$PWD/.packets" NODE_OPTIONS='--require "${recorder}"'`,
+    )
     await reader.shell.run(`export FIRST_PORT=${firstPort}`)
   })
   afterAll(() => reader.shell.close())
 
   it('works as the guide says, from an empty folder', async () => {
     await reader.follow(blocks, async (block) => {
-      if (block.language === 'text') await soon('all nodes are up to date', () => haveAllArrived().catch(() => false))
+      if (block.language === 'text')
+        await soon('all nodes are up to date', () => haveAllArrived().catch(() => false))
       return reader.perform(block)
     })
-    expect(readFileSync(pathOf('buyer/invoice.txt'))).toEqual(readFileSync(pathOf('supplier/invoice-7731.txt')))
+    expect(readFileSync(pathOf('buyer/invoice.txt'))).toEqual(
+      readFileSync(pathOf('supplier/invoice-7731.txt')),
+    )
   })
 
   it('works as the example says', async () => {
@@ -85,30 +105,40 @@ describe('supply-chain finance', () => {
     expect(readFileSync(join(EXAMPLE, 'README.md'), 'utf8')).toContain(`text\n${printed}\`\`\``)
   })
 
-  it.skipIf(reason !== undefined)(`shows the regulator invoice and price${reason ? ` (skipped: ${reason})` : ''}`, async () => {
-    const [, link = ''] = await reader.start(web).printed(/(http:\S+#login=\S+)\n/)
-    const browser = await openBrowser()
-    onTestFinished(() => browser.close())
-    const page = await browser.newPage({ viewport: { width: 1440, height: 860 }, locale: 'en-GB' })
-    const errors = errorsOf(page)
-    const follow = (name: string) => page.getByRole('link', { name, exact: true }).click()
-    await page.goto(link)
-    await follow('Documents')
-    await follow('Document 0')
-    await page.getByRole('button', { name: 'Read', exact: true }).click()
-    await page.getByText('1,200 battery packs for 4830000000 fen').waitFor()
-    await follow('Assets')
-    await follow('Hidden payments')
-    await page.getByLabel('Asset', { exact: true }).fill('cny')
-    await page.getByLabel('Viewing key of the auditor').setInputFiles(pathOf('regulator/auditor.pem'))
-    await page.getByRole('button', { name: 'Decrypt' }).click()
-    await page.getByRole('row', { name: /Settlement 4,731,864,257 cny.*bank-a.*supplier/ }).waitFor()
-    expect(errors).toEqual([])
-    if (pictures === undefined) return
-    await page.screenshot({ path: join(pictures, 'supply-chain-audit.png') })
-    await page.getByRole('button', { name: '中文' }).click()
-    await page.screenshot({ path: join(pictures, 'supply-chain-audit-zh.png') })
-  })
+  it.skipIf(reason !== undefined)(
+    `shows the regulator invoice and price${reason ? ` (skipped: ${reason})` : ''}`,
+    async () => {
+      const [, link = ''] = await reader.start(web).printed(/(http:\S+#login=\S+)\n/)
+      const browser = await openBrowser()
+      onTestFinished(() => browser.close())
+      const page = await browser.newPage({
+        viewport: { width: 1440, height: 860 },
+        locale: 'en-GB',
+      })
+      const errors = errorsOf(page)
+      const follow = (name: string) => page.getByRole('link', { name, exact: true }).click()
+      await page.goto(link)
+      await follow('Documents')
+      await follow('Document 0')
+      await page.getByRole('button', { name: 'Read', exact: true }).click()
+      await page.getByText('1,200 battery packs for 4830000000 fen').waitFor()
+      await follow('Assets')
+      await follow('Hidden payments')
+      await page.getByLabel('Asset', { exact: true }).fill('cny')
+      await page
+        .getByLabel('Viewing key of the auditor')
+        .setInputFiles(pathOf('regulator/auditor.pem'))
+      await page.getByRole('button', { name: 'Decrypt' }).click()
+      await page
+        .getByRole('row', { name: /Settlement 4,731,864,257 cny.*bank-a.*supplier/ })
+        .waitFor()
+      expect(errors).toEqual([])
+      if (pictures === undefined) return
+      await page.screenshot({ path: join(pictures, 'supply-chain-audit.png') })
+      await page.getByRole('button', { name: '中文' }).click()
+      await page.screenshot({ path: join(pictures, 'supply-chain-audit-zh.png') })
+    },
+  )
 
   it('leaves neither in the disk, logs, answers or packets of the other bank', async () => {
     const answers = await answersToRival()
@@ -119,7 +149,8 @@ describe('supply-chain finance', () => {
     expect([...disk.keys()]).toContainEqual(expect.stringContaining('/log/log_'))
     for (const places of [disk, answers, packetsOf('bank-b', pathOf('.packets'))]) {
       expect(placesWith(PUBLIC_DEPOSIT, places)).not.toEqual([])
-      for (const secret of [PRICE, ...INVOICE]) expect(placesWith(secret, places), String(secret)).toEqual([])
+      for (const secret of [PRICE, ...INVOICE])
+        expect(placesWith(secret, places), String(secret)).toEqual([])
     }
     // The same search finds the invoice in the packets of a recipient, which stores it encrypted.
     for (const secret of INVOICE) {

@@ -27,7 +27,15 @@ import {
   type HiddenAccount,
   putAccount,
 } from './hidden-asset-rows.ts'
-import { CONSENTS, DETAILS, firstAuditor, KEY_CHANGES, putStanding, standingOf, vaultManager } from './hidden-settlement-rows.ts'
+import {
+  CONSENTS,
+  DETAILS,
+  firstAuditor,
+  KEY_CHANGES,
+  putStanding,
+  standingOf,
+  vaultManager,
+} from './hidden-settlement-rows.ts'
 import { chargeTransfer, chargeWork } from './hidden-transfers.ts'
 import { systemTable } from './rows.ts'
 import { committedConfig } from './system-config.ts'
@@ -140,10 +148,7 @@ export class KeyBook {
       const args = [keyOf(asset), toHex(key)]
       const vote = runByVote(call, { address: HIDDEN_ASSET_ADDRESS, called, args })
       if (vote instanceof CodeWord) return vote.code
-    } else if (
-      sender !== origin ||
-      !speaksForGroup(call, origin)
-    ) {
+    } else if (sender !== origin || !speaksForGroup(call, origin)) {
       refuse('only an account that may change the system configuration can do this')
     }
     putStanding(call, [asset, ZERO_ADDRESS], { next_key: toHex(key) })
@@ -163,7 +168,10 @@ export class KeyBook {
     const { issuer } = assetNamed(call, asset)
     const isCreator = call.sender === (vaultManager(call, asset) ?? issuer)
     const giver = CONSENTS.find(call, keyOf(asset))?.('giver')
-    const isAllowed = standingOf(call, id)('next_key') === toHex(key) && giver !== undefined && speaksForGroup(call, giver)
+    const isAllowed =
+      standingOf(call, id)('next_key') === toHex(key) &&
+      giver !== undefined &&
+      speaksForGroup(call, giver)
     this.#assertNew(key, old)
     if ([isCreator, !isLost(link), isAllowed].filter(Boolean).length < 2)
       refuse(
@@ -198,7 +206,9 @@ function isClosed({ tables }: NativeFrame): boolean {
 
 /** A consent ends with the right of its giver, such as when the group gets a committee or is closed. */
 function speaksForGroup(call: NativeFrame, giver: string): boolean {
-  return isClosed(call) ? giver === VOTE : systemTable(call.tables, SystemTableName.config).isAuthorized(giver)
+  return isClosed(call)
+    ? giver === VOTE
+    : systemTable(call.tables, SystemTableName.config).isAuthorized(giver)
 }
 
 export function auditorOfRecord(call: NativeFrame, id: AccountId, index: bigint): Uint8Array {

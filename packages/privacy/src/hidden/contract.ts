@@ -175,15 +175,17 @@ export async function readAccount(
   asset: string,
   owner: string,
 ): Promise<AccountView> {
-  const [viewingKey, balance, pending, payments, counter, note] = await contract.read({
-    signature: 'accountOf(string,address)',
-    values: [asset, owner],
-    outputs: ['bytes', 'bytes', 'bytes', 'uint256', 'uint256', 'bytes'],
-  }).catch((error: unknown) => {
-    if (isBcosError(error, 'SDK_CALL_FAILED') && error.message.includes('unknown account'))
-      error.message += `: 0x${bareAddress(owner)} has opened none in "${asset}", or there is no such asset`
-    throw error
-  })
+  const [viewingKey, balance, pending, payments, counter, note] = await contract
+    .read({
+      signature: 'accountOf(string,address)',
+      values: [asset, owner],
+      outputs: ['bytes', 'bytes', 'bytes', 'uint256', 'uint256', 'bytes'],
+    })
+    .catch((error: unknown) => {
+      if (isBcosError(error, 'SDK_CALL_FAILED') && error.message.includes('unknown account'))
+        error.message += `: 0x${bareAddress(owner)} has opened none in "${asset}", or there is no such asset`
+      throw error
+    })
   return {
     viewingKey: bytesOf(viewingKey),
     balance: bytesOf(balance),

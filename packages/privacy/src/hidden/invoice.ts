@@ -45,7 +45,8 @@ export function idOf(amount: bigint, secret: Uint8Array): Uint8Array {
 }
 
 export function assertAmount(amount: bigint): void {
-  if (typeof amount !== 'bigint') throw new InvalidPrivacyInputError('amount', 'it is no bigint, such as 5n')
+  if (typeof amount !== 'bigint')
+    throw new InvalidPrivacyInputError('amount', 'it is no bigint, such as 5n')
   if (amount === BigInt.asUintN(64, amount)) return
   throw new InvalidPrivacyInputError('amount', 'it is negative, or not below 2^64')
 }

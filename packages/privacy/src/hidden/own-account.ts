@@ -105,7 +105,10 @@ export class OwnAccount<TResult = unknown> {
     const balanceAmount = await this.availableIn(account)
     if (order.amount > balanceAmount) {
       const remedy = account.payments > 0n ? '; collect the pending payments first' : ''
-      throw new InvalidPrivacyInputError('amount', `the balance is ${balanceAmount} in ${this.asset}${remedy}`)
+      throw new InvalidPrivacyInputError(
+        'amount',
+        `the balance is ${balanceAmount} in ${this.asset}${remedy}`,
+      )
     }
     const { statement, proof } = this.#proofs.prove({
       ...order,
@@ -144,7 +147,8 @@ export class OwnAccount<TResult = unknown> {
     const { count, payments } = await countRecords(this.contract, this.asset, this.owner)
     // Without the payments that have arrived since the account was read.
     const records = await this.records(count - (payments - account.payments))
-    const sum = sumOfRecords(records, this.owner) - this.pendingIn(account) - (await this.standing()).locked
+    const sum =
+      sumOfRecords(records, this.owner) - this.pendingIn(account) - (await this.standing()).locked
     return readBalance(account.balance, this.viewingKey, sum)
   }
 

@@ -58,7 +58,12 @@ export class HiddenWallet<TResult = unknown> {
     const account = await this.#own.read()
     const available = await this.#own.availableIn(account)
     const { locked, isPaused } = await this.#own.standing()
-    return { available, pending: this.#own.pendingIn(account), ...(locked > 0n && { locked }), ...(isPaused && { isPaused }) }
+    return {
+      available,
+      pending: this.#own.pendingIn(account),
+      ...(locked > 0n && { locked }),
+      ...(isPaused && { isPaused }),
+    }
   }
 
   /** Pays an account. Only sender, receiver and auditor can read the amount. `memo` is public and has 32 bytes. */

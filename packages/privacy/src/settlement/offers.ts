@@ -150,9 +150,15 @@ async function offerFor(own: OwnAccount, id: string, amount: bigint): Promise<St
 }
 
 /** An offer for a wrong contract would lock its money until it expires. */
-async function assertDeliverable(own: OwnAccount, id: string, { contract, signature, values }: HiddenDelivery): Promise<void> {
+async function assertDeliverable(
+  own: OwnAccount,
+  id: string,
+  { contract, signature, values }: HiddenDelivery,
+): Promise<void> {
   if (contract === HIDDEN_ASSET_ADDRESS) return
-  const reason = await own.contract.at?.(contract).whyNotCallable?.({ signature, values: [id, ...values] })
+  const reason = await own.contract
+    .at?.(contract)
+    .whyNotCallable?.({ signature, values: [id, ...values] })
   if (reason !== undefined) refuse(`0x${bareAddress(contract)} cannot deliver: ${reason}`)
 }
 

@@ -141,7 +141,9 @@ const FILE: Shape = {
 export function readEvidence(given: unknown): Evidence {
   const value = typeof given === 'string' ? parsed(given) : given
   if (isObject(value) && 'disclosure' in value && 'evidence' in value)
-    throw new InvalidEvidenceError('it discloses a hidden payment: use verifyHiddenPayment in the console')
+    throw new InvalidEvidenceError(
+      'it discloses a hidden payment: use verifyHiddenPayment in the console',
+    )
   if (!isObject(value) || value['format'] !== EVIDENCE_FORMAT) {
     throw new InvalidEvidenceError(`it does not have the format ${EVIDENCE_FORMAT}`)
   }

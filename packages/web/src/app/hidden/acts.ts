@@ -40,7 +40,8 @@ export const ACTS = {
 export type Act = keyof typeof ACTS
 export type ActField = (typeof ACTS)[Act][number]
 
-export const needsKey = (act: Act): boolean => !['release', 'cancel', 'create', 'replaceAuditor'].includes(act)
+export const needsKey = (act: Act): boolean =>
+  !['release', 'cancel', 'create', 'replaceAuditor'].includes(act)
 
 /** These send no transaction, so a regulator may use them. */
 export const isLocal = (act: Act): boolean => ['answer', 'showKey', 'changeAuditor'].includes(act)

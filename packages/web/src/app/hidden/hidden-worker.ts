@@ -62,9 +62,18 @@ async function answer({
   const keyIn = (file: Uint8Array): Uint8Array => openKeyFile(file).open(password).secretKey
   if ('act' in question) {
     const deploy = async (codeFor: (suite: string) => Uint8Array): Promise<string> =>
-      String(await ask({ call: { signature: '', values: [codeFor(suiteName)] }, at: '', kind: 'deploy' }))
+      String(
+        await ask({
+          call: { signature: '', values: [codeFor(suiteName)] },
+          at: '',
+          kind: 'deploy',
+        }),
+      )
     const viewingKey = needsKey(question.act) ? keyIn(key) : key
-    return { records: [], done: await perform({ ...contractOf(question.owner), deploy }, question, viewingKey, keyIn) }
+    return {
+      records: [],
+      done: await perform({ ...contractOf(question.owner), deploy }, question, viewingKey, keyIn),
+    }
   }
   const viewingKey = keyIn(key)
   if ('listed' in question) {

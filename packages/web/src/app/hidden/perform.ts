@@ -3,7 +3,17 @@
  * @module
  */
 import { fromHex, isBcosError, textOfFile, to0x } from '@bcos-ts/common'
-import { answerHiddenRecovery, createAuditorChange, createBackedAsset, hiddenAssetBacking, type HiddenAssetContract, HiddenWallet, publicViewingKey, releaseHiddenOffer, replaceHiddenAuditor } from '@bcos-ts/privacy'
+import {
+  answerHiddenRecovery,
+  createAuditorChange,
+  createBackedAsset,
+  hiddenAssetBacking,
+  type HiddenAssetContract,
+  HiddenWallet,
+  publicViewingKey,
+  releaseHiddenOffer,
+  replaceHiddenAuditor,
+} from '@bcos-ts/privacy'
 import type { Act, ActField, ActOrder, ActResult } from './acts.ts'
 
 /** The result of a write is the hash of its transaction. `keyIn` opens a further key file. */
@@ -65,7 +75,12 @@ export async function perform(
       return { answer: to0x(await answerHiddenRecovery(contract, request)) }
     },
     showKey: async () => ({ text: to0x(publicViewingKey(viewingKey)) }),
-    create: () => createBackedAsset(contract, asset, { token: text('token'), unit: number('unit'), auditor: fromHex(text('auditorKey')) }),
+    create: () =>
+      createBackedAsset(contract, asset, {
+        token: text('token'),
+        unit: number('unit'),
+        auditor: fromHex(text('auditorKey')),
+      }),
     changeAuditor: async () => {
       const keys = { asset, oldKey: viewingKey, viewingKey: keyIn(file) }
       return { answer: to0x(await createAuditorChange(contract, keys)) }

@@ -75,7 +75,8 @@ const SERVICES: Readonly<Record<WorkerCall['kind'], Service>> = {
   write: async (contract, call) => [(await contract.write(call)).receipt.transactionHash],
   check: async (contract, call) => [(await contract.whyNotCallable(call)) ?? ''],
   deploy: async (contract, { values: [code] }) => [
-    (await contract.deploy(() => (code instanceof Uint8Array ? code : new Uint8Array()))).receipt.transactionHash,
+    (await contract.deploy(() => (code instanceof Uint8Array ? code : new Uint8Array()))).receipt
+      .transactionHash,
   ],
 }
 

@@ -72,7 +72,8 @@ export const en = {
   walletLocked: 'Locked in offers',
   walletNewKey: 'Save a new viewing key',
   walletPassOn: 'Tell the other party:',
-  walletPaused: 'The account neither pays nor receives until you complete or cancel the change of its key.',
+  walletPaused:
+    'The account neither pays nor receives until you complete or cancel the change of its key.',
   walletPending: 'Pending',
   withdrawAct: 'Withdraw',
 }
