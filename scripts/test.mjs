@@ -6,8 +6,8 @@
 import '../packages/cli/bin/node-version.js'
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { ensureBuilt, pnpm } from './workspace.mjs'
+import { delimiter, join } from 'node:path'
+import { ensureBuilt, pnpm, ROOT, run } from './workspace.mjs'
 
 /** On two cores. Together with the installations, they make the budget of `.ci/run`. */
 const BUDGET_MINUTES = { short: 8, long: 30 }
@@ -28,11 +28,13 @@ function runTests() {
     BCOS_TS_PLATFORMS: isAll || namesFiles ? 'all' : 'changed',
     BCOS_TS_SOLC_CACHE: process.env['BCOS_TS_SOLC_CACHE'] ?? mkdtempSync(join(folder, 'solc-')),
     TMPDIR: folder,
+    // Starting it through pnpm would take seconds.
+    PATH: [join(ROOT, 'node_modules', '.bin'), process.env['PATH']].join(delimiter),
     // Each of the many processes would load these certificates. Only long tests reach a registry.
     ...(!isLong && { NODE_EXTRA_CA_CERTS: undefined }),
   }
   const filter = `--tags-filter=${isLong ? '' : '!'}long`
-  const code = pnpm(['exec', 'vitest', 'run', ...args, filter], { env })
+  const code = run('vitest', ['run', ...args, filter], { env })
   rmSync(folder, { recursive: true, force: true, maxRetries: 20 })
   return code
 }

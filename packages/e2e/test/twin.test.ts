@@ -131,6 +131,9 @@ describe.skipIf(note !== '')(`twins${note}`, { timeout: LONG_MS }, () => {
     expect((await a.run('group', 'accept', 'payments', '--folder', 'alliance-2')).err).toContain(
       'this twin waits',
     )
+    expect(
+      (await a.run('group', 'create', 'coins', '--ethereum', '7001', '--folder', 'alliance-2')).err,
+    ).toContain('this twin waits')
     await a.do('group', 'accept', 'payments')
     await soon('the group runs', async () => (await viewOf(PARTNER)).groups[0]?.chain !== undefined)
     await b.do('account', 'register', payer.address)

@@ -449,6 +449,21 @@ describe('a viewing key', () => {
     const recovering = wallet(BOB, asset, next)
     await recovering.requestRecovery()
     await expect(answerFor(bob, next, third)).rejects.toThrow('a lost key of the auditor')
+    const request = {
+      asset,
+      owner: bob,
+      newKey: publicViewingKey(next),
+      viewingKey: third,
+      foundKey: second,
+    }
+    const contract = world.client(BOB)
+    // A call verifies the answer, and changes nothing.
+    const trial = new HiddenWallet({
+      asset,
+      viewingKey: next,
+      contract: { ...contract, write: (call) => contract.read({ ...call, outputs: [] }) },
+    })
+    await expect(trial.recover(await answerHiddenRecovery(contract, request))).resolves.toEqual([])
     expect(await wallet(BOB).balance()).toMatchObject({ isPaused: true })
     await recovering.cancelKeyChange()
     await wallet(BOB).replaceKey(renewed)

@@ -19,7 +19,7 @@ function encodings(bytes: Buffer): readonly (Buffer | string)[] {
   return [bytes, hex, hex.toUpperCase(), ...base64]
 }
 
-/** An amount must have more than 32 bits, or random bytes would contain it. Proofs split it at that bit. */
+/** An amount needs 32 to 40 bits, or random bytes would contain it. Proofs split it at bit 32. */
 function formsOf(secret: bigint | string): readonly (Buffer | string)[] {
   if (typeof secret === 'string')
     return [Buffer.from(secret), Buffer.from(secret, 'utf16le')].flatMap(encodings)

@@ -149,7 +149,7 @@ describe('supply-chain finance', () => {
     expect([...disk.keys()]).toContainEqual(expect.stringContaining('/log/log_'))
     for (const places of [disk, answers, packetsOf('bank-b', pathOf('.packets'))]) {
       expect(placesWith(PUBLIC_DEPOSIT, places)).not.toEqual([])
-      for (const secret of [PRICE, ...INVOICE])
+      for (const secret of [PRICE, PUBLIC_DEPOSIT - PRICE, ...INVOICE])
         expect(placesWith(secret, places), String(secret)).toEqual([])
     }
     // The same search finds the invoice in the packets of a recipient, which stores it encrypted.

@@ -46,6 +46,8 @@ export interface RecoveryRequest {
   readonly newKey: Uint8Array
   /** Of the auditor. */
   readonly viewingKey: Uint8Array
+  /** A key of the auditor that was replaced as lost, and has been found again. */
+  readonly foundKey?: Uint8Array | undefined
   /** Only for a balance from 2^40 on whose records the auditor cannot all read: the balance, or less than 2^40 below it. */
   readonly from?: bigint | undefined
 }
@@ -146,6 +148,9 @@ export async function answerHiddenRecovery(
   if (!equalBytes(auditor, publicViewingKey(viewingKey)))
     refuse('this is not the present key of the auditor')
   const keys = await readKeyRing(contract, { asset, owner: ZERO_ADDRESS, viewingKey })
+  const { foundKey } = request
+  const found =
+    foundKey && (await readKeyRing(contract, { asset, owner: ZERO_ADDRESS, viewingKey: foundKey }))
   const readers = [{ secret: viewingKey, handle: INFINITY }]
   const account = await readAccount(contract, asset, owner)
   const total = pointsOf(addCredit(account.balance, account.pending) ?? NO_BALANCE, 0)
@@ -153,6 +158,7 @@ export async function answerHiddenRecovery(
   for (let at = 0; POINT_BYTES * at < tally.length; at += 2) {
     const secret =
       keys.secretFor(pointsOf(tally, at)) ??
+      found?.secretFor(pointsOf(tally, at)) ??
       refuse('the balance depends on a lost key of the auditor')
     const handle = pointsOf(tally, at + 1)
     readers.push({ secret, handle })
