@@ -458,7 +458,7 @@ describe('a viewing key', () => {
     }
     const contract = world.client(BOB)
     // A call verifies the answer, and changes nothing.
-    const trial = new HiddenWallet({
+    const trial = new HiddenWallet<unknown>({
       asset,
       viewingKey: next,
       contract: { ...contract, write: (call) => contract.read({ ...call, outputs: [] }) },

@@ -19,13 +19,13 @@ import type { Act, ActField, ActOrder, ActResult } from './acts.ts'
 /** The result of a write is the hash of its transaction. `keyIn` opens a further key file. */
 export async function perform(
   contract: HiddenAssetContract<string>,
-  { act, asset, nowMs, texts, file = new Uint8Array() }: ActOrder,
+  order: ActOrder,
   viewingKey: Uint8Array,
   keyIn: (file: Uint8Array) => Uint8Array,
 ): Promise<ActResult> {
+  const { act, asset, nowMs, texts, file = new Uint8Array() } = order
   const text = (field: ActField): string => texts[field] ?? ''
   const number = (field: ActField): bigint => BigInt(text(field).replaceAll(',', ''))
-  const bytesInFile = (): Uint8Array => fromHex(textOfFile(file).replaceAll(/\s/g, ''))
   const wallet = new HiddenWallet({ contract, asset, viewingKey })
   const [to, amount] = [text('account'), number('amount')]
   const terms = { to, amount, expiresAt: nowMs + 60_000 * Number(number('minutes')) }
@@ -63,6 +63,28 @@ export async function perform(
       await contract.write({ signature: 'versionOf(string)', values: [asset] })
       return { disclosed }
     },
+    create: () =>
+      createBackedAsset(contract, asset, {
+        token: text('token'),
+        unit: number('unit'),
+        auditor: fromHex(text('auditorKey')),
+      }),
+    ...keyActs(contract, order, viewingKey, keyIn),
+  }
+  const result = await acts[act]()
+  return typeof result === 'string' ? {} : result
+}
+
+function keyActs(
+  contract: HiddenAssetContract<string>,
+  { asset, texts, file = new Uint8Array() }: ActOrder,
+  viewingKey: Uint8Array,
+  keyIn: (file: Uint8Array) => Uint8Array,
+) {
+  const { account: owner = '', publicKey = '' } = texts
+  const wallet = new HiddenWallet({ contract, asset, viewingKey })
+  const bytesInFile = (): Uint8Array => fromHex(textOfFile(file).replaceAll(/\s/g, ''))
+  return {
     replaceKey: () => wallet.replaceKey(keyIn(file)),
     requestRecovery: async () => {
       await wallet.requestRecovery()
@@ -71,24 +93,16 @@ export async function perform(
     recover: () => wallet.recover(bytesInFile()),
     cancel: () => wallet.cancelKeyChange(),
     answer: async () => {
-      const request = { asset, owner: to, newKey: fromHex(text('publicKey')), viewingKey }
+      const request = { asset, owner, newKey: fromHex(publicKey), viewingKey }
       return { answer: to0x(await answerHiddenRecovery(contract, request)) }
     },
     showKey: async () => ({ text: to0x(publicViewingKey(viewingKey)) }),
-    create: () =>
-      createBackedAsset(contract, asset, {
-        token: text('token'),
-        unit: number('unit'),
-        auditor: fromHex(text('auditorKey')),
-      }),
     changeAuditor: async () => {
       const keys = { asset, oldKey: viewingKey, viewingKey: keyIn(file) }
       return { answer: to0x(await createAuditorChange(contract, keys)) }
     },
     replaceAuditor: () => replaceHiddenAuditor(contract, asset, bytesInFile()),
   }
-  const result = await acts[act]()
-  return typeof result === 'string' ? {} : result
 }
 
 function noneWithoutExtension(error: unknown): readonly never[] {
