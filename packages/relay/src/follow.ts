@@ -40,10 +40,13 @@ export async function followCalls(
     )
     headers.push(...(await Promise.all(numbers.map((number) => source.port.header(number)))))
   }
+  // A new light client knows only the sealers of block `height`, and must not skip a change right after it.
+  const hasChanges = height > 0 && new Set(headers.map(sealersOf)).size > 1
+  const known = hasChanges ? await source.port.header(height) : undefined
   let first = 0
   return headers.flatMap((last, index) => {
     // A changed list of sealers is proven by its first header. The next run repeats the signed header.
-    const isChange = sealersOf(last) !== sealersOf(headers[index - 1] ?? last)
+    const isChange = sealersOf(last) !== sealersOf(headers[index - 1] ?? known ?? last)
     if (!isChange && index < headers.length - 1) return []
     const run = headers.slice(first, index + 1).map(({ header }) => header)
     first = index

@@ -2,7 +2,9 @@
 import { Chains, Cns, Consensus, Contract, generateAccount } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { standardSuite } from '../../crypto/test/fast-suites.ts'
-import { compiledContract, connectAccounts, Relay } from '../src/index.ts'
+import { ChainPort } from '../src/chain-port.ts'
+import { refresh, verifiedHeight } from '../src/follow.ts'
+import { ChannelControl, compiledContract, connectAccounts, Relay } from '../src/index.ts'
 import { startTwoChains, type TwoChains } from './message-run.ts'
 import { relayAll } from './relay-all.ts'
 
@@ -105,4 +107,22 @@ it('messages arrive after the chain has changed its sealers', async () => {
   expect(await relayAll(setting.chains)).toEqual([])
   const [after] = await other.recorder.call('received')
   expect(Number(after) - Number(before)).toBe(3)
+}, 200_000)
+
+it('a light client that starts just before a change of the sealers follows that change and the next', async () => {
+  const [one, other] = setting.chains
+  const sealers = await one.client.getSealerList()
+  expect(sealers).toHaveLength(3)
+  const consensus = new Consensus(one)
+  await consensus.addObserver(sealers[0]!)
+  const client = await new ChannelControl(other, other.channel).deployClient(one)
+  await consensus.addObserver(sealers[1]!)
+  const { receipt } = await one.recorder.send('send', 1)
+  const route = {
+    source: { port: new ChainPort(one), channel: one.channel },
+    target: { port: new ChainPort(other), channel: other.channel },
+    client,
+  }
+  expect(await refresh(route, Infinity)).toEqual([])
+  expect(await verifiedHeight(route)).toBe(receipt.blockNumber)
 }, 200_000)
