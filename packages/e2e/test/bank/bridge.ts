@@ -22,6 +22,12 @@ const ROUND_MS = 1500
 
 type Pair<T> = readonly [T, T]
 
+/** A plan can let the relay's account do too much work. Nodes then pause it for longer than the SDK waits. */
+function noneWhilePaused(error: unknown): Uint8Array {
+  if (String(error).includes('SenderPaused')) return new Uint8Array()
+  throw error
+}
+
 export class Bridge {
   readonly #ends: Pair<ConnectedChain>
   readonly #ports: Pair<ChainPort>
@@ -44,7 +50,7 @@ export class Bridge {
     for (const [index, group] of groups.entries()) {
       const { messenger, channel } = ends[index]!
       group.name('messenger', messenger)
-      group.inbox = (isAnswers) => bridge.#proveInbox(index, isAnswers)
+      group.inbox = (isAnswers) => bridge.#proveInbox(index, isAnswers).catch(noneWhilePaused)
       await deploy(group, network, { name: 'bridged', contract }, [
         'Bridged',
         SUPPLY,
