@@ -43,6 +43,29 @@ describe('the bank', () => {
     () => expectNoFault(84, ['node standby']),
   )
 
+  it(
+    'relays the messages behind one that needs too much work, although nodes pause the relay',
+    { tags: 'long' },
+    async () => {
+      const send = { kind: 'send', by: ['bob'], via: 'sdk' } as const
+      const message = (to: 'puppet' | 'clone'): Step => ({
+        ...send,
+        group: 1,
+        call: { do: 'message', to },
+      })
+      const steps: readonly Step[] = [
+        {
+          ...send,
+          group: 2,
+          call: { do: 'setHook', on: 'puppet', program: [{ op: 'tooMuchWork' }] },
+        },
+        message('puppet'),
+        ...Array.from({ length: 8 }, () => message('clone')),
+      ]
+      expect((await runPlan({ ...planOf(42), steps }, servers)).findings).toEqual([])
+    },
+  )
+
   it('finds a rule that is switched off, and shrinks its steps', { tags: 'long' }, async () => {
     const { features, steps } = planOf(12)
     const grant = { do: 'grant', right: 'operator', value: 'alice' } as const

@@ -6,10 +6,13 @@ import { isBcosError } from '@bcos-ts/common'
 import { TransactionStatus } from '@bcos-ts/protocol'
 import { encodeContents } from './encode.ts'
 import type { ChannelEnd } from './routes.ts'
-import type { ChannelState } from './target-port.ts'
+import type { ChannelState, ContractCall, TargetPort } from './target-port.ts'
 
 /** The transaction has no receipt. Nodes drop one that needs too much work. */
 const DROPPED = 'dropped'
+
+/** By default the client waits 30 s in each, and a pause lasts up to 80 s. */
+const PAUSED_ATTEMPTS_MAX = 20
 
 /** Reasons for which a transaction with fewer contents may succeed. */
 const TOO_MUCH: ReadonlySet<string> = new Set([
@@ -39,10 +42,26 @@ export async function deliverPart(
   const encoded = encodeContents(contents)
   for (let most = isStuck ? 1 : contents.length; most > 0; most = Math.floor(most / 2)) {
     const call = port.messengerCall(name, channel, encoded, most)
-    const refusals = await port.run([call]).catch(asDropped)
+    const refusals = await runAfterPause(port, call).catch(asDropped)
     if (!refusals.some((reason) => TOO_MUCH.has(reason))) return refusals
   }
-  return port.run([port.messengerCall('skip', channel, isAnswers, encoded)])
+  return runAfterPause(port, port.messengerCall('skip', channel, isAnswers, encoded))
+}
+
+/**
+ * Each drop pauses the account, soon for longer than the client waits. A new round would begin with all contents again, and
+ * never get as far as skipping one.
+ */
+async function runAfterPause(port: TargetPort, call: ContractCall): Promise<readonly string[]> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await port.run([call])
+    } catch (error) {
+      const isPaused =
+        isBcosError(error, 'SDK_TRANSACTION_REFUSED') && error.message.includes('SenderPaused')
+      if (!isPaused || attempt === PAUSED_ATTEMPTS_MAX) throw error
+    }
+  }
 }
 
 function asDropped(error: unknown): readonly string[] {
