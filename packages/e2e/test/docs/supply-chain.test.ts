@@ -48,7 +48,7 @@ describe('supply-chain finance', () => {
     )
   }
 
-  /** All that bank-b can ask its own node, and its requests for the invoices at every node. */
+  /** The blocks, receipts and audit lists of bank-b's node. Every node must refuse it the invoices. */
   async function answersToRival(): Promise<Map<string, Buffer>> {
     const client = clientOf('bank-b')
     const answers = new Map<string, Buffer>()

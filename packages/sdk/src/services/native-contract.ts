@@ -94,10 +94,10 @@ export class NativeContract {
     return this.client.read(this.account.address, this.address, this.#encode(call))
   }
 
-  /** Why a deployed contract can run this function for nobody. `undefined` when no such reason is seen. */
+  /** Reports a contract that is missing or frozen, or lacks the function. With `undefined`, the call can still revert. */
   async whyNotCallable(call: NativeCall): Promise<string | undefined> {
-    const code = String(await this.client.request('getCode', `0x${this.address}`))
-    if (code === '0x') return 'no contract has this address'
+    const code = toHex(await this.client.getCode(this.address))
+    if (code === '') return 'no contract has this address'
     const data = this.#encode(call)
     const { status, output } = await this.client.call(this.account.address, this.address, data)
     if (status === TransactionStatus.contractFrozen) return 'the contract is frozen'
