@@ -151,12 +151,13 @@ class TableBlockExecutor implements BlockExecutor {
   }
 
   call(request: CallRequest, deadline?: Deadline | Patience): CallResult {
+    return this.openCalls(deadlineOf(deadline))(request)
+  }
+
+  openCalls(deadline?: Deadline): (request: CallRequest) => CallResult {
     const head = this.#components.chain.head()
-    const place = this.#place(head, head.number)
-    return executeCall(request, {
-      ...openWorld(this.#components, place),
-      deadline: deadlineOf(deadline),
-    })
+    const world = { ...openWorld(this.#components, this.#place(head, head.number)), deadline }
+    return (request) => executeCall(request, world)
   }
 
   /** `header` is visible to contracts. `parentNumber` is the block whose state is used. */

@@ -1,4 +1,6 @@
 /** A block reads its rows together when each read costs a round trip. */
+import { Emitter } from '@bcos-ts/common'
+import type { Transaction } from '@bcos-ts/protocol'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { cachedStorage, createMemoryStorage } from '@bcos-ts/storage-crud'
 import { expect, it } from 'vitest'
@@ -62,4 +64,37 @@ it('needs a few round trips for a block, with the same result', async () => {
     expect(asked.single).toBeLessThan(40)
     expect(asked.together).toBeLessThan(9)
   }
+})
+
+it('loads the rows of admitted calls, so that their block reads none', async () => {
+  const { storage, asked } = remote(createMemoryStorage())
+  const loaded = new Set<string>()
+  storage.prefetchAsync = async (keys) => {
+    for (const { key } of keys) if (key.startsWith('user')) loaded.add(key)
+  }
+  const finder = new RowPrefetcher(storage)
+  const cached = cachedStorage(finder)
+  const chain = await benchChain(cached, {
+    readStorage: finder.tablesOn(cached),
+    wrap: (executor) => finder.executor(executor, { suite }),
+  })
+  const added = new Emitter<Transaction>()
+  finder.follow(
+    {
+      suite,
+      executor: chain.executor,
+      pool: { has: () => true, onAdded: (listener) => added.on((one) => listener(one, undefined)) },
+    },
+    cached,
+  )
+  const plain = await benchChain(createMemoryStorage())
+  const all = users(plain)
+  const [first, admitted] = [all.slice(0, USERS / 2), all.slice(USERS / 2)]
+  for (const one of [plain, chain]) await one.mine(first)
+  for (const one of admitted) added.emit(one)
+  await expect.poll(() => loaded.size, { timeout: 20_000 }).toBe(admitted.length)
+  Object.assign(asked, { single: 0, together: 0 })
+  expect((await chain.mine(admitted)).hash).toEqual((await plain.mine(admitted)).hash)
+  expect(asked.together).toBe(0)
+  expect(asked.single).toBeLessThan(10)
 })

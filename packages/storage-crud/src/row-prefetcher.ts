@@ -12,6 +12,7 @@ import {
   type VersionRules,
 } from '@bcos-ts/protocol'
 import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/ethereum'
+import { cellsOf, withCells } from '@bcos-ts/protocol/internal'
 import type {
   BlockExecutor,
   BlockStore,
@@ -23,6 +24,7 @@ import type {
   TableStorage,
   WriteBatch,
 } from '@bcos-ts/protocol/ports'
+import { CallLoader, type CallSource } from './call-loader.ts'
 import { DatabaseUnavailableError } from './server-errors.ts'
 
 /** Each pass finds the rows that depend on those of the previous one. */
@@ -67,6 +69,7 @@ export class RowPrefetcher implements TableStorage {
   readonly rewrite?: (writes: readonly RowsOfKey[]) => Promise<void>
   readonly #inner: TableStorage
   #pass: Pass | undefined
+  #loader: CallLoader | undefined
   /** Keys that were read in advance since the last block. */
   #read = new Set<string>()
 
@@ -124,7 +127,7 @@ export class RowPrefetcher implements TableStorage {
    * because parts of the executor remember what follows from them.
    */
   tablesOn(cache: TableStorage): Pick<TableStorage, 'select' | 'takesDeltas'> {
-    return {
+    const tables: Pick<TableStorage, 'select' | 'takesDeltas'> = {
       takesDeltas: this.takesDeltas,
       ...(cache.takesChanges === true && { takesChanges: true }),
       select: (table, key) => {
@@ -137,6 +140,7 @@ export class RowPrefetcher implements TableStorage {
         }
       },
     }
+    return withCells(tables, cellsOf(cache))
   }
 
   /** An executor that reads the rows of a block in a few round trips. */
@@ -149,11 +153,13 @@ export class RowPrefetcher implements TableStorage {
   ): BlockExecutor {
     return {
       call: (request, deadline) => inner.call(request, deadline),
+      ...(inner.openCalls !== undefined && { openCalls: inner.openCalls.bind(inner) }),
       ...(inner.trace !== undefined && { trace: inner.trace.bind(inner) }),
       execute: (block, options) => {
         for (let count = 0; count < PASSES_MAX; count++) {
           const { executed, missing } = this.#tryInMemory(() => inner.execute(block, options))
           if (executed !== undefined) return executed
+          if (this.#loader !== undefined) this.#loader.isNeeded = true
           this.prefetch(count === 0 ? [...missing, ...accountsOf(block, suite, rules)] : missing)
         }
         return inner.execute(block, options)
@@ -187,6 +193,29 @@ export class RowPrefetcher implements TableStorage {
     }
   }
 
+  /** Loads the rows of admitted calls into the cache, if the storage can read in the background. */
+  follow(source: CallSource, cache: Pick<TableStorage, 'select'>): void {
+    if (this.#inner.prefetchAsync === undefined) return
+    this.#loader = new CallLoader(source, {
+      missedBy: (work) => {
+        const missing: TableKey[] = []
+        this.#pass = { waitedMs: Infinity, missing }
+        missesRow(work)
+        this.#pass = undefined
+        return missing
+      },
+      load: async (missing) => {
+        const keys = distinct(missing)
+        if (this.#read.size + keys.length > ADMISSION_KEYS_MAX) return
+        const block = this.committedBlock()
+        await this.#inner.prefetchAsync?.(keys)
+        if (block !== this.committedBlock()) return
+        this.prefetch(keys)
+        for (const { table, key } of keys) cache.select(table, key)
+      },
+    })
+  }
+
   /** Each pass reads the first missing row of every lookup. */
   #readFor(lookups: readonly (() => void)[]): void {
     for (let count = 0, left = lookups; count < PASSES_MAX && left.length > 1; count++) {
@@ -198,7 +227,7 @@ export class RowPrefetcher implements TableStorage {
         this.#pass = undefined
       }
       if (missing.length === 0 || this.#read.size + missing.length > ADMISSION_KEYS_MAX) return
-      this.prefetch([...new Map(missing.map((one) => [nameOf(one.table, one.key), one])).values()])
+      this.prefetch(distinct(missing))
     }
   }
 
@@ -231,6 +260,10 @@ function missesRow(lookUp: () => void): boolean {
 }
 
 const nameOf = (table: string, key: ByteText): string => `${table} ${key}`
+
+const distinct = (keys: readonly TableKey[]): TableKey[] => [
+  ...new Map(keys.map((one) => [nameOf(one.table, one.key), one])).values(),
+]
 
 const NO_ROWS: readonly StoredRow[] = []
 const CODE: ReadonlySet<ByteText> = new Set(['code', 'codeHash'])

@@ -93,6 +93,7 @@ export function codeOf(error: unknown): unknown {
   return error instanceof Error && 'code' in error ? error.code : undefined
 }
 
+export const DUPLICATE_KEY = 11_000
 const UNAUTHORIZED = 13
 const REMEDIES: ReadonlyMap<unknown, string> = new Map([
   [UNAUTHORIZED, 'give the user the roles that the guide to MongoDB lists'],

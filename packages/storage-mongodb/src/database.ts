@@ -25,7 +25,7 @@ import { setUp } from './set-up.ts'
 import type { Snapshot } from './snapshot.ts'
 import { idsIn, NODE } from './state.ts'
 import { Transactions } from './transactions.ts'
-import { planWrites } from './write-plan.ts'
+import { isProbablyNew, planWrites, type Portion } from './write-plan.ts'
 
 /** Waiting for a read blocks the node, so it is short. */
 const READ_RETRY_FOR_MS = 4000
@@ -162,14 +162,21 @@ export class MongoDatabase implements ServerDatabase<string> {
     block: number,
     writes: readonly ServerWrite[],
   ): Promise<Snapshot> {
-    const portions = await this.#retry(() => planWrites(present, block, writes))
     const isNext = block > 0 && block !== this.#headOf(present).block
-    if (isNext && portions.some(({ inserted }) => inserted.some(({ _id }) => _id === HEIGHT))) {
-      throw new CorruptStorageError(this.#connection.name, 'its rows were deleted or dropped')
+    const plan = async (isNew?: typeof isProbablyNew): Promise<readonly Portion[]> => {
+      const portions = await this.#retry(() => planWrites(present, block, writes, isNew))
+      if (isNext && portions.some(({ inserted }) => inserted.some(({ _id }) => _id === HEIGHT))) {
+        throw new CorruptStorageError(this.#connection.name, 'its rows were deleted or dropped')
+      }
+      return portions
     }
     await this.#markOddTables(writes)
     this.#present = undefined
-    await this.#writer.write(block, portions)
+    const isWritten =
+      isNext &&
+      writes.length <= this.#writer.changesAtOnce &&
+      (await this.#writer.tryWrite(block, await plan(isProbablyNew)))
+    if (!isWritten) await this.#writer.write(block, await plan())
     return (this.#present = await this.#writer.present())
   }
 

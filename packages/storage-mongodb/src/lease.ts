@@ -5,7 +5,7 @@ import { DatabaseInUseError, LeaseLostError, OtherOwnerError } from '@bcos-ts/st
 import { BEAT_MS, DatabaseBehindError, TERM_MS } from '@bcos-ts/storage-crud/server'
 import type { Collection } from 'mongodb'
 import type { Connection } from './connection.ts'
-import { NODE, type State } from './state.ts'
+import { idsIn, NODE, type State } from './state.ts'
 
 export interface LeaseDocument {
   readonly _id: 'lease'
@@ -40,8 +40,8 @@ export async function readLease({
 }
 
 /**
- * The right to write to a database. Every holder gets a higher number and writes it into the state. Every transaction
- * compares this number, so a process that was replaced cannot write, even if it was only paused.
+ * The right to write to a database. Every holder gets a higher number and writes it into the state and the records.
+ * Every write compares this number, so a process that was replaced cannot write, even if it was only paused.
  *
  * The lease is another document than the state, so that a long transaction does not delay its beats.
  */
@@ -84,6 +84,13 @@ export class Lease {
         { maxTimeMS: COMMAND_MS },
       )
     if (matchedCount === 0) throw await this.#lost()
+    await this.#connection.db
+      .collection<{ _id: string; token?: number; job?: number }>(NODE)
+      .updateMany(
+        { _id: idsIn('record'), token: { $not: { $gte: this.#token } } },
+        { $set: { token: this.#token, job: 0 } },
+        { maxTimeMS: COMMAND_MS },
+      )
   }
 
   /** Returns the present holder, if it is another one. */

@@ -10,7 +10,11 @@ import {
 
 /** MongoDB, and the program of its thread. */
 export function mongoKind(): ServerKind {
-  return { system: 'mongodb', threadFile: new URL('mongo-thread.js', import.meta.url) }
+  return {
+    system: 'mongodb',
+    threadFile: new URL('mongo-thread.js', import.meta.url),
+    readsConcurrently: true,
+  }
 }
 
 /** The tables in a database of MongoDB. `host` may list several routers, or members of a replica set: `a,b:27018`. */

@@ -1,12 +1,17 @@
-import type { ReportDatabase, ReportType, ReportValue } from '@bcos-ts/protocol/ports'
+import type { ReportDatabase, ReportTable, ReportType, ReportValue } from '@bcos-ts/protocol/ports'
 import type { DatabaseAddress } from '@bcos-ts/storage-crud/server'
 import type { Collection } from 'mongodb'
-import { codeOf, type Connection, createConnection, withRefusalNamed } from './connection.ts'
+import {
+  codeOf,
+  type Connection,
+  createConnection,
+  DUPLICATE_KEY,
+  withRefusalNamed,
+} from './connection.ts'
 import { shardCollection } from './set-up.ts'
 
 /** Decimal128 has no longer numbers. */
 const DIGITS_MAX = 34
-const DUPLICATE_KEY = 11_000
 
 interface ReportRow {
   readonly _id: string
@@ -35,9 +40,10 @@ export function mongoReports(address: DatabaseAddress): ReportDatabase {
     shard: async (tables) => {
       const connection = await open()
       if ((await connection.db.command({ hello: 1 }))['msg'] !== 'isdbgrid') return
-      for (const { name } of tables) {
+      for (const { name, columns } of tables) {
         const { sharded } = await connection.db.command({ collStats: name })
-        if (sharded !== true) await withRefusalNamed(connection, shardCollection(connection, name))
+        if (sharded === true) continue
+        await withRefusalNamed(connection, shardCollection(connection, name, shardKeyOf(columns)))
       }
     },
     greatest: async ({ name }, column) => {
@@ -55,7 +61,7 @@ export function mongoReports(address: DatabaseAddress): ReportDatabase {
         })
         return document
       })
-      if (rows.length > 0) await put(connection.db.collection(name), documents)
+      if (rows.length > 0) await put(connection.db.collection(name), documents, shardKeyOf(columns))
     },
     remove: async ({ name }, values) => {
       const { db } = await open()
@@ -68,10 +74,14 @@ export function mongoReports(address: DatabaseAddress): ReportDatabase {
   }
 }
 
+/** The rows of a block go to one shard, and to one place of its index. `_id` contains this column, so it stays unique. */
+const shardKeyOf = (columns: ReportTable['columns']): string => Object.keys(columns)[0] ?? '_id'
+
 /** Nearly all rows are new, and an insertion costs the server a tenth of a replacement. */
 async function put(
   collection: Collection<ReportRow>,
   documents: readonly ReportRow[],
+  shardKey: string,
 ): Promise<void> {
   try {
     // In order, a router would send the documents one by one.
@@ -81,7 +91,7 @@ async function put(
     if (codeOf(error) !== DUPLICATE_KEY) throw error
   }
   const writes = documents.map(({ _id, ...replacement }) => ({
-    replaceOne: { filter: { _id }, replacement, upsert: true },
+    replaceOne: { filter: { _id, [shardKey]: replacement[shardKey] }, replacement, upsert: true },
   }))
   await collection.bulkWrite(writes, { ordered: false })
 }

@@ -1,11 +1,11 @@
 import { CorruptStorageError } from '@bcos-ts/storage-crud'
 import type { ClientSession, Collection } from 'mongodb'
-import type { Connection } from './connection.ts'
+import { codeOf, type Connection, DUPLICATE_KEY } from './connection.ts'
 import { type KeyDocument, ROWS } from './documents.ts'
 import { Snapshot } from './snapshot.ts'
 import { idsIn, type Journal, NODE } from './state.ts'
 import type { Retry, Transactions } from './transactions.ts'
-import type { Portion } from './write-plan.ts'
+import { type Portion, PORTION_CHANGES } from './write-plan.ts'
 
 /** Enough for a block of a thousand transfers. */
 const PORTIONS_AT_ONCE = 4
@@ -13,6 +13,8 @@ const PORTIONS_AT_ONCE = 4
 interface JournalEntry extends Portion {
   readonly _id: string
 }
+
+class DocumentExistsError extends CorruptStorageError {}
 
 const entryIdOf = (index: number): string => `journal/${index}`
 
@@ -43,6 +45,26 @@ export class RowWriter {
     this.#portionsAtOnce = 1
     await (isSmall ? this.#writeAtOnce(block, portions) : this.#writeInSteps(block, portions))
     this.#portionsAtOnce = PORTIONS_AT_ONCE
+  }
+
+  /** No more changes fit into the next transaction. */
+  get changesAtOnce(): number {
+    return this.#portionsAtOnce * PORTION_CHANGES
+  }
+
+  /**
+   * For a plan that may insert a document that exists, and so must never reach the journal. `false`, and nothing is
+   * written, if it does or if it needs several transactions.
+   */
+  async tryWrite(block: number, portions: readonly Portion[]): Promise<boolean> {
+    if (portions.length > this.#portionsAtOnce) return false
+    try {
+      await this.write(block, portions)
+      return true
+    } catch (error) {
+      if (error instanceof DocumentExistsError) return false
+      throw error
+    }
   }
 
   #writeAtOnce(block: number, portions: readonly Portion[]): Promise<void> {
@@ -124,7 +146,12 @@ export class RowWriter {
     // In order, a router would send the documents one by one.
     const options = { session, ordered: false }
     if (deleted.length > 0) await this.#rows.deleteMany({ _id: { $in: deleted } }, { session })
-    if (inserted.length > 0) await this.#rows.insertMany(inserted, options)
+    if (inserted.length > 0) {
+      await this.#rows.insertMany(inserted, options).catch((error: unknown) => {
+        if (codeOf(error) !== DUPLICATE_KEY) throw error
+        throw new DocumentExistsError(this.#connection.name, 'another program has added rows')
+      })
+    }
     if (replaced.length === 0) return
     const { matchedCount } = await this.#rows.bulkWrite(
       replaced.map((replacement) => ({

@@ -5,7 +5,6 @@ import { assertKnownFormat, FORMAT, NODE, type State } from './state.ts'
 
 /** MongoDB 6.0. */
 const WIRE_VERSION_MIN = 17
-const SHARD_KEY = { _id: 'hashed' } as const
 const EXISTS = 48
 
 const pagesOf = (configString: string) => ({ storageEngine: { wiredTiger: { configString } } })
@@ -69,11 +68,14 @@ export async function setUp(
 }
 
 /** The balancer then moves the documents that it has already. */
-export async function shardCollection({ db, client }: Connection, name: string): Promise<void> {
-  await db.collection(name).createIndex(SHARD_KEY)
-  await client
-    .db('admin')
-    .command({ shardCollection: `${db.databaseName}.${name}`, key: SHARD_KEY })
+export async function shardCollection(
+  { db, client }: Connection,
+  name: string,
+  field = '_id',
+): Promise<void> {
+  const key = { [field]: 'hashed' } as const
+  await db.collection(name).createIndex(key)
+  await client.db('admin').command({ shardCollection: `${db.databaseName}.${name}`, key })
 }
 
 async function createRows(

@@ -1,5 +1,5 @@
 import { DatabaseBehindError } from '@bcos-ts/storage-crud/server'
-import type { ClientSession } from 'mongodb'
+import type { ClientSession, Collection } from 'mongodb'
 import type { Connection } from './connection.ts'
 import { Lease } from './lease.ts'
 import type { Time } from './snapshot.ts'
@@ -10,11 +10,13 @@ export type Work = (session: ClientSession) => Promise<unknown>
 export interface NodeDocument {
   readonly _id: string
 }
+type SignedDocument = NodeDocument & Pick<State, 'token' | 'job'>
 /** Repeats an operation until the database accepts it. */
 export type Retry = <T>(operate: () => Promise<T>) => Promise<T>
 
 /** Conflicts with a moving range of documents are usual, and need no warning. */
 const QUIET_ATTEMPTS = 3
+const COMMIT_MS = 20_000
 
 /**
  * The transactions of a holder, one after the other. Each one takes effect once, however often it is repeated: it first
@@ -27,6 +29,7 @@ export class Transactions {
   readonly lease: Lease
   readonly #connection: Connection
   readonly #session: ClientSession
+  readonly #node: Collection<SignedDocument & { writes?: number }>
   readonly #retry: Retry
   #tail: Promise<unknown> = Promise.resolve()
   #jobs = 0
@@ -37,6 +40,7 @@ export class Transactions {
     this.#connection = connection
     this.#session = connection.client.startSession()
     this.lease = new Lease(connection, owner, this.#session.id?.id.toString('hex') ?? '')
+    this.#node = connection.db.collection(NODE)
     this.#retry = retry
   }
 
@@ -47,44 +51,66 @@ export class Transactions {
 
   /** Resolves when a majority has it on disk. Throws `STORAGE_UNAVAILABLE`; it may have taken effect then. */
   run(change: StateChange, work?: Work): Promise<void> {
+    return this.#enqueue((job) =>
+      this.#attempts(async () => {
+        if (await this.#claim({ ...change, job })) await work?.(this.#session)
+      }),
+    )
+  }
+
+  /** The same for the documents of a record. To replace a single one takes one round trip. */
+  put(documents: readonly NodeDocument[]): Promise<void> {
     return this.#enqueue(async (job) => {
-      if (await this.#claim({ ...change, job })) await work?.(this.#session)
+      const signed = documents.map((one) => ({ ...one, token: this.lease.token, job }))
+      if (signed.length === 1 && (await this.#replace(signed[0]!))) return
+      const writes = signed.map(({ _id, ...replacement }) => ({
+        replaceOne: { filter: { _id }, replacement, upsert: true },
+      }))
+      await this.#attempts(async () => {
+        await this.#claim({ job })
+        await this.#node.bulkWrite(writes, { session: this.#session })
+      })
     })
   }
 
-  /** The same for documents beside the state. To repeat them is harmless, so they share one command with its change. */
-  put(documents: readonly NodeDocument[]): Promise<void> {
-    const node = this.#connection.db.collection<NodeDocument & { job?: number; writes?: number }>(
-      NODE,
+  /**
+   * Needs no transaction. The document changes only while it has this holder's number, and never back to an earlier
+   * job. The state is compared after that, so if both succeed, every successor reads the new document.
+   */
+  async #replace({ _id, ...replacement }: SignedDocument): Promise<boolean> {
+    const { token, job } = replacement
+    const state = { _id: 'state', token, job: { $gte: this.#done, $lte: job } }
+    const { matchedCount } = await this.#node.bulkWrite(
+      [
+        { replaceOne: { filter: { _id, token, job: { $lte: job } }, replacement } },
+        { updateOne: { filter: state, update: { $set: { job }, $inc: { writes: 1 } } } },
+      ],
+      { session: this.#session, ordered: true, maxTimeMS: COMMIT_MS },
     )
-    const writes = documents.map(({ _id, ...replacement }) => ({
-      replaceOne: { filter: { _id }, replacement, upsert: true },
-    }))
-    return this.#enqueue(async (job) => {
-      const filter = { _id: 'state', token: this.lease.token, job: { $gte: this.#done } }
-      const claim = { updateOne: { filter, update: { $set: { job }, $inc: { writes: 1 } } } }
-      const result = await node.bulkWrite([claim, ...writes], { session: this.#session })
-      // The state is not as expected. This throws the reason, and nothing is committed.
-      if (result.matchedCount + result.upsertedCount <= writes.length) await this.#claim({ job })
-    })
+    return matchedCount === 2
   }
 
   #enqueue(write: (job: number) => Promise<void>): Promise<void> {
     const result = this.#tail.then(() => {
       const job = (this.#jobs += 1)
-      return this.#retry(() => this.#attempts(job, write))
+      return this.#retry(async () => {
+        await write(job)
+        this.#done = job
+      })
     })
     this.#tail = result.catch(() => {})
     return result
   }
 
-  async #attempts(job: number, write: (job: number) => Promise<void>): Promise<void> {
+  async #attempts(write: () => Promise<void>): Promise<void> {
     for (let attempt = 1; ; attempt++) {
       try {
-        this.#session.startTransaction({ readConcern: { level: 'local' }, maxCommitTimeMS: 20_000 })
-        await write(job)
+        this.#session.startTransaction({
+          readConcern: { level: 'local' },
+          maxCommitTimeMS: COMMIT_MS,
+        })
+        await write()
         await this.#session.commitTransaction()
-        this.#done = job
         return
       } catch (error) {
         await this.#session.abortTransaction().catch(() => {})

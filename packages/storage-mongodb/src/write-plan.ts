@@ -3,6 +3,7 @@
  * free.
  * @module
  */
+import { SystemTableName } from '@bcos-ts/protocol'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import { RowEncoder } from '@bcos-ts/storage-crud/driver'
 import type { ServerWrite } from '@bcos-ts/storage-crud/server'
@@ -29,7 +30,7 @@ const PIECE_BYTES = 1_048_576
  * page of the server dirty until its transaction ends, and a server whose cache is a fifth dirty stalls.
  */
 const PORTION_BYTES = 4 * 1_048_576
-const PORTION_CHANGES = 1000
+export const PORTION_CHANGES = 1000
 
 export interface Portion {
   readonly inserted: KeyDocument[]
@@ -37,11 +38,12 @@ export interface Portion {
   readonly deleted: string[]
 }
 
-/** `snapshot` must show the present rows. */
+/** `snapshot` must show the present rows. Keys for which `isNew` holds are inserted without a read. */
 export async function planWrites(
   snapshot: Snapshot,
   blockNumber: number,
   writes: readonly ServerWrite[],
+  isNew: (write: ServerWrite) => boolean = () => false,
 ): Promise<readonly Portion[]> {
   const byId = new Map(writes.map((write) => [headIdOf(write), write]))
   const idsOf = (isWanted: (write: ServerWrite) => boolean): string[] =>
@@ -49,7 +51,7 @@ export async function planWrites(
   const [replaced, changed] = await Promise.all([
     findDocuments(
       snapshot,
-      idsOf((write) => write.isRaised === undefined && !hadOneDocument(write)),
+      idsOf((write) => write.isRaised === undefined && !hadOneDocument(write) && !isNew(write)),
       { pages: 1 },
     ),
     findDocuments(
@@ -78,6 +80,11 @@ export async function planWrites(
     }
   }
   return plan.portions
+}
+
+/** The place of a transaction, or a key that had no rows. */
+export function isProbablyNew({ table, rows, before }: ServerWrite): boolean {
+  return rows.length > 0 && (table === SystemTableName.txHashToBlock || before?.length === 0)
 }
 
 /** One small row has no pages, so its head needs no read. */

@@ -86,6 +86,7 @@ describe.skipIf(!hasMongo)(`a replica set with users and TLS${MONGO_NOTE}`, () =
         'damaged',
         'cells',
         'votes',
+        'behind',
         'reports',
       ].map((db) => ({ role, db }))
       await admin.db('admin').command({ createUser, pwd: PASSWORD, roles })
@@ -148,11 +149,30 @@ describe.skipIf(!hasMongo)(`a replica set with users and TLS${MONGO_NOTE}`, () =
     await storage.stop()
   })
 
-  it('stores no vote after a takeover, or in a database that has lost a write', async () => {
-    const storage = await startStorage(addressOf('votes'), { retryMs: 300 })
-    const node = admin
-      .db('votes')
-      .collection<{ _id: string; job: number; token: number; bytes: Uint8Array }>('node')
+  it('stores a vote without a transaction, and none after a takeover', async () => {
+    const former = await startStorage(addressOf('votes'))
+    const node = admin.db('votes').collection<{ _id: string }>('node')
+    const transactions = async (): Promise<unknown> =>
+      (await admin.db('admin').command({ serverStatus: 1 }))['transactions'].totalStarted
+    await former.votes.persist(Uint8Array.of(1))
+    const before = await transactions()
+    await former.votes.persist(Uint8Array.of(2))
+    expect(await transactions()).toBe(before)
+    await node.updateOne({ _id: 'lease' }, { $set: { holder: '' } })
+    const successor = await startStorage(addressOf('votes'))
+    for (const vote of [2, 3]) {
+      await expect(former.votes.persist(Uint8Array.of(9))).rejects.toMatchObject({
+        code: 'STORAGE_LEASE_LOST',
+      })
+      expect(successor.votes.restore()).toEqual([Uint8Array.of(vote)])
+      await successor.votes.persist(Uint8Array.of(vote + 1))
+    }
+    await Promise.all([former.stop(), successor.stop()])
+  })
+
+  it('confirms no vote when the state has lost a write, or has another holder', async () => {
+    const storage = await startStorage(addressOf('behind'), { retryMs: 300 })
+    const node = admin.db('behind').collection<{ _id: string; job: number; token: number }>('node')
     await storage.votes.persist(Uint8Array.of(1))
     await storage.votes.persist(Uint8Array.of(2))
     for (const [$inc, code] of [
@@ -162,8 +182,6 @@ describe.skipIf(!hasMongo)(`a replica set with users and TLS${MONGO_NOTE}`, () =
       await node.updateOne({ _id: 'state' }, { $inc })
       await expect(storage.votes.persist(Uint8Array.of(3))).rejects.toMatchObject({ code })
     }
-    const vote = await node.findOne({ _id: 'record/votes/0000' }, { promoteBuffers: true })
-    expect([...vote!.bytes]).toEqual([2])
     await storage.stop()
   })
 

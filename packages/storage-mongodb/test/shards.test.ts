@@ -106,6 +106,35 @@ describe.skipIf(!hasMongo)(`two shards${MONGO_NOTE}`, () => {
     await storage.stop()
   })
 
+  it('store a vote whose answer is lost, and the next one', async () => {
+    const cable = await layCable(cluster.routers[0]!)
+    onTestFinished(() => cable.close())
+    const storage = await startStorage(addressAt([cable], next()))
+    for (const vote of [1, 2, 3].map((byte) => Uint8Array.of(byte))) {
+      await Promise.all([cable.loseAnswerTo('record/votes'), storage.votes.persist(vote)])
+    }
+    await storage.stop()
+    const again = await startStorage(addressAt(cluster.routers, `test${database}`))
+    expect(again.votes.restore()).toEqual([Uint8Array.of(3)])
+    await again.stop()
+  })
+
+  it('replace the place of a transaction, also while it is read in the background', async () => {
+    const model = new Model(0)
+    const storage = await startStorage(addressAt(cluster.routers, next()))
+    const place = { table: '_sys_tx_hash_2_block_', key: 'ab'.repeat(32) }
+    for (const block of [0, 1, 2]) {
+      const rows = [rowOf(1, block, [['value', `${block}`]])]
+      await Promise.all([
+        model.commit(storage, [{ ...place, rows }, ...manyKeys(10 * block, `${block}`)]),
+        storage.prefetchAsync!([place]),
+      ])
+      expect(storage.select(place.table, place.key)).toEqual(rows)
+    }
+    await model.expectEqual(storage)
+    await storage.stop()
+  })
+
   it('share the tables for reports, also those that have rows already', async () => {
     const name = next()
     const reports = mongoReports(addressAt(cluster.routers, name))

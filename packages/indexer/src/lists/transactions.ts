@@ -188,8 +188,8 @@ function itemOf(
   selector: string | undefined,
   method: string | undefined,
 ): IndexedTransaction {
-  return {
-    ...positionOf(body, block),
+  // Members after a spread are slow to add.
+  return Object.assign(positionOf(body, block), {
     contract: `0x${contractOf(body)}`,
     isCreation: body[KIND_AT] === Kind.creation,
     selector: selector === undefined ? null : `0x${selector}`,
@@ -197,8 +197,8 @@ function itemOf(
     outcome: OUTCOMES[body[OUTCOME_AT]!]!,
     status: readUint32(body, STATUS_AT),
     value: String(bytesToBigInt(body.subarray(VALUE_AT))),
-    ...(body[UNDONE_AT] === 1 && { hasUndoneWrites: true }),
-  }
+    ...(body[UNDONE_AT] === 1 && { hasUndoneWrites: true as const }),
+  })
 }
 
 /** Without a period, the question is about these transactions alone. */

@@ -126,12 +126,12 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
       ],
       consensus: (others) => {
         const engine = createConsensus(base, { ...others, votes })
-        return votesFrom === 0
-          ? engine
-          : startsAt(votesFrom, engine, { ...components, chain: store })
+        if (votesFrom === 0) return engine
+        return startsAt(votesFrom, engine, { ...components, chain: store })
       },
     })
     times.watch(group)
+    opened.prefetcher?.follow({ ...components, ...chain, pool: group.pool }, storage)
     if (metrics !== undefined) recordBlocks(group, { metrics, clock, times, reads: opened.counts })
     return withPast(group, init)
   } catch (error) {

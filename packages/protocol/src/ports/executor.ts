@@ -126,6 +126,8 @@ export interface BlockExecutor {
    * rethrown.
    */
   call(request: CallRequest, deadline?: Deadline | Patience): CallResult
+  /** Cheaper for many calls, each of which sees the writes of the earlier ones. Valid until one throws, or the turn ends. */
+  openCalls?(deadline?: Deadline): (request: CallRequest) => CallResult
 }
 
 /** Chain data that an executor reads in addition to its tables. */

@@ -85,6 +85,8 @@ export interface TableStorage extends Startable {
    * Optional.
    */
   prefetch?(keys: readonly TableKey[]): void
+  /** The same without blocking the thread. It keeps nothing when a write ends meanwhile. */
+  prefetchAsync?(keys: readonly TableKey[]): Promise<void>
   /** Throws `STORAGE_BLOCK_GAP` for a batch that is not of the next block, without any change. */
   commit(batch: WriteBatch): Promise<void>
   /** Highest committed block, or `undefined` before genesis. */

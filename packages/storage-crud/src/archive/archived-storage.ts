@@ -26,6 +26,7 @@ export function archivedStorage(inner: TableStorage, archive: BlockArchive): Tab
     committedBlock: () => inner.committedBlock(),
     ...(inner.snapshot && { snapshot: () => archivedSnapshot(inner.snapshot!(), archive) }),
     ...(inner.prefetch && { prefetch: inner.prefetch.bind(inner) }),
+    ...(inner.prefetchAsync && { prefetchAsync: inner.prefetchAsync.bind(inner) }),
     ...(inner.load && { load: inner.load.bind(inner) }),
     ...(inner.rewrite && { rewrite: inner.rewrite.bind(inner) }),
   }

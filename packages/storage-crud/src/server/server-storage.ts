@@ -40,6 +40,8 @@ export interface ServerKind {
   readonly system: string
   /** A module that calls `serveDatabase`. */
   readonly threadFile: URL
+  /** Whether a read may overlap with other reads and with the end of a commit. @default false */
+  readonly readsConcurrently?: boolean
 }
 
 /** A database for one group of one node. */
@@ -93,7 +95,7 @@ const MOVED_BY = 'moved by'
 
 /** The tables in a database of that system. */
 export function createServerStorage(
-  { system, threadFile: ownThreadFile }: ServerKind,
+  { system, threadFile: ownThreadFile, readsConcurrently = false }: ServerKind,
   { rules = DEFAULT_RULES, logger = silentLogger, ...init }: ServerStorageInit,
 ): ServerStorage {
   const { owner, threadFile = ownThreadFile } = init
@@ -109,7 +111,13 @@ export function createServerStorage(
   const connect = (): DatabaseClient => new DatabaseClient({ data, threadFile, logger, onLost })
   const head = init.headFile === undefined ? undefined : new HeadFile(init.headFile)
   const folder = init.headFile === undefined ? tmpdir() : dirname(init.headFile)
-  return new ServerTables(connect, { onWriteFailure: onLost, head, logger, folder })
+  return new ServerTables(connect, {
+    onWriteFailure: onLost,
+    head,
+    logger,
+    folder,
+    readsConcurrently,
+  })
 }
 
 interface ServerTablesParts {
@@ -118,10 +126,12 @@ interface ServerTablesParts {
   readonly logger: Logger
   /** For rows that wait during a load. */
   readonly folder: string
+  readonly readsConcurrently: boolean
 }
 
 class ServerTables implements ServerStorage {
   readonly takesDeltas = true
+  readonly prefetchAsync?: (keys: readonly TableKey[]) => Promise<void>
   readonly #connect: () => DatabaseClient
   readonly #parts: ServerTablesParts
   #client: DatabaseClient | undefined
@@ -137,6 +147,7 @@ class ServerTables implements ServerStorage {
   constructor(connect: () => DatabaseClient, parts: ServerTablesParts) {
     this.#connect = connect
     this.#parts = parts
+    if (parts.readsConcurrently) this.prefetchAsync = (keys) => this.#fetch(keys)
   }
 
   async start(): Promise<void> {
@@ -186,7 +197,7 @@ class ServerTables implements ServerStorage {
   #take(answer: DatabaseHead): void {
     this.#committed = answer.block
     this.#oddTables = new Set(answer.oddTables)
-    this.#fetched.clear()
+    this.#fetched = new Map()
   }
 
   select(table: string, key: ByteText): readonly StoredRow[] {
@@ -202,6 +213,14 @@ class ServerTables implements ServerStorage {
     if (missing.length === 0) return
     for (const { table, key, rows } of this.#read(missing)) {
       this.#fetched.set(placeOf(table, key), rows)
+    }
+  }
+
+  async #fetch(keys: readonly TableKey[]): Promise<void> {
+    // A write replaces the map, so that an outdated answer reaches nobody.
+    const fetched = this.#fetched
+    for (const { table, key, rows } of unpackRows(await this.#open.call('read', keys))) {
+      fetched.set(placeOf(table, key), rows)
     }
   }
 

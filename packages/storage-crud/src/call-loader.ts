@@ -1,0 +1,119 @@
+import { systemTimers } from '@bcos-ts/common'
+import type { CryptoSuite, Transaction } from '@bcos-ts/protocol'
+import {
+  type BlockExecutor,
+  type CallRequest,
+  createDeadline,
+  type TableKey,
+  type TxPool,
+} from '@bcos-ts/protocol/ports'
+
+const WAITING_MAX = 4000
+const BATCH_CALLS = 500
+/** Time for a batch to fill. */
+const COLLECT_MS = 20
+/** Each pass finds the rows that depend on those of the previous one. */
+const PASSES = 4
+/** A call ends after so many steps of gas, or before a larger operation. Only its first keys count. */
+const STEP_GAS = 20_000
+const CALL_CHECKS = 12
+const CALL_KEYS = 16
+/** After this much work, the loader rests for twice as long. */
+const WORK_MS = 5
+
+const TOO_LONG = new Error('the call is too long to try')
+
+/** The pool whose calls are tried. */
+export interface CallSource {
+  readonly suite: CryptoSuite
+  readonly pool: Pick<TxPool, 'onAdded' | 'has'>
+  readonly executor: Pick<BlockExecutor, 'openCalls'>
+}
+
+interface Rows {
+  /** Runs without reading the storage. */
+  missedBy(work: () => void): readonly TableKey[]
+  /** Brings them into the cache. */
+  load(keys: readonly TableKey[]): Promise<void>
+}
+
+/** Tries the calls that a pool admits, and loads their rows in batches while the thread does other work. */
+export class CallLoader {
+  /** From a block that has missed rows, until a batch of calls misses none. */
+  isNeeded = false
+  readonly #source: CallSource
+  readonly #rows: Rows
+  #waiting: Transaction[] = []
+  #isRunning = false
+  #workedMs = 0
+
+  constructor(source: CallSource, rows: Rows) {
+    this.#source = source
+    this.#rows = rows
+    source.pool.onAdded((transaction) => {
+      if (!this.isNeeded || transaction.to === undefined || this.#waiting.length >= WAITING_MAX)
+        return
+      this.#waiting.push(transaction)
+      if (!this.#isRunning) void this.#run()
+    })
+  }
+
+  async #run(): Promise<void> {
+    this.#isRunning = true
+    try {
+      while (this.isNeeded && this.#waiting.length > 0) {
+        if (this.#waiting.length < BATCH_CALLS) await sleep(COLLECT_MS)
+        await this.#load(this.#waiting.splice(0, BATCH_CALLS))
+      }
+    } catch {
+      // A block meets the same error, and reports it.
+    }
+    this.#waiting = []
+    this.#isRunning = false
+  }
+
+  async #load(batch: readonly Transaction[]): Promise<void> {
+    for (let pass = 0, left = batch; pass < PASSES && left.length > 0; pass++) {
+      const missed = await this.#try(left)
+      left = [...missed.keys()]
+      if (left.length > 0) await this.#rows.load([...missed.values()].flat())
+      else if (pass === 0) this.isNeeded = false
+    }
+  }
+
+  /** The calls that miss rows. */
+  async #try(batch: readonly Transaction[]): Promise<Map<Transaction, readonly TableKey[]>> {
+    const { suite, pool, executor } = this.#source
+    const missed = new Map<Transaction, readonly TableKey[]>()
+    let checks = 0
+    const deadline = createDeadline(STEP_GAS, (ahead = 0) => {
+      if ((checks += 1) > CALL_CHECKS || ahead > STEP_GAS) throw TOO_LONG
+    })
+    let call: ((request: CallRequest) => unknown) | undefined
+    for (const one of batch) {
+      if (this.#workedMs > WORK_MS) {
+        await sleep(2 * this.#workedMs)
+        this.#workedMs = 0
+        call = undefined
+      }
+      const from = pool.has(one.hashText) ? one.sender(suite) : undefined
+      if (from === undefined) continue
+      const startMs = performance.now()
+      checks = 0
+      const keys = this.#rows.missedBy(() => {
+        try {
+          call ??= executor.openCalls?.(deadline)
+          call?.({ from, to: one.to, value: one.value, data: one.data })
+        } catch {
+          call = undefined
+        }
+      })
+      if (keys.length > 0) missed.set(one, keys.slice(0, CALL_KEYS))
+      this.#workedMs += performance.now() - startMs
+    }
+    return missed
+  }
+}
+
+const sleep = (ms: number): Promise<void> =>
+  new Promise((resolve) => void systemTimers.after(ms, resolve))
