@@ -1,6 +1,6 @@
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import type { Account, Client } from '@bcos-ts/sdk'
+import { type Account, type Client, SystemConfig } from '@bcos-ts/sdk'
 import { BenchFailedError } from '@bcos-ts/shell'
 import { BenchWatch, type SeenBlock } from './block-watch.ts'
 import {
@@ -31,6 +31,8 @@ export interface LoadPlan {
   /** Maximum number of pending transactions in a closed loop. */
   readonly window: number
   readonly conflicts: number
+  /** Sets `tx_count_limit` of the chain before the load. */
+  readonly blockSize?: number | undefined
 }
 
 /** The chain under load. */
@@ -133,6 +135,7 @@ class Bench {
   async run(): Promise<TimedMeasurement> {
     const { target, workload, plan, onProgress } = this.#run
     const { client, groupId } = target
+    await setBlockSize(this.#run)
     await this.#channel?.connect()
     const watch = new BenchWatch(client, await client.getBlockNumber(), (block) =>
       this.#seen(block),
@@ -407,6 +410,14 @@ class Bench {
       threads: threadTimes(before.use, after.use, this.#mined),
     }
   }
+}
+
+async function setBlockSize({ target, accounts, plan: { blockSize } }: BenchRun): Promise<void> {
+  if (blockSize === undefined) return
+  const config = new SystemConfig({ client: target.client, account: accounts[0]! })
+  await config.setValueByKey('tx_count_limit', String(blockSize))
+  if ((await config.getValueByKey('tx_count_limit')) !== String(blockSize))
+    throw new BenchFailedError(`the chain refuses blocks of ${blockSize}: leave the size out`)
 }
 
 interface Counters {

@@ -84,6 +84,11 @@ describe('bcos-ts bench', () => {
     }
   }, 120_000)
 
+  it('leaves the block size of a running chain alone', async () => {
+    const { errors } = await runBench('--rpc', chain.urls.join(','), '--block-size', '5000')
+    expect(errors).toMatch(/--block-size.*not together with --rpc/)
+  })
+
   it('offers a steady rate', { tags: 'long' }, async () => {
     const file = join(folder, 'rate.json')
     const words = [
@@ -113,10 +118,11 @@ describe('bcos-ts bench', () => {
     async () => {
       const file = join(folder, 'own.json')
       const words = ['--guomi', '-n', '1', '-t', '2000', '--warm-up', '0', '--profile', '-o', file]
-      const { code, output, errors } = await runBench(...words)
+      const { code, output, errors } = await runBench(...words, '--block-size', '150')
       expect(code, errors).toBe(0)
       const [one] = resultIn(file).measurements
       expect(one).toMatchObject({ nodes: 1, accepted: 2000, warmUp: 0, failed: 0 })
+      expect(one?.largestBlock).toBeLessThanOrEqual(150)
       expect(resultIn(file).versions.chain).toBe('2.9.1 gm')
       const stages = one?.stagesUs ?? {}
       expect(Object.keys(stages)).toEqual(expect.arrayContaining(['signatures', 'execution']))

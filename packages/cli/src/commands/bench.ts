@@ -32,6 +32,7 @@ interface BenchOptions {
   readonly concurrency: string
   readonly rate?: string
   readonly window: string
+  readonly blockSize?: string
   readonly conflicts: string
   readonly accounts: string
   readonly seed?: string
@@ -42,6 +43,7 @@ interface BenchOptions {
 }
 
 const NODES_MAX = 64
+const BLOCK_SIZE_MAX = 100_000
 const COUNT_MAX = 100_000_000
 /** Number of transactions after which the hot paths of a node are compiled. */
 const WARM_UP_MAX = 10_000
@@ -54,6 +56,7 @@ export function addBench(context: CommandContext): void {
     .description('send load to a new or a running chain, and measure its speed')
     .option('-n, --nodes <count>', 'number of nodes of the new chain', '4')
     .option('--cores <counts>', 'chart the speed by cores of each node, such as 1,2,4,8 (Linux)')
+    .option('--block-size <count>', 'most transactions in a block of the new chain (default: 1000)')
     .option('--one-process', 'run all nodes in one process, without a network')
     .option('--guomi', 'national cryptography')
     .option(
@@ -129,7 +132,7 @@ function numberOf(option: string, text: string, max = COUNT_MAX): number {
 }
 
 function planOf(options: BenchOptions) {
-  const { conflicts, rate } = options
+  const { conflicts, rate, blockSize } = options
   if (!/^\d+$/.test(conflicts) || Number(conflicts) > PERCENT) {
     throw new UsageError('--conflicts', `${conflicts} is not a percentage from 0 to 100`)
   }
@@ -141,6 +144,8 @@ function planOf(options: BenchOptions) {
     concurrency: numberOf('--concurrency', options.concurrency, 1000),
     rate: rate === undefined ? undefined : numberOf('--rate', rate),
     window: numberOf('--window', options.window),
+    blockSize:
+      blockSize === undefined ? undefined : numberOf('--block-size', blockSize, BLOCK_SIZE_MAX),
     conflicts: Number(conflicts) / PERCENT,
   }
 }
@@ -197,10 +202,10 @@ function chainOpener(options: BenchOptions): BenchInit['openChain'] {
         isGuomiChannel: options.guomiChannel,
       })
   }
-  for (const own of ['profile', 'oneProcess', 'guomi'] as const) {
+  for (const own of ['profile', 'oneProcess', 'guomi', 'blockSize'] as const) {
     if (options[own] !== undefined) {
       throw new UsageError(
-        `--${own === 'oneProcess' ? 'one-process' : own}`,
+        `--${own.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`)}`,
         "it says how a chain of the bench's own is to be: not together with --rpc",
       )
     }

@@ -35,7 +35,7 @@ function kindOf(line: string): string {
   const [level = '', , ...rest] = line.split('|')
   const text = rest
     .join('|')
-    .replace(/\b[0-9a-f]{6,}(?:\.\.\.)?/gi, '…')
+    .replace(/\b(?:0x)?[0-9a-f]{6,}(?:\.\.\.)?/gi, '…')
     .replace(/\d+/g, 'n')
   return `${level}|${text}`.slice(0, KEPT)
 }
