@@ -9,7 +9,7 @@ import {
   receiptsRoot,
   type Transaction,
 } from '@bcos-ts/protocol'
-import type { BlockNotes } from '@bcos-ts/protocol/internal'
+import { type BlockNotes, recoverSendersNow } from '@bcos-ts/protocol/internal'
 import {
   type BlockExecutor,
   type BlockSegment,
@@ -110,6 +110,7 @@ class TableBlockExecutor implements BlockExecutor {
     const parent = chain.head()
     const expected = parent.number + 1
     if (block.header.number !== expected) throw new WrongParentError(expected, block.header.number)
+    recoverSendersNow(block.transactions, suite)
     const calls = block.transactions.map((one) => executableOf(one, suite, expected))
     const place = this.#place(block.header, parent.number)
     const world = openWorld(this.#components, place)

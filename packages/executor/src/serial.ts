@@ -20,7 +20,9 @@ export function executeInOrder({
   readonly world: World
 }): UnrootedReceipt[] {
   openConflicts(calls, world)
-  return calls.map((transaction) => executeNext(transaction, world))
+  const receipts: UnrootedReceipt[] = []
+  for (let i = 0; i < calls.length; i++) receipts.push(executeNext(calls[i]!, world))
+  return receipts
 }
 
 /** The same, and records the writes of each. */

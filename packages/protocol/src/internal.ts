@@ -11,10 +11,9 @@ export {
 } from './cell-source.ts'
 export { writeBlock } from './codec/block.ts'
 export { ReceiptList } from './codec/receipt-list.ts'
-export { distinctReceipts } from './distinct-receipts.ts'
 export { DocumentError, InvalidOptionError } from './errors.ts'
 export { openTransactionList } from './codec/transaction-list.ts'
-export { adoptSigners, signatureBatchOf } from './senders.ts'
+export { adoptSigners, recoverSendersNow, signatureBatchOf } from './senders.ts'
 export {
   hashesOf,
   hasSignerAt,

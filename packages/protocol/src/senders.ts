@@ -4,6 +4,7 @@ import type {
   SignatureBatch,
   SignatureBatches,
   SignedBatch,
+  Signers,
 } from '@bcos-ts/common/crypto'
 import { AddressMemo } from './address-memo.ts'
 import { ADDRESS_BYTES, PUBLIC_KEY_BYTES } from './codec/transaction-items.ts'
@@ -16,9 +17,21 @@ export async function recoverSenders(
   transactions: readonly Transaction[],
   batches: SignatureBatches,
 ): Promise<void> {
-  const open = transactions.filter(({ isSenderKnown }) => !isSenderKnown)
-  if (open.length === 0) return
-  const signers = await batches.recover(signatureBatchOf(open))
+  const open = transactions.filter(lacksSender)
+  if (open.length > 0) adoptRecovered(open, await batches.recover(signatureBatchOf(open)))
+}
+
+/** The same on this thread. One by one, each signature would cost at least twice as much. */
+export function recoverSendersNow(transactions: readonly Transaction[], suite: CryptoSuite): void {
+  const open = transactions.filter(lacksSender)
+  if (open.length > 1 && suite.recoverMany !== undefined)
+    adoptRecovered(open, suite.recoverMany(signatureBatchOf(open)))
+  else for (const transaction of open) transaction.sender(suite)
+}
+
+const lacksSender = ({ isSenderKnown }: Transaction): boolean => !isSenderKnown
+
+function adoptRecovered(open: readonly Transaction[], signers: Signers): void {
   const senderOf = senderTexts.inBatch(signers.addresses)
   const keys = new Uint8Array(signers.publicKeys)
   open.forEach((transaction, i) => {

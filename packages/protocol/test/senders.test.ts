@@ -12,6 +12,7 @@ import {
   type Transaction,
   type TransactionFields,
 } from '@bcos-ts/protocol'
+import { recoverSendersNow } from '@bcos-ts/protocol/internal'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { guomiSuite, standardSuite as suite } from '../../crypto/test/fast-suites.ts'
@@ -123,6 +124,20 @@ describe('claims of signers', () => {
       expect(transaction.takeSigner()).toBeUndefined()
     }
   })
+})
+
+it('finds the same senders in a batch as one by one, also with a suite without batches', () => {
+  const raws = Object.keys(spoilers).map((spoiler, key) => rawOf({ key, spoiler, claim: '' }, key))
+  const single: CryptoSuite = { ...suite }
+  delete single.recoverMany
+  for (const one of [suite, single]) {
+    const transactions = raws.map((raw) => decodeTransaction(raw, one))
+    recoverSendersNow(transactions, one)
+    expect(transactions.every(({ isSenderKnown }) => isSenderKnown)).toBe(true)
+    expect(transactions.map((transaction) => transaction.sender(one))).toEqual(
+      raws.map((raw) => decodeTransaction(raw, suite).sender(suite)),
+    )
+  }
 })
 
 describe('the key of a signature', () => {

@@ -119,25 +119,40 @@ function preimageWith(table: BlockTable, cells: readonly PackedCells[]): Uint8Ar
   const offsets = layout.offsets()
   let index = 0
   for (const text of texts) bytes.set(text, offsets[index++])
-  const into = viewOf(bytes)
-  const copy = (at: number, from: DataView, start: number, end: number): number => {
-    let i = start
-    for (; i + 4 <= end; i += 4) into.setInt32(at + i - start, from.getInt32(i, true), true)
-    for (; i < end; i++) into.setUint8(at + i - start, from.getUint8(i))
-    return at + end - start
-  }
+  const out = new WordCopier(bytes)
   const isKeyFirst = keyField < valueField
   for (const packed of cells) {
     const from = viewOf(packed.bytes)
     for (const cell = new CellCursor(packed); cell.next(); index++) {
       const { keyAt, valueAt, beforeAt } = cell
       const keyTo = offsets[index]! + (isKeyFirst ? 0 : valueField.length + beforeAt - valueAt)
-      const keyEnd = copy(copy(keyTo, into, keyName, valueName), from, keyAt, valueAt)
-      const valueTo = isKeyFirst ? keyEnd : offsets[index]!
-      copy(copy(valueTo, into, valueName, bytes.length), from, valueAt, beforeAt)
+      out.at = keyTo
+      out.copy(out.view, keyName, valueName).copy(from, keyAt, valueAt)
+      if (!isKeyFirst) out.at = offsets[index]!
+      out.copy(out.view, valueName, bytes.length).copy(from, valueAt, beforeAt)
     }
   }
   return bytes.subarray(0, keyName)
+}
+
+/** Copies short ranges, for which a view would cost more than a loop. */
+class WordCopier {
+  readonly view: DataView
+  at = 0
+
+  constructor(bytes: Uint8Array) {
+    this.view = viewOf(bytes)
+  }
+
+  copy(from: DataView, start: number, end: number): this {
+    const { view } = this
+    const shift = this.at - start
+    let i = start
+    for (; i + 4 <= end; i += 4) view.setInt32(shift + i, from.getInt32(i, true), true)
+    for (; i < end; i++) view.setUint8(shift + i, from.getUint8(i))
+    this.at = shift + end
+    return this
+  }
 }
 
 function viewOf({ buffer, byteOffset, length }: Uint8Array): DataView {

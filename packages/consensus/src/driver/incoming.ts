@@ -26,7 +26,7 @@ import { type CompleteProposal, decodeProposal } from '../pbft/proposal.ts'
 import { isEmpty, type PbftEvent, type PbftState } from '../pbft/state.ts'
 import { type HashedLock, hashedLockOf, withProposal } from './lock-proofs.ts'
 import { isBoundTo, isLockProven, isSignedBy } from './signatures.ts'
-import { isSignedWell } from './transactions.ts'
+import { countWellSigned } from './transactions.ts'
 import { lockOfProof } from './vote-record.ts'
 
 /** State that the reader needs when a packet arrives. */
@@ -153,13 +153,15 @@ function checkTransactions(context: ReadingContext, proposal: Proposal): Proposa
   const held = heldProposal(context.state, proposal.hash)
   if (held !== undefined) return held
   const transactions: Transaction[] = []
+  const unchecked: Transaction[] = []
   for (const hash of transactionHashes) {
     const known = context.known(hash)
     const transaction = known ?? block?.transactions[transactions.length]
     if (transaction === undefined) return proposal
-    if (known === undefined && !isSignedWell(transaction, context.suite)) return undefined
+    if (known === undefined) unchecked.push(transaction)
     transactions.push(transaction)
   }
+  if (countWellSigned(unchecked, context.suite) < unchecked.length) return undefined
   return { ...proposal, block: { header, transactions, receipts: [], signatures: [] } }
 }
 

@@ -7,7 +7,7 @@ import type { CompleteProposal } from '../pbft/proposal.ts'
 import type { PbftEvent, PbftState } from '../pbft/state.ts'
 import type { Spreading } from './extension.ts'
 import { type HashedLock, withProposal } from './lock-proofs.ts'
-import { isSignedWell, lookInPool } from './transactions.ts'
+import { countWellSigned, lookInPool } from './transactions.ts'
 
 export interface MissingTransactionsInit {
   readonly pool: Pick<TxPool, 'get' | 'import'>
@@ -55,13 +55,17 @@ export class MissingTransactions {
   /** Throws a typed error for malformed bytes. Ignores everything after an invalid transaction. */
   receive(payload: Uint8Array, from: NodeId): void {
     const { pool, suite } = this.#init
+    const wanted = new Map<HashText, Transaction>()
     for (const raw of decodeTransactionsAnswer(payload).transactions) {
       const decoded = decodeAnyTransaction(raw, suite)
+      const { hashText } = decoded
+      // Only requested transactions are worth a signature check, and each only once.
+      if (!this.#requested.has(hashText) || wanted.has(hashText)) break
       // The signature of one in the pool has been checked.
-      const transaction = pool.get(decoded.hashText) ?? decoded
-      // Only requested transactions are worth a signature check.
-      if (!this.#requested.has(transaction.hashText)) return
-      if (!isSignedWell(transaction, suite)) return
+      wanted.set(hashText, pool.get(hashText) ?? decoded)
+    }
+    const transactions = [...wanted.values()]
+    for (const transaction of transactions.slice(0, countWellSigned(transactions, suite))) {
       this.#requested.delete(transaction.hashText)
       this.#received.set(transaction.hashText, transaction)
       // Saves gossip a second check.

@@ -3,6 +3,7 @@
  * @module
  */
 import type { Block, Transaction } from '@bcos-ts/protocol'
+import { recoverSendersNow } from '@bcos-ts/protocol/internal'
 import type { BlockStore, CryptoSuite, Synchronizer, TxPool } from '@bcos-ts/protocol/ports'
 import type {
   MissingTransaction,
@@ -12,6 +13,9 @@ import type {
 } from '../pbft/messages.ts'
 import type { CompleteProposal } from '../pbft/proposal.ts'
 import type { PbftState } from '../pbft/state.ts'
+
+/** An invalid signature wastes at most the checks of its batch. */
+const SIGNATURE_BATCH = 64
 
 type Chain = Pick<BlockStore, 'head' | 'block'>
 
@@ -87,7 +91,16 @@ function requestedBlock(
   return held.find((one) => one?.hash === hash && one.block !== undefined)?.block
 }
 
-/** The pool applies the same check to signatures. A transaction it refuses cannot be in a block of this node. */
-export function isSignedWell(transaction: Transaction, suite: CryptoSuite): boolean {
-  return transaction.isWellFormed(suite) && transaction.sender(suite) !== undefined
+/**
+ * The number of transactions before the first invalid signature. The pool applies the same check. A transaction it
+ * refuses cannot be in a block of this node.
+ */
+export function countWellSigned(transactions: readonly Transaction[], suite: CryptoSuite): number {
+  for (let at = 0; at < transactions.length; at++) {
+    const one = transactions[at]!
+    if (!one.isWellFormed(suite)) return at
+    if (!one.isSenderKnown) recoverSendersNow(transactions.slice(at, at + SIGNATURE_BATCH), suite)
+    if (one.sender(suite) === undefined) return at
+  }
+  return transactions.length
 }

@@ -60,7 +60,8 @@ export function transactionRecords(block: SourceBlock): TransactionRecords {
   const view = new DataView(records.buffer)
   const [values, called] = [new Map<number, bigint>(), new Set<Address>()]
   let last: Address | undefined
-  block.receipts.forEach((receipt, index) => {
+  for (let index = 0; index < block.receipts.length; index++) {
+    const receipt = block.receipts[index]!
     const transaction = block.transactions[index]!
     const { to } = transaction
     const contract = to ?? receipt.contractAddress
@@ -84,7 +85,7 @@ export function transactionRecords(block: SourceBlock): TransactionRecords {
     view.setUint32(at + STATUS_AT, receipt.status)
     const value = block.values?.[index] ?? 0n
     if (value !== 0n) values.set(index, value)
-  })
+  }
   return { records: view, values, called }
 }
 

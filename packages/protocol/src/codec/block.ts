@@ -3,7 +3,7 @@ import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import type { Block, BlockHeader, BlockSignature } from '../block.ts'
 import { InvalidBlockError } from '../errors.ts'
 import { DEFAULT_RULES, type VersionRules } from '../version.ts'
-import { ReceiptList } from './receipt-list.ts'
+import { NO_RECEIPTS, ReceiptList } from './receipt-list.ts'
 import { decodeReceipt } from './receipt.ts'
 import { LIST_OFFSET, STRING_OFFSET } from './rlp-cursor.ts'
 import { headerBytes, RlpWriter, writeHeader } from './rlp-writer.ts'
@@ -85,7 +85,10 @@ export function encodeBlock(
   suite: CryptoSuite,
   rules: VersionRules = DEFAULT_RULES,
 ): Uint8Array {
-  return writeBlock(block, new ReceiptList(block.receipts, rules), suite, allocBytes)
+  // A proposal is encoded between execution and commit. A new list would displace the one that the commit needs.
+  const receipts =
+    block.receipts.length === 0 ? NO_RECEIPTS : new ReceiptList(block.receipts, rules)
+  return writeBlock(block, receipts, suite, allocBytes)
 }
 
 /** Writes {@link encodeBlock} straight into the memory that `reserve` gives for its length, and returns that. */

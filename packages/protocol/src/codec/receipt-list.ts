@@ -1,12 +1,12 @@
 /**
- * The receipts of a block, encoded once for its root and for its storage.
+ * The receipts of a block, encoded once for its root, its storage and the thread that pushes them.
  * @module
  */
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { distinctReceipts } from '../distinct-receipts.ts'
 import { hashAdjacent } from '../hash-each.ts'
 import type { Receipt } from '../receipt.ts'
-import type { VersionRules } from '../version.ts'
+import { DEFAULT_RULES, type VersionRules } from '../version.ts'
 import { writeReceipt } from './receipt.ts'
 import { RlpWriter } from './rlp-writer.ts'
 
@@ -20,7 +20,7 @@ export class ReceiptList {
   readonly positions: readonly number[]
   /** Of all receipts, without the header of a list. */
   readonly byteLength: number
-  readonly #rules: VersionRules
+  readonly #hasRemainGas: boolean
   readonly #bytes: Uint8Array
   readonly #starts: Uint32Array
   readonly #lengths: Uint32Array
@@ -38,7 +38,7 @@ export class ReceiptList {
     })
     this.positions = positions
     this.byteLength = positions.reduce((sum, at) => sum + lengths[at]!, 0)
-    this.#rules = rules
+    this.#hasRemainGas = rules.receiptHasRemainGas
     this.#bytes = writer.lend((bytes) => bytes)
     this.#starts = starts
     this.#lengths = lengths
@@ -48,7 +48,8 @@ export class ReceiptList {
   /** For receipts that have not changed since their root was computed. */
   static ofExecuted(receipts: readonly Receipt[], rules: VersionRules): ReceiptList {
     const known = latest.get(receipts)
-    return known !== undefined && known.#rules === rules ? known : new ReceiptList(receipts, rules)
+    const isSame = known !== undefined && known.#hasRemainGas === rules.receiptHasRemainGas
+    return isSame ? known : new ReceiptList(receipts, rules)
   }
 
   /** The hashes of the distinct receipts, 32 bytes each. */
@@ -60,7 +61,7 @@ export class ReceiptList {
   write(into: Uint8Array, start: number): void {
     const { length } = this.#lengths
     if (length === this.positions.length) return into.set(this.#bytes, start)
-    const distinct = Array.from({ length }, (_, at) => this.#at(at))
+    const distinct = Array.from({ length }, (_, at) => this.encodingAt(at))
     let end = start
     this.positions.forEach((at) => {
       into.set(distinct[at]!, end)
@@ -68,8 +69,12 @@ export class ReceiptList {
     })
   }
 
-  #at(position: number): Uint8Array {
+  /** Takes one of the {@link positions}. */
+  encodingAt(position: number): Uint8Array {
     const start = this.#starts[position]!
     return this.#bytes.subarray(start, start + this.#lengths[position]!)
   }
 }
+
+/** Stays valid, because it has no bytes. */
+export const NO_RECEIPTS: ReceiptList = /* @__PURE__ */ new ReceiptList([], DEFAULT_RULES)

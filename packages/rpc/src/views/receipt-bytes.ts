@@ -94,11 +94,13 @@ class SharedPart {
 
   /** Valid until the next call. */
   textOf(mined: MinedReceipt): Uint8Array {
-    if (this.#last !== undefined && this.#isSame(this.#last, mined)) return this.#text
+    const last = this.#last
+    // Neighbours share their arrays, and are compared without reading them.
+    this.#last = mined
+    if (last !== undefined && this.#isSame(last, mined)) return this.#text
     const out = this.#out
     out.at = 0
     this.#write(out, mined)
-    this.#last = mined
     if (this.#text.length !== out.at) this.#text = out.memory.subarray(0, out.at)
     return this.#text
   }

@@ -23,12 +23,11 @@ import {
   type Receipt,
   RlpWriter,
   TransactionStatus,
-  writeReceipt,
 } from '@bcos-ts/protocol'
 import {
-  distinctReceipts,
   type PackedTransactions,
   packTransactions,
+  ReceiptList,
   unpackTransactions,
 } from '@bcos-ts/protocol/internal'
 import type {
@@ -214,9 +213,18 @@ export class SubmissionReceiver {
     if (first === undefined) return
     this.#mined = []
     this.#ids = []
-    const { distinct, positions } = distinctReceipts(mined.map(({ receipt }) => receipt))
+    const encoded = ReceiptList.ofExecuted(first.block.receipts, DEFAULT_RULES)
+    const sentAt = new Map<number, number>()
+    const positions: number[] = []
     const list = this.#writer.beginList()
-    for (const receipt of distinct) writeReceipt(this.#writer, receipt, DEFAULT_RULES)
+    for (const { index } of mined) {
+      const position = encoded.positions[index]!
+      if (!sentAt.has(position)) {
+        sentAt.set(position, sentAt.size)
+        this.#writer.raw(encoded.encodingAt(position))
+      }
+      positions.push(sentAt.get(position)!)
+    }
     this.#writer.endList(list)
     this.#send({
       header: encodeHeader(first.block.header),

@@ -20,7 +20,12 @@ import {
   TransactionStatus,
 } from '@bcos-ts/protocol'
 import { isSkipped } from '@bcos-ts/protocol/ethereum'
-import { hasSignerAt, openTransactionList, type TransactionBatch } from '@bcos-ts/protocol/internal'
+import {
+  hasSignerAt,
+  openTransactionList,
+  recoverSendersNow,
+  type TransactionBatch,
+} from '@bcos-ts/protocol/internal'
 import type { BlockStore, TxPool } from '@bcos-ts/protocol/ports'
 import type { EventWithout } from '../event.ts'
 import { type GroupView, isMember, type Moment } from '../group-view.ts'
@@ -222,12 +227,13 @@ export class GossipDriver {
 
   #onCommit({ transactions, receipts }: Block): void {
     this.#holders.committed(transactions)
-    transactions.forEach((transaction, index) => {
+    for (let index = 0; index < transactions.length; index++) {
+      const transaction = transactions[index]!
       const receipt = receipts[index]
       transaction.dropSigner()
       if (receipt === undefined || !isSkipped(transaction, receipt))
         this.#settled.addHashOf(transaction)
-    })
+    }
     this.#early.offerTo(this.#host.pool)
   }
 
@@ -285,17 +291,22 @@ export class GossipDriver {
   #readNow(slice: readonly Piece[]): void {
     const pieces = slice.map((piece) => this.#decoded(piece))
     this.#claims.checkNow(pieces)
+    recoverSendersNow(this.#withoutSender(pieces), this.#host.suite)
     for (const piece of pieces) this.#import(piece)
   }
 
   async #readShared(slice: readonly Piece[], signatures: SignatureBatches): Promise<void> {
     const pieces = slice.map((piece) => this.#decoded(piece))
     await this.#claims.check(pieces)
-    await recoverSenders(
-      pieces.flatMap(({ transactions }) => transactions.filter((one) => !one.isSenderKnown)),
-      signatures,
-    )
+    await recoverSenders(this.#withoutSender(pieces), signatures)
     for (const piece of pieces) this.#import(piece)
+  }
+
+  /** The pool refuses a malformed signature without its sender. */
+  #withoutSender(pieces: readonly DecodedPiece[]): Transaction[] {
+    return pieces.flatMap(({ transactions }) =>
+      transactions.filter((one) => !one.isSenderKnown && one.isWellFormed(this.#host.suite)),
+    )
   }
 
   #decoded({ parcel, positions: all }: Piece): DecodedPiece {
