@@ -156,9 +156,9 @@ class Bench {
       sendAll: (calls) => this.#sendAll(calls, source),
     })
     const { warmUp, transactions } = plan
-    const warming = this.#signAhead(source, { count: warmUp, callAt })
+    const warming = await this.#signAhead(source, { count: warmUp, callAt })
     await this.#load(warmUp, warming)
-    const next = this.#signAhead(source, {
+    const next = await this.#signAhead(source, {
       count: transactions,
       callAt: (index) => callAt(warmUp + index),
     })
@@ -179,14 +179,21 @@ class Bench {
   }
 
   /** Signs transactions before the start, within the limit. Returns the signed call of each index. */
-  #signAhead(
+  async #signAhead(
     source: TransactionSource,
     { count, callAt }: { readonly count: number; readonly callAt: (index: number) => BenchCall },
-  ): (index: number) => SignedCall {
+  ): Promise<(index: number) => SignedCall> {
     const { plan, onProgress } = this.#run
     const signedCount = plan.rate === undefined ? Math.min(count, SIGNED_AHEAD_MAX) : 0
-    if (signedCount > 0) onProgress(`signing ${signedCount} transactions`)
-    const ahead = Array.from({ length: signedCount }, (_, index) => source.sign(callAt(index)))
+    const ahead: SignedCall[] = []
+    while (ahead.length < signedCount) {
+      onProgress(`signing ${signedCount} transactions: ${ahead.length} done`)
+      const untilMs = performance.now() + PROGRESS_MS
+      while (ahead.length < signedCount && performance.now() < untilMs)
+        ahead.push(source.sign(callAt(ahead.length)))
+      // Without a turn of the event loop, nodes close the idle connections unnoticed.
+      await setImmediate()
+    }
     return (index) => ahead[index] ?? source.sign(callAt(index))
   }
 
