@@ -147,7 +147,7 @@ describe('bcos-ts bench', () => {
     expect(code, errors).toBe(0)
     expect(output).toMatch(/by cores of each node: transfer[^]*1\.00.*█/)
     expect(output).not.toContain('signatures')
-    expect((await runBench('--cores', '1,9999')).errors).toContain('need 39996 together')
+    expect((await runBench('--cores', '1,1000')).errors).toContain('need 4000 together')
   })
 
   it.each([

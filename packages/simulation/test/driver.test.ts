@@ -336,9 +336,15 @@ describe('what liars try', () => {
     const raw = good.raw.slice()
     raw[raw.length - 1] = (raw.at(-1) ?? 0) ^ 1
     const bad = decodeTransaction(raw, group.suite)
-    group.prepare(LEADER, group.proposal(LEADER, [bad]))
+    for (let i = 0; i < 2; i++) group.prepare(LEADER, group.proposal(LEADER, [bad]))
     await group.pass(50)
     expect(group.votes()).toEqual([])
+    expect(group.logs.filter(({ level }) => level === 'warn')).toMatchObject([
+      {
+        message: 'A sealer has sent an invalid block',
+        fields: { reason: 'a transaction has an invalid signature' },
+      },
+    ])
   })
 
   it('votes as another, or for another (W8, W9)', async () => {

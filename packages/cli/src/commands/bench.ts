@@ -44,6 +44,7 @@ interface BenchOptions {
 
 const NODES_MAX = 64
 const BLOCK_SIZE_MAX = 100_000
+const CORES_MAX = 1024
 const COUNT_MAX = 100_000_000
 /** Number of transactions after which the hot paths of a node are compiled. */
 const WARM_UP_MAX = 10_000
@@ -160,7 +161,7 @@ function coresOf({
   if (cores === undefined) return undefined
   if ((rpc ?? oneProcess ?? profile) !== undefined)
     throw new UsageError('--cores', 'not together with --rpc, --one-process or --profile')
-  const counts = cores.split(/[,，]/).map((text) => numberOf('--cores', text.trim()))
+  const counts = cores.split(/[,，]/).map((text) => numberOf('--cores', text.trim(), CORES_MAX))
   const needed = Math.max(...counts) * numberOf('--nodes', nodes, NODES_MAX)
   if (needed <= availableParallelism()) return counts
   throw new UsageError(
@@ -206,7 +207,7 @@ function chainOpener(options: BenchOptions): BenchInit['openChain'] {
     if (options[own] !== undefined) {
       throw new UsageError(
         `--${own.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`)}`,
-        "it says how a chain of the bench's own is to be: not together with --rpc",
+        'only for a new chain: not together with --rpc',
       )
     }
   }

@@ -27,7 +27,7 @@ import { MissingTransactions } from './missing-transactions.ts'
 import { Outgoing } from './outgoing.ts'
 import { progressOf } from './progress.ts'
 import { ProposalCheck } from './proposal-check.ts'
-import { reportAccepted, reportCommit } from './report.ts'
+import { reportAccepted, reportCommit, reportDropped } from './report.ts'
 import { Sealer, type Sealing } from './sealing.ts'
 import { Signer } from './signatures.ts'
 import { statusOf } from './status.ts'
@@ -370,6 +370,7 @@ export class PbftDriver implements ConsensusEngine {
   async #onPacket(running: Running, incoming: Incoming, index: number): Promise<void> {
     const { message, from } = incoming
     const host = this.#host
+    const wasFaulty = running.faulty.has(index)
     const reading = readPacket(
       {
         state: running.state,
@@ -387,9 +388,8 @@ export class PbftDriver implements ConsensusEngine {
       index,
     )
     if ('reason' in reading) {
-      if (this.#logger.isOn('trace')) {
-        this.#logger.trace('Packet dropped', { reason: reading.reason, from: from.slice(0, 8) })
-      }
+      const isNewFault = !wasFaulty && running.faulty.has(index)
+      reportDropped(this.#logger, { reason: reading.reason, from, isNewFault })
       return
     }
     if ('lock' in reading) {

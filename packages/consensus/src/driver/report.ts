@@ -3,7 +3,7 @@
  * @module
  */
 import type { Logger } from '@bcos-ts/common'
-import type { BlockHeader, HashText } from '@bcos-ts/protocol'
+import type { BlockHeader, HashText, NodeId } from '@bcos-ts/protocol'
 import type { PbftEvent, PbftState } from '../pbft/state.ts'
 import { voteOf } from '../pbft/votes.ts'
 
@@ -63,4 +63,17 @@ export function reportTimeout(logger: Logger, state: PbftState, toView: number):
     nodeIdx: state.committee.self,
     myNode: shortHash(state.committee.sealers[state.committee.self] ?? ''),
   })
+}
+
+interface DroppedPacket {
+  readonly reason: string
+  readonly from: NodeId
+  /** No honest sealer sends it, and it is the first such packet of this sealer at this height. */
+  readonly isNewFault: boolean
+}
+
+export function reportDropped(logger: Logger, { reason, from, isNewFault }: DroppedPacket): void {
+  const fields = { reason, from: from.slice(0, 8) }
+  if (isNewFault) logger.warn('A sealer has sent an invalid block', fields)
+  else logger.trace('Packet dropped', fields)
 }
