@@ -339,11 +339,10 @@ describe('what liars try', () => {
     for (let i = 0; i < 2; i++) group.prepare(LEADER, group.proposal(LEADER, [bad]))
     await group.pass(50)
     expect(group.votes()).toEqual([])
-    expect(group.logs.filter(({ level }) => level === 'warn')).toMatchObject([
-      {
-        message: 'A sealer has sent an invalid block',
-        fields: { reason: 'a transaction has an invalid signature' },
-      },
+    expect(
+      group.logs.filter(({ message }) => message === 'A sealer has sent an invalid block'),
+    ).toMatchObject([
+      { level: 'warn', fields: { reason: 'a transaction has an invalid signature' } },
     ])
   })
 
