@@ -161,7 +161,8 @@ describe.skipIf(!hasMongo)(`a node on a MongoDB cluster${MONGO_NOTE}`, () => {
   it('goes on when a primary is killed during a commit', async () => {
     const primary = await primaryOf(cluster.shards[0]!)
     await underLoad(async () => {
-      const arrival = await primary.holdBack('commitTransaction')
+      // The shard that coordinates a commit of several shards receives only the second command.
+      const arrival = await primary.holdBack('commitTransaction', 'coordinateCommitTransaction')
       await arrival()
       await primary.kill()
     })

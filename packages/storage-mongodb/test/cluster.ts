@@ -85,13 +85,13 @@ export class Server {
     await once(child, 'exit')
   }
 
-  /** Holds back the next command with this name. The result resolves when that command has arrived. */
-  async holdBack(name: string, ms = 5000): Promise<() => Promise<unknown>> {
+  /** Holds back the next command with one of these names. The result resolves when that command has arrived. */
+  async holdBack(...names: readonly string[]): Promise<() => Promise<unknown>> {
     const data = {
-      failCommands: [name],
+      failCommands: names,
       failInternalCommands: true,
       blockConnection: true,
-      blockTimeMS: ms,
+      blockTimeMS: 5000,
     }
     const { count } = await this.command({
       configureFailPoint: 'failCommand',
