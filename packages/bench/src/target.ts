@@ -117,8 +117,9 @@ async function startProcesses(
   nodeFlags: readonly string[],
 ): Promise<StartedNodes> {
   const processors = cores === undefined ? [] : ownProcessors(nodeCount * cores)
+  const reserved = new AbortController()
   // A node that starts at the same time also finds the usual ports free, and would get the load.
-  const ports = await freePorts({ nodeCount, skipped: Math.ceil(USUAL_PORTS / nodeCount) })
+  const ports = await freePorts({ nodeCount, skipped: Math.ceil(USUAL_PORTS / nodeCount), reservation: reserved.signal })
   const chain = await prepareChain({
     folder,
     command,
@@ -131,6 +132,7 @@ async function startProcesses(
   const { nodes, endpoints, sdkFolder } = chain
   const stop = async (): Promise<void> => {
     await Promise.all(nodes.map((node) => node.stop()))
+    reserved.abort()
     if (cores !== undefined) pinProcess(process.pid, processors)
   }
   const startedMs = performance.now()

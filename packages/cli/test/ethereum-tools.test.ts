@@ -89,7 +89,7 @@ it('shows the clock to calls while it is idle', async () => {
   const start = Math.floor(systemClock.nowMs() / 1000)
   const timeAt = async (block: string) =>
     Number(await ask('eth_call', { data: '0x425f5260205ff3' }, block))
-  await expect.poll(() => timeAt('latest'), { timeout: 30_000 }).toBeGreaterThan(start)
+  await expect.poll(() => timeAt('latest')).toBeGreaterThan(start)
   expect(await timeAt('0x0')).toBeLessThanOrEqual(start)
 })
 
@@ -152,7 +152,7 @@ it('publishes a source that arrives in the form of Etherscan, if it matches', as
     { session, interpreter: new Interpreter(session, COMMANDS), reporter, isKeptGoing: false },
     [['serveVerifier']],
   )
-  await expect.poll(() => server, { timeout: 30_000 }).not.toBe('')
+  await expect.poll(() => server).not.toBe('')
   const post = async (fields: Record<string, string>, to = server): Promise<string> =>
     JSON.parse(
       await (await fetch(to, { method: 'POST', body: new URLSearchParams(fields) })).text(),
@@ -172,7 +172,7 @@ it('publishes a source that arrives in the form of Etherscan, if it matches', as
     'Pass - Verified',
   )
   await expect
-    .poll(() => session.client.index.address({ address }), { timeout: 30_000 })
+    .poll(() => session.client.index.address({ address }))
     .toMatchObject({ registration: { name: 'Seven', hasSource: true } })
   session.interrupt()
   await serving

@@ -103,7 +103,7 @@ it('a relay whose account runs code cannot deliver a message again while it deli
   const { raw } = ethereumTransaction(BOB, { to: BOB.address, authorizations })
   await ethereum.request('eth_sendRawTransaction', [to0x(raw)])
   await expect
-    .poll(() => ethereum.request('eth_getCode', [account, 'latest']), { timeout: 30_000 })
+    .poll(() => ethereum.request('eth_getCode', [account, 'latest']))
     .not.toBe('0x')
   expect(await relayAll([here, there])).toEqual([])
   expect((await inbox.call('progressOf', there.channel))[1]).toBe(1n)

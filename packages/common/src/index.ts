@@ -57,7 +57,7 @@ export {
   parseJsonText,
 } from './json-text.ts'
 export { editTextFile, type TextFileOptions, textOfFile, textOfStream } from './text-file.ts'
-export { type Clock, systemClock } from './clock.ts'
+export { type Clock, monotonicClock, systemClock } from './clock.ts'
 export { recordOf } from './record.ts'
 export { every, sleep, systemTimers, type Timers } from './timers.ts'
 export { randomBelow, type RandomSource, systemRandom } from './random.ts'

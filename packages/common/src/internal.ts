@@ -3,3 +3,4 @@
  * @module
  */
 export { bytesArgument, InvalidArgumentError, typeNameOf } from './arguments.ts'
+export { createThrottle } from './throttle.ts'

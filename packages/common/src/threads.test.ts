@@ -1,4 +1,5 @@
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { eventually } from '../test/until.ts'
 import { isBcosError } from './errors.ts'
 import { Thread, type ThreadInit } from './threads.ts'
 import { moved } from './worker-channel.ts'
@@ -84,7 +85,7 @@ describe('a thread', () => {
     expect(first.wait(0)).toEqual({ result: 'told' })
     expect(() => thread.begin('refuse').wait(30_000)).toThrow('no room')
     expect(notes).toEqual([])
-    await vi.waitFor(() => expect(notes).toEqual([0, 1, 2]))
+    await eventually(() => expect(notes).toEqual([0, 1, 2]))
     expect(thread.begin('spin').wait(10)).toBeUndefined()
   })
 

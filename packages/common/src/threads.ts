@@ -27,6 +27,7 @@ import {
   Worker,
   workerData,
 } from 'node:worker_threads'
+import { type Clock, monotonicClock } from './clock.ts'
 import type { ErrorGuide } from './error-guide.ts'
 import { BcosError, messageOf } from './errors.ts'
 import { errorOf, type PlainError, plainErrorOf } from './plain-error.ts'
@@ -65,6 +66,8 @@ export interface ThreadInit {
   /** The thread is lost when it has not opened after this time. @default 120_000 */
   readonly openMs?: number
   readonly timers?: Timers
+  /** Measures the time limit of a {@link BlockingCall}. @default monotonicClock */
+  readonly clock?: Clock
 }
 
 /** A call whose caller blocks for the answer. */
@@ -254,14 +257,15 @@ export class Thread<TRemote extends Functions<TRemote>> {
   }
 
   #block(id: number, limitMs: number): void {
-    const endMs = performance.now() + limitMs
+    const { clock = monotonicClock } = this.#init
+    const endMs = clock.nowMs() + limitMs
     const isAnswer = (message: FromThread): boolean =>
       'id' in message && message.id === id && !('name' in message)
     for (;;) {
       const seen = Atomics.load(this.#sent, 0)
       this.#drain()
       const index = this.#deferred.findIndex(isAnswer)
-      const leftMs = endMs - performance.now()
+      const leftMs = endMs - clock.nowMs()
       if (index >= 0 || leftMs <= 0) {
         if (index >= 0) this.#receive(this.#deferred.splice(index, 1)[0]!)
         if (this.#deferred.length > 0) setImmediate(() => this.#flush())

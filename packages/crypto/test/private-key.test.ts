@@ -64,6 +64,6 @@ describe.skipIf(isMissing)(`a key file with the address of a key in a token${hin
     token.setPresent(false)
     expect(() => standardSuite.sign(DIGEST, keys)).toThrow('PKCS#11 module')
     token.setPresent(true)
-    await expect.poll(() => standardSuite.sign(DIGEST, keys), { timeout: 20_000 }).toHaveLength(65)
+    await expect.poll(() => standardSuite.sign(DIGEST, keys)).toHaveLength(65)
   })
 })

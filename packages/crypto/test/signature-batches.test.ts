@@ -1,5 +1,6 @@
 import { concatBytes } from '@bcos-ts/common'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { eventually } from '../../common/test/until.ts'
 import {
   type BatchSuite,
   guomiSuite,
@@ -116,7 +117,7 @@ describe('threads', () => {
   ): Promise<SignatureBatches> {
     const batches = createSignatureBatches(suite, { threads: 2, workerFile, ...options })
     open.push(batches)
-    await vi.waitFor(() => expect(batches.threads).toBe(2), { timeout: 20_000 })
+    await eventually(() => expect(batches.threads).toBe(2))
     // The first batches only tell what a signature costs.
     const first = batchOf(suite, 8)
     for (let i = 0; i < MEASUREMENTS; i++) {
@@ -177,7 +178,7 @@ describe('threads', () => {
     const file = new URL(`data:text/javascript,${encodeURIComponent(slow)}`)
     const batches = createSignatureBatches(native.standard, { workerFile: file })
     open.push(batches)
-    await vi.waitFor(() => expect(batches.threads).toBe(2), { timeout: 20_000 })
+    await eventually(() => expect(batches.threads).toBe(2))
     const batch = batchOf(native.standard, 2)
     const threads: (number | undefined)[] = []
     for (let i = 0; i < 4; i++) threads.push((await batches.recover(batch)).addresses[0])

@@ -5,7 +5,8 @@ import * as ethers from 'ethers'
 import * as viem from 'viem'
 import { generatePrivateKey, mnemonicToAccount, privateKeyToAccount } from 'viem/accounts'
 import { foundry } from 'viem/chains'
-import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { eventually, until } from '../../common/test/until.ts'
 import { type Answered, checkAnswers, hasSchemas, UNLESS_SCHEMAS } from '../../rpc/test/openrpc.ts'
 import { startDevChain } from '../src/index.ts'
 
@@ -101,10 +102,7 @@ describe('clients without a balance', () => {
     await provider.on('pending', (hash: string) => heard.push(hash))
     const sent = await wallet.sendTransaction({ to: address, data: word(7) })
     expect((await sent.wait())?.status).toBe(1)
-    await vi.waitFor(
-      () => expect(heard.toSorted()).toEqual([word(7), sent.hash].toSorted()),
-      10_000,
-    )
+    await eventually(() => expect(heard.toSorted()).toEqual([word(7), sent.hash].toSorted()))
     await expect(wallet.call({ to: address, data: word(0) })).rejects.toMatchObject({
       data: '0x2a',
     })
@@ -309,7 +307,7 @@ describe('tests control', () => {
     expect([await time('0x2'), await time()]).toEqual([4e9, 4e9 + 120])
     expect((await ask('evm_mine', 4e9)).message).toContain('not later')
     await ask('evm_setIntervalMining', 100)
-    await vi.waitUntil(async () => Number(await ask('eth_blockNumber')) > 4, 10_000)
+    await until('further blocks are mined', async () => Number(await ask('eth_blockNumber')) > 4)
   })
 
   it('the pool', async () => {

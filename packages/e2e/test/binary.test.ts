@@ -72,7 +72,7 @@ describe('the built command', () => {
     test.onTestFinished(() => void node.kill('SIGKILL'))
     let out = ''
     node.stdout.on('data', (text) => (out += String(text)))
-    await expect.poll(() => out, { timeout: 60_000 }).toContain('running')
+    await expect.poll(() => out).toContain('running')
     // The scripts of 2.x search for this path.
     expect((await runProgram('ps', ['-ww', '-o', 'args=', '-p', `${node.pid}`])).out).toContain(
       link,
@@ -85,7 +85,7 @@ describe('the built command', () => {
       readdirSync(logs)
         .map((name) => readFileSync(join(logs, name), 'utf8'))
         .join('')
-    await expect.poll(log, { timeout: 60_000 }).toContain('Log level reloaded,level=debug')
+    await expect.poll(log).toContain('Log level reloaded,level=debug')
     node.kill()
     expect(await once(node, 'exit')).toEqual([0, null])
   })

@@ -247,11 +247,13 @@ describe.skipIf(note !== '')(
       const pids = ['node0/node.pid', 'agent/agent.pid'].map((file) =>
         Number(readFileSync(join(folderOf(b), file), 'utf8')),
       )
+      // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
       const startMs = performance.now()
       for (const pid of pids) process.kill(pid, 'SIGSTOP')
       await sealersAre([standby, ...idsOf(a, c, d)]).finally(() =>
         pids.forEach((pid) => process.kill(pid, 'SIGCONT')),
       )
+      // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
       await annotate(`takeover: ${Math.round(performance.now() - startMs)} ms`)
       await follows(b)
       expect(await clientOf(b).getSealerList()).toHaveLength(4)

@@ -149,7 +149,7 @@ describe('a running group', { timeout: 180_000 }, () => {
     await expect(client.writeContract(spin)).rejects.toThrow('TransactionTooMuchWork')
     const hash = await client.writeContract({ ...spin, gas: 10n ** 8n })
     const reason = () => client.getTransactionReceipt({ hash }).catch(String)
-    await expect.poll(reason, { timeout: 60_000 }).toContain('TransactionTooMuchWork')
+    await expect.poll(reason).toContain('TransactionTooMuchWork')
   })
 
   it('is read by the SDK with proofs, by the console and by export', async () => {

@@ -19,8 +19,9 @@ import {
 import { compileText } from '@bcos-ts/solidity'
 import { startDatabaseServer } from '@bcos-ts/testing/servers'
 import { startWebConsole } from '@bcos-ts/web'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
+import { eventually } from '../../common/test/until.ts'
 import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { withAllPages } from '../../indexer/test/all-pages.ts'
 import { type NodeProcess, startNodes } from '../../provision/src/local-chain/node-process.ts'
@@ -76,10 +77,10 @@ async function contentOf(index: ChainIndex) {
 }
 
 const caughtUp = (client: Client, index = client.index) =>
-  vi.waitFor(async () => {
+  eventually(async () => {
     const height = await client.getBlockNumber()
     expect(await index.status()).toMatchObject({ indexedBlock: height, problem: null })
-  }, WAIT)
+  })
 
 it('survives the end of its process, and equals a rebuilt index and that of a follower', async () => {
   const node = await startOne()
@@ -98,7 +99,7 @@ it('survives the end of its process, and equals a rebuilt index and that of a fo
     const load = Array.from({ length: 20 }, pay)
     await tables.insert('t_loans', 'bank', { amount: String(round) })
     await tables.update('t_loans', 'bank', { amount: `${round}0` })
-    await vi.waitFor(() => expect(paid).toBeGreaterThan(round * 600), WAIT)
+    await eventually(() => expect(paid).toBeGreaterThan(round * 600))
     await node.kill()
     isRunning = false
     await startNodes([node])
@@ -198,11 +199,8 @@ describe('a node with a database server writes plain tables', { timeout: 300_000
       const node = await startOne((folder) => useDatabase(folder, system, server))
       const select = (text: string) => runSql({ system, server }, 'node_group1', text)
       const reached = (block: number) =>
-        vi.waitFor(
-          async () =>
-            expect(await select('SELECT block_number FROM index_state')).toEqual([[String(block)]]),
-          WAIT,
-        )
+        eventually(async () =>
+            expect(await select('SELECT block_number FROM index_state')).toEqual([[String(block)]]))
       const time = await payAndRegister(node, async () => {
         await reached(3)
         await server.kill()
@@ -243,7 +241,7 @@ describe('a node with a database server writes plain tables', { timeout: 300_000
       const { client, folder } = node
       const select = (text: string) => runSql({ system: 'mysql', server }, 'node_group1', text)
       const holds = (text: string, rows: readonly (readonly string[])[]) =>
-        vi.waitFor(async () => expect(await select(text)).toEqual(rows), WAIT)
+        eventually(async () => expect(await select(text)).toEqual(rows))
       const moveWith = async (replayLimit: string, ...statements: readonly string[]) => {
         await node.stop()
         for (const statement of statements) await select(statement)
@@ -298,13 +296,10 @@ describe('a node with a database server writes plain tables', { timeout: 300_000
     })
     onTestFinished(() => client.close())
     const reached = (block: number) =>
-      vi.waitFor(
-        async () =>
+      eventually(async () =>
           expect(await db.collection('index_state').findOne()).toMatchObject({
             block_number: block,
-          }),
-        WAIT,
-      )
+          }))
     const time = new Date(await payAndRegister(node, () => reached(3)))
     await reached(4)
     expect(

@@ -3,8 +3,9 @@
 import { join } from 'node:path'
 import { fromHex, systemRandom } from '@bcos-ts/common'
 import { generateAccount } from '@bcos-ts/sdk'
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
+import { eventually } from '../../common/test/until.ts'
 import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { over, questionsFor } from './scenario/clients.ts'
 import {
@@ -51,14 +52,11 @@ describe('a group with its own thread', () => {
     await evenHeight(1, network.members)
     const expectSame = (request: Parameters<Member['post']>[0], name: string): Promise<void> =>
       // The leader of an idle group changes, and the nodes notice it one after the other.
-      vi.waitFor(
-        async () => {
+      eventually(async () => {
           const answers = await Promise.all([apart, usual].map((one) => one.post(request)))
           const [first, second] = answers.map(withoutSignatures)
           expect(first, name).toEqual(second)
-        },
-        { timeout: 30_000, interval: 100 },
-      )
+        })
     for (const [method, params] of questions) {
       await expectSame({ jsonrpc: '2.0', method, params, id: 1 }, method)
     }

@@ -141,10 +141,10 @@ describe('the scripts of a chain', () => {
     const start = () => runProgram('sh', ['-c', 'BCOS_TS_START_SECONDS=1 "$0"', node('start.sh')])
     const starting = { exitCode: 3, out: expect.stringContaining('node0 is still starting') }
     expect(await start()).toMatchObject(starting)
-    await expect.poll(start, { timeout: 30_000 }).toMatchObject(starting)
+    await expect.poll(start).toMatchObject(starting)
     rmSync(node('slow'))
     await expect
-      .poll(async () => (await start()).out, { timeout: 30_000 })
+      .poll(async () => (await start()).out)
       .toContain('runs already')
   })
 

@@ -55,6 +55,8 @@ export interface IndexerInit {
   /** Receives progress and problems. @default silent */
   readonly logger?: Logger | undefined
   readonly clock?: Clock
+  /** Measures the time after which a search ends its page early. @default monotonicClock */
+  readonly workClock?: Clock
   readonly timers?: Timers
 }
 

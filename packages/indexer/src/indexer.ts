@@ -1,6 +1,5 @@
-import { performance } from 'node:perf_hooks'
 import { setImmediate } from 'node:timers/promises'
-import { type Startable, startAll, systemTimers } from '@bcos-ts/common'
+import { type Clock, monotonicClock, type Startable, startAll, systemTimers } from '@bcos-ts/common'
 import type { ChainIndex, IndexPage } from '@bcos-ts/protocol/ports'
 import { IndexUnavailableError } from './errors.ts'
 import { Follower, type FollowerInit, type IndexerInit } from './follower.ts'
@@ -52,7 +51,7 @@ export function indexerOf(init: FollowerInit): Indexer {
 function createQueries(init: FollowerInit): Indexer {
   const { source, timers = systemTimers } = init
   const follower = new Follower(init)
-  const turns = new Turns()
+  const turns = new Turns(init.workClock)
   const reached = async (block: number, limitMs?: number): Promise<void> => {
     const isDone = (): boolean =>
       (follower.data?.head.block ?? -1) >= block ||
@@ -149,18 +148,23 @@ function statusOf(
 
 /** Lets one search run in each turn of the event loop, so that many searches do not delay consensus more than one. */
 class Turns {
+  readonly #clock: Clock
   #last: Promise<void> = Promise.resolve()
 
+  constructor(clock: Clock = monotonicClock) {
+ this.#clock = clock
+}
+
   async budget(): Promise<Budget> {
-    const endMs = performance.now() + SEARCH_MS
+    const endMs = this.#clock.nowMs() + SEARCH_MS
     let dueMs = 0
     const pause = async (): Promise<boolean> => {
       this.#last = this.#last.then(() => setImmediate())
       await this.#last
-      dueMs = performance.now() + SLICE_MS
-      return performance.now() < endMs
+      dueMs = this.#clock.nowMs() + SLICE_MS
+      return this.#clock.nowMs() < endMs
     }
     await pause()
-    return { isDue: () => performance.now() >= dueMs, pause }
+    return { isDue: () => this.#clock.nowMs() >= dueMs, pause }
   }
 }

@@ -9,6 +9,8 @@ import {
 import type { ByteStore } from '@bcos-ts/protocol/ports'
 import { checkedStore } from '@bcos-ts/storage-crud/bytes'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { ManualClock } from '../../common/test/manual-clock.ts'
+import { eventually } from '../../common/test/until.ts'
 import { createIndexer, type IndexerInit, type SourceBlock } from '../src/index.ts'
 import { withAllPages } from './all-pages.ts'
 import { busyBlock, indexOf, memoryPlace, sourceOf, suite } from './made-chain.ts'
@@ -18,7 +20,7 @@ const blocksOf = (count: number, size = 50): SourceBlock[] =>
 const timers: Timers = { after: (ms, run) => systemTimers.after(ms / 100, run) }
 
 async function started(init: Omit<IndexerInit, 'suite'>) {
-  const index = createIndexer({ ...init, suite, timers })
+  const index = createIndexer({ ...init, suite, timers, workClock: new ManualClock() })
   await index.start()
   onTestFinished(() => index.stop())
   return withAllPages(index)
@@ -53,13 +55,12 @@ it('reports a full disk, and continues when there is room', async () => {
   })
   await expect(index.reached(5)).rejects.toThrow('no space left')
   write.mockRestore()
-  await vi.waitFor(async () =>
+  await eventually(async () =>
     expect(await index.status()).toMatchObject({
       indexedBlock: 5,
       transactions: 201,
       problem: null,
-    }),
-  )
+    }))
 })
 
 it('is built again when a query meets damaged data', async () => {
@@ -75,9 +76,8 @@ it('is built again when a query meets damaged data', async () => {
   await expect(index.transactions({ limit: 1000 })).rejects.toMatchObject({
     code: 'STORAGE_CORRUPT',
   })
-  await vi.waitFor(async () =>
-    expect((await index.transactions({ limit: 1000 })).items).toHaveLength(201),
-  )
+  await eventually(async () =>
+    expect((await index.transactions({ limit: 1000 })).items).toHaveLength(201))
 })
 
 it('answers nothing from the blocks of another chain, and replaces them only if it may', async () => {

@@ -8,6 +8,7 @@ import { type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { type AbiItem, encodeAbi, encodeDescription } from '@bcos-ts/protocol/abi'
 import type { ByteStore } from '@bcos-ts/protocol/ports'
 import { createMemoryByteStore } from '@bcos-ts/storage-crud/bytes'
+import { ManualClock } from '../../common/test/manual-clock.ts'
 import {
   type BlockSource,
   createIndexer,
@@ -149,7 +150,7 @@ export async function indexOf(
   blocks: readonly SourceBlock[],
   place: IndexPlace = memoryPlace(),
 ): Promise<Indexer> {
-  const index = createIndexer({ source: sourceOf(blocks), place, suite })
+  const index = createIndexer({ source: sourceOf(blocks), place, suite, workClock: new ManualClock() })
   await index.start()
   await index.reached(blocks.length)
   return index

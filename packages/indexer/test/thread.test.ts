@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createLogger, systemTimers } from '@bcos-ts/common'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { until } from '../../common/test/until.ts'
 import { createThreadedIndexer, type Indexer } from '../src/index.ts'
 import { withAllPages } from './all-pages.ts'
 import {
@@ -96,7 +97,7 @@ it('answers on its own thread as on that of the chain, also after that thread ha
     latestBlock: 3,
     problem: expect.stringContaining('ended'),
   })
-  await vi.waitUntil(() => messages.some((one) => one.includes('starts again')))
+  await until('the thread starts again', () => messages.some((one) => one.includes('starts again')))
   restart()
   await index.reached(3)
   expect(await answersOf(index)).toEqual(expected)

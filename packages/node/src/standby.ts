@@ -3,7 +3,7 @@
  * @module
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { isBcosError, messageOf } from '@bcos-ts/common'
+import { type Clock, isBcosError, messageOf, monotonicClock } from '@bcos-ts/common'
 import { BEAT_MS, type DatabaseState, noteHeight } from '@bcos-ts/storage-crud/server'
 import { FeatureNotOfferedError } from './errors.ts'
 import { readNodeFolder } from './groups/node-folder.ts'
@@ -63,6 +63,7 @@ export async function waitForDatabases(
   databases: readonly SharedDatabase[],
   report: (reason: string) => void,
   signal?: AbortSignal,
+  clock: Clock = monotonicClock,
 ): Promise<void> {
   let reported = ''
   for (let notBeforeMs = 0; ; await sleep(POLL_MS)) {
@@ -72,13 +73,13 @@ export async function waitForDatabases(
       const holder = (await Promise.all(databases.map(({ inspect }) => inspect()))).find(
         (one) => one.holder !== undefined,
       )?.holder
-      if (holder === undefined && performance.now() >= notBeforeMs) return
+      if (holder === undefined && clock.nowMs() >= notBeforeMs) return
       reason = holder && `${holder} uses the database`
     } catch (error) {
       if (!isBcosError(error, 'STORAGE_UNAVAILABLE')) throw error
       reason = messageOf(error)
       // The holder could not extend its lease either, and may need to open its groups again.
-      notBeforeMs = performance.now() + 3 * BEAT_MS
+      notBeforeMs = clock.nowMs() + 3 * BEAT_MS
     }
     if (reason !== undefined && reason !== reported) report((reported = reason))
   }

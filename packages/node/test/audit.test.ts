@@ -22,6 +22,7 @@ import type { BlockStore, ChainIndex, IndexPage, TransferFilter } from '@bcos-ts
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { withHistory } from '@bcos-ts/storage-crud/history'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
+import { ManualClock } from '../../common/test/manual-clock.ts'
 import { withAllPages } from '../../indexer/test/all-pages.ts'
 import { at } from './ethereum/code.ts'
 import { ALICE, BOB, COINBASE, ETHER, Group, MEMBER, POOR } from './ethereum/group.ts'
@@ -108,7 +109,7 @@ function storages() {
 
 async function indexOf(chain: BlockStore, init: Partial<ChainSourceInit>): Promise<Indexer> {
   const source = chainSource({ chain, store: chain, suite, ...init })
-  const index = createIndexer({ source, place: indexFolder(folder()), suite })
+  const index = createIndexer({ source, place: indexFolder(folder()), suite, workClock: new ManualClock() })
   await index.start()
   onTestFinished(() => index.stop())
   await index.reached(chain.height())

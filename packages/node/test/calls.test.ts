@@ -1,10 +1,11 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { performance } from 'node:perf_hooks'
-import { bigIntToBytes, silentLogger, systemTimers } from '@bcos-ts/common'
+import { bigIntToBytes, silentLogger } from '@bcos-ts/common'
+import { type BlockExecutor, createDeadline } from '@bcos-ts/protocol/ports'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { ManualClock } from '../../common/test/manual-clock.ts'
 import { type CallsInit, openCalls } from '../../workers/src/calls/open-calls.ts'
 import { LANE_THREAD } from './lane-thread.ts'
 import { deployer, memoryChain } from './memory-chain.ts'
@@ -17,6 +18,7 @@ const HASHER = `
 `
 /** Takes a mebibyte of memory, and calls itself. */
 const HOARDER = '6001 62100000 52 6000 6000 6000 6000 6000 30 61ffff 5a 03 f1'
+const CHECK_GAS = 20_000
 const FOR_EVER = 2n ** 60n
 
 let folder: string
@@ -37,9 +39,18 @@ async function open(entry: URL | undefined, limitMs?: number, more: Partial<Call
   const storage = createLevelStorage({ path, isShared: true })
   const chain = await memoryChain({ storage })
   cleanUp.push(() => storage.stop())
+  const clock = new ManualClock()
+  const executor: Pick<BlockExecutor, 'call'> = {
+    // On this thread, the work between two checks of a deadline takes a millisecond.
+    call: (request, deadline) =>
+      chain.executor.call(request, createDeadline(CHECK_GAS, (ahead) => {
+        clock.advance(1)
+        deadline?.check(ahead)
+      })),
+  }
   const calls = openCalls(
     { thread: { suiteName: 'standard', path, isFreeStorage: false }, entry, limitMs, ...more },
-    { ...chain, timers: systemTimers, logger: silentLogger },
+    { ...chain, executor, workClock: clock, timers: clock, logger: silentLogger },
   )
   cleanUp.push(() => calls.stop())
   const { contractAddress: to } = await chain.send(undefined, deployer(HASHER))
@@ -49,12 +60,12 @@ async function open(entry: URL | undefined, limitMs?: number, more: Partial<Call
     value: 0n,
     data: bigIntToBytes(times, 32),
   })
-  return { chain, calls, hashing }
+  return { chain, calls, clock, hashing }
 }
 
 describe('a read-only call', () => {
   it('has the result that the executor gives, however long it takes', async () => {
-    const { chain, calls, hashing } = await open(LANE_THREAD)
+    const { chain, calls, hashing } = await open(LANE_THREAD, 3_600_000)
     for (const times of [0n, 1n, 300_000n, 300_001n, 2n]) {
       const request = hashing(times)
       expect(await calls.call(request)).toEqual(chain.executor.call(request))
@@ -64,7 +75,7 @@ describe('a read-only call', () => {
 
   it('leaves the thread of consensus when it takes long, and ends at the limit', async () => {
     const { calls, hashing } = await open(LANE_THREAD, 20)
-    // Starts the thread, so that no later call exceeds its time in the queue.
+    // Starts the thread, and marks this kind of call as slow.
     await expect(async () => calls.call(hashing(FOR_EVER))).rejects.toThrow('was cancelled')
     const order: string[] = []
     const endless = Promise.resolve(calls.call(hashing(FOR_EVER))).catch((error: unknown) => {
@@ -90,12 +101,11 @@ describe('a read-only call', () => {
   })
 
   it('does not run when it has waited longer than its client', async () => {
-    const { calls, hashing } = await open(LANE_THREAD, 20)
+    const { calls, clock, hashing } = await open(LANE_THREAD, 20)
     const endless = async () => calls.call(hashing(FOR_EVER))
     await expect(endless()).rejects.toMatchObject({ code: 'EXECUTOR_CALL_TOO_LONG' })
     const late = endless()
-    const now = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 9000)
-    cleanUp.push(() => now.mockRestore())
+    clock.advance(9000)
     await expect(late).rejects.toMatchObject({ code: 'EXECUTOR_CALLS_WAIT' })
   })
 

@@ -378,7 +378,7 @@ it(
     await expect(send(stranger)).rejects.toThrow('SenderNotRegistered')
     const hash = await send(a)
     await expect
-      .poll(() => node.result('getTransactionReceipt', 1, hash), { timeout: 30_000 })
+      .poll(() => node.result('getTransactionReceipt', 1, hash))
       .toMatchObject({ status: '0x0' })
   },
 )

@@ -16,6 +16,7 @@ import {
 import { type Block, decodeTransaction, signTransaction } from '@bcos-ts/protocol'
 import type { ImportResult } from '@bcos-ts/protocol/ports'
 import type { JsonRpc, RpcCaller } from '@bcos-ts/rpc'
+import { until } from '../../common/test/until.ts'
 import { fastTime } from './fast-time.ts'
 import { LANE_THREAD } from './lane-thread.ts'
 
@@ -160,7 +161,7 @@ export class Cluster {
     const nodes = memoryNodes({
       suite: suites.standard,
       ...(init.ownThreads !== undefined && ownThreads(init.ownThreads)),
-      ...(init.speed !== undefined && fastTime(init.speed)),
+      ...fastTime(init.speed ?? 1),
       ...init,
       folder: this.#folder,
       suites,
@@ -208,13 +209,5 @@ export class Cluster {
     await until(`group ${groupId} reaches block ${height}`, () =>
       nodes.every((node) => node.heightOf(groupId) >= height),
     )
-  }
-}
-
-/** Waits until the condition holds; an error that says what was waited for when it does not in time. */
-export async function until(what: string, holds: () => boolean, timeoutMs = 60_000): Promise<void> {
-  for (let waitedMs = 0; !holds(); waitedMs += 20) {
-    if (waitedMs > timeoutMs) throw new Error(`${what}: not within ${timeoutMs / 1000} s`)
-    await new Promise((resolve) => void setTimeout(resolve, 20))
   }
 }

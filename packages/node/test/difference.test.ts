@@ -9,7 +9,8 @@ import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import type { ExecutionDifference } from '@bcos-ts/protocol/ports'
 import { checkedStore, createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { Cluster, type ClusterNode, suites, until } from './cluster.ts'
+import { until } from '../../common/test/until.ts'
+import { Cluster, type ClusterNode, suites } from './cluster.ts'
 
 const COUNTS = { name: userTable('counter'), keyField: 'name', valueFields: 'total' }
 const COUNTER = '5100'.padStart(40, '0')

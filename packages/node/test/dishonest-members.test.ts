@@ -6,7 +6,8 @@ import { signTransaction, type Transaction, type TransactionFields } from '@bcos
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import type { SubmissionOutcome } from '@bcos-ts/protocol/ports'
 import { afterEach, describe, expect, it } from 'vitest'
-import { Cluster, type ClusterInit, type ClusterNode, suites, until } from './cluster.ts'
+import { until } from '../../common/test/until.ts'
+import { Cluster, type ClusterInit, type ClusterNode, suites } from './cluster.ts'
 
 const suite = suites.standard
 const CLIENT = suite.keyPair(new Uint8Array(32).fill(1))

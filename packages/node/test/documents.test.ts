@@ -13,10 +13,11 @@ import {
   restoreDocuments,
 } from '@bcos-ts/storage-crud/internal/documents'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { until } from '../../common/test/until.ts'
 import { accountOf, Client, Documents, NativeContract } from '../../sdk/src/index.ts'
 import { readAnswer, requestText } from '../../sdk/src/transports/json-rpc.ts'
 import { type Call, ClosedChain, partyOf, setAccount, setMember } from './closed-chain.ts'
-import { Cluster, suites, until } from './cluster.ts'
+import { Cluster, suites } from './cluster.ts'
 import { fastTime } from './fast-time.ts'
 
 const [SELLER, BUYER, RIVAL, REGULATOR] = [0, 1, 2, 3]

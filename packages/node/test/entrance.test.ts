@@ -7,7 +7,8 @@ import type { ParsedRequest, SubmissionOutcome } from '@bcos-ts/protocol/ports'
 import type { Hex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { Cluster, suites, until } from './cluster.ts'
+import { until } from '../../common/test/until.ts'
+import { Cluster, suites } from './cluster.ts'
 
 const suite = suites.standard
 const SECRET = new Uint8Array(32).fill(1)

@@ -5,7 +5,8 @@ import { decodeAnyTransaction, isHeartbeat } from '@bcos-ts/protocol/ethereum'
 import type { Hex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { describe, expect, it, type TestContext } from 'vitest'
-import { Cluster, suites, until } from './cluster.ts'
+import { until } from '../../common/test/until.ts'
+import { Cluster, suites } from './cluster.ts'
 
 const sender = privateKeyToAccount(to0x(new Uint8Array(32).fill(1)) as Hex)
 const PAYEE = 'ab'.repeat(20)

@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { utf8 } from '@bcos-ts/common'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { Cluster, type ClusterNode, until } from './cluster.ts'
+import { until } from '../../common/test/until.ts'
+import { Cluster, type ClusterNode } from './cluster.ts'
 
 const DAG_TRANSFER = '5002'.padStart(40, '0')
 const KIB = 1024

@@ -3,7 +3,8 @@ import { to0x } from '@bcos-ts/common'
 import { signTransaction, type TransactionFields } from '@bcos-ts/protocol'
 import type { JsonObject } from '@bcos-ts/protocol/json'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { Cluster, type ClusterNode, suites, until } from './cluster.ts'
+import { until } from '../../common/test/until.ts'
+import { Cluster, type ClusterNode, suites } from './cluster.ts'
 
 /** Emits a log with topic 1 while it is created. */
 const EMITTING = Uint8Array.of(0x60, 1, 0x60, 0, 0x60, 0, 0xa1)

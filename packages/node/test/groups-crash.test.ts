@@ -3,7 +3,8 @@ import { join } from 'node:path'
 import { utf8 } from '@bcos-ts/common'
 import type { GroupRegistry } from '@bcos-ts/node'
 import { describe, expect, it } from 'vitest'
-import { Cluster, until } from './cluster.ts'
+import { until } from '../../common/test/until.ts'
+import { Cluster } from './cluster.ts'
 
 const DAG_TRANSFER = '5002'.padStart(40, '0')
 

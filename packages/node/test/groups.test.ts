@@ -6,7 +6,8 @@ import { genesisHash } from '@bcos-ts/protocol'
 import { parseGenesisFile } from '@bcos-ts/protocol/ini'
 import { genesisText } from '@bcos-ts/protocol/internal'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { Cluster, type ClusterNode, suites, until } from './cluster.ts'
+import { until } from '../../common/test/until.ts'
+import { Cluster, type ClusterNode, suites } from './cluster.ts'
 
 const RECORDINGS = join(import.meta.dirname, '..', 'vectors', 'recordings', 'groups')
 const DAG_TRANSFER = '5002'.padStart(40, '0')

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { Cluster, until } from './cluster.ts'
+import { until } from '../../common/test/until.ts'
+import { Cluster } from './cluster.ts'
 
 const NOBODY = '99'.padStart(40, '0')
 

@@ -22,7 +22,8 @@ import { chainContracts, createNode, FileGroupRegistry, parseNodeConfig } from '
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { VoteFile } from '../../chain-data/src/votes/vote-file.ts'
-import { ClusterNode, suites, until } from './cluster.ts'
+import { until } from '../../common/test/until.ts'
+import { ClusterNode, suites } from './cluster.ts'
 
 const ORIGIN = join(import.meta.dirname, '..', 'vectors', 'data-format-1')
 const DAG_TRANSFER = '5002'.padStart(40, '0')

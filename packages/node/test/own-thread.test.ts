@@ -7,7 +7,8 @@ import type { PushTarget } from '@bcos-ts/rpc'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { type Health, healthOf } from '@bcos-ts/telemetry'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { Cluster, suites, until } from './cluster.ts'
+import { until } from '../../common/test/until.ts'
+import { Cluster, suites } from './cluster.ts'
 import { TROUBLE, trouble, troubleCall } from './trouble-contract.mjs'
 
 const DAG_TRANSFER = '5002'.padStart(40, '0')

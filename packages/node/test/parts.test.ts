@@ -19,7 +19,8 @@ import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import type { StorageEngine } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { Cluster, suites, until } from './cluster.ts'
+import { until } from '../../common/test/until.ts'
+import { Cluster, suites } from './cluster.ts'
 import { memoryChain } from './memory-chain.ts'
 
 const DAG_TRANSFER = '5002'.padStart(40, '0')

@@ -1,6 +1,7 @@
 import { systemRandom } from '@bcos-ts/common'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { Cluster, until } from './cluster.ts'
+import { until } from '../../common/test/until.ts'
+import { Cluster } from './cluster.ts'
 
 const TRANSFER = '5002'.padStart(40, '0')
 

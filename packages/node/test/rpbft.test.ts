@@ -15,7 +15,8 @@ import { decodeBlock, type Transaction, TransactionStatus } from '@bcos-ts/proto
 import { decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { Cluster, suites, until } from './cluster.ts'
+import { until } from '../../common/test/until.ts'
+import { Cluster, suites } from './cluster.ts'
 
 const RECORDING = join(import.meta.dirname, '..', 'vectors', 'recordings', 'rpbft4')
 const suite = suites.standard

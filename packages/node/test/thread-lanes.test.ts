@@ -1,7 +1,6 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { performance } from 'node:perf_hooks'
 import { createLogger, silentLogger, systemTimers, type Timers, toHex } from '@bcos-ts/common'
 import type { LanePool, Profile } from '@bcos-ts/executor'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
@@ -9,6 +8,8 @@ import { cachedStorage, createMemoryStorage, RowPrefetcher } from '@bcos-ts/stor
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { createThreadLanes } from '@bcos-ts/workers'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { ManualClock } from '../../common/test/manual-clock.ts'
+import { until } from '../../common/test/until.ts'
 import { withEachDatabase } from '../../storage-sql/test/databases.ts'
 import { benchChain } from '../bench/chain.ts'
 import { LANE_THREAD } from './lane-thread.ts'
@@ -70,7 +71,8 @@ async function openLanes(
       thread: { suiteName: 'standard', path, isFreeStorage: false },
       ...options,
     },
-    { timers, logger, storage },
+    // Only a test that sets a time limit lets it pass.
+    { timers, logger, storage, ...(options.timeoutMs === undefined && { workClock: new ManualClock() }) },
   )
   await storage.start()
   cleanUp.push(
@@ -78,9 +80,10 @@ async function openLanes(
     async () => pool.stop(),
   )
   const overhead = { segment: 0, transaction: 0 }
+  let microseconds = 0
   const parallel = {
     pool,
-    now: () => 1000 * performance.now(),
+    now: () => (microseconds += 100),
     overhead,
     payoff: ALWAYS,
     profile: trusting,
@@ -114,14 +117,10 @@ async function transferOnBoth(serial: MemoryChain, lanes: MemoryChain): Promise<
   }
 }
 
-async function until(isTrue: () => boolean): Promise<void> {
-  while (!isTrue()) await new Promise((resolve) => setTimeout(resolve, 20))
-}
-
 describe('lanes in threads', () => {
   it('read the state of the node’s database and give the blocks of serial execution', async () => {
     const { chain, pool, warnings, absences } = await openLanes(LANE_THREAD)
-    await until(() => pool.ready() === 1)
+    await until('the lane is ready', () => pool.ready() === 1)
     await transferOnBoth(await memoryChain(), chain)
     expect(pool.ready()).toBe(1)
     expect([warnings, absences]).toEqual([[], []])
@@ -131,7 +130,7 @@ describe('lanes in threads', () => {
     const nowhere = new URL('./no-such-module.mjs', import.meta.url)
     const { chain, pool, warnings } = await openLanes(nowhere)
     expect(pool.ready()).toBe(0)
-    await until(() => warnings.length > 0)
+    await until('the log has a warning', () => warnings.length > 0)
     await transferOnBoth(await memoryChain(), chain)
     expect(pool.ready()).toBe(0)
     expect(warnings).toEqual(['Parallel execution disabled: its threads failed'])
@@ -140,7 +139,7 @@ describe('lanes in threads', () => {
   it('are done without when a thread dies in the middle of a block', async () => {
     const dying = new URL('./lane-thread-that-dies.mjs', import.meta.url)
     const { chain, pool, warnings } = await openLanes(dying, { timeoutMs: 200 })
-    await until(() => pool.ready() === 1)
+    await until('the lane is ready', () => pool.ready() === 1)
     await transferOnBoth(await memoryChain(), chain)
     expect(warnings).toHaveLength(1)
   })
@@ -154,11 +153,11 @@ describe('lanes in threads', () => {
       return () => {}
     }
     const { chain, pool } = await openLanes(LANE_THREAD, { idleMs }, { ...systemTimers, after })
-    await until(() => pool.ready() === 1)
+    await until('the lane is ready', () => pool.ready() === 1)
     // The lanes were used before the first check, but not before the second.
     for (let check = 0; check < 2; check++) idleChecks.shift()?.()
     expect(pool.ready()).toBe(0)
-    await until(() => pool.ready() === 1)
+    await until('the lane is ready', () => pool.ready() === 1)
     await transferOnBoth(await memoryChain(), chain)
   })
 })
@@ -203,7 +202,7 @@ withEachDatabase(
         parallel: { pool, now: () => 0, overhead, payoff: ALWAYS, profile: trusting },
       })
       const serial = await benchChain(createMemoryStorage())
-      await until(() => pool.ready() === 1)
+      await until('the lane is ready', () => pool.ready() === 1)
       for (let round = 0; round < 4; round++) {
         const block = Array.from({ length: 60 }, (_, i) =>
           serial.transaction(

@@ -108,7 +108,7 @@ async function expectDropped(type: string, size: number, setting: string): Promi
   ])
   for (const node of nodes) {
     await expect
-      .poll(() => node.ask('getTransactionReceipt', 1, to0x(undoing.hash)), { timeout: 30_000 })
+      .poll(() => node.ask('getTransactionReceipt', 1, to0x(undoing.hash)))
       .toMatchObject({ error: { message: expect.stringContaining('TransactionUndoesWrites') } })
   }
 }

@@ -54,7 +54,7 @@ describe('agents', () => {
     // A pool refuses the account until its own node has that block.
     const registeredAt = await members.of(c).client.getBlockNumber()
     await expect
-      .poll(() => members.of(a).client.getBlockNumber(), { timeout: 50_000 })
+      .poll(() => members.of(a).client.getBlockNumber())
       .toBeGreaterThanOrEqual(registeredAt)
     expect(await write(account)).toBe(0)
     expect(await registeredAccounts(registrar(c))).toMatchObject([{ account: account.address }])

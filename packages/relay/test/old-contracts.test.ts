@@ -50,7 +50,7 @@ it(
     const chains = [a, { ...b, account: relayer }]
     const running = new Relay({ chains, logger, pollMs: 20 }).run(end.signal)
     onTestFinished(() => end.abort())
-    await expect.poll(() => lines, { timeout: 50_000 }).toContain('RELAY_DELIVERY_UNDONE')
+    await expect.poll(() => lines).toContain('RELAY_DELIVERY_UNDONE')
     end.abort()
     await running
     expect(lines.filter((code) => code === 'RELAY_OLD_CONTRACTS')).toHaveLength(2)

@@ -1,8 +1,10 @@
 import { request } from 'node:http'
 import { connect } from 'node:net'
-import { BcosError, createLogger, silentLogger, systemClock } from '@bcos-ts/common'
+import { BcosError, createLogger, silentLogger } from '@bcos-ts/common'
 import type { GroupManagement } from '@bcos-ts/protocol/ports'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { ManualClock } from '../../common/test/manual-clock.ts'
+import { until } from '../../common/test/until.ts'
 import { rpcOf } from '../test/rpc.ts'
 import { TestService } from '../test/service.ts'
 import { readVectors } from '../test/vectors.ts'
@@ -58,10 +60,10 @@ describe('HTTP', () => {
     })
 
   /** Everything a raw conversation brings until the server ends it. */
-  const converse = (text: string): Promise<string> =>
+  const converse = (text: string, how: 'write' | 'end' = 'write'): Promise<string> =>
     new Promise((resolve) => {
       let received = ''
-      const socket = connect(server.port, '127.0.0.1', () => socket.write(text))
+      const socket = connect(server.port, '127.0.0.1', () => socket[how](text))
       socket.setEncoding('utf8')
       socket.on('data', (piece: string) => (received += piece))
       socket.on('error', () => {})
@@ -214,7 +216,8 @@ describe('HTTP', () => {
       isOn: () => true,
       write: ({ message }) => void logs.push(message),
     })
-    const answers = answerMemory({ clock: systemClock, logger }, { stallMs: 1500 })
+    const clock = new ManualClock()
+    const answers = answerMemory({ clock, logger }, { stallMs: 1500 })
     await serve({ answers })
     // The answer repeats the id, and is longer than what the system keeps for a socket that nobody reads.
     const long = `{"jsonrpc":"2.0","method":"getGroupList","params":[],"id":"${'x'.repeat(12_000_000)}"}`
@@ -223,8 +226,12 @@ describe('HTTP', () => {
     socket.write(`POST / HTTP/1.1\r\nHost: x\r\nContent-Length: ${long.length}\r\n\r\n${long}`)
     expect((await send('POST', long)).body.length).toBeGreaterThan(12_000_000)
     expect((await send('POST', REQUEST)).status).toBe(200)
+    await until('the unread answer has begun', () => socket.readableLength > 0)
     await expect
-      .poll(() => logs, { timeout: 10_000 })
+      .poll(() => {
+        clock.advance(1500)
+        return logs
+      })
       .toContain('A client that does not read its answers was disconnected')
     socket.destroy()
   })
@@ -247,8 +254,6 @@ describe('HTTP', () => {
   })
 
   it('survives garbage', async () => {
-    await server.stop()
-    await serve({ requestMs: 200 })
     let state = 3
     for (let round = 0; round < 4; round++) {
       await Promise.all(
@@ -257,7 +262,7 @@ describe('HTTP', () => {
             state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0
             return String.fromCharCode(state >>> 25)
           })
-          return converse(`${bytes.join('')}\r\n\r\n`)
+          return converse(`${bytes.join('')}\r\n\r\n`, 'end')
         }),
       )
     }

@@ -99,6 +99,7 @@ export class JsonRpc {
 
   /** Answers a request or a batch. Never rejects for input of a client. */
   async handle(text: string, caller: RpcCaller): Promise<string> {
+    // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
     const startMs = performance.now()
     let given: JsonValue
     try {
@@ -130,6 +131,7 @@ export class JsonRpc {
     if (group === undefined) return
     this.#metrics.requestBytes(group.id, bytes)
     this.#metrics.answerBytes(group.id, answer.length)
+    // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
     this.#metrics.requestSeconds(group.id, (performance.now() - startMs) / 1000)
   }
 

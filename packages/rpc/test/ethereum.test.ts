@@ -13,6 +13,7 @@ import { JsonRpcProvider } from 'ethers'
 import { createPublicClient, http as overHttp } from 'viem'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { WebSocket } from 'ws'
+import { until } from '../../common/test/until.ts'
 import { ChannelServer, type ChannelServerInit } from '../src/channel/index.ts'
 import { HttpServer } from '../src/http.ts'
 import { JsonRpc, type JsonRpcOptions, type RpcServices } from '../src/index.ts'
@@ -77,7 +78,7 @@ async function serve(
     const send = async (body: unknown) => {
       const count = received.length
       socket.send(JSON.stringify(body))
-      await vi.waitUntil(() => received.length > count, { interval: 2, timeout: 10_000 })
+      await until('the messages have arrived', () => received.length > count)
       return received[count]
     }
     return { received, send }
@@ -317,11 +318,11 @@ describe('text messages of a WebSocket', () => {
     const logs = (await send(request('eth_subscribe', 'logs', {}))).result
     const of = (id: string) => received.filter((one) => one.params?.subscription === id)
     grow(node, 2)
-    await vi.waitUntil(() => of(logs).length === 12)
+    await until('the messages have arrived', () => of(logs).length === 12)
     expect(of(heads).map(({ params }) => params.result.number)).toEqual([hex(420), hex(421)])
     expect((await send(request('eth_unsubscribe', heads))).result).toBe(true)
     grow(node, 1)
-    await vi.waitUntil(() => of(logs).length === 18)
+    await until('the messages have arrived', () => of(logs).length === 18)
     expect(of(heads)).toHaveLength(2)
     const batch = await send(
       Array.from({ length: 128 }, () => request('eth_subscribe', 'newHeads')),

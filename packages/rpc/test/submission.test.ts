@@ -4,7 +4,8 @@ import { encodeSigned, signTransaction, type Transaction } from '@bcos-ts/protoc
 import { ChannelType } from '@bcos-ts/protocol/channel'
 import { type JsonObject, styledJson } from '@bcos-ts/protocol/json'
 import { mirrored } from '@bcos-ts/testing/arbitraries'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { eventually } from '../../common/test/until.ts'
 import { answerRawBody } from '../src/dispatch/raw-submissions.ts'
 import { RpcError } from '../src/errors.ts'
 import { dispatchPartsOf } from '../src/json-rpc.ts'
@@ -288,9 +289,9 @@ describe('single submissions', () => {
     const rpc = rpcOf(service, { signatures })
     const send = (one: Transaction) => ask(rpc, 'sendRawTransaction', [1, to0x(one.raw)])
     const answers = all.slice(0, 6).map(send)
-    await vi.waitFor(() => expect(counts).toEqual([6]), { interval: 1 })
+    await eventually(() => expect(counts).toEqual([6]))
     answers.push(...all.slice(6).map(send))
-    await vi.waitFor(() => expect(counts).toEqual([6, 4]), { interval: 1 })
+    await eventually(() => expect(counts).toEqual([6, 4]))
     for (const one of finish.toReversed()) one()
     const hashes = all.map(({ hashText }) => hashText)
     expect((await Promise.all(answers)).map(({ result }) => result)).toEqual(

@@ -1,7 +1,8 @@
 /** Subscriptions across a restore: a node comes back at the same address with the first blocks of its chain. */
 import { describe, expect, it } from 'vitest'
+import { until } from '../../common/test/until.ts'
 import { Contract, generateAccount } from '../src/index.ts'
-import { atEnd, clientOf, NOTES_ABI, notesCode, transportTo, until } from './support.ts'
+import { atEnd, clientOf, NOTES_ABI, notesCode, transportTo } from './support.ts'
 import { suiteOf, type TestGroup, testGroup } from './test-chain.ts'
 import { startTestNode } from './test-node.ts'
 
@@ -63,7 +64,7 @@ describe.each(['http', 'websocket'] as const)('a subscription over %s', (name) =
       expect(await one.failure).toMatchObject(abandoned(4))
     expect([running.keys, early.keys]).toEqual([[1, 2, 3], []])
     const { keys } = watch({ after: positions[0] })
-    await expect.poll(() => keys, { timeout: 10_000 }).toEqual([4, 5, 6])
+    await expect.poll(() => keys).toEqual([4, 5, 6])
   })
 
   it('reads the successors of abandoned blocks that had no events', async () => {
@@ -72,7 +73,7 @@ describe.each(['http', 'websocket'] as const)('a subscription over %s', (name) =
     await new Promise((resolve) => void setTimeout(resolve, 200))
     await restore(4)
     await write(4, 5)
-    await expect.poll(() => running.keys, { timeout: 10_000 }).toEqual([1, 2, 3, 4, 5])
+    await expect.poll(() => running.keys).toEqual([1, 2, 3, 4, 5])
   })
 
   it('waits for a node that is only behind', async () => {
@@ -83,7 +84,7 @@ describe.each(['http', 'websocket'] as const)('a subscription over %s', (name) =
     await copy(group, 4)
     await write(4)
     await expect
-      .poll(() => [running.keys, resumed.keys], { timeout: 10_000 })
+      .poll(() => [running.keys, resumed.keys])
       .toEqual([[1, 2, 3, 4], [4]])
   })
 })

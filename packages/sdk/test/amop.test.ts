@@ -1,8 +1,9 @@
 import { fromUtf8, toHex, utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { describe, expect, it, vi } from 'vitest'
+import { until } from '../../common/test/until.ts'
 import { type AmopMessage, failoverTransport, generateAccount } from '../src/index.ts'
-import { atEnd, clientOf, setup, transportTo, until } from './support.ts'
+import { atEnd, clientOf, setup, transportTo } from './support.ts'
 import { createMemoryHub, startTestNode, type TestNode } from './test-node.ts'
 
 const SECRET = new Uint8Array(32).fill(9)

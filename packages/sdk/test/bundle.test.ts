@@ -7,9 +7,10 @@ import { standardSuite } from '@bcos-ts/crypto'
 import { build, defaultClientConditions } from 'vite'
 import { afterAll, describe, expect, it, vi } from 'vitest'
 import { WebSocket } from 'ws'
+import { until } from '../../common/test/until.ts'
 import { DagTransfer, generateAccount } from '../src/index.ts'
 import type * as Page from '../src/websocket.ts'
-import { atEnd, clientOf, setup, until } from './support.ts'
+import { atEnd, clientOf, setup } from './support.ts'
 
 const SOURCES = join(import.meta.dirname, '..', 'src')
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-bundle-'))

@@ -2,6 +2,7 @@ import { fromHex, isBcosError, to0x } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { signTransaction, type TransactionFields } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
+import { until } from '../../common/test/until.ts'
 import {
   accountOf,
   Client,
@@ -14,16 +15,7 @@ import {
   verifyReceiptProof,
   verifyTransactionProof,
 } from '../src/index.ts'
-import {
-  atEnd,
-  clientOf,
-  NOTES_ABI,
-  notesCode,
-  setup,
-  transportTo,
-  TRANSPORTS,
-  until,
-} from './support.ts'
+import { atEnd, clientOf, NOTES_ABI, notesCode, setup, transportTo, TRANSPORTS } from './support.ts'
 import { SEALER, suiteOf, testGroup } from './test-chain.ts'
 import { startTestNode } from './test-node.ts'
 

@@ -382,7 +382,7 @@ it.each([
     if (history === 'history=0') await loseIndex()
     if (index === 'enable=true') {
       const listed = async () => (await client.index.transactions({ transaction: hashes[2] })).items
-      await expect.poll(listed, { timeout: 20_000 }).toMatchObject([{ transactionHash: hashes[2] }])
+      await expect.poll(listed).toMatchObject([{ transactionHash: hashes[2] }])
     }
     const genesis = await block(0)
     for (const [at, hash] of hashes.entries()) {

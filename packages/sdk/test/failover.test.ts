@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { until } from '../../common/test/until.ts'
 import {
   Contract,
   DagTransfer,
@@ -8,7 +9,7 @@ import {
   NoConnectionError,
   type Transport,
 } from '../src/index.ts'
-import { atEnd, clientOf, NOTES_ABI, notesCode, transportTo, TRANSPORTS, until } from './support.ts'
+import { atEnd, clientOf, NOTES_ABI, notesCode, transportTo, TRANSPORTS } from './support.ts'
 import { suiteOf, testGroup, type TestGroup } from './test-chain.ts'
 import { startTestNode, type TestNode } from './test-node.ts'
 

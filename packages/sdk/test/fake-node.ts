@@ -37,7 +37,6 @@ export class FakeNode {
   link(options: PushLinkOptions = {}): PushLink {
     return new PushLink({
       url: 'fake://node',
-      timeoutMs: 2000,
       ...options,
       dial: (handler) => {
         const decoder = new ChannelFrameDecoder()

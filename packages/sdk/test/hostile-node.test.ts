@@ -1,16 +1,21 @@
+import { Buffer } from 'node:buffer'
 import { createServer } from 'node:net'
-import { constants, deflateSync } from 'node:zlib'
+import { constants, deflateRawSync, deflateSync } from 'node:zlib'
 import { fromUtf8, isBcosError, utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { ChannelType, EventCode, PUSH_SEQ } from '@bcos-ts/protocol/channel'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { HANG_MS, until } from '../../common/test/until.ts'
 import { channelTransport } from '../src/channel.ts'
+import { inflateText } from '../src/client/inflate.ts'
 import { Client, generateAccount, httpTransport, type Transport } from '../src/index.ts'
 import { webSocketTransport } from '../src/websocket.ts'
 import { FakeNode, recorded, textOf } from './fake-node.ts'
-import { atEnd, until } from './support.ts'
+import { atEnd } from './support.ts'
 import { credentialsOf, startTestNode } from './test-node.ts'
+
+const ZLIB_HEADER = Uint8Array.of(0x78, 0x9c)
 
 function clientWith(answer: (method: string) => unknown): Client {
   const transport: Transport = {
@@ -62,13 +67,21 @@ describe('what a node answers', () => {
   })
 
   it('unpacks to a bounded text only', async () => {
-    const bomb = deflateSync(new Uint8Array(300_000_000), { strategy: constants.Z_RLE })
-    const client = clientWith(() => bomb.toString('base64'))
-    await expect(client.getBatchReceiptsByBlockNumberAndRange(1)).rejects.toThrow(/does not unpack/)
+    const bomb = deflateSync(new Uint8Array(300_000)).toString('base64')
+    expect(await inflateText('method', bomb, 300_000)).toHaveLength(300_000)
+    await expect(inflateText('method', bomb, 299_999)).rejects.toThrow(/does not unpack/)
     for (const packed of ['!', 'AAAA', deflateSync('{').toString('base64')]) {
       const answer = clientWith(() => packed).getBatchReceiptsByBlockNumberAndRange(1)
       await expect(answer).rejects.toMatchObject({ code: 'SDK_INVALID_ANSWER' })
     }
+  })
+
+  it('unpacks to 256 MiB at most', { tags: 'long' }, async () => {
+    // Blocks that end with a full flush can be repeated, so only one mebibyte is compressed.
+    const mebibyte = deflateRawSync(new Uint8Array(2 ** 20), { finishFlush: constants.Z_FULL_FLUSH })
+    const bomb = Buffer.concat([ZLIB_HEADER, ...Array.from({ length: 300 }, () => mebibyte)])
+    const answer = clientWith(() => bomb.toString('base64')).getBatchReceiptsByBlockNumberAndRange(1)
+    await expect(answer).rejects.toThrow('does not unpack: more than 268435456 bytes')
   })
 
   it('may be no JSON at all', async () => {
@@ -88,10 +101,10 @@ describe('what a node answers', () => {
 })
 
 describe('a connection', () => {
-  function connected(): { node: FakeNode; client: Client } {
+  function connected(timeoutMs = HANG_MS): { node: FakeNode; client: Client } {
     const node = new FakeNode()
     const client = new Client({
-      transport: node.link({ timeoutMs: 200 }),
+      transport: node.link({ timeoutMs }),
       suite: standardSuite,
       chainId: 1,
     })
@@ -169,7 +182,7 @@ describe('a connection', () => {
     const client = new Client({ transport: mute.link({ timeoutMs: 50 }) })
     atEnd(() => client.close())
     await expect(client.getBlockNumber()).rejects.toThrow(/no handshake/)
-    const { node, client: other } = connected()
+    const { node, client: other } = connected(200)
     await expect(other.getBlockNumber()).rejects.toThrow(/nothing within 200 ms/)
     expect(node.connections).toBe(1)
     expect(fromUtf8(handshake.data)).toContain('protocol')
@@ -181,7 +194,7 @@ describe('a connection', () => {
     const dial = (name: string, ca: string) => {
       const { key, certificate } = credentialsOf(name)
       const init = { host: '127.0.0.1', port: node.channelPort, key, certificate }
-      const transport = channelTransport({ ...init, ca: credentialsOf(ca).ca, timeoutMs: 2000 })
+      const transport = channelTransport({ ...init, ca: credentialsOf(ca).ca })
       atEnd(() => transport.close())
       return transport.request('getGroupList', [])
     }

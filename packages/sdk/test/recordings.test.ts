@@ -2,12 +2,13 @@ import { fromHex, fromUtf8, toHex, utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { ChannelType, splitTopic } from '@bcos-ts/protocol/channel'
 import { describe, expect, it } from 'vitest'
+import { until } from '../../common/test/until.ts'
 import exchanges from '../../rpc/vectors/exchanges.json' with { type: 'json' }
 import methods from '../../rpc/vectors/methods.json' with { type: 'json' }
 import { AmopClient, Client, type EventLog, type Transport } from '../src/index.ts'
 import { readFullyProvenReceipt } from '../src/json/proof.ts'
 import { FakeNode, recorded, textOf } from './fake-node.ts'
-import { atEnd, until } from './support.ts'
+import { atEnd } from './support.ts'
 
 function connected(): { node: FakeNode; client: Client } {
   const node = new FakeNode()

@@ -1,5 +1,6 @@
 import { toHex, utf8 } from '@bcos-ts/common'
 import { describe, expect, it, vi } from 'vitest'
+import { until } from '../../common/test/until.ts'
 import {
   Contract,
   type EventLog,
@@ -8,17 +9,7 @@ import {
   type Subscription,
   type WatchedLogs,
 } from '../src/index.ts'
-import {
-  atEnd,
-  clientOf,
-  NOTES_ABI,
-  notesCode,
-  type Setup,
-  setup,
-  transportTo,
-  TRANSPORTS,
-  until,
-} from './support.ts'
+import { atEnd, clientOf, NOTES_ABI, notesCode, type Setup, setup, transportTo, TRANSPORTS } from './support.ts'
 import { suiteOf, testGroup } from './test-chain.ts'
 import { startTestNode } from './test-node.ts'
 

@@ -52,15 +52,6 @@ export function clientOf(transport: Transport, init: Partial<ClientInit> = {}): 
   return client
 }
 
-/** Waits for something that others bring about. */
-export async function until(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
-  for (let i = 0; i < 1000; i++) {
-    if (await holds()) return
-    await new Promise((resolve) => void setTimeout(resolve, 10))
-  }
-  throw new Error(`never: ${what}`)
-}
-
 /** Logs `Noted(key, value)` with its first two arguments whatever function is called, and returns the second. */
 export const NOTES_ABI = [
   {

@@ -1,6 +1,7 @@
 import { systemTimers, to0x } from '@bcos-ts/common'
 import type { TransactionFields } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
+import { until } from '../../common/test/until.ts'
 import {
   type Client,
   failoverTransport,
@@ -14,7 +15,7 @@ import {
   type Transport,
   type UnknownOutcome,
 } from '../src/index.ts'
-import { atEnd, clientOf, setup, TRANSPORTS, until } from './support.ts'
+import { atEnd, clientOf, setup, TRANSPORTS } from './support.ts'
 import { suiteOf, testGroup } from './test-chain.ts'
 import { startTestNode } from './test-node.ts'
 

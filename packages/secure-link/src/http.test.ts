@@ -56,7 +56,7 @@ it('disconnects a client that does not read, but waits for a slow handler', asyn
   onTestFinished(() => void socket.destroy())
   socket.write('GET /long HTTP/1.1\r\nHost: a\r\n\r\n')
   expect(await (await fetch(url)).json()).toBe('late')
-  await expect.poll(() => isClosed, { timeout: 30_000 }).toBe(true)
+  await expect.poll(() => isClosed).toBe(true)
 })
 
 it('answers with status 500 when the handler throws', async () => {

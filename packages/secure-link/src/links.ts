@@ -1,6 +1,6 @@
 import { createServer, type Server, type Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
-import { type Clock, systemClock } from '@bcos-ts/common'
+import { type Clock, systemClock, systemTimers, type Timers } from '@bcos-ts/common'
 import type { Certificate } from '@bcos-ts/crypto/certificate'
 import type { LinkAcceptor, LinkTarget, SecureLink, SecureLinks } from '@bcos-ts/protocol/ports'
 import { type Credentials, isNational } from './credentials.ts'
@@ -30,6 +30,8 @@ export interface SecureLinksInit {
   readonly acceptsDelegation?: boolean
   /** Clock for the validity of certificates. @default the system's */
   readonly clock?: Clock
+  /** Timers for the time limit of handshakes. @default the system's */
+  readonly timers?: Timers | undefined
 }
 
 /** Links whose key and certificates can be replaced while they are in use. */
@@ -67,6 +69,7 @@ class Links implements RenewableLinks {
   readonly #init: SecureLinksInit
   #engine: LinkEngine
   readonly #handshakeMs: number
+  readonly #timers: Timers
   readonly #isGathering: boolean
   readonly #handshakes = new Set<{ destroy(): unknown }>()
   #server: Server | undefined
@@ -77,6 +80,7 @@ class Links implements RenewableLinks {
     this.#init = init
     this.#engine = engineOf(init)
     this.#handshakeMs = handshakeMs
+    this.#timers = init.timers ?? systemTimers
     this.#isGathering = isGathering
   }
 
@@ -106,7 +110,7 @@ class Links implements RenewableLinks {
     }
     return new Promise((resolve, reject) => {
       const isOver = (): void => {
-        clearTimeout(timeout)
+        cancelDeadline()
         this.#handshakes.delete(stream)
       }
       const stream = this.#engine.connect(target, {
@@ -120,9 +124,9 @@ class Links implements RenewableLinks {
         },
       })
       this.#handshakes.add(stream)
-      const timeout = setTimeout(() => {
+      const cancelDeadline = this.#timers.after(this.#handshakeMs, () => {
         stream.destroy(new LinkFailedError('the handshake takes too long', { kind: 'slow' }))
-      }, this.#handshakeMs)
+      })
     })
   }
 
@@ -156,10 +160,10 @@ class Links implements RenewableLinks {
       socket.destroy()
     }
     const isOver = (): void => {
-      clearTimeout(timeout)
+      cancelDeadline()
       this.#handshakes.delete(socket)
     }
-    const timeout = setTimeout(() => refuse('the handshake takes too long'), this.#handshakeMs)
+    const cancelDeadline = this.#timers.after(this.#handshakeMs, () => refuse('the handshake takes too long'))
     this.#handshakes.add(socket)
     socket.setNoDelay(true)
     socket.on('error', () => {})

@@ -1,4 +1,4 @@
-import { systemTimers } from '@bcos-ts/common'
+import { type Clock, sleep, systemTimers } from '@bcos-ts/common'
 import type { CryptoSuite, Transaction } from '@bcos-ts/protocol'
 import {
   type BlockExecutor,
@@ -14,9 +14,10 @@ const BATCH_CALLS = 500
 const COLLECT_MS = 20
 /** Each pass finds the rows that depend on those of the previous one. */
 const PASSES = 4
-/** A call ends after so many steps of gas, or before a larger operation. Only its first keys count. */
+/** A tried call is checked after each `STEP_GAS`. It ends after `CALL_CHECKS` checks, or before an operation with more gas. */
 const STEP_GAS = 20_000
 const CALL_CHECKS = 12
+/** At most this many missing rows of one call are loaded. */
 const CALL_KEYS = 16
 /** After this much work, the loader rests for twice as long. */
 const WORK_MS = 5
@@ -43,11 +44,13 @@ export class CallLoader {
   isNeeded = false
   readonly #source: CallSource
   readonly #rows: Rows
+  readonly #clock: Clock
   #waiting: Transaction[] = []
   #isRunning = false
   #workedMs = 0
 
-  constructor(source: CallSource, rows: Rows) {
+  constructor(source: CallSource, rows: Rows, clock: Clock) {
+ this.#clock = clock
     this.#source = source
     this.#rows = rows
     source.pool.onAdded((transaction) => {
@@ -62,7 +65,7 @@ export class CallLoader {
     this.#isRunning = true
     try {
       while (this.isNeeded && this.#waiting.length > 0) {
-        if (this.#waiting.length < BATCH_CALLS) await sleep(COLLECT_MS)
+        if (this.#waiting.length < BATCH_CALLS) await sleep(systemTimers, COLLECT_MS)
         await this.#load(this.#waiting.splice(0, BATCH_CALLS))
       }
     } catch {
@@ -92,13 +95,13 @@ export class CallLoader {
     let call: ((request: CallRequest) => unknown) | undefined
     for (const one of batch) {
       if (this.#workedMs > WORK_MS) {
-        await sleep(2 * this.#workedMs)
+        await sleep(systemTimers, 2 * this.#workedMs)
         this.#workedMs = 0
         call = undefined
       }
       const from = pool.has(one.hashText) ? one.sender(suite) : undefined
       if (from === undefined) continue
-      const startMs = performance.now()
+      const startMs = this.#clock.nowMs()
       checks = 0
       const keys = this.#rows.missedBy(() => {
         try {
@@ -109,11 +112,8 @@ export class CallLoader {
         }
       })
       if (keys.length > 0) missed.set(one, keys.slice(0, CALL_KEYS))
-      this.#workedMs += performance.now() - startMs
+      this.#workedMs += this.#clock.nowMs() - startMs
     }
     return missed
   }
 }
-
-const sleep = (ms: number): Promise<void> =>
-  new Promise((resolve) => void systemTimers.after(ms, resolve))

@@ -1,4 +1,4 @@
-import type { ByteText } from '@bcos-ts/common'
+import { type ByteText, type Clock, monotonicClock } from '@bcos-ts/common'
 import {
   accountTable,
   type Address,
@@ -68,12 +68,15 @@ export class RowPrefetcher implements TableStorage {
   readonly snapshot?: () => StorageSnapshot
   readonly rewrite?: (writes: readonly RowsOfKey[]) => Promise<void>
   readonly #inner: TableStorage
+  readonly #clock: Clock
   #pass: Pass | undefined
   #loader: CallLoader | undefined
   /** Keys that were read in advance since the last block. */
   #read = new Set<string>()
 
-  constructor(inner: TableStorage) {
+  /** The clock measures how long a block has waited for single rows. */
+  constructor(inner: TableStorage, { clock = monotonicClock }: { readonly clock?: Clock } = {}) {
+ this.#clock = clock
     this.#inner = inner
     this.takesDeltas = inner.takesDeltas ?? false
     if (inner.snapshot !== undefined) this.snapshot = inner.snapshot.bind(inner)
@@ -94,9 +97,9 @@ export class RowPrefetcher implements TableStorage {
       return this.#inner.select(table, key)
     }
     if (pass.missing.length === 0 && pass.waitedMs < WAIT_MS) {
-      const startMs = performance.now()
+      const startMs = this.#clock.nowMs()
       const rows = this.#inner.select(table, key)
-      pass.waitedMs += performance.now() - startMs
+      pass.waitedMs += this.#clock.nowMs() - startMs
       return rows
     }
     pass.missing.push({ table, key })
@@ -213,7 +216,7 @@ export class RowPrefetcher implements TableStorage {
         this.prefetch(keys)
         for (const { table, key } of keys) cache.select(table, key)
       },
-    })
+    }, this.#clock)
   }
 
   /** Each pass reads the first missing row of every lookup. */

@@ -209,7 +209,7 @@ it('is found in older tables while the database works, and nothing is answered a
   flip(join(path, oldest), 70_000)
   await storage.start()
   await expect
-    .poll(() => codeOf(() => storage.select('t', 'absent')), { timeout: 80_000 })
+    .poll(() => codeOf(() => storage.select('t', 'absent')))
     .toBe('STORAGE_DAMAGED')
   await storage.stop()
 }, 100_000)

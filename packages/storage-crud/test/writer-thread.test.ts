@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { bytesToText, createLogger, systemRandom } from '@bcos-ts/common'
 import { SystemTableName } from '@bcos-ts/protocol'
 import type { RowsOfKey, WriteBatch } from '@bcos-ts/protocol/ports'
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
+import { until } from '../../common/test/until.ts'
 import { createLevelStorage, diskRefusalOf } from '../src/drivers/level.ts'
 
 /** Threads run the built code. */
@@ -63,7 +64,7 @@ async function open() {
   })
   const next = (): number => (storage.committedBlock() ?? -1) + 1
   const commit = (keys?: number): Promise<void> => storage.commit(batchOf(next(), keys))
-  await vi.waitUntil(() => commit().then(() => shared[0] === 1), { timeout: 30_000, interval: 100 })
+  await until('the thread writes', () => commit().then(() => shared[0] === 1))
   const expectWhole = (height: number): void => {
     expect(storage.committedBlock()).toBe(height)
     expect(storage.select('t', '0')[0]?.fields.get('value')).toBe(`${height}`)

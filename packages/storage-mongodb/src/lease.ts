@@ -1,6 +1,7 @@
 import { hostname } from 'node:os'
 import { pid } from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { type Clock, monotonicClock } from '@bcos-ts/common'
 import { DatabaseInUseError, LeaseLostError, OtherOwnerError } from '@bcos-ts/storage-crud'
 import { BEAT_MS, DatabaseBehindError, TERM_MS } from '@bcos-ts/storage-crud/server'
 import type { Collection } from 'mongodb'
@@ -65,14 +66,14 @@ export class Lease {
   }
 
   /** Throws `STORAGE_IN_USE` and `STORAGE_OTHER_OWNER`. It can be repeated after a failure. */
-  async take(onWait: (holder: string) => void): Promise<void> {
+  async take(onWait: (holder: string) => void, clock: Clock = monotonicClock): Promise<void> {
     const free = { token: 0, holder: '', owner: this.#owner, beat: new Date(0), session: '' }
     await this.#leases.updateOne({ _id: 'lease' }, { $setOnInsert: free }, { upsert: true })
-    const endMs = performance.now() + WAIT_MS
+    const endMs = clock.nowMs() + WAIT_MS
     for (let isFirst = true; ; isFirst = false) {
       const holder = await this.#tryTake()
       if (holder === undefined) break
-      if (performance.now() > endMs) throw new DatabaseInUseError(this.#connection.name, holder)
+      if (clock.nowMs() > endMs) throw new DatabaseInUseError(this.#connection.name, holder)
       if (isFirst) onWait(holder)
       await sleep(POLL_MS)
     }

@@ -10,6 +10,7 @@ import {
   type SqlView,
 } from '@bcos-ts/storage-sql'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { eventually } from '../../common/test/until.ts'
 import { runSql, sqlOfGuide, type TestDatabases, THREAD_FILE } from './databases.ts'
 import { Twin } from './twin.ts'
 
@@ -97,7 +98,7 @@ function itLogsIn({ databases, file, inspect, start }: Clients): void {
       )
     }
     const user = { user: 'secure', password: 'p' }
-    await vi.waitFor(() => expect(inspect(user)).rejects.toMatchObject(refusal(/db_tls/)), 60_000)
+    await eventually(() => expect(inspect(user)).rejects.toMatchObject(refusal(/db_tls/)))
     await expect(inspect({ ...user, tls })).rejects.toMatchObject(refusal(/db_cert/))
     const own = { ...tls, certFile: file('secure.crt'), keyFile: file('secure.key') }
     const mixed = inspect({ ...user, tls: { ...own, keyFile: file('stranger.key') } })
@@ -201,7 +202,7 @@ function itWaits({ databases }: Clients): void {
       block.create('u_t', 'name', ['price'])
       block.insert('u_t', 'apple', { price: '5' })
     })
-    await vi.waitFor(() => expect(twin.warnings.join()).toContain('reason'), 60_000)
+    await eventually(() => expect(twin.warnings.join()).toContain('reason'))
     await setReadOnly('OFF')
     await pending
     expect(await twin.query('SELECT price FROM u_t')).toEqual([['5']])

@@ -3,7 +3,8 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { SqlStorage } from '@bcos-ts/storage-sql/mysql'
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
+import { eventually } from '../../common/test/until.ts'
 import { mysqlDialect } from '../../storage-crud/src/sql/mysql-dialect.ts'
 import { postgresDialect } from '../../storage-crud/src/sql/postgres-dialect.ts'
 import { type TestDatabases, withEachDatabase } from './databases.ts'
@@ -62,7 +63,7 @@ withEachDatabase(
       { tags: 'long' },
       async () => {
         const { failures } = await wentBack(databases(), 2, 'token = token - 1')
-        await vi.waitFor(() => expect(failures).toMatchObject([behind]), 60_000)
+        await eventually(() => expect(failures).toMatchObject([behind]))
       },
     )
   },

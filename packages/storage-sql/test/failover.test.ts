@@ -13,6 +13,7 @@ import {
   startDatabaseServer,
 } from '@bcos-ts/testing/servers'
 import { afterEach, expect, it } from 'vitest'
+import { until } from '../../common/test/until.ts'
 import type { SqlConnection } from '../../storage-crud/src/sql/dialect.ts'
 import { mysqlDialect } from '../../storage-crud/src/sql/mysql-dialect.ts'
 import { postgresDialect } from '../../storage-crud/src/sql/postgres-dialect.ts'
@@ -83,10 +84,6 @@ const sessionOn = (system: DatabaseSystem, server: DatabaseServer): Promise<SqlC
     ? mysqlDialect.connect({ ...server, database: 'mysql' })
     : postgresDialect.connect({ ...server, database: 'postgres' })
 
-async function until(holds: () => Promise<boolean>): Promise<void> {
-  while (!(await holds())) await sleep(100)
-}
-
 /** A server that acknowledges a commit only when its replica has received it. */
 async function startPair(system: DatabaseSystem, start: typeof startDatabaseServer) {
   if (system === 'postgres') {
@@ -95,7 +92,7 @@ async function startPair(system: DatabaseSystem, start: typeof startDatabaseServ
     const session = await sessionOn(system, first)
     await session.run("ALTER SYSTEM SET synchronous_standby_names = '*'")
     await session.run('SELECT pg_reload_conf()')
-    await until(async () => {
+    await until('the servers are ready', async () => {
       const [rows] = await session.run('SELECT sync_state FROM pg_stat_replication')
       return rows?.[0]?.[0] === 'sync'
     })
@@ -116,7 +113,7 @@ async function startPair(system: DatabaseSystem, start: typeof startDatabaseServ
   )
   session.destroy()
   const master = await sessionOn(system, first)
-  await until(async () => {
+  await until('the servers are ready', async () => {
     const [rows] = await master.run("SHOW STATUS LIKE 'Rpl_semi_sync_master_clients'")
     return rows?.[0]?.[1] === '1'
   })
@@ -133,7 +130,7 @@ async function promote(
   const session = await sessionOn(system, server)
   if (system === 'mysql') {
     await session.run('STOP SLAVE IO_THREAD')
-    await until(async () => {
+    await until('the servers are ready', async () => {
       const [rows = []] = await session.run('SHOW SLAVE STATUS')
       return rows[0]?.some((cell) => cell?.includes('has read all relay log')) === true
     })

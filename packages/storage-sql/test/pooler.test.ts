@@ -6,7 +6,8 @@ import { chmodSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type DatabaseServer, reservePorts } from '@bcos-ts/testing/servers'
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
+import { eventually } from '../../common/test/until.ts'
 import { runSql, withEachDatabase } from './databases.ts'
 import { Twin } from './twin.ts'
 
@@ -39,7 +40,7 @@ async function startPooler(server: DatabaseServer, mode: string): Promise<number
   })
   let output = ''
   child.stderr.on('data', (some) => (output += String(some)))
-  await vi.waitFor(() => expect(output).toContain('process up'), 60_000)
+  await eventually(() => expect(output).toContain('process up'))
   return port
 }
 

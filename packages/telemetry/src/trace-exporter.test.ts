@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { type Logger, systemRandom } from '@bcos-ts/common'
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest'
+import { until } from '../../common/test/until.ts'
 import { TraceExporter, type TraceExporterInit } from './trace-exporter.ts'
 import type { TimedBlock, TransactionTimes } from './transaction-times.ts'
 
@@ -62,7 +63,7 @@ function started(init: Partial<TraceExporterInit> = {}) {
       const { run } = timer!
       timer = undefined
       run()
-      return vi.waitUntil(() => timer?.delayMs, { interval: 2, timeout: 30_000 })
+      return until('a timer is set', () => timer !== undefined).then(() => timer?.delayMs)
     },
   }
 }

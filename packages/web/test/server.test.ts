@@ -197,7 +197,7 @@ describe('requests', () => {
     const history = async (): Promise<Readonly<Record<string, readonly unknown[]>>> =>
       JSON.parse((await send(test.web.port, '/api/history?group=1', { headers: { cookie } })).body)
     await expect
-      .poll(async () => (await history())['time']?.length, { timeout: 30_000 })
+      .poll(async () => (await history())['time']?.length)
       .not.toBe(0)
     const { height = [], memory = [] } = await history()
     expect(height.at(-1)).toBeTypeOf('number')

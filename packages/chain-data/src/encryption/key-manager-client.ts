@@ -3,7 +3,7 @@
  * @module
  */
 import { setTimeout } from 'node:timers/promises'
-import { fromHex, isHex, type Logger, messageOf, silentLogger } from '@bcos-ts/common'
+import { type Clock, fromHex, isHex, type Logger, messageOf, monotonicClock, silentLogger } from '@bcos-ts/common'
 import { KeyManagerError } from '../errors.ts'
 
 interface KeyManagerAddress {
@@ -18,6 +18,8 @@ interface KeyManagerOptions {
    * @default 60_000
    */
   readonly waitMs?: number
+  /** Measures that time. @default monotonicClock */
+  readonly clock?: Clock
 }
 
 const WAIT_MS = 60_000
@@ -49,11 +51,11 @@ async function ask(
   keyManager: KeyManagerAddress,
   method: string,
   params: readonly string[],
-  { logger = silentLogger, waitMs = WAIT_MS }: KeyManagerOptions,
+  { logger = silentLogger, waitMs = WAIT_MS, clock = monotonicClock }: KeyManagerOptions,
 ): Promise<string> {
   const { host, port } = keyManager
   const address = host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
-  const untilMs = performance.now() + waitMs
+  const untilMs = clock.nowMs() + waitMs
   for (let isFirst = true; ; isFirst = false) {
     try {
       const response = await fetch(`http://${address}/`, {
@@ -65,7 +67,7 @@ async function ask(
       return resultOf(await response.text(), address)
     } catch (error) {
       if (error instanceof KeyManagerError) throw error
-      if (performance.now() >= untilMs) throw new KeyManagerError(address, reasonOf(error), error)
+      if (clock.nowMs() >= untilMs) throw new KeyManagerError(address, reasonOf(error), error)
       if (isFirst) logger.warn('Waiting for the key manager', { address, reason: reasonOf(error) })
       await setTimeout(RETRY_MS)
     }

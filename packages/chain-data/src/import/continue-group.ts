@@ -4,7 +4,6 @@
  * @module
  */
 import { existsSync, readFileSync } from 'node:fs'
-import { performance } from 'node:perf_hooks'
 import {
   type ByteText,
   equalBytes,
@@ -14,6 +13,7 @@ import {
   textToBytes,
   toHex,
 } from '@bcos-ts/common'
+import { createThrottle } from '@bcos-ts/common/internal'
 import type { VoteStore } from '@bcos-ts/consensus'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import {
@@ -110,10 +110,9 @@ async function catchUp(init: ContinueInit, chain: FormerChain): Promise<void> {
   assertSameChain(init, chain)
   const log = new LogFolder(binaryLogOf(dataFolder))
   const last = Math.max(chain.height, log.lastBlock())
-  let reportedMs = -Infinity
+  const isReportDue = createThrottle(PROGRESS_MS)
   for (let number = store.height() + 1; number <= last; number++) {
-    if (performance.now() - reportedMs >= PROGRESS_MS) {
-      reportedMs = performance.now()
+    if (isReportDue()) {
       logger.info('Blocks that only the C++ node has are executed', { block: number, last })
     }
     const { block, hash } = decoded(init, number, chain.block(number) ?? loggedBlock(log, number))

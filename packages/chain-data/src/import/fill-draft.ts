@@ -3,8 +3,8 @@
  * @module
  */
 import { rmSync, statfsSync } from 'node:fs'
-import { performance } from 'node:perf_hooks'
 import type { Logger } from '@bcos-ts/common'
+import { createThrottle } from '@bcos-ts/common/internal'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
 import { createLevelDraft, DraftBatch, type LevelDraft } from '@bcos-ts/storage-crud/level'
 import { ImportFailedError } from '../errors.ts'
@@ -50,10 +50,9 @@ export async function fillDraft(init: DraftInit): Promise<void> {
   const draft = createLevelDraft(path, cipher)
   await draft.start()
   try {
-    let notedMs = performance.now()
+    const isReportDue = createThrottle(init.progressMs, { waitsFirst: true })
     for await (const place of steps(init, { draft, parts, from: noted ?? FIRST_PLACE })) {
-      if (performance.now() - notedMs < init.progressMs) continue
-      notedMs = performance.now()
+      if (!isReportDue()) continue
       writePlace(path, source, place)
       const percent = Math.floor(100 * shareOf(place, chain, parts))
       logger.info('Import progress', { step: place.step, percent })

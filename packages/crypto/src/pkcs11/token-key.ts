@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { isAbsolute } from 'node:path'
-import { concatBytes, equalBytes, messageOf, textOfFile } from '@bcos-ts/common'
+import { type Clock, concatBytes, equalBytes, messageOf, monotonicClock, textOfFile } from '@bcos-ts/common'
 import type { Curve } from '../curve.ts'
 import {
   ForeignSignatureError,
@@ -37,6 +37,7 @@ export class TokenKey {
   readonly address: string
   readonly curve: Curve
   readonly #place: Pkcs11Uri
+  readonly #clock: Clock
   readonly #ecdsa = nativeEcdsa() ?? portableEcdsa
   readonly #sm2 = opensslSm2() ?? portableSm2
   #open: OpenKey | undefined
@@ -47,7 +48,8 @@ export class TokenKey {
   #pause: { readonly untilMs: number; readonly error: KeyModuleError } | undefined
 
   /** Throws `CRYPTO_INVALID_KEY_URI`. */
-  constructor(address: string) {
+  constructor(address: string, clock: Clock = monotonicClock) {
+    this.#clock = clock
     this.address = address
     this.#place = readPkcs11Uri(address)
     const { module, pinFile = module, sm2Mechanism } = this.#place
@@ -114,7 +116,7 @@ export class TokenKey {
   }
 
   #use<T>(work: (key: OpenKey) => T): T {
-    const startMs = performance.now()
+    const startMs = this.#clock.nowMs()
     if (this.#pause !== undefined && startMs < this.#pause.untilMs) throw this.#pause.error
     try {
       const result = withModuleLock(() => this.#retry(work))
@@ -126,7 +128,7 @@ export class TokenKey {
         cause instanceof KeyModuleError
           ? cause
           : new KeyModuleError(module, messageOf(cause), cause)
-      const nowMs = performance.now()
+      const nowMs = this.#clock.nowMs()
       const pauseMs = this.#pause === undefined ? 0 : PAUSE_FACTOR * (nowMs - startMs)
       this.#pause = { error, untilMs: nowMs + pauseMs }
       throw error
@@ -135,7 +137,7 @@ export class TokenKey {
 
   /** Tries the present session, a new one, and a fresh start of the module, without which some do not see their token again. */
   #retry<T>(work: (key: OpenKey) => T): T {
-    const endMs = performance.now() + (this.#pause === undefined ? PATIENCE_MS : 0)
+    const endMs = this.#clock.nowMs() + (this.#pause === undefined ? PATIENCE_MS : 0)
     for (let step = this.#open === undefined ? 1 : 0; ; step++) {
       try {
         return this.#attempt(work)
@@ -143,7 +145,7 @@ export class TokenKey {
         const canPass = [KeyModuleError, KeyNotFoundError, ForeignSignatureError].some(
           (kind) => error instanceof kind,
         )
-        if (!canPass || (step >= 2 && performance.now() >= endMs)) throw error
+        if (!canPass || (step >= 2 && this.#clock.nowMs() >= endMs)) throw error
       }
       if (step >= 1) Cryptoki.finalize(this.#place.module)
       if (step >= 2) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, RETRY_MS)

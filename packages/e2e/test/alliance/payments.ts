@@ -38,12 +38,14 @@ export class Payments {
   async #run(account: Account, to: string): Promise<void> {
     const selector = selectorOf('transfer(address,uint256)', account.suite)
     while (this.#isOn) {
+      // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
       const startMs = performance.now()
       const amount = this.acknowledged.length + 1
       const data = concatBytes(selector, encodeAbi(['address', 'uint256'], [PAYEE, amount]))
       const signed = await this.#atAnyNode((client) => client.sign(account, { to, data }))
       const { transactionHash } = await this.#atAnyNode((client) => client.resend(signed.raw))
       this.acknowledged.push(transactionHash)
+      // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
       this.waitsMs.push(Math.round(performance.now() - startMs))
       await sleep(PERIOD_MS)
     }

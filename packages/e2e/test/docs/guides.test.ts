@@ -44,7 +44,7 @@ function allianceIn(reader: Reader): (command: string) => Promise<void> {
     for (const name of ['bank-a', 'bank-b']) {
       await on(name)
       await expect
-        .poll(() => reader.type('bcos-ts alliance approve'), { timeout: 60_000 })
+        .poll(() => reader.type('bcos-ts alliance approve'))
         .toContain('bank-c asks to join')
       await reader.type(`bcos-ts alliance approve bank-c ${words}`)
     }

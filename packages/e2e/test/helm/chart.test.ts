@@ -1,7 +1,8 @@
 // @module-tag long
 import { systemClock } from '@bcos-ts/common'
 import { reservePorts } from '@bcos-ts/testing/servers'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { eventually } from '../../../common/test/until.ts'
 import { CHART, hasHelm, Pod, runTool } from './pod.ts'
 
 const NOTE = hasHelm
@@ -45,10 +46,7 @@ describe.skipIf(!hasHelm)(`the Helm chart${NOTE}`, () => {
     expect(await (await a.fetch('/', { method: 'POST', body })).json()).toHaveProperty('error')
 
     // An agent refuses until it has read the log.
-    const invitation = await vi.waitFor(
-      () => a.exec('bcos-ts', 'alliance', 'invite', 'bank-b'),
-      SOON,
-    )
+    const invitation = await eventually(() => a.exec('bcos-ts', 'alliance', 'invite', 'bank-b'))
     const b = await install({ invitationSecret: 'invitation' }, { invitation })
     const words = () => /Your words: (.*)\n/.exec(b.output)?.[1]?.split(' ') ?? []
     await expect.poll(words, SOON).toHaveLength(4)

@@ -36,6 +36,6 @@ export async function startNginx(folder: string, nodePort: number): Promise<numb
     server.kill('SIGKILL')
     await ended
   })
-  await expect.poll(() => existsSync(join(folder, 'nginx.pid')), { timeout: 30_000 }).toBe(true)
+  await expect.poll(() => existsSync(join(folder, 'nginx.pid'))).toBe(true)
   return port
 }

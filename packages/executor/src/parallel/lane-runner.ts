@@ -2,7 +2,7 @@
  * Executes shares of a block on copies of its tables, in the thread of the block and in others.
  * @module
  */
-import { assert, EMPTY_BYTES, systemClock } from '@bcos-ts/common'
+import { assert, type Clock, EMPTY_BYTES, monotonicClock } from '@bcos-ts/common'
 import type { TrackedTables, WorkWatch } from '@bcos-ts/protocol/ports'
 import type { UnrootedReceipt } from '../executable.ts'
 import { openWorld, type WorldComponents, worldOfBlock } from '../open-world.ts'
@@ -18,6 +18,8 @@ export interface LaneComponents extends WorldComponents {
   readonly openTables: (parentNumber: number) => TrackedTables
   /** Hash of a committed block. */
   readonly hashOf: (number: number) => Uint8Array | undefined
+  /** Measures the time limit of a lane. @default monotonicClock */
+  readonly workClock?: Clock
 }
 
 /** Executes shares until none is left. */
@@ -26,7 +28,7 @@ export function runShares(
   components: LaneComponents,
   take: () => number | undefined,
 ): ShareResult[] {
-  const watch = block.limitMs > 0 ? timeLimit(block.limitMs) : undefined
+  const watch = block.limitMs > 0 ? timeLimit(block.limitMs, components.workClock) : undefined
   const results: ShareResult[] = []
   // A lane with another state must fail before it takes a share.
   components.openTables(block.parentNumber)
@@ -89,9 +91,9 @@ function executeWhilePossible(
 }
 
 /** Changes no result: the block executes what a lane has left. */
-function timeLimit(laneMs: number): WorkWatch {
-  const endMs = systemClock.nowMs() + laneMs
-  const note = (): number | undefined => (systemClock.nowMs() > endMs ? 0 : undefined)
+function timeLimit(laneMs: number, clock: Clock = monotonicClock): WorkWatch {
+  const endMs = clock.nowMs() + laneMs
+  const note = (): number | undefined => (clock.nowMs() > endMs ? 0 : undefined)
   return { laneMs, startPass: () => {}, begin: () => {}, note }
 }
 

@@ -1,6 +1,5 @@
-import { performance } from 'node:perf_hooks'
 import { setTimeout } from 'node:timers/promises'
-import { toHex, whenLoaded } from '@bcos-ts/common'
+import { type Clock, monotonicClock, toHex, whenLoaded } from '@bcos-ts/common'
 import {
   accountTable,
   type Block,
@@ -158,10 +157,12 @@ function traitsOf(state: State, block: number, suite: CryptoSuite): Omit<GroupTr
 /** Reads blocks with their senders. A busy chain keeps half of the time. */
 class BlockReader {
   readonly #init: ChainSourceInit
+  readonly #clock: Clock
   readonly #waiting = new Map<number, BlockCommitted>()
   #busyUntilMs = 0
 
-  constructor(init: ChainSourceInit) {
+  constructor(init: ChainSourceInit, clock: Clock = monotonicClock) {
+ this.#clock = clock
     this.#init = init
   }
 
@@ -169,7 +170,7 @@ class BlockReader {
     const { header, transactions } = committed.block
     this.#waiting.set(header.number, committed)
     this.#waiting.delete(header.number - WAITING_MAX)
-    if (transactions.length > 0) this.#busyUntilMs = performance.now() + BUSY_MS
+    if (transactions.length > 0) this.#busyUntilMs = this.#clock.nowMs() + BUSY_MS
   }
 
   size(): number {
@@ -190,9 +191,9 @@ class BlockReader {
   }
 
   async paced<T>(work: () => T): Promise<Awaited<T>> {
-    const startMs = performance.now()
+    const startMs = this.#clock.nowMs()
     const result = await work()
-    if (startMs < this.#busyUntilMs) await setTimeout(performance.now() - startMs)
+    if (startMs < this.#busyUntilMs) await setTimeout(this.#clock.nowMs() - startMs)
     return result
   }
 

@@ -164,7 +164,7 @@ describe('TLS transport', () => {
   })
 
   it('survives thousands of connections that send garbage', async () => {
-    const { host, port, address, accepted } = await server({ handshakeMs: 2000 })
+    const { host, port, address, accepted } = await server()
     let state = 7
     const garbage = (length: number): Uint8Array =>
       new Uint8Array(length).map(() => {

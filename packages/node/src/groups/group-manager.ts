@@ -1,16 +1,6 @@
 import { existsSync } from 'node:fs'
-import { performance } from 'node:perf_hooks'
 import { databaseOf } from '@bcos-ts/chain-data'
-import {
-  assert,
-  Emitter,
-  InvariantViolation,
-  type Logger,
-  messageOf,
-  type Startable,
-  systemTimers,
-  type Timers,
-} from '@bcos-ts/common'
+import { assert, type Clock, Emitter, InvariantViolation, type Logger, messageOf, monotonicClock, type Startable, systemTimers, type Timers } from '@bcos-ts/common'
 import type { Group } from '@bcos-ts/ledger'
 import { GroupCode, type NodeId, type Transaction } from '@bcos-ts/protocol'
 import type {
@@ -47,6 +37,8 @@ export interface GroupManagerInit {
   readonly open: (settings: GroupSettings) => Promise<ManagedGroup>
   /** @default systemTimers */
   readonly timers?: Timers
+  /** Measures the time between the failures of a group. @default monotonicClock */
+  readonly clock?: Clock
   /** A group that was paused cannot continue. */
   readonly onFailure?: (error: Error) => void
   readonly logger: Logger
@@ -178,7 +170,8 @@ export class GroupManager implements GroupManagement, Startable {
   #openLater(settings: GroupSettings, error: Error): void {
     const { groupId } = settings.genesis
     if (!this.#isOpen || this.#waiting.has(groupId)) return
-    const atMs = performance.now()
+    const { clock = monotonicClock } = this.#init
+    const atMs = clock.nowMs()
     const last = this.#failures.get(groupId)
     const count = last === undefined || atMs - last.atMs > CALM_MS ? 0 : last.count + 1
     this.#failures.set(groupId, { count, atMs })

@@ -88,6 +88,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
     const { store, ...chain } = await openExecution(init, executing, { ...opened, lanes })
     await continueFormerNode({ ...init, ...components, ...chain, store, votes })
     warnOfOpenPermissions(storage, init.genesis, logger)
+    // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
     const times = new TransactionTimes(() => performance.timeOrigin + performance.now())
     const executor = times.timed(chain.executor)
     const terms = { ...components, type, folder: votesFolder(init.dataFolder, type) }

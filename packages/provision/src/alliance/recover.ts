@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type AllianceView, stopText } from '@bcos-ts/alliance'
 import { replaceFile } from '@bcos-ts/chain-data'
-import { equalBytes, isBcosError, toHex } from '@bcos-ts/common'
+import { type Clock, equalBytes, isBcosError, monotonicClock, toHex } from '@bcos-ts/common'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { UsageError } from '@bcos-ts/shell'
 import { readCertificates } from '../build-chain/given-authority.ts'
@@ -134,14 +134,15 @@ async function untilInGroups(
   folder: string,
   revoked: string | undefined,
   onProgress: (text: string) => void,
+  clock: Clock = monotonicClock,
 ): Promise<void> {
-  const quietUntilMs = performance.now() + QUIET_MS
+  const quietUntilMs = clock.nowMs() + QUIET_MS
   for (let shown = ''; ; await sleep(POLL_MS)) {
     let reason: string | undefined = 'the agent starts'
     try {
       const view = await connectAgent(folder).view()
       reason = reasonToWait(view, revoked)
-      if (reason !== undefined && view.problem !== undefined && performance.now() > quietUntilMs)
+      if (reason !== undefined && view.problem !== undefined && clock.nowMs() > quietUntilMs)
         reason = view.problem
     } catch (error) {
       if (!isBcosError(error, 'ALLIANCE_NO_AGENT')) throw error

@@ -8,7 +8,7 @@ import { buildChain } from '../build-chain/build-chain.ts'
 import { parseHostList, type Ports } from '../build-chain/host-list.ts'
 import type { ChainOptions } from '../build-chain/options.ts'
 import { writeChain } from '../build-chain/write-chain.ts'
-import { isFree } from '../free-port.ts'
+import { isFree, reserve } from '../free-port.ts'
 import { NodeProcess } from './node-process.ts'
 
 const HOST = '127.0.0.1'
@@ -129,9 +129,12 @@ function readEndpoints(name: string, ini: IniFile): NodeEndpoints {
 export async function freePorts({
   nodeCount = NODES_DEFAULT,
   skipped = 0,
+  reservation,
 }: {
   readonly nodeCount?: number
   readonly skipped?: number
+  /** Until it aborts, no other caller with a reservation gets these ports, in any process. */
+  readonly reservation?: AbortSignal
 } = {}): Promise<Ports> {
   for (let shift = skipped; shift < skipped + TRIES; shift++) {
     const ports: Ports = {
@@ -144,7 +147,8 @@ export async function freePorts({
     )
     if (wanted.includes(REFUSED_PORT)) continue
     const free = await Promise.all(wanted.map((port) => isFree(HOST, port)))
-    if (free.every(Boolean)) return ports
+    if (!free.every(Boolean)) continue
+    if (reservation === undefined || (await reserve(HOST, wanted, reservation))) return ports
   }
   throw new Error(`no free ports near ${Object.values(DEFAULT_PORTS).join(', ')}`)
 }

@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http'
 import { type Clock, type Logger, messageOf } from '@bcos-ts/common'
+import { createThrottle } from '@bcos-ts/common/internal'
 import { shareOf, TrustedProxies } from '@bcos-ts/secure-link/internal'
 import {
   downloadRefusal,
@@ -60,7 +61,7 @@ export class Gate {
   readonly #issuer: JwtIssuer | undefined
   readonly #rates: GrantRates
   readonly #checks: Rates
-  #warnedMs = Number.NEGATIVE_INFINITY
+  readonly #isWarningDue = createThrottle(WARNING_MS)
 
   constructor(init: GateInit, clock: Clock, log: Logger) {
     const { access } = init
@@ -177,8 +178,7 @@ export class Gate {
   }
 
   #warn(error: unknown): void {
-    if (performance.now() - this.#warnedMs < WARNING_MS) return
-    this.#warnedMs = performance.now()
+    if (!this.#isWarningDue()) return
     const cause = error instanceof Error && error.cause !== undefined && messageOf(error.cause)
     this.#log.warn('A token cannot be checked', {
       reason: messageOf(error),

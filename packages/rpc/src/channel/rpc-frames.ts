@@ -146,6 +146,7 @@ class FrameSubmission extends RawSubmission implements QueuedSubmission {
 
   start(): void {
     if (!this.admit()) return
+    // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
     this.#startMs = performance.now()
     this.submit()
   }

@@ -8,6 +8,8 @@ import {
   PUSH_SEQ,
 } from '@bcos-ts/protocol/channel'
 import { afterEach, describe, expect, it } from 'vitest'
+import { ManualClock } from '../../../common/test/manual-clock.ts'
+import { until } from '../../../common/test/until.ts'
 import { rpcOf } from '../../test/rpc.ts'
 import { TestService } from '../../test/service.ts'
 import { readVectors } from '../../test/vectors.ts'
@@ -203,17 +205,14 @@ describe('the channel over TLS', () => {
   })
 
   it('does not wait for strangers that do not finish a handshake', async () => {
-    const { port } = await serve('node', { handshakeMs: 100, limits: { connectionsMax: 2 } })
+    const timers = new ManualClock()
+    const { port } = await serve('node', { timers, handshakeMs: 100, limits: { connectionsMax: 2 } })
     const strangers = Array.from({ length: 4 }, () => connectTcp(port, '127.0.0.1'))
-    await Promise.all(
-      strangers.map(
-        (socket) =>
-          new Promise<void>((resolve) => {
-            socket.on('error', () => {})
-            socket.on('close', () => resolve())
-          }),
-      ),
-    )
+    for (const socket of strangers) socket.on('error', () => {})
+    const countOpen = () => strangers.filter((socket) => !socket.closed).length
+    await until('two strangers have lost their places', () => countOpen() === 2)
+    timers.advance(100)
+    await until('the deadline has closed the others', () => countOpen() === 0)
     expect(await ask(dial(port, 'sdk', { ecdhCurve: 'secp256k1' }), [REQUEST])).toEqual([ANSWER])
   })
 

@@ -1,6 +1,6 @@
-import { ACCEPT_LIMITS_DEFAULT, type AcceptLimits, isBcosError, type Logger } from '@bcos-ts/common'
+import { ACCEPT_LIMITS_DEFAULT, type AcceptLimits, isBcosError, type Logger, type Timers } from '@bcos-ts/common'
 import type { SecureLink, SecureLinks } from '@bcos-ts/protocol/ports'
-import { type Credentials, type LinkFailedError, secureLinks } from '@bcos-ts/secure-link'
+import { type LinkFailedError, secureLinks } from '@bcos-ts/secure-link'
 import { ConnectionShare, type Place } from '../clients/connection-share.ts'
 import { writePieces } from '../clients/write-pieces.ts'
 import { InvalidChannelCertificateError, RpcListenFailedError } from '../errors.ts'
@@ -32,6 +32,8 @@ export interface TlsListenerInit {
   readonly isAgencyChecked?: boolean
   /** Time limit for a handshake, ms. @default 10_000 */
   readonly handshakeMs?: number
+  /** Timers for that limit. @default the system's */
+  readonly timers?: Timers
   /** When all places are in use, the address with the most connections loses an idle one. @default 1024 in total */
   readonly limits?: Partial<AcceptLimits>
 }
@@ -56,7 +58,7 @@ export class TlsListener implements ClientListener {
     const handshakesMax = Math.min(connectionsMax, HANDSHAKES_MAX)
     this.#strangers = new ConnectionShare({ connectionsMax: handshakesMax }, this.#log)
     this.#clients = new ConnectionShare({ connectionsMax, connectionsPerAddressMax }, this.#log)
-    this.#links = linksOf(init, init.handshakeMs)
+    this.#links = linksOf(init)
   }
 
   /** The port in use, after {@link listen}. */
@@ -160,9 +162,9 @@ class TlsClientConnection implements ClientConnection {
   }
 }
 
-function linksOf(credentials: Credentials, handshakeMs: number | undefined): SecureLinks {
+function linksOf({ handshakeMs, timers, ...credentials }: TlsListenerInit): SecureLinks {
   try {
-    return secureLinks({ credentials, handshakeMs })
+    return secureLinks({ credentials, handshakeMs, timers })
   } catch (error) {
     if (!isBcosError<LinkFailedError>(error, 'LINK_FAILED')) throw error
     throw new InvalidChannelCertificateError(error.details.reason, error)

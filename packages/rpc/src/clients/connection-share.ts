@@ -1,4 +1,5 @@
 import type { Logger } from '@bcos-ts/common'
+import { createThrottle } from '@bcos-ts/common/internal'
 import { shareOf } from '@bcos-ts/secure-link/internal'
 
 export interface ConnectionShareInit {
@@ -32,7 +33,7 @@ export class ConnectionShare {
   /** The connection that was active last. Most reads are of the same one. */
   #latest: Connection | undefined
   #total = 0
-  #warnedMs = Number.NEGATIVE_INFINITY
+  readonly #isWarningDue = createThrottle(WARNING_MS)
 
   constructor(init: ConnectionShareInit, logger: Logger) {
     this.#init = init
@@ -89,9 +90,7 @@ export class ConnectionShare {
   }
 
   #warn(address: string, connections: number): void {
-    const nowMs = performance.now()
-    if (nowMs - this.#warnedMs < WARNING_MS) return
-    this.#warnedMs = nowMs
+    if (!this.#isWarningDue()) return
     this.#log.warn('All places for clients are taken: idle connections are closed for new ones', {
       busiest: address,
       connections,

@@ -95,6 +95,7 @@ export function answerRawBody(
   parts: DispatchParts,
 ): Promise<string> | undefined {
   if (parts.router.isAllEthereum(caller)) return undefined
+  // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
   const [startMs, bytes] = [performance.now(), body.length]
   const single = readRawRequest(body)
   const requests = single === undefined ? readRawBatch(body, parts.batchMax) : [single]

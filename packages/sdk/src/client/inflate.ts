@@ -21,15 +21,16 @@ declare function atob(text: string): string
 const TEXT_BYTES_MAX = 268_435_456
 
 /** Decodes base64 of zlib data (RFC 1950). Throws `SDK_INVALID_ANSWER`. */
-export async function inflateText(method: string, base64: string): Promise<string> {
+export async function inflateText(method: string, base64: string, bytesMax: number = TEXT_BYTES_MAX): Promise<string> {
   try {
-    return fromUtf8(await inflate(Uint8Array.from(atob(base64), (char) => char.charCodeAt(0))))
+    const packed = Uint8Array.from(atob(base64), (char) => char.charCodeAt(0))
+    return fromUtf8(await inflate(packed, bytesMax))
   } catch (error) {
     throw new InvalidAnswerError(method, `it does not unpack: ${messageOf(error)}`, error)
   }
 }
 
-async function inflate(packed: Uint8Array): Promise<Uint8Array> {
+async function inflate(packed: Uint8Array, bytesMax: number): Promise<Uint8Array> {
   const stream = new DecompressionStream('deflate')
   const writer = stream.writable.getWriter()
   const reader = stream.readable.getReader()
@@ -43,9 +44,9 @@ async function inflate(packed: Uint8Array): Promise<Uint8Array> {
   for (let next = await reader.read(); !next.done; next = await reader.read()) {
     const piece = next.value ?? new Uint8Array(0)
     length += piece.length
-    if (length > TEXT_BYTES_MAX) {
+    if (length > bytesMax) {
       await reader.cancel()
-      throw new RangeError(`more than ${TEXT_BYTES_MAX} bytes`)
+      throw new RangeError(`more than ${bytesMax} bytes`)
     }
     pieces.push(piece)
   }

@@ -11,6 +11,7 @@ import {
 } from './credentials.ts'
 import { statusAdvice, statusText, tlsAdvice } from './http-failure.ts'
 import { readAnswer, requestText } from './json-rpc.ts'
+import { repeatingRead } from './repeat-read.ts'
 import { assertTimeout } from './timeout.ts'
 
 /** The JSON-RPC port of one node, and how long a request may take. */
@@ -45,6 +46,8 @@ const UNSENT: ReadonlySet<unknown> = new Set([
   'ENETUNREACH',
   'UND_ERR_CONNECT_TIMEOUT',
 ])
+/** Errors of a connection that the other side has closed. */
+const CLOSED: ReadonlySet<unknown> = new Set(['UND_ERR_SOCKET', 'ECONNRESET', 'EPIPE'])
 
 /** JSON-RPC over HTTP. Nodes cannot push, so blocks and events are requested. */
 export function httpTransport(init: HttpTransportInit): Transport {
@@ -93,7 +96,7 @@ export function httpTransport(init: HttpTransportInit): Transport {
     async request(method, params) {
       id += 1
       const body = requestText(method, params, id)
-      const answer = await post(body)
+      const answer = await repeatingRead(method, () => post(body), hasClosed)
       if (answer.status === TOO_LONG) throw new RequestTooLongError(url, body.length)
       return resultOf(method, answer)
     },
@@ -141,6 +144,10 @@ function failureOf(url: string, error: unknown): NoConnectionError {
     cause: error,
     ...(advice !== undefined && { advice }),
   })
+}
+
+function hasClosed(error: unknown): boolean {
+  return error instanceof NoConnectionError && CLOSED.has(causeOf(error.cause).code)
 }
 
 /** The cause of Node's `fetch failed`. */

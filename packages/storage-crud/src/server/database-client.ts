@@ -1,4 +1,4 @@
-import { errorOf, type Logger } from '@bcos-ts/common'
+import { type Clock, errorOf, type Logger, monotonicClock } from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
 import { DatabaseUnavailableError } from '../server-errors.ts'
 import { databaseNameOf } from './address.ts'
@@ -23,6 +23,8 @@ export interface DatabaseClientInit {
   readonly keepsAlive?: boolean
   /** See `StoragePlace.failsFast`. @default false */
   readonly failsFast?: boolean
+  /** Measures the pause after a failure. */
+  readonly clock?: Clock
 }
 
 type Result<TName extends keyof DatabaseThread> = Awaited<ReturnType<DatabaseThread[TName]>>
@@ -32,6 +34,7 @@ export class DatabaseClient {
   readonly #isReadable = new Int32Array(new SharedArrayBuffer(4)).fill(1)
   readonly #thread: Thread<DatabaseThread>
   readonly #name: string
+  readonly #clock: Clock
   readonly #failsFast: boolean
   #pausedUntilMs = 0
 
@@ -42,7 +45,9 @@ export class DatabaseClient {
     onLost,
     keepsAlive = true,
     failsFast = false,
+    clock = monotonicClock,
   }: DatabaseClientInit) {
+ this.#clock = clock
     this.#failsFast = failsFast
     this.#name = databaseNameOf(data.system, data.address)
     this.#thread = new Thread({
@@ -93,7 +98,7 @@ export class DatabaseClient {
     name: TName,
     ...args: Parameters<DatabaseThread[TName]>
   ): Result<TName> {
-    const startMs = performance.now()
+    const startMs = this.#clock.nowMs()
     if (startMs < this.#pausedUntilMs)
       throw new DatabaseUnavailableError(this.#name, 'it does not answer')
     const waitMs = this.#failsFast ? WAIT_MS : SNAPSHOT_WAIT_MS
@@ -102,7 +107,7 @@ export class DatabaseClient {
       if (answer !== undefined) return answer.result
       throw new DatabaseUnavailableError(this.#name, `no answer in ${waitMs / 1000} s`)
     } catch (error) {
-      const nowMs = performance.now()
+      const nowMs = this.#clock.nowMs()
       if (this.#failsFast) this.#pausedUntilMs = nowMs + PAUSE_FACTOR * (nowMs - startMs)
       throw storageErrorOf(error, this.#name)
     }

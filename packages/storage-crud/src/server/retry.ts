@@ -1,4 +1,4 @@
-import { messageOf } from '@bcos-ts/common'
+import { type Clock, messageOf, monotonicClock } from '@bcos-ts/common'
 import { StorageError } from '../errors.ts'
 import { DatabaseUnavailableError } from '../server-errors.ts'
 
@@ -22,18 +22,19 @@ export interface Persistence {
 export async function persistently<T>(
   operate: () => Promise<T>,
   { database, retryMs, isOver, onTrouble, onEnd }: Persistence,
+  clock: Clock = monotonicClock,
 ): Promise<T> {
-  const startMs = performance.now()
+  const startMs = clock.nowMs()
   for (let attempt = 0; ; attempt++) {
     try {
       const result = await operate()
-      if (attempt > 0) onEnd(performance.now() - startMs)
+      if (attempt > 0) onEnd(clock.nowMs() - startMs)
       return result
     } catch (error) {
       if (error instanceof StorageError && error.code !== 'STORAGE_UNAVAILABLE') throw error
       const reason = reasonOf(error)
       if (attempt === 0) onTrouble(reason)
-      if (isOver() || performance.now() - startMs >= retryMs) {
+      if (isOver() || clock.nowMs() - startMs >= retryMs) {
         throw new DatabaseUnavailableError(database, reason)
       }
       const pauseMs = Math.min(PAUSE_MS, FIRST_PAUSE_MS * 2 ** attempt)

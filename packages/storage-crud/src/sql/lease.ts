@@ -1,5 +1,6 @@
 import { hostname } from 'node:os'
 import { pid } from 'node:process'
+import { type Clock, monotonicClock } from '@bcos-ts/common'
 import { DatabaseInUseError, LeaseLostError, OtherOwnerError } from '../index.ts'
 import { DatabaseBehindError, TERM_MS } from '../server/index.ts'
 import type { ResultRows, SqlConnection, SqlDialect } from './dialect.ts'
@@ -46,12 +47,12 @@ export class Lease {
   }
 
   /** Throws `STORAGE_IN_USE` and `STORAGE_OTHER_OWNER`. */
-  async take(link: Link): Promise<void> {
-    const endMs = performance.now() + WAIT_MS
+  async take(link: Link, clock: Clock = monotonicClock): Promise<void> {
+    const endMs = clock.nowMs() + WAIT_MS
     for (;;) {
       const holder = await link.use((connection) => this.#tryTake(connection))
       if (holder === undefined) return
-      if (performance.now() > endMs) throw new DatabaseInUseError(this.#database, holder)
+      if (clock.nowMs() > endMs) throw new DatabaseInUseError(this.#database, holder)
       await new Promise((resolve) => void setTimeout(resolve, POLL_MS))
     }
   }

@@ -3,6 +3,7 @@
  * creates a table, and in portions, because PostgreSQL locks everything that it creates.
  * @module
  */
+import { createThrottle } from '@bcos-ts/common/internal'
 import { SystemTableName as Name, type VersionRules } from '@bcos-ts/protocol'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import type { DatabaseEvents } from '../server/index.ts'
@@ -79,11 +80,9 @@ export function progress(
   total: number,
 ): (more: number) => void {
   let done = 0
-  let lastMs = performance.now()
+  const isReportDue = createThrottle(PROGRESS_MS, { waitsFirst: true })
   return (more) => {
     done += more
-    if (performance.now() - lastMs < PROGRESS_MS) return
-    lastMs = performance.now()
-    events.log('info', message, { done, total })
+    if (isReportDue()) events.log('info', message, { done, total })
   }
 }

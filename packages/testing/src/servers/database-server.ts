@@ -4,6 +4,7 @@ import { chownSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
+import { type Clock, monotonicClock } from '@bcos-ts/common'
 import { reservePorts } from './ports.ts'
 import {
   type DatabaseSystem,
@@ -183,13 +184,13 @@ async function copyData(
   if (child.exitCode !== 0) throw new Error(`${program} failed: ${errors}`)
 }
 
-async function start(place: Place): Promise<ChildProcess> {
-  const endMs = performance.now() + START_MS
+async function start(place: Place, clock: Clock = monotonicClock): Promise<ChildProcess> {
+  const endMs = clock.nowMs() + START_MS
   for (;;) {
     const outcome = await tryStart(place)
     if (typeof outcome !== 'string') return outcome
     // After a kill, processes of the previous server can exist for a moment.
-    if (performance.now() > endMs) throw new Error(`${place.programs.server} ended: ${outcome}`)
+    if (clock.nowMs() > endMs) throw new Error(`${place.programs.server} ended: ${outcome}`)
     await new Promise((resolve) => void setTimeout(resolve, 500))
   }
 }

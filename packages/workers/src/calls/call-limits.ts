@@ -3,9 +3,9 @@
  * buffers, and a large allocation beyond them ends the whole process.
  * @module
  */
-import { performance } from 'node:perf_hooks'
 import { getHeapStatistics, setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
+import { type Clock, monotonicClock } from '@bcos-ts/common'
 import { CallTooLargeError, CallTooLongError } from '@bcos-ts/executor'
 import { createDeadline, type Deadline, type StorageSnapshot } from '@bcos-ts/protocol/ports'
 
@@ -30,8 +30,9 @@ export interface CallLimits {
 export function runWithin<T>(
   { limitMs, memoryMiB = MEMORY_MIB }: CallLimits,
   work: (deadline: Deadline) => T,
+  clock: Clock = monotonicClock,
 ): T {
-  const startMs = performance.now()
+  const startMs = clock.nowMs()
   const bytesMax = MIB * memoryMiB
   let checks = 0
   let measuredMs = startMs
@@ -43,7 +44,7 @@ export function runWithin<T>(
     return used - least
   }
   const check = (): void => {
-    const nowMs = performance.now()
+    const nowMs = clock.nowMs()
     checks += 1
     if (checks >= CHECKS_MIN && nowMs - startMs > limitMs)
       failure ??= new CallTooLongError(limitMs, CALL_LIMIT_KEY)

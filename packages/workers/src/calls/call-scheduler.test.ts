@@ -1,23 +1,22 @@
-import { performance } from 'node:perf_hooks'
 import { afterEach, expect, it, vi } from 'vitest'
+import { ManualClock } from '../../../common/test/manual-clock.ts'
 import { CallScheduler, type CallSchedulerInit, type Work } from './call-scheduler.ts'
 
 afterEach(() => void vi.restoreAllMocks())
 
 /** Each call is of a new kind, and says where it ran. */
 function scheduler(elapsedMs: number, workMs: number, isRemote = false) {
-  let nowMs = 0
-  vi.spyOn(performance, 'now').mockImplementation(() => nowMs)
+  const clock = new ManualClock()
   vi.spyOn(process, 'cpuUsage').mockReturnValue({ user: 1000 * workMs, system: 0 })
   const threads = { run: async () => ({ result: 'thread', ms: workMs }) }
-  const calls = new CallScheduler({ threads, limitMs: 8000, isRemote } as CallSchedulerInit)
+  const calls = new CallScheduler({ threads, limitMs: 8000, isRemote } as CallSchedulerInit, clock)
   const inline: Work<string>['inline'] = () => {
-    nowMs += elapsedMs
+    clock.advance(elapsedMs)
     return 'inline'
   }
   return {
-    call: async () => calls.run({ kind: String(nowMs), inline } as Work<string>),
-    pass: (ms: number) => (nowMs += ms),
+    call: async () => calls.run({ kind: String(clock.nowMs()), inline } as Work<string>),
+    pass: (ms: number) => clock.advance(ms),
   }
 }
 

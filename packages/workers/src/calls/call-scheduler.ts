@@ -1,4 +1,4 @@
-import { performance } from 'node:perf_hooks'
+import { type Clock, monotonicClock } from '@bcos-ts/common'
 import { createDeadline, type Deadline } from '@bcos-ts/protocol/ports'
 import { type CallLimits, CHECKS_MIN, runWithin } from './call-limits.ts'
 import { NoThreadError, type ThreadJob } from './call-thread.ts'
@@ -44,13 +44,16 @@ export interface CallSchedulerInit extends CallLimits {
  */
 export class CallScheduler {
   readonly #init: CallSchedulerInit
+  readonly #clock: Clock
   #threads: CallSchedulerInit['threads']
   /** Kinds whose last call took long. */
   readonly #slow = new Set<string>()
   #creditMs = CREDIT_MAX_MS
-  #creditAtMs = performance.now()
+  #creditAtMs: number
 
-  constructor(init: CallSchedulerInit) {
+  constructor(init: CallSchedulerInit, clock: Clock = monotonicClock) {
+ this.#clock = clock
+ this.#creditAtMs = clock.nowMs()
     this.#init = init
     this.#threads = init.threads
   }
@@ -58,13 +61,13 @@ export class CallScheduler {
   run<T>(work: Work<T>): T | Promise<T> {
     const { kind, inline } = work
     const threads = this.#threads
-    if (threads === undefined) return runWithin(this.#init, inline)
+    if (threads === undefined) return runWithin(this.#init, inline, this.#clock)
     const isInline = kind !== undefined && !this.#slow.has(kind) && this.#hasCredit()
     return (isInline ? this.#tryInline(inline, kind) : undefined) ?? this.#runOn(threads, work)
   }
 
   #hasCredit(): boolean {
-    const nowMs = performance.now()
+    const nowMs = this.#clock.nowMs()
     this.#creditMs = Math.min(CREDIT_MAX_MS, this.#creditMs + SHARE * (nowMs - this.#creditAtMs))
     this.#creditAtMs = nowMs
     return this.#creditMs > 0 && this.#init.hasInlineCalls !== false
@@ -73,7 +76,7 @@ export class CallScheduler {
   #tryInline<T>(inline: Work<T>['inline'], kind: string): T | undefined {
     const isRemote = this.#init.isRemote === true
     const limit = isRemote ? INLINE_REMOTE : INLINE
-    const workMs = startWork(isRemote)
+    const workMs = startWork(this.#clock, isRemote)
     let checks = 0
     const check = (ahead = 0): void => {
       checks += 1
@@ -102,7 +105,7 @@ export class CallScheduler {
     } catch (error) {
       if (!(error instanceof NoThreadError)) throw error
       this.#threads = undefined
-      return runWithin(this.#init, work.inline)
+      return runWithin(this.#init, work.inline, this.#clock)
     }
   }
 }
@@ -111,11 +114,11 @@ export class CallScheduler {
  * Measures the work of this thread from now on, in milliseconds. Elapsed time also passes while the thread waits for a
  * core, and processor time includes other threads, so the smaller of both counts. Waiting for a server counts in full.
  */
-function startWork(isRemote: boolean): () => number {
-  const startMs = performance.now()
+function startWork(clock: Clock, isRemote: boolean): () => number {
+  const startMs = clock.nowMs()
   const start = process.cpuUsage()
   return () => {
-    const elapsedMs = performance.now() - startMs
+    const elapsedMs = clock.nowMs() - startMs
     if (isRemote || elapsedMs < FREE_MS) return elapsedMs
     const { user, system } = process.cpuUsage(start)
     return Math.min(elapsedMs, (user + system) / 1000)

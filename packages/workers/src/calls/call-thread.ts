@@ -4,8 +4,7 @@
  * @module
  */
 import { constants, setPriority } from 'node:os'
-import { performance } from 'node:perf_hooks'
-import { isBcosError, type LogFields, type Logger, messageOf, type Timers } from '@bcos-ts/common'
+import { type Clock, isBcosError, type LogFields, type Logger, messageOf, type Timers } from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
 import { CallsWaitError, CallTooLongError } from '@bcos-ts/executor'
 import type { CallAnswer, InspectingLane, LaneThreadData } from '../lanes/lane.ts'
@@ -37,6 +36,13 @@ export interface CallThreadInit extends CallLimits {
   readonly isShort?: boolean
 }
 
+export interface CallThreadParts {
+  /** Measures how long calls wait and run. */
+  readonly clock: Clock
+  readonly timers: Timers
+  readonly logger: Logger
+}
+
 /** A call, an estimate or a trace for a thread. */
 export interface ThreadJob<TResult> {
   readonly client: string
@@ -62,7 +68,8 @@ export class CallThread {
   readonly #timers: Timers
   readonly #log: Logger
   #thread: Thread<InspectingLane> | undefined
-  readonly #queue = new FairQueue()
+  readonly #clock: Clock
+  readonly #queue: FairQueue
   /** The running call, and those that wait. */
   #calls = 0
   #busySinceMs = 0
@@ -75,8 +82,9 @@ export class CallThread {
 
   constructor(
     init: CallThreadInit,
-    { timers, logger }: { readonly timers: Timers; readonly logger: Logger },
-  ) {
+    { clock, timers, logger }: CallThreadParts) {
+ this.#clock = clock
+ this.#queue = new FairQueue(clock)
     this.#init = init
     this.#timers = timers
     this.#log = logger
@@ -101,7 +109,7 @@ export class CallThread {
     const { client, fields } = job
     this.#calls += 1
     this.#cancelIdle()
-    const startMs = performance.now()
+    const startMs = this.#clock.nowMs()
     this.#watchLoad(startMs)
     // A client can wait for one whole call of another.
     const waitMs = Math.max(WAIT_MS, this.#init.limitMs + GRACE_MS)
@@ -113,7 +121,7 @@ export class CallThread {
         chargeMaxMs: this.#init.limitMs,
         run: () => this.#run(job),
       })
-      const allMs = performance.now() - startMs
+      const allMs = this.#clock.nowMs() - startMs
       if (allMs >= LONG_MS) {
         const [ms, waitedMs] = [call.ms, allMs - call.ms].map(Math.round)
         this.#log.info('Slow call', { ...fields, ms, waitedMs })

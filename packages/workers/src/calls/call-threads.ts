@@ -1,12 +1,6 @@
-import { performance } from 'node:perf_hooks'
-import { isBcosError, type Logger, type Timers } from '@bcos-ts/common'
+import { type Clock, isBcosError } from '@bcos-ts/common'
 import type { CallAnswer } from '../lanes/lane.ts'
-import {
-  CallThread,
-  type CallThreadInit,
-  type FinishedCall,
-  type ThreadJob,
-} from './call-thread.ts'
+import { CallThread, type CallThreadInit, type CallThreadParts, type FinishedCall, type ThreadJob } from './call-thread.ts'
 
 /** The limits of the first thread. */
 const SHORT = { limitMs: 250, memoryMiB: 32 } as const
@@ -21,9 +15,11 @@ const PAUSE_FACTOR = 20
 export class CallThreads {
   readonly #short: CallThread | undefined
   readonly #long: CallThread
+  readonly #clock: Clock
   #pausedUntilMs = -Infinity
 
-  constructor(init: CallThreadInit, parts: { readonly timers: Timers; readonly logger: Logger }) {
+  constructor(init: CallThreadInit, parts: CallThreadParts) {
+ this.#clock = parts.clock
     const memoryMiB = Math.min(SHORT.memoryMiB, init.memoryMiB ?? Infinity)
     const short = { ...init, ...SHORT, memoryMiB, isShort: true }
     this.#short = init.limitMs > SHORT.limitMs ? new CallThread(short, parts) : undefined
@@ -51,7 +47,7 @@ export class CallThreads {
     ...[thread, usual]: Parameters<ThreadJob<T>['ask']>
   ): Promise<CallAnswer<T>> {
     const limits = this.#long.isCrowded ? { ...usual, limitMs: CROWDED_MS } : usual
-    const startMs = performance.now()
+    const startMs = this.#clock.nowMs()
     if (this.#long.waitingOf(client) === 0) return ask(thread, limits)
     if (startMs < this.#pausedUntilMs) return { type: 'tooLong' }
     let answer: CallAnswer<T> | undefined
@@ -59,7 +55,7 @@ export class CallThreads {
       return (answer = await ask(thread, limits))
     } finally {
       if (answer?.type !== 'done')
-        this.#pausedUntilMs = startMs + PAUSE_FACTOR * (performance.now() - startMs)
+        this.#pausedUntilMs = startMs + PAUSE_FACTOR * (this.#clock.nowMs() - startMs)
     }
   }
 }

@@ -1,18 +1,15 @@
-import { performance } from 'node:perf_hooks'
-import { afterEach, expect, it, vi } from 'vitest'
+import { expect, it } from 'vitest'
+import { ManualClock } from '../../../common/test/manual-clock.ts'
 import { FairQueue } from './fair-queue.ts'
-
-afterEach(() => void vi.restoreAllMocks())
 
 /** Each letter is a job of that client. Capital letters take a second, small ones a millisecond. */
 async function serve(jobs: string, limits: { waitingMax?: number; waitMs?: number } = {}) {
-  let nowMs = 0
-  vi.spyOn(performance, 'now').mockImplementation(() => nowMs)
-  const queue = new FairQueue()
+  const clock = new ManualClock()
+  const queue = new FairQueue(clock)
   const seen = { ran: '', refused: '' }
   const add = async (client: string) => {
     const run = async () => {
-      nowMs += client === client.toUpperCase() ? 1000 : 1
+      clock.advance(client === client.toUpperCase() ? 1000 : 1)
       seen.ran += client
     }
     await queue

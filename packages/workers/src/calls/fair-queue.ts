@@ -1,5 +1,4 @@
-import { performance } from 'node:perf_hooks'
-import { LruMap } from '@bcos-ts/common'
+import { type Clock, LruMap } from '@bcos-ts/common'
 import { CallsWaitError } from '@bcos-ts/executor'
 
 const CLIENTS_MAX = 10_000
@@ -29,8 +28,13 @@ interface Waiting {
 export class FairQueue {
   readonly #waiting = new Map<string, Waiting[]>()
   readonly #used = new LruMap<string, { readonly ms: number; readonly atMs: number }>(CLIENTS_MAX)
+  readonly #clock: Clock
   #size = 0
   #isRunning = false
+
+ constructor(clock: Clock) {
+ this.#clock = clock
+}
 
   waitingOf(client: string): number {
     return this.#waiting.get(client)?.length ?? 0
@@ -42,7 +46,7 @@ export class FairQueue {
       if (this.#size >= waitingMax) this.#displaceFor(client)
       const own = this.#waiting.get(client) ?? []
       own.push({
-        endMs: performance.now() + waitMs,
+        endMs: this.#clock.nowMs() + waitMs,
         chargeMaxMs,
         run: () => run().then(resolve, reject),
         reject,
@@ -63,12 +67,12 @@ export class FairQueue {
 
   async #runAll(): Promise<void> {
     while (this.#size > 0) {
-      const startMs = performance.now()
+      const startMs = this.#clock.nowMs()
       const client = this.#clientWithLeast((one) => this.#urgencyOf(one, startMs))
       const next = this.#take(client, 0)
       if (startMs > next.endMs) next.reject(new CallsWaitError(this.#size + 1))
       else await next.run()
-      const atMs = performance.now()
+      const atMs = this.#clock.nowMs()
       this.#used.set(client, {
         ms: this.#usedBy(client, atMs) + Math.min(atMs - startMs, next.chargeMaxMs),
         atMs,

@@ -1,4 +1,4 @@
-import { type Logger, type Startable, type Timers, toHex } from '@bcos-ts/common'
+import { type Clock, type Logger, monotonicClock, type Startable, type Timers, toHex } from '@bcos-ts/common'
 import { createInspector, type Inspection, type InspectorInit } from '@bcos-ts/executor'
 import type {
   BlockExecutor,
@@ -36,6 +36,8 @@ export interface CallsParts {
   readonly store: Pick<BlockStore, 'head' | 'headHash'>
   readonly executor: Pick<BlockExecutor, 'call'>
   readonly inspected?: InspectedChain | undefined
+  /** Measures how long calls wait, and how long they run on this thread. @default monotonicClock */
+  readonly workClock?: Clock
   readonly timers: Timers
   readonly logger: Logger
 }
@@ -55,7 +57,7 @@ export interface Inspecting {
 /** Answers the read-only calls of a group's clients. */
 export function openCalls(
   { thread, entry, limitMs = LIMIT_MS, ...init }: Partial<CallsInit>,
-  { store, executor, inspected, ...parts }: CallsParts,
+  { store, executor, inspected, workClock: clock = monotonicClock, timers, logger }: CallsParts,
 ): { call(request: CallRequest, client?: string): CallResult | Promise<CallResult> } & Startable &
   Inspecting {
   const state = (): CallState => {
@@ -63,8 +65,8 @@ export function openCalls(
     const header = { number, timestamp, gasLimit, sealer, sealerList }
     return { header, hash: store.headHash() }
   }
-  const threads = entry && thread && new CallThreads({ ...init, thread, entry, limitMs }, parts)
-  const scheduler = new CallScheduler({ ...init, threads, limitMs })
+  const threads = entry && thread && new CallThreads({ ...init, thread, entry, limitMs }, { clock, timers, logger })
+  const scheduler = new CallScheduler({ ...init, threads, limitMs }, clock)
   return {
     call: (request, client = '') =>
       scheduler.run({

@@ -25,6 +25,7 @@ export class PeerQueues {
   readonly #queues = new Map<NodeId, Queue>()
   #isScheduled = false
 
+  // oxlint-disable-next-line no-restricted-properties -- the default of a parameter
   constructor(now: () => number = () => performance.now()) {
     this.#now = now
   }

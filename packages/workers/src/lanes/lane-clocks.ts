@@ -1,6 +1,7 @@
 import { performance } from 'node:perf_hooks'
 import type { ParallelInit } from '@bcos-ts/executor'
 
+// oxlint-disable-next-line no-restricted-properties -- the default of a parameter
 const now = (): number => 1000 * performance.now()
 
 function ofProcess(): number {

@@ -108,9 +108,11 @@ class LaneServer implements InspectingLane {
   }
 
   #timed<T>(limits: CallLimits, work: (deadline: Deadline) => T): CallAnswer<T> {
+    // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
     const start = performance.now()
     try {
       const result = runWithin(limits, work)
+      // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
       return { type: 'done', result, ms: performance.now() - start }
     } catch (error) {
       if (error instanceof Overtaken) return { type: 'overtaken' }

@@ -4,8 +4,7 @@
  * @module
  */
 import { availableParallelism } from 'node:os'
-import { performance } from 'node:perf_hooks'
-import { type Logger, messageOf, type Startable, type Timers } from '@bcos-ts/common'
+import { type Clock, type Logger, messageOf, monotonicClock, type Startable, type Timers } from '@bcos-ts/common'
 import { type BlockingCall, Thread } from '@bcos-ts/common/threads'
 import type { LaneJob, LanePool, LaneWork } from '@bcos-ts/executor'
 import { cellsOf } from '@bcos-ts/protocol/internal'
@@ -34,6 +33,8 @@ export interface ThreadLanesInit {
 }
 
 export interface ThreadLanesComponents {
+  /** Measures how long a block waits for the lanes. @default monotonicClock */
+  readonly workClock?: Clock
   readonly timers: Timers
   readonly logger: Logger
   /** Of the group. If it is a row cache, the lanes use that too. */
@@ -56,6 +57,7 @@ const TIMEOUT_FACTOR = 5
 class ThreadLanes implements LanePool, Startable {
   readonly size: number
   readonly #init: ThreadLanesInit
+  readonly #clock: Clock
   readonly #components: ThreadLanesComponents
   #threads: Thread<Lane>[] = []
   /** Memory for one job after the other. A message would copy it twice for each thread. */
@@ -69,6 +71,7 @@ class ThreadLanes implements LanePool, Startable {
     // Threads without a processor would only cost memory.
     this.size = Math.min(init.count, Math.max(1, availableParallelism() - 1))
     this.#init = init
+    this.#clock = components.workClock ?? monotonicClock
     this.#components = components
   }
 
@@ -89,7 +92,7 @@ class ThreadLanes implements LanePool, Startable {
 
   begin({ bytes, unitCount }: LaneJob): LaneWork {
     const units = sharedUnits(unitCount)
-    const start = performance.now()
+    const start = this.#clock.nowMs()
     if (this.#job === undefined || this.#job.length < bytes.length)
       this.#job = new Uint8Array(new SharedArrayBuffer(2 * bytes.length))
     const job = this.#job.subarray(0, bytes.length)
@@ -103,7 +106,7 @@ class ThreadLanes implements LanePool, Startable {
     return {
       take: () => takeUnit(units),
       finish: () => {
-        const reports = this.#finish(calls, performance.now() - start)
+        const reports = this.#finish(calls, this.#clock.nowMs() - start)
         cache?.reclaim?.(!this.#isStopped)
         return reports
       },
@@ -112,11 +115,11 @@ class ThreadLanes implements LanePool, Startable {
 
   #finish(calls: readonly BlockingCall<Uint8Array>[], ownMs: number): readonly Uint8Array[] {
     const { patienceMs = TIMEOUT_MS, timeoutMs = patienceMs } = this.#init
-    const endMs = performance.now() + Math.max(timeoutMs, TIMEOUT_FACTOR * ownMs)
+    const endMs = this.#clock.nowMs() + Math.max(timeoutMs, TIMEOUT_FACTOR * ownMs)
     const reports: Uint8Array[] = []
     for (const call of calls) {
       try {
-        const answer = call.wait(endMs - performance.now())
+        const answer = call.wait(endMs - this.#clock.nowMs())
         if (answer === undefined) {
           this.#giveUp('they do not answer')
           return []
@@ -136,7 +139,7 @@ class ThreadLanes implements LanePool, Startable {
     const onLost = ({ message }: Error): void => this.#giveUp(message)
     try {
       while (this.#threads.length < count)
-        this.#threads.push(new Thread<Lane>({ entry, name: 'lane', data, timers, onLost }))
+        this.#threads.push(new Thread<Lane>({ entry, name: 'lane', data, timers, clock: this.#clock, onLost }))
     } catch (error) {
       this.#giveUp(messageOf(error))
     }

@@ -59,7 +59,9 @@ export function partsOf(batch: Part, threads: number, suite: BatchSuite): readon
 }
 
 export function computePart(part: Part, suite: BatchSuite): PartResult {
+  // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
   const startMs = performance.now()
   const result = 'publicKeys' in part ? { valid: suite.verifyMany(part) } : suite.recoverMany(part)
+  // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
   return { ...result, spentMs: performance.now() - startMs }
 }

@@ -76,6 +76,7 @@ class ThreadedBatches implements SignatureBatches {
     isPipeline: boolean,
   ) {
     this.#suite = suite
+    // oxlint-disable-next-line no-restricted-properties -- the default of a parameter
     this.#nowMs = options.nowMs ?? (() => performance.now())
     this.#sharing = isPipeline ? undefined : new Sharing(this.#nowMs)
     const entry = options.workerFile ?? new URL('batch-worker.js', import.meta.url)

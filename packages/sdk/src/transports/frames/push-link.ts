@@ -29,6 +29,7 @@ import type {
   VerifyChallenge,
 } from '../../transport.ts'
 import { readAnswer, requestText } from '../json-rpc.ts'
+import { repeatingRead } from '../repeat-read.ts'
 import { assertTimeout } from '../timeout.ts'
 import { Connection } from './connection.ts'
 import { EventFilters } from './event-filters.ts'
@@ -95,8 +96,14 @@ export class PushLink implements Transport, PushTransport {
   }
 
   async request(method: string, params: readonly unknown[]): Promise<unknown> {
-    const connection = await this.#connected()
-    const answer = await connection.request(ChannelType.rpc, this.#rpcBytes(method, params))
+    const wasConnected = this.#connection !== undefined
+    let connection: Connection | undefined
+    const send = async (): Promise<ChannelFrame> => {
+      connection = await this.#connected()
+      return connection.request(ChannelType.rpc, this.#rpcBytes(method, params))
+    }
+    const hasClosed = (): boolean => wasConnected && connection?.isOpen === false && !this.#isClosed
+    const answer = await repeatingRead(method, send, hasClosed)
     return readAnswer(method, fromUtf8(answer.data))
   }
 

@@ -2,6 +2,7 @@
  * What is known about the contract at an address, and values as text.
  * @module
  */
+import { type Clock, monotonicClock } from '@bcos-ts/common'
 import { type DecodedAbiValue, TOKEN_ABIS } from '@bcos-ts/protocol/abi'
 import type { ContractRegistration, TokenStandard } from '@bcos-ts/protocol/ports'
 import type { AnyAbi, Client } from '@bcos-ts/sdk'
@@ -51,7 +52,7 @@ function entryOf({ groupId }: Pick<Chain, 'groupId'>, address: string): Entry {
  * The contract at an address: a native one, a registered one, one of this browser, or a standard token. The component is
  * rendered again when the answer of the index arrives. Questions of the same moment travel in one request.
  */
-export function useContract(given: string): KnownContract | undefined {
+export function useContract(given: string, clock: Clock = monotonicClock): KnownContract | undefined {
   const chain = useChain()
   const address = given.toLowerCase()
   const entry = entryOf(chain, address)
@@ -64,7 +65,7 @@ export function useContract(given: string): KnownContract | undefined {
     return () => entry.listeners.delete(listener)
   }, [entry])
   useEffect(() => {
-    if (performance.now() >= entry.dueMs) void refreshContract(chain, address)
+    if (clock.nowMs() >= entry.dueMs) void refreshContract(chain, address, clock)
   })
   return contractAt(chain, address)
 }
@@ -75,13 +76,13 @@ export function objectNumber(address: string): number {
 }
 
 /** Asks again, such as after a registration. */
-export async function refreshContract(chain: Chain, address: string): Promise<void> {
+export async function refreshContract(chain: Chain, address: string, clock: Clock = monotonicClock): Promise<void> {
   const entry = entryOf(chain, address)
   entry.dueMs = Infinity
   // A node without an index refuses. Pages then show what this browser knows.
   entry.found = await lookUp(chain.client, address).catch(() => entry.found)
   const isFinal = entry.found !== undefined && entry.found.origin !== 'token'
-  entry.dueMs = performance.now() + (isFinal ? KNOWN_MS : UNKNOWN_MS)
+  entry.dueMs = clock.nowMs() + (isFinal ? KNOWN_MS : UNKNOWN_MS)
   for (const listener of entry.listeners) listener()
 }
 
