@@ -105,6 +105,9 @@ catalogs:
     hyparquet-writer:
       specifier: 0.17.0
       version: 0.17.0
+    ignore:
+      specifier: 5.3.2
+      version: 5.3.2
     jose:
       specifier: 6.3.1
       version: 6.3.1
@@ -1929,6 +1932,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.25
+      ignore:
+        specifier: 'catalog:'
+        version: 5.3.2
       knip:
         specifier: 'catalog:'
         version: 6.44.2

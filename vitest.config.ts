@@ -1,14 +1,15 @@
 import { devNull } from 'node:os'
 import { defaultServerConditions } from 'vite'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
+import { HANG_MS } from './packages/common/test/until.ts'
 import { BUILT_FILES, builtCode } from './scripts/test-run/built-code.ts'
 import { findCompilerCache } from './scripts/test-run/compiler-cache.ts'
-import { findShortFiles, longFilesGuard } from './scripts/test-run/long-files.ts'
 import { PlatformTests } from './scripts/test-run/platform-tests.ts'
 import { SlowestFirst } from './scripts/test-run/slowest-first.ts'
 import { SummaryReporter } from './scripts/test-run/summary-reporter.ts'
+import { findOtherFiles, tierGuard } from './scripts/test-run/tiers.ts'
 
-/** `short` for `npm test` and `long` for `npm run test:long`. Both build first, and test the built code. */
+/** The tiers of a run of `scripts/test.mjs`, with commas between them. It builds first, and tests the built code. */
 const run = process.env['BCOS_TS_TEST_RUN']
 // Vitest alone runs on the sources, with breakpoints where the code is.
 const isBuilt = run !== undefined
@@ -17,7 +18,8 @@ const conditions = [...(isBuilt ? [] : ['@bcos-ts/source']), ...defaultServerCon
 const platformTests = new PlatformTests(import.meta.dirname)
 const isSelective = run === 'long' && process.env['BCOS_TS_PLATFORMS'] === 'changed'
 const leftOut = isSelective ? platformTests.unchanged() : []
-const shortFiles = run === 'long' ? findShortFiles(import.meta.dirname) : []
+const tiers = run?.split(',') ?? ['quick', 'system']
+const excluded = ['**/node_modules/**', ...leftOut, ...(isBuilt ? findOtherFiles(import.meta.dirname, tiers) : [])]
 
 const REGISTRY = 'packages/e2e/test/docs/registry.test.ts'
 const INSTALLATION = 'packages/e2e/test/docs/installation.test.ts'
@@ -57,7 +59,7 @@ const projects: TestProjectInlineConfiguration[] = [
     test: {
       name: 'repository',
       include: ['scripts/**/*.test.ts', REGISTRY],
-      exclude: ['**/node_modules/**', ...leftOut],
+      exclude: excluded,
       benchmark: { include: [] },
     },
   },
@@ -66,7 +68,7 @@ const projects: TestProjectInlineConfiguration[] = [
     test: {
       name: 'packages',
       include: ['packages/*/{src,test}/**/*.test.ts'],
-      exclude: ['**/node_modules/**', ...leftOut, ...shortFiles, REGISTRY, INSTALLATION],
+      exclude: [...excluded, REGISTRY, INSTALLATION],
       env: { ...NO_PUBLIC_AUTHORITIES, BCOS_TS_SOLC_CACHE: findCompilerCache(import.meta.dirname) },
       globalSetup: [
         'packages/e2e/test/bundle/setup.ts',
@@ -81,7 +83,7 @@ const projects: TestProjectInlineConfiguration[] = [
     test: {
       name: 'installation',
       include: [INSTALLATION],
-      exclude: leftOut,
+      exclude: excluded,
       // It runs after all others. Its commands load unbundled code, and starve beside the nodes of other files.
       sequence: { groupOrder: 1 },
       benchmark: { include: [] },
@@ -96,14 +98,15 @@ export default defineConfig({
   test: {
     projects,
     tags: [
+      { name: 'system', description: 'Needs other programs or many processes, or takes many seconds.' },
       { name: 'long', description: 'Repeats a feature at length.', timeout: 600_000 },
       { name: 'processor', description: 'Needs a feature of the processor.' },
     ],
     reporters: [
       'default',
       platformTests,
-      longFilesGuard,
-      new SummaryReporter(run === 'long', leftOut),
+      tierGuard,
+      new SummaryReporter(tiers, leftOut),
     ],
     server: { deps: { external: [BUILT_FILES] } },
     // A worker loads the packages once for all its files, so a test must undo what it changes in its process.
@@ -117,7 +120,9 @@ export default defineConfig({
       'scripts/test-run/async-hooks.ts',
       'packages/common/test/property-seed.ts',
     ],
-    testTimeout: 60_000,
-    hookTimeout: 60_000,
+    // These limits only end a test that hangs. A wait ends first, because it can say what it has waited for.
+    expect: { poll: { timeout: HANG_MS } },
+    testTimeout: 2 * HANG_MS,
+    hookTimeout: 2 * HANG_MS,
   },
 })

@@ -76,8 +76,10 @@ export async function writeArchives(packages, output) {
     const folder = join(work, String(index))
     copy(join(folder, 'package'))
     writeFileSync(join(folder, 'package', 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
-    const archive = join(output, archiveOf(manifest))
-    await promisify(execFile)('tar', ['-czf', archive, '-C', folder, 'package'])
+    // GNU tar takes the drive of a Windows path for a host. The tar of macOS would add files with attributes.
+    const options = { cwd: folder, env: { ...process.env, COPYFILE_DISABLE: '1' } }
+    await promisify(execFile)('tar', ['-czf', 'package.tgz', 'package'], options)
+    cpSync(join(folder, 'package.tgz'), join(output, archiveOf(manifest)))
   }
   try {
     mkdirSync(output, { recursive: true })

@@ -1,9 +1,12 @@
-import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { errorHelp } from '../packages/cli/src/index.ts'
 import { errorPages } from './error-pages.ts'
+import { listSourceFiles } from './source-files.ts'
 
-const ERROR_LINK = String.raw`\[.[A-Z_]+.\]\([^)]*errors\.md\)`
+const ROOT = join(import.meta.dirname, '..')
+const LINKED_CODE = /(?<=\[`)[A-Z_]+(?=`\]\([^)]*errors\.md\))/g
 
 describe('the pages of errors', () => {
   it('have cause, evidence and remedy under the heading of each code', () => {
@@ -16,10 +19,7 @@ describe('the pages of errors', () => {
   })
 
   it('explain every code that a page links to', () => {
-    const links = execFileSync('git', ['grep', '-ohE', ERROR_LINK, '--', ':/*.md'], {
-      encoding: 'utf8',
-    })
-    const linked = links.match(/(?<=`)\w+(?=`)/g) ?? []
+    const linked = listSourceFiles(ROOT).filter((file) => file.endsWith('.md')).flatMap((file) => readFileSync(join(ROOT, file), 'utf8').match(LINKED_CODE) ?? [])
     expect(linked).not.toEqual([])
     expect(errorPages().flatMap(({ codes }) => codes)).toEqual(expect.arrayContaining(linked))
   })

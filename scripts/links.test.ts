@@ -1,7 +1,7 @@
-import { execFileSync } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { listSourceFiles } from './source-files.ts'
 
 const ROOT = join(import.meta.dirname, '..')
 
@@ -84,11 +84,9 @@ const checkTexts = (texts: Readonly<Record<string, string>>) =>
   checkLinks(Object.keys(texts), (file) => texts[file] ?? '')
 
 describe('the Markdown files of the repository', () => {
-  const files = execFileSync('git', ['ls-files', '-z'], { cwd: ROOT, encoding: 'utf8' })
-    .split('\0')
+  const files = listSourceFiles(ROOT)
     // Changesets are input of the release tool, not pages.
-    .filter((file) => file !== '' && !file.startsWith('.changeset/'))
-    .filter((file) => existsSync(join(ROOT, file)))
+    .filter((file) => !file.startsWith('.changeset/'))
   const { broken, unreachable } = checkLinks(files, (file) =>
     readFileSync(join(ROOT, file), 'utf8'),
   )

@@ -1,12 +1,11 @@
 // `node scripts/publish.mjs --registry URL [--tag TAG] [--no-build]`: publishes each package whose version the registry lacks.
 // So a run that broke off can be repeated. Credentials and provenance come from the settings of npm.
-import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { aliasToPack, archiveOf, packageToPack, writeArchives } from './archives.mjs'
-import { ensureBuilt, neighboursOf, publicPackages, SCOPE } from './workspace.mjs'
+import { ensureBuilt, neighboursOf, publicPackages, run, SCOPE } from './workspace.mjs'
 
 const { values } = parseArgs({
   options: {
@@ -41,7 +40,7 @@ function publish(manifest, folder) {
     `--tag=${tag}`,
     '--loglevel=warn',
   ]
-  if (spawnSync('npm', args, { cwd: folder, stdio: 'inherit' }).status !== 0)
+  if (run('npm', args, { cwd: folder }) !== 0)
     throw new Error(`npm could not publish ${manifest.name}; the lines above say why`)
 }
 

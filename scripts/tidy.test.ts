@@ -154,7 +154,7 @@ const PURE: ReadonlySet<string> = new Set([
   'light-client',
 ])
 
-/** The entry `@bcos-ts/common/threads` is only for Node.js. */
+/** The entries of `common` for threads and files are only for Node.js. */
 const isPure = (name: string, from: string): boolean =>
   PURE.has(name) && !/^common node:(?:worker_threads|os|fs)$/.test(`${name} ${from}`)
 
@@ -305,7 +305,7 @@ describe('the repository', () => {
     const starters = sourcesOf(name).filter((file) =>
       readFileSync(join(PACKAGES, file), 'utf8').includes("'node:worker_threads'"),
     )
-    expect(starters).toEqual(name === 'common' ? ['common/src/threads.ts'] : [])
+    expect(starters).toEqual(name === 'common' ? [join('common', 'src', 'threads.ts')] : [])
   })
 
   it.each(names)('%s declares exactly the packages it may build on', (name) => {
@@ -356,7 +356,7 @@ describe('the page of configuration', () => {
 
   it('names every key that a node reads', () => {
     const read = [...sourcesOf('node'), ...sourcesOf('protocol')]
-      .filter((file) => /(?:config|ini)\/[a-z]+-(?:config|file)\.ts$/.test(file))
+      .filter((file) => /(?:config|ini)[/\\][a-z]+-(?:config|file)\.ts$/.test(file))
       .flatMap((file) => readFileSync(join(PACKAGES, file), 'utf8').match(READ_KEY) ?? [])
       .map((call) => call.slice(call.indexOf("'") + 1, -1))
     expect(read.length).toBeGreaterThan(40)

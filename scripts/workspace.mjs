@@ -10,7 +10,7 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, isAbsolute, join } from 'node:path'
 
 export const ROOT = join(import.meta.dirname, '..')
 /** Of the packages of this repository. */
@@ -29,10 +29,18 @@ const QUIET = {
   npm_config_update_notifier: 'false',
 }
 
+/** On Windows, npm and the commands of packages are `.cmd` files, which only a shell can start. */
+function spawnCommand(command, args, options) {
+  if (process.platform !== 'win32' || isAbsolute(command)) return spawnSync(command, args, options)
+  // A backslash before a quote would escape it.
+  const quoted = args.map((arg) => `"${arg.replaceAll(/\\+(?="|$)/g, '$&$&').replaceAll('"', '""')}"`)
+  return spawnSync([command, ...quoted].join(' '), [], { ...options, shell: true })
+}
+
 /** Runs a command with our terminal; its exit code. The variables in `env` are added to ours. */
 export function run(command, args, options = {}) {
   const env = { ...process.env, ...QUIET, ...options.env }
-  const { status, error } = spawnSync(command, args, {
+  const { status, error } = spawnCommand(command, args, {
     cwd: ROOT,
     stdio: 'inherit',
     ...options,
@@ -48,7 +56,7 @@ export function run(command, args, options = {}) {
 /** pnpm in the version that package.json names, whether or not the machine has it. */
 export function pnpm(args, options) {
   const { packageManager } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
-  const found = spawnSync('pnpm', ['--version'], { cwd: ROOT, encoding: 'utf8' })
+  const found = spawnCommand('pnpm', ['--version'], { cwd: ROOT, encoding: 'utf8' })
   if (found.status === 0 && `pnpm@${found.stdout.trim()}` === packageManager)
     return run('pnpm', args, options)
   return run('npm', ['exec', '--yes', '--package', packageManager, '--', 'pnpm', ...args], options)

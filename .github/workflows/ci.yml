@@ -17,37 +17,48 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  checks:
-    name: format, lint, types and unused code
-    runs-on: ubuntu-latest
-    timeout-minutes: 10
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@v5
-        with:
-          node-version-file: .nvmrc
-          package-manager-cache: false
-      - run: npm test -- --checks
-
-  tests:
-    name: ${{ matrix.half }} tests ${{ matrix.shard }}
+  readme:
+    name: npm start and npm test on ${{ matrix.os }} with Node.js ${{ matrix.node }}
     strategy:
       fail-fast: false
       matrix:
         include:
-          - { half: short, shard: 1/2 }
-          - { half: short, shard: 2/2 }
-          - { half: long, shard: 1/4 }
-          - { half: long, shard: 2/4 }
-          - { half: long, shard: 3/4 }
-          - { half: long, shard: 4/4 }
+          - { os: ubuntu-latest, node: '20.19' }
+          - { os: ubuntu-latest, node: '24' }
+          - { os: ubuntu-latest, node: '26' }
+          - { os: macos-latest, node: '24' }
+          - { os: windows-latest, node: '24' }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: ${{ matrix.node }}
+          package-manager-cache: false
+      # PowerShell would drop the two hyphens without the quotes.
+      - run: npm start '--' --once
+      - run: npm test
+
+  tests:
+    name: ${{ matrix.tier }} tests ${{ matrix.shard }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { tier: system, shard: 1/2 }
+          - { tier: system, shard: 2/2 }
+          - { tier: long, shard: 1/4 }
+          - { tier: long, shard: 2/4 }
+          - { tier: long, shard: 3/4 }
+          - { tier: long, shard: 4/4 }
     runs-on: ubuntu-latest
     timeout-minutes: 45
     # .ci/run installs Debian packages, so it needs Debian and root. This image has both.
     container:
-      image: node:20-bookworm
+      image: node:24-bookworm
       # Tests kill processes, which an init process must reap. Chromium needs more shared memory than the default.
       # Tests mount small disks and create network namespaces.
       options: --init --shm-size=1g --cap-add=SYS_ADMIN --cap-add=NET_ADMIN --security-opt=apparmor=unconfined
@@ -60,7 +71,7 @@ jobs:
       # Tests call git, which refuses a checkout that belongs to another user.
       - run: chown -R root:root .
       # .ci/run installs rclone, MySQL, MongoDB and Helm with it.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
@@ -75,5 +86,5 @@ jobs:
           curl --fail --silent --show-error --location "$URL" | tar -xz -C "$folder"
           echo "BCOS_TS_ETHEREUM_TESTS=$folder" >> "$GITHUB_ENV"
       - run: >-
-          .ci/run ${{ matrix.half }} --shard=${{ matrix.shard }}
+          .ci/run ${{ matrix.tier }} --shard=${{ matrix.shard }}
           ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '--all' || '' }}

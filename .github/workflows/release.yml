@@ -20,7 +20,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version-file: .nvmrc
       - name: The tag is the version, and the version has a record
         run: |
           version=$(node -p "require('./packages/cli/package.json').version")
@@ -35,7 +35,7 @@ jobs:
     environment: npm
     permissions:
       contents: read
-      # npm signs the provenance with it.
+      # With it, npm proves to the registry that this workflow is the trusted publisher, and signs the provenance.
       id-token: write
     env:
       REGISTRY: https://registry.npmjs.org
@@ -45,12 +45,10 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
-          registry-url: ${{ env.REGISTRY }}
+          node-version-file: .nvmrc
           package-manager-cache: false
       # The registry refuses provenance from another repository than the manifest names.
       - run: node scripts/set-repository.mjs "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - run: npm run release:publish -- --registry "$REGISTRY"
         env:
-          NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
           NPM_CONFIG_PROVENANCE: 'true'

@@ -1,8 +1,8 @@
 // Writes the sources of the site into site/pages: the Markdown files of the repository, the files that they link to, and the error pages.
-import { execFileSync } from 'node:child_process'
-import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join, posix } from 'node:path'
 import { errorPages } from '../error-pages.ts'
+import { listSourceFiles } from '../source-files.ts'
 import { ERRORS, findAddress, locate, rewriteLinks } from './pages.ts'
 import { listSidebars } from './sidebar.ts'
 
@@ -15,10 +15,8 @@ function write(path: string, content: string | Uint8Array): void {
 }
 
 const pages = new Map(
-  execFileSync('git', ['ls-files', '-zco', '--exclude-standard', '*.md'], { cwd: ROOT })
-    .toString()
-    .split('\0')
-    .filter((file) => file !== '' && !file.startsWith('.') && existsSync(join(ROOT, file)))
+  listSourceFiles(ROOT)
+    .filter((file) => file.endsWith('.md') && !file.startsWith('.'))
     .map((file) => [file, readFileSync(join(ROOT, file), 'utf8')]),
 )
 

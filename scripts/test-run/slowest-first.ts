@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
 /**
- * The ends of the paths of slow files, for each half of the tests. Files with many processes alternate with others. A missing
+ * The ends of the paths of slow files, for each tier. Files with many processes alternate with others. A missing
  * or stale line only costs time.
  */
 const SLOW_FILES: Readonly<Record<string, readonly string[]>> = JSON.parse(
@@ -15,7 +15,7 @@ const SLOW_FILES: Readonly<Record<string, readonly string[]>> = JSON.parse(
  */
 export class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const slow = SLOW_FILES[process.env['BCOS_TS_TEST_RUN'] ?? 'short'] ?? []
+    const slow = SLOW_FILES[process.env['BCOS_TS_TEST_RUN'] ?? 'quick'] ?? []
     const rank = ({ moduleId }: TestSpecification): number => {
       const index = slow.findIndex((name) => moduleId.endsWith(`/${name}.test.ts`))
       return index === -1 ? slow.length : index

@@ -8,7 +8,7 @@ const VITEST = join(import.meta.dirname, '..', '..', 'node_modules', 'vitest', '
 const CONFIG = `
 import { SummaryReporter } from ${JSON.stringify(join(import.meta.dirname, 'summary-reporter.ts'))}
 const tags = [{ name: 'long' }, { name: 'processor' }]
-export default { test: { globals: true, tags, reporters: [new SummaryReporter(false)] } }`
+export default { test: { globals: true, tags, reporters: [new SummaryReporter(['quick'])] } }`
 const TESTS = `
 it('runs', () => {})
 it('belongs to the other run', { tags: 'long' }, () => {})

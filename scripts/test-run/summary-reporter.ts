@@ -1,5 +1,6 @@
 import { appendFileSync } from 'node:fs'
 import type { Reporter, TestCase, TestModule } from 'vitest/node'
+import { tierOf } from './tiers.ts'
 
 /** The end of the title of a skipped test, or of one of its suites. */
 const REASON = /\(skipped: (.*?)\)(?: >|$)/
@@ -12,19 +13,19 @@ const CAUSE_LENGTH_MAX = 800
  * `BCOS_TS_COUNTS=FILE` appends the numbers of passed and failed tests to a file, and `BCOS_TS_FAILURES=FILE` the failures.
  */
 export class SummaryReporter implements Reporter {
-  readonly #isLong: boolean
+  readonly #tiers: readonly string[]
   readonly #leftOut: readonly string[]
 
-  /** A run has either the long tests or the others. The rest is not skipped: it belongs to the other run. */
-  constructor(isLong: boolean, leftOut: readonly string[] = []) {
-    this.#isLong = isLong
+  /** The tests of other tiers do not count as skipped, because they belong to another run. */
+  constructor(tiers: readonly string[], leftOut: readonly string[] = []) {
+    this.#tiers = tiers
     this.#leftOut = leftOut
   }
 
   onTestRunEnd(modules: readonly TestModule[]): void {
     const tests = modules
       .flatMap((module) => Array.from(module.children.allTests()))
-      .filter(({ tags }) => tags.includes('long') === this.#isLong)
+      .filter(({ tags }) => this.#tiers.includes(tierOf(tags)))
     const withState = (state: string) => tests.filter((test) => test.result().state === state)
     const skipped = withState('skipped')
     console.log(`${listSlowest(modules)}\n${listOf(skipped)}`)

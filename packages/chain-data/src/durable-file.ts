@@ -12,6 +12,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname } from 'node:path'
+import { syncFile, syncFolder } from '@bcos-ts/common/internal/files'
 
 const MODE_DEFAULT = 0o644
 
@@ -46,16 +47,6 @@ function writeNew(path: string, content: string | Uint8Array, mode: number): voi
   }
 }
 
-/** A new or renamed file is durable only after its folder was synced. */
-export function syncFolder(path: string): void {
-  const folder = openSync(path, 'r')
-  try {
-    fsyncSync(folder)
-  } finally {
-    closeSync(folder)
-  }
-}
-
 /** Renames a file or folder to `PATH.former`. An earlier one of that name gets a number, so nothing is deleted. */
 export function setAside(path: string): void {
   if (!existsSync(path)) return
@@ -68,12 +59,7 @@ export function setAside(path: string): void {
 
 /** Gives a complete file its final name. After a crash that name has the former file or the whole new one. */
 export function publishFile(draft: string, path: string): void {
-  const file = openSync(draft, 'r+')
-  try {
-    fsyncSync(file)
-  } finally {
-    closeSync(file)
-  }
+  syncFile(draft)
   renameSync(draft, path)
   syncFolder(dirname(path))
 }

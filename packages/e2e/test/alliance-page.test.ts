@@ -11,9 +11,10 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { Browser, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { until } from '../../common/test/until.ts'
 import { barriersOf, errorsOf, openBrowser, whyNoBrowser } from '../../web/test/browser.ts'
 import { deployCounter } from '../../web/test/deploy-counter.ts'
-import { Machine, soon } from './alliance/machines.ts'
+import { Machine } from './alliance/machines.ts'
 import { COMMAND } from './chain-kit.ts'
 
 /** Machines of continuous integration can be slow. */
@@ -154,7 +155,7 @@ describe.skipIf(reason !== undefined)(`an alliance in a browser${note}`, () => {
       const old = other.machine.nodeId()
       other.page.once('dialog', (dialog) => void dialog.accept())
       await other.page.getByRole('button', { name: 'Revoke the certificate of bank-b' }).click()
-      await soon('the next node of the organisation is a sealer', async () => {
+      await until('the next node of the organisation is a sealer', async () => {
         const sealers = await machine.ask('getSealerList', 2)
         const next = other.machine.nodeId()
         return next !== old && Array.isArray(sealers) && sealers.includes(next)

@@ -3,8 +3,9 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { decodeInvitation, encodeInvitation, type HistoryEvent } from '@bcos-ts/alliance'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { until } from '../../common/test/until.ts'
 import { createSoftToken, HAS_OPENSC, SOFTHSM } from '../../crypto/test/soft-token.ts'
-import { createMachines, type Machine, type Machines, soon } from './alliance/machines.ts'
+import { createMachines, type Machine, type Machines } from './alliance/machines.ts'
 import { setKeys } from './node-files.ts'
 
 const note = process.platform === 'linux' ? '' : ' (skipped: only Linux has addresses 127.0.1.x)'
@@ -76,7 +77,7 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
       const answers = await Promise.all([b, c].map((one) => one.do('group', 'accept', 'loans')))
       expect(answers.join('')).toContain('loans is group 2')
       for (const machine of [a, b, c]) {
-        await soon('the group runs everywhere', async () => {
+        await until('the group runs everywhere', async () => {
           return (await sealersOf(machine, 2)).length === 3
         })
       }
@@ -146,7 +147,7 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
     'lets a further node observe the groups of its member, until it is removed',
     async () => {
       const [, nodeId = ''] = /node id (\w+)/.exec(await b.do('add-node', 'alliance')) ?? []
-      await soon('it has the blocks of the group', async () => {
+      await until('it has the blocks of the group', async () => {
         const { out } = await b.run('console', 'alliance-2', '-g', '2', '-c', 'getBlockNumber')
         return /[1-9]/.test(out)
       })
@@ -159,7 +160,7 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
         /bank-b.*further node.*online/,
       )
       await b.do('alliance', 'remove-node', nodeId.slice(0, 8))
-      await soon('the others drop it', async () => {
+      await until('the others drop it', async () => {
         return !configOf(a).includes(nodeId) && String(await a.ask('getObserverList', 2)) === ''
       })
       b.script('../alliance-2/stop_all.sh')
@@ -207,7 +208,7 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
         c.script('node0/start.sh')
       }
       restartWith(false)
-      await soon('one hears the other', async () =>
+      await until('one hears the other', async () =>
         (await b.do('alliance', 'members')).includes('online through others'),
       )
       expect((await a.run('doctor', 'alliance')).out).toMatch(
@@ -216,11 +217,11 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
       expect((await b.run('group', 'create', 'pair', '--with', 'bank-c')).err).toContain(
         'no direct connection to bank-c',
       )
-      await soon(
+      await until(
         'the other one knows the group',
         async () => (await c.run('group', 'accept', 'pair')).exitCode === 0,
       )
-      await soon('only that group has stopped', async () => {
+      await until('only that group has stopped', async () => {
         const list = await b.do('group', 'list')
         return (
           list.includes('pair has stopped: bank-c is running without a connection') &&
@@ -228,11 +229,11 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
         )
       })
       restartWith(true)
-      await soon('the pair is connected', async () =>
+      await until('the pair is connected', async () =>
         /pair[^\n:]*running/.test(await b.do('group', 'list')),
       )
       await b.do('account', 'register', `0x${'cd'.repeat(20)}`, '--groups', 'pair')
-      await soon('it has made a block', async () => Number(await c.ask('getBlockNumber', 3)) > 0)
+      await until('it has made a block', async () => Number(await c.ask('getBlockNumber', 3)) > 0)
       for (const [machine, address] of cuts) machine.cutOff(address, 'del')
     },
     LONG_MS,
@@ -284,7 +285,7 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
     writeFileSync(join(node, 'config.ini.reload_network'), '')
     const log = join(node, 'log')
     const refusal = new RegExp(`Connect failed.*${peer}`)
-    await soon('the member refuses the stranger', () =>
+    await until('the member refuses the stranger', () =>
       readdirSync(log).some((name) => refusal.test(readFileSync(join(log, name), 'utf8'))),
     )
     stranger.script('stop_all.sh')
@@ -295,10 +296,10 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
     async () => {
       const invitation = await c.do('alliance', 'invite', 'bank-e')
       const words = await e.startJoining(invitation)
-      await soon('the fourth is a sealer', async () => (await sealersOf(a, 1)).length === 4)
+      await until('the fourth is a sealer', async () => (await sealersOf(a, 1)).length === 4)
       b.script('node0/stop.sh')
       await admit(e, { words, name: 'bank-e', by: [a, c, d] })
-      await soon('the fifth is a sealer', async () => (await sealersOf(e, 1)).length === 5)
+      await until('the fifth is a sealer', async () => (await sealersOf(e, 1)).length === 5)
       b.script('node0/start.sh')
     },
     LONG_MS,
@@ -310,19 +311,19 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
       const old = c.nodeId()
       expect(await a.do('alliance', 'revoke', 'bank-c')).toContain('1 of 3 members')
       expect(await c.do('alliance', 'revoke', 'bank-c')).toContain('The certificate is revoked')
-      await soon('all nodes refuse the certificate', () =>
+      await until('all nodes refuse the certificate', () =>
         [a, b, d, e].every((one) => new RegExp(`crl\\.0=${old}`).test(configOf(one))),
       )
-      await soon('its organisation has another node', () => c.nodeId() !== old)
+      await until('its organisation has another node', () => c.nodeId() !== old)
       const next = c.nodeId()
       for (const group of [1, 2]) {
-        await soon(`the next node is a sealer of group ${group}`, async () => {
+        await until(`the next node is a sealer of group ${group}`, async () => {
           return (await sealersOf(a, group)).includes(next)
         })
         expect(await sealersOf(a, group)).not.toContain(old)
       }
       expect(await a.ask('getNodeIDList', 1)).not.toContain(old)
-      await soon('its organisation reads the log again', async () => {
+      await until('its organisation reads the log again', async () => {
         const { exitCode, out } = await c.run('alliance', 'members')
         return exitCode === 0 && out.includes(next.slice(0, 8)) && !out.includes('Problem')
       })
@@ -338,7 +339,7 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
         'network namespaces need root and the ip command: apt-get install iproute2',
       )
       c.readdress('10.77.0.3', '10.77.0.33')
-      await soon('the others use the new address', () => configOf(a).includes('=10.77.0.33:'))
+      await until('the others use the new address', () => configOf(a).includes('=10.77.0.33:'))
       expect(configOf(a)).not.toContain('=10.77.0.3:')
     },
     LONG_MS,
@@ -350,7 +351,7 @@ describe.skipIf(note !== '')(`an alliance${note}`, () => {
       expect(await a.do('alliance', 'remove', 'bank-e')).toContain('1 of 3')
       await Promise.all([b, c].map((one) => one.do('alliance', 'remove', 'bank-e')))
       const removed = e.nodeId()
-      await soon('the removed node is not allowed any more', () =>
+      await until('the removed node is not allowed any more', () =>
         [a, b, c, d].every((machine) => !configOf(machine).includes(removed)),
       )
       expect(await sealersOf(a, 1)).toHaveLength(4)

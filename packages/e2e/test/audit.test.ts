@@ -13,6 +13,7 @@ import { systemClock, to0x, toHex, utf8 } from '@bcos-ts/common'
 import { addressOf } from '@bcos-ts/sdk'
 import type { Browser, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { until } from '../../common/test/until.ts'
 import {
   barriersOf,
   cutTablesOf,
@@ -21,7 +22,7 @@ import {
   whyNoBrowser,
 } from '../../web/test/browser.ts'
 import { type Banks, GROUP, startBanks } from './alliance/banks.ts'
-import { type Machine, soon } from './alliance/machines.ts'
+import { type Machine } from './alliance/machines.ts'
 import { COMMAND } from './chain-kit.ts'
 
 const DEADLINE_MS = 300_000
@@ -39,7 +40,7 @@ const pictures = process.env['BCOS_TS_SCREENSHOTS']
 /** The day and the time in the zone of the browser. */
 const localOf = (ms: number): readonly string[] =>
   new Date(ms + ZONE.ms).toISOString().slice(0, 19).split('T')
-const nextSecond = (ms: number) => soon('a second passes', () => systemClock.nowMs() > ms + 1100)
+const nextSecond = (ms: number) => until('a second passes', () => systemClock.nowMs() > ms + 1100)
 
 describe.skipIf(reason !== undefined)(
   `a regulator's viewer${reason ? ` (skipped: ${reason})` : ''}`,
@@ -89,7 +90,7 @@ describe.skipIf(reason !== undefined)(
       await nextSecond(wanted[2]!.timeMs)
       await banks.pay(treasury, china, 6_000_000, 'after the period')
       const height = await banks.client.request('getBlockNumber')
-      await soon(
+      await until(
         'the regulator has all blocks',
         async () => (await regulator.ask('getBlockNumber', GROUP)) === height,
       )

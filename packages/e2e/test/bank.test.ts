@@ -21,12 +21,15 @@ async function expectNoFault(seed: number, happenings: readonly string[]): Promi
 
 describe('the bank', () => {
   it.each([
-    [14, ['payment token', 'proof']],
     [22, ['decision', 'flood']],
-    [34, ['payment hidden']],
-    [42, ['payment bridged', 'relay']],
     [45, ['payment coin', 'payment wrapped']],
   ])('keeps every promise with seed %i', expectNoFault)
+
+  it.each([
+    [14, ['payment token', 'proof']],
+    [34, ['payment hidden']],
+    [42, ['payment bridged', 'relay']],
+  ])('keeps every promise with seed %i', { tags: 'system' }, expectNoFault)
 
   it.each([
     [1, ['node restore', 'seat exchange', 'seat newKey', 'seat newAccount']],

@@ -27,13 +27,14 @@ import {
   whyNoDatabaseServer,
 } from '@bcos-ts/testing/servers'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { until } from '../../common/test/until.ts'
 import { issueNodeCertificates } from '../../provision/src/alliance/node-certificates.ts'
 import {
   buildEarlierRelease,
   EARLIER_RELEASE,
   hasEarlierRelease,
 } from './alliance/earlier-release.ts'
-import { Machine, soon } from './alliance/machines.ts'
+import { Machine } from './alliance/machines.ts'
 import { Payments } from './alliance/payments.ts'
 import { COMMAND } from './chain-kit.ts'
 
@@ -66,7 +67,7 @@ function clientOf(machine: Machine, groupId = GROUP): Client {
 /** Waits until both groups have exactly these sealers. */
 async function sealersAre(nodeIds: readonly string[]): Promise<void> {
   for (const client of [clientOf(a, 1), clientOf(a)]) {
-    await soon(
+    await until(
       'the group has the sealers',
       async () =>
         (await client.getSealerList().catch((): readonly string[] => [])).toSorted().join() ===
@@ -78,7 +79,7 @@ async function sealersAre(nodeIds: readonly string[]): Promise<void> {
 async function follows(machine: Machine): Promise<void> {
   const height = await clientOf(machine === a ? b : a).getBlockNumber()
   const client = clientOf(machine)
-  await soon(
+  await until(
     'the node gets new blocks',
     async () => (await client.getBlockNumber().catch(() => 0)) > height,
   )
@@ -111,7 +112,7 @@ async function formAlliance(): Promise<void> {
   )
   await Promise.all(
     all.slice(1).map(async (one) => {
-      await soon('it is asked', async () => (await viewOf(one)).groups.length > 0)
+      await until('it is asked', async () => (await viewOf(one)).groups.length > 0)
       await one.do('group', 'accept', 'payments')
     }),
   )
@@ -123,7 +124,7 @@ async function startPayments(): Promise<void> {
     [d, ofD],
     [c, payer],
   ] as const) {
-    await soon(
+    await until(
       'it runs the group',
       async () => (await viewOf(machine)).groups[0]?.chain !== undefined,
     )
@@ -239,7 +240,7 @@ describe.skipIf(note !== '')(
         portsOf(NAMES.length),
       )
       const [, standby = ''] = /node id (\w+)/.exec(added) ?? []
-      await soon('the standby has the blocks', async () => {
+      await until('the standby has the blocks', async () => {
         const { blockNumber, peers } = await clientOf(a).getSyncStatus()
         return peers.some((peer) => peer.nodeId === standby && peer.blockNumber >= blockNumber)
       })
@@ -266,7 +267,7 @@ describe.skipIf(note !== '')(
       })
       await script(d, 'agent/stop.sh')
       await script(d, 'agent/start.sh')
-      await soon('its agent knows the groups', async () => (await viewOf(d)).groups.length > 0)
+      await until('its agent knows the groups', async () => (await viewOf(d)).groups.length > 0)
       expect(await d.do('index', 'payments', 'alliance', '--group', 'payments')).toContain('bank-c')
       const { items } = await clientOf(d).index.balances({ holder: ofD.address })
       expect(items).toMatchObject([{ amount: '777777' }])
@@ -277,7 +278,7 @@ describe.skipIf(note !== '')(
       await payments.stop()
       const [{ index }, height] = [clientOf(regulator), await clientOf(a).getBlockNumber()]
       const last = await clientOf(regulator).waitForReceipt(payments.acknowledged.at(-1)!)
-      await soon(
+      await until(
         'the index is complete',
         async () => (await index.status()).indexedBlock >= Math.max(height, last.blockNumber),
       )

@@ -5,17 +5,10 @@ import { fromHex, systemRandom } from '@bcos-ts/common'
 import { generateAccount } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
-import { eventually } from '../../common/test/until.ts'
+import { eventually, until } from '../../common/test/until.ts'
 import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { over, questionsFor } from './scenario/clients.ts'
-import {
-  evenHeight,
-  type Member,
-  mine,
-  type Network,
-  soon,
-  startNetwork,
-} from './scenario/network.ts'
+import { evenHeight, type Member, mine, type Network, startNetwork } from './scenario/network.ts'
 
 /** Creates a contract that emits a log with topic 1. */
 const EMITTER = fromHex('67600160006000a10060005260086018f3')
@@ -80,9 +73,9 @@ describe('a group with its own thread', () => {
       const { blockNumber } = await client.send(account, { to, data: new Uint8Array(0) })
       sent.push(blockNumber)
     }
-    await soon('all events', async () => events.length >= sent.length)
+    await until('all events', async () => events.length >= sent.length)
     expect(events).toEqual(sent)
-    await soon('the last block', async () => blocks.at(-1) === sent.at(-1))
+    await until('the last block', async () => blocks.at(-1) === sent.at(-1))
     await client.close()
     const metrics = await (await fetch(`http://127.0.0.1:${apart.ports.rpc}/metrics`)).text()
     expect(metrics).toMatch(

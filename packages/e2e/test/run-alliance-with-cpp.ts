@@ -11,7 +11,8 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { argv, exit, stdout } from 'node:process'
 import { Client, Tables, type Transport } from '@bcos-ts/sdk'
-import { createMachines, type Machine, soon } from './alliance/machines.ts'
+import { until } from '../../common/test/until.ts'
+import { createMachines, type Machine } from './alliance/machines.ts'
 import { account } from './load.ts'
 
 const GROUPS = [1, 2]
@@ -61,7 +62,7 @@ async function check(what: string, all: readonly Machine[]): Promise<void> {
     await tables.create(name, 'name', ['price'])
     await tables.insert(name, 'apple', { price: '3' })
     const height = await heightOf(a, group)
-    await soon(`all nodes have block ${height} of group ${group}`, async () => {
+    await until(`all nodes have block ${height} of group ${group}`, async () => {
       const heights = await Promise.all(all.map((machine) => heightOf(machine, group)))
       return heights.every((one) => one >= height)
     })
@@ -77,7 +78,7 @@ async function check(what: string, all: readonly Machine[]): Promise<void> {
 }
 
 async function sealersAre(names: string, all: readonly Machine[]): Promise<void> {
-  await soon(`${names} seal group 1`, async () => {
+  await until(`${names} seal group 1`, async () => {
     const sealers = await a.ask('getSealerList', 1)
     const ids = all.map((machine) => machine.nodeId())
     return Array.isArray(sealers) && ids.every((id) => sealers.includes(id))
@@ -97,7 +98,7 @@ function useCppNode({ folder }: Machine, file: string): void {
 async function revoke(machine: Machine, name: string): Promise<void> {
   const old = machine.nodeId()
   await machine.do('alliance', 'revoke', name)
-  await soon(`the old node of ${name} is refused, and the next one connected`, async () => {
+  await until(`the old node of ${name} is refused, and the next one connected`, async () => {
     const [next, observer] = [machine.nodeId(), machine === c ? a : c]
     const ids = await observer.ask('getNodeIDList', 1)
     return next !== old && Array.isArray(ids) && ids.includes(next) && !ids.includes(old)
@@ -112,7 +113,7 @@ try {
   await a.do('group', 'create', 'loans', '--with', 'bank-b,bank-c')
   await Promise.all([b, c].map((machine) => machine.do('group', 'accept', 'loans')))
   await sealersAre('three organisations', [a, b, c])
-  await soon('the account is an operator in both groups', async () => {
+  await until('the account is an operator in both groups', async () => {
     return (await a.run('account', 'register', account.address, '--groups', '1,2')).exitCode === 0
   })
   await check('only bcos-ts', [a, b, c])
@@ -130,7 +131,7 @@ try {
   c.script('node0/stop.sh')
   c.script('node0/start.sh')
   await sealersAre('four organisations', [a, b, c, d])
-  await soon('the C++ node is connected to the fourth', async () => {
+  await until('the C++ node is connected to the fourth', async () => {
     const ids = await c.ask('getNodeIDList', 1)
     return Array.isArray(ids) && ids.includes(d.nodeId())
   })

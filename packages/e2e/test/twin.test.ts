@@ -13,8 +13,9 @@ import { compiledContract } from '@bcos-ts/relay'
 import { Client, Contract, everyItem, generateAccount, httpTransport } from '@bcos-ts/sdk'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { until } from '../../common/test/until.ts'
 import { type Cable, layCable } from './alliance/cable.ts'
-import { Machine, soon } from './alliance/machines.ts'
+import { Machine } from './alliance/machines.ts'
 import { Payments } from './alliance/payments.ts'
 import { type AnyServer, startServer, type System, whyNoServer } from './use-database.ts'
 
@@ -53,7 +54,7 @@ function editTwin(from: string, to: string): void {
 /** One payment may have had its votes already. */
 async function paymentsGoOn(): Promise<void> {
   const count = payments.acknowledged.length
-  await soon('payments go on', () => payments.acknowledged.length > count + 1)
+  await until('payments go on', () => payments.acknowledged.length > count + 1)
 }
 
 const obstacle = whyNoServer(SYSTEM)
@@ -125,7 +126,7 @@ describe.skipIf(note !== '')(`twins${note}`, { timeout: LONG_MS }, () => {
     )
     await b.joined()
     await b.do('group', 'create', 'payments', '--with', 'bank-a')
-    await soon('both are asked', async () =>
+    await until('both are asked', async () =>
       (await Promise.all(SITES.map(viewOf))).every(({ groups }) => groups.length > 0),
     )
     expect((await a.run('group', 'accept', 'payments', '--folder', 'alliance-2')).err).toContain(
@@ -135,7 +136,7 @@ describe.skipIf(note !== '')(`twins${note}`, { timeout: LONG_MS }, () => {
       (await a.run('group', 'create', 'coins', '--ethereum', '7001', '--folder', 'alliance-2')).err,
     ).toContain('this twin waits')
     await a.do('group', 'accept', 'payments')
-    await soon('the group runs', async () => (await viewOf(PARTNER)).groups[0]?.chain !== undefined)
+    await until('the group runs', async () => (await viewOf(PARTNER)).groups[0]?.chain !== undefined)
     await b.do('account', 'register', payer.address)
     const { abi, code } = await compiledContract('Token', 'standard')
     token = (
@@ -156,8 +157,8 @@ describe.skipIf(note !== '')(`twins${note}`, { timeout: LONG_MS }, () => {
       await paymentsGoOn()
       expect(await clientOf(SECOND).getSealerList()).toContain(a.nodeId())
       cable.setCut(false)
-      await soon('the first one waits', () => waits(FIRST))
-      await soon(
+      await until('the first one waits', () => waits(FIRST))
+      await until(
         'the members know the address',
         async () =>
           (await viewOf(PARTNER)).members[0]?.endpoint === `127.0.0.1:${portsOf(SECOND)[0]}`,
@@ -168,26 +169,26 @@ describe.skipIf(note !== '')(`twins${note}`, { timeout: LONG_MS }, () => {
   it('both get the next key', async () => {
     const old = a.nodeId()
     await connectAgent(join(parent, waits(FIRST) ? SECOND : FIRST)).revoke({ node: old })
-    await soon('both have it', () =>
+    await until('both have it', () =>
       [FIRST, SECOND].every(
         (site) =>
           read(site, 'node0/conf/node.nodeid') !== old &&
           !read(site, 'agent/memory.json').includes('nextNode'),
       ),
     )
-    await soon('it seals', async () =>
+    await until('it seals', async () =>
       (await clientOf(PARTNER).getSealerList()).includes(a.nodeId()),
     )
     expect(read(SECOND, 'node0/conf/node.nodeid')).toBe(a.nodeId())
   })
 
   it('change over when a site freezes, and that site waits when it returns', async () => {
-    await soon('one waits', () => waits(FIRST) !== waits(SECOND))
+    await until('one waits', () => waits(FIRST) !== waits(SECOND))
     const [running, next] = waits(FIRST) ? [SECOND, FIRST] : [FIRST, SECOND]
     const pids = ['node0/node.pid', 'agent/agent.pid'].map((file) => Number(read(running, file)))
     for (const pid of pids) process.kill(pid, 'SIGSTOP')
     await paymentsGoOn().finally(() => pids.forEach((pid) => process.kill(pid, 'SIGCONT')))
-    await soon('it waits', () => waits(running))
+    await until('it waits', () => waits(running))
     expect(await clientOf(next).getSealerList()).toHaveLength(2)
   })
 
@@ -198,12 +199,12 @@ describe.skipIf(note !== '')(`twins${note}`, { timeout: LONG_MS }, () => {
     const client = clientOf(PARTNER)
     const height = await client.getBlockNumber()
     await b.do('group', 'leave', 'payments')
-    await soon(
+    await until(
       'the group is closed',
       async () => (await client.node.queryGroupStatus(2)).status === 'DELETED',
     )
     await b.do('group', 'past', 'Payments')
-    await soon('the index answers', () =>
+    await until('the index answers', () =>
       client.index.status().then(
         ({ indexedBlock }) => indexedBlock >= height,
         () => false,

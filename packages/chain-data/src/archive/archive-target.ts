@@ -1,7 +1,7 @@
 import { renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { syncFolder } from '@bcos-ts/common/internal/files'
 import { archivesAmong, type ArchivedRange, archivesIn } from '@bcos-ts/storage-crud/archive'
-import { syncFolder } from '../durable-file.ts'
 import { failedWrite, makeFolder } from '../target-folder.ts'
 import { isBucketAddress } from './s3-address.ts'
 import { S3Bucket, type UploadProgress } from './s3-bucket.ts'

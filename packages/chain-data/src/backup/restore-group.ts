@@ -5,6 +5,7 @@
 import { renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { fromHex, toHex } from '@bcos-ts/common'
+import { syncFolder } from '@bcos-ts/common/internal/files'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { ChainCheck } from '@bcos-ts/ledger'
 import { DEFAULT_RULES, genesisHash, type GenesisParameters } from '@bcos-ts/protocol'
@@ -12,7 +13,7 @@ import type { RowsOfKey, StorageEngine } from '@bcos-ts/protocol/ports'
 import { InvalidBackupError } from '@bcos-ts/storage-crud'
 import { assertKnownFiles, levelEngine } from '@bcos-ts/storage-crud/level'
 import { counted, writeDraft } from '../draft.ts'
-import { setAside, syncFolder } from '../durable-file.ts'
+import { setAside } from '../durable-file.ts'
 import type { DataEncryption } from '../encryption/data-encryption.ts'
 import {
   assertStopped,

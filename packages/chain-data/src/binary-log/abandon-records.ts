@@ -1,6 +1,7 @@
 import { copyFileSync, mkdirSync, renameSync, statSync, truncateSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { publishFile, setAside, syncFolder } from '../durable-file.ts'
+import { syncFolder } from '@bcos-ts/common/internal/files'
+import { publishFile, setAside } from '../durable-file.ts'
 import { binaryLogOf } from '../former-node.ts'
 import { hashIn } from './binary-log.ts'
 import { LogFolder } from './log-folder.ts'

@@ -14,10 +14,11 @@ import {
   textToBytes,
   toHex,
 } from '@bcos-ts/common'
+import { syncFolder } from '@bcos-ts/common/internal/files'
 import { SystemTableName as Name, type VersionRules } from '@bcos-ts/protocol'
 import type { TableChanges, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { StorageWriteError } from '@bcos-ts/storage-crud'
-import { replaceFile, setAside, syncFolder } from '../durable-file.ts'
+import { replaceFile, setAside } from '../durable-file.ts'
 import { binaryLogNoteOf, binaryLogOf } from '../former-node.ts'
 import { FILE_START, LogFolder } from './log-folder.ts'
 import { encodeRecord } from './log-record.ts'

@@ -5,6 +5,7 @@
 import { renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { assert, equalBytes, silentLogger, toHex, whenLoaded } from '@bcos-ts/common'
+import { syncFolder } from '@bcos-ts/common/internal/files'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { ChainCheck, openBlockStore, OtherGenesisError } from '@bcos-ts/ledger'
 import {
@@ -25,7 +26,7 @@ import type {
 import { archivedStorage } from '@bcos-ts/storage-crud/archive'
 import { openArchive } from '../archive/open-archive.ts'
 import { counted, writeDraft } from '../draft.ts'
-import { setAside, syncFolder } from '../durable-file.ts'
+import { setAside } from '../durable-file.ts'
 import { DatabaseNotEmptyError, MoveFailedError } from '../errors.ts'
 import { assertStopped, databaseOf, recordParts, withData } from '../group-data.ts'
 import { digestOf, RowsDigest } from '../rows-digest.ts'

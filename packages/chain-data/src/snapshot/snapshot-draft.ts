@@ -2,6 +2,7 @@ import { existsSync, renameSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { assert, concatBytes, fromHex, toHex, utf8 } from '@bcos-ts/common'
+import { syncFolder } from '@bcos-ts/common/internal/files'
 import {
   FalseSnapshotError,
   firstBlockRow,
@@ -21,7 +22,6 @@ import {
 import { levelEngine } from '@bcos-ts/storage-crud/level'
 import { rowsOfPiece, withBlocks } from '@bcos-ts/storage-crud/snapshot'
 import { counted, writeDraft } from '../draft.ts'
-import { syncFolder } from '../durable-file.ts'
 import { withData } from '../group-data.ts'
 import { openPiece } from './piece-files.ts'
 

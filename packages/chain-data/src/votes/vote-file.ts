@@ -10,8 +10,9 @@ import {
   type Startable,
   toHex,
 } from '@bcos-ts/common'
+import { syncFolder } from '@bcos-ts/common/internal/files'
 import type { ConsensusType, NodeId } from '@bcos-ts/protocol'
-import { replaceFile, syncFolder } from '../durable-file.ts'
+import { replaceFile } from '../durable-file.ts'
 
 const SLOTS = 2
 const COUNTER_BYTES = 8

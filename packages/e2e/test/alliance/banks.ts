@@ -16,7 +16,8 @@ import {
 } from '@bcos-ts/sdk'
 import { compileContract, sourcesOfFile } from '@bcos-ts/solidity'
 import { reservePorts } from '@bcos-ts/testing/servers'
-import { Machine, soon } from './machines.ts'
+import { until } from '../../../common/test/until.ts'
+import { Machine } from './machines.ts'
 
 const SOURCE = `// SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.20;
@@ -85,7 +86,7 @@ export async function startBanks(parent: string, machines: Machine[]): Promise<B
   const terms = ['--with', 'bank-b', '--observers', 'regulator', '--documents']
   await a.do('group', 'create', 'payments', ...terms)
   await Promise.all([b, regulator].map((machine) => machine.do('group', 'accept', 'payments')))
-  await soon('the group runs', async () =>
+  await until('the group runs', async () =>
     (await Promise.all(machines.map((one) => one.ask('getBlockNumber', GROUP)))).every(Boolean),
   )
   const [china, treasury, trade] = [

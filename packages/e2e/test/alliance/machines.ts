@@ -13,6 +13,7 @@ import { text } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import type { Outcome } from '../../../cli/test/support.ts'
+import { until } from '../../../common/test/until.ts'
 import { COMMAND } from '../chain-kit.ts'
 
 const COUNT = 6
@@ -50,7 +51,7 @@ function removeNamespaces(): false {
 }
 
 /** Waits for a condition. Counts attempts, because a busy machine needs seconds for each. */
-export async function soon(what: string, holds: () => Promise<boolean> | boolean): Promise<void> {
+export async function until(what: string, holds: () => Promise<boolean> | boolean): Promise<void> {
   for (let tries = 0; tries < TRIES; tries++) {
     if (await holds()) return
     await sleep(200)
@@ -132,7 +133,7 @@ export class Machine {
     this.#joining = once(child, 'close').then(async () => {
       return { exitCode: child.exitCode ?? -1, out, err: await err }
     })
-    await soon('the candidate sees its words', () => {
+    await until('the candidate sees its words', () => {
       return child.exitCode !== null || out.includes('Your words: ')
     })
     return /Your words: (.*)/.exec(out)?.[1] ?? ''

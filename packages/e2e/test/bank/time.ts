@@ -64,8 +64,9 @@ export class SimulatedTime implements Time {
   }
 }
 
-/** Both must pass, because threads and sockets work in real time. */
-const STUCK = { simulatedMs: 60_000, realMs: 30_000 }
+/** Threads and sockets work in real time, so real pauses follow the simulated wait. A busy machine stretches them. */
+const STUCK = { simulatedMs: 60_000, realPauses: 1200 }
+const POLL_MS = 25
 
 /** Throws a violation of the rule `progress` when the condition never holds. */
 export async function until(
@@ -73,12 +74,12 @@ export async function until(
   what: string,
   holds: () => boolean | Promise<boolean>,
 ): Promise<void> {
-  const [startMs, realStartMs] = [time.nowMs(), performance.now()]
+  const startMs = time.nowMs()
+  let realPauses = 0
   while (!(await holds())) {
     const isLate = time.nowMs() - startMs > STUCK.simulatedMs
-    if (isLate && performance.now() - realStartMs > STUCK.realMs) {
+    if (isLate && (realPauses += 1) > STUCK.realPauses)
       throw new Violation('progress', `it never happens that ${what}`)
-    }
-    await sleep(time, 25)
+    await sleep(isLate ? systemTimers : time, POLL_MS)
   }
 }

@@ -22,13 +22,23 @@ const blocksFor = (page: string): readonly (readonly string[])[] =>
     .map(commandsOf)
 
 const [
-  [fromGit = '', dev = ''] = [],
   [pack = ''] = [],
+  [fromArchive = '', dev = ''] = [],
   withManagers = [],
+  [fromGit = ''] = [],
   [installGlobal = ''] = [],
 ] = blocksFor(guide('install'))
 const [packOfGuide, createProject = []] = blocksFor(GETTING_STARTED)
 const [[installKoffi = ''] = []] = blocksFor(guide('keys-in-hardware'))
+
+/** npm 12 refuses git addresses and install scripts by default, and needs a newer Node.js than the project. */
+const INSTALL_NPM_12 = `npm install npm@12 node-${process.platform}-${process.arch}@24`
+/** npm looks for the settings of the machine beside the Node.js that runs it. */
+const USE_NPM_12 = [
+  'export npm_config_globalconfig="$(npm config get globalconfig)"',
+  'export PATH="$PWD/../npm-12/node_modules/.bin:$PATH"',
+  'npm --version | grep -q ^12',
+].join(' && ')
 
 /** Yarn 4 does not read the settings of npm. */
 const YARN_4 = [
@@ -67,14 +77,20 @@ describe('an empty project', { timeout: TIMEOUT_MS }, () => {
   beforeAll(async () => {
     symlinkSync(ROOT, join(shell.root, 'bcos-ts'))
     await run(ROOT, pack.replace('..', shell.root))
+    await project('npm-12')
+    await run('npm-12', INSTALL_NPM_12)
   }, TIMEOUT_MS)
 
   afterAll(() => shell.close(), TIMEOUT_MS)
 
-  it.concurrent('gets a working command from a git address', async (test) => {
-    await project('from-git')
-    await run('from-git', fromGit)
-    const reader = await Reader.during(test, modulesOf('from-git'))
+  it.concurrent.for([
+    ['from-git', fromGit],
+    ['from-git-with-npm-12', `${USE_NPM_12} && ${fromGit}`],
+    ['from-archive-with-npm-12', `${USE_NPM_12} && ${fromArchive}`],
+  ] as const)('gets a working command: %s', async ([name, install], test) => {
+    await project(name)
+    await run(name, install)
+    const reader = await Reader.during(test, modulesOf(name))
     await reader.type('bcos-ts build-chain -l 127.0.0.1:4 -o demo-chain -p 30300,20200,8545')
     test.expect(await reader.type('bcos-ts demo --once')).toContain('same hash on all nodes')
     test.expect(await reader.type(dev)).toContain('JSON-RPC')

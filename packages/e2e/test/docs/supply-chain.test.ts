@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import { Client, Documents, httpTransport } from '@bcos-ts/sdk'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { until } from '../../../common/test/until.ts'
 import { errorsOf, openBrowser, whyNoBrowser } from '../../../web/test/browser.ts'
-import { soon } from '../alliance/machines.ts'
 import { blocksOf, isLeftOut, ROOT } from './blocks.ts'
 import { filesIn, packetsOf, placesWith } from './leaks.ts'
 import { SUPPLY_CHAIN } from './pages.ts'
@@ -91,7 +91,7 @@ describe('supply-chain finance', () => {
   it('works as the guide says, from an empty folder', async () => {
     await reader.follow(blocks, async (block) => {
       if (block.language === 'text')
-        await soon('all nodes are up to date', () => haveAllArrived().catch(() => false))
+        await until('all nodes are up to date', () => haveAllArrived().catch(() => false))
       return reader.perform(block)
     })
     expect(readFileSync(pathOf('buyer/invoice.txt'))).toEqual(

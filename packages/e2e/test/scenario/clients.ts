@@ -16,7 +16,8 @@ import {
   Governance,
   type RpcError,
 } from '@bcos-ts/sdk'
-import { type Json, type Member, mine, type Network, soon } from './network.ts'
+import { until } from '../../../common/test/until.ts'
+import { type Json, type Member, mine, type Network } from './network.ts'
 import { type RecordedBlock, secretKeyOf } from './recording.ts'
 import type { Difference } from './replay-steps.ts'
 
@@ -155,15 +156,15 @@ export async function hearEvents(network: Network, recorded: number): Promise<re
     onError: () => {},
   })
   const blocks = client.watchBlocks((number) => void numbers.push(number), { onError: () => {} })
-  await soon('all recorded events', async () => heard.length >= recorded)
+  await until('all recorded events', async () => heard.length >= recorded)
   await emit()
-  await soon('a new event', async () => heard.length > recorded)
+  await until('a new event', async () => heard.length > recorded)
   await second.killAndRestart()
   await emit()
-  await soon('an event after a lost connection', async () => heard.length > recorded + 1)
+  await until('an event after a lost connection', async () => heard.length > recorded + 1)
   network.journal.steps.push('events: history', 'events: live', 'events: after a lost connection')
   const height = await client.getBlockNumber()
-  await soon('all new blocks', async () => numbers.at(-1) === height)
+  await until('all new blocks', async () => numbers.at(-1) === height)
   const [start = 0] = numbers
   const expected = Array.from({ length: height - start + 1 }, (_, index) => start + index)
   if (!isDeepStrictEqual(numbers, expected)) throw new Error(`blocks came as ${numbers.join()}`)
@@ -188,7 +189,7 @@ export async function exchangeMessages(network: Network): Promise<void> {
   receiver.amop.subscribePrivate('secret', key, ({ payload }) => payload.toReversed())
   sender.amop.publishPrivate('secret', [standardSuite.keyPair(key).publicKey])
 
-  await soon('the topic is known', async () => {
+  await until('the topic is known', async () => {
     const peers: readonly { readonly Topic: readonly string[] }[] = Object(
       await first.ask('getPeers', 1),
     )
@@ -196,10 +197,10 @@ export async function exchangeMessages(network: Network): Promise<void> {
   })
   const thanks = new TextDecoder().decode(await sender.amop.send('fruit', 'apple'))
   await sender.amop.broadcast('fruit', 'pear')
-  await soon('both messages', async () => told.length === 2)
+  await until('both messages', async () => told.length === 2)
   if (thanks !== 'thanks' || told.join() !== 'apple,pear') throw new Error(`heard ${told.join()}`)
   let answer: Uint8Array | undefined
-  await soon('the subscriber is checked', async () => {
+  await until('the subscriber is checked', async () => {
     answer = await sender.amop.sendPrivate('secret', utf8('abc')).catch(() => undefined)
     return answer !== undefined
   })

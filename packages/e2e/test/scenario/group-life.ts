@@ -1,16 +1,8 @@
 /** Groups that are made, stopped, removed and recovered while the network runs. */
 import { isDeepStrictEqual } from 'node:util'
 import { systemRandom } from '@bcos-ts/common'
-import {
-  evenHeight,
-  type Json,
-  makeGroup,
-  type Member,
-  mine,
-  type Network,
-  soon,
-  succeed,
-} from './network.ts'
+import { until } from '../../../common/test/until.ts'
+import { evenHeight, type Json, makeGroup, type Member, mine, type Network, succeed } from './network.ts'
 import { readGroup2, readManagement, readNodeIds, Translation } from './recording.ts'
 import type { Difference } from './replay-steps.ts'
 
@@ -61,7 +53,7 @@ function inOrder(answer: Json): Json {
 async function mineRecorded(member: Member): Promise<void> {
   for (const { number, transactions } of readGroup2().slice(1, 3)) {
     for (const { raw } of transactions) await member.ask('sendRawTransaction', RECORDED_GROUP, raw)
-    await soon(`block ${number} of the group`, async () => {
+    await until(`block ${number} of the group`, async () => {
       return (await member.heightOf(RECORDED_GROUP)) >= number
     })
   }

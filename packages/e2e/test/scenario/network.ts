@@ -6,6 +6,7 @@ import { standardSuite } from '@bcos-ts/crypto'
 import { generateAccount } from '@bcos-ts/sdk'
 import { type ChannelTransport, channelTransport } from '@bcos-ts/sdk/channel'
 import { expect } from 'vitest'
+import { until } from '../../../common/test/until.ts'
 import type { NodeProcess } from '../../../provision/src/local-chain/node-process.ts'
 import { postText } from '../../../sdk/test/plain-http.ts'
 import { allowManagement, setBlockInterval, startTestChain, type TestChain } from '../chain-kit.ts'
@@ -13,8 +14,6 @@ import { setKeys } from '../node-files.ts'
 
 export type Json = Readonly<Record<string, unknown>>
 
-const SOON_MS = 60_000
-const POLL_MS = 10
 
 /** Everything that was done and compared. */
 export class Journal {
@@ -85,7 +84,7 @@ export class Member {
   async killAndRestart(): Promise<void> {
     await this.process.kill()
     this.process.start()
-    await soon(`${this.process.name} is back`, async () => (await this.heightOf(1)) >= 0)
+    await until(`${this.process.name} is back`, async () => (await this.heightOf(1)) >= 0)
   }
 
   /** How an application connects. */
@@ -168,20 +167,11 @@ export async function succeed(
   if (code !== '0x0') throw new Error(`${method} ${String(params[0])}: ${String(message)}`)
 }
 
-/** Waits until the condition holds; an error that says what was waited for when it does not in time. */
-export async function soon(what: string, holds: () => Promise<boolean>): Promise<void> {
-  const start = performance.now()
-  while (!(await holds())) {
-    if (performance.now() - start > SOON_MS) throw new Error(`${what}: not within a minute`)
-    await new Promise((resolve) => void setTimeout(resolve, POLL_MS))
-  }
-}
-
 /** All members at the height of the highest of them. */
 export async function evenHeight(groupId: number, members: readonly Member[]): Promise<number> {
   const heights = async () => Promise.all(members.map((one) => one.heightOf(groupId)))
   let height = -1
-  await soon(`all members of group ${groupId} are at one height`, async () => {
+  await until(`all members of group ${groupId} are at one height`, async () => {
     const now = await heights()
     height = Math.max(...now)
     return now.every((one) => one === height)
@@ -208,7 +198,7 @@ export async function mine(member: Member, groupId: number): Promise<number> {
   const signed = await client.sign(account, transaction)
   await member.ask('sendRawTransaction', groupId, to0x(signed.raw))
   let number = -1
-  await soon(`a block of group ${groupId}`, async () => {
+  await until(`a block of group ${groupId}`, async () => {
     const receipt = await member.ask('getTransactionReceipt', groupId, to0x(signed.hash))
     number = Number(Object(receipt).blockNumber ?? -1)
     return number >= 0

@@ -1,6 +1,7 @@
 /** Does recorded steps on a running network, and compares. */
 import { isDeepStrictEqual } from 'node:util'
-import { type Journal, type Json, type Member, soon } from './network.ts'
+import { until } from '../../../common/test/until.ts'
+import { type Journal, type Json, type Member } from './network.ts'
 import type {
   RecordedBlock,
   RecordedExchange,
@@ -105,7 +106,7 @@ export class StepReplay {
   ): Promise<void> {
     const { groupId, translation } = this.#init
     let found: unknown = null
-    await soon(`the receipt of "${recorded.label}"`, async () => {
+    await until(`the receipt of "${recorded.label}"`, async () => {
       found = await this.#reader.ask('getTransactionReceipt', groupId, hash)
       return found !== null
     })

@@ -2,8 +2,9 @@
 import { copyFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Client, Consensus, generateAccount } from '@bcos-ts/sdk'
+import { until } from '../../../common/test/until.ts'
 import { standardSuite } from '../../../crypto/test/fast-suites.ts'
-import { evenHeight, hasten, makeGroup, type Member, mine, type Network, soon } from './network.ts'
+import { evenHeight, hasten, makeGroup, type Member, mine, type Network } from './network.ts'
 
 const GROUP = 6
 const NOT_A_MEMBER = -40_009
@@ -71,7 +72,7 @@ export async function joinAndLeave({ members, journal }: Network): Promise<void>
   await second.process.kill()
   await expectStandstill(guest, first)
   second.process.start()
-  await soon('the group goes on', async () => (await first.heightOf(GROUP)) > height + 1)
+  await until('the group goes on', async () => (await first.heightOf(GROUP)) > height + 1)
   await evenHeight(GROUP, members)
   note('an observer does not vote: three sealers cannot spare one')
 
@@ -95,7 +96,7 @@ export async function joinAndLeave({ members, journal }: Network): Promise<void>
   note('a demoted sealer observes')
 
   await change('removeNode')
-  await soon('the guest is out', async () => (await errorOf(guest, 'getBlockNumber')) !== undefined)
+  await until('the guest is out', async () => (await errorOf(guest, 'getBlockNumber')) !== undefined)
   await mine(first, GROUP)
   must((await errorOf(guest, 'getBlockNumber')) === NOT_A_MEMBER, 'a removed node is refused')
   note('a removed node is served nothing')
@@ -112,7 +113,7 @@ async function bringIn(guest: Member, host: Member): Promise<void> {
   }
   hasten(join(guest.conf, `group.${GROUP}.ini`))
   writeFileSync(join(guest.process.folder, 'config.ini.append_group'), '')
-  await soon('the new group is loaded', async () => {
+  await until('the new group is loaded', async () => {
     return Object(await guest.ask('queryGroupStatus', GROUP)).status === 'RUNNING'
   })
 }
@@ -122,11 +123,11 @@ async function expectStandstill(observer: Member, sealer: Member): Promise<void>
   const before = await sealer.heightOf(GROUP)
   const client = observer.process.client.group(GROUP)
   await client.submit(account, { to: '5002'.padStart(40, '0'), data: new Uint8Array(4) })
-  await soon('the sealers have the transaction', async () => {
+  await until('the sealers have the transaction', async () => {
     return Number(await sealer.ask('getPendingTxSize', GROUP)) === 1
   })
   const view = Number(await sealer.ask('getPbftView', GROUP))
-  await soon('the sealers look for another leader', async () => {
+  await until('the sealers look for another leader', async () => {
     return Number(Object(await statusOf(sealer)).toView) > view
   })
   must((await sealer.heightOf(GROUP)) === before, 'no block without a quorum of sealers')
@@ -159,7 +160,7 @@ export async function killDuringMembershipChanges({ members, journal }: Network)
   for (const [kind, victim] of rounds) {
     // The SDK refuses to change a node that it finds disconnected. So the guest must be back, and the kill must wait
     // until the SDK has checked that and sends its transaction.
-    await soon('the guest is connected', async () => {
+    await until('the guest is connected', async () => {
       const { client } = first.process
       const ids = await (kind === 'removeNode'
         ? client.group(GROUP).getGroupPeers()
@@ -172,7 +173,7 @@ export async function killDuringMembershipChanges({ members, journal }: Network)
     await restarted
     must(code === 1, `${kind}: ${message}`)
     journal.steps.push(`roles: killed during ${kind}`)
-    await soon('the change is everywhere', async () => {
+    await until('the change is everywhere', async () => {
       const heights = await Promise.all(
         [first, second, third].map((member) => member.heightOf(GROUP)),
       )

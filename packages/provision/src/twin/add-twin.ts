@@ -3,7 +3,7 @@
  * @module
  */
 import { cpSync, existsSync, readFileSync, rmSync, statSync } from 'node:fs'
-import { isAbsolute, join, relative, resolve } from 'node:path'
+import { isAbsolute, join, relative, resolve, sep } from 'node:path'
 import { replaceFile } from '@bcos-ts/chain-data'
 import { editTextFile, systemRandom, toHex } from '@bcos-ts/common'
 import { readNodeFolder } from '@bcos-ts/node/internal'
@@ -59,7 +59,7 @@ export async function addTwin(
     cpSync(folder, output, {
       recursive: true,
       verbatimSymlinks: true,
-      filter: (path) => resolve(path) !== data && !LOCAL.test(relative(folder, path)),
+      filter: (path) => resolve(path) !== data && !LOCAL.test(relative(folder, path).replaceAll(sep, '/')),
     })
     saveTwinAddress(output, place)
     listenAt(filesOf(output).config, place, firstHost)

@@ -3,21 +3,10 @@
  * @module
  */
 import { createHash, randomBytes } from 'node:crypto'
-import {
-  chmodSync,
-  closeSync,
-  existsSync,
-  fsyncSync,
-  mkdirSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
+import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { messageOf, parseJsonText, recordOf, textOfFile } from '@bcos-ts/common'
+import { syncFolder } from '@bcos-ts/common/internal/files'
 import { AccessFileError } from '../errors.ts'
 import type { Rights } from './rights.ts'
 
@@ -111,13 +100,7 @@ export class TokenFolder {
 
   /** A revoked token must not return after a loss of power. */
   #sync(): void {
-    if (process.platform === 'win32') return
-    const folder = openSync(this.#folder, 'r')
-    try {
-      fsyncSync(folder)
-    } finally {
-      closeSync(folder)
-    }
+    syncFolder(this.#folder)
   }
 }
 

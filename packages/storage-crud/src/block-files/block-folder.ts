@@ -9,6 +9,7 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { crc32 } from 'node:zlib'
 import { messageOf } from '@bcos-ts/common'
+import { syncFolderAsync } from '@bcos-ts/common/internal/files'
 import { SystemTableName } from '@bcos-ts/protocol'
 import { CorruptStorageError, StorageOpenError } from '../errors.ts'
 
@@ -80,14 +81,7 @@ export class BlockFolder {
   /** A new file is durable only after its folder was synced. */
   async #create(file: number): Promise<void> {
     await (await open(this.#pathOf(file), 'w')).close()
-    // Windows cannot sync a folder.
-    if (process.platform === 'win32') return
-    const folder = await open(this.path, 'r')
-    try {
-      await folder.sync()
-    } finally {
-      await folder.close()
-    }
+    await syncFolderAsync(this.path)
   }
 
   async close(): Promise<void> {

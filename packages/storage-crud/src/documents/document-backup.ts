@@ -5,8 +5,9 @@
 import { existsSync } from 'node:fs'
 import { copyFile, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { syncFileAsync, syncFolderAsync } from '@bcos-ts/common/internal/files'
 import type { HashText } from '@bcos-ts/protocol'
-import { DocumentFiles, syncPath } from './document-file.ts'
+import { DocumentFiles } from './document-file.ts'
 import { type DocumentPlace, eraseIn, idsIn, prepareFolder, RESTORED } from './document-folder.ts'
 import { openDocumentKey } from './document-key.ts'
 
@@ -39,7 +40,7 @@ export async function restoreDocuments(
   if (!existsSync(from)) return undefined
   await prepareFolder(place.folder)
   await writeFile(join(place.folder, RESTORED), '')
-  await syncPath(place.folder)
+  await syncFolderAsync(place.folder)
   return copyAll(place, from, place.folder, progress)
 }
 
@@ -65,7 +66,7 @@ async function copyAll(
     if (files && (await copy(files, id, source, join(to, id)))) intact += 1
     else if (existsSync(source)) unreadable.push(id)
   }
-  await syncPath(to)
+  await syncFolderAsync(to)
   return { intact, unreadable }
 }
 
@@ -80,7 +81,7 @@ async function copy(
   const draft = `${target}.partial`
   try {
     await copyFile(source, draft)
-    await syncPath(draft)
+    await syncFileAsync(draft)
     if (!(await files.isIntact(draft, id))) return false
     await rename(draft, target)
     return true

@@ -66,9 +66,6 @@ async function withFile<T>(
   }
 }
 
-/** Makes a file, or the names in a folder, durable. */
-export const syncPath = (path: string): Promise<void> => withFile(path, 'r', (file) => file.sync())
-
 async function readAt(file: FileHandle, position: number, length: number): Promise<Uint8Array> {
   const bytes = new Uint8Array(length)
   return bytes.subarray(0, (await file.read(bytes, 0, length, position)).bytesRead)

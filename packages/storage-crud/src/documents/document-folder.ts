@@ -6,6 +6,7 @@ import { existsSync } from 'node:fs'
 import { mkdir, readdir, rename, rm, stat, statfs, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { assert } from '@bcos-ts/common'
+import { syncFileAsync, syncFolderAsync } from '@bcos-ts/common/internal/files'
 import type { HashText } from '@bcos-ts/protocol'
 import {
   decodeManifest,
@@ -13,7 +14,7 @@ import {
   DocumentError,
   type DocumentStore,
 } from '@bcos-ts/protocol/internal'
-import { type DocumentCrypto, DocumentFiles, syncPath } from './document-file.ts'
+import { type DocumentCrypto, DocumentFiles } from './document-file.ts'
 import { type KeyPlace, openDocumentKey, writeDocumentKey } from './document-key.ts'
 
 /** Marks a folder with files from a backup. */
@@ -34,7 +35,7 @@ export async function idsIn(folder: string, ending = ''): Promise<Set<HashText>>
 
 /** Creates the folder, and removes what an interrupted run has left. */
 export async function prepareFolder(folder: string): Promise<void> {
-  if (await mkdir(folder, { recursive: true, mode: 0o700 })) await syncPath(dirname(folder))
+  if (await mkdir(folder, { recursive: true, mode: 0o700 })) await syncFolderAsync(dirname(folder))
   for (const name of await readdir(folder))
     if (name.endsWith('.partial')) await rm(join(folder, name))
 }
@@ -96,11 +97,11 @@ export class DocumentFolder implements DocumentStore {
         await write(index, piece)
       },
       finish: async (as) => {
-        await syncPath(path)
+        await syncFileAsync(path)
         if (!(await this.#files.isIntact(path, id)))
           throw new DocumentError(`the disk of ${folder} returns other bytes than it was given`)
         await rename(path, this.#path(as === 'held' ? id : `${id}.upload`))
-        await syncPath(folder)
+        await syncFolderAsync(folder)
         if (this.erased.has(id)) await this.erase(id)
         else if (as === 'held') this.held.add(id)
         else await this.#noteUpload(id)

@@ -7,9 +7,9 @@ import { existsSync } from 'node:fs'
 import { readFile, rename, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { fromHex, isBcosError, textOfFile, toHex, utf8 } from '@bcos-ts/common'
+import { syncFileAsync, syncFolderAsync } from '@bcos-ts/common/internal/files'
 import { DocumentError } from '@bcos-ts/protocol/internal'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
-import { syncPath } from './document-file.ts'
 
 const KEY_BYTES = 32
 
@@ -42,8 +42,8 @@ export async function writeDocumentKey(
   const draft = `${keyFile}.new`
   const stored = cipher?.seal({ name: utf8('documents'), value: key }) ?? key
   await writeFile(draft, `${toHex(stored)}\n`, { mode: 0o600 })
-  await syncPath(draft)
+  await syncFileAsync(draft)
   await rename(draft, keyFile)
-  await syncPath(dirname(keyFile))
+  await syncFolderAsync(dirname(keyFile))
   return key
 }

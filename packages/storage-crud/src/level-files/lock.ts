@@ -1,12 +1,4 @@
-import {
-  existsSync,
-  fstatSync,
-  mkdtempSync,
-  readdirSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-} from 'node:fs'
+import { closeSync, existsSync, fstatSync, mkdtempSync, openSync, readdirSync, rmSync, statSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { ClassicLevel } from 'classic-level'
@@ -40,6 +32,7 @@ export function isOpenInProcess(path: string): boolean {
 export async function isInUse(path: string): Promise<boolean> {
   const lock = resolve(path, 'LOCK')
   if (!existsSync(lock)) return false
+  if (process.platform === 'win32') return isBusy(lock)
   if (isOpenInProcess(path)) return true
   const probe = mkdtempSync(join(tmpdir(), 'bcos-ts-lock-'))
   try {
@@ -52,6 +45,16 @@ export async function isInUse(path: string): Promise<boolean> {
     return isLockError(error)
   } finally {
     rmSync(probe, { recursive: true, force: true })
+  }
+}
+
+/** On Windows, ordinary users cannot create links. There, nobody else can open the lock file of LevelDB for writing. */
+function isBusy(lock: string): boolean {
+  try {
+    closeSync(openSync(lock, 'r+'))
+    return false
+  } catch (error) {
+    return error instanceof Error && 'code' in error && error.code === 'EBUSY'
   }
 }
 
