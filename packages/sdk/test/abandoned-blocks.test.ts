@@ -1,8 +1,10 @@
+// @module-tag system
 /** Subscriptions across a restore: a node comes back at the same address with the first blocks of its chain. */
 import { describe, expect, it } from 'vitest'
+import { ManualClock } from '../../common/test/manual-clock.ts'
 import { until } from '../../common/test/until.ts'
-import { Contract, generateAccount } from '../src/index.ts'
-import { atEnd, clientOf, NOTES_ABI, notesCode, transportTo } from './support.ts'
+import { type Client, Contract, generateAccount } from '../src/index.ts'
+import { atEnd, clientOf, NOTES_ABI, notesCode, setup, transportTo } from './support.ts'
 import { suiteOf, type TestGroup, testGroup } from './test-chain.ts'
 import { startTestNode } from './test-node.ts'
 
@@ -18,10 +20,8 @@ describe.each(['http', 'websocket'] as const)('a subscription over %s', (name) =
     const first = await testGroup()
     let node = await startTestNode({ groups: [first] })
     atEnd(() => node.stop())
-    const [reader, client] = [
-      clientOf(transportTo(node, name)),
-      clientOf(transportTo(node, 'http')),
-    ]
+    const reader = clientOf(transportTo(node, name))
+    const client = clientOf(transportTo(node, 'http'))
     const writer = await Contract.deploy({ client, account, abi: NOTES_ABI }, notesCode())
     const notes = new Contract(writer.address, { client: reader, abi: NOTES_ABI })
     const write = async (...keys: number[]) => {
@@ -83,8 +83,36 @@ describe.each(['http', 'websocket'] as const)('a subscription over %s', (name) =
     await new Promise((resolve) => void setTimeout(resolve, 600))
     await copy(group, 4)
     await write(4)
-    await expect
-      .poll(() => [running.keys, resumed.keys])
-      .toEqual([[1, 2, 3, 4], [4]])
+    await expect.poll(() => [running.keys, resumed.keys]).toEqual([[1, 2, 3, 4], [4]])
   })
+})
+
+it('a subscription notices a restore between two polls, without an error, a pause or a lower height', async () => {
+  const [before, after] = [await setup(), await setup()]
+  const deployed = await Contract.deploy(
+    { client: before.client, account, abi: NOTES_ABI },
+    notesCode(),
+  )
+  const notesOn = (client: Client) =>
+    new Contract(deployed.address, { client, account, abi: NOTES_ABI })
+  await after.group.mine(before.group.group.chain.block(1)!.transactions)
+  await deployed.send('note', 1, 0)
+  for (const key of [2, 3]) await notesOn(after.client).send('note', key, 0)
+
+  let { transport } = before.client
+  const reader = clientOf(
+    { request: (method, params) => transport.request(method, params), close: async () => {} },
+    { clock: new ManualClock() },
+  )
+  const keys: number[] = []
+  const { ended } = notesOn(reader).events(
+    'Noted',
+    ({ args }) => {
+      keys.push(Number(args.key))
+      transport = after.client.transport
+    },
+    { from: 0, to: 3 },
+  )
+  await expect(ended).rejects.toMatchObject(abandoned(2))
+  expect(keys).toEqual([1])
 })

@@ -32,6 +32,12 @@ export class Trail {
     this.#last = number
   }
 
+  /** Whether the node has the block of the trail before this one. A restore between two requests shows no other sign. */
+  async continuesWith(queries: GroupQueries, number: number): Promise<boolean> {
+    const hash = this.#hashes.get(number - 1)
+    return hash === undefined || hash === (await queries.getBlockHashByNumber(number - 1))
+  }
+
   /** The block after those that a node of this height shares with the trail; `undefined` when that is not known. */
   async next(queries: GroupQueries, height: number): Promise<number | undefined> {
     const number = Math.min(height, this.#last)

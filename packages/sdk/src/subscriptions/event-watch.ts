@@ -228,6 +228,7 @@ export class EventWatch implements Subscription {
   async #scanBlock(number: number, trail: Trail): Promise<boolean> {
     try {
       const { hash, logs } = await this.#logsOfBlock(number)
+      if (!(await trail.continuesWith(this.#parts.queries, number))) return false
       await this.#deliver(logs)
       trail.add(number, hash)
       if (number >= (this.#parts.logs.to ?? Infinity)) this.#end.finish()
