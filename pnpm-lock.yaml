@@ -106,8 +106,8 @@ catalogs:
       specifier: 0.17.0
       version: 0.17.0
     ignore:
-      specifier: 5.3.2
-      version: 5.3.2
+      specifier: 7.0.5
+      version: 7.0.5
     jose:
       specifier: 6.3.1
       version: 6.3.1
@@ -1934,7 +1934,7 @@ importers:
         version: 20.19.25
       ignore:
         specifier: 'catalog:'
-        version: 5.3.2
+        version: 7.0.5
       knip:
         specifier: 'catalog:'
         version: 6.44.2
@@ -3685,6 +3685,10 @@ packages:
 
   ignore@5.3.2:
     resolution: {integrity: sha512-hsBTNUqQTDwkWtcdYI2i06Y/nUBEsNEDJKjWdigLvegy8kDuJAS8uRlpkkcQpyEXL0Z/pjDy5HBmMjRCJ2gq+g==}
+    engines: {node: '>= 4'}
+
+  ignore@7.0.5:
+    resolution: {integrity: sha512-Hs59xBNfUIunMFgWAbGX5cq6893IbWg4KnrjbYwX3tx0ztorVgTDA6B2sxf8ejHJ4wz8BqGUMYlnzNBer5NvGg==}
     engines: {node: '>= 4'}
 
   inflight@1.0.6:
@@ -6065,6 +6069,8 @@ snapshots:
   ieee754@1.2.1: {}
 
   ignore@5.3.2: {}
+
+  ignore@7.0.5: {}
 
   inflight@1.0.6:
     dependencies:

@@ -18,7 +18,7 @@ catalog:
   ethers: 6.17.0
   fast-check: 4.10.2
   koffi: 3.3.6
-  ignore: 5.3.2
+  ignore: 7.0.5
   knip: 6.44.2
   oxc-transform: 0.158.0
   oxfmt: 0.78.0

@@ -19,7 +19,11 @@ const platformTests = new PlatformTests(import.meta.dirname)
 const isSelective = run === 'long' && process.env['BCOS_TS_PLATFORMS'] === 'changed'
 const leftOut = isSelective ? platformTests.unchanged() : []
 const tiers = run?.split(',') ?? ['quick', 'system']
-const excluded = ['**/node_modules/**', ...leftOut, ...(isBuilt ? findOtherFiles(import.meta.dirname, tiers) : [])]
+const excluded = [
+  '**/node_modules/**',
+  ...leftOut,
+  ...(isBuilt ? findOtherFiles(import.meta.dirname, tiers) : []),
+]
 
 const REGISTRY = 'packages/e2e/test/docs/registry.test.ts'
 const INSTALLATION = 'packages/e2e/test/docs/installation.test.ts'
@@ -98,16 +102,14 @@ export default defineConfig({
   test: {
     projects,
     tags: [
-      { name: 'system', description: 'Needs other programs or many processes, or takes many seconds.' },
+      {
+        name: 'system',
+        description: 'Needs other programs or many processes, or takes many seconds.',
+      },
       { name: 'long', description: 'Repeats a feature at length.', timeout: 600_000 },
       { name: 'processor', description: 'Needs a feature of the processor.' },
     ],
-    reporters: [
-      'default',
-      platformTests,
-      tierGuard,
-      new SummaryReporter(tiers, leftOut),
-    ],
+    reporters: ['default', platformTests, tierGuard, new SummaryReporter(tiers, leftOut)],
     server: { deps: { external: [BUILT_FILES] } },
     // A worker loads the packages once for all its files, so a test must undo what it changes in its process.
     isolate: false,

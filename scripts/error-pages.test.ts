@@ -19,7 +19,9 @@ describe('the pages of errors', () => {
   })
 
   it('explain every code that a page links to', () => {
-    const linked = listSourceFiles(ROOT).filter((file) => file.endsWith('.md')).flatMap((file) => readFileSync(join(ROOT, file), 'utf8').match(LINKED_CODE) ?? [])
+    const linked = listSourceFiles(ROOT)
+      .filter((file) => file.endsWith('.md'))
+      .flatMap((file) => readFileSync(join(ROOT, file), 'utf8').match(LINKED_CODE) ?? [])
     expect(linked).not.toEqual([])
     expect(errorPages().flatMap(({ codes }) => codes)).toEqual(expect.arrayContaining(linked))
   })

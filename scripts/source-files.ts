@@ -7,7 +7,9 @@ import ignore from 'ignore'
  * downloaded archive has no `.git`.
  */
 export function listSourceFiles(root: string): string[] {
-  const ignored = ignore().add('.git').add(readFileSync(join(root, '.gitignore'), 'utf8'))
+  const ignored = ignore()
+    .add('.git')
+    .add(readFileSync(join(root, '.gitignore'), 'utf8'))
   const below = (folder: string): string[] =>
     readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
       const path = `${folder}${entry.name}${entry.isDirectory() ? '/' : ''}`

@@ -10,12 +10,12 @@ import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { ensureBuilt, pnpm, ROOT, run } from './workspace.mjs'
 
-const OWN_FLAGS = ['--system', '--long', '--all', '--checks', '--no-checks']
+const OWN_FLAGS = new Set(['--system', '--long', '--all', '--checks', '--no-checks'])
 /** The tests of each tier, as `tierOf` of test-run/tiers.ts defines them. */
 const FILTERS = { quick: '(!system && !long)', system: '(system && !long)', long: 'long' }
 
 const has = (flag) => process.argv.includes(flag)
-const args = process.argv.slice(2).filter((arg) => !OWN_FLAGS.includes(arg))
+const args = process.argv.slice(2).filter((arg) => !OWN_FLAGS.has(arg))
 const namesFiles = args.some((arg) => !arg.startsWith('-'))
 const tier = ['long', 'system'].find((one) => has(`--${one}`)) ?? 'quick'
 const tiers = tier === 'quick' && namesFiles ? ['quick', 'system'] : [tier]

@@ -33,7 +33,9 @@ const QUIET = {
 function spawnCommand(command, args, options) {
   if (process.platform !== 'win32' || isAbsolute(command)) return spawnSync(command, args, options)
   // A backslash before a quote would escape it.
-  const quoted = args.map((arg) => `"${arg.replaceAll(/\\+(?="|$)/g, '$&$&').replaceAll('"', '""')}"`)
+  const quoted = args.map(
+    (arg) => `"${arg.replaceAll(/\\+(?="|$)/g, '$&$&').replaceAll('"', '""')}"`,
+  )
   return spawnSync([command, ...quoted].join(' '), [], { ...options, shell: true })
 }
 

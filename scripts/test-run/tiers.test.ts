@@ -30,7 +30,8 @@ it('leaves out the files without the tag, and fails for one that hides it', () =
   for (const [name, text] of Object.entries(FILES)) writeFileSync(join(cwd, folder, name), text)
   const hidden = `${folder}/hidden.test.ts`
   writeFileSync(join(cwd, '.gitignore'), '')
-  const leftOutBy = (...tiers: string[]) => findOtherFiles(cwd, tiers).map((file) => basename(file, '.test.ts'))
+  const leftOutBy = (...tiers: string[]) =>
+    findOtherFiles(cwd, tiers).map((file) => basename(file, '.test.ts'))
   expect(leftOutBy('quick')).toEqual(['system', 'whole'])
   expect(leftOutBy('system')).toEqual(['helped', 'hidden', 'short', 'tagged', 'whole'])
   expect(leftOutBy('long')).toEqual(['hidden', 'mixed', 'short'])

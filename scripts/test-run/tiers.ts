@@ -45,7 +45,9 @@ export const tierGuard = {
     for (const { children, moduleId, relativeModuleId } of modules) {
       for (const tier of new Set(Array.from(children.allTests(), ({ tags }) => tierOf(tags)))) {
         if (isLoadedBy(tier, moduleId)) continue
-        console.log(`The ${tier} tests of ${relativeModuleId} would never run: write '${tier}' in it.`)
+        console.log(
+          `The ${tier} tests of ${relativeModuleId} would never run: write '${tier}' in it.`,
+        )
         process.exitCode = 1
       }
     }

@@ -119,7 +119,11 @@ async function startProcesses(
   const processors = cores === undefined ? [] : ownProcessors(nodeCount * cores)
   const reserved = new AbortController()
   // A node that starts at the same time also finds the usual ports free, and would get the load.
-  const ports = await freePorts({ nodeCount, skipped: Math.ceil(USUAL_PORTS / nodeCount), reservation: reserved.signal })
+  const ports = await freePorts({
+    nodeCount,
+    skipped: Math.ceil(USUAL_PORTS / nodeCount),
+    reservation: reserved.signal,
+  })
   const chain = await prepareChain({
     folder,
     command,

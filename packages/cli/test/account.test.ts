@@ -6,7 +6,6 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
-  statSync,
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -24,6 +23,7 @@ import {
   publicKeyToPem,
 } from '@bcos-ts/crypto/key-file'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { modeOf, OWNER_ONLY } from '../../common/test/file-mode.ts'
 import vectors from '../vectors/accounts.json' with { type: 'json' }
 import { bcosTs } from './support.ts'
 
@@ -65,7 +65,7 @@ describe('account new', () => {
       const file = join(folder, sub, `${address}.pem`)
       const key = privateKeyFromPem(readFileSync(file, 'utf8'))
       expect(`0x${toHex(suite.address(key.publicKey))}`).toBe(address)
-      expect(statSync(file).mode & 0o077).toBe(0)
+      expect(modeOf(file)).toBe(OWNER_ONLY)
       expect(publicKeyFromPem(readFileSync(`${file}.pub`, 'utf8')).publicKey).toEqual(key.publicKey)
       expect(made.out).not.toContain(toHex(key.secretKey))
     },

@@ -59,7 +59,7 @@ describe('build-chain', () => {
     expect(leaf.notAfterMs - leaf.notBeforeMs).toBe(10 * 86_400_000)
   })
 
-  it('reads hosts from a file', async () => {
+  it('reads hosts from a file', { tags: 'system' }, async () => {
     const file = join(folder, 'ipconf')
     writeFileSync(file, '[::1]:1 agencyA 1,3\n')
     expect((await bcosTs(['build-chain', '-f', file, '-o', output, '-6', '-R'])).exitCode).toBe(0)

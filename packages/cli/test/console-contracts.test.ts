@@ -1,3 +1,4 @@
+// @module-tag system
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -25,7 +26,7 @@ beforeAll(async () => {
   for (const name of ['Store', 'Linked', 'Bank']) await contracts.find(name, { suite: 'guomi' })
   chain = await startDevNode({ port: 0 })
   guomi = await startDevNode({ port: 0, isGuomi: true })
-}, 200_000)
+})
 
 afterAll(async () => {
   await Promise.all([chain.stop(), guomi.stop()])

@@ -55,7 +55,7 @@ describe('bcos-ts difference', () => {
     await writeChain(plan, join(parent, 'nodes'))
     node = join(parent, 'nodes', '127.0.0.1', 'node0')
     data = join(node, 'data', 'group1')
-  }, 120_000)
+  })
   afterAll(() => rmSync(parent, { recursive: true }))
 
   const report = (difference: ExecutionDifference): void => {

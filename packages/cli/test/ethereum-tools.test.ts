@@ -1,3 +1,4 @@
+// @module-tag system
 /** A new group with the extension `ethereum`: its first accounts, its coin in the console, and verified sources. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -65,7 +66,7 @@ beforeAll(async () => {
     [port, port + 1, port + 2].join(),
   )
   node = await startNode(join(folder, 'nodes/127.0.0.1/node0/config.ini'))
-}, 60_000)
+})
 
 afterAll(async () => {
   await node.stop()
@@ -177,7 +178,7 @@ it('publishes a source that arrives in the form of Etherscan, if it matches', as
   session.interrupt()
   await serving
   await session.close()
-}, 60_000)
+})
 
 it('mints, burns and sets the price in the console', async () => {
   const [self] = /0x\w{40}/.exec((await run('getCurrentAccount')).out)!
@@ -196,4 +197,4 @@ it('mints, burns and sets the price in the console', async () => {
   expect((await run('getGasPrice')).out).toBe('1500000000 wei\n')
   expect((await run('getTotalSupply')).out).toContain('(2500000000000002000 wei)')
   expect((await run('getBalance')).out).toBe('2.5 (2500000000000000000 wei)\n')
-}, 60_000)
+})

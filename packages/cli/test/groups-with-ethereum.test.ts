@@ -1,3 +1,4 @@
+// @module-tag system
 /** One node with several groups: their chain ids, a relay between them, and what the doctor says. */
 import {
   appendFileSync,
@@ -73,7 +74,7 @@ beforeAll(async () => {
   const others = ['1', '2', '3'].map((digit) => `node.${digit}=${digit.repeat(128)}\n`)
   edit('group.5.genesis', (text) => text.replace('[state]', `${others.join('')}[state]`))
   node = await startNode(join(folder, 'config.ini'))
-}, 60_000)
+})
 
 afterAll(async () => {
   await node.stop()
@@ -102,12 +103,10 @@ it('a relay whose account runs code cannot deliver a message again while it deli
   const authorizations = [authorization(ALICE, wallet.address, nonce)]
   const { raw } = ethereumTransaction(BOB, { to: BOB.address, authorizations })
   await ethereum.request('eth_sendRawTransaction', [to0x(raw)])
-  await expect
-    .poll(() => ethereum.request('eth_getCode', [account, 'latest']))
-    .not.toBe('0x')
+  await expect.poll(() => ethereum.request('eth_getCode', [account, 'latest'])).not.toBe('0x')
   expect(await relayAll([here, there])).toEqual([])
   expect((await inbox.call('progressOf', there.channel))[1]).toBe(1n)
-}, 60_000)
+})
 
 it('the doctor names a messenger of version 2 only where accounts can run code', async () => {
   const chains = []
@@ -134,7 +133,7 @@ it('the doctor names the rules of older groups, and a vote brings direct calls',
   await extension('sign', file, '--node', folder)
   expect((await extension('apply', file)).out).toContain('has direct_calls from')
   expect(await examine()).not.toMatch(/group [12]: rules/)
-}, 60_000)
+})
 
 it('a chain id belongs to one group, also while it is only signed, or its group is stopped', async () => {
   expect((await propose(2, CHAIN_ID)).err).toContain('group 1 of this node has the chain id')
@@ -146,7 +145,7 @@ it('a chain id belongs to one group, also while it is only signed, or its group 
   rmSync(confOf('group.2.signed'))
   await management().stopGroup(2)
   expect((await sign(3, 9002)).err).toContain('group 2 of this node has the chain id 9002')
-}, 60_000)
+})
 
 it('a new group with a taken id is refused by a running node, and the doctor names both', async () => {
   for (const kind of ['genesis', 'ini'])
@@ -156,4 +155,4 @@ it('a new group with a taken id is refused by a running node, and the doctor nam
     message: expect.stringContaining('Group 1 has the same'),
   })
   expect(await examine()).toContain(`the groups 1, 4 have the chain id ${CHAIN_ID}`)
-}, 60_000)
+})

@@ -1,3 +1,4 @@
+// @module-tag system
 import { systemRandom, to0x, utf8 } from '@bcos-ts/common'
 import { guomiSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'

@@ -1,3 +1,4 @@
+// @module-tag system
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
@@ -67,7 +68,7 @@ it('connects two chains, writes the settings, and explains messages', async () =
   })
   other.close()
   for (const node of nodes) await node.stop()
-}, 180_000)
+})
 
 it('keeps its keys when a connection fails, and adds none to those of the console', async () => {
   const node = await startDevNode()

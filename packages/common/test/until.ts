@@ -11,7 +11,7 @@ const PAUSE_MAX_MS = 50
 
 /** Repeats an attempt until it does not throw. Only the pauses count for the limit, so a busy machine gets longer. */
 export async function eventually<T>(attempt: () => T | Promise<T>): Promise<T> {
-  for (let waitedMs = 0; ; ) {
+  for (let waitedMs = 0; ;) {
     try {
       return await attempt()
     } catch (error) {
@@ -23,7 +23,7 @@ export async function eventually<T>(attempt: () => T | Promise<T>): Promise<T> {
 
 /** Waits until a condition holds. An error of the condition ends the wait. */
 export async function until(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
-  for (let waitedMs = 0; !(await holds()); ) {
+  for (let waitedMs = 0; !(await holds());) {
     if (waitedMs > HANG_MS) throw new Error(`it never happens that ${what}`)
     waitedMs += await pauseAfter(waitedMs)
   }

@@ -11,6 +11,10 @@ it.each(
   expect(load()).toBeDefined()
 })
 
-it.skipIf(WITHOUT_ADX)(`libsecp256k1 loads${WITHOUT_ADX}`, { tags: 'processor' }, () => {
-  expect(nativeEcdsa()).toBeDefined()
-})
+it.skipIf(WITHOUT_ADX)(
+  `libsecp256k1 loads${WITHOUT_ADX}`,
+  { tags: ['system', 'processor'] },
+  () => {
+    expect(nativeEcdsa()).toBeDefined()
+  },
+)

@@ -1,3 +1,4 @@
+// @module-tag system
 import { spawnSync } from 'node:child_process'
 import { fromHex, utf8 } from '@bcos-ts/common'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'

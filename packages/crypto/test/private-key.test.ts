@@ -44,26 +44,30 @@ describe('a key file', () => {
 const isMissing = SOFTHSM === undefined || !HAS_OPENSC
 const hint = isMissing ? ' (skipped: install the Debian packages softhsm2 and opensc)' : ''
 
-describe.skipIf(isMissing)(`a key file with the address of a key in a token${hint}`, () => {
-  let token: SoftToken
-  let keys: EcKeyPair
+describe.skipIf(isMissing)(
+  `a key file with the address of a key in a token${hint}`,
+  { tags: 'system' },
+  () => {
+    let token: SoftToken
+    let keys: EcKeyPair
 
-  beforeAll(() => {
-    token = createSoftToken()
-    keys = openPrivateKey(`${token.generateKey('root')}\r\n`)
-  })
-  afterAll(() => token.dispose())
+    beforeAll(() => {
+      token = createSoftToken()
+      keys = openPrivateKey(`${token.generateKey('root')}\r\n`)
+    })
+    afterAll(() => token.dispose())
 
-  it('signs, certifies and agrees on a secret, without its secret key', () => {
-    expectSignatures(keys)
-    expectAgreement(keys)
-    expect(() => keys.secretKey).toThrow('does not leave')
-  })
+    it('signs, certifies and agrees on a secret, without its secret key', () => {
+      expectSignatures(keys)
+      expectAgreement(keys)
+      expect(() => keys.secretKey).toThrow('does not leave')
+    })
 
-  it('signs again when its token is back', async () => {
-    token.setPresent(false)
-    expect(() => standardSuite.sign(DIGEST, keys)).toThrow('PKCS#11 module')
-    token.setPresent(true)
-    await expect.poll(() => standardSuite.sign(DIGEST, keys)).toHaveLength(65)
-  })
-})
+    it('signs again when its token is back', async () => {
+      token.setPresent(false)
+      expect(() => standardSuite.sign(DIGEST, keys)).toThrow('PKCS#11 module')
+      token.setPresent(true)
+      await expect.poll(() => standardSuite.sign(DIGEST, keys)).toHaveLength(65)
+    })
+  },
+)

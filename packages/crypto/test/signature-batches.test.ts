@@ -1,3 +1,4 @@
+// @module-tag system
 import { concatBytes } from '@bcos-ts/common'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { eventually } from '../../common/test/until.ts'

@@ -55,9 +55,13 @@ function emulatedAddon(): Addon {
 
 /** Declares the same tests for both builds. */
 export function describeWide(title: string, declare: (addon: () => Addon) => void): void {
-  describe.skipIf(WITHOUT_IFMA)(`${title}${WITHOUT_IFMA}`, { tags: 'processor' }, () => {
-    declare(() => loadAddon()!)
-  })
+  describe.skipIf(WITHOUT_IFMA)(
+    `${title}${WITHOUT_IFMA}`,
+    { tags: ['system', 'processor'] },
+    () => {
+      declare(() => loadAddon()!)
+    },
+  )
   describe.skipIf(WITHOUT_EMULATION)(
     `${title} with emulated instructions${WITHOUT_EMULATION}`,
     { tags: 'long' },

@@ -52,7 +52,7 @@ describeWide('keccak256 in eight lanes', (addon) => testHash(() => addon().hashW
 
 describe.skipIf(WITHOUT_ADX)(
   `with AVX2${WITHOUT_ADX}`,
-  { tags: WITHOUT_ADX ? 'processor' : [] },
+  { tags: WITHOUT_ADX ? ['system', 'processor'] : 'system' },
   () => {
     describe('keccak256', () => {
       testHash(() => loadAddon()!.keccak256!, keccak_256)

@@ -1,3 +1,4 @@
+// @module-tag system
 import { toHex } from '@bcos-ts/common'
 import type { DevNode } from '@bcos-ts/node'
 import { Client, generateAccount, httpTransport, Tables } from '@bcos-ts/sdk'

@@ -1,3 +1,4 @@
+// @module-tag long
 /** @module-tag long */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -74,4 +75,4 @@ it('allocates few bytes for a native transfer over Channel, on all threads toget
   expect(bytes).toBeLessThanOrEqual(BYTES_MAX)
   // One transferred buffer slows down all typed arrays of its thread.
   expect(outputOf(node.folder).match(/ArrayBufferDetaching/g)).toBeNull()
-}, 180_000)
+})

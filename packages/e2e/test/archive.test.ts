@@ -1,8 +1,10 @@
+// @module-tag system
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { Tables } from '@bcos-ts/sdk'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
+import { HANG_MS } from '../../common/test/until.ts'
 import {
   allConnected,
   type NodeProcess,
@@ -27,9 +29,9 @@ beforeAll(async () => {
     const price = String(i).padEnd(i % 2 === 0 ? 40_000 : 0, '0')
     await tables.insert('t_fruit', `fruit ${i}`, { price })
   }
-}, 180_000)
+})
 
-afterAll(() => chain.dispose(), 60_000)
+afterAll(() => chain.dispose())
 
 /** What clients can ask about a block, with proofs. */
 async function answersOf({ client }: NodeProcess, number: number): Promise<readonly unknown[]> {
@@ -47,7 +49,7 @@ async function answersOf({ client }: NodeProcess, number: number): Promise<reado
 async function restart(node: NodeProcess): Promise<void> {
   node.start()
   await allConnected(chain.nodes)
-  await until('the node answers', 60_000, async () => (await node.height()) !== undefined)
+  await until('the node answers', HANG_MS, async () => (await node.height()) !== undefined)
 }
 
 async function expectExport({ folder }: NodeProcess): Promise<void> {
@@ -133,7 +135,7 @@ describe.skipIf(rclone === undefined)(`an archive in an object storage${note}`, 
   beforeEach(async () => {
     server = await startObjectServer(rclone ?? '', join(archive, '..', 'objects'))
     for (const [name, value] of Object.entries(server.environment)) vi.stubEnv(name, value)
-  }, 60_000)
+  })
 
   afterEach(async () => {
     vi.unstubAllEnvs()

@@ -1,3 +1,4 @@
+// @module-tag system
 /** The native and WebAssembly parts in a real Node.js for Linux arm64, under qemu-user. */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'

@@ -187,7 +187,7 @@ describe.skipIf(reason !== undefined)(
       expect(new Set(column('from_organisation'))).toEqual(new Set(['Harbour Bank']))
       await picture('audit-payments')
 
-      const [since, until] = [wanted[0]!, wanted[2]!].map(
+      const [since, end] = [wanted[0]!, wanted[2]!].map(
         ({ timeMs }) => `${localOf(timeMs).join(' ')}+08:00`,
       )
       const question = [
@@ -200,7 +200,7 @@ describe.skipIf(reason !== undefined)(
         '--since',
         since!,
         '--until',
-        until!,
+        end!,
       ]
       await banks.regulator.do('index', 'payments', 'alliance', ...question, '--csv', 'same.csv')
       expect(readFileSync(join(banks.regulator.folder, 'same.csv'), 'utf8')).toBe(

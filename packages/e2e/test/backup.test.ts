@@ -1,8 +1,10 @@
+// @module-tag system
 import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
+import { HANG_MS } from '../../common/test/until.ts'
 import { allConnected, until } from '../../provision/src/local-chain/node-process.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 import { account } from './load.ts'
@@ -11,9 +13,9 @@ let chain: TestChain
 
 beforeAll(async () => {
   chain = await startTestChain()
-}, 120_000)
+})
 
-afterAll(() => chain.dispose(), 60_000)
+afterAll(() => chain.dispose())
 
 const backups = (): string => join(chain.folder, '..', 'backups')
 const names = (): readonly string[] => readdirSync(backups()).toSorted()
@@ -65,7 +67,7 @@ describe('backups of a running node', () => {
       out: expect.stringMatching(/all blocks are valid/),
     })
     victim.start()
-    await until('the node answers', 60_000, async () => (await victim.height()) !== undefined)
+    await until('the node answers', HANG_MS, async () => (await victim.height()) !== undefined)
     const rows = await tables.select('t_fruit', 'apple')
     expect(rows).toMatchObject([{ price: '7' }])
 
@@ -73,7 +75,7 @@ describe('backups of a running node', () => {
     await allConnected(chain.nodes)
     await tables.insert('t_fruit', 'plum', { price: '8' })
     const height = (await victim.height()) ?? 0
-    await until('the others have the block', 60_000, async () => (await other.height()) === height)
+    await until('the others have the block', HANG_MS, async () => (await other.height()) === height)
     expect(await victim.client.getBlockByNumber(height)).toEqual(
       await other.client.getBlockByNumber(height),
     )
@@ -112,7 +114,7 @@ describe('backups of a running node', () => {
     expect(exported).toMatchObject({ exitCode: 0, err: '' })
     expect(readFileSync(join(tables, 't_fruit.csv'), 'utf8')).toContain('apple,7')
     rmSync(tables, { recursive: true })
-  }, 60_000)
+  })
 
   it('need all files of the series', async () => {
     const { folder } = chain.nodes[3]!
@@ -123,5 +125,5 @@ describe('backups of a running node', () => {
       exitCode: 1,
       err: expect.stringMatching(/the backup before it.*is missing/),
     })
-  }, 60_000)
+  })
 })

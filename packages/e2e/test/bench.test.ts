@@ -1,3 +1,4 @@
+// @module-tag system
 import { spawn } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -27,7 +28,7 @@ beforeAll(async () => {
     command: COMMAND,
     flags: [],
   })
-}, 60_000)
+})
 
 afterAll(async () => {
   await chain.stop()
@@ -82,7 +83,7 @@ describe('bcos-ts bench', () => {
       expect(one.cpuUsPerTransaction.node).toBeNull()
       expect(output).toContain(one.workload)
     }
-  }, 120_000)
+  })
 
   it('leaves the block size of a running chain alone', async () => {
     const { errors } = await runBench('--rpc', chain.urls.join(','), '--block-size', '5000')

@@ -1,3 +1,4 @@
+// @module-tag system
 /** What typical imports add to the bundle of a web application. */
 import { gzipSync } from 'node:zlib'
 import { build } from 'esbuild'

@@ -1,3 +1,4 @@
+// @module-tag system
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { ChaosNetwork } from './chaos/network.ts'
 import { FAULT_KINDS, phaseOf } from './chaos/plan.ts'
@@ -47,7 +48,7 @@ describe(
       network.abandon()
       await network.stop()
       network.remove()
-    }, 60_000)
+    })
 
     it('meet every kind of fault', () => {
       expect([...report.faults.keys()].toSorted()).toEqual(KINDS.toSorted())

@@ -1,3 +1,4 @@
+// @module-tag system
 /** Every pair of choices, and every choice with every command, works or is refused with its reason. */
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -10,6 +11,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { type KeyManager, startKeyManager } from '../../chain-data/src/key-manager/server.ts'
 import { SuperKeys } from '../../chain-data/src/key-manager/super-keys.ts'
 import { bcosTs } from '../../cli/test/support.ts'
+import { HANG_MS } from '../../common/test/until.ts'
 import { parseHostList } from '../../provision/src/build-chain/host-list.ts'
 import { prepareChain } from '../../provision/src/local-chain/local-chain.ts'
 import {
@@ -163,7 +165,7 @@ async function expectQueryServer(setup: Setup, node: NodeProcess): Promise<void>
 }
 
 async function expectIndexed({ client }: NodeProcess, inserts: number): Promise<void> {
-  await until('the index is complete', 60_000, async () => {
+  await until('the index is complete', HANG_MS, async () => {
     const { indexedBlock, latestBlock } = await client.index.status()
     return indexedBlock === latestBlock
   })
@@ -185,7 +187,7 @@ async function run(setup: Setup): Promise<void> {
   const tables = new Tables(node.client, account)
   await tables.create('t_fruit', 'name', ['price'])
   let rows = 0
-  await until('blocks, and a snapshot', 60_000, async () => {
+  await until('blocks, and a snapshot', HANG_MS, async () => {
     await tables.insert('t_fruit', `fruit ${rows}`, { price: String(rows) })
     return (
       (rows += 1) > 3 &&

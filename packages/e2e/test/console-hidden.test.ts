@@ -1,3 +1,4 @@
+// @module-tag system
 import { execFile } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -33,7 +34,7 @@ it('the console issues, pays, withdraws and audits a hidden asset', async () => 
   )
   const [, audit] = printed.split('available: 650\npending: 250\n')
   expect(audit, printed).toMatch(/\b250\b/)
-}, 120_000)
+})
 
 it(
   'the console sells a receivable, swaps, recovers and proves, on a national chain',

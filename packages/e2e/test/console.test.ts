@@ -1,3 +1,4 @@
+// @module-tag system
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -10,6 +11,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { main, Terminal } from '../../cli/src/index.ts'
 import { typeAt } from '../../cli/test/screen.ts'
 import { bcosTs, type Outcome } from '../../cli/test/support.ts'
+import { HANG_MS } from '../../common/test/until.ts'
 import { until } from '../../provision/src/local-chain/node-process.ts'
 import { COMMAND, startTestChain, type TestChain } from './chain-kit.ts'
 
@@ -21,12 +23,12 @@ beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'bcos-ts-console-'))
   chain = await startTestChain()
   url = `http://127.0.0.1:${chain.endpoints[0]!.rpc}`
-}, 120_000)
+})
 
 afterAll(async () => {
   await chain.dispose()
   rmSync(folder, { recursive: true })
-}, 60_000)
+})
 
 /** Runs the console as a process of its own, in a folder that all tests share. */
 async function run(args: readonly string[], script = ''): Promise<Outcome> {
@@ -43,12 +45,23 @@ async function run(args: readonly string[], script = ''): Promise<Outcome> {
   return { exitCode: child.exitCode ?? -1, out, err }
 }
 
+/** The same in this process, which saves the start of one. */
+async function runHere(args: readonly string[]): Promise<Outcome> {
+  const before = process.cwd()
+  process.chdir(folder)
+  try {
+    return await bcosTs(['console', ...args])
+  } finally {
+    process.chdir(before)
+  }
+}
+
 const commands = async (...given: readonly string[]) =>
   run(['--url', url, ...given.flatMap((one) => ['-c', one])])
 
 /** Results of commands as data. */
 async function data(...given: readonly string[]): Promise<readonly unknown[]> {
-  const { exitCode, out, err } = await run([
+  const { exitCode, out, err } = await runHere([
     '--url',
     url,
     '--json',
@@ -395,7 +408,7 @@ describe('the commands of 2.x', () => {
       1,
       expect.stringMatching(/setSystemConfigByKey is refused: .* \(-51300\)/),
     ])
-  }, 120_000)
+  })
 })
 
 describe('groups', () => {
@@ -415,7 +428,7 @@ describe('groups', () => {
       { returnValues: ['Hello, World!'] },
       1,
     ])
-  }, 120_000)
+  })
 })
 
 describe('connections', () => {
@@ -439,7 +452,7 @@ describe('connections', () => {
   it('carry messages of topics from console to console, and events', async () => {
     const hearing = run([...channel(1), '--json', '-c', 'subscribeTopic news 1'])
     // Nodes tell each other about topics every now and then.
-    await until('somebody hears the topic', 30_000, async () => {
+    await until('somebody hears the topic', HANG_MS, async () => {
       const { exitCode } = await run([...channel(0), '-c', 'publishTopic news "good ones"'])
       return exitCode === 0
     })
@@ -450,7 +463,7 @@ describe('connections', () => {
     const [height] = await data('getBlockNumber')
     const found = await data(`listenEvent HelloWorld latest Changed 1 ${Number(height)}`)
     expect(found[0]).toMatchObject({ Changed: { text: 'pushed' } })
-  }, 120_000)
+  })
 })
 
 describe('a person at a terminal', () => {
@@ -478,7 +491,7 @@ describe('a person at a terminal', () => {
       'quit',
       '',
     ])
-  }, 60_000)
+  })
 
   it('finds the lines of last time, and leaves with Ctrl-D', async () => {
     const { exitCode } = await type([
@@ -488,7 +501,7 @@ describe('a person at a terminal', () => {
     ])
     expect(exitCode).toBe(0)
     expect(existsSync(join(folder, 'state', 'history'))).toBe(true)
-  }, 60_000)
+  })
 
   it('is told at once when there is no node, or no such group', async () => {
     const silent = Object.assign(new PassThrough(), { isTTY: true, setRawMode: () => {} })

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { HANG_MS } from '../../common/test/until.ts'
 import { allConnected, until } from '../../provision/src/local-chain/node-process.ts'
 import { account, allReach, DAG_TRANSFER, expectEqualBlocks, heightOf, Load } from './load.ts'
 import { startGroup, type TestGroup } from './shared-chain.ts'
@@ -7,9 +8,9 @@ let group: TestGroup
 
 beforeAll(async () => {
   group = await startGroup()
-}, 120_000)
+})
 
-afterAll(() => group.dispose(), 60_000)
+afterAll(() => group.dispose())
 
 describe('four nodes under load', () => {
   for (const victim of [0, 3])
@@ -19,12 +20,12 @@ describe('four nodes under load', () => {
       async () => {
         const load = new Load(group)
         const other = victim === 0 ? 1 : 0
-        await until('blocks come', 30_000, async () => (await heightOf(group, other)) >= 2)
+        await until('blocks come', HANG_MS, async () => (await heightOf(group, other)) >= 2)
         await group.nodes[victim]!.kill()
         const before = await heightOf(group, other)
         await until(
           'three more blocks',
-          30_000,
+          HANG_MS,
           async () => (await heightOf(group, other)) >= before + 3,
         )
         group.nodes[victim]!.start()
@@ -51,24 +52,24 @@ describe('four nodes under load', () => {
         if (hash !== undefined) held.push(hash)
       }
     })
-    await until('some are acknowledged', 60_000, async () => held.length >= 20)
+    await until('some are acknowledged', HANG_MS, async () => held.length >= 20)
     await taker!.kill()
     state.isSending = false
     await Promise.all(senders)
-    await until('all acknowledged ones are in blocks', 60_000, async () => {
+    await until('all acknowledged ones are in blocks', HANG_MS, async () => {
       const receipts = held.map((hash) => other!.client.getTransactionReceipt(hash))
       return (await Promise.all(receipts)).every((receipt) => receipt !== undefined)
     })
     taker!.start()
     await allConnected(group.nodes)
-  }, 180_000)
+  })
 
   it('lose nothing that was acknowledged when all are killed at once', async () => {
     const load = new Load(group)
     const start = await heightOf(group, 0)
     await until(
       'five blocks under load',
-      60_000,
+      HANG_MS,
       async () => (await heightOf(group, 0)) >= start + 5,
     )
     await Promise.all(group.nodes.map((node) => node.kill()))

@@ -1,3 +1,4 @@
+// @module-tag system
 /** Commands for the data of a group with one node, which has no peer to repair a loss. */
 import {
   cpSync,

@@ -1,3 +1,4 @@
+// @module-tag system
 /** A group whose nodes keep their data in different databases. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
@@ -13,6 +14,7 @@ import {
   whyNoDatabaseServer,
 } from '@bcos-ts/testing/servers'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { HANG_MS } from '../../common/test/until.ts'
 import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { allConnected, NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
 import { COMMAND, startTestChain, type TestChain } from './chain-kit.ts'
@@ -82,7 +84,7 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
   afterAll(async () => {
     await chain?.dispose()
     await Promise.all(servers.map((server) => server.dispose()))
-  }, 120_000)
+  })
 
   it.each(SYSTEMS)(
     'make equal blocks, and one on %s survives the end of its process',
@@ -90,10 +92,10 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
       const victim = SYSTEMS.indexOf(system)
       const load = new Load(chain)
       const start = await heightOf(chain, 3)
-      await until('blocks come', 60_000, async () => (await heightOf(chain, 3)) >= start + 3)
+      await until('blocks come', HANG_MS, async () => (await heightOf(chain, 3)) >= start + 3)
       await chain.nodes[victim]!.kill()
       const before = await heightOf(chain, 3)
-      await until('more blocks come', 60_000, async () => (await heightOf(chain, 3)) >= before + 3)
+      await until('more blocks come', HANG_MS, async () => (await heightOf(chain, 3)) >= before + 3)
       chain.nodes[victim]!.start()
       await allConnected(chain.nodes)
       await load.stop()
@@ -112,7 +114,7 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
       const victim = SYSTEMS.indexOf(system)
       const load = new Load(chain)
       const start = await heightOf(chain, 3)
-      await until('blocks come', 60_000, async () => (await heightOf(chain, 3)) >= start + 3)
+      await until('blocks come', HANG_MS, async () => (await heightOf(chain, 3)) >= start + 3)
       const node = chain.nodes[victim]!
       const outages = outagesOf(node)
       await servers[victim]!.kill()
@@ -157,7 +159,7 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
             data: new Uint8Array(8),
           })
           const { blockNumber } = await node.client.waitForReceipt(hash)
-          await until('the block is visible', 60_000, async () => {
+          await until('the block is visible', HANG_MS, async () => {
             return (await client.getBlockNumber()) >= blockNumber
           })
           expect(await client.getTransactionReceipt(hash)).toEqual(
@@ -187,7 +189,7 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
         })
         await until(
           'it is visible',
-          60_000,
+          HANG_MS,
           async () => (await client.getBlockNumber()) >= blockNumber,
         )
         await expect(
@@ -248,7 +250,7 @@ describe.skipIf(reason !== undefined)(`four nodes, two with database servers${no
         // The other nodes do not run, so that the blocks can only come from the database.
         await Promise.all(chain.nodes.map((one) => one.stop()))
         moved.start()
-        await until('it answers', 60_000, async () => (await moved.height()) === height)
+        await until('it answers', HANG_MS, async () => (await moved.height()) === height)
         const { password } = servers[index]!
         for (const secret of [password, encodeURIComponent(password)]) {
           expect(outputOf(moved) + logOf(moved)).not.toContain(secret)

@@ -1,3 +1,4 @@
+// @module-tag system
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
@@ -10,14 +11,18 @@ import { parseHostFile, writeChain } from '@bcos-ts/provision'
 import { Consensus, generateAccount } from '@bcos-ts/sdk'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs, type Outcome } from '../../cli/test/support.ts'
+import { HANG_MS } from '../../common/test/until.ts'
 import { viewRunningNode } from '../../doctor/src/node-rpc.ts'
 import { checkPeers } from '../../doctor/src/peers.ts'
+import { fastTime } from '../../node/test/fast-time.ts'
 import { NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
 import { planChain, textOf } from '../../provision/test/support.ts'
 import { COMMAND, testPorts } from './chain-kit.ts'
 
 const DAY_MS = 86_400_000
-const HOSTS = ['127.0.0.1', '127.0.0.2', '127.0.0.3'] as const
+/** macOS has only one loopback address, so the second host is its name. */
+const HOSTS = ['127.0.0.1', 'localhost'] as const
+const FOLDERS = ['127.0.0.1/node0', 'localhost/node0', '127.0.0.1/node1']
 
 let parent: string
 let nodes: NodeProcess[]
@@ -35,7 +40,7 @@ beforeAll(async () => {
   const lines = [
     `${HOSTS[0]}:1 agencyA 1 ${portsOf(0)}`,
     `${HOSTS[1]}:1 agencyB 1 ${portsOf(1)}`,
-    `${HOSTS[2]}:1 agencyA 2 ${portsOf(2)}`,
+    `${HOSTS[0]}:1 agencyA 2 ${portsOf(2)}`,
   ]
   const plan = await planChain({
     hosts: parseHostFile(lines.join('\n'), 'hosts'),
@@ -43,8 +48,8 @@ beforeAll(async () => {
     command: [process.execPath, COMMAND],
   })
   await writeChain(plan, join(parent, 'nodes'))
-  nodes = HOSTS.map((host, index) => {
-    const folder = join(parent, 'nodes', host, 'node0')
+  nodes = FOLDERS.map((path, index) => {
+    const folder = join(parent, 'nodes', path)
     return new NodeProcess({
       name: `node${index}`,
       folder,
@@ -56,7 +61,7 @@ beforeAll(async () => {
   writeFileSync(file(2, 'conf/group.1.genesis'), readFileSync(file(0, 'conf/group.1.genesis')))
   for (const node of nodes) node.start()
   await connected()
-}, 120_000)
+})
 
 afterAll(async () => {
   await Promise.all(nodes.map((node) => node.stop()))
@@ -69,7 +74,7 @@ const file = (index: number, path: string): string => join(nodes[index]!.folder,
 const sdk = (index: number): string => join(parent, 'nodes', HOSTS[index]!, 'sdk')
 
 async function connected(): Promise<void> {
-  await until('all are connected', 60_000, async () => {
+  await until('all are connected', HANG_MS, async () => {
     const counts = await Promise.all(nodes.map((node) => node.peerCount()))
     return counts.every((count) => count === 2)
   })
@@ -92,7 +97,7 @@ function restore(): void {
 async function signal(index: number, name: string): Promise<void> {
   const path = file(index, `config.ini.${name}`)
   writeFileSync(path, '')
-  await until(`${name} is taken`, 10_000, () => !existsSync(path))
+  await until(`${name} is taken`, HANG_MS, () => !existsSync(path))
 }
 
 const examine = (index: number, clock = systemClock): Promise<Outcome> =>
@@ -136,7 +141,7 @@ describe('bcos-ts doctor, with one thing broken at a time', () => {
     change(file(0, 'conf/ca.crt'), () => textOf(other, 'cert/ca.crt'))
     const outcome = await examine(0)
     expect(verdict(outcome)).toMatch(/^1 WRONG node: certificate chain: .*is not trusted/)
-    expect(outcome.out).toMatch(/WRONG .*peer 127.0.0.2.*does not lead to this node's authority/)
+    expect(outcome.out).toMatch(/WRONG .*peer localhost.*does not lead to this node's authority/)
     restore()
   })
 
@@ -156,19 +161,19 @@ describe('bcos-ts doctor, with one thing broken at a time', () => {
     writeFileSync(offset, '60000')
     const isFound = async (): Promise<boolean> =>
       /^1 WRONG group 1: clock: it is (?:59|60|61) s ahead of/.test(verdict(await examine(0)))
-    await until('it is found', 60_000, isFound)
+    await until('it is found', HANG_MS, isFound)
     rmSync(offset)
-    await until('it is right again', 60_000, async () => (await examine(0)).exitCode === 0)
+    await until('it is right again', HANG_MS, async () => (await examine(0)).exitCode === 0)
   })
 
   it('finds a peer on its own deny list, and one outside its allow list', async () => {
     const denied = readFileSync(file(1, 'conf/node.nodeid'), 'utf8').trim()
     change(file(0, 'config.ini'), (text) => text.replace(';crl.0=', `crl.0=${denied}`))
-    expect(verdict(await examine(0))).toMatch(/^1 WRONG peer 127.0.0.2.* deny list of this node/)
+    expect(verdict(await examine(0))).toMatch(/^1 WRONG peer localhost.* deny list of this node/)
     restore()
     const own = readFileSync(file(0, 'conf/node.nodeid'), 'utf8').trim()
     change(file(0, 'config.ini'), (text) => text.replace(';cal.0=', `cal.0=${own}`))
-    expect(verdict(await examine(0))).toMatch(/^1 WRONG peer 127.0.0.2.* allow list of this node/)
+    expect(verdict(await examine(0))).toMatch(/^1 WRONG peer localhost.* allow list of this node/)
     restore()
   })
 
@@ -176,9 +181,9 @@ describe('bcos-ts doctor, with one thing broken at a time', () => {
     const denied = readFileSync(file(2, 'conf/node.nodeid'), 'utf8').trim()
     change(file(1, 'config.ini'), (text) => text.replace(';crl.0=', `crl.0=${denied}`))
     await signal(1, 'reset_certificate_whitelist')
-    await until('it is out', 10_000, async () => (await nodes[2]!.peerCount()) === 1)
+    await until('it is out', HANG_MS, async () => (await nodes[2]!.peerCount()) === 1)
     const { out } = await examine(2)
-    expect(out).toMatch(/WRONG peer 127.0.0.2.*it closes the connection after TLS/)
+    expect(out).toMatch(/WRONG peer localhost.*it closes the connection after TLS/)
     // A node lists a refused session for a moment after each attempt.
     const nodeId = readFileSync(file(1, 'conf/node.nodeid'), 'utf8').trim()
     const lists = [[{ NodeID: nodeId }], [], [{ NodeID: nodeId }]]
@@ -210,13 +215,13 @@ describe('bcos-ts doctor, with one thing broken at a time', () => {
     const consensus = new Consensus({ client: nodes[0]!.client, account })
     const observer = readFileSync(file(2, 'conf/node.nodeid'), 'utf8').trim()
     expect((await consensus.addObserver(observer)).code).toBe(1)
-    await until('it has caught up', 30_000, async () => (await nodes[2]!.height()) === 1)
+    await until('it has caught up', HANG_MS, async () => (await nodes[2]!.height()) === 1)
     const { exitCode, out } = await examine(2)
     expect(out).toMatch(/group 1: role .*observer of 2 sealers/)
     expect(out.split('\n')[0]).toContain('Nothing is wrong; not looked at: group 1: progress')
     expect(exitCode).toBe(0)
     expect((await consensus.removeNode(observer)).code).toBe(1)
-  }, 60_000)
+  })
 
   it('finds another node behind its port', async () => {
     change(file(0, 'config.ini'), (text) =>
@@ -264,7 +269,7 @@ describe('bcos-ts doctor --sdk, with one thing broken at a time', () => {
       text.replace(';public_key.0=', `public_key.0=${other}`),
     )
     await signal(0, 'reset_allowlist')
-    await until('it is refused', 10_000, async () =>
+    await until('it is refused', HANG_MS, async () =>
       verdict(await examineSdk(sdk(0), ports.channel)).startsWith('1 WRONG group 1: the key'),
     )
     restore()
@@ -281,8 +286,9 @@ describe('bcos-ts doctor --sdk, with one thing broken at a time', () => {
 describe('bcos-ts doctor, when nodes have stopped', () => {
   it('finds the sealer that is missing, and that the group stands still', async () => {
     await nodes[1]!.stop()
-    const outcome = await examine(0)
-    expect(verdict(outcome)).toMatch(/^1 WRONG peer 127.0.0.2:\d+: TCP: nothing listens there/)
+    // No block can come, so the wait for one can pass quickly.
+    const outcome = await bcosTs(['doctor', nodes[0]!.folder], { timers: fastTime(15).timers })
+    expect(verdict(outcome)).toMatch(/^1 WRONG peer localhost:\d+: TCP: nothing listens there/)
     expect(outcome.out).toMatch(/WRONG .*group 1: sealers.*1 of 2 connected, 2 needed/)
     expect(outcome.out).toMatch(/WRONG .*group 1: progress.*stands still/)
   })

@@ -1,3 +1,4 @@
+// @module-tag system
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { bytesToText, systemClock, systemRandom, toHex, utf8 } from '@bcos-ts/common'
@@ -7,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type KeyManager, startKeyManager } from '../../chain-data/src/key-manager/server.ts'
 import { SuperKeys } from '../../chain-data/src/key-manager/super-keys.ts'
 import { bcosTs } from '../../cli/test/support.ts'
+import { HANG_MS } from '../../common/test/until.ts'
 import { allConnected, until } from '../../provision/src/local-chain/node-process.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 
@@ -27,12 +29,12 @@ beforeAll(async () => {
     audit: () => {},
   })
   chain = await startTestChain({ isGuomi: true, isGuomiChannel: true })
-}, 180_000)
+})
 
 afterAll(async () => {
   await chain.dispose()
   await manager.stop()
-}, 60_000)
+})
 
 /** All files below a folder that contain one of the texts. */
 function filesWith(folder: string, texts: readonly Uint8Array[]): string[] {
@@ -57,7 +59,7 @@ describe('a node is encrypted', () => {
     // This block is large enough for a block file.
     await tables.insert('t_patients', 'Han Meimei', { illness: 'x'.repeat(40_000) })
     const height = (await other.height()) ?? 0
-    await until('the node has the block', 60_000, async () => (await victim.height()) === height)
+    await until('the node has the block', HANG_MS, async () => (await victim.height()) === height)
     const secrets = ['t_patients', 'Wang Xiaoming', 'influenza'].map(utf8)
     secrets.push(secretKey, utf8(toHex(secretKey)))
     expect(filesWith(join(folder, 'data'), secrets)).not.toEqual([])
@@ -76,7 +78,7 @@ describe('a node is encrypted', () => {
     await allConnected(chain.nodes)
     await tables.insert('t_patients', 'Li Lei', { illness: 'influenza' })
     const later = (await other.height()) ?? 0
-    await until('the node catches up', 60_000, async () => ((await victim.height()) ?? 0) >= later)
+    await until('the node catches up', HANG_MS, async () => ((await victim.height()) ?? 0) >= later)
     expect(await new Tables(victim.client, account).select('t_patients', 'Li Lei')).toMatchObject([
       { illness: 'influenza' },
     ])
@@ -107,5 +109,5 @@ describe('a node is encrypted', () => {
       exitCode: 1,
       err: expect.stringMatching(/key manager at .*super key/),
     })
-  }, 120_000)
+  })
 })

@@ -1,5 +1,6 @@
 // @module-tag long
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { HANG_MS } from '../../common/test/until.ts'
 import { allConnected, until } from '../../provision/src/local-chain/node-process.ts'
 import { account, allReach, DAG_TRANSFER, expectEqualBlocks, heightOf, Load } from './load.ts'
 import { startGroup, type TestGroup } from './shared-chain.ts'
@@ -29,12 +30,12 @@ async function killAndRestart(group: TestGroup, victims: readonly number[]): Pro
   const other = [0, 1, 2, 3].find((index) => !victims.includes(index))
   const watched = other ?? 0
   const before = await heightOf(group, watched)
-  await until('blocks come', 60_000, async () => (await heightOf(group, watched)) >= before + 2)
-  await until('a receipt is delivered', 60_000, () => load.delivered.size > 0)
+  await until('blocks come', HANG_MS, async () => (await heightOf(group, watched)) >= before + 2)
+  await until('a receipt is delivered', HANG_MS, () => load.delivered.size > 0)
   await Promise.all(victims.map((index) => group.nodes[index]!.kill()))
   if (other !== undefined) {
     const after = await heightOf(group, watched)
-    await until('blocks go on', 90_000, async () => (await heightOf(group, watched)) >= after + 3)
+    await until('blocks go on', HANG_MS, async () => (await heightOf(group, watched)) >= after + 3)
   }
   for (const index of victims) group.nodes[index]!.start()
   await allConnected(group.nodes)
@@ -50,7 +51,7 @@ describe('four processes with rPBFT, all of which work, for four blocks at a tim
   let group: TestGroup
   beforeAll(async () => {
     group = await startGroup(rpbft(4, 4))
-  }, 180_000)
+  })
   afterAll(() => group.dispose(), 60_000)
 
   it('go on without one of them, which catches up', () => killAndRestart(group, [2]), 300_000)
@@ -62,7 +63,7 @@ describe('four processes with rPBFT, three of which work', () => {
   let group: TestGroup
   beforeAll(async () => {
     group = await startGroup(rpbft(3, 2))
-  }, 180_000)
+  })
   afterAll(() => group.dispose(), 60_000)
 
   it('rotate under load, and after everybody was killed', async () => {
@@ -87,12 +88,12 @@ describe('four processes with Raft', () => {
   let group: TestGroup
   beforeAll(async () => {
     group = await startGroup((text) => text.replace('consensus_type=pbft', 'consensus_type=raft'))
-  }, 180_000)
+  })
   afterAll(() => group.dispose(), 60_000)
 
   const leader = async (): Promise<number> => {
     let found = -1
-    await until('a leader is known', 60_000, async () => {
+    await until('a leader is known', HANG_MS, async () => {
       const views = await Promise.all(group.nodes.map(({ client }) => client.getConsensusStatus()))
       found = views.findIndex(({ nodeId }) => nodeId === views[0]?.leaderId)
       return found >= 0

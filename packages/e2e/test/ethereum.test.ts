@@ -65,9 +65,9 @@ beforeAll(async () => {
       appendFileSync(settings, '\n[tx_execute]\n    own_thread=true\n')
     },
   })
-}, 120_000)
+})
 
-afterAll(() => chain.dispose(), 60_000)
+afterAll(() => chain.dispose())
 
 const viemAt = (transport: ReturnType<typeof http | typeof webSocket>) =>
   createWalletClient({ account: privateKeyToAccount(generatePrivateKey()), transport }).extend(

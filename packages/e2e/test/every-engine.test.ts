@@ -11,6 +11,7 @@ import { Client, httpTransport, Tables } from '@bcos-ts/sdk'
 import { canonicalRows } from '@bcos-ts/storage-crud/snapshot'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
+import { HANG_MS } from '../../common/test/until.ts'
 import { parseHostList } from '../../provision/src/build-chain/host-list.ts'
 import { type NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
 import { COMMAND, startTestChain, type TestChain } from './chain-kit.ts'
@@ -58,7 +59,7 @@ function toServer(engine: Engine, name: string): string[] {
 
 async function start(node: NodeProcess): Promise<void> {
   node.start()
-  await until('the node answers', 60_000, async () => (await node.height()) !== undefined)
+  await until('the node answers', HANG_MS, async () => (await node.height()) !== undefined)
 }
 
 /** One block, which all running nodes have afterwards. */
@@ -124,7 +125,7 @@ describe.skipIf(reason !== undefined)(`engines with a server${note}`, () => {
         const opened = join((await groupOf(node)).dataFolder, 'moving', 'sql.head')
         await until(
           'the target is open',
-          60_000,
+          HANG_MS,
           () => existsSync(opened) || killed.exitCode !== null,
         )
         killed.kill('SIGKILL')
@@ -199,7 +200,7 @@ describe.skipIf(reason !== undefined)(`engines with a server${note}`, () => {
       await node.stop()
       writeFileSync(settingsOf(node), readFileSync(`${settingsOf(node)}.former`))
       node.start()
-      await until('the node ends', 60_000, () => !node.isRunning)
+      await until('the node ends', HANG_MS, () => !node.isRunning)
       expect(readFileSync(join(node.folder, 'nohup.out'), 'utf8')).toContain('NODE_DATA_MOVED')
       const standby = `${node.folder}-standby`
       for (const name of ['conf', 'config.ini']) {
@@ -233,7 +234,7 @@ describe.skipIf(reason !== undefined)(`engines with a server${note}`, () => {
         const height = await addFruit(chain.nodes)
         if (height % INTERVAL !== 0) continue
         const said = new RegExp(`(?:members complete|No snapshot).*number=${height}\\b`)
-        await until('all have tried', 60_000, () =>
+        await until('all have tried', HANG_MS, () =>
           chain.nodes.every((one) => said.test(logOf(one))),
         )
         const digests = chain.nodes.map((one) => digestOf(one, height))
@@ -286,10 +287,10 @@ describe.skipIf(reason !== undefined)(`engines with a server${note}`, () => {
         expect(await run('restore', node, '--from', from)).toMatch(/peers/)
       await start(node)
       const waits = new RegExp(`does not vote yet.*votesAfterBlock=${height + 1}\\b`)
-      await until('it waits', 60_000, () => waits.test(logOf(node)))
+      await until('it waits', HANG_MS, () => waits.test(logOf(node)))
       await addFruit(chain.nodes)
       const resumes = new RegExp(`resumes voting.*height=${height + 1}\\b`)
-      await until('it votes', 60_000, () => resumes.test(logOf(node)))
+      await until('it votes', HANG_MS, () => resumes.test(logOf(node)))
     })
 
     it('have the rows of LevelDB in the end', async () => {

@@ -1,3 +1,4 @@
+// @module-tag system
 /** A node starts in the folder of a real C++ node, and the commands work on it. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'

@@ -1,3 +1,4 @@
+// @module-tag system
 import { join } from 'node:path'
 import { systemRandom } from '@bcos-ts/common'
 import { guomiSuite } from '@bcos-ts/crypto'
@@ -8,6 +9,7 @@ import { compileText } from '@bcos-ts/solidity'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { COUNTER_SOURCE } from '../../cli/src/demo/counter-contract.ts'
 import { bcosTs } from '../../cli/test/support.ts'
+import { HANG_MS } from '../../common/test/until.ts'
 import { until } from '../../provision/src/local-chain/node-process.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 
@@ -15,7 +17,7 @@ let chain: TestChain
 
 beforeAll(async () => {
   chain = await startTestChain({ isGuomi: true, isGuomiChannel: true })
-}, 120_000)
+})
 
 afterAll(() => chain.dispose())
 
@@ -36,11 +38,11 @@ describe('a chain with national cryptography between its processes', () => {
     const { receipt } = await counter.send('add', 5n)
     expect(await counter.call('count')).toEqual([5n])
     victim.start()
-    await until('it catches up', 60_000, async () => {
+    await until('it catches up', HANG_MS, async () => {
       return ((await victim.height()) ?? -1) >= receipt.blockNumber
     })
     await client.close()
-  }, 120_000)
+  })
 
   it('is in order in the eyes of the doctor', async () => {
     const node = await bcosTs(['doctor', chain.nodes[0]!.folder])
@@ -48,5 +50,5 @@ describe('a chain with national cryptography between its processes', () => {
     const connect = `127.0.0.1:${chain.endpoints[1]!.channel}`
     const sdk = await bcosTs(['doctor', '--sdk', chain.sdkFolder, '--connect', connect])
     expect(sdk.out).toMatch(/^Nothing is wrong\.[^]*ECDHE-SM4-SM3/)
-  }, 60_000)
+  })
 })

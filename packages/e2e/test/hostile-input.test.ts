@@ -19,9 +19,9 @@ beforeAll(async () => {
   chain = await startTestChain()
   // Its certificate is what an attacker inside the consortium has.
   await chain.nodes[3]!.stop()
-}, 120_000)
+})
 
-afterAll(() => chain.dispose(), 60_000)
+afterAll(() => chain.dispose())
 
 /** Mulberry32: the same garbage in every run. */
 function garbage(seed: number): {
@@ -199,7 +199,7 @@ describe('a node that is sent garbage', () => {
       await pour(socket, pieces)
     }
     await stillServes()
-  }, 120_000)
+  })
 
   it('on its Channel port, by a client with a certificate and by strangers, goes on', async () => {
     const random = garbage(2)
@@ -213,7 +213,7 @@ describe('a node that is sent garbage', () => {
       await pour(socket, pieces)
     }
     await stillServes()
-  }, 120_000)
+  })
 
   it('on its JSON-RPC port answers every body with JSON, and goes on', async () => {
     const random = garbage(3)
@@ -224,7 +224,7 @@ describe('a node that is sent garbage', () => {
       expect(() => void JSON.parse(text === '' ? 'null' : text), text.slice(0, 200)).not.toThrow()
     }
     await stillServes()
-  }, 120_000)
+  })
 
   it('in transactions refuses each with an error that says why', async () => {
     const random = garbage(4)
@@ -240,5 +240,5 @@ describe('a node that is sent garbage', () => {
     }
     expect(refused).toBeGreaterThan(1900)
     await stillServes()
-  }, 120_000)
+  })
 })

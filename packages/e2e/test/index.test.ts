@@ -43,7 +43,6 @@ contract Coin {
 }`
 const HOSTILE = "'); DROP TABLE index_events; -- \\ \0 贷款 😀"
 const STORED = HOSTILE.replace('\0', '\uFFFD')
-const WAIT = { timeout: 60_000, interval: 100 }
 
 const { abi, code } = compileText(SOURCE, 'Coin')
 const account = generateAccount(standardSuite)
@@ -200,7 +199,8 @@ describe('a node with a database server writes plain tables', { timeout: 300_000
       const select = (text: string) => runSql({ system, server }, 'node_group1', text)
       const reached = (block: number) =>
         eventually(async () =>
-            expect(await select('SELECT block_number FROM index_state')).toEqual([[String(block)]]))
+          expect(await select('SELECT block_number FROM index_state')).toEqual([[String(block)]]),
+        )
       const time = await payAndRegister(node, async () => {
         await reached(3)
         await server.kill()
@@ -297,9 +297,10 @@ describe('a node with a database server writes plain tables', { timeout: 300_000
     onTestFinished(() => client.close())
     const reached = (block: number) =>
       eventually(async () =>
-          expect(await db.collection('index_state').findOne()).toMatchObject({
-            block_number: block,
-          }))
+        expect(await db.collection('index_state').findOne()).toMatchObject({
+          block_number: block,
+        }),
+      )
     const time = new Date(await payAndRegister(node, () => reached(3)))
     await reached(4)
     expect(

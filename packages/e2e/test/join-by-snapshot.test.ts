@@ -5,6 +5,7 @@ import { parseIni } from '@bcos-ts/protocol/ini'
 import { Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
+import { HANG_MS } from '../../common/test/until.ts'
 import { standardSuite } from '../../crypto/test/fast-suites.ts'
 import { joinGroups } from '../../provision/src/add-node/join-groups.ts'
 import { NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
@@ -26,12 +27,12 @@ beforeAll(async () => {
       }
     },
   })
-}, 120_000)
+})
 
 afterAll(async () => {
   await added?.stop()
   await chain.dispose()
-}, 60_000)
+})
 
 function logOf({ folder }: Pick<NodeProcess, 'folder'>): string {
   const logs = join(folder, 'log')
@@ -65,7 +66,7 @@ async function makeSnapshot(makeBlock: (i: number) => Promise<unknown>): Promise
     if (height === 0 || height % INTERVAL !== 0) continue
     const isSaid = (what: string): boolean =>
       chain.nodes.every((node) => new RegExp(`${what}.*number=${height}\\b`).test(logOf(node)))
-    await until(`an answer about block ${height}`, 60_000, () =>
+    await until(`an answer about block ${height}`, HANG_MS, () =>
       isSaid('(?:Snapshot for new members complete|No snapshot)'),
     )
     if (isSaid('Snapshot for new members complete')) return height
@@ -93,7 +94,7 @@ describe('a fifth node', () => {
       progress: () => {},
     })
     expect(logOf(added)).toMatch(new RegExp(`Snapshot confirmed by sealers.*number=${number}\\b`))
-    await until('the older blocks are there', 60_000, () =>
+    await until('the older blocks are there', HANG_MS, () =>
       /Older blocks complete/.test(logOf(added!)),
     )
     const old = await member!.client.getBlockByNumber(5)

@@ -1,3 +1,4 @@
+// @module-tag long
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { systemClock } from '@bcos-ts/common'
@@ -57,11 +58,11 @@ describe.skipIf(isMissing)(
           setKeys(join(folder, 'conf/group.1.ini'), { 'tx_execute.own_thread': 'true' })
         },
       })
-    }, 180_000)
+    })
     afterAll(async () => {
       await chain.dispose()
       token.dispose()
-    }, 60_000)
+    })
 
     it('votes from the thread of its group, and is known to the commands', async () => {
       await write(chain, 't_first')

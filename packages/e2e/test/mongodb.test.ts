@@ -9,6 +9,7 @@ import { messageOf, systemRandom } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { HANG_MS } from '../../common/test/until.ts'
 import { type NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
 import { type Cable, layCable } from '../../storage-mongodb/test/cable.ts'
 import {
@@ -122,7 +123,7 @@ describe.skipIf(!hasMongo)(`a node on a MongoDB cluster${MONGO_NOTE}`, () => {
     await chain?.dispose()
     for (const cable of cables) cable.close()
     await cluster.dispose()
-  }, 120_000)
+  })
 
   it('spreads state and blocks over two shards', async () => {
     await underLoad(async () => {
@@ -201,7 +202,7 @@ describe.skipIf(!hasMongo)(`a node on a MongoDB cluster${MONGO_NOTE}`, () => {
     const { blockNumber } = await node.client.waitForReceipt(hash)
     await until(
       'the block is visible',
-      60_000,
+      HANG_MS,
       async () => (await client.getBlockNumber()) >= blockNumber,
     )
     expect(await client.getFullBlock(blockNumber)).toEqual(

@@ -1,8 +1,10 @@
+// @module-tag system
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { utf8 } from '@bcos-ts/common'
 import { ChannelType } from '@bcos-ts/protocol/channel'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { HANG_MS } from '../../common/test/until.ts'
 import { allConnected, until } from '../../provision/src/local-chain/node-process.ts'
 import { ChannelClient } from '../../shell/src/probe/channel-client.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
@@ -28,9 +30,9 @@ beforeAll(async () => {
       )
     },
   })
-}, 120_000)
+})
 
-afterAll(() => chain.dispose(), 60_000)
+afterAll(() => chain.dispose())
 
 function edit(file: string, change: (text: string) => string): void {
   const text = readFileSync(file, 'utf8')
@@ -56,7 +58,7 @@ function logOf(index: number): string {
 async function signal(index: number, name: string): Promise<void> {
   const file = `${configOf(index)}.${name}`
   writeFileSync(file, '')
-  await until(`node${index} takes ${name}`, 10_000, () => !existsSync(file))
+  await until(`node${index} takes ${name}`, HANG_MS, () => !existsSync(file))
 }
 
 function connect(index: number): Promise<ChannelClient> {
@@ -80,22 +82,22 @@ describe('lists of nodes in config.ini', () => {
     const denied = nodeIdOf(3)
     edit(configOf(1), (text) => text.replace(';crl.0=', `crl.0=${denied.toUpperCase()}`))
     await signal(1, 'reset_certificate_whitelist')
-    await until('node3 is out', 10_000, async () => (await chain.nodes[1]!.peerCount()) === 2)
-    await until('node3 knows', 10_000, async () => (await chain.nodes[3]!.peerCount()) === 2)
+    await until('node3 is out', HANG_MS, async () => (await chain.nodes[1]!.peerCount()) === 2)
+    await until('node3 knows', HANG_MS, async () => (await chain.nodes[3]!.peerCount()) === 2)
     expect(logOf(1)).toContain('reason=not in the allow list, or in the deny list')
     edit(configOf(1), (text) => text.replace(/crl\.0=.*/, ';crl.0='))
     await signal(1, 'reset_certificate_whitelist')
     await allConnected(chain.nodes)
-  }, 60_000)
+  })
 
   it('stay as they were when an entry is no node id, and the log says which', async () => {
     edit(configOf(1), (text) => text.replace(';cal.0=', 'cal.0=node3'))
     await signal(1, 'reset_certificate_whitelist')
-    await until('the log says so', 10_000, () => logOf(1).includes('CONFIG_INVALID_VALUE'))
+    await until('the log says so', HANG_MS, () => logOf(1).includes('CONFIG_INVALID_VALUE'))
     expect(logOf(1)).toMatch(/config\.ini:\d+: certificate_whitelist\.cal\.0 is "node3"/)
     expect(await chain.nodes[1]!.peerCount()).toBe(3)
     edit(configOf(1), (text) => text.replace('cal.0=node3', ';cal.0='))
-  }, 60_000)
+  })
 })
 
 describe('peers added and erased at run time', () => {
@@ -117,7 +119,7 @@ describe('peers added and erased at run time', () => {
     expect(await change('erasePeers', strangers)).toMatchObject(done)
     expect(readFileSync(configOf(2), 'utf8')).toBe(before)
     client.close()
-  }, 60_000)
+  })
 })
 
 describe('the list of SDKs of a group', () => {
@@ -129,7 +131,7 @@ describe('the list of SDKs of a group', () => {
     expect(await ask()).toBeUndefined()
     edit(settings, (text) => text.replace(';public_key.0=', `public_key.0=${nodeIdOf(0)}`))
     await signal(3, 'reset_allowlist')
-    await until('the client is refused', 10_000, async () => (await ask()) === -40_012)
+    await until('the client is refused', HANG_MS, async () => (await ask()) === -40_012)
     expect(await codeOf(client, request('getClientVersion'))).toBeUndefined()
     const batch = `[${request('getClientVersion')},${request('getBlockNumber', [1], 7)}]`
     expect(JSON.parse(await client.rpc(batch))).toMatchObject([
@@ -142,10 +144,10 @@ describe('the list of SDKs of a group', () => {
     expect(refused.text).toContain('-41006')
     edit(settings, (text) => text.replace(/public_key\.0=.*/, `public_key.0=${own}`))
     await signal(3, 'reset_allowlist')
-    await until('the client is let in', 10_000, async () => (await ask()) === undefined)
+    await until('the client is let in', HANG_MS, async () => (await ask()) === undefined)
     expect((await client.ask(ChannelType.registerEvent, register)).text).toContain('"result":0')
     client.close()
-  }, 60_000)
+  })
 })
 
 describe('limits', () => {
@@ -175,7 +177,7 @@ describe('limits', () => {
     expect(batch.filter(({ error }) => error !== undefined).length).toBeGreaterThan(0)
     expect(await codeOf(client, request('getClientVersion'))).toBeUndefined()
     client.close()
-  }, 60_000)
+  })
 
   it('on requests to a group leave others, and HTTP, alone', async () => {
     const client = await connect(2)
@@ -187,7 +189,7 @@ describe('limits', () => {
     const heights = await Promise.all(Array.from({ length: 30 }, () => chain.nodes[2]!.height()))
     expect(heights).not.toContain(undefined)
     client.close()
-  }, 60_000)
+  })
 
   it('on bandwidth refuse messages of SDKs with 103, and let small ones through later', async () => {
     const client = await connect(0)
@@ -195,11 +197,11 @@ describe('limits', () => {
     // More than a rested node has gathered permits for.
     const answer = await client.ask(ChannelType.amopRequest, topic(24_000_000))
     expect([answer.type, answer.result, answer.text]).toEqual([ChannelType.amopResponse, 103, ''])
-    await until('a small message passes', 30_000, async () => {
+    await until('a small message passes', HANG_MS, async () => {
       return (await client.ask(ChannelType.amopRequest, topic(10))).result === 100
     })
     client.close()
-  }, 60_000)
+  })
 
   it('let nodes that compress and nodes that do not agree on blocks', async () => {
     const { client } = chain.nodes[1]!
@@ -210,18 +212,18 @@ describe('limits', () => {
       receiver.tell(ChannelType.subscribe, utf8(JSON.stringify([`t${index}`])))
       receivers.push(receiver)
     }
-    await until('topics are known', 30_000, async () => {
+    await until('topics are known', HANG_MS, async () => {
       const peers = JSON.stringify(await client.request('getPeers'))
       return peers.includes('t3')
     })
     receivers[0]?.tell(0x35, utf8(`\u0003t3${body}`))
-    await until('a long message comes uncompressed', 10_000, () =>
+    await until('a long message comes uncompressed', HANG_MS, () =>
       receivers[1]!.pushed.some(({ text }) => text.includes(body)),
     )
     receivers[1]?.tell(0x35, utf8(`\u0003t1${body}`))
-    await until('a long message comes compressed', 20_000, () =>
+    await until('a long message comes compressed', HANG_MS, () =>
       receivers[0]!.pushed.some(({ text }) => text.includes(body)),
     )
     for (const receiver of receivers) receiver.close()
-  }, 90_000)
+  })
 })

@@ -1,3 +1,4 @@
+// @module-tag long
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -5,6 +6,7 @@ import { standardSuite } from '@bcos-ts/crypto'
 import { generateAccount, Tables } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { runProgram } from '../../cli/test/support.ts'
+import { HANG_MS } from '../../common/test/until.ts'
 import { prepareChain } from '../../provision/src/local-chain/local-chain.ts'
 import { until } from '../../provision/src/local-chain/node-process.ts'
 import { BUILT_COMMAND, startTestChain, testPorts } from './chain-kit.ts'
@@ -59,7 +61,7 @@ describe.skipIf(programs.length === 0)(
         if (client === undefined) throw new Error('a chain has nodes')
         const tables = new Tables(client, generateAccount(standardSuite))
         await tables.create('t_any', 'name', ['price'])
-        await until('all have the block', 30_000, async () => {
+        await until('all have the block', HANG_MS, async () => {
           const heights = await Promise.all(chain.nodes.map((node) => node.height()))
           return heights.every((height) => height === 1)
         })

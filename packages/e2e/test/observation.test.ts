@@ -1,3 +1,4 @@
+// @module-tag system
 import { once } from 'node:events'
 import { appendFileSync } from 'node:fs'
 import { createServer } from 'node:http'
@@ -5,6 +6,7 @@ import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import type { Span } from '@bcos-ts/telemetry'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { HANG_MS } from '../../common/test/until.ts'
 import { until } from '../../provision/src/local-chain/node-process.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 import { account, allReach, DAG_TRANSFER } from './load.ts'
@@ -41,12 +43,12 @@ beforeAll(async () => {
       }
     },
   })
-}, 180_000)
+})
 
 afterAll(async () => {
   await chain.dispose()
   collector.close()
-}, 60_000)
+})
 
 const spansOf = (traceId: string): readonly Span[] =>
   batches
@@ -69,7 +71,7 @@ describe('an operator', () => {
     const digits = hash.replace('0x', '')
     const wholes = (): readonly Span[] =>
       spansOf(digits.slice(0, 32)).filter(({ name }) => name.startsWith('transaction'))
-    await until('all nodes have sent their spans', 60_000, () => wholes().length === 4)
+    await until('all nodes have sent their spans', HANG_MS, () => wholes().length === 4)
     const rootId = digits.slice(32, 48)
     expect(wholes().filter(({ spanId }) => spanId === rootId)).toMatchObject([
       { name: 'transaction' },
@@ -97,7 +99,7 @@ describe('an operator', () => {
     expect(await probe('/ready')).toMatchObject([200, expect.stringContaining('"group":1')])
     expect(await probe('/ready?group=9')).toMatchObject([503, expect.any(String)])
     await Promise.all([third!.kill(), fourth!.kill()])
-    await until('the first node is not ready', 60_000, async () => {
+    await until('the first node is not ready', HANG_MS, async () => {
       const [status, text] = await probe('/ready')
       return status === 503 && text.includes('2 of 4 sealers connected')
     })

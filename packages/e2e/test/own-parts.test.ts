@@ -17,6 +17,7 @@ import { parseIni } from '@bcos-ts/protocol/ini'
 import { Client, Contract, httpTransport } from '@bcos-ts/sdk'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { runProgram } from '../../cli/test/support.ts'
+import { HANG_MS } from '../../common/test/until.ts'
 import { joinGroups } from '../../provision/src/add-node/join-groups.ts'
 import { allConnected, NodeProcess, until } from '../../provision/src/local-chain/node-process.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
@@ -107,7 +108,7 @@ afterAll(async () => {
   await added?.stop()
   await chain?.dispose()
   rmSync(project, { recursive: true })
-}, 60_000)
+})
 
 describe('four nodes with own parts', () => {
   it('agree on blocks of the own contract, with lanes and on an own thread', async () => {
@@ -203,7 +204,7 @@ describe('four nodes with own parts', () => {
       const isAnswered = (node: NodeProcess): boolean =>
         new RegExp(`[Ss]napshot.*number=${height}\\b`).test(logOf(node))
       if (height % INTERVAL === 0)
-        await until('the snapshots', 60_000, () => chain.nodes.every(isAnswered))
+        await until('the snapshots', HANG_MS, () => chain.nodes.every(isAnswered))
     } while (!chain.nodes.every(hasSnapshot(height)))
     expect(await bcosTs('add-node', chain.folder, '--no-start')).toMatchObject({ exitCode: 0 })
     const folder = join(chain.folder, '127.0.0.1', 'node4')
@@ -219,7 +220,7 @@ describe('four nodes with own parts', () => {
       progress: () => {},
     })
     expect(logOf(added)).toMatch(new RegExp(`Snapshot confirmed by sealers.*number=${height}\\b`))
-    await until('the older blocks are there', 60_000, () =>
+    await until('the older blocks are there', HANG_MS, () =>
       /Older blocks complete/.test(logOf(added!)),
     )
     expect(await added.client.getBlockByNumber(1)).toEqual(await leader.client.getBlockByNumber(1))

@@ -26,9 +26,9 @@ let network: Network
 
 beforeAll(async () => {
   network = await startNetwork(['node0', 'node2'])
-}, 180_000)
+})
 
-afterAll(() => network.chain.dispose(), 60_000)
+afterAll(() => network.chain.dispose())
 
 function member(name: string): Member {
   const found = network.members.find(({ process }) => process.name === name)
@@ -46,16 +46,16 @@ describe('a group with its own thread', () => {
     const expectSame = (request: Parameters<Member['post']>[0], name: string): Promise<void> =>
       // The leader of an idle group changes, and the nodes notice it one after the other.
       eventually(async () => {
-          const answers = await Promise.all([apart, usual].map((one) => one.post(request)))
-          const [first, second] = answers.map(withoutSignatures)
-          expect(first, name).toEqual(second)
-        })
+        const answers = await Promise.all([apart, usual].map((one) => one.post(request)))
+        const [first, second] = answers.map(withoutSignatures)
+        expect(first, name).toEqual(second)
+      })
     for (const [method, params] of questions) {
       await expectSame({ jsonrpc: '2.0', method, params, id: 1 }, method)
     }
     const batch = questions.map(([method, params], id) => ({ jsonrpc: '2.0', method, params, id }))
     await expectSame(batch, 'batch')
-  }, 120_000)
+  })
 
   it('sends receipts, blocks and events over the Channel protocol', async () => {
     const apart = member('node0')
@@ -84,14 +84,14 @@ describe('a group with its own thread', () => {
     expect(metrics).toMatch(/bcos_block_execution_seconds_count\{group="1"\} [1-9]/)
     expect(metrics).toMatch(/bcos_sync_bytes_total\{direction="in",group="1"\} [1-9]/)
     expect(metrics).toContain(`bcos_block_number{group="1"} ${sent.at(-1)}`)
-  }, 120_000)
+  })
 
   it('is read for a backup while it runs', async () => {
     const { folder } = member('node2').process
     const to = join(network.chain.folder, '..', 'backups')
     expect(await bcosTs(['backup', folder, '--to', to])).toMatchObject({ exitCode: 0 })
     expect(await bcosTs(['verify', folder, '--backups', to])).toMatchObject({ exitCode: 0 })
-  }, 120_000)
+  })
 
   it('continues after its node was killed, and after it was stopped', async () => {
     const apart = member('node2')
@@ -105,5 +105,5 @@ describe('a group with its own thread', () => {
     })
     expect(await apart.ask('startGroup', 1)).toMatchObject({ code: '0x0' })
     await mine(apart, 1)
-  }, 120_000)
+  })
 })

@@ -1,3 +1,4 @@
+// @module-tag system
 /** One encrypted node with two groups, TLS and tokens, and everybody who connects to it. */
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
@@ -32,7 +33,6 @@ import { NGINX, startNginx } from './public-node/nginx.ts'
 import { openWallet, shopPage, WALLET_ORIGIN } from './public-node/wallet.ts'
 
 const SECRET = '17'.repeat(32)
-const WAIT = { timeout: 30_000 }
 const account = accountOf(fromHex(SECRET), standardSuite)
 const parent = mkdtempSync(join(tmpdir(), 'bcos-ts-public-'))
 const folder = join(parent, 'nodes', '127.0.0.1', 'node0')
@@ -105,7 +105,7 @@ beforeAll(async () => {
   })
   await run('encrypt', folder, '--key-manager', `127.0.0.1:${manager.port}`)
   node = await start()
-}, 120_000)
+})
 
 afterAll(async () => {
   await node.stop()
@@ -156,10 +156,10 @@ describe('a public node', { timeout: 120_000 }, () => {
     const heights: string[] = []
     for (const id of [1, 2])
       socket.push.onBlock(id, (height) => void heights.push(`${id}:${height}`))
-    await expect.poll(() => heights, WAIT).toEqual(['2:0'])
+    await expect.poll(() => heights).toEqual(['2:0'])
     for (const groupId of [1, 2])
       await new Tables(new Client({ transport, groupId }), account).create('t_a', 'k', ['v'])
-    await expect.poll(() => heights, WAIT).toContain('2:1')
+    await expect.poll(() => heights).toContain('2:1')
     expect(heights.join()).not.toContain('1:')
     const handler = { onLogs: () => {}, onCompleted: () => {}, onLost: () => {} }
     await socket.push.watchEvents({ groupId: 2, fromBlock: 1 }, handler)
@@ -182,10 +182,10 @@ describe('a public node', { timeout: 120_000 }, () => {
     const token = await tokenFor('messages', '--methods', 'amop')
     const { amop } = new Client({ transport: socketOf(token) })
     amop.subscribe('orders', () => 'taken')
-    await expect.poll(() => amop.send('orders', 'one'), WAIT).toHaveLength(5)
+    await expect.poll(() => amop.send('orders', 'one')).toHaveLength(5)
     const stranger = new Client({ transport: socketOf() }).amop
     stranger.subscribe('offers', () => 'stolen')
-    await expect.poll(log, WAIT).toContain('needs a token with')
+    await expect.poll(log).toContain('needs a token with')
     await expect(amop.send('offers', 'one')).rejects.toThrow('no subscriber')
     await expect(socketOf().push.tell('orders', new Uint8Array(1))).rejects.toThrow(
       'a token with "amop"',
@@ -271,12 +271,12 @@ describe('a public node', { timeout: 120_000 }, () => {
   it('takes a renewed certificate, but no useless one, and keeps its connections', async () => {
     const token = await tokenFor('renewal')
     certify('secp256k1')
-    await expect.poll(log, WAIT).toContain('browsers accept keys of')
+    await expect.poll(log).toContain('browsers accept keys of')
     const old = socketOf(token)
     await old.request('getGroupList', [])
     ca = certify()
     await expect
-      .poll(() => httpTransport({ url, ca, token }).request('getGroupList', []), WAIT)
+      .poll(() => httpTransport({ url, ca, token }).request('getGroupList', []))
       .toEqual([1, 2])
     expect(await old.request('getGroupList', [])).toEqual([1, 2])
   })
@@ -368,11 +368,11 @@ describe('a public node', { timeout: 120_000 }, () => {
       socket.onclose = ({ reason }) => (document.title = reason)
     })`)
       await page.click('button')
-      await expect.poll(() => page.textContent('output'), WAIT).toBe('status 0x1')
+      await expect.poll(() => page.textContent('output')).toBe('status 0x1')
       expect(await httpTransport(operator()).request('eth_getBalance', [to, 'latest'])).toBe('0x2a')
-      await expect.poll(() => page.title(), WAIT).toBe('eth_subscription')
+      await expect.poll(() => page.title()).toBe('eth_subscription')
       await run('token', 'revoke', folder, 'wallet')
-      await expect.poll(() => page.title(), WAIT).toBe('the token is unknown or revoked')
+      await expect.poll(() => page.title()).toBe('the token is unknown or revoked')
     },
   )
 })

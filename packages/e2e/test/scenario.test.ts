@@ -102,9 +102,9 @@ const chain4 = readChain4()
 
 beforeAll(async () => {
   network = await startNetwork([], AS_RECORDED)
-}, 120_000)
+})
 
-afterAll(() => network.chain.dispose(), 60_000)
+afterAll(() => network.chain.dispose())
 
 function expectOnlyExcused(differences: readonly Difference[], excuses: readonly Excuse[]): void {
   const isExcused = ({ label, what }: Difference) =>
@@ -169,24 +169,24 @@ describe('a network of four processes', () => {
 
   it('answers every question the same way over HTTP and over the Channel protocol', async () => {
     expect(await askEverything(network)).toEqual([])
-  }, 60_000)
+  })
 
   it('tells every event and every block to those who listen, once, in order', async () => {
     const recorded = recordedLogs(chain4.blocks)
     const heard = await hearEvents(network, recorded.length)
     expect(heard.slice(0, recorded.length)).toEqual(recorded)
     expect(heard).toHaveLength(recorded.length + 2)
-  }, 120_000)
+  })
 
   it('carries messages between applications of different nodes', async () => {
     await exchangeMessages(network)
-  }, 120_000)
+  })
 
   it('runs the example of events and messages', async () => {
     const printed = await runEventsExample(network)
     expect(printed).toContain('Noted(3, 9)')
     expect(printed).toContain('hello, world')
-  }, 120_000)
+  })
 
   it('has every code of its contracts, and every method, in this story', async () => {
     await reachOtherCodes(network, GOVERNED_GROUP)
@@ -200,7 +200,7 @@ describe('a network of four processes', () => {
     )
     expect(cases.map(({ method }) => method).filter((method) => !methods.has(method))).toEqual([])
     expect(new Set(steps).size).toBeGreaterThan(700)
-  }, 120_000)
+  })
 })
 
 /** Block limits are as far from the height as they were when the recorded chain refused them. */

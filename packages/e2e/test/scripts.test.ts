@@ -1,3 +1,4 @@
+// @module-tag system
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import {
@@ -143,9 +144,7 @@ describe('the scripts of a chain', () => {
     expect(await start()).toMatchObject(starting)
     await expect.poll(start).toMatchObject(starting)
     rmSync(node('slow'))
-    await expect
-      .poll(async () => (await start()).out)
-      .toContain('runs already')
+    await expect.poll(async () => (await start()).out).toContain('runs already')
   })
 
   it.each([

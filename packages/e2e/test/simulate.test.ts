@@ -1,3 +1,4 @@
+// @module-tag system
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -22,7 +23,7 @@ describe('bcos-ts simulate', () => {
     expect(out).toContain('Every promise was kept.')
     const result: unknown = JSON.parse(readFileSync(file, 'utf8'))
     expect(result).toMatchObject({ seeds: 3, violations: [] })
-  }, 120_000)
+  })
 
   it('shows the same, however many processes share the seeds', { tags: 'long' }, async () => {
     const results = await Promise.all(
@@ -63,7 +64,7 @@ describe('bcos-ts simulate', () => {
     expect(one.exitCode).toBe(0)
     expect(one.out).toMatch(/n\d → n\d/)
     expect(again.out).toBe(one.out)
-  }, 120_000)
+  })
 
   it.each([
     ['a seed that is none', ['-s', '5-2'], '--seeds'],

@@ -136,7 +136,10 @@ describe.skipIf(note !== '')(`twins${note}`, { timeout: LONG_MS }, () => {
       (await a.run('group', 'create', 'coins', '--ethereum', '7001', '--folder', 'alliance-2')).err,
     ).toContain('this twin waits')
     await a.do('group', 'accept', 'payments')
-    await until('the group runs', async () => (await viewOf(PARTNER)).groups[0]?.chain !== undefined)
+    await until(
+      'the group runs',
+      async () => (await viewOf(PARTNER)).groups[0]?.chain !== undefined,
+    )
     await b.do('account', 'register', payer.address)
     const { abi, code } = await compiledContract('Token', 'standard')
     token = (

@@ -5,6 +5,7 @@ import { bytesToBigInt, fromHex } from '@bcos-ts/common'
 import { Client, Tables } from '@bcos-ts/sdk'
 import { channelTransport } from '@bcos-ts/sdk/channel'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { HANG_MS } from '../../common/test/until.ts'
 import { allConnected, until } from '../../provision/src/local-chain/node-process.ts'
 import { startTestChain, type TestChain } from './chain-kit.ts'
 import { account, allReach, DAG_TRANSFER, expectEqualBlocks, heightOf, Load } from './load.ts'
@@ -27,7 +28,7 @@ describe.each(['2.4.0', '2.0.0'])('four processes of a chain of %s', (supportedV
   let chain: TestChain
   beforeAll(async () => {
     chain = await startTestChain({ supportedVersion })
-  }, 180_000)
+  })
   afterAll(() => chain.dispose(), 60_000)
 
   it('execute contracts and tables for an SDK on the channel', async () => {
@@ -44,13 +45,13 @@ describe.each(['2.4.0', '2.0.0'])('four processes of a chain of %s', (supportedV
     } finally {
       await client.close()
     }
-  }, 60_000)
+  })
 
   it('go on without one of them, which catches up', async () => {
     const load = new Load(chain)
     await chain.nodes[3]!.kill()
     const before = await heightOf(chain, 0)
-    await until('blocks go on', 60_000, async () => (await heightOf(chain, 0)) >= before + 3)
+    await until('blocks go on', HANG_MS, async () => (await heightOf(chain, 0)) >= before + 3)
     chain.nodes[3]!.start()
     await allConnected(chain.nodes)
     await load.stop()
@@ -77,7 +78,7 @@ describe('four processes of an rPBFT chain of 2.5.0', () => {
         }
       },
     })
-  }, 180_000)
+  })
   afterAll(() => chain.dispose(), 60_000)
 
   it('work in turn, three at a time, each for six blocks', async () => {
@@ -96,5 +97,5 @@ describe('four processes of an rPBFT chain of 2.5.0', () => {
     expect(absent).toEqual([3, 3, 0, 0, 1, 1, 2, 2, 3])
     await allReach(chain, 9)
     await expectEqualBlocks(chain, 9)
-  }, 120_000)
+  })
 })

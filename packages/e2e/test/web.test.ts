@@ -1,3 +1,4 @@
+// @module-tag system
 /** The command of the web console, built, with a chain in this process. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -39,7 +40,7 @@ it('serves a node until it is stopped, and prints a link that logs in', async ()
     await chain.stop()
   }
   expect(command.exitCode).toBe(0)
-}, 120_000)
+})
 
 it('adds users to a file', async () => {
   const typed = ['secret', 'secret']

@@ -1,5 +1,7 @@
+// @module-tag system
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { bcosTs } from '../../cli/test/support.ts'
+import { HANG_MS } from '../../common/test/until.ts'
 import { until } from '../../provision/src/local-chain/node-process.ts'
 import { startGroup, type TestGroup } from './shared-chain.ts'
 
@@ -7,15 +9,15 @@ let group: TestGroup
 
 beforeAll(async () => {
   group = await startGroup()
-}, 120_000)
+})
 
-afterAll(() => group.dispose(), 60_000)
+afterAll(() => group.dispose())
 
 /** What the command says at node 0, once it says this, and no longer says that. */
 async function says(what: RegExp, unwanted?: RegExp): Promise<string> {
   const node = group.nodes[0]!
   let said = ''
-  await until(`why-stuck says ${what.source}`, 60_000, async () => {
+  await until(`why-stuck says ${what.source}`, HANG_MS, async () => {
     const { exitCode, out } = await bcosTs(['why-stuck', node.folder, '-g', String(group.id)])
     said = out
     return exitCode === 0 && what.test(out) && unwanted?.test(out) !== true
@@ -50,4 +52,4 @@ describe('bcos-ts why-stuck', () => {
     const silent = await bcosTs(['why-stuck', node.folder])
     expect([silent.exitCode, silent.err]).toEqual([1, expect.stringContaining('no node answers')])
   })
-}, 180_000)
+})

@@ -152,8 +152,8 @@ class Turns {
   #last: Promise<void> = Promise.resolve()
 
   constructor(clock: Clock = monotonicClock) {
- this.#clock = clock
-}
+    this.#clock = clock
+  }
 
   async budget(): Promise<Budget> {
     const endMs = this.#clock.nowMs() + SEARCH_MS

@@ -1,3 +1,4 @@
+// @module-tag system
 import {
   createLogger,
   type LogRecord,
@@ -60,7 +61,8 @@ it('reports a full disk, and continues when there is room', async () => {
       indexedBlock: 5,
       transactions: 201,
       problem: null,
-    }))
+    }),
+  )
 })
 
 it('is built again when a query meets damaged data', async () => {
@@ -77,7 +79,8 @@ it('is built again when a query meets damaged data', async () => {
     code: 'STORAGE_CORRUPT',
   })
   await eventually(async () =>
-    expect((await index.transactions({ limit: 1000 })).items).toHaveLength(201))
+    expect((await index.transactions({ limit: 1000 })).items).toHaveLength(201),
+  )
 })
 
 it('answers nothing from the blocks of another chain, and replaces them only if it may', async () => {

@@ -150,7 +150,12 @@ export async function indexOf(
   blocks: readonly SourceBlock[],
   place: IndexPlace = memoryPlace(),
 ): Promise<Indexer> {
-  const index = createIndexer({ source: sourceOf(blocks), place, suite, workClock: new ManualClock() })
+  const index = createIndexer({
+    source: sourceOf(blocks),
+    place,
+    suite,
+    workClock: new ManualClock(),
+  })
   await index.start()
   await index.reached(blocks.length)
   return index

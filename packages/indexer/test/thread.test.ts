@@ -101,4 +101,4 @@ it('answers on its own thread as on that of the chain, also after that thread ha
   restart()
   await index.reached(3)
   expect(await answersOf(index)).toEqual(expected)
-}, 60_000)
+})

@@ -1,3 +1,4 @@
+// @module-tag system
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import {
   bytesToText,

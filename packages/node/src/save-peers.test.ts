@@ -110,7 +110,7 @@ describe('peers that are saved', () => {
     expect(existsSync(file)).toBe(false)
   })
 
-  it('keep the rights of the file, and a link a link', () => {
+  it('keep the rights of the file, and a link a link', { tags: 'system' }, () => {
     const real = join(folder, 'real.ini')
     file = real
     write(LINES)

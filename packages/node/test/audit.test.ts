@@ -109,7 +109,12 @@ function storages() {
 
 async function indexOf(chain: BlockStore, init: Partial<ChainSourceInit>): Promise<Indexer> {
   const source = chainSource({ chain, store: chain, suite, ...init })
-  const index = createIndexer({ source, place: indexFolder(folder()), suite, workClock: new ManualClock() })
+  const index = createIndexer({
+    source,
+    place: indexFolder(folder()),
+    suite,
+    workClock: new ManualClock(),
+  })
   await index.start()
   onTestFinished(() => index.stop())
   await index.reached(chain.height())

@@ -1,3 +1,4 @@
+// @module-tag system
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -43,10 +44,13 @@ async function open(entry: URL | undefined, limitMs?: number, more: Partial<Call
   const executor: Pick<BlockExecutor, 'call'> = {
     // On this thread, the work between two checks of a deadline takes a millisecond.
     call: (request, deadline) =>
-      chain.executor.call(request, createDeadline(CHECK_GAS, (ahead) => {
-        clock.advance(1)
-        deadline?.check(ahead)
-      })),
+      chain.executor.call(
+        request,
+        createDeadline(CHECK_GAS, (ahead) => {
+          clock.advance(1)
+          deadline?.ask(ahead)
+        }),
+      ),
   }
   const calls = openCalls(
     { thread: { suiteName: 'standard', path, isFreeStorage: false }, entry, limitMs, ...more },

@@ -1,3 +1,4 @@
+// @module-tag system
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { compareWithData, readDifference } from '@bcos-ts/chain-data'

@@ -1,3 +1,4 @@
+// @module-tag system
 /** Groups of which one member has lost something of its disk. */
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
@@ -71,7 +72,7 @@ describe('a sealer of four that has lost', () => {
     await victim.stop()
     await victim.start()
     expect(isVoting()).toBe(true)
-  }, 60_000)
+  })
 
   it('its newest blocks fetches them, and takes part again', async () => {
     const log = readdirSync(data('block')).find((name) => name.endsWith('.log'))!
@@ -83,7 +84,7 @@ describe('a sealer of four that has lost', () => {
     await cluster.allReach(1, BLOCKS)
     await expectVote()
     expect(victim.hashAt(1, BLOCKS)).toBe(cluster.nodes[0]?.hashAt(1, BLOCKS))
-  }, 60_000)
+  })
 
   it('its database says which command to run, and fetches everything again after it', async () => {
     rmSync(data('block', 'CURRENT'))
@@ -98,7 +99,7 @@ describe('a sealer of four that has lost', () => {
     await cluster.connected()
     await cluster.allReach(1, BLOCKS)
     await expectVote()
-  }, 60_000)
+  })
 
   it('an old block says so to who asks for it, and goes on; its peers get the block elsewhere', async () => {
     const hash = cluster.nodes[0]!.hashAt(1, 1)
@@ -115,7 +116,7 @@ describe('a sealer of four that has lost', () => {
     await cluster.allReach(1, BLOCKS)
     expect(other?.hashAt(1, 1)).toBe(hash)
     await mine(cluster.nodes)
-  }, 60_000)
+  })
 
   it('its newer release is told to install it again: votes of it are not passed over', async () => {
     const votes = new VoteFile(data('pbft'), victim.nodeId)
@@ -133,5 +134,5 @@ describe('a sealer of four that has lost', () => {
       code: 'PROTOCOL_NEWER_DATA',
       message: expect.stringContaining('install that release again'),
     })
-  }, 60_000)
+  })
 })

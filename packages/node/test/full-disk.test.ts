@@ -1,3 +1,4 @@
+// @module-tag system
 /** A member whose data lie on a disk of a few megabytes, which fills up and is emptied again. */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'

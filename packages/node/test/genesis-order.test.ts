@@ -8,7 +8,7 @@ const DAG_TRANSFER = '5002'.padStart(40, '0')
 
 let cluster: Cluster
 
-afterEach(() => cluster.stop(), 60_000)
+afterEach(() => cluster.stop())
 
 /** Has one of four nodes read another list of sealers than the others. */
 function alterSealers(node: ClusterNode, alter: (sealers: readonly string[]) => readonly string[]) {
@@ -39,7 +39,7 @@ describe('a node whose genesis file names the sealers in another order (FISCO-BC
     await cluster.allReach(1, 1)
     expect(others.map((node) => node.hashAt(1, 1))).toEqual(Array(3).fill(odd.hashAt(1, 1)))
     expect(odd.hashAt(1, 0)).toBe(others[0]!.hashAt(1, 0))
-  }, 60_000)
+  })
 })
 
 describe('a node whose genesis file names other sealers', () => {
@@ -51,5 +51,5 @@ describe('a node whose genesis file names other sealers', () => {
     await cluster.allReach(1, 1, others)
     expect(odd.hashAt(1, 0)).not.toBe(others[0]!.hashAt(1, 0))
     expect(odd.heightOf(1)).toBe(0)
-  }, 60_000)
+  })
 })

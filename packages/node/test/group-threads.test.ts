@@ -1,3 +1,4 @@
+// @module-tag long
 /** Transactions of clients for a group on its own thread, beside the same ones for a group without. */
 import { to0x } from '@bcos-ts/common'
 import { signTransaction, type TransactionFields } from '@bcos-ts/protocol'

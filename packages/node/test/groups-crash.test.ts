@@ -1,3 +1,4 @@
+// @module-tag system
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { utf8 } from '@bcos-ts/common'

@@ -1,3 +1,4 @@
+// @module-tag system
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
@@ -105,7 +106,7 @@ describe('the recorded life of a group', () => {
         expect(JSON.stringify(answer['error']), label).toContain(words)
       }
     }
-  }, 120_000)
+  })
 
   /** The transactions of the recording, with the results of the recording. */
   async function mineRecordedBlocks(): Promise<void> {
@@ -159,7 +160,7 @@ describe('a node in three groups', () => {
       const [first, ...rest] = cluster.nodes.map((one) => hashesOf(one, groupId))
       for (const hashes of rest) expect(hashes).toEqual(first)
     }
-  }, 120_000)
+  })
 
   it('remembers over a restart which of them are to run', async () => {
     const node = cluster.nodes[3]!
@@ -176,7 +177,7 @@ describe('a node in three groups', () => {
     const height = cluster.nodes[0]!.heightOf(3)
     send(cluster.nodes[0]!, 3)
     await cluster.allReach(3, height + 1)
-  }, 120_000)
+  })
 
   it('answers "stopping" to whoever comes while a group stops', async () => {
     const node = cluster.nodes[1]!
@@ -190,7 +191,7 @@ describe('a node in three groups', () => {
     expect(['0x0', '0xd']).toContain(JSON.parse(JSON.stringify(answers[1])).code)
     await node.result('startGroup', 1)
     expect(await node.result('queryGroupStatus', 1)).toMatchObject({ status: 'RUNNING' })
-  }, 60_000)
+  })
 })
 
 describe('groups of different members', () => {
@@ -212,7 +213,7 @@ describe('groups of different members', () => {
     const stranger = cluster.nodes[3]!
     expect(await stranger.ask('getBlockNumber', 7)).toMatchObject({ error: { code: -40_001 } })
     expect(existsSync(join(stranger.folder, 'data', 'group7'))).toBe(false)
-  }, 60_000)
+  })
 
   it('take in the node that puts the genesis file into its folder, without a restart', async () => {
     const [first] = cluster.nodes
@@ -226,7 +227,7 @@ describe('groups of different members', () => {
     // Outside the group it is served nothing, and serves nothing.
     expect(await joining.ask('getBlockNumber', 7)).toMatchObject({ error: { code: -40_009 } })
     expect(joining.heightOf(7)).toBe(0)
-  }, 60_000)
+  })
 
   it('say why a group cannot be started, and stay as they were', async () => {
     const node = cluster.nodes[2]!
@@ -261,7 +262,7 @@ describe('groups of different members', () => {
     await node.start()
     expect(await node.result('getGroupList')).toEqual([1])
     expect(readFileSync(status, 'utf8')).toBe('RUNNING')
-  }, 60_000)
+  })
 })
 
 function aloneIn({ nodeId }: ClusterNode) {

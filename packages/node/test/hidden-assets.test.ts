@@ -1,3 +1,4 @@
+// @module-tag system
 import { fromHex, to0x } from '@bcos-ts/common'
 import {
   auditHiddenAsset,

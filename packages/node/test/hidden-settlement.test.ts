@@ -119,7 +119,7 @@ beforeAll(async () => {
   for (const name of [asset, 'gold']) for (const one of [ALICE, BOB]) await wallet(one, name).open()
   await send(BANK, odd, 'set(address,uint256)', alice, 2n ** 60n)
   vault = (await backing())!.vault.slice(2)
-}, 120_000)
+})
 
 describe('a vault', () => {
   it('cannot be faked, and keeps only what can leave it again', async () => {

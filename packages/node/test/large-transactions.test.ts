@@ -1,3 +1,4 @@
+// @module-tag system
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { until } from '../../common/test/until.ts'
 import { Cluster } from './cluster.ts'

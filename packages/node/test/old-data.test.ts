@@ -124,7 +124,7 @@ it('opens whole, and its chain goes on', async () => {
   await until('the chain goes on', () => node.heightOf(1) === expected.height + 1)
   await node.stop()
   await compareAll()
-}, 30_000)
+})
 
 it('gets votes that the former release reads', () => {
   const votes = new VoteFile(join(folder, 'data/group1/pbft'))

@@ -1,3 +1,4 @@
+// @module-tag system
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -49,7 +50,7 @@ describe('a node with two groups on their own threads', () => {
     writeFileSync(gate, '')
     await cluster.allReach(2, 1)
     expect(node.blockAt(2, 1)?.receipts).toMatchObject([{ status: 0 }])
-  }, 120_000)
+  })
 
   it('continues one when the thread of the other has ended, and starts that again', async () => {
     const changes: (readonly [groupId: number, isRunning: boolean])[] = []
@@ -74,7 +75,7 @@ describe('a node with two groups on their own threads', () => {
     ])
     await mine(2)
     expect(await node.result('getGroupList')).toEqual([1, 2])
-  }, 120_000)
+  })
 
   it("answers Ethereum's methods and subscriptions from the thread of the group", async () => {
     const pushed: string[] = []

@@ -1,3 +1,4 @@
+// @module-tag system
 /** Own parts in this process. `packages/e2e/test/own-parts.test.ts` runs them on threads and in processes. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,3 +1,4 @@
+// @module-tag system
 import { systemRandom } from '@bcos-ts/common'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { until } from '../../common/test/until.ts'

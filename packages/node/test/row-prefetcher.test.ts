@@ -13,6 +13,8 @@ const USERS = 200
 const READ_MS = 2
 /** A pass over a block reads single rows until it has waited for 5 ms. */
 const READS_PER_PASS = Math.ceil(5 / READ_MS)
+/** The single reads of the last execution and of the commit. */
+const OTHER_READS = 16
 
 /** A storage behind a network. Counts what is asked of it. */
 function remote(inner: TableStorage) {
@@ -64,7 +66,7 @@ it('needs a few round trips for a block, with the same result', async () => {
     const executed = await chain.mine(make(chain))
     expect(executed.hash).toEqual(expected.hash)
     expect(executed.block.receipts.every(({ status }) => status === 0)).toBe(true)
-    console.log(asked)
+    expect(asked.single).toBeLessThanOrEqual(READS_PER_PASS * asked.together + OTHER_READS)
     expect(asked.together).toBeLessThan(9)
   }
 })

@@ -1,3 +1,4 @@
+// @module-tag system
 import { join } from 'node:path'
 import { openRecordings } from '@bcos-ts/chain-data'
 import { concatBytes, fromHex, systemRandom, toHex } from '@bcos-ts/common'

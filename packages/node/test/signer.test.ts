@@ -1,3 +1,4 @@
+// @module-tag system
 import { fromHex, toHex } from '@bcos-ts/common'
 import { type CryptoSuite, type KeyPair, nodeKeysOf } from '@bcos-ts/crypto'
 import { ecKeyPair, privateKeyToPem } from '@bcos-ts/crypto/key-file'

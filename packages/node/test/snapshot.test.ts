@@ -1,3 +1,4 @@
+// @module-tag system
 import { join } from 'node:path'
 import { toHex } from '@bcos-ts/common'
 import { decodeSyncPacket, encodeSyncPacket } from '@bcos-ts/ledger'
@@ -38,7 +39,7 @@ beforeAll(async () => {
     const isChange = number === 50 || number === 100
     await mine(chain, [...nodes, newcomer], isChange ? [change] : [transaction()])
   }
-}, 120_000)
+})
 
 afterEach(() => group.dispose())
 
@@ -92,7 +93,7 @@ describe('a new node', () => {
       new Set([PEERS, PEERS + 1]),
     )
     expect(warnings(node.log)).toEqual([])
-  }, 120_000)
+  })
 
   it('refuses false pieces, and does not ask their sender again', async () => {
     group = new SnapshotGroup(storage)
@@ -109,7 +110,7 @@ describe('a new node', () => {
     await joined
     await expectSameData()
     expect(new Set(warnings(node.log))).toEqual(new Set([group.idOf(liar ?? -1)]))
-  }, 120_000)
+  })
 
   it('refuses blocks of another chain, although each of them looks valid', async () => {
     group = new SnapshotGroup(storage)
@@ -134,7 +135,7 @@ describe('a new node', () => {
     liar = undefined
     const { log } = await expectSameData()
     expect(warnings(log)).toEqual([liar])
-  }, 120_000)
+  })
 
   it('takes part before it has the older blocks, and gets them after restarts', async () => {
     group = new SnapshotGroup(storage)
@@ -167,7 +168,7 @@ describe('a new node', () => {
     group.hub.tamper = (message) => message
     const { chain } = await expectSameData()
     expect(chain.store.firstBlock?.()).toBe(1)
-  }, 120_000)
+  })
 
   it('keeps the downloaded parts when it is stopped', async () => {
     group = new SnapshotGroup(storage)
@@ -195,7 +196,7 @@ describe('a new node', () => {
     await joined
     expect(requests).toBe(0)
     await expectSameData()
-  }, 120_000)
+  })
 
   it('executes the blocks of a small group', async () => {
     group = new SnapshotGroup(storage)
@@ -206,7 +207,7 @@ describe('a new node', () => {
       .poll(() => node.chain.store.height(), { timeout: 60_000, interval: 50 })
       .toBe(BLOCKS)
     expect(toHex(node.chain.store.headHash())).toBe(group.point.hash)
-  }, 120_000)
+  })
 })
 
 describe('the digest of a state', () => {
@@ -228,5 +229,5 @@ describe('the digest of a state', () => {
     await expect(openPiece(digest, (await plain.read(digest)) ?? new Uint8Array())).rejects.toThrow(
       /snapshot is false/,
     )
-  }, 120_000)
+  })
 })

@@ -1,3 +1,4 @@
+// @module-tag system
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -72,7 +73,12 @@ async function openLanes(
       ...options,
     },
     // Only a test that sets a time limit lets it pass.
-    { timers, logger, storage, ...(options.timeoutMs === undefined && { workClock: new ManualClock() }) },
+    {
+      timers,
+      logger,
+      storage,
+      ...(options.timeoutMs === undefined && { workClock: new ManualClock() }),
+    },
   )
   await storage.start()
   cleanUp.push(

@@ -1,3 +1,4 @@
+// @module-tag system
 /** Valid transactions that sealers refuse, because their receipts would deceive. */
 import { concatBytes, EMPTY_BYTES, to0x, toHex } from '@bcos-ts/common'
 import { signTransaction, type Transaction, TransactionStatus } from '@bcos-ts/protocol'

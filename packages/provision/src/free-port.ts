@@ -19,14 +19,20 @@ export async function isFree(host: string, port: number): Promise<boolean> {
  * Reserves all of these TCP ports or none, until the signal aborts. The lock of a port is the UDP port with its number,
  * so a node can listen while the lock is held, and the end of this process releases it.
  */
-export async function reserve(host: string, ports: readonly number[], signal: AbortSignal): Promise<boolean> {
+export async function reserve(
+  host: string,
+  ports: readonly number[],
+  signal: AbortSignal,
+): Promise<boolean> {
   const locks: Socket[] = []
   const release = (): void => locks.forEach((lock) => lock.close())
   try {
     for (const port of ports) {
       const lock = createSocket('udp4').unref()
       locks.push(lock)
-      await new Promise<void>((resolve, reject) => lock.on('error', reject).bind(port, host, resolve))
+      await new Promise<void>((resolve, reject) =>
+        lock.on('error', reject).bind(port, host, resolve),
+      )
     }
   } catch {
     release()

@@ -80,7 +80,7 @@ describe('a node on a new host', () => {
     expect([ports, steps]).toEqual([{ p2p: 31_003, channel: 31_004, rpc: 31_005 }, []])
   })
 
-  it('listens on IPv6 if that is its address', async () => {
+  it('listens on IPv6 if that is its address', { tags: 'system' }, async () => {
     await build()
     expect((await add('[::1]')).config.p2p.listen).toEqual({ host: '::', port: 30_301 })
   })

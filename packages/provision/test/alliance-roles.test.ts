@@ -1,3 +1,4 @@
+// @module-tag system
 import { stopText } from '@bcos-ts/alliance'
 import { Consensus, generateAccount, Governance, type SigningAccount, Tables } from '@bcos-ts/sdk'
 import { afterEach, describe, expect, it, vi } from 'vitest'

@@ -32,17 +32,21 @@ function filesIn(root: string): string[] {
 }
 
 describe('writing a chain', () => {
-  it('makes every file with its content and its permissions, and nothing else', async () => {
-    const plan = await planChain()
-    const output = join(folder, 'deep', 'down', 'nodes')
-    await writeChain(plan, output)
-    expect(filesIn(output)).toEqual(plan.files.map(({ path }) => path).toSorted())
-    for (const { path, mode } of plan.files) {
-      expect(readFileSync(join(output, path), 'utf8')).toBe(textOf(plan, path))
-      expect(statSync(join(output, path)).mode & 0o777).toBe(mode & ~process.umask())
-    }
-    expect(readdirSync(join(folder, 'deep', 'down'))).toEqual(['nodes'])
-  })
+  it(
+    'makes every file with its content and its permissions, and nothing else',
+    { tags: 'system' },
+    async () => {
+      const plan = await planChain()
+      const output = join(folder, 'deep', 'down', 'nodes')
+      await writeChain(plan, output)
+      expect(filesIn(output)).toEqual(plan.files.map(({ path }) => path).toSorted())
+      for (const { path, mode } of plan.files) {
+        expect(readFileSync(join(output, path), 'utf8')).toBe(textOf(plan, path))
+        expect(statSync(join(output, path)).mode & 0o777).toBe(mode & ~process.umask())
+      }
+      expect(readdirSync(join(folder, 'deep', 'down'))).toEqual(['nodes'])
+    },
+  )
 
   it.each(['an empty folder', 'a folder with files', 'a file'])(
     'leaves alone what is there: %s',

@@ -42,7 +42,7 @@ it('a token moves to the other chain, or comes back', async () => {
   expect(await balances()).toEqual([500n, 300n, 300n])
   expect(await relayAll(setting.chains)).toEqual([])
   expect(await balances()).toEqual([700n, 300n, 300n])
-}, 200_000)
+})
 
 it('an account calls a contract of the other chain, and learns its result', async () => {
   const [one, other] = setting.chains
@@ -88,7 +88,7 @@ it('an account calls a contract of the other chain, and learns its result', asyn
   await expect(chains.contractFrom('other', 'other.1.Coin')).rejects.toMatchObject({
     code: 'SDK_NO_REMOTE_ACCOUNT',
   })
-}, 200_000)
+})
 
 it('messages arrive after the chain has changed its sealers', async () => {
   const [one, other] = setting.chains
@@ -107,7 +107,7 @@ it('messages arrive after the chain has changed its sealers', async () => {
   expect(await relayAll(setting.chains)).toEqual([])
   const [after] = await other.recorder.call('received')
   expect(Number(after) - Number(before)).toBe(3)
-}, 200_000)
+})
 
 it('a light client that starts just before a change of the sealers follows that change and the next', async () => {
   const [one, other] = setting.chains
@@ -125,4 +125,4 @@ it('a light client that starts just before a change of the sealers follows that 
   }
   expect(await refresh(route, Infinity)).toEqual([])
   expect(await verifiedHeight(route)).toBe(receipt.blockNumber)
-}, 200_000)
+})

@@ -1,3 +1,4 @@
+// @module-tag system
 import { readFileSync } from 'node:fs'
 import { concatBytes, fromHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
@@ -90,7 +91,7 @@ for (const [index, { version }] of COMPILERS.entries())
       let compiled: CompiledContract
       beforeAll(() => {
         compiled = compileContract(requestFor(version, 'LightClient.sol'))
-      }, 200_000)
+      })
 
       it.each(named(vectors))('%s', async (_, one) => {
         const contract = await new OtherChain().deploy(compiled, trustOf(one, standardSuite))
@@ -104,7 +105,7 @@ for (const [index, { version }] of COMPILERS.entries())
           guomiSuite,
           await new OtherChain().deploy(compiled, trustOf(one, guomiSuite)),
         )
-      }, 200_000)
+      })
 
       // encodeSigners drops repeated signers, but a dishonest relay does not use it.
       it('counts a sealer once that signs at several places of its own list', async () => {

@@ -1,3 +1,4 @@
+// @module-tag system
 import { expect, it } from 'vitest'
 import { numbersOf, startTwoChains } from './message-run.ts'
 import { relayAll } from './relay-all.ts'

@@ -1,3 +1,4 @@
+// @module-tag long
 /** Contracts of version 1, as earlier releases have deployed them. */
 import { createLogger } from '@bcos-ts/common'
 import { encodeAbi } from '@bcos-ts/protocol/abi'

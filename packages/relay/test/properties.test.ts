@@ -1,3 +1,4 @@
+// @module-tag system
 import { expect, it, onTestFinished } from 'vitest'
 import { ChainPort } from '../src/chain-port.ts'
 import {

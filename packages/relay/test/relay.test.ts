@@ -1,3 +1,4 @@
+// @module-tag system
 import { readdir } from 'node:fs/promises'
 import { type AbiValue, signatureOf } from '@bcos-ts/protocol/abi'
 import { REMOTE_ACCOUNT_ABI } from '@bcos-ts/sdk'
@@ -43,7 +44,7 @@ describe('messages between two chains', () => {
     expect((await explain(9)).join(' ')).toMatch(/deadline had passed.*The answer has returned/)
     const elsewhere = await explainMessage(chains, { chain: 'one', channel: 7, sequence: 0 })
     expect(elsewhere).toEqual([expect.stringMatching(/no channel 7/)])
-  }, 200_000)
+  })
 
   it('arrive after a long pause', async () => {
     const [one, other] = setting.chains
@@ -69,7 +70,7 @@ describe('messages between two chains', () => {
     await one.recorder.send('send', 5)
     for (const messages of [2, 2, 1])
       expect(await relay(route)).toMatchObject({ messages, refusals: [] })
-  }, 200_000)
+  })
 
   it('cannot be forged with an earlier head', async () => {
     const [one, other] = setting.chains
@@ -91,7 +92,7 @@ describe('messages between two chains', () => {
       [false, first + 5, new Uint8Array(32), '0x'],
     ])
       expect(await refusalOf(...forged)).toBe('MESSENGER_NOT_PROVEN')
-  }, 200_000)
+  })
 
   it('arrive after somebody has opened a channel without a light client', async () => {
     const [one, other] = setting.chains
@@ -104,7 +105,7 @@ describe('messages between two chains', () => {
       await messenger.send('connect', 1, 1)
     }
     expect(await relayAll(setting.chains)).toEqual([])
-  }, 200_000)
+  })
 
   it('are explained when their deadline is no date', async () => {
     const [one, other] = setting.chains
@@ -112,7 +113,7 @@ describe('messages between two chains', () => {
     const { values } = await messenger.send('send', 0, other.courier, '0x', 2n ** 256n - 1n, 0)
     const name = { chain: 'one', channel: 0, sequence: Number(values[0]) }
     expect((await explainMessage(setting.chains, name)).join(' ')).toMatch(/relay start/)
-  }, 200_000)
+  })
 })
 
 describe('the contracts', () => {

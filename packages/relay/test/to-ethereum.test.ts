@@ -1,3 +1,4 @@
+// @module-tag system
 import { concatBytes, systemTimers, type Timers } from '@bcos-ts/common'
 import { signerOf } from '@bcos-ts/crypto'
 import { startDevNode } from '@bcos-ts/node'

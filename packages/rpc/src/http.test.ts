@@ -1,3 +1,4 @@
+// @module-tag system
 import { request } from 'node:http'
 import { connect } from 'node:net'
 import { BcosError, createLogger, silentLogger } from '@bcos-ts/common'

@@ -1,3 +1,4 @@
+// @module-tag system
 import { fromUtf8, toHex, utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { describe, expect, it, vi } from 'vitest'
@@ -8,8 +9,6 @@ import { createMemoryHub, startTestNode, type TestNode } from './test-node.ts'
 
 const SECRET = new Uint8Array(32).fill(9)
 const PUBLIC_KEY = toHex(standardSuite.keyPair(SECRET).publicKey)
-/** Neighbours hear of topics at most five seconds later. */
-const PATIENT = 30_000
 
 /** Two nodes that are connected, and one client of each. */
 async function two() {
@@ -32,34 +31,30 @@ async function two() {
 const textOf = async (answer: Promise<Uint8Array>) => fromUtf8(await answer)
 
 describe('messages between applications', () => {
-  it(
-    'reach one subscriber at another node, and its answer comes back',
-    { timeout: PATIENT },
-    async () => {
-      const { sender, receiver, far, isKnown } = await two()
-      const heard: AmopMessage[] = []
-      const stop = receiver.subscribe('greetings', (message) => {
-        heard.push(message)
-        return `hello, ${fromUtf8(message.payload)}`
-      })
-      await until('the topic is known', isKnown('greetings'))
-      expect(await textOf(sender.send('greetings', 'world'))).toBe('hello, world')
-      expect(heard).toEqual([{ topic: 'greetings', payload: utf8('world'), isBroadcast: false }])
-      await sender.broadcast('greetings', 'all')
-      await until('it came', () => heard.length === 2)
-      expect(heard[1]).toEqual({ topic: 'greetings', payload: utf8('all'), isBroadcast: true })
-      // A connection that is lost is made again, with its topics.
-      far.dropClients()
-      await until('it listens again', () => far.service.amop.topics().length === 0)
-      await until('it listens again', () => far.service.amop.topics().includes('greetings'))
-      await until('the topic is known', isKnown('greetings'))
-      expect(await textOf(sender.send('greetings', 'again'))).toBe('hello, again')
-      stop()
-      await until('nobody listens', () => far.service.amop.topics().length === 0)
-    },
-  )
+  it('reach one subscriber at another node, and its answer comes back', async () => {
+    const { sender, receiver, far, isKnown } = await two()
+    const heard: AmopMessage[] = []
+    const stop = receiver.subscribe('greetings', (message) => {
+      heard.push(message)
+      return `hello, ${fromUtf8(message.payload)}`
+    })
+    await until('the topic is known', isKnown('greetings'))
+    expect(await textOf(sender.send('greetings', 'world'))).toBe('hello, world')
+    expect(heard).toEqual([{ topic: 'greetings', payload: utf8('world'), isBroadcast: false }])
+    await sender.broadcast('greetings', 'all')
+    await until('it came', () => heard.length === 2)
+    expect(heard[1]).toEqual({ topic: 'greetings', payload: utf8('all'), isBroadcast: true })
+    // A connection that is lost is made again, with its topics.
+    far.dropClients()
+    await until('it listens again', () => far.service.amop.topics().length === 0)
+    await until('it listens again', () => far.service.amop.topics().includes('greetings'))
+    await until('the topic is known', isKnown('greetings'))
+    expect(await textOf(sender.send('greetings', 'again'))).toBe('hello, again')
+    stop()
+    await until('nobody listens', () => far.service.amop.topics().length === 0)
+  })
 
-  it('that nobody takes end in an error that says why', { timeout: PATIENT }, async () => {
+  it('that nobody takes end in an error that says why', async () => {
     const { sender, receiver, isKnown } = await two()
     const failure = (amopCode: number) => ({ code: 'SDK_AMOP_FAILED', details: { amopCode } })
     await expect(sender.send('nobody', 'x')).rejects.toMatchObject(failure(100))
@@ -113,27 +108,23 @@ describe('messages between applications', () => {
     },
   )
 
-  it(
-    'come once to an application that is connected to several nodes',
-    { timeout: PATIENT },
-    async () => {
-      const { near, far, sender, isKnown } = await two()
-      const both = failoverTransport([transportTo(near, 'websocket'), transportTo(far, 'channel')])
-      const heard: string[] = []
-      clientOf(both).amop.subscribe('news', ({ payload }) => {
-        heard.push(fromUtf8(payload))
-        return 'ok'
-      })
-      await until('both nodes have it', () => far.service.amop.topics().includes('news'))
-      await until('the topic is known', () => near.service.amop.countSubscribers('news') === 2)
-      expect(isKnown('news')()).toBe(true)
-      await sender.broadcast('news', 'one')
-      await sender.broadcast('news', 'two')
-      await sender.send('news', 'three')
-      await until('all came', () => heard.includes('three'))
-      expect(heard).toEqual(['one', 'two', 'three'])
-    },
-  )
+  it('come once to an application that is connected to several nodes', async () => {
+    const { near, far, sender, isKnown } = await two()
+    const both = failoverTransport([transportTo(near, 'websocket'), transportTo(far, 'channel')])
+    const heard: string[] = []
+    clientOf(both).amop.subscribe('news', ({ payload }) => {
+      heard.push(fromUtf8(payload))
+      return 'ok'
+    })
+    await until('both nodes have it', () => far.service.amop.topics().includes('news'))
+    await until('the topic is known', () => near.service.amop.countSubscribers('news') === 2)
+    expect(isKnown('news')()).toBe(true)
+    await sender.broadcast('news', 'one')
+    await sender.broadcast('news', 'two')
+    await sender.send('news', 'three')
+    await until('all came', () => heard.includes('three'))
+    expect(heard).toEqual(['one', 'two', 'three'])
+  })
 
   it('need a connection on which nodes speak first', async () => {
     const { client } = await setup('http')

@@ -1,3 +1,4 @@
+// @module-tag system
 import { fromHex, isBcosError, to0x } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { signTransaction, type TransactionFields } from '@bcos-ts/protocol'

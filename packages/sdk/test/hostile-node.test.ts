@@ -1,3 +1,4 @@
+// @module-tag system
 import { Buffer } from 'node:buffer'
 import { createServer } from 'node:net'
 import { constants, deflateRawSync, deflateSync } from 'node:zlib'
@@ -78,9 +79,13 @@ describe('what a node answers', () => {
 
   it('unpacks to 256 MiB at most', { tags: 'long' }, async () => {
     // Blocks that end with a full flush can be repeated, so only one mebibyte is compressed.
-    const mebibyte = deflateRawSync(new Uint8Array(2 ** 20), { finishFlush: constants.Z_FULL_FLUSH })
+    const mebibyte = deflateRawSync(new Uint8Array(2 ** 20), {
+      finishFlush: constants.Z_FULL_FLUSH,
+    })
     const bomb = Buffer.concat([ZLIB_HEADER, ...Array.from({ length: 300 }, () => mebibyte)])
-    const answer = clientWith(() => bomb.toString('base64')).getBatchReceiptsByBlockNumberAndRange(1)
+    const answer = clientWith(() => bomb.toString('base64')).getBatchReceiptsByBlockNumberAndRange(
+      1,
+    )
     await expect(answer).rejects.toThrow('does not unpack: more than 268435456 bytes')
   })
 

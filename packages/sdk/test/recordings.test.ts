@@ -1,3 +1,4 @@
+// @module-tag system
 import { fromHex, fromUtf8, toHex, utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
 import { ChannelType, splitTopic } from '@bcos-ts/protocol/channel'

@@ -1,3 +1,4 @@
+// @module-tag system
 import { fromHex, toHex, utf8 } from '@bcos-ts/common'
 import type { SuiteName } from '@bcos-ts/crypto'
 import { ResultCode } from '@bcos-ts/protocol'

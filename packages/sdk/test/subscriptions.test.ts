@@ -1,3 +1,4 @@
+// @module-tag system
 import { toHex, utf8 } from '@bcos-ts/common'
 import { describe, expect, it, vi } from 'vitest'
 import { until } from '../../common/test/until.ts'
@@ -9,7 +10,16 @@ import {
   type Subscription,
   type WatchedLogs,
 } from '../src/index.ts'
-import { atEnd, clientOf, NOTES_ABI, notesCode, type Setup, setup, transportTo, TRANSPORTS } from './support.ts'
+import {
+  atEnd,
+  clientOf,
+  NOTES_ABI,
+  notesCode,
+  type Setup,
+  setup,
+  transportTo,
+  TRANSPORTS,
+} from './support.ts'
 import { suiteOf, testGroup } from './test-chain.ts'
 import { startTestNode } from './test-node.ts'
 

@@ -1,3 +1,4 @@
+// @module-tag system
 import { systemTimers, to0x } from '@bcos-ts/common'
 import type { TransactionFields } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'

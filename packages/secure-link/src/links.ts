@@ -163,7 +163,9 @@ class Links implements RenewableLinks {
       cancelDeadline()
       this.#handshakes.delete(socket)
     }
-    const cancelDeadline = this.#timers.after(this.#handshakeMs, () => refuse('the handshake takes too long'))
+    const cancelDeadline = this.#timers.after(this.#handshakeMs, () =>
+      refuse('the handshake takes too long'),
+    )
     this.#handshakes.add(socket)
     socket.setNoDelay(true)
     socket.on('error', () => {})

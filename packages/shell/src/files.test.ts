@@ -1,7 +1,8 @@
-import { mkdtempSync, rmSync, statSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
+import { modeOf, OWNER_ONLY } from '../../common/test/file-mode.ts'
 import { readText, writeNew } from './files.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-files-'))
@@ -11,7 +12,7 @@ it('writes a file with its mode, and never replaces one', async () => {
   const file = join(folder, 'key')
   await writeNew(file, 'first', 0o600)
   await expect(writeNew(file, 'second', 0o600)).rejects.toMatchObject({ code: 'CLI_OUTPUT_EXISTS' })
-  expect([await readText(file), statSync(file).mode & 0o777]).toEqual(['first', 0o600])
+  expect([await readText(file), modeOf(file)]).toEqual(['first', OWNER_ONLY])
 })
 
 it('reads a text that Windows has saved as UTF-16', async () => {

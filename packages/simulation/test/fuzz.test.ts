@@ -1,3 +1,4 @@
+// @module-tag system
 import { describe, expect, it } from 'vitest'
 import { PARSERS } from './fuzz/parsers.ts'
 import { readOnce } from './fuzz/reading.ts'

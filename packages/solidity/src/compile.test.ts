@@ -1,3 +1,4 @@
+// @module-tag system
 import { toHex } from '@bcos-ts/common'
 import { describe, expect, it } from 'vitest'
 import { compileContract, compileText } from './compile.ts'

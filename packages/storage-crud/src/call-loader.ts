@@ -50,7 +50,7 @@ export class CallLoader {
   #workedMs = 0
 
   constructor(source: CallSource, rows: Rows, clock: Clock) {
- this.#clock = clock
+    this.#clock = clock
     this.#source = source
     this.#rows = rows
     source.pool.onAdded((transaction) => {

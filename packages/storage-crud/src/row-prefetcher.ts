@@ -76,7 +76,7 @@ export class RowPrefetcher implements TableStorage {
 
   /** The clock measures how long a block has waited for single rows. */
   constructor(inner: TableStorage, { clock = monotonicClock }: { readonly clock?: Clock } = {}) {
- this.#clock = clock
+    this.#clock = clock
     this.#inner = inner
     this.takesDeltas = inner.takesDeltas ?? false
     if (inner.snapshot !== undefined) this.snapshot = inner.snapshot.bind(inner)
@@ -199,24 +199,28 @@ export class RowPrefetcher implements TableStorage {
   /** Loads the rows of admitted calls into the cache, if the storage can read in the background. */
   follow(source: CallSource, cache: Pick<TableStorage, 'select'>): void {
     if (this.#inner.prefetchAsync === undefined) return
-    this.#loader = new CallLoader(source, {
-      missedBy: (work) => {
-        const missing: TableKey[] = []
-        this.#pass = { waitedMs: Infinity, missing }
-        missesRow(work)
-        this.#pass = undefined
-        return missing
+    this.#loader = new CallLoader(
+      source,
+      {
+        missedBy: (work) => {
+          const missing: TableKey[] = []
+          this.#pass = { waitedMs: Infinity, missing }
+          missesRow(work)
+          this.#pass = undefined
+          return missing
+        },
+        load: async (missing) => {
+          const keys = distinct(missing)
+          if (this.#read.size + keys.length > ADMISSION_KEYS_MAX) return
+          const block = this.committedBlock()
+          await this.#inner.prefetchAsync?.(keys)
+          if (block !== this.committedBlock()) return
+          this.prefetch(keys)
+          for (const { table, key } of keys) cache.select(table, key)
+        },
       },
-      load: async (missing) => {
-        const keys = distinct(missing)
-        if (this.#read.size + keys.length > ADMISSION_KEYS_MAX) return
-        const block = this.committedBlock()
-        await this.#inner.prefetchAsync?.(keys)
-        if (block !== this.committedBlock()) return
-        this.prefetch(keys)
-        for (const { table, key } of keys) cache.select(table, key)
-      },
-    }, this.#clock)
+      this.#clock,
+    )
   }
 
   /** Each pass reads the first missing row of every lookup. */

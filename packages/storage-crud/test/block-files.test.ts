@@ -1,3 +1,4 @@
+// @module-tag system
 /** Large blocks in the files beside a real database. */
 import { createHash } from 'node:crypto'
 import {
@@ -215,7 +216,7 @@ describe('after a crash', () => {
       await cut.stop()
     }
     expect(heights.size).toBe(8)
-  }, 60_000)
+  })
 
   it('removes the files that an interrupted compaction has emptied', async () => {
     const storage = await start()
@@ -273,7 +274,7 @@ describe('damage', () => {
     )
     await commitUpTo(storage, 6)
     expectBlocks(storage, [0, 2, 3, 4, 5])
-  }, 30_000)
+  })
 })
 
 const deviceNote = existsSync('/dev/full') ? '' : ' (skipped: only Linux has /dev/full)'

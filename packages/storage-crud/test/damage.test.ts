@@ -208,11 +208,9 @@ it('is found in older tables while the database works, and nothing is answered a
     .toSorted()
   flip(join(path, oldest), 70_000)
   await storage.start()
-  await expect
-    .poll(() => codeOf(() => storage.select('t', 'absent')))
-    .toBe('STORAGE_DAMAGED')
+  await expect.poll(() => codeOf(() => storage.select('t', 'absent'))).toBe('STORAGE_DAMAGED')
   await storage.stop()
-}, 100_000)
+})
 
 function codeOf(run: () => unknown): string | undefined {
   try {

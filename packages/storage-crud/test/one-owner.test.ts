@@ -24,6 +24,7 @@ async function start(path: string, isShared: boolean): Promise<void> {
 
 it.each([true, false])(
   'refuses a second storage, and keeps its lock; shared: %s',
+  { tags: 'system' },
   async (isShared) => {
     const path = newPath()
     await start(path, isShared)

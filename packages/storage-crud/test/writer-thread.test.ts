@@ -88,7 +88,7 @@ it('writes large blocks on its thread and small ones itself, and shows each only
   await storage.stop()
   await storage.start()
   expectWhole(first + 1)
-}, 60_000)
+})
 
 it('writes a batch that is larger than the memory which its threads share', async () => {
   const { storage, next, expectWhole } = await open()
@@ -97,7 +97,7 @@ it('writes a batch that is larger than the memory which its threads share', asyn
   await storage.commit({ blockNumber, writes: [rowsOf('t', 'large', large), ...writes] })
   expect(storage.select('t', 'large')[0]?.fields.get('value') === large).toBe(true)
   expectWhole(blockNumber)
-}, 60_000)
+})
 
 it('refuses further blocks when its thread ends during one, and continues after a start', async () => {
   const { storage, shared, failures, warnings, next, commit, expectWhole } = await open()
@@ -111,10 +111,11 @@ it('refuses further blocks when its thread ends during one, and continues after 
   await storage.start()
   await commit(1)
   expectWhole(first + 1)
-}, 60_000)
+})
 
 it.skipIf(!existsSync('/dev/full'))(
   'reports a full disk of its thread (needs /dev/full)',
+  { tags: 'system' },
   async () => {
     const { path, failures, next, commit, expectWhole } = await open()
     const first = next()
@@ -123,5 +124,4 @@ it.skipIf(!existsSync('/dev/full'))(
     expect(failures.map(diskRefusalOf)).toEqual(['ENOSPC'])
     expectWhole(first - 1)
   },
-  60_000,
 )

@@ -1,3 +1,4 @@
+// @module-tag system
 /** One server, with users and TLS as in a bank. */
 import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'

@@ -1,3 +1,4 @@
+// @module-tag system
 import { expect, it } from 'vitest'
 import { itStoresKnownCases } from './any-block.ts'
 import { runSql, withEachDatabase } from './databases.ts'

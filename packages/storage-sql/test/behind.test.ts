@@ -1,3 +1,4 @@
+// @module-tag system
 /** A database that goes back, as after a failover to an asynchronous replica. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

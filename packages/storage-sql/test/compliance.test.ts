@@ -1,3 +1,4 @@
+// @module-tag system
 import { describeTableStorage } from '@bcos-ts/testing/compliance'
 import { withEachDatabase } from './databases.ts'
 

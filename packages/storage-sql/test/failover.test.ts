@@ -1,3 +1,4 @@
+// @module-tag system
 /** Database servers that are replaced by their replica, and full disks. */
 import { once } from 'node:events'
 import { appendFileSync, rmSync } from 'node:fs'

@@ -1,3 +1,4 @@
+// @module-tag system
 /** A MySQL database in the layout of C++ nodes, written without this implementation, opens and continues. */
 import { bytesToText } from '@bcos-ts/common'
 import { versionRules } from '@bcos-ts/protocol'
@@ -79,7 +80,7 @@ withEachDatabase(
       expect(found.get('ab')).toBe('\u0000\u00ff')
       expect((await connection.query('SHOW TABLES'))[0]).toHaveLength(4)
       await connection.end()
-    }, 60_000)
+    })
 
     it('opens and continues', async () => {
       const { server, nameOf } = databases()
@@ -128,7 +129,7 @@ withEachDatabase(
         ['cd', '0x00ff'],
       ])
       await connection.end()
-    }, 60_000)
+    })
   },
   ONLY_MYSQL,
 )
@@ -150,7 +151,7 @@ describeEachDatabase(
       } finally {
         await server.dispose()
       }
-    }, 120_000)
+    })
   },
   ONLY_MYSQL,
 )

@@ -1,3 +1,4 @@
+// @module-tag system
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { expect, it } from 'vitest'
 import { withEachDatabase } from './databases.ts'

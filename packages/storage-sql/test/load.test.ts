@@ -1,3 +1,4 @@
+// @module-tag system
 /** What only SQL has to show about loads and scans. The compliance suite has the rest. */
 import { SYSTEM_TABLES } from '@bcos-ts/protocol'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'

@@ -1,3 +1,4 @@
+// @module-tag system
 /** Databases that end, are slow, or are used by two processes. */
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import type { SqlStorage } from '@bcos-ts/storage-sql/mysql'
@@ -140,7 +141,7 @@ withEachDatabase(
       expect(second.votes.restore()).toEqual([])
       await commit(second, 1)
       expect(second.committedBlock()).toBe(1)
-    }, 120_000)
+    })
 
     it('refuses the database of another node, and a wrong password without showing it', async () => {
       database += 1

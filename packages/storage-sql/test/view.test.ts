@@ -1,3 +1,4 @@
+// @module-tag system
 /** Servers for queries that read the database of a node. */
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'

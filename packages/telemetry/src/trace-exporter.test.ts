@@ -63,7 +63,8 @@ function started(init: Partial<TraceExporterInit> = {}) {
       const { run } = timer!
       timer = undefined
       run()
-      return until('a timer is set', () => timer !== undefined).then(() => timer?.delayMs)
+      await until('a timer is set', () => timer !== undefined)
+      return timer!.delayMs
     },
   }
 }

@@ -1,3 +1,4 @@
+// @module-tag long
 /** Rows, keys, users, evidence and hidden payments in a real browser. */
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'

@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto'
-import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { AllianceControl } from '@bcos-ts/alliance'
@@ -10,6 +10,7 @@ import { HttpServer } from '@bcos-ts/rpc/http'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import { type HttpListener, readBody, serveHttp } from '@bcos-ts/secure-link/http'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { modeOf, OWNER_ONLY } from '../../common/test/file-mode.ts'
 import {
   type Problem,
   startWebConsole,
@@ -19,7 +20,6 @@ import {
 import { logIn, send, startTestConsole, type TestConsole } from './support.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
-const PATIENCE = { timeout: 60_000 }
 /** Its constructor logs 150 events without topics. */
 const LOGGER = fromHex('60965b600080a0600190038060025700')
 const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-alerts-'))
@@ -110,17 +110,17 @@ it('signs a test message, follows no redirect, and keeps the address secret', as
   expect(
     JSON.stringify(await ask()) + readFileSync(join(folder, 'actions.log'), 'utf8'),
   ).not.toContain('hush')
-  expect(statSync(join(folder, 'alerts.json')).mode & 0o077).toBe(0)
+  expect(modeOf(join(folder, 'alerts.json'))).toBe(OWNER_ONLY)
 })
 
 it('tells once when a state begins and ends, and foreign text stays text', async () => {
   await add('chat', { kinds: ['expiringCertificate'], format: 'wecom' })
-  await expect.poll(() => messagesOf('chat'), PATIENCE).toHaveLength(1)
-  await expect.poll(async () => JSON.stringify(await ask()), PATIENCE).not.toContain('"waiting":1')
+  await expect.poll(() => messagesOf('chat')).toHaveLength(1)
+  await expect.poll(async () => JSON.stringify(await ask())).not.toContain('"waiting":1')
   await web.stop()
   problems.length = 0
   await start()
-  await expect.poll(() => messagesOf('chat'), PATIENCE).toHaveLength(2)
+  await expect.poll(() => messagesOf('chat')).toHaveLength(2)
   const text = 'Renew a certificate (node): ＜at＞ ＠all expires on 2027-01-02'
   expect(messagesOf('chat').map((one) => one.text.content)).toEqual([
     `[bcos-ts] chat: ${text}`,
@@ -134,13 +134,13 @@ it('loses no event while the receiver or the console is down', { tags: 'long' },
   expect(await add('events', { kinds: ['event'], group: 1, contract: '', event: '' })).toEqual({})
   status = 503
   await emit()
-  await expect.poll(() => refused, PATIENCE).toBeGreaterThan(2)
+  await expect.poll(() => refused).toBeGreaterThan(2)
   await web.stop()
   await emit()
   await emit()
   status = 200
   await start()
-  await expect.poll(() => messagesOf('events').length, PATIENCE).toBe(450)
+  await expect.poll(() => messagesOf('events').length).toBe(450)
   expect(messagesOf('events').map(({ id }) => id)).toEqual(
     [2, 3, 4].flatMap((block) => Array.from({ length: 150 }, (_, at) => `1-${block}-0-${at}`)),
   )
@@ -177,9 +177,9 @@ it('tells of an offline sealer, and of the group that waits for it', { tags: 'lo
       `${members[1]?.nodeId} is offline`,
       'Group 1 has stopped: transactions wait, and no block is made',
     ])
-    await expect.poll(() => of('begin'), PATIENCE).toEqual(texts)
+    await expect.poll(() => of('begin')).toEqual(texts)
     await startAll(nodes.slice(1))
-    await expect.poll(() => of('end'), PATIENCE).toEqual(texts)
+    await expect.poll(() => of('end')).toEqual(texts)
     expect(messagesOf('group')).toHaveLength(4)
   } finally {
     await stopAll(nodes)
@@ -202,13 +202,13 @@ it('tells of what waits in an alliance, and of nothing while the agent is off', 
   await web.stop()
   await start({ dataFolder: undefined, alliance: () => agent as unknown as AllianceControl })
   await add('alliance', { kinds: ['stoppedGroup', 'offlineMember', 'waitingRequest'] })
-  await expect.poll(() => messagesOf('alliance'), PATIENCE).toHaveLength(3)
+  await expect.poll(() => messagesOf('alliance')).toHaveLength(3)
   refusals = 0
-  await expect.poll(() => refusals, PATIENCE).toBeGreaterThan(4)
+  await expect.poll(() => refusals).toBeGreaterThan(4)
   view.requests = []
   refusals = -1
   await expect
-    .poll(() => messagesOf('alliance').map(({ text }) => text), PATIENCE)
+    .poll(() => messagesOf('alliance').map(({ text }) => text))
     .toEqual([
       'Group 1 has stopped: too few sealers are online',
       'bank-b is offline',
@@ -247,11 +247,9 @@ it('joins events for a chat robot, keeps its pace, and lets a state pass them', 
   await add('same robot', { ...robot, kinds: ['waitingRequest'] })
   await sendTests(10)
   const { blockNumber } = await test.client.send(test.account, { data: LOGGER })
-  await expect.poll(async () => JSON.stringify(await ask()), PATIENCE).toContain('"waiting":150')
+  await expect.poll(async () => JSON.stringify(await ask())).toContain('"waiting":150')
   view.members = [{ name: 'bank-b', isOnline: false }]
-  await expect
-    .poll(() => texts().slice(10), PATIENCE)
-    .toEqual(['[bcos-ts] robot: bank-b is offline'])
+  await expect.poll(() => texts().slice(10)).toEqual(['[bcos-ts] robot: bank-b is offline'])
   await sendTests(7)
   expect(await ask({ change: 'test', name: 'robot' })).toEqual({
     problem: expect.stringContaining('in a minute'),
@@ -259,7 +257,7 @@ it('joins events for a chat robot, keeps its pace, and lets a state pass them', 
   expect(texts()).toHaveLength(18)
 
   nowMs += 61_000
-  await expect.poll(texts, PATIENCE).toHaveLength(19)
+  await expect.poll(texts).toHaveLength(19)
   const joined = texts()[18]!
   const listed = joined.match(/^\[bcos-ts\] robot: Event of /gm)?.length ?? 0
   expect(listed).toBeGreaterThan(1)
@@ -275,6 +273,6 @@ it('tells of a node that has stopped', async () => {
   await add('stop', { kinds: ['stoppedGroup'], language: 'zh' })
   await test.chain.stop()
   await expect
-    .poll(() => messagesOf('stop'), PATIENCE)
+    .poll(() => messagesOf('stop'))
     .toMatchObject([{ state: 'begin', text: '节点没有响应' }])
 })

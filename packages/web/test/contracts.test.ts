@@ -1,3 +1,4 @@
+// @module-tag long
 /**
  * One member publishes contracts, and another reads them in a browser that has never seen them.
  */

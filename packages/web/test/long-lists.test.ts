@@ -1,3 +1,4 @@
+// @module-tag system
 /** Lists that are too long for a page, in a real browser. Times are measured by `bench/long-chain.ts`. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

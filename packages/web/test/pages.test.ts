@@ -1,3 +1,4 @@
+// @module-tag system
 /**
  * The console in a real browser. `BCOS_TS_SCREENSHOTS=FOLDER` also writes the pictures of the guide.
  */

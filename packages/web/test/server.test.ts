@@ -1,3 +1,4 @@
+// @module-tag system
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -196,9 +197,7 @@ describe('requests', () => {
   it('get the measurements of a group', async () => {
     const history = async (): Promise<Readonly<Record<string, readonly unknown[]>>> =>
       JSON.parse((await send(test.web.port, '/api/history?group=1', { headers: { cookie } })).body)
-    await expect
-      .poll(async () => (await history())['time']?.length)
-      .not.toBe(0)
+    await expect.poll(async () => (await history())['time']?.length).not.toBe(0)
     const { height = [], memory = [] } = await history()
     expect(height.at(-1)).toBeTypeOf('number')
     expect(memory.at(-1)).toBeGreaterThan(1_000_000)

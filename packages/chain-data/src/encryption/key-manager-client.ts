@@ -3,7 +3,15 @@
  * @module
  */
 import { setTimeout } from 'node:timers/promises'
-import { type Clock, fromHex, isHex, type Logger, messageOf, monotonicClock, silentLogger } from '@bcos-ts/common'
+import {
+  type Clock,
+  fromHex,
+  isHex,
+  type Logger,
+  messageOf,
+  monotonicClock,
+  silentLogger,
+} from '@bcos-ts/common'
 import { KeyManagerError } from '../errors.ts'
 
 interface KeyManagerAddress {

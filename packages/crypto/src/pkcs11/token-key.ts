@@ -1,6 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { isAbsolute } from 'node:path'
-import { type Clock, concatBytes, equalBytes, messageOf, monotonicClock, textOfFile } from '@bcos-ts/common'
+import {
+  type Clock,
+  concatBytes,
+  equalBytes,
+  messageOf,
+  monotonicClock,
+  textOfFile,
+} from '@bcos-ts/common'
 import type { Curve } from '../curve.ts'
 import {
   ForeignSignatureError,

@@ -13,7 +13,6 @@ import { text } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import type { Outcome } from '../../../cli/test/support.ts'
-import { until } from '../../../common/test/until.ts'
 import { COMMAND } from '../chain-kit.ts'
 
 const COUNT = 6

@@ -1,3 +1,4 @@
+// @module-tag system
 /** Every scene comes to an end: none gives a loop more gas than it uses in seconds. */
 import type { Receipt } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'

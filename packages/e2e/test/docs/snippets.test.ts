@@ -1,3 +1,4 @@
+// @module-tag system
 import { QUICK_GUIDES } from './pages.ts'
 import { describeSnippets } from './snippets.ts'
 

@@ -2,7 +2,15 @@
 import { isDeepStrictEqual } from 'node:util'
 import { systemRandom } from '@bcos-ts/common'
 import { until } from '../../../common/test/until.ts'
-import { evenHeight, type Json, makeGroup, type Member, mine, type Network, succeed } from './network.ts'
+import {
+  evenHeight,
+  type Json,
+  makeGroup,
+  type Member,
+  mine,
+  type Network,
+  succeed,
+} from './network.ts'
 import { readGroup2, readManagement, readNodeIds, Translation } from './recording.ts'
 import type { Difference } from './replay-steps.ts'
 

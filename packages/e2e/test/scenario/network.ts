@@ -14,7 +14,6 @@ import { setKeys } from '../node-files.ts'
 
 export type Json = Readonly<Record<string, unknown>>
 
-
 /** Everything that was done and compared. */
 export class Journal {
   /** Labels, in order. */

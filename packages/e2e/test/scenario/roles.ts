@@ -96,7 +96,10 @@ export async function joinAndLeave({ members, journal }: Network): Promise<void>
   note('a demoted sealer observes')
 
   await change('removeNode')
-  await until('the guest is out', async () => (await errorOf(guest, 'getBlockNumber')) !== undefined)
+  await until(
+    'the guest is out',
+    async () => (await errorOf(guest, 'getBlockNumber')) !== undefined,
+  )
   await mine(first, GROUP)
   must((await errorOf(guest, 'getBlockNumber')) === NOT_A_MEMBER, 'a removed node is refused')
   note('a removed node is served nothing')

@@ -162,7 +162,7 @@ class BlockReader {
   #busyUntilMs = 0
 
   constructor(init: ChainSourceInit, clock: Clock = monotonicClock) {
- this.#clock = clock
+    this.#clock = clock
     this.#init = init
   }
 

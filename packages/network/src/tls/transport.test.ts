@@ -1,3 +1,4 @@
+// @module-tag system
 import { connect as connectTcp, createServer as createTcpServer, type Socket } from 'node:net'
 import { connect as connectTls } from 'node:tls'
 import type { Connection } from '@bcos-ts/protocol/ports'

@@ -1,6 +1,17 @@
 import { existsSync } from 'node:fs'
 import { databaseOf } from '@bcos-ts/chain-data'
-import { assert, type Clock, Emitter, InvariantViolation, type Logger, messageOf, monotonicClock, type Startable, systemTimers, type Timers } from '@bcos-ts/common'
+import {
+  assert,
+  type Clock,
+  Emitter,
+  InvariantViolation,
+  type Logger,
+  messageOf,
+  monotonicClock,
+  type Startable,
+  systemTimers,
+  type Timers,
+} from '@bcos-ts/common'
 import type { Group } from '@bcos-ts/ledger'
 import { GroupCode, type NodeId, type Transaction } from '@bcos-ts/protocol'
 import type {

@@ -1,3 +1,4 @@
+// @module-tag system
 import { standardSuite } from '@bcos-ts/crypto'
 import { createInterpreter } from '@bcos-ts/evm-adapter'
 import { withEthereumjs } from '@bcos-ts/evm-ethereumjs'

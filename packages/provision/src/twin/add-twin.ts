@@ -59,7 +59,8 @@ export async function addTwin(
     cpSync(folder, output, {
       recursive: true,
       verbatimSymlinks: true,
-      filter: (path) => resolve(path) !== data && !LOCAL.test(relative(folder, path).replaceAll(sep, '/')),
+      filter: (path) =>
+        resolve(path) !== data && !LOCAL.test(relative(folder, path).replaceAll(sep, '/')),
     })
     saveTwinAddress(output, place)
     listenAt(filesOf(output).config, place, firstHost)

@@ -206,7 +206,11 @@ describe('the channel over TLS', () => {
 
   it('does not wait for strangers that do not finish a handshake', async () => {
     const timers = new ManualClock()
-    const { port } = await serve('node', { timers, handshakeMs: 100, limits: { connectionsMax: 2 } })
+    const { port } = await serve('node', {
+      timers,
+      handshakeMs: 100,
+      limits: { connectionsMax: 2 },
+    })
     const strangers = Array.from({ length: 4 }, () => connectTcp(port, '127.0.0.1'))
     for (const socket of strangers) socket.on('error', () => {})
     const countOpen = () => strangers.filter((socket) => !socket.closed).length

@@ -1,4 +1,10 @@
-import { ACCEPT_LIMITS_DEFAULT, type AcceptLimits, isBcosError, type Logger, type Timers } from '@bcos-ts/common'
+import {
+  ACCEPT_LIMITS_DEFAULT,
+  type AcceptLimits,
+  isBcosError,
+  type Logger,
+  type Timers,
+} from '@bcos-ts/common'
 import type { SecureLink, SecureLinks } from '@bcos-ts/protocol/ports'
 import { type LinkFailedError, secureLinks } from '@bcos-ts/secure-link'
 import { ConnectionShare, type Place } from '../clients/connection-share.ts'

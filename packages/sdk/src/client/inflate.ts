@@ -21,7 +21,11 @@ declare function atob(text: string): string
 const TEXT_BYTES_MAX = 268_435_456
 
 /** Decodes base64 of zlib data (RFC 1950). Throws `SDK_INVALID_ANSWER`. */
-export async function inflateText(method: string, base64: string, bytesMax: number = TEXT_BYTES_MAX): Promise<string> {
+export async function inflateText(
+  method: string,
+  base64: string,
+  bytesMax: number = TEXT_BYTES_MAX,
+): Promise<string> {
   try {
     const packed = Uint8Array.from(atob(base64), (char) => char.charCodeAt(0))
     return fromUtf8(await inflate(packed, bytesMax))

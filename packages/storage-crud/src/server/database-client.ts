@@ -47,7 +47,7 @@ export class DatabaseClient {
     failsFast = false,
     clock = monotonicClock,
   }: DatabaseClientInit) {
- this.#clock = clock
+    this.#clock = clock
     this.#failsFast = failsFast
     this.#name = databaseNameOf(data.system, data.address)
     this.#thread = new Thread({

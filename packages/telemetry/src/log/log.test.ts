@@ -108,7 +108,7 @@ describe('log file', () => {
   })
 
   const note = existsSync(FULL_DEVICE) ? '' : ` (skipped: only Linux has ${FULL_DEVICE})`
-  it.skipIf(note !== '')(`goes on while the disk is full${note}`, () => {
+  it.skipIf(note !== '')(`goes on while the disk is full${note}`, { tags: 'system' }, () => {
     const path = join(folder, 'full')
     mkdirSync(path)
     symlinkSync(FULL_DEVICE, join(path, 'log_2026112209.00.log'))

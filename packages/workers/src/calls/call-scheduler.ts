@@ -52,8 +52,8 @@ export class CallScheduler {
   #creditAtMs: number
 
   constructor(init: CallSchedulerInit, clock: Clock = monotonicClock) {
- this.#clock = clock
- this.#creditAtMs = clock.nowMs()
+    this.#clock = clock
+    this.#creditAtMs = clock.nowMs()
     this.#init = init
     this.#threads = init.threads
   }

@@ -4,7 +4,14 @@
  * @module
  */
 import { constants, setPriority } from 'node:os'
-import { type Clock, isBcosError, type LogFields, type Logger, messageOf, type Timers } from '@bcos-ts/common'
+import {
+  type Clock,
+  isBcosError,
+  type LogFields,
+  type Logger,
+  messageOf,
+  type Timers,
+} from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
 import { CallsWaitError, CallTooLongError } from '@bcos-ts/executor'
 import type { CallAnswer, InspectingLane, LaneThreadData } from '../lanes/lane.ts'
@@ -80,11 +87,9 @@ export class CallThread {
   #end: Error | undefined
   #cancelIdle = (): void => {}
 
-  constructor(
-    init: CallThreadInit,
-    { clock, timers, logger }: CallThreadParts) {
- this.#clock = clock
- this.#queue = new FairQueue(clock)
+  constructor(init: CallThreadInit, { clock, timers, logger }: CallThreadParts) {
+    this.#clock = clock
+    this.#queue = new FairQueue(clock)
     this.#init = init
     this.#timers = timers
     this.#log = logger

@@ -1,6 +1,12 @@
 import { type Clock, isBcosError } from '@bcos-ts/common'
 import type { CallAnswer } from '../lanes/lane.ts'
-import { CallThread, type CallThreadInit, type CallThreadParts, type FinishedCall, type ThreadJob } from './call-thread.ts'
+import {
+  CallThread,
+  type CallThreadInit,
+  type CallThreadParts,
+  type FinishedCall,
+  type ThreadJob,
+} from './call-thread.ts'
 
 /** The limits of the first thread. */
 const SHORT = { limitMs: 250, memoryMiB: 32 } as const
@@ -19,7 +25,7 @@ export class CallThreads {
   #pausedUntilMs = -Infinity
 
   constructor(init: CallThreadInit, parts: CallThreadParts) {
- this.#clock = parts.clock
+    this.#clock = parts.clock
     const memoryMiB = Math.min(SHORT.memoryMiB, init.memoryMiB ?? Infinity)
     const short = { ...init, ...SHORT, memoryMiB, isShort: true }
     this.#short = init.limitMs > SHORT.limitMs ? new CallThread(short, parts) : undefined

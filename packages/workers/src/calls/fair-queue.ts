@@ -32,9 +32,9 @@ export class FairQueue {
   #size = 0
   #isRunning = false
 
- constructor(clock: Clock) {
- this.#clock = clock
-}
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
 
   waitingOf(client: string): number {
     return this.#waiting.get(client)?.length ?? 0

@@ -1,4 +1,11 @@
-import { type Clock, type Logger, monotonicClock, type Startable, type Timers, toHex } from '@bcos-ts/common'
+import {
+  type Clock,
+  type Logger,
+  monotonicClock,
+  type Startable,
+  type Timers,
+  toHex,
+} from '@bcos-ts/common'
 import { createInspector, type Inspection, type InspectorInit } from '@bcos-ts/executor'
 import type {
   BlockExecutor,
@@ -65,7 +72,10 @@ export function openCalls(
     const header = { number, timestamp, gasLimit, sealer, sealerList }
     return { header, hash: store.headHash() }
   }
-  const threads = entry && thread && new CallThreads({ ...init, thread, entry, limitMs }, { clock, timers, logger })
+  const threads =
+    entry &&
+    thread &&
+    new CallThreads({ ...init, thread, entry, limitMs }, { clock, timers, logger })
   const scheduler = new CallScheduler({ ...init, threads, limitMs }, clock)
   return {
     call: (request, client = '') =>

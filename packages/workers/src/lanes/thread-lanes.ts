@@ -4,7 +4,14 @@
  * @module
  */
 import { availableParallelism } from 'node:os'
-import { type Clock, type Logger, messageOf, monotonicClock, type Startable, type Timers } from '@bcos-ts/common'
+import {
+  type Clock,
+  type Logger,
+  messageOf,
+  monotonicClock,
+  type Startable,
+  type Timers,
+} from '@bcos-ts/common'
 import { type BlockingCall, Thread } from '@bcos-ts/common/threads'
 import type { LaneJob, LanePool, LaneWork } from '@bcos-ts/executor'
 import { cellsOf } from '@bcos-ts/protocol/internal'
@@ -139,7 +146,9 @@ class ThreadLanes implements LanePool, Startable {
     const onLost = ({ message }: Error): void => this.#giveUp(message)
     try {
       while (this.#threads.length < count)
-        this.#threads.push(new Thread<Lane>({ entry, name: 'lane', data, timers, clock: this.#clock, onLost }))
+        this.#threads.push(
+          new Thread<Lane>({ entry, name: 'lane', data, timers, clock: this.#clock, onLost }),
+        )
     } catch (error) {
       this.#giveUp(messageOf(error))
     }

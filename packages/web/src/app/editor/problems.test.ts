@@ -1,3 +1,4 @@
+// @module-tag long
 import { messageOf } from '@bcos-ts/common'
 import { compileText } from '@bcos-ts/solidity'
 import { expect, it } from 'vitest'

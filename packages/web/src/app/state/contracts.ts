@@ -52,7 +52,10 @@ function entryOf({ groupId }: Pick<Chain, 'groupId'>, address: string): Entry {
  * The contract at an address: a native one, a registered one, one of this browser, or a standard token. The component is
  * rendered again when the answer of the index arrives. Questions of the same moment travel in one request.
  */
-export function useContract(given: string, clock: Clock = monotonicClock): KnownContract | undefined {
+export function useContract(
+  given: string,
+  clock: Clock = monotonicClock,
+): KnownContract | undefined {
   const chain = useChain()
   const address = given.toLowerCase()
   const entry = entryOf(chain, address)
@@ -76,7 +79,11 @@ export function objectNumber(address: string): number {
 }
 
 /** Asks again, such as after a registration. */
-export async function refreshContract(chain: Chain, address: string, clock: Clock = monotonicClock): Promise<void> {
+export async function refreshContract(
+  chain: Chain,
+  address: string,
+  clock: Clock = monotonicClock,
+): Promise<void> {
   const entry = entryOf(chain, address)
   entry.dueMs = Infinity
   // A node without an index refuses. Pages then show what this browser knows.
