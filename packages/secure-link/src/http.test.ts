@@ -6,8 +6,8 @@ import { type HttpHandler, readBody, sendJson, serveHttp } from './http.ts'
 
 const host = '127.0.0.1'
 
-async function start(handler: HttpHandler, deadlineMs = 10_000) {
-  const server = await serveHttp({ host, port: 0, deadlineMs }, handler)
+async function start(handler: HttpHandler, limits: { deadlineMs?: number; stallMs?: number } = {}) {
+  const server = await serveHttp({ host, port: 0, ...limits }, handler)
   onTestFinished(() => server.stop())
   return { ...server, url: `http://${host}:${server.port}` }
 }
@@ -39,7 +39,7 @@ it.each([
   ['headers', 'POST / HTTP/1.1\r\n'],
   ['body', 'POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 5\r\n\r\nab'],
 ])('disconnects a client that does not finish its %s', async (_, text) => {
-  const socket = connect((await start(echo, 50)).port, host)
+  const socket = connect((await start(echo, { deadlineMs: 50 })).port, host)
   socket.write(text)
   await once(socket.resume(), 'close')
   expect(socket.destroyed).toBe(true)
@@ -47,11 +47,14 @@ it.each([
 
 it('disconnects a client that does not read, but waits for a slow handler', async () => {
   let isClosed = false
-  const { port, url } = await start(async (exchange) => {
-    await sleep(500)
-    if (exchange.url.pathname === '/') return sendJson(exchange, 200, 'late')
-    exchange.response.on('close', () => (isClosed = true)).end(new Uint8Array(64_000_000))
-  }, 200)
+  const { port, url } = await start(
+    async (exchange) => {
+      await sleep(500)
+      if (exchange.url.pathname === '/') return sendJson(exchange, 200, 'late')
+      exchange.response.on('close', () => (isClosed = true)).end(new Uint8Array(64_000_000))
+    },
+    { stallMs: 200 },
+  )
   const socket = connect(port, host).pause()
   onTestFinished(() => void socket.destroy())
   socket.write('GET /long HTTP/1.1\r\nHost: a\r\n\r\n')

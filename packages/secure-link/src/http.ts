@@ -15,6 +15,8 @@ export interface HttpListenerInit {
   readonly port: number
   /** How long a client may take to send a request, and may pause while it reads the answer, ms. @default 10_000 */
   readonly deadlineMs?: number
+  /** Another limit for the pauses while a client reads, ms. @default `deadlineMs` */
+  readonly stallMs?: number
 }
 
 /** A running server. */
@@ -63,7 +65,7 @@ export async function serveHttp(
   init: HttpListenerInit,
   handler: HttpHandler,
 ): Promise<HttpListener> {
-  const { host, port, deadlineMs = DEADLINE_MS } = init
+  const { host, port, deadlineMs = DEADLINE_MS, stallMs = deadlineMs } = init
   const options = {
     requestTimeout: deadlineMs,
     headersTimeout: deadlineMs,
@@ -71,7 +73,7 @@ export async function serveHttp(
   }
   const server = createServer(options, (request, response) => {
     // A handler may take longer. Only a client that does not read is disconnected.
-    response.setTimeout(deadlineMs, () => response.writableLength > 0 && response.destroy())
+    response.setTimeout(stallMs, () => response.writableLength > 0 && response.destroy())
     void answer(request, response, handler)
   })
   server.maxConnections = CONNECTIONS_MAX
