@@ -162,6 +162,9 @@ catalogs:
     sm-crypto:
       specifier: 0.5.8
       version: 0.5.8
+    sm-crypto-v2:
+      specifier: 1.15.1
+      version: 1.15.1
     snappyjs:
       specifier: 0.7.0
       version: 0.7.0
@@ -718,6 +721,9 @@ importers:
       sm-crypto:
         specifier: 'catalog:'
         version: 0.5.8
+      sm-crypto-v2:
+        specifier: 'catalog:'
+        version: 1.15.1
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
@@ -4294,6 +4300,9 @@ packages:
     resolution: {integrity: sha512-g9Q1haeby36OSStwb4ntCGGGaKsaVSjQ68fBxoQcutl5fS1vuY18H3wSt3jFyFtrkx+Kz0V1G85A4MyAdDMi2Q==}
     engines: {node: '>=8'}
 
+  sm-crypto-v2@1.15.1:
+    resolution: {integrity: sha512-QN96kvbM6YMULb4WmYiyPBhEj6jhIQgvbMnJ2cU5ZumfptLkZwvaIpBacQGZXvPD6GKf27+eNDlXKR+er0VeBQ==}
+
   sm-crypto@0.5.8:
     resolution: {integrity: sha512-bpz1/PthgZHcLHyIl28mbYZHmeuTDrdWpwHZ7BGzFjQuB7OOhjlbcPEMt44aqUfZ2S5YJXM8v20xYO1j9CC45Q==}
 
@@ -6667,6 +6676,12 @@ snapshots:
   signal-exit@4.1.0: {}
 
   slash@3.0.0: {}
+
+  sm-crypto-v2@1.15.1:
+    dependencies:
+      '@noble/ciphers': 1.3.0
+      '@noble/curves': 1.9.1
+      '@noble/hashes': 1.8.0
 
   sm-crypto@0.5.8:
     dependencies:

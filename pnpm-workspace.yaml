@@ -66,6 +66,7 @@ catalog:
   secp256k1: 5.0.2
   semver: 7.7.3
   sm-crypto: 0.5.8
+  sm-crypto-v2: 1.15.1
   snappyjs: 0.7.0
   solc: 0.6.10
   # The compilers of contracts with an older pragma; other names, so that they can stand side by side.

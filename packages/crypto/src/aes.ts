@@ -3,46 +3,44 @@
  * @module
  */
 import { cbc, ecb } from '@noble/ciphers/aes.js'
-import { assertKeyAndIv, assertWholeBlocks, type BlockCipher, type CbcEngine } from './cbc.ts'
+import { assertChoice, copiedArgument } from './arguments.ts'
+import { type BlockCipher, blockCipherOf, type CbcEngine, checkedCbc } from './cbc.ts'
 import { CipherError } from './errors.ts'
 
 const BLOCK_BYTES = 16
+const KEY_LENGTHS = [16, 24, 32]
 
 /**
  * AES with a key of 16, 24 or 32 bytes, block by block.
  * @deprecated It expands the key for each block. Use a mode of `@noble/ciphers`.
  */
 export function aes(key: Uint8Array): BlockCipher {
-  const cipher = ecb(key, { disablePadding: true })
-  return {
-    blockBytes: BLOCK_BYTES,
-    encryptBlock: (input, at, output) =>
-      output.set(cipher.encrypt(input.slice(at, at + BLOCK_BYTES))),
-    decryptBlock: (input, at, output) =>
-      output.set(cipher.decrypt(input.slice(at, at + BLOCK_BYTES))),
-  }
+  const kept = copiedArgument(key, 'key')
+  assertChoice(kept.length, 'the length of the key', KEY_LENGTHS)
+  const cipher = () => ecb(kept, { disablePadding: true })
+  return blockCipherOf(
+    BLOCK_BYTES,
+    (input, at, output) => output.set(cipher().encrypt(input.subarray(at, at + BLOCK_BYTES))),
+    (input, at, output) => output.set(cipher().decrypt(input.subarray(at, at + BLOCK_BYTES))),
+  )
 }
 
 /** AES-CBC with PKCS#7 padding in portable code. */
 export function portableAesCbc(keyBytes: 16 | 24 | 32): CbcEngine {
-  const sizes = { keyBytes, blockBytes: BLOCK_BYTES }
-  return {
+  assertChoice(keyBytes, 'keyBytes', KEY_LENGTHS)
+  return checkedCbc({
     engine: '@noble/ciphers',
-    ...sizes,
-    encrypt(key, iv, plain) {
-      assertKeyAndIv(sizes, key, iv)
-      return cbc(key, iv).encrypt(plain)
-    },
+    keyBytes,
+    blockBytes: BLOCK_BYTES,
+    encrypt: (key, iv, plain) => cbc(key, iv).encrypt(plain),
     decrypt(key, iv, cipherText) {
-      assertKeyAndIv(sizes, key, iv)
-      assertWholeBlocks(cipherText, BLOCK_BYTES)
       try {
         return cbc(key, iv).decrypt(cipherText)
       } catch {
         throw new CipherError('the padding is wrong: another key, or damaged data')
       }
     },
-  }
+  })
 }
 
 /** AES-256-CBC with PKCS#7 padding in portable code. */

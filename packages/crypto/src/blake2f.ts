@@ -3,6 +3,8 @@
  * 9 (EIP-152).
  * @module
  */
+import { bytesArgument } from '@bcos-ts/common/internal'
+import { assertCount } from './arguments.ts'
 
 /** Message word schedule, RFC 7693 §2.7. The eleventh round uses the first row again. */
 const SIGMA: readonly Uint8Array[] = /* @__PURE__ */ [
@@ -107,14 +109,15 @@ function mix(v: Uint32Array, m: Uint32Array, lane: number, words: number): void 
 
 /** F: the next state, 64 bytes. */
 export function blake2F(input: Blake2FInput): Uint8Array {
+  assertCount(input.rounds, 'rounds')
   const v = new Uint32Array(32)
   const m = new Uint32Array(32)
-  readWords(input.h, v, 0)
-  readWords(input.m, m, 0)
+  readWords(bytesArgument(input.h, 'h', H_BYTES), v, 0)
+  readWords(bytesArgument(input.m, 'm', M_BYTES), m, 0)
   const h = v.slice(0, 16)
   v.set(IV, 16)
   const t = new Uint32Array(4)
-  readWords(input.t, t, 0)
+  readWords(bytesArgument(input.t, 't', T_BYTES), t, 0)
   for (let i = 0; i < 4; i++) v[24 + i] = v[24 + i]! ^ t[i]!
   if (input.isFinal) {
     v[28] = ~v[28]!
@@ -135,16 +138,18 @@ export function blake2F(input: Blake2FInput): Uint8Array {
  * F.
  */
 export function decodeBlake2FInput(input: Uint8Array): Blake2FInput | undefined {
+  input = bytesArgument(input, 'input')
   const last = input[CONTRACT_INPUT_BYTES - 1] ?? 2
   if (input.length !== CONTRACT_INPUT_BYTES || last > 1) return undefined
-  const view = new DataView(input.buffer, input.byteOffset, input.length)
+  const copy = new Uint8Array(input)
+  const view = new DataView(copy.buffer)
   const mAt = 4 + H_BYTES
   const tAt = mAt + M_BYTES
   return {
     rounds: view.getUint32(0),
-    h: input.subarray(4, mAt),
-    m: input.subarray(mAt, tAt),
-    t: input.subarray(tAt, tAt + T_BYTES),
+    h: copy.subarray(4, mAt),
+    m: copy.subarray(mAt, tAt),
+    t: copy.subarray(tAt, tAt + T_BYTES),
     isFinal: last === 1,
   }
 }

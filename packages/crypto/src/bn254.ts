@@ -6,6 +6,7 @@
  * @module
  */
 import { bigIntToBytes, bytesToBigInt, bytesToText, concatBytes, LruMap } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { mulAddUnsafe } from '@noble/curves/abstract/curve.js'
 import { bn254 } from '@noble/curves/bn254.js'
 
@@ -30,6 +31,7 @@ export function bn254Coordinates(
   at: number,
   count: number,
 ): readonly bigint[] | 'infinity' | 'invalid' {
+  input = bytesArgument(input, 'input')
   const parts = Array.from({ length: count }, (_, i) => wordAt(input, at + WORD * i))
   if (parts.every((part) => part === 0n)) return 'infinity'
   return parts.every((part) => part < bn254.fields.Fp.ORDER) ? parts : 'invalid'
@@ -37,6 +39,7 @@ export function bn254Coordinates(
 
 /** The factor in the input of {@link bn254Multiply}, modulo the order. */
 export function bn254Scalar(input: Uint8Array): bigint {
+  input = bytesArgument(input, 'input')
   return wordAt(input, G1_BYTES) % ORDER
 }
 
@@ -149,6 +152,7 @@ function linesOf(input: Uint8Array, at: number): Lines | null | undefined {
  * of 192 bytes, also zero.
  */
 export function bn254Pairing(input: Uint8Array): Uint8Array | undefined {
+  input = bytesArgument(input, 'input')
   if (input.length % PAIR_BYTES !== 0) return undefined
   const pairs: [Lines, bigint, bigint][] = []
   for (let at = 0; at < input.length; at += PAIR_BYTES) {

@@ -2,6 +2,8 @@
  * Cipher block chaining (NIST SP 800-38A §6.2) with the padding of PKCS#7 (RFC 5652 §6.3).
  * @module
  */
+import { bytesArgument } from '@bcos-ts/common/internal'
+import { assertCount, outputArgument, sizeError } from './arguments.ts'
 import { CipherError } from './errors.ts'
 
 /** A block cipher with its key. Both functions read a block of `input` at `at` and write to `output`. */
@@ -24,14 +26,14 @@ export interface CbcEngine {
 }
 
 /** Adds 1 to `blockBytes` bytes, each of which holds their number. */
-function pad(plain: Uint8Array, blockBytes: number): Uint8Array {
+export function pad(plain: Uint8Array, blockBytes: number): Uint8Array {
   const padding = blockBytes - (plain.length % blockBytes)
   const padded = new Uint8Array(plain.length + padding).fill(padding, plain.length)
   padded.set(plain)
   return padded
 }
 
-function unpad(padded: Uint8Array, blockBytes: number): Uint8Array {
+export function unpad(padded: Uint8Array, blockBytes: number): Uint8Array {
   const padding = padded.at(-1) ?? 0
   const isGood =
     padding > 0 &&
@@ -44,7 +46,7 @@ function unpad(padded: Uint8Array, blockBytes: number): Uint8Array {
 function cbcEncrypt(cipher: BlockCipher, iv: Uint8Array, plain: Uint8Array): Uint8Array {
   const { blockBytes } = cipher
   const text = pad(plain, blockBytes)
-  const block = iv.slice()
+  const block = new Uint8Array(iv)
   for (let at = 0; at < text.length; at += blockBytes) {
     for (let i = 0; i < blockBytes; i++) block[i] = (block[i] ?? 0) ^ (text[at + i] ?? 0)
     cipher.encryptBlock(block, 0, block)
@@ -53,10 +55,9 @@ function cbcEncrypt(cipher: BlockCipher, iv: Uint8Array, plain: Uint8Array): Uin
   return text
 }
 
-/** Throws `CRYPTO_CIPHER` when length or padding are invalid. */
+/** Throws `CRYPTO_CIPHER` when the padding is invalid. */
 function cbcDecrypt(cipher: BlockCipher, iv: Uint8Array, cipherText: Uint8Array): Uint8Array {
   const { blockBytes } = cipher
-  assertWholeBlocks(cipherText, blockBytes)
   const plain = new Uint8Array(cipherText.length)
   const block = new Uint8Array(blockBytes)
   for (let at = 0; at < plain.length; at += blockBytes) {
@@ -67,23 +68,51 @@ function cbcDecrypt(cipher: BlockCipher, iv: Uint8Array, cipherText: Uint8Array)
   return unpad(plain, blockBytes)
 }
 
-export function assertWholeBlocks(cipherText: Uint8Array, blockBytes: number): void {
-  if (cipherText.length > 0 && cipherText.length % blockBytes === 0) return
-  throw new CipherError(`${cipherText.length} bytes are not whole blocks of ${blockBytes}`)
+/** Returns bytes that fill whole blocks, at least `least` of them. Throws `CRYPTO_CIPHER`. */
+export function blocksArgument(value: unknown, blockBytes: number, least: number = 0): Uint8Array {
+  const bytes = bytesArgument(value, 'the input of the cipher')
+  if (bytes.length >= least * blockBytes && bytes.length % blockBytes === 0) return bytes
+  throw new CipherError(`${bytes.length} bytes are not whole blocks of ${blockBytes}`)
 }
 
-/** Checks the lengths of key and IV for every implementation. */
-export function assertKeyAndIv(
-  engine: Pick<CbcEngine, 'keyBytes' | 'blockBytes'>,
-  key: Uint8Array,
-  iv: Uint8Array,
-): void {
-  if (key.length !== engine.keyBytes) {
-    throw new CipherError(`the key has ${key.length} bytes instead of ${engine.keyBytes}`)
+/** Returns a key, an IV or a nonce. Throws `CRYPTO_CIPHER` for another length. */
+export function cipherArgument(value: unknown, argument: string, length: number): Uint8Array {
+  const bytes = bytesArgument(value, argument)
+  if (bytes.length === length) return bytes
+  throw new CipherError(`the ${argument} has ${bytes.length} bytes instead of ${length}`)
+}
+
+/** Adds the checks of all arguments to an implementation. */
+export function checkedCbc(engine: CbcEngine): CbcEngine {
+  const { keyBytes, blockBytes } = engine
+  const keyAndIv = (key: unknown, iv: unknown) =>
+    [cipherArgument(key, 'key', keyBytes), cipherArgument(iv, 'IV', blockBytes)] as const
+  return {
+    ...engine,
+    encrypt: (key, iv, plain) =>
+      engine.encrypt(...keyAndIv(key, iv), bytesArgument(plain, 'plain')),
+    decrypt: (key, iv, cipherText) =>
+      engine.decrypt(...keyAndIv(key, iv), blocksArgument(cipherText, blockBytes, 1)),
   }
-  if (iv.length !== engine.blockBytes) {
-    throw new CipherError(`the IV has ${iv.length} bytes instead of ${engine.blockBytes}`)
-  }
+}
+
+type BlockFunction = BlockCipher['encryptBlock']
+
+/** Makes a cipher that checks its arguments from two functions that do not. */
+export function blockCipherOf(
+  blockBytes: number,
+  encrypt: BlockFunction,
+  decrypt: BlockFunction,
+): BlockCipher {
+  const checked =
+    (run: BlockFunction): BlockFunction =>
+    (input, at, output) => {
+      input = bytesArgument(input, 'input')
+      assertCount(at, 'at')
+      if (at + blockBytes > input.length) throw sizeError('input', `has no whole block at ${at}`)
+      run(input, at, outputArgument(output, 'output', blockBytes))
+    }
+  return { blockBytes, encryptBlock: checked(encrypt), decryptBlock: checked(decrypt) }
 }
 
 /** CBC of a portable block cipher. */
@@ -91,16 +120,10 @@ export function portableCbc(
   sizes: { readonly keyBytes: number; readonly blockBytes: number },
   withKey: (key: Uint8Array) => BlockCipher,
 ): CbcEngine {
-  return {
+  return checkedCbc({
     engine: '@bcos-ts/crypto',
     ...sizes,
-    encrypt(key, iv, plain) {
-      assertKeyAndIv(sizes, key, iv)
-      return cbcEncrypt(withKey(key), iv, plain)
-    },
-    decrypt(key, iv, cipherText) {
-      assertKeyAndIv(sizes, key, iv)
-      return cbcDecrypt(withKey(key), iv, cipherText)
-    },
-  }
+    encrypt: (key, iv, plain) => cbcEncrypt(withKey(key), iv, plain),
+    decrypt: (key, iv, cipherText) => cbcDecrypt(withKey(key), iv, cipherText),
+  })
 }

@@ -1,6 +1,7 @@
 import { bytesToBigInt } from '@bcos-ts/common'
 import type { Curve } from '@bcos-ts/common/crypto'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
+import { assertChoice } from './arguments.ts'
 import { OID } from './der/oid.ts'
 import { assertEcdsaSecretKey } from './secp256k1.ts'
 import { assertSm2SecretKey, Sm2Point } from './sm2.ts'
@@ -8,12 +9,16 @@ import type { SuiteName } from './suite.ts'
 
 export type { Curve }
 
+export const CURVES: readonly Curve[] = ['secp256k1', 'sm2']
+
 /** The curve of account and node keys of a suite. */
 export function curveOf(suite: SuiteName): Curve {
+  assertChoice(suite, 'suite', ['standard', 'guomi'])
   return suite === 'standard' ? 'secp256k1' : 'sm2'
 }
 
 export function curveOid(curve: Curve): string {
+  assertChoice(curve, 'curve', CURVES)
   return OID[curve]
 }
 
@@ -28,6 +33,7 @@ const keyCounts: Record<Curve, number> = { secp256k1: 0, sm2: 0 }
 
 /** X || Y of a secret key. Throws `CRYPTO_INVALID_KEY`. */
 export function publicKeyOf(curve: Curve, secretKey: Uint8Array): Uint8Array {
+  assertChoice(curve, 'curve', CURVES)
   if (curve === 'secp256k1') assertEcdsaSecretKey(secretKey)
   else assertSm2SecretKey(secretKey)
   const Point = curve === 'secp256k1' ? secp256k1.Point : Sm2Point

@@ -6,7 +6,9 @@
  * @module
  */
 import { concatBytes, fromHex, fromUtf8, isHex, toHex, utf8 } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { portableAes256Cbc } from './aes.ts'
+import { assertChoice, textArgument } from './arguments.ts'
 import type { CbcEngine } from './cbc.ts'
 import { fromBase64, toBase64 } from './der/pem.ts'
 import { CipherError } from './errors.ts'
@@ -38,6 +40,8 @@ export const portableDiskCipherEngines: DiskCipherEngines = {
 
 /** Key material from a secret: keccak256 (32 bytes), or SM3 repeated four times (128 bytes). */
 export function uniformKey(suite: SuiteName, secret: Uint8Array): Uint8Array {
+  assertChoice(suite, 'suite', ['standard', 'guomi'])
+  secret = bytesArgument(secret, 'secret')
   if (suite === 'standard') return keccak256(secret)
   const digest = sm3(secret)
   return concatBytes(digest, digest, digest, digest)
@@ -62,22 +66,24 @@ export function createDiskCipher(
 
 /** `encDataKey` of the key manager: the data key encrypted with the super key, as hexadecimal `cipher_data_key`. */
 export function encryptDataKey(superKey: DiskCipher, dataKey: string): string {
-  return toHex(superKey.encrypt(utf8(dataKey)))
+  return toHex(superKey.encrypt(utf8(textArgument(dataKey, 'dataKey'))))
 }
 
 /** `decDataKey` of the key manager: the decrypted data key. Throws `CRYPTO_CIPHER`. */
 export function decryptDataKey(superKey: DiskCipher, cipherDataKey: string): Uint8Array {
-  return superKey.decrypt(hexBytes(cipherDataKey))
+  return superKey.decrypt(hexBytes(textArgument(cipherDataKey, 'cipherDataKey')))
 }
 
 /** Encrypted private key file: hexadecimal, without a newline. */
 export function encryptKeyFile(dataKey: DiskCipher, pem: string): string {
-  return toHex(dataKey.encrypt(utf8(toBase64(utf8(pem)))))
+  return toHex(dataKey.encrypt(utf8(toBase64(utf8(textArgument(pem, 'pem'))))))
 }
 
 /** The PEM text of an encrypted private key file. Throws `CRYPTO_CIPHER` or `CRYPTO_INVALID_PEM`. */
 export function decryptKeyFile(dataKey: DiskCipher, text: string): string {
-  return fromUtf8(fromBase64(fromUtf8(dataKey.decrypt(hexBytes(text.trim())))))
+  return fromUtf8(
+    fromBase64(fromUtf8(dataKey.decrypt(hexBytes(textArgument(text, 'text').trim())))),
+  )
 }
 
 function hexBytes(text: string): Uint8Array {

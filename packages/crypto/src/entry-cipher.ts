@@ -7,7 +7,9 @@
  * @module
  */
 import { concatBytes, equalBytes, utf8 } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { ecb } from '@noble/ciphers/aes.js'
+import { blocksArgument, cipherArgument } from './cbc.ts'
 import { uniformKey } from './disk-encryption.ts'
 import { CipherError } from './errors.ts'
 import { sm4 } from './sm4.ts'
@@ -39,11 +41,16 @@ export interface BlockEngines {
 
 /** AES-256 and SM4 on single blocks (ECB), in JavaScript only. */
 export const portableBlockEngines: BlockEngines = {
-  aes256: (key) => (blocks) => ecb(key, { disablePadding: true }).encrypt(blocks),
+  aes256: (key) => {
+    const kept = new Uint8Array(cipherArgument(key, 'key', AES_KEY_BYTES))
+    return (blocks) =>
+      ecb(kept, { disablePadding: true }).encrypt(blocksArgument(blocks, BLOCK_BYTES))
+  },
   sm4: (key) => {
     const cipher = sm4(key)
     return (blocks) => {
-      const encrypted = blocks.slice()
+      blocks = blocksArgument(blocks, BLOCK_BYTES)
+      const encrypted = new Uint8Array(blocks.length)
       for (let at = 0; at < blocks.length; at += BLOCK_BYTES) {
         cipher.encryptBlock(blocks, at, encrypted.subarray(at))
       }
@@ -71,8 +78,10 @@ export function createEntryCipher(
       ? engines.aes256(key.slice(0, AES_KEY_BYTES))
       : engines.sm4(key.slice(0, BLOCK_BYTES))
   return {
-    hide: (name) => nameTag(name).slice(0, BLOCK_BYTES),
+    hide: (name) => nameTag(bytesArgument(name, 'name')).slice(0, BLOCK_BYTES),
     seal({ name, value }) {
+      name = bytesArgument(name, 'name')
+      value = bytesArgument(value, 'value')
       const entry = new Uint8Array(BLOCK_BYTES + LENGTH_BYTES + name.length + value.length)
       const content = entry.subarray(BLOCK_BYTES)
       new DataView(entry.buffer).setUint32(BLOCK_BYTES, name.length)
@@ -84,6 +93,7 @@ export function createEntryCipher(
       return entry
     },
     open(sealed) {
+      sealed = bytesArgument(sealed, 'sealed')
       if (sealed.length < BLOCK_BYTES + LENGTH_BYTES)
         throw new CipherError('the data are truncated')
       const tag = sealed.subarray(0, BLOCK_BYTES)

@@ -46,7 +46,8 @@ const GUIDE = {
       '`bcos-ts cert show FILE` shows dates and issuers. Expired: issue it again from the agency. Unknown issuer: use the `ca.crt` of this chain. Empty SM2 id: let OpenSSL 3 sign it with `-sigopt distid:1234567812345678`.',
   },
   CRYPTO_CIPHER: {
-    cause: 'The data cannot be decrypted, because the key is wrong or the data are damaged.',
+    cause:
+      'The data cannot be decrypted, because the key is wrong or the data are damaged. Also thrown for a key, IV or nonce of a wrong length.',
     evidence: '`decryption failed: …`.',
     remedy: 'Use the key that encrypted the data, and a complete copy of the data.',
   },

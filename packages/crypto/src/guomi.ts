@@ -1,11 +1,19 @@
 import { concatBytes } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { addressOf } from './address.ts'
+import { copiedArgument } from './arguments.ts'
 import type { HashEngine } from './hash.ts'
+import { digestArgument, publicKeyArgument } from './key-arguments.ts'
 import { hashMany, type KeysOf, recoverOneByOne, signersOf, verifyOneByOne } from './many.ts'
 import { isScalarAt, isZeroAt, ORDER } from './scalar-range.ts'
-import { assertDigest } from './secp256k1.ts'
-import { assertBatch, type SignedBatch } from './signature-batch.ts'
-import { portableSm2, SM2_SIGNATURE_BYTES, type Sm2Engine, type Sm2Verifier } from './sm2.ts'
+import { type SignedBatch, signedBatchArgument } from './signature-batch.ts'
+import {
+  assertSm2SecretKey,
+  portableSm2,
+  SM2_SIGNATURE_BYTES,
+  type Sm2Engine,
+  type Sm2Verifier,
+} from './sm2.ts'
 import { sm3 } from './sm3.ts'
 import type { BatchSuite, CryptoSuite } from './suite.ts'
 
@@ -37,8 +45,8 @@ function verifyGivenKeys(
   batch: SignedBatch,
   verifyMany: NonNullable<Sm2Verifier['verifyMany']>,
 ): Uint8Array {
-  assertBatch(batch, GUOMI_SIGNATURE_BYTES)
-  const signatures = batch.signatures.slice()
+  batch = signedBatchArgument(batch, GUOMI_SIGNATURE_BYTES)
+  const signatures = new Uint8Array(batch.signatures)
   for (let i = 0; i < batch.count; i++) {
     const key = batch.publicKeys.subarray(64 * i, 64 * i + 64)
     signatures.set(key, GUOMI_SIGNATURE_BYTES * i + SM2_SIGNATURE_BYTES)
@@ -53,12 +61,18 @@ export function createGuomiSuite(engines: GuomiEngines): BatchSuite {
   const { hash } = engines.sm3
   const { sm2, verifier = sm2 } = engines
   const verify: CryptoSuite['verify'] = (signature, digest, publicKey) => {
+    signature = bytesArgument(signature, 'signature')
+    digest = bytesArgument(digest, 'digest')
+    publicKey = bytesArgument(publicKey, 'publicKey')
+    // Engines also read keys with a prefix, which a chain must not accept.
+    if (publicKey.length !== 64) return false
     // Uses the key that the caller knows, such as a node id. The included key is ignored (protocol/cryptography §4).
     if (signature.length !== GUOMI_SIGNATURE_BYTES || digest.length !== 32) return false
     return verifier.verify(signature.subarray(0, SM2_SIGNATURE_BYTES), digest, publicKey)
   }
   const recover: CryptoSuite['recover'] = (signature, digest) => {
-    const carried = signature.slice(SM2_SIGNATURE_BYTES)
+    signature = bytesArgument(signature, 'signature')
+    const carried = new Uint8Array(signature.subarray(SM2_SIGNATURE_BYTES))
     return verify(signature, digest, carried) ? carried : undefined
   }
   const verifyMany = verifier.verifyMany?.bind(verifier)
@@ -70,10 +84,16 @@ export function createGuomiSuite(engines: GuomiEngines): BatchSuite {
     name: 'guomi',
     signatureBytes,
     hash,
-    keyPair: (secretKey) => ({ secretKey, publicKey: sm2.publicKey(secretKey) }),
+    keyPair(secretKey) {
+      secretKey = copiedArgument(secretKey, 'secretKey')
+      assertSm2SecretKey(secretKey)
+      return { secretKey, publicKey: sm2.publicKey(secretKey) }
+    },
     sign(digest, keys) {
-      assertDigest(digest)
-      return concatBytes(keys.token?.sign(digest) ?? sm2.sign(digest, keys), keys.publicKey)
+      digest = digestArgument(digest)
+      const publicKey = publicKeyArgument(keys.publicKey)
+      if (keys.token === undefined) assertSm2SecretKey(keys.secretKey)
+      return concatBytes(keys.token?.sign(digest) ?? sm2.sign(digest, keys), publicKey)
     },
     verify,
     recover,
@@ -95,6 +115,7 @@ export function createGuomiSuite(engines: GuomiEngines): BatchSuite {
  * CryptoSuite.recover} checks the exact ranges.
  */
 export function isValidGuomiSignature(signature: Uint8Array): boolean {
+  signature = bytesArgument(signature, 'signature')
   if (signature.length !== GUOMI_SIGNATURE_BYTES) return false
   const isInRange = isScalarAt(signature, 0, ORDER) && isScalarAt(signature, 32, ORDER)
   return isInRange && !isZeroAt(signature, SM2_SIGNATURE_BYTES, GUOMI_SIGNATURE_BYTES)

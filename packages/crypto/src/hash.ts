@@ -5,6 +5,7 @@
 import { ripemd160 as nobleRipemd160 } from '@noble/hashes/legacy.js'
 import { sha256 as nobleSha256 } from '@noble/hashes/sha2.js'
 import type { CHash } from '@noble/hashes/utils.js'
+import { checkedHash } from './checked-hash.ts'
 
 /** Hash of a complete message. */
 export type HashFunction = (message: Uint8Array) => Uint8Array
@@ -18,6 +19,6 @@ export interface HashEngine {
 }
 
 /** SHA-256 (FIPS 180-4); `sha256.create()` for streaming. */
-export const sha256: CHash = nobleSha256
+export const sha256: CHash = /* @__PURE__ */ checkedHash(nobleSha256)
 /** RIPEMD-160 (ISO/IEC 10118-3). Contracts call it at address 3. */
-export const ripemd160: CHash = nobleRipemd160
+export const ripemd160: CHash = /* @__PURE__ */ checkedHash(nobleRipemd160)

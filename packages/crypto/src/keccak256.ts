@@ -5,6 +5,7 @@
  */
 import { keccak_256 } from '@noble/hashes/sha3.js'
 import type { CHash } from '@noble/hashes/utils.js'
+import { checkedHash } from './checked-hash.ts'
 
 /**
  * Keccak-256 of a byte string, or `keccak256.create()` for streaming.
@@ -16,4 +17,4 @@ import type { CHash } from '@noble/hashes/utils.js'
  * keccak256(new Uint8Array(0)) // c5d24601 86f7233c …
  * ```
  */
-export const keccak256: CHash = keccak_256
+export const keccak256: CHash = /* @__PURE__ */ checkedHash(keccak_256)

@@ -1,10 +1,13 @@
+import { bytesArgument, typeNameOf } from '@bcos-ts/common/internal'
 import { ADDRESS_BYTES } from './address.ts'
+import { assertCount, outputArgument, sizeError } from './arguments.ts'
 import type { HashEngine } from './hash.ts'
 import {
-  assertBatch,
+  batchArgument,
   roomForSigners,
   type SignatureBatch,
   type SignedBatch,
+  signedBatchArgument,
   type Signers,
 } from './signature-batch.ts'
 
@@ -27,16 +30,30 @@ export function hashOneByOne(
   return digests
 }
 
+/** Returns the lengths of packed messages, which may also be an array. They must add up to `messages`. */
+export function lengthsArgument(
+  value: Uint32Array | readonly number[],
+  messages: Uint8Array,
+): Uint32Array {
+  if (!(value instanceof Uint32Array)) {
+    if (!typeNameOf(value).endsWith('Array')) throw sizeError('lengths', 'must be a Uint32Array')
+    for (const length of value) assertCount(length, 'each of lengths')
+    value = Uint32Array.from(value)
+  }
+  let total = 0
+  for (let i = 0; i < value.length; i++) total += value[i]!
+  if (total === messages.length) return value
+  throw sizeError('lengths', `add up to ${total} bytes, but messages has ${messages.length}`)
+}
+
 /** Hashes packed messages with any engine. */
 export function hashMany(
   engine: HashEngine,
   messages: Uint8Array,
   lengths: Uint32Array,
 ): Uint8Array {
-  const total = lengths.reduce((sum, length) => sum + length, 0)
-  if (total !== messages.length) {
-    throw new RangeError(`messages of ${total} bytes were announced, ${messages.length} given`)
-  }
+  messages = bytesArgument(messages, 'messages')
+  lengths = lengthsArgument(lengths, messages)
   return engine.hashMany?.(messages, lengths) ?? hashOneByOne(engine, messages, lengths)
 }
 
@@ -69,7 +86,7 @@ export function verifyOneByOne(
   signatureBytes: number,
   verify: (signature: Uint8Array, digest: Uint8Array, publicKey: Uint8Array) => boolean,
 ): Uint8Array {
-  assertBatch(batch, signatureBytes)
+  batch = signedBatchArgument(batch, signatureBytes)
   const keyOf = (i: number): Uint8Array => batch.publicKeys.subarray(64 * i, 64 * i + 64)
   const single: Single<number> = (signature, digest, i) =>
     verify(signature, digest, keyOf(i)) ? 1 : 0
@@ -87,12 +104,15 @@ export interface SignerSearch {
 export function signersOf(
   batch: SignatureBatch,
   { signatureBytes, hash, keysOf }: SignerSearch,
-  into: Signers = roomForSigners(batch.count),
+  into: Signers | undefined,
 ): Signers {
-  assertBatch(batch, signatureBytes)
+  batch = batchArgument(batch, signatureBytes)
   const { count } = batch
-  const { addresses, publicKeys, valid } = into
-  keysOf(batch, into)
+  into ??= roomForSigners(count)
+  const addresses = outputArgument(into.addresses, 'addresses', ADDRESS_BYTES * count)
+  const publicKeys = outputArgument(into.publicKeys, 'publicKeys', 64 * count)
+  const valid = outputArgument(into.valid, 'valid', count)
+  keysOf(batch, { publicKeys, addresses, valid })
   const keys = publicKeys.subarray(0, 64 * count)
   const digests = hashMany(hash, keys, new Uint32Array(count).fill(64))
   for (let i = 0; i < count; i++) {

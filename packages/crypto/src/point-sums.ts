@@ -4,7 +4,9 @@
  * @module
  */
 import { bytesToBigInt } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
+import { sizeError } from './arguments.ts'
 
 /** Points that can be held at once. */
 export const POINT_SLOTS = 320
@@ -34,6 +36,7 @@ export function portablePointSums(): PointSums {
   return {
     engine: '@noble/curves',
     read(slot, points) {
+      points = bytesArgument(points, 'points')
       assertRoom(slot, points.length / POINT_BYTES)
       for (let i = 0; i < points.length / POINT_BYTES; i++) {
         const point = pointOf(points.subarray(POINT_BYTES * i, POINT_BYTES * (i + 1)))
@@ -43,6 +46,7 @@ export function portablePointSums(): PointSums {
       return true
     },
     sum(slot, factors) {
+      factors = bytesArgument(factors, 'factors')
       const count = factors.length / FACTOR_BYTES
       assertRoom(slot, count)
       let sum = Point.ZERO
@@ -68,6 +72,7 @@ function pointOf(bytes: Uint8Array): CurvePoint | undefined {
 
 /** Throws `RangeError`: a mistake of the calling program. */
 export function assertRoom(slot: number, count: number): void {
-  if (Number.isInteger(count) && slot >= 0 && slot + count <= POINT_SLOTS) return
-  throw new RangeError(`${count} points from slot ${slot} on do not fit ${POINT_SLOTS} slots`)
+  if (Number.isInteger(count) && Number.isInteger(slot) && slot >= 0 && slot + count <= POINT_SLOTS)
+    return
+  throw sizeError(`${count} points`, `from slot ${slot} on do not fit ${POINT_SLOTS} slots`)
 }

@@ -4,8 +4,9 @@
  * Signatures have 65 bytes: r (32), s (32), v (1), with v the recovery id.
  * @module
  */
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
-import { InvalidDigestError, InvalidKeyError } from './errors.ts'
+import { digestArgument, ecdsaSecretArgument } from './key-arguments.ts'
 import { ABOVE_HALF_ORDER, isScalarAt, N, ORDER } from './scalar-range.ts'
 import type { SignatureBatch, SignedBatch, Signers } from './signature-batch.ts'
 
@@ -72,26 +73,24 @@ export interface EcdsaEngine extends EcdsaVerifier {
  * Blocks from storage skip this check, because recovery alone accepts more.
  */
 export function isValidEcdsaSignature(signature: Uint8Array): boolean {
+  signature = bytesArgument(signature, 'signature')
   if (signature.length !== ECDSA_SIGNATURE_BYTES || (signature[64] ?? 2) > 1) return false
   return isScalarAt(signature, 0, ORDER) && isScalarAt(signature, 32, ABOVE_HALF_ORDER)
 }
 
 /** Validates the input for signing, with the same errors for every engine. */
 export function assertEcdsaSecretKey(secretKey: Uint8Array): void {
-  if (secretKey.length !== 32) {
-    throw new InvalidKeyError('secp256k1', `a secret key has 32 bytes, got ${secretKey.length}`)
-  }
-  if (!secp256k1.utils.isValidSecretKey(secretKey)) {
-    throw new InvalidKeyError('secp256k1', 'the secret key is zero or not below the group order')
-  }
+  ecdsaSecretArgument(secretKey)
 }
 
 /** Throws an `InvalidDigestError` unless it has 32 bytes. */
 export function assertDigest(digest: Uint8Array): void {
-  if (digest.length !== 32) throw new InvalidDigestError(digest.length)
+  digestArgument(digest)
 }
 
 function recoverPortable(signature: Uint8Array, digest: Uint8Array): Uint8Array | undefined {
+  signature = bytesArgument(signature, 'signature')
+  digest = bytesArgument(digest, 'digest')
   if (signature.length !== ECDSA_SIGNATURE_BYTES || digest.length !== 32) return undefined
   const v = signature[64] ?? 4
   if (v > 3) return undefined
@@ -111,12 +110,12 @@ function recoverPortable(signature: Uint8Array, digest: Uint8Array): Uint8Array 
 export const portableEcdsa: EcdsaEngine = {
   engine: '@noble/curves',
   publicKey(secretKey) {
-    assertEcdsaSecretKey(secretKey)
+    secretKey = ecdsaSecretArgument(secretKey)
     return secp256k1.getPublicKey(secretKey, false).slice(1)
   },
   sign(digest, secretKey) {
-    assertDigest(digest)
-    assertEcdsaSecretKey(secretKey)
+    digest = digestArgument(digest)
+    secretKey = ecdsaSecretArgument(secretKey)
     const recovered = secp256k1.sign(digest, secretKey, { prehash: false, format: 'recovered' })
     const signature = new Uint8Array(ECDSA_SIGNATURE_BYTES)
     signature.set(recovered.subarray(1))
@@ -128,6 +127,7 @@ export const portableEcdsa: EcdsaEngine = {
 
 /** Whether 64 bytes X || Y are a point of secp256k1. */
 export function isSecp256k1PublicKey(publicKey: Uint8Array): boolean {
+  publicKey = bytesArgument(publicKey, 'publicKey')
   if (publicKey.length !== 64) return false
   const encoded = new Uint8Array(65)
   encoded[0] = 4

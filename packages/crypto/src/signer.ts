@@ -3,8 +3,10 @@
  * @module
  */
 import { bigIntToBytes, bytesToBigInt, equalBytes } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { signatureFromDer } from './der/signature.ts'
 import { ForeignSignatureError, InvalidKeyError } from './errors.ts'
+import { copyOfKeys, digestArgument, publicKeyArgument } from './key-arguments.ts'
 import {
   ECDSA_SIGNATURE_BYTES,
   type EcdsaVerifier,
@@ -34,6 +36,7 @@ export interface BlockingSigner {
 
 /** A signer with a key in memory. */
 export function signerOf(keys: KeyPair, suite: CryptoSuite): Signer {
+  keys = copyOfKeys(keys)
   return { publicKey: keys.publicKey, sign: (digest) => suite.sign(digest, keys) }
 }
 
@@ -46,7 +49,8 @@ export async function signWith(
   digest: Uint8Array,
   suite: CryptoSuite,
 ): Promise<Uint8Array> {
-  const signature = await signer.sign(digest)
+  digest = new Uint8Array(digestArgument(digest))
+  const signature = bytesArgument(await signer.sign(digest), 'the result of the signer')
   if (!suite.isWellFormed(signature) || !suite.verify(signature, digest, signer.publicKey)) {
     throw new ForeignSignatureError()
   }
@@ -61,7 +65,7 @@ export function nodeKeysOf(
   signer: BlockingSigner,
   suite: CryptoSuite,
 ): { readonly suite: CryptoSuite; readonly keys: KeyPair } {
-  const { publicKey } = signer
+  const publicKey = new Uint8Array(publicKeyArgument(signer.publicKey))
   const keys: KeyPair = {
     publicKey,
     get secretKey(): never {
@@ -72,7 +76,9 @@ export function nodeKeysOf(
     },
   }
   const sign: CryptoSuite['sign'] = (digest, by) =>
-    equalBytes(by.publicKey, publicKey) ? signer.signNow(digest) : suite.sign(digest, by)
+    equalBytes(by.publicKey, publicKey)
+      ? signer.signNow(digestArgument(digest))
+      : suite.sign(digest, by)
   return { suite: { ...suite, sign }, keys }
 }
 
@@ -86,6 +92,9 @@ export function ecdsaSignatureOf(
   publicKey: Uint8Array,
   verifier: Pick<EcdsaVerifier, 'recover'> = portableEcdsa,
 ): Uint8Array | undefined {
+  made = bytesArgument(made, 'made')
+  digest = bytesArgument(digest, 'digest')
+  publicKey = bytesArgument(publicKey, 'publicKey')
   // A signature of 64 bytes can also look like DER, although hardly ever.
   for (const numbers of [made, signatureFromDer(made)]) {
     if (numbers?.length !== 64) continue

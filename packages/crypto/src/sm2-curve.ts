@@ -3,9 +3,13 @@
  * @module
  */
 import { bigIntToBytes, concatBytes, utf8 } from '@bcos-ts/common'
-import type { WeierstrassOpts } from '@noble/curves/abstract/weierstrass.js'
+import {
+  weierstrass,
+  type WeierstrassOpts,
+  type WeierstrassPointCons,
+} from '@noble/curves/abstract/weierstrass.js'
 
-/** The user id of all chains and certificates. It is not configurable (protocol/cryptography §4). */
+/** The default user id, and the only one of chains and certificates (protocol/cryptography §4). */
 export const SM2_USER_ID = '1234567812345678'
 
 /** Curve parameters, GB/T 32918.5-2017 §2. */
@@ -18,6 +22,9 @@ export const CURVE: WeierstrassOpts<bigint> = {
   Gx: 0x32c4ae2c1f1981195f9904466a39c9948fe30bbff2660be1715a4589334c74c7n,
   Gy: 0xbc3736a2f4f6779c59bdcee36b692153d0a9877cc62a474002df32e52139f0a0n,
 }
+
+/** Points of sm2p256v1, for protocols built on the curve (key agreement, encryption). */
+export const Sm2Point: WeierstrassPointCons<bigint> = /* @__PURE__ */ weierstrass(CURVE)
 
 /** What precedes the public key in the message whose hash is `Z`. */
 export const Z_HEAD: Uint8Array = /* @__PURE__ */ (() =>

@@ -1,16 +1,25 @@
 /**
- * Encryption with SM2 (GB/T 32918.4-2016). Cipher texts have the ASN.1 form of GB/T 35276-2017: the ephemeral point, the
- * digest, the encrypted message.
+ * Encryption with SM2 (GB/T 32918.4-2016), in the formats of OpenSSL, Hutool, Bouncy Castle and sm-crypto.
  * @module
  */
-import { bigIntToBytes, bytesToBigInt, concatBytes, type RandomSource } from '@bcos-ts/common'
-import { DerReader } from './der/read.ts'
-import * as der from './der/write.ts'
+import { bytesToBigInt, type RandomSource, systemRandom } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
+import { assertChoice, assertCount, assertOptions, copiedArgument } from './arguments.ts'
 import { CipherError, InvalidKeyError } from './errors.ts'
-import { assertSm2SecretKey, portableSm2, sm2PointOf } from './sm2.ts'
+import { isPrivateKeyDer, sm2KeyPairOf, sm2PublicKeyOf } from './key-file/sm2-keys.ts'
+import {
+  CIPHER_FORMATS,
+  DIGEST_BYTES,
+  readCipherText,
+  type Sm2CipherFormat,
+  writeCipherText,
+} from './sm2-cipher-text.ts'
+import { plainSm2Key, sm2SecretArgument } from './sm2-forms.ts'
+import { portableSm2, sm2PointOf } from './sm2.ts'
 import { sm3 } from './sm3.ts'
 
-const DIGEST_BYTES = 32
+export type { Sm2CipherFormat }
+
 const SECRET_KEY_BYTES = 32
 
 /** Multiplication with a secret number. The point has passed `sm2PointOf`. */
@@ -25,7 +34,7 @@ export interface Sm2Multiplier {
 export const portableSm2Multiplier: Sm2Multiplier = {
   publicKey: (secretKey) => portableSm2.publicKey(secretKey),
   multiply(publicKey, secretKey) {
-    assertSm2SecretKey(secretKey)
+    secretKey = sm2SecretArgument(secretKey)
     const point = sm2PointOf(publicKey)
     return point?.multiply(bytesToBigInt(secretKey)).toBytes(false).slice(1)
   },
@@ -33,6 +42,8 @@ export const portableSm2Multiplier: Sm2Multiplier = {
 
 /** The key derivation of GB/T 32918.4-2016 §5.4.3, also used by the key agreement. */
 export function sm2Kdf(input: Uint8Array, length: number): Uint8Array {
+  input = bytesArgument(input, 'input')
+  assertCount(length, 'length')
   const output = new Uint8Array(length)
   for (let at = 0, count = 1; at < length; at += DIGEST_BYTES, count++) {
     const counter = Uint8Array.of(count >>> 24, count >>> 16, count >>> 8, count)
@@ -51,11 +62,15 @@ export function sm2Kdf(input: Uint8Array, length: number): Uint8Array {
 
 /** A random key pair, for one use. */
 export function ephemeralSm2Keys(
-  random: RandomSource,
+  random: RandomSource = systemRandom,
   { publicKey }: Pick<Sm2Multiplier, 'publicKey'> = portableSm2Multiplier,
 ): { readonly secretKey: Uint8Array; readonly publicKey: Uint8Array } {
   for (;;) {
-    const secretKey = random.bytes(SECRET_KEY_BYTES)
+    const secretKey = copiedArgument(
+      random.bytes(SECRET_KEY_BYTES),
+      'the result of random',
+      SECRET_KEY_BYTES,
+    )
     try {
       return { secretKey, publicKey: publicKey(secretKey) }
     } catch (error) {
@@ -65,19 +80,36 @@ export function ephemeralSm2Keys(
   }
 }
 
-/** The source of the ephemeral key, and the engine for the curve. */
+/** The format of the cipher text, the source of the ephemeral key, and the engine for the curve. */
 export interface Sm2EncryptionOptions {
+  /** @default 'asn1' */
+  readonly format?: Sm2CipherFormat
+  /** Whether `c1c3c2` and `c1c2c3` begin with 04. Java needs that byte, and sm-crypto cannot read it. @default true */
+  readonly hasPrefix?: boolean
   readonly random: RandomSource
   /** @default portableSm2Multiplier */
   readonly multiplier?: Sm2Multiplier
 }
 
-/** Encrypts a message for the owner of a public key, X || Y. Throws `CRYPTO_INVALID_KEY`. */
+/** The accepted format, and the engine for the curve. */
+export interface Sm2DecryptionOptions {
+  /** Refuses the other formats. By default, all are recognised. */
+  readonly format?: Sm2CipherFormat
+  /** @default portableSm2Multiplier */
+  readonly multiplier?: Sm2Multiplier
+}
+
+/** Encrypts a message for the owner of a public key. `random` is that of the system by default. Throws `CRYPTO_INVALID_KEY`. */
 export function encryptSm2(
   message: Uint8Array,
   publicKey: Uint8Array,
-  { random, multiplier = portableSm2Multiplier }: Sm2EncryptionOptions,
+  options: Partial<Sm2EncryptionOptions> = {},
 ): Uint8Array {
+  assertOptions(options)
+  const { format = 'asn1', hasPrefix = true, random, multiplier = portableSm2Multiplier } = options
+  assertChoice(format, 'format', CIPHER_FORMATS)
+  message = bytesArgument(message, 'message')
+  publicKey = plainSm2Key(publicKey) ?? sm2PublicKeyOf(publicKey)
   for (;;) {
     const ephemeral = ephemeralSm2Keys(random, multiplier)
     const shared = multiplier.multiply(publicKey, ephemeral.secretKey)
@@ -87,34 +119,33 @@ export function encryptSm2(
     const mask = sm2Kdf(shared, message.length)
     // Required by the standard. The chance is that of a guessed message.
     if (message.length > 0 && mask.every((byte) => byte === 0)) continue
-    return der.sequence(
-      der.integer(bytesToBigInt(ephemeral.publicKey.subarray(0, 32))),
-      der.integer(bytesToBigInt(ephemeral.publicKey.subarray(32))),
-      der.octetString(digestOf(shared, message)),
-      der.octetString(masked(message, mask)),
-    )
+    const body = { digest: digestOf(shared, message), encrypted: masked(message, mask) }
+    return writeCipherText(ephemeral.publicKey, body, format, hasPrefix)
   }
 }
 
-/** Throws `CRYPTO_CIPHER` for a cipher text that was changed or made for another key, and `CRYPTO_INVALID_DER`. */
+/**
+ * Decrypts a cipher text of any format. Throws `CRYPTO_CIPHER` for one that was changed or made for another key,
+ * `CRYPTO_INVALID_DER` and `CRYPTO_INVALID_KEY`.
+ */
 export function decryptSm2(
   cipherText: Uint8Array,
   secretKey: Uint8Array,
-  multiplier: Sm2Multiplier = portableSm2Multiplier,
+  options: Sm2DecryptionOptions | Sm2Multiplier = {},
 ): Uint8Array {
-  const file = new DerReader(cipherText, 'SM2 cipher text')
-  const body = file.sequence()
-  const [x, y] = [body.integer(), body.integer()]
-  const digest = body.octets()
-  const encrypted = body.octets()
-  body.end()
-  file.end()
-  const isPoint = x >= 0n && y >= 0n && x >> 256n === 0n && y >> 256n === 0n
-  const ephemeral = isPoint ? concatBytes(bigIntToBytes(x, 32), bigIntToBytes(y, 32)) : undefined
-  const shared = ephemeral && multiplier.multiply(ephemeral, secretKey)
+  assertOptions(options)
+  const { format, multiplier = portableSm2Multiplier } =
+    'multiply' in options ? { multiplier: options } : options
+  if (format !== undefined) assertChoice(format, 'format', CIPHER_FORMATS)
+  secretKey = bytesArgument(secretKey, 'secretKey')
+  if (isPrivateKeyDer(secretKey)) secretKey = sm2KeyPairOf(secretKey).secretKey
+  const { point, bodies } = readCipherText(bytesArgument(cipherText, 'cipherText'), format)
+  const shared = multiplier.multiply(point, secretKey)
   if (shared === undefined) throw new CipherError('the ephemeral key is not a point of the curve')
-  const message = masked(encrypted, sm2Kdf(shared, encrypted.length))
-  if (isDigest(digest, digestOf(shared, message))) return message
+  for (const { digest, encrypted } of bodies) {
+    const message = masked(encrypted, sm2Kdf(shared, encrypted.length))
+    if (isDigest(digest, digestOf(shared, message))) return message
+  }
   throw new CipherError('the digest is wrong: another key, or changed data')
 }
 
@@ -132,5 +163,5 @@ function digestOf(shared: Uint8Array, message: Uint8Array): Uint8Array {
 }
 
 function masked(message: Uint8Array, mask: Uint8Array): Uint8Array {
-  return message.map((byte, i) => byte ^ mask[i]!)
+  return mask.map((byte, i) => byte ^ message[i]!)
 }

@@ -2,8 +2,11 @@
  * SM3 (GB/T 32905-2016): the 256-bit Merkle-Damgard hash of the guomi suite.
  * @module
  */
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { HashMD } from '@noble/hashes/_md.js'
+import { hmac } from '@noble/hashes/hmac.js'
 import { type CHash, clean, createHasher, rotl } from '@noble/hashes/utils.js'
+import { checkedHash } from './checked-hash.ts'
 
 /** Initial value, GB/T 32905-2016 §4.1. */
 // oxfmt-ignore
@@ -40,6 +43,10 @@ export class Sm3 extends HashMD<Sm3> {
 
   constructor() {
     super(64, 32, 8, false)
+  }
+
+  override update(message: Uint8Array): this {
+    return super.update(bytesArgument(message, 'message'))
   }
 
   protected override get(): State {
@@ -119,4 +126,11 @@ export class Sm3 extends HashMD<Sm3> {
  * sm3(new TextEncoder().encode('abc')) // 66c7f0f4 62eeedd9 …
  * ```
  */
-export const sm3: CHash<Sm3> = /* @__PURE__ */ createHasher(() => new Sm3())
+export const sm3: CHash<Sm3> = /* @__PURE__ */ checkedHash(
+  /* @__PURE__ */ createHasher(() => new Sm3()),
+)
+
+/** HMAC (RFC 2104) with SM3, 32 bytes. The key can have any length. */
+export function hmacSm3(key: Uint8Array, message: Uint8Array): Uint8Array {
+  return hmac(sm3, bytesArgument(key, 'key'), bytesArgument(message, 'message'))
+}

@@ -3,7 +3,9 @@
  * @module
  */
 import { concatBytes } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { GHASH } from '@noble/ciphers/_polyval.js'
+import { cipherArgument } from './cbc.ts'
 import { CipherError } from './errors.ts'
 import { sm4 } from './sm4.ts'
 
@@ -47,10 +49,14 @@ export function gcmOf({ count, authenticate }: GcmParts): GcmCipher {
   }
   return {
     seal(nonce, plain, associated) {
+      plain = bytesArgument(plain, 'plain')
+      associated = bytesArgument(associated, 'associated')
       const [mask, cipherText] = counted(nonce, plain)
       return concatBytes(cipherText, masked(authenticate(associated, cipherText), mask))
     },
     open(nonce, sealed, associated) {
+      sealed = bytesArgument(sealed, 'sealed')
+      associated = bytesArgument(associated, 'associated')
       const cipherText = messageOf(sealed)
       const [mask, plain] = counted(nonce, cipherText)
       const tag = masked(authenticate(associated, cipherText), mask)
@@ -62,27 +68,24 @@ export function gcmOf({ count, authenticate }: GcmParts): GcmCipher {
   }
 }
 
-/** What precedes the tag. */
+/** What precedes the tag, as a view of `sealed`. */
 export function messageOf(sealed: Uint8Array): Uint8Array {
+  sealed = bytesArgument(sealed, 'sealed')
   if (sealed.length < GCM_TAG_BYTES) throw new CipherError('the tag is missing')
   return sealed.subarray(0, sealed.length - GCM_TAG_BYTES)
 }
 
 /** The first block of the counter. Throws `CRYPTO_CIPHER` unless the nonce has 12 bytes. */
 export function firstCounter(nonce: Uint8Array): Uint8Array {
-  if (nonce.length !== GCM_NONCE_BYTES) {
-    throw new CipherError(`the nonce has ${nonce.length} bytes instead of ${GCM_NONCE_BYTES}`)
-  }
   const counter = new Uint8Array(BLOCK_BYTES)
-  counter.set(nonce)
+  counter.set(cipherArgument(nonce, 'nonce', GCM_NONCE_BYTES))
   counter[BLOCK_BYTES - 1] = 1
   return counter
 }
 
 /** Throws `CRYPTO_CIPHER` unless it has the 16 bytes of an SM4 key. */
 export function assertGcmKey(key: Uint8Array): void {
-  if (key.length === GCM_KEY_BYTES) return
-  throw new CipherError(`the key has ${key.length} bytes instead of ${GCM_KEY_BYTES}`)
+  cipherArgument(key, 'key', GCM_KEY_BYTES)
 }
 
 /** The error that every engine of SM4-GCM throws when authentication fails. */

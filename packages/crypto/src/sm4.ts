@@ -1,10 +1,20 @@
 /**
- * SM4 (GB/T 32907-2016), a block cipher of 128-bit blocks and keys, and its CBC mode.
+ * SM4 (GB/T 32907-2016), a block cipher of 128-bit blocks and keys, and its modes CBC and ECB.
  * @module
  */
 import { fromHex } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { rotl } from '@noble/hashes/utils.js'
-import { type BlockCipher, type CbcEngine, portableCbc } from './cbc.ts'
+import {
+  type BlockCipher,
+  blockCipherOf,
+  blocksArgument,
+  type CbcEngine,
+  cipherArgument,
+  pad,
+  portableCbc,
+  unpad,
+} from './cbc.ts'
 
 const BLOCK_BYTES = 16
 const KEY_BYTES = 16
@@ -52,15 +62,19 @@ function mixKey(x: number): number {
   return b ^ rotl(b, 13) ^ rotl(b, 23)
 }
 
-function viewOf(bytes: Uint8Array): DataView {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
+/** A `DataView` for each block would cost more than its rounds. */
+function wordAt(bytes: Uint8Array, at: number): number {
+  return (bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!
+}
+
+function setWord(bytes: Uint8Array, at: number, word: number): void {
+  for (let i = 0; i < 4; i++) bytes[at + i] = word >>> (24 - 8 * i)
 }
 
 /** Round keys, §7.3. Byte j of the constant CK_i is 7 · (4i + j) mod 256. */
 function expandKey(key: Uint8Array): Uint32Array {
-  const view = viewOf(key)
   const k = new Uint32Array(ROUNDS + 4)
-  for (let i = 0; i < 4; i++) k[i] = view.getUint32(4 * i) ^ FK[i]!
+  for (let i = 0; i < 4; i++) k[i] = wordAt(key, 4 * i) ^ FK[i]!
   for (let i = 0; i < ROUNDS; i++) {
     let ck = 0
     for (let j = 0; j < 4; j++) ck = (ck << 8) | ((7 * (4 * i + j)) & 0xff)
@@ -70,34 +84,32 @@ function expandKey(key: Uint8Array): Uint32Array {
 }
 
 function crypt(roundKeys: Uint32Array, input: Uint8Array, at: number, output: Uint8Array): void {
-  const view = viewOf(input)
-  let a = view.getUint32(at)
-  let b = view.getUint32(at + 4)
-  let c = view.getUint32(at + 8)
-  let d = view.getUint32(at + 12)
-  for (const roundKey of roundKeys) {
-    const next = a ^ mix(b ^ c ^ d ^ roundKey)
+  let a = wordAt(input, at)
+  let b = wordAt(input, at + 4)
+  let c = wordAt(input, at + 8)
+  let d = wordAt(input, at + 12)
+  for (let i = 0; i < ROUNDS; i++) {
+    const next = a ^ mix(b ^ c ^ d ^ roundKeys[i]!)
     a = b
     b = c
     c = d
     d = next
   }
-  const result = viewOf(output)
-  result.setUint32(0, d)
-  result.setUint32(4, c)
-  result.setUint32(8, b)
-  result.setUint32(12, a)
+  setWord(output, 0, d)
+  setWord(output, 4, c)
+  setWord(output, 8, b)
+  setWord(output, 12, a)
 }
 
 /** SM4 with a key of 16 bytes, block by block. Most callers want {@link portableSm4Cbc}. */
 export function sm4(key: Uint8Array): BlockCipher {
-  const forward = expandKey(key)
+  const forward = expandKey(cipherArgument(key, 'key', KEY_BYTES))
   const backward = forward.toReversed()
-  return {
-    blockBytes: BLOCK_BYTES,
-    encryptBlock: (input, at, output) => crypt(forward, input, at, output),
-    decryptBlock: (input, at, output) => crypt(backward, input, at, output),
-  }
+  return blockCipherOf(
+    BLOCK_BYTES,
+    (input, at, output) => crypt(forward, input, at, output),
+    (input, at, output) => crypt(backward, input, at, output),
+  )
 }
 
 /** SM4-CBC with PKCS#7 padding in portable code. */
@@ -105,3 +117,39 @@ export const portableSm4Cbc: CbcEngine = /* @__PURE__ */ portableCbc(
   { keyBytes: KEY_BYTES, blockBytes: BLOCK_BYTES },
   sm4,
 )
+
+/** A cipher in ECB mode with PKCS#7 padding. */
+export interface EcbEngine {
+  /** Throws `CRYPTO_CIPHER` for an invalid length of the key. */
+  encrypt(key: Uint8Array, plain: Uint8Array): Uint8Array
+  /** Throws `CRYPTO_CIPHER` for invalid padding, which means another key or changed data. */
+  decrypt(key: Uint8Array, cipherText: Uint8Array): Uint8Array
+}
+
+function eachBlock(
+  cipher: BlockCipher,
+  step: 'encryptBlock' | 'decryptBlock',
+  input: Uint8Array,
+): Uint8Array {
+  const output = new Uint8Array(input.length)
+  const block = new Uint8Array(BLOCK_BYTES)
+  for (let at = 0; at < input.length; at += BLOCK_BYTES) {
+    cipher[step](input, at, block)
+    output.set(block, at)
+  }
+  return output
+}
+
+/**
+ * SM4-ECB, the default of Hutool. **For exchange only**, with programs that demand it: equal blocks give equal cipher
+ * text, and changes are not detected. Use SM4-GCM where you have the choice.
+ */
+export const portableSm4Ecb: EcbEngine = {
+  encrypt: (key, plain) =>
+    eachBlock(sm4(key), 'encryptBlock', pad(bytesArgument(plain, 'plain'), BLOCK_BYTES)),
+  decrypt: (key, cipherText) =>
+    unpad(
+      eachBlock(sm4(key), 'decryptBlock', blocksArgument(cipherText, BLOCK_BYTES, 1)),
+      BLOCK_BYTES,
+    ),
+}

@@ -1,5 +1,7 @@
 import { equalBytes } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { addressOf } from './address.ts'
+import { copiedArgument } from './arguments.ts'
 import type { HashEngine } from './hash.ts'
 import { keccak256 } from './keccak256.ts'
 import { hashMany, type KeysOf, recoverOneByOne, signersOf, verifyOneByOne } from './many.ts'
@@ -33,6 +35,7 @@ function verifyWith(
   known: EcdsaKnownSigners | undefined,
 ): CryptoSuite['verify'] {
   return (signature, digest, publicKey) => {
+    publicKey = bytesArgument(publicKey, 'publicKey')
     const answer = known?.verifyKnown(signature, digest, publicKey)
     if (answer !== undefined) return answer
     const signer = recover(signature, digest)
@@ -46,7 +49,8 @@ function verifyWith(
 export function createStandardSuite(engines: StandardEngines): BatchSuite {
   const { hash } = engines.keccak256
   const { ecdsa, verifier = ecdsa, knownSigners, batches } = engines
-  const recover: CryptoSuite['recover'] = (signature, digest) => verifier.recover(signature, digest)
+  const recover: CryptoSuite['recover'] = (signature, digest) =>
+    verifier.recover(bytesArgument(signature, 'signature'), bytesArgument(digest, 'digest'))
   const verify = verifyWith({ recover }, knownSigners)
   const keysOf: KeysOf =
     verifier.recoverMany?.bind(verifier) ?? recoverOneByOne(ECDSA_SIGNATURE_BYTES, recover)
@@ -56,7 +60,10 @@ export function createStandardSuite(engines: StandardEngines): BatchSuite {
     name: 'standard',
     signatureBytes,
     hash,
-    keyPair: (secretKey) => ({ secretKey, publicKey: ecdsa.publicKey(secretKey) }),
+    keyPair(secretKey) {
+      secretKey = copiedArgument(secretKey, 'secretKey')
+      return { secretKey, publicKey: ecdsa.publicKey(secretKey) }
+    },
     sign: (digest, keys) => keys.token?.sign(digest) ?? ecdsa.sign(digest, keys.secretKey),
     verify,
     recover,

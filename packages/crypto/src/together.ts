@@ -1,6 +1,6 @@
 import { verifyOneByOne } from './many.ts'
 import { ECDSA_SIGNATURE_BYTES, type EcdsaBatchVerifier } from './secp256k1.ts'
-import { assertBatch, type SignedBatch } from './signature-batch.ts'
+import { type SignedBatch, signedBatchArgument } from './signature-batch.ts'
 import type { CryptoSuite } from './suite.ts'
 
 /** From this number on, joint verification is cheaper, also for a few known signers. */
@@ -28,7 +28,7 @@ export function verifyTogether(
   const { count } = batch
   if (count < (engine.paysFrom ?? PAYS_FROM))
     return verifyOneByOne(batch, ECDSA_SIGNATURE_BYTES, verify)
-  assertBatch(batch, ECDSA_SIGNATURE_BYTES)
+  batch = signedBatchArgument(batch, ECDSA_SIGNATURE_BYTES)
   const valid = new Uint8Array(count)
   // Equal parts, because a small last part would cost more per signature.
   const size = Math.ceil(count / Math.ceil(count / engine.together))

@@ -18,8 +18,10 @@ import {
   toHex,
   utf8,
 } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { ristretto255, ristretto255_hasher } from '@noble/curves/ed25519.js'
 import { sha3_512 } from '@noble/hashes/sha3.js'
+import { assertChoice, textArgument } from './arguments.ts'
 import { keccak256 } from './keccak256.ts'
 
 type Point = InstanceType<typeof ristretto255.Point>
@@ -28,6 +30,7 @@ const COFACTOR = 8n
 
 /** Text from a contract: the bytes up to the first zero, which must be UTF-8. */
 export function vrfText(bytes: Uint8Array): string | undefined {
+  bytes = bytesArgument(bytes, 'bytes')
   const end = bytes.indexOf(0)
   try {
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(
@@ -96,7 +99,7 @@ interface Proof {
 }
 
 function readProof(proof: string): Proof | undefined {
-  if (isHex(proof, 96)) {
+  if (isHex(textArgument(proof, 'proof'), 96)) {
     return {
       form: 'bytes',
       gamma: proof.slice(0, 64),
@@ -119,7 +122,7 @@ const FORMS: Readonly<
 /** What is hashed to the point h. */
 function statement(form: VrfForm, publicKey: string, alpha: string): Uint8Array {
   const { encode, separator } = FORMS[form]
-  return concatBytes(encode(publicKey), separator, utf8(alpha))
+  return concatBytes(encode(publicKey), separator, utf8(textArgument(alpha, 'alpha')))
 }
 
 interface Transcript {
@@ -140,12 +143,14 @@ function challenge({ form, publicKey, alpha, gamma }: Transcript, u: Point, v: P
 
 /** Public key of a secret text: of a sealer, the 64 lower-case digits of its node key. */
 export function vrfPublicKey(secret: string): string {
-  return toHex(ristretto255.Point.BASE.multiply(hashToScalar(utf8(secret))).toBytes())
+  return toHex(
+    ristretto255.Point.BASE.multiply(hashToScalar(utf8(textArgument(secret, 'secret')))).toBytes(),
+  )
 }
 
 /** Whether a text is a valid public key. */
 export function isVrfPublicKey(publicKey: string): boolean {
-  return pointOf(publicKey) !== undefined
+  return pointOf(textArgument(publicKey, 'publicKey')) !== undefined
 }
 
 /** The form of a proof, and the source of its nonce. */
@@ -159,23 +164,24 @@ export interface VrfProveOptions {
 /** Proof that {@link vrfProofToHash} is the random value of `alpha` under the key of `secret`. */
 export function vrfProve(secret: string, alpha: string, options: VrfProveOptions = {}): string {
   const { form = 'text', random = systemRandom } = options
+  assertChoice(form, 'form', ['text', 'bytes'])
   const n = order()
-  const x = hashToScalar(utf8(secret))
+  const x = hashToScalar(utf8(textArgument(secret, 'secret')))
   const publicKey = vrfPublicKey(secret)
   const h = hashToPoint(statement(form, publicKey, alpha))
   const gamma = toHex(h.multiply(x).toBytes())
   // Twice the length of the order: no bias. Zero would give the key away, and never comes.
-  const k = fromLittleEndian(random.bytes(64)) % n || 1n
+  const k = fromLittleEndian(bytesArgument(random.bytes(64), 'the result of random', 64)) % n || 1n
   const u = ristretto255.Point.BASE.multiply(k)
   const c = challenge({ form, publicKey, alpha, gamma }, u, h.multiply(k))
   const s = (((k - c * x) % n) + n) % n
   return [gamma, scalarToHex(c), scalarToHex(s)].join(form === 'text' ? '|' : '')
 }
 
-/** Whether a proof of either form is valid for `alpha` and the public key. Never throws. */
+/** Whether a proof of either form is valid for `alpha` and the public key. Throws only for arguments that are not text. */
 export function vrfVerify(publicKey: string, alpha: string, proof: string): boolean {
   const parts = readProof(proof)
-  const signer = pointOf(publicKey)
+  const signer = pointOf(textArgument(publicKey, 'publicKey'))
   if (parts === undefined || signer === undefined) return false
   const { form, gamma } = parts
   const gammaPoint = pointOf(gamma)

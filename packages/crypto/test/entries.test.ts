@@ -38,23 +38,34 @@ describe('entries of the package', () => {
   })
 
   it('bring in nothing that was not asked for', () => {
-    expect(filesOf('./sm3')).toEqual(['sm3.ts'])
-    expect(filesOf('./keccak256')).toEqual(['keccak256.ts'])
+    expect(filesOf('./sm3')).toEqual(['checked-hash.ts', 'sm3.ts'])
+    expect(filesOf('./keccak256')).toEqual(['checked-hash.ts', 'keccak256.ts'])
     // The codes of errors are a type, so nothing of error-guide.ts is loaded.
-    expect(filesOf('./sm4')).toEqual(['cbc.ts', 'error-guide.ts', 'errors.ts', 'sm4.ts'])
+    expect(filesOf('./sm4')).toEqual([
+      'arguments.ts',
+      'cbc.ts',
+      'error-guide.ts',
+      'errors.ts',
+      'sm4.ts',
+    ])
     const sm2 = [
+      'arguments.ts',
+      'checked-hash.ts',
       'der/signature.ts',
       'error-guide.ts',
       'errors.ts',
       'signature-batch.ts',
       'sm2-curve.ts',
+      'sm2-forms.ts',
       'sm2.ts',
       'sm3.ts',
     ]
     expect(filesOf('./sm2')).toEqual(sm2)
     expect(filesOf('./secp256k1')).toEqual([
+      'arguments.ts',
       'error-guide.ts',
       'errors.ts',
+      'key-arguments.ts',
       'scalar-range.ts',
       'secp256k1.ts',
       'signature-batch.ts',

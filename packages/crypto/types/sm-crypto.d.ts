@@ -18,8 +18,18 @@ declare module 'sm-crypto' {
     ): boolean
     /** Both texts are hexadecimal. Mode 1 has the digest before the message. */
     doDecrypt(cipherText: string, secretKey: string, mode: 0 | 1): string
+    doDecrypt(
+      cipherText: string,
+      secretKey: string,
+      mode: 0 | 1,
+      options: { readonly output: 'array' },
+    ): number[]
+    doEncrypt(message: readonly number[], publicKey: string): string
   }
-  export function sm3(message: readonly number[] | string): string
+  export function sm3(
+    message: readonly number[] | string,
+    options?: { readonly key: string },
+  ): string
   interface Sm4Options {
     readonly mode?: 'cbc'
     readonly iv?: string

@@ -5,10 +5,10 @@ import { expect, it } from 'vitest'
 
 /** In kB, minified and gzipped. Each limit is about a tenth above the size. */
 const LIMITS: readonly (readonly [names: string, entry: string, kilobytes: number])[] = [
-  ['sm3', 'crypto/sm3', 2.4],
-  ['keccak256', 'crypto/keccak256', 2.9],
+  ['sm3', 'crypto/sm3', 3],
+  ['keccak256', 'crypto/keccak256', 3.5],
   ['standardSuite', 'crypto', 22],
-  ['guomiSuite', 'crypto', 16],
+  ['guomiSuite', 'crypto', 18],
   ['Client', 'sdk', 56],
   ['Client, Contract, generateAccount, httpTransport', 'sdk', 63],
   ['ChainFollower', 'light-client', 4.1],

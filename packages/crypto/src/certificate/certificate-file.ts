@@ -4,6 +4,7 @@
  * @module
  */
 import { equalBytes, isBcosError, textOfFile } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { OID } from '../der/oid.ts'
 import { decodePem, encodePem, fromBase64 } from '../der/pem.ts'
 import { DerReader } from '../der/read.ts'
@@ -21,6 +22,7 @@ const ORDERED_MAX = 16
  * `CRYPTO_INVALID_KEY` or `CRYPTO_UNSUPPORTED`.
  */
 export function certificatesOfFile(bytes: Uint8Array): readonly [Certificate, ...Certificate[]] {
+  bytes = bytesArgument(bytes, 'bytes')
   const [first, ...rest] = ordered(contentsOf(bytes).flatMap(certificatesOfDer))
   if (first === undefined) throw new InvalidPemError('no certificate found')
   return [first, ...rest]
@@ -31,6 +33,7 @@ export function certificatesOfFile(bytes: Uint8Array): readonly [Certificate, ..
  * as it is, so that its reader reports them.
  */
 export function pemOfFile(bytes: Uint8Array): string {
+  bytes = bytesArgument(bytes, 'bytes')
   const text = textOfFile(bytes)
   try {
     const der = derOf(bytes)

@@ -9,6 +9,7 @@ import {
   type KeyUse,
 } from '@bcos-ts/common/crypto'
 import { sha1 } from '@noble/hashes/legacy.js'
+import { assertChoice } from '../arguments.ts'
 import { OID } from '../der/oid.ts'
 import { DerReader } from '../der/read.ts'
 import { implicitTag, TAG } from '../der/tag.ts'
@@ -28,6 +29,7 @@ export function basicConstraints(isCa: boolean, isCritical: boolean = false): Ex
 
 /** Limits the subject's key to these uses. Not marked as critical. */
 export function keyUsage(...uses: readonly KeyUse[]): Extension {
+  for (const use of uses) assertChoice(use, 'each use', KEY_USES)
   let bits = 0
   for (const use of uses) bits |= 1 << (15 - KEY_USES.indexOf(use))
   // Trailing zeros of named bits are removed (X.690 §11.2.2).

@@ -7,6 +7,7 @@ import { OID } from '../der/oid.ts'
 import { signatureFromDer, signatureToDer } from '../der/signature.ts'
 import * as der from '../der/write.ts'
 import { sha256 } from '../hash.ts'
+import { copyOfKeys } from '../key-arguments.ts'
 import { type EcKeyPair, encodeSpki } from '../key-file/ec-key.ts'
 import { portableEcdsa } from '../secp256k1.ts'
 import { isSignedWithoutId, portableSm2, SM2_USER_ID } from '../sm2.ts'
@@ -37,6 +38,7 @@ export interface SignedBytes {
 
 /** Signs with an EC key: SHA-256 and ECDSA on secp256k1, SM3 and SM2 on SM2. */
 export function ecSigner(keys: EcKeyPair): CertificateSigner {
+  keys = copyOfKeys(keys)
   const publicKeyInfo = encodeSpki(keys)
   if (keys.curve === 'sm2') {
     return {

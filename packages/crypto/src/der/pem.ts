@@ -3,6 +3,8 @@
  * @module
  */
 import { bytesToText, textToBytes } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
+import { textArgument } from '../arguments.ts'
 import { InvalidPemError } from '../errors.ts'
 
 declare function atob(text: string): string
@@ -26,7 +28,7 @@ const HEADER = /^[ \t]*([A-Za-z][\w-]*):[ \t]*([^\r\n]*)(?:\r\n?|\n)/
 
 /** One block with lines of 64 characters and a newline at the end. */
 export function encodePem(label: string, der: Uint8Array): string {
-  const text = toBase64(der)
+  const text = toBase64(bytesArgument(der, 'der'))
   const lines: string[] = []
   for (let at = 0; at < text.length; at += LINE_LENGTH) lines.push(text.slice(at, at + LINE_LENGTH))
   return `-----BEGIN ${label}-----\n${lines.join('\n')}\n-----END ${label}-----\n`
@@ -34,7 +36,7 @@ export function encodePem(label: string, der: Uint8Array): string {
 
 /** All blocks in order. Ignores other text. Throws `CRYPTO_INVALID_PEM` when there is no block. */
 export function decodePem(text: string): readonly [PemBlock, ...PemBlock[]] {
-  if (text.length > TEXT_LENGTH_MAX)
+  if (textArgument(text, 'the PEM text').length > TEXT_LENGTH_MAX)
     throw new InvalidPemError(`more than ${TEXT_LENGTH_MAX} characters`)
   const blocks: PemBlock[] = []
   let at = text.indexOf('-----BEGIN ')

@@ -3,6 +3,7 @@
  * @module
  */
 import { bytesToBigInt, bytesToText } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { InvalidDerError } from '../errors.ts'
 import { contextTag, TAG } from './tag.ts'
 
@@ -23,7 +24,7 @@ export class DerReader {
   #at = 0
 
   constructor(bytes: Uint8Array, where: string) {
-    this.#bytes = bytes
+    this.#bytes = bytesArgument(bytes, 'bytes')
     this.#where = where
   }
 

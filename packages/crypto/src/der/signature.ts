@@ -3,6 +3,8 @@
  * certificates for ECDSA and SM2 (SEC 1 §C.5, GB/T 35276-2017 §7.3).
  * @module
  */
+import { bytesArgument } from '@bcos-ts/common/internal'
+import { assertChoice } from '../arguments.ts'
 
 function integerOf(value: Uint8Array): Uint8Array {
   let start = 0
@@ -16,8 +18,10 @@ function integerOf(value: Uint8Array): Uint8Array {
   return encoded
 }
 
-/** DER of r || s (64 bytes). */
+/** DER of r || s (64 bytes). The recovery id or the key that follows them on a chain is left out. */
 export function signatureToDer(signature: Uint8Array): Uint8Array {
+  signature = bytesArgument(signature, 'signature')
+  assertChoice(signature.length, 'the length of the signature', [64, 65, 128])
   const r = integerOf(signature.subarray(0, 32))
   const s = integerOf(signature.subarray(32, 64))
   const der = new Uint8Array(2 + r.length + s.length)
@@ -47,6 +51,7 @@ function readInteger(der: Uint8Array, at: number, target: Uint8Array): number {
 
 /** r || s of strict DER with values below 2^256; `undefined` for anything else. */
 export function signatureFromDer(der: Uint8Array): Uint8Array | undefined {
+  der = bytesArgument(der, 'der')
   if (der[0] !== 0x30 || der[1] !== der.length - 2) return undefined
   const signature = new Uint8Array(64)
   const middle = readInteger(der, 2, signature.subarray(0, 32))

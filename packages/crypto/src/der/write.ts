@@ -3,6 +3,7 @@
  * @module
  */
 import { bigIntToMinimalBytes, compareBytes, concatBytes, EMPTY_BYTES, utf8 } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { contextTag, TAG } from './tag.ts'
 
 function lengthOf(length: number): Uint8Array {
@@ -13,7 +14,9 @@ function lengthOf(length: number): Uint8Array {
 
 /** An element with any tag and the given content. */
 export function element(tag: number, ...content: readonly Uint8Array[]): Uint8Array {
-  const body = concatBytes(...content)
+  const body = concatBytes(
+    ...content.map((part) => bytesArgument(part, 'the content of an element')),
+  )
   return concatBytes(Uint8Array.of(tag), lengthOf(body.length), body)
 }
 

@@ -3,12 +3,15 @@
  * @module
  */
 import { concatBytes, equalBytes } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
+import { copiedArgument } from '../arguments.ts'
 import { type Curve, curveOid, publicKeyOf } from '../curve.ts'
 import { OID } from '../der/oid.ts'
 import { DerReader } from '../der/read.ts'
 import { TAG } from '../der/tag.ts'
 import * as der from '../der/write.ts'
 import { InvalidKeyError, UnsupportedError } from '../errors.ts'
+import { publicKeyArgument } from '../key-arguments.ts'
 import type { KeyPair } from '../suite.ts'
 import { readCurve, readPoint } from './ec-parameters.ts'
 
@@ -30,6 +33,7 @@ const UNCOMPRESSED: Uint8Array = /* @__PURE__ */ Uint8Array.of(4)
 
 /** The key pair of a secret key. Throws `CRYPTO_INVALID_KEY`. */
 export function ecKeyPair(curve: Curve, secretKey: Uint8Array): EcKeyPair {
+  secretKey = copiedArgument(secretKey, 'secretKey')
   return { curve, secretKey, publicKey: publicKeyOf(curve, secretKey) }
 }
 
@@ -38,7 +42,7 @@ function algorithmOf(curve: Curve): Uint8Array {
 }
 
 function pointBits(publicKey: Uint8Array): Uint8Array {
-  return der.bitString(concatBytes(UNCOMPRESSED, publicKey))
+  return der.bitString(concatBytes(UNCOMPRESSED, publicKeyArgument(publicKey)))
 }
 
 const OTHER_KEYS: Readonly<Record<string, string>> = {
@@ -85,7 +89,12 @@ export function decodeSpki(bytes: Uint8Array): EcPublicKey {
 export function encodeSec1(key: EcKeyPair, withCurve: boolean = true): Uint8Array {
   const curve = withCurve ? [der.explicit(0, der.oid(curveOid(key.curve)))] : []
   const point = der.explicit(1, pointBits(key.publicKey))
-  return der.sequence(der.integer(1), der.octetString(key.secretKey), ...curve, point)
+  return der.sequence(
+    der.integer(1),
+    der.octetString(bytesArgument(key.secretKey, 'secretKey', 32)),
+    ...curve,
+    point,
+  )
 }
 
 /** Reads ECPrivateKey of SEC 1. `outer` is the curve from the enclosing PKCS#8 structure. */

@@ -5,7 +5,7 @@
  */
 import { bytesToBigInt } from '@bcos-ts/common'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
-import { type Curve, curveOfOid } from '../curve.ts'
+import { type Curve, curveOfOid, CURVES } from '../curve.ts'
 import type { DerReader } from '../der/read.ts'
 import { TAG } from '../der/tag.ts'
 import { InvalidKeyError, UnsupportedError } from '../errors.ts'
@@ -20,8 +20,6 @@ const OTHER_CURVES: Readonly<Record<string, string>> = {
   '1.3.132.0.34': 'secp384r1 (P-384)',
   '1.3.132.0.35': 'secp521r1 (P-521)',
 }
-
-const CURVES: readonly Curve[] = ['secp256k1', 'sm2']
 
 /** Reads the curve in either form. Throws `CRYPTO_UNSUPPORTED` for curves that chains do not use. */
 export function readCurve(reader: DerReader): Curve {

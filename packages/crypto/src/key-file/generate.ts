@@ -1,4 +1,5 @@
 import { type RandomSource, systemRandom } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { Curve } from '../curve.ts'
 import { InvalidKeyError, isCryptoError } from '../errors.ts'
 import { type EcKeyPair, ecKeyPair } from './ec-key.ts'
@@ -11,6 +12,7 @@ const DRAWS_MAX = 256
  * (protocol/cryptography §5).
  */
 export function isNodeKey(secretKey: Uint8Array): boolean {
+  secretKey = bytesArgument(secretKey, 'secretKey')
   return secretKey.length === 32 && secretKey[0] !== 0
 }
 

@@ -40,3 +40,4 @@ export {
   openKeyFile,
 } from './open-key-file.ts'
 export { decodePkcs12, encodePkcs12, type Pkcs12Entry, type Pkcs12Options } from './pkcs12.ts'
+export { sm2KeyPairOf, type Sm2PublicKeyFormat, sm2PublicKeyOf } from './sm2-keys.ts'

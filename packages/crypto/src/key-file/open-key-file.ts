@@ -1,4 +1,5 @@
 import { fromHex, textOfFile } from '@bcos-ts/common'
+import { copiedArgument, textArgument } from '../arguments.ts'
 import type { Curve } from '../curve.ts'
 import { fromBase64 } from '../der/pem.ts'
 import { TAG } from '../der/tag.ts'
@@ -56,6 +57,7 @@ const JAVA_KEY_STORES: ReadonlySet<string> = new Set(['254,237,254,237', '206,20
  * cannot be read.
  */
 export function openKeyFile(bytes: Uint8Array, { curve }: KeyFileOptions = {}): KeyFile {
+  bytes = copiedArgument(bytes, 'bytes')
   if (JAVA_KEY_STORES.has(bytes.subarray(0, 4).join())) {
     throw new UnsupportedError(
       'the kind of key file',
@@ -113,7 +115,7 @@ function encrypted(
     isEncrypted: true,
     open: (password) => {
       if (password === undefined) throw new WrongPasswordError(what, true)
-      return open(password)
+      return open(textArgument(password, 'password'))
     },
   }
 }

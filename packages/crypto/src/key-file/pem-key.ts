@@ -1,4 +1,5 @@
 import { type RandomSource, systemRandom } from '@bcos-ts/common'
+import { textArgument } from '../arguments.ts'
 import { decodePem, encodePem, type PemBlock } from '../der/pem.ts'
 import { octetString, sequence } from '../der/write.ts'
 import { InvalidPemError, isCryptoError, UnsupportedError, WrongPasswordError } from '../errors.ts'
@@ -29,6 +30,7 @@ export function privateKeyToEncryptedPem(
   password: string,
   random: RandomSource = systemRandom,
 ): string {
+  password = textArgument(password, 'password')
   const derivation = { salt: random.bytes(16), iv: random.bytes(16), iterations: ITERATIONS }
   const { algorithm, cipherText } = encryptPbes2(encodePkcs8(key), password, derivation)
   return encodePem(ENCRYPTED, sequence(algorithm, octetString(cipherText)))
@@ -89,7 +91,7 @@ function readPrivate(block: PemBlock, password?: string): EcKeyPair {
   }
   if (label === ENCRYPTED) {
     if (password === undefined) throw new WrongPasswordError('encrypted private key', true)
-    return decodePkcs8(decryptPrivateKeyInfo(der, password))
+    return decodePkcs8(decryptPrivateKeyInfo(der, textArgument(password, 'password')))
   }
   if (isLegacyEncrypted(block)) return readLegacy(block, password)
   return decodePrivateKey(der)
@@ -98,7 +100,7 @@ function readPrivate(block: PemBlock, password?: string): EcKeyPair {
 function readLegacy(block: PemBlock, password: string | undefined): EcKeyPair {
   const what = 'encrypted PEM key'
   if (password === undefined) throw new WrongPasswordError(what, true)
-  const der = decryptLegacyPem(block, password)
+  const der = decryptLegacyPem(block, textArgument(password, 'password'))
   try {
     return decodePrivateKey(der)
   } catch (error) {

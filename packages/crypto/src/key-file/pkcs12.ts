@@ -3,7 +3,9 @@
  * @module
  */
 import { concatBytes, equalBytes, type RandomSource, systemRandom } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { sha1 } from '@noble/hashes/legacy.js'
+import { textArgument } from '../arguments.ts'
 import { OID } from '../der/oid.ts'
 import { DerReader } from '../der/read.ts'
 import { contextTag, implicitTag, TAG } from '../der/tag.ts'
@@ -59,6 +61,7 @@ export function encodePkcs12(
   password: string,
   options: Pkcs12Options = {},
 ): Uint8Array {
+  password = textArgument(password, 'password')
   const { name = DEFAULT_NAME, random = systemRandom } = options
   const salts = { key: random.bytes(SALT_BYTES), mac: random.bytes(SALT_BYTES) }
   const shrouded = encryptTripleDes(encodePkcs8(key), password, {
@@ -96,6 +99,8 @@ function contentInfo(content: Uint8Array): Uint8Array {
  * Throws `CRYPTO_WRONG_PASSWORD`, `CRYPTO_INVALID_DER`, `CRYPTO_UNSUPPORTED` or `CRYPTO_INVALID_KEY`.
  */
 export function decodePkcs12(bytes: Uint8Array, password: string): Pkcs12Entry {
+  bytes = bytesArgument(bytes, 'bytes')
+  password = textArgument(password, 'password')
   try {
     return openStore(bytes, password)
   } catch (error) {

@@ -11,7 +11,7 @@
  * ```
  * @module
  */
-export { createNodeSuites, enginesInUse, type NodeSuites } from './node-suites.ts'
+export { createNodeSuites, enginesInUse, nodeSm3, type NodeSuites } from './node-suites.ts'
 export {
   createSignatureBatches,
   type SignatureBatchesOptions,
@@ -25,7 +25,9 @@ export {
   nodeDiskCipherEngines,
   opensslAes256Cbc,
   opensslSm4Cbc,
+  opensslSm4Ecb,
 } from './openssl-ciphers.ts'
+export { type NodeSm2, nodeSm2 } from './node-sm2.ts'
 export { nodeSm4Gcm } from './node-sm4-gcm.ts'
 export { allVerifiers, authoritySigner } from './outside-authority.ts'
 export { generateRsaKey, type RsaKey, rsaKeyFromPem, rsaVerifier } from './rsa.ts'

@@ -1,10 +1,7 @@
 import { createRequire } from 'node:module'
-import {
-  assertDigest,
-  assertEcdsaSecretKey,
-  ECDSA_SIGNATURE_BYTES,
-  type EcdsaEngine,
-} from '../secp256k1.ts'
+import { bytesArgument } from '@bcos-ts/common/internal'
+import { digestArgument, ecdsaSecretArgument } from '../key-arguments.ts'
+import { ECDSA_SIGNATURE_BYTES, type EcdsaEngine } from '../secp256k1.ts'
 
 /** The functions of the native part of `secp256k1` that are used. All of them throw for invalid input. */
 interface Bindings {
@@ -22,15 +19,14 @@ interface Bindings {
   ): Uint8Array
 }
 
-const require = createRequire(import.meta.url)
-
 /** Loads the native part directly: the main entry silently falls back to JavaScript, which is thirty times slower. */
 function loadBindings(): Bindings | undefined {
   try {
+    const require = createRequire(import.meta.url)
     const bindings: Bindings = require('secp256k1/bindings')
     return bindings
   } catch {
-    // There is no binary for this platform. The caller falls back, and the start-up log names the engine in use.
+    // There is no binary for this platform, or in this bundle. The caller falls back, and the start-up log names the engine in use.
     return undefined
   }
 }
@@ -51,12 +47,12 @@ export function nativeEcdsa(): EcdsaEngine | undefined {
   return {
     engine: 'secp256k1 (native)',
     publicKey(secretKey) {
-      assertEcdsaSecretKey(secretKey)
+      secretKey = ecdsaSecretArgument(secretKey)
       return native.publicKeyCreate(secretKey, false).slice(1)
     },
     sign(digest, secretKey) {
-      assertDigest(digest)
-      assertEcdsaSecretKey(secretKey)
+      digest = digestArgument(digest)
+      secretKey = ecdsaSecretArgument(secretKey)
       const { signature, recid } = native.ecdsaSign(digest, secretKey)
       const whole = new Uint8Array(ECDSA_SIGNATURE_BYTES)
       whole.set(signature)
@@ -64,6 +60,8 @@ export function nativeEcdsa(): EcdsaEngine | undefined {
       return whole
     },
     recover(signature, digest) {
+      signature = bytesArgument(signature, 'signature')
+      digest = bytesArgument(digest, 'digest')
       if (signature.length !== ECDSA_SIGNATURE_BYTES || digest.length !== 32) return undefined
       const v = signature[64] ?? 4
       if (v > 3) return undefined

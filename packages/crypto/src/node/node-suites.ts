@@ -1,5 +1,5 @@
 import { concatBytes, equalBytes } from '@bcos-ts/common'
-import { createGuomiSuite, portableSm3 } from '../guomi.ts'
+import { createGuomiSuite, type GuomiEngines, portableSm3 } from '../guomi.ts'
 import type { HashEngine } from '../hash.ts'
 import {
   type EcdsaBatchVerifier,
@@ -107,7 +107,8 @@ function keccak256Engine(): HashEngine {
   )
 }
 
-function sm3Engine(): HashEngine {
+/** SM3 with the fastest engine that works here. Keep the result, because each call tests the engines. */
+export function nodeSm3(): HashEngine {
   const wasm = testedHash(attempt(wasmSm3), portableSm3)
   const native = wasm && withNativeHash(wasm, loadAddon()?.sm3)
   return native ?? sm3BySize(wasm, testedHash(attempt(opensslSm3), portableSm3)) ?? portableSm3
@@ -128,18 +129,18 @@ function standardSuite(): BatchSuite {
   })
 }
 
-function guomiSuite(): BatchSuite {
+export function guomiEngines(): Required<GuomiEngines> {
   const openssl = testedSm2(attempt(opensslSm2))
-  const sm3 = sm3Engine()
+  const sm3 = nodeSm3()
   const x64 = attempt(() => x64Sm2(sm3))
   const fast = tested(x64, usesTablesWell) ?? tested(attempt(wasmSm2), verifiesWell)
   const sm2 = openssl ?? portableSm2
-  return createGuomiSuite({ sm3, sm2, verifier: fast ?? sm2 })
+  return { sm3, sm2, verifier: fast ?? sm2 }
 }
 
 /** One suite of {@link createNodeSuites}, without the time and memory of the other. */
 export function createNodeSuite(name: SuiteName): BatchSuite {
-  return name === 'standard' ? standardSuite() : guomiSuite()
+  return name === 'standard' ? standardSuite() : createGuomiSuite(guomiEngines())
 }
 
 /** Both suites, so that one process can run chains of either kind. */
@@ -154,7 +155,7 @@ export interface NodeSuites {
  * self-test is replaced by the next one. `suite.engines` lists the engines in use.
  */
 export async function createNodeSuites(): Promise<NodeSuites> {
-  return { standard: standardSuite(), guomi: guomiSuite() }
+  return { standard: standardSuite(), guomi: createGuomiSuite(guomiEngines()) }
 }
 
 /** The engine for every primitive of both suites: `{ keccak256: 'wasm', sm2Signing: 'node:crypto', … }`. */

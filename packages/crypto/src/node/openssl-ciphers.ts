@@ -1,32 +1,46 @@
 import { createCipheriv, createDecipheriv, getCiphers } from 'node:crypto'
 import { concatBytes } from '@bcos-ts/common'
-import { assertKeyAndIv, assertWholeBlocks, type CbcEngine } from '../cbc.ts'
+import { bytesArgument } from '@bcos-ts/common/internal'
+import { blocksArgument, type CbcEngine, checkedCbc, cipherArgument } from '../cbc.ts'
 import { type DiskCipherEngines, portableDiskCipherEngines } from '../disk-encryption.ts'
 import { type BlockEncryptor, type BlockEngines, portableBlockEngines } from '../entry-cipher.ts'
 import { CipherError } from '../errors.ts'
+import type { EcbEngine } from '../sm4.ts'
+
+function encrypt(name: string, key: Uint8Array, iv: Uint8Array | null, plain: Uint8Array) {
+  const cipher = createCipheriv(name, key, iv)
+  return concatBytes(cipher.update(plain), cipher.final())
+}
+
+function decrypt(name: string, key: Uint8Array, iv: Uint8Array | null, cipherText: Uint8Array) {
+  const decipher = createDecipheriv(name, key, iv)
+  const plain = decipher.update(cipherText)
+  try {
+    return concatBytes(plain, decipher.final())
+  } catch {
+    throw new CipherError('the padding is wrong: another key, or damaged data')
+  }
+}
 
 function opensslCbc(name: string, keyBytes: number): CbcEngine | undefined {
   if (!getCiphers().includes(name)) return undefined
-  const sizes = { keyBytes, blockBytes: 16 }
-  return {
+  return checkedCbc({
     engine: 'node:crypto',
-    ...sizes,
-    encrypt(key, iv, plain) {
-      assertKeyAndIv(sizes, key, iv)
-      const cipher = createCipheriv(name, key, iv)
-      return concatBytes(cipher.update(plain), cipher.final())
-    },
-    decrypt(key, iv, cipherText) {
-      assertKeyAndIv(sizes, key, iv)
-      assertWholeBlocks(cipherText, sizes.blockBytes)
-      const decipher = createDecipheriv(name, key, iv)
-      const plain = decipher.update(cipherText)
-      try {
-        return concatBytes(plain, decipher.final())
-      } catch {
-        throw new CipherError('the padding is wrong: another key, or damaged data')
-      }
-    },
+    keyBytes,
+    blockBytes: 16,
+    encrypt: (key, iv, plain) => encrypt(name, key, iv, plain),
+    decrypt: (key, iv, cipherText) => decrypt(name, key, iv, cipherText),
+  })
+}
+
+/** SM4-ECB of Node's OpenSSL, **for exchange only** like `portableSm4Ecb`; `undefined` if it was built without. */
+export function opensslSm4Ecb(): EcbEngine | undefined {
+  if (!getCiphers().includes('sm4-ecb')) return undefined
+  return {
+    encrypt: (key, plain) =>
+      encrypt('sm4-ecb', cipherArgument(key, 'key', 16), null, bytesArgument(plain, 'plain')),
+    decrypt: (key, cipherText) =>
+      decrypt('sm4-ecb', cipherArgument(key, 'key', 16), null, blocksArgument(cipherText, 16, 1)),
   }
 }
 
@@ -43,7 +57,7 @@ export function opensslAes256Cbc(): CbcEngine | undefined {
 /** Keeps one cipher for all blocks, because creating one costs more than encrypting a block. */
 function opensslBlocks(name: string, key: Uint8Array): BlockEncryptor {
   const cipher = createCipheriv(name, key, null).setAutoPadding(false)
-  return (blocks) => cipher.update(blocks)
+  return (blocks) => cipher.update(blocksArgument(blocks, 16))
 }
 
 /** Engines for `createEntryCipher`: OpenSSL, or portable code for a missing cipher. */
@@ -51,10 +65,10 @@ export function nodeBlockEngines(): BlockEngines {
   const names = getCiphers()
   return {
     aes256: names.includes('aes-256-ecb')
-      ? (key) => opensslBlocks('aes-256-ecb', key)
+      ? (key) => opensslBlocks('aes-256-ecb', cipherArgument(key, 'key', 32))
       : portableBlockEngines.aes256,
     sm4: names.includes('sm4-ecb')
-      ? (key) => opensslBlocks('sm4-ecb', key)
+      ? (key) => opensslBlocks('sm4-ecb', cipherArgument(key, 'key', 16))
       : portableBlockEngines.sm4,
   }
 }

@@ -3,7 +3,8 @@ import { createPrivateKey, createPublicKey, getCurves } from 'node:crypto'
 import { bigIntToBytes, equalBytes, fromHex } from '@bcos-ts/common'
 import * as der from '../der/write.ts'
 import type { Sm2Multiplier } from '../sm2-encryption.ts'
-import { assertSm2SecretKey, Sm2Point } from '../sm2.ts'
+import { plainSm2Key, sm2SecretArgument } from '../sm2-forms.ts'
+import { Sm2Point } from '../sm2.ts'
 import { opensslSm2PublicKey } from './openssl-sm2.ts'
 
 const PRIME_FIELD = '1.2.840.10045.1.1'
@@ -28,9 +29,10 @@ export function opensslSm2Multiplier(): Sm2Multiplier | undefined {
   const multiplier: Sm2Multiplier = {
     publicKey: opensslSm2PublicKey,
     multiply(publicKey, secretKey) {
-      assertSm2SecretKey(secretKey)
-      if (publicKey.length !== POINT_BYTES) return undefined
-      const generator = der.octetString(Uint8Array.of(4, ...publicKey))
+      secretKey = sm2SecretArgument(secretKey)
+      const point = plainSm2Key(publicKey)
+      if (point === undefined) return undefined
+      const generator = der.octetString(Uint8Array.of(4, ...point))
       const parameters = der.sequence(der.integer(1), field, equation, generator, ...order)
       const key = der.sequence(
         der.integer(1),

@@ -1,8 +1,9 @@
 import { getHashes, hash } from 'node:crypto'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { HashEngine } from '../hash.ts'
 
 function sm3(message: Uint8Array): Uint8Array {
-  const digest = hash('sm3', message, 'buffer')
+  const digest = hash('sm3', bytesArgument(message, 'message'), 'buffer')
   return new Uint8Array(digest.buffer, digest.byteOffset, digest.length)
 }
 

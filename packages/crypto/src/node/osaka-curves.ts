@@ -5,6 +5,7 @@
  */
 import { createRequire } from 'node:module'
 import { bigIntToBytes, bytesToBigInt, concatBytes, equalBytes } from '@bcos-ts/common'
+import { bytesArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
 import type { Fp2 } from '@noble/curves/abstract/tower.js'
 import type { WeierstrassPoint, WeierstrassPointCons } from '@noble/curves/abstract/weierstrass.js'
 import type * as BlsModule from '@noble/curves/bls12-381.js'
@@ -13,7 +14,7 @@ import type * as NistModule from '@noble/curves/nist.js'
 type Bls = typeof BlsModule.bls12_381
 type Run = (input: Uint8Array) => Uint8Array | undefined
 
-/** The caller checks the lengths of inputs. `undefined` is the result of an invalid one. */
+/** An input of a wrong length throws `COMMON_INVALID_ARGUMENT`. `undefined` is the result of any other invalid one. */
 export interface OsakaCurves {
   /** z, y, commitment and proof: whether the committed polynomial has the value y at z. */
   readonly verifyKzg: (input: Uint8Array) => boolean
@@ -175,22 +176,49 @@ function verifyP256({ p256 }: typeof NistModule, input: Uint8Array): boolean {
   return p256.verify(signature, digest, key, { prehash: false, lowS: false })
 }
 
+/** A bundle has no packages beside it, but bundlers include a module that a plain `require` names. */
+function load<T>(name: string, fromBundle: () => T): T {
+  try {
+    return createRequire(import.meta.url)(name)
+  } catch (error) {
+    if (typeof require !== 'function') throw error
+    return fromBundle()
+  }
+}
+
+const exactly = (input: Uint8Array, length: number): Uint8Array =>
+  bytesArgument(input, 'input', length)
+
+function listOf(input: Uint8Array, itemBytes: number): Uint8Array {
+  input = bytesArgument(input, 'input')
+  if (input.length % itemBytes === 0) return input
+  throw new InvalidArgumentError('input', `must be whole items of ${itemBytes} bytes`)
+}
+
 /** The curves of the precompiled contracts that Ethereum has added since Istanbul. */
 export function osakaCurves(): OsakaCurves {
   // Execution is synchronous, and a vote can switch the extension on at any block.
-  const load = createRequire(import.meta.url)
   let blsModule: typeof BlsModule | undefined
   let nist: typeof NistModule | undefined
-  const bls = (): Bls => (blsModule ??= load('@noble/curves/bls12-381.js')).bls12_381
+  const bls = (): Bls =>
+    (blsModule ??= load<typeof BlsModule>('@noble/curves/bls12-381.js', () =>
+      require('@noble/curves/bls12-381.js'),
+    )).bls12_381
   return {
-    verifyKzg: (input) => verifyKzg(bls(), input),
-    verifyP256: (input) => verifyP256((nist ??= load('@noble/curves/nist.js')), input),
-    blsAddG1: (input) => add(g1(bls()), input),
-    blsAddG2: (input) => add(g2(bls()), input),
-    blsSumG1: (input) => sum(g1(bls()), input),
-    blsSumG2: (input) => sum(g2(bls()), input),
-    blsMapG1: (input) => map(g1(bls()), bls().G1, input),
-    blsMapG2: (input) => map(g2(bls()), bls().G2, input),
-    blsPairing: (input) => pairing(bls(), input),
+    verifyKzg: (input) => verifyKzg(bls(), exactly(input, 160)),
+    verifyP256: (input) =>
+      verifyP256(
+        (nist ??= load<typeof NistModule>('@noble/curves/nist.js', () =>
+          require('@noble/curves/nist.js'),
+        )),
+        exactly(input, 160),
+      ),
+    blsAddG1: (input) => add(g1(bls()), exactly(input, 256)),
+    blsAddG2: (input) => add(g2(bls()), exactly(input, 512)),
+    blsSumG1: (input) => sum(g1(bls()), listOf(input, 160)),
+    blsSumG2: (input) => sum(g2(bls()), listOf(input, 288)),
+    blsMapG1: (input) => map(g1(bls()), bls().G1, exactly(input, 64)),
+    blsMapG2: (input) => map(g2(bls()), bls().G2, exactly(input, 128)),
+    blsPairing: (input) => pairing(bls(), listOf(input, 384)),
   }
 }

@@ -4,6 +4,7 @@
  */
 import { createPrivateKey, createPublicKey, type KeyObject, sign, verify } from 'node:crypto'
 import { isBcosError } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import {
   type CertificateSigner,
   type CertificateVerifier,
@@ -30,6 +31,9 @@ export const allVerifiers: readonly CertificateVerifier[] = [
   ...ALGORITHMS.map(([algorithm, type, hash]): CertificateVerifier => ({
     algorithm,
     verify({ tbs, signature }, _, issuerInfo) {
+      tbs = bytesArgument(tbs, 'tbs')
+      signature = bytesArgument(signature, 'signature')
+      issuerInfo = bytesArgument(issuerInfo, 'issuerInfo')
       try {
         const key = publicKeyObject(issuerInfo)
         return key.asymmetricKeyType === type && verify(hash, tbs, key, signature)
@@ -64,7 +68,7 @@ export function authoritySigner(pem: string, password?: string): CertificateSign
         ? der.algorithm(OID.sha256WithRsa, der.nothing())
         : der.algorithm(OID.ecdsaWithSha256),
     publicKeyInfo: new Uint8Array(createPublicKey(key).export({ format: 'der', type: 'spki' })),
-    sign: (tbs) => new Uint8Array(sign('sha256', tbs, key)),
+    sign: (tbs) => new Uint8Array(sign('sha256', bytesArgument(tbs, 'tbs'), key)),
   }
 }
 

@@ -7,6 +7,7 @@ import {
   createPublicKey,
 } from 'node:crypto'
 import { promisify } from 'node:util'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { CertificateSigner, CertificateVerifier } from '../certificate/signer.ts'
 import { OID } from '../der/oid.ts'
 import { decodePem } from '../der/pem.ts'
@@ -31,7 +32,8 @@ function keyOf(privateKey: KeyObject): RsaKey {
     signer: {
       algorithm: der.algorithm(OID.sha256WithRsa, der.nothing()),
       publicKeyInfo: new Uint8Array(publicKeyInfo),
-      sign: (tbs) => new Uint8Array(createSign('sha256').update(tbs).sign(privateKey)),
+      sign: (tbs) =>
+        new Uint8Array(createSign('sha256').update(bytesArgument(tbs, 'tbs')).sign(privateKey)),
     },
   }
 }
@@ -67,6 +69,9 @@ function importKey(pem: string): KeyObject | undefined {
 export const rsaVerifier: CertificateVerifier = {
   algorithm: OID.sha256WithRsa,
   verify({ tbs, signature }, issuer, issuerInfo) {
+    tbs = bytesArgument(tbs, 'tbs')
+    signature = bytesArgument(signature, 'signature')
+    issuerInfo = bytesArgument(issuerInfo, 'issuerInfo')
     if (issuer.kind !== 'rsa') return false
     try {
       return createVerify('sha256').update(tbs).verify(publicKeyObject(issuerInfo), signature)

@@ -1,3 +1,4 @@
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { HashEngine } from '../hash.ts'
 
 /** From this length on OpenSSL's faster rounds outweigh its more expensive call. */
@@ -13,6 +14,8 @@ export function sm3BySize(
     ...wasm,
     engine: `${wasm.engine}, ${openssl.engine} from ${LONG_MESSAGE_BYTES} bytes`,
     hash: (message) =>
-      message.length < LONG_MESSAGE_BYTES ? wasm.hash(message) : openssl.hash(message),
+      bytesArgument(message, 'message').length < LONG_MESSAGE_BYTES
+        ? wasm.hash(message)
+        : openssl.hash(message),
   }
 }

@@ -1,12 +1,7 @@
 import { createRequire } from 'node:module'
 import type * as Library from 'tiny-secp256k1'
-import {
-  assertDigest,
-  assertEcdsaSecretKey,
-  ECDSA_SIGNATURE_BYTES,
-  type EcdsaEngine,
-  portableEcdsa,
-} from '../secp256k1.ts'
+import { digestArgument, ecdsaSecretArgument } from '../key-arguments.ts'
+import { ECDSA_SIGNATURE_BYTES, type EcdsaEngine, portableEcdsa } from '../secp256k1.ts'
 
 /**
  * Signs with libsecp256k1 as tiny-secp256k1 ships it, compiled to WebAssembly, for platforms without its native binary.
@@ -18,12 +13,12 @@ export function wasmSigningEcdsa(): EcdsaEngine {
   return {
     engine: 'libsecp256k1 (wasm)',
     publicKey(secretKey) {
-      assertEcdsaSecretKey(secretKey)
+      secretKey = ecdsaSecretArgument(secretKey)
       return library.pointFromScalar(secretKey, false)!.slice(1)
     },
     sign(digest, secretKey) {
-      assertDigest(digest)
-      assertEcdsaSecretKey(secretKey)
+      digest = digestArgument(digest)
+      secretKey = ecdsaSecretArgument(secretKey)
       const { signature, recoveryId } = library.signRecoverable(digest, secretKey)
       const whole = new Uint8Array(ECDSA_SIGNATURE_BYTES)
       whole.set(signature)

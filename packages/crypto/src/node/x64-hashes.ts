@@ -1,6 +1,7 @@
 import { equalBytes } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { HashEngine } from '../hash.ts'
-import { hashMany, hashOneByOne } from '../many.ts'
+import { hashMany, hashOneByOne, lengthsArgument } from '../many.ts'
 import type { NativeHash } from './x64-ecdsa.ts'
 
 /** More messages than lanes, with lengths around the blocks of 64 and 136 bytes. */
@@ -25,12 +26,15 @@ export function withNativeHash(
   const engine: Required<HashEngine> = {
     engine: `${short.engine}, ${name} from ${SHORT_BYTES} bytes`,
     hash(message) {
+      message = bytesArgument(message, 'message')
       if (message.length < SHORT_BYTES || message.length > LENGTH_MAX) return short.hash(message)
       one.length[0] = message.length
       native(message, one.length, one.digest)
       return one.digest.slice()
     },
     hashMany(messages, lengths) {
+      messages = bytesArgument(messages, 'messages')
+      lengths = lengthsArgument(lengths, messages)
       if (messages.length < SHORT_BYTES) return hashMany(short, messages, lengths)
       const digests = new Uint8Array(32 * lengths.length)
       native(messages, lengths, digests)

@@ -1,8 +1,9 @@
 import { concatBytes } from '@bcos-ts/common'
 import type { HashEngine } from '../hash.ts'
 import { hashMany } from '../many.ts'
-import { assertBatch } from '../signature-batch.ts'
+import { batchArgument } from '../signature-batch.ts'
 import { Z_HEAD } from '../sm2-curve.ts'
+import { sm2VerifyOf } from '../sm2-forms.ts'
 import { SM2_SIGNATURE_BYTES, type Sm2Verifier } from '../sm2.ts'
 import { type Addon, loadAddon } from './x64-ecdsa.ts'
 
@@ -47,15 +48,14 @@ export function x64Sm2(
 
   return {
     engine: 'x64 (native)',
-    verify(signature, message, publicKey) {
-      if (signature.length !== SM2_SIGNATURE_BYTES || publicKey.length !== KEY_BYTES) return false
-      const e = sm3.hash(concatBytes(sm3.hash(concatBytes(Z_HEAD, publicKey)), message))
+    verify: sm2VerifyOf((signature, message, publicKey, head) => {
+      const e = sm3.hash(concatBytes(sm3.hash(concatBytes(head, publicKey)), message))
       const valid = new Uint8Array(1)
       addon.verifySm2(valid, e, concatBytes(signature, publicKey), tables)
       return valid[0] === 1
-    },
+    }),
     verifyMany(batch, valid) {
-      assertBatch(batch, ITEM_BYTES)
+      batch = batchArgument(batch, ITEM_BYTES)
       for (let from = 0; from < batch.count; from += CHUNK) {
         const to = Math.min(from + CHUNK, batch.count)
         const signatures = batch.signatures.subarray(ITEM_BYTES * from, ITEM_BYTES * to)

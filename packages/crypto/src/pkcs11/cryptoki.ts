@@ -177,7 +177,8 @@ const MODULES = new Map<string, Cryptoki>()
 /** Koffi is an optional package, because few programs need it. */
 function loadKoffi(path: string): Koffi {
   try {
-    const native: Koffi = createRequire(import.meta.url)('koffi')
+    // In a bundle in CommonJS, `import.meta` is empty.
+    const native: Koffi = createRequire(import.meta.url ?? __filename)('koffi')
     return native
   } catch (error) {
     const reason = 'the npm package koffi is not installed; run npm install koffi'

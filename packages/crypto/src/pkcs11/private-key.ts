@@ -3,7 +3,10 @@
  * @module
  */
 import { bytesToBigInt } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
+import { textArgument } from '../arguments.ts'
 import { InvalidKeyError } from '../errors.ts'
+import { publicKeyArgument } from '../key-arguments.ts'
 import type { EcKeyPair } from '../key-file/ec-key.ts'
 import { pointsOf, readPoint } from '../key-file/ec-parameters.ts'
 import { privateKeyFromPem } from '../key-file/pem-key.ts'
@@ -18,7 +21,7 @@ const TOKEN_KEYS = new Map<string, TokenKey>()
  * never pass the text of a stranger. Throws the errors of `privateKeyFromPem` and `openPkcs11Signer`.
  */
 export function openPrivateKey(text: string): EcKeyPair {
-  const address = text.trim()
+  const address = textArgument(text, 'text').trim()
   if (!isPkcs11Uri(address)) return privateKeyFromPem(text)
   const token = TOKEN_KEYS.get(address) ?? new TokenKey(address)
   TOKEN_KEYS.set(address, token)
@@ -34,15 +37,18 @@ export function openPrivateKey(text: string): EcKeyPair {
 
 /** The same for a key file with an address; `undefined` for any other text. */
 export function tokenKeyOf(text: string): EcKeyPair | undefined {
-  return isPkcs11Uri(text.trim()) ? openPrivateKey(text) : undefined
+  return isPkcs11Uri(textArgument(text, 'text').trim()) ? openPrivateKey(text) : undefined
 }
 
 /** The 32 bytes of ECDH with a public key X || Y. Hash them before use. Throws `CRYPTO_INVALID_KEY` and `CRYPTO_KEY_MODULE`. */
 export function sharedSecretOf(keys: EcKeyPair, publicKey: Uint8Array): Uint8Array {
-  const encoded = Uint8Array.of(4, ...publicKey)
+  const encoded = Uint8Array.of(4, ...publicKeyArgument(publicKey))
   // A token may not check the point, and one of another curve would reveal a part of the key.
   const checked = readPoint(keys.curve, encoded)
   if (keys.token !== undefined) return keys.token.derive(checked)
   const point = pointsOf(keys.curve).fromBytes(encoded)
-  return point.multiply(bytesToBigInt(keys.secretKey)).toBytes(true).slice(1)
+  return point
+    .multiply(bytesToBigInt(bytesArgument(keys.secretKey, 'secretKey', 32)))
+    .toBytes(true)
+    .slice(1)
 }

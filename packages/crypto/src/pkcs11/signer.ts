@@ -1,6 +1,7 @@
 import { ForeignSignatureError } from '../errors.ts'
+import { digestArgument } from '../key-arguments.ts'
 import { nativeEcdsa } from '../node/native-ecdsa.ts'
-import { assertDigest, portableEcdsa } from '../secp256k1.ts'
+import { portableEcdsa } from '../secp256k1.ts'
 import { type BlockingSigner, ecdsaSignatureOf, type Signer } from '../signer.ts'
 import { type SecretKey, TokenSession } from './session.ts'
 import type { Pkcs11Key } from './uri.ts'
@@ -57,13 +58,14 @@ class TokenSigner implements Pkcs11Signer {
   }
 
   async sign(digest: Uint8Array): Promise<Uint8Array> {
-    assertDigest(digest)
+    // The caller may reuse its memory while earlier signatures are made.
+    digest = new Uint8Array(digestArgument(digest))
     const made = await this.#afterOthers(async () => this.#session.sign(this.#secretKey, digest))
     return this.#complete(made, digest)
   }
 
   signNow(digest: Uint8Array): Uint8Array {
-    assertDigest(digest)
+    digest = digestArgument(digest)
     return this.#complete(this.#session.signNow(this.#secretKey, digest), digest)
   }
 

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { isAbsolute } from 'node:path'
 import { concatBytes, equalBytes, messageOf, textOfFile } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { Curve } from '../curve.ts'
 import {
   ForeignSignatureError,
@@ -9,9 +10,10 @@ import {
   KeyNotFoundError,
   WrongPinError,
 } from '../errors.ts'
+import { digestArgument, publicKeyArgument } from '../key-arguments.ts'
 import { nativeEcdsa } from '../node/native-ecdsa.ts'
 import { opensslSm2 } from '../node/openssl-sm2.ts'
-import { assertDigest, portableEcdsa } from '../secp256k1.ts'
+import { portableEcdsa } from '../secp256k1.ts'
 import { ecdsaSignatureOf } from '../signer.ts'
 import { portableSm2, sm2Z, verifySm2Digest } from '../sm2.ts'
 import { sm3 } from '../sm3.ts'
@@ -67,6 +69,7 @@ export class TokenKey {
 
   /** Throws `CRYPTO_KEY_MODULE`. */
   sign(data: Uint8Array): Uint8Array {
+    data = bytesArgument(data, 'data')
     if (this.curve !== 'sm2') return this.signDigest(data)
     const publicKey = this.readPublicKey()
     const digest = sm3(concatBytes(sm2Z(publicKey), data))
@@ -75,7 +78,7 @@ export class TokenKey {
 
   /** Throws `CRYPTO_KEY_MODULE`. */
   signDigest(digest: Uint8Array): Uint8Array {
-    assertDigest(digest)
+    digest = digestArgument(digest)
     if (this.curve === 'sm2') {
       const publicKey = this.readPublicKey()
       return this.#signSm2(digest, (made) => verifySm2Digest(made, digest, publicKey))
@@ -90,6 +93,7 @@ export class TokenKey {
 
   /** Throws `CRYPTO_KEY_MODULE`. */
   derive(publicKey: Uint8Array): Uint8Array {
+    publicKey = publicKeyArgument(publicKey)
     // A stale handle may by now be that of another key, which only a signature would reveal.
     this.close()
     return this.#use(({ session, secretKey }) =>

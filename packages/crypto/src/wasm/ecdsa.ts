@@ -1,10 +1,12 @@
+import { bytesArgument } from '@bcos-ts/common/internal'
+import { outputArgument, sizeError } from '../arguments.ts'
 import {
   ECDSA_SIGNATURE_BYTES,
   type EcdsaBatchVerifier,
   type EcdsaKnownSigners,
   type EcdsaVerifier,
 } from '../secp256k1.ts'
-import { assertBatch } from '../signature-batch.ts'
+import { batchArgument, signedBatchArgument } from '../signature-batch.ts'
 import { SECP256K1_WASM } from './binaries/secp256k1.ts'
 import { wasmSource } from './load.ts'
 
@@ -46,6 +48,8 @@ function engineOf(exports: EcdsaExports): WasmEcdsa {
   const { recover, verifyKnown, note, verifyTogether } = exports
 
   function put(signature: Uint8Array, digest: Uint8Array): boolean {
+    signature = bytesArgument(signature, 'signature')
+    digest = bytesArgument(digest, 'digest')
     if (signature.length !== ECDSA_SIGNATURE_BYTES || digest.length !== 32) return false
     memory.set(digest, digests)
     memory.set(signature, signatures)
@@ -60,6 +64,9 @@ function engineOf(exports: EcdsaExports): WasmEcdsa {
       return memory[status] === 1 ? memory.slice(keys, keys + 64) : undefined
     },
     recoverMany(batch, signers) {
+      batch = batchArgument(batch, ECDSA_SIGNATURE_BYTES)
+      const publicKeys = outputArgument(signers.publicKeys, 'publicKeys', 64 * batch.count)
+      const valid = outputArgument(signers.valid, 'valid', batch.count)
       for (let from = 0; from < batch.count; from += CHUNK) {
         const to = Math.min(from + CHUNK, batch.count)
         const count = to - from
@@ -67,17 +74,19 @@ function engineOf(exports: EcdsaExports): WasmEcdsa {
         const part = [ECDSA_SIGNATURE_BYTES * from, ECDSA_SIGNATURE_BYTES * to] as const
         memory.set(batch.signatures.subarray(...part), signatures)
         recover(count)
-        signers.publicKeys.set(memory.subarray(keys, keys + 64 * count), 64 * from)
-        signers.valid.set(memory.subarray(status, status + count), from)
+        publicKeys.set(memory.subarray(keys, keys + 64 * count), 64 * from)
+        valid.set(memory.subarray(status, status + count), from)
       }
     },
     verifyKnown(signature, digest, publicKey) {
+      publicKey = bytesArgument(publicKey, 'publicKey')
       if (publicKey.length !== 64 || !put(signature, digest)) return false
       memory.set(publicKey, keys)
       verifyKnown(1)
       return memory[status] === UNKNOWN ? undefined : memory[status] === 1
     },
     noteSigner(publicKey) {
+      publicKey = bytesArgument(publicKey, 'publicKey')
       if (publicKey.length !== 64) return
       memory.set(publicKey, keys)
       note()
@@ -85,8 +94,9 @@ function engineOf(exports: EcdsaExports): WasmEcdsa {
     together: TOGETHER,
     verifyTogether(batch, valid) {
       const { count } = batch
-      assertBatch(batch, ECDSA_SIGNATURE_BYTES)
-      if (count > TOGETHER) throw new RangeError(`${count} signatures are more than ${TOGETHER}`)
+      batch = signedBatchArgument(batch, ECDSA_SIGNATURE_BYTES)
+      valid = outputArgument(valid, 'valid', count)
+      if (count > TOGETHER) throw sizeError('count', `must be at most ${TOGETHER}`)
       memory.set(batch.digests, digests)
       memory.set(batch.signatures, signatures)
       memory.set(batch.publicKeys, keys)

@@ -1,4 +1,6 @@
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { HashEngine } from '../hash.ts'
+import { lengthsArgument } from '../many.ts'
 import { KECCAK256_WASM } from './binaries/keccak256.ts'
 import { SM3_WASM } from './binaries/sm3.ts'
 import { wasmSource } from './load.ts'
@@ -44,6 +46,7 @@ function engineOf(exports: HashExports, blockBytes: number): HashEngine {
   }
 
   function hashOne(message: Uint8Array): Uint8Array {
+    message = bytesArgument(message, 'message')
     const { length } = message
     if (length > wholeBlocks) return hashLong(message)
     memory.set(message, input)
@@ -67,6 +70,8 @@ function engineOf(exports: HashExports, blockBytes: number): HashEngine {
     engine: 'wasm',
     hash: hashOne,
     hashMany(messages, lengths) {
+      messages = bytesArgument(messages, 'messages')
+      lengths = lengthsArgument(lengths, messages)
       const digests = new Uint8Array(32 * lengths.length)
       let from = 0
       for (let first = 0; first < lengths.length;) {

@@ -1,3 +1,4 @@
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { assertRoom, FACTOR_BYTES, POINT_BYTES, type PointSums } from '../point-sums.ts'
 import { SECP256K1_WASM } from './binaries/secp256k1.ts'
 import { wasmSource } from './load.ts'
@@ -37,12 +38,14 @@ function engineOf(exports: SumExports): PointSums {
   return {
     engine: 'wasm',
     read(slot, bytes) {
+      bytes = bytesArgument(bytes, 'points')
       const count = bytes.length / POINT_BYTES
       assertRoom(slot, count)
       memory.set(bytes, points)
       return exports.readPoints(slot, count) === 1
     },
     sum(slot, bytes) {
+      bytes = bytesArgument(bytes, 'factors')
       const count = bytes.length / FACTOR_BYTES
       assertRoom(slot, count)
       memory.set(bytes, factors)

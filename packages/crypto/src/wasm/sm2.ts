@@ -1,5 +1,9 @@
 import { concatBytes } from '@bcos-ts/common'
-import { SM2_SIGNATURE_BYTES, type Sm2Verifier, sm2Z } from '../sm2.ts'
+import { outputArgument } from '../arguments.ts'
+import { batchArgument } from '../signature-batch.ts'
+import { Z_HEAD } from '../sm2-curve.ts'
+import { sm2VerifyOf } from '../sm2-forms.ts'
+import { SM2_SIGNATURE_BYTES, type Sm2Verifier } from '../sm2.ts'
 import { sm3 } from '../sm3.ts'
 import { SM2_WASM } from './binaries/sm2.ts'
 import { wasmSource } from './load.ts'
@@ -30,18 +34,22 @@ function engineOf(exports: Sm2Exports): Sm2Verifier {
 
   return {
     engine: 'wasm',
-    verify(signature, message, publicKey) {
-      if (signature.length !== SM2_SIGNATURE_BYTES || publicKey.length !== 64) return false
+    verify: sm2VerifyOf((signature, message, publicKey, head) => {
       // For messages of 32 bytes, such as the digests of a chain, the module computes the digest of Z and the message
-      // itself.
-      const isShort = message.length === 32
-      memory.set(isShort ? message : sm3(concatBytes(sm2Z(publicKey), message)), digests)
+      // itself. It knows only the default user id.
+      const isShort = message.length === 32 && head === Z_HEAD
+      memory.set(
+        isShort ? message : sm3(concatBytes(sm3(concatBytes(head, publicKey)), message)),
+        digests,
+      )
       memory.set(signature, signatures)
       memory.set(publicKey, signatures + SM2_SIGNATURE_BYTES)
       verify(1, isShort ? 0 : 1)
       return memory[status] === 1
-    },
+    }),
     verifyMany(batch, valid) {
+      batch = batchArgument(batch, ITEM_BYTES)
+      valid = outputArgument(valid, 'valid', batch.count)
       for (let from = 0; from < batch.count; from += CHUNK) {
         const to = Math.min(from + CHUNK, batch.count)
         memory.set(batch.digests.subarray(32 * from, 32 * to), digests)

@@ -1,5 +1,7 @@
+import { bytesArgument } from '@bcos-ts/common/internal'
+import { sizeError } from '../arguments.ts'
+import { blocksArgument, cipherArgument } from '../cbc.ts'
 import {
-  assertGcmKey,
   firstCounter,
   type GcmEngine,
   gcmOf,
@@ -29,6 +31,7 @@ interface GcmExports {
 /** Size of the text buffer. */
 const TEXT_BYTES = 65_536
 const BLOCK_BYTES = 16
+const KEY_BYTES = 16
 /** Messages up to this length are processed in the text buffer, between two blocks. */
 const SHORT_BYTES = TEXT_BYTES - 2 * BLOCK_BYTES
 /** What the module keeps for a key, and the part without authentication. */
@@ -185,7 +188,7 @@ function engineOf(exports: GcmExports): GcmEngine {
   return {
     engine: 'wasm',
     withKey(key) {
-      assertGcmKey(key)
+      key = cipherArgument(key, 'key', KEY_BYTES)
       const state = module.prepare(key)
       const long = gcmOf({
         count: (counter, data) => module.count(state, counter, data),
@@ -195,14 +198,20 @@ function engineOf(exports: GcmExports): GcmEngine {
         },
       })
       return {
-        seal: (nonce, text, associated) =>
-          isShort(text, associated)
+        seal(nonce, plain, associated) {
+          const text = bytesArgument(plain, 'plain')
+          associated = bytesArgument(associated, 'associated')
+          return isShort(text, associated)
             ? module.seal(state, { nonce, text, associated })
-            : long.seal(nonce, text, associated),
-        open: (nonce, text, associated) =>
-          isShort(text, associated)
+            : long.seal(nonce, text, associated)
+        },
+        open(nonce, sealed, associated) {
+          const text = bytesArgument(sealed, 'sealed')
+          associated = bytesArgument(associated, 'associated')
+          return isShort(text, associated)
             ? module.open(state, { nonce, text, associated })
-            : long.open(nonce, text, associated),
+            : long.open(nonce, text, associated)
+        },
       }
     },
   }
@@ -233,13 +242,15 @@ export function wasmSm4CbcDecryption(): ((key: Uint8Array) => Sm4CbcDecryption) 
   const [textAt, stateAt] = [exports.textAt(), exports.stateAt()]
   let current: Uint8Array | undefined
   return (key) => {
-    assertGcmKey(key)
+    key = cipherArgument(key, 'key', KEY_BYTES)
     memory.set(key, textAt)
     prepareCipher()
     const roundKeys = memory.slice(stateAt, stateAt + ROUND_KEYS_BYTES)
     current = roundKeys
     return (iv, cipherText) => {
-      if (cipherText.length > TEXT_BYTES) throw new RangeError('the text is longer than 64 KiB')
+      iv = cipherArgument(iv, 'IV', BLOCK_BYTES)
+      cipherText = blocksArgument(cipherText, BLOCK_BYTES)
+      if (cipherText.length > TEXT_BYTES) throw sizeError('cipherText', 'is longer than 64 KiB')
       if (current !== roundKeys) {
         memory.set(roundKeys, stateAt)
         current = roundKeys

@@ -186,7 +186,10 @@ export class ServerHandshake extends Handshake {
     }
     const cipherText = readEncryptedSecret(body)
     try {
-      const secret = decryptSm2(cipherText, encryption.secretKey, sm2.multiplier)
+      const secret = decryptSm2(cipherText, encryption.secretKey, {
+        format: 'asn1',
+        multiplier: sm2.multiplier,
+      })
       if (secret.length === PRE_MASTER_BYTES) return secret
     } catch (error) {
       if (!isBcosError(error)) throw error

@@ -1,9 +1,10 @@
 import { concatBytes } from '@bcos-ts/common'
 import { plannedCores, Thread } from '@bcos-ts/common/threads'
 import {
-  assertBatch,
+  batchArgument,
   type SignatureBatch,
   type SignedBatch,
+  signedBatchArgument,
   type Signers,
 } from '../../signature-batch.ts'
 import { inlineSignatureBatches, type SignatureBatches } from '../../signature-batches.ts'
@@ -50,7 +51,9 @@ export function createSignatureBatches(
 ): SignatureBatches {
   const { cores = plannedCores() } = options
   const threads = options.threads ?? Math.min(cores - 1, Math.ceil(cores / 2), THREADS_MAX)
-  if (threads === 0) return inlineSignatureBatches(suite)
+  // A bundle in CommonJS does not know its address, so it cannot find the program of the threads.
+  const hasProgram = options.workerFile !== undefined || URL.canParse(import.meta.url)
+  if (threads === 0 || !hasProgram) return inlineSignatureBatches(suite)
   return new ThreadedBatches(suite, { ...options, threads }, cores >= PIPELINE_CORES)
 }
 
@@ -95,9 +98,9 @@ class ThreadedBatches implements SignatureBatches {
     return this.#sharing?.isOn !== false && this.threads > 0
   }
 
-  async recover({ count, digests, signatures }: SignatureBatch): Promise<Signers> {
-    // With keys, the batch would be verified.
-    const batch = { count, digests, signatures }
+  async recover(batch: SignatureBatch): Promise<Signers> {
+    // This also drops the keys, with which the batch would be verified.
+    batch = batchArgument(batch, this.#suite.signatureBytes)
     if (!this.#isShared(batch)) return this.recoverInline(batch)
     const results = await this.#share(batch)
     return {
@@ -108,6 +111,7 @@ class ThreadedBatches implements SignatureBatches {
   }
 
   async verify(batch: SignedBatch): Promise<Uint8Array> {
+    batch = signedBatchArgument(batch, this.#suite.signatureBytes)
     if (!this.#isShared(batch)) return this.verifyInline(batch)
     return joined(await this.#share(batch), 'valid')
   }
@@ -125,7 +129,6 @@ class ThreadedBatches implements SignatureBatches {
   }
 
   #isShared(batch: SignatureBatch | SignedBatch): boolean {
-    assertBatch(batch, this.#suite.signatureBytes)
     if (this.#sharing === undefined) return batch.count > 1 && this.isSharing
     // Uses the first batches to measure the cost of a signature.
     return (

@@ -1,0 +1,46 @@
+/**
+ * Checks for the arguments of public functions, in addition to `bytesArgument`. All throw `COMMON_INVALID_ARGUMENT`.
+ * @module
+ */
+import { bytesArgument, InvalidArgumentError, typeNameOf } from '@bcos-ts/common/internal'
+
+/** Returns bytes that are kept after the call as a copy, so that the caller can reuse or wipe its own. */
+export function copiedArgument(value: unknown, argument: string, length?: number): Uint8Array {
+  return new Uint8Array(bytesArgument(value, argument, length))
+}
+
+/** Returns memory that a function writes to. An array is refused, because only its copy would get the result. */
+export function outputArgument(value: unknown, argument: string, least: number): Uint8Array {
+  if (Array.isArray(value))
+    throw new InvalidArgumentError(argument, 'must be a Uint8Array or a Buffer')
+  const bytes = bytesArgument(value, argument)
+  if (bytes.length >= least) return bytes
+  throw sizeError(argument, `needs room for ${least} bytes, but has ${bytes.length}`)
+}
+
+export function textArgument(value: unknown, argument: string): string {
+  if (typeof value === 'string') return value
+  throw new InvalidArgumentError(argument, `must be a string, but its type is ${typeNameOf(value)}`)
+}
+
+export function assertChoice<T>(value: T, argument: string, choices: readonly T[]): void {
+  if (!choices.includes(value))
+    throw new InvalidArgumentError(argument, `must be one of ${choices.join(', ')}`)
+}
+
+export function assertCount(value: number, argument: string): void {
+  if (!Number.isInteger(value) || value < 0 || value > 0xffff_ffff)
+    throw sizeError(argument, 'must be an integer from 0 to 2^32 - 1')
+}
+
+/** A value in the place of the options would be ignored without this check. */
+export function assertOptions(options: unknown): void {
+  const type = typeNameOf(options)
+  if (type !== 'Object')
+    throw new InvalidArgumentError('options', `must be an object, but its type is ${type}`)
+}
+
+/** The error for sizes that do not fit together. It has a code, and programs can also catch it as a `RangeError`. */
+export function sizeError(argument: string, problem: string): RangeError {
+  return Object.setPrototypeOf(new InvalidArgumentError(argument, problem), RangeError.prototype)
+}
