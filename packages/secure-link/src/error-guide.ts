@@ -4,7 +4,7 @@ import type { ErrorGuide } from '@bcos-ts/common'
 export const secureLinkErrorGuide: Readonly<Record<'LINK_FAILED', ErrorGuide>> = {
   LINK_FAILED: {
     cause:
-      'A TLS connection could not be opened, or was closed with an error. `details.kind` contains the cause, such as `own-expired` for the certificate of this side or `peer-untrusted` for that of the other side.',
+      'A TLS connection could not be opened, or was closed with an error, or a program called a `NationalLink` in a wrong order. `details.kind` contains the cause, such as `own-expired` for the certificate of this side or `peer-untrusted` for that of the other side.',
     evidence:
       'Thrown to programs that use `@bcos-ts/secure-link`. A node logs the reason as `Connect failed` or `Handshake failed`.',
     remedy:

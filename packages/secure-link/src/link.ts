@@ -1,5 +1,6 @@
 import type { Duplex } from 'node:stream'
 import { assert } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { LinkParameters, SecureLink, SecureLinkHandler } from '@bcos-ts/protocol/ports'
 import type { Proof } from './engine.ts'
 
@@ -60,6 +61,8 @@ export class StreamLink implements SecureLink {
   }
 
   write(bytes: Uint8Array, onWritten?: () => void): void {
+    // The stream sends a string as UTF-8.
+    if (typeof bytes !== 'string') bytes = bytesArgument(bytes, 'bytes')
     if (this.#closeReason !== undefined || this.#isGone) return
     if (this.#isGathering && !this.#isCorked) {
       this.#isCorked = true

@@ -1,3 +1,4 @@
+import { Buffer } from 'node:buffer'
 import { concatBytes, toHex, utf8 } from '@bcos-ts/common'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -43,6 +44,35 @@ function converse(
 }
 
 describe('two members of a chain', () => {
+  it('refuse calls in a wrong order, and so never send data without encryption', () => {
+    const [client, server] = [linkOf('client', alice), linkOf('server', bob)]
+    const refusal = expect.objectContaining({ code: 'LINK_FAILED' })
+    expect(() => client.write(utf8('secret'))).toThrow(refusal)
+    expect(() => client.receive(utf8('early'))).toThrow(refusal)
+    converse(client, server)
+    expect(() => client.start()).toThrow(refusal)
+    expect(server.receive(client.write(utf8('hello'))).data).toEqual([utf8('hello')])
+    client.close()
+    expect(client.isOpen).toBe(false)
+    expect(() => client.write(utf8('late'))).toThrow(refusal)
+  })
+
+  it.each([7, 4096])('can read everything into one Buffer of %i bytes', (size) => {
+    const [client, server] = [linkOf('client', alice), linkOf('server', bob)]
+    const memory = Buffer.alloc(size)
+    function deliver(link: NationalLink, bytes: Uint8Array): Uint8Array {
+      const answers: Uint8Array[] = []
+      for (let at = 0; at < bytes.length; at += size) {
+        const length = Buffer.from(bytes).copy(memory, 0, at)
+        answers.push(link.receive(memory.subarray(0, length)).send)
+      }
+      return concatBytes(...answers)
+    }
+    let bytes = client.start()
+    while (bytes.length > 0) bytes = deliver(client, deliver(server, bytes))
+    expect([client.isOpen, server.isOpen]).toEqual([true, true])
+  })
+
   it('know each other by both certificates, and exchange data', () => {
     const [client, server] = [linkOf('client', alice), linkOf('server', bob)]
     converse(client, server)

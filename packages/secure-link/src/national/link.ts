@@ -12,6 +12,7 @@ import {
   systemRandom,
   toHex,
 } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { LinkFailedError } from '../failure.ts'
 import { Alert, alertOfPeer, isAboutCertificates, refusal, unexpected } from './alert.ts'
 import { ClientHandshake } from './client-handshake.ts'
@@ -32,7 +33,7 @@ import {
   type TlsRecord,
 } from './records.ts'
 import { ServerHandshake } from './server-handshake.ts'
-import type { LinkSession, SessionStore } from './session.ts'
+import { copyOfSession, type LinkSession, type SessionStore } from './session.ts'
 
 const FATAL = 2
 const WARNING = 1
@@ -93,6 +94,7 @@ export class NationalLink {
   #writing: RecordCipher | undefined
   #outgoing: Uint8Array[] = []
   #idleRecords = 0
+  #isStarted = false
   #isOver = false
   /** This side has sent its last alert. */
   #isSilent = false
@@ -115,9 +117,9 @@ export class NationalLink {
         : new ServerHandshake(settings, output, serverKeysOf(init.credentials))
   }
 
-  /** The handshake is complete: both sides can send data. */
+  /** The handshake is complete, and neither side has closed: both sides can send data. */
   get isOpen(): boolean {
-    return this.#handshake.isComplete && !this.#isOver
+    return this.#handshake.isComplete && !this.#isOver && !this.#isSilent
   }
 
   /** Available after the handshake, unless a client has no certificate. */
@@ -156,12 +158,17 @@ export class NationalLink {
 
   /** First bytes of a client; empty for a server. */
   start(): Uint8Array {
+    if (this.#isStarted) throw wrongOrder('start() was called twice')
+    this.#isStarted = true
     this.#handshake.start()
     return this.#flush()
   }
 
   /** Never throws for data of a peer. */
   receive(bytes: Uint8Array): Turn {
+    bytes = bytesArgument(bytes, 'bytes')
+    if (!this.#isStarted && this.#handshake instanceof ClientHandshake)
+      throw wrongOrder('a client must call start() before receive()')
     const data: Uint8Array[] = []
     try {
       if (!this.#isOver) {
@@ -184,8 +191,12 @@ export class NationalLink {
     }
   }
 
-  /** Only while the link is open. */
+  /** Throws `LINK_FAILED` before the end of the handshake, after a failure, and after {@link close}. */
   write(data: Uint8Array): Uint8Array {
+    data = bytesArgument(data, 'data')
+    // Before the handshake, the data would leave without encryption.
+    if (!this.isProven) throw wrongOrder('write() must wait until isOpen is true')
+    if (this.#isSilent) throw wrongOrder('write() was called after the end of the link')
     for (let at = 0; at < data.length; at += CONTENT_BYTES_MAX) {
       this.#write(RecordType.data, data.subarray(at, at + CONTENT_BYTES_MAX))
     }
@@ -277,7 +288,7 @@ function settingsOf(init: NationalLinkInit): HandshakeSettings {
     trustsAnybody: init.trustsAnybody ?? false,
     host: init.host,
     serverName: init.serverName,
-    session: init.session,
+    session: init.session && copyOfSession(init.session),
     sessions: init.sessions,
     clientCertificate: init.clientCertificate ?? 'required',
   }
@@ -287,6 +298,10 @@ function serverKeysOf({ signing, encryption }: LinkCredentials) {
   if (signing !== undefined && encryption !== undefined) return { signing, encryption }
   const reason = 'a server needs a signing and an encryption certificate, with their keys'
   throw new LinkFailedError(reason, { kind: 'own-invalid' })
+}
+
+function wrongOrder(reason: string): LinkFailedError {
+  return new LinkFailedError(reason, { kind: 'broken' })
 }
 
 function failureOf(error: unknown): LinkFailedError {

@@ -46,7 +46,8 @@ export class MessageReader {
   #rest: Uint8Array = EMPTY_BYTES
 
   push(bytes: Uint8Array): void {
-    this.#rest = this.#rest.length === 0 ? bytes : concatBytes(this.#rest, bytes)
+    // The transcript outlives this call, and the caller may reuse its memory.
+    this.#rest = this.#rest.length === 0 ? new Uint8Array(bytes) : concatBytes(this.#rest, bytes)
   }
 
   next(): HandshakeMessage | undefined {

@@ -20,7 +20,7 @@ export const portableEngine: RecordEngine = {
   encryptCbc(key, iv, plain) {
     const cipher = sm4(key)
     const text = new Uint8Array(plain.length)
-    const block = iv.slice()
+    const block = new Uint8Array(iv)
     for (let at = 0; at < text.length; at += BLOCK_BYTES) {
       for (let i = 0; i < BLOCK_BYTES; i++) block[i]! ^= plain[at + i]!
       cipher.encryptBlock(block, 0, block)

@@ -66,7 +66,7 @@ export class RecordReader {
       at = end
       this.#isFirst = false
     }
-    this.#rest = at === all.length ? EMPTY_BYTES : all.slice(at)
+    this.#rest = at === all.length ? EMPTY_BYTES : new Uint8Array(all.subarray(at))
     return records
   }
 

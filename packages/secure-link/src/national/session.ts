@@ -3,6 +3,7 @@
  * @module
  */
 import { type Clock, concatBytes, isBcosError, LruMap, systemClock } from '@bcos-ts/common'
+import { bytesArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
 import { TlsReader, uint, vector } from './wire.ts'
 
 /** Contains the secret of the session. */
@@ -15,6 +16,22 @@ export interface LinkSession {
   readonly master: Uint8Array
   /** What the peer has sent, in DER. They are checked again when the session is resumed. */
   readonly certificates: readonly Uint8Array[]
+}
+
+const copyOf = (bytes: Uint8Array, argument: string): Uint8Array =>
+  new Uint8Array(bytesArgument(bytes, argument))
+
+/** Checks a session of the caller, who may wipe it afterwards. Throws `COMMON_INVALID_ARGUMENT`. */
+export function copyOfSession(session: LinkSession): LinkSession {
+  const [id, master] = [copyOf(session.id, 'session.id'), copyOf(session.master, 'session.master')]
+  if (id.length > 255 || master.length > 255)
+    throw new InvalidArgumentError('session', 'has an id or a secret of more than 255 bytes')
+  return {
+    ...session,
+    id,
+    master,
+    certificates: session.certificates.map((der) => copyOf(der, 'session.certificates')),
+  }
 }
 
 /** Sessions of a server, by their id in hexadecimal. */
@@ -59,7 +76,10 @@ export class SessionCache implements SessionStore {
   }
 
   set(id: string, session: LinkSession): void {
-    this.#sessions.set(id, { session, endMs: this.#clock.nowMs() + this.#lifetimeMs })
+    this.#sessions.set(id, {
+      session: copyOfSession(session),
+      endMs: this.#clock.nowMs() + this.#lifetimeMs,
+    })
   }
 
   delete(id: string): void {
@@ -69,7 +89,7 @@ export class SessionCache implements SessionStore {
 
 /** For resumption later. The bytes contain the master secret: keep them like a key. */
 export function encodeSession(session: LinkSession): Uint8Array {
-  const { id, version, suite, master, certificates } = session
+  const { id, version, suite, master, certificates } = copyOfSession(session)
   const list = certificates.map((der) => vector(3, der))
   const numbers = concatBytes(uint(version, 2), uint(suite, 2))
   return concatBytes(numbers, vector(1, id), vector(1, master), vector(3, ...list))
@@ -77,6 +97,7 @@ export function encodeSession(session: LinkSession): Uint8Array {
 
 /** `undefined` for other bytes. */
 export function decodeSession(bytes: Uint8Array): LinkSession | undefined {
+  bytes = copyOf(bytes, 'session')
   try {
     const reader = new TlsReader(bytes)
     const [version, suite] = [reader.uint(2), reader.uint(2)]
