@@ -153,6 +153,9 @@ catalogs:
     publint:
       specifier: 0.3.25
       version: 0.3.25
+    rolldown:
+      specifier: 1.2.19
+      version: 1.2.19
     secp256k1:
       specifier: 5.0.2
       version: 5.0.2
@@ -1947,6 +1950,9 @@ importers:
       publint:
         specifier: 'catalog:'
         version: 0.3.25
+      rolldown:
+        specifier: 'catalog:'
+        version: 1.2.19
       tsx:
         specifier: 'catalog:'
         version: 4.23.15

@@ -25,6 +25,7 @@ catalog:
   oxlint-tsgolint: 7.0.2007
   playwright-core: 1.64.1
   publint: 0.3.25
+  rolldown: 1.2.19
   tsx: 4.23.15
   turbo: 2.11.11
   typedoc: 0.28.20

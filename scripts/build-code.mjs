@@ -3,6 +3,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, relative, sep } from 'node:path'
 import { transformSync } from 'oxc-transform'
+import { commonJsOf } from './commonjs.mjs'
 import { PACKAGES, ROOT } from './workspace.mjs'
 
 const OPTIONS = {
@@ -11,15 +12,15 @@ const OPTIONS = {
   typescript: { onlyRemoveTypeImports: true, rewriteImportExtensions: 'rewrite' },
 }
 const NOT_CODE = /\.(?:test|bench|d)\.ts$/
-/** The pages of the web console. Its package builds them. */
-const PAGES = `app${sep}`
+/** The pages of the web console and the copy in CommonJS have build steps of their own. */
+const BUILT_APART = /^(?:app|cjs)[/\\]/
 
 function filesIn(folder) {
   if (!existsSync(folder)) return []
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)))
-    .filter((path) => !path.startsWith(PAGES))
+    .filter((path) => !BUILT_APART.test(path))
 }
 
 /** A file and its map. The map names the source, which the package ships too. */
@@ -49,24 +50,37 @@ function compile(source, stem, hasDeclarations) {
   return [...code, ...withMap(`${stem}.d.ts`, result.declaration, result.declarationMap, source)]
 }
 
-/** Unchanged files are not written, because running nodes and tests may read them. Returns the number of sources. */
+/** Leaves exactly these outputs in a folder. Unchanged files are not written, because running nodes and tests may read them. */
+function write(folder, outputs) {
+  const stale = new Set(filesIn(folder).map((path) => join(folder, path)))
+  for (const [file, text] of outputs) {
+    if (stale.delete(file) && readFileSync(file, 'utf8') === text) continue
+    mkdirSync(dirname(file), { recursive: true })
+    writeFileSync(file, text)
+  }
+  for (const file of stale) rmSync(file)
+}
+
+/** Returns the number of sources. */
 function build(folder, hasDeclarations) {
   const [src, dist] = [join(folder, 'src'), join(folder, 'dist')]
   const sources = filesIn(src).filter((path) => path.endsWith('.ts') && !NOT_CODE.test(path))
-  const stale = new Set(filesIn(dist).map((path) => join(dist, path)))
-  for (const path of sources) {
-    const stem = join(dist, path.slice(0, -'.ts'.length))
-    mkdirSync(dirname(stem), { recursive: true })
-    for (const [file, text] of compile(join(src, path), stem, hasDeclarations))
-      if (!stale.delete(file) || readFileSync(file, 'utf8') !== text) writeFileSync(file, text)
-  }
-  for (const file of stale) rmSync(file)
+  const outputs = sources.flatMap((path) =>
+    compile(join(src, path), join(dist, path.slice(0, -'.ts'.length)), hasDeclarations),
+  )
+  write(dist, outputs)
   return sources.length
 }
 
 const packages = readdirSync(PACKAGES).filter((name) => existsSync(join(PACKAGES, name, 'src')))
 let count = 0
 for (const name of packages) count += build(join(PACKAGES, name), true)
+if (process.exitCode === undefined) {
+  for (const name of packages) {
+    const folder = join(PACKAGES, name, 'dist', 'cjs')
+    write(folder, await commonJsOf(name, folder))
+  }
+}
 // Its threads load the parts of the node from built files.
 const example = join(ROOT, 'examples', '04-own-node')
 if (existsSync(example)) build(example, false)

@@ -1,0 +1,71 @@
+// Copies built packages into CommonJS, for loaders that cannot require an ES module, such as that of Jest. An entry
+// asks for that with the condition `require`. Node.js and bundlers take `module-sync` and `module` there, so that they
+// load each package once, however it is imported.
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { basename, isAbsolute, join, relative, sep } from 'node:path'
+import { manifestOf, PACKAGES, ROOT } from './workspace.mjs'
+
+const { build } = createRequire(join(ROOT, 'tools', 'package.json'))('rolldown')
+
+/** The packages of noble exist only as ES modules, so the copy contains what it uses of them. */
+const INCLUDED = /^(?:[.#]|@noble\/)/
+const FOREIGN_PACKAGE = /^.*[/\\]node_modules[/\\]@noble[/\\][^/\\]+/
+
+const pathBetween = (folder, file) => relative(folder, file).replaceAll(sep, '/')
+
+/** Each module keeps the address of its original, beside which it finds addons and the programs of threads. */
+const keepAddresses = (folder) => ({
+  name: 'keep-addresses',
+  transform: {
+    filter: { code: 'import.meta.url' },
+    handler: (code, file) =>
+      "import { pathToFileURL as addressOfOriginal } from 'node:url';" +
+      code.replaceAll(
+        'import.meta.url',
+        `addressOfOriginal(__dirname + '/${pathBetween(folder, file)}').href`,
+      ),
+  },
+})
+
+function licencesOf(chunks, folder) {
+  const modules = chunks.flatMap(({ moduleIds }) => moduleIds)
+  const packages = new Set(modules.flatMap((file) => FOREIGN_PACKAGE.exec(file) ?? []))
+  return Array.from(packages, (one) => [
+    join(folder, `LICENSE-noble-${basename(one)}`),
+    readFileSync(join(one, 'LICENSE'), 'utf8'),
+  ])
+}
+
+/** The files for `folder` as pairs of path and text: code, declarations, and the licences of included code. */
+export async function commonJsOf(name, folder) {
+  const entries = Object.values(manifestOf(name).exports ?? {})
+    .filter((entry) => entry.require !== undefined)
+    .map((entry) => [basename(entry.require.default, '.cjs'), join(PACKAGES, name, entry.default)])
+  if (entries.length === 0) return []
+  const { output } = await build({
+    cwd: ROOT,
+    input: Object.fromEntries(entries),
+    platform: 'node',
+    tsconfig: false,
+    external: (id) => !isAbsolute(id) && !INCLUDED.test(id),
+    plugins: [keepAddresses(folder)],
+    write: false,
+    output: {
+      format: 'cjs',
+      strict: true,
+      dynamicImportInCjs: false,
+      comments: { jsdoc: false },
+      entryFileNames: '[name].cjs',
+      chunkFileNames: 'shared-[name].cjs',
+    },
+  })
+  return [
+    ...output.map(({ fileName, code }) => [join(folder, fileName), code]),
+    ...entries.map(([stem, file]) => [
+      join(folder, `${stem}.d.cts`),
+      `export * from '${pathBetween(folder, file)}'\n`,
+    ]),
+    ...licencesOf(output, folder),
+  ]
+}
