@@ -202,7 +202,7 @@ class Connection {
     const decoder = new ChannelFrameDecoder()
     link.open({
       onData: (piece) => {
-        decoder.push(piece)
+        decoder.adopt(piece)
         for (let next = decoder.next(); next !== undefined; next = decoder.next()) onFrame(next)
       },
       onClose: (reason) =>

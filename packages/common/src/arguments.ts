@@ -26,14 +26,57 @@ export function typeNameOf(value: unknown): string {
 
 /**
  * Returns an argument as bytes, or throws `COMMON_INVALID_ARGUMENT`. It accepts a `Uint8Array`, a `Buffer` and an array
- * of integers from 0 to 255. The result may share the memory of the argument: copy it with `new Uint8Array(bytes)`
- * before you change or keep it, because `slice()` of a `Buffer` does not copy.
+ * of integers from 0 to 255. The result may share the memory of the argument: use {@link copyOfArgument} to
+ * change or keep it, because `slice()` of a `Buffer` does not copy.
  */
 export function bytesArgument(value: unknown, argument: string, length?: number): Uint8Array {
   const bytes = value instanceof Uint8Array ? value : convertToBytes(value, argument)
   if (length !== undefined && bytes.length !== length)
     throw new InvalidArgumentError(argument, `must have ${length} bytes, but has ${bytes.length}`)
   return bytes
+}
+
+/** {@link bytesArgument} in memory of its own, for bytes that are kept, changed, or read after an `await`. */
+export function copyOfArgument(value: unknown, argument: string, length?: number): Uint8Array {
+  return new Uint8Array(bytesArgument(value, argument, length))
+}
+
+/** Returns an argument that is a string, or throws `COMMON_INVALID_ARGUMENT`. */
+export function textArgument(value: unknown, argument: string): string {
+  if (typeof value === 'string') return value
+  throw new InvalidArgumentError(argument, `must be a string, but its type is ${typeNameOf(value)}`)
+}
+
+/** Returns an integer from `min` to `max`, or throws `COMMON_INVALID_ARGUMENT`. A bigint and digits become a number. */
+export function integerArgument(
+  value: unknown,
+  argument: string,
+  min = 0,
+  max: number = Number.MAX_SAFE_INTEGER,
+): number {
+  const number = typeof value === 'number' ? value : Number(integerOf(value))
+  if (Number.isInteger(number) && number >= min && number <= max) return number
+  throw new InvalidArgumentError(argument, `must be an integer from ${min} to ${max}`)
+}
+
+/** The value of a bigint, a whole number, digits, or an object that prints as digits, such as one of bn.js. */
+export function integerOf(value: unknown): bigint | undefined {
+  if (typeof value === 'bigint') return value
+  if (typeof value === 'number') return Number.isInteger(value) ? BigInt(value) : undefined
+  if (Array.isArray(value) || ArrayBuffer.isView(value)) return undefined
+  try {
+    const text = String(value).trim()
+    return text === '' ? undefined : BigInt(text)
+  } catch {
+    return undefined
+  }
+}
+
+/** Returns {@link integerOf} an argument that is not negative, or throws `COMMON_INVALID_ARGUMENT`. */
+export function unsignedArgument(value: unknown, argument: string): bigint {
+  const integer = integerOf(value)
+  if (integer !== undefined && integer >= 0n) return integer
+  throw new InvalidArgumentError(argument, 'must be an integer that is not negative')
 }
 
 function convertToBytes(value: unknown, argument: string): Uint8Array {

@@ -1,3 +1,4 @@
+import { bytesArgument, integerArgument } from './arguments.ts'
 import { EMPTY_BYTES } from './bytes.ts'
 
 const CAPACITY_MIN = 4096
@@ -19,6 +20,7 @@ export class ByteQueue {
 
   /** The queue may keep `piece`, so do not change it afterwards. */
   push(piece: Uint8Array): void {
+    piece = bytesArgument(piece, 'piece')
     if (piece.length === 0) return
     if (this.length === 0) {
       this.#bytes = piece
@@ -43,6 +45,7 @@ export class ByteQueue {
 
   /** Takes the first `count` bytes as a copy. A RangeError when there are fewer. */
   take(count: number): Uint8Array {
+    count = integerArgument(count, 'count')
     if (count > this.length) throw new RangeError(`${count} bytes of ${this.length}`)
     return this.takeInto(new Uint8Array(count))
   }

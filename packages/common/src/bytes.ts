@@ -1,3 +1,4 @@
+import { bytesArgument, integerArgument, textArgument, unsignedArgument } from './arguments.ts'
 import { BcosError } from './errors.ts'
 import { hexSlice, hostWrite } from './host-buffer.ts'
 import { allocBytes } from './slab.ts'
@@ -26,6 +27,7 @@ const HEX_PAIRS: readonly string[] = Array.from({ length: 256 }, (_, i) =>
 
 /** Lower-case hexadecimal digits, without `0x`. */
 export function toHex(bytes: Uint8Array): string {
+  bytes = bytesArgument(bytes, 'bytes')
   if (hexSlice !== undefined) return hexSlice.call(bytes)
   let text = ''
   for (const byte of bytes) text += HEX_PAIRS[byte]
@@ -34,6 +36,7 @@ export function toHex(bytes: Uint8Array): string {
 
 /** {@link toHex} of `[start, end)`, without the cost of a view. */
 export function rangeToHex(bytes: Uint8Array, start: number, end: number): string {
+  bytes = bytesArgument(bytes, 'bytes')
   return hexSlice?.call(bytes, start, end) ?? toHex(bytes.subarray(start, end))
 }
 
@@ -44,7 +47,7 @@ export function to0x(bytes: Uint8Array): string {
 
 /** An address or a hash in the form for comparisons: lower case, without `0x`. Does not check the digits. */
 export function bareHex(text: string): string {
-  return text.toLowerCase().replace(/^0x/, '')
+  return textArgument(text, 'hexadecimal text').toLowerCase().replace(/^0x/, '')
 }
 
 /** Values of hexadecimal digits by character code, with a marker for other characters. */
@@ -60,6 +63,7 @@ const WIDE_CHARACTER = /[\u0100-\uffff]/
 
 /** Bytes of hexadecimal text of either case, with or without `0x`. Throws {@link InvalidHexError}. */
 export function fromHex(text: string): Uint8Array {
+  textArgument(text, 'hexadecimal text')
   const digits = text.startsWith('0x') ? text.slice(2) : text
   if (digits.length % 2 !== 0 || WIDE_CHARACTER.test(digits)) throw new InvalidHexError(text)
   const bytes = allocBytes(digits.length / 2)
@@ -82,13 +86,14 @@ export function writeHex(bytes: Uint8Array, at: number, digits: string): number 
 
 /** Whether the text is pairs of digits in either case, without `0x`; with `bytes`, exactly that many pairs. */
 export function isHex(text: string, bytes?: number): boolean {
+  if (typeof text !== 'string') return false
   return (bytes === undefined || text.length === 2 * bytes) && /^(?:[0-9a-fA-F]{2})*$/.test(text)
 }
 
 /** Always copies, even a single part. */
 export function concatBytes(...parts: readonly Uint8Array[]): Uint8Array {
   let length = 0
-  for (const part of parts) length += part.length
+  for (const part of parts) length += bytesArgument(part, 'each part').length
   const whole = allocBytes(length)
   let offset = 0
   for (const part of parts) {
@@ -100,6 +105,8 @@ export function concatBytes(...parts: readonly Uint8Array[]): Uint8Array {
 
 /** Returns at the first difference, so it is not for secrets. */
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
+  a = bytesArgument(a, 'a')
+  b = bytesArgument(b, 'b')
   if (a.length !== b.length) return false
   for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false
   return true
@@ -107,6 +114,8 @@ export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
 
 /** Byte-wise order, a prefix first: negative, zero or positive as in `Array.sort`. */
 export function compareBytes(a: Uint8Array, b: Uint8Array): number {
+  a = bytesArgument(a, 'a')
+  b = bytesArgument(b, 'b')
   const shared = Math.min(a.length, b.length)
   for (let i = 0; i < shared; i++) {
     const difference = (a[i] ?? 0) - (b[i] ?? 0)
@@ -124,7 +133,9 @@ const scratchView = new DataView(scratch.buffer)
 const DOUBLE_BYTES = 6
 
 /** Big-endian unsigned integer of any length, in `[start, end)`; no bytes are 0. */
-export function bytesToBigInt(bytes: Uint8Array, start = 0, end: number = bytes.length): bigint {
+export function bytesToBigInt(bytes: Uint8Array, start = 0, end?: number): bigint {
+  bytes = bytesArgument(bytes, 'bytes')
+  end ??= bytes.length
   const length = end - start
   if (length <= DOUBLE_BYTES) {
     let value = 0
@@ -145,6 +156,8 @@ export function bytesToBigInt(bytes: Uint8Array, start = 0, end: number = bytes.
 
 /** Big-endian, exactly `length` bytes. Higher bits are dropped. */
 export function bigIntToBytes(value: bigint, length: number): Uint8Array {
+  if (typeof value !== 'bigint') value = unsignedArgument(value, 'value')
+  length = integerArgument(length, 'length')
   const bytes = allocBytes(length)
   let rest = value
   for (let end = length; end > 0 && rest !== 0n; end -= WORD_BYTES) {
@@ -158,6 +171,7 @@ export function bigIntToBytes(value: bigint, length: number): Uint8Array {
 
 /** Big-endian without leading zero bytes; zero is empty. */
 export function bigIntToMinimalBytes(value: bigint): Uint8Array {
+  value = unsignedArgument(value, 'value')
   if (value === 0n) return EMPTY_BYTES
   const digits = value.toString(16)
   return fromHex(digits.length % 2 === 0 ? digits : `0${digits}`)

@@ -1,3 +1,5 @@
+import { integerArgument } from './arguments.ts'
+
 /** Source of unpredictable bytes. A simulator passes a seeded one. */
 export interface RandomSource {
   bytes(length: number): Uint8Array
@@ -32,6 +34,11 @@ function pooledBytes(length: number): Uint8Array {
 
 /** The platform's cryptographic random source (Node and browsers). */
 export const systemRandom: RandomSource = {
-  bytes: (length) =>
-    length <= POOLED_MAX ? pooledBytes(length) : crypto.getRandomValues(new Uint8Array(length)),
+  bytes: (wanted) => {
+    // A wrong length would move the position in the pool, so that later callers would get zeros.
+    const length = integerArgument(wanted, 'length')
+    return length <= POOLED_MAX
+      ? pooledBytes(length)
+      : crypto.getRandomValues(new Uint8Array(length))
+  },
 }

@@ -1,3 +1,5 @@
+import { bytesArgument } from './arguments.ts'
+
 const SLAB_BYTES = 8192
 /** Smaller buffers go on the engine's heap, which is cheaper and keeps nothing else alive. */
 const PIECE_MIN = 65
@@ -26,6 +28,7 @@ export class ByteSlab {
   }
 
   copy(bytes: Uint8Array): Uint8Array {
+    bytes = bytesArgument(bytes, 'bytes')
     const copy = this.alloc(bytes.length)
     copy.set(bytes)
     return copy

@@ -2,6 +2,7 @@
  * Reads raw snappy blocks without a framing format, as in P2P frames and in the table files of LevelDB.
  * @module
  */
+import { bytesArgument } from './arguments.ts'
 
 /** A copy element of three bytes produces at most 64, which limits the ratio of output to input. */
 const GROWTH_MAX = 22
@@ -15,6 +16,7 @@ const LOOP_BYTES_MAX = 256
  * `bytesMax` or what the input can contain.
  */
 export function decodeSnappy(block: Uint8Array, bytesMax: number = Infinity): Uint8Array {
+  block = bytesArgument(block, 'block')
   const { length, next } = announcedLength(block)
   if (length > bytesMax) {
     throw new RangeError(`${length} bytes uncompressed, ${bytesMax} allowed`)

@@ -2,6 +2,7 @@
  * The one reader of text files that users bring: UTF-8 and UTF-16, with or without a byte-order mark, and GB18030.
  * @module
  */
+import { bytesArgument } from './arguments.ts'
 import { concatBytes, EMPTY_BYTES, equalBytes } from './bytes.ts'
 import {
   type ByteOrder,
@@ -30,6 +31,7 @@ export interface TextFileOptions {
  * encodings become U+FFFD.
  */
 export function textOfFile(bytes: Uint8Array, options: TextFileOptions = {}): string {
+  bytes = bytesArgument(bytes, 'bytes')
   const order = utf16OrderOf(bytes)
   if (order !== undefined) return fromUtf16(bytes, order)
   const text = fromUtf8(bytes)
@@ -50,6 +52,7 @@ function withChineseLines(bytes: Uint8Array): string | undefined {
 
 /** Changes a text file. UTF-16 stays UTF-16. In other files, unchanged lines keep their bytes and new ones are UTF-8. */
 export function editTextFile(bytes: Uint8Array, edit: (text: string) => string): Uint8Array {
+  bytes = bytesArgument(bytes, 'bytes')
   const text = textOfFile(bytes)
   const order = utf16OrderOf(bytes)
   if (order !== undefined) return toUtf16(MARK + edit(text), order)

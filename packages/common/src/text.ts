@@ -6,6 +6,7 @@
  * {@link utf8ToText} and {@link textToUtf8}.
  * @module
  */
+import { bytesArgument, textArgument, typeNameOf } from './arguments.ts'
 import { hostWrite, latin1Slice } from './host-buffer.ts'
 import { allocBytes } from './slab.ts'
 
@@ -16,6 +17,7 @@ export type ByteText = string
 
 /** One character for each byte (Latin-1), so that any bytes survive. It does not decode UTF-8. */
 export function bytesToText(bytes: Uint8Array): ByteText {
+  bytes = bytesArgument(bytes, 'bytes')
   if (latin1Slice !== undefined) return latin1Slice.call(bytes)
   let text = ''
   for (let at = 0; at < bytes.length; at += CHUNK) {
@@ -30,8 +32,9 @@ function textOfChunk(bytes: Uint8Array): ByteText {
   return text
 }
 
-/** One byte for each character: the inverse of {@link bytesToText}. */
+/** One byte for each character: the inverse of {@link bytesToText}. Higher bits are dropped: readable text needs {@link utf8}. */
 export function textToBytes(text: ByteText): Uint8Array {
+  textArgument(text, 'text')
   const bytes = allocBytes(text.length)
   if (hostWrite(bytes, text, 'latin1') !== undefined) return bytes
   for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i)
@@ -50,22 +53,28 @@ const BEYOND_ASCII = /[\u0080-\uFFFF]/
 
 /** UTF-8 bytes of text. */
 export function utf8(text: string): Uint8Array {
+  textArgument(text, 'text')
   if (text.length <= SHORT_BYTES && !BEYOND_ASCII.test(text)) return textToBytes(text)
   return (encoder ??= new TextEncoder()).encode(text)
 }
 
 /** Text of UTF-8 bytes. Invalid sequences become U+FFFD. */
 export function fromUtf8(bytes: Uint8Array): string {
+  // The decoder also reads an ArrayBuffer and a DataView rightly.
+  if (!(bytes instanceof Uint8Array) && !/Buffer$|^DataView$/.test(typeNameOf(bytes)))
+    bytes = bytesArgument(bytes, 'bytes')
   return (decoder ??= new TextDecoder()).decode(bytes)
 }
 
 /** Byte text with the UTF-8 bytes of text. */
 export function utf8ToText(text: string): ByteText {
+  textArgument(text, 'text')
   return BEYOND_ASCII.test(text) ? bytesToText(utf8(text)) : text
 }
 
 /** Text of byte text that contains UTF-8. */
 export function textToUtf8(text: ByteText): string {
+  textArgument(text, 'text')
   return BEYOND_ASCII.test(text) ? fromUtf8(textToBytes(text)) : text
 }
 

@@ -11,7 +11,7 @@ const LIMITS: readonly (readonly [names: string, entry: string, kilobytes: numbe
   ['guomiSuite', 'crypto', 16],
   ['Client', 'sdk', 56],
   ['Client, Contract, generateAccount, httpTransport', 'sdk', 63],
-  ['ChainFollower', 'light-client', 4.1],
+  ['ChainFollower', 'light-client', 4.9],
   ['createInterpreter', 'evm-adapter', 17.5],
 ]
 

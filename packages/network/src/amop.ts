@@ -1,4 +1,5 @@
 import { isBcosError, type Logger, randomBelow, type RandomSource } from '@bcos-ts/common'
+import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import {
   type Amop,
@@ -60,6 +61,7 @@ export class P2pAmop implements Amop {
   }
 
   async unicast(topic: string, frame: Uint8Array): Promise<Uint8Array | undefined> {
+    frame = copyOfArgument(frame, 'frame')
     const candidates = this.#candidates(topic)
     while (candidates.length > 0) {
       const chosen = randomBelow(this.#parts.random, candidates.length)
@@ -71,6 +73,7 @@ export class P2pAmop implements Amop {
   }
 
   multicast(topic: string, frame: Uint8Array): void {
+    frame = bytesArgument(frame, 'frame')
     for (const session of this.#candidates(topic)) {
       if (session === 'self') this.#local?.deliverAll(frame)
       else session.send({ ...MULTICAST, payload: frame })

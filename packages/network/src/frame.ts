@@ -4,6 +4,7 @@
  * @module
  */
 import { ByteQueue } from '@bcos-ts/common'
+import { bytesArgument, copyOfArgument, integerArgument } from '@bcos-ts/common/internal'
 import { FRAME_BYTES_MAX } from '@bcos-ts/protocol'
 import { InvalidFrameError } from './errors.ts'
 import { snappyCompress, snappyUncompress } from './snappy.ts'
@@ -32,9 +33,10 @@ export interface EncodeOptions {
 
 /** Encodes a frame. The total must be below 100 MiB. */
 export function encodeFrame(frame: P2pFrame, options: EncodeOptions): Uint8Array {
-  const isCompressed = options.isCompressing && frame.payload.length > COMPRESS_ABOVE_BYTES
-  const compressed = isCompressed ? snappyCompress(frame.payload, FRAME_HEADER_BYTES) : undefined
-  const length = compressed?.length ?? FRAME_HEADER_BYTES + frame.payload.length
+  const payload = bytesArgument(frame.payload, 'payload')
+  const isCompressed = options.isCompressing && payload.length > COMPRESS_ABOVE_BYTES
+  const compressed = isCompressed ? snappyCompress(payload, FRAME_HEADER_BYTES) : undefined
+  const length = compressed?.length ?? FRAME_HEADER_BYTES + payload.length
   if (length > FRAME_BYTES_MAX) {
     throw new InvalidFrameError(`${length} bytes, ${FRAME_BYTES_MAX} allowed`)
   }
@@ -42,10 +44,10 @@ export function encodeFrame(frame: P2pFrame, options: EncodeOptions): Uint8Array
   const view = new DataView(bytes.buffer)
   view.setUint32(0, length)
   view.setUint16(4, isCompressed ? COMPRESSED_FLAG : 0)
-  view.setInt32(6, frame.protocolId)
-  view.setUint16(10, frame.packetType)
-  view.setUint32(12, frame.seq)
-  if (!isCompressed) bytes.set(frame.payload, FRAME_HEADER_BYTES)
+  view.setInt32(6, integerArgument(frame.protocolId, 'protocolId', -(2 ** 31), 2 ** 31))
+  view.setUint16(10, integerArgument(frame.packetType, 'packetType', 0, 0xffff))
+  view.setUint32(12, integerArgument(frame.seq, 'seq', 0, 0xffff_ffff))
+  if (!isCompressed) bytes.set(payload, FRAME_HEADER_BYTES)
   return bytes
 }
 
@@ -61,7 +63,13 @@ export class FrameDecoder {
     this.#frameBytesMax = frameBytesMax
   }
 
+  /** The caller may use the memory of the piece again. */
   push(piece: Uint8Array): void {
+    this.adopt(copyOfArgument(piece, 'piece'))
+  }
+
+  /** {@link push} without a copy, for a piece that nobody changes afterwards. */
+  adopt(piece: Uint8Array): void {
     this.#queue.push(piece)
   }
 

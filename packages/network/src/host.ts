@@ -103,6 +103,7 @@ export class P2pHost implements P2pNetwork {
   #lastSeq = FIRST_SEQ
   #stops: (() => void)[] = []
   #endpoint = ''
+  #starting: Promise<void> | undefined
 
   /** Throws `NETWORK_INVALID_ENDPOINT` or `NETWORK_INVALID_NODE_ID`. */
   constructor(init: P2pInit, components: P2pComponents) {
@@ -153,7 +154,16 @@ export class P2pHost implements P2pNetwork {
     return this.#endpoint
   }
 
-  async start(): Promise<void> {
+  /** A second call waits for the first one, and has no other effect. A stopped host cannot start again. */
+  start(): Promise<void> {
+    this.#starting ??= this.#start().catch((error: unknown) => {
+      this.#starting = undefined
+      throw error
+    })
+    return this.#starting
+  }
+
+  async #start(): Promise<void> {
     const { timers } = this.#parts
     this.#endpoint = await this.#transport.listen((connection) =>
       this.#accept(connection, 'inbound'),
@@ -168,6 +178,10 @@ export class P2pHost implements P2pNetwork {
   }
 
   async stop(): Promise<void> {
+    // A start that is under way would otherwise listen and dial after the stop.
+    if (this.#starting !== undefined && this.#stops.length === 0)
+      await this.#starting.catch(() => {})
+    this.#starting = undefined
     for (const stop of this.#stops) stop()
     this.#stops = []
     this.#dialer.stop()

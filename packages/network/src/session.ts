@@ -206,7 +206,7 @@ export class Session {
     if (!this.#isOpen) return
     this.#lastReadMs = this.#parts.clock.nowMs()
     this.#bytesRead += piece.length
-    this.#decoder.push(piece)
+    this.#decoder.adopt(piece)
     // A handler may close the session while frames are still queued.
     while (this.#isOpen) {
       const frame = this.#nextFrame()

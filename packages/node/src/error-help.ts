@@ -3,6 +3,7 @@
  * @module
  */
 import { assert, type ErrorGuide, type NumberedGuide } from '@bcos-ts/common'
+import { commonErrorGuide } from '@bcos-ts/common/internal'
 import { threadErrorGuide } from '@bcos-ts/common/threads'
 import { consensusErrorGuide } from '@bcos-ts/consensus'
 import { cryptoErrorGuide } from '@bcos-ts/crypto'
@@ -86,7 +87,7 @@ export const nodeErrorHelp: readonly ErrorHelp[] = [
   ...helpOf('The index', indexErrorGuide),
   ...helpOf('Network', networkErrorGuide),
   ...helpOf('Servers for clients', rpcServerErrorGuide),
-  ...helpOf('Encodings', protocolErrorGuide),
+  ...helpOf('Encodings', { ...commonErrorGuide, ...protocolErrorGuide }),
   ...helpOf('Keys and certificates', cryptoErrorGuide),
   ...helpOf('Privacy', privacyErrorGuide),
   ...jsonRpcHelp(),

@@ -1,5 +1,6 @@
 import { allocBytes, fromHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { LogEntry } from './receipt.ts'
 
 const BLOOM_BYTES = 256
@@ -18,7 +19,7 @@ export function logBloom(logs: readonly LogEntry[], suite: CryptoSuite): Uint8Ar
   if (known === undefined) hashesOfSuites.set(suite, (known = new RecentHashes(suite)))
   for (const log of logs) {
     setBits(bloom, known.ofAddress(log.address))
-    for (const topic of log.topics) setBits(bloom, known.of(topic))
+    for (const topic of log.topics) setBits(bloom, known.of(bytesArgument(topic, 'topic')))
   }
   return bloom
 }

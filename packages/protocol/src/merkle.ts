@@ -4,6 +4,7 @@
  */
 import { concatBytes, EMPTY_BYTES, equalBytes } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
+import { bytesArgument, integerArgument } from '@bcos-ts/common/internal'
 import { RlpWriter } from './codec/rlp-writer.ts'
 import { DIGEST_BYTES, hashEach } from './hash-each.ts'
 
@@ -19,6 +20,7 @@ const writer = new RlpWriter()
 
 /** `rlp(index) || hash`. Leaves are not hashed separately. */
 export function merkleLeaf(index: number, hash: Uint8Array): Uint8Array {
+  hash = bytesArgument(hash, 'hash')
   writer.integer(index)
   writer.raw(hash)
   return writer.take()
@@ -78,7 +80,7 @@ export function merkleProof(
 ): MerkleLevel[] {
   if (index < 0 || index >= hashes.length) throw new RangeError(`no leaf ${index}`)
   const proof: MerkleLevel[] = []
-  let at = index
+  let at = integerArgument(index, 'index')
   let level = hashes.map((hash, i) => merkleLeaf(i, hash))
   while (level.length > 1) {
     const start = at - (at % WIDTH)

@@ -1,3 +1,4 @@
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { ResultCode } from './native-codes.ts'
 import type { Address } from './primitives.ts'
 
@@ -23,6 +24,7 @@ export function outcomeOf(
 
 /** The negative code in the first word of a native contract's output; `undefined` when there is none. */
 export function errorCodeOf(to: Address | undefined, output: Uint8Array): number | undefined {
+  output = bytesArgument(output, 'output')
   if (to === undefined || output.length < WORD_BYTES || output[CODE_AT] !== 0xff) return undefined
   if (!NATIVE.test(to)) return undefined
   // A hash can start like a negative number, but a code has only four bytes of its own. Chains of 2.11 cut some to 64 bits.

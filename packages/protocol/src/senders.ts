@@ -6,6 +6,7 @@ import type {
   SignedBatch,
   Signers,
 } from '@bcos-ts/common/crypto'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { AddressMemo } from './address-memo.ts'
 import { ADDRESS_BYTES, PUBLIC_KEY_BYTES } from './codec/transaction-items.ts'
 import { Transaction } from './transaction.ts'
@@ -50,7 +51,8 @@ export interface SignerClaim {
 /** The claims as a batch. To verify a signature with a known key is cheaper than to recover the key. */
 export function batchOfClaims(claims: readonly SignerClaim[]): SignedBatch {
   const publicKeys = new Uint8Array(PUBLIC_KEY_BYTES * claims.length)
-  for (const [i, { signer }] of claims.entries()) publicKeys.set(signer, PUBLIC_KEY_BYTES * i)
+  for (const [i, { signer }] of claims.entries())
+    publicKeys.set(bytesArgument(signer, 'signer', PUBLIC_KEY_BYTES), PUBLIC_KEY_BYTES * i)
   return { ...signatureBatchOf(claims.map(({ transaction }) => transaction)), publicKeys }
 }
 
@@ -63,6 +65,8 @@ export function adoptClaims<T extends SignerClaim>(
   { publicKeys, valid }: { readonly publicKeys: Uint8Array; readonly valid: Uint8Array },
   suite: CryptoSuite,
 ): readonly T[] {
+  publicKeys = bytesArgument(publicKeys, 'publicKeys')
+  valid = bytesArgument(valid, 'valid')
   adoptSigners(
     claims.map(({ transaction }) => transaction),
     { publicKeys, valid },

@@ -8,12 +8,14 @@ import {
   writeHex,
 } from '@bcos-ts/common'
 import type { CryptoSuite, KeyPair, Signers, SuiteName } from '@bcos-ts/common/crypto'
+import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
 import { AddressMemo } from './address-memo.ts'
 import { endOfItem, numberIn, payloadOfItem } from './codec/rlp-cursor.ts'
 import { RlpWriter } from './codec/rlp-writer.ts'
 import {
   encodeSigned,
   encodeUnsigned,
+  GUOMI_SIGNATURE_BYTES,
   STANDARD_SIGNATURE_BYTES,
   type TransactionFields,
 } from './codec/transaction-fields.ts'
@@ -30,8 +32,6 @@ import { DIGEST_BYTES, hashEach } from './hash-each.ts'
 import type { Address, HashText } from './primitives.ts'
 
 export { encodeSigned, encodeUnsigned, type TransactionFields }
-
-const GUOMI_SIGNATURE_BYTES = 128
 
 const writer = new RlpWriter()
 const addressTexts = new AddressMemo(ADDRESS_BYTES, toHex)
@@ -86,8 +86,9 @@ export class Transaction implements TransactionFields {
   #signers: Uint8Array | undefined
   #signerAt = 0
 
-  /** `rawHash` is the hash of `raw`, if the caller knows it. Throws `PROTOCOL_INVALID_TRANSACTION`. */
+  /** Keeps `raw` without a copy. `rawHash` is its hash, if the caller knows it. Throws `PROTOCOL_INVALID_TRANSACTION`. */
   constructor(raw: Uint8Array, suite: CryptoSuite, rawHash?: Uint8Array | HashText | HashInBatch) {
+    raw = bytesArgument(raw, 'raw')
     this.#raw = raw
     this.#suite = suite
     this.#isCanonical = !this.isOf2x || checkItems(raw, suite.name)
@@ -339,7 +340,8 @@ export class Transaction implements TransactionFields {
     const isValid = valid[index] === 1
     this.#sender = isValid ? addressTexts.at(addresses, start) : null
     if (!isValid || publicKeys === undefined || this.#suite.name !== 'standard') return
-    this.keepSigner(publicKeys.slice(PUBLIC_KEY_BYTES * index, PUBLIC_KEY_BYTES * (index + 1)), 0)
+    const at = PUBLIC_KEY_BYTES * index
+    this.keepSigner(new Uint8Array(publicKeys.subarray(at, at + PUBLIC_KEY_BYTES)), 0)
   }
 
   /** Sets the answers of {@link sender} and {@link isWellFormed}, which another thread has found. */
@@ -428,7 +430,7 @@ export class Transaction implements TransactionFields {
 function inBothForms(hash: Uint8Array | HashText | HashInBatch): HashInBatch {
   if (typeof hash === 'string') writeHex(digest, 0, hash)
   else if ('digests' in hash) return hash
-  else digest.set(hash)
+  else digest.set(bytesArgument(hash, 'rawHash', DIGEST_BYTES))
   return { text: typeof hash === 'string' ? hash : toHex(digest), digests: digestView, at: 0 }
 }
 
@@ -439,17 +441,21 @@ function writeBefore(into: Uint8Array, end: number, raw: Uint8Array, at: number)
   for (let from = payloadOfItem(raw, at); from < last; from++) into[from + shift] = raw[from]!
 }
 
-/** Decodes a signed transaction. Throws `PROTOCOL_INVALID_TRANSACTION` for other data. */
+/** Decodes a copy of a signed transaction. Throws `PROTOCOL_INVALID_TRANSACTION` for other data. */
 export function decodeTransaction(raw: Uint8Array, suite: CryptoSuite): Transaction {
-  return new Transaction(raw, suite)
+  return new Transaction(copyOfArgument(raw, 'raw'), suite)
 }
 
 /** RLP list of a block's nonces, as stored in the chain. */
 export function encodeNonces(transactions: readonly Transaction[]): Uint8Array {
-  const list = writer.beginList()
-  for (let i = 0; i < transactions.length; i++) transactions[i]!.writeNonce(writer)
-  writer.endList(list)
-  return writer.take()
+  try {
+    const list = writer.beginList()
+    for (let i = 0; i < transactions.length; i++) transactions[i]!.writeNonce(writer)
+    writer.endList(list)
+    return writer.take()
+  } finally {
+    writer.clear()
+  }
 }
 
 /** Signs and encodes. */

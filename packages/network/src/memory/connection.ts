@@ -1,4 +1,5 @@
 import { assert } from '@bcos-ts/common'
+import { copyOfArgument } from '@bcos-ts/common/internal'
 import type { Connection, ConnectionHandler, PeerIdentity } from '../transport.ts'
 import type { MemoryHub } from './hub.ts'
 
@@ -54,7 +55,8 @@ export class MemoryConnection implements Connection {
   }
 
   write(bytes: Uint8Array): void {
-    if (!this.#isClosed && this.#other !== undefined) this.#other.#receive(bytes)
+    if (!this.#isClosed && this.#other !== undefined)
+      this.#other.#receive(copyOfArgument(bytes, 'bytes'))
   }
 
   close(reason: string): void {

@@ -29,6 +29,10 @@ export class MemoryTransport implements Transport {
   }
 
   listen(onConnection: (connection: Connection) => void): Promise<string> {
+    if (this.#isClosed)
+      return Promise.reject(
+        new ListenFailedError(this.#endpoint, 'the transport is closed; create a new one'),
+      )
     const isFree = this.#hub.listen(this.#endpoint, {
       self: this.self,
       enter: (address) => this.#gate.enter(address),

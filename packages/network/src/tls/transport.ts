@@ -35,6 +35,7 @@ export class TlsTransport implements RenewableTransport {
   readonly #listen: string
   readonly #gate: AcceptGate
   readonly #links: RenewableLinks
+  #isClosed = false
 
   constructor({ listen, handshakeMs, limits, ...credentials }: TlsTransportParts) {
     this.#listen = listen
@@ -46,6 +47,8 @@ export class TlsTransport implements RenewableTransport {
   }
 
   async listen(onConnection: (connection: Connection) => void): Promise<string> {
+    if (this.#isClosed)
+      throw new ListenFailedError(this.#listen, 'the transport is closed; create a new one')
     const target = parseEndpoint(this.#listen)
     try {
       const port = await this.#links.listen(target, {
@@ -91,6 +94,7 @@ export class TlsTransport implements RenewableTransport {
   }
 
   close(): Promise<void> {
+    this.#isClosed = true
     this.#links.close()
     return Promise.resolve()
   }

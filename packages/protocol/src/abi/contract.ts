@@ -1,5 +1,6 @@
 import { concatBytes, equalBytes, parseJsonText, toHex, utf8 } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { InvalidAbiError } from '../errors.ts'
 import type { LogEntry } from '../receipt.ts'
 import { decodeAbi, type DecodedAbiValue } from './decode.ts'
@@ -97,6 +98,7 @@ export function encodeErrorText(text: Uint8Array, suite: CryptoSuite): Uint8Arra
 
 /** The error message in an output, or `undefined` when there is none. */
 export function decodeErrorText(output: Uint8Array, suite: CryptoSuite): string | undefined {
+  output = bytesArgument(output, 'output')
   if (!equalBytes(output.subarray(0, 4), selectorOf(ERROR_SIGNATURE, suite))) return undefined
   try {
     const [text] = decodeAbi(['string'], output.subarray(4))

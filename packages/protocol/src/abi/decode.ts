@@ -1,4 +1,5 @@
 import { bytesToBigInt, fromUtf8, to0x } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { InvalidAbiError } from '../errors.ts'
 import { type AbiParameter, type AbiType, headBytes, isDynamic, parseAbiType } from './type.ts'
 
@@ -14,6 +15,7 @@ export function decodeAbi(
   types: readonly (string | AbiParameter)[],
   data: Uint8Array,
 ): DecodedAbiValue[] {
+  data = bytesArgument(data, 'data')
   return decodeTuple(types.map(parseAbiType), { data: new AbiData(data), base: 0 })
 }
 

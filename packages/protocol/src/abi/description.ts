@@ -4,6 +4,7 @@
  * @module
  */
 import { concatBytes, equalBytes, fromUtf8, recordOf, utf8 } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { InvalidAbiError } from '../errors.ts'
 import { type AbiItem, parseAbi } from './contract.ts'
 
@@ -29,6 +30,7 @@ export function encodeDescription({ name, abi, source }: ContractDescription): U
 
 /** `undefined` for other data, and for a description that is not valid. Anybody can have written it. */
 export function decodeDescription(extraData: Uint8Array): ContractDescription | undefined {
+  extraData = bytesArgument(extraData, 'extraData')
   if (!equalBytes(extraData.subarray(0, MARK.length), MARK)) return undefined
   try {
     const text = fromUtf8(extraData.subarray(MARK.length))

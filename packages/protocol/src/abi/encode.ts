@@ -1,4 +1,5 @@
 import { bigIntToBytes, concatBytes, fromHex, isHex, utf8 } from '@bcos-ts/common'
+import { bytesArgument, integerOf, typeNameOf } from '@bcos-ts/common/internal'
 import { InvalidAbiError } from '../errors.ts'
 import { type AbiParameter, type AbiType, headBytes, isDynamic, parseAbiType } from './type.ts'
 
@@ -9,13 +10,17 @@ import { type AbiParameter, type AbiType, headBytes, isDynamic, parseAbiType } f
 export type AbiValue = bigint | number | boolean | string | Uint8Array | readonly AbiValue[]
 
 const WORD = 32
+/** A number keeps 15 digits, so one such as 1e18 is what its writer meant. */
+const ROUND_NUMBER = /^-?\d{1,15}0*$/
+const TRUE: ReadonlySet<AbiValue> = new Set([true, 'true', 1, 1n, '1'])
+const FALSE: ReadonlySet<AbiValue> = new Set([false, 'false', 0, 0n, '0'])
 
 /** Standard ABI encoding of arguments, without a selector. Throws {@link InvalidAbiError}. */
 export function encodeAbi(
   types: readonly (string | AbiParameter)[],
   values: readonly AbiValue[],
 ): Uint8Array {
-  return encodeTuple(types.map(parseAbiType), values)
+  return encodeTuple(types.map(parseAbiType), list('arguments', values))
 }
 
 function encodeTuple(types: readonly AbiType[], values: readonly AbiValue[]): Uint8Array {
@@ -26,7 +31,9 @@ function encodeTuple(types: readonly AbiType[], values: readonly AbiValue[]): Ui
   const tails: Uint8Array[] = []
   let offset = types.reduce((sum, type) => sum + headBytes(type), 0)
   for (const [index, type] of types.entries()) {
-    const encoded = encodeValue(type, values[index] ?? 0n)
+    const value = values[index]
+    if (value === undefined) throw new InvalidAbiError(type.kind, `value ${index + 1} is missing`)
+    const encoded = encodeValue(type, value)
     if (!isDynamic(type)) {
       heads.push(encoded)
       continue
@@ -44,7 +51,8 @@ function encodeValue(type: AbiType, value: AbiValue): Uint8Array {
     case 'int':
       return encodeIntegerWord(type, value)
     case 'bool':
-      return bigIntToBytes(value === true || value === 'true' || value === 1n ? 1n : 0n, WORD)
+      if (TRUE.has(value) || FALSE.has(value)) return bigIntToBytes(BigInt(TRUE.has(value)), WORD)
+      throw new InvalidAbiError(type.kind, `expected true or false, not ${shown(value)}`)
     case 'address':
       return leftPadded(byteString(type.kind, value), 20)
     case 'fixedBytes':
@@ -66,7 +74,7 @@ function encodeArray(type: AbiType & { kind: 'array' }, value: AbiValue): Uint8A
     throw new InvalidAbiError('array', `${items.length} items instead of ${type.length}`)
   }
   const body = encodeTuple(
-    items.map(() => type.item),
+    Array.from(items, () => type.item),
     items,
   )
   return type.length === undefined
@@ -75,15 +83,18 @@ function encodeArray(type: AbiType & { kind: 'array' }, value: AbiValue): Uint8A
 }
 
 function encodeIntegerWord(type: AbiType & { kind: 'uint' | 'int' }, value: AbiValue): Uint8Array {
-  let integer: bigint
-  try {
-    integer = BigInt(typeof value === 'number' || typeof value === 'bigint' ? value : String(value))
-  } catch (error) {
+  const integer = integerOf(value)
+  if (integer === undefined)
+    throw new InvalidAbiError(`${type.kind}${type.bits}`, `${shown(value)} is not an integer`)
+  if (
+    typeof value === 'number' &&
+    !Number.isSafeInteger(value) &&
+    !ROUND_NUMBER.test(String(integer))
+  )
     throw new InvalidAbiError(
       `${type.kind}${type.bits}`,
-      `${String(value)} is not an integer: ${String(error)}`,
+      `the number ${value} may have lost digits: pass a bigint`,
     )
-  }
   const wrapped =
     type.kind === 'uint' ? BigInt.asUintN(type.bits, integer) : BigInt.asIntN(type.bits, integer)
   if (wrapped !== integer) {
@@ -98,9 +109,18 @@ function list(type: string, value: AbiValue): readonly AbiValue[] {
 }
 
 function byteString(type: string, value: AbiValue): Uint8Array {
-  if (value instanceof Uint8Array) return value
   if (typeof value === 'string' && isHex(value.replace(/^0x/, ''))) return fromHex(value)
-  throw new InvalidAbiError(type, `expected hex text or bytes, not ${String(value)}`)
+  try {
+    return bytesArgument(value, type)
+  } catch {
+    throw new InvalidAbiError(type, `expected hex text or bytes, not ${shown(value)}`)
+  }
+}
+
+function shown(value: AbiValue): string {
+  return typeof value === 'object'
+    ? `a value of type ${typeNameOf(value)}`
+    : String(value) || 'an empty text'
 }
 
 function exactly(bytes: Uint8Array, length: number): Uint8Array {

@@ -3,6 +3,12 @@
  * @module
  */
 import { allocBytes, ByteQueue, bytesToText, type ByteText, fromUtf8, utf8 } from '@bcos-ts/common'
+import {
+  bytesArgument,
+  copyOfArgument,
+  integerArgument,
+  textArgument,
+} from '@bcos-ts/common/internal'
 import { InvalidChannelFrameError } from '../errors.ts'
 import { FRAME_BYTES_MAX } from '../limits.ts'
 
@@ -83,9 +89,12 @@ export interface ChannelFrame {
 
 /** Encodes a frame. A seq of another length than 32 is truncated or padded with zero bytes. */
 export function encodeChannelFrame(frame: ChannelFrame): Uint8Array {
-  const bytes = allocBytes(CHANNEL_HEADER_BYTES + frame.data.length)
+  const data = bytesArgument(frame.data, 'data')
+  integerArgument(frame.type, 'type', 0, 0xffff)
+  textArgument(frame.seq, 'seq')
+  const bytes = allocBytes(CHANNEL_HEADER_BYTES + data.length)
   writeChannelHeader(frame, bytes.length, bytes, 0)
-  bytes.set(frame.data, CHANNEL_HEADER_BYTES)
+  bytes.set(data, CHANNEL_HEADER_BYTES)
   return bytes
 }
 
@@ -111,8 +120,9 @@ function int32At(bytes: Uint8Array, at: number): number {
   return (bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!
 }
 
-/** Decodes a frame that fills the bytes exactly, or returns `undefined`. */
+/** Decodes a frame that fills the bytes exactly, or returns `undefined`. Its data are a view of the bytes. */
 export function decodeChannelFrame(bytes: Uint8Array): ChannelFrame | undefined {
+  bytes = bytesArgument(bytes, 'bytes')
   if (bytes.length < CHANNEL_HEADER_BYTES || int32At(bytes, 0) >>> 0 !== bytes.length)
     return undefined
   return {
@@ -137,7 +147,13 @@ export class ChannelFrameDecoder {
     return this.#queue.length
   }
 
+  /** The caller may use the memory of the piece again. */
   push(piece: Uint8Array): void {
+    this.adopt(copyOfArgument(piece, 'piece'))
+  }
+
+  /** {@link push} without a copy, for a piece that nobody changes afterwards. */
+  adopt(piece: Uint8Array): void {
     this.#queue.push(piece)
   }
 
@@ -157,7 +173,9 @@ export class ChannelFrameDecoder {
 
 /** Data that start with a topic: its length plus one, its bytes, then the rest (protocol/channel §9). */
 export function withTopic(topic: string, payload: Uint8Array): Uint8Array {
+  payload = bytesArgument(payload, 'payload')
   const name = utf8(topic)
+  integerArgument(name.length, 'the length of the topic in bytes', 0, TOPIC_BYTES_MAX)
   const data = new Uint8Array(1 + name.length + payload.length)
   data[0] = name.length + 1
   data.set(name, 1)
@@ -165,8 +183,9 @@ export function withTopic(topic: string, payload: Uint8Array): Uint8Array {
   return data
 }
 
-/** `undefined` for data without a topic. */
+/** `undefined` for data without a topic. The payload is a view of the data. */
 export function splitTopic(data: Uint8Array): { topic: string; payload: Uint8Array } | undefined {
+  data = bytesArgument(data, 'data')
   const end = data[0] ?? 0
   if (end === 0 || end > data.length) return undefined
   return { topic: fromUtf8(data.subarray(1, end)), payload: data.subarray(end) }

@@ -123,7 +123,7 @@ export interface DecodedBlock {
 
 /**
  * Decodes a complete block and checks its header hash. Throws `PROTOCOL_INVALID_RLP`, `PROTOCOL_INVALID_BLOCK` or
- * `PROTOCOL_INVALID_TRANSACTION`.
+ * `PROTOCOL_INVALID_TRANSACTION`. The block shares the memory of `bytes`.
  */
 export function decodeBlock(bytes: Uint8Array, suite: CryptoSuite): DecodedBlock {
   const list = decodeList(bytes)

@@ -1,4 +1,5 @@
 import { allocBytes, bigIntToMinimalBytes, fromHex, writeHex } from '@bcos-ts/common'
+import { bytesArgument, textArgument, unsignedArgument } from '@bcos-ts/common/internal'
 import { LIST_OFFSET, SHORT_MAX, STRING_OFFSET } from './rlp-cursor.ts'
 
 const START_BYTES = 4096
@@ -33,6 +34,7 @@ export class RlpWriter {
 
   /** Adds bytes that are already encoded. */
   raw(bytes: Uint8Array): void {
+    bytes = bytesArgument(bytes, 'bytes')
     this.#reserve(bytes.length)
     this.#memory.set(bytes, this.#at)
     this.#at += bytes.length
@@ -57,6 +59,7 @@ export class RlpWriter {
   }
 
   bytes(bytes: Uint8Array): void {
+    bytes = bytesArgument(bytes, 'bytes')
     const { length } = bytes
     this.#reserve(length + HEADER_MAX)
     if (length !== 1 || (bytes[0] ?? 0) >= STRING_OFFSET) this.#header(STRING_OFFSET, length)
@@ -66,7 +69,7 @@ export class RlpWriter {
 
   /** {@link bytes} of hexadecimal text. Hashes and addresses need no array of their own. */
   hex(text: string): void {
-    const length = text.length / 2
+    const length = textArgument(text, 'hexadecimal text').length / 2
     this.#reserve(1 + SHORT_MAX)
     const isShort = length > 1 && length <= SHORT_MAX
     if (isShort && writeHex(this.#memory, this.#at + 1, text) === length) {
@@ -79,6 +82,8 @@ export class RlpWriter {
 
   /** A non-negative integer. A number must be exact. */
   integer(value: number | bigint): void {
+    const isPlain = typeof value === 'bigint' || Number.isInteger(value)
+    if (!isPlain || value < 0) value = unsignedArgument(value, 'a number in RLP')
     const number = Number(value)
     if (number > Number.MAX_SAFE_INTEGER) return this.bytes(bigIntToMinimalBytes(BigInt(value)))
     this.#reserve(HEADER_MAX)
@@ -88,6 +93,7 @@ export class RlpWriter {
 
   /** Adds a list of items that are already encoded. */
   list(items: Uint8Array): void {
+    items = bytesArgument(items, 'items')
     this.#reserve(HEADER_MAX)
     this.#header(LIST_OFFSET, items.length)
     this.raw(items)

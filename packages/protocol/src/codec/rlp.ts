@@ -3,8 +3,9 @@
  * @module
  */
 import { bytesToBigInt, EMPTY_BYTES, rangeToHex } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { InvalidRlpError } from '../errors.ts'
-import { RlpCursor, STRING_OFFSET } from './rlp-cursor.ts'
+import { RlpCursor } from './rlp-cursor.ts'
 import { RlpWriter } from './rlp-writer.ts'
 
 /**
@@ -136,11 +137,13 @@ function readItems(bytes: Uint8Array, span: Span): RlpItem[] {
 
 /** Adjacent items without an enclosing list, as in PBFT bodies (protocol/encodings §4). */
 export function decodeSequence(bytes: Uint8Array, itemsMax: number = ITEMS_MAX): RlpList {
+  bytes = bytesArgument(bytes, 'bytes')
   return new RlpList(bytes, readItems(bytes, { start: 0, end: bytes.length, itemsMax }))
 }
 
 /** A list of at most `itemsMax` items that fills the bytes exactly. Throws {@link InvalidRlpError}. */
 export function decodeList(bytes: Uint8Array, itemsMax: number = ITEMS_MAX): RlpList {
+  bytes = bytesArgument(bytes, 'bytes')
   enterList(cursor, bytes)
   const { end: start, limit: end } = cursor
   return new RlpList(bytes, readItems(bytes, { start, end, itemsMax }))
@@ -157,9 +160,8 @@ export function enterList(at: RlpCursor, bytes: Uint8Array): void {
 
 const writer = new RlpWriter()
 
-/** An RLP string. A single byte below 0x80 is its own encoding, and is returned without a copy. */
+/** An RLP string. A single byte below 0x80 is its own encoding. */
 export function encodeBytes(bytes: Uint8Array): Uint8Array {
-  if (bytes.length === 1 && (bytes[0] ?? 0) < STRING_OFFSET) return bytes
   writer.bytes(bytes)
   return writer.take()
 }
@@ -172,10 +174,14 @@ export function encodeInteger(value: number | bigint): Uint8Array {
 
 /** Encodes a list of encoded items. */
 export function encodeList(items: readonly Uint8Array[]): Uint8Array {
-  const list = writer.beginList()
-  for (const item of items) writer.raw(item)
-  writer.endList(list)
-  return writer.take()
+  try {
+    const list = writer.beginList()
+    for (const item of items) writer.raw(item)
+    writer.endList(list)
+    return writer.take()
+  } finally {
+    writer.clear()
+  }
 }
 
 /** Encodes a list of byte strings, such as hashes, that are given as hexadecimal text. */

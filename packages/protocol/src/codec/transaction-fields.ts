@@ -3,6 +3,7 @@
  * @module
  */
 import { bytesToBigInt, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
+import { bytesArgument, integerArgument } from '@bcos-ts/common/internal'
 import type { Address } from '../primitives.ts'
 import { RlpWriter } from './rlp-writer.ts'
 import { INTEGER_BYTES } from './transaction-items.ts'
@@ -24,6 +25,7 @@ export interface TransactionFields {
 }
 
 export const STANDARD_SIGNATURE_BYTES = 65
+export const GUOMI_SIGNATURE_BYTES = 128
 
 const writer = new RlpWriter()
 
@@ -34,10 +36,10 @@ function writeUnsigned(fields: TransactionFields): void {
   writer.integer(fields.blockLimit)
   writer.bytes(fields.to === undefined ? EMPTY_BYTES : fromHex(fields.to))
   writer.integer(fields.value)
-  writer.bytes(fields.data)
+  writer.bytes(bytesArgument(fields.data, 'data'))
   writer.integer(fields.chainId)
   writer.integer(fields.groupId)
-  writer.bytes(fields.extraData)
+  writer.bytes(bytesArgument(fields.extraData, 'extraData'))
 }
 
 /** RLP of the ten unsigned fields, which is hashed and signed. */
@@ -51,6 +53,14 @@ export function encodeUnsigned(fields: TransactionFields): Uint8Array {
 
 /** RLP of a transaction with a signature of 65 bytes (standard) or 128 bytes (guomi). */
 export function encodeSigned(fields: TransactionFields, signature: Uint8Array): Uint8Array {
+  signature = bytesArgument(signature, 'signature')
+  // Some SDKs omit leading zero bytes of the public key, so a national signature can be shorter.
+  integerArgument(
+    signature.length,
+    'the length of the signature',
+    STANDARD_SIGNATURE_BYTES,
+    GUOMI_SIGNATURE_BYTES,
+  )
   writer.clear()
   const list = writer.beginList()
   writeUnsigned(fields)

@@ -5,6 +5,7 @@
  */
 import { EMPTY_BYTES } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { InvalidBlockError } from '../errors.ts'
 import { TransactionBatch } from '../transaction-batch.ts'
 import type { Transaction } from '../transaction.ts'
@@ -20,6 +21,7 @@ const HASHED_TOGETHER = 256
 export function encodeTransactionList(
   transactions: readonly { readonly raw: Uint8Array }[],
 ): Uint8Array {
+  for (const { raw } of transactions) bytesArgument(raw, 'raw')
   if (transactions.length === 0) return EMPTY_BYTES
   const bytes = new Uint8Array(transactionListBytes(transactions))
   writeTransactionList(transactions, bytes)
@@ -28,11 +30,12 @@ export function encodeTransactionList(
 
 /** The announced number of transactions; 0 for too short data. */
 export function countTransactionList(bytes: Uint8Array): number {
+  bytes = bytesArgument(bytes, 'bytes')
   if (bytes.length < WORD) return 0
   return new DataView(bytes.buffer, bytes.byteOffset, WORD).getUint32(0, true)
 }
 
-/** Finds the transactions, at most `countMax`. Throws {@link InvalidBlockError}. */
+/** Returns views of the transactions, at most `countMax`. Throws {@link InvalidBlockError}. */
 export function splitTransactionList(
   bytes: Uint8Array,
   countMax: number = COUNT_MAX,
@@ -52,6 +55,7 @@ export function openTransactionList(
 }
 
 function locate(bytes: Uint8Array, countMax: number): { raws: Uint8Array; lengths: Uint32Array } {
+  bytes = bytesArgument(bytes, 'bytes')
   if (bytes.length === 0) return { raws: bytes, lengths: new Uint32Array(0) }
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   const count = countTransactionList(bytes)
@@ -79,7 +83,7 @@ function locate(bytes: Uint8Array, countMax: number): { raws: Uint8Array; length
   return { raws: bytes.subarray(start + first, start + from), lengths }
 }
 
-/** Reads the list of a block or a gossip packet. It verifies no signature. */
+/** Reads the list of a block or a gossip packet, without a copy of the bytes. It verifies no signature. */
 export function decodeTransactionList(bytes: Uint8Array, suite: CryptoSuite): Transaction[] {
   const { raws, lengths } = locate(bytes, COUNT_MAX)
   const transactions: Transaction[] = []

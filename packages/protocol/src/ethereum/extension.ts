@@ -4,6 +4,7 @@
  * @module
  */
 import { assert, fromHex, toHex } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { Block } from '../block.ts'
 import type { StateTables, TableDefinition } from '../ports/state-tables.ts'
 import type { Address, HashText } from '../primitives.ts'
@@ -132,6 +133,7 @@ export function delegationCode(delegate: Address): Uint8Array {
 
 /** The account to which this code delegates, if it does. */
 export function delegateIn(code: Uint8Array): Address | undefined {
+  code = bytesArgument(code, 'code')
   const text = code.length === DELEGATION_BYTES ? toHex(code) : ''
   return text.startsWith(DELEGATION) ? text.slice(DELEGATION.length) : undefined
 }

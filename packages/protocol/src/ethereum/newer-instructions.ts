@@ -1,3 +1,5 @@
+import { bytesArgument } from '@bcos-ts/common/internal'
+
 /** The instructions that only groups with the extension `ethereum` have. */
 const NEWER: Readonly<Record<number, string>> = {
   0x1e: 'CLZ',
@@ -17,6 +19,7 @@ const ENDS: ReadonlySet<number> = new Set([0x00, 0x56, 0xf3, 0xfd, 0xfe, 0xff])
 
 /** The name of the first instruction in the code that needs the extension `ethereum`. It explains a failure, and is no proof. */
 export function newerInstructionIn(code: Uint8Array): string | undefined {
+  code = bytesArgument(code, 'code')
   // Solidity appends metadata, and their length in two bytes. They begin as a map of CBOR.
   const metadata = code.length - 2 - (256 * (code.at(-2) ?? 0) + (code.at(-1) ?? 0))
   const end = (code[metadata] ?? 0) >> 4 === 0xa ? metadata : code.length

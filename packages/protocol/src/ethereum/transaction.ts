@@ -1,5 +1,6 @@
 import { EMPTY_BYTES } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import {
   endOfItem,
   LIST_OFFSET,
@@ -32,6 +33,7 @@ export class EthereumTransaction extends Transaction {
 
   /** `rawHash` is the hash of `raw`, if the caller knows it. Throws {@link InvalidTransactionError}. */
   constructor(raw: Uint8Array, suite: CryptoSuite, rawHash?: Uint8Array | HashText | HashInBatch) {
+    raw = bytesArgument(raw, 'raw')
     if (suite.name !== 'standard') {
       throw new InvalidTransactionError('type', 'a national chain has no Ethereum transactions')
     }
@@ -142,12 +144,13 @@ function isValidList(raw: Uint8Array): boolean {
   return true
 }
 
-/** Decodes a transaction of a block or of a peer, which may be of either kind. Throws {@link InvalidTransactionError}. */
+/** Decodes a transaction of either kind, and keeps `raw` without a copy. Throws {@link InvalidTransactionError}. */
 export function decodeAnyTransaction(
   raw: Uint8Array,
   suite: CryptoSuite,
   rawHash?: Uint8Array | HashText | HashInBatch,
 ): Transaction {
+  raw = bytesArgument(raw, 'raw')
   return suite.name === 'standard' && hasEthereumForm(raw)
     ? new EthereumTransaction(raw, suite, rawHash)
     : new Transaction(raw, suite, rawHash)

@@ -305,7 +305,7 @@ export class ChannelSession {
     const mayBeWhole = this.#waitingBytes === 0 && piece.length <= this.#parts.limits.frameBytesMax
     const whole = mayBeWhole ? decodeChannelFrame(piece) : undefined
     if (whole?.type === ChannelType.rpc) return this.#onFrame(whole)
-    this.#decoder.push(piece)
+    this.#decoder.adopt(piece)
     while (this.#isOpen) {
       const frame = this.#nextFrame()
       if (frame === undefined) break
