@@ -11,6 +11,7 @@ import {
   toHex,
   utf8,
 } from '@bcos-ts/common'
+import { integerArgument } from '@bcos-ts/common/internal'
 import { createNodeSuites, type NodeSuites } from '@bcos-ts/crypto/node'
 import {
   buildInfo,
@@ -123,7 +124,7 @@ export async function startDevChain(init: DevChainInit = {}): Promise<DevNode> {
 /** Writes block 0, and opens the ledger as the only group of a node. */
 async function open(init: DevChainInit, suites: NodeSuites, parts: LoadedParts | undefined) {
   const suite = withImpersonation(suites.standard)
-  const keys = wellKnownKeys(suite, init.accountCount ?? ACCOUNTS)
+  const keys = wellKnownKeys(suite, integerArgument(init.accountCount ?? ACCOUNTS, 'accountCount'))
   const sealer = suite.keyPair(suite.hash(utf8('bcos-ts dev sealer')))
   const nodeId = toHex(sealer.publicKey)
   const rules =

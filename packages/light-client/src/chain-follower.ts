@@ -3,6 +3,7 @@
  * @module
  */
 import { equalBytes, LruMap } from '@bcos-ts/common'
+import { copyOfArgument, integerArgument } from '@bcos-ts/common/internal'
 import { type BlockHeader, type BlockSignature, hashHeader } from '@bcos-ts/protocol'
 import { NotFinalError, NotLinkedError, type LightClientError } from './errors.ts'
 import { type LightClientConfig, type LightClientState, step } from './step.ts'
@@ -52,8 +53,10 @@ export class ChainFollower {
 
   constructor({ trusted, source, ...config }: ChainFollowerInit) {
     this.#source = source
-    this.#state = { config, trusted }
-    this.#hashes.set(trusted.number, trusted.hash)
+    const number = integerArgument(trusted.number, 'trusted.number')
+    const hash = copyOfArgument(trusted.hash, 'trusted.hash', 32)
+    this.#state = { config, trusted: { number, hash, sealers: [...trusted.sealers] } }
+    this.#hashes.set(number, hash)
   }
 
   /** The newest block that is proven to be committed. Store it to continue later. */
@@ -66,7 +69,7 @@ export class ChainFollower {
    * refused.
    */
   header(number: number, { isFinal = false }: HeaderWish = {}): Promise<BlockHeader> {
-    const answer = this.#turn.then(() => this.#find(number, isFinal))
+    const answer = this.#turn.then(() => this.#find(integerArgument(number, 'number'), isFinal))
     this.#turn = answer.catch(() => {})
     return answer
   }
@@ -147,7 +150,7 @@ export class ChainFollower {
       }
       this.#hashes.set(at, hash)
       if (at === number) return header
-      hash = header.parentHash
+      hash = new Uint8Array(header.parentHash)
     }
   }
 

@@ -1,3 +1,4 @@
+import { bytesArgument } from '@bcos-ts/common/internal'
 import {
   type CryptoSuite,
   type MerkleClaim,
@@ -15,7 +16,8 @@ const HASH_BYTES = 32
  * position 257 ends like that of position 1. Here the siblings must have the form of the tree.
  */
 export function isIncluded(claim: MerkleClaim, suite: CryptoSuite): boolean {
-  const { index, hash, proof } = claim
+  const { index, proof } = claim
+  const hash = bytesArgument(claim.hash, 'hash')
   if (!Number.isSafeInteger(index) || index < 0 || hash.length !== HASH_BYTES) return false
   let at = index
   let bytes = merkleLeaf(index, hash).length

@@ -1,4 +1,5 @@
 import { toHex } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { BlockSignature, CryptoSuite, NodeId } from '@bcos-ts/protocol'
 
 /** A sealer may have signed more than once. This limits the work for a dishonest list. */
@@ -11,10 +12,11 @@ export function signersOf(
   sealers: readonly NodeId[],
   suite: CryptoSuite,
 ): ReadonlySet<NodeId> {
+  hash = bytesArgument(hash, 'hash')
   const members = new Set(sealers)
   const signers = new Set<NodeId>()
   for (const { signature } of signatures.slice(0, SIGNATURES_PER_SEALER * members.size)) {
-    const key = suite.recover(signature, hash)
+    const key = suite.recover(bytesArgument(signature, 'signature'), hash)
     const id = key && toHex(key)
     if (id !== undefined && members.has(id)) signers.add(id)
   }

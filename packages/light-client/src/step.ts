@@ -83,7 +83,11 @@ export function step(state: LightClientState, event: HeadersEvent): LightClientT
   return {
     state: {
       config,
-      trusted: { number: last.number - 1, hash: last.parentHash, sealers: last.sealerList },
+      trusted: {
+        number: last.number - 1,
+        hash: new Uint8Array(last.parentHash),
+        sealers: [...last.sealerList],
+      },
     },
     effects: [...committed, { type: 'signed', header: last, hash }],
   }

@@ -30,7 +30,7 @@ export function trustedBlock(header: BlockHeader, suite: CryptoSuite): TrustedBl
   const { number } = header
   const sealers = number === 0 ? sealersOfGenesis(header) : header.sealerList
   if (sealers.length === 0) throw new InvalidTrustError(number, 'it names no sealers')
-  return { number, hash: hashHeader(header, suite), sealers }
+  return { number, hash: hashHeader(header, suite), sealers: [...sealers] }
 }
 
 /** Throws `LIGHT_INVALID_TRUST` for the genesis block of a group that no light client can follow. */

@@ -3,6 +3,7 @@
  * @module
  */
 import { concatBytes, fromHex, toHex } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { SignedHeader } from '@bcos-ts/light-client'
 import {
   type BlockHeader,
@@ -15,6 +16,7 @@ import {
 } from '@bcos-ts/protocol'
 
 const HASH_BYTES = 32
+const ID_HEAD = Uint8Array.of(0xb8, 0x40)
 const RECOVERY_ID = 27
 
 /** The last `size` bytes of an integer. */
@@ -32,7 +34,9 @@ export function encodeContents(contents: readonly Uint8Array[]): Uint8Array {
 
 /** The sealers as in a header: for each, the head of an RLP string and 64 bytes. */
 export function encodeSealers(sealers: readonly NodeId[]): Uint8Array {
-  return concatBytes(...sealers.map((id) => fromHex(`b840${id}`)))
+  return concatBytes(
+    ...sealers.map((id) => concatBytes(ID_HEAD, bytesArgument(fromHex(id), 'each sealer', 64))),
+  )
 }
 
 /** Concatenates headers in the form that the light client contract reads. */
@@ -50,7 +54,8 @@ export function encodeSigners(
 ): Uint8Array {
   const hash = hashHeader(header, suite)
   const found = new Map<number, Uint8Array>()
-  for (const { signature } of signatures) {
+  for (const one of signatures) {
+    const signature = bytesArgument(one.signature, 'signature')
     const key = suite.recover(signature, hash)
     const index = key === undefined ? -1 : header.sealerList.indexOf(toHex(key))
     if (index >= 0) found.set(index, signature)

@@ -11,6 +11,7 @@ import {
   systemTimers,
   type Timers,
 } from '@bcos-ts/common'
+import { integerArgument } from '@bcos-ts/common/internal'
 import { ChainPort, type RelayChain } from './chain-port.ts'
 import { type EthereumChain, EthereumPort } from './ethereum/ethereum-port.ts'
 import { refresh } from './follow.ts'
@@ -66,10 +67,10 @@ export class Relay {
       ...init.chains.map((chain) => new ChainPort(chain)),
       ...(init.ethereumChains ?? []).map((chain) => new EthereumPort(chain, init.timers)),
     ]
-    this.#chains = init.chains
-    this.#ethereumChains = init.ethereumChains ?? []
+    this.#chains = [...init.chains]
+    this.#ethereumChains = [...(init.ethereumChains ?? [])]
     this.#clock = init.clock ?? systemClock
-    this.#pollMs = init.pollMs ?? POLL_MS
+    this.#pollMs = integerArgument(Math.ceil(init.pollMs ?? POLL_MS), 'pollMs', 0, 2 ** 31 - 1)
     this.#logger = init.logger ?? silentLogger
     this.#metrics = init.metrics ?? noMetrics
     this.#timers = init.timers ?? systemTimers

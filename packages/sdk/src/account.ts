@@ -1,4 +1,5 @@
 import { bareHex, fromHex, type RandomSource, systemRandom, toHex } from '@bcos-ts/common'
+import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
 import {
   type CryptoSuite,
   guomiSuite,
@@ -52,7 +53,9 @@ export function accountOf(
   secretKey: string | Uint8Array,
   suite: CryptoSuite,
 ): Account & WithAddress0x {
-  const keys: KeyPair = suite.keyPair(typeof secretKey === 'string' ? keyOf(secretKey) : secretKey)
+  const keys: KeyPair = suite.keyPair(
+    typeof secretKey === 'string' ? keyOf(secretKey) : copyOfArgument(secretKey, 'secretKey'),
+  )
   return {
     ...addressesOf(keys.publicKey, suite),
     publicKey: keys.publicKey,
@@ -81,7 +84,7 @@ export function accountOfSigner(
   signer: Signer,
   suite: CryptoSuite,
 ): SigningAccount & WithAddress0x {
-  const { publicKey } = signer
+  const publicKey = copyOfArgument(signer.publicKey, 'the public key of the signer', 64)
   return {
     ...addressesOf(publicKey, suite),
     publicKey,
@@ -111,6 +114,7 @@ export function accountFromPem(pem: string, password?: string): Account & WithAd
 
 /** The account of a PKCS#12 file. Throws `CRYPTO_WRONG_PASSWORD`, `CRYPTO_INVALID_DER`, `CRYPTO_UNSUPPORTED`. */
 export function accountFromPkcs12(bytes: Uint8Array, password: string): Account & WithAddress0x {
+  bytes = bytesArgument(bytes, 'bytes')
   return accountOfKey(decodePkcs12(bytes, password).key)
 }
 
@@ -132,6 +136,7 @@ export function accountFromFile(
   bytes: Uint8Array,
   { password, suite = standardSuite }: AccountFileOptions = {},
 ): Account & WithAddress0x {
+  bytes = bytesArgument(bytes, 'bytes')
   return accountOfKey(openKeyFile(bytes, { curve: curveOf(suite.name) }).open(password))
 }
 

@@ -11,7 +11,7 @@ export interface WithAddress0x {
  * Converts an address to the form of {@link WithAddress0x.address0x}, for example text that a user has typed. Throws `PROTOCOL_INVALID_ABI`.
  */
 export function addressOf(owner: string | { readonly address: string }): `0x${string}` {
-  const digits = bareHex(typeof owner === 'string' ? owner : owner.address)
+  const digits = bareHex(typeof owner === 'string' ? owner : owner?.address)
   if (!/^[0-9a-f]{40}$/.test(digits)) {
     throw new InvalidAbiError(
       'address',

@@ -3,6 +3,7 @@
  * @module
  */
 import { fromHex } from '@bcos-ts/common'
+import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
 import type { CompiledContract, LibraryLink } from '@bcos-ts/sdk'
 import type { ContractOutput } from './output.ts'
 
@@ -33,9 +34,14 @@ export function linkCode(
   { code, libraries = [] }: CompiledContract,
   addresses: readonly Uint8Array[],
 ): Uint8Array {
-  const linked = code.slice()
-  for (const [index, { positions }] of libraries.entries()) {
-    for (const position of positions) linked.set(addresses[index] ?? [], position)
+  const linked = copyOfArgument(code, 'code')
+  for (const [index, { library, positions }] of libraries.entries()) {
+    const address = bytesArgument(
+      addresses[index],
+      `the address of ${library.name}`,
+      ADDRESS_DIGITS / 2,
+    )
+    for (const position of positions) linked.set(address, position)
   }
   return linked
 }

@@ -3,6 +3,7 @@
  * @module
  */
 import { bareHex, recordOf, toHex } from '@bcos-ts/common'
+import { copyOfArgument } from '@bcos-ts/common/internal'
 import type { SuiteName } from '@bcos-ts/crypto'
 import type { AnyAbi } from '@bcos-ts/sdk'
 import { compareAbi } from './compare-abi.ts'
@@ -80,11 +81,14 @@ interface Output {
 const REASON_MAX = 2000
 
 /** Verifies with a function that runs the compilers, and throws only its errors. */
-export function verifyWith(
+export async function verifyWith(
   request: VerifyRequest,
   run: (run: CompilerRun) => Promise<string>,
 ): Promise<Verification> {
-  return runSteps(verifySteps(request), run)
+  const code = copyOfArgument(request.code, 'code')
+  const creationInput =
+    request.creationInput && copyOfArgument(request.creationInput, 'creationInput')
+  return runSteps(verifySteps({ ...request, code, creationInput }), run)
 }
 
 function* verifySteps(request: VerifyRequest): Generator<CompilerRun, Verification, string> {

@@ -124,6 +124,7 @@ async function deploymentFields(
 
 function beginsWith(input: Uint8Array, compiled: CompiledContract): boolean {
   const { code, libraries = [] } = compiled
+  if (input.length < code.length) return false
   const addresses = libraries.map(({ positions: [first = 0] }) =>
     input.slice(first, first + ADDRESS_BYTES),
   )

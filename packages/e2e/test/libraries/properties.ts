@@ -2,6 +2,7 @@
  * What holds for every public function that takes bytes.
  * @module
  */
+import { Buffer } from 'node:buffer'
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual, types } from 'node:util'
 import { runInNewContext } from 'node:vm'

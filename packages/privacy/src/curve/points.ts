@@ -3,6 +3,7 @@
  * @module
  */
 import { bigIntToBytes, bytesToBigInt, equalBytes, type RandomSource } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { invertCt } from '@noble/curves/abstract/modular.js'
 import type { WeierstrassPoint } from '@noble/curves/abstract/weierstrass.js'
 import { secp256k1, secp256k1_hasher } from '@noble/curves/secp256k1.js'
@@ -26,6 +27,7 @@ export function pointBytes(point: CurvePoint): Uint8Array {
 
 /** `undefined` for bytes that are no point. Infinity is a point. */
 export function readPoint(bytes: Uint8Array): CurvePoint | undefined {
+  bytes = bytesArgument(bytes, 'bytes')
   if (bytes.length !== POINT_BYTES) return undefined
   if (equalBytes(bytes, INFINITY)) return ZERO
   try {

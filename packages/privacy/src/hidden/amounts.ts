@@ -4,6 +4,7 @@
  * @module
  */
 import { concatBytes } from '@bcos-ts/common'
+import { bytesArgument, integerArgument } from '@bcos-ts/common/internal'
 import {
   type CurvePoint,
   INFINITY,
@@ -41,6 +42,8 @@ export function publicCredit(amount: bigint): Uint8Array {
 
 /** Adds balances, or credits, point by point. `undefined` for anything else. */
 export function addEncrypted(first: Uint8Array, second: Uint8Array): Uint8Array | undefined {
+  first = bytesArgument(first, 'first')
+  second = bytesArgument(second, 'second')
   if (first.length !== second.length) return undefined
   const [a, b] = [readPoints(first), readPoints(second)]
   return a && b && sumsOf(a, b)
@@ -48,6 +51,8 @@ export function addEncrypted(first: Uint8Array, second: Uint8Array): Uint8Array 
 
 /** The balance with the credit. `undefined` for anything else. */
 export function addCredit(balance: Uint8Array, credit: Uint8Array): Uint8Array | undefined {
+  balance = bytesArgument(balance, 'balance')
+  credit = bytesArgument(credit, 'credit')
   if (balance.length !== BALANCE_BYTES) return undefined
   const [before, added] = [readPoints(balance), wholeOf(credit)]
   return before && added && sumsOf(before, added)
@@ -67,6 +72,7 @@ export function wholeOf(credit: Uint8Array): readonly CurvePoint[] | undefined {
 
 /** The sender's balance after a transfer. */
 export function balanceAfter(statement: Uint8Array): Uint8Array {
+  statement = bytesArgument(statement, 'statement')
   const before = readPoints(pointsOf(statement, AT.balance, 2))
   if (before?.length !== 2) return NO_BALANCE
   const taken = wholeOf(halvesOf(statement, AT.senderHandle))
@@ -75,6 +81,7 @@ export function balanceAfter(statement: Uint8Array): Uint8Array {
 
 /** What a transfer gives to the receiver. */
 export function creditOf(statement: Uint8Array): Uint8Array {
+  statement = bytesArgument(statement, 'statement')
   return halvesOf(statement, AT.receiverHandle)
 }
 
@@ -109,6 +116,7 @@ function valuesOf(
 }
 
 export function readPoints(bytes: Uint8Array): readonly CurvePoint[] | undefined {
+  bytes = bytesArgument(bytes, 'bytes')
   if (bytes.length % POINT_BYTES !== 0) return undefined
   const points: CurvePoint[] = []
   for (let at = 0; at < bytes.length; at += POINT_BYTES) {
@@ -144,6 +152,8 @@ export function readBalance(
   viewingKey: Uint8Array,
   from: bigint = 0n,
 ): bigint | undefined {
+  balance = bytesArgument(balance, 'balance')
+  viewingKey = bytesArgument(viewingKey, 'viewingKey')
   const [value] = (balance.length === BALANCE_BYTES && valuesOf(balance, viewingKey)) || []
   const above = value && findAmount(value.subtract(times(VALUE, from)), BALANCE_RANGE)
   return above === undefined ? undefined : from + BigInt(above)
@@ -158,9 +168,11 @@ export function readCredit(
   viewingKey: Uint8Array,
   payments = 1,
 ): bigint | undefined {
+  credit = bytesArgument(credit, 'credit')
+  viewingKey = bytesArgument(viewingKey, 'viewingKey')
   const [low, high] = (credit.length === CREDIT_BYTES && valuesOf(credit, viewingKey)) || []
   const find = (half: CurvePoint | undefined): number | undefined =>
-    half && findAmount(half, LIMB_SIZE * payments)
+    half && findAmount(half, LIMB_SIZE * integerArgument(payments, 'payments'))
   const ofHigh = find(high)
   const ofLow = ofHigh === undefined ? undefined : find(low)
   return ofLow === undefined || ofHigh === undefined

@@ -1,4 +1,5 @@
 import { bytesToBigInt, concatBytes, equalBytes, fromHex, fromUtf8, to0x } from '@bcos-ts/common'
+import { bytesArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { POINT_BYTES } from '../curve/points.ts'
@@ -33,6 +34,9 @@ export function readHiddenPayment(
   data: Uint8Array,
   { viewingKey, as, suite, asset: wanted }: PaymentAccess,
 ): HiddenPayment | undefined {
+  data = bytesArgument(data, 'data')
+  if (!Object.hasOwn(HANDLES, as))
+    throw new InvalidArgumentError('as', 'must be auditor, receiver or sender')
   if (!equalBytes(data.subarray(0, 4), selectorOf(TRANSFER, suite))) return undefined
   const values = data.subarray(4)
   const word = (index: number): Uint8Array => values.subarray(WORD * index, WORD * (index + 1))

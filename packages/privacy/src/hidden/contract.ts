@@ -3,6 +3,7 @@
  * @module
  */
 import { fromHex, isBcosError } from '@bcos-ts/common'
+import { copyOfArgument } from '@bcos-ts/common/internal'
 import type { AbiItem, AbiValue, DecodedAbiValue } from '@bcos-ts/protocol/abi'
 import { HIDDEN_ASSET_ADDRESS as ADDRESS } from '@bcos-ts/protocol/internal'
 import { InvalidPrivacyInputError, OldHiddenRulesError } from '../errors.ts'
@@ -74,6 +75,7 @@ export async function createHiddenAsset<TResult>(
   asset: string,
   auditor: Uint8Array = new Uint8Array(0),
 ): Promise<TResult> {
+  if (typeof auditor !== 'string') auditor = copyOfArgument(auditor, 'auditor')
   return writeV2(contract, { signature: 'createAssetV2(string,bytes)', values: [asset, auditor] })
 }
 

@@ -3,6 +3,7 @@
  * @module
  */
 import { equalBytes, type RandomSource, systemRandom } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import {
   BASE,
   pointBytes,
@@ -35,6 +36,7 @@ export function createHiddenInvoice(
 
 /** Throws `PRIVACY_INVALID_INPUT`. A payment with other numbers would arrive, but not count for the invoice. */
 export function assertInvoice({ id, amount, secret }: HiddenInvoice): void {
+  secret = bytesArgument(secret, 'secret')
   if (secret.length === SCALAR_BYTES && equalBytes(idOf(amount, secret), id)) return
   throw new InvalidPrivacyInputError('invoice', 'its amount and secret do not give its id')
 }

@@ -1,4 +1,5 @@
 import { bytesToBigInt, type RandomSource, systemRandom } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import {
   BASE,
   ORDER,
@@ -22,6 +23,7 @@ export function publicViewingKey(viewingKey: Uint8Array): Uint8Array {
 
 /** Throws `PRIVACY_INVALID_INPUT`. */
 export function secretOf(viewingKey: Uint8Array): bigint {
+  viewingKey = bytesArgument(viewingKey, 'viewingKey')
   const secret = bytesToBigInt(viewingKey)
   if (viewingKey.length === SCALAR_BYTES && secret > 0n && secret < ORDER) return secret
   throw new InvalidPrivacyInputError('viewing key', 'it is not a private key of 32 bytes')

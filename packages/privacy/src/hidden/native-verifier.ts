@@ -16,7 +16,7 @@ export interface RingSignatureClaim {
   readonly signature: Uint8Array
 }
 
-/** What the native contracts 0x4001 and 0x4002 compute. No function throws because of its input. */
+/** What the native contracts 0x4001 and 0x4002 compute. No function throws because of the content of its bytes. */
 export interface HiddenTransferVerifier {
   readonly settlement?: SettlementVerifier
   readonly noAuditor: Uint8Array

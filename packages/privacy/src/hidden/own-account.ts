@@ -11,6 +11,7 @@ import {
   fromHex,
   utf8,
 } from '@bcos-ts/common'
+import { copyOfArgument } from '@bcos-ts/common/internal'
 import { keccak256 } from '@bcos-ts/crypto/keccak256'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
 import { InvalidPrivacyInputError, UnknownBalanceError } from '../errors.ts'
@@ -63,7 +64,7 @@ export class OwnAccount<TResult = unknown> {
   constructor({ contract, asset, viewingKey, proofs }: HiddenWalletInit<TResult>) {
     this.contract = contract
     this.asset = asset
-    this.viewingKey = viewingKey
+    this.viewingKey = copyOfArgument(viewingKey, 'viewingKey')
     this.#proofs = proofs ?? new TransferProofs()
   }
 

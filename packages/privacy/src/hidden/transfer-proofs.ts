@@ -1,4 +1,5 @@
 import { type RandomSource, systemRandom } from '@bcos-ts/common'
+import { bytesArgument, copyOfArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
 import type { PointSums } from '@bcos-ts/crypto/point-sums'
 import { ownPointSums } from '../curve/engine.ts'
 import { readGenerators } from './generators.ts'
@@ -21,7 +22,18 @@ export class TransferProofs {
 
   /** Throws `PRIVACY_INVALID_INPUT` when the balance does not cover the amount, or a key is unusable. */
   prove(order: TransferOrder, random: RandomSource = systemRandom): TransferClaim {
-    return proveTransfer(this.#sums(), order, random)
+    const { blinding } = order
+    if (blinding !== undefined) bytesArgument(blinding, 'blinding', 32)
+    if (typeof order.amount !== 'bigint' || typeof order.balanceAmount !== 'bigint')
+      throw new InvalidArgumentError('amount and balanceAmount', 'must be bigints, such as 5n')
+    const checked = {
+      ...order,
+      context: copyOfArgument(order.context, 'context'),
+      receiver: bytesArgument(order.receiver, 'receiver'),
+      auditor: bytesArgument(order.auditor, 'auditor'),
+      balance: bytesArgument(order.balance, 'balance'),
+    }
+    return proveTransfer(this.#sums(), checked, random)
   }
 
   /** `false` for any other bytes. */

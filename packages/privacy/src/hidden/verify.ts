@@ -3,6 +3,7 @@
  * @module
  */
 import { concatBytes } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { PointSums } from '@bcos-ts/crypto/point-sums'
 import { invertAll, modulo, ORDER, scalarAt, scalarBytes } from '../curve/points.ts'
 import { Transcript } from '../curve/transcript.ts'
@@ -41,11 +42,14 @@ interface Challenges {
   readonly d: bigint
 }
 
-/** `sums` holds the generators. Never throws because of its input. */
+/** `sums` holds the generators. Never throws because of the content of the bytes. */
 export function isValidTransfer(
   sums: PointSums,
   { context, statement, proof }: TransferClaim,
 ): boolean {
+  context = bytesArgument(context, 'context')
+  statement = bytesArgument(statement, 'statement')
+  proof = bytesArgument(proof, 'proof')
   if (statement.length !== STATEMENT_BYTES || proof.length !== PROOF_BYTES) return false
   for (const key of [AT.sender, AT.receiver, AT.auditor]) {
     if (pointsOf(statement, key).every((byte) => byte === 0)) return false

@@ -2,6 +2,7 @@
  * Accounts of hidden assets, over a client of the native contract `HiddenAsset` (protocol/hidden-transfers §6).
  * @module
  */
+import { copyOfArgument, unsignedArgument } from '@bcos-ts/common/internal'
 import { UnknownBalanceError } from '../errors.ts'
 import { disclose, type HiddenDisclosure } from '../settlement/disclosure.ts'
 import { announceKey, recover, replaceKey, requestRecovery } from '../settlement/key-change.ts'
@@ -68,19 +69,16 @@ export class HiddenWallet<TResult = unknown> {
 
   /** Pays an account. Only sender, receiver and auditor can read the amount. `memo` is public and has 32 bytes. */
   async pay(to: string, amount: bigint, memo: Uint8Array = new Uint8Array(32)): Promise<TResult> {
-    return this.#transfer({ to, amount, memo })
+    return this.#transfer({ to, amount, memo: copyOfArgument(memo, 'memo', 32) })
   }
 
   /** Pays an invoice of `createHiddenInvoice`, once. From the next block on, `payerOf` of the contract names this account. */
   async payInvoice(to: string, invoice: HiddenInvoice): Promise<TResult> {
     assertInvoice(invoice)
+    const { amount, id, secret } = invoice
+    const order = { to, amount, memo: new Uint8Array(id), blinding: new Uint8Array(secret) }
     await assertVersion2(this.#own.contract, this.#own.asset)
-    return this.#transfer({
-      to,
-      amount: invoice.amount,
-      memo: invoice.id,
-      blinding: invoice.secret,
-    })
+    return this.#transfer(order)
   }
 
   /** Makes received payments available. Those that arrive in the meantime stay pending. */
@@ -116,6 +114,7 @@ export class HiddenWallet<TResult = unknown> {
    * 2^40 below it.
    */
   async restore(available: bigint): Promise<TResult> {
+    available = unsignedArgument(available, 'available')
     const { balance } = await this.#own.read()
     const amount = readBalance(balance, this.#own.viewingKey, available)
     if (amount === undefined) throw new UnknownBalanceError(this.#own.asset)
@@ -193,6 +192,7 @@ export class HiddenWallet<TResult = unknown> {
    * wallet with it afterwards. The account is paused between the two transactions: after a failure, call this again.
    */
   async replaceKey(newKey: Uint8Array): Promise<TResult> {
+    newKey = copyOfArgument(newKey, 'newKey')
     return replaceKey(this.#own, newKey)
   }
 
@@ -203,6 +203,7 @@ export class HiddenWallet<TResult = unknown> {
 
   /** Gives the account the key of this wallet, with the answer of the auditor. */
   async recover(answer: Uint8Array): Promise<TResult> {
+    answer = copyOfArgument(answer, 'answer')
     return recover(this.#own, answer)
   }
 

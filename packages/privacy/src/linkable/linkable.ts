@@ -4,6 +4,7 @@
  * @module
  */
 import { concatBytes, equalBytes, type RandomSource, systemRandom } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { POINT_SLOTS } from '@bcos-ts/crypto/point-sums'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
 import { ownPointSums } from '../curve/engine.ts'
@@ -53,8 +54,9 @@ export function signLinkable(
   secretKey: Uint8Array,
   random: RandomSource = systemRandom,
 ): LinkableSignature {
+  statement = checked(statement)
   const { ring, scope } = statement
-  const own = secp256k1.getPublicKey(secretKey)
+  const own = linkablePublicKey(secretKey)
   const position = ring.findIndex((key) => equalBytes(key, own))
   if (position < 0)
     throw new InvalidPrivacyInputError('secret key', 'its member is not in the ring')
@@ -89,6 +91,9 @@ export function verifyLinkable(
   statement: LinkableStatement,
   { tag, signature }: LinkableSignature,
 ): boolean {
+  statement = checked(statement)
+  tag = bytesArgument(tag, 'tag')
+  signature = bytesArgument(signature, 'signature')
   const { ring, scope } = statement
   if (ring.length === 0 || signature.length !== SCALAR_BYTES * (ring.length + 1)) return false
   if (![tag, ...ring].every(isFinite)) return false
@@ -111,7 +116,17 @@ export function verifyLinkable(
 
 /** The public key of a member, as a ring needs it. */
 export function linkablePublicKey(secretKey: Uint8Array): Uint8Array {
-  return secp256k1.getPublicKey(secretKey)
+  secretKey = bytesArgument(secretKey, 'secretKey')
+  if (secp256k1.utils.isValidSecretKey(secretKey)) return secp256k1.getPublicKey(secretKey)
+  throw new InvalidPrivacyInputError('secret key', 'it is not a private key of 32 bytes')
+}
+
+function checked({ message, scope, ring }: LinkableStatement): LinkableStatement {
+  return {
+    message: bytesArgument(message, 'message'),
+    scope: bytesArgument(scope, 'scope'),
+    ring: ring.map((key) => bytesArgument(key, 'each key of the ring')),
+  }
 }
 
 /** The next challenge from the two commitments of a member. */

@@ -19,6 +19,8 @@ export function encryptPaillier(
   publicKey: string,
   random: RandomSource = systemRandom,
 ): string {
+  if (typeof value !== 'bigint')
+    throw new InvalidPrivacyInputError('number', 'it is no bigint, such as 5n')
   const modulus = readPublicKey(publicKey)
   if (absolute(value) > largest(modulus)) {
     throw new InvalidPrivacyInputError('number', 'it has more than half of the bits of the key')

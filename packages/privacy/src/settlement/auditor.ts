@@ -3,6 +3,7 @@
  * @module
  */
 import { concatBytes, EMPTY_BYTES, equalBytes } from '@bcos-ts/common'
+import { copyOfArgument } from '@bcos-ts/common/internal'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { POINT_BYTES, SCALAR_BYTES } from '../curve/points.ts'
 import { InvalidPrivacyInputError } from '../errors.ts'
@@ -32,6 +33,8 @@ export async function createAuditorChange(
     readonly oldKey?: Uint8Array | undefined
   },
 ): Promise<Uint8Array> {
+  viewingKey = copyOfArgument(viewingKey, 'viewingKey')
+  if (oldKey !== undefined) oldKey = copyOfArgument(oldKey, 'oldKey')
   const { keyChanges } = await readStanding(contract, asset, ZERO_ADDRESS)
   const auditor = await readAuditor(contract, asset)
   if (oldKey !== undefined && !equalBytes(publicViewingKey(oldKey), auditor))
@@ -53,6 +56,7 @@ export async function replaceHiddenAuditor<TResult>(
   asset: string,
   change: Uint8Array,
 ): Promise<TResult> {
+  change = copyOfArgument(change, 'change')
   const scalars = (change.length - POINT_BYTES) / SCALAR_BYTES
   if (scalars !== 2 && scalars !== 4)
     throw new InvalidPrivacyInputError('change of the auditor', 'it has a wrong length')
@@ -75,6 +79,7 @@ export async function allowHiddenAuditor<TResult>(
   asset: string,
   auditor: Uint8Array,
 ): Promise<TResult> {
+  if (typeof auditor !== 'string') auditor = copyOfArgument(auditor, 'auditor')
   await assertSettlement(contract)
   return contract.write({ signature: 'allowAuditor(string,bytes)', values: [asset, auditor] })
 }

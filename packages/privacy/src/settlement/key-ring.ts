@@ -11,6 +11,7 @@ import {
   toHex,
   utf8,
 } from '@bcos-ts/common'
+import { copyOfArgument } from '@bcos-ts/common/internal'
 import { keccak256 } from '@bcos-ts/crypto/keccak256'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { BASE, modulo, pointBytes, readPoint, scalarBytes, times, ZERO } from '../curve/points.ts'
@@ -86,6 +87,7 @@ export async function earlierAuditorKeys(
   assets: Iterable<string>,
   viewingKey: Uint8Array,
 ): Promise<readonly Uint8Array[]> {
+  viewingKey = copyOfArgument(viewingKey, 'viewingKey')
   const keys: Uint8Array[] = []
   for (const asset of new Set(assets)) {
     const changes = await readKeyChanges(contract, { asset, owner: ZERO_ADDRESS })

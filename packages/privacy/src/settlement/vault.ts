@@ -3,6 +3,7 @@
  * @module
  */
 import { concatBytes, EMPTY_BYTES, isBcosError, textToBytes } from '@bcos-ts/common'
+import { copyOfArgument } from '@bcos-ts/common/internal'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
 import { InvalidPrivacyInputError } from '../errors.ts'
 import {
@@ -53,6 +54,7 @@ export async function createBackedAsset<TResult>(
   asset: string,
   { token, unit = 1n, auditor = EMPTY_BYTES }: BackedAssetInit,
 ): Promise<TResult> {
+  if (typeof auditor !== 'string') auditor = copyOfArgument(auditor, 'auditor')
   if (contract.deploy === undefined)
     throw new InvalidPrivacyInputError('contract', 'it lacks the method "deploy" of NativeContract')
   const values = [asset, auditor, addressOf(token), unit]

@@ -3,6 +3,7 @@
  * @module
  */
 import { bigIntToBytes, bytesToText, fromHex } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import {
   bn254Add,
   bn254Coordinates,
@@ -29,11 +30,13 @@ const PORTABLE: Bn254Contracts = { add: bn254Add, multiply: bn254Multiply, pairi
 /** For one thread of a node. The first call compiles WebAssembly, where the platform has it. */
 export function createBn254Contracts(): Bn254Contracts {
   let engine: Bn254Contracts | undefined
-  const contract = (name: keyof Bn254Contracts) => (input: Uint8Array) =>
-    unlessFull(
+  const contract = (name: keyof Bn254Contracts) => (given: Uint8Array) => {
+    const input = bytesArgument(given, 'input')
+    return unlessFull(
       () => (engine ??= createEngine())[name](input),
       () => PORTABLE[name](input),
     )
+  }
   return { add: contract('add'), multiply: contract('multiply'), pairing: contract('pairing') }
 }
 

@@ -1,4 +1,5 @@
 import { fromHex, type RandomSource, systemRandom, toHex, utf8 } from '@bcos-ts/common'
+import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
 import { standardSuite } from '@bcos-ts/crypto'
 import { PrivateTopic } from '@bcos-ts/protocol/channel'
 import type { PushTransport, TopicMessage } from '../transport.ts'
@@ -53,7 +54,7 @@ export class AmopClient {
    * Sends to one subscriber, which the nodes select, and returns its answer. Throws `SDK_AMOP_FAILED`: there is no
    * subscriber (100), no answer (102, 104), or the node limits its bandwidth (103).
    */
-  send(
+  async send(
     topic: string,
     payload: Uint8Array | string,
     { timeoutMs = TIMEOUT_MS_DEFAULT }: AmopSendOptions = {},
@@ -62,13 +63,13 @@ export class AmopClient {
   }
 
   /** Sends to all subscribers. Succeeds also without any. */
-  broadcast(topic: string, payload: Uint8Array | string): Promise<void> {
+  async broadcast(topic: string, payload: Uint8Array | string): Promise<void> {
     return this.#push.tell(topic, bytesOf(payload))
   }
 
   /** Subscribes to a private topic with a key that its publisher knows: 32 bytes, secp256k1 on every chain. */
   subscribePrivate(topic: string, secretKey: Uint8Array, handler: AmopHandler): () => void {
-    const keys = standardSuite.keyPair(secretKey)
+    const keys = standardSuite.keyPair(copyOfArgument(secretKey, 'secretKey'))
     const name = PrivateTopic.message + topic
     const suffix = toHex(this.#random.bytes(SUFFIX_BYTES))
     const stops = [
@@ -118,12 +119,13 @@ async function handle(topic: string, message: TopicMessage, handler: AmopHandler
 }
 
 function bytesOf(payload: Uint8Array | string): Uint8Array {
-  return typeof payload === 'string' ? utf8(payload) : payload
+  return typeof payload === 'string' ? utf8(payload) : copyOfArgument(payload, 'payload')
 }
 
 const POINT_BYTES = 64
 
 function keyText(key: Uint8Array | string): string {
-  const bytes = typeof key === 'string' ? fromHex(key) : key
-  return toHex(bytes.length === POINT_BYTES + 1 ? bytes.subarray(1) : bytes)
+  const bytes = typeof key === 'string' ? fromHex(key) : bytesArgument(key, 'each public key')
+  const point = bytes.length === POINT_BYTES + 1 ? bytes.subarray(1) : bytes
+  return toHex(bytesArgument(point, 'each public key', POINT_BYTES))
 }

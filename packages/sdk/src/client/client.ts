@@ -10,8 +10,9 @@ import {
   type Timers,
   to0x,
 } from '@bcos-ts/common'
+import { copyOfArgument } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import { type Address, decodeTransaction, type Transaction } from '@bcos-ts/protocol'
+import { type Address, Transaction } from '@bcos-ts/protocol'
 import type { SigningAccount } from '../account.ts'
 import { AmopClient } from '../amop/amop-client.ts'
 import type { AnyAbi } from '../contract/abi-types.ts'
@@ -190,6 +191,7 @@ export class Client extends GroupQueries {
 
   /** Adds nonce, limits, chain and group, and signs. Throws `SDK_OTHER_SUITE`. */
   async sign(account: SigningAccount, transaction: OutgoingTransaction): Promise<Transaction> {
+    const { to, data, extraData } = contentOf(transaction)
     const [suite, chainId, height] = await Promise.all([
       this.suite(),
       this.chainId(),
@@ -201,12 +203,12 @@ export class Client extends GroupQueries {
       gasPrice: GAS,
       gas: GAS,
       blockLimit: BigInt(height + BLOCK_LIMIT_AHEAD),
-      to: transaction.to === undefined ? undefined : bareHex(transaction.to),
       value: 0n,
-      data: transaction.data,
       chainId,
       groupId: BigInt(this.groupId),
-      extraData: transaction.extraData ?? NO_BYTES,
+      to,
+      data,
+      extraData,
     })
   }
 
@@ -240,8 +242,9 @@ export class Client extends GroupQueries {
     account: SigningAccount,
     transaction: OutgoingTransaction,
   ): Promise<TransactionReceipt> {
+    const content = contentOf(transaction)
     for (let count = 1; ; count++) {
-      const signed = await this.sign(account, transaction)
+      const signed = await this.sign(account, content)
       const signedAt = Number(signed.blockLimit) - BLOCK_LIMIT_AHEAD
       try {
         return await this.#submitter.transact(signed, { signedAt })
@@ -280,6 +283,7 @@ export class Client extends GroupQueries {
     raw: Uint8Array | string,
     transaction?: OutgoingTransaction,
   ): Promise<TransactionReceipt> {
+    const content = transaction && contentOf(transaction)
     const [old, suite] = [await this.#decode(raw), await this.suite()]
     const { nonce, blockLimit, gas, value, chainId, groupId } = old
     if (old.sender(suite) !== bareHex(account.address)) {
@@ -291,7 +295,7 @@ export class Client extends GroupQueries {
         `it is for chain ${chainId}, group ${groupId}`,
       )
     }
-    const { to, data, extraData = NO_BYTES } = transaction ?? old
+    const { to, data, extraData } = content ?? old
     const signed = await account.sign({
       nonce,
       // Pools refuse the hash of a dropped transaction. No group charges this field, so it makes the bytes differ.
@@ -299,7 +303,7 @@ export class Client extends GroupQueries {
       gas,
       // With a later limit, nodes could forget the nonce of the first one while the second is still valid.
       blockLimit,
-      to: to === undefined ? undefined : bareHex(to),
+      to,
       value: transaction === undefined ? value : 0n,
       data,
       chainId,
@@ -336,6 +340,7 @@ export class Client extends GroupQueries {
    * apply.
    */
   async call(from: Address, to: Address, data: Uint8Array): Promise<CallAnswer> {
+    data = copyOfArgument(data, 'data')
     const answer = await this.#call(from, to, data)
     const isEmpty = answer.status === 0 && answer.output.length === 0
     if (!isEmpty || !/^(?:0x)?0{40}$/.test(from)) return answer
@@ -401,8 +406,17 @@ export class Client extends GroupQueries {
   }
 
   async #decode(raw: Uint8Array | string): Promise<Transaction> {
-    const bytes = typeof raw === 'string' ? fromHex(raw) : raw
-    return decodeTransaction(bytes, await this.suite())
+    const bytes = typeof raw === 'string' ? fromHex(raw) : copyOfArgument(raw, 'raw')
+    return new Transaction(bytes, await this.suite())
+  }
+}
+
+/** Copies the content, because the caller may use its buffers again while the client waits for the node. */
+function contentOf({ to, data, extraData }: OutgoingTransaction) {
+  return {
+    ...(to !== undefined && { to: bareHex(to) }),
+    data: copyOfArgument(data, 'data'),
+    extraData: copyOfArgument(extraData ?? NO_BYTES, 'extraData'),
   }
 }
 

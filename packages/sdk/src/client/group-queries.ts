@@ -262,7 +262,7 @@ export class GroupQueries {
 }
 
 function named(block: BlockName, byNumber: string, byHash: string): [string, string] {
-  return typeof block === 'number' ? [byNumber, quantity(block)] : [byHash, hash0x(block)]
+  return typeof block === 'string' ? [byHash, hash0x(block)] : [byNumber, quantity(block)]
 }
 
 type Read<T> = (method: string, value: unknown) => T

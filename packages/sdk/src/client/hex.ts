@@ -1,9 +1,10 @@
 import { bareHex } from '@bcos-ts/common'
+import { textArgument, unsignedArgument } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 
 /** `0x` and the minimum number of digits. */
 export function quantity(value: number | bigint): string {
-  return `0x${value.toString(16)}`
+  return `0x${unsignedArgument(value, 'a block number or index').toString(16)}`
 }
 
 /** An address for requests. Accepts it with or without `0x`. */
@@ -13,5 +14,5 @@ export function address0x(address: Address): string {
 
 /** A hash for requests. */
 export function hash0x(hash: string): string {
-  return hash.startsWith('0x') ? hash : `0x${hash}`
+  return textArgument(hash, 'hash').startsWith('0x') ? hash : `0x${hash}`
 }

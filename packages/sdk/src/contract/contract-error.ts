@@ -1,4 +1,5 @@
 import { equalBytes, fromHex, isBcosError } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol'
 import {
   type AbiParameter,
@@ -36,6 +37,7 @@ export function decodeContractError(
   output: Uint8Array,
   suite: CryptoSuite,
 ): ContractError | undefined {
+  output = bytesArgument(output, 'output')
   return decode(abi, output, { suite, depth: 0 })
 }
 

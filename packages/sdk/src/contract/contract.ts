@@ -1,4 +1,5 @@
 import { bareHex, concatBytes, fromHex, isBcosError } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { type Address, type CryptoSuite, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import {
@@ -159,12 +160,12 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
   ): Promise<Contract<AnyAbi>> {
     const { client, account } = init
     if (account === undefined) throw new NoAccountError('deploy')
-    const isArtifact = typeof given === 'object' && 'abi' in given
+    const isArtifact = typeof given === 'object' && given !== null && 'abi' in given
     const abi = init.abi ?? (isArtifact ? given.abi : [])
     const code = isArtifact ? deployableCode(given, account.suite) : given
     const constructor = itemsOf(abi).find(({ type }) => type === 'constructor')
     const data = concatBytes(
-      typeof code === 'string' ? fromHex(code) : code,
+      typeof code === 'string' ? fromHex(code) : bytesArgument(code, 'code'),
       encodeArguments(constructor ?? { type: 'constructor' }, listOf(args)),
     )
     const published = publish && { extraData: publishedData(publish, abi) }
@@ -314,7 +315,11 @@ export class Contract<const TAbi extends AnyAbi = Abi> {
 
   async #call(name: string, args: readonly AbiArgument[]): Promise<readonly DecodedAbiValue[]> {
     const { client, account, abi } = this.#init
-    const { item, data } = this.#encode(name, args, account?.suite ?? (await client.suite()))
+    const item = functionNamed(abi, name, args.length)
+    // The caller may change its arguments while the client asks for the suite.
+    const encoded = encodeArguments(item, args)
+    const suite = account?.suite ?? (await client.suite())
+    const data = concatBytes(selectorOf(signatureOf(item), suite), encoded)
     const from = account?.address ?? ZERO_ADDRESS
     return this.#results(item, await client.read(from, this.address, data, abi))
   }

@@ -1,4 +1,5 @@
 import { equalBytes } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/protocol'
 import { decodeAbi, type DecodedAbiValue, selectorOf, signatureOf } from '@bcos-ts/protocol/abi'
 import { type AnyAbi, itemsOf } from './abi-types.ts'
@@ -26,6 +27,7 @@ export function decodeInput(
   input: Uint8Array,
   suite: CryptoSuite,
 ): DecodedInput | undefined {
+  input = bytesArgument(input, 'input')
   const selector = input.subarray(0, SELECTOR_BYTES)
   const item = itemsOf(abi).find(
     (one) => one.type === 'function' && equalBytes(selectorOf(signatureOf(one), suite), selector),

@@ -1,4 +1,5 @@
-import { assert, fromHex, to0x, utf8 } from '@bcos-ts/common'
+import { fromHex, to0x, utf8 } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { type CryptoSuite, InvalidAbiError } from '@bcos-ts/protocol'
 import { type AbiItem, type AbiParameter, signatureOf } from '@bcos-ts/protocol/abi'
 import type { AbiArgument } from './abi-types.ts'
@@ -51,7 +52,6 @@ function topicsOfValue(
   }
   const encoded = encodeArguments({ ...event, inputs: [input] }, [value])
   if (type !== 'string' && type !== 'bytes') return [to0x(encoded)]
-  if (value instanceof Uint8Array) return hashes(value)
-  assert(typeof value === 'string', 'the codec has accepted it')
+  if (typeof value !== 'string') return hashes(bytesArgument(value, name))
   return hashes(type === 'string' ? utf8(value) : fromHex(value))
 }

@@ -3,6 +3,12 @@
  * @module
  */
 import { fromUtf8, isBcosError } from '@bcos-ts/common'
+import {
+  integerArgument,
+  integerOf,
+  InvalidArgumentError,
+  textArgument,
+} from '@bcos-ts/common/internal'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { decodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { addressOf } from '../address.ts'
@@ -57,7 +63,10 @@ function textOf(output: Uint8Array): string {
 
 /** An amount in the smallest unit as whole tokens, without rounding: `1500000` with 6 decimals is `1.5`. */
 export function formatAmount(amount: bigint | string, decimals: number): string {
-  const text = String(amount)
+  decimals = integerArgument(decimals, 'decimals')
+  const text = integerOf(amount)?.toString()
+  if (text === undefined)
+    throw new InvalidArgumentError('amount', 'must be an integer in the smallest unit')
   if (text.startsWith('-')) return `-${formatAmount(text.slice(1), decimals)}`
   const digits = text.padStart(decimals + 1, '0')
   const point = digits.length - decimals
@@ -74,6 +83,8 @@ export function parseAmount(
   decimals: number,
   rounding: 'down' | 'up' = 'down',
 ): bigint | undefined {
+  textArgument(text, 'text')
+  decimals = integerArgument(decimals, 'decimals')
   const [, whole, fraction = ''] = AMOUNT.exec(text.normalize('NFKC').trim()) ?? []
   if (whole === undefined) return undefined
   const amount = BigInt(

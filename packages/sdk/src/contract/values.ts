@@ -101,6 +101,9 @@ function isList(argument: AbiArgument): argument is readonly AbiArgument[] {
 
 function isNamed(argument: AbiArgument): argument is { readonly [name: string]: AbiArgument } {
   return (
-    typeof argument === 'object' && !Array.isArray(argument) && !(argument instanceof Uint8Array)
+    typeof argument === 'object' &&
+    !Array.isArray(argument) &&
+    argument !== null &&
+    !ArrayBuffer.isView(argument)
   )
 }

@@ -3,6 +3,7 @@
  * @module
  */
 import { concatBytes, fromHex, systemRandom, to0x, utf8 } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import {
   decodeManifest,
   DOCUMENT_BYTES_MAX,
@@ -26,7 +27,7 @@ export interface DocumentSource {
 export interface DocumentContent {
   /** Up to 255 bytes, such as the name of a file. */
   readonly name: string
-  /** Up to 1 GiB. Text is sent as UTF-8. */
+  /** Up to 1 GiB. Text is sent as UTF-8. Bytes are not copied: leave them unchanged until the document is sent. */
   readonly content: string | Uint8Array | DocumentSource
   /** Called with numbers from 0 to 1. */
   readonly onProgress?: ((fraction: number) => void) | undefined
@@ -53,7 +54,7 @@ export class Upload {
     const { name, content } = document
     this.#client = client
     this.#document = document
-    this.#source = typeof content === 'string' ? utf8(content) : content
+    this.#source = sourceOf(content)
     this.size = 'size' in this.#source ? this.#source.size : this.#source.length
     if (!(this.size <= DOCUMENT_BYTES_MAX))
       throw new DocumentError('a document is text, a Uint8Array or a Blob of up to 1 GiB')
@@ -92,6 +93,12 @@ export class Upload {
     )
     return 'arrayBuffer' in piece ? new Uint8Array(await piece.arrayBuffer()) : piece
   }
+}
+
+function sourceOf(content: DocumentContent['content']): Uint8Array | DocumentSource {
+  if (typeof content === 'string') return utf8(content)
+  const members: object = Object(content)
+  return 'size' in members && 'slice' in members ? content : bytesArgument(content, 'content')
 }
 
 export async function openContent(

@@ -1,3 +1,4 @@
+import { InvalidArgumentError, typeNameOf } from '@bcos-ts/common/internal'
 import { resultCodeMessage } from '@bcos-ts/protocol'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import type { SigningAccount } from '../account.ts'
@@ -52,24 +53,24 @@ export class Tables {
   }
 
   /** Codes: -50000, -50100 unknown table; otherwise the number of rows. */
-  insert(name: string, key: string, row: TableRow): Promise<NativeResult> {
-    const values = [name, key, JSON.stringify(row), '']
+  async insert(name: string, key: string, row: TableRow): Promise<NativeResult> {
+    const values = [name, key, jsonOf(row), '']
     return this.#crud.write({ signature: 'insert(string,string,string,string)', values })
   }
 
   /** Codes: those of {@link insert}, -51502, -51503 the new values contain the key. */
-  update(
+  async update(
     name: string,
     key: string,
     row: TableRow,
     where: TableCondition = {},
   ): Promise<NativeResult> {
-    const values = [name, key, JSON.stringify(row), JSON.stringify(where), '']
+    const values = [name, key, jsonOf(row), conditionOfWrite(where), '']
     return this.#crud.write({ signature: 'update(string,string,string,string,string)', values })
   }
 
-  remove(name: string, key: string, where: TableCondition = {}): Promise<NativeResult> {
-    const values = [name, key, JSON.stringify(where), '']
+  async remove(name: string, key: string, where: TableCondition = {}): Promise<NativeResult> {
+    const values = [name, key, conditionOfWrite(where), '']
     return this.#crud.write({ signature: 'remove(string,string,string,string)', values })
   }
 
@@ -81,7 +82,7 @@ export class Tables {
     range?: RowRange,
   ): Promise<readonly TableRow[]> {
     const limit = range && { limit: { limit: `${range.offset ?? 0},${range.count}` } }
-    const values = [name, key, JSON.stringify({ ...where, ...limit }), '']
+    const values = [name, key, jsonOf({ ...where, ...limit }), '']
     const signature = 'select(string,string,string,string)'
     const output = await this.#crud.readOutput({ signature, values })
     if (output.length === WORD) {
@@ -103,4 +104,32 @@ export class Tables {
     if (keyField === '' || keyField === undefined) return undefined
     return { keyField: String(keyField), valueFields: String(valueFields).split(',') }
   }
+}
+
+/** JSON would write a Map as an empty object, and NaN as null. */
+function jsonOf(record: object): string {
+  return JSON.stringify(record, (name, value: unknown) => {
+    if (typeof value === 'bigint') return String(value)
+    if (
+      /^(?:Map|Set|Promise|function)$/.test(typeNameOf(value)) ||
+      (typeof value === 'number' && !Number.isFinite(value))
+    )
+      throw new InvalidArgumentError(
+        name || 'a row or condition',
+        'must consist of plain objects and text',
+      )
+    return value
+  })
+}
+
+/** JSON leaves out `undefined`, so that such a condition would change rows that it was meant to spare. */
+function conditionOfWrite(where: TableCondition): string {
+  for (const [field, comparisons] of Object.entries({ ...where })) {
+    if (Object.values({ ...comparisons }).every((value) => value === undefined))
+      throw new InvalidArgumentError(
+        `the condition for ${field}`,
+        "must have a comparison, such as { eq: '5' }",
+      )
+  }
+  return jsonOf(where)
 }

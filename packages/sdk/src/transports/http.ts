@@ -145,7 +145,8 @@ function failureOf(url: string, error: unknown): NoConnectionError {
 
 /** The cause of Node's `fetch failed`. */
 function causeOf(error: unknown): { readonly text: string; readonly code: unknown } {
-  const cause = error instanceof Error && error.cause !== undefined ? error.cause : error
+  // In Jest, the errors of Node.js are no instances of `Error`.
+  const cause: unknown = Object(error).cause ?? error
   const code = typeof cause === 'object' && cause !== null && 'code' in cause ? cause.code : ''
   return { text: messageOf(cause) || String(code), code }
 }

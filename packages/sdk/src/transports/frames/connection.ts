@@ -216,7 +216,7 @@ export class Connection {
 
   #onData(piece: Uint8Array): void {
     this.#lastHeardMs = this.#parts.clock.nowMs()
-    this.#decoder.push(piece)
+    this.#decoder.adopt(piece)
     try {
       for (let next = this.#decoder.next(); next !== undefined; next = this.#decoder.next()) {
         this.#onFrame(next)

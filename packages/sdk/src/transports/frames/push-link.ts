@@ -9,6 +9,7 @@ import {
   type Timers,
   utf8,
 } from '@bcos-ts/common'
+import { copyOfArgument } from '@bcos-ts/common/internal'
 import {
   AmopResult,
   type ChannelFrame,
@@ -130,6 +131,7 @@ export class PushLink implements Transport, PushTransport {
   }
 
   async ask(topic: string, payload: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
+    payload = copyOfArgument(payload, 'payload')
     checkTopic(topic)
     const connection = await this.#connected()
     const answer = await this.#askOver(connection, withTopic(topic, payload), { topic, timeoutMs })
@@ -138,6 +140,7 @@ export class PushLink implements Transport, PushTransport {
   }
 
   async tell(topic: string, payload: Uint8Array): Promise<void> {
+    payload = copyOfArgument(payload, 'payload')
     checkTopic(topic)
     const connection = await this.#connected()
     const data = withTopic(topic, payload)
