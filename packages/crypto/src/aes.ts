@@ -2,8 +2,9 @@
  * AES (FIPS 197) with keys of 16, 24 and 32 bytes, by @noble/ciphers.
  * @module
  */
+import { copyOfArgument } from '@bcos-ts/common/internal'
 import { cbc, ecb } from '@noble/ciphers/aes.js'
-import { assertChoice, copiedArgument } from './arguments.ts'
+import { assertChoice } from './arguments.ts'
 import { type BlockCipher, blockCipherOf, type CbcEngine, checkedCbc } from './cbc.ts'
 import { CipherError } from './errors.ts'
 
@@ -15,7 +16,7 @@ const KEY_LENGTHS = [16, 24, 32]
  * @deprecated It expands the key for each block. Use a mode of `@noble/ciphers`.
  */
 export function aes(key: Uint8Array): BlockCipher {
-  const kept = copiedArgument(key, 'key')
+  const kept = copyOfArgument(key, 'key')
   assertChoice(kept.length, 'the length of the key', KEY_LENGTHS)
   const cipher = () => ecb(kept, { disablePadding: true })
   return blockCipherOf(

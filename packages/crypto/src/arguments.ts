@@ -4,11 +4,6 @@
  */
 import { bytesArgument, InvalidArgumentError, typeNameOf } from '@bcos-ts/common/internal'
 
-/** Returns bytes that are kept after the call as a copy, so that the caller can reuse or wipe its own. */
-export function copiedArgument(value: unknown, argument: string, length?: number): Uint8Array {
-  return new Uint8Array(bytesArgument(value, argument, length))
-}
-
 /** Returns memory that a function writes to. An array is refused, because only its copy would get the result. */
 export function outputArgument(value: unknown, argument: string, least: number): Uint8Array {
   if (Array.isArray(value))
@@ -16,11 +11,6 @@ export function outputArgument(value: unknown, argument: string, least: number):
   const bytes = bytesArgument(value, argument)
   if (bytes.length >= least) return bytes
   throw sizeError(argument, `needs room for ${least} bytes, but has ${bytes.length}`)
-}
-
-export function textArgument(value: unknown, argument: string): string {
-  if (typeof value === 'string') return value
-  throw new InvalidArgumentError(argument, `must be a string, but its type is ${typeNameOf(value)}`)
 }
 
 export function assertChoice<T>(value: T, argument: string, choices: readonly T[]): void {

@@ -6,9 +6,9 @@
  * @module
  */
 import { concatBytes, fromHex, fromUtf8, isHex, toHex, utf8 } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { bytesArgument, textArgument } from '@bcos-ts/common/internal'
 import { portableAes256Cbc } from './aes.ts'
-import { assertChoice, textArgument } from './arguments.ts'
+import { assertChoice } from './arguments.ts'
 import type { CbcEngine } from './cbc.ts'
 import { fromBase64, toBase64 } from './der/pem.ts'
 import { CipherError } from './errors.ts'

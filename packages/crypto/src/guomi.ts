@@ -1,7 +1,6 @@
 import { concatBytes } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
 import { addressOf } from './address.ts'
-import { copiedArgument } from './arguments.ts'
 import type { HashEngine } from './hash.ts'
 import { digestArgument, publicKeyArgument } from './key-arguments.ts'
 import { hashMany, type KeysOf, recoverOneByOne, signersOf, verifyOneByOne } from './many.ts'
@@ -85,7 +84,7 @@ export function createGuomiSuite(engines: GuomiEngines): BatchSuite {
     signatureBytes,
     hash,
     keyPair(secretKey) {
-      secretKey = copiedArgument(secretKey, 'secretKey')
+      secretKey = copyOfArgument(secretKey, 'secretKey')
       assertSm2SecretKey(secretKey)
       return { secretKey, publicKey: sm2.publicKey(secretKey) }
     },

@@ -3,8 +3,7 @@
  * @module
  */
 import type { KeyPair } from '@bcos-ts/common/crypto'
-import { bytesArgument } from '@bcos-ts/common/internal'
-import { copiedArgument } from './arguments.ts'
+import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
 import { InvalidDigestError, InvalidKeyError } from './errors.ts'
 import { isScalarAt, ORDER } from './scalar-range.ts'
 
@@ -37,7 +36,7 @@ export function copyOfKeys<T extends KeyPair>(keys: T): T {
   if (!isHere || keys.token !== undefined) return keys
   return {
     ...keys,
-    secretKey: copiedArgument(keys.secretKey, 'secretKey'),
+    secretKey: copyOfArgument(keys.secretKey, 'secretKey'),
     publicKey: new Uint8Array(publicKeyArgument(keys.publicKey)),
   }
 }

@@ -3,8 +3,8 @@
  * @module
  */
 import { bytesToBigInt, type RandomSource, systemRandom } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
-import { assertChoice, assertCount, assertOptions, copiedArgument } from './arguments.ts'
+import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
+import { assertChoice, assertCount, assertOptions } from './arguments.ts'
 import { CipherError, InvalidKeyError } from './errors.ts'
 import { isPrivateKeyDer, sm2KeyPairOf, sm2PublicKeyOf } from './key-file/sm2-keys.ts'
 import {
@@ -66,7 +66,7 @@ export function ephemeralSm2Keys(
   { publicKey }: Pick<Sm2Multiplier, 'publicKey'> = portableSm2Multiplier,
 ): { readonly secretKey: Uint8Array; readonly publicKey: Uint8Array } {
   for (;;) {
-    const secretKey = copiedArgument(
+    const secretKey = copyOfArgument(
       random.bytes(SECRET_KEY_BYTES),
       'the result of random',
       SECRET_KEY_BYTES,

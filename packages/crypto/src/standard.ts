@@ -1,7 +1,6 @@
 import { equalBytes } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
 import { addressOf } from './address.ts'
-import { copiedArgument } from './arguments.ts'
 import type { HashEngine } from './hash.ts'
 import { keccak256 } from './keccak256.ts'
 import { hashMany, type KeysOf, recoverOneByOne, signersOf, verifyOneByOne } from './many.ts'
@@ -61,7 +60,7 @@ export function createStandardSuite(engines: StandardEngines): BatchSuite {
     signatureBytes,
     hash,
     keyPair(secretKey) {
-      secretKey = copiedArgument(secretKey, 'secretKey')
+      secretKey = copyOfArgument(secretKey, 'secretKey')
       return { secretKey, publicKey: ecdsa.publicKey(secretKey) }
     },
     sign: (digest, keys) => keys.token?.sign(digest) ?? ecdsa.sign(digest, keys.secretKey),

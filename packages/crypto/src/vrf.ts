@@ -18,10 +18,10 @@ import {
   toHex,
   utf8,
 } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { bytesArgument, textArgument } from '@bcos-ts/common/internal'
 import { ristretto255, ristretto255_hasher } from '@noble/curves/ed25519.js'
 import { sha3_512 } from '@noble/hashes/sha3.js'
-import { assertChoice, textArgument } from './arguments.ts'
+import { assertChoice } from './arguments.ts'
 import { keccak256 } from './keccak256.ts'
 
 type Point = InstanceType<typeof ristretto255.Point>

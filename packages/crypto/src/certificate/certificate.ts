@@ -4,8 +4,8 @@
  */
 import { toHex } from '@bcos-ts/common'
 import type { Certificate, CertificateKey } from '@bcos-ts/common/crypto'
+import { copyOfArgument } from '@bcos-ts/common/internal'
 import { nodeIdOf } from '../address.ts'
-import { copiedArgument } from '../arguments.ts'
 import { curveOfOid } from '../curve.ts'
 import { OID } from '../der/oid.ts'
 import { decodePem, encodePem } from '../der/pem.ts'
@@ -23,7 +23,7 @@ const CERTIFICATE_BYTES_MAX = 65_536
 
 /** Reads one certificate. Throws `CRYPTO_INVALID_DER`, `CRYPTO_INVALID_KEY` or `CRYPTO_UNSUPPORTED`. */
 export function parseCertificate(bytes: Uint8Array): Certificate {
-  bytes = copiedArgument(bytes, 'bytes')
+  bytes = copyOfArgument(bytes, 'bytes')
   const file = new DerReader(bytes, 'certificate')
   if (bytes.length > CERTIFICATE_BYTES_MAX) {
     file.fail(`${bytes.length} bytes, more than ${CERTIFICATE_BYTES_MAX}`)

@@ -3,8 +3,7 @@
  * @module
  */
 import { bytesToText, textToBytes } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
-import { textArgument } from '../arguments.ts'
+import { bytesArgument, textArgument } from '@bcos-ts/common/internal'
 import { InvalidPemError } from '../errors.ts'
 
 declare function atob(text: string): string

@@ -3,8 +3,7 @@
  * @module
  */
 import { concatBytes, equalBytes } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
-import { copiedArgument } from '../arguments.ts'
+import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
 import { type Curve, curveOid, publicKeyOf } from '../curve.ts'
 import { OID } from '../der/oid.ts'
 import { DerReader } from '../der/read.ts'
@@ -33,7 +32,7 @@ const UNCOMPRESSED: Uint8Array = /* @__PURE__ */ Uint8Array.of(4)
 
 /** The key pair of a secret key. Throws `CRYPTO_INVALID_KEY`. */
 export function ecKeyPair(curve: Curve, secretKey: Uint8Array): EcKeyPair {
-  secretKey = copiedArgument(secretKey, 'secretKey')
+  secretKey = copyOfArgument(secretKey, 'secretKey')
   return { curve, secretKey, publicKey: publicKeyOf(curve, secretKey) }
 }
 

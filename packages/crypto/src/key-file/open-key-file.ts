@@ -1,5 +1,5 @@
 import { fromHex, textOfFile } from '@bcos-ts/common'
-import { copiedArgument, textArgument } from '../arguments.ts'
+import { copyOfArgument, textArgument } from '@bcos-ts/common/internal'
 import type { Curve } from '../curve.ts'
 import { fromBase64 } from '../der/pem.ts'
 import { TAG } from '../der/tag.ts'
@@ -57,7 +57,7 @@ const JAVA_KEY_STORES: ReadonlySet<string> = new Set(['254,237,254,237', '206,20
  * cannot be read.
  */
 export function openKeyFile(bytes: Uint8Array, { curve }: KeyFileOptions = {}): KeyFile {
-  bytes = copiedArgument(bytes, 'bytes')
+  bytes = copyOfArgument(bytes, 'bytes')
   if (JAVA_KEY_STORES.has(bytes.subarray(0, 4).join())) {
     throw new UnsupportedError(
       'the kind of key file',

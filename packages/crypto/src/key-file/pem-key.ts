@@ -1,5 +1,5 @@
 import { type RandomSource, systemRandom } from '@bcos-ts/common'
-import { textArgument } from '../arguments.ts'
+import { textArgument } from '@bcos-ts/common/internal'
 import { decodePem, encodePem, type PemBlock } from '../der/pem.ts'
 import { octetString, sequence } from '../der/write.ts'
 import { InvalidPemError, isCryptoError, UnsupportedError, WrongPasswordError } from '../errors.ts'

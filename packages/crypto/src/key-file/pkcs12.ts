@@ -3,9 +3,8 @@
  * @module
  */
 import { concatBytes, equalBytes, type RandomSource, systemRandom } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { bytesArgument, textArgument } from '@bcos-ts/common/internal'
 import { sha1 } from '@noble/hashes/legacy.js'
-import { textArgument } from '../arguments.ts'
 import { OID } from '../der/oid.ts'
 import { DerReader } from '../der/read.ts'
 import { contextTag, implicitTag, TAG } from '../der/tag.ts'

@@ -3,8 +3,7 @@
  * @module
  */
 import { bytesToBigInt } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
-import { textArgument } from '../arguments.ts'
+import { bytesArgument, textArgument } from '@bcos-ts/common/internal'
 import { InvalidKeyError } from '../errors.ts'
 import { publicKeyArgument } from '../key-arguments.ts'
 import type { EcKeyPair } from '../key-file/ec-key.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import { type Clock, concatBytes, isBcosError, LruMap, systemClock } from '@bcos-ts/common'
-import { bytesArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
+import { copyOfArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
 import { TlsReader, uint, vector } from './wire.ts'
 
 /** Contains the secret of the session. */
@@ -18,19 +18,19 @@ export interface LinkSession {
   readonly certificates: readonly Uint8Array[]
 }
 
-const copyOf = (bytes: Uint8Array, argument: string): Uint8Array =>
-  new Uint8Array(bytesArgument(bytes, argument))
-
 /** Checks a session of the caller, who may wipe it afterwards. Throws `COMMON_INVALID_ARGUMENT`. */
 export function copyOfSession(session: LinkSession): LinkSession {
-  const [id, master] = [copyOf(session.id, 'session.id'), copyOf(session.master, 'session.master')]
+  const [id, master] = [
+    copyOfArgument(session.id, 'session.id'),
+    copyOfArgument(session.master, 'session.master'),
+  ]
   if (id.length > 255 || master.length > 255)
     throw new InvalidArgumentError('session', 'has an id or a secret of more than 255 bytes')
   return {
     ...session,
     id,
     master,
-    certificates: session.certificates.map((der) => copyOf(der, 'session.certificates')),
+    certificates: session.certificates.map((der) => copyOfArgument(der, 'session.certificates')),
   }
 }
 
@@ -97,7 +97,7 @@ export function encodeSession(session: LinkSession): Uint8Array {
 
 /** `undefined` for other bytes. */
 export function decodeSession(bytes: Uint8Array): LinkSession | undefined {
-  bytes = copyOf(bytes, 'session')
+  bytes = copyOfArgument(bytes, 'session')
   try {
     const reader = new TlsReader(bytes)
     const [version, suite] = [reader.uint(2), reader.uint(2)]
