@@ -54,6 +54,8 @@ describe('entries of the package', () => {
       'der/signature.ts',
       'error-guide.ts',
       'errors.ts',
+      'key-arguments.ts',
+      'scalar-range.ts',
       'signature-batch.ts',
       'sm2-curve.ts',
       'sm2-forms.ts',
