@@ -26,6 +26,7 @@ catalog:
   oxlint-tsgolint: 7.0.2007
   playwright-core: 1.64.1
   publint: 0.3.25
+  rolldown: 1.2.19
   tsx: 4.23.15
   turbo: 2.11.11
   typedoc: 0.28.20
@@ -67,6 +68,7 @@ catalog:
   secp256k1: 5.0.2
   semver: 7.7.3
   sm-crypto: 0.5.8
+  sm-crypto-v2: 1.15.1
   snappyjs: 0.7.0
   solc: 0.6.10
   # The compilers of contracts with an older pragma; other names, so that they can stand side by side.

@@ -1,4 +1,5 @@
 import { equalBytes } from '@bcos-ts/common'
+import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
 import { addressOf } from './address.ts'
 import type { HashEngine } from './hash.ts'
 import { keccak256 } from './keccak256.ts'
@@ -33,6 +34,7 @@ function verifyWith(
   known: EcdsaKnownSigners | undefined,
 ): CryptoSuite['verify'] {
   return (signature, digest, publicKey) => {
+    publicKey = bytesArgument(publicKey, 'publicKey')
     const answer = known?.verifyKnown(signature, digest, publicKey)
     if (answer !== undefined) return answer
     const signer = recover(signature, digest)
@@ -46,7 +48,8 @@ function verifyWith(
 export function createStandardSuite(engines: StandardEngines): BatchSuite {
   const { hash } = engines.keccak256
   const { ecdsa, verifier = ecdsa, knownSigners, batches } = engines
-  const recover: CryptoSuite['recover'] = (signature, digest) => verifier.recover(signature, digest)
+  const recover: CryptoSuite['recover'] = (signature, digest) =>
+    verifier.recover(bytesArgument(signature, 'signature'), bytesArgument(digest, 'digest'))
   const verify = verifyWith({ recover }, knownSigners)
   const keysOf: KeysOf =
     verifier.recoverMany?.bind(verifier) ?? recoverOneByOne(ECDSA_SIGNATURE_BYTES, recover)
@@ -56,7 +59,10 @@ export function createStandardSuite(engines: StandardEngines): BatchSuite {
     name: 'standard',
     signatureBytes,
     hash,
-    keyPair: (secretKey) => ({ secretKey, publicKey: ecdsa.publicKey(secretKey) }),
+    keyPair(secretKey) {
+      secretKey = copyOfArgument(secretKey, 'secretKey')
+      return { secretKey, publicKey: ecdsa.publicKey(secretKey) }
+    },
     sign: (digest, keys) => keys.token?.sign(digest) ?? ecdsa.sign(digest, keys.secretKey),
     verify,
     recover,
