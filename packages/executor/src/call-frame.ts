@@ -259,10 +259,10 @@ export class CallFrames implements VmHost {
     const { accounts, tables } = this.#world
     const refused = this.#refusedCreation(message)
     if (refused !== undefined) {
-      this.substate.hasUndoneWrites ||= tables.savepoint() > 0
+      const before = tables.savepoint()
       // C++ nodes revert to the start of the transaction here, and not of this frame (protocol/contract-creation §2).
-
       tables.rollback(0)
+      this.substate.noteRollback(before, tables.savepoint())
       this.#hasRefusedCreation = true
       return refused
     }

@@ -24,6 +24,8 @@ export class Substate {
   #notes: ExecutionNote[] | undefined
   readonly #destroyed: Address[] = []
   #refund = 0
+  /** The savepoint at the start of the transaction, once a refused creation has returned to it. */
+  #start = 0
 
   get refund(): number {
     return this.#refund
@@ -49,6 +51,12 @@ export class Substate {
     this.#destroyed.push(address)
   }
 
+  /** A refused creation has rolled the tables back from one savepoint to the start of the transaction. */
+  noteRollback(from: number, start: number): void {
+    this.hasUndoneWrites ||= from > start
+    this.#start = start
+  }
+
   mark(savepoint: number): Mark {
     const notes = this.#notes?.length ?? 0
     return {
@@ -62,7 +70,7 @@ export class Substate {
   }
 
   undoTo(mark: Mark): void {
-    if (mark.savepoint === 0) this.hasUndoneWrites = mark.hasUndoneWrites
+    if (mark.savepoint === this.#start) this.hasUndoneWrites = mark.hasUndoneWrites
     this.logs.length = mark.logs
     if (this.#notes !== undefined) this.#notes.length = mark.notes
     this.#destroyed.length = mark.destroyed

@@ -12,10 +12,11 @@ import {
 import { assertField, assertPlace } from './byte-text.ts'
 import { type Cell, type TableShape, Use } from './cell.ts'
 import type { ChangeLog } from './change-log.ts'
-import { KeyMatcher, type Matcher, TableCondition } from './condition.ts'
+import { KeyMatcher, type Matcher, type TableCondition } from './condition.ts'
 import type { EditableTable, WriteOptions } from './editable-tables.ts'
 import { UndeclaredFieldError } from './errors.ts'
 import { capacityOf, IMPLICIT_FIELDS, isOrdinaryField, Row } from './row.ts'
+import { asCondition, asRow, assertWriteOptions } from './table-arguments.ts'
 import { TableCells } from './table-cells.ts'
 
 export interface BlockTableInit {
@@ -95,6 +96,7 @@ export class BlockTable implements EditableTable {
   }
 
   updateField(key: ByteText, field: string, value: ByteText, writer?: Writer): number {
+    this.#log.assertUnfinished()
     assertField(value, field)
     if (!this.isAuthorized(writer)) return NOT_AUTHORIZED
     const cell = field === this.cells.shape.valueField ? this.#selectPlain(key) : undefined
@@ -130,6 +132,7 @@ export class BlockTable implements EditableTable {
   }
 
   insert(key: ByteText, entry: Entry, writer?: Writer): number {
+    this.#log.assertUnfinished()
     if (!this.isAuthorized(writer)) return NOT_AUTHORIZED
     assertPlace(this.name, key)
     const row = asRow(entry)
@@ -145,6 +148,8 @@ export class BlockTable implements EditableTable {
   }
 
   update(key: ByteText, values: Entry, write: WriteOptions = {}): number {
+    this.#log.assertUnfinished()
+    assertWriteOptions(write)
     if (!this.isAuthorized(write.writer)) return NOT_AUTHORIZED
     const source = asRow(values)
     this.#checkFields(source)
@@ -166,6 +171,8 @@ export class BlockTable implements EditableTable {
   }
 
   remove(key: ByteText, write: WriteOptions = {}): number {
+    this.#log.assertUnfinished()
+    assertWriteOptions(write)
     if (!this.isAuthorized(write.writer)) return NOT_AUTHORIZED
     const rows = this.#select(key, write.condition)
     for (const row of rows) {
@@ -321,8 +328,9 @@ export class BlockTable implements EditableTable {
     this.#log.touches?.read(this.name, key)
     const cell = this.cells.asRows(key)
     this.#log.used(cell, Use.read)
-    const committed = this.#rowsBefore(cell)
     const added = this.newRows.get(key)
+    const stored = this.#rowsBefore(cell)
+    const committed = this.#log.isFinished ? withoutAdded(stored, added) : stored
     if (this.#log.meter !== undefined) this.#report(key, condition, committed, added)
     const only = condition === undefined && added === undefined && this.#onlyRow(key, committed)
     return only || this.#selectAmong(key, condition, committed, added)
@@ -440,16 +448,12 @@ function shapeOf({ name, keyField, valueFields, isHashed }: BlockTableInit): Tab
   return { name, keyField, valueField: isPlain ? field : undefined }
 }
 
+/** After the commit, the storage has the new rows of the block too, and they must not be found twice. */
+function withoutAdded(stored: readonly StoredRow[], added: readonly Row[] = NO_ROWS) {
+  const ids = new Set(added.map((row) => row.committedId))
+  return stored.filter(({ id }) => !ids.has(id))
+}
+
 function ascending(ids: ReadonlySet<number>): readonly number[] {
   return ids.size < 2 ? [...ids] : [...ids].toSorted((a, b) => a - b)
-}
-
-function asRow(entry: Entry): Row {
-  if (entry instanceof Row) return entry
-  throw new TypeError('an entry comes from newEntry or select of the same tables')
-}
-
-function asCondition(condition: Condition): TableCondition {
-  if (condition instanceof TableCondition) return condition
-  throw new TypeError('a condition comes from newCondition of the same tables')
 }

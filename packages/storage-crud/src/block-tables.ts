@@ -1,4 +1,5 @@
 import { type ByteText, InvariantViolation, isBcosError, messageOf } from '@bcos-ts/common'
+import { InvalidArgumentError } from '@bcos-ts/common/internal'
 import {
   type Address,
   DEFAULT_RULES,
@@ -31,7 +32,7 @@ import { withLentCells } from './cell-cache.ts'
 import { ChangeLog } from './change-log.ts'
 import { TableCondition } from './condition.ts'
 import type { EditableTable, EditableTables, NewTable } from './editable-tables.ts'
-import { StorageReadError } from './errors.ts'
+import { BlockGapError, StorageReadError } from './errors.ts'
 import { Row } from './row.ts'
 import { type Hash, hashedRowsOf, hashTables, rootOf } from './state-hash.ts'
 import { TableCopies } from './table-copies.ts'
@@ -60,6 +61,9 @@ interface NextBlockInit extends Omit<BlockTablesInit, 'parentNumber'> {
 export function createBlockTables(init: BlockTablesInit | NextBlockInit): EditableTables {
   const parentNumber =
     init.parentNumber === undefined ? (init.storage.committedBlock() ?? -1) : init.parentNumber
+  if (!Number.isSafeInteger(parentNumber)) {
+    throw new InvalidArgumentError('parentNumber', 'must be a whole number')
+  }
   const { storage, cells } = init
   if (cells === undefined) return new BlockTables({ ...init, parentNumber })
   const view = { select: storage.select.bind(storage), committedBlock: () => parentNumber }
@@ -69,7 +73,10 @@ export function createBlockTables(init: BlockTablesInit | NextBlockInit): Editab
 class BlockTables implements EditableTables {
   readonly parentNumber: number
   readonly accountGas: Map<Address, bigint> = new Map()
-  readonly #storage: Pick<TableStorage, 'select' | 'takesDeltas' | 'takesChanges'>
+  readonly #storage: Pick<TableStorage, 'select' | 'takesDeltas' | 'takesChanges'> &
+    Partial<Pick<TableStorage, 'committedBlock'>>
+  /** The last block of the storage at the first read, if the storage tells it. */
+  #readAt: number | undefined
   readonly #cache: CellSource | undefined
   readonly #hash: Hash
   readonly #rules: VersionRules
@@ -105,6 +112,7 @@ class BlockTables implements EditableTables {
   }
 
   create(definition: NewTable, writer?: Writer): number {
+    this.#log.assertUnfinished()
     assertPlace(definition.name, '')
     const catalogue = this.#system(SystemTableName.tables)
     if (catalogue.select(definition.name).length > 0) return TABLE_EXISTS
@@ -112,7 +120,7 @@ class BlockTables implements EditableTables {
     row.set('table_name', definition.name)
     row.set('key_field', definition.keyField)
     const { valueFields } = definition
-    row.set('value_field', typeof valueFields === 'string' ? valueFields : valueFields.join(','))
+    row.set('value_field', fieldsAsText(valueFields))
     const savepoint = this.savepoint()
     if (catalogue.insert(definition.name, row, writer) === NOT_AUTHORIZED) return NOT_AUTHORIZED
     // Opened immediately: it stays open for the rest of the block even when its creation is reverted.
@@ -133,6 +141,7 @@ class BlockTables implements EditableTables {
   committedRows(table: string, key: ByteText): readonly StoredRow[] {
     assertPlace(table, key)
     try {
+      if (this.#storage.committedBlock) this.#readAt ??= this.#storage.committedBlock() ?? -1
       return this.#storage.select(table, key)
     } catch (error) {
       // Native contracts turn unknown errors into receipts, which no other node would have.
@@ -207,6 +216,7 @@ class BlockTables implements EditableTables {
   }
 
   apply(changes: readonly TableChange[]): void {
+    this.#log.assertUnfinished()
     for (const change of changes) {
       const table = this.#tables.get(change.name) ?? this.#add(change)
       this.#settled.add(change.name)
@@ -242,11 +252,19 @@ class BlockTables implements EditableTables {
   }
 
   #mayPut(name: string): boolean {
+    this.#log.assertUnfinished()
     const isUsed = this.#tables.has(name) || this.#put.some((table) => table.name === name)
     return !isUsed && SYSTEM_TABLES.get(name)?.isHashed === false
   }
 
   finish(blockNumber: number): WriteBatch {
+    this.#log.assertUnfinished()
+    // With a later number, the batch would overwrite the rows of a block that these tables have not seen.
+    const next = Math.min(this.parentNumber, this.#readAt ?? Infinity) + 1
+    // The development chain amends its latest block. Every other storage refuses that batch.
+    const isAmendment = blockNumber === this.parentNumber && blockNumber >= 0 && blockNumber < next
+    if (blockNumber !== next && !isAmendment) throw new BlockGapError(next, blockNumber)
+    this.#log.isFinished = true
     const tables = [...this.#tables.values(), ...this.#put.splice(0)]
     return batchOf(tables, { storage: this.#storage, rules: this.#rules, blockNumber })
   }
@@ -362,6 +380,16 @@ class BlockTables implements EditableTables {
       .filter((row) => Number.parseInt(row.get('enable_num') ?? '', 10) <= this.parentNumber)
       .map((row) => addressOf(row.get('address') ?? ''))
   }
+}
+
+function fieldsAsText(fields: NewTable['valueFields']): string {
+  if (typeof fields === 'string') return fields
+  if (Array.isArray(fields) && fields.every((name) => typeof name === 'string'))
+    return fields.join(',')
+  throw new InvalidArgumentError(
+    'valueFields',
+    'must be a list of names, or names separated by commas',
+  )
 }
 
 function changeOf(table: BlockTable, change: Pick<TableChange, 'isFlagged' | 'rows'>): TableChange {

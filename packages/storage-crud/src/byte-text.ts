@@ -3,30 +3,50 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
+import { InvalidArgumentError, typeNameOf } from '@bcos-ts/common/internal'
 import type { KeyWrite, StoredRow } from '@bcos-ts/protocol/ports'
 import { NotByteTextError } from './errors.ts'
 
 /** The engine keeps byte text with one byte for each character, and then answers without reading it. */
 const WIDE = /[\u0100-\uFFFF]/
 
+const isByteText = (text: unknown): boolean => typeof text === 'string' && !WIDE.test(text)
+
+/** Throws {@link NotByteTextError} for other types than strings. It reads no text, so every read can afford it. */
+export function assertStrings(table: string, key: ByteText): void {
+  if (typeof table !== 'string' || typeof key !== 'string') assertPlace(table, key)
+}
+
 /** No row can be at another place, and its encoding would name a different key. */
 export function isStorablePlace(table: string, key: ByteText): boolean {
+  assertStrings(table, key)
   return !WIDE.test(key) && !WIDE.test(table)
 }
 
 /** Throws {@link NotByteTextError}. */
 export function assertPlace(table: string, key: ByteText): void {
-  if (WIDE.test(table)) throw new NotByteTextError('a table name')
-  if (WIDE.test(key)) throw new NotByteTextError(`a key of the table ${table}`)
+  if (!isByteText(table)) throw new NotByteTextError('a table name', typeNameOf(table))
+  if (!isByteText(key)) throw new NotByteTextError(`a key of the table ${table}`, typeNameOf(key))
 }
 
 /** Throws {@link NotByteTextError}. */
 export function assertField(value: ByteText, name: string): void {
-  if (WIDE.test(name)) throw new NotByteTextError('a field name')
-  if (WIDE.test(value)) throw new NotByteTextError(`the value of the field ${name}`)
+  if (!isByteText(name)) throw new NotByteTextError('a field name', typeNameOf(name))
+  if (!isByteText(value))
+    throw new NotByteTextError(`the value of the field ${name}`, typeNameOf(value))
 }
 
-const assertRow = ({ fields }: StoredRow): void => fields.forEach(assertField)
+const isCount = (value: number): boolean => Number.isSafeInteger(value) && value >= 0
+
+function assertRow({ id, blockNumber, fields }: StoredRow): void {
+  if (!isCount(id) || !isCount(blockNumber) || typeof fields?.get !== 'function') {
+    throw new InvalidArgumentError(
+      'a row',
+      'must have whole numbers from 0 as id and blockNumber, and a Map as fields',
+    )
+  }
+  fields.forEach(assertField)
+}
 
 /** For batches that a program has built itself. Throws {@link NotByteTextError}. */
 export function assertWrites(writes: readonly KeyWrite[]): void {

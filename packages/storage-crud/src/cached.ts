@@ -18,10 +18,13 @@ import type {
   TableStorage,
   WriteBatch,
 } from '@bcos-ts/protocol/ports'
+import { assertStrings } from './byte-text.ts'
 import { CellCache } from './cell-cache.ts'
 import { Cell } from './cell.ts'
 import { withDelta } from './delta.ts'
+import { ownBatch } from './own-batch.ts'
 import { capacityOf } from './row.ts'
+import { WriteQueue } from './write-queue.ts'
 
 /** Memory overhead of an entry: maps, objects, the key. */
 const ENTRY_OVERHEAD_BYTES = 200
@@ -100,6 +103,7 @@ class CachedStorage implements CachedTableStorage {
   readonly #bytesMax: number
   readonly #entryBytesMax: number
   readonly #keepsWrites: boolean
+  readonly #writes = new WriteQueue()
   #hits = 0
   #misses = 0
   /** Keys with at most one short row. All others are objects in the two generations below. */
@@ -125,10 +129,11 @@ class CachedStorage implements CachedTableStorage {
     this.takesDeltas = inner.takesDeltas ?? false
     if (inner.snapshot !== undefined) this.snapshot = inner.snapshot.bind(inner)
     if (inner.rewrite !== undefined) {
-      this.rewrite = async (writes) => {
-        await inner.rewrite?.(writes)
-        for (const { table, key } of writes) this.#forget(table, key)
-      }
+      this.rewrite = (writes) =>
+        this.#writes.run(async () => {
+          await inner.rewrite?.(writes)
+          for (const { table, key } of writes) this.#forget(table, key)
+        })
     }
     this.#bytesMax = bytesMax
     this.#entryBytesMax = entryBytesMax
@@ -176,6 +181,7 @@ class CachedStorage implements CachedTableStorage {
   }
 
   stop(): void | Promise<void> {
+    this.#pending = undefined
     this.#young = new Map()
     this.#old = new Map()
     this.#youngBytes = 0
@@ -184,6 +190,7 @@ class CachedStorage implements CachedTableStorage {
   }
 
   select(table: string, key: ByteText): readonly StoredRow[] {
+    assertStrings(table, key)
     if (this.#pending !== undefined) this.#takeOver(this.#pending)
     const young = this.#young.get(table)?.get(key)
     if (young !== undefined) {
@@ -208,15 +215,21 @@ class CachedStorage implements CachedTableStorage {
   }
 
   async commit(batch: WriteBatch): Promise<void> {
-    if (this.#pending !== undefined) this.#takeOver(this.#pending)
+    const own = ownBatch(batch)
+    await this.#writes.run(() => this.#commit(own))
+  }
+
+  async #commit(batch: WriteBatch): Promise<void> {
+    const isRepeated = batch.blockNumber === this.#inner.committedBlock()
     const committing = this.#inner.commit(batch)
-    // A batch during another one will be refused and must not replace its updates.
-    this.#pending ??= batch
+    // A second batch of the latest block would look committed to a reader, until the driver has refused it.
+    if (!isRepeated) this.#pending = batch
     try {
       await committing
+      if (isRepeated) this.#pending = batch
       this.#takeOver(batch)
     } finally {
-      if (this.#pending === batch) this.#pending = undefined
+      this.#pending = undefined
     }
   }
 

@@ -28,11 +28,22 @@ const step = fc.record({
 })
 type Step = typeof step extends fc.Arbitrary<infer T> ? T : never
 
+/** The valid savepoints before the steps of the current transaction. */
+const savepoints = new WeakMap<EditableTables, number[]>()
+
+function endTransaction(tables: EditableTables): void {
+  savepoints.delete(tables)
+  tables.endTransaction()
+}
+
 function run(tables: EditableTables, { action, key, value, ...rest }: Step, usesCells: boolean) {
   const { name, keyField, valueFields: field } = rest.table
   const table = tables.open(name)!
   const entry = tables.newEntry()
   entry.set(field, value)
+  const taken = savepoints.get(tables) ?? []
+  savepoints.set(tables, taken)
+  taken.push(tables.savepoint())
   const actions = {
     read: () => (usesCells ? table.first!(key) : table.select(key)[0])?.get(field),
     write: () =>
@@ -41,8 +52,8 @@ function run(tables: EditableTables, { action, key, value, ...rest }: Step, uses
     insert: () => table.insert(key, entry),
     remove: () => table.remove(key),
     move: () => table.select(key).at(-1)?.set(keyField, value),
-    rollback: () => tables.rollback(tables.savepoint() >> 1),
-    end: () => tables.endTransaction(),
+    rollback: () => tables.rollback(taken.splice(taken.length >> 1)[0]!),
+    end: () => endTransaction(tables),
   }
   return actions[action]()
 }
@@ -120,7 +131,7 @@ it('shares on copies are merged into the result of serial execution, or not at a
   const open = () => createBlockTables({ storage, hash })
   const transact = (tables: EditableTables, steps: readonly Step[]) => {
     const seen = steps.map((one) => run(tables, one, true))
-    tables.endTransaction()
+    endTransaction(tables)
     return seen
   }
   const resultOf = (tables: EditableTables) => [

@@ -1,6 +1,7 @@
 import type { ByteText } from '@bcos-ts/common'
 import type { TableMeter } from '@bcos-ts/protocol/ports'
 import { type Cell, Use } from './cell.ts'
+import { FinishedTablesError, StaleSavepointError } from './errors.ts'
 import type { Row } from './row.ts'
 import type { Touches } from './touches.ts'
 
@@ -19,6 +20,8 @@ type Change =
   | Replacement
   | { readonly type: 'remove'; readonly row: Row }
 
+const ANY_SAVEPOINT = Infinity
+
 /** Information to revert the writes of the current transaction, latest call first. */
 export class ChangeLog {
   /** Recorded accesses, if enabled. */
@@ -35,6 +38,16 @@ export class ChangeLog {
   /** Those from `#count` on are outdated. A new list for each transaction would cost more than its changes. */
   readonly #changes: Change[] = []
   #count = 0
+  /** The savepoint at the start of the current transaction. It is above those of all earlier transactions. */
+  #first = 1
+  /** The highest valid savepoint. */
+  #highest = 1
+  /** Whether the batch of the block has been made. */
+  isFinished = false
+
+  assertUnfinished(): void {
+    if (this.isFinished) throw new FinishedTablesError()
+  }
 
   /** `use` is a bit of {@link Use}. */
   used(cell: Cell, use: number): void {
@@ -55,12 +68,16 @@ export class ChangeLog {
   }
 
   savepoint(): number {
-    return this.#count
+    const savepoint = this.#first + this.#count
+    if (savepoint > this.#highest) this.#highest = savepoint
+    return savepoint
   }
 
   clear(): void {
     this.#count = 0
     this.#position += 1
+    this.#first += this.#changes.length + 1
+    this.#highest = this.#first
   }
 
   /**
@@ -68,12 +85,28 @@ export class ChangeLog {
    * committed row among the changed ones with its old values. A previously missing field becomes empty text.
    */
   rollback(savepoint: number): void {
+    this.assertUnfinished()
+    const count = this.#returnTo(savepoint)
     this.rollbacks += 1
-    while (this.#count > savepoint) {
+    while (this.#count > count) {
       const start = this.#startOfLastCall()
       for (let at = start; at < this.#count; at++) undo(this.#changes[at]!)
       this.#count = start
     }
+  }
+
+  /** Discards the later savepoints, and returns the number of changes that stay. */
+  #returnTo(savepoint: number): number {
+    if (savepoint === 0) {
+      // A refused creation reverts the whole transaction, and the frames around it still use their savepoints.
+      this.#highest = ANY_SAVEPOINT
+      return 0
+    }
+    if (!Number.isInteger(savepoint) || savepoint < this.#first || savepoint > this.#highest) {
+      throw new StaleSavepointError()
+    }
+    if (this.#highest !== ANY_SAVEPOINT) this.#highest = savepoint
+    return savepoint - this.#first
   }
 
   /**

@@ -1,6 +1,8 @@
 import type { ByteText } from '@bcos-ts/common'
+import { InvalidArgumentError } from '@bcos-ts/common/internal'
 import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
 import type { Condition } from '@bcos-ts/protocol/ports'
+import { assertField } from './byte-text.ts'
 import { isOrdinaryField, type Row } from './row.ts'
 
 /** C++ nodes use this text for an open range. The same text from a user has the same effect. */
@@ -61,7 +63,8 @@ export class TableCondition implements Condition, Matcher {
     this.#rules = rules
   }
 
-  #range(field: string): Range {
+  #range(field: string, value: ByteText): Range {
+    assertField(value, field)
     let range = this.#ranges.get(field)
     if (range === undefined) {
       range = { left: OPEN, right: OPEN }
@@ -71,7 +74,7 @@ export class TableCondition implements Condition, Matcher {
   }
 
   #both(field: string, bound: Bound): void {
-    const range = this.#range(field)
+    const range = this.#range(field, bound.value)
     range.left = bound
     range.right = bound
   }
@@ -83,19 +86,22 @@ export class TableCondition implements Condition, Matcher {
     this.#both(field, { value, isInclusive: false })
   }
   gt(field: string, value: ByteText): void {
-    this.#range(field).left = { value, isInclusive: false }
+    this.#range(field, value).left = { value, isInclusive: false }
   }
   ge(field: string, value: ByteText): void {
-    this.#range(field).left = { value, isInclusive: true }
+    this.#range(field, value).left = { value, isInclusive: true }
   }
   lt(field: string, value: ByteText): void {
-    this.#range(field).right = { value, isInclusive: false }
+    this.#range(field, value).right = { value, isInclusive: false }
   }
   le(field: string, value: ByteText): void {
-    this.#range(field).right = { value, isInclusive: true }
+    this.#range(field, value).right = { value, isInclusive: true }
   }
 
   limit(offset: number, count: number): void {
+    if (typeof offset !== 'number' || typeof count !== 'number') {
+      throw new InvalidArgumentError('a limit', 'must be two numbers: an offset and a count')
+    }
     this.#offset = offset
     this.#count = count
   }

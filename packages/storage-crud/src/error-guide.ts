@@ -128,9 +128,11 @@ const GUIDE = {
       'Wait for `ready` of the error and repeat the read. `whenLoaded` of `@bcos-ts/common` does both.',
   },
   STORAGE_BLOCK_GAP: {
-    cause: 'A program tried to write a block that is not the next one. Nothing was written.',
+    cause:
+      'A program tried to write a block that is not the next one, for example because another commit came first. Nothing was written.',
     evidence: 'Only programs that use a storage directly see this error.',
-    remedy: 'Write blocks in order, starting after `committedBlock()`.',
+    remedy:
+      'Write blocks in order, starting after `committedBlock()`. If another commit came first, make the changes again on new tables.',
   },
   STORAGE_NOT_OPEN: {
     cause: 'A program used a storage before `start()` or after `stop()`.',
@@ -139,11 +141,24 @@ const GUIDE = {
   },
   STATE_NOT_BYTE_TEXT: {
     cause:
-      'A table name, field name, key or value has a character above 255. Tables store bytes, one for each character.',
+      'A table name, field name, key or value is not a string, or has a character above 255. Tables store bytes, one for each character.',
     evidence:
       'Thrown to a program that uses the tables or a storage itself. Nothing is written. In a custom native contract, the call fails with status 21.',
     remedy:
-      'Store `bytesToText(utf8(text))`, and read with `fromUtf8(textToBytes(value))`. These functions are in `@bcos-ts/common`.',
+      'Store a number as `String(number)`. Store other text as `bytesToText(utf8(text))`, and read with `fromUtf8(textToBytes(value))`. These functions are in `@bcos-ts/common`.',
+  },
+  STATE_FINISHED: {
+    cause:
+      'A program wrote to the tables of a block, rolled them back or finished them after their `finish`. No batch would contain that change.',
+    evidence: 'Only programs that use the tables directly see this error.',
+    remedy: 'Commit the batch, and call `createBlockTables` for the next block.',
+  },
+  STATE_STALE_SAVEPOINT: {
+    cause:
+      'A program rolled back to a value that `savepoint()` did not return, or to a savepoint that `endTransaction()` or an earlier rollback has discarded.',
+    evidence: 'Only programs that use the tables directly see this error. Nothing was rolled back.',
+    remedy:
+      'Take a new savepoint in each transaction, and roll back inner savepoints before outer ones.',
   },
   STATE_UNDECLARED_FIELD: {
     cause: 'A row was written with a field that its table does not declare.',

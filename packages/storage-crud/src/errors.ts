@@ -35,16 +35,38 @@ export class BlockGapError extends StorageError<
   }
 }
 
-/** A name, key or value has a character above 255. */
+/** A name, key or value is not a string, or has a character above 255. */
 export class NotByteTextError extends StorageError<
   'STATE_NOT_BYTE_TEXT',
   { readonly what: string }
 > {
-  constructor(what: string) {
+  constructor(what: string, type = 'string') {
     super(
       'STATE_NOT_BYTE_TEXT',
-      `${what} has a character above 255, which tables cannot store; convert it with bytesToText(utf8(text))`,
+      type !== 'string'
+        ? `${what} has the type ${type}, but tables store text; convert a number with String(), and bytes with bytesToText()`
+        : `${what} has a character above 255, which tables cannot store; convert it with bytesToText(utf8(text))`,
       { details: { what } },
+    )
+  }
+}
+
+/** The tables of a block were changed after `finish`. */
+export class FinishedTablesError extends StorageError<'STATE_FINISHED'> {
+  constructor() {
+    super('STATE_FINISHED', 'these tables are finished; create new ones for the next block', {
+      details: {},
+    })
+  }
+}
+
+/** A rollback names a point that the tables cannot return to. */
+export class StaleSavepointError extends StorageError<'STATE_STALE_SAVEPOINT'> {
+  constructor() {
+    super(
+      'STATE_STALE_SAVEPOINT',
+      'this is not a savepoint of the current transaction; nothing was rolled back',
+      { details: {} },
     )
   }
 }

@@ -95,9 +95,10 @@ export class Row implements Entry {
 
   /**
    * Text that an application wrote into `_id_`, `_num_` or `_status_` is stored next to the internal columns and stays
-   * readable. The row must not be used afterwards, because its fields now belong to the storage.
+   * readable. The fields now belong to the storage, so a later write to this row changes a copy.
    */
   store(id: number, blockNumber: number): StoredRow {
+    this.#own = undefined
     return { id, blockNumber, isRemoved: this.isRemoved, fields: this.#fields }
   }
 }

@@ -1,5 +1,6 @@
 import type { ByteText } from '@bcos-ts/common'
 import { CellCursor, CellPacker, type PackedCells, textAt } from '@bcos-ts/protocol/internal'
+import { assertStrings } from './byte-text.ts'
 import { Cell, type TableShape } from './cell.ts'
 import type { ChangeLog } from './change-log.ts'
 import { Row } from './row.ts'
@@ -29,7 +30,10 @@ export class TableCells {
   of(key: ByteText): Cell {
     if (this.#adopted !== undefined) this.#unpack()
     let cell = this.#byKey.get(key)
-    if (cell === undefined) this.#byKey.set(key, (cell = new Cell(this.shape, key)))
+    if (cell === undefined) {
+      assertStrings(this.shape.name, key)
+      this.#byKey.set(key, (cell = new Cell(this.shape, key)))
+    }
     return cell
   }
 

@@ -2,13 +2,14 @@ import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ByteStore, TableStorage } from '@bcos-ts/protocol/ports'
-import { cachedStorage, createMemoryStorage } from '@bcos-ts/storage-crud'
+import { cachedStorage, createMemoryStorage, RowPrefetcher } from '@bcos-ts/storage-crud'
 import {
   checkedStore,
   createByteTables,
   createLevelByteStore,
   createMemoryByteStore,
 } from '@bcos-ts/storage-crud/bytes'
+import { withHistory } from '@bcos-ts/storage-crud/history'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { describeByteStore, describeTableStorage } from '@bcos-ts/testing/compliance'
 
@@ -53,6 +54,12 @@ describeTableStorage(
     cachedStorage(createLevelStorage({ path }), { bytesMax: 16 * 600, entryBytesMax: 600 }),
   ),
 )
+
+const { create, dispose } = onDisk((path) => {
+  const inner = new RowPrefetcher(createByteTables(createMemoryByteStore()))
+  return withHistory(cachedStorage(inner, { keepsWrites: true }), { path, blocks: Infinity })
+})
+describeTableStorage('a history, a cache and a prefetcher', { create, dispose })
 
 describeTableStorage('any store of bytes', {
   create: async () => createByteTables(checkedStore(createMemoryByteStore())),

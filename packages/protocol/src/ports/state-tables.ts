@@ -112,8 +112,9 @@ export interface StateTables {
   /** Reports all later work to this meter. */
   reportTo?(meter: TableMeter): void
 
+  /** The result is valid until the end of the transaction, or until a rollback to an earlier savepoint. */
   savepoint(): number
-  /** Reverts later writes, with the side effects of C++ nodes (protocol/state §2). */
+  /** Reverts later writes, with the side effects of C++ nodes (protocol/state §2). 0 is the start of the transaction. */
   rollback(savepoint: number): void
   /**
    * The same, and closes the tables whose creation is reverted, which `rollback` leaves open until the end of the block.
@@ -140,7 +141,10 @@ export interface StateTables {
    * must go through the tables. Optional.
    */
   reserveIds?(counts: ReadonlyMap<string, number>): ReadonlyMap<string, number> | undefined
-  /** Assigns ids to new rows and returns all writes. The tables cannot be used afterwards. */
+  /**
+   * Assigns ids to new rows and returns all writes. Throws `STORAGE_BLOCK_GAP` for a number that skips a block. Later
+   * changes, and a second call, throw `STATE_FINISHED`.
+   */
   finish(blockNumber: number): WriteBatch
 }
 

@@ -71,6 +71,8 @@ export interface WriteBatch {
  * - Reads are synchronous, because they occur during execution.
  * - A batch is atomic, also when the process ends during the write, and durable when `commit` resolves. Batches arrive
  * in block order, starting with 0, without gaps.
+ * - Writes that overlap take effect in the order of their calls. Of two batches with one number, the second is refused.
+ * The caller leaves a batch unchanged until its call has ended.
  * - Rows are returned in the order in which they were written.
  */
 export interface TableStorage extends Startable {

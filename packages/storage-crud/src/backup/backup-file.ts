@@ -17,6 +17,7 @@
  */
 import { createHash, type Hash } from 'node:crypto'
 import { concatBytes, equalBytes, fromUtf8, isBcosError, messageOf, utf8 } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { RowEncoder } from '../drivers/row-codec.ts'
 import { InvalidBackupError } from '../errors.ts'
@@ -198,7 +199,7 @@ async function recordsIn(
 
 /** The header of a file that starts with these bytes, without reading the rest. */
 export function readBackupHeader(start: Uint8Array, name: string): BackupHeader {
-  const [title, text] = fromUtf8(start).split('\n', 2)
+  const [title, text] = fromUtf8(bytesArgument(start, 'start')).split('\n', 2)
   if (title !== TITLE && title !== ENCRYPTED_TITLE)
     throw new InvalidBackupError(name, 'it is no backup')
   return headerOf(text, name)

@@ -1,4 +1,5 @@
 import { concatBytes, EMPTY_BYTES, fromUtf8 } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 
 const NEWLINE = 10
 
@@ -23,7 +24,8 @@ export class ByteSource {
     while (total < length) {
       const next = await this.#pieces.next()
       if (next.done === true) return undefined
-      pieces.push(next.value)
+      // A stream may fill the same buffer with its next piece.
+      pieces.push(new Uint8Array(bytesArgument(next.value, 'a piece')))
       total += next.value.length
     }
     const all = pieces.length === 1 ? this.#bytes : concatBytes(...pieces)
@@ -37,7 +39,7 @@ export class ByteSource {
       if (length > this.#bytes.length) {
         const next = await this.#pieces.next()
         if (next.done === true) return undefined
-        this.#bytes = concatBytes(this.#bytes, next.value)
+        this.#bytes = concatBytes(this.#bytes, bytesArgument(next.value, 'a piece'))
       }
       if (this.#bytes[length - 1] !== NEWLINE) continue
       const line = this.#bytes.subarray(0, length - 1)

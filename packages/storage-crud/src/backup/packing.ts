@@ -1,5 +1,6 @@
 import { promisify } from 'node:util'
 import { deflateRaw, inflateRaw, inflateRawSync } from 'node:zlib'
+import { bytesArgument } from '@bcos-ts/common/internal'
 
 /** A key with its rows is never split. */
 export const PIECE_BYTES_MAX = 1_073_741_824
@@ -10,15 +11,19 @@ const decompress = promisify<Uint8Array, { readonly maxOutputLength: number }, U
 
 /** Compresses a piece of rows, outside of this thread. */
 export async function packPiece(bytes: Uint8Array): Promise<Uint8Array> {
-  return new Uint8Array(await compress(bytes, { level: 1 }))
+  return new Uint8Array(await compress(bytesArgument(bytes, 'bytes'), { level: 1 }))
 }
 
 /** Throws for invalid bytes, and for more than a gigabyte. */
 export async function unpackPiece(packed: Uint8Array): Promise<Uint8Array> {
-  return new Uint8Array(await decompress(packed, { maxOutputLength: PIECE_BYTES_MAX }))
+  return new Uint8Array(
+    await decompress(bytesArgument(packed, 'packed'), { maxOutputLength: PIECE_BYTES_MAX }),
+  )
 }
 
 /** The same in this thread, for pieces that were checked before. */
 export function unpackPieceSync(packed: Uint8Array): Uint8Array {
-  return new Uint8Array(inflateRawSync(packed, { maxOutputLength: PIECE_BYTES_MAX }))
+  return new Uint8Array(
+    inflateRawSync(bytesArgument(packed, 'packed'), { maxOutputLength: PIECE_BYTES_MAX }),
+  )
 }

@@ -7,6 +7,7 @@ import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 import { type Logger, silentLogger } from '@bcos-ts/common'
 import type { ByteRange, ByteReader, ByteStore, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
 import type { StoreCipher } from '../bytes/encrypted-store.ts'
+import { asKey, asWrite } from '../bytes/store-arguments.ts'
 import { DamagedDatabaseError } from '../errors.ts'
 import { BlockFolder, type Extent } from './block-folder.ts'
 import { type BlockRecord, BlockWriter, joined } from './block-writer.ts'
@@ -130,7 +131,7 @@ class FiledBlocks implements BlockFileStore {
 
   #get(reader: ByteReader, key: Uint8Array): Uint8Array | undefined {
     const value = reader.get(key)
-    return value && this.#resolved(key, value)
+    return value && this.#resolved(asKey(key), value)
   }
 
   async *#range(reader: ByteReader, range: ByteRange | undefined) {
@@ -150,8 +151,8 @@ class FiledBlocks implements BlockFileStore {
     const entries = batch[Symbol.iterator]()
     const first: (BlockRecord | ByteWrite)[] = []
     let next = entries.next()
-    for (; next.done !== true && isBlockKey(next.value.key); next = entries.next()) {
-      first.push(this.#taken(next.value))
+    for (; next.done !== true && isBlockKey(asKey(next.value.key)); next = entries.next()) {
+      first.push(this.#taken(asWrite(next.value)))
     }
     // Its bytes stay valid until the next entry is requested.
     if (next.done !== true) first.push(next.value)

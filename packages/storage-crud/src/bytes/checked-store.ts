@@ -2,6 +2,7 @@ import type { ByteRange, ByteReader, ByteStore, ByteView, ByteWrite } from '@bco
 import { crc32 } from '../crc.ts'
 import { CorruptStorageError } from '../errors.ts'
 import { type Scratch, SpareScratch } from '../scratch.ts'
+import { asKey, asWrite } from './store-arguments.ts'
 
 /**
  * First byte of a value with a checksum. Values of format 1 have none and start with 0 or 1. These differ in three
@@ -32,7 +33,8 @@ export function checkedStore(inner: ByteStore): ByteStore {
 
 function checkedReader(inner: ByteReader): ByteReader {
   return {
-    get(key) {
+    get(given) {
+      const key = asKey(given)
       const value = inner.get(key)
       return value === undefined ? undefined : opened(key, value)
     },
@@ -44,7 +46,10 @@ function checkedReader(inner: ByteReader): ByteReader {
 
 function* sealed(batch: Iterable<ByteWrite>, spare: SpareScratch): Iterable<ByteWrite> {
   const scratch = spare.take()
-  for (const { key, value } of batch) yield { key, value: value && withCheck(key, value, scratch) }
+  for (const write of batch) {
+    const { key, value } = asWrite(write)
+    yield { key, value: value && withCheck(key, value, scratch) }
+  }
   spare.release(scratch)
 }
 

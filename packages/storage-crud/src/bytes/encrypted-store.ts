@@ -8,6 +8,7 @@ import type {
   StoreCipher,
 } from '@bcos-ts/protocol/ports'
 import { CorruptStorageError, NotEncryptedError, WrongDataKeyError } from '../errors.ts'
+import { asKey, asRange, asWrite } from './store-arguments.ts'
 
 export type { StoreCipher }
 
@@ -56,10 +57,11 @@ async function checkMark(inner: ByteStore, cipher: StoreCipher, place: string): 
 function encryptedReader(inner: ByteReader, cipher: StoreCipher): ByteReader {
   return {
     get(key) {
-      const value = inner.get(cipher.hide(key))
+      const value = inner.get(cipher.hide(asKey(key)))
       return value === undefined ? undefined : opened(value, cipher).value
     },
-    async *range({ from, to }: ByteRange = {}) {
+    async *range(range?: ByteRange) {
+      const { from, to } = asRange(range)
       for await (const [key, value] of inner.range()) {
         if (equalBytes(key, ENCRYPTION_MARK)) continue
         const entry = opened(value, cipher)
@@ -81,7 +83,8 @@ function opened(value: Uint8Array, cipher: StoreCipher): ReturnType<StoreCipher[
 }
 
 function* sealed(batch: Iterable<ByteWrite>, cipher: StoreCipher): Iterable<ByteWrite> {
-  for (const { key, value } of batch) {
+  for (const write of batch) {
+    const { key, value } = asWrite(write)
     yield {
       key: cipher.hide(key),
       value: value === undefined ? undefined : cipher.seal({ name: key, value }),

@@ -13,6 +13,7 @@ import {
 import { cutLogs, damageOfOpenTable, examineLevelFolder } from '../level-files/check-folder.ts'
 import { isInUse, isLockError, isOpenInProcess } from '../level-files/lock.ts'
 import { assertKnownFiles } from '../level-files/unknown-files.ts'
+import { asKey, asRange, asWrite } from './store-arguments.ts'
 
 /** The folder of a LevelDB database, its cache, and its use by other threads. */
 export interface LevelByteStoreInit {
@@ -167,7 +168,7 @@ class LevelFolder implements LevelByteStore {
   }
 
   get(key: Uint8Array): Uint8Array | undefined {
-    return this.#open().getSync(key)
+    return this.#open().getSync(asKey(key))
   }
 
   range(range?: ByteRange): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
@@ -182,7 +183,8 @@ class LevelFolder implements LevelByteStore {
     const level = this.#open()
     if (this.#failure !== undefined) throw this.#failure
     const chain = level.batch()
-    for (const { key, value } of batch) {
+    for (const write of batch) {
+      const { key, value } = asWrite(write)
       if (value === undefined) chain.del(key)
       else chain.put(key, value)
     }
@@ -199,7 +201,7 @@ class LevelFolder implements LevelByteStore {
     const snapshot = level.snapshot()
     const fillCache = this.#init.cachesViews ?? true
     return {
-      get: (key) => level.getSync(key, { snapshot, fillCache }),
+      get: (key) => level.getSync(asKey(key), { snapshot, fillCache }),
       range: (range) => level.iterator({ ...boundsOf(range), snapshot }),
       close: () => snapshot.close(),
     }
@@ -212,10 +214,11 @@ class LevelFolder implements LevelByteStore {
   }
 }
 
-function boundsOf({ from, to }: ByteRange = {}): {
+function boundsOf(range: ByteRange | undefined): {
   readonly gte?: Uint8Array
   readonly lt?: Uint8Array
 } {
+  const { from, to } = asRange(range)
   return { ...(from !== undefined && { gte: from }), ...(to !== undefined && { lt: to }) }
 }
 

@@ -1,6 +1,7 @@
 import { bytesToText, compareText, textToBytes } from '@bcos-ts/common'
 import type { ByteRange, ByteStore, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
 import { StorageNotOpenError } from '../errors.ts'
+import { asKey, asRange, asWrite } from './store-arguments.ts'
 
 /** A byte store in memory, for tests and simulators. Keeps its data after `stop`. */
 export function createMemoryByteStore(): ByteStore {
@@ -23,18 +24,21 @@ class MemoryByteStore implements ByteStore {
   }
 
   get(key: Uint8Array): Uint8Array | undefined {
-    return this.#open().get(bytesToText(key))
+    return this.#open()
+      .get(bytesToText(asKey(key)))
+      ?.slice()
   }
 
   range(range?: ByteRange): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
-    return rangeOf(this.#open(), range)
+    return rangeOf(this.#open(), asRange(range))
   }
 
   async write(batch: Iterable<ByteWrite>): Promise<void> {
     const next = new Map(this.#open())
-    for (const { key, value } of batch) {
+    for (const write of batch) {
+      const { key, value } = asWrite(write)
       if (value === undefined) next.delete(bytesToText(key))
-      else next.set(bytesToText(key), value.slice())
+      else next.set(bytesToText(key), new Uint8Array(value))
     }
     this.#entries = next
   }
@@ -42,8 +46,8 @@ class MemoryByteStore implements ByteStore {
   view(): ByteView {
     const entries = this.#open()
     return {
-      get: (key) => entries.get(bytesToText(key)),
-      range: (range) => rangeOf(entries, range),
+      get: (key) => entries.get(bytesToText(asKey(key)))?.slice(),
+      range: (range) => rangeOf(entries, asRange(range)),
       close: async () => {},
     }
   }
@@ -56,7 +60,7 @@ class MemoryByteStore implements ByteStore {
 
 async function* rangeOf(
   entries: Entries,
-  { from, to }: ByteRange = {},
+  { from, to }: ByteRange,
 ): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
   const first = from && bytesToText(from)
   const end = to && bytesToText(to)
@@ -64,6 +68,6 @@ async function* rangeOf(
     if (first !== undefined && compareText(key, first) < 0) continue
     if (end !== undefined && compareText(key, end) >= 0) return
     const value = entries.get(key)
-    if (value !== undefined) yield [textToBytes(key), value]
+    if (value !== undefined) yield [textToBytes(key), value.slice()]
   }
 }

@@ -32,6 +32,9 @@ function protect(store: ByteStore, { path, cipher }: StoragePlace): ByteStore {
   return cipher === undefined ? checkedStore(store) : encryptedStore(store, cipher, path)
 }
 
+/** These errors leave the storage intact. */
+const REFUSALS = ['STORAGE_BLOCK_GAP', 'STATE_NOT_BYTE_TEXT', 'COMMON_INVALID_ARGUMENT']
+
 class EngineTables extends ByteTables {
   readonly #store: ByteStore
   readonly #place: StoragePlace
@@ -53,7 +56,7 @@ class EngineTables extends ByteTables {
     try {
       await super.commit(batch)
     } catch (error) {
-      const isFailure = error instanceof Error && !isBcosError(error, 'STORAGE_BLOCK_GAP')
+      const isFailure = error instanceof Error && !REFUSALS.some((code) => isBcosError(error, code))
       if (isFailure) this.#place.onWriteFailure?.(error)
       throw error
     }

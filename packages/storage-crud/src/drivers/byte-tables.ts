@@ -17,6 +17,7 @@ import { assertWrites } from '../byte-text.ts'
 import { ByteWriter } from '../bytes/byte-writer.ts'
 import { BlockGapError, StorageNotOpenError } from '../errors.ts'
 import { SpareScratch } from '../scratch.ts'
+import { WriteQueue } from '../write-queue.ts'
 import { BlockEntries } from './packed-entries.ts'
 import { COMMITTED_KEY, PlaceWriter, readCommitted, writeCommitted } from './places.ts'
 import { scanTable, scanView, selectFrom } from './read-tables.ts'
@@ -34,6 +35,7 @@ export function createByteTables(store: ByteStore): TableStorage {
 
 export class ByteTables implements TableStorage {
   readonly takesDeltas = true
+  protected readonly writes: WriteQueue = new WriteQueue()
   readonly #store: ByteStore
   readonly #spare = new SpareScratch()
   #isOpen = false
@@ -60,7 +62,11 @@ export class ByteTables implements TableStorage {
     return selectFrom(this.#before ?? this.#store, table, key)
   }
 
-  async commit(batch: WriteBatch): Promise<void> {
+  commit(batch: WriteBatch): Promise<void> {
+    return this.writes.run(() => this.#commit(batch))
+  }
+
+  async #commit(batch: WriteBatch): Promise<void> {
     const expected = (this.committedBlock() ?? -1) + 1
     if (batch.blockNumber !== expected) throw new BlockGapError(expected, batch.blockNumber)
     const { blockNumber } = batch
@@ -105,7 +111,11 @@ export class ByteTables implements TableStorage {
     }
   }
 
-  async rewrite(writes: readonly RowsOfKey[]): Promise<void> {
+  rewrite(writes: readonly RowsOfKey[]): Promise<void> {
+    return this.writes.run(() => this.#rewrite(writes))
+  }
+
+  async #rewrite(writes: readonly RowsOfKey[]): Promise<void> {
     assertWrites(writes)
     const view = this.#store.view()
     try {
@@ -117,7 +127,11 @@ export class ByteTables implements TableStorage {
     }
   }
 
-  async load(rows: AsyncIterable<RowsOfKey>, blockNumber: number): Promise<void> {
+  load(rows: AsyncIterable<RowsOfKey>, blockNumber: number): Promise<void> {
+    return this.writes.run(() => this.#load(rows, blockNumber))
+  }
+
+  async #load(rows: AsyncIterable<RowsOfKey>, blockNumber: number): Promise<void> {
     const height = this.committedBlock()
     if (height !== undefined) throw new BlockGapError(height + 1, blockNumber)
     let writes: RowsOfKey[] = []

@@ -45,6 +45,7 @@ import { withWriterThread } from './writer-thread.ts'
 
 export { createLevelDraft, DraftBatch, type LevelDraft } from './level-draft.ts'
 export { type LevelWriter, type PackedBatch, serveLevelWriter } from './writer-thread.ts'
+export { openRecordStore, type RecordStore } from './record-store.ts'
 export type { RawRow } from './row-codec.ts'
 export { isInUse } from '../level-files/lock.ts'
 export { type FolderReader, readLevelFolder } from '../level-files/read-folder.ts'
@@ -75,9 +76,9 @@ export interface LevelStorage extends TableStorage {
    * lost blocks.
    */
   knownBlock(): number | undefined
-  /** Writes rows of earlier blocks in one batch. Not during a commit. */
+  /** Writes rows of earlier blocks in one batch. */
   rewrite(writes: readonly RowsOfKey[]): Promise<void>
-  /** Frees the space of replaced values; that of large blocks at `stop`. Not during a commit. */
+  /** Frees the space of replaced values; that of large blocks at `stop`. */
   compact(): Promise<void>
 }
 
@@ -216,6 +217,8 @@ class LevelTables extends ByteTables implements LevelStorage {
   }
 
   #upgrade(): void {
+    // This throws while the storage is not open, when the folder may belong to another process.
+    this.committedBlock()
     try {
       this.#head.upgrade()
     } catch (error) {
@@ -224,7 +227,7 @@ class LevelTables extends ByteTables implements LevelStorage {
   }
 
   async compact(): Promise<void> {
-    await this.#layers.compact()
+    await this.writes.run(() => this.#layers.compact())
     await this.#level.compact()
   }
 

@@ -1,7 +1,8 @@
 import type { ByteText } from '@bcos-ts/common'
 import type { RowsOfKey, StoredRow, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
-import { assertWrites } from '../byte-text.ts'
+import { assertStrings, assertWrites } from '../byte-text.ts'
 import { BlockGapError, StorageNotOpenError } from '../errors.ts'
+import { ownBatch } from '../own-batch.ts'
 
 const NONE: readonly StoredRow[] = []
 
@@ -25,6 +26,7 @@ class MemoryStorage implements TableStorage {
 
   select(table: string, key: ByteText): readonly StoredRow[] {
     this.#assertOpen()
+    assertStrings(table, key)
     return this.#tables.get(table)?.get(key) ?? NONE
   }
 
@@ -33,7 +35,7 @@ class MemoryStorage implements TableStorage {
     const expected = (this.#committed ?? -1) + 1
     if (batch.blockNumber !== expected) throw new BlockGapError(expected, batch.blockNumber)
     assertWrites(batch.writes)
-    for (const { table, key, rows } of batch.writes) {
+    for (const { table, key, rows } of ownBatch(batch).writes) {
       const keys = this.#tables.get(table)
       if (keys === undefined) this.#tables.set(table, new Map([[key, rows]]))
       else keys.set(key, rows)

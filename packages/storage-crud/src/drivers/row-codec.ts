@@ -6,6 +6,7 @@
  * @module
  */
 import { bytesToText, type ByteText } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { BlockWrite, CellCursor } from '@bcos-ts/protocol/internal'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import { ByteCursor } from '../byte-cursor.ts'
@@ -140,7 +141,7 @@ export function decodeRows(
   value: Uint8Array,
   { into, raisedTo = 0 }: DecodeOptions = {},
 ): readonly StoredRow[] {
-  const cursor = new RowCursor(value)
+  const cursor = new RowCursor(bytesArgument(value, 'value'))
   if (cursor.byte() !== VERSION) throw new RangeError('unknown encoding of rows')
   let rows = into
   for (let left = cursor.varint(); left > 0; left--) {

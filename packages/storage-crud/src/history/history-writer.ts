@@ -13,7 +13,9 @@ import { isBcosError, type Logger, LruMap, messageOf, silentLogger } from '@bcos
 import { SystemTableName } from '@bcos-ts/protocol'
 import { type PackedChanges, packedOf } from '@bcos-ts/protocol/internal'
 import type { ChangedRow, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
+import { assertWrites } from '../byte-text.ts'
 import { SpareScratch } from '../scratch.ts'
+import { WriteQueue } from '../write-queue.ts'
 import {
   FILE_BLOCKS,
   fileOf,
@@ -130,6 +132,7 @@ class HistoryWriter {
   readonly #inner: TableStorage
   readonly #init: WriterInit
   readonly #logger: Logger
+  readonly #writes = new WriteQueue()
   readonly #spare = new SpareScratch()
   /** The first block with a record; `undefined` while there is none. */
   #first: number | undefined
@@ -164,7 +167,11 @@ class HistoryWriter {
     if (open !== undefined) closeSync(open.descriptor)
   }
 
-  async commit(batch: WriteBatch): Promise<void> {
+  commit(batch: WriteBatch): Promise<void> {
+    return this.#writes.run(() => this.#commit(batch))
+  }
+
+  async #commit(batch: WriteBatch): Promise<void> {
     const { blockNumber } = batch
     // The storage refuses any other block.
     const isNext = blockNumber - 1 === this.#inner.committedBlock()
@@ -227,6 +234,8 @@ class HistoryWriter {
       this.#isFailing = false
       return this.#end + frame.length
     } catch (error) {
+      // A malformed batch is refused, and does not end the history.
+      assertWrites(writes)
       this.#fail(error)
       return undefined
     } finally {

@@ -27,6 +27,7 @@ import { isAscending } from '../delta.ts'
 import { HeadFile } from '../drivers/head-file.ts'
 import { BlockGapError, StorageNotOpenError } from '../errors.ts'
 import { placeOf } from '../place.ts'
+import { WriteQueue } from '../write-queue.ts'
 import { addressIn, type DatabaseAddress } from './address.ts'
 import { batchesOf, definitionsFirst } from './batches.ts'
 import { DatabaseClient } from './database-client.ts'
@@ -136,7 +137,7 @@ class ServerTables implements ServerStorage {
   readonly #parts: ServerTablesParts
   #client: DatabaseClient | undefined
   #committed = -1
-  #isCommitting = false
+  readonly #writes = new WriteQueue()
   /** See {@link LOST}. */
   #lostAt: number | undefined
   /** Tables whose writes must be complete. */
@@ -151,6 +152,7 @@ class ServerTables implements ServerStorage {
   }
 
   async start(): Promise<void> {
+    if (this.#client !== undefined) return
     const client = this.#connect()
     try {
       this.#take(await client.call('open'))
@@ -228,17 +230,18 @@ class ServerTables implements ServerStorage {
     return unpackRows(this.#open.callNow('read', places))
   }
 
-  async commit(batch: WriteBatch): Promise<void> {
+  commit(batch: WriteBatch): Promise<void> {
+    return this.#writes.run(() => this.#commit(batch))
+  }
+
+  async #commit(batch: WriteBatch): Promise<void> {
     const client = this.#open
-    const expected = this.#committed + (this.#isCommitting ? 2 : 1)
-    if (batch.blockNumber !== expected || this.#isCommitting) {
-      throw new BlockGapError(expected, batch.blockNumber)
-    }
+    const expected = this.#committed + 1
+    if (batch.blockNumber !== expected) throw new BlockGapError(expected, batch.blockNumber)
     // The other thread makes the rows of the cells.
     const { cells, ...others } = packedOf(batch)
     const rest = packedBatch(batch, others)
     assertWrites(rest.writes)
-    this.#isCommitting = true
     try {
       this.#take(await client.call('commit', { ...this.#packetOf(rest), cells }))
       // The next request reports a failure.
@@ -246,8 +249,6 @@ class ServerTables implements ServerStorage {
     } catch (error) {
       if (error instanceof Error) this.#parts.onWriteFailure(error)
       throw error
-    } finally {
-      this.#isCommitting = false
     }
     try {
       this.#parts.head?.committed(batch.blockNumber)
@@ -294,7 +295,11 @@ class ServerTables implements ServerStorage {
     return rowsOfTable(this.#open, { table, from })
   }
 
-  async rewrite(writes: readonly RowsOfKey[]): Promise<void> {
+  rewrite(writes: readonly RowsOfKey[]): Promise<void> {
+    return this.#writes.run(() => this.#rewrite(writes))
+  }
+
+  async #rewrite(writes: readonly RowsOfKey[]): Promise<void> {
     assertWrites(writes)
     try {
       await this.#write(writes)
@@ -304,7 +309,11 @@ class ServerTables implements ServerStorage {
     }
   }
 
-  async load(rows: AsyncIterable<RowsOfKey>, blockNumber: number): Promise<void> {
+  load(rows: AsyncIterable<RowsOfKey>, blockNumber: number): Promise<void> {
+    return this.#writes.run(() => this.#load(rows, blockNumber))
+  }
+
+  async #load(rows: AsyncIterable<RowsOfKey>, blockNumber: number): Promise<void> {
     if (this.#committed > 0) throw new BlockGapError(this.#committed + 1, blockNumber)
     await this.#open.call('beginLoad')
     this.#take({ block: -1, oddTables: [] })

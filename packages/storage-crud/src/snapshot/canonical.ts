@@ -6,6 +6,7 @@
  * @module
  */
 import { bytesToText, type ByteText, compareText } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { decodeList, SystemTableName as Name } from '@bcos-ts/protocol'
 import type { RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
 
@@ -58,7 +59,7 @@ function canonicalRow(
  */
 export function withBlocks(one: RowsOfKey, blockOf: (hash: string) => Uint8Array): RowsOfKey {
   if (BODY_FIELDS[one.table] === undefined) return one
-  const block = blockOf(one.key)
+  const block = bytesArgument(blockOf(one.key), 'a block')
   const rows = one.rows.map((row): StoredRow => {
     return { ...row, fields: new Map([...row.fields, ...bodyOf(one.table, block)]) }
   })

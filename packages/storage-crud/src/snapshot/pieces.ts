@@ -1,4 +1,5 @@
 import { concatBytes } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { decodeRecords, encodeRecord } from '../backup/records.ts'
 import { RowEncoder } from '../drivers/row-codec.ts'
@@ -31,5 +32,5 @@ export async function* snapshotPieces(rows: AsyncIterable<RowsOfKey>): AsyncIter
 
 /** Throws a RangeError for invalid bytes. */
 export function rowsOfPiece(piece: Uint8Array): readonly RowsOfKey[] {
-  return decodeRecords(piece)
+  return decodeRecords(bytesArgument(piece, 'piece'))
 }

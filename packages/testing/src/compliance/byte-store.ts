@@ -1,3 +1,4 @@
+import { Buffer } from 'node:buffer'
 import { compareBytes, fromUtf8, utf8 } from '@bcos-ts/common'
 import type { ByteRange, ByteReader, ByteStore, ByteWrite } from '@bcos-ts/protocol/ports'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
@@ -75,6 +76,18 @@ export function describeByteStore(engine: string, setup: ByteStoreSetup): void {
       }
       await store.write(entries())
       for (let i = 1; i <= 3; i++) expect(store.get(Uint8Array.of(i))?.at(-1)).toBe(i)
+    })
+
+    it('keeps a copy of a Buffer', async () => {
+      const value = Buffer.from('old')
+      await store.write([{ key: utf8('a'), value }])
+      value.fill(0)
+      expect(read(store, 'a')).toBe('old')
+    })
+
+    it('keeps all of several batches that overlap', async () => {
+      await Promise.all(['a', 'b', 'c'].map((key) => store.write([put(key, key)])))
+      expect(['a', 'b', 'c'].map((key) => read(store, key))).toEqual(['a', 'b', 'c'])
     })
 
     it('writes nothing of a batch that fails while it is made', async () => {

@@ -1,6 +1,7 @@
 import type { RowsOfKey, StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { describeMaintenance } from './maintenance.ts'
+import { describeWrongUse } from './wrong-use.ts'
 
 /** How the compliance suite gets, restarts and crashes the storage under test. */
 export interface TableStorageSetup {
@@ -286,6 +287,11 @@ export function describeTableStorage(driver: string, setup: TableStorageSetup): 
       })
     })
 
+    const { reopen } = setup
+    describeWrongUse({
+      storage: () => bench.storage,
+      restart: reopen && (() => bench.restart(reopen)),
+    })
     describeMaintenance({
       storage: () => bench.storage,
       restart: async () => setup.reopen && bench.restart(setup.reopen),

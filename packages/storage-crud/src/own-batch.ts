@@ -1,0 +1,18 @@
+import { packedOf } from '@bcos-ts/protocol/internal'
+import type { KeyWrite, StoredRow, WriteBatch } from '@bcos-ts/protocol/ports'
+import { assertWrites } from './byte-text.ts'
+
+/** A batch whose rows a storage can keep in memory, even if its caller uses their lists and maps again. */
+export function ownBatch(batch: WriteBatch): WriteBatch {
+  // Only a packed batch gives the same form twice. It comes from finished tables, which never change their rows.
+  const form = packedOf(batch)
+  if (form === packedOf(batch)) return batch
+  assertWrites(form.rows)
+  return { ...batch, writes: form.rows.map(copyWrite) }
+}
+
+/** A delta comes from finished tables too, and reading all its rows is expensive. */
+const copyWrite = (write: KeyWrite): KeyWrite =>
+  write.delta === undefined ? { ...write, rows: write.rows.map(copyRow) } : write
+
+const copyRow = (row: StoredRow): StoredRow => ({ ...row, fields: new Map(row.fields) })

@@ -1,0 +1,35 @@
+/**
+ * Checks the arguments of the methods of a table, which a program in JavaScript can pass in any form.
+ * @module
+ */
+import { InvalidArgumentError } from '@bcos-ts/common/internal'
+import type { Condition, Entry } from '@bcos-ts/protocol/ports'
+import { TableCondition } from './condition.ts'
+import type { WriteOptions } from './editable-tables.ts'
+import { Row } from './row.ts'
+
+export function asRow(entry: Entry): Row {
+  if (entry instanceof Row) return entry
+  throw new InvalidArgumentError('an entry', 'must come from newEntry or select')
+}
+
+export function asCondition(condition: Condition): TableCondition {
+  if (condition instanceof TableCondition) return condition
+  throw new InvalidArgumentError('a condition', 'must come from newCondition')
+}
+
+/** Any other form would be read as a write to all rows of the key, without a check of permissions. */
+export function assertWriteOptions(write: WriteOptions): void {
+  if (isWriteOptions(write)) return
+  throw new InvalidArgumentError(
+    'the last argument of update or remove',
+    'must have the form { condition, writer }',
+  )
+}
+
+function isWriteOptions(write: unknown): boolean {
+  if (typeof write !== 'object' || write === null) return false
+  if (write instanceof TableCondition || Symbol.iterator in write) return false
+  for (const name in write) if (name !== 'condition' && name !== 'writer') return false
+  return true
+}
