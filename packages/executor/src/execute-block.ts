@@ -1,4 +1,4 @@
-import { assert } from '@bcos-ts/common'
+import { assert, equalBytes } from '@bcos-ts/common'
 import {
   type Address,
   type Block,
@@ -8,6 +8,7 @@ import {
   hashHeader,
   receiptsRoot,
   type Transaction,
+  ZERO_HASH,
 } from '@bcos-ts/protocol'
 import { type BlockNotes, recoverSendersNow } from '@bcos-ts/protocol/internal'
 import {
@@ -70,7 +71,21 @@ class TableBlockExecutor implements BlockExecutor {
   execute(block: Block, options?: ExecutionOptions): ExecutedBlock {
     const run = this.#prepare(block, options)
     const receipts = this.#parallel?.execute(run) ?? executeInOrder(run)
-    return this.#conclude(block, run.place, receipts)
+    const executed = this.#conclude(block, run.place, receipts)
+    return this.#asCommitted(block, executed) ?? executed
+  }
+
+  /**
+   * A group may have committed a mistake of a custom native contract with a release that did not check it. Such a block
+   * keeps its result. A proposal has no receipts root, and is always checked.
+   */
+  #asCommitted(block: Block, checked: ExecutedBlock): ExecutedBlock | undefined {
+    const native = this.#components.native.unchecked
+    if (native === undefined || equalBytes(block.header.receiptsRoot, ZERO_HASH)) return undefined
+    if (hasSameRoots(block, checked.block)) return undefined
+    const run = this.#prepare(block, {}, { ...this.#components, native })
+    const executed = this.#conclude(block, run.place, executeInOrder(run))
+    return hasSameRoots(block, executed.block) ? executed : undefined
   }
 
   standingOf(transaction: Transaction, sender: Address, reserved: bigint): Standing | ImportResult {
@@ -105,15 +120,19 @@ class TableBlockExecutor implements BlockExecutor {
     }))
   }
 
-  #prepare(block: Block, { isWorkLimited = false, watch }: ExecutionOptions = {}): BlockRun {
-    const { chain, suite, tolerated } = this.#components
+  #prepare(
+    block: Block,
+    { isWorkLimited = false, watch }: ExecutionOptions = {},
+    components = this.#components,
+  ): BlockRun {
+    const { chain, suite, tolerated } = components
     const parent = chain.head()
     const expected = parent.number + 1
     if (block.header.number !== expected) throw new WrongParentError(expected, block.header.number)
     recoverSendersNow(block.transactions, suite)
     const calls = block.transactions.map((one) => executableOf(one, suite, expected))
     const place = this.#place(block.header, parent.number)
-    const world = openWorld(this.#components, place)
+    const world = openWorld(components, place)
     const hasEthereum = world.extension !== undefined
     if (!hasEthereum && calls.some(({ ethereum }) => ethereum !== undefined)) {
       const reason = 'it has an Ethereum transaction, and the group lacks the extension ethereum'
@@ -169,6 +188,12 @@ class TableBlockExecutor implements BlockExecutor {
     const hashOf = (number: number) => chain.hashOf(number)
     return { header, tables: openTables(parentNumber), parentHash, hashOf }
   }
+}
+
+function hasSameRoots({ header: one }: Block, { header: other }: Block): boolean {
+  return (
+    equalBytes(one.receiptsRoot, other.receiptsRoot) && equalBytes(one.stateRoot, other.stateRoot)
+  )
 }
 
 export function executableOf(

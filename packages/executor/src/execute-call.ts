@@ -1,4 +1,6 @@
-import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { bareHex } from '@bcos-ts/common'
+import { bytesArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
+import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import {
   type CallRequest,
   type CallResult,
@@ -17,10 +19,26 @@ const CALL_GAS_PRICE = 1n
 
 /** A read-only message call (protocol/transactions §6). Its writes are discarded with its tables. */
 export function executeCall(request: CallRequest, world: World): CallResult {
-  const { from, to = ZERO_ADDRESS, value, data } = request
+  const from = asAddress(request.from ?? ZERO_ADDRESS, 'from')
+  const to = asAddress(request.to ?? ZERO_ADDRESS, 'to')
+  const data = bytesArgument(request.data, 'data')
+  const value = asValue(request.value ?? 0n)
   const terms = { gas: CALL_GAS, gasPrice: CALL_GAS_PRICE, isSigned: false }
   const { status, output } = executeTransaction({ origin: from, to, value, data, ...terms }, world)
-  return { status, output }
+  // Results of native contracts share their bytes with receipts.
+  return { status, output: new Uint8Array(output) }
+}
+
+/** Another spelling would name an account without code, and the call would succeed with an empty output. */
+function asAddress(address: unknown, argument: string): Address {
+  if (typeof address === 'string' && /^(?:0x)?[\da-f]{40}$/i.test(address)) return bareHex(address)
+  throw new InvalidArgumentError(argument, 'must be 40 hexadecimal digits')
+}
+
+function asValue(given: bigint | number): bigint {
+  const value = Number.isSafeInteger(given) ? BigInt(given) : given
+  if (typeof value === 'bigint' && value >= 0n) return value
+  throw new InvalidArgumentError('value', 'must be a bigint from 0')
 }
 
 /** The same without a chain, such as in another thread. Errors of `deadline` are rethrown. */

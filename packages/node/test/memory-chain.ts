@@ -3,7 +3,7 @@ import { concatBytes, fromHex } from '@bcos-ts/common'
 import type { KeyPair } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import type { ParallelInit } from '@bcos-ts/executor'
-import { type Chain, chainContracts, openChain } from '@bcos-ts/node'
+import { type Chain, chainContracts, type ChainContracts, openChain } from '@bcos-ts/node'
 import {
   type Block,
   GENESIS_DEFAULTS,
@@ -18,7 +18,7 @@ import type { EthereumGenesis } from '@bcos-ts/protocol/ethereum'
 import type { ExecutedBlock, TableStorage } from '@bcos-ts/protocol/ports'
 import { createMemoryStorage } from '@bcos-ts/storage-crud'
 
-const suites = await createNodeSuites()
+export const suites = await createNodeSuites()
 export const suite = suites.standard
 
 const keys = suite.keyPair(new Uint8Array(32).fill(7))
@@ -48,6 +48,7 @@ export interface MemoryChainInit {
   readonly ethereum?: EthereumGenesis | undefined
   readonly privateExtensions?: NonNullable<GenesisParameters['privateExtensions']>
   readonly timestamp?: bigint
+  readonly contracts?: ChainContracts
 }
 
 export async function memoryChain({
@@ -55,6 +56,7 @@ export async function memoryChain({
   storage = createMemoryStorage(),
   parallel,
   ethereum,
+  contracts = chainContracts(suites),
   ...choices
 }: MemoryChainInit = {}): Promise<MemoryChain> {
   await storage.start()
@@ -67,7 +69,6 @@ export async function memoryChain({
     ...choices,
     ...(ethereum && { ethereum }),
   }
-  const contracts = chainContracts(suites)
   const chain = await openChain({ suite, storage, genesis, parallel, ...contracts })
   let nonce = 1n
   const transaction = (

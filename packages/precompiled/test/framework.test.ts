@@ -54,7 +54,9 @@ const bench: NativeContract = {
     native('lists() returns (address[], string[], uint256[])', {
       run: () => [[ALICE], ['x', 'y'], [1, 2n]] as const,
     }),
-    native('number(int256 value) returns (uint256)', { run: (_call, value) => value }),
+    native('number(int256 value) returns (uint256)', {
+      run: (_call, value) => new CodeWord(Number(value)),
+    }),
     native('nothing()', { run: () => {} }),
     native('code() returns (string, string)', { run: () => new CodeWord(-5) }),
     native('frame() returns (address origin, address sender, uint256 block, bytes32 parent)', {
@@ -207,10 +209,16 @@ describe('a failure', () => {
   it.each([
     ['a refusal without words', 'refuseSilently()', []],
     ['any error', 'throwError()', []],
-    ['a field that a table does not have', 'write(string,string)', ['_sys_config_', 'nonsense']],
   ] as const)('has the general text for %s', async (_name, signature, values) => {
     const calls = await benchCalls()
     expect(calls.contract(bench, signature, values)).toEqual({ failed: 'PrecompiledError' })
+  })
+
+  it('names the contract that writes a field which its table does not have', async () => {
+    const calls = await benchCalls()
+    expect(calls.contract(bench, 'write(string,string)', ['_sys_config_', 'nonsense'])).toEqual({
+      failed: 'native contract Bench.write failed with STATE_UNDECLARED_FIELD',
+    })
   })
 
   it('is none where another node might not meet it', async () => {

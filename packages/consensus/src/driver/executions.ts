@@ -1,5 +1,5 @@
-import { isBcosError, toHex } from '@bcos-ts/common'
-import type { HashText, VersionRules } from '@bcos-ts/protocol'
+import { equalBytes, isBcosError, toHex } from '@bcos-ts/common'
+import { type Block, type HashText, type VersionRules, ZERO_HASH } from '@bcos-ts/protocol'
 import type { CryptoSuite, ExecutedBlock, ProposalSource } from '@bcos-ts/protocol/ports'
 import { voteBinding } from '../pbft/binding.ts'
 import { type CompleteProposal, hasListRoot } from '../pbft/proposal.ts'
@@ -59,7 +59,7 @@ export class Executions {
   attempt(proposal: CompleteProposal, source: ProposalSource): Refusal | undefined {
     if (this.has(proposal)) return undefined
     if (!this.#hasRoot(proposal)) return { reason: 'its transactions root is wrong' }
-    const result = executeWithinLimit(proposal.block, this.#init, source)
+    const result = executeWithinLimit(withoutResult(proposal.block), this.#init, source)
     if ('reason' in result) return result
     this.#keep(proposal, result)
     return undefined
@@ -84,7 +84,7 @@ export class Executions {
     if (kept !== undefined) return kept
     if (!this.#hasRoot(proposal)) return undefined
     try {
-      return this.#keep(proposal, this.#init.executor.execute(proposal.block))
+      return this.#keep(proposal, this.#init.executor.execute(withoutResult(proposal.block)))
     } catch (error) {
       if (isBcosError(error)) return undefined
       throw error
@@ -106,4 +106,10 @@ export class Executions {
     }
     return fresh
   }
+}
+
+/** With a receipts root, a leader could pass its proposal off as a committed block, which has fewer checks. */
+function withoutResult(block: Block): Block {
+  if (equalBytes(block.header.receiptsRoot, ZERO_HASH)) return block
+  return { ...block, header: { ...block.header, receiptsRoot: ZERO_HASH } }
 }

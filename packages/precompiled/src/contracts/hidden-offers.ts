@@ -160,7 +160,7 @@ export class OfferBook {
       address: HIDDEN_ASSET_ADDRESS,
       topics: [
         call.suite.hash(utf8(EVENT)),
-        id.slice(),
+        new Uint8Array(id),
         ...[from, to].map((one) => encodeAbi(['address'], [one])),
       ],
       data: encodeAbi(['string', 'bytes'], [textToBytes(asset), pointsOf(statement, 5, 13)]),

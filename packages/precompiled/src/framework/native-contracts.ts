@@ -1,6 +1,8 @@
 import { type Address, type VersionRules } from '@bcos-ts/protocol'
 import type { NativeContext, NativeContracts, NativeSession } from '@bcos-ts/protocol/ports'
 import { Gate } from '../closed-group/gate.ts'
+import { checkedContract } from '../custom/checked-contract.ts'
+import { TableGuard } from '../custom/table-guard.ts'
 import { InvalidDeclarationError } from '../errors.ts'
 import { rulesInForce } from '../extension-vote.ts'
 import { nativeAddress } from './address.ts'
@@ -24,6 +26,13 @@ export interface NativeContractsInit {
  * custom one is outside its range.
  */
 export function createNativeContracts(init: NativeContractsInit): NativeContracts {
+  const { builtIn, extensions = [] } = init
+  const unchecked = assemble(init, false)
+  if (extensions.length === 0) return unchecked
+  return { ...assemble({ builtIn, extensions: extensions.map(checkedContract) }, true), unchecked }
+}
+
+function assemble(init: NativeContractsInit, isGuarded: boolean): NativeContracts {
   const byAddress = new Map<Address, NativeContract>()
   for (const contract of init.builtIn) add(byAddress, contract)
   for (const contract of init.extensions ?? []) {
@@ -52,7 +61,8 @@ export function createNativeContracts(init: NativeContractsInit): NativeContract
         contracts = withoutLater(byAddress, rules, init.extensions ?? [])
         byRules.set(rules, contracts)
       }
-      return new Session({ context, rules, contracts, dispatcher, gate })
+      const guard = isGuarded ? TableGuard.of(context.tables) : undefined
+      return new Session({ context, rules, contracts, dispatcher, gate, guard })
     },
   }
 }
@@ -82,6 +92,6 @@ function assertExtension({ name, address }: NativeContract): void {
   if (Number.isInteger(address) && address >= first && address <= last) return
   throw new InvalidDeclarationError(
     name,
-    `address 0x${address.toString(16)} is not within 0x${first.toString(16)} to 0x${last.toString(16)}`,
+    `address 0x${address?.toString(16)} is not within 0x${first.toString(16)} to 0x${last.toString(16)}`,
   )
 }

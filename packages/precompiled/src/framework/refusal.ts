@@ -27,7 +27,7 @@ export class Refusal extends Error {
   }
 }
 
-/** Throws a {@link Refusal}, by default without a specific message. */
+/** Throws a {@link Refusal}, by default without a specific message. That of a custom contract may be any text. */
 export function refuse(text: ByteText = UNSPECIFIED_FAILURE): never {
   throw new Refusal(text)
 }
@@ -49,7 +49,7 @@ export function textOfFailure(error: unknown, rules: VersionRules): ByteText {
   return UNSPECIFIED_FAILURE
 }
 
-function isFatal(error: unknown): boolean {
+export function isFatal(error: unknown): boolean {
   if (error instanceof InvariantViolation) return true
   if (isBcosError(error)) return /^(?:STORAGE|PRECOMPILED)_/.test(error.code)
   return error instanceof RangeError && /call stack|memory/i.test(error.message)

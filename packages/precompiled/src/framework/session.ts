@@ -1,4 +1,5 @@
 import { assert, EMPTY_BYTES } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { type Address, GROUP_MEMBERS_ADDRESS, type VersionRules } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import type {
@@ -14,6 +15,7 @@ import type { Gate } from '../closed-group/gate.ts'
 import { groupMembers } from '../closed-group/group-members.ts'
 import { ethereumBalances } from '../contracts/balances.ts'
 import { ParallelFunctions } from '../contracts/parallel-functions.ts'
+import type { TableGuard } from '../custom/table-guard.ts'
 import type {
   FunctionTable,
   NativeContract,
@@ -34,6 +36,8 @@ export interface SessionInit {
   readonly contracts: ReadonlyMap<Address, NativeContract>
   readonly dispatcher: Dispatcher
   readonly gate: Gate
+  /** Only chains with custom contracts have one. */
+  readonly guard: TableGuard | undefined
 }
 
 /** The native contracts of one block, or of one read-only call. */
@@ -43,12 +47,14 @@ export class Session implements NativeSession {
   readonly #rules: VersionRules
   readonly #contracts: ReadonlyMap<Address, NativeContract>
   readonly #dispatcher: Dispatcher
+  readonly #guard: TableGuard | undefined
   readonly #objects = new ObjectRegistry()
   #functions: ParallelFunctions | undefined
 
   constructor(init: SessionInit) {
     this.gate = init.gate
     this.#context = init.context
+    this.#guard = init.guard
     this.#rules = init.rules
     this.#contracts = init.contracts
     this.#dispatcher = init.dispatcher
@@ -63,7 +69,8 @@ export class Session implements NativeSession {
     return this.#contractAt(address) !== undefined || this.#objects.find(address) !== undefined
   }
 
-  administers(address: Address, input: Uint8Array, isNew: (contract: Address) => boolean): boolean {
+  administers(address: Address, data: Uint8Array, isNew: (contract: Address) => boolean): boolean {
+    const input = bytesArgument(data, 'input')
     const contract = this.#contractAt(address)
     const found = contract && this.#find(contract, input)
     if (found === undefined || !administers(address, found, this.#context)) return false
@@ -72,7 +79,13 @@ export class Session implements NativeSession {
     return managed === undefined || !isNew(managed)
   }
 
-  call(call: NativeCall): NativeOutcome {
+  call(given: NativeCall): NativeOutcome {
+    const input = bytesArgument(given.input, 'input')
+    const call = input === given.input ? given : { ...given, input }
+    return this.#guard?.during(() => this.#call(call)) ?? this.#call(call)
+  }
+
+  #call(call: NativeCall): NativeOutcome {
     try {
       const contract = this.#contractAt(call.address)
       return contract === undefined ? this.#callObject(call) : this.#run(contract, undefined, call)
@@ -84,9 +97,10 @@ export class Session implements NativeSession {
   /** Call it for all transactions of a block before the first one is executed. */
   criticalFields(
     address: Address,
-    input: Uint8Array,
+    data: Uint8Array,
     isShort = false,
   ): readonly string[] | undefined {
+    const input = bytesArgument(data, 'input')
     const contract = this.#contractAt(address)
     if (contract !== undefined) {
       const fields = this.#declaredFields(contract, input)
@@ -101,7 +115,8 @@ export class Session implements NativeSession {
   }
 
   openConflicts(address: Address, input: Uint8Array): void {
-    if (!this.isNative(address)) this.#parallelFunctions.open(address, input)
+    if (!this.isNative(address))
+      this.#parallelFunctions.open(address, bytesArgument(input, 'input'))
   }
 
   #contractAt(address: Address): NativeContract | undefined {

@@ -32,7 +32,7 @@ interface ArgumentValues {
   readonly uint256: bigint
 }
 
-/** Type of a result. Integers are taken modulo 2^256, so a negative code is valid where `uint256` is declared. */
+/** Type of a result. An error code of 2.x, as a number, is also valid where `uint256` is declared. */
 interface ResultValues {
   readonly string: ByteText
   readonly bytes: Uint8Array

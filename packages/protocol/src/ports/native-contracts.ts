@@ -119,4 +119,9 @@ export interface NativeSession {
 /** The native contracts of a chain. */
 export interface NativeContracts {
   open(context: NativeContext): NativeSession
+  /**
+   * The same contracts without the checks of custom ones. The executor uses them only for a committed block whose roots
+   * show that it was executed that way.
+   */
+  readonly unchecked?: NativeContracts
 }

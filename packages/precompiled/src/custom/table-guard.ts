@@ -1,0 +1,81 @@
+import { type NativeOutcome, NOT_AUTHORIZED, type StateTables } from '@bcos-ts/protocol/ports'
+import { isFatal } from '../framework/refusal.ts'
+import { Mistake } from './mistake.ts'
+
+const WRITES = new Set(['create', 'insert', 'update', 'updateField', 'remove', 'rollback', 'undo'])
+const OF_THE_NODE = new Set(['finish', 'endTransaction', 'reportTo', 'putAll', 'reserveIds'])
+
+const guards = new WeakMap<StateTables, TableGuard>()
+
+/** Stands between custom contracts and the tables of one block, so that a mistake affects only its own call. */
+export class TableGuard {
+  /** The tables as custom contracts get them. */
+  readonly tables: StateTables
+  readonly #inner: StateTables
+  readonly #opened = new WeakMap<object, object>()
+  /** The savepoint at the start of the current call; `undefined` between calls. */
+  #start: number | undefined
+  #failure: Error | undefined
+
+  private constructor(inner: StateTables) {
+    this.#inner = inner
+    this.tables = this.#guard(inner)
+  }
+
+  static of(tables: StateTables): TableGuard {
+    let guard = guards.get(tables)
+    if (guard === undefined) guards.set(tables, (guard = new TableGuard(tables)))
+    return guard
+  }
+
+  get isInCall(): boolean {
+    return this.#start !== undefined
+  }
+
+  /** Runs a call. A failure of the storage is thrown even if the contract has caught it. */
+  during(call: () => NativeOutcome): NativeOutcome {
+    this.#start = this.#inner.savepoint()
+    try {
+      const outcome = call()
+      if (this.#failure !== undefined) throw this.#failure
+      return outcome
+    } finally {
+      this.#start = undefined
+      this.#failure = undefined
+    }
+  }
+
+  #guard<T extends object>(target: T): T {
+    return new Proxy(target, {
+      get: (_, name) => {
+        const member: unknown = Reflect.get(target, name)
+        if (typeof member !== 'function' || typeof name !== 'string') return member
+        return (...args: unknown[]) => this.#invoke(name, args[0], () => member.apply(target, args))
+      },
+    })
+  }
+
+  #invoke(name: string, first: unknown, run: () => unknown): unknown {
+    if (OF_THE_NODE.has(name)) throw new Mistake(`called ${name}, which only the node may call`)
+    // A write from a promise or a timer comes after the state root. An exception there would end the process.
+    if (!this.isInCall && WRITES.has(name)) return NOT_AUTHORIZED
+    if ((name === 'rollback' || name === 'undo') && Number(first) < this.#start!) {
+      throw new Mistake('rolled back to a savepoint from before its call')
+    }
+    try {
+      const result = run()
+      return name === 'open' && typeof result === 'object' && result !== null
+        ? this.#table(result)
+        : result
+    } catch (error) {
+      if (this.isInCall && error instanceof Error && isFatal(error)) this.#failure ??= error
+      throw error
+    }
+  }
+
+  #table(table: object): object {
+    let guarded = this.#opened.get(table)
+    if (guarded === undefined) this.#opened.set(table, (guarded = this.#guard(table)))
+    return guarded
+  }
+}
