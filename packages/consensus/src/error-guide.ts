@@ -10,10 +10,24 @@ const GUIDE = {
   },
   CONSENSUS_INVALID_ORDERER: {
     cause:
-      'A program gave `createOrderer` a position that is no member, a key twice, a hash of another length than 32 bytes, or the store of another log.',
+      'A program gave `createOrderer` a position that is no member, a key twice, a hash of another length than 32 bytes, an async function where the answer is needed at once, or the store of another log.',
     evidence: '`createOrderer` or `start` throws this error. Its message says which.',
     remedy:
       'Give all members the same list of distinct keys and the same `name`, and each its own position and its own store.',
+  },
+  CONSENSUS_VALUE_REFUSED: {
+    cause:
+      'A value for `order` is invalid or longer than 1 MiB, 32 MiB of values are waiting, the member does not run, or the signal was already aborted.',
+    evidence: '`order` rejects at once. No member will deliver the value.',
+    remedy: 'Correct the value, start the member, or wait for earlier values. Then order it again.',
+  },
+  CONSENSUS_OUTCOME_UNKNOWN: {
+    cause:
+      'The time of `order` ran out, its signal was aborted, or the member stopped before it delivered the value. A timeout usually means that no quorum is connected.',
+    evidence:
+      '`order` rejects, and `details.reason` is `timeout`, `abort` or `stop`. The group may still deliver the value.',
+    remedy:
+      'Order the value again only if that does no harm, or give it an id and let `deliver` skip an id that it has seen.',
   },
   CONSENSUS_VOTES_CORRUPT: {
     cause:

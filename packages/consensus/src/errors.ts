@@ -54,6 +54,32 @@ export class InvalidOrdererError extends ConsensusError<
   }
 }
 
+/** `order` has not proposed its value, so no member will deliver it. */
+export class ValueRefusedError extends ConsensusError<
+  'CONSENSUS_VALUE_REFUSED',
+  { readonly reason: string }
+> {
+  constructor(reason: string) {
+    super('CONSENSUS_VALUE_REFUSED', `the value was not proposed: ${reason}`, {
+      details: { reason },
+    })
+  }
+}
+
+/** `order` has proposed its value, and no longer waits for it. */
+export class OutcomeUnknownError extends ConsensusError<
+  'CONSENSUS_OUTCOME_UNKNOWN',
+  { readonly reason: 'timeout' | 'abort' | 'stop' }
+> {
+  constructor(reason: 'timeout' | 'abort' | 'stop', cause?: unknown) {
+    super(
+      'CONSENSUS_OUTCOME_UNKNOWN',
+      `the wait for a value has ended (${reason}); the group may still deliver it`,
+      { details: { reason }, cause },
+    )
+  }
+}
+
 /** The disk or the ledger failed; the engine has stopped before it could say what it could not keep. */
 export class HostFailedError extends ConsensusError<
   'CONSENSUS_HOST_FAILED',

@@ -19,7 +19,13 @@ export {
   InvalidOrdererError,
   InvalidPacketError,
 } from './errors.ts'
-export type { Orderer, OrdererInit, OrdererStore } from './ordering/init.ts'
+export type {
+  AwaitableOrderer,
+  Orderer,
+  OrdererInit,
+  OrdererStore,
+  OrderOptions,
+} from './ordering/init.ts'
 export { createOrderer } from './ordering/orderer.ts'
 export * from './pbft/index.ts'
 export { maxFaulty, quorumOf } from './quorum.ts'

@@ -226,3 +226,80 @@ describe('an orderer', () => {
     await expect(createOrderer({ ...initOf(0), name: 'x', store }).start()).rejects.toEqual(refusal)
   })
 })
+
+const outcomeOf = (position: Promise<number>): Promise<unknown> =>
+  position.catch((error: unknown) => error)
+const unknown = (reason: string) => ({ code: 'CONSENSUS_OUTCOME_UNKNOWN', details: { reason } })
+
+describe('order', () => {
+  it('gives each caller the position of its own value, also among equal ones', async () => {
+    const { cluster, logs } = startGroup()
+    const texts = ['a', 'a', 'b', 'a', 'c']
+    const waiting = texts.map((text, i) => cluster.node(i % 4)!.orderer.order(utf8(text)))
+    await cluster.world.pass(5000)
+    const positions = await Promise.all(waiting)
+    expect(new Set(positions).size).toBe(texts.length)
+    expect(positions.map((position) => logs()[0]![position])).toEqual(texts)
+  })
+
+  it('ends at its deadline, an abort or a stop, and tells a refusal from an unknown outcome', async () => {
+    const { cluster } = startGroup(() => ({ send: () => {}, isValid: (value) => value.length > 0 }))
+    const { orderer } = cluster.node(0)!
+    const controller = new AbortController()
+    const { signal } = controller
+    const waiting = [{ timeoutMs: 1000 }, { signal }, { timeoutMs: Infinity }].map((options) =>
+      outcomeOf(orderer.order(utf8('a'), options)),
+    )
+    await cluster.world.pass(1500)
+    controller.abort()
+    const refused = [orderer.order(utf8('')), orderer.order(utf8('a'), { signal })].map(outcomeOf)
+    await orderer.stop()
+    refused.push(outcomeOf(orderer.order(utf8('a'))))
+    expect(await Promise.all(waiting)).toMatchObject(['timeout', 'abort', 'stop'].map(unknown))
+    for (const one of refused) expect(await one).toMatchObject({ code: 'CONSENSUS_VALUE_REFUSED' })
+  })
+
+  it('ends when the member fails', async () => {
+    const { cluster } = startGroup(() => ({ deliver: () => JSON.parse('{') }))
+    const outcome = outcomeOf(cluster.node(0)!.orderer.order(utf8('a')))
+    await cluster.world.pass(5000)
+    expect(await outcome).toMatchObject({
+      ...unknown('stop'),
+      cause: { code: 'CONSENSUS_HOST_FAILED' },
+    })
+  })
+})
+
+describe('a careless program', () => {
+  it('may start a member that is still stopping, which reads its votes after their write', async () => {
+    const events: string[] = []
+    const { cluster, order, logs } = startGroup(({ self, store }) => ({
+      store:
+        self !== 0
+          ? store!
+          : {
+              get: (key) => {
+                if (key === 'votes' && events.length > 0) events.push('read')
+                return store!.get(key)
+              },
+              put: async (key, value) => {
+                if (events.length > 0) return store!.put(key, value)
+                events.push(`writes ${key}`)
+                await Promise.resolve()
+                void cluster.node(0)!.orderer.stop()
+                void cluster.node(0)!.orderer.start()
+                await store!.put(key, value)
+                events.push('written')
+              },
+            },
+    }))
+    await order(1, 'a', 'b')
+    expect(events).toEqual(['writes votes', 'written', 'read'])
+    expect(logs()[0]).toEqual(['a', 'b'])
+  })
+
+  it('cannot pass an async verify, whose promise would accept every signature', () => {
+    const init = { ...initOf(0), verify: (async () => false) as never }
+    expect(() => createOrderer(init)).toThrow('its function verify is async')
+  })
+})

@@ -118,6 +118,7 @@ export class PbftDriver implements ConsensusEngine {
 
   /** Throws `CONSENSUS_VOTES_CORRUPT` when the persisted votes cannot be read. */
   async start(): Promise<void> {
+    if (this.#loop.isStopping && !(await this.#loop.mayRestart())) return
     if (this.#running !== undefined) return
     const host = this.#host
     if (host.pool.checkProposal === undefined || host.pool.dropForWork === undefined) {

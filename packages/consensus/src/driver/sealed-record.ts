@@ -3,6 +3,7 @@
  * @module
  */
 import { concatBytes, equalBytes } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { decodeList, NewerDataError, type RlpList } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { CorruptVotesError } from '../errors.ts'
@@ -42,10 +43,12 @@ export function sealRecord(items: Pieces, checkOf: (bytes: Uint8Array) => Uint8A
  * for a newer format: ignoring such a record would lose a vote.
  */
 export function openRecord(
-  bytes: Uint8Array,
+  record: Uint8Array,
   suite: CryptoSuite,
   format: number,
 ): RlpList | undefined {
+  // Another type must not pass as a torn record, which would lose a vote.
+  const bytes = bytesArgument(record, 'a record of votes')
   if (bytes.length <= CHECK_BYTES) return undefined
   const content = bytes.subarray(0, bytes.length - CHECK_BYTES)
   const check = bytes.subarray(bytes.length - CHECK_BYTES)

@@ -22,6 +22,7 @@ export class WorkLoop {
   readonly #init: WorkLoopInit
   #isOn = false
   #isBusy = false
+  #stops = 0
   #idle: Promise<void> = Promise.resolve()
   #timer: { readonly atMs: number; readonly cancel: () => void } | undefined
 
@@ -38,8 +39,21 @@ export class WorkLoop {
 
   /** Resolves when the current piece of work has ended. No other is started. */
   async stop(): Promise<void> {
+    this.#stops += 1
     this.#end()
     await this.#idle
+  }
+
+  /** Whether work from before a stop is still running, such as the write of a vote that a new start must read. */
+  get isStopping(): boolean {
+    return this.#isBusy && !this.#isOn
+  }
+
+  /** Waits for that work. Resolves to `false` if the loop was stopped again meanwhile. */
+  async mayRestart(): Promise<boolean> {
+    const stops = this.#stops
+    await this.#idle
+    return stops === this.#stops
   }
 
   wake(): void {

@@ -3,5 +3,5 @@
  * @module
  */
 export { InvalidOrdererError } from '../errors.ts'
-export type { Orderer, OrdererInit, OrdererStore } from './init.ts'
+export type { AwaitableOrderer, Orderer, OrdererInit, OrdererStore, OrderOptions } from './init.ts'
 export { createOrderer } from './orderer.ts'

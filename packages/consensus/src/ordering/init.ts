@@ -1,6 +1,6 @@
 import type { Clock, Logger, RandomSource, Startable, Timers } from '@bcos-ts/common'
 
-/** Durable bytes by key, for one member of one log. */
+/** Durable bytes by key, for one member of one log. `openRecordStore` of `@bcos-ts/storage-crud/level` opens one. */
 export interface OrdererStore {
   get(key: string): Uint8Array | undefined
   /** Resolves when the value is durable. After a crash the key has its old or its new value, never a part. */
@@ -52,6 +52,29 @@ export interface Orderer extends Startable {
    * invalid or longer than 1 MiB, and while 32 MiB of this member's values are waiting.
    */
   submit(value: Uint8Array): boolean
-  /** Pass every message of another member, and do not change its bytes afterwards. Invalid messages are dropped. */
+  /** Pass every message of another member. Invalid messages are dropped. */
   receive(message: Uint8Array, from: number): void
+}
+
+/** When `order` stops waiting. */
+export interface OrderOptions {
+  /** `Infinity`: never. @default 30_000 */
+  readonly timeoutMs?: number
+  /** An `AbortSignal`. */
+  readonly signal?: {
+    readonly aborted: boolean
+    readonly reason?: unknown
+    addEventListener(type: 'abort', listener: () => void): void
+    removeEventListener(type: 'abort', listener: () => void): void
+  }
+}
+
+/** The result of `createOrderer`. */
+export interface AwaitableOrderer extends Orderer {
+  /**
+   * Proposes a value, and resolves with its position when this member has stored and delivered it. Rejects with
+   * `CONSENSUS_VALUE_REFUSED` if it was not proposed, and with `CONSENSUS_OUTCOME_UNKNOWN` after a timeout, an abort or
+   * a stop, when the group may still deliver it.
+   */
+  order(value: Uint8Array, options?: OrderOptions): Promise<number>
 }

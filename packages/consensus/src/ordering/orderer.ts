@@ -7,6 +7,7 @@ import {
   systemTimers,
   toHex,
 } from '@bcos-ts/common'
+import { bytesArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
 import {
   decodeList,
   decodeTransaction,
@@ -19,11 +20,12 @@ import {
 import { type ConsensusEngine, type CryptoSuite, NO_TABLES } from '@bcos-ts/protocol/ports'
 import { createPbftEngine } from '../driver/engine.ts'
 import type { PbftHost } from '../driver/host.ts'
-import { HostFailedError, InvalidOrdererError } from '../errors.ts'
+import { HostFailedError, InvalidOrdererError, ValueRefusedError } from '../errors.ts'
+import { AwaitedValues } from './awaited-values.ts'
 import { BatchLog, type ProvenBatch } from './batch-log.ts'
-import type { Orderer, OrdererInit, OrdererStore } from './init.ts'
+import type { AwaitableOrderer, OrdererInit, OrdererStore, OrderOptions } from './init.ts'
 import { Links } from './links.ts'
-import { idOf, NO_KEYS, suiteOf } from './suite.ts'
+import { idOf, isYes, NO_KEYS, suiteOf } from './suite.ts'
 import { encodeValue, ValuePool } from './value-pool.ts'
 
 /** Types of messages beside those of PBFT. A request for the next batch is also the heartbeat. */
@@ -50,47 +52,73 @@ const IN_SYNC: PbftHost['sync'] = {
  * Orders arbitrary values among fixed members, with the PBFT of the chain and any signature scheme. Throws
  * `CONSENSUS_INVALID_ORDERER`.
  */
-export function createOrderer(init: OrdererInit): Orderer {
-  const { members, self } = init
-  if (members[self] === undefined) throw new InvalidOrdererError(`there is no member ${self}`)
+export function createOrderer(init: OrdererInit): AwaitableOrderer {
+  const { self } = init
+  const members = init.members.map(copyKey)
+  for (const name of ['hash', 'sign', 'verify', 'isValid'] as const) {
+    if (init[name]?.constructor.name === 'AsyncFunction')
+      throw new InvalidOrdererError(`its function ${name} is async`)
+  }
+  if (!Number.isInteger(self) || members[self] === undefined)
+    throw new InvalidOrdererError(`there is no member ${self}`)
   if (new Set(members.map((key) => toHex(key))).size < members.length) {
     throw new InvalidOrdererError('two members have the same key')
   }
   if (init.hash(ZERO_HASH).length !== ZERO_HASH.length) {
     throw new InvalidOrdererError('its hash does not have 32 bytes')
   }
-  return new PbftOrderer(init)
+  return new PbftOrderer(init, members)
 }
 
-class PbftOrderer implements Orderer {
+/** A Buffer stays a Buffer, because `verify` gets the key back. */
+function copyKey(key: Uint8Array): Uint8Array {
+  return Uint8Array.prototype.slice.call(bytesArgument(key, 'the key of a member'))
+}
+
+class PbftOrderer implements AwaitableOrderer {
   readonly #init: OrdererInit
   readonly #suite: CryptoSuite
   readonly #pool: ValuePool
   readonly #log: BatchLog
   readonly #links: Links
   readonly #engine: ConsensusEngine
+  readonly #awaited: AwaitedValues
   #delivered = 0
+  /** The latest call of `stop`, until it has ended. */
+  #stopping: Promise<void> | undefined
+  #stops = 0
   #isCatchingUp = false
   #failure: Error | undefined
   /** Defined while this member runs. */
   #stopHeartbeat: (() => void) | undefined
 
-  constructor(init: OrdererInit) {
+  constructor(init: OrdererInit, members: readonly Uint8Array[]) {
     const { store = memoryStore(), batchMs = BATCH_MS } = init
-    const suite = suiteOf(init)
+    const suite = suiteOf(init, members)
     this.#init = init
     this.#suite = suite
-    this.#pool = new ValuePool((value) => init.isValid?.(value) ?? true)
-    this.#log = new BatchLog({ ...init, suite, store, onBatch: (batch) => this.#deliver(batch) })
+    this.#pool = new ValuePool((value) => isYes(init.isValid?.(new Uint8Array(value)) ?? true))
+    this.#awaited = new AwaitedValues(init.timers ?? systemTimers)
+    this.#log = new BatchLog({
+      ...init,
+      members,
+      suite,
+      store,
+      onBatch: (batch) => this.#deliver(batch),
+    })
     this.#links = new Links(init)
     this.#engine = createPbftEngine(this.#host(store), { minBlockGenerationMs: batchMs })
   }
 
   async start(): Promise<void> {
+    // The writes of the last run must end before its records are read.
+    const stops = this.#stops
+    if (this.#stopping !== undefined) await this.#stopping
+    if (stops !== this.#stops && this.#failure === undefined) return
     // A part of a batch may not have been delivered.
     if (this.#failure !== undefined) throw this.#failure
     if (this.#stopHeartbeat !== undefined) return
-    this.#log.replay()
+    this.#replay()
     this.#stopHeartbeat = every(this.#init.timers ?? systemTimers, HEARTBEAT_MS, () => {
       this.#links.noteHeartbeat()
       this.#requestNext('all')
@@ -104,23 +132,74 @@ class PbftOrderer implements Orderer {
     this.#requestNext('all')
   }
 
+  #replay(): void {
+    const delivered = this.#delivered
+    try {
+      this.#log.replay()
+    } catch (error) {
+      // Another start would skip the rest of the batch.
+      if (this.#delivered > delivered) {
+        this.#failure = new HostFailedError(
+          'delivering the stored log',
+          this.#log.head().number,
+          error,
+        )
+      }
+      throw error
+    }
+  }
+
   async stop(): Promise<void> {
+    const stops = ++this.#stops
+    await (this.#stopping = this.#stop())
+    if (stops === this.#stops) this.#stopping = undefined
+  }
+
+  async #stop(): Promise<void> {
     this.#stopHeartbeat?.()
     this.#stopHeartbeat = undefined
     await this.#engine.stop()
     await this.#log.idle()
+    this.#awaited.stop(this.#failure)
   }
 
   submit(value: Uint8Array): boolean {
-    const { self, random = systemRandom } = this.#init
-    const raw = encodeValue(value, random.bytes(NONCE_BYTES))
-    if (!this.#pool.add(decodeTransaction(raw, this.#suite), self)) return false
+    return this.#propose(this.#transactionOf(value))
+  }
+
+  async order(value: Uint8Array, options: OrderOptions = {}): Promise<number> {
+    const transaction = this.#transactionOf(value)
+    if (this.#stopHeartbeat === undefined) throw new ValueRefusedError('this member does not run')
+    const position = this.#awaited.add(transaction.hashText, options)
+    try {
+      if (!this.#propose(transaction))
+        throw new ValueRefusedError('it is invalid or too long, or too many values are waiting')
+    } catch (error) {
+      this.#awaited.settle(
+        transaction.hashText,
+        error instanceof Error ? error : new Error(String(error)),
+      )
+    }
+    return position
+  }
+
+  #transactionOf(value: Uint8Array): Transaction {
+    const nonce = (this.#init.random ?? systemRandom).bytes(NONCE_BYTES)
+    return decodeTransaction(encodeValue(bytesArgument(value, 'value'), nonce), this.#suite)
+  }
+
+  #propose(transaction: Transaction): boolean {
+    if (this.#failure !== undefined || !this.#pool.add(transaction, this.#init.self)) return false
     // If this is lost, this member proposes the value when it leads.
-    this.#links.post('all', OrdererMessage.value, raw)
+    this.#links.post('all', OrdererMessage.value, transaction.raw)
     return true
   }
 
-  receive(message: Uint8Array, from: number): void {
+  receive(bytes: Uint8Array, from: number): void {
+    // Parts of the message are kept, and a socket may use its buffer again.
+    const message = new Uint8Array(bytesArgument(bytes, 'message'))
+    if (typeof from !== 'number')
+      throw new InvalidArgumentError('from', 'must be the position of a member')
     const { members, self } = this.#init
     const [type] = message
     const isOfMember = members[from] !== undefined && from !== self
@@ -172,7 +251,11 @@ class PbftOrderer implements Orderer {
 
   #deliver(batch: readonly Transaction[]): void {
     for (const { hashText } of batch) this.#pool.markOrdered(hashText)
-    for (const { data } of batch) this.#init.deliver(new Uint8Array(data), this.#delivered++)
+    for (const { data, hashText } of batch) {
+      const position = this.#delivered++
+      this.#init.deliver(new Uint8Array(data), position)
+      this.#awaited.settle(hashText, position)
+    }
   }
 
   #fail(failure: Error): void {

@@ -3,6 +3,7 @@
  * @module
  */
 import { bytesToBigInt, EMPTY_BYTES } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/protocol/ports'
 import type { OrdererInit } from './init.ts'
@@ -21,17 +22,20 @@ export function memberOf(id: NodeId): number {
   return Number.parseInt(id, 16)
 }
 
-export function suiteOf(init: OrdererInit): CryptoSuite {
+/** A promise is no answer. As a truthy value, it would accept everything. */
+export const isYes = (answer: unknown): boolean => typeof answer !== 'object' && Boolean(answer)
+
+export function suiteOf(init: OrdererInit, members: readonly Uint8Array[]): CryptoSuite {
   return {
     name: 'standard',
     signatureBytes: NO_SIGNATURE.length,
     engines: {},
-    hash: (bytes) => init.hash(bytes),
-    sign: (digest) => init.sign(digest),
+    hash: (bytes) => new Uint8Array(bytesArgument(init.hash(bytes), 'the result of hash')),
+    sign: (digest) => new Uint8Array(bytesArgument(init.sign(digest), 'the result of sign')),
     verify(signature, digest, id) {
-      const publicKey = init.members[Number(bytesToBigInt(id))]
+      const publicKey = members[Number(bytesToBigInt(id))]
       try {
-        return publicKey !== undefined && init.verify(signature, digest, publicKey)
+        return publicKey !== undefined && isYes(init.verify(signature, digest, publicKey))
       } catch {
         return false
       }

@@ -4,6 +4,7 @@
  * @module
  */
 import { concatBytes, fromHex, messageOf, toHex } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import {
   decodeList,
   encodeBytes,
@@ -54,7 +55,7 @@ export function encodeEnvelope(envelope: Envelope): Uint8Array {
   const items = [
     encodeInteger(packetId),
     encodeInteger((ttl & TTL_MASK) | (isEmptyBlock ? EMPTY_BLOCK_FLAG : 0)),
-    ...stringOf(data),
+    ...stringOf(bytesArgument(data, 'data')),
   ]
   if (forward !== undefined) items.push(encodeList(forward.map((id) => encodeBytes(fromHex(id)))))
   return wrap(...items)
@@ -107,7 +108,7 @@ export function encodeBody(body: SignedBody): Uint8Array {
 
 /** The signed fields followed by the block: the `data` of an envelope. */
 export function encodePrepare(body: PrepareBody): Uint8Array {
-  return wrap(...bodyItems(body), ...stringOf(body.block))
+  return wrap(...bodyItems(body), ...stringOf(bytesArgument(body.block, 'block')))
 }
 
 function readBody(list: RlpList): SignedBody {
@@ -195,7 +196,7 @@ export function lockProofPieces(proof: LockProof): Pieces {
     encodeLow32(proof.height),
     encodeLow32(proof.view),
     encodeBytes(fromHex(proof.executedHash)),
-    ...stringOf(proof.block),
+    ...stringOf(bytesArgument(proof.block, 'block')),
     encodeList(
       proof.signs.map((sign) =>
         encodeList([

@@ -3,6 +3,7 @@
  * @module
  */
 import { concatBytes, equalBytes, fromHex, messageOf, toHex } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import {
   type Block,
   decodeBlock,
@@ -89,7 +90,7 @@ export function decodeProposal(
   terms: ProposalTerms,
   suite: CryptoSuite,
 ): Proposal {
-  const { proposal, leaves } = readProposal(bytes, suite)
+  const { proposal, leaves } = readProposal(bytesArgument(bytes, 'bytes'), suite)
   const count = proposal.transactionHashes.length
   if (count > terms.txCountLimit) {
     throw new InvalidPacketError('proposal', `${count} transactions, above ${terms.txCountLimit}`)

@@ -111,6 +111,7 @@ export class RaftDriver implements ConsensusEngine {
 
   /** Throws `CONSENSUS_VOTES_CORRUPT` when the persisted votes cannot be read. */
   async start(): Promise<void> {
+    if (this.#loop.isStopping && !(await this.#loop.mayRestart())) return
     if (this.#state !== undefined) return
     const host = this.#host
     const record = newestRaftRecord(host.votes.restore(), host.suite)

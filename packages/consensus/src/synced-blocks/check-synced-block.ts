@@ -1,4 +1,5 @@
 import { equalBytes, fromHex } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { type Block, type BlockSignature, encodeHeader } from '@bcos-ts/protocol'
 import type { CryptoSuite, SyncedBlockEvidence, SyncedBlockVerdict } from '@bcos-ts/protocol/ports'
 import type { Committee } from '../committee.ts'
@@ -31,7 +32,7 @@ export function refusesSyncedHeader(
 ): string | undefined {
   const { committee, txCountLimit, suite } = terms
   const { header, transactions } = block
-  if (!equalBytes(suite.hash(encodeHeader(header)), hash))
+  if (!equalBytes(suite.hash(encodeHeader(header)), bytesArgument(hash, 'hash')))
     return 'the hash is not that of the header'
   const { workingIds, working } = committee
   const isSameList =
@@ -55,10 +56,11 @@ export function refusesSyncedHeader(
  */
 export function checkSyncedBlock(
   block: Block,
-  hash: Uint8Array,
+  blockHash: Uint8Array,
   terms: SyncedBlockTerms,
   evidence: SyncedBlockEvidence = NO_EVIDENCE,
 ): SyncedBlockVerdict {
+  const hash = bytesArgument(blockHash, 'hash')
   const refusal = refusesSyncedHeader(block, hash, terms)
   if (refusal !== undefined) return { refusal }
   const { committee, suite } = terms
