@@ -7,6 +7,7 @@ import {
   textToBytes,
   toHex,
 } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import {
   accountTable,
   type Address,
@@ -164,7 +165,8 @@ class TableAccountState implements AccountState {
       : fromStored(this.read(address, Key.codeHash) ?? emptyHash)
   }
 
-  setCode(address: Address, code: Uint8Array): void {
+  setCode(address: Address, given: Uint8Array): void {
+    const code = bytesArgument(given, 'code')
     const { hash, toStored } = this.#shared
     this.#ensure(address)
     this.#update(address, Key.code, toStored(code))

@@ -1,4 +1,5 @@
 import { bytesToBigInt } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 import type { EthereumContracts } from '@bcos-ts/protocol/ports'
 import {
@@ -34,7 +35,7 @@ function contracts(crypto: EthereumCrypto): readonly EthereumContract[] {
       ...priced((input) => 600n + 120n * words(input), 1),
       run: (input) => leftPadded(crypto.ripemd160(input)),
     },
-    { ...priced((input) => 15n + 3n * words(input), 1), run: (input) => input.slice() },
+    { ...priced((input) => 15n + 3n * words(input), 1), run: (input) => new Uint8Array(input) },
     { gas: modexpGas, work: modexpWork, run: modexp },
     { ...priced(() => 150n, 40), run: (input) => crypto.bn254Add(slice(input, 0, 128)) },
     { ...priced(() => 6000n, 40), run: (input) => crypto.bn254Mul(slice(input, 0, 96)) },
@@ -76,8 +77,8 @@ function byAddress(byNumber: ReadonlyMap<number, EthereumContract>): EthereumCon
   )
   return {
     has: (address) => known.has(address),
-    gas: (address, input) => known.get(address)?.gas(input) ?? 0n,
-    work: (address, input) => known.get(address)?.work(input) ?? 0,
-    run: (address, input) => known.get(address)?.run(input),
+    gas: (address, input) => known.get(address)?.gas(bytesArgument(input, 'input')) ?? 0n,
+    work: (address, input) => known.get(address)?.work(bytesArgument(input, 'input')) ?? 0,
+    run: (address, input) => known.get(address)?.run(bytesArgument(input, 'input')),
   }
 }

@@ -1,4 +1,5 @@
 import { bareHex, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { type Address, type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { InvalidOptionError } from '@bcos-ts/protocol/internal'
 import type { VmHost, VmMessage, VmResult, VmTransactionContext } from '@bcos-ts/protocol/ports'
@@ -118,5 +119,7 @@ function refuse(option: string, expected: string, value: unknown): never {
 
 function toBytes(option: string, value: Uint8Array | string): Uint8Array {
   if (typeof value === 'string') return fromHex(value)
-  return ArrayBuffer.isView(value) ? value : refuse(option, 'bytes or hexadecimal text', value)
+  return ArrayBuffer.isView(value) || Array.isArray(value)
+    ? bytesArgument(value, option)
+    : refuse(option, 'bytes or hexadecimal text', value)
 }

@@ -3,6 +3,7 @@
  * @module
  */
 import { EMPTY_BYTES } from '@bcos-ts/common'
+import { bytesArgument } from '@bcos-ts/common/internal'
 import {
   type Address,
   GROUP_MEMBERS_ADDRESS,
@@ -30,7 +31,8 @@ const FRAME_GAS_MAX = 2 ** 52
 
 /** Base gas of the transaction, with Ethereum's prices before Istanbul (protocol/execution §2). */
 export function intrinsicGas(data: Uint8Array, isCreation: boolean): number {
-  const ofData = ZERO_BYTE_GAS * data.length + (BYTE_GAS - ZERO_BYTE_GAS) * nonzeroBytes(data)
+  const bytes = bytesArgument(data, 'data')
+  const ofData = ZERO_BYTE_GAS * bytes.length + (BYTE_GAS - ZERO_BYTE_GAS) * nonzeroBytes(bytes)
   return (isCreation ? CREATION_GAS : CALL_GAS) + ofData
 }
 

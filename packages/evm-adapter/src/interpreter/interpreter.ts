@@ -1,3 +1,4 @@
+import { bytesArgument } from '@bcos-ts/common/internal'
 import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
 import type {
   EthereumMachine,
@@ -94,12 +95,25 @@ class Interpreter implements VirtualMachine {
       return this.#stepping.start(code, message, host)
     }
     const program = this.#program(code)
-    return new RunningFrame({ program, message, host, environment: this.#environment })
+    const data = bytesArgument(message.data, 'data')
+    return new RunningFrame({
+      program,
+      message: data === message.data ? message : { ...message, data },
+      host,
+      environment: this.#environment,
+    })
   }
 
   #program({ bytes, hash }: VmCode): Program {
     const known = hash === undefined ? undefined : this.#programs.get(hash)
-    const program = known ?? new ParsedProgram(bytes, this.#opcodes, CHARACTERS_OF_BYTE)
+    // A program is parsed while it runs, and may stay in the cache, so it has its own bytes.
+    const program =
+      known ??
+      new ParsedProgram(
+        new Uint8Array(bytesArgument(bytes, 'code')),
+        this.#opcodes,
+        CHARACTERS_OF_BYTE,
+      )
     // Programs grow while they run, so their size is updated at every use.
     if (hash !== undefined) this.#programs.set(hash, program, program.bytes)
     return program

@@ -2,6 +2,7 @@
  * Gas of a transaction before any code runs, on Osaka.
  * @module
  */
+import { bytesArgument } from '@bcos-ts/common/internal'
 import type { Address } from '@bcos-ts/protocol'
 import type { EthereumFields } from '@bcos-ts/protocol/ethereum'
 import { nonzeroBytes } from '../nonzero-bytes.ts'
@@ -37,7 +38,7 @@ export function baseGas({ data, to, ethereum }: Priced): { intrinsic: number; fl
 }
 
 /** The lowest gas limit with which a transaction is valid in a group with the extension `ethereum`. */
-export function leastGas(transaction: Priced): bigint {
-  const { intrinsic, floor } = baseGas(transaction)
+export function leastGas({ data, to, ethereum }: Priced): bigint {
+  const { intrinsic, floor } = baseGas({ data: bytesArgument(data, 'data'), to, ethereum })
   return BigInt(Math.max(intrinsic, floor))
 }
