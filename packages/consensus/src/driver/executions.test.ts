@@ -17,7 +17,7 @@ it.each([true, false])(
     )
     const executor = { execute: (block: Block) => ({ block, hash: ZERO_HASH, tables: NO_TABLES }) }
     const executions = new Executions({ suite, executor, pool: {} } as never)
-    if (isChecked) executions.attempt(proposal, {} as never)
+    if (isChecked) executions.attempt(proposal, {})
     expect(executions.take(proposal)?.block.header.receiptsRoot).toEqual(ZERO_HASH)
   },
 )
