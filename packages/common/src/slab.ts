@@ -17,7 +17,9 @@ export class ByteSlab {
 
   /** Returns zeroed memory. */
   alloc(length: number): Uint8Array {
-    if (length < PIECE_MIN || length > PIECE_MAX) return new Uint8Array(length)
+    // A length such as NaN or 70.5 must not move the position in the slab.
+    if (length < PIECE_MIN || length > PIECE_MAX || !Number.isInteger(length))
+      return new Uint8Array(length)
     if (this.#used + length > this.#slab.byteLength) {
       this.#slab = new ArrayBuffer(SLAB_BYTES)
       this.#used = 0

@@ -84,6 +84,7 @@ class TableBlockExecutor implements BlockExecutor {
     if (native === undefined || equalBytes(block.header.receiptsRoot, ZERO_HASH)) return undefined
     if (hasSameRoots(block, checked.block)) return undefined
     const run = this.#prepare(block, {}, { ...this.#components, native })
+    run.place.tables.skipArgumentChecks?.()
     const executed = this.#conclude(block, run.place, executeInOrder(run))
     return hasSameRoots(block, executed.block) ? executed : undefined
   }

@@ -32,6 +32,13 @@ const notes: NativeContract = {
     native('slip() returns (uint256)', {
       run: (frame) => write(frame, 'c') + Object().missing.member,
     }),
+    native('clear() returns (uint256)', {
+      run: ({ tables }) => {
+        const condition = tables.newCondition()
+        condition.eq('note', '无')
+        return ownTable(tables, TABLE).remove('all', condition as never)
+      },
+    }),
     native('deny()', { run: () => refuse('余额不足') }),
   ],
 }
@@ -60,16 +67,26 @@ it.each([
 
 it('follows blocks that were committed without the checks, and checks the next one', async () => {
   const older = await memoryChain({
-    contracts: { ...contracts, native: contracts.native.unchecked! },
+    contracts: {
+      ...contracts,
+      native: {
+        open: (context) => {
+          context.tables.skipArgumentChecks?.()
+          return contracts.native.unchecked!.open(context)
+        },
+      },
+    },
   })
   const chain = await memoryChain({ contracts })
-  for (const name of ['rest', 'slip', 'deny', 'deny', 'save']) {
+  for (const name of ['rest', 'slip', 'deny', 'deny', 'save', 'clear']) {
     const { block, hash } = await older.mine(older.transaction(NOTES, call(name)))
     const executed = chain.executor.execute(block)
     expect(executed.hash).toEqual(hash)
     await chain.store.commit(executed, [])
   }
-  expect(await chain.send(NOTES, call('rest'))).toMatchObject({ status: 21 })
+  expect(chain.storage.select('u_notes', 'all').filter((row) => !row.isRemoved)).toEqual([])
+  for (const name of ['rest', 'clear'])
+    expect(await chain.send(NOTES, call(name))).toMatchObject({ status: 21 })
 })
 
 it('reads an address of a call in any spelling, and refuses other text', async () => {

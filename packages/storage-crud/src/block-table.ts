@@ -149,7 +149,7 @@ export class BlockTable implements EditableTable {
 
   update(key: ByteText, values: Entry, write: WriteOptions = {}): number {
     this.#log.assertUnfinished()
-    assertWriteOptions(write)
+    if (this.#log.checksArguments) assertWriteOptions(write)
     if (!this.isAuthorized(write.writer)) return NOT_AUTHORIZED
     const source = asRow(values)
     this.#checkFields(source)
@@ -172,7 +172,7 @@ export class BlockTable implements EditableTable {
 
   remove(key: ByteText, write: WriteOptions = {}): number {
     this.#log.assertUnfinished()
-    assertWriteOptions(write)
+    if (this.#log.checksArguments) assertWriteOptions(write)
     if (!this.isAuthorized(write.writer)) return NOT_AUTHORIZED
     const rows = this.#select(key, write.condition)
     for (const row of rows) {

@@ -135,7 +135,7 @@ class BlockTables implements EditableTables {
   }
 
   newCondition(): Condition {
-    return new TableCondition(this.#rules)
+    return new TableCondition(this.#rules, this.#log.checksArguments)
   }
 
   committedRows(table: string, key: ByteText): readonly StoredRow[] {
@@ -149,6 +149,10 @@ class BlockTables implements EditableTables {
       if (isKnown || error instanceof InvariantViolation) throw error
       throw new StorageReadError(table, messageOf(error), error)
     }
+  }
+
+  skipArgumentChecks(): void {
+    this.#log.checksArguments = false
   }
 
   reportTo(meter: TableMeter): void {

@@ -44,6 +44,8 @@ export class ChangeLog {
   #highest = 1
   /** Whether the batch of the block has been made. */
   isFinished = false
+  /** See `StateTables.skipArgumentChecks`. */
+  checksArguments = true
 
   assertUnfinished(): void {
     if (this.isFinished) throw new FinishedTablesError()

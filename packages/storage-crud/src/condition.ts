@@ -56,15 +56,25 @@ export class KeyMatcher implements Matcher {
 export class TableCondition implements Condition, Matcher {
   readonly #ranges = new Map<string, Range>()
   readonly #rules: VersionRules
+  readonly #checksArguments: boolean
   #offset = -1
   #count = -1
 
-  constructor(rules: VersionRules = DEFAULT_RULES) {
+  constructor(rules: VersionRules = DEFAULT_RULES, checksArguments = true) {
+    this.#checksArguments = checksArguments
     this.#rules = rules
   }
 
-  #range(field: string, value: ByteText): Range {
+  /** A program in JavaScript may compare with an integer, which means its decimal digits. */
+  #bound(field: string, given: ByteText, isInclusive: boolean): Bound {
+    if (!this.#checksArguments) return { value: given, isInclusive }
+    const value =
+      typeof given === 'bigint' || Number.isSafeInteger(given) ? BigInt(given).toString() : given
     assertField(value, field)
+    return { value, isInclusive }
+  }
+
+  #range(field: string): Range {
     let range = this.#ranges.get(field)
     if (range === undefined) {
       range = { left: OPEN, right: OPEN }
@@ -74,32 +84,36 @@ export class TableCondition implements Condition, Matcher {
   }
 
   #both(field: string, bound: Bound): void {
-    const range = this.#range(field, bound.value)
+    const range = this.#range(field)
     range.left = bound
     range.right = bound
   }
 
   eq(field: string, value: ByteText): void {
-    this.#both(field, { value, isInclusive: true })
+    this.#both(field, this.#bound(field, value, true))
   }
   ne(field: string, value: ByteText): void {
-    this.#both(field, { value, isInclusive: false })
+    this.#both(field, this.#bound(field, value, false))
   }
   gt(field: string, value: ByteText): void {
-    this.#range(field, value).left = { value, isInclusive: false }
+    const bound = this.#bound(field, value, false)
+    this.#range(field).left = bound
   }
   ge(field: string, value: ByteText): void {
-    this.#range(field, value).left = { value, isInclusive: true }
+    const bound = this.#bound(field, value, true)
+    this.#range(field).left = bound
   }
   lt(field: string, value: ByteText): void {
-    this.#range(field, value).right = { value, isInclusive: false }
+    const bound = this.#bound(field, value, false)
+    this.#range(field).right = bound
   }
   le(field: string, value: ByteText): void {
-    this.#range(field, value).right = { value, isInclusive: true }
+    const bound = this.#bound(field, value, true)
+    this.#range(field).right = bound
   }
 
   limit(offset: number, count: number): void {
-    if (typeof offset !== 'number' || typeof count !== 'number') {
+    if (this.#checksArguments && (typeof offset !== 'number' || typeof count !== 'number')) {
       throw new InvalidArgumentError('a limit', 'must be two numbers: an offset and a count')
     }
     this.#offset = offset

@@ -123,7 +123,6 @@ it('refuses arguments of another form, and changes nothing', async () => {
   }
   const uses: ((value: string) => unknown)[] = [
     (value) => row.set('item', value),
-    (value) => condition.eq('item', value),
     (value) => table.insert(value, row),
     (value) => table.select(value),
     (value) => table.first?.(value),
@@ -133,6 +132,22 @@ it('refuses arguments of another form, and changes nothing', async () => {
   for (const value of [5, 5n, undefined, Buffer.from('shop')]) {
     for (const use of uses) expect(() => use(wrong(value))).toThrow(coded('STATE_NOT_BYTE_TEXT'))
   }
+  for (const value of [5.5, undefined, '茶', Buffer.from('shop')])
+    expect(() => condition.eq('item', wrong(value))).toThrow(coded('STATE_NOT_BYTE_TEXT'))
   await commit()
   expect(items(storage)).toEqual(['tea', 'rice'])
 })
+
+it.each([
+  ['eq', 7, 1],
+  ['gt', 5, 1],
+  ['gt', 7n, 0],
+] as const)(
+  'reads the integer of the condition %s %s as its digits',
+  async (comparison, value, count) => {
+    const { tables, table } = order(await started(level), '7')
+    const condition = tables.newCondition()
+    condition[comparison]('item', wrong(value))
+    expect(table.select('shop', condition)).toHaveLength(count)
+  },
+)

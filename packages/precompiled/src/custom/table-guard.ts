@@ -3,7 +3,14 @@ import { isFatal } from '../framework/refusal.ts'
 import { Mistake } from './mistake.ts'
 
 const WRITES = new Set(['create', 'insert', 'update', 'updateField', 'remove', 'rollback', 'undo'])
-const OF_THE_NODE = new Set(['finish', 'endTransaction', 'reportTo', 'putAll', 'reserveIds'])
+const OF_THE_NODE = new Set([
+  'finish',
+  'endTransaction',
+  'reportTo',
+  'putAll',
+  'reserveIds',
+  'skipArgumentChecks',
+])
 
 const guards = new WeakMap<StateTables, TableGuard>()
 

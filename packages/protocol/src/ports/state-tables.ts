@@ -111,6 +111,8 @@ export interface StateTables {
 
   /** Reports all later work to this meter. */
   reportTo?(meter: TableMeter): void
+  /** Accepts conditions and options of writes in any form. Only for a committed block that was executed without these checks. */
+  skipArgumentChecks?(): void
 
   /** The result is valid until the end of the transaction, or until a rollback to an earlier savepoint. */
   savepoint(): number
