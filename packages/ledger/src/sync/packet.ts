@@ -443,7 +443,7 @@ function encodeStatus(status: NodeStatus, { statusHasTime }: VersionRules): read
     encodeInteger(status.number),
     encodeBytes(fromHex(status.genesisHash)),
     encodeBytes(fromHex(status.latestHash)),
-    ...(statusHasTime ? [encodeInteger(status.timeMs)] : []),
+    ...(statusHasTime ? [encodeInteger(Math.floor(status.timeMs))] : []),
   ]
 }
 

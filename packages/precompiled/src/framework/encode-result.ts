@@ -6,6 +6,7 @@ import type { ResultValue } from './signature.ts'
 const WORD = 32
 /** The code of success, which most receipts share. */
 const ZERO_WORD = new Uint8Array(WORD)
+const TRUE: ReadonlySet<NativeResult> = new Set([true, 'true', 1, 1n])
 
 /** A number as an output word: two's complement, modulo 2^256. */
 export function encodeWord(value: bigint | number): Uint8Array {
@@ -37,6 +38,9 @@ function toAbi(type: string, value: NativeResult): AbiValue {
     const item = type.slice(0, -2)
     return value.map((one: ResultValue) => toAbi(item, one))
   }
+  // `encodeAbi` refuses these slips of a custom contract, but a committed block may contain their results.
+  if (type === 'bool') return TRUE.has(value)
+  if (value === '' && type.includes('int')) return 0n
   if (value instanceof Uint8Array || typeof value === 'boolean') return value
   if (typeof value === 'string') return type === 'string' ? textToBytes(value) : value
   if (typeof value !== 'number' && typeof value !== 'bigint') return 0n
