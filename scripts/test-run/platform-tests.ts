@@ -22,6 +22,11 @@ const INPUTS: PlatformInputs = {
     ...PACKAGING,
     'packages/e2e/test/docs/local-registry.ts',
   ],
+  'packages/e2e/test/libraries/loaders.test.ts': [
+    ...PACKAGING,
+    'packages/crypto/src/node',
+    'packages/sdk/src/transports',
+  ],
   'scripts/site.test.ts': [
     'site',
     'scripts/site',

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 /** Only a wait that never ends should reach this limit. `expect.poll` has it too. */
 export const HANG_MS = 120_000
 const FIRST_PAUSE_MS = 2
-const PAUSE_MAX_MS = 50
+const PAUSE_MAX_MS = 200
 
 /** Repeats an attempt until it does not throw. Only the pauses count for the limit, so a busy machine gets longer. */
 export async function eventually<T>(attempt: () => T | Promise<T>): Promise<T> {

@@ -1,3 +1,4 @@
+// @module-tag system
 import { bigIntToBytes, bytesToBigInt, concatBytes, equalBytes, toHex } from '@bcos-ts/common'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
 import * as fc from 'fast-check'

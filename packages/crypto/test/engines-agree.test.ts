@@ -1,3 +1,4 @@
+// @module-tag system
 import { bigIntToBytes, bytesToBigInt, concatBytes, toHex } from '@bcos-ts/common'
 import * as fc from 'fast-check'
 import smCrypto from 'sm-crypto'

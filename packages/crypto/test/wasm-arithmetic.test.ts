@@ -1,3 +1,4 @@
+// @module-tag system
 import { bigIntToBytes, bytesToBigInt, concatBytes } from '@bcos-ts/common'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'

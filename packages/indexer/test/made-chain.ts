@@ -2,7 +2,7 @@
  * Blocks with made-up transactions, for tests and benchmarks. The same seed gives the same blocks.
  * @module
  */
-import { bigIntToBytes, fromHex, utf8 } from '@bcos-ts/common'
+import { bigIntToBytes, type Clock, fromHex, utf8 } from '@bcos-ts/common'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import { type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { type AbiItem, encodeAbi, encodeDescription } from '@bcos-ts/protocol/abi'
@@ -149,12 +149,13 @@ export function memoryPlace(): IndexPlace & { store: ByteStore } {
 export async function indexOf(
   blocks: readonly SourceBlock[],
   place: IndexPlace = memoryPlace(),
+  workClock: Clock = new ManualClock(),
 ): Promise<Indexer> {
   const index = createIndexer({
     source: sourceOf(blocks),
     place,
     suite,
-    workClock: new ManualClock(),
+    workClock,
   })
   await index.start()
   await index.reached(blocks.length)

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createLogger, systemTimers } from '@bcos-ts/common'
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { until } from '../../common/test/until.ts'
 import { createThreadedIndexer, type Indexer } from '../src/index.ts'
 import { withAllPages } from './all-pages.ts'
@@ -51,12 +51,11 @@ function answersOf(paged: Indexer): Promise<unknown> {
 }
 
 it('has the same answers when every page ends early', async () => {
-  const index = await indexOf(BLOCKS)
+  let [nowMs, stepMs] = [0, 0]
+  const index = await indexOf(BLOCKS, undefined, { nowMs: () => (nowMs += stepMs) })
   onTestFinished(() => index.stop())
   const expected = await answersOf(index)
-  let nowMs = 0
-  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 200))
-  onTestFinished(() => clock.mockRestore())
+  stepMs = 200
   expect((await index.transactions()).next).not.toBeNull()
   expect(await answersOf(index)).toEqual(expected)
 })

@@ -1,3 +1,4 @@
+// @module-tag system
 import { fromHex, toHex } from '@bcos-ts/common'
 import {
   decodeSyncPacket,

@@ -1,3 +1,4 @@
+// @module-tag system
 /** What nodes of this implementation tell each other of who signed, and what becomes of lies. */
 import { concatBytes, fromHex, toHex } from '@bcos-ts/common'
 import { type BatchSuite, inlineSignatureBatches, standardSuite } from '@bcos-ts/crypto'

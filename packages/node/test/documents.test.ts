@@ -159,7 +159,9 @@ describe.each([suites.standard, suites.guomi])('documents with the suite $name',
 
   it('refuse wrong input with its reason', async () => {
     await expect(send('', { name: '名'.repeat(86) })).rejects.toThrow('255 bytes')
-    await expect(send('', { content: { size: 2 ** 30 + 1 } })).rejects.toThrow('1 GiB')
+    await expect(
+      send('', { content: { size: 2 ** 30 + 1, slice: () => new Blob([]) } }),
+    ).rejects.toThrow('1 GiB')
     await expect(send('', { to: [address(SELLER)] })).rejects.toThrow('not another member')
     await expect(of(SELLER).get('0'.repeat(64))).rejects.toThrow('no such document')
     const { client } = userOf(SELLER)

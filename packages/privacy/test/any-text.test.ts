@@ -1,3 +1,4 @@
+// @module-tag system
 import { isDeepStrictEqual } from 'node:util'
 import { utf8ToText } from '@bcos-ts/common'
 import * as fc from 'fast-check'

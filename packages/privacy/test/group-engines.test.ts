@@ -1,3 +1,4 @@
+// @module-tag system
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createPrivacyVerifier } from '../src/index.ts'
 import { writeTexts } from '../src/texts.ts'

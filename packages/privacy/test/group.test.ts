@@ -1,3 +1,4 @@
+// @module-tag system
 import { systemRandom, utf8ToText } from '@bcos-ts/common'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { PairingScheme } from '../src/group/scheme.ts'

@@ -1,3 +1,4 @@
+// @module-tag system
 import { bigIntToBytes, concatBytes, fromHex, toHex } from '@bcos-ts/common'
 import { bn254Add, bn254Multiply, bn254Pairing } from '@bcos-ts/crypto/bn254'
 import { bn254 } from '@noble/curves/bn254.js'

@@ -1,3 +1,4 @@
+// @module-tag system
 import { bigIntToBytes, concatBytes, fromHex, toHex, systemRandom } from '@bcos-ts/common'
 import { portablePointSums } from '@bcos-ts/crypto/point-sums'
 import * as fc from 'fast-check'

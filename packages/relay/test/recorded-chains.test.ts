@@ -1,3 +1,4 @@
+// @module-tag system
 /** Chains that C++ nodes have made, with their signatures. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

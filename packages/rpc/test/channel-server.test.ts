@@ -1,3 +1,4 @@
+// @module-tag system
 import { TokenBucket, utf8 } from '@bcos-ts/common'
 import type { Block } from '@bcos-ts/protocol'
 import { ChannelType as Type, encodeChannelFrame } from '@bcos-ts/protocol/channel'

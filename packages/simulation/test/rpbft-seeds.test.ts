@@ -1,3 +1,4 @@
+// @module-tag system
 import { describe } from 'vitest'
 import { testSeeds } from './seed-chunks.ts'
 

@@ -1,3 +1,4 @@
+// @module-tag system
 /** Files of a real database, damaged in every way that a disk, a copy or a person can. */
 import { randomBytes } from 'node:crypto'
 import {

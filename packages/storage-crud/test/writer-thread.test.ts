@@ -1,3 +1,4 @@
+// @module-tag system
 import { existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -115,7 +116,6 @@ it('refuses further blocks when its thread ends during one, and continues after 
 
 it.skipIf(!existsSync('/dev/full'))(
   'reports a full disk of its thread (needs /dev/full)',
-  { tags: 'system' },
   async () => {
     const { path, failures, next, commit, expectWhole } = await open()
     const first = next()

@@ -1,3 +1,4 @@
+// @module-tag system
 import { bytesToBigInt, fromHex, isBcosError, toHex, utf8 } from '@bcos-ts/common'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'

@@ -10,15 +10,14 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import type { Outcome } from '../../../cli/test/support.ts'
+import { until } from '../../../common/test/until.ts'
 import { COMMAND } from '../chain-kit.ts'
 
 const COUNT = 6
 const PREFIX = `bcos${process.pid}`
 const SWITCH = `${PREFIX}s`
-const TRIES = 500
 
 function ip(...args: readonly string[]): boolean {
   return spawnSync('ip', args, { stdio: 'ignore' }).status === 0
@@ -47,15 +46,6 @@ function removeNamespaces(): false {
   for (let index = 1; index <= COUNT; index++) ip('netns', 'del', `${PREFIX}m${index}`)
   ip('netns', 'del', SWITCH)
   return false
-}
-
-/** Waits for a condition. Counts attempts, because a busy machine needs seconds for each. */
-export async function until(what: string, holds: () => Promise<boolean> | boolean): Promise<void> {
-  for (let tries = 0; tries < TRIES; tries++) {
-    if (await holds()) return
-    await sleep(200)
-  }
-  throw new Error(`${what}: not after ${TRIES} attempts`)
 }
 
 /**

@@ -1,3 +1,4 @@
+// @module-tag system
 /** The SDK and the cryptography work, however a program loads them. */
 import { exec, execFile } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
