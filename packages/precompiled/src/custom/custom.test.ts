@@ -3,8 +3,9 @@ import { textToUtf8, utf8ToText } from '@bcos-ts/common'
 import { standardSuite as suite } from '@bcos-ts/crypto'
 import { type LogEntry, ZERO_HASH } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
+import type { Entry } from '@bcos-ts/protocol/ports'
 import { createBlockTables } from '@bcos-ts/storage-crud'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import {
   CodeWord,
   createNativeContracts,
@@ -179,4 +180,33 @@ it('makes no receipt of a failing storage, even if the contract catches its erro
     }
   })
   expect(failure).toThrow(expect.objectContaining({ code: 'STORAGE_READ_FAILED' }))
+})
+
+it('ignores a change of an inserted or selected row after the call', () => {
+  const rows: Entry[] = []
+  const { tables, failure } = open((frame) => {
+    const table = ownTable(frame.tables, NOTES)
+    const row = newRow(frame.tables, { note: 'first' })
+    table.insert('a', row, undefined)
+    row.set('note', 'in time')
+    rows.push(row, ...table.select('b'))
+  })
+  ownTable(tables, NOTES).insert('b', newRow(tables, { note: 'earlier' }), undefined)
+  expect(failure()).toBeUndefined()
+  for (const row of rows) row.set('note', 'late')
+  const written = tables.finish(1).writes.filter(({ table }) => table === NOTES.name)
+  expect(new Set(written.map((one) => one.rows[0]?.fields.get('note')))).toEqual(
+    new Set(['in time', 'earlier']),
+  )
+})
+
+it('fails a call whose async helper has failed, and warns when one fails later', async () => {
+  const helper = async (frame: NativeFrame) => put(frame, 'a', 5)
+  expect(open((frame) => void helper(frame)).failure()).toBe(
+    'native contract Notes.act failed in an async function, but must be synchronous',
+  )
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
+  onTestFinished(() => warn.mockRestore())
+  expect(open(() => void Promise.resolve().then(slip)).failure()).toBeUndefined()
+  await expect.poll(() => warn.mock.calls.join()).toContain('Notes.act failed after its call')
 })

@@ -1,4 +1,9 @@
-import { type NativeOutcome, NOT_AUTHORIZED, type StateTables } from '@bcos-ts/protocol/ports'
+import {
+  type Entry,
+  type NativeOutcome,
+  NOT_AUTHORIZED,
+  type StateTables,
+} from '@bcos-ts/protocol/ports'
 import { isFatal } from '../framework/refusal.ts'
 import { Mistake } from './mistake.ts'
 
@@ -11,6 +16,8 @@ const OF_THE_NODE = new Set([
   'reserveIds',
   'skipArgumentChecks',
 ])
+
+const isEntry = (value: unknown): value is Entry => typeof Object(value).set === 'function'
 
 const guards = new WeakMap<StateTables, TableGuard>()
 
@@ -57,12 +64,12 @@ export class TableGuard {
       get: (_, name) => {
         const member: unknown = Reflect.get(target, name)
         if (typeof member !== 'function' || typeof name !== 'string') return member
-        return (...args: unknown[]) => this.#invoke(name, args[0], () => member.apply(target, args))
+        return (...args: unknown[]) => this.#invoke(name, args, () => member.apply(target, args))
       },
     })
   }
 
-  #invoke(name: string, first: unknown, run: () => unknown): unknown {
+  #invoke(name: string, [first, second]: readonly unknown[], run: () => unknown): unknown {
     if (OF_THE_NODE.has(name)) throw new Mistake(`called ${name}, which only the node may call`)
     // A write from a promise or a timer comes after the state root. An exception there would end the process.
     if (!this.isInCall && WRITES.has(name)) return NOT_AUTHORIZED
@@ -71,12 +78,28 @@ export class TableGuard {
     }
     try {
       const result = run()
+      if (name === 'insert') this.#guardRow(second)
+      if (name === 'select' || name === 'first')
+        for (const row of [result].flat()) this.#guardRow(row)
       return name === 'open' && typeof result === 'object' && result !== null
         ? this.#table(result)
         : result
     } catch (error) {
       if (this.isInCall && error instanceof Error && isFatal(error)) this.#failure ??= error
       throw error
+    }
+  }
+
+  /**
+   * A row that is in a table changes the state when it is set, also after the state root. Tables know rows by their
+   * identity, so the row itself gets the guard.
+   */
+  #guardRow(row: unknown): void {
+    if (!isEntry(row)) return
+    const methods: Entry = Object.getPrototypeOf(row)
+    if (!isEntry(methods)) return
+    row.set = (field, value) => {
+      if (this.isInCall) methods.set.call(row, field, value)
     }
   }
 

@@ -1,0 +1,38 @@
+/**
+ * A contract can start a promise that it does not return, as in `list.forEach(async …)`. Node.js would end the process
+ * when that promise is rejected, on every node and again after each start.
+ * @module
+ */
+/// <reference types="node" />
+import { messageOf } from '@bcos-ts/common'
+import { Mistake } from './mistake.ts'
+
+/** Only `inspect` tells the state of a promise at once. */
+function isRejected(promise: Promise<unknown>): boolean {
+  const { inspect } = process.getBuiltinModule('node:util')
+  return /^Promise \{\s+<rejected>/.test(inspect(promise, { depth: 0, colors: false }))
+}
+
+/** A rejection during the run is a {@link Mistake}. A later one cannot change the receipt, and becomes a warning. */
+export function watchingPromises<T>(place: string, run: () => T): T {
+  const hooks = globalThis.process?.getBuiltinModule?.('node:v8').promiseHooks
+  // A browser has no such hooks, and survives a rejection.
+  if (hooks === undefined) return run()
+  const started: Promise<unknown>[] = []
+  const stopWatching = hooks.onInit((promise) => void started.push(promise))
+  try {
+    const result = run()
+    if (started.some(isRejected))
+      throw new Mistake('failed in an async function, but must be synchronous')
+    return result
+  } finally {
+    stopWatching()
+    for (const promise of started) {
+      const isInReceipt = isRejected(promise)
+      promise.catch((error: unknown) => {
+        if (!isInReceipt)
+          process.emitWarning(`native contract ${place} failed after its call: ${messageOf(error)}`)
+      })
+    }
+  }
+}
