@@ -45,10 +45,10 @@ class EngineTables extends ByteTables {
     this.#place = place
   }
 
-  override async start(): Promise<void> {
-    await super.start()
+  protected override async open(): Promise<void> {
+    await super.open()
     if (this.#place.cipher !== undefined || this.#store.get(ENCRYPTION_MARK) === undefined) return
-    await this.stop()
+    await this.close()
     throw new EncryptedDatabaseError(this.#place.path)
   }
 

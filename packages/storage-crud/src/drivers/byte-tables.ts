@@ -38,6 +38,8 @@ export class ByteTables implements TableStorage {
   protected readonly writes: WriteQueue = new WriteQueue()
   readonly #store: ByteStore
   readonly #spare = new SpareScratch()
+  /** A stop does not queue behind writes, because it ends a long load. */
+  readonly #startsAndStops = new WriteQueue()
   #isOpen = false
   #committed: number | undefined
   /** The state before the current batch. Readers use it until the batch is durable. */
@@ -47,13 +49,21 @@ export class ByteTables implements TableStorage {
     this.#store = store
   }
 
-  async start(): Promise<void> {
-    await this.#store.start()
-    this.#isOpen = true
-    this.#committed = committedIn(this.#store)
+  start(): Promise<void> {
+    return this.#startsAndStops.run(async () => (this.#isOpen ? undefined : this.open()))
   }
 
-  async stop(): Promise<void> {
+  stop(): Promise<void> {
+    return this.#startsAndStops.run(() => this.close())
+  }
+
+  protected async open(): Promise<void> {
+    await this.#store.start()
+    this.#committed = committedIn(this.#store)
+    this.#isOpen = true
+  }
+
+  protected async close(): Promise<void> {
     this.#isOpen = false
     await this.#store.stop()
   }

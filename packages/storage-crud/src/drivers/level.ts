@@ -128,16 +128,16 @@ class LevelTables extends ByteTables implements LevelStorage {
     this.#head = new HeadFile(join(path, HEAD_FILE), FORMAT)
   }
 
-  override async start(): Promise<void> {
+  protected override async open(): Promise<void> {
     const isReadable = this.#head.read()
-    await super.start()
+    await super.open()
     if (this.#plain?.get(ENCRYPTION_MARK) !== undefined) {
-      await this.stop()
+      await this.close()
       throw new EncryptedDatabaseError(this.#path)
     }
     const block = this.committedBlock() ?? -1
     if (block < 0 && !(await this.#isEmpty())) {
-      await this.stop()
+      await this.close()
       throw new UnknownDataError(this.#path, 'a LevelDB of another program')
     }
     if (!isReadable) {
@@ -155,7 +155,7 @@ class LevelTables extends ByteTables implements LevelStorage {
     try {
       this.#head.start(block)
     } catch (error) {
-      await this.stop()
+      await this.close()
       throw new StorageWriteError(this.#path, messageOf(error), error)
     }
   }
@@ -166,9 +166,9 @@ class LevelTables extends ByteTables implements LevelStorage {
     return true
   }
 
-  override async stop(): Promise<void> {
+  protected override async close(): Promise<void> {
     this.#head.stop()
-    await super.stop()
+    await super.close()
   }
 
   override select(table: string, key: ByteText): readonly StoredRow[] {

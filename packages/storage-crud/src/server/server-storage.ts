@@ -138,6 +138,8 @@ class ServerTables implements ServerStorage {
   #client: DatabaseClient | undefined
   #committed = -1
   readonly #writes = new WriteQueue()
+  /** A stop does not queue behind writes, because it ends a long load. */
+  readonly #startsAndStops = new WriteQueue()
   /** See {@link LOST}. */
   #lostAt: number | undefined
   /** Tables whose writes must be complete. */
@@ -151,7 +153,15 @@ class ServerTables implements ServerStorage {
     if (parts.readsConcurrently) this.prefetchAsync = (keys) => this.#fetch(keys)
   }
 
-  async start(): Promise<void> {
+  start(): Promise<void> {
+    return this.#startsAndStops.run(() => this.#start())
+  }
+
+  stop(): Promise<void> {
+    return this.#startsAndStops.run(() => this.#stop())
+  }
+
+  async #start(): Promise<void> {
     if (this.#client !== undefined) return
     const client = this.#connect()
     try {
@@ -183,7 +193,7 @@ class ServerTables implements ServerStorage {
     return block < 0 ? undefined : block
   }
 
-  async stop(): Promise<void> {
+  async #stop(): Promise<void> {
     this.#parts.head?.stop()
     const client = this.#client
     this.#client = undefined

@@ -91,6 +91,16 @@ export function describeWrongUse({ storage, restart }: Subject): void {
       expect(itemOf('shop')).toBe(item)
     })
 
+    it('starts and stops that overlap take effect in the order of their calls', async () => {
+      const subject = storage()
+      const callAll = (...names: readonly ('start' | 'stop')[]) =>
+        Promise.all(names.map(async (name) => subject[name]()))
+      await callAll('stop', 'start', 'stop')
+      expect(await commit(0)).toBe('STORAGE_NOT_OPEN')
+      await callAll('stop', 'start', 'start')
+      expect(await commit(0)).toBe(CONFIRMED)
+    })
+
     it('a second start or stop changes nothing, and a stopped storage refuses commits', async () => {
       await commit(0, order('shop', 'tea'))
       await storage().start()
