@@ -83,7 +83,7 @@ function reasonOf(test: TestCase): string {
 
 /** Each reason once, with its files. */
 function listOf(skipped: readonly TestCase[]): string {
-  if (skipped.length === 0) return 'No test was skipped.'
+  if (skipped.length === 0) return 'No test of this tier was skipped.'
   const lines = ['Skipped tests, and what they need:']
   for (const reason of new Set(skipped.map(reasonOf))) {
     const same = skipped.filter((test) => reasonOf(test) === reason)

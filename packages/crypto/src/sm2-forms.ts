@@ -86,6 +86,9 @@ export function sm2PublicArgument(value: unknown): Uint8Array {
 export function identityHeadOf(options: Sm2VerifyOptions | undefined): Uint8Array {
   if (options === undefined) return Z_HEAD
   assertOptions(options)
+  // Options of other libraries, such as `der` and `hash`, would be ignored and give another signature.
+  for (const name of Object.keys(options))
+    assertChoice(name, `the option ${name}`, ['userId', 'format'])
   const { userId } = options
   if (userId === undefined) return Z_HEAD
   const id = typeof userId === 'string' ? utf8(userId) : bytesArgument(userId, 'userId')

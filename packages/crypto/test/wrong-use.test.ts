@@ -16,7 +16,7 @@ import {
   nodeSm2,
   osakaCurves,
 } from '../src/node/index.ts'
-import { signatureToDer, signSm2Digest } from '../src/sm2.ts'
+import { portableSm2, signatureToDer, signSm2Digest } from '../src/sm2.ts'
 import { sm4 } from '../src/sm4.ts'
 import { vrfPublicKey } from '../src/vrf.ts'
 import { wasmSm2, wasmSm3, wasmSm4CbcDecryption } from '../src/wasm/index.ts'
@@ -83,4 +83,12 @@ it('signs with the key that its memory holds now', () => {
   reused.secretKey.set(keys.secretKey)
   reused.publicKey.set(keys.publicKey)
   expect(sm2.verify(sm2.sign(of(1), reused), of(1), keys.publicKey)).toBe(true)
+})
+
+it('refuses the options of sm-crypto for a signature', () => {
+  const secretKey = new Uint8Array(32).fill(1)
+  const pair = { secretKey, publicKey: portableSm2.publicKey(secretKey) }
+  expect(() => portableSm2.sign(secretKey, pair, { der: true } as never)).toThrow(
+    'the option der must be one of userId, format',
+  )
 })

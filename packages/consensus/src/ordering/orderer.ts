@@ -145,7 +145,7 @@ class PbftOrderer implements AwaitableOrderer {
           error,
         )
       }
-      throw error
+      throw this.#failure ?? error
     }
   }
 
