@@ -2,7 +2,7 @@
  * Reads rows from a snapshot.
  * @module
  */
-import { type ByteText, compareText, concatBytes } from '@bcos-ts/common'
+import { type ByteText, compareText, concatBytes, isBcosError } from '@bcos-ts/common'
 import type { RowsOfKey, StoredRow, TableKey } from '@bcos-ts/protocol/ports'
 import { CorruptStorageError } from '@bcos-ts/storage-crud'
 import { decodeRows } from '@bcos-ts/storage-crud/driver'
@@ -127,7 +127,8 @@ async function rowsOfHeads(
     try {
       return rowsOfHead(head)
     } catch (error) {
-      if (!(error instanceof TypeError)) throw error
+      if (!(error instanceof TypeError) && !isBcosError(error, 'COMMON_INVALID_ARGUMENT'))
+        throw error
       const what = `the document ${JSON.stringify(head._id)} has another form than a node writes`
       throw new CorruptStorageError(snapshot.name, what)
     }
