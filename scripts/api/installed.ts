@@ -80,7 +80,15 @@ export function installedEntries(folder: string): Entries {
   const options = { ...STRICT, typeRoots: [join(folder, 'node_modules', '@types')] }
   const files = modules.map(({ name, packageName }): [string, string] => {
     const from = programOf(folder, packageName)
-    const { resolvedModule } = ts.resolveModuleName(name, from, options, ts.sys)
+    const { resolvedModule } = ts.resolveModuleName(
+      name,
+      from,
+      options,
+      ts.sys,
+      undefined,
+      undefined,
+      ts.ModuleKind.ESNext,
+    )
     if (resolvedModule?.extension !== ts.Extension.Dts) throw new Error(`${name} has no types`)
     return [name, resolvedModule.resolvedFileName]
   })

@@ -216,7 +216,9 @@ async function run(setup: Setup): Promise<void> {
   expect(await node.client.getBlockByNumber(1)).toEqual(first)
   const { receipt } = await tables.insert('t_fruit', 'last', { price: '1' })
   // The first trace starts a thread. The client of `node` is for probes, and gives up before the node's limit for calls.
-  const application = new Client({ transport: httpTransport({ url: node.url }) })
+  const application = new Client({
+    transport: httpTransport({ url: node.url, timeoutMs: HANG_MS }),
+  })
   expect(await application.getTransactionTrace(receipt.transactionHash)).toMatchObject({
     rows: [{ table: 't_fruit', key: 'last', before: null, after: { price: '1' } }],
   })

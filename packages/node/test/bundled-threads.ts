@@ -11,7 +11,7 @@ import { expect } from 'vitest'
 
 const BUILT_PROGRAM = /\/packages\/[^/]+\/dist\/(?:.*\/)?([^/]+)\.js$/
 /** The long tests of all other files start the threads as built, also those for SQL and MongoDB. */
-const MANY_THREADS = /\/e2e\/test\/|\/storage-sql\/test\/(?!same-rows)|\/shards\.test/
+const MANY_THREADS = /\/(?:e2e|web)\/test\/|\/storage-sql\/test\/(?!same-rows)|\/shards\.test/
 const command = process.env['BCOS_TS_TEST_COMMAND']
 
 function findProgram(entry: string | URL, folder: string): string | URL {

@@ -344,7 +344,7 @@ export class Transaction implements TransactionFields {
     this.keepSigner(new Uint8Array(publicKeys.subarray(at, at + PUBLIC_KEY_BYTES)), 0)
   }
 
-  /** Sets the answers of {@link sender} and {@link isWellFormed}, which another thread has found. */
+  /** Sets the answers of `sender` and `isWellFormed`, which another thread has found. */
   adoptChecks(sender: Address | undefined, isWellFormed: boolean): void {
     this.#sender = sender ?? null
     this.#isWellFormed = isWellFormed

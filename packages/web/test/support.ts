@@ -3,6 +3,7 @@ import { concatBytes, fromUtf8 } from '@bcos-ts/common'
 import { guomiSuite, standardSuite } from '@bcos-ts/crypto'
 import { type DevNode, type DevNodeInit, startDevNode } from '@bcos-ts/node'
 import { type Account, accountOf, Client, httpTransport } from '@bcos-ts/sdk'
+import { HANG_MS } from '../../common/test/until.ts'
 import { startWebConsole, type WebConsole, type WebConsoleInit } from '../src/index.ts'
 
 export interface TestConsole {
@@ -19,7 +20,8 @@ export async function startTestConsole(
   node: DevNodeInit = {},
 ): Promise<TestConsole> {
   const chain = await startDevNode(node)
-  const client = new Client({ transport: httpTransport({ url: chain.url }) })
+  // The first long call waits until a thread has loaded its modules.
+  const client = new Client({ transport: httpTransport({ url: chain.url, timeoutMs: HANG_MS }) })
   const secretKey = chain.accounts[0]?.secretKey ?? new Uint8Array()
   const account = accountOf(secretKey, node.isGuomi === true ? guomiSuite : standardSuite)
   const web = await startWebConsole({ nodeUrl: chain.url, ...init })
