@@ -208,5 +208,7 @@ it('fails a call whose async helper has failed, and warns when one fails later',
   const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
   onTestFinished(() => warn.mockRestore())
   expect(open(() => void Promise.resolve().then(slip)).failure()).toBeUndefined()
-  await expect.poll(() => warn.mock.calls.join()).toContain('Notes.act failed after its call')
+  await expect
+    .poll(() => String(warn.mock.calls[0]?.[0]))
+    .toContain('Notes.act failed after its call')
 })

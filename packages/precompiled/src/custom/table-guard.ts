@@ -77,17 +77,20 @@ export class TableGuard {
       throw new Mistake('rolled back to a savepoint from before its call')
     }
     try {
-      const result = run()
-      if (name === 'insert') this.#guardRow(second)
-      if (name === 'select' || name === 'first')
-        for (const row of [result].flat()) this.#guardRow(row)
-      return name === 'open' && typeof result === 'object' && result !== null
-        ? this.#table(result)
-        : result
+      return this.#guardResult(name, run(), second)
     } catch (error) {
       if (this.isInCall && error instanceof Error && isFatal(error)) this.#failure ??= error
       throw error
     }
+  }
+
+  #guardResult(name: string, result: unknown, second: unknown): unknown {
+    if (name === 'insert') this.#guardRow(second)
+    if (name === 'select' || name === 'first')
+      for (const row of [result].flat()) this.#guardRow(row)
+    return name === 'open' && typeof result === 'object' && result !== null
+      ? this.#table(result)
+      : result
   }
 
   /**
