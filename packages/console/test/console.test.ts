@@ -312,7 +312,7 @@ it('a transaction with an unknown outcome is shown with the commands that settle
   const terminal = new Terminal({ input: new PassThrough(), output, errors, hasColors: false })
   const error = withUnknownOutcome(new Error('cut'), { hash: '0x01', raw: Uint8Array.of(0xf8) })
   textReporter(terminal, false).failure('call', error)
-  expect(String(errors.read())).toMatch(
+  expect(String(errors.read(errors.readableLength))).toMatch(
     /not known whether transaction 0x01[^]*getTransactionReceipt 0x01\n.*resendTransaction 0xf8\n/,
   )
   jsonReporter(terminal).failure('call', error)

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { issueChainCa, issueLeaf, verifyChain } from '../src/certificate/index.ts'
 import { guomiSuite, standardSuite } from '../src/index.ts'
 import { type EcKeyPair, generateNodeKey, privateKeyToPem } from '../src/key-file/index.ts'
+import { opensslSm2Multiplier } from '../src/node/index.ts'
 import { openPrivateKey, sharedSecretOf } from '../src/pkcs11/index.ts'
 import { createSoftToken, HAS_OPENSC, SOFTHSM, type SoftToken } from './soft-token.ts'
 
@@ -19,7 +20,12 @@ function expectSignatures(keys: EcKeyPair): void {
 function expectAgreement(keys: EcKeyPair): void {
   const openssl = createECDH(keys.curve === 'sm2' ? 'SM2' : 'secp256k1')
   const secret = sharedSecretOf(keys, openssl.generateKeys().subarray(1))
-  expect([...secret]).toEqual([...openssl.computeSecret(Uint8Array.of(4, ...keys.publicKey))])
+  // `computeSecret` of Node.js 26 refuses SM2.
+  const expected =
+    keys.curve === 'sm2'
+      ? opensslSm2Multiplier()?.multiply(keys.publicKey, openssl.getPrivateKey())?.subarray(0, 32)
+      : openssl.computeSecret(Uint8Array.of(4, ...keys.publicKey))
+  expect([...secret]).toEqual([...expected!])
   expect(() => sharedSecretOf(keys, new Uint8Array(64).fill(1))).toThrow('not a point')
 }
 

@@ -58,7 +58,10 @@ async function listen(
     socket.pipe(socket)
     onPeer(peerOf(socket))
   })
-  server.on('tlsClientError', onRefusal)
+  // Newer releases of Node.js give the reason of a refusal only on the socket.
+  server.on('tlsClientError', (error, socket) =>
+    onRefusal(new Error(`${error.message} ${String(socket.authorizationError)}`)),
+  )
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')
   return server
@@ -135,7 +138,7 @@ describe('mutual TLS 1.2 with certificates made here', () => {
     const a = ecIdentity('node0', ours.agency, ours.chainCa)
     const b = ecIdentity('node0', theirs.agency, theirs.chainCa)
     const trusting = { ...b.identity, ca: a.identity.ca }
-    await expect(meet(a.identity, trusting)).rejects.toThrow(/certificate|verify/)
+    await expect(meet(a.identity, trusting)).rejects.toThrow(/cert|verify/i)
   })
 
   it('joins an SDK to a node by the RSA set', async () => {

@@ -45,7 +45,10 @@ async function meet(server: Side, client: Side) {
   })
   try {
     const incoming = await new Promise<TLSSocket>((resolve, reject) => {
-      listener.once('tlsClientError', reject)
+      // Newer releases of Node.js give the reason of a refusal only on the socket.
+      listener.once('tlsClientError', (error, socket) =>
+        reject(new Error(`${error.message} ${String(socket.authorizationError)}`)),
+      )
       listener.once('secureConnection', resolve)
       outgoing.on('error', () => {})
     })
@@ -73,9 +76,7 @@ describe('files of a chain', () => {
     const theirs = await planChain()
     const node = '127.0.0.1/node0/conf'
     const stranger = { ...credentials(theirs, node, 'node'), ca: textOf(ours, 'cert/ca.crt') }
-    await expect(meet(credentials(ours, node, 'node'), stranger)).rejects.toThrow(
-      /certificate|verify/,
-    )
+    await expect(meet(credentials(ours, node, 'node'), stranger)).rejects.toThrow(/cert|verify/i)
   })
 
   it.each([

@@ -1,4 +1,5 @@
 // @module-tag system
+import { once } from 'node:events'
 import { request } from 'node:http'
 import { connect } from 'node:net'
 import { BcosError, createLogger, silentLogger } from '@bcos-ts/common'
@@ -171,7 +172,14 @@ describe('HTTP', () => {
       'Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AAEAAEAA\r\n'
     const first = `POST / HTTP/1.1\r\nHost: a\r\n${offer}Content-Length: ${body.length}\r\n\r\n${body}`
     const last = first.replace(offer, 'Connection: close\r\n')
-    const received = await converse(first + last)
+    const socket = connect(server.port, '127.0.0.1').setEncoding('utf8')
+    // Java waits for each answer. Up to Node.js 24, a client need not.
+    if (Number.parseInt(process.versions.node, 10) > 24) {
+      socket.write(first)
+      await once(socket, 'readable')
+      socket.write(last)
+    } else socket.write(first + last)
+    const received = (await socket.toArray()).join('')
     expect(received.match(/HTTP\/1\.1 200/g)).toHaveLength(2)
     expect(received.match(/"result":"0x1a2"/g)).toHaveLength(2)
   })

@@ -98,6 +98,11 @@ export interface HttpServerComponents {
 
 /** Headers of a protocol upgrade. */
 const OFFER: ReadonlySet<string> = new Set(['upgrade', 'connection', 'http2-settings'])
+/** Such a release cannot parse an offer of HTTP/2 again, so it must not take the offer for an upgrade. */
+const CONSUMES_UPGRADE_BODY = Number.parseInt(process.versions.node, 10) > 24
+
+const asksForWebSocket = ({ headers }: IncomingMessage): boolean =>
+  headers.upgrade?.toLowerCase() === 'websocket'
 
 /** A client that requests a protocol upgrade. `head` contains data that it has already sent. */
 export interface HttpUpgrade {
@@ -141,12 +146,17 @@ export class HttpServer implements Startable {
     const { connectionsMax = CONNECTIONS_MAX } = init
     this.#share = new ConnectionShare({ connectionsMax }, this.#log)
     const requestTimeout = init.requestMs ?? REQUEST_MS
+    const upgrades = CONSUMES_UPGRADE_BODY && {
+      shouldUpgradeCallback: (request: IncomingMessage): boolean =>
+        asksForWebSocket(request) && this.#server.listenerCount('upgrade') > 0,
+    }
     this.#server = createServer(
       {
         requestTimeout,
         headersTimeout: requestTimeout,
         connectionsCheckingInterval: Math.min(requestTimeout, 5000),
         keepAliveTimeout: KEEP_ALIVE_MS,
+        ...upgrades,
       },
       (request, response) => this.#onRequest(request, response),
     )
@@ -220,7 +230,7 @@ export class HttpServer implements Startable {
   /** Passes WebSocket clients to the only handler. */
   onUpgrade(handler: (upgrade: HttpUpgrade) => void): () => void {
     const listener = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
-      if (request.headers.upgrade?.toLowerCase() !== 'websocket') {
+      if (!asksForWebSocket(request)) {
         this.#receiveAgain({ request, socket, head })
         return
       }
