@@ -2,7 +2,7 @@
  * The side of the executor: synchronous frames, which wait for the thread.
  * @module
  */
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { copyOfArgument } from '@bcos-ts/common/internal'
 import { Thread, ThreadEndedError } from '@bcos-ts/common/threads'
 import type {
   EthereumHost,
@@ -51,8 +51,8 @@ export function withEthereumjs(machine: VirtualMachine): VirtualMachine {
 function requestOf(code: VmCode, message: VmMessage, host: EthereumHost): FrameRequest {
   const { coinbase, baseFee, blobBaseFee, prevRandao, initCodeBytesMax } = host.block
   return {
-    code: new Uint8Array(bytesArgument(code.bytes, 'code')),
-    message: { ...message, data: new Uint8Array(bytesArgument(message.data, 'data')) },
+    code: copyOfArgument(code.bytes, 'code'),
+    message: { ...message, data: copyOfArgument(message.data, 'data') },
     context: host.context,
     block: { coinbase, baseFee, blobBaseFee, prevRandao, initCodeBytesMax },
     reportedGas: Math.min(host.deadline?.gas ?? Infinity, REPORTED_GAS),

@@ -98,7 +98,7 @@ export interface HttpServerComponents {
 
 /** Headers of a protocol upgrade. */
 const OFFER: ReadonlySet<string> = new Set(['upgrade', 'connection', 'http2-settings'])
-/** Such a release cannot parse an offer of HTTP/2 again, so it must not take the offer for an upgrade. */
+/** Newer releases of Node.js consume the body of an upgrade request, so they must not take an offer of HTTP/2 for one. */
 const CONSUMES_UPGRADE_BODY = Number.parseInt(process.versions.node, 10) > 24
 
 const asksForWebSocket = ({ headers }: IncomingMessage): boolean =>

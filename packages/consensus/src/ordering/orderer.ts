@@ -7,7 +7,7 @@ import {
   systemTimers,
   toHex,
 } from '@bcos-ts/common'
-import { bytesArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
+import { bytesArgument, copyOfArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
 import {
   decodeList,
   decodeTransaction,
@@ -197,7 +197,7 @@ class PbftOrderer implements AwaitableOrderer {
 
   receive(bytes: Uint8Array, from: number): void {
     // Parts of the message are kept, and a socket may use its buffer again.
-    const message = new Uint8Array(bytesArgument(bytes, 'message'))
+    const message = copyOfArgument(bytes, 'message')
     if (typeof from !== 'number')
       throw new InvalidArgumentError('from', 'must be the position of a member')
     const { members, self } = this.#init

@@ -3,7 +3,7 @@
  * @module
  */
 import { bytesToBigInt, EMPTY_BYTES } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { copyOfArgument } from '@bcos-ts/common/internal'
 import type { NodeId } from '@bcos-ts/protocol'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/protocol/ports'
 import type { OrdererInit } from './init.ts'
@@ -30,8 +30,8 @@ export function suiteOf(init: OrdererInit, members: readonly Uint8Array[]): Cryp
     name: 'standard',
     signatureBytes: NO_SIGNATURE.length,
     engines: {},
-    hash: (bytes) => new Uint8Array(bytesArgument(init.hash(bytes), 'the result of hash')),
-    sign: (digest) => new Uint8Array(bytesArgument(init.sign(digest), 'the result of sign')),
+    hash: (bytes) => copyOfArgument(init.hash(bytes), 'the result of hash'),
+    sign: (digest) => copyOfArgument(init.sign(digest), 'the result of sign'),
     verify(signature, digest, id) {
       const publicKey = members[Number(bytesToBigInt(id))]
       try {

@@ -1,4 +1,4 @@
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
 import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
 import type {
   EthereumMachine,
@@ -108,12 +108,7 @@ class Interpreter implements VirtualMachine {
     const known = hash === undefined ? undefined : this.#programs.get(hash)
     // A program is parsed while it runs, and may stay in the cache, so it has its own bytes.
     const program =
-      known ??
-      new ParsedProgram(
-        new Uint8Array(bytesArgument(bytes, 'code')),
-        this.#opcodes,
-        CHARACTERS_OF_BYTE,
-      )
+      known ?? new ParsedProgram(copyOfArgument(bytes, 'code'), this.#opcodes, CHARACTERS_OF_BYTE)
     // Programs grow while they run, so their size is updated at every use.
     if (hash !== undefined) this.#programs.set(hash, program, program.bytes)
     return program

@@ -152,7 +152,7 @@ export class ChannelFrameDecoder {
     this.adopt(copyOfArgument(piece, 'piece'))
   }
 
-  /** {@link push} without a copy, for a piece that nobody changes afterwards. */
+  /** {@link push} without a copy. The caller must not change the piece afterwards. */
   adopt(piece: Uint8Array): void {
     this.#queue.push(piece)
   }

@@ -1,5 +1,5 @@
 import { concatBytes, EMPTY_BYTES, fromUtf8 } from '@bcos-ts/common'
-import { bytesArgument } from '@bcos-ts/common/internal'
+import { bytesArgument, copyOfArgument } from '@bcos-ts/common/internal'
 
 const NEWLINE = 10
 
@@ -25,7 +25,7 @@ export class ByteSource {
       const next = await this.#pieces.next()
       if (next.done === true) return undefined
       // A stream may fill the same buffer with its next piece.
-      pieces.push(new Uint8Array(bytesArgument(next.value, 'a piece')))
+      pieces.push(copyOfArgument(next.value, 'a piece'))
       total += next.value.length
     }
     const all = pieces.length === 1 ? this.#bytes : concatBytes(...pieces)

@@ -1,5 +1,5 @@
 import { utf8 } from '@bcos-ts/common'
-import { bytesArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
+import { copyOfArgument, textArgument } from '@bcos-ts/common/internal'
 import { checkedStore } from '../bytes/checked-store.ts'
 import { createLevelByteStore } from '../bytes/level-store.ts'
 import { WriteQueue } from '../write-queue.ts'
@@ -18,23 +18,18 @@ export interface RecordStore {
  * another store uses the folder.
  */
 export async function openRecordStore(path: string): Promise<RecordStore> {
-  const store = checkedStore(createLevelByteStore({ path: asString(path, 'path') }))
+  const store = checkedStore(createLevelByteStore({ path: textArgument(path, 'path') }))
   const writes = new WriteQueue()
   await store.start()
   return {
-    get: (key) => store.get(utf8(asString(key, 'key'))),
+    get: (key) => store.get(utf8(textArgument(key, 'key'))),
     put: async (key, value) => {
       const entry = {
-        key: utf8(asString(key, 'key')),
-        value: new Uint8Array(bytesArgument(value, 'value')),
+        key: utf8(textArgument(key, 'key')),
+        value: copyOfArgument(value, 'value'),
       }
       await writes.run(() => store.write([entry]))
     },
     close: () => writes.run(async () => store.stop()),
   }
-}
-
-function asString(value: unknown, argument: string): string {
-  if (typeof value === 'string') return value
-  throw new InvalidArgumentError(argument, 'must be a string')
 }

@@ -58,7 +58,7 @@ export async function isInUse(path: string): Promise<boolean> {
   }
 }
 
-/** On Windows, ordinary users cannot create links. There, nobody else can open the lock file of LevelDB for writing. */
+/** On Windows, ordinary users cannot create links. LevelDB opens its lock file exclusively there, so a second open fails. */
 function isBusy(lock: string): boolean {
   try {
     closeSync(openSync(lock, 'r+'))
