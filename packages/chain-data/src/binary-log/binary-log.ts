@@ -18,6 +18,7 @@ import { syncFolder } from '@bcos-ts/common/internal/files'
 import { SystemTableName as Name, type VersionRules } from '@bcos-ts/protocol'
 import type { TableChanges, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { StorageWriteError } from '@bcos-ts/storage-crud'
+import { WriteQueue } from '@bcos-ts/storage-crud/internal/write-queue'
 import { replaceFile, setAside } from '../durable-file.ts'
 import { binaryLogNoteOf, binaryLogOf } from '../former-node.ts'
 import { FILE_START, LogFolder } from './log-folder.ts'
@@ -42,6 +43,7 @@ const FILE_BYTES = 134_217_728
 /** A storage that appends each block to `BinaryLogs` in the folder of its group, durably, before it commits the block. */
 export function withBinaryLog(inner: TableStorage, init: BinaryLogInit): TableStorage {
   const log = new BinaryLog(init)
+  const writes = new WriteQueue()
   return {
     takesDeltas: inner.takesDeltas ?? false,
     takesChanges: true,
@@ -62,11 +64,12 @@ export function withBinaryLog(inner: TableStorage, init: BinaryLogInit): TableSt
         await inner.stop()
       }
     },
-    commit: async (batch) => {
-      // The storage refuses any other block.
-      if (batch.blockNumber === (inner.committedBlock() ?? -1) + 1) await log.append(batch)
-      await inner.commit(batch)
-    },
+    commit: (batch) =>
+      writes.run(async () => {
+        // The storage refuses any other block.
+        if (batch.blockNumber === (inner.committedBlock() ?? -1) + 1) await log.append(batch)
+        await inner.commit(batch)
+      }),
     select: (table, key) => inner.select(table, key),
     committedBlock: () => inner.committedBlock(),
     scan: () => inner.scan(),
