@@ -22,7 +22,7 @@ import { assertStrings } from './byte-text.ts'
 import { CellCache } from './cell-cache.ts'
 import { Cell } from './cell.ts'
 import { withDelta } from './delta.ts'
-import { ownBatch } from './own-batch.ts'
+import { copyRow, ownBatch } from './own-batch.ts'
 import { capacityOf } from './row.ts'
 import { WriteQueue } from './write-queue.ts'
 
@@ -54,6 +54,11 @@ export interface CachedStorageInit {
    * @default false
    */
   readonly keepsWrites?: boolean
+  /**
+   * Whether `select` returns the cached rows themselves, which saves a copy. No reader may change them then.
+   * @default false
+   */
+  readonly sharesRows?: boolean
 }
 
 /** For the hit rate of the row cache. */
@@ -84,6 +89,7 @@ export function cachedStorage(
     bytesMax,
     entryBytesMax,
     keepsWrites: init.keepsWrites ?? false,
+    sharesRows: init.sharesRows ?? false,
   })
 }
 
@@ -103,6 +109,7 @@ class CachedStorage implements CachedTableStorage {
   readonly #bytesMax: number
   readonly #entryBytesMax: number
   readonly #keepsWrites: boolean
+  readonly #sharesRows: boolean
   readonly #writes = new WriteQueue()
   #hits = 0
   #misses = 0
@@ -123,7 +130,7 @@ class CachedStorage implements CachedTableStorage {
 
   constructor(
     inner: TableStorage,
-    { bytesMax, entryBytesMax, keepsWrites }: Required<CachedStorageInit>,
+    { bytesMax, entryBytesMax, keepsWrites, sharesRows }: Required<CachedStorageInit>,
   ) {
     this.#inner = inner
     this.takesDeltas = inner.takesDeltas ?? false
@@ -138,6 +145,7 @@ class CachedStorage implements CachedTableStorage {
     this.#bytesMax = bytesMax
     this.#entryBytesMax = entryBytesMax
     this.#keepsWrites = keepsWrites
+    this.#sharesRows = sharesRows
     this.#cells = this.#newCells()
     withCells(this, {
       load: (cell: Cell) => this.#load(cell),
@@ -190,6 +198,11 @@ class CachedStorage implements CachedTableStorage {
   }
 
   select(table: string, key: ByteText): readonly StoredRow[] {
+    const rows = this.#select(table, key)
+    return this.#sharesRows ? rows : rows.map(copyRow)
+  }
+
+  #select(table: string, key: ByteText): readonly StoredRow[] {
     assertStrings(table, key)
     if (this.#pending !== undefined) this.#takeOver(this.#pending)
     const young = this.#young.get(table)?.get(key)

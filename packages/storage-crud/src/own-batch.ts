@@ -15,4 +15,4 @@ export function ownBatch(batch: WriteBatch): WriteBatch {
 const copyWrite = (write: KeyWrite): KeyWrite =>
   write.delta === undefined ? { ...write, rows: write.rows.map(copyRow) } : write
 
-const copyRow = (row: StoredRow): StoredRow => ({ ...row, fields: new Map(row.fields) })
+export const copyRow = (row: StoredRow): StoredRow => ({ ...row, fields: new Map(row.fields) })

@@ -55,3 +55,11 @@ it('answers reads of committed state without its storage when writes are kept', 
   for (const table of tables) expect(cached.select(table, 'k')).toEqual([row(100)])
   expect(cached.counts()).toEqual({ hits: 1, misses: 1 })
 })
+
+it('makes no copies for readers that promise to change no row', async () => {
+  const cached = cachedStorage(createMemoryStorage(), { sharesRows: true })
+  await cached.start()
+  const writes = [{ table: 't', key: 'k', rows: [row(1), { ...row(1), id: 2 }] }]
+  await cached.commit({ blockNumber: 0, writes })
+  expect(cached.select('t', 'k')).toBe(cached.select('t', 'k'))
+})

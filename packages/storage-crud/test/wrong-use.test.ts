@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
-import { createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
+import { cachedStorage, createBlockTables, createMemoryStorage } from '@bcos-ts/storage-crud'
 import { withHistory } from '@bcos-ts/storage-crud/history'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
 import { expect, it, onTestFinished } from 'vitest'
@@ -151,3 +151,20 @@ it.each([
     expect(table.select('shop', condition)).toHaveLength(count)
   },
 )
+
+it.each([
+  ['memory', createMemoryStorage],
+  ['LevelDB', level],
+  ['a cache', (path: string) => cachedStorage(level(path))],
+])('a reader that changes its rows changes nothing in %s', async (_, create) => {
+  const storage = await started(create)
+  await order(storage, 'rice').commit()
+  const lists = ['shop', 'shop', 'absent'].map((key) => storage.select('u_orders', key))
+  for await (const { rows } of storage.scan()) lists.push(rows)
+  for (const rows of lists.filter((list) => !Object.isFrozen(list))) {
+    for (const { fields } of rows) (fields as Map<string, string>).set('item', 'salt')
+    Object.assign(rows, [{ id: 9, fields: new Map() }])
+  }
+  expect(items(storage)).toEqual(['tea', 'rice'])
+  expect(storage.select('u_orders', 'absent')).toEqual([])
+})

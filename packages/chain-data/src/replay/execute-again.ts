@@ -54,7 +54,9 @@ export async function executeAgain(init: ExecuteAgainInit): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'bcos-ts-verify-'))
   const stored = createLevelStorage({ path: join(folder, 'stored'), cipher })
   const own = withHistory(
-    cachedStorage(createLevelStorage({ path: join(folder, 'executed'), cipher })),
+    cachedStorage(createLevelStorage({ path: join(folder, 'executed'), cipher }), {
+      sharesRows: true,
+    }),
     {
       path: join(folder, 'history'),
       blocks: init.follow === undefined ? 0 : 1,

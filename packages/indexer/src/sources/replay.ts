@@ -119,7 +119,9 @@ export class Replay {
     await this.#discard()
     this.#logger.info('The history of state lacks blocks, so the index executes the chain again')
     this.#mayHaveFolder = true
-    const rows = cachedStorage(createLevelStorage({ path: join(path, 'rows'), cipher }))
+    const rows = cachedStorage(createLevelStorage({ path: join(path, 'rows'), cipher }), {
+      sharesRows: true,
+    })
     const storage = withHistory(rows, { path: join(path, 'history'), blocks: 1, cipher })
     await storage.start()
     this.#storage = storage

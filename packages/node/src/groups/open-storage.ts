@@ -94,6 +94,7 @@ export function openStorage(
   const storage = cachedStorage(prefetcher ?? rows, {
     bytesMax: config.storage.cacheBytes,
     keepsWrites: isRemote,
+    sharesRows: true,
   })
   const counts = prefetcher && (() => storage.counts())
   return { ...shared, storage: withCells(logged(storage), cellsOf(storage)), prefetcher, counts }

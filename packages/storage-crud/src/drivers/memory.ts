@@ -2,9 +2,7 @@ import type { ByteText } from '@bcos-ts/common'
 import type { RowsOfKey, StoredRow, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { assertStrings, assertWrites } from '../byte-text.ts'
 import { BlockGapError, StorageNotOpenError } from '../errors.ts'
-import { ownBatch } from '../own-batch.ts'
-
-const NONE: readonly StoredRow[] = []
+import { copyRow, ownBatch } from '../own-batch.ts'
 
 /** Tables in memory, for tests, examples and simulators. Keeps its data after `stop`. */
 export function createMemoryStorage(): TableStorage {
@@ -27,7 +25,7 @@ class MemoryStorage implements TableStorage {
   select(table: string, key: ByteText): readonly StoredRow[] {
     this.#assertOpen()
     assertStrings(table, key)
-    return this.#tables.get(table)?.get(key) ?? NONE
+    return this.#tables.get(table)?.get(key)?.map(copyRow) ?? []
   }
 
   async commit(batch: WriteBatch): Promise<void> {
@@ -51,7 +49,7 @@ class MemoryStorage implements TableStorage {
   async *scan(): AsyncIterable<RowsOfKey> {
     this.#assertOpen()
     for (const [table, keys] of this.#tables) {
-      for (const [key, rows] of keys) yield { table, key, rows }
+      for (const [key, rows] of keys) yield { table, key, rows: rows.map(copyRow) }
     }
   }
 

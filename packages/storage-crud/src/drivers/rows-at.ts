@@ -28,10 +28,8 @@ interface Header {
 /** Throws a RangeError for invalid bytes. */
 export function readRows(store: Pick<ByteReader, 'get'>, place: Uint8Array): readonly StoredRow[] {
   const value = store.get(place)
-  return value === undefined ? NONE : rowsOfValue(store, place, value)
+  return value === undefined ? [] : rowsOfValue(store, place, value)
 }
-
-const NONE: readonly StoredRow[] = []
 
 export function rowsOfValue(
   store: Pick<ByteReader, 'get'>,
@@ -99,7 +97,7 @@ export class RowWriter {
       return
     }
     const isSingle = delta !== undefined && header === undefined
-    const before = isSingle && value !== undefined ? decodeRows(value) : NONE
+    const before = isSingle && value !== undefined ? decodeRows(value) : []
     const rows = (isSingle ? withDelta(before, delta, this.#blockNumber) : undefined) ?? write.rows
     if (rows.length < PAGED_FROM || !isAscending(rows)) {
       yield { key: place, value: this.#encoder.encode(rows) }
