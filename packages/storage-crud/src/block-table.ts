@@ -147,9 +147,9 @@ export class BlockTable implements EditableTable {
     return 1
   }
 
-  update(key: ByteText, values: Entry, write: WriteOptions = {}): number {
+  update(key: ByteText, values: Entry, write: WriteOptions = {}, surplus?: never): number {
     this.#log.assertUnfinished()
-    if (this.#log.checksArguments) assertWriteOptions(write)
+    if (this.#log.checksArguments) assertWriteOptions(write, surplus)
     if (!this.isAuthorized(write.writer)) return NOT_AUTHORIZED
     const source = asRow(values)
     this.#checkFields(source)
@@ -170,9 +170,9 @@ export class BlockTable implements EditableTable {
     return rows.length
   }
 
-  remove(key: ByteText, write: WriteOptions = {}): number {
+  remove(key: ByteText, write: WriteOptions = {}, surplus?: never): number {
     this.#log.assertUnfinished()
-    if (this.#log.checksArguments) assertWriteOptions(write)
+    if (this.#log.checksArguments) assertWriteOptions(write, surplus)
     if (!this.isAuthorized(write.writer)) return NOT_AUTHORIZED
     const rows = this.#select(key, write.condition)
     for (const row of rows) {

@@ -35,6 +35,7 @@ import type { EditableTable, EditableTables, NewTable } from './editable-tables.
 import { BlockGapError, StorageReadError } from './errors.ts'
 import { Row } from './row.ts'
 import { type Hash, hashedRowsOf, hashTables, rootOf } from './state-hash.ts'
+import { assertNoWriterIn } from './table-arguments.ts'
 import { TableCopies } from './table-copies.ts'
 import { Touches } from './touches.ts'
 
@@ -114,6 +115,7 @@ class BlockTables implements EditableTables {
   create(definition: NewTable, writer?: Writer): number {
     this.#log.assertUnfinished()
     assertPlace(definition.name, '')
+    if (this.#log.checksArguments) assertNoWriterIn(definition)
     const catalogue = this.#system(SystemTableName.tables)
     if (catalogue.select(definition.name).length > 0) return TABLE_EXISTS
     const row = this.newEntry()

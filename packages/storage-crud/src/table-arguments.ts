@@ -5,7 +5,7 @@
 import { InvalidArgumentError } from '@bcos-ts/common/internal'
 import type { Condition, Entry } from '@bcos-ts/protocol/ports'
 import { TableCondition } from './condition.ts'
-import type { WriteOptions } from './editable-tables.ts'
+import type { NewTable, WriteOptions } from './editable-tables.ts'
 import { Row } from './row.ts'
 
 export function asRow(entry: Entry): Row {
@@ -19,8 +19,8 @@ export function asCondition(condition: Condition): TableCondition {
 }
 
 /** Any other form would be read as a write to all rows of the key, without a check of permissions. */
-export function assertWriteOptions(write: WriteOptions): void {
-  if (isWriteOptions(write)) return
+export function assertWriteOptions(write: WriteOptions, surplus: unknown): void {
+  if (isWriteOptions(write) && surplus === undefined) return
   throw new InvalidArgumentError(
     'the last argument of update or remove',
     'must have the form { condition, writer }',
@@ -29,7 +29,13 @@ export function assertWriteOptions(write: WriteOptions): void {
 
 function isWriteOptions(write: unknown): boolean {
   if (typeof write !== 'object' || write === null) return false
-  if (write instanceof TableCondition || Symbol.iterator in write) return false
+  if (write instanceof TableCondition || Symbol.iterator in write || 'then' in write) return false
   for (const name in write) if (name !== 'condition' && name !== 'writer') return false
   return true
+}
+
+/** A writer inside the definition would be ignored, and the table created without a check of permissions. */
+export function assertNoWriterIn(definition: NewTable): void {
+  if (!('writer' in definition || 'origin' in definition)) return
+  throw new InvalidArgumentError('the writer of create', 'must be the second argument')
 }

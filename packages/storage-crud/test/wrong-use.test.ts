@@ -168,3 +168,24 @@ it.each([
   expect(items(storage)).toEqual(['tea', 'rice'])
   expect(storage.select('u_orders', 'absent')).toEqual([])
 })
+
+it('refuses a writer in a place where no permission would be checked', async () => {
+  const storage = await started(createMemoryStorage)
+  const { tables, table, row, commit } = order(storage, 'rice')
+  const writer = 'aa'.repeat(20)
+  const definition = { name: 'u_new', keyField: 'key', valueFields: 'value' }
+  const untyped: Record<'update' | 'remove', (...values: unknown[]) => number> = wrong(table)
+  const slips = [
+    () => table.remove('shop', wrong({ writter: writer })),
+    () => table.remove('shop', wrong(Promise.resolve({ writer }))),
+    () => untyped.remove('shop', { condition: tables.newCondition() }, writer),
+    () => untyped.update('shop', row, undefined, writer),
+    () => tables.create(wrong({ ...definition, writer })),
+    () => tables.create(wrong({ ...definition, origin: writer })),
+  ]
+  for (const slip of slips) expect(slip).toThrow(coded('COMMON_INVALID_ARGUMENT'))
+  expect(tables.open('u_new')).toBeUndefined()
+  expect(table.update('shop', tables.newEntry(), { writer: undefined })).toBe(2)
+  await commit()
+  expect(items(storage)).toEqual(['tea', 'rice'])
+})
