@@ -38,11 +38,11 @@ const GUIDE = {
   },
   CONSENSUS_HOST_FAILED: {
     cause:
-      'The disk refused a vote or a block: it is full, read-only, or the database was closed while the node used it.',
+      'The disk refused a vote or a block: it is full, read-only, or the database was closed while the node used it. In a program with `createOrderer`, the store failed or `deliver` threw.',
     evidence:
-      'A `fatal` line in the log, `consensus stopped at height …`; the node ends with exit code 1.',
+      'A `fatal` line in the log, `consensus stopped at height …`; the node ends with exit code 1. An orderer passes the error to `onFailure`, or its `start` rejects with it. Its `cause` is the original exception.',
     remedy:
-      'Free the disk or repair the file system, then start the node: nothing that was acknowledged is lost.',
+      'Free the disk or repair the file system, then start the node: nothing that was acknowledged is lost. For an orderer, repair the store or `deliver`, then create a new orderer with the same store: it delivers the log again from position 0.',
   },
 }
 

@@ -59,9 +59,10 @@ export class ValueRefusedError extends ConsensusError<
   'CONSENSUS_VALUE_REFUSED',
   { readonly reason: string }
 > {
-  constructor(reason: string) {
+  constructor(reason: string, cause?: unknown) {
     super('CONSENSUS_VALUE_REFUSED', `the value was not proposed: ${reason}`, {
       details: { reason },
+      cause,
     })
   }
 }
@@ -80,7 +81,7 @@ export class OutcomeUnknownError extends ConsensusError<
   }
 }
 
-/** The disk or the ledger failed; the engine has stopped before it could say what it could not keep. */
+/** The disk, the ledger or the `deliver` of an orderer failed; the engine has stopped before it could say what it could not keep. */
 export class HostFailedError extends ConsensusError<
   'CONSENSUS_HOST_FAILED',
   { readonly action: string; readonly height: number }

@@ -268,6 +268,46 @@ describe('order', () => {
       cause: { code: 'CONSENSUS_HOST_FAILED' },
     })
   })
+
+  it('tells every caller where deliver threw, and a restart delivers from there on too', async () => {
+    const bug = new Error('a bug of the application')
+    let isRepaired = false
+    const { cluster, logs } = startGroup((init) => ({
+      deliver: (value, position) => {
+        if (init.self === 0 && position === 1 && !isRepaired) throw bug
+        init.deliver(value, position)
+      },
+    }))
+    const order = (text: string) =>
+      outcomeOf(cluster.node(0)!.orderer.order(utf8(text), { timeoutMs: Infinity }))
+    const waiting = ['a', 'b', 'c', 'd'].map(order)
+    await cluster.world.pass(5000)
+    const cause = {
+      code: 'CONSENSUS_HOST_FAILED',
+      details: { action: 'delivering the value at position 1' },
+      cause: bug,
+    }
+    const ended = { ...unknown('stop'), cause }
+    expect(await Promise.all(waiting)).toMatchObject([0, ended, ended, ended])
+    expect(await order('e')).toMatchObject({ code: 'CONSENSUS_VALUE_REFUSED', cause })
+    expect(cluster.node(0)!.failures).toMatchObject([cause])
+    expect(logs().map((log) => log.join(''))).toEqual(['a', 'abcd', 'abcd', 'abcd'])
+    isRepaired = true
+    cluster.crash(0)
+    cluster.start(0)
+    await cluster.world.pass(5000)
+    expect(logs()[0]).toEqual(['a', 'b', 'c', 'd'])
+  })
+
+  it('is refused after deliver threw for the stored log', async () => {
+    const { disks, order } = startGroup()
+    await order(0, 'a')
+    const store = { get: (key: string) => disks[0]?.get(key), put: async () => {} }
+    const orderer = createOrderer({ ...initOf(0), store, deliver: () => JSON.parse('{') })
+    const cause = { details: { action: 'delivering the value at position 0' } }
+    await expect(orderer.start()).rejects.toMatchObject(cause)
+    await expect(orderer.order(utf8('b'))).rejects.toMatchObject({ cause })
+  })
 })
 
 describe('a careless program', () => {

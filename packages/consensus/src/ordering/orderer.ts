@@ -137,9 +137,9 @@ class PbftOrderer implements AwaitableOrderer {
     try {
       this.#log.replay()
     } catch (error) {
-      // Another start would skip the rest of the batch.
+      // The application has got only a part of the log.
       if (this.#delivered > delivered) {
-        this.#failure = new HostFailedError(
+        this.#failure ??= new HostFailedError(
           'delivering the stored log',
           this.#log.head().number,
           error,
@@ -169,7 +169,8 @@ class PbftOrderer implements AwaitableOrderer {
 
   async order(value: Uint8Array, options: OrderOptions = {}): Promise<number> {
     const transaction = this.#transactionOf(value)
-    if (this.#stopHeartbeat === undefined) throw new ValueRefusedError('this member does not run')
+    if (this.#stopHeartbeat === undefined)
+      throw new ValueRefusedError('this member does not run', this.#failure)
     const position = this.#awaited.add(transaction.hashText, options)
     try {
       if (!this.#propose(transaction))
@@ -245,15 +246,23 @@ class PbftOrderer implements AwaitableOrderer {
       await this.#log.append(batch)
     } catch (error) {
       const { number } = batch.block.header
-      this.#fail(new HostFailedError('storing or delivering a batch', number, error))
+      this.#fail(this.#failure ?? new HostFailedError('storing a batch', number, error))
     }
   }
 
   #deliver(batch: readonly Transaction[]): void {
+    // No value may follow one that was not delivered.
+    if (this.#failure !== undefined) throw this.#failure
     for (const { hashText } of batch) this.#pool.markOrdered(hashText)
     for (const { data, hashText } of batch) {
       const position = this.#delivered++
-      this.#init.deliver(new Uint8Array(data), position)
+      try {
+        this.#init.deliver(new Uint8Array(data), position)
+      } catch (error) {
+        const action = `delivering the value at position ${position}`
+        this.#failure = new HostFailedError(action, this.#log.head().number, error)
+        throw this.#failure
+      }
       this.#awaited.settle(hashText, position)
     }
   }
