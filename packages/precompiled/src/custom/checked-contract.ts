@@ -24,6 +24,7 @@ import {
   asWork,
 } from './check-values.ts'
 import { failureOf } from './mistake.ts'
+import { watchingCallbacks } from './stray-callbacks.ts'
 import { watchingPromises } from './stray-promises.ts'
 import { TableGuard } from './table-guard.ts'
 
@@ -103,7 +104,9 @@ function runChecked<TFrame extends NativeFrameInit<unknown>, T>(
   run: (guarded: TFrame) => T,
 ): T {
   try {
-    const result = watchingPromises(place, () => run({ ...frame, ...guardedMembers(frame) }))
+    const result = watchingPromises(place, () =>
+      watchingCallbacks(place, () => run({ ...frame, ...guardedMembers(frame) })),
+    )
     assertGas(frame.gas.total())
     return result
   } catch (error) {

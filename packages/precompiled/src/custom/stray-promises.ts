@@ -4,8 +4,8 @@
  * @module
  */
 /// <reference types="node" />
-import { messageOf } from '@bcos-ts/common'
 import { Mistake } from './mistake.ts'
+import { warnOfLateFailure } from './stray-callbacks.ts'
 
 /** Only `inspect` tells the state of a promise at once. */
 function isRejected(promise: Promise<unknown>): boolean {
@@ -30,8 +30,7 @@ export function watchingPromises<T>(place: string, run: () => T): T {
     for (const promise of started) {
       const isInReceipt = isRejected(promise)
       promise.catch((error: unknown) => {
-        if (!isInReceipt)
-          process.emitWarning(`native contract ${place} failed after its call: ${messageOf(error)}`)
+        if (!isInReceipt) warnOfLateFailure(place, error)
       })
     }
   }
