@@ -299,6 +299,16 @@ describe('order', () => {
     expect(logs()[0]).toEqual(['a', 'b', 'c', 'd'])
   })
 
+  it('stops a member whose async deliver is rejected, and tells onFailure', async () => {
+    const bug = new Error('a bug of the application')
+    const { cluster, order } = startGroup((init) =>
+      init.self === 1 ? { deliver: (() => Promise.reject(bug)) as never } : {},
+    )
+    await order(0, 'a')
+    await cluster.world.pass(5000)
+    expect(cluster.node(1)!.failures).toMatchObject([{ code: 'CONSENSUS_HOST_FAILED', cause: bug }])
+  })
+
   it('is refused after deliver threw for the stored log', async () => {
     const { disks, order } = startGroup()
     await order(0, 'a')

@@ -257,14 +257,19 @@ class PbftOrderer implements AwaitableOrderer {
     for (const { data, hashText } of batch) {
       const position = this.#delivered++
       try {
-        this.#init.deliver(new Uint8Array(data), position)
+        const result: unknown = this.#init.deliver(new Uint8Array(data), position)
+        if (result instanceof Promise)
+          result.catch((error: unknown) => this.#fail(this.#failureAt(position, error)))
       } catch (error) {
-        const action = `delivering the value at position ${position}`
-        this.#failure = new HostFailedError(action, this.#log.head().number, error)
-        throw this.#failure
+        throw (this.#failure = this.#failureAt(position, error))
       }
       this.#awaited.settle(hashText, position)
     }
+  }
+
+  #failureAt(position: number, error: unknown): Error {
+    const action = `delivering the value at position ${position}`
+    return new HostFailedError(action, this.#log.head().number, error)
   }
 
   #fail(failure: Error): void {
