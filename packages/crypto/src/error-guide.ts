@@ -48,7 +48,7 @@ const GUIDE = {
   CRYPTO_CIPHER: {
     cause:
       'The data cannot be decrypted, because the key is wrong or the data are damaged. Also thrown for a key, IV or nonce of a wrong length.',
-    evidence: '`decryption failed: …`.',
+    evidence: '`encryption or decryption failed: …`.',
     remedy: 'Use the key that encrypted the data, and a complete copy of the data.',
   },
   CRYPTO_FOREIGN_SIGNATURE: {

@@ -94,7 +94,7 @@ export class WrongPasswordError extends CryptoError<
 export class CipherError extends CryptoError<'CRYPTO_CIPHER', { readonly reason: string }> {
   override readonly name = 'CipherError'
   constructor(reason: string) {
-    super('CRYPTO_CIPHER', `decryption failed: ${reason}`, { details: { reason } })
+    super('CRYPTO_CIPHER', `encryption or decryption failed: ${reason}`, { details: { reason } })
   }
 }
 

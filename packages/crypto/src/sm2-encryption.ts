@@ -108,6 +108,7 @@ export function encryptSm2(
   assertOptions(options)
   const { format = 'asn1', hasPrefix = true, random, multiplier = portableSm2Multiplier } = options
   assertChoice(format, 'format', CIPHER_FORMATS)
+  assertChoice(hasPrefix, 'hasPrefix', [true, false])
   message = bytesArgument(message, 'message')
   publicKey = plainSm2Key(publicKey) ?? sm2PublicKeyOf(publicKey)
   for (;;) {

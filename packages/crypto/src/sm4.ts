@@ -15,6 +15,7 @@ import {
   portableCbc,
   unpad,
 } from './cbc.ts'
+import { type EcbEngine, refusingIv } from './ecb.ts'
 
 const BLOCK_BYTES = 16
 const KEY_BYTES = 16
@@ -118,13 +119,7 @@ export const portableSm4Cbc: CbcEngine = /* @__PURE__ */ portableCbc(
   sm4,
 )
 
-/** A cipher in ECB mode with PKCS#7 padding. */
-export interface EcbEngine {
-  /** Throws `CRYPTO_CIPHER` for an invalid length of the key. */
-  encrypt(key: Uint8Array, plain: Uint8Array): Uint8Array
-  /** Throws `CRYPTO_CIPHER` for invalid padding, which means another key or changed data. */
-  decrypt(key: Uint8Array, cipherText: Uint8Array): Uint8Array
-}
+export type { EcbEngine }
 
 function eachBlock(
   cipher: BlockCipher,
@@ -144,7 +139,7 @@ function eachBlock(
  * SM4-ECB, the default of Hutool. **For exchange only**, with programs that demand it: equal blocks give equal cipher
  * text, and changes are not detected. Use SM4-GCM where you have the choice.
  */
-export const portableSm4Ecb: EcbEngine = {
+export const portableSm4Ecb: EcbEngine = /* @__PURE__ */ refusingIv({
   encrypt: (key, plain) =>
     eachBlock(sm4(key), 'encryptBlock', pad(bytesArgument(plain, 'plain'), BLOCK_BYTES)),
   decrypt: (key, cipherText) =>
@@ -152,4 +147,4 @@ export const portableSm4Ecb: EcbEngine = {
       eachBlock(sm4(key), 'decryptBlock', blocksArgument(cipherText, BLOCK_BYTES, 1)),
       BLOCK_BYTES,
     ),
-}
+})

@@ -148,3 +148,16 @@ it('accepts none of these forms in the suite of a chain', async () => {
     }
   }
 })
+
+it.each([portableSm4Ecb, opensslSm4Ecb()!])(
+  'refuses an IV for ECB instead of encrypting it',
+  (ecb) => {
+    const block = new Uint8Array(16)
+    expect(() => Reflect.apply(ecb.encrypt, ecb, [block, block, block])).toThrow('ECB has no IV')
+  },
+)
+
+it('refuses a text as hasPrefix', () => {
+  const options = { format: 'c1c3c2', hasPrefix: 'false' } as never
+  expect(() => encryptSm2(new Uint8Array(1), new Uint8Array(64), options)).toThrow('hasPrefix')
+})

@@ -3,9 +3,9 @@ import { concatBytes } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import { blocksArgument, type CbcEngine, checkedCbc, cipherArgument } from '../cbc.ts'
 import { type DiskCipherEngines, portableDiskCipherEngines } from '../disk-encryption.ts'
+import { type EcbEngine, refusingIv } from '../ecb.ts'
 import { type BlockEncryptor, type BlockEngines, portableBlockEngines } from '../entry-cipher.ts'
 import { CipherError } from '../errors.ts'
-import type { EcbEngine } from '../sm4.ts'
 
 function encrypt(name: string, key: Uint8Array, iv: Uint8Array | null, plain: Uint8Array) {
   const cipher = createCipheriv(name, key, iv)
@@ -36,12 +36,12 @@ function opensslCbc(name: string, keyBytes: number): CbcEngine | undefined {
 /** SM4-ECB of Node's OpenSSL, **for exchange only** like `portableSm4Ecb`; `undefined` if it was built without. */
 export function opensslSm4Ecb(): EcbEngine | undefined {
   if (!getCiphers().includes('sm4-ecb')) return undefined
-  return {
+  return refusingIv({
     encrypt: (key, plain) =>
       encrypt('sm4-ecb', cipherArgument(key, 'key', 16), null, bytesArgument(plain, 'plain')),
     decrypt: (key, cipherText) =>
       decrypt('sm4-ecb', cipherArgument(key, 'key', 16), null, blocksArgument(cipherText, 16, 1)),
-  }
+  })
 }
 
 /** SM4-CBC of Node's OpenSSL; `undefined` if it was built without. */

@@ -1,0 +1,20 @@
+import { InvalidArgumentError } from '@bcos-ts/common/internal'
+
+/** A cipher in ECB mode with PKCS#7 padding. */
+export interface EcbEngine {
+  /** Throws `CRYPTO_CIPHER` for an invalid length of the key. */
+  encrypt(key: Uint8Array, plain: Uint8Array): Uint8Array
+  /** Throws `CRYPTO_CIPHER` for invalid padding, which means another key or changed data. */
+  decrypt(key: Uint8Array, cipherText: Uint8Array): Uint8Array
+}
+
+/** A call in the form of CBC would encrypt the IV and lose the message. */
+export function refusingIv(engine: EcbEngine): EcbEngine {
+  const checked =
+    (step: keyof EcbEngine) =>
+    (key: Uint8Array, input: Uint8Array, surplus?: unknown): Uint8Array => {
+      if (surplus === undefined) return engine[step](key, input)
+      throw new InvalidArgumentError('the third argument', 'is not allowed, because ECB has no IV')
+    }
+  return { encrypt: checked('encrypt'), decrypt: checked('decrypt') }
+}
