@@ -302,7 +302,7 @@ describe('order', () => {
   it('stops a member whose async deliver is rejected, and tells onFailure', async () => {
     const bug = new Error('a bug of the application')
     const { cluster, order } = startGroup((init) =>
-      init.self === 1 ? { deliver: (() => Promise.reject(bug)) as never } : {},
+      init.self === 1 ? { deliver: (): unknown => Promise.reject(bug) } : {},
     )
     await order(0, 'a')
     await cluster.world.pass(5000)

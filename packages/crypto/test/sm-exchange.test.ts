@@ -153,7 +153,9 @@ it.each([portableSm4Ecb, opensslSm4Ecb()!])(
   'refuses an IV for ECB instead of encrypting it',
   (ecb) => {
     const block = new Uint8Array(16)
-    expect(() => Reflect.apply(ecb.encrypt, ecb, [block, block, block])).toThrow('ECB has no IV')
+    expect(() => Reflect.apply(ecb.encrypt.bind(ecb), ecb, [block, block, block])).toThrow(
+      'ECB has no IV',
+    )
   },
 )
 

@@ -8,6 +8,7 @@ import type { Row, Table } from '../table.ts'
 
 /** Returns its call data, and so needs no state. */
 const ECHO = fromHex('366000600037366000f3')
+// oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the code calls no function of its host
 const HOST = {
   context: { origin: ZERO_ADDRESS, gasPrice: 0n, blockNumber: 1, gasLimit: 0n, timestamp: 0n },
   block: {
