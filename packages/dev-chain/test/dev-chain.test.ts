@@ -435,6 +435,7 @@ describe('a simulation', () => {
     [-38_012, { blockOverrides: { baseFeePerGas: '0x1' }, calls: [{}] }],
     [-38_013, { calls: [{ gas: '0x1' }] }],
     [-38_014, { calls: [{ value: '0x1' }] }],
+    [-38_015, { blockOverrides: { gasLimit: '0x186a0' }, calls: [{}, {}] }],
     [-38_020, { blockOverrides: { number: '0x1' } }],
     [-38_021, { blockOverrides: { time: '0x1' } }],
     [-38_026, { blockOverrides: { number: '0xffffff' } }],

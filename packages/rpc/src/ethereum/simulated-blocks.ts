@@ -47,6 +47,7 @@ export async function simulateBlocks(
   const chainId = flag('returnFullTransactions') ? chainIdOf(chain) : undefined
   return blocks.map((one, at) => {
     if (hasExtension(chain, block + 1)) assertValid(one, results[at]!, flag('validation'))
+    assertGasFits(one, results[at]!)
     return Object.assign(
       {},
       parent,
@@ -76,6 +77,17 @@ function assertValid(
     }
     if (result.gas === 0n)
       throw refusal(REFUSALS[result.status] ?? -32_000, failureOf(result).message)
+  }
+}
+
+/** The calls of a block share the gas limit that the request has given it. */
+function assertGasFits({ header, calls }: PlannedBlock, results: readonly SimulatedCall[]): void {
+  let gasLeft = header.gasLimit
+  if (gasLeft === undefined) return
+  for (const [at, result] of results.entries()) {
+    if ((calls[at]!.gas ?? gasOf(result)) > gasLeft)
+      throw refusedAs(-38_015, `block gas limit reached (call ${at} of block ${header.number})`)
+    gasLeft -= gasOf(result)
   }
 }
 
