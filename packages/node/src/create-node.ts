@@ -19,6 +19,7 @@ import {
 import { BINARY_VERSION } from '@bcos-ts/protocol'
 import type { GroupEntrance, NodeService, NodeVersion } from '@bcos-ts/protocol/ports'
 import { JsonRpc } from '@bcos-ts/rpc'
+import { retrySlowStart } from '@bcos-ts/storage-crud/internal/slow-start'
 import type { AboutNode } from '@bcos-ts/workers'
 import { buildInfo } from './build-info.ts'
 import type { ChainContracts } from './chain-crypto.ts'
@@ -117,13 +118,15 @@ export function createNode(
         reopen: (replace) => groups.replaceData(groupId, replace),
       }
       const used = groups.groups().filter((group) => group.entrance !== undefined).length
-      return getsThread(settings, components, { max: init.groupThreadsMax, used })
-        ? openWorkerGroup(settings, components, {
-            config,
-            node: aboutNode(service),
-            cores: init.cores,
-          })
-        : openGroup(settings, components)
+      const open = getsThread(settings, components, { max: init.groupThreadsMax, used })
+        ? () =>
+            openWorkerGroup(settings, components, {
+              config,
+              node: aboutNode(service),
+              cores: init.cores,
+            })
+        : () => openGroup(settings, components)
+      return retrySlowStart(open, components)
     },
     logger,
   })

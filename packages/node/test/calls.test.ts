@@ -72,7 +72,7 @@ describe('a read-only call', () => {
     const { chain, calls, hashing } = await open(LANE_THREAD, 3_600_000)
     for (const times of [0n, 1n, 300_000n, 300_001n, 2n]) {
       const request = hashing(times)
-      expect(await calls.call(request)).toEqual(chain.executor.call(request))
+      expect(await calls.call(request)).toMatchObject(chain.executor.call(request))
       await chain.send(undefined, deployer(HASHER))
     }
   })
@@ -120,7 +120,8 @@ describe('a read-only call', () => {
     for (const times of [1n, 2n, 3n]) {
       const answer = calls.call(hashing(times), 'modest')
       expect(answer).toBeInstanceOf(Promise)
-      expect(await answer).toEqual(chain.executor.call(hashing(times)))
+      const blockNumber = chain.store.height()
+      expect(await answer).toEqual({ ...chain.executor.call(hashing(times)), blockNumber })
     }
     await calls.stop()
     expect(await ended).toMatchObject([{ status: 'rejected' }, { status: 'rejected' }])
@@ -134,7 +135,7 @@ describe('a read-only call', () => {
       code: 'EXECUTOR_CALL_TOO_LARGE',
       message: expect.stringContaining('tx_execute.call_memory_limit'),
     })
-    expect(await calls.call(hashing(1n))).toEqual(chain.executor.call(hashing(1n)))
+    expect(await calls.call(hashing(1n))).toMatchObject(chain.executor.call(hashing(1n)))
   })
 
   it.each([undefined, MISSING])('ends at the limit also where no thread helps', async (entry) => {

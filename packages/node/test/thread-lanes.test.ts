@@ -2,12 +2,19 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { createLogger, silentLogger, systemTimers, type Timers, toHex } from '@bcos-ts/common'
+import {
+  type Clock,
+  createLogger,
+  silentLogger,
+  systemTimers,
+  type Timers,
+  toHex,
+} from '@bcos-ts/common'
 import type { LanePool, Profile } from '@bcos-ts/executor'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 import { cachedStorage, createMemoryStorage, RowPrefetcher } from '@bcos-ts/storage-crud'
 import { createLevelStorage } from '@bcos-ts/storage-crud/level'
-import { createThreadLanes } from '@bcos-ts/workers'
+import { createThreadLanes, type ThreadLanesInit } from '@bcos-ts/workers'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { ManualClock } from '../../common/test/manual-clock.ts'
 import { until } from '../../common/test/until.ts'
@@ -51,7 +58,10 @@ interface Lanes {
 
 async function openLanes(
   entry: URL,
-  options: { readonly idleMs?: number; readonly timeoutMs?: number } = {},
+  {
+    workClock,
+    ...options
+  }: Pick<ThreadLanesInit, 'idleMs' | 'timeoutMs'> & { readonly workClock?: Clock } = {},
   timers: Timers = systemTimers,
 ): Promise<Lanes> {
   const path = join(folder, 'block')
@@ -78,6 +88,7 @@ async function openLanes(
       logger,
       storage,
       ...(options.timeoutMs === undefined && { workClock: new ManualClock() }),
+      ...(workClock && { workClock }),
     },
   )
   await storage.start()
@@ -139,7 +150,7 @@ describe('lanes in threads', () => {
     await until('the log has a warning', () => warnings.length > 0)
     await transferOnBoth(await memoryChain(), chain)
     expect(pool.ready()).toBe(0)
-    expect(warnings).toEqual(['Parallel execution disabled: its threads failed'])
+    expect(warnings).toEqual(['Parallel execution is paused: its threads failed'])
   })
 
   it('are done without when a thread dies in the middle of a block', async () => {
@@ -148,6 +159,19 @@ describe('lanes in threads', () => {
     await until('the lane is ready', () => pool.ready() === 1)
     await transferOnBoth(await memoryChain(), chain)
     expect(warnings).toHaveLength(1)
+  })
+
+  it('take part again after a pause when they have answered too late', async () => {
+    const clock = { ms: 0, stepMs: 0, nowMs: (): number => (clock.ms += clock.stepMs) }
+    const late = new URL('./lane-thread-that-dies.mjs', import.meta.url)
+    const { chain, pool, warnings } = await openLanes(late, { timeoutMs: 200, workClock: clock })
+    await until('the lane is ready', () => pool.ready() === 1)
+    clock.stepMs = 200
+    await transferOnBoth(await memoryChain(), chain)
+    clock.stepMs = 0
+    expect([pool.ready(), warnings.length]).toEqual([0, 1])
+    clock.ms += 10_000
+    await until('the lane is ready', () => pool.ready() === 1)
   })
 
   it('stop when nobody has used them for a while, and start again', async () => {

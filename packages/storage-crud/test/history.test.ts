@@ -8,6 +8,7 @@ import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { createLevelStorage } from '../src/drivers/level.ts'
 import { type HistoryInit, HistoryReader, withHistory } from '../src/history/index.ts'
+import { ReadCache } from '../src/history/read-cache.ts'
 import { createMemoryStorage } from '../src/index.ts'
 import { grow, stateOf } from './changing-rows.ts'
 
@@ -176,4 +177,41 @@ describe('the history of state', () => {
     expect(storage.oldestBlock()).toBe(4)
     await storage.stop()
   })
+})
+
+describe('the cache of a reader', () => {
+  it('loads the keys that another cache has missed in one request', async () => {
+    const storage = await open(createMemoryStorage())
+    await grow(storage, 3)
+    const [first, second] = [new ReadCache(undefined), new ReadCache(undefined)]
+    const batches: number[] = []
+    const view = {
+      ...storage,
+      prefetch: ({ length }: readonly unknown[]) => void batches.push(length),
+    }
+    const state = stateOf(first.over(view))
+    second.load(view, first.missed, () => {})
+    expect([stateOf(second.over(view)), second.missed, batches]).toEqual([state, [], [5]])
+    await storage.stop()
+  })
+
+  it.each([true, false])(
+    'gives the rows of each block (with a history: %s)',
+    async (hasHistory) => {
+      const storage = await open(createMemoryStorage())
+      const cache = new ReadCache(hasHistory ? new HistoryReader({ path }) : undefined)
+      const reads: string[] = []
+      const view = {
+        committedBlock: () => storage.committedBlock(),
+        select: (table: string, key: string) => (reads.push(key), storage.select(table, key)),
+      }
+      const steps = [2, 0, 1, 1, 3, 9, 0, 30]
+      for (const blocks of [...steps, 70]) {
+        await grow(storage, blocks)
+        expect(stateOf(cache.over(view))).toEqual(stateOf(storage))
+      }
+      expect(reads.filter((key) => key === 'never')).toHaveLength(hasHistory ? 2 : 7)
+      await storage.stop()
+    },
+  )
 })

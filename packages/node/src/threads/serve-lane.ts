@@ -59,8 +59,10 @@ async function open(
         virtualMachine: parts?.virtualMachine,
         evm,
       }
+      const engine = await engineOf(data, parts)
       return openLane({
-        reader: (await engineOf(data, parts)).openReader!(place),
+        reader: engine.openReader!(place),
+        isRemote: engine.remote !== undefined,
         world: await worldOf({ suite, rules, isFreeStorage }, execution),
         stateHash: stateHashOf(suite, rules),
         history: { ...place, path: historyOf(dirname(path)) },

@@ -29,6 +29,8 @@ export interface CallRequest {
 export interface CallResult {
   readonly status: number
   readonly output: Uint8Array
+  /** The block whose state the call has read. A call on another thread names it, because blocks are committed meanwhile. */
+  readonly blockNumber?: number
 }
 
 /** An execution for inspection. */
@@ -55,6 +57,8 @@ export interface ExecutionOptions {
    * a committed block is always executed to its end. @default false
    */
   readonly isWorkLimited?: boolean
+  /** With `isWorkLimited`, also refuses a transaction that would end a C++ node. */
+  readonly hasCppMembers?: boolean
   /** Follows the work of a block whose work is limited. */
   readonly watch?: WorkWatch
 }
@@ -87,8 +91,9 @@ export interface Standing {
 /**
  * Why sealers refuse a valid transaction. `undoneWrites`: a refused CREATE has undone earlier writes, and the transaction
  * went on. `indirectAdministration`: a contract has administered the group with the rights of the signer.
+ * `endsCppNodes`: the group has C++ members, and a call of a native contract would end them.
  */
-export type Hazard = 'undoneWrites' | 'indirectAdministration'
+export type Hazard = 'undoneWrites' | 'indirectAdministration' | 'endsCppNodes'
 
 /** The first transaction of a block that sealers refuse. */
 export type UnsafeTransaction = { readonly index: number; readonly hazard: Hazard }

@@ -39,8 +39,8 @@ export const call: Method = method(['i', 'o'], (context, [groupId, request]) => 
   const asked = callRequest(request)
   const result =
     group.callAsync?.(asked, context.caller.client) ?? group.callApart?.(asked) ?? group.call(asked)
-  const view = ({ status, output }: CallResult): JsonObject => ({
-    currentBlockNumber: quantity(group.chain.height()),
+  const view = ({ status, output, blockNumber }: CallResult): JsonObject => ({
+    currentBlockNumber: quantity(blockNumber ?? group.chain.height()),
     output: to0x(output),
     status: quantity(status),
   })

@@ -58,6 +58,11 @@ export class HistoryReader {
     )
   }
 
+  /** The tables of the state that a block wrote, with their keys. Throws `STORAGE_HISTORY_GAP`. */
+  writtenKeys(block: number, latest: Rows): ReturnType<UndoRecord['tables']> {
+    return (this.#records.get(block) ?? this.#load(block, latest)).tables()
+  }
+
   /** The notes of a block's execution, if it has left any. Throws `STORAGE_HISTORY_GAP`. */
   notes(block: number, latest: Rows): string | undefined {
     return (this.#records.get(block) ?? this.#load(block, latest)).notes

@@ -64,6 +64,15 @@ export class DatabaseClient {
     })
   }
 
+  /** Resolves when the thread has loaded its driver, so that the deadline of the first read counts only the server. */
+  async opened(): Promise<void> {
+    try {
+      await this.#thread.opened()
+    } catch (error) {
+      throw storageErrorOf(error, this.#name)
+    }
+  }
+
   async call<TName extends keyof DatabaseThread>(
     name: TName,
     ...args: Parameters<DatabaseThread[TName]>

@@ -70,10 +70,10 @@ function serverReader(kind: ServerKind, init: ServerEngineInit, failsFast: boole
     start: async () => {
       const terms = { logger: silentLogger, onLost: () => {}, keepsAlive: false, failsFast }
       client = new DatabaseClient({ data, threadFile, ...terms })
-      // Most such readers never read, and a pooler may have no connection for them.
-      if (failsFast) return
       try {
-        await client.call('closeView', (await client.call('openView')).id)
+        // Most readers that fail fast never read, and a pooler may have no connection for them.
+        if (failsFast) await client.opened()
+        else await client.call('closeView', (await client.call('openView')).id)
       } catch (error) {
         await stop()
         throw error

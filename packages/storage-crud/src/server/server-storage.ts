@@ -142,6 +142,8 @@ class ServerTables implements ServerStorage {
   readonly #startsAndStops = new WriteQueue()
   /** See {@link LOST}. */
   #lostAt: number | undefined
+  /** The stored votes, from their first reading until they change. The start of consensus then needs no server. */
+  #votesRecord: Uint8Array | undefined
   /** Tables whose writes must be complete. */
   #oddTables: ReadonlySet<string> = new Set()
   /** Rows that were read in advance, by place, until the next block. */
@@ -196,7 +198,7 @@ class ServerTables implements ServerStorage {
   async #stop(): Promise<void> {
     this.#parts.head?.stop()
     const client = this.#client
-    this.#client = undefined
+    this.#client = this.#votesRecord = undefined
     this.#fetched.clear()
     await client?.close()
   }
@@ -208,6 +210,7 @@ class ServerTables implements ServerStorage {
 
   #take(answer: DatabaseHead): void {
     this.#committed = answer.block
+    this.#votesRecord = undefined
     this.#oddTables = new Set(answer.oddTables)
     this.#fetched = new Map()
   }
@@ -344,13 +347,19 @@ class ServerTables implements ServerStorage {
     write: (place: string): Promise<void> => this.#open.call('writeRecord', MOVED_BY, utf8(place)),
   }
 
-  readonly votes: ServerStorage['votes'] = {
-    persist: async (record) => {
+  async #writeVotes(record: Uint8Array): Promise<void> {
+    try {
       await this.#open.call('writeRecord', VOTES, record)
-    },
+    } finally {
+      this.#votesRecord = undefined
+    }
+  }
+
+  readonly votes: ServerStorage['votes'] = {
+    persist: (record) => this.#writeVotes(record),
     restore: () => {
-      const record = this.#open.callNow('readRecord', VOTES)
-      return record === undefined || record.length === 0 ? [] : [record]
+      this.#votesRecord ??= this.#open.callNow('readRecord', VOTES) ?? EMPTY_BYTES
+      return this.#votesRecord.length === 0 ? [] : [new Uint8Array(this.#votesRecord)]
     },
     loss: () =>
       this.#lostAt !== undefined && this.#lostAt >= this.#committed
@@ -358,7 +367,7 @@ class ServerTables implements ServerStorage {
         : undefined,
     replace: async ({ record = EMPTY_BYTES, knownBlock, isLost }) => {
       this.#parts.head?.replace(knownBlock)
-      await this.#open.call('writeRecord', VOTES, record)
+      await this.#writeVotes(record)
       await this.#open.call('writeRecord', LOST, utf8(isLost ? String(knownBlock) : ''))
       this.#lostAt = isLost ? knownBlock : undefined
     },

@@ -67,7 +67,10 @@ export function runWithin<T>(
 }
 
 /** `select` of a view, which also checks the deadline. */
-export function selectWithin(view: StorageSnapshot, deadline: Deadline): StorageSnapshot['select'] {
+export function selectWithin(
+  view: Pick<StorageSnapshot, 'select'>,
+  deadline: Deadline,
+): StorageSnapshot['select'] {
   let reads = 0
   return (table, key) => {
     if ((reads += 1) % CHECK_READS === 0) deadline.check()

@@ -17,6 +17,8 @@ const SHARE = 0.1
 const CREDIT_MAX_MS = 150
 /** A call that finishes within this time on another thread may start here again. */
 const QUICK_MS = 2
+/** A call with more reads of a database server stays on its thread, whose cache has made it quick. */
+const QUICK_READS_MAX = 64
 const REMEMBERED_MAX = 1000
 
 /** Cancels a call on this thread. */
@@ -98,9 +100,9 @@ export class CallScheduler {
 
   async #runOn<T>(threads: Pick<CallThreads, 'run'>, work: Work<T>): Promise<T> {
     try {
-      const { result, ms } = await threads.run(work)
+      const { result, ms, reads = 0 } = await threads.run(work)
       const quickMs = this.#init.isRemote === true ? INLINE_REMOTE.ms : QUICK_MS
-      if (ms < quickMs) this.#slow.delete(work.kind ?? '')
+      if (ms < quickMs && reads <= QUICK_READS_MAX) this.#slow.delete(work.kind ?? '')
       return result
     } catch (error) {
       if (!(error instanceof NoThreadError)) throw error

@@ -14,7 +14,7 @@ import {
 } from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
 import { CallsWaitError, CallTooLongError } from '@bcos-ts/executor'
-import type { CallAnswer, InspectingLane, LaneThreadData } from '../lanes/lane.ts'
+import type { CallAnswer, InspectingLane, LaneThreadData, RemoteReads } from '../lanes/lane.ts'
 import { CALL_LIMIT_KEY, type CallLimits } from './call-limits.ts'
 import { FairQueue } from './fair-queue.ts'
 
@@ -60,7 +60,7 @@ export interface ThreadJob<TResult> {
   readonly ask: (thread: Thread<InspectingLane>, limits: CallLimits) => Promise<CallAnswer<TResult>>
 }
 
-export interface FinishedCall<TResult> {
+export interface FinishedCall<TResult> extends RemoteReads {
   readonly result: TResult
   readonly ms: number
 }

@@ -45,7 +45,18 @@ export class CallThreads {
     } catch (error) {
       if (!isOverLimit(error)) throw error
     }
-    return this.#long.run(job, LONG_WAITING_MAX)
+    const finished = await this.#long.run(job, LONG_WAITING_MAX)
+    this.#prefetch(job, finished)
+    return finished
+  }
+
+  /** A call may have been long only because it waited for a database server. With its rows, the next one is short. */
+  #prefetch({ client, fields }: ThreadJob<unknown>, { missed = [] }: FinishedCall<unknown>): void {
+    if (missed.length === 0) return
+    const ask: ThreadJob<void>['ask'] = (thread, { limitMs }) =>
+      thread.call('prefetch', missed, limitMs)
+    // After a failure, the next call reads the rows itself.
+    this.#short?.run({ client, fields, isLarge: true, ask }, LONG_WAITING_MAX).catch(() => {})
   }
 
   async #attempt<T>(

@@ -5,7 +5,7 @@
 import type { Inspection, InspectionResult } from '@bcos-ts/executor'
 import type { BlockHeader, VersionRules } from '@bcos-ts/protocol'
 import type { LentCells } from '@bcos-ts/protocol/internal'
-import type { CallRequest, CallResult, SuiteName } from '@bcos-ts/protocol/ports'
+import type { CallRequest, CallResult, SuiteName, TableKey } from '@bcos-ts/protocol/ports'
 
 /** Initial data of a thread. */
 export interface LaneThreadData {
@@ -39,8 +39,15 @@ export interface CallJob {
   readonly memoryMiB?: number | undefined
 }
 
+/** What a call has read, if the rows are on a database server. */
+export interface RemoteReads {
+  readonly reads?: number | undefined
+  /** Keys that were not in the cache of the thread. */
+  readonly missed?: readonly TableKey[] | undefined
+}
+
 export type CallAnswer<TResult = CallResult> =
-  | { readonly type: 'done'; readonly result: TResult; readonly ms: number }
+  | ({ readonly type: 'done'; readonly result: TResult; readonly ms: number } & RemoteReads)
   /** The state belongs to another block by now. */
   | { readonly type: 'overtaken' }
   | { readonly type: 'tooLong' }
@@ -55,6 +62,8 @@ export interface Lane {
 /** The threads of `openLane` have these functions too. */
 export interface InspectingLane extends Lane {
   inspect(job: Inspection, limitMs: number, memoryMiB?: number): CallAnswer<InspectionResult>
+  /** Brings rows of a database server into the cache of this thread. */
+  prefetch(keys: readonly TableKey[], limitMs: number): CallAnswer<void>
   /** The id of the thread on Linux, which gives each thread its own priority. */
   systemId(): number | undefined
 }

@@ -19,10 +19,12 @@ import {
   type Deadline,
   type StorageReader,
   type StorageSnapshot,
+  type TableKey,
   type TrackedTables,
 } from '@bcos-ts/protocol/ports'
 import { createBlockTables, HistoryGapError } from '@bcos-ts/storage-crud'
 import { HistoryReader, type HistoryPlace } from '@bcos-ts/storage-crud/history'
+import { ReadCache } from '@bcos-ts/storage-crud/internal/read-cache'
 import { type CallLimits, runWithin, selectWithin } from '../calls/call-limits.ts'
 import { inspectUntil, sourceOf } from './inspected-state.ts'
 import { type CallAnswer, type CallJob, type InspectingLane, type Lane, takeUnit } from './lane.ts'
@@ -35,6 +37,8 @@ export interface LaneInit {
   readonly stateHash: (message: Uint8Array) => Uint8Array
   /** Without it, only the latest state can be inspected. */
   readonly history?: HistoryPlace | undefined
+  /** Whether a read waits for a database server. Calls then have a row cache. @default false */
+  readonly isRemote?: boolean | undefined
 }
 
 /** The functions of a thread for `createThreadLanes` and `openCalls`. Return them from `serveThread`. */
@@ -54,12 +58,14 @@ class Overtaken extends RangeError {
 class LaneServer implements InspectingLane {
   readonly #init: LaneInit
   readonly #history: HistoryReader | undefined
+  readonly #cache: ReadCache | undefined
   /** Of the current job. */
   #view: StorageSnapshot | undefined
 
   constructor(init: LaneInit) {
     this.#init = init
     this.#history = init.history && new HistoryReader(init.history)
+    this.#cache = init.isRemote === true ? new ReadCache(this.#history) : undefined
   }
 
   run(job: Uint8Array, units: Int32Array, cells?: LentCells): Uint8Array {
@@ -77,17 +83,20 @@ class LaneServer implements InspectingLane {
   }
 
   call({ request, state: { header, hash }, ...limits }: CallJob): CallAnswer {
-    return this.#timed(limits, (deadline) =>
-      callAt(request, this.#init.world, {
+    return this.#timed(limits, (deadline) => ({
+      ...callAt(request, this.#init.world, {
         header,
-        tables: this.#openTables(header.number, (view) => ({
-          select: selectWithin(view, deadline),
-        })),
+        tables: this.#openTables(header.number, (view) => this.#rowsOf(view, deadline)),
         parentHash: hash,
         hashOf: (number) => this.#hashOf(number),
         deadline,
       }),
-    )
+      blockNumber: header.number,
+    }))
+  }
+
+  #rowsOf(view: StorageSnapshot, deadline: Deadline): Pick<StorageSnapshot, 'select'> {
+    return { select: selectWithin(this.#cache?.over(view) ?? view, deadline) }
   }
 
   inspect(job: Inspection, limitMs: number, memoryMiB?: number): CallAnswer<InspectionResult> {
@@ -96,8 +105,15 @@ class LaneServer implements InspectingLane {
       const latest = view.committedBlock() ?? -1
       if (latest < job.block) throw new Overtaken(job.block)
       if (latest > job.block && this.#history === undefined) throw new HistoryGapError(latest)
-      const storage = { select: selectWithin(view, deadline), history: this.#history }
+      const storage = { ...this.#rowsOf(view, deadline), history: this.#history }
       return inspectUntil(job, sourceOf({ ...this.#init, storage }, deadline))
+    })
+  }
+
+  prefetch(keys: readonly TableKey[], limitMs: number): CallAnswer<void> {
+    return this.#timed({ limitMs }, (deadline) => {
+      this.#view = this.#init.reader.latest()
+      this.#cache?.load(this.#view, keys, () => deadline.check())
     })
   }
 
@@ -113,7 +129,8 @@ class LaneServer implements InspectingLane {
     try {
       const result = runWithin(limits, work)
       // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
-      return { type: 'done', result, ms: performance.now() - start }
+      const ms = performance.now() - start
+      return { type: 'done', result, ms, reads: this.#cache?.reads, missed: this.#cache?.missed }
     } catch (error) {
       if (error instanceof Overtaken) return { type: 'overtaken' }
       if (isBcosError(error, 'EXECUTOR_CALL_TOO_LONG')) return { type: 'tooLong' }

@@ -60,6 +60,9 @@ const IDLE_MS = 60_000
 const TIMEOUT_MS = 2000
 /** The same limit as a multiple of the time of the caller's own lane. */
 const TIMEOUT_FACTOR = 5
+/** After a failure of the threads, blocks run without them for this time. It doubles with each further failure. */
+const PAUSE_MS = 10_000
+const PAUSE_MAX_MS = 600_000
 
 class ThreadLanes implements LanePool, Startable {
   readonly size: number
@@ -70,6 +73,8 @@ class ThreadLanes implements LanePool, Startable {
   /** Memory for one job after the other. A message would copy it twice for each thread. */
   #job: Uint8Array | undefined
   #isStopped = false
+  #pauseMs = PAUSE_MS
+  #pausedUntilMs = -Infinity
   /** Whether lanes were requested since the last idle check. */
   #isWanted = false
   #cancelIdleCheck: (() => void) | undefined
@@ -90,7 +95,7 @@ class ThreadLanes implements LanePool, Startable {
   }
 
   ready(wanted: number = this.#init.count): number {
-    if (this.#isStopped) return 0
+    if (this.#isStopped || this.#clock.nowMs() < this.#pausedUntilMs) return 0
     this.#isWanted = true
     const count = Math.min(wanted, this.#init.count)
     if (this.#threads.length < count) this.#startThreads(count)
@@ -107,14 +112,16 @@ class ThreadLanes implements LanePool, Startable {
     const { storage } = this.#components
     const cache = storage && cellsOf(storage)
     const cells = cache?.lend?.()
-    const calls = this.#threads
+    const threads = this.#threads
+    const calls = threads
       .filter((one) => one.isReady)
       .map((lane) => lane.begin('run', job, units, cells))
     return {
       take: () => takeUnit(units),
       finish: () => {
         const reports = this.#finish(calls, this.#clock.nowMs() - start)
-        cache?.reclaim?.(!this.#isStopped)
+        // A thread that was given up may still read the cells.
+        cache?.reclaim?.(this.#threads === threads)
         return reports
       },
     }
@@ -128,7 +135,7 @@ class ThreadLanes implements LanePool, Startable {
       try {
         const answer = call.wait(endMs - this.#clock.nowMs())
         if (answer === undefined) {
-          this.#giveUp('they do not answer')
+          this.#pause('they do not answer')
           return []
         }
         reports.push(answer.result)
@@ -143,25 +150,31 @@ class ThreadLanes implements LanePool, Startable {
     const { entry, thread: data } = this.#init
     const { logger, timers } = this.#components
     logger.info('Parallel execution started', { threads: count })
-    const onLost = ({ message }: Error): void => this.#giveUp(message)
+    const threads = this.#threads
+    const onLost = ({ message }: Error): void => {
+      if (this.#threads === threads) this.#pause(message)
+    }
     try {
       while (this.#threads.length < count)
         this.#threads.push(
           new Thread<Lane>({ entry, name: 'lane', data, timers, clock: this.#clock, onLost }),
         )
     } catch (error) {
-      this.#giveUp(messageOf(error))
+      return this.#pause(messageOf(error))
     }
     this.#watchIdle()
   }
 
-  /** Permanent, because the failure would repeat with every block. */
-  #giveUp(reason: string): void {
-    if (this.#isStopped) return
-    this.#isStopped = true
-    this.#components.logger.warn('Parallel execution disabled: its threads failed', {
+  /** A busy machine passes, but a fault would repeat with every block. */
+  #pause(reason: string): void {
+    const nowMs = this.#clock.nowMs()
+    if (nowMs > this.#pausedUntilMs + PAUSE_MAX_MS) this.#pauseMs = PAUSE_MS
+    this.#pausedUntilMs = nowMs + this.#pauseMs
+    this.#components.logger.warn('Parallel execution is paused: its threads failed', {
       reason,
+      seconds: this.#pauseMs / 1000,
     })
+    this.#pauseMs = Math.min(2 * this.#pauseMs, PAUSE_MAX_MS)
     void this.#stopThreads()
   }
 

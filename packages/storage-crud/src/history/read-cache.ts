@@ -1,0 +1,105 @@
+/**
+ * A row cache for a thread that only reads a database server. The history of state tells which keys a block has
+ * written, so the cache outlasts commits, and the writer does no work for it.
+ * @module
+ */
+import { isBcosError, LruMap } from '@bcos-ts/common'
+import type { StorageSnapshot, StoredRow, TableKey } from '@bcos-ts/protocol/ports'
+import { placeOf } from '../place.ts'
+import { capacityOf } from '../row.ts'
+import type { HistoryReader } from './history-reader.ts'
+import { isState } from './undo-record.ts'
+
+const BYTES_MAX = 32 * 1024 * 1024
+/** The memory of a key or a row, without its text. */
+const OVERHEAD_BYTES = 200
+/** Following a block costs a read of the server and one of a file. After more blocks, the cache starts empty. */
+const FOLLOWED_BLOCKS_MAX = 64
+
+/** Limits the memory of {@link ReadCache.missed}. */
+const MISSED_MAX = 8192
+const MISSED_PLACE_BYTES_MAX = 512
+/** Keys in one request to the server. */
+const BATCH_KEYS = 512
+
+type View = Pick<StorageSnapshot, 'select' | 'committedBlock' | 'prefetch'>
+
+interface Cached {
+  readonly rows: readonly StoredRow[]
+  readonly bytes: number
+}
+
+/** The rows of the state that one thread has read. */
+export class ReadCache {
+  /** The number of reads since the last call of {@link over}. */
+  reads = 0
+  /** The first keys among them that came from the server. */
+  missed: TableKey[] = []
+  readonly #history: HistoryReader | undefined
+  readonly #cached = new LruMap<string, Cached>(BYTES_MAX, ({ bytes }) => bytes)
+  /** Every cached row is that of the state after this block. */
+  #block = -1
+
+  /** Without a history, rows are kept until the next block. */
+  constructor(history: HistoryReader | undefined) {
+    this.#history = history
+  }
+
+  /** Reads a view through the cache. The result is valid until the next call, and its rows must not be changed. */
+  over(view: View): Pick<View, 'select'> {
+    const block = view.committedBlock() ?? -1
+    if (!this.#follow(block, view)) this.#cached.clear()
+    this.#block = block
+    this.reads = 0
+    this.missed = []
+    return {
+      select: (table, key) => {
+        this.reads += 1
+        if (!isState(table)) return view.select(table, key)
+        const place = placeOf(table, key)
+        const known = this.#cached.get(place)
+        if (known !== undefined) return known.rows
+        const rows = view.select(table, key)
+        if (this.missed.length < MISSED_MAX && place.length <= MISSED_PLACE_BYTES_MAX)
+          this.missed.push({ table, key })
+        let bytes = OVERHEAD_BYTES + place.length
+        for (const { fields } of rows) bytes += OVERHEAD_BYTES + capacityOf(fields)
+        this.#cached.set(place, { rows, bytes })
+        return rows
+      },
+    }
+  }
+
+  /** Brings keys into the cache with few requests. `beforeRead` is called before each request, and may throw. */
+  load(view: View, keys: readonly TableKey[], beforeRead: () => void): void {
+    const rows = this.over(view)
+    const missing = keys.filter(({ table, key }) => !this.#cached.has(placeOf(table, key)))
+    for (let start = 0; start < missing.length; start += BATCH_KEYS) {
+      beforeRead()
+      const batch = missing.slice(start, start + BATCH_KEYS)
+      view.prefetch?.(batch)
+      for (const { table, key } of batch) rows.select(table, key)
+    }
+  }
+
+  /** Forgets the keys that were written up to `block`. Returns `false` if they are not known. */
+  #follow(block: number, view: View): boolean {
+    const count = block - this.#block
+    if (count === 0 || this.#cached.isEmpty) return true
+    if (this.#history === undefined || count < 0 || count > FOLLOWED_BLOCKS_MAX) return false
+    try {
+      for (let number = this.#block + 1; number <= block; number++) {
+        for (const [table, keys] of this.#history.writtenKeys(number, view))
+          this.#forget(table, keys.keys())
+      }
+      return true
+    } catch (error) {
+      if (isBcosError(error, 'STORAGE_HISTORY_GAP')) return false
+      throw error
+    }
+  }
+
+  #forget(table: string, keys: Iterable<string>): void {
+    for (const key of keys) this.#cached.delete(placeOf(table, key))
+  }
+}
