@@ -146,10 +146,11 @@ describe('a running group', { timeout: 180_000 }, () => {
     ).rejects.toThrow('TooMuch')
     unwatch()
     const spin = { ...counter, functionName: 'spin' }
-    await expect(client.writeContract(spin)).rejects.toThrow('TransactionTooMuchWork')
-    const hash = await client.writeContract({ ...spin, gas: 10n ** 8n })
-    const reason = () => client.getTransactionReceipt({ hash }).catch(String)
-    await expect.poll(reason).toContain('TransactionTooMuchWork')
+    // An endless loop uses its nonce, so the next transaction of its account follows it.
+    const endless = await client.writeContract({ ...spin, gas: 10n ** 8n })
+    const next = await client.writeContract({ ...add, args: [1] })
+    expect((await wait(next)).status).toBe('success')
+    expect((await client.getTransactionReceipt({ hash: endless })).status).toBe('reverted')
   })
 
   it('is read by the SDK with proofs, by the console and by export', async () => {

@@ -210,6 +210,7 @@ export class CallFrames implements VmHost {
         this.substate.note(settlementNoteOf(entry, this.#world.suite))
       },
       noteWork: work?.countMs,
+      noteCppCrash: work?.noteCppCrash,
       mayWork: (ms) => {
         this.#nativeWorkMs += ms
         const isAllowed = this.#nativeWorkMs <= NATIVE_WORK_MAX_MS

@@ -24,11 +24,11 @@ const GUIDE = {
   },
   EXECUTOR_UNSAFE_TRANSACTION: {
     cause:
-      'A proposed block has a transaction that sealers refuse. Either a refused CREATE undoes its earlier writes while their events stay, or a contract administers the group with the rights of the signer.',
+      'A proposed block has a transaction that sealers refuse. A refused CREATE undoes its earlier writes while their events stay, a contract administers the group with the rights of the signer, or a call would end the C++ nodes of the group.',
     evidence:
-      'Log: `The proposed block is refused`. The sender gets `TransactionUndoesWrites` with status 25, or `TransactionAdministersIndirectly` with status 21.',
+      'Log: `The proposed block is refused`. The sender gets `TransactionUndoesWrites` with status 25, or `TransactionAdministersIndirectly` or `TransactionEndsCppNodes` with status 21.',
     remedy:
-      'Nothing on this node: the next leader proposes the other transactions. The sender needs the permission to deploy, or calls the native contract directly. `tx_execute.refuse_undone_writes` and `tx_execute.refuse_indirect_administration` switch the checks off.',
+      'Nothing on this node: the next leader proposes the other transactions. The sender needs the permission to deploy, calls the native contract directly, or corrects its call of the table. `tx_execute.refuse_undone_writes` and `tx_execute.refuse_indirect_administration` switch the first two checks off.',
   },
   EXECUTOR_OLDER_PART: {
     cause:

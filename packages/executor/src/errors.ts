@@ -54,6 +54,7 @@ export class WorkLimitError extends ExecutorError<'EXECUTOR_WORK_LIMIT', WorkExc
 
 const HAZARDS: Readonly<Record<Hazard, string>> = {
   undoneWrites: 'a refused CREATE undoes its earlier writes, and it goes on',
+  endsCppNodes: 'a call of a native contract would end the C++ nodes of the group',
   indirectAdministration: 'a contract administers the group with the rights of its signer',
 }
 

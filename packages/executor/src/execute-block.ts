@@ -123,10 +123,11 @@ class TableBlockExecutor implements BlockExecutor {
 
   #prepare(
     block: Block,
-    { isWorkLimited = false, watch }: ExecutionOptions = {},
+    { isWorkLimited = false, hasCppMembers = false, watch }: ExecutionOptions = {},
     components = this.#components,
   ): BlockRun {
-    const { chain, suite, tolerated } = components
+    const { chain, suite, tolerated: bySetting = [] } = components
+    const tolerated = hasCppMembers ? bySetting : [...bySetting, 'endsCppNodes' as const]
     const parent = chain.head()
     const expected = parent.number + 1
     if (block.header.number !== expected) throw new WrongParentError(expected, block.header.number)

@@ -19,11 +19,13 @@ const TRANSACTION_FACTOR = 1.5
 const BLOCK_FACTOR = 5
 
 /**
- * Groups with the extension `ethereum` (protocol/ethereum-execution §7). Their unit is at most 10 ns, so that the slowest
- * block ends within the consensus timeout.
+ * Groups with the extension `ethereum` (protocol/ethereum-execution §7). Their unit is at most 10 ns.
  */
 const ETHEREUM = {
-  /** The limits with the default gas limit. An endless loop with the usual 30,000,000 gas gets its receipt. */
+  /**
+   * The limits with the default gas limit. Instructions do not count towards that of a transaction, because gas limits
+   * them. An endless loop therefore gets its receipt and uses its nonce, so that later transactions can follow.
+   */
   transaction: 125_000_000,
   block: 120_000_000,
   /** One gas of the slowest instructions. */
@@ -92,6 +94,7 @@ class TableWork implements TableMeter {
   created = 0
   /** Estimated bytes for the storage, with the receipt. */
   stored = 0
+  endsCppNodes = false
   #work = 0
   #reads = 0
   readonly #keys = new Map<string, Set<string>>()
@@ -120,6 +123,10 @@ class TableWork implements TableMeter {
     this.created += 1
   }
 
+  noteCppCrash(): void {
+    this.endsCppNodes = true
+  }
+
   /** The work since the last call. */
   take(): number {
     const work = this.#work
@@ -131,6 +138,7 @@ class TableWork implements TableMeter {
     if (this.#reads > FREE_READS) this.#keys.clear()
     this.created = 0
     this.stored = 0
+    this.endsCppNodes = false
     this.#reads = 0
     this.#work = 0
   }
@@ -147,6 +155,8 @@ export class WorkMeter {
   #index = -1
   #ofEarlier = 0
   #used = 0
+  /** The part of the used work that does not count towards the limit of a transaction. */
+  #exempt = 0
   #hasReports = false
   #watch: WorkWatch | undefined
   #noteAt = Infinity
@@ -210,7 +220,7 @@ export class WorkMeter {
     this.#noteAt = NOTED_WORK
     this.#notedTables = 0
     this.#ofEarlier += this.#used
-    this.#used = 0
+    this.#used = this.#exempt = 0
     this.#tables.reset()
     if (this.#codeBytes > 0) this.#codes.clear()
     this.#codeBytes = 0
@@ -222,7 +232,7 @@ export class WorkMeter {
   count(work: number): void {
     this.#used += work + this.#tables.take()
     const limit = this.#transactionMax
-    if (this.#used > limit)
+    if (this.#used - Math.max(0, this.#exempt) > limit)
       throw new WorkLimitError({ scope: 'transaction', index: this.#index, limit })
     if (this.#used >= this.#noteAt || this.#tables.created > this.#notedTables) this.#note(work)
   }
@@ -238,11 +248,15 @@ export class WorkMeter {
   /** For a hazard that has outlasted the current transaction. Throws {@link UnsafeTransactionError} unless it is tolerated. */
   refuse(hazard: Hazard): void {
     if (this.#tolerated.includes(hazard)) return
+    // Rows or objects of an earlier transaction may be the cause, so it is judged as the first one of a later block.
+    if (hazard === 'endsCppNodes' && this.#index > 0)
+      throw new WorkLimitError({ scope: 'block', index: this.#index, limit: this.#ofEarlier })
     throw new UnsafeTransactionError({ index: this.#index, hazard })
   }
 
   readonly countInstructions = (work: number): void => {
     this.#hasReports = true
+    if (this.#hasEthereum) this.#exempt += ETHEREUM.gas * work
     this.count(this.#hasEthereum ? ETHEREUM.gas * work : work)
   }
 
@@ -276,6 +290,7 @@ export class WorkMeter {
   /** Takes {@link IDLE_GAS} that a frame has paid out of the count. */
   discount(gas: number): void {
     this.#used -= ETHEREUM.gas * gas
+    this.#exempt -= ETHEREUM.gas * gas
   }
 
   /** Code is free while all code of the transaction fits into the caches. */
@@ -291,11 +306,17 @@ export class WorkMeter {
     let bytes = output.length
     for (const { topics, data } of logs) bytes += WORD_BYTES * (1 + topics.length) + data.length
     this.#tables.stored += bytes
+    // The gas for output and logs is not exempt, because their size needs a limit.
+    this.#exempt -= WORK.receiptByte * bytes
     this.count((this.#hasEthereum ? ETHEREUM : WORK).receiptByte * bytes)
     this.#note(0)
   }
 
+  /** The current call of a native contract would end a C++ node (protocol/tables §9). */
+  readonly noteCppCrash = (): void => this.#tables.noteCppCrash()
+
   countNativeCall(bytes: number): void {
+    if (this.#tables.endsCppNodes) this.refuse('endsCppNodes')
     this.count(WORK.nativeCall + WORK.nativeByte * bytes)
   }
 

@@ -81,14 +81,25 @@ describe('transactions that need too much work', () => {
 })
 
 describe('a transaction that takes too long', () => {
-  it.each(['pbft'])('is proposed by no leader of %s, and pauses its sender', expectGivenUp)
+  it.each(['pbft'])(
+    'is proposed by no leader of %s with transaction_time, and pauses its sender',
+    expectGivenUp,
+  )
   it.each(['rpbft', 'raft'])('ends the same way with %s', { tags: 'long' }, expectGivenUp)
+
+  it('is committed by default, and its sender goes on', async () => {
+    const [, node] = await start({ alterSettings: (text) => `${text}\n[shares]\ntable_time=100\n` })
+    const sent = [signed({ data: fromHex('60008080f050'.repeat(25)) }), signed()]
+    const outcomes = await Promise.all(sent.map((one) => submit(node, one)))
+    expect(outcomes).toMatchObject([{ type: 'mined' }, { type: 'mined' }])
+  })
 
   async function expectGivenUp(type: string): Promise<void> {
     const nodes = await start({
       speed: 2,
       alterGenesis: (text) => text.replace('consensus_type=pbft', `consensus_type=${type}`),
-      alterSettings: (text) => `${text}\n[shares]\ntable_time=100\npause=600\n`,
+      alterSettings: (text) =>
+        `${text}\n[shares]\ntable_time=100\ntransaction_time=400\npause=600\n`,
     })
     const contracts = signed({ data: fromHex('60008080f050'.repeat(25)) })
     expect(await submit(nodes[1], contracts)).toMatchObject({ type: 'dropped', status: 27 })

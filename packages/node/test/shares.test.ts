@@ -13,6 +13,7 @@ import { suite } from './memory-chain.ts'
 
 const PAYEE = 'ab'.repeat(20)
 const CLOSED = { isOpen: false, sealers: [SEALER, MEMBER] }
+const DROPPING = { shares: { tableMs: 15, transactionMs: 400 } }
 const administer = (by: Party, call: Call) => group.send(by, call[0]!, group.base.dataOf(call))
 const setting = (key: string, value: string): Call => [
   at(0x1000),
@@ -161,6 +162,20 @@ describe('a pool with shares', () => {
     expect(pay(ALICE)).toMatch(/ 10 s$/)
   })
 
+  it('takes a reported transaction again after the pause, but not one whose work it has seen', async () => {
+    await open()
+    const [reported, seen] = [ALICE, BOB].map((by) => group.eth(by, { to: PAYEE }))
+    for (const one of [reported!, seen!]) {
+      pool.submit(one)
+      pool.dropForWork?.(one.hashText, undefined, one === reported)
+      expect(pool.import(one, SEALER.nodeId).status).toBe(27)
+    }
+    time.ms += 5000
+    expect(pool.workRefusalOf?.(reported!.hashText)).toMatchObject({ status: 27, hasEnded: true })
+    expect([pool.submit(reported!).status, pool.submit(seen!).status]).toEqual([0, 27])
+    expect(pool.workRefusalOf?.(reported!.hashText)).toBeUndefined()
+  })
+
   it('names a leader that keeps omitting an old transaction', async () => {
     await open()
     for (const isHonest of [true, false]) {
@@ -200,8 +215,8 @@ describe('a leader with shares', () => {
     expect(await seal()).toEqual(addresses(ALICE, BOB, BOB, BOB, BOB, BOB, ALICE, ALICE))
   })
 
-  it('lets a sender rest after a long transaction, while others are active', async () => {
-    await open({ isLater: true })
+  it('lets a sender rest while others are active, if it drops for time', async () => {
+    await open({ isLater: true }, DROPPING)
     flood(ALICE, 2, await factory(25))
     pay(BOB)
     expect(await seal()).toEqual(addresses(ALICE, BOB))
@@ -212,8 +227,23 @@ describe('a leader with shares', () => {
     expect(await seal()).toEqual(addresses(ALICE))
   })
 
-  it('postpones a transaction with many new contracts until the group is quiet', async () => {
+  it('lets a sender rest only while others wait, and not when it has waited long', async () => {
     await open({ isLater: true })
+    flood(ALICE, 4, await factory(100))
+    pay(BOB)
+    expect([await seal(), await seal(), await seal()]).toEqual(
+      [ALICE, BOB, ALICE].map((one) => addresses(one)),
+    )
+    time.ms += 9000
+    pay(BOB)
+    expect([await seal(), await seal()]).toEqual([addresses(BOB), addresses(ALICE)])
+    time.ms += 7000
+    pay(BOB)
+    expect(await seal()).toEqual(addresses(ALICE))
+  })
+
+  it('postpones a transaction with many new contracts until the group is quiet', async () => {
+    await open({ isLater: true }, DROPPING)
     pay(ALICE, await factory(30))
     pay(BOB)
     time.ms += 6000
@@ -223,14 +253,14 @@ describe('a leader with shares', () => {
   })
 
   it('counts the time for storing long logs, and chooses again without them', async () => {
-    await open({ isLater: true })
+    await open({ isLater: true }, DROPPING)
     flood(BOB, 2)
     pay(ALICE, await group.deploy('62180000 6000 a0'))
     expect([await seal(), await seal()]).toEqual([[], addresses(BOB, BOB)])
   })
 
   it('gives up on a slow transaction, but signs it for another leader', async () => {
-    await open()
+    await open({}, DROPPING)
     const slow = group.eth(ALICE, { to: await group.deploy('5b 5f 56'), gas: 30_000_000n })
     pool.submit(slow)
     time.stepMs = 200
@@ -238,8 +268,8 @@ describe('a leader with shares', () => {
     expect(await seal([slow], false)).toEqual(addresses(ALICE))
   })
 
-  it('proposes it alone when there is no limit', async () => {
-    await open({ isLater: true }, { shares: { transactionMs: 0, tableMs: 100 } })
+  it('proposes it alone by default', async () => {
+    await open({ isLater: true }, { shares: { tableMs: 100 } })
     pay(ALICE, await factory(30))
     pay(BOB)
     expect([await seal(), await seal()]).toEqual([addresses(ALICE), addresses(BOB)])

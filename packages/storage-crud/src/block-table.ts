@@ -58,6 +58,8 @@ export class BlockTable implements EditableTable {
   readonly #isOfUsers: boolean
   readonly #read: (key: ByteText) => readonly StoredRow[]
   readonly #cache: CellSource | undefined
+  /** Committed rows that this block has inserted under another key. */
+  #moved: Set<Row> | undefined
   #isClosed = false
 
   constructor(init: BlockTableInit) {
@@ -137,6 +139,7 @@ export class BlockTable implements EditableTable {
     assertPlace(this.name, key)
     const row = asRow(entry)
     this.#checkFields(row)
+    if (row.id !== 0 && row.get(this.keyField) !== key) this.#noteMoved(row)
     row.write(this.keyField, key)
     if (this.#isOfUsers) this.#log.meter?.write(row.capacity())
     this.#noteInsert(key, row)
@@ -186,6 +189,7 @@ export class BlockTable implements EditableTable {
 
   /** Whether this call made the row a changed one. */
   #makeDirty(key: ByteText, row: Row): boolean {
+    if (this.#moved?.has(row) === true) this.#log.meter?.noteCppCrash?.()
     if (row.id === 0 || this.dirtyRows.has(row.id)) return false
     row.cell = key
     this.dirtyRows.set(row.id, row)
@@ -216,6 +220,11 @@ export class BlockTable implements EditableTable {
     if (row.cell !== undefined || row.id !== 0) this.#noteSharedRow()
     row.cell = key
     row.isEdited = false
+  }
+
+  #noteMoved(row: Row): void {
+    if (this.dirtyRows.get(row.id) === row) this.#log.meter?.noteCppCrash?.()
+    this.#moved = (this.#moved ?? new Set<Row>()).add(row)
   }
 
   #noteSharedRow(): void {

@@ -48,7 +48,15 @@ export interface PbftHost {
   /** Without `checkProposal` and `dropForWork`, the transactions of proposals are not checked. */
   readonly pool: Pick<
     TxPool,
-    'get' | 'import' | 'fetch' | 'size' | 'onAdded' | 'checkProposal' | 'dropForWork' | 'budget'
+    | 'get'
+    | 'import'
+    | 'fetch'
+    | 'size'
+    | 'onAdded'
+    | 'checkProposal'
+    | 'dropForWork'
+    | 'budget'
+    | 'hasCppMembers'
   >
   readonly network: Pick<
     P2pNetwork,

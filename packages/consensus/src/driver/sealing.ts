@@ -123,7 +123,9 @@ export class Sealer {
     const { clock, executions, pool } = this.#needs
     const proposal = this.#seal(state, transactions)
     const isTried =
-      clock.nowMs() < this.#triesUntilMs || pool.budget?.needsTrial(transactions.length) === true
+      clock.nowMs() < this.#triesUntilMs ||
+      pool.hasCppMembers?.() === true ||
+      pool.budget?.needsTrial(transactions.length) === true
     if (transactions.length === 0 || !isTried) return proposal
     const { fitting, hasDropped } = executions.attempt(proposal, { isTrial: true }) ?? {}
     if (fitting === undefined) return proposal

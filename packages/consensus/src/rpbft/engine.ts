@@ -49,6 +49,7 @@ function withoutRotations(pool: RpbftHost['pool']): Pick<TxPool, keyof RpbftHost
       isRotation(transaction) ? NOT_TAKEN : pool.import(transaction, from),
     fetch: (limit, except, bytesMax) => pool.fetch(limit, except, bytesMax),
     size: () => pool.size(),
+    hasCppMembers: () => pool.hasCppMembers?.() === true,
     onAdded: (listener) => pool.onAdded(listener),
     ...(pool.checkProposal !== undefined && { checkProposal: pool.checkProposal.bind(pool) }),
     ...(pool.dropForWork !== undefined && { dropForWork: pool.dropForWork.bind(pool) }),

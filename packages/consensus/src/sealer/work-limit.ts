@@ -20,7 +20,7 @@ export interface Refusal {
 
 export interface WorkLimitParts {
   readonly executor: Pick<BlockExecutor, 'execute'>
-  readonly pool: Pick<TxPool, 'dropForWork' | 'budget'>
+  readonly pool: Pick<TxPool, 'dropForWork' | 'budget' | 'hasCppMembers'>
 }
 
 /** Executes a block that no quorum has signed. A transaction that needs too much work, or is unsafe, leaves the pool. */
@@ -32,9 +32,10 @@ export function executeWithinLimit(
   try {
     // In a pool that cannot drop it, such a transaction would spoil every proposal.
     const isWorkLimited = pool.dropForWork !== undefined
-    if (pool.budget === undefined) return executor.execute(block, { isWorkLimited })
+    const options = { isWorkLimited, hasCppMembers: pool.hasCppMembers?.() === true }
+    if (pool.budget === undefined) return executor.execute(block, options)
     return pool.budget.measure(block, source, (watch) =>
-      executor.execute(block, { isWorkLimited, watch }),
+      executor.execute(block, { ...options, watch }),
     )
   } catch (error) {
     if (!isBcosError(error)) throw error

@@ -23,7 +23,7 @@ const STIPEND = 2300n
 /** Each list changes the gas, and so may lead the code elsewhere. */
 const LIST_ROUNDS_MAX = 16
 /** An estimate does not know the settings of the sealers. */
-const BY_SETTING = ['indirectAdministration'] as const
+const BY_SETTING = ['indirectAdministration', 'endsCppNodes'] as const
 const TOO_MUCH_WORK = 'TransactionTooMuchWork: it needs more work than sealers allow, split it'
 
 /** Runs one simulation any number of times. */

@@ -38,7 +38,7 @@ const PIECE_REQUEST = 0x47
 const PIECE = 0x48
 const TOO_MUCH_WORK = 0x49
 /** By their number in that packet. It follows the version, so older releases read a report of work. */
-const HAZARDS: readonly Hazard[] = ['undoneWrites', 'indirectAdministration']
+const HAZARDS: readonly Hazard[] = ['undoneWrites', 'indirectAdministration', 'endsCppNodes']
 /** Format version of those packets. */
 const VERSION = 1
 /** Snapshots of version 2 have headers and no blocks. Older releases cannot read them, and refuse their offers. */

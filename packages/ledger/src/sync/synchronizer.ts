@@ -402,9 +402,9 @@ class GroupSynchronizer implements Synchronizer {
   /** A peer that has missed a report announces the transaction again. */
   #repeatWorkReports(announced: readonly HashText[], to: NodeId): void {
     for (const hash of announced) {
-      // One that was only behind a dropped nonce may come again.
-      const status = this.#components.pool.workRefusalOf?.(hash)?.status
-      if (status !== undefined && status !== TransactionStatus.invalidNonce)
+      // One that was only behind a dropped nonce may come again, and so may one whose refusal has ended.
+      const { status, hasEnded = false } = this.#components.pool.workRefusalOf?.(hash) ?? {}
+      if (status !== undefined && status !== TransactionStatus.invalidNonce && !hasEnded)
         this.#reportWork(hash, [to])
     }
   }

@@ -60,6 +60,12 @@ export const SEALER_REFUSALS: Readonly<Record<Hazard | 'work', ImportResult>> = 
     reason:
       'TransactionUndoesWrites: a contract runs CREATE although the sender may not deploy, which undoes earlier writes; get the permission to deploy',
   },
+  endsCppNodes: {
+    hazard: 'endsCppNodes',
+    status: Status.precompiledError,
+    reason:
+      'TransactionEndsCppNodes: a call of a table would end the C++ nodes of this group; check for short data, an empty field name, a limit without a comma, a wrong Entry or Condition, or a selected row that is both changed and inserted under another key',
+  },
   indirectAdministration: {
     hazard: 'indirectAdministration',
     status: Status.precompiledError,

@@ -4,8 +4,6 @@ import {
   Emitter,
   every,
   type Logger,
-  LruMap,
-  messageOf,
   silentLogger,
   SteadyClock,
   type Startable,
@@ -19,14 +17,9 @@ import {
   TransactionStatus,
 } from '@bcos-ts/protocol'
 import { type EthereumFields, isHeartbeat, isSkipped } from '@bcos-ts/protocol/ethereum'
-import type {
-  BlockBudget,
-  Hazard,
-  ImportResult,
-  SubmissionOutcome,
-  TxPool,
-} from '@bcos-ts/protocol/ports'
+import type { BlockBudget, Hazard, ImportResult, TxPool } from '@bcos-ts/protocol/ports'
 import { NO_SLOT, type Slot } from '../slots/slot-list.ts'
+import { Dropped } from './dropped.ts'
 import { EthereumRules, FULL, KNOWN } from './ethereum-rules.ts'
 import { type ExpiryTerms, GONE, KEPT, whyStale, whyUnable } from './expiry.ts'
 import { Gaps } from './gaps.ts'
@@ -41,7 +34,7 @@ import type { Share } from './shares/share.ts'
 import { Shares } from './shares/shares.ts'
 import { fillInOrder } from './shares/turns.ts'
 import { Validity } from './validity.ts'
-import { type OutcomeListener, Waiting } from './waiting.ts'
+import { type OutcomeListener, tell, Waiting } from './waiting.ts'
 
 const SWEEP_PERIOD_MS = 3000
 /**
@@ -80,8 +73,7 @@ class MemoryTxPool implements RunningTxPool {
   readonly #queues: SenderQueues
   readonly #gaps = new Gaps()
   readonly #time: Clock
-  /** The answers to transactions that were removed, when they arrive again. */
-  readonly #dropped: LruMap<HashText, ImportResult>
+  readonly #dropped: Dropped
   readonly #droppedForWork = new Emitter<HashText>()
   #added: readonly { readonly listener: Parameters<TxPool['onAdded']>[0] }[] = []
   readonly #unsubscribe: () => void
@@ -93,7 +85,7 @@ class MemoryTxPool implements RunningTxPool {
     this.#countMax = init.countMax ?? 102_400
     this.#bytesMax = init.bytesMax ?? 536_870_912
     this.#time = new SteadyClock(components.clock, { leapMaxMs: LEAP_MAX_MS })
-    this.#dropped = new LruMap(Math.max(1, this.#countMax))
+    this.#dropped = new Dropped(Math.max(1, this.#countMax), this.#time)
     this.#used = new NonceWindow(components.chain)
     this.#ethereum = new EthereumRules(components)
     this.#validity = new Validity(init, components, this.#used, this.#ethereum)
@@ -108,6 +100,7 @@ class MemoryTxPool implements RunningTxPool {
         room: { max: { count: this.#countMax, bytes: this.#bytesMax }, used: this.#waiting },
         waiting: this.#waiting,
         isSealable: (slot) => this.#isSealable(slot),
+        hasCppMembers: () => this.hasCppMembers(),
       })
     this.budget = this.#shares?.budget
     this.#expiry = {
@@ -234,7 +227,7 @@ class MemoryTxPool implements RunningTxPool {
         const listener = this.#forget(slot)
         if (listener === undefined) continue
         const outcome = { type: 'mined', transaction, receipt, block, blockHash, index } as const
-        this.#tell(listener, outcome, submitted)
+        tell(listener, outcome, submitted, this.#logger)
       } else if (receipt.status !== TransactionStatus.invalidNonce) {
         // One with a wrong nonce waits for the gap before it, or is among the used ones.
         this.#drop(transaction, { status: receipt.status, reason: 'Skipped' })
@@ -249,24 +242,31 @@ class MemoryTxPool implements RunningTxPool {
     return this.#validity.checkProposal(transactions, this.#waiting, anyGroup)
   }
 
-  dropForWork(hash: HashText, hazard?: Hazard): void {
-    if (isSealerRefusal(this.#dropped.get(hash))) return
+  dropForWork(hash: HashText, hazard?: Hazard, isReported = false): void {
+    if (!isReported) this.#dropped.endAt(hash, Infinity)
+    if (this.#dropped.sealerRefusalOf(hash) !== undefined) return
     const waiting = this.get(hash)
-    const dropped = waiting && this.#waiting.extras(this.#waiting.slotOf(waiting))?.queued
     const sender = waiting?.sender(this.#components.suite) ?? 'unknown'
     const refusal = SEALER_REFUSALS[hazard ?? 'work']
     if (hazard === undefined) {
       this.#logger.warn('A transaction that needs too much work is dropped', { hash, sender })
-      if (waiting !== undefined) this.#shares?.pause(waiting, sender)
+      const pausedUntilMs = waiting && this.#shares?.pause(waiting, sender)
+      // A report can be about time, which is a passing condition.
+      if (isReported) this.#dropped.endAt(hash, pausedUntilMs ?? this.#time.nowMs())
     } else this.#logger.warn('An unsafe transaction is dropped', { hash, sender, hazard })
     if (waiting === undefined) this.#dropped.set(hash, refusal)
-    else this.#drop(waiting, refusal)
-    if (dropped !== undefined) {
-      const later = this.#queues.after(dropped)
-      const reason = this.#gaps.open(dropped, later)
-      for (const queued of later) this.#drop(queued.transaction, reason)
-    }
+    else this.#dropWithLater(waiting, refusal)
     this.#droppedForWork.emit(hash)
+  }
+
+  /** Later Ethereum transactions of the sender would wait behind the unused nonce. */
+  #dropWithLater(transaction: Transaction, refusal: ImportResult): void {
+    const dropped = this.#waiting.extras(this.#waiting.slotOf(transaction))?.queued
+    this.#drop(transaction, refusal)
+    if (dropped === undefined) return
+    const later = this.#queues.after(dropped)
+    const reason = this.#gaps.open(dropped, later)
+    for (const queued of later) this.#drop(queued.transaction, reason)
   }
 
   onDroppedForWork(listener: (hash: HashText) => void): () => void {
@@ -274,9 +274,14 @@ class MemoryTxPool implements RunningTxPool {
   }
 
   workRefusalOf(hash: HashText): ImportResult | undefined {
-    const result = this.#dropped.get(hash)
-    if (isSealerRefusal(result)) return result
-    return this.has(hash) ? undefined : this.#gaps.reasonOf(hash)
+    return (
+      this.#dropped.sealerRefusalOf(hash) ??
+      (this.has(hash) ? undefined : this.#gaps.reasonOf(hash))
+    )
+  }
+
+  hasCppMembers(): boolean {
+    return this.#components.hasCppMembers?.() === true
   }
 
   onAdded(listener: (transaction: Transaction, from: NodeId | undefined) => void): () => void {
@@ -353,7 +358,7 @@ class MemoryTxPool implements RunningTxPool {
 
   #refusalOfKnown(transaction: Transaction, ofWaiting: ImportResult): ImportResult | undefined {
     if (this.#waiting.slotOf(transaction) !== NO_SLOT) return ofWaiting
-    return this.#dropped.isEmpty ? undefined : this.#dropped.get(transaction.hashText)
+    return this.#dropped.isEmpty ? undefined : this.#dropped.refusalOf(transaction.hashText)
   }
 
   /** The arrival of a transaction gives its sender a place, which the next nonce takes. */
@@ -468,7 +473,8 @@ class MemoryTxPool implements RunningTxPool {
     // A wallet that sends an Ethereum transaction again produces the same bytes.
     else if (result === GONE && !ethereum) this.#dropped.set(hashText, PoolResult.alreadyInChain)
     const { status, reason } = result
-    this.#tell(listener, { type: 'dropped', status, ...(result !== GONE && { reason }) }, submitted)
+    const outcome = { type: 'dropped', status, ...(result !== GONE && { reason }) } as const
+    tell(listener, outcome, submitted, this.#logger)
   }
 
   #forget(slot: Slot): OutcomeListener {
@@ -476,15 +482,5 @@ class MemoryTxPool implements RunningTxPool {
     if (extras?.queued !== undefined) this.#queues.remove(extras.queued)
     this.#shares?.remove(slot, extras?.fee)
     return this.#waiting.remove(slot)
-  }
-
-  /** An error in the callback of one submitter must not affect the others or the commit. */
-  #tell(listener: OutcomeListener, outcome: SubmissionOutcome, transaction: Transaction): void {
-    try {
-      listener?.(outcome, transaction)
-    } catch (error) {
-      const { hashText } = transaction
-      this.#logger.error('receipt callback threw', { hash: hashText, reason: messageOf(error) })
-    }
   }
 }

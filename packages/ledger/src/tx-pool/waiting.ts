@@ -1,6 +1,6 @@
-import { ByteSlab } from '@bcos-ts/common'
+import { ByteSlab, type Logger, messageOf } from '@bcos-ts/common'
 import type { HashText, Transaction } from '@bcos-ts/protocol'
-import type { TxPool } from '@bcos-ts/protocol/ports'
+import type { SubmissionOutcome, TxPool } from '@bcos-ts/protocol/ports'
 import { hashWordOf, SlotIndex } from '../slots/slot-index.ts'
 import { NO_SLOT, type Slot, SlotLinks, SlotList, SlotSupply } from '../slots/slot-list.ts'
 import type { Fingerprint } from './nonce-segment.ts'
@@ -159,5 +159,19 @@ export class Waiting {
     while (slot !== NO_SLOT && this.transaction(slot).hashText !== hash)
       slot = this.#byHash.findAfter(slot)
     return slot
+  }
+}
+
+/** An error in the callback of one submitter must not affect the others or the commit. */
+export function tell(
+  listener: OutcomeListener,
+  outcome: SubmissionOutcome,
+  transaction: Transaction,
+  logger: Logger,
+): void {
+  try {
+    listener?.(outcome, transaction)
+  } catch (error) {
+    logger.error('receipt callback threw', { hash: transaction.hashText, reason: messageOf(error) })
   }
 }

@@ -12,7 +12,7 @@ export function readShares(ini: IniFile, { database }: StorageConfig): SharesCon
   const tableMs = database === undefined || database.system === 'mongodb' ? 1 : 15
   const shares = {
     blockMs: ini.integer('shares.block_time', 500, { min: 10, max: 2000 }),
-    transactionMs: ini.integer('shares.transaction_time', 400, { min: 0, max: 2000 }),
+    transactionMs: ini.integer('shares.transaction_time', 0, { min: 0, max: 2000 }),
     tableMs: ini.integer('shares.table_time', tableMs, { min: 0, max: 100 }),
     executesFirst: ini.oneOf('shares.execute_first', 'auto', ['auto', 'always', 'never'] as const),
     pauseMs: 1000 * ini.integer('shares.pause', 5, { min: 0, max: 3600 }),

@@ -181,7 +181,12 @@ describe.for([interpreter, ethereumjs])('a proposal on $name', (machine) => {
       group
         .executorWith(machine)
         .execute(group.proposal(sizes.map(memory)), { isWorkLimited: true })
-    expect(() => propose(0, 4_100_000)).toThrow(excess('transaction', 1, 125_000_000))
+    // Instructions may use all the gas of a transaction, but logs must fit into a block.
+    expect(propose(0, 12_000_000).block.receipts).toMatchObject([{ status: 0 }, { status: 0 }])
+    const logging = group.older(ALICE, { to: await group.deploy('62400000 5f a0') })
+    expect(() =>
+      group.executorWith(machine).execute(group.proposal([logging]), { isWorkLimited: true }),
+    ).toThrow(excess('transaction', 0, 125_000_000))
     expect(() => propose(3e6, 3e6, 3e6)).toThrow(excess('block', 2, 120_000_000))
     // Memory that is refused is no work.
     expect(propose(2 ** 31).block.receipts[0]?.status).toBe(Status.outOfGas)

@@ -4,18 +4,22 @@
  */
 import type { ByteText } from '@bcos-ts/common'
 import { ResultCode } from '@bcos-ts/protocol'
-import type { Condition, Entry, StateTables } from '@bcos-ts/protocol/ports'
+import type { Condition, Entry } from '@bcos-ts/protocol/ports'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { membersOf, readJson, textOf } from '../json/read.ts'
 import { parseSigned } from '../numbers.ts'
 
 /** `{ field: value, … }`, or `undefined` for invalid JSON. */
-export function readEntry(tables: StateTables, text: ByteText): Entry | undefined {
+export function readEntry(
+  { tables, noteCppCrash }: NativeFrame,
+  text: ByteText,
+): Entry | undefined {
   const json = readJson(text)
   if (json === undefined) return undefined
   const entry = tables.newEntry()
   for (const [field, value] of membersOf(json)) entry.set(field, textOf(value))
+  if (entry.get('') !== undefined) noteCppCrash?.()
   return entry
 }
 
@@ -43,7 +47,10 @@ function setLimit(condition: Condition, text: ByteText): void {
 }
 
 /** `{ field: { operation: value, … }, … }`, charged per operation. Returns an error code for other input. */
-export function readCondition({ tables, gas }: NativeFrame, text: ByteText): Condition | number {
+export function readCondition(
+  { tables, gas, noteCppCrash }: NativeFrame,
+  text: ByteText,
+): Condition | number {
   const json = readJson(text)
   if (json === undefined) return ResultCode.invalidConditionJson
   const condition = tables.newCondition()
@@ -53,6 +60,7 @@ export function readCondition({ tables, gas }: NativeFrame, text: ByteText): Con
       const found = OPERATIONS.get(name)
       if (found === undefined) return ResultCode.undefinedConditionOperation
       const [operation, bound] = found
+      if (operation === 'Limit' && !textOf(value).includes(',')) noteCppCrash?.()
       bound(condition, field, textOf(value))
       gas.charge(operation)
     }

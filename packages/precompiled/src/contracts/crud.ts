@@ -30,7 +30,7 @@ function withTable<T>(
 }
 
 function insert(call: NativeFrame, table: Table, key: ByteText, entryText: ByteText): number {
-  const entry = readEntry(call.tables, entryText)
+  const entry = readEntry(call, entryText)
   if (entry === undefined) return ResultCode.invalidEntryJson
   checkValues(entry)
   const count = table.insert(key, entry, call.origin)
@@ -45,7 +45,7 @@ interface UpdateRequest {
 }
 
 function update(call: NativeFrame, table: Table, request: UpdateRequest): number {
-  const entry = readEntry(call.tables, request.entryText)
+  const entry = readEntry(call, request.entryText)
   if (entry === undefined) return ResultCode.invalidEntryJson
   if (call.rules.checksArguments && entry.get(table.keyField) !== undefined) {
     return ResultCode.keyInUpdate

@@ -49,6 +49,8 @@ export interface NativeFrame<TSelf = undefined> {
   readonly mayWork: (ms: number) => boolean
   /** See `NativeCall.noteWork`. */
   readonly noteWork?: NativeCall['noteWork']
+  /** See `NativeCall.noteCppCrash`. */
+  readonly noteCppCrash?: NativeCall['noteCppCrash']
   readonly objects: NativeObjects
 }
 

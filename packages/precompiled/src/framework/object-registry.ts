@@ -25,6 +25,8 @@ const OBJECT_PREFIX = '0'.repeat(26)
  * stay registered even when their transaction is reverted (protocol/native-contracts §9).
  */
 export class ObjectRegistry implements NativeObjects {
+  /** Called before `get` refuses an address. A C++ node ends there. */
+  onWrongKind: (() => void) | undefined
   #instances: Map<Address, Instance> | undefined
   #counter = COUNTER_START
   #isUsed = false
@@ -46,7 +48,10 @@ export class ObjectRegistry implements NativeObjects {
   get<TSelf>(kind: NativeObject<TSelf>, address: Address): TSelf {
     this.#isUsed = true
     const instance = this.#instances?.get(address)
-    if (instance?.kind !== kind) refuse()
+    if (instance?.kind !== kind) {
+      this.onWrongKind?.()
+      refuse()
+    }
     // `add` stores a kind only with objects of its type.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     return instance.self as TSelf

@@ -153,6 +153,7 @@ export class Session implements NativeSession {
       gas,
       mayWork,
       noteWork: call.noteWork,
+      noteCppCrash: call.noteCppCrash,
       isDelegated: call.isDelegated,
       isStatic: call.isStatic,
       emitLog: call.emitLog,
@@ -160,6 +161,8 @@ export class Session implements NativeSession {
       balances: call.balances,
       objects,
     }
+    if (input.length < SELECTOR_BYTES) call.noteCppCrash?.()
+    objects.onWrongKind = call.noteCppCrash
     const found = this.#find(table, input)
     const output =
       found === undefined ? answerUnknown(table.unknown, frame) : this.#answer(found, frame, call)

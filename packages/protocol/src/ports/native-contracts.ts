@@ -35,6 +35,8 @@ export interface NativeCall {
   readonly mayWork?: ((ms: number) => boolean) | undefined
   /** Announces such work for the limit of proposals alone. It never changes the result of a committed block. */
   readonly noteWork?: ((ms: number) => void) | undefined
+  /** Reports that this call would end a C++ node (protocol/tables §9). It changes no result. */
+  readonly noteCppCrash?: (() => void) | undefined
   /** Whether the call is a DELEGATECALL or CALLCODE. In a DELEGATECALL, `sender` is the caller's caller. @default false */
   readonly isDelegated?: boolean | undefined
   /**

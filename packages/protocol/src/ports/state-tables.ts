@@ -245,4 +245,6 @@ export interface TableMeter {
   write(bytes: number): void
   /** A table is created, as for each new contract. */
   create?(): void
+  /** A committed row is both changed and inserted under another key, which ends a C++ node (protocol/tables §9). */
+  noteCppCrash?(): void
 }

@@ -8,6 +8,8 @@ import type { ExecutedBlock, Hazard, WorkWatch } from './executor.ts'
 export interface ImportResult {
   readonly status: number
   readonly reason: string
+  /** Of a refusal by sealers: it has ended, and the transaction may be sent again. */
+  readonly hasEnded?: boolean
   /** If sealers have dropped the transaction for it. */
   readonly hazard?: Hazard
 }
@@ -89,9 +91,11 @@ export interface TxPool {
   checkProposal?(transactions: readonly Transaction[], anyGroup?: Transaction): string | undefined
   /**
    * Removes a transaction that needs too much work, or has this hazard. Notifies its submitter, and refuses it when it
-   * arrives later.
+   * arrives later. If only reports of sealers are the reason, a refusal without a hazard ends with the pause of the sender.
    */
-  dropForWork?(hash: HashText, hazard?: Hazard): void
+  dropForWork?(hash: HashText, hazard?: Hazard, isReported?: boolean): void
+  /** While it is true, a leader tries every block, and no sealer signs one that would end a C++ node. */
+  hasCppMembers?(): boolean
   onDroppedForWork?(listener: (hash: HashText) => void): () => void
   /** The reason why a transaction was removed, if `dropForWork` did it. */
   workRefusalOf?(hash: HashText): ImportResult | undefined

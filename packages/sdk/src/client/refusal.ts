@@ -36,6 +36,7 @@ const WORDS: readonly (readonly [string, number])[] = [
   ['TransactionTooMuchWork', TransactionStatus.gasOverflow],
   ['TransactionUndoesWrites', TransactionStatus.permissionDenied],
   ['TransactionAdministersIndirectly', TransactionStatus.precompiledError],
+  ['TransactionEndsCppNodes', TransactionStatus.precompiledError],
   ['OutOfGasIntrinsic', TransactionStatus.outOfGasIntrinsic],
   ['OverGroupMemoryLimit', TransactionStatus.overGroupMemoryLimit],
   ['NodeIsSyncing', TransactionStatus.transactionRefused],

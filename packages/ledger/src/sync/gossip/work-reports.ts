@@ -30,6 +30,9 @@ export class WorkReports {
     const reporters = (this.#reporters.get(report) ?? new Set<NodeId>()).add(from)
     this.#reporters.set(report, reporters)
     const liarsMax = this.#toleratesLiars ? Math.floor((sealers.length - 1) / 3) : 0
-    if (reporters.size > liarsMax) this.#pool.dropForWork?.(hash, hazard)
+    if (reporters.size <= liarsMax) return
+    // The transaction may come again, and then needs new reports.
+    this.#reporters.delete(report)
+    this.#pool.dropForWork?.(hash, hazard, true)
   }
 }

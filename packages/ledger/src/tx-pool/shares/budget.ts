@@ -32,6 +32,7 @@ export interface BudgetParts {
   readonly options: ShareOptions
   readonly clock: Clock
   readonly logger: Logger
+  readonly hasCppMembers: () => boolean
   readonly shareOf: (transaction: Transaction) => Share
 }
 
@@ -108,6 +109,7 @@ export class Budget implements BlockBudget {
         : undefined,
       // Once, or many slow senders would keep the leader from proposing anything.
       startsAnew: startedMs > this.#missedMs + HELD_MS,
+      finishesFirst: this.#parts.hasCppMembers(),
       laneMs: isTrial ? Math.min(blockMs, transactionMs || blockMs) : 0,
     })
     try {

@@ -2,7 +2,7 @@
 export interface ShareOptions {
   /** Time in which a block should execute, ms. Default 500. */
   readonly blockMs: number
-  /** Time that one transaction may take while other senders are active, ms. 0: no limit. Default 400. */
+  /** Time after which a transaction is dropped while other senders are active, ms. Default 0: none is dropped for time. */
   readonly transactionMs: number
   /** Time that a new contract or table counts, ms. Default 1. */
   readonly tableMs: number
@@ -16,7 +16,7 @@ export interface ShareOptions {
 
 export const SHARE_DEFAULTS: ShareOptions = {
   blockMs: 500,
-  transactionMs: 400,
+  transactionMs: 0,
   tableMs: 1,
   executesFirst: 'auto',
   pauseMs: 5000,

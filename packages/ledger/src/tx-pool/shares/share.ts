@@ -40,9 +40,9 @@ export class Share {
     this.member?.rest(untilMs)
   }
 
-  hasTurn(nowMs: number): boolean {
-    if (nowMs < this.heldUntilMs) return false
-    return nowMs >= this.restsUntilMs || !this.tier.hasOthers(this, nowMs)
+  /** Whether it now leaves its turns to others. */
+  isResting(nowMs: number): boolean {
+    return nowMs < this.restsUntilMs && this.tier.hasOthers(this, nowMs)
   }
 }
 

@@ -25,6 +25,9 @@ import { fitsShare, hasFew, type Room } from './room.ts'
 import { type Share, Tier } from './share.ts'
 import { type BlockRequest, fillInTurns } from './turns.ts'
 
+/** A share whose first transaction has waited this long does not rest, so that rests let no transaction expire. */
+const OVERDUE_MS = 15_000
+
 export interface SharesParts {
   readonly groupId: number
   readonly suite: CryptoSuite
@@ -35,6 +38,7 @@ export interface SharesParts {
   readonly room: Room
   readonly waiting: Waiting
   readonly isSealable: (slot: Slot) => boolean
+  readonly hasCppMembers: () => boolean
 }
 
 export interface Application {
@@ -76,6 +80,7 @@ export class Shares {
       options: this.#options,
       clock,
       logger,
+      hasCppMembers: parts.hasCppMembers,
       shareOf: (one) => this.#shareOf(one),
     })
   }
@@ -128,13 +133,21 @@ export class Shares {
   }
 
   choose(request: BlockRequest): readonly Transaction[] {
-    const { blockMs } = this.#options
-    return fillInTurns(this.#inOrder(), {
-      ...request,
-      blockMs,
-      links: this.#links,
-      nowMs: this.#parts.clock.nowMs(),
-    })
+    const { blockMs, transactionMs } = this.#options
+    const nowMs = this.#parts.clock.nowMs()
+    const fill = (hasTurn: (share: Share) => boolean): Transaction[] =>
+      fillInTurns(this.#inOrder(), { ...request, blockMs, links: this.#links, nowMs, hasTurn })
+    // A group that drops for time expects floods, so it stays idle for the next transactions of the other senders.
+    if (transactionMs > 0)
+      return fill((share) => nowMs >= share.heldUntilMs && !share.isResting(nowMs))
+    const chosen = fill((share) => !share.isResting(nowMs) || this.#isOverdue(share, nowMs))
+    return chosen.length > 0 ? chosen : fill(() => true)
+  }
+
+  #isOverdue(share: Share, nowMs: number): boolean {
+    const [sender = share] = share.senders ?? []
+    const { first } = sender.slots
+    return first !== NO_SLOT && nowMs > this.#parts.waiting.arrivedMs(first) + OVERDUE_MS
   }
 
   /** `remove` takes the block's transactions out of the pool. It returns one whose nonce another account has used. */
@@ -160,11 +173,12 @@ export class Shares {
     this.#sealers = chain.membership?.().sealers
   }
 
-  /** For a waiting transaction that is dropped for work. */
-  pause(transaction: Transaction, sender: Address): void {
+  /** For a waiting transaction that is dropped for work or time. Returns the end of the pause. */
+  pause(transaction: Transaction, sender: Address): number {
     const share = this.#shareOf(transaction)
     const untilMs = this.#pauses.begin(sender, transaction.hashText, this.#parts.clock.nowMs())
     share.restsUntilMs = Math.max(share.restsUntilMs, untilMs)
+    return untilMs
   }
 
   sweep(nowMs: number): void {

@@ -12,7 +12,12 @@ type Kind = keyof typeof KINDS
 function fitting(kinds: readonly Kind[]): number {
   let nowMs = 0
   const limits = { blockMs: 500, tableMs: 1, laneMs: 0, limitOf: () => 400, startsAnew: true }
-  const watch = new Stopwatch({ ...limits, clock: { nowMs: () => nowMs }, count: kinds.length })
+  const watch = new Stopwatch({
+    ...limits,
+    finishesFirst: false,
+    clock: { nowMs: () => nowMs },
+    count: kinds.length,
+  })
   watch.startPass()
   for (const [index, kind] of kinds.entries()) {
     watch.begin(index, false)

@@ -26,6 +26,8 @@ export interface StopwatchInit {
   readonly laneMs: number
   /** Whether a slow transaction ends the whole block, so that the leader chooses again without it. */
   readonly startsAnew: boolean
+  /** Whether the first transaction runs to its end, because only that shows whether it would end a C++ node. */
+  readonly finishesFirst: boolean
 }
 
 /** What some transactions of a block have used. */
@@ -124,7 +126,7 @@ export class Stopwatch implements WorkWatch {
     if (this.#isFirstLong && limitMs <= this.#init.blockMs) return undefined
     if (index > 0) return (this.#fitting = index)
     // A longer trial would cost the view. The others execute it beside the leader.
-    return limitMs === Infinity ? 1 : undefined
+    return limitMs === Infinity && !this.#init.finishesFirst ? 1 : undefined
   }
 
   /** Returns the time of the whole execution. */

@@ -27,6 +27,7 @@ interface Filling extends BlockRequest {
   readonly nowMs: number
   readonly blockMs: number
   readonly links: Pick<SlotLinks, 'next'>
+  readonly hasTurn: (share: Share) => boolean
 }
 
 /** `shares` are in the order of their first turn. */
@@ -43,8 +44,8 @@ class Draft {
   ms = 0
   #bytes = 0
 
-  constructor({ limit, bytesMax, take, nowMs, blockMs, links }: Filling) {
-    this.terms = { limit, bytesMax, take, nowMs, blockMs, links }
+  constructor({ limit, bytesMax, take, nowMs, blockMs, links, hasTurn }: Filling) {
+    this.terms = { limit, bytesMax, take, nowMs, blockMs, links, hasTurn }
   }
 
   get isFull(): boolean {
@@ -135,7 +136,7 @@ class Rounds {
       if (next.done === true) {
         this.#unread = undefined
         this.#at = this.#kept
-      } else if (next.value.hasTurn(this.#draft.terms.nowMs)) {
+      } else if (this.#draft.terms.hasTurn(next.value)) {
         return new Portion(next.value, this.#draft)
       }
     }
@@ -151,7 +152,13 @@ class Rounds {
 
 /** Without shares. */
 export function fillInOrder(waiting: Waiting, request: BlockRequest): Transaction[] {
-  const draft = new Draft({ ...request, nowMs: 0, blockMs: Infinity, links: waiting })
+  const draft = new Draft({
+    ...request,
+    nowMs: 0,
+    blockMs: Infinity,
+    links: waiting,
+    hasTurn: () => true,
+  })
   for (let slot = waiting.first; slot !== NO_SLOT && !draft.isFull; slot = waiting.next(slot)) {
     const transaction = request.take(slot)
     if (transaction !== undefined && !draft.add(transaction, 0)) break
