@@ -23,14 +23,18 @@ const BLOCK_FACTOR = 5
  */
 const ETHEREUM = {
   /**
-   * The limits with the default gas limit. Instructions do not count towards that of a transaction, because gas limits
-   * them. An endless loop therefore gets its receipt and uses its nonce, so that later transactions can follow.
+   * The limits with the default gas limit. The work that the gas of instructions pays for is exempt from that of a
+   * transaction. An endless loop therefore gets its receipt and uses its nonce, so that later transactions can follow.
    */
   transaction: 125_000_000,
   block: 120_000_000,
   /** One gas of the slowest instructions. */
   gas: 4,
   receiptByte: 4,
+  /** Output and logs must fit into a block, so each of their bytes takes back more exemption than its gas gives. */
+  unexemptByte: 64,
+  /** The exempt part of the work for a key. About as many keys then fit as without the extension. */
+  exemptKey: 7500,
   /** The transactions of a block together could empty the caches, so each has less code for free. */
   freeCodeBytes: 131_072,
   /** Preparing code of the shortest basic blocks, in addition to `codeByte`. */
@@ -95,6 +99,8 @@ class TableWork implements TableMeter {
   /** Estimated bytes for the storage, with the receipt. */
   stored = 0
   endsCppNodes = false
+  /** Different keys that were read after the free reads. */
+  keys = 0
   #work = 0
   #reads = 0
   readonly #keys = new Map<string, Set<string>>()
@@ -105,6 +111,7 @@ class TableWork implements TableMeter {
     if (keys === undefined) this.#keys.set(table, (keys = new Set()))
     if (keys.has(key)) return
     this.#work += WORK.key
+    this.keys += 1
     this.stored += KEY_BYTES
     this.created += KEY_TABLES
     keys.add(key)
@@ -139,6 +146,7 @@ class TableWork implements TableMeter {
     this.created = 0
     this.stored = 0
     this.endsCppNodes = false
+    this.keys = 0
     this.#reads = 0
     this.#work = 0
   }
@@ -155,7 +163,7 @@ export class WorkMeter {
   #index = -1
   #ofEarlier = 0
   #used = 0
-  /** The part of the used work that does not count towards the limit of a transaction. */
+  /** With `ethereum`, this part of the used work does not count towards the limit of a transaction. */
   #exempt = 0
   #hasReports = false
   #watch: WorkWatch | undefined
@@ -232,9 +240,14 @@ export class WorkMeter {
   count(work: number): void {
     this.#used += work + this.#tables.take()
     const limit = this.#transactionMax
-    if (this.#used - Math.max(0, this.#exempt) > limit)
+    if (this.#used > limit && this.#used - this.#exemptWork() > limit)
       throw new WorkLimitError({ scope: 'transaction', index: this.#index, limit })
     if (this.#used >= this.#noteAt || this.#tables.created > this.#notedTables) this.#note(work)
+  }
+
+  #exemptWork(): number {
+    if (!this.#hasEthereum) return 0
+    return Math.max(0, this.#exempt + ETHEREUM.exemptKey * this.#tables.keys)
   }
 
   #note(ahead: number): void {
@@ -256,7 +269,7 @@ export class WorkMeter {
 
   readonly countInstructions = (work: number): void => {
     this.#hasReports = true
-    if (this.#hasEthereum) this.#exempt += ETHEREUM.gas * work
+    this.#exempt += ETHEREUM.gas * work
     this.count(this.#hasEthereum ? ETHEREUM.gas * work : work)
   }
 
@@ -290,7 +303,6 @@ export class WorkMeter {
   /** Takes {@link IDLE_GAS} that a frame has paid out of the count. */
   discount(gas: number): void {
     this.#used -= ETHEREUM.gas * gas
-    this.#exempt -= ETHEREUM.gas * gas
   }
 
   /** Code is free while all code of the transaction fits into the caches. */
@@ -306,8 +318,7 @@ export class WorkMeter {
     let bytes = output.length
     for (const { topics, data } of logs) bytes += WORD_BYTES * (1 + topics.length) + data.length
     this.#tables.stored += bytes
-    // The gas for output and logs is not exempt, because their size needs a limit.
-    this.#exempt -= WORK.receiptByte * bytes
+    this.#exempt -= ETHEREUM.unexemptByte * bytes
     this.count((this.#hasEthereum ? ETHEREUM : WORK).receiptByte * bytes)
     this.#note(0)
   }

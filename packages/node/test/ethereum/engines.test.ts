@@ -193,6 +193,18 @@ describe.for([interpreter, ethereumjs])('a proposal on $name', (machine) => {
   })
 })
 
+it.each([
+  ['instructions', '5b 5f 56'],
+  ['reads of new slots', '5f 5b 80 54 50 6001 01 6001 56'],
+])('gives an endless loop of %s its receipt', async (_, code) => {
+  const group = await Group.open()
+  const loop = group.eth(ALICE, { to: await group.deploy(code), gas: 60_000_000n })
+  const { block } = group
+    .executorWith(interpreter)
+    .execute(group.proposal([loop]), { isWorkLimited: true })
+  expect(block.receipts).toMatchObject([{ status: Status.outOfGas }])
+})
+
 it('names a machine that knows only 2.x', async () => {
   const group = await Group.open()
   const older: VirtualMachine = { name: 'mine', start: (...frame) => interpreter.start(...frame) }
