@@ -6,11 +6,8 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { dirname, resolve, sep } from 'node:path'
+import { typedPath, withHome } from '@bcos-ts/common/internal'
 import type { IniEntry, IniFile } from '@bcos-ts/protocol/ini'
-
-const QUOTED = /^(?:"([^"]*)"|'([^']*)'|[“‘]([^”’]*)[”’])\s*(?:[;#；].*)?$/
-const COMMENT = /\s*[;；].*|\s+(?:#|\/\/).*/
-const HOME = /^(?:~|\$HOME|\$\{HOME\})(?=\/|$)/
 
 /**
  * The path of an entry without quotes and comment, and with the home folder for `~`. A relative one starts at the folder
@@ -22,11 +19,10 @@ export function configuredPath(ini: IniFile, entry: IniEntry | undefined): strin
   const place = (path: string): string => resolve(dirname(ini.file), path)
   // C++ nodes and earlier releases take every character literally, and may have data there.
   if (existsSync(place(value))) return value
-  const quoted = QUOTED.exec(value)?.slice(1).join('')
-  const typed = quoted ?? value.replace(COMMENT, '')
-  const path = typed.replace(HOME, () => homedir())
+  const typed = typedPath(value)
+  const path = withHome(typed, homedir)
   if (/^https?:/.test(path) || (path !== '' && existsSync(place(path)))) return path
-  const expected = faultOf(typed.replace(HOME, '/')) ?? garbledFolderOf(place(path))
+  const expected = faultOf(withHome(typed, () => '/')) ?? garbledFolderOf(place(path))
   if (expected !== undefined) throw ini.invalid(entry, expected)
   return path
 }

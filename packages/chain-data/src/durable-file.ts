@@ -5,10 +5,14 @@
 import {
   closeSync,
   existsSync,
+  fchmodSync,
+  fchownSync,
   fsyncSync,
   openSync,
   renameSync,
   rmSync,
+  type Stats,
+  statSync,
   writeFileSync,
 } from 'node:fs'
 import { dirname } from 'node:path'
@@ -18,7 +22,7 @@ const MODE_DEFAULT = 0o644
 
 /**
  * Replaces a file. After a crash it has the old or the new content. The new content is durable when the call returns.
- * Blocks the thread during the disk access, so do not use it often.
+ * Root keeps its owner. Blocks the thread during the disk access, so do not use it often.
  */
 export function replaceFile(
   path: string,
@@ -28,7 +32,7 @@ export function replaceFile(
   const draft = `${path}.new`
   rmSync(draft, { force: true })
   try {
-    writeNew(draft, content, mode)
+    writeNew(draft, content, mode, statSync(path, { throwIfNoEntry: false }))
     renameSync(draft, path)
   } catch (error) {
     rmSync(draft, { force: true })
@@ -37,13 +41,29 @@ export function replaceFile(
   syncFolder(dirname(path))
 }
 
-function writeNew(path: string, content: string | Uint8Array, mode: number): void {
+function writeNew(
+  path: string,
+  content: string | Uint8Array,
+  mode: number,
+  former: Stats | undefined,
+): void {
   const file = openSync(path, 'wx', mode)
   try {
+    if (former !== undefined && process.geteuid?.() === 0) keepOwner(file, former, mode)
     writeFileSync(file, content)
     fsyncSync(file)
   } finally {
     closeSync(file)
+  }
+}
+
+/** The umask of root must not take the file away from a node that reads it as another user. */
+function keepOwner(file: number, former: Stats, mode: number): void {
+  try {
+    fchmodSync(file, mode & former.mode & 0o777)
+    fchownSync(file, former.uid, former.gid)
+  } catch {
+    // Some file systems and containers do not let root choose an owner. The content matters more.
   }
 }
 

@@ -5,12 +5,14 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { messageOf, type Startable, startAll, stopAll, textOfFile } from '@bcos-ts/common'
+import { describeDenial, isDenied } from '@bcos-ts/common/internal/files'
 import type { EngineStorage, StorageEngine, StoreCipher } from '@bcos-ts/protocol/ports'
 import { readOnlyStorage, StorageOpenError } from '@bcos-ts/storage-crud'
 import { createLevelByteStore } from '@bcos-ts/storage-crud/bytes'
 import { isInUse, levelEngine } from '@bcos-ts/storage-crud/level'
 import { replaceFile } from './durable-file.ts'
 import { OtherPartsError } from './errors.ts'
+import { assertOwnDatabase } from './file-owners.ts'
 import { importNoteOf } from './former-node.ts'
 
 /** Where the data of a group are, and how they are read. */
@@ -68,7 +70,7 @@ export interface RecordedParts {
 
 const partsFileOf = (dataFolder: string): string => join(dataFolder, 'parts.json')
 
-/** Throws `NODE_OTHER_PARTS` for a damaged file. */
+/** Throws `NODE_OTHER_PARTS` for a damaged file, and `STORAGE_OPEN_FAILED` for one that may not be read. */
 export function recordedParts(dataFolder: string): RecordedParts {
   const file = partsFileOf(dataFolder)
   if (!existsSync(file)) return {}
@@ -76,6 +78,7 @@ export function recordedParts(dataFolder: string): RecordedParts {
     const { storage, execution = [] }: RecordedParts = JSON.parse(textOfFile(readFileSync(file)))
     return { storage, execution: execution.map(String) }
   } catch (error) {
+    if (isDenied(error)) throw new StorageOpenError(dataFolder, describeDenial(file), error)
     throw new OtherPartsError(dataFolder, `have a damaged parts.json (${messageOf(error)})`)
   }
 }
@@ -128,6 +131,7 @@ export interface OpenData extends Pick<Startable, 'stop'> {
 /** Opens the data of a stopped group. Throws `NODE_OTHER_PARTS`, and `STORAGE_OPEN_FAILED` or `STORAGE_IN_USE` when the node runs. */
 export async function openData(data: GroupData): Promise<OpenData> {
   const { dataFolder, storage: engine = levelEngine, encryption } = data
+  assertOwnDatabase(databaseOf(dataFolder))
   assertStorage(data)
   const storage = engine.open({ path: databaseOf(dataFolder), cipher: encryption?.entries })
   const parts = [lockData(data), storage]

@@ -12,6 +12,7 @@ import { openBlockStore, OtherGenesisError } from '@bcos-ts/ledger'
 import { genesisHash, type GenesisParameters } from '@bcos-ts/protocol'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
 import { openVotes } from './encryption/data-encryption.ts'
+import { assertVisible } from './file-owners.ts'
 import { assertNoFormerNode } from './former-node.ts'
 import { databaseOf, type GroupData, importedDatabaseOf, withData } from './group-data.ts'
 import { assertFormerAgrees } from './import/continue-group.ts'
@@ -48,6 +49,7 @@ export async function inspectGroup(
 ): Promise<number | undefined> {
   const { dataFolder, encryption } = data
   const path = databaseOf(dataFolder)
+  assertVisible(path)
   if (!existsSync(join(path, 'CURRENT')) || sharesBlockFolder(data)) {
     const isPending = !existsSync(importedDatabaseOf(dataFolder))
     const former = isPending ? openFormerChain({ ...data, genesis, suite }) : undefined

@@ -11,6 +11,7 @@ import {
 import { Command, CommanderError } from 'commander'
 import type { CommandContext } from './commands/context.ts'
 import { versionText } from './commands/version.ts'
+import { guardOwners } from './node-owners.ts'
 
 type AddCommand = (context: CommandContext) => void
 type LoadCommand = () => Promise<AddCommand>
@@ -116,8 +117,10 @@ export async function main(
   const line = withCommand(args)
   const outcome = { exitCode: EXIT_OK, isVerbose: false }
   const program = createProgram(terminal)
-  program.hook('preAction', (_, command) => {
+  let restoreOwners: (() => void) | undefined
+  program.hook('preAction', async (_, command) => {
     outcome.isVerbose = command.optsWithGlobals<{ verbose?: boolean }>().verbose === true
+    restoreOwners = await guardOwners(command, terminal)
   })
   const context: CommandContext = {
     program,
@@ -140,6 +143,8 @@ export async function main(
     if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT_OK : EXIT_USAGE
     reportError(terminal, error, outcome.isVerbose)
     return exitCodeOf(error)
+  } finally {
+    restoreOwners?.()
   }
 }
 

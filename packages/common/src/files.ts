@@ -5,6 +5,8 @@
 /// <reference types="node" preserve="true" />
 import { closeSync, fsyncSync, openSync, promises } from 'node:fs'
 
+export { describeDenial, isDenied } from './denied-permission.ts'
+
 /** Windows syncs only what is open for writing, so Node.js cannot sync a folder there. */
 const IS_WINDOWS = process.platform === 'win32'
 const FLAGS = IS_WINDOWS ? 'r+' : 'r'

@@ -13,4 +13,6 @@ export {
   typeNameOf,
   unsignedArgument,
 } from './arguments.ts'
+export { editDistance } from './edit-distance.ts'
+export { typedPath, withHome } from './typed-path.ts'
 export { commonErrorGuide } from './error-guide.ts'

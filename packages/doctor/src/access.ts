@@ -1,14 +1,11 @@
-import { type Clock, isBcosError } from '@bcos-ts/common'
-import type { NodeFiles, NodeFolder } from '@bcos-ts/node'
-import { checkTlsPair, portAccess } from '@bcos-ts/node/internal'
+import { isBcosError, type Timers } from '@bcos-ts/common'
+import type { NodeFiles } from '@bcos-ts/node'
+import { portAccess, readIssuerKeys } from '@bcos-ts/node/internal'
 import { urlOfNode } from '@bcos-ts/provision/organisation'
 import { httpTransport } from '@bcos-ts/sdk'
 import { isLoopback } from '@bcos-ts/secure-link/internal'
-import { failed, type Finding, ok, warning, wrong } from './finding.ts'
+import { type Finding, ok, warning, wrong } from './finding.ts'
 import { say } from './messages.ts'
-
-/** Public authorities renew earlier, so a warning means that a renewal has failed. */
-const NOTICE_MS = 14 * 86_400_000
 
 /** Who can use the JSON-RPC port. Nothing for a port that only this machine reaches and that has no rules. */
 export function checkAccess({ config: { rpc } }: Pick<NodeFiles, 'config'>): Finding[] {
@@ -44,22 +41,31 @@ export async function checkRulesInForce(files: NodeFiles): Promise<Finding[]> {
   }
 }
 
-/** The certificate of the JSON-RPC port, if it has one. */
-export function checkTls(
-  { files, encryption }: Pick<NodeFolder, 'files' | 'encryption'>,
-  clock: Clock,
-): Finding[] {
-  const { tls } = portAccess(files, encryption)
-  if (tls === undefined) return []
-  const check = say('tlsCheck')
+/** Gets the keys of the issuer of JWT as the node does, if it has one. */
+export async function checkIssuer(files: NodeFiles, timers: Timers): Promise<Finding[]> {
+  const jwt = portAccess(files, undefined).access?.jwt
+  if (jwt === undefined) return []
+  const check = say('issuerCheck')
+  const rights =
+    jwt.methodsClaim === undefined
+      ? [
+          warning(
+            check,
+            say('issuerNoClaim', { methods: jwt.methods.join(',') }),
+            say('issuerNoClaimRemedy'),
+          ),
+        ]
+      : []
   try {
-    const endMs = checkTlsPair(tls())
-    const leftMs = endMs - clock.nowMs()
-    const values = { subject: 'rpc.tls_cert', day: new Date(endMs).toISOString().slice(0, 10) }
-    if (leftMs <= 0) return [wrong(check, say('expired', values), say('renewTlsRemedy'))]
-    const detail = say('expires', values)
-    return [leftMs > NOTICE_MS ? ok(check, detail) : warning(check, detail, say('renewTlsRemedy'))]
+    const { length: count } = await readIssuerKeys(jwt, timers)
+    const keys =
+      count === 0
+        ? wrong(check, say('issuerNoKeys'), say('issuerRemedy'))
+        : ok(check, say('issuerKeys', { count, issuer: jwt.issuer }))
+    return [keys, ...rights]
   } catch (error) {
-    return [failed(check, error)]
+    if (!isBcosError(error)) throw error
+    const detail = say('error', { message: error.message, code: error.code })
+    return [wrong(check, detail, say('issuerRemedy')), ...rights]
   }
 }

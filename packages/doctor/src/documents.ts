@@ -1,5 +1,5 @@
-import { recordOf } from '@bcos-ts/common'
-import { type Finding, ok, warning, wrong } from './finding.ts'
+import { isBcosError, recordOf } from '@bcos-ts/common'
+import { type Finding, ok, skipped, warning, wrong } from './finding.ts'
 import { say } from './messages.ts'
 import { listOf, numberOf, type RunningNodeView, textOf } from './node-rpc.ts'
 
@@ -10,8 +10,15 @@ export async function checkDocuments(
 ): Promise<Finding[]> {
   const findings: Finding[] = []
   for (const { genesis } of groups) {
-    const { result } = await ask('checkDocuments', [genesis.groupId])
-    if (result !== undefined) findings.push(...findingsOf(genesis.groupId, recordOf(result)))
+    const group = genesis.groupId
+    try {
+      const { result } = await ask('checkDocuments', [group])
+      if (result !== undefined) findings.push(...findingsOf(group, recordOf(result)))
+    } catch (error) {
+      // A healthy node can need long to read many documents.
+      if (!isBcosError(error, 'CLI_PROBE_FAILED')) throw error
+      findings.push(skipped(say('groupDocuments', { group }), say('notReported')))
+    }
   }
   return findings
 }

@@ -225,6 +225,25 @@ const TEXTS = {
     'Run the command as the user of the node. The node must be able to write that file, and no other node may have its port.',
   tlsCheck: 'TLS of JSON-RPC',
   renewTlsRemedy: 'Replace the files of rpc.tls_cert and rpc.tls_key. The node needs no restart.',
+  stalled: 'port {port} accepts connections, but the node does not answer in {seconds} s',
+  stalledRemedy:
+    'Run doctor again in a minute. If this stays, look at the load of the machine, the disk and the log, and whether the process is suspended. "ss -ltnp" shows which process holds the port.',
+  tlsFlaw: 'clients refuse rpc.tls_cert: {reason}',
+  tlsNoIssuer:
+    'rpc.tls_cert lacks the certificate of its issuer {issuer}, so only clients that trust this issuer directly can connect',
+  tlsNoIssuerRemedy:
+    'Append the certificate of the issuer to the file. A root certificate does no harm there.',
+  tlsKept: 'the node uses another certificate than that in rpc.tls_cert',
+  tlsKeptRemedy:
+    'Its log says why, after "JSON-RPC keeps its certificate". Correct the file, or restart the node if the change is intended.',
+  issuerCheck: 'issuer of JWT',
+  issuerKeys: 'keys for tokens of {issuer}: {count}',
+  issuerNoKeys: 'rpc.jwt_keys has no public key for signatures, so every JWT is refused',
+  issuerRemedy:
+    'Correct rpc.jwt_keys, or check that this machine reaches the issuer. A running node keeps the last keys of an address for a day.',
+  issuerNoClaim: 'every JWT for this audience gets {methods}, also one without a role',
+  issuerNoClaimRemedy:
+    'Name the claim with the rights in rpc.jwt_methods_claim, such as roles or scope.',
   managementCheck: 'management',
   managementOff: 'groups are not changed through JSON-RPC',
   managementToken: 'over HTTP only with the token of the node',

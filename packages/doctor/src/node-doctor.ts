@@ -1,9 +1,10 @@
-import { existsSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Clock, recordOf, systemTimers, type Timers } from '@bcos-ts/common'
+import { type Clock, isBcosError, recordOf, systemTimers, type Timers } from '@bcos-ts/common'
+import { isDenied } from '@bcos-ts/common/internal/files'
 import { type NodeFiles, type NodeFolder, openNodeFolder, type StoredGroup } from '@bcos-ts/node'
 import { isWaiting } from '@bcos-ts/provision/internal/twin'
-import { checkAccess, checkRulesInForce, checkTls } from './access.ts'
+import { checkAccess, checkIssuer, checkRulesInForce } from './access.ts'
 import { examineAlliance, withRecovery } from './alliance.ts'
 import { checkCertificates, nodeIdOfPem } from './certificates.ts'
 import { checkDatabases } from './databases.ts'
@@ -12,11 +13,12 @@ import { checkDocuments } from './documents.ts'
 import { failed, type Finding, ok, skipped, warning, wrong } from './finding.ts'
 import { checkData, checkGroups } from './groups.ts'
 import { say } from './messages.ts'
-import { type RunningNodeView, textOf, viewRunningNode } from './node-rpc.ts'
+import { type RunningNodeView, textOf, TIMEOUT_MS, viewRunningNode } from './node-rpc.ts'
 import { checkHiddenAssets } from './old-hidden-assets.ts'
 import { checkRules } from './old-rules.ts'
 import { checkPeers } from './peers.ts'
 import { checkManagement, checkPorts } from './ports.ts'
+import { checkTls, checkTlsInUse } from './tls.ts'
 
 /** Checks a node's folder, its process and its peers. Causes come before their effects. */
 export async function examineNode(
@@ -26,14 +28,36 @@ export async function examineNode(
 ): Promise<readonly Finding[]> {
   const found = await readFiles(join(folder, 'config.ini'))
   if (!('files' in found)) return withRecovery(folder, [found])
+  const { files, groups } = found
+  const own = [
+    ...withRecovery(folder, checkOwnFiles(found, clock)),
+    ...(await checkIssuer(files, timers)),
+    ...(await checkDisks(groups)),
+  ]
+  try {
+    return [...own, ...(await examineProcess(folder, found, clock, timers))]
+  } catch (error) {
+    if (!isBcosError(error, 'CLI_PROBE_FAILED')) throw error
+    // Every further check would take the silence for a fault of its own subject.
+    const detail = say('stalled', { port: files.config.rpc.http.port, seconds: TIMEOUT_MS / 1000 })
+    const databases = await checkDatabases(groups, found.suite)
+    return [...own, ...databases, wrong(say('processCheck'), detail, say('stalledRemedy'))]
+  }
+}
+
+/** Throws `CLI_PROBE_FAILED` as soon as a running node does not answer. */
+async function examineProcess(
+  folder: string,
+  found: FoundFiles,
+  clock: Clock,
+  timers: Timers,
+): Promise<readonly Finding[]> {
   const { files, suite, groups } = found
-  const running = await viewRunningNode(files)
-  const own = withRecovery(folder, checkOwnFiles(found, clock))
+  const running = await viewRunningNode(files, { mustAnswerInMs: TIMEOUT_MS })
   const process = checkProcess(files, running)
   const ports = await checkPorts(files, process.isOurs)
-  const findings = [...own, ...(await checkDisks(groups)), process.finding, ...ports]
   const databases = await checkDatabases(groups, suite)
-  findings.push(...databases)
+  const findings = [process.finding, ...ports, ...databases]
   const view = process.isOurs ? running : undefined
   const alliance = await examineAlliance(folder)
   // The peers know the twin that runs by the same key, so they would refuse a probe.
@@ -47,6 +71,7 @@ export async function examineNode(
       ...findings,
       await checkRelease(view),
       ...(await checkRulesInForce(files)),
+      ...(await checkTlsInUse(found, clock)),
       ...(await checkGroups(groups, view, { clock, timers, suite, nameOf })),
       ...(await checkHiddenAssets(groups, view, suite)),
       ...(await checkDocuments(groups, view)),
@@ -68,7 +93,7 @@ interface FoundFiles extends NodeFolder {
 
 async function readFiles(file: string): Promise<FoundFiles | Finding> {
   const check = say('filesCheck')
-  if (!existsSync(file)) {
+  if (isMissing(file)) {
     return wrong(check, say('noFile', { file }), say('noFileRemedy'))
   }
   try {
@@ -76,6 +101,16 @@ async function readFiles(file: string): Promise<FoundFiles | Finding> {
     return { ...node, groups: node.registry.ids().map((groupId) => node.group(groupId)) }
   } catch (error) {
     return failed(check, error)
+  }
+}
+
+/** A file in a folder that this user may not enter is not missing. */
+function isMissing(file: string): boolean {
+  try {
+    statSync(file)
+    return false
+  } catch (error) {
+    return !isDenied(error)
   }
 }
 

@@ -9,7 +9,7 @@ import { ProbeFailedError } from '@bcos-ts/shell'
  */
 import { localTokenOf } from '@bcos-ts/shell/internal'
 
-const TIMEOUT_MS = 5000
+export const TIMEOUT_MS = 5000
 const REFUSED: ReadonlySet<unknown> = new Set([-100_020, -100_021])
 
 /** Answer of a method: a result or an error number; neither without a valid answer. */
@@ -18,7 +18,7 @@ export interface Answer {
   readonly code?: number
 }
 
-/** Calls a JSON-RPC method. Never throws for a node that refuses or does not answer. */
+/** Calls a JSON-RPC method. Never throws for a node that refuses or is stopped. */
 export type Ask = (method: string, params?: readonly unknown[]) => Promise<Answer>
 
 export interface Peer {
@@ -34,12 +34,18 @@ export interface RunningNodeView {
   readonly ask: Ask
 }
 
-/** The node at the configured JSON-RPC port, if one answers. */
-export async function viewRunningNode(files: NodeFiles): Promise<RunningNodeView | undefined> {
+/**
+ * The node at the configured JSON-RPC port, if one answers. A node that is silent is not stopped: with
+ * `mustAnswerInMs`, this function and `ask` throw `CLI_PROBE_FAILED` after that time.
+ */
+export async function viewRunningNode(
+  files: NodeFiles,
+  { mustAnswerInMs }: { readonly mustAnswerInMs?: number } = {},
+): Promise<RunningNodeView | undefined> {
   const transport = httpTransport({
     url: urlOfNode(files),
     getToken: localTokenOf(files.folder),
-    timeoutMs: TIMEOUT_MS,
+    timeoutMs: mustAnswerInMs ?? TIMEOUT_MS,
   })
   const ask: Ask = async (method, params = []) => {
     try {
@@ -47,7 +53,11 @@ export async function viewRunningNode(files: NodeFiles): Promise<RunningNodeView
     } catch (error) {
       if (isBcosError(error, 'SDK_RPC_ERROR')) return { code: Number(error.details['rpcCode']) }
       if (!isBcosError(error)) throw error
-      return {}
+      const isLate = error.cause instanceof Error && error.cause.name === 'TimeoutError'
+      if (mustAnswerInMs === undefined || !isLate) return {}
+      throw new ProbeFailedError(
+        `port ${files.config.rpc.http.port} accepts connections, but does not answer ${method} in ${mustAnswerInMs / 1000} s; the node may be busy or suspended`,
+      )
     }
   }
   const { result, code } = await ask('getNodeInfo')

@@ -3,7 +3,7 @@
  * @module
  */
 export { type ThreadPlan, threadPlanOf } from './threads/thread-plan.ts'
-export { checkTlsPair } from '@bcos-ts/rpc/internal'
+export { checkTlsPair, readIssuerKeys } from '@bcos-ts/rpc/internal'
 export { readNodeFolder } from './groups/node-folder.ts'
 export { portAccess } from './port-access.ts'
 export { passFirstNodeId } from './parts/first-node-id.ts'

@@ -1,21 +1,22 @@
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { replaceFile } from '@bcos-ts/chain-data'
 import { type Logger, messageOf, type RandomSource, toHex } from '@bcos-ts/common'
 import type { ManagementAccess } from '@bcos-ts/rpc/http'
 import type { NodeFiles } from './node-files.ts'
+import { writeToken } from './token-files.ts'
 
 const TOKEN_FILE = 'management.token'
 const TOKEN_BYTES = 32
-const MODE = 0o600
 
 /**
  * What clients need to change groups and peers over HTTP; `undefined` when every client may. The token is created at
  * each start, in a file that only the owner of the node can read.
  */
 export function openManagement(
-  { folder, config: { rpc, file } }: NodeFiles,
+  files: NodeFiles,
   { random, logger }: { readonly random: RandomSource; readonly logger: Logger },
 ): ManagementAccess | undefined {
+  const { rpc, file } = files.config
   if (rpc.disableDynamicGroup) return undefined
   if (rpc.management !== 'token') {
     const place = `${rpc.http.host}:${rpc.http.port}`
@@ -27,9 +28,12 @@ export function openManagement(
     return undefined
   }
   const token = toHex(random.bytes(TOKEN_BYTES))
-  const path = join(folder, TOKEN_FILE)
+  let path = join(files.folder, TOKEN_FILE)
   try {
-    replaceFile(path, `${token}\n`, MODE)
+    path = writeToken(files, TOKEN_FILE, token)
+    // A command sends the token only to its own node, whose port it otherwise reads in config.ini beside it.
+    if (dirname(path) !== files.folder)
+      replaceFile(join(dirname(path), 'management.port'), `${rpc.http.port}\n`)
   } catch (error) {
     logger.warn(
       'Groups and peers can only be changed over the Channel, because there is no token',

@@ -5,6 +5,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { messageOf, textOfFile } from '@bcos-ts/common'
+import { describeDenial, isDenied } from '@bcos-ts/common/internal/files'
 import { pemOfFile } from '@bcos-ts/crypto/certificate'
 import type { EcKeyPair } from '@bcos-ts/crypto/key-file'
 import { type NodeConfig, parseNodeConfig } from './config/node-config.ts'
@@ -89,6 +90,10 @@ export function readText(file: string, decode: (bytes: Uint8Array) => string = t
   try {
     return decode(readFileSync(file))
   } catch (error) {
-    throw new ConfigUnreadableError(file, messageOf(error), error)
+    throw new ConfigUnreadableError(
+      file,
+      isDenied(error) ? describeDenial(file) : messageOf(error),
+      error,
+    )
   }
 }

@@ -11,13 +11,16 @@ import {
   samplesOfMachine,
 } from '@bcos-ts/telemetry/internal'
 import { scrapeMetrics } from '@bcos-ts/telemetry/prometheus'
-import { type NodeFiles, readPem } from './node-files.ts'
+import type { NodeFiles } from './node-files.ts'
+
+/** With the certificates of the JSON-RPC port, if it has TLS. */
+type FilesInUse = NodeFiles & { readonly rpc?: string | undefined }
 
 /** What a node serves to monitoring: `/metrics`, `/health` and `/ready`. `files` has the certificates in use. */
 export function observation(
   node: NodeService,
   metrics: Metrics,
-  files?: () => NodeFiles,
+  files?: () => FilesInUse,
 ): Pick<HttpServerInit, 'scrape' | 'probes'> {
   return {
     scrape: async () => {
@@ -28,8 +31,7 @@ export function observation(
   }
 }
 
-function machineOf({ folder, config, node, channel }: NodeFiles): Machine {
-  const { tls } = config.rpc
+function machineOf({ folder, config, node, channel, rpc }: FilesInUse): Machine {
   return {
     folders: {
       node: folder,
@@ -40,7 +42,7 @@ function machineOf({ folder, config, node, channel }: NodeFiles): Machine {
       node: expiriesOf(() => node.certificate),
       channel: expiriesOf(() => channel.certificate),
       authority: [node, channel].flatMap(({ ca }) => expiriesOf(() => ca)),
-      ...(tls && { rpc: expiriesOf(() => readPem(resolve(folder, tls.certificate))) }),
+      ...(rpc !== undefined && { rpc: expiriesOf(() => rpc) }),
     },
     nowMs: systemClock.nowMs(),
   }

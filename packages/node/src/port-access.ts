@@ -1,9 +1,10 @@
 import { rmSync } from 'node:fs'
-import { join, resolve } from 'node:path'
-import { type DataEncryption, replaceFile } from '@bcos-ts/chain-data'
+import { resolve } from 'node:path'
+import type { DataEncryption } from '@bcos-ts/chain-data'
 import { type Logger, messageOf, type Startable, systemRandom, toHex } from '@bcos-ts/common'
 import type { HttpServerInit } from '@bcos-ts/rpc/http'
 import { type NodeFiles, readPem } from './node-files.ts'
+import { writeToken } from './token-files.ts'
 import { readableKey } from './unlock-files.ts'
 
 type Folder = Pick<NodeFiles, 'folder' | 'config'>
@@ -15,7 +16,11 @@ export function portAccess(
 ): Pick<HttpServerInit, 'allowedOrigins' | 'trustedProxies' | 'access' | 'tls' | 'tokenFolder'> {
   const { allowedOrigins, trustedProxies, access, tls } = config.rpc
   const place = (path: string): string => (path.includes('://') ? path : resolve(folder, path))
-  const jwt = access?.jwt && { ...access.jwt, keys: place(access.jwt.keys) }
+  const jwt = access?.jwt && {
+    ...access.jwt,
+    keys: place(access.jwt.keys),
+    keysCa: access.jwt.keysCa && place(access.jwt.keysCa),
+  }
   return {
     allowedOrigins,
     trustedProxies,
@@ -34,25 +39,25 @@ export function portAccess(
  * The token of the node's own commands, for documents and for a port on which their address proves nothing.
  * Start it after the port is open, so that a second process cannot replace the token of the first.
  */
-export function localToken(
-  { folder }: Folder,
-  logger: Logger,
-): Startable & { readonly token?: string } {
+export function localToken(files: Folder, logger: Logger): Startable & { readonly token?: string } {
   const token = toHex(systemRandom.bytes(32))
-  const file = join(folder, 'local.token')
+  let file: string | undefined
   const attempt = (change: () => void) => (): void => {
     try {
       change()
     } catch (error) {
       logger.warn('The token of local commands cannot be written', {
-        file,
         reason: messageOf(error),
       })
     }
   }
   return {
     token,
-    start: attempt(() => replaceFile(file, `${token}\n`, 0o600)),
-    stop: attempt(() => rmSync(file, { force: true })),
+    start: attempt(() => {
+      file = writeToken(files, 'local.token', token)
+    }),
+    stop: attempt(() => {
+      if (file !== undefined) rmSync(file, { force: true })
+    }),
   }
 }

@@ -243,17 +243,17 @@ function createServers(
   const answers = answerMemory({ clock: systemClock, logger })
   const management = openManagement(files, { random: systemRandom, logger })
   const local = localToken(files, logger)
-  const http = new HttpServer(
+  const http: HttpServer = new HttpServer(
     {
       ...config.rpc.http,
       ...portAccess(files, encryption),
       localToken: local.token,
       answers,
       management,
-      ...observation(node, metrics, () => ({ ...files, ...used })),
+      ...observation(node, metrics, () => ({ ...files, ...used, rpc: http.certificates })),
       downloads: backupDownloads(node),
     },
-    { rpc, logger },
+    { rpc, logger, metrics },
   )
   const webSocket = new WebSocketListener({ http, allowedOrigins }, { logger })
   const channel = new ChannelServer(

@@ -218,7 +218,7 @@ export const rpcServerErrorGuide: Readonly<Record<RpcServerErrorCode, ErrorGuide
     evidence:
       'The node does not start, or `bcos-ts token` fails. The message names the file and the reason.',
     remedy:
-      'TLS needs a certificate with its key of RSA, P-256 or P-384, without a password. `rpc.jwt_keys` needs a JSON Web Key Set. Revoke a damaged token and create it again.',
+      'TLS needs a certificate with its key of RSA, P-256 or P-384, without a password. `rpc.jwt_keys` needs a JSON Web Key Set, public keys in PEM, or the address of a set or of OpenID discovery. Revoke a damaged token and create it again.',
   },
   RPC_INVALID_CERTIFICATE: {
     cause:

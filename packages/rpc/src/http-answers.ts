@@ -4,6 +4,7 @@
  */
 import { Buffer } from 'node:buffer'
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { Duplex } from 'node:stream'
 import type { Refusal } from './access/refusal.ts'
 
 export const JSON_TYPE = { 'Content-Type': 'application/json' } as const
@@ -19,6 +20,16 @@ export function refuseMethod(request: IncomingMessage, response: ServerResponse)
   if (length !== '0' || encoding !== undefined) request.destroy()
   else respond(response, 405, 'Not allowed HTTP Method')
 }
+
+/** Closes a connection whose request cannot be parsed. The sender of a long JWT is told why. */
+export function refuseMalformed(error: Error, socket: Duplex): void {
+  const close = (): void => void socket.destroy()
+  if (!('code' in error) || error.code !== 'HPE_HEADER_OVERFLOW') close()
+  else if (socket.writable) socket.end(HEADERS_TOO_LONG, close)
+}
+
+const HEADERS_TOO_LONG =
+  'HTTP/1.1 431 Request Header Fields Too Large\r\nConnection: close\r\nContent-Length: 0\r\n\r\n'
 
 /** Header and body are sent together when both are text. */
 export function respond(response: ServerResponse, status: number, body: string): void {

@@ -24,13 +24,15 @@ import {
   fromUtf8,
   type Logger,
   messageOf,
+  type Metrics,
   type Startable,
   systemClock,
   systemTimers,
 } from '@bcos-ts/common'
 import { Gate, type GateInit, type Visitor } from './access/gate.ts'
-import { PortTls, type TlsPair } from './access/port-tls.ts'
+import { PortTls } from './access/port-tls.ts'
 import { Refusal, TOO_MUCH } from './access/refusal.ts'
+import type { TlsPair } from './access/tls-chain.ts'
 import { answerMemory, type ClientMemory, requestMemory } from './clients/client-memory.ts'
 import { ConnectionShare, type Place } from './clients/connection-share.ts'
 import { writePieces } from './clients/write-pieces.ts'
@@ -40,6 +42,7 @@ import {
   allowPage,
   JSON_TYPE,
   refuse,
+  refuseMalformed,
   refuseMethod,
   respond,
   respondToOptions,
@@ -94,6 +97,8 @@ export interface HttpServerComponents {
   readonly logger: Logger
   /** For rates and the expiry of tokens. @default the system's */
   readonly clock?: Clock
+  /** Shows whether the issuer of JWT answers. @default none */
+  readonly metrics?: Metrics
 }
 
 /** Headers of a protocol upgrade. */
@@ -119,6 +124,7 @@ export class HttpServer implements Startable {
   readonly #origins: WebOrigins
   readonly #rpc: JsonRpc
   readonly #log: Logger
+  readonly #clock: Clock
   readonly #server: Server
   readonly #bodyBytesMax: number
   readonly #answers: ClientMemory
@@ -132,12 +138,16 @@ export class HttpServer implements Startable {
   #tls: PortTls | undefined
   #stopTicks: (() => void) | undefined
 
-  constructor(init: HttpServerInit, { rpc, logger, clock = systemClock }: HttpServerComponents) {
+  constructor(
+    init: HttpServerInit,
+    { rpc, logger, clock = systemClock, metrics }: HttpServerComponents,
+  ) {
     this.#init = init
     this.#origins = new WebOrigins(init.allowedOrigins)
     this.#rpc = rpc
     this.#log = logger.child('RPC', 'HTTP')
-    this.gate = new Gate(init, clock, this.#log)
+    this.#clock = clock
+    this.gate = new Gate(init, clock, this.#log, metrics)
     this.#pages = new HttpPages(init, this.gate, this.#log)
     this.#bodyBytesMax = init.bodyBytesMax ?? BODY_BYTES_MAX
     const parts = { clock: systemClock, logger }
@@ -165,7 +175,7 @@ export class HttpServer implements Startable {
     this.#parse = (stream) => void parse?.call(this.#server, stream)
     this.#server.removeAllListeners('connection')
     this.#server.on('connection', (socket: Socket) => this.#accept(socket))
-    this.#server.on('clientError', (_error, socket) => void socket.destroy())
+    this.#server.on('clientError', refuseMalformed)
   }
 
   /** The port in use, after the start. */
@@ -174,10 +184,15 @@ export class HttpServer implements Startable {
     return typeof address === 'object' && address !== null ? address.port : this.#init.port
   }
 
+  /** The certificates of TLS that are in use, in PEM. Their file may already contain others. */
+  get certificates(): string | undefined {
+    return this.#tls?.certificates
+  }
+
   /** Throws `RPC_LISTEN_FAILED` or `RPC_ACCESS_FILE`. */
   async start(): Promise<void> {
     const { host, port, tls } = this.#init
-    this.#tls = tls && new PortTls(tls, this.#log)
+    this.#tls = tls && new PortTls(tls, this.#log, this.#clock)
     await this.gate.start()
     try {
       await once(this.#server.listen(port, host), 'listening')
@@ -190,6 +205,7 @@ export class HttpServer implements Startable {
     this.#stopTicks = every(systemTimers, TICK_MS, () => {
       this.#answers.dropStalled()
       this.#tls?.renew()
+      this.gate.refresh()
     })
   }
 
@@ -261,6 +277,7 @@ export class HttpServer implements Startable {
 
   stop(): Promise<void> {
     this.#stopTicks?.()
+    this.gate.stop()
     if (!this.#server.listening) return Promise.resolve()
     return new Promise((resolve) => {
       this.#server.close(() => resolve())

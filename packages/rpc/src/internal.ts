@@ -6,7 +6,7 @@ export { backupDownloads } from './backup-downloads.ts'
 export { validateMethod } from './own-methods.ts'
 export { isAddressRange } from '@bcos-ts/secure-link/internal'
 export type { AccessRules } from './access/gate.ts'
-export { checkTlsPair } from './access/port-tls.ts'
+export { isSafeKeyUrl, readIssuerKeys } from './access/key-source.ts'
 export {
   doubtsAbout,
   GROUPS_FORM,
@@ -14,5 +14,6 @@ export {
   parseGroups,
   parseMethods,
 } from './access/rights.ts'
+export { checkTlsPair } from './access/tls-chain.ts'
 export { type TokenEntry, TokenFolder } from './access/token-folder.ts'
 export { parseOrigin } from './web-origins.ts'

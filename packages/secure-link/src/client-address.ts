@@ -7,7 +7,7 @@ interface Request {
   readonly socket: { readonly remoteAddress?: string | undefined }
 }
 
-/** The proxies whose `X-Forwarded-For` is believed. */
+/** The proxies whose `X-Forwarded-For` or `Forwarded` is believed. */
 export class TrustedProxies {
   readonly #list: BlockList | undefined
 
@@ -23,19 +23,52 @@ export class TrustedProxies {
     }
   }
 
-  /** Each proxy appends its own client, so the header is read from its end. A client can write what stands before. */
+  /** A proxy passes on the header that it does not write, so two that name different clients are both ignored. */
   addressOf({ headers, socket }: Request): string {
-    let address = socket.remoteAddress ?? ''
-    if (this.#list === undefined) return address
-    const hops = String(headers['x-forwarded-for'] ?? '').split(',')
-    while (this.#list.check(address, familyOf(address))) {
-      // Some load balancers add the port.
-      const hop = (hops.pop() ?? '').trim().replace(/^(?:\[(.*)\]|([\d.]+))(?::\d+)?$/, '$1$2')
+    const peer = socket.remoteAddress ?? ''
+    if (!this.#isTrusted(peer)) return peer
+    const usual = this.#clientOf(peer, String(headers['x-forwarded-for'] ?? '').split(','))
+    if (headers.forwarded === undefined) return usual
+    const standard = this.#clientOf(peer, hopsOfForwarded(headers.forwarded))
+    if (standard === peer) return usual
+    if (this.#isTrusted(usual)) return standard
+    return usual === standard || this.#isTrusted(standard) ? usual : peer
+  }
+
+  /** Each proxy appends its own client, so the hops are read from their end. A client can write what stands before. */
+  #clientOf(peer: string, hops: string[]): string {
+    let address = peer
+    while (this.#isTrusted(address)) {
+      // Some load balancers add the port, which RFC 7239 lets them obfuscate.
+      const hop = (hops.pop() ?? '').trim().replace(/^(?:\[(.*)\]|([\d.]+))(?::[\w.-]+)?$/, '$1$2')
       if (isIP(hop) === 0) break
       address = hop
     }
     return address
   }
+
+  #isTrusted(address: string): boolean {
+    return this.#list?.check(address, familyOf(address)) === true
+  }
+}
+
+/** The `for` of each element (RFC 7239 §4). It is parsed backwards, so that an open quote of a client hides nothing. */
+function hopsOfForwarded(header: string): string[] {
+  const hops: string[] = []
+  let hop = ''
+  let end = header.length
+  let isQuoted = false
+  for (let at = end - 1; at >= -1; at--) {
+    const sign = header[at] ?? ','
+    if (sign === '"' && !(isQuoted && header[at - 1] === '\\')) isQuoted = !isQuoted
+    if (isQuoted || (sign !== ',' && sign !== ';')) continue
+    hop = /^for="?([^"]*)"?$/i.exec(header.slice(at + 1, end).trim())?.[1] ?? hop
+    end = at
+    if (sign === ';') continue
+    hops.push(hop)
+    hop = ''
+  }
+  return hops.toReversed()
 }
 
 /** Whether {@link TrustedProxies} accepts a text. */

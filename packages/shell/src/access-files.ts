@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
-import { join } from 'node:path'
 import type { NodeAddress } from '@bcos-ts/sdk/internal'
 import { UsageError } from './errors.ts'
 import { readPemText, readText } from './files.ts'
+import { tokenFileOf } from './token-file.ts'
 
 /** The options `--token-file` and `--ca-file`. */
 export interface AccessFiles {
@@ -40,11 +40,11 @@ export async function readAuthority(file: string): Promise<string> {
   throw new UsageError('--ca-file', `${file} contains no certificate`)
 }
 
-/** The token that a node with access rules writes into its folder at each start, for its own commands. */
+/** The token that a node with access rules writes at each start, for its own commands. */
 export function localTokenOf(nodeFolder: string): () => string | undefined {
   return () => {
     try {
-      return readFileSync(join(nodeFolder, 'local.token'), 'utf8').trim()
+      return readFileSync(tokenFileOf(nodeFolder, 'local.token'), 'utf8').trim()
     } catch {
       // The node is stopped, has no rules, or belongs to another user. Its refusal says what is missing.
       return undefined

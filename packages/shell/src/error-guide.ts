@@ -47,7 +47,8 @@ const GUIDE = {
       'Check the node with `bcos-ts doctor FOLDER`. When it runs and is connected, call `addObserver` and `addSealer` with its node id in the console. If the group restricts this, use an account with the permission.',
   },
   CLI_PROBE_FAILED: {
-    cause: 'A server that `bcos-ts doctor` checked does not answer, or is not a node.',
+    cause:
+      'A server that `bcos-ts doctor` or another command has asked does not answer, or is not a node.',
     evidence: 'A row of the table, with the reason from the system or from TLS.',
     remedy: 'Follow the advice in that row.',
   },

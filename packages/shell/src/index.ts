@@ -13,7 +13,7 @@ export {
 export { openChainSettings, readChainSettings } from './chain-settings-file.ts'
 export { askYesNo } from './confirm.ts'
 export { describeAccounts } from './describe-accounts.ts'
-export { editDistance } from './edit-distance.ts'
+export { editDistance } from '@bcos-ts/common/internal'
 export { parseEndpointText } from './endpoint.ts'
 export { cliErrorGuide } from './error-guide.ts'
 export {

@@ -4,3 +4,5 @@
  */
 export { shownUrl } from '@bcos-ts/sdk/internal'
 export { type AccessFiles, localTokenOf, readAccess, readAuthority } from './access-files.ts'
+export { keepOwners } from './keep-owners.ts'
+export { tokenFileOf } from './token-file.ts'

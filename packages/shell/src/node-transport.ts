@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { isBcosError, textOfFile } from '@bcos-ts/common'
 import {
@@ -79,6 +79,9 @@ function tokenFor(url: string, error: unknown): string | undefined {
 /** The server names the file, so the token is sent only to the node to which this port belongs. */
 function isOfNodeAt(file: string, port: number): boolean {
   if (basename(file) !== TOKEN_FILE) return false
+  // A token in the data folder has no config.ini beside it.
+  const note = join(dirname(file), 'management.port')
+  if (existsSync(note)) return Number(readFileSync(note, 'utf8')) === port
   const config = textOfFile(readFileSync(join(dirname(file), 'config.ini')))
   const [, configured = PORT_DEFAULT] = /^\s*jsonrpc_listen_port\s*=\s*(\d+)/m.exec(config) ?? []
   return Number(configured) === port

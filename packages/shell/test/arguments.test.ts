@@ -1,5 +1,5 @@
+import { editDistance } from '@bcos-ts/common/internal'
 import { describe, expect, it } from 'vitest'
-import { editDistance } from '../src/edit-distance.ts'
 import { parseEndpointText } from '../src/endpoint.ts'
 import { visible } from '../src/visible.ts'
 import { wholeNumber } from '../src/whole-number.ts'

@@ -22,7 +22,9 @@ export function addWhyStuck({ program, terminal }: CommandContext): void {
         throw new UsageError('--group', 'use the number of a group, such as 1')
       }
       const folder = nodeFolderOf(given)
-      const running = await viewRunningNode(readNodeFiles(join(folder, 'config.ini')))
+      const running = await viewRunningNode(readNodeFiles(join(folder, 'config.ini')), {
+        mustAnswerInMs: 10_000,
+      })
       if (running === undefined) {
         throw new ProbeFailedError(`no node answers at the JSON-RPC port of ${folder}; start it`)
       }

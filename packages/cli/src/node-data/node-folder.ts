@@ -21,6 +21,10 @@ export async function openNode(folder: string): Promise<NodeFolder> {
 export const openNodeFiles = (folder: string): NodeFolder['files'] =>
   readNodeFiles(configOf(folder))
 
+/** The process of a node; `undefined` when it is stopped. Throws `CLI_PROBE_FAILED` for one that does not answer. */
+export const runningNodeOf = (files: NodeFolder['files']): ReturnType<typeof viewRunningNode> =>
+  viewRunningNode(files, { mustAnswerInMs: 30_000 })
+
 function configOf(folder: string): string {
   const file = join(nodeFolderOf(folder), 'config.ini')
   if (existsSync(file)) return file
@@ -44,7 +48,7 @@ export function groupsFor(
  */
 export async function assertNotServed(node: NodeFolder, group: StoredGroup): Promise<void> {
   const { groupId } = group.genesis
-  const running = group.storage.remote === undefined ? undefined : await viewRunningNode(node.files)
+  const running = group.storage.remote === undefined ? undefined : await runningNodeOf(node.files)
   if ((await running?.ask('getBlockNumber', [groupId]))?.result === undefined) return
   throw new ProbeFailedError(`group ${groupId} is running; stop the node first`)
 }

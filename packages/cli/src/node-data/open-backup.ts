@@ -1,20 +1,20 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { backupStream, downloadBackup, readData } from '@bcos-ts/chain-data'
 import { toHex } from '@bcos-ts/common'
-import { textOf, viewRunningNode } from '@bcos-ts/doctor'
+import { textOf } from '@bcos-ts/doctor'
 import { openBlockStore } from '@bcos-ts/ledger'
 import { archiveOf, type NodeFolder } from '@bcos-ts/node'
 import { urlOfNode } from '@bcos-ts/provision/organisation'
 import { ProbeFailedError } from '@bcos-ts/shell'
-import { localTokenOf } from '@bcos-ts/shell/internal'
+import { localTokenOf, tokenFileOf } from '@bcos-ts/shell/internal'
 import { archivedStorage } from '@bcos-ts/storage-crud/archive'
+import { runningNodeOf } from './node-folder.ts'
 
 const NO_SUCH_BLOCK = -40_004
 
 /** The process that alone can read the data of a group. A database server is read directly. */
 async function holderOf(node: NodeFolder, groupId: number) {
-  return node.group(groupId).storage.remote === undefined ? viewRunningNode(node.files) : undefined
+  return node.group(groupId).storage.remote === undefined ? runningNodeOf(node.files) : undefined
 }
 
 /** A backup of a group of a node: from the process, if it holds the data, and otherwise from its storage. */
@@ -32,7 +32,7 @@ async function download(
   groupId: number,
   since: number,
 ): Promise<AsyncIterable<Uint8Array>> {
-  const tokenFile = join(files.folder, 'management.token')
+  const tokenFile = tokenFileOf(files.folder, 'management.token')
   const { management, disableDynamicGroup } = files.config.rpc
   const local =
     management === 'token' && !disableDynamicGroup ? undefined : localTokenOf(files.folder)()

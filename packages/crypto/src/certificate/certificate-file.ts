@@ -3,7 +3,7 @@
  * (RFC 2315 §9.1, GM/T 0010-2012). Their names say nothing about the form.
  * @module
  */
-import { equalBytes, isBcosError, textOfFile } from '@bcos-ts/common'
+import { equalBytes, isBcosError, textOfFile, utf8 } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import { OID } from '../der/oid.ts'
 import { decodePem, encodePem, fromBase64 } from '../der/pem.ts'
@@ -39,7 +39,7 @@ export function pemOfFile(bytes: Uint8Array): string {
     const der = derOf(bytes)
     const label = der && keyLabelOf(der)
     if (der !== undefined && label !== undefined) return encodePem(label, der)
-    if (text.includes('PRIVATE KEY-----')) return withRightLabel(text)
+    if (text.includes('PRIVATE KEY-----')) return tidied(withRightLabel(text))
     return certificatesToPem(...certificatesOfFile(bytes))
   } catch (error) {
     if (!isBcosError(error)) throw error
@@ -131,6 +131,16 @@ function keyLabelOf(der: Uint8Array): string | undefined {
   const { tag } = body.element()
   if (tag === TAG.sequence) return 'PRIVATE KEY'
   return tag === TAG.integer ? 'RSA PRIVATE KEY' : 'EC PRIVATE KEY'
+}
+
+/** OpenSSL reads no indented block, and takes the first certificate beside a key for that of the key. */
+function tidied(text: string): string {
+  const blocks = decodePem(text)
+  if (blocks.some(({ headers }) => headers.size > 0)) return text
+  const others = blocks.filter(({ label }) => !CERTIFICATE_LABEL.test(label))
+  const rest = others.map(({ label, der }) => encodePem(label, der)).join('')
+  if (others.length === blocks.length) return rest
+  return certificatesToPem(...certificatesOfFile(utf8(text))) + rest
 }
 
 /** OpenSSL goes by the label, and the Go SDK writes SEC 1 under that of PKCS#8. */

@@ -4,6 +4,7 @@ import {
   type AccessRules,
   GROUPS_FORM,
   isAddressRange,
+  isSafeKeyUrl,
   METHODS_FORM,
   parseGroups,
   parseMethods,
@@ -24,9 +25,25 @@ export interface AccessConfig {
 
 const RATE_DEFAULT = 100
 const RATE = { min: 0, max: 1_000_000_000 }
-const JWT_KEYS = ['issuer', 'audience', 'keys', 'methods', 'groups', 'rate'].map(
-  (key) => `jwt_${key}`,
-)
+const JWT_KEYS = [
+  'issuer',
+  'audience',
+  'keys',
+  'keys_ca',
+  'methods',
+  'methods_claim',
+  'methods_prefix',
+  'groups',
+  'rate',
+].map((key) => `jwt_${key}`)
+
+/** The keys of `[rpc]` that give rights to clients. */
+export const RULE_KEYS: readonly string[] = [
+  'anonymous_methods',
+  'anonymous_groups',
+  'anonymous_rate',
+  ...JWT_KEYS,
+]
 
 export function readAccessConfig(ini: IniFile): AccessConfig {
   const access = readRules(ini)
@@ -84,24 +101,48 @@ function readTls(ini: IniFile): AccessConfig['tls'] {
 
 /** Half of the rules would leave the port open, so they are refused. */
 function readRules(ini: IniFile): AccessRules | undefined {
-  const keys = ['anonymous_methods', 'anonymous_groups', 'anonymous_rate', ...JWT_KEYS]
-  if (!hasAny(ini, keys)) return undefined
+  if (!hasAny(ini, RULE_KEYS)) return undefined
   const anonymous = readRights(ini, 'rpc.anonymous')
-  if (!hasAny(ini, JWT_KEYS)) return { anonymous }
-  const issuer = ini.required('rpc.jwt_issuer', 'the claim iss of the tokens').value
-  const audience = ini.required('rpc.jwt_audience', 'the claim aud of the tokens').value
-  return {
-    anonymous,
-    jwt: { issuer, audience, keys: readKeys(ini), ...readRights(ini, 'rpc.jwt') },
+  return hasAny(ini, JWT_KEYS) ? { anonymous, jwt: readJwt(ini) } : { anonymous }
+}
+
+function readJwt(ini: IniFile): AccessRules['jwt'] {
+  const text = (key: string, expected: string): string => {
+    const entry = ini.required(`rpc.${key}`, expected)
+    const value = bareValueOf(entry)
+    if (value === '') throw ini.invalid(entry, expected)
+    return value
   }
+  const has = (key: string): boolean => hasAny(ini, [key])
+  return {
+    issuer: text('jwt_issuer', 'the claim iss of the tokens'),
+    audience: text('jwt_audience', 'the claim aud of the tokens'),
+    keys: readKeys(ini),
+    ...(has('jwt_keys_ca') && {
+      keysCa: pathOf(ini, ini.required('rpc.jwt_keys_ca', 'the file of a root certificate')),
+    }),
+    ...readRights(ini, 'rpc.jwt'),
+    ...((has('jwt_methods_claim') || has('jwt_methods_prefix')) && {
+      methodsClaim: text('jwt_methods_claim', 'the name of a claim, such as roles or scope'),
+    }),
+    ...(has('jwt_methods_prefix') && {
+      methodsPrefix: text('jwt_methods_prefix', 'the beginning of roles, such as bcos:'),
+    }),
+  }
+}
+
+/** A value may have quotes and a comment, as a path may. */
+function bareValueOf({ value }: IniEntry): string {
+  const quoted = /^["'“‘](.*?)["'”’]\s*(?:[;#；].*)?$/.exec(value)
+  return quoted?.[1] ?? value.replace(/\s+[;#；].*/, '')
 }
 
 function readKeys(ini: IniFile): string {
   const expected = 'the file of a JSON Web Key Set, or its address with https://'
   const entry = ini.required('rpc.jwt_keys', expected)
-  if (!entry.value.includes('://')) return pathOf(ini, entry)
-  const isSafe = /^(?:https:\/\/|http:\/\/(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?\/)/i
-  if (isSafe.test(entry.value) && URL.canParse(entry.value)) return entry.value
+  const value = bareValueOf(entry)
+  if (!value.includes('://')) return pathOf(ini, entry)
+  if (isSafeKeyUrl(value)) return value
   throw ini.invalid(entry, expected)
 }
 

@@ -3,6 +3,7 @@ import { DEFAULT_RULES, type NodeId, type VersionRules } from '@bcos-ts/protocol
 import { type IniFile, parseIni } from '@bcos-ts/protocol/ini'
 import type { Hazard } from '@bcos-ts/protocol/ports'
 import { sdkKeyOfModulus } from '@bcos-ts/rpc/channel'
+import { refuseMisplacedKeys } from './misplaced-keys.ts'
 import { type FlowConfig, readFlow } from './node-config.ts'
 import { readShares, type SharesConfig } from './shares-config.ts'
 import { readStorage, type StorageConfig } from './storage-config.ts'
@@ -169,6 +170,7 @@ export function parseGroupConfig(
   cores?: number,
 ): GroupConfig {
   const ini = parseIni(text, file)
+  refuseMisplacedKeys(ini, 'group')
   if (rules.needsTwoMembers === true) refuseReconfirming(ini)
   const storage = readStorage(ini)
   const config: Omit<GroupConfig, 'warnings'> = {

@@ -6,6 +6,7 @@ import { type IniEntry, type IniFile, parseIni } from '@bcos-ts/protocol/ini'
 import type { KeptFiles } from '@bcos-ts/telemetry'
 import { LaterReleaseError } from '../errors.ts'
 import { type AccessConfig, originWarnings, readAccessConfig } from './access-config.ts'
+import { refuseMisplacedKeys } from './misplaced-keys.ts'
 import { configWarnings, type NoEffect } from './warnings.ts'
 
 export interface Endpoint {
@@ -133,6 +134,7 @@ const NO_EFFECT: readonly NoEffect[] = [
 export function parseNodeConfig(text: string, file: string, hasGuomiKey?: boolean): NodeConfig {
   const ini = parseIni(text, file)
   refuseLaterRelease(ini)
+  refuseMisplacedKeys(ini, 'node')
   const rules = versionRules(
     ini.required('compatibility.supported_version', 'a version such as 2.9.0').value,
   )

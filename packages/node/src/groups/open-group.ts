@@ -38,7 +38,7 @@ import type {
   TableStorage,
   TxPool,
 } from '@bcos-ts/protocol/ports'
-import { DocumentFolder } from '@bcos-ts/storage-crud/internal/documents'
+import { assertDocumentKey, DocumentFolder } from '@bcos-ts/storage-crud/internal/documents'
 import { recordBlocks, TransactionTimes } from '@bcos-ts/telemetry'
 import { laneClocks, openCalls } from '@bcos-ts/workers'
 import { stateHashOf } from '../chain-crypto.ts'
@@ -272,12 +272,14 @@ function createDocuments(
   { init, components, store }: Base,
   others: Pick<Group, 'pool' | 'sync'>,
 ): GroupDocuments {
+  const place = documentPlaceOf(init, components)
+  if (init.genesis.privateExtensions?.includes('documents') === true) assertDocumentKey(place)
   return new GroupDocuments({
     ...components,
     ...others,
     groupId: init.genesis.groupId,
     chain: store,
-    store: new DocumentFolder(documentPlaceOf(init, components)),
+    store: new DocumentFolder(place),
     logger: components.logger.child('DOCUMENTS'),
   })
 }

@@ -5,7 +5,6 @@
  */
 import { createDataEncryption, requestDataKey } from '@bcos-ts/chain-data'
 import {
-  createMetrics,
   every,
   type Logger,
   messageOf,
@@ -18,7 +17,7 @@ import { createNodeSuites, enginesInUse } from '@bcos-ts/crypto/node'
 import { JsonRpc } from '@bcos-ts/rpc'
 import { HttpServer, type HttpServerInit } from '@bcos-ts/rpc/http'
 import { healthProbes } from '@bcos-ts/telemetry/internal'
-import { scrapeMetrics } from '@bcos-ts/telemetry/prometheus'
+import { PrometheusMetrics, scrapeMetrics } from '@bcos-ts/telemetry/prometheus'
 import { serviceOfGroups } from '@bcos-ts/workers'
 import { contractsOfParts } from '../chain-crypto.ts'
 import { versionOf } from '../create-node.ts'
@@ -79,15 +78,16 @@ export async function startQueryServer(init: QueryServerInit): Promise<QueryServ
     ethereum: config.rpc.ethereum,
   })
   const dataKey = config.rpc.tls && config.encryption && (await requestDataKey(config.encryption))
+  const metrics = new PrometheusMetrics()
   const http = new HttpServer(
     {
       host,
       port,
       ...portAccess({ folder, config }, dataKey && createDataEncryption(suite, dataKey)),
-      scrape: () => scrapeMetrics(node, createMetrics()),
+      scrape: () => scrapeMetrics(node, metrics),
       probes: probesOf(groups),
     },
-    { rpc, logger },
+    { rpc, logger, metrics },
   )
   await startAll([...groups, http])
   const stopRefreshing = groups.map((group) => follow(group, logger))

@@ -3,8 +3,9 @@
  * @module
  */
 import { existsSync } from 'node:fs'
-import { copyFile, readdir, rename, writeFile } from 'node:fs/promises'
-import { basename, dirname, join } from 'node:path'
+import { copyFile, readdir } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { replaceFile } from '@bcos-ts/chain-data'
 import { isHex } from '@bcos-ts/common'
 import {
   type Certificate,
@@ -183,11 +184,9 @@ function roleOf({ subject }: Certificate, file: string): LeafRole {
 }
 
 async function replace(file: string, text: string): Promise<void> {
-  const fresh = join(dirname(file), `.${basename(file)}.new`)
   try {
-    await writeFile(fresh, text, { mode: 0o644 })
     await copyFile(file, `${file}.old`)
-    await rename(fresh, file)
+    replaceFile(file, text)
   } catch (error) {
     throw new UnwritableFileError(file, systemReasonOf(error), error)
   }

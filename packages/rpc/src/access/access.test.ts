@@ -312,19 +312,22 @@ describe('a JWT', () => {
     ]) {
       expect(await status('/', { method: 'POST', headers })).toBe(401)
     }
+    expect(await status('/', { method: 'POST', headers: bearer('a'.repeat(21_000)) })).toBe(431)
     const { end } = await dial('/', wide)
     clock.ms += 10_000
     expect([await end, await ask(wide)]).toEqual(['1008 the token has expired', [REFUSED]])
   })
 
   it('waits for an issuer that is away', async () => {
-    const answers = [500, 200]
+    let code = 500
     const keys = await serveHttp({ host: '127.0.0.1', port: 0 }, (exchange) =>
-      sendJson(exchange, answers.shift() ?? 404, keySet),
+      sendJson(exchange, code, keySet),
     )
     onTestFinished(() => keys.stop())
-    const { ask, status } = await serve(rulesWith(`http://127.0.0.1:${keys.port}/`))
+    const { ask, status, clock } = await serve(rulesWith(`http://127.0.0.1:${keys.port}/`))
     expect(await status('/', { method: 'POST', headers: await signed() })).toBe(503)
+    code = 200
+    clock.ms += 5000
     for (const sub of ['li', 'wang']) expect(await ask(await signed({ sub }))).toEqual([OK])
   })
 })

@@ -1,5 +1,12 @@
 import type { IncomingMessage } from 'node:http'
-import { type Clock, type Logger, messageOf } from '@bcos-ts/common'
+import {
+  type Clock,
+  type Logger,
+  messageOf,
+  type Metrics,
+  noMetrics,
+  systemTimers,
+} from '@bcos-ts/common'
 import { createThrottle } from '@bcos-ts/common/internal'
 import { shareOf, TrustedProxies } from '@bcos-ts/secure-link/internal'
 import {
@@ -28,7 +35,7 @@ export interface GateInit {
   readonly access?: (AccessRules & { readonly folder: string }) | undefined
   /** The folder of the node. Without `access`, its tokens matter only for documents. */
   readonly tokenFolder?: string | undefined
-  /** Addresses or ranges of the proxies whose `X-Forwarded-For` is believed. @default none */
+  /** Addresses or ranges of the proxies whose `X-Forwarded-For` or `Forwarded` is believed. @default none */
   readonly trustedProxies?: readonly string[] | undefined
   /** The token of the node's own commands. `access` does not limit it, but `management` does. */
   readonly localToken?: string | undefined
@@ -63,7 +70,7 @@ export class Gate {
   readonly #checks: Rates
   readonly #isWarningDue = createThrottle(WARNING_MS)
 
-  constructor(init: GateInit, clock: Clock, log: Logger) {
+  constructor(init: GateInit, clock: Clock, log: Logger, metrics: Metrics = noMetrics) {
     const { access } = init
     this.proxies = new TrustedProxies(init.trustedProxies)
     this.#init = init
@@ -71,14 +78,24 @@ export class Gate {
     this.#log = log
     const folder = access?.folder ?? init.tokenFolder
     this.#tokens = folder === undefined ? undefined : new TokenFolder(folder)
-    this.#issuer = access?.jwt && new JwtIssuer(access.jwt, clock)
+    this.#issuer =
+      access?.jwt && new JwtIssuer(access.jwt, { clock, timers: systemTimers, log, metrics })
     this.#rates = { requests: new Rates(clock), bytes: new Rates(clock) }
     this.#checks = new Rates(clock)
   }
 
   /** Throws `RPC_ACCESS_FILE`. */
   async start(): Promise<void> {
-    await this.#issuer?.loadKeys()
+    await this.#issuer?.start()
+  }
+
+  /** Asks the issuer of JWT for its keys when that is due. */
+  refresh(): void {
+    this.#issuer?.keys.refresh()
+  }
+
+  stop(): void {
+    this.#issuer?.keys.stop()
   }
 
   /** A wrong token is refused, and never taken for none. A health check needs no token. Never rejects. */
@@ -169,12 +186,7 @@ export class Gate {
     const known = this.#issuer.recall(token)
     if (known !== undefined) return known
     if (!this.#checks.take(client, JWT_CHECKS)) return new Refusal(429, TOO_MUCH)
-    try {
-      return await this.#issuer.check(token)
-    } catch (error) {
-      this.#warn(error)
-      return new Refusal(503, 'the node cannot get the keys of the issuer; try again later')
-    }
+    return this.#issuer.check(token)
   }
 
   #warn(error: unknown): void {

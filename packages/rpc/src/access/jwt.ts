@@ -1,17 +1,14 @@
-import { readFileSync } from 'node:fs'
-import { type Clock, LruMap, messageOf, recordOf, textOfFile } from '@bcos-ts/common'
-import type { JWTPayload, JWTVerifyGetKey } from 'jose'
-import { AccessFileError } from '../errors.ts'
+import { LruMap, messageOf, recordOf } from '@bcos-ts/common'
+import type { JWK, JWTPayload } from 'jose'
 import type { Holder } from './grant.ts'
+import { IssuerKeys, type IssuerParts } from './issuer-keys.ts'
+import { type JwtRights, rightsOfClaims } from './jwt-rights.ts'
+import type { KeySource } from './key-source.ts'
 import { EXPIRED, Refusal } from './refusal.ts'
-import { parseGroups, parseMethods, type Rights } from './rights.ts'
 
 /** An outside issuer of tokens, and the most that they allow. */
-export interface JwtSettings extends Rights {
-  readonly issuer: string
+export interface JwtSettings extends JwtRights, KeySource {
   readonly audience: string
-  /** URL or file of its public keys, a JSON Web Key Set. */
-  readonly keys: string
 }
 
 /** How long a signature is not checked again. */
@@ -19,89 +16,100 @@ const CHECKED_MS = 60_000
 const CHECKED_MAX = 2000
 /** The issuer's clock may be ahead by this much. */
 const EARLY_SECONDS = 30
-/** Errors of the library that the token has caused, and not the keys. */
-const OF_THE_TOKEN = /^ERR_(?:JWT_|JWS_|JOSE_(?:ALG|NOT)_|JWKS_(?:NO|MULTIPLE)_MATCHING)/
+/** Errors of the library after which another key may still fit. */
+const OF_THE_KEY = /^ERR_(?:JWS_SIGNATURE_VERIFICATION_FAILED|JWKS_)/
 
 /** Checks JSON Web Tokens. */
 export class JwtIssuer {
+  readonly keys: IssuerKeys
   readonly #settings: JwtSettings
-  readonly #clock: Clock
+  readonly #parts: IssuerParts
   readonly #checked = new LruMap<string, { holder: Holder; atMs: number }>(CHECKED_MAX)
-  #keys: { readonly source: string; readonly find: JWTVerifyGetKey } | undefined
 
-  constructor(settings: JwtSettings, clock: Clock) {
+  constructor(settings: JwtSettings, parts: IssuerParts) {
+    this.keys = new IssuerKeys(settings, parts)
     this.#settings = settings
-    this.#clock = clock
+    this.#parts = parts
+  }
+
+  /** Throws `RPC_ACCESS_FILE`. */
+  async start(): Promise<void> {
+    await this.keys.start()
+    if (this.#settings.methodsClaim !== undefined) return
+    this.#parts.log.warn(
+      'Every JWT for this audience has all rights of rpc.jwt_methods: name the claim with its roles in rpc.jwt_methods_claim',
+    )
   }
 
   /** The holder of a token that was checked a moment ago. */
   recall(token: string): Holder | undefined {
     const known = this.#checked.get(token)
-    const isFresh = known !== undefined && Math.abs(this.#clock.nowMs() - known.atMs) < CHECKED_MS
-    return isFresh ? known.holder : undefined
+    if (known === undefined) return undefined
+    return Math.abs(this.#parts.clock.nowMs() - known.atMs) < CHECKED_MS ? known.holder : undefined
   }
 
-  /** Throws when the keys of the issuer cannot be had. */
+  /** Waits for the issuer only when none of the known keys has signed the token. */
   async check(token: string): Promise<Holder | Refusal> {
-    const { jwtVerify } = await import('jose')
+    const found =
+      (await this.#verify(token, await this.keys.current())) ??
+      (await this.#verify(token, (await this.keys.renewed()) ?? []))
+    if (found === undefined) {
+      return this.keys.isFailing
+        ? new Refusal(503, 'the node cannot get the keys of the issuer; try again later')
+        : new Refusal(401, 'the JWT is refused: no key of the issuer has signed it')
+    }
+    if (found instanceof Refusal) return found
+    const holder = this.#holderOf(found)
+    if (holder instanceof Refusal) return holder
+    this.#checked.set(token, { holder, atMs: this.#parts.clock.nowMs() })
+    return holder
+  }
+
+  /** Tries each key that the header does not exclude. `undefined` when none has signed the token. */
+  async #verify(token: string, keys: readonly JWK[]): Promise<JWTPayload | Refusal | undefined> {
+    const { createLocalJWKSet, decodeProtectedHeader, jwtVerify } = await import('jose')
     const { issuer, audience } = this.#settings
-    const atMs = this.#clock.nowMs()
-    try {
-      // A key set gives no keys for `none` and for shared secrets.
-      const { payload } = await jwtVerify(token, await this.loadKeys(), {
-        issuer,
-        audience,
-        requiredClaims: ['exp', 'sub'],
-        currentDate: new Date(atMs),
-        clockTolerance: EARLY_SECONDS,
-      })
-      const holder = this.#holderOf(payload)
-      if (!(holder instanceof Refusal)) this.#checked.set(token, { holder, atMs })
-      return holder
-    } catch (error) {
-      if (!OF_THE_TOKEN.test(String(recordOf(error)['code']))) throw error
-      return new Refusal(401, `the JWT is refused: ${messageOf(error)}`)
+    const terms = {
+      issuer,
+      audience,
+      requiredClaims: ['exp', 'sub'],
+      currentDate: new Date(this.#parts.clock.nowMs()),
+      clockTolerance: EARLY_SECONDS,
     }
-  }
-
-  /** Reads a file again; a URL is asked when a token needs it. Throws `RPC_ACCESS_FILE`. */
-  async loadKeys(): Promise<JWTVerifyGetKey> {
-    const { createLocalJWKSet, createRemoteJWKSet } = await import('jose')
-    const { keys } = this.#settings
-    const isUrl = /^https?:\/\//i.test(keys)
     try {
-      const source = isUrl ? keys : textOfFile(readFileSync(keys))
-      if (this.#keys?.source !== source) {
-        const find = isUrl
-          ? createRemoteJWKSet(new URL(keys))
-          : createLocalJWKSet(JSON.parse(source))
-        this.#keys = { source, find }
+      const { kid, alg = 'none' } = decodeProtectedHeader(token)
+      if (/^(?:none|HS\d+)$/.test(alg)) throw new Error(`the algorithm ${alg} has no public key`)
+      for (const key of keys) {
+        if (kid !== undefined && key.kid !== undefined && key.kid !== kid) continue
+        const find = createLocalJWKSet({ keys: [key] })
+        const verified = await jwtVerify(token, () => find({ alg }), terms).catch(passOverKey)
+        if (verified !== undefined) return verified.payload
       }
-      return this.#keys.find
+      return undefined
     } catch (error) {
-      const reason = `rpc.jwt_keys needs a JSON Web Key Set, {"keys":[…]} (${messageOf(error)})`
-      throw new AccessFileError(keys, reason, error)
+      // Claims are compared after the signature, so strangers do not learn these values.
+      const { claim } = recordOf(error)
+      const expected = claim === 'iss' ? issuer : claim === 'aud' ? audience : undefined
+      const hint = expected === undefined ? '' : `; the node expects ${expected}`
+      return new Refusal(401, `the JWT is refused: ${messageOf(error)}${hint}`)
     }
   }
 
-  /** Claims can only take rights away. */
-  #holderOf({ sub, exp = 0, bcos_methods: named, bcos_groups: ids }: JWTPayload): Holder | Refusal {
-    const most = this.#settings
-    const methods = parseMethods(textOfClaim(named))
-    const claimed = parseGroups(textOfClaim(ids))
-    if (methods === undefined || claimed === undefined || typeof sub !== 'string') {
-      return new Refusal(401, 'the JWT has an invalid sub, bcos_methods or bcos_groups')
-    }
+  #holderOf(claims: JWTPayload): Holder | Refusal {
+    const { sub, exp = 0 } = claims
+    if (typeof sub !== 'string') return new Refusal(401, 'the JWT has an invalid sub')
+    const rights = rightsOfClaims(claims, this.#settings)
+    if (rights instanceof Refusal) return rights
     return {
+      ...rights,
       client: `jwt:${sub}`,
-      methods,
-      methodsMax: most.methods,
-      groups: claimed.groups?.filter((id) => most.groups?.includes(id) ?? true) ?? most.groups,
-      rate: most.rate,
-      ended: () => (this.#clock.nowMs() < exp * 1000 ? undefined : EXPIRED),
+      methodsMax: this.#settings.methods,
+      ended: () => (this.#parts.clock.nowMs() < exp * 1000 ? undefined : EXPIRED),
     }
   }
 }
 
-/** Issuers write lists as arrays or as text. */
-const textOfClaim = (claim: unknown = 'all'): string => [claim].flat().join(',')
+function passOverKey(error: unknown): undefined {
+  if (OF_THE_KEY.test(String(recordOf(error)['code']))) return undefined
+  throw error
+}

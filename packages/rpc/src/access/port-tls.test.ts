@@ -4,12 +4,12 @@ import { once } from 'node:events'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { connect as connectTls } from 'node:tls'
-import { silentLogger as logger } from '@bcos-ts/common'
+import { silentLogger as logger, systemClock } from '@bcos-ts/common'
 import { expect, it, onTestFinished } from 'vitest'
 import { rpcOf } from '../../test/rpc.ts'
 import { TestService } from '../../test/service.ts'
 import { HttpServer } from '../http.ts'
-import { checkTlsPair, PortTls } from './port-tls.ts'
+import { PortTls } from './port-tls.ts'
 
 const host = '127.0.0.1'
 const CERTIFY = `req -x509 -nodes -subj /CN=node -addext subjectAltName=IP:${host} -newkey ec -pkeyopt ec_paramgen_curve:P-256 -keyout -`
@@ -17,10 +17,6 @@ const certify = () =>
   execFileSync('openssl', CERTIFY.split(' '), { encoding: 'utf8', stdio: 'pipe' })
 const pem = certify()
 const tls = () => ({ key: pem, cert: pem })
-
-it('refuses the key of another certificate', () => {
-  expect(() => checkTlsPair({ key: certify(), cert: pem })).toThrow('not that of the certificate')
-})
 
 it('answers a long request with an offer of HTTP/2, and stops during handshakes', async () => {
   const server = new HttpServer({ host, port: 0, tls }, { rpc: rpcOf(new TestService()), logger })
@@ -43,7 +39,7 @@ it('answers a long request with an offer of HTTP/2, and stops during handshakes'
 })
 
 it('refuses plain HTTP of other machines, and ends a handshake that stalls', async () => {
-  const port = new PortTls(tls, logger)
+  const port = new PortTls(tls, logger, systemClock)
   const limitsMs = [60_000, 50]
   const server = createServer((socket) => {
     Object.defineProperty(socket, 'remoteAddress', { value: '192.0.2.1' })

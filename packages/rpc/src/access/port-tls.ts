@@ -1,39 +1,12 @@
-import { createPrivateKey, X509Certificate } from 'node:crypto'
 import type { Socket } from 'node:net'
-import { createSecureContext, createServer, type Server } from 'node:tls'
-import { type Logger, messageOf } from '@bcos-ts/common'
+import { createServer, type Server } from 'node:tls'
+import { type Clock, type Logger, messageOf } from '@bcos-ts/common'
 import { isLoopback } from '@bcos-ts/secure-link/internal'
-import { AccessFileError } from '../errors.ts'
-
-/** The key of a server, and its certificate followed by intermediate ones, in PEM. */
-export interface TlsPair {
-  readonly key: string
-  readonly cert: string
-}
+import { checkTlsPair, flawOfSuccessor, type TlsPair } from './tls-chain.ts'
 
 const HANDSHAKE_RECORD = 22
 const ADVICE = 'This port needs TLS: use https:// or wss://'
 const ONLY_TLS = `HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Length: ${ADVICE.length}\r\n\r\n${ADVICE}`
-const CURVES: ReadonlySet<unknown> = new Set(['prime256v1', 'secp384r1', 'secp521r1'])
-
-/** Returns when the certificate expires, ms. Throws `RPC_ACCESS_FILE` for a pair that no client could use. */
-export function checkTlsPair(pair: TlsPair): number {
-  try {
-    const [certificate, key] = [new X509Certificate(pair.cert), createPrivateKey(pair.key)]
-    if (!certificate.checkPrivateKey(key)) throw new Error('the key is not that of the certificate')
-    if (
-      (key.asymmetricKeyType ?? 'ec') === 'ec' &&
-      !CURVES.has(key.asymmetricKeyDetails?.namedCurve)
-    ) {
-      throw new Error('browsers accept keys of RSA, P-256 or P-384, and not those of a chain')
-    }
-    createSecureContext(pair)
-    return Date.parse(certificate.validTo)
-  } catch (error) {
-    const reason = pair.key.includes('ENCRYPTED') ? 'the key has a password' : messageOf(error)
-    throw new AccessFileError('rpc.tls_cert and rpc.tls_key', reason, error)
-  }
-}
 
 /**
  * TLS of the JSON-RPC port. Clients on the same machine may also speak plain HTTP, because a public certificate does not
@@ -42,21 +15,28 @@ export function checkTlsPair(pair: TlsPair): number {
 export class PortTls {
   readonly #read: () => TlsPair
   readonly #log: Logger
+  readonly #clock: Clock
   readonly #server: Server
   readonly #handshakes = new Map<string, (socket: Socket) => void>()
   #pair: TlsPair
   #problem: string | undefined
 
-  /** Throws `RPC_ACCESS_FILE`, and what `read` throws. */
-  constructor(read: () => TlsPair, log: Logger) {
+  /** Throws `RPC_ACCESS_FILE`, and what `read` throws. A certificate that clients refuse is only logged. */
+  constructor(read: () => TlsPair, log: Logger, clock: Clock) {
     this.#read = read
     this.#log = log
+    this.#clock = clock
     this.#pair = read()
-    checkTlsPair(this.#pair)
+    this.#warnOf(checkTlsPair(this.#pair, clock.nowMs()).flaw)
     this.#server = createServer({ ...this.#pair, ALPNProtocols: ['http/1.1'] }, (socket) =>
       this.#handshakes.get(endsOf(socket))?.(socket),
     )
     this.#server.on('tlsClientError', (_error, socket) => socket.destroy())
+  }
+
+  /** The certificates in use, in PEM. */
+  get certificates(): string {
+    return this.#pair.cert
   }
 
   /** Calls `onReady` with the stream that carries HTTP, or closes the socket. */
@@ -88,21 +68,33 @@ export class PortTls {
     })
   }
 
-  /** Uses a changed pair for new connections. Half of a renewal changes nothing. */
+  /** Uses a changed pair for new connections. A working one stays until clients can use the new one. */
   renew(): void {
     try {
       const pair = this.#read()
       if (pair.key === this.#pair.key && pair.cert === this.#pair.cert) return
-      const expires = new Date(checkTlsPair(pair)).toISOString()
+      const next = checkTlsPair(pair, this.#clock.nowMs())
+      const used = checkTlsPair(this.#pair, this.#clock.nowMs())
+      const flaw = next.flaw ?? (used.flaw === undefined ? flawOfSuccessor(next, used) : undefined)
+      if (flaw !== undefined && used.endMs > this.#clock.nowMs()) {
+        throw new Error(`clients would refuse the new one: ${flaw}. A restart uses it anyway`)
+      }
+      const expires = new Date(next.endMs).toISOString()
       this.#server.setSecureContext(pair)
       this.#pair = pair
       this.#problem = undefined
       this.#log.info('The certificate of JSON-RPC is renewed', { expires })
+      this.#warnOf(next.flaw)
     } catch (error) {
       const reason = messageOf(error)
       if (reason !== this.#problem) this.#log.warn('JSON-RPC keeps its certificate', { reason })
       this.#problem = reason
     }
+  }
+
+  #warnOf(reason: string | undefined): void {
+    if (reason === undefined) return
+    this.#log.warn('Clients will refuse the certificate of JSON-RPC', { reason })
   }
 }
 

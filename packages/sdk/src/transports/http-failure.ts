@@ -5,7 +5,7 @@
 
 /** The node's own reasons. Pages of gateways are not shown, because they can repeat the request with its token. */
 const OF_A_NODE =
-  /(?:(?<="message":")(?:Unauthorized|Over QPS limit): (?:[^"\\]|\\"){1,200}|^This port needs TLS)/
+  /(?:(?<="message":")(?:Unauthorized|Forbidden|Over QPS limit): (?:[^"\\]|\\"){1,200}|^This port needs TLS)/
 
 export function statusText(status: number, body: string): string {
   const [reason] = OF_A_NODE.exec(body) ?? []
@@ -15,6 +15,7 @@ export function statusText(status: number, body: string): string {
 export function statusAdvice(status: number): string {
   if ([401, 403, 407].includes(status))
     return 'check the token, or name and password in the address'
+  if (status === 431) return 'the token or another header is too long'
   if (status === 429) return 'send fewer requests'
   return status >= 500 ? 'is the node running?' : 'is this the JSON-RPC address of a node?'
 }
@@ -24,6 +25,6 @@ export function tlsAdvice(code: unknown): string | undefined {
   if (/^(?:CERT_|ERR_TLS_CERT_)/.test(String(code)))
     return 'check the names and dates of its certificate'
   return /SELF_SIGNED|^UNABLE_TO_(?:VERIFY|GET_ISSUER)/.test(String(code))
-    ? 'give the certificate of its authority: --ca-file, or the option ca'
+    ? 'give the root certificate of its authority, and the intermediate ones that it does not send: --ca-file, or the option ca'
     : undefined
 }

@@ -98,7 +98,8 @@ class FiledBlocks implements BlockFileStore {
       const damage = await this.#folder.damageOf(valid, signal)
       if (signal.aborted) return
       if (damage === undefined) continue
-      const { message, code } = new DamagedDatabaseError(path, damage)
+      const { message, code } =
+        typeof damage === 'string' ? new DamagedDatabaseError(path, damage) : damage
       logger.error(message, { code })
     }
   }

@@ -11,7 +11,8 @@ import { crc32 } from 'node:zlib'
 import { messageOf } from '@bcos-ts/common'
 import { syncFolderAsync } from '@bcos-ts/common/internal/files'
 import { SystemTableName } from '@bcos-ts/protocol'
-import { CorruptStorageError, StorageOpenError } from '../errors.ts'
+import { CorruptStorageError, type StorageOpenError } from '../errors.ts'
+import { systemFailureOf } from '../level-files/system-failure.ts'
 
 export const BLOCK_FILE: RegExp = /^\d+\.blocks$/
 
@@ -29,9 +30,6 @@ export interface Extent {
 
 const nameOf = (file: number): string => `${String(file).padStart(6, '0')}.blocks`
 
-const isOutOfFiles = (error: unknown): boolean =>
-  error instanceof Error && 'code' in error && (error.code === 'EMFILE' || error.code === 'ENFILE')
-
 export class BlockFolder {
   readonly path: string
   #written: { readonly file: number; readonly handle: FileHandle } | undefined
@@ -46,7 +44,7 @@ export class BlockFolder {
     return names.map((name) => Number.parseInt(name, 10))
   }
 
-  /** Throws `STORAGE_CORRUPT`, and `STORAGE_OPEN_FAILED` when the process cannot open another file. */
+  /** Throws `STORAGE_CORRUPT`, and `STORAGE_OPEN_FAILED` when the process cannot or may not open the file. */
   read({ file, offset, length, check }: Extent): Uint8Array {
     const bytes = new Uint8Array(length)
     let descriptor: number | undefined
@@ -54,8 +52,10 @@ export class BlockFolder {
       descriptor = openSync(this.#pathOf(file), 'r')
       readSync(descriptor, bytes, 0, length, offset)
     } catch (error) {
-      if (isOutOfFiles(error)) throw new StorageOpenError(this.path, messageOf(error), error)
-      throw new CorruptStorageError(SystemTableName.hashToBlock, messageOf(error), error)
+      throw (
+        systemFailureOf(this.path, error) ??
+        new CorruptStorageError(SystemTableName.hashToBlock, messageOf(error), error)
+      )
     } finally {
       if (descriptor !== undefined) closeSync(descriptor)
     }
@@ -101,11 +101,11 @@ export class BlockFolder {
     return size < length ? `the file ${nameOf(file)} does not have its ${length} bytes` : undefined
   }
 
-  /** Reads the valid part of a file slowly. Returns `undefined` when it is intact, and after the signal. */
+  /** Reads the valid part of a file slowly. Returns its damage or why it cannot be opened; `undefined` when it is intact, and after the signal. */
   async damageOf(
     { file, length, check }: Extent,
     signal: AbortSignal,
-  ): Promise<string | undefined> {
+  ): Promise<string | StorageOpenError | undefined> {
     const options = { end: length - 1, highWaterMark: CHECKED_BYTES }
     let found = 0
     try {
@@ -115,7 +115,7 @@ export class BlockFolder {
         await setTimeout(CHECK_REST_MS, undefined, { ref: false, signal })
       }
     } catch (error) {
-      return signal.aborted ? undefined : messageOf(error)
+      return signal.aborted ? undefined : (systemFailureOf(this.path, error) ?? messageOf(error))
     }
     return found === check ? undefined : `the file ${nameOf(file)} is damaged`
   }

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { type Logger, silentLogger } from '@bcos-ts/common'
+import { describeDenial } from '@bcos-ts/common/internal/files'
 import type { ByteRange, ByteStore, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
 import { ClassicLevel } from 'classic-level'
 import { reasonOf } from '../disk-refusal.ts'
@@ -153,7 +154,7 @@ class LevelFolder implements LevelByteStore {
     for (const file of files) {
       await setTimeout(TABLE_REST_MS, undefined, { ref: false })
       if (this.#level !== level) return
-      const damage = await damageOfOpenTable(path, file)
+      const damage = await damageOfOpenTable(path, file, logger)
       if (damage === undefined) continue
       this.#damage = damage
       logger.error(damage.message)
@@ -223,5 +224,8 @@ function boundsOf(range: ByteRange | undefined): {
 }
 
 function openFailure(error: unknown): string {
-  return isLockError(error) ? IN_USE : reasonOf(error)
+  if (isLockError(error)) return IN_USE
+  const reason = reasonOf(error)
+  const denied = /IO error: (.+): Permission denied$/.exec(reason)?.[1]
+  return denied === undefined ? reason : describeDenial(denied)
 }

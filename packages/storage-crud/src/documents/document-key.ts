@@ -3,11 +3,11 @@
  * @module
  */
 import { randomBytes } from 'node:crypto'
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { readFile, rename, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { fromHex, isBcosError, textOfFile, toHex, utf8 } from '@bcos-ts/common'
-import { syncFileAsync, syncFolderAsync } from '@bcos-ts/common/internal/files'
+import { isDenied, syncFileAsync, syncFolderAsync } from '@bcos-ts/common/internal/files'
 import { DocumentError } from '@bcos-ts/protocol/internal'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
 
@@ -35,13 +35,39 @@ export async function openDocumentKey(place: KeyPlace): Promise<Uint8Array | und
   )
 }
 
+/** Throws `PROTOCOL_DOCUMENT` when the key still has to be created or encrypted, and its folder is read-only. */
+export function assertDocumentKey(place: KeyPlace): void {
+  const { keyFile, cipher } = place
+  const draft = `${keyFile}.new`
+  const isPlain = (): boolean => textOfFile(readFileSync(keyFile)).trim().length === 2 * KEY_BYTES
+  if (existsSync(keyFile) && (cipher === undefined || !isPlain())) return
+  try {
+    writeFileSync(draft, '', { mode: 0o600 })
+    rmSync(draft)
+  } catch (error) {
+    // A full disk is a passing condition, which the documents report themselves.
+    if (isDenied(error)) throw unwritableKey(place)
+  }
+}
+
+/** The key never moves to the data instead, because a copy of these must show nothing. */
+function unwritableKey({ keyFile, cipher }: KeyPlace): DocumentError {
+  const seal =
+    cipher === undefined ? '' : ', and run bcos-ts encrypt on the files before you mount them'
+  return new DocumentError(
+    `${keyFile} cannot be written, because its folder is read-only; create this key of documents in advance with \`openssl rand -hex 32\`${seal}`,
+  )
+}
+
 export async function writeDocumentKey(
   { keyFile, cipher }: KeyPlace,
   key: Uint8Array = randomBytes(KEY_BYTES),
 ): Promise<Uint8Array> {
   const draft = `${keyFile}.new`
   const stored = cipher?.seal({ name: utf8('documents'), value: key }) ?? key
-  await writeFile(draft, `${toHex(stored)}\n`, { mode: 0o600 })
+  await writeFile(draft, `${toHex(stored)}\n`, { mode: 0o600 }).catch((error: unknown) => {
+    throw isDenied(error) ? unwritableKey({ keyFile, cipher }) : error
+  })
   await syncFileAsync(draft)
   await rename(draft, keyFile)
   await syncFolderAsync(dirname(keyFile))

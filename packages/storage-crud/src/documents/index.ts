@@ -4,4 +4,4 @@
  */
 export { backUpDocuments, restoreDocuments } from './document-backup.ts'
 export { DocumentFolder, type DocumentPlace } from './document-folder.ts'
-export { openDocumentKey } from './document-key.ts'
+export { assertDocumentKey, openDocumentKey } from './document-key.ts'

@@ -18,6 +18,7 @@ import { BLOCK_FILE } from '../block-files/block-folder.ts'
 import { DamagedDatabaseError } from '../errors.ts'
 import { scanLog } from './log-file.ts'
 import { type LevelTable, type LevelVersion, readVersion } from './manifest.ts'
+import { systemFailureOf } from './system-failure.ts'
 import { damageOfTable } from './table-file.ts'
 
 /** Number of tables checked before the database opens, newest first. The others are checked while it runs. */
@@ -43,7 +44,7 @@ export interface FolderFindings {
 
 const NOTHING: FolderFindings = { cuts: [], unread: [] }
 
-/** Read-only. The result may be wrong while a process uses the database. */
+/** Read-only. The result may be wrong while a process uses the database. Throws `STORAGE_OPEN_FAILED`. */
 export function examineLevelFolder(path: string): FolderFindings {
   if (!existsSync(path)) return NOTHING
   try {
@@ -55,6 +56,8 @@ export function examineLevelFolder(path: string): FolderFindings {
   } catch (error) {
     if (error instanceof DamagedDatabaseError) return { ...NOTHING, damage: error }
     if (!(error instanceof Error && 'errno' in error)) throw error
+    const failure = systemFailureOf(path, error)
+    if (failure !== undefined) throw failure
     return { ...NOTHING, damage: new DamagedDatabaseError(path, messageOf(error), error) }
   }
 }
@@ -182,6 +185,7 @@ function assertWhole(path: string, name: string, bytes: Uint8Array): void {
 export async function damageOfOpenTable(
   path: string,
   file: string,
+  logger: Logger,
 ): Promise<DamagedDatabaseError | undefined> {
   try {
     assertWhole(path, basename(file), await readFile(file))
@@ -189,6 +193,9 @@ export async function damageOfOpenTable(
   } catch (error) {
     if (error instanceof DamagedDatabaseError) return error
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined
-    return new DamagedDatabaseError(path, messageOf(error), error)
+    const failure = systemFailureOf(path, error)
+    if (failure === undefined) return new DamagedDatabaseError(path, messageOf(error), error)
+    logger.warn('A table of the database cannot be checked', { reason: failure.details.reason })
+    return undefined
   }
 }

@@ -10,6 +10,7 @@ import { DamagedDatabaseError } from '../errors.ts'
 import { liveLogs, readCurrentVersion, tableFiles } from './check-folder.ts'
 import { scanLog } from './log-file.ts'
 import type { LevelTable } from './manifest.ts'
+import { readingFiles, systemFailureOf } from './system-failure.ts'
 import {
   hasValue,
   type IndexEntry,
@@ -32,9 +33,13 @@ export interface FolderReader {
 
 /**
  * Reads the manifest and the logs, which stay in memory. The last log may end with a partial batch, as after a crash.
- * `undefined` for a folder without a database. Throws `STORAGE_DAMAGED`.
+ * `undefined` for a folder without a database. Throws `STORAGE_DAMAGED` or `STORAGE_OPEN_FAILED`.
  */
 export function readLevelFolder(path: string): FolderReader | undefined {
+  return readingFiles(path, () => openFolder(path))
+}
+
+function openFolder(path: string): FolderReader | undefined {
   const names = readdirSync(path)
   const version = readCurrentVersion(path, names)
   if (version === undefined) return undefined
@@ -186,7 +191,9 @@ class Folder implements FolderReader {
       if (!(error instanceof RangeError || (error instanceof Error && 'errno' in error)))
         throw error
       const reason = `the file ${name} is unreadable: ${error.message}`
-      throw new DamagedDatabaseError(this.#path, reason, error)
+      throw (
+        systemFailureOf(this.#path, error) ?? new DamagedDatabaseError(this.#path, reason, error)
+      )
     }
   }
 }

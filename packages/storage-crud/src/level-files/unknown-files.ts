@@ -2,6 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { BLOCK_FILE } from '../block-files/block-folder.ts'
 import { NOT_IMPORTED, UnknownDataError } from '../errors.ts'
+import { readingFiles } from './system-failure.ts'
 
 /** The folders of a C++ node, and the files that RocksDB has and LevelDB has not. */
 const OF_ROCKSDB = /^(?:RocksDB|Scalable|IDENTITY|OPTIONS-\d+)$/i
@@ -12,7 +13,7 @@ const KNOWN =
 /** Throws `STORAGE_UNKNOWN_DATA` for a folder with RocksDB data, and for one with other files and no database. */
 export function assertKnownFiles(path: string): void {
   if (!existsSync(path) || !statSync(path).isDirectory()) return
-  const names = readdirSync(path)
+  const names = readingFiles(path, () => readdirSync(path))
   const ofRocksDb = names.find((name) => OF_ROCKSDB.test(name))
   if (ofRocksDb !== undefined) {
     const isImportable =

@@ -27,6 +27,7 @@ export const FAMILIES: Readonly<Record<string, Family>> = {
     type: 'gauge',
     help: 'When the first certificate of a kind expires, since 1970.',
   },
+  bcos_jwt_issuer_up: { type: 'gauge', help: '0 while the keys of the issuer cannot be read.' },
   bcos_agent_up: { type: 'gauge', help: '1 while the agent of the node runs.' },
   bcos_agent_failing: { type: 'gauge', help: '1 while the agent reports a problem.' },
   bcos_clock_offset_seconds: {

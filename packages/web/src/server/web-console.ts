@@ -47,7 +47,7 @@ export interface WebConsoleInit {
   readonly nodeAccess?: Omit<NodeAddress, 'url'> | undefined
   /** Further nodes like `otherNodeUrls`, with their own tokens. */
   readonly otherNodes?: readonly NodeAddress[]
-  /** Addresses or ranges of the web servers in front of the console, whose `X-Forwarded-For` is believed. */
+  /** Addresses or ranges of the web servers in front of the console, whose `X-Forwarded-For` or `Forwarded` is believed. */
   readonly trustedProxies?: readonly string[]
   /**
    * Address to listen on.

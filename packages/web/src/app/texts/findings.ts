@@ -206,6 +206,22 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
     '请以节点所属的用户运行命令。节点必须能写入该文件，且端口不能被其他节点占用。',
   tlsCheck: 'JSON-RPC 的 TLS',
   renewTlsRemedy: '请替换 rpc.tls_cert 和 rpc.tls_key 指向的文件，无需重启节点。',
+  stalled: '端口 {port} 接受连接，但节点在 {seconds} 秒内没有应答',
+  stalledRemedy:
+    '请一分钟后再次运行 doctor。若问题持续，请查看机器负载、磁盘和日志，并确认进程未被挂起。"ss -ltnp" 可显示占用该端口的进程。',
+  tlsFlaw: '客户端会拒绝 rpc.tls_cert：{reason}',
+  tlsNoIssuer: 'rpc.tls_cert 缺少其签发者 {issuer} 的证书，只有直接信任该签发者的客户端才能连接',
+  tlsNoIssuerRemedy: '请把签发者的证书追加到该文件中。放入根证书也无妨。',
+  tlsKept: '节点使用的证书与 rpc.tls_cert 中的不同',
+  tlsKeptRemedy:
+    '日志中 "JSON-RPC keeps its certificate" 之后说明了原因。请更正文件；若确实要更换，请重启节点。',
+  issuerCheck: 'JWT 签发者',
+  issuerKeys: '用于 {issuer} 所签令牌的密钥：{count} 把',
+  issuerNoKeys: 'rpc.jwt_keys 中没有用于签名的公钥，所有 JWT 都会被拒绝',
+  issuerRemedy:
+    '请更正 rpc.jwt_keys，或确认本机能访问签发者。运行中的节点会把最近从地址获取的密钥保留一天。',
+  issuerNoClaim: '该受众的每个 JWT 都拥有 {methods} 权限，没有角色的也不例外',
+  issuerNoClaimRemedy: '请在 rpc.jwt_methods_claim 中指定包含权限的声明，例如 roles 或 scope。',
   managementCheck: '管理接口',
   managementOff: '不能通过 JSON-RPC 更改群组',
   managementToken: '通过 HTTP 管理时需要节点的令牌',

@@ -1,0 +1,21 @@
+import { existsSync } from 'node:fs'
+import type { Terminal } from '@bcos-ts/shell'
+import type { Command } from 'commander'
+
+/** They write nothing for the node. What they create in the current folder, such as keys, belongs to their user. */
+const CLIENTS: ReadonlySet<string> = new Set(['console', 'compile', 'account'])
+
+/** For root: returns what gives new files in the folders of the nodes that a command names to the owners of these. */
+export async function guardOwners(
+  command: Command,
+  terminal: Terminal,
+): Promise<(() => void) | undefined> {
+  const isClient = [command, command.parent].some((one) => CLIENTS.has(one?.name() ?? ''))
+  if (process.geteuid?.() !== 0 || isClient) return undefined
+  const given: readonly unknown[] = [command.processedArgs, Object.values(command.opts())].flat(2)
+  const paths = given.filter((one): one is string => typeof one === 'string' && existsSync(one))
+  if (paths.length === 0) return undefined
+  const { foldersOfNode } = await import('./node-data/named-folders.ts')
+  const { keepOwners } = await import('@bcos-ts/shell/internal')
+  return keepOwners(paths.flatMap(foldersOfNode), (text) => terminal.say(`warning: ${text}`))
+}

@@ -1,0 +1,116 @@
+import {
+  type Clock,
+  type Logger,
+  messageOf,
+  type Metrics,
+  type Recorder,
+  recorderOf,
+  type Timers,
+} from '@bcos-ts/common'
+import type { JWK } from 'jose'
+import { isUrl, type KeySource, readIssuerKeys } from './key-source.ts'
+
+export interface IssuerParts {
+  readonly clock: Clock
+  readonly timers: Timers
+  readonly log: Logger
+  readonly metrics: Metrics
+}
+
+const REFRESH_MS = 300_000
+/** How long the last keys of an address stay valid while the issuer is away. */
+const KEPT_MS = 86_400_000
+/** The pause after a failed attempt, and after one that a client has caused. */
+const PAUSE_MS = 5000
+
+/** The keys of an issuer. Those of an address are refreshed in the background, and outlast an outage. */
+export class IssuerKeys {
+  readonly #source: KeySource
+  readonly #parts: IssuerParts
+  readonly #isFile: boolean
+  readonly #recordUp: Recorder
+  readonly #stop = new AbortController()
+  #keys: readonly JWK[] = []
+  #loadedAtMs = -Infinity
+  #pausedAtMs = -Infinity
+  #loading: Promise<void> | undefined
+  #failure: unknown
+
+  constructor(source: KeySource, parts: IssuerParts) {
+    this.#source = source
+    this.#parts = parts
+    this.#isFile = !isUrl(source.keys)
+    this.#recordUp = recorderOf(parts.metrics, {
+      name: 'bcos_jwt_issuer_up',
+      type: 'gauge',
+    })
+  }
+
+  /** Whether the issuer may have keys that are not known here. */
+  get isFailing(): boolean {
+    return this.#failure !== undefined
+  }
+
+  /** Throws `RPC_ACCESS_FILE` for a file. An issuer that is away does not stop the start. */
+  async start(): Promise<void> {
+    if (!this.#isFile) return
+    await this.#load()
+    if (this.isFailing) throw this.#failure
+  }
+
+  stop(): void {
+    this.#stop.abort()
+  }
+
+  /** Begins an attempt if one is due. */
+  refresh(): void {
+    const isDue = this.isFailing || this.#ageOf(this.#loadedAtMs) >= REFRESH_MS
+    if (isDue && this.#ageOf(this.#pausedAtMs) >= PAUSE_MS) void this.#load()
+  }
+
+  /** Never waits for the issuer. A file is read each time, so that removing it revokes its keys. */
+  async current(): Promise<readonly JWK[]> {
+    if (this.#isFile) await this.#load()
+    else this.refresh()
+    const isValid = this.#isFile ? !this.isFailing : this.#ageOf(this.#loadedAtMs) < KEPT_MS
+    return isValid ? this.#keys : []
+  }
+
+  /** The keys after a further attempt, for a token that fits none. `undefined` when no attempt can be made now. */
+  async renewed(): Promise<readonly JWK[] | undefined> {
+    const isPaused = this.#loading === undefined && this.#ageOf(this.#pausedAtMs) < PAUSE_MS
+    if (this.#isFile || isPaused) return undefined
+    if (this.#loading === undefined) this.#pausedAtMs = this.#parts.clock.nowMs()
+    await this.#load()
+    return this.isFailing ? undefined : this.#keys
+  }
+
+  /** The clock of the system can be set back. */
+  #ageOf(atMs: number): number {
+    return Math.abs(this.#parts.clock.nowMs() - atMs)
+  }
+
+  #load(): Promise<void> {
+    this.#loading ??= this.#attempt().finally(() => (this.#loading = undefined))
+    return this.#loading
+  }
+
+  async #attempt(): Promise<void> {
+    const { clock, timers, log } = this.#parts
+    const { signal } = this.#stop
+    try {
+      this.#keys = await readIssuerKeys(this.#source, timers, signal)
+      this.#loadedAtMs = clock.nowMs()
+      if (this.isFailing) log.info('The keys of the issuer of JWT can be read again')
+      this.#failure = undefined
+    } catch (error) {
+      const reason = messageOf(error)
+      if (!signal.aborted && reason !== messageOf(this.#failure)) {
+        log.warn('The keys of the issuer of JWT cannot be read', { reason })
+      }
+      this.#failure = error
+      this.#pausedAtMs = clock.nowMs()
+    }
+    this.#recordUp(this.isFailing ? 0 : 1)
+  }
+}

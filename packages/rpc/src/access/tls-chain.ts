@@ -1,0 +1,165 @@
+/**
+ * Checks the key and the certificates of the JSON-RPC port as its clients would.
+ * @module
+ */
+import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto'
+import { createSecureContext, rootCertificates } from 'node:tls'
+import { messageOf } from '@bcos-ts/common'
+import { AccessFileError } from '../errors.ts'
+
+/** The key of a server, and its certificate followed by intermediate ones, in PEM. */
+export interface TlsPair {
+  readonly key: string
+  readonly cert: string
+}
+
+/** What a client learns from the certificates of a server. */
+export interface TlsChain {
+  readonly leaf: X509Certificate
+  /** The last certificate on the way from the leaf to a root. */
+  readonly top: X509Certificate
+  /** Whether a public authority has issued `top`. */
+  readonly isPublic: boolean
+  /** Whether the leaf comes without its issuer, so that clients must trust that one directly. */
+  readonly lacksIssuer: boolean
+  /** When the first certificate on that way expires. */
+  readonly endMs: number
+  /** Why clients refuse it at this time, whichever root they trust. */
+  readonly flaw: string | undefined
+}
+
+const CURVES: ReadonlySet<unknown> = new Set(['prime256v1', 'secp384r1', 'secp521r1'])
+const CERTIFICATE = /-----BEGIN ((?:X509 |TRUSTED )?CERTIFICATE)-----[^-]+-----END \1-----/g
+const SERVER_AUTHENTICATION = '1.3.6.1.5.5.7.3.1'
+const RSA_BITS_MIN = 2048
+const CONVERT = 'convert a .pfx or .p12 file with openssl pkcs12 -in FILE -nodes -out rpc.pem'
+
+let publicRoots: readonly X509Certificate[] | undefined
+
+/** Throws `RPC_ACCESS_FILE` for a pair with which no handshake is possible. */
+export function checkTlsPair(pair: TlsPair, nowMs: number): TlsChain {
+  const [leaf, ...others] = naming('rpc.tls_cert', () => certificatesOf(pair.cert))
+  const key = naming('rpc.tls_key', () => keyOf(pair.key))
+  naming('rpc.tls_cert and rpc.tls_key', () => {
+    if (!leaf.checkPrivateKey(key)) throw new Error('the key is not that of the certificate')
+    createSecureContext(pair)
+  })
+  const path = [leaf]
+  let top = leaf
+  // Clients stop at a root that they know, and ignore an expired cross-certificate above it.
+  while (!isSelfSigned(top) && !hasPublicIssuer(top, nowMs)) {
+    const issuers = others.filter((one) => !path.includes(one) && hasIssued(one, top))
+    const issuer = issuers.find((one) => flawOfDates(one, nowMs) === undefined) ?? issuers[0]
+    if (issuer === undefined) break
+    path.push((top = issuer))
+  }
+  const isPublic = hasPublicIssuer(top, nowMs)
+  const lacksIssuer = top === leaf && !isPublic && !isSelfSigned(leaf)
+  const flaws = [
+    ...path.map((one) => flawOfDates(one, nowMs)),
+    ...path.map((one) => flawOfUse(one, one !== leaf)),
+    lacksIssuer && others.length > 0
+      ? `no other certificate in the file has issued ${nameOf(leaf.subject)}; put that of ${nameOf(leaf.issuer)} after it`
+      : undefined,
+  ]
+  const endMs = Math.min(...path.map(({ validTo }) => Date.parse(validTo)))
+  return { leaf, top, isPublic, lacksIssuer, endMs, flaw: flaws.find((one) => one !== undefined) }
+}
+
+/** Why the clients of a working certificate would refuse its successor, although that is sound by itself. */
+export function flawOfSuccessor(next: TlsChain, working: TlsChain): string | undefined {
+  const { leaf } = next
+  const hasNames = working.leaf.subjectAltName !== undefined
+  if (hasNames && !hasNameOf(leaf, working.leaf) && !hasNameOf(working.leaf, leaf)) {
+    return `it has none of the names ${working.leaf.subjectAltName}`
+  }
+  if (next.isPublic || next.top.issuer === working.top.issuer) return undefined
+  if (next.lacksIssuer && !working.lacksIssuer) {
+    return `the certificate of its issuer ${nameOf(leaf.issuer)} is not in the file`
+  }
+  if (working.isPublic) return 'its chain does not lead to a public authority'
+  return isSelfSigned(leaf) && !isSelfSigned(working.leaf) ? 'it is self-signed' : undefined
+}
+
+function naming<T>(setting: string, read: () => T): T {
+  try {
+    return read()
+  } catch (error) {
+    throw new AccessFileError(setting, messageOf(error), error)
+  }
+}
+
+function certificatesOf(text: string): readonly [X509Certificate, ...X509Certificate[]] {
+  const [leaf, ...others] = (text.match(CERTIFICATE) ?? []).map((pem) =>
+    parsing('a certificate', () => new X509Certificate(pem)),
+  )
+  if (leaf !== undefined) return [leaf, ...others]
+  if (text.includes('PRIVATE KEY-----')) {
+    throw new Error('its file has a key and no certificate; is it interchanged with rpc.tls_key?')
+  }
+  if (text.includes('REQUEST-----'))
+    throw new Error('its file has a request that is not signed yet')
+  throw new Error(`its file has no whole certificate; ${CONVERT}`)
+}
+
+function keyOf(text: string): KeyObject {
+  if (text.includes('ENCRYPTED')) {
+    throw new Error('the key has a password; remove it with openssl pkey -in FILE -out NEW')
+  }
+  if (!text.includes('PRIVATE KEY-----')) throw new Error(`its file has no private key; ${CONVERT}`)
+  const key = parsing('the key', () => createPrivateKey(text))
+  const isCurve = (key.asymmetricKeyType ?? 'ec') === 'ec'
+  if (!isCurve || CURVES.has(key.asymmetricKeyDetails?.namedCurve)) return key
+  throw new Error('browsers accept keys of RSA, P-256 or P-384, and not those of a chain')
+}
+
+/** The messages of OpenSSL name only its own routines. */
+function parsing<T>(what: string, parse: () => T): T {
+  try {
+    return parse()
+  } catch (error) {
+    throw new Error(`${what} in its file is incomplete or damaged`, { cause: error })
+  }
+}
+
+function flawOfDates(one: X509Certificate, nowMs: number): string | undefined {
+  const [from, to] = [new Date(one.validFrom), new Date(one.validTo)]
+  const name = nameOf(one.subject)
+  if (nowMs < from.getTime()) return `${name} is not valid before ${from.toISOString()}`
+  return nowMs >= to.getTime() ? `${name} has expired on ${to.toISOString()}` : undefined
+}
+
+function flawOfUse(one: X509Certificate, isIssuer: boolean): string | undefined {
+  const name = nameOf(one.subject)
+  // Old roots have no extensions.
+  if (isIssuer && !one.ca && !isSelfSigned(one)) return `${name} may not issue certificates`
+  // Node.js gives this name to the extended key usage, and leaves it out for a certificate without one.
+  if (Array.isArray(one.keyUsage) && !one.keyUsage.includes(SERVER_AUTHENTICATION)) {
+    return `${name} is not meant for servers`
+  }
+  const bits = one.publicKey.asymmetricKeyDetails?.modulusLength ?? RSA_BITS_MIN
+  return bits < RSA_BITS_MIN ? `${name} has a key of only ${bits} bits` : undefined
+}
+
+function hasPublicIssuer(one: X509Certificate, nowMs: number): boolean {
+  publicRoots ??= rootCertificates.map((pem) => new X509Certificate(pem))
+  return publicRoots.some((root) => hasIssued(root, one) && flawOfDates(root, nowMs) === undefined)
+}
+
+function hasNameOf(one: X509Certificate, other: X509Certificate): boolean {
+  return (other.subjectAltName ?? '').split(', ').some((entry) => {
+    const [, kind, name = ''] = /^(DNS|IP Address):([\w.:*-]+)$/.exec(entry) ?? []
+    if (kind === undefined) return false
+    if (kind !== 'DNS') return one.checkIP(name) !== undefined
+    return one.checkHost(name.replace('*', 'any'), { subject: 'never' }) !== undefined
+  })
+}
+
+const hasIssued = (issuer: X509Certificate, one: X509Certificate): boolean =>
+  one.checkIssued(issuer) && one.verify(issuer.publicKey)
+
+const isSelfSigned = (one: X509Certificate): boolean =>
+  one.subject === one.issuer && one.verify(one.publicKey)
+
+/** Node.js gives no text for an empty name. */
+const nameOf = (name = 'the certificate'): string => name.replaceAll('\n', ', ')
