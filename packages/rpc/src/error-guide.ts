@@ -130,10 +130,11 @@ export const rpcErrorGuide: Readonly<Record<RpcErrorCode, ErrorGuide>> = {
   },
   RPC_OVER_LIMIT: {
     cause:
-      'The clients of the Channel port sent more requests per second than `flow_control.limit_req` of the node or of the group allows.',
+      'A client has used up the rate of its token or address with requests, answers and pushes. Or the clients of the Channel port sent more requests per second than `flow_control.limit_req` of the node or of the group allows.',
     evidence:
-      'Error -40011 with the id of the request, `… Over QPS limit`. Each element of a batch counts. HTTP is not limited.',
-    remedy: 'Send fewer requests, use several nodes, or increase the limit and restart the node.',
+      'Error -40011 or HTTP status 429, with the words `Over QPS limit`. Each element of a batch counts. `flow_control.limit_req` does not apply to HTTP.',
+    remedy:
+      'Wait for the time that the error names, and ask again. The SDK does this by itself. For more speed, use several nodes, or ask the operator for a higher limit.',
   },
   RPC_SDK_NOT_ALLOWED: {
     cause:

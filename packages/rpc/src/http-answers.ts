@@ -8,9 +8,10 @@ import type { Refusal } from './access/refusal.ts'
 
 export const JSON_TYPE = { 'Content-Type': 'application/json' } as const
 
-export function refuse(response: ServerResponse, { status, body }: Refusal): void {
+export function refuse(response: ServerResponse, refusal: Refusal): void {
+  const { status, body, retryAfterSeconds } = refusal
   if (status === 401) response.setHeader('WWW-Authenticate', 'Bearer')
-  if (status === 429) response.setHeader('Retry-After', 1)
+  if (status === 429) response.setHeader('Retry-After', retryAfterSeconds)
   respond(response, status, body)
 }
 
@@ -32,6 +33,7 @@ export function allowPage(response: ServerResponse, origin: string): void {
   response.setHeader('Access-Control-Allow-Methods', 'POST, OPTIONS')
   // Chromium requests this before a page of another machine may access a local address.
   response.setHeader('Access-Control-Allow-Private-Network', 'true')
+  response.setHeader('Access-Control-Expose-Headers', 'Retry-After')
   response.setHeader('Vary', 'Origin')
 }
 

@@ -7,7 +7,7 @@ import { pipeline } from 'node:stream/promises'
 import { isBcosError, type Logger, messageOf } from '@bcos-ts/common'
 import type { Gate } from './access/gate.ts'
 import type { Grant } from './access/grant.ts'
-import { Refusal, TOO_MUCH } from './access/refusal.ts'
+import { Refusal, tooMuch } from './access/refusal.ts'
 import { DownloadFailures, FAILURE_PATH } from './download-failures.ts'
 import { refuse, refuseMethod, respond } from './http-answers.ts'
 import { pathOf, queryOf } from './management-access.ts'
@@ -58,7 +58,7 @@ export class HttpPages {
     const visitor = await this.#gate.identify(request, address, probe !== undefined)
     if (visitor instanceof Refusal) return refuse(response, visitor)
     const { grant } = visitor
-    if (grant?.takeBytes(0) === false) return refuse(response, new Refusal(429, TOO_MUCH))
+    if (grant?.takeBytes(0) === false) return refuse(response, tooMuch(grant.inputWaitMs()))
     if (probe === undefined) return this.#serveMetrics(response, grant)
     return serveProbe(response, { probe, grant, query: queryOf(request) })
   }

@@ -30,7 +30,7 @@ import {
 } from '@bcos-ts/common'
 import { Gate, type GateInit, type Visitor } from './access/gate.ts'
 import { PortTls, type TlsPair } from './access/port-tls.ts'
-import { Refusal, TOO_MUCH } from './access/refusal.ts'
+import { Refusal, tooMuch } from './access/refusal.ts'
 import { answerMemory, type ClientMemory, requestMemory } from './clients/client-memory.ts'
 import { ConnectionShare, type Place } from './clients/connection-share.ts'
 import { writePieces } from './clients/write-pieces.ts'
@@ -348,7 +348,7 @@ export class HttpServer implements Startable {
     if (bytes > this.#bodyBytesMax) {
       return new Refusal(413, `: it has ${bytes} bytes, and ${this.#bodyBytesMax} are allowed`)
     }
-    return grant?.takeBytes(bytes) === false ? new Refusal(429, TOO_MUCH) : undefined
+    return grant?.takeBytes(bytes) === false ? tooMuch(grant.inputWaitMs()) : undefined
   }
 
   async #answer(
@@ -390,6 +390,7 @@ class HttpCaller implements RpcCaller {
   readonly client: string
   readonly admit: RpcCaller['admit']
   readonly mayUseDocuments: boolean | undefined
+  readonly rate: number | undefined
   readonly chargeAnswer: RpcCaller['chargeAnswer']
   readonly groups: ReadonlySet<number> | undefined
   readonly #request: IncomingMessage
@@ -400,6 +401,7 @@ class HttpCaller implements RpcCaller {
     this.path = pathOf(request)
     this.client = client
     this.admit = grant?.admit
+    this.rate = grant?.rate
     this.chargeAnswer = grant?.chargeAnswer
     this.groups = grant?.groups
     this.#request = request

@@ -10,6 +10,8 @@ import type {
 } from '@bcos-ts/protocol/ports'
 import { isRepeatable } from './access/rights.ts'
 import { type ClientMetrics, clientMetrics } from './clients/client-metrics.ts'
+import { Registrations } from './clients/registrations.ts'
+import { AnswerBudget } from './dispatch/answer-budget.ts'
 import type { DispatchParts } from './dispatch/raw-submissions.ts'
 import { type Route, Router } from './dispatch/router.ts'
 import { type Run, Runner } from './dispatch/runner.ts'
@@ -44,6 +46,15 @@ export interface JsonRpcOptions {
 
 const dispatchParts = new WeakMap<JsonRpc, DispatchParts>()
 
+const registrations = new WeakMap<JsonRpc, Registrations>()
+
+/** Event filters and topics share their budget with the filters and subscriptions of Ethereum. */
+export function registrationsOf(rpc: JsonRpc): Registrations {
+  const found = registrations.get(rpc) ?? new Registrations()
+  registrations.set(rpc, found)
+  return found
+}
+
 /** For transactions that need no JSON parser. `undefined` when a program has replaced `handle` to see every request. */
 export function dispatchPartsOf(rpc: JsonRpc): DispatchParts | undefined {
   return rpc.handle === JsonRpc.prototype.handle ? dispatchParts.get(rpc) : undefined
@@ -66,9 +77,15 @@ export class JsonRpc {
     this.#services = services
     this.#batchMax = options.batchMax ?? BATCH_MAX
     this.#metrics = clientMetrics(options.metrics)
-    this.#ethereum = new EthereumMethods({ services, options: ethereum, clock, turns })
+    this.#ethereum = new EthereumMethods({
+      services,
+      options: ethereum,
+      clock,
+      turns,
+      registrations: registrationsOf(this),
+    })
     this.#router = new Router(methods, this.#ethereum)
-    this.#runner = new Runner(turns, logger.child('RPC'))
+    this.#runner = new Runner(turns, new AnswerBudget(clock), logger.child('RPC'))
     this.#intake = new Intake(services)
     dispatchParts.set(this, {
       intake: this.#intake,
@@ -174,15 +191,15 @@ export class JsonRpc {
     return Promise.all(answers)
   }
 
-  /** Requests with the same target. A client with a rate may have asked for many large answers before the first was ready. */
+  /** Requests with the same target. The thread that builds their answers checks the rate again before each. */
   async #answerTogether(
     routes: readonly Route[],
     run: Run<Route>,
-    { client, chargeAnswer }: RpcCaller,
+    { client, rate, chargeAnswer }: RpcCaller,
     answered = 0,
   ): Promise<readonly string[]> {
     const answeredMax = chargeAnswer && RATED_ANSWERS_MAX
-    const answers = await this.#ask(routes, run, { client, answered, answeredMax })
+    const answers = await this.#ask(routes, run, { client, rate, answered, answeredMax })
     if (chargeAnswer === undefined) return answers
     return answers.map((answer, i) => {
       const route = routes[i]!

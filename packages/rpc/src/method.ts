@@ -59,6 +59,8 @@ export interface RpcCaller {
   readonly mayUseDocuments?: boolean | undefined
   /** Checks rate limits and permissions. Throws {@link RpcError}. Called before the method is looked up. */
   readonly admit?: ((method: string, groupId: number | undefined) => void) | undefined
+  /** Its requests per second. No answer is built while earlier ones have used them up. @default no limit */
+  readonly rate?: number | undefined
   /** Only for a client with a rate. Counts an answer, or returns `false` when a refusal must take its place. */
   readonly chargeAnswer?: ((bytes: number, mayRefuse: boolean) => boolean) | undefined
   /** Path of the URL of the request, which selects the group for Ethereum's methods. Without it they are not served. */
@@ -73,7 +75,7 @@ export interface RpcCaller {
 
 /** The connection of a client that can have subscriptions. */
 export interface PushTarget extends Pick<Timers, 'after'> {
-  /** Whether the client has too much to read, or still waits for the id of a subscription. */
+  /** Whether the client has too much to read, has used up its rate, or still waits for the id of a subscription. */
   readonly isPaused: boolean
   push(text: string, groupId: number): void
   close(reason: string): void

@@ -31,11 +31,12 @@ import {
 } from '@bcos-ts/common'
 import { type WebSocket, WebSocketServer } from 'ws'
 import type { Visitor } from './access/gate.ts'
-import { Refusal, TOO_MUCH } from './access/refusal.ts'
+import { Refusal, tooMuch } from './access/refusal.ts'
 import type { ClientListener } from './channel/server.ts'
 import type { ClientConnection, ClientHandler } from './channel/session.ts'
 import { type ClientBytes, type ClientMemory, requestMemory } from './clients/client-memory.ts'
 import { ConnectionShare } from './clients/connection-share.ts'
+import { PacedInput } from './clients/paced-input.ts'
 import { writePieces } from './clients/write-pieces.ts'
 import type { HttpServer, HttpUpgrade } from './http.ts'
 import { pathOf } from './management-access.ts'
@@ -141,13 +142,21 @@ export class WebSocketListener implements ClientListener {
     socket.once('close', place.leave)
     const visitor = await gate.identify(request, address)
     if (visitor instanceof Refusal) return refuse(socket, visitor)
-    if (visitor.grant?.takeBytes(0) === false) return refuse(socket, new Refusal(429, TOO_MUCH))
+    const { grant } = visitor
+    if (grant?.takeBytes(0) === false) return refuse(socket, tooMuch(grant.inputWaitMs()))
     if (this.#stops.length === 0) return void socket.destroy()
     socket.on('data', place.touch)
     return this.#server.handleUpgrade(request, socket, head, (client) => {
       const remote = `${address.includes(':') ? `[${address}]` : address}:${request.socket.remotePort}`
       const refusal = gate.managementRefusal(request)
-      const parts = { socket, memory: this.#memory, refusal, path: pathOf(request), visitor }
+      const parts = {
+        socket,
+        memory: this.#memory,
+        refusal,
+        path: pathOf(request),
+        visitor,
+        timers: this.#timers,
+      }
       const connection = new WebSocketConnection(client, remote, parts)
       this.#open.add(connection)
       client.once('close', () => this.#open.delete(connection))
@@ -165,6 +174,8 @@ class WebSocketConnection implements ClientConnection {
   readonly visitor: Visitor
   readonly #client: WebSocket
   readonly #held: ClientBytes
+  /** Only a client with a rate has it. */
+  readonly #input: PacedInput | undefined
   #handler: ClientHandler | undefined
   #reason = 'closed by the client'
   #waitingBytes = 0
@@ -180,12 +191,14 @@ class WebSocketConnection implements ClientConnection {
       refusal,
       path,
       visitor,
+      timers,
     }: {
       readonly socket: Duplex
       readonly memory: ClientMemory
       readonly refusal: string | undefined
       readonly path: string
       readonly visitor: Visitor
+      readonly timers: Timers
     },
   ) {
     this.remote = remote
@@ -194,10 +207,23 @@ class WebSocketConnection implements ClientConnection {
     this.visitor = visitor
     this.#client = client
     this.#held = memory.open(remote, () => client.close(TOO_BIG, 'too many unfinished messages'))
+    const { grant } = visitor
+    this.#input =
+      grant?.rate === undefined
+        ? undefined
+        : new PacedInput({
+            grant,
+            timers,
+            socket: client,
+            held: memory.open(remote, () => this.refuse('too many messages wait')),
+            deliver: (message, isText) => this.#deliver(message, isText),
+            answer: (frame) => this.#handler?.answer?.(frame),
+          })
     client.binaryType = 'arraybuffer'
     client.on('error', (error) => (this.#reason = error.message))
     client.on('close', () => {
       this.#held.end()
+      this.#input?.end()
       this.#handler?.onClose(this.#reason)
     })
     client.on('ping', (data) => this.#onControl(data))
@@ -213,7 +239,7 @@ class WebSocketConnection implements ClientConnection {
     const count = Math.min(this.#waitingBytes, length + CONTROL_BYTES)
     this.#waitingBytes -= count
     this.#held.release(count)
-    if (this.visitor.grant?.takeBytes(0) === false) this.refuse(TOO_MUCH)
+    this.#input?.addControl()
   }
 
   ping(): void {
@@ -242,11 +268,17 @@ class WebSocketConnection implements ClientConnection {
       if (this.#client.readyState !== this.#client.OPEN) return
       const message = Array.isArray(data) ? concatBytes(...data) : data
       const bytes = message instanceof ArrayBuffer ? new Uint8Array(message) : message
-      if (this.visitor.grant?.takeBytes(bytes.length) === false) this.refuse(TOO_MUCH)
-      else if (bytes === message) handler.onText?.(bytes)
-      else if (isOneFrame(bytes)) handler.onData(bytes)
-      else this.#client.close(POLICY_VIOLATION, 'one message is one frame')
+      const isText = bytes === message
+      if (!isText && !isOneFrame(bytes))
+        this.#client.close(POLICY_VIOLATION, 'one message is one frame')
+      else if (this.#input === undefined) this.#deliver(bytes, isText)
+      else this.#input.add(bytes, isText)
     })
+  }
+
+  #deliver(message: Uint8Array, isText: boolean): void {
+    if (isText) this.#handler?.onText?.(message)
+    else this.#handler?.onData(message)
   }
 
   write(
@@ -274,6 +306,7 @@ class WebSocketConnection implements ClientConnection {
 
   close(): void {
     this.#isClosing = true
+    this.#input?.end()
     if (!this.#isWriting) this.#client.close()
     const force = setTimeout(() => this.#client.terminate(), CLOSE_MS)
     this.#client.once('close', () => clearTimeout(force))
@@ -289,9 +322,14 @@ function isOneFrame(message: Uint8Array): boolean {
   return new DataView(message.buffer, message.byteOffset).getUint32(0) === message.length
 }
 
-function refuse(socket: Duplex, { status, body }: Pick<Refusal, 'status' | 'body'>): void {
+function refuse(
+  socket: Duplex,
+  refusal: Pick<Refusal, 'status' | 'body'> & Partial<Refusal>,
+): void {
+  const { status, body, retryAfterSeconds = 1 } = refusal
+  const retry = status === 429 ? `Retry-After: ${retryAfterSeconds}\r\n` : ''
   socket.once('finish', () => socket.destroy())
   socket.end(
-    `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nConnection: close\r\nContent-Length: ${utf8(body).length}\r\n\r\n${body}`,
+    `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\n${retry}Connection: close\r\nContent-Length: ${utf8(body).length}\r\n\r\n${body}`,
   )
 }

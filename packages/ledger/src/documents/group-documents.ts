@@ -100,9 +100,9 @@ export class GroupDocuments implements DocumentService, Startable {
     return this.#keeper.damaged.has(id) ? 'damaged' : 'here'
   }
 
-  async begin(account: Address, manifest: Uint8Array): Promise<HashText> {
+  async begin(account: Address, manifest: Uint8Array, client = ''): Promise<HashText> {
     this.#requireOpen()
-    return this.#uploads.begin(account, manifest)
+    return this.#uploads.begin(account, manifest, client)
   }
 
   put(id: HashText, index: number, piece: Uint8Array): Promise<void> {

@@ -16,11 +16,14 @@ import type { ChainView } from './chain-view.ts'
 import type { DocumentsInit } from './init.ts'
 
 const OPEN_MAX = 64
+/** A client may have this many although others have filled the places, until there are twice as many. */
+const OPEN_SHARE = 4
 const IDLE_MS = 600_000
 /** The transaction of an upload has this long to reach a block. */
 const UNSENT_MS = 86_400_000
 
 interface Upload {
+  readonly client: string
   readonly manifest: Manifest
   readonly draft: Promise<DocumentDraft>
   next: number
@@ -38,7 +41,7 @@ export class Uploads {
     this.#view = view
   }
 
-  async begin(account: Address, first: Uint8Array): Promise<HashText> {
+  async begin(account: Address, first: Uint8Array, client: string): Promise<HashText> {
     const { suite, store, clock } = this.#init
     const [sender, manifest] = [this.#view.memberOf(), decodeManifest(first)]
     if (sender === undefined) throw new DocumentError('this node belongs to no member of the group')
@@ -47,8 +50,14 @@ export class Uploads {
     if (this.#view.record(id) !== undefined)
       throw new DocumentError('this document has been sent already')
     if (this.#open.has(id)) return id
-    this.#requireRoom(manifest.size)
-    const upload = { manifest, draft: store.draft(id, first), next: 0, touchedMs: clock.nowMs() }
+    this.#requireRoom(manifest.size, client)
+    const upload = {
+      client,
+      manifest,
+      draft: store.draft(id, first),
+      next: 0,
+      touchedMs: clock.nowMs(),
+    }
     this.#open.set(id, upload)
     await this.#write(id, upload, 0)
     return id
@@ -79,9 +88,11 @@ export class Uploads {
     }
   }
 
-  #requireRoom(bytes: number): void {
-    if (this.#open.size >= OPEN_MAX)
-      throw new DocumentError(`${OPEN_MAX} uploads are open; try again later`)
+  #requireRoom(bytes: number, client: string): void {
+    const own = [...this.#open.values()].filter((one) => one.client === client).length
+    // The SDK waits after these words.
+    if (this.#open.size >= (own < OPEN_SHARE ? 2 * OPEN_MAX : OPEN_MAX))
+      throw new DocumentError(`${this.#open.size} uploads are open; try again later`)
     const { quotaBytes } = decodeDocumentLimits(this.#view.value(DocumentKey.limits))
     const sizes = [
       bytes,

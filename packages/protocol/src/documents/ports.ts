@@ -21,8 +21,8 @@ export interface DocumentService {
   /** The member whose node this is. */
   member(): Address | undefined
   copyOf(id: HashText): DocumentCopy
-  /** Starts an upload, which `account` will put on the chain. Resolves with its id. */
-  begin(account: Address, manifest: Uint8Array): Promise<HashText>
+  /** Starts an upload, which `account` will put on the chain. Resolves with its id. Each `client` has a share of the uploads. */
+  begin(account: Address, manifest: Uint8Array, client?: string): Promise<HashText>
   /** Takes the pieces in their order. The document is durable when the last call resolves. */
   put(id: HashText, index: number, piece: Uint8Array): Promise<void>
   piece(id: HashText, index: number): Promise<Uint8Array>

@@ -40,6 +40,8 @@ export interface ParsedRequest {
 export interface AnswerTerms {
   /** A token or an address. The calls of different clients take turns. */
   readonly client?: string | undefined
+  /** The requests per second of that client, which large answers use up. @default no limit */
+  readonly rate?: number | undefined
   /** Characters of earlier answers to the same batch, which count towards its limit. @default 0 */
   readonly answered?: number | undefined
   /** That limit. Later requests are refused. @default 100 MiB */

@@ -43,6 +43,7 @@ async function serve(rules: AccessRules | undefined, init: Partial<HttpServerIni
   const clock = { ms: 1_000_000, nowMs: () => clock.ms }
   const large = { params: [], run: () => 'x'.repeat(5_000_000) }
   const rpc = new JsonRpc({ node, suite: standardSuite }, logger, {
+    clock,
     methods: { large, eth_large: large },
   })
   const parts = { rpc, node, logger, clock, timers: fast, random: systemRandom }
@@ -211,7 +212,7 @@ it.each([
   [['127.0.0.1'], OK],
   [[], OVER],
 ])('gives each address a rate behind the proxies %j', async (trustedProxies, other) => {
-  const { ask, dial, clock, status } = await serve(
+  const { ask, dial, clock, status, url } = await serve(
     { anonymous: { methods: ['read'], rate: 1 } },
     { trustedProxies },
   )
@@ -225,11 +226,14 @@ it.each([
   expect(await ask(from('192.0.2.1'))).toEqual([other])
   clock.ms += 1000
   expect(await ask(from('2001:db8::1'), [HEIGHT, HEIGHT])).toEqual([OK, OVER])
-  const { socket, end } = await dial('/')
+  const { socket } = await dial('/')
   const junk = { method: 'POST', body: 'x'.repeat(100_000) }
   expect([await status('/', junk), await status('/', junk)]).toEqual([200, 429])
+  const { headers } = await fetch(url, junk)
+  expect(headers.get('retry-after')).toBe('2')
   socket.send('{}')
-  expect(await end).toMatch(/^1008 Over QPS/)
+  clock.ms += 2000
+  expect(String(await once(socket, 'message'))).toContain('-32600')
 })
 
 it('shares connections among the clients of a proxy', async () => {

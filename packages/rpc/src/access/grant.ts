@@ -1,5 +1,6 @@
 import { RpcError } from '../errors.ts'
 import type { Rates } from './rates.ts'
+import { overRate } from './refusal.ts'
 import { includesMethod, type Rights, setOf } from './rights.ts'
 
 /** A rate of one request allows this many bytes, because parsing is work too. */
@@ -8,6 +9,16 @@ const BYTES_OF_A_REQUEST = 16_384
 const MESSAGE_BYTES_MIN = 1024
 /** So much of an answer counts as a further request. */
 const BYTES_OF_AN_ANSWER = 131_072
+const MESSAGES_OF_A_REQUEST = BYTES_OF_A_REQUEST / MESSAGE_BYTES_MIN
+/** Messages beyond the rate of a client that its WebSockets are read for, per second. */
+const EXCESS_RATE = 1000
+/** Pushes leave this many seconds of the rate to requests, once they have had their half. */
+const RESERVE_SECONDS = 2
+
+/** How many requests an answer or a push of this size counts as. */
+export function requestsIn(bytes: number): number {
+  return bytes / BYTES_OF_AN_ANSWER
+}
 
 /** Who has shown a token, or nobody. */
 export interface Holder extends Rights {
@@ -21,10 +32,12 @@ export interface Holder extends Rights {
 
 export type GrantRates = Readonly<Record<'requests' | 'bytes', Rates>>
 
-/** Applies the rights of one client. */
+/** Applies the rights of one client, and its rate: requests, answers and pushes are paid from one budget. */
 export class Grant {
   readonly groups: ReadonlySet<number> | undefined
-  readonly chargeAnswer: ((bytes: number, mayRefuse: boolean) => boolean) | undefined
+  readonly rate: number | undefined
+  /** It never refuses, because the answer has been built. */
+  readonly chargeAnswer: ((bytes: number) => boolean) | undefined
   readonly #holder: Holder
   readonly #rates: GrantRates
   /** A batch usually repeats one method. */
@@ -35,10 +48,12 @@ export class Grant {
     this.#holder = holder
     this.#rates = rates
     const { client, rate } = holder
+    this.rate = rate
     if (rate === undefined) return
-    this.chargeAnswer = (bytes, mayRefuse) => {
-      const amount = Math.floor(bytes / BYTES_OF_AN_ANSWER)
-      return amount === 0 || rates.requests.charge(client, amount, mayRefuse)
+    this.chargeAnswer = (bytes) => {
+      const amount = Math.floor(requestsIn(bytes))
+      if (amount > 0) rates.requests.charge(client, rate, amount)
+      return true
     }
   }
 
@@ -56,7 +71,10 @@ export class Grant {
   readonly admit = (method: string, groupId: number | undefined): void => {
     const { client, rate, ended } = this.#holder
     if (rate !== undefined && !this.#rates.requests.take(client, rate)) {
-      throw new RpcError('RPC_OVER_LIMIT', `Over QPS limit: this client has ${rate} per second`)
+      throw overRate(
+        `this client has ${rate} per second`,
+        this.#rates.requests.waitMs(client, rate),
+      )
     }
     if (this.allows(method, groupId)) return
     const who = ended === undefined ? 'a client without a token' : 'this token'
@@ -71,8 +89,39 @@ export class Grant {
   takeBytes(count: number): boolean {
     const { client, rate } = this.#holder
     const amount = Math.max(1, count / MESSAGE_BYTES_MIN)
-    const perRequest = BYTES_OF_A_REQUEST / MESSAGE_BYTES_MIN
-    return rate === undefined || this.#rates.bytes.take(client, rate * perRequest, amount)
+    return (
+      rate === undefined || this.#rates.bytes.take(client, rate * MESSAGES_OF_A_REQUEST, amount)
+    )
+  }
+
+  /** The time until {@link takeBytes} succeeds. */
+  inputWaitMs(): number {
+    const { client, rate } = this.#holder
+    return rate === undefined ? 0 : this.#rates.bytes.waitMs(client, rate * MESSAGES_OF_A_REQUEST)
+  }
+
+  /** Counts messages for which {@link takeBytes} has failed. Returns how long no further one may be read, in ms. */
+  chargeExcess(count: number): number {
+    const key = `excess ${this.#holder.client}`
+    this.#rates.bytes.charge(key, EXCESS_RATE, count)
+    return this.#rates.bytes.waitMs(key, EXCESS_RATE)
+  }
+
+  /** Whether a push may be built now. When requests need the rate too, pushes get half of it, so that neither starves. */
+  mayPush(): boolean {
+    const [{ client, rate }, { requests }] = [this.#holder, this.#rates]
+    if (rate === undefined) return true
+    const left = requests.left(client, rate)
+    if (left >= RESERVE_SECONDS * rate) return true
+    return left >= 0 && requests.left(`pushes ${client}`, rate / 2) >= 0
+  }
+
+  chargePush(bytes: number): void {
+    const [{ client, rate }, { requests }] = [this.#holder, this.#rates]
+    if (rate === undefined) return
+    if (requests.left(client, rate) < RESERVE_SECONDS * rate)
+      requests.charge(`pushes ${client}`, rate / 2, requestsIn(bytes))
+    requests.charge(client, rate, requestsIn(bytes))
   }
 
   /** Why its token is no longer valid; `undefined` while it is. */

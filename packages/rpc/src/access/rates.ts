@@ -15,23 +15,34 @@ export class Rates {
 
   /** A client with anything left may take any amount, and then waits until it has earned that. */
   take(client: string, perSecond: number, amount = 1): boolean {
+    const stock = this.#stockOf(client, perSecond)
+    if (stock.left < 1) return false
+    stock.left -= amount
+    return true
+  }
+
+  /** Takes an amount from a client in debt too. */
+  charge(client: string, perSecond: number, amount: number): void {
+    this.#stockOf(client, perSecond).left -= amount
+  }
+
+  /** It is negative for a client in debt. */
+  left(client: string, perSecond: number): number {
+    return this.#stockOf(client, perSecond).left
+  }
+
+  /** The time until {@link take} succeeds. */
+  waitMs(client: string, perSecond: number): number {
+    return Math.max(0, Math.ceil((1000 * (1 - this.left(client, perSecond))) / perSecond))
+  }
+
+  #stockOf(client: string, perSecond: number): { left: number } {
     const [nowMs, burst] = [this.#clock.nowMs(), perSecond * BURST_SECONDS]
     let stock = this.#clients.get(client)
     if (stock === undefined) this.#clients.set(client, (stock = { left: burst, atMs: nowMs }))
     const earned = (Math.max(0, nowMs - stock.atMs) * perSecond) / 1000
     stock.left = Math.min(burst, stock.left + earned)
     stock.atMs = nowMs
-    if (stock.left < 1) return false
-    stock.left -= amount
-    return true
-  }
-
-  /** Adds to what a client has taken. With `mayRefuse`, not for a client in debt. */
-  charge(client: string, amount: number, mayRefuse: boolean): boolean {
-    const stock = this.#clients.get(client)
-    if (stock === undefined) return true
-    if (mayRefuse && stock.left < 0) return false
-    stock.left -= amount
-    return true
+    return stock
   }
 }

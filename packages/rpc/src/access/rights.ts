@@ -37,7 +37,8 @@ export function setOf(method: string): string | undefined {
 /** Whether a client loses nothing when it must ask again. */
 export function isRepeatable(method: string): boolean {
   return (
-    method !== 'eth_getFilterChanges' && ['read', 'trace', 'node'].includes(setOf(method) ?? '')
+    !/^eth_(?:getFilterChanges|new|uninstall|(?:un)?subscribe)/.test(method) &&
+    ['read', 'trace', 'node'].includes(setOf(method) ?? '')
   )
 }
 

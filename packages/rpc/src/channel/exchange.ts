@@ -75,6 +75,9 @@ export class Exchange implements WriteListener {
   }
 
   #push<T>(format: FrameFormat<T>, receipt: T): void {
-    this.#parts.countReceipt(this.groupId, this.#session.sendAs(format, this.#seq, receipt))
+    const bytes = this.#session.sendAs(format, this.#seq, receipt)
+    this.#parts.countReceipt(this.groupId, bytes)
+    // A receipt is the second answer to a request that has been admitted, so it does not wait.
+    this.#session.grant?.chargeAnswer?.(bytes)
   }
 }

@@ -103,6 +103,7 @@ export class RpcFrames {
       refusals,
       client,
       groups,
+      rate: grant?.rate,
       chargeAnswer,
       managementRefusal,
       mayUseDocuments,

@@ -17,6 +17,7 @@ import {
   blockTopicOf,
   type ChannelFrame,
   ChannelType,
+  EventCode,
   isTopic,
   PUSH_SEQ,
   splitTopic,
@@ -26,9 +27,10 @@ import { compactJson, type JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService, NodeService } from '@bcos-ts/protocol/ports'
 import { answerMemory, type ClientMemory, requestMemory } from '../clients/client-memory.ts'
 import { type ClientMetrics, clientMetrics } from '../clients/client-metrics.ts'
+import { type Registrations, type Release, VALUE_BYTES } from '../clients/registrations.ts'
 import { RpcError } from '../errors.ts'
 import { type EventLimits, EventPush, type EventSubscriber } from '../events/event-push.ts'
-import type { JsonRpc } from '../json-rpc.ts'
+import { type JsonRpc, registrationsOf } from '../json-rpc.ts'
 import { parseJson } from '../parse-json.ts'
 import { AmopRelay } from './amop-relay.ts'
 import { shakeHands } from './handshake.ts'
@@ -104,6 +106,7 @@ export interface ChannelServerComponents {
 interface Client extends EventSubscriber {
   readonly session: ChannelSession
   readonly requests: RpcFrames
+  releaseTopics?: Release | undefined
 }
 
 /** Serves SDKs: requests, receipts, block and event notifications, AMOP (protocol/channel §7, §12, §13). */
@@ -119,6 +122,7 @@ export class ChannelServer implements Startable {
   readonly #strangers = new WeakSet<ChannelSession>()
   readonly #relay: AmopRelay
   readonly #events: EventPush
+  readonly #registrations: Registrations
   readonly #watchedGroups = new Map<number, () => void>()
   #stops: (() => void)[] = []
 
@@ -144,7 +148,13 @@ export class ChannelServer implements Startable {
       sessions: () => this.#clients.keys(),
       bandwidth: init.bandwidth ?? unlimited,
     })
-    this.#events = new EventPush({ ...parts, log: this.#log, limitsOf: init.eventLimitsOf })
+    this.#registrations = registrationsOf(parts.rpc)
+    this.#events = new EventPush({
+      ...parts,
+      log: this.#log,
+      registrations: this.#registrations,
+      limitsOf: init.eventLimitsOf,
+    })
   }
 
   async start(): Promise<void> {
@@ -192,6 +202,10 @@ export class ChannelServer implements Startable {
         admit: (method, groupId) => this.#admit(session, method, groupId),
         countReceipt: this.#metrics.receiptBytes,
       }),
+      name: session.client,
+      get isOverRate() {
+        return session.grant?.mayPush() === false
+      },
       get isOpen() {
         return session.isOpen
       },
@@ -204,6 +218,7 @@ export class ChannelServer implements Startable {
       push: (text, groupId) => {
         const data = utf8(text)
         this.#metrics.eventBytes(groupId, data.length)
+        session.grant?.chargePush(data.length)
         session.send({ type: ChannelType.eventPush, seq: PUSH_SEQ, result: 0, data })
       },
     }
@@ -227,6 +242,7 @@ export class ChannelServer implements Startable {
   #onClose(client: Client): void {
     this.#clients.delete(client.session)
     client.requests.end()
+    client.releaseTopics?.()
     this.#events.forget(client)
     if (client.session.mayUseAmop && client.session.topics.size > 0) this.#publishTopics()
   }
@@ -248,7 +264,7 @@ export class ChannelServer implements Startable {
         this.#onEventRequest(frame, client)
         break
       case ChannelType.subscribe:
-        this.#onSubscribe(frame, session)
+        this.#onSubscribe(frame, client)
         break
       case ChannelType.amopRequest:
       case ChannelType.amopMulticast:
@@ -329,17 +345,30 @@ export class ChannelServer implements Startable {
     const result = isNew
       ? this.#events.register(text, client)
       : this.#events.unregister(text, client)
-    const data = withTopic(EMPTY_TOPIC, utf8(compactJson({ result })))
+    const answer =
+      typeof result === 'string' ? { reason: result, result: EventCode.invalidRequest } : { result }
+    const data = withTopic(EMPTY_TOPIC, utf8(compactJson(answer)))
     client.session.send({ ...frame, result: 0, data })
   }
 
   /** Replaces the list of topics. There is no answer (protocol/amop §1). */
-  #onSubscribe(frame: ChannelFrame, session: ChannelSession): void {
+  #onSubscribe(frame: ChannelFrame, client: Client): void {
+    const { session } = client
     const list = parseJson(fromUtf8(frame.data))
     if (list === undefined) return
     const values: readonly JsonValue[] = Array.isArray(list) ? list : []
     const topics = values.map((one) => (typeof one === 'string' ? one : compactJson(one).trim()))
-    session.topics = new Set(topics.filter(isTopic).slice(0, TOPICS_MAX))
+    // A slice of a text would keep the whole frame in memory.
+    const kept = structuredClone(topics.filter(isTopic).slice(0, TOPICS_MAX))
+    client.releaseTopics?.()
+    const release = this.#registrations.add(session.client, {
+      bytes: kept.reduce((sum, { length }) => sum + VALUE_BYTES + length, 0),
+      evict: (reason) => session.refuse(reason),
+    })
+    if (typeof release === 'string') return session.refuse(release)
+    if (!session.isOpen) return release()
+    client.releaseTopics = release
+    session.topics = new Set(kept)
     if (session.mayUseAmop) this.#publishTopics()
     else if (!topics.every((topic) => BLOCK_TOPIC.test(topic))) session.refuse(NO_AMOP)
   }

@@ -39,6 +39,8 @@ export interface ClientHandler {
   onData(piece: Uint8Array): void
   /** A text message of a WebSocket, in UTF-8. */
   onText?(message: Uint8Array): void
+  /** Sends the answer to a frame that the connection has refused itself. */
+  answer?(frame: ChannelFrame): void
   /** Called exactly once. No other call follows. */
   onClose(reason: string): void
 }
@@ -184,6 +186,7 @@ export class ChannelSession {
         this.#hasText = true
         if (this.#isOpen) handler.onText?.(message)
       },
+      answer: (frame) => this.send(frame),
       onClose: (reason) => this.#finish(reason),
     })
   }

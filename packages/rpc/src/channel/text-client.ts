@@ -22,11 +22,17 @@ export class TextClient implements PushTarget {
   }
 
   get isPaused(): boolean {
-    return this.#subscribing > 0 || this.session.queuedBytes > this.#parts.unreadBytesMax
+    const { queuedBytes, grant } = this.session
+    return (
+      this.#subscribing > 0 ||
+      queuedBytes > this.#parts.unreadBytesMax ||
+      grant?.mayPush() === false
+    )
   }
 
   push(text: string, groupId: number): void {
     this.#parts.count(groupId, text.length)
+    this.session.grant?.chargePush(text.length)
     this.session.sendText(text)
   }
 

@@ -1,13 +1,17 @@
 import { InvariantViolation, isBcosError, type Logger, messageOf, readyOf } from '@bcos-ts/common'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import type { AnswerTerms, ParsedRequest } from '@bcos-ts/protocol/ports'
+import { isRepeatable } from '../access/rights.ts'
 import { RpcError } from '../errors.ts'
 import { SharedLimit } from '../shared-limit.ts'
 import type { Turns } from '../turns.ts'
+import type { AnswerBudget } from './answer-budget.ts'
 import { DIALECTS } from './dialects.ts'
 
 /** Characters of all answers of a batch. Later requests are refused. */
 const BATCH_ANSWER_MAX = 104_857_600
+/** These methods collect their large answers with pauses, so that many could run at once. */
+const SEARCH = /^eth_get(?:Logs|FilterLogs|FilterChanges)$/
 
 /** Calls the method of a request. */
 export type Run<TRequest> = (request: TRequest) => JsonValue | Promise<JsonValue>
@@ -15,10 +19,12 @@ export type Run<TRequest> = (request: TRequest) => JsonValue | Promise<JsonValue
 /** Runs methods on this thread, and writes their results and errors in the dialect of each request. */
 export class Runner {
   readonly #turns: Turns
+  readonly #budget: AnswerBudget
   readonly #log: Logger
   readonly #unfinished = new SharedLimit(BATCH_ANSWER_MAX)
 
-  constructor(turns: Turns, log: Logger) {
+  constructor(turns: Turns, budget: AnswerBudget, log: Logger) {
+    this.#budget = budget
     this.#turns = turns
     this.#log = log
   }
@@ -27,7 +33,7 @@ export class Runner {
   answerAll<T extends ParsedRequest>(
     requests: readonly T[],
     run: Run<T>,
-    { answered = 0, answeredMax = BATCH_ANSWER_MAX }: AnswerTerms,
+    { client = '', rate, answered = 0, answeredMax = BATCH_ANSWER_MAX }: AnswerTerms,
   ): Promise<readonly string[]> {
     const turns = this.#turns
     return this.#unfinished.run(async (collect) => {
@@ -39,10 +45,12 @@ export class Runner {
         if (!hasRoom) throw tooLarge('all batches in progress are too large; send this again')
         return run(request)
       }
+      const answerOne =
+        rate === undefined
+          ? (one: T) => this.answer(one, method)
+          : this.#withinRate(method, client, rate)
       for (const one of requests) {
-        const answer = turns.isOver
-          ? turns.run(() => this.answer(one, method))
-          : this.answer(one, method)
+        const answer = turns.isOver ? turns.run(() => answerOne(one)) : answerOne(one)
         const text = typeof answer === 'string' ? answer : await answer
         size += text.length
         hasRoom = collect(text.length)
@@ -50,6 +58,30 @@ export class Runner {
       }
       return answers
     })
+  }
+
+  /** Checks the debt of a client before a method runs, and again before a late result is encoded. */
+  #withinRate<T extends ParsedRequest>(run: Run<T>, client: string, rate: number) {
+    const budget = this.#budget
+    const checked: Run<T> = (request) => {
+      budget.check(client, rate)
+      const result = run(request)
+      if (!(result instanceof Promise) || !isRepeatable(request.method)) return result
+      return result.then((value) => {
+        budget.check(client, rate)
+        return value
+      })
+    }
+    const charged = (text: string): string => {
+      budget.charge(client, rate, text.length)
+      return text
+    }
+    const answer = (request: T): string | Promise<string> => {
+      const text = this.answer(request, checked)
+      return typeof text === 'string' ? charged(text) : text.then(charged)
+    }
+    return (request: T): string | Promise<string> =>
+      SEARCH.test(request.method) ? budget.inTurn(client, () => answer(request)) : answer(request)
   }
 
   /** Returns a promise only when necessary. Most answers are synchronous, and a batch may contain a thousand. */

@@ -5,6 +5,7 @@
 import type { Clock } from '@bcos-ts/common'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService } from '@bcos-ts/protocol/ports'
+import type { Registrations } from '../clients/registrations.ts'
 import type { RpcServices } from '../method.ts'
 import type { Turns } from '../turns.ts'
 
@@ -36,6 +37,7 @@ export interface Context extends RpcServices {
   readonly options: EthereumOptions
   readonly clock: Clock
   readonly turns: Turns
+  readonly registrations: Registrations
   /** See `RpcCaller.client`. */
   readonly client?: string | undefined
 }

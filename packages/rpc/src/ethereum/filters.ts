@@ -6,6 +6,7 @@ import { randomBytes } from 'node:crypto'
 import { bytesToBigInt, type Clock, SteadyClock, to0x } from '@bcos-ts/common'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService } from '@bcos-ts/protocol/ports'
+import type { Release } from '../clients/registrations.ts'
 import { quantity } from '../views/format.ts'
 import { BloomIndex } from './bloom-index.ts'
 import type { Context, Methods } from './context.ts'
@@ -28,7 +29,8 @@ type Subject =
   | { readonly type: 'pending'; readonly isFull: boolean }
   | {
       readonly type: 'logs'
-      readonly request: JsonObject
+      /** The members `fromBlock` and `toBlock` as they were given. */
+      readonly range: JsonObject
       readonly criteria: LogCriteria
       readonly from: number
       readonly to: number
@@ -37,6 +39,7 @@ type Subject =
 interface Filter {
   readonly subject: Subject
   readonly client: string
+  readonly release: Release
   /** The next block, or the next arrival. */
   next: number
   usedMs: number
@@ -63,18 +66,26 @@ export class Filters {
     this.#clock = new SteadyClock(clock)
   }
 
-  add({ group, client = '' }: Context, subject: Subject): string {
+  add({ group, registrations, client = '' }: Context, subject: Subject): string {
     this.#expire()
     if (this.#filters.size >= FILTERS_MAX && !this.#makeRoom(client)) {
       throw overLimit(`the group has ${FILTERS_MAX} filters: remove some with eth_uninstallFilter`)
     }
+    const id = newId()
+    const release = registrations.add(client, {
+      bytes:
+        subject.type === 'logs' ? subject.criteria.bytes + JSON.stringify(subject.range).length : 0,
+      evict: () => void this.#delete(id),
+      isExpired: () => this.#clock.nowMs() - this.#filters.get(id)!.usedMs > UNUSED_MS,
+    })
+    if (typeof release === 'string') throw overLimit(release)
     const isPending = subject.type === 'pending'
     if (isPending) this.#listen(group)
     const next = isPending ? this.#forgotten + this.#arrivals.length : group.chain.height() + 1
-    const id = newId()
     this.#filters.set(id, {
       subject,
       client,
+      release,
       next,
       usedMs: this.#clock.nowMs(),
       poll: Promise.resolve(),
@@ -91,7 +102,7 @@ export class Filters {
   }
 
   remove(id: string): boolean {
-    const isKnown = this.#filters.delete(id)
+    const isKnown = this.#delete(id)
     this.#expire()
     return isKnown
   }
@@ -108,7 +119,7 @@ export class Filters {
   }
 
   close(): void {
-    this.#filters.clear()
+    for (const id of this.#filters.keys()) this.#delete(id)
     this.#expire()
   }
 
@@ -156,7 +167,12 @@ export class Filters {
     if (most <= (counts.get(asker) ?? 0) + 1) return false
     const [oldest = ''] =
       [...this.#filters].find(([, { client }]) => counts.get(client) === most) ?? []
-    return this.#filters.delete(oldest)
+    return this.#delete(oldest)
+  }
+
+  #delete(id: string): boolean {
+    this.#filters.get(id)?.release()
+    return this.#filters.delete(id)
   }
 
   #listen(group: GroupService): void {
@@ -173,7 +189,7 @@ export class Filters {
     const oldestMs = this.#clock.nowMs() - UNUSED_MS
     let hasPending = false
     for (const [id, { usedMs, subject }] of this.#filters) {
-      if (usedMs < oldestMs) this.#filters.delete(id)
+      if (usedMs < oldestMs) this.#delete(id)
       else hasPending ||= subject.type === 'pending'
     }
     if (hasPending) return
@@ -193,13 +209,13 @@ export function readId(value: JsonValue | undefined): string {
 }
 
 function logSubject({ group: { chain } }: Context, given: JsonObject): Subject {
-  const { address, topics, fromBlock, toBlock, blockHash = null } = given
+  const { fromBlock, toBlock, blockHash = null } = given
   if (blockHash !== null) throw invalidParams('a filter has no blockHash: use eth_getLogs')
   const from = isHeadTag(fromBlock) ? 0 : readBlockNumber(chain, fromBlock, 'fromBlock')
   const to = isHeadTag(toBlock) ? Infinity : readBlockNumber(chain, toBlock, 'toBlock')
   if (from > to) throw invalidParams('invalid block range: fromBlock is after toBlock')
-  const request = { address, topics, fromBlock, toBlock }
-  return { type: 'logs', request, criteria: new LogCriteria(request), from, to }
+  const range = structuredClone({ fromBlock, toBlock })
+  return { type: 'logs', range, criteria: new LogCriteria(given), from, to }
 }
 
 export const filterMethods: Methods<FilterContext> = {
@@ -215,7 +231,7 @@ export const filterMethods: Methods<FilterContext> = {
   eth_getFilterLogs: (context, [id]) => {
     const { subject } = context.filters.use(readId(id))
     if (subject.type !== 'logs') throw refused('filter not found')
-    return allLogs(context, context.filters.index, subject.request)
+    return allLogs(context, context.filters.index, subject.range, subject.criteria)
   },
   eth_uninstallFilter: ({ filters }, [id]) => filters.remove(readId(id)),
 }

@@ -6,6 +6,7 @@ import { fromHex, SteadyClock, toHex, whenLoaded } from '@bcos-ts/common'
 import { keccak256 } from '@bcos-ts/crypto'
 import type { LogEntry } from '@bcos-ts/protocol'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
+import { VALUE_BYTES } from '../clients/registrations.ts'
 import { type Collect, SharedLimit } from '../shared-limit.ts'
 import { quantity } from '../views/format.ts'
 import type { BloomIndex } from './bloom-index.ts'
@@ -32,7 +33,8 @@ type Choice = ReadonlySet<string>
 function readChoice(read: typeof readHash, value: JsonValue | undefined, name: string): Choice {
   const given: readonly JsonValue[] = Array.isArray(value) ? value : [value ?? null]
   if (given.length > CHOICES_MAX) throw overLimit(`${name} has more than ${CHOICES_MAX} values`)
-  return new Set(given.includes(null) ? [] : given.map((one) => read(one, name)))
+  // A slice of a text would keep the whole request in memory.
+  return new Set(given.includes(null) ? [] : structuredClone(given.map((one) => read(one, name))))
 }
 
 /** The three bits that an item sets in a bloom. */
@@ -45,8 +47,8 @@ function bitsOf(item: string): readonly number[] {
 export class LogCriteria {
   readonly #addresses: Choice
   readonly #topics: readonly Choice[]
-  /** For each restricted position, the bits of each value. */
-  readonly #bits: readonly (readonly (readonly number[])[])[]
+  /** For each restricted position, the three bits of each value. */
+  readonly #bits: readonly Uint16Array[]
 
   constructor({ address, topics }: JsonObject) {
     if (Array.isArray(topics) && topics.length > TOPICS_MAX) {
@@ -57,13 +59,23 @@ export class LogCriteria {
     this.#topics = optional(readTopics, topics, 'topics') ?? []
     this.#bits = [this.#addresses, ...this.#topics]
       .filter(({ size }) => size > 0)
-      .map((choice) => Array.from(choice, bitsOf))
+      .map((choice) => Uint16Array.from([...choice].flatMap(bitsOf)))
+  }
+
+  /** The memory of its values. */
+  get bytes(): number {
+    return VALUE_BYTES * this.#topics.reduce((sum, { size }) => sum + size, this.#addresses.size)
   }
 
   mayMatch(bloom: Uint8Array): boolean {
     if (this.#bits.length === 0) return bloom.some((byte) => byte !== 0)
     const isSet = (bit: number) => ((bloom[BLOOM_BYTES - 1 - (bit >> 3)] ?? 0) >> (bit & 7)) & 1
-    return this.#bits.every((values) => values.some((bits) => bits.every(isSet)))
+    return this.#bits.every((bits) => {
+      for (let at = 0; at < bits.length; at += 3) {
+        if ((isSet(bits[at]!) & isSet(bits[at + 1]!) & isSet(bits[at + 2]!)) === 1) return true
+      }
+      return false
+    })
   }
 
   logsOf(block: ListedBlock): { readonly logs: readonly JsonObject[]; readonly bytes: number } {
@@ -182,8 +194,8 @@ export async function allLogs(
   context: Context,
   index: BloomIndex,
   filter: JsonObject,
+  criteria: LogCriteria = new LogCriteria(filter),
 ): Promise<JsonValue> {
-  const criteria = new LogCriteria(filter)
   const [from, to] = rangeOf(context, filter)
   const advice = (end: number) => `try with this block range [${quantity(from)}, ${quantity(end)}]`
   if (to - from >= RANGE_MAX) {

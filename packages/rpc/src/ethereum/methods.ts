@@ -1,6 +1,7 @@
 import type { Clock } from '@bcos-ts/common'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService, ParsedRequest } from '@bcos-ts/protocol/ports'
+import type { Registrations } from '../clients/registrations.ts'
 import { RpcError } from '../errors.ts'
 import type { Call, PushTarget, RpcCaller, RpcServices, Target } from '../method.ts'
 import type { Turns } from '../turns.ts'
@@ -43,6 +44,7 @@ interface Parts {
   readonly options: EthereumOptions
   readonly clock: Clock
   readonly turns: Turns
+  readonly registrations: Registrations
 }
 
 /** Whether all requests to this path are Ethereum's. */
@@ -152,9 +154,9 @@ export class EthereumMethods {
   #contextOf(call: Call, group: GroupService): FilterContext {
     const known = this.#contexts.get(call)
     if (known?.group === group) return known
-    const { services, options, clock, turns } = this.#parts
+    const { services, options, clock, turns, registrations } = this.#parts
     const [filters, { client }] = [this.#filtersOf(group), call.caller]
-    const context = { ...services, group, options, clock, turns, client, filters }
+    const context = { ...services, group, options, clock, turns, registrations, client, filters }
     this.#contexts.set(call, context)
     return context
   }

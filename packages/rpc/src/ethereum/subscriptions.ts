@@ -6,6 +6,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { InvariantViolation, messageOf, whenLoaded } from '@bcos-ts/common'
 import type { JsonValue } from '@bcos-ts/protocol/json'
+import type { Release } from '../clients/registrations.ts'
 import type { PushTarget } from '../method.ts'
 import type { Context, Params } from './context.ts'
 import { overLimit } from './errors.ts'
@@ -16,16 +17,19 @@ import { optional, readObject, unexpected } from './params.ts'
 import { headerView } from './views.ts'
 
 const SUBSCRIPTIONS_MAX = 128
-/** Interval for new transactions, and for a client that did not read. */
+/** Interval for new transactions, and for a client that must read or wait for its rate. */
 const POLL_MS = 200
 
 /** Calls a method on the thread of the group. */
 type Ask = (method: string, params: Params) => Promise<JsonValue>
 
+interface Position {
+  next: number
+  readonly criteria: LogCriteria | undefined
+}
+
 /** Pending transactions come from a filter, because the pool may be on another thread. */
-type Subscription =
-  | { readonly filter: JsonValue }
-  | { next: number; readonly criteria: LogCriteria | undefined }
+type Subscription = { readonly filter: JsonValue } | (Position & { readonly release: Release })
 
 export class Subscriptions {
   readonly #context: Context
@@ -33,6 +37,7 @@ export class Subscriptions {
   readonly #ask: Ask
   readonly #all = new Map<string, Subscription>()
   #isQueued = false
+  #isClosed = false
   #round: Promise<unknown> = Promise.resolve()
   #cancelTimer: (() => void) | undefined
 
@@ -48,6 +53,7 @@ export class Subscriptions {
       }),
     ]
     target.onClose(() => {
+      this.#isClosed = true
       for (const stop of stops) stop()
       this.#cancelTimer?.()
       for (const id of this.#all.keys()) this.remove(id)
@@ -61,26 +67,39 @@ export class Subscriptions {
     const id = newId()
     const next = this.#context.group.chain.height() + 1
     if (kind === 'newHeads') {
-      this.#all.set(id, { next, criteria: undefined })
+      this.#keep(id, { next, criteria: undefined })
       this.#watchHeight()
     } else if (kind === 'logs') {
       const criteria = new LogCriteria(optional(readObject, options, 'filter') ?? {})
-      this.#all.set(id, { next, criteria })
+      this.#keep(id, { next, criteria }, criteria.bytes)
     } else if (kind === 'newPendingTransactions') {
+      // The filter is charged to the client.
       this.#all.set(id, { filter: await this.#ask('eth_newPendingTransactionFilter', [options]) })
       this.#wake()
     } else throw unexpected(kind, 'subscription', '"newHeads", "logs" or "newPendingTransactions"')
+    if (this.#isClosed) this.remove(id)
     return id
   }
 
   remove(given: JsonValue | undefined): boolean {
     const id = readId(given)
     const one = this.#all.get(id)
-    if (one !== undefined && 'filter' in one) {
-      // The filters of a stopped group are gone.
-      this.#ask('eth_uninstallFilter', [one.filter]).catch(() => {})
-    }
+    if (one === undefined) return false
+    // The filters of a stopped group are gone.
+    if ('filter' in one) this.#ask('eth_uninstallFilter', [one.filter]).catch(() => {})
+    else one.release()
     return this.#all.delete(id)
+  }
+
+  /** A subscription cannot end silently, so its connection is closed when it must make room. */
+  #keep(id: string, position: Position, bytes = 0): void {
+    const { registrations, client = '' } = this.#context
+    const release = registrations.add(client, {
+      bytes,
+      evict: (reason) => this.#target.close(reason),
+    })
+    if (typeof release === 'string') throw overLimit(release)
+    this.#all.set(id, { ...position, release })
   }
 
   #onBlock(number: number): void {
@@ -136,8 +155,9 @@ export class Subscriptions {
     this.#cancelTimer = this.#target.after(POLL_MS, () => this.#wake())
   }
 
-  #pushBlock(id: string, one: Extract<Subscription, { next: number }>): void {
-    if (one.next > this.#context.group.chain.height()) return
+  #pushBlock(id: string, one: Position): void {
+    // Another connection of the client may have used up its rate during the pause.
+    if (one.next > this.#context.group.chain.height() || this.#target.isPaused) return
     const block = listedBlock(this.#context, one.next)
     one.next += 1
     this.#push(id, one.criteria?.logsOf(block).logs ?? [headerView(this.#context, block)])

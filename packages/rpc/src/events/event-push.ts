@@ -12,6 +12,7 @@ import type { Block } from '@bcos-ts/protocol'
 import { EventCode } from '@bcos-ts/protocol/channel'
 import { compactJson, type JsonObject } from '@bcos-ts/protocol/json'
 import type { BlockStore, NodeService } from '@bcos-ts/protocol/ports'
+import { type Registrations, type Release, VALUE_BYTES } from '../clients/registrations.ts'
 import { logView, quantity } from '../views/format.ts'
 import { type EventRequest, isMatch, type LogPattern, parseEventRequest } from './filter.ts'
 
@@ -38,9 +39,13 @@ export interface EventLimits {
 
 /** A client with event filters. */
 export interface EventSubscriber {
+  /** The name of the client, whose budget pays for the filters. */
+  readonly name: string
   readonly isOpen: boolean
   /** Too many sent events are unread, so its filters pause. */
   readonly isFull: boolean
+  /** It has used up its rate, so its filters pause until {@link EventPush.resume} finds it otherwise. */
+  readonly isOverRate: boolean
   /** Whether it may access this group at present. */
   mayRead(groupId: number): boolean
   push(text: string, groupId: number): void
@@ -51,6 +56,7 @@ export interface EventPushParts {
   readonly clock: Clock
   readonly timers: Timers
   readonly log: Logger
+  readonly registrations: Registrations
   readonly limitsOf?: ((groupId: number) => EventLimits | undefined) | undefined
 }
 
@@ -59,6 +65,7 @@ interface ActiveFilter {
   readonly subscriber: EventSubscriber
   readonly pattern: LogPattern
   readonly toBlock: number
+  readonly release: Release
   nextBlock: number
   /** Its next block is being loaded. */
   isWaiting?: boolean
@@ -88,8 +95,8 @@ export class EventPush {
     this.#parts = parts
   }
 
-  /** Registers a filter. Returns the result code for the client. */
-  register(text: string, subscriber: EventSubscriber): number {
+  /** Registers a filter. Returns the result code for the client, or the reason why there is no room. */
+  register(text: string, subscriber: EventSubscriber): number | string {
     const request = text.length > REQUEST_LENGTH_MAX ? undefined : parseEventRequest(text)
     if (request === undefined) return EventCode.invalidRequest
     const { groupId } = request
@@ -99,9 +106,17 @@ export class EventPush {
     const range = this.#rangeOf(request, chain.height())
     if (range === undefined) return EventCode.invalidRange
     if (this.#countOf(subscriber) >= FILTERS_MAX) return EventCode.invalidRequest
-    const { filterId, pattern } = request
+    // A slice of a text would keep the whole request in memory.
+    const { filterId, pattern } = structuredClone(request)
+    const values = pattern.topics.reduce((sum, { size }) => sum + size, pattern.addresses.size)
+    const release = this.#parts.registrations.add(subscriber.name, {
+      bytes: 2 * filterId.length + VALUE_BYTES * values,
+      evict: () => this.#evict(filter, groupId),
+    })
+    if (typeof release === 'string') return release
+    const filter: ActiveFilter = { filterId, pattern, subscriber, release, ...range }
     const watch = this.#watchOf(groupId, chain)
-    watch.filters.add({ filterId, pattern, subscriber, ...range })
+    watch.filters.add(filter)
     this.#schedulePass(watch)
     return EventCode.success
   }
@@ -135,7 +150,7 @@ export class EventPush {
     this.#schedulePass(watch)
   }
 
-  /** Permissions may have changed: resumes paused filters even without a new block. */
+  /** Permissions may have changed, and rates recover: resumes paused filters even without a new block. */
   resume(): void {
     for (const watch of this.#watches.values()) {
       if (hasWork(watch, watch.chain?.height() ?? -1)) this.#schedulePass(watch)
@@ -180,12 +195,22 @@ export class EventPush {
     return watch
   }
 
+  #evict(filter: ActiveFilter, groupId: number): void {
+    const watch = this.#watches.get(groupId)
+    watch?.filters.delete(filter)
+    if (watch?.filters.size === 0) this.#close(watch)
+    const end = { filterID: filter.filterId, logs: null, result: EventCode.invalidRequest }
+    filter.subscriber.push(compactJson(end), groupId)
+  }
+
   #removeWhere(isGone: (filter: ActiveFilter) => boolean, groupId?: number): boolean {
     let removed = false
     for (const watch of this.#watches.values()) {
       if (groupId !== undefined && watch.groupId !== groupId) continue
       for (const filter of watch.filters) {
-        if (isGone(filter)) removed = watch.filters.delete(filter) || removed
+        if (!isGone(filter)) continue
+        filter.release()
+        removed = watch.filters.delete(filter)
       }
       if (watch.filters.size === 0) this.#close(watch)
     }
@@ -195,6 +220,7 @@ export class EventPush {
   #close(watch: Watch): void {
     watch.stop()
     watch.cancelPass?.()
+    for (const filter of watch.filters) filter.release()
     watch.filters.clear()
     this.#watches.delete(watch.groupId)
   }
@@ -218,6 +244,7 @@ export class EventPush {
       for (const filter of Array.from(watch.filters)) {
         watch.filters.delete(filter)
         if (this.#serve({ chain, groupId }, filter, height)) watch.filters.add(filter)
+        else filter.release()
         isOver = clock.nowMs() > untilMs
         if (isOver) break
       }
@@ -231,10 +258,10 @@ export class EventPush {
   #serve(watch: RunningGroup, filter: ActiveFilter, height: number): boolean {
     const { subscriber, filterId, toBlock } = filter
     if (!subscriber.isOpen) return false
-    // The client has no permission at present or too much unread data. The filter pauses.
-    if (!subscriber.mayRead(watch.groupId) || subscriber.isFull || filter.isWaiting === true) {
+    // The filter pauses while its client has no permission, too much unread data, or no rate left.
+    if (!subscriber.mayRead(watch.groupId) || subscriber.isFull || subscriber.isOverRate)
       return true
-    }
+    if (filter.isWaiting === true) return true
     const { blocksPerPass } = this.#limitsOf(watch.groupId)
     const last = Math.min(height, toBlock, filter.nextBlock + Math.max(1, blocksPerPass) - 1)
     const logs: JsonObject[] = []
@@ -306,7 +333,9 @@ function waiting({ filters, groupId }: Watch, height: number): readonly EventSub
   return Array.from(filters)
     .filter(({ nextBlock, isWaiting }) => nextBlock <= height && isWaiting !== true)
     .map(({ subscriber }) => subscriber)
-    .filter((subscriber) => subscriber.isOpen && subscriber.mayRead(groupId))
+    .filter(
+      (subscriber) => subscriber.isOpen && subscriber.mayRead(groupId) && !subscriber.isOverRate,
+    )
 }
 
 function matches(chain: BlockStore, number: number, pattern: LogPattern): JsonObject[] {

@@ -56,7 +56,8 @@ export const documentMethods: Readonly<Record<string, Method>> = {
     using(
       call,
       groupId,
-      async (documents) => `0x${await documents.begin(parseAddress(account), pieceOf(manifest))}`,
+      async (documents) =>
+        `0x${await documents.begin(parseAddress(account), pieceOf(manifest), call.caller.client)}`,
     ),
   ),
   putDocumentPiece: method(['i', 's', 'i', 's'], (call, [groupId, id, index, piece]) =>
