@@ -30,8 +30,10 @@ export class Arguments implements TypedValues {
       const isSkipped = parameter.isOptional === true && !isMeant(parameter, word)
       if (isSkipped || parameter.isContainedIn?.(before) === true) continue
       before = read(command, parameter, word)
-      values.set(parameter.name, before)
       at += 1
+      for (; parameter.isList === true && continuesList(text, words, at); at++)
+        before += `,${words[at]!.text}`
+      values.set(parameter.name, before)
     }
     const rest = restOf(command, text, words.slice(at))
     checkRest(command, rest)
@@ -73,6 +75,13 @@ export class Arguments implements TypedValues {
     const byCommas = splitAtCommas(this.text, first.start)
     return counts.includes(byCommas.length) ? byCommas : this.#rest
   }
+}
+
+/** A number after a comma is the next argument. */
+function continuesList(text: string, words: readonly Word[], at: number): boolean {
+  const word = words[at]
+  if (word === undefined || /^\d{1,15}$/.test(word.text)) return false
+  return /[,，]\s*$/.test(text.slice(0, word.start)) || /^[,，]/.test(word.text)
 }
 
 /** Every comma separates nodes, also without a blank after it. */

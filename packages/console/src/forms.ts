@@ -2,6 +2,7 @@
  * Forms of arguments, with a description for error messages.
  * @module
  */
+import { homedir } from 'node:os'
 import { bareHex } from '@bcos-ts/common'
 import { isChainAddress } from '@bcos-ts/sdk'
 import type { ParameterKind } from './parameter.ts'
@@ -95,7 +96,7 @@ const FORMS: Readonly<Record<ParameterKind, Form>> = {
   table: ANYTHING,
   configKey: ANYTHING,
   command: ANYTHING,
-  file: ANYTHING,
+  file: { ...ANYTHING, read: (text) => ANYTHING.read(text)?.replace(/^~(?=[/\\])/, homedir) },
   publish: matching('--source or --private', /^--(?:source|private)$/),
 }
 

@@ -38,6 +38,8 @@ export interface Parameter {
   readonly isOptional?: true
   /** Takes all remaining words. */
   readonly isRest?: true
+  /** Takes names with commas between them, also with blanks around a comma. */
+  readonly isList?: true
   /** Whether the preceding argument contains this one already. */
   readonly isContainedIn?: (before: string) => boolean
 }

@@ -1,5 +1,5 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { homedir, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
@@ -112,6 +112,18 @@ describe('the table of commands', () => {
           message: expect.stringContaining(reason),
         }),
       )
+    }
+  })
+
+  it('takes a path in the home folder, and blanks between members', () => {
+    const command = COMMANDS.find(({ name }) => name === 'sendDocument')!
+    for (const members of ['b,c', 'b, c', 'b , c', 'b, c,']) {
+      const args = Arguments.of(command, `sendDocument ~/a.pdf ${members} 30`)
+      expect([args.get('file'), args.get('members'), args.get('days')]).toEqual([
+        `${homedir()}/a.pdf`,
+        'b,c',
+        '30',
+      ])
     }
   })
 

@@ -10,8 +10,8 @@ const LIMITS: readonly (readonly [names: string, entry: string, kilobytes: numbe
   ['keccak256', 'crypto/keccak256', 3.5],
   ['standardSuite', 'crypto', 22],
   ['guomiSuite', 'crypto', 18],
-  ['Client', 'sdk', 56],
-  ['Client, Contract, generateAccount, httpTransport', 'sdk', 63],
+  ['Client', 'sdk', 57],
+  ['Client, Contract, generateAccount, httpTransport', 'sdk', 65],
   ['ChainFollower', 'light-client', 4.9],
   ['createInterpreter', 'evm-adapter', 17.5],
 ]

@@ -1,11 +1,12 @@
 /**
- * Four nodes of a closed group under three floods, and the times of an honest member's payments. Needs a build and Linux.
+ * Four nodes of a closed group under five floods, and the times of an honest member's payments. Needs a build and Linux.
  *
  *     pnpm --filter @bcos-ts/e2e public-load [leveldb|postgres] [seconds] [2.x|ethereum] [floods] [counts]
  *
- * `floods` is a list of `transactions`, `junk` and `calls`. `counts` are the five of an earlier run, which saves the search for
+ * `floods` is a list of `transactions`, `junk`, `calls`, `filters` and `subscriptions`. `counts` are the five of an earlier run, which saves the search for
  * the heaviest transactions. The exit code is 1 when a goal is missed.
  */
+import { setMaxListeners } from 'node:events'
 import { appendFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -15,9 +16,11 @@ import { startDatabaseServer } from '@bcos-ts/testing/servers'
 import { call, DAG_TRANSFER } from '../../node/bench/workloads.ts'
 import { prepareChain } from '../../provision/src/local-chain/local-chain.ts'
 import { startNodes } from '../../provision/src/local-chain/node-process.ts'
+import { TokenFolder } from '../../rpc/src/access/token-folder.ts'
 import { COMMAND, testPorts } from './chain-kit.ts'
 import { logOf, setKeys } from './node-files.ts'
 import { creationOf, type Program } from './public-load/programs.ts'
+import { filterOf, subscribe } from './public-load/registrations.ts'
 import { Sender } from './public-load/sender.ts'
 import { useDatabase } from './use-database.ts'
 
@@ -25,6 +28,8 @@ const GOAL = { receiptMs: 2000, memoryMiB: 600 }
 /** A node above it is killed. */
 const MEMORY_CAP_MIB = 1024
 const WARM_UP_ROUNDS = 100
+/** The loopback addresses below this one have tokens without a rate. */
+const ANONYMOUS_HOST = 20
 const GROUP_MEMBERS = '4010'.padStart(40, '0')
 const HEAVY = ['arithmetic', 'reads', 'writes', 'contracts', 'logs'] as const
 /** Beside other senders, a leader allows a transaction less time. So the flood has smaller ones too. */
@@ -34,7 +39,7 @@ const [
   storage = 'leveldb',
   seconds = '60',
   kind = '2.x',
-  floods = 'transactions,junk,calls',
+  floods = 'transactions,junk,calls,filters,subscriptions',
   given,
 ] = process.argv.slice(2)
 
@@ -70,6 +75,11 @@ function configure(folder: string, index: number): void {
     'shares.block_time': 250,
     'shares.transaction_time': 200,
   })
+  setKeys(join(folder, 'config.ini'), { 'rpc.anonymous_methods': 'read', 'rpc.anonymous_rate': 20 })
+  for (let host = 1; host < ANONYMOUS_HOST; host++) {
+    const token = new TokenFolder(folder).create({ name: `host-${host}`, methods: ['all'] })
+    Sender.tokens.set(`${urlOf(index)} 127.0.0.${host}`, token)
+  }
   if (server !== undefined) useDatabase(folder, 'postgres', server, { db_name: `node${index}` })
 }
 
@@ -163,6 +173,19 @@ const callOf = (to: string | undefined, data: Uint8Array) => ({
   data: to0x(data),
 })
 
+/** These strangers have no token, and so the rate of the guide. */
+async function floodWithRegistrations(flood: typeof repeat): Promise<void> {
+  const visitors = Array.from({ length: 7 }, (_, i) => new Sender(ANONYMOUS_HOST + i))
+  const visitor = (turn: number): Sender => visitors[turn % visitors.length]!
+  const end = new AbortController()
+  setMaxListeners(0, end.signal)
+  await Promise.all([
+    flood('filters', 8, (turn) => visitor(turn).ask(urlOf(turn), 'eth_newFilter', filterOf(turn))),
+    flood('subscriptions', 8, (turn) => subscribe(urlOf(turn), visitor(turn), turn, end.signal)),
+  ])
+  end.abort()
+}
+
 async function measure(counts: readonly number[]): Promise<boolean> {
   const flooder = await register(cheater)
   const strangers = Array.from({ length: 7 }, (_, i) => new Sender(10 + i))
@@ -218,6 +241,7 @@ async function measure(counts: readonly number[]): Promise<boolean> {
       const to = addresses.get(CALLED[Math.floor(turn / nodes.length) % CALLED.length]!)
       return stranger(turn).ask(urlOf(turn), 'call', 1, callOf(to, input(2 ** 40)))
     }),
+    floodWithRegistrations(flood),
   ])
   for (const key of [...outcomes.keys()].toSorted())
     say(`${String(outcomes.get(key)).padStart(6)} ${key}`)

@@ -1,5 +1,6 @@
 /** Nodes as clients see them: real servers over a network in memory. */
 import {
+  type Clock,
   createMetrics,
   silentLogger,
   type Startable,
@@ -40,6 +41,8 @@ export interface TestNodeInit {
   /** How far back a node searches for events; 0 is without limit. */
   readonly blockRangeMax?: number
   readonly isSdkAllowed?: boolean
+  /** The folder with the tokens that the HTTP port demands, and the clock of their rates. */
+  readonly tokens?: { readonly folder: string; readonly clock: Clock }
 }
 
 export interface TestNode {
@@ -89,8 +92,13 @@ export async function startTestNode(init: TestNodeInit): Promise<TestNode> {
     groups: new GroupFiles(),
     savePeers: () => Promise.resolve(undefined),
   }
-  const rpc = new JsonRpc({ node: service, suite, management }, logger)
-  const http = new HttpServer({ host: '127.0.0.1', port: init.httpPort ?? 0 }, { rpc, logger })
+  const { folder, clock = systemClock } = init.tokens ?? {}
+  const access = folder === undefined ? undefined : { folder, anonymous: { methods: [] } }
+  const rpc = new JsonRpc({ node: service, suite, management }, logger, { clock })
+  const http = new HttpServer(
+    { host: '127.0.0.1', port: init.httpPort ?? 0, access },
+    { rpc, logger, clock },
+  )
   const tls = new TlsListener(
     { host: '127.0.0.1', port: 0, ...credentialsOf(init.certificate ?? 'node') },
     { logger },

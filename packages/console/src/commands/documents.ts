@@ -4,7 +4,7 @@
  */
 import { existsSync, openAsBlob } from 'node:fs'
 import { access, constants, rename, rm, stat, writeFile } from 'node:fs/promises'
-import { basename } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { isBcosError, systemRandom, toHex, withoutBidi } from '@bcos-ts/common'
 import { ResultCode } from '@bcos-ts/protocol'
 import {
@@ -41,6 +41,7 @@ const ID: Parameter = {
 const MEMBERS: Parameter = {
   name: 'members',
   kind: 'name',
+  isList: true,
   help: 'names in the alliance, or own accounts of members, separated by commas',
 }
 const BY_VOTE = 'More than half of the sealers send the same command, with accounts that may vote.'
@@ -64,17 +65,20 @@ async function membersOf(
   list: string,
 ): Promise<readonly string[]> {
   const all = await session.organisations()
-  return list.split(/[,，]/).map((word) => {
-    if (/^(?:0x)?[0-9a-f]{40}$/i.test(word.trim())) return word.trim()
-    const named = all.find(({ name }) => foldedName(name) === foldedName(word))
-    const own = named?.accounts.findLast(({ group }) => group === undefined)
-    if (own !== undefined) return own.address
-    const remedy =
-      all.length === 0
-        ? 'names need the folder of an organisation whose agent runs'
-        : `there are ${all.map(({ name }) => name).join(', ')}`
-    throw new ArgumentError(command, MEMBERS.name, `"${word}" is no member; ${remedy}`)
-  })
+  return list
+    .trim()
+    .split(/\s*[,，][\s,，]*(?=[^\s,，])/)
+    .map((word) => {
+      if (/^(?:0x)?[0-9a-f]{40}$/i.test(word.trim())) return word.trim()
+      const named = all.find(({ name }) => foldedName(name) === foldedName(word))
+      const own = named?.accounts.findLast(({ group }) => group === undefined)
+      if (own !== undefined) return own.address
+      const remedy =
+        all.length === 0
+          ? 'names need the folder of an organisation whose agent runs'
+          : `there are ${all.map(({ name }) => name).join(', ')}`
+      throw new ArgumentError(command, MEMBERS.name, `"${word}" is no member; ${remedy}`)
+    })
 }
 
 async function namesOf(session: Session) {
@@ -88,6 +92,17 @@ async function namesOf(session: Session) {
       )
       .join(', ')
   return { nameOf, recipientsOf }
+}
+
+/** Only a party with the right to read content sees it. The sender has chosen it, so control characters are escaped. */
+async function fileNameOf(session: Session, id: string): Promise<string | null> {
+  try {
+    const { name } = await readerOf(session).open(id)
+    return withoutBidi(name).replaceAll(/\p{Cc}/gu, (one) => encodeURIComponent(one))
+  } catch (error) {
+    if (isBcosError(error, 'SDK_RPC_ERROR')) return null
+    throw error
+  }
 }
 
 async function sourceOf(file: string): Promise<DocumentSource> {
@@ -114,7 +129,8 @@ async function save(
   show: (text: string) => void,
 ): Promise<void> {
   if (existsSync(file)) throw new OutputExistsError(file)
-  const draft = `${file}.${toHex(systemRandom.bytes(4))}.part`
+  // The name of the file may leave no room for a suffix.
+  const draft = join(dirname(file), `document.${toHex(systemRandom.bytes(8))}.part`)
   async function* counted(): AsyncIterable<Uint8Array> {
     let bytes = 0
     for await (const piece of document.pieces()) {
@@ -197,14 +213,18 @@ export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
       const { nameOf, recipientsOf } = await namesOf(session)
       const older = listed.at(-1)?.position ?? 0
       if (older > 0) session.say(`older ones: listDocuments ${older}`)
+      const files = await Promise.all(
+        listed.map(async ({ id, copy }) => (copy === 'here' ? fileNameOf(session, id) : null)),
+      )
       return table(
-        ['number', 'time', 'from', 'to', 'copy'],
-        listed.map((one) => [
+        ['number', 'time', 'from', 'to', 'copy', 'name'],
+        listed.map((one, at) => [
           one.position,
           timeOf(one.sentMs),
           nameOf(one.sender),
           recipientsOf(one),
           one.copy,
+          files[at] ?? null,
         ]),
         'There are no documents.',
       )
@@ -221,6 +241,7 @@ export const DOCUMENT_COMMANDS: readonly ConsoleCommand[] = [
       const { nameOf, recipientsOf } = await namesOf(session)
       return fields([
         ['id', record.id],
+        ['name', await fileNameOf(session, record.id)],
         ['hash', record.hash],
         ['from', nameOf(record.sender)],
         ['account', record.account],

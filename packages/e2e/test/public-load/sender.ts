@@ -16,18 +16,26 @@ interface Receipt {
 export class Sender {
   /** The block limit of new transactions follows it. */
   static height = 0
+  /** By the URL of a node and the address of a sender, with a blank between them. */
+  static readonly tokens = new Map<string, string>()
   readonly #keys = suite.keyPair(systemRandom.bytes(32))
   readonly #agent: Agent
+  readonly localAddress: string
   readonly address: Address = toHex(suite.hash(this.#keys.publicKey).subarray(12))
 
   constructor(host: number) {
-    this.#agent = new Agent({ keepAlive: true, localAddress: `127.0.0.${host}` })
+    this.localAddress = `127.0.0.${host}`
+    this.#agent = new Agent({ keepAlive: true, localAddress: this.localAddress })
   }
 
   /** Throws the message of an error. */
   async ask<T>(url: string, method: string, ...params: readonly unknown[]): Promise<T> {
+    const token = Sender.tokens.get(`${url} ${this.localAddress}`)
+    const headers = token === undefined ? {} : { authorization: `Bearer ${token}` }
     const body = await new Promise<string>((resolve, reject) => {
-      request(url, { method: 'POST', agent: this.#agent }, (answer) => resolve(text(answer)))
+      request(url, { method: 'POST', agent: this.#agent, headers }, (answer) =>
+        resolve(text(answer)),
+      )
         .on('error', reject)
         .end(JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }))
     })

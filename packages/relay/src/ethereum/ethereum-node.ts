@@ -19,6 +19,7 @@ import {
   encodeCall,
 } from '@bcos-ts/protocol/abi'
 import { type CompiledContract, InvalidAnswerError, type Transport } from '@bcos-ts/sdk'
+import { pacedTransport } from '@bcos-ts/sdk/internal'
 import { EthereumTransactionError } from '../errors.ts'
 import { functionOf, type Reader } from '../target-port.ts'
 
@@ -53,7 +54,7 @@ export class EthereumNode {
   #last: Promise<unknown> = Promise.resolve()
 
   constructor(access: EthereumAccess, timers: Timers = systemTimers) {
-    this.#access = access
+    this.#access = { ...access, transport: pacedTransport(access.transport, { timers }) }
     this.#timers = timers
     this.#from = to0x(standardSuite.address(access.signer.publicKey))
   }

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import {
+  fromUtf8,
   silentLogger as logger,
   systemRandom,
   systemTimers,
@@ -11,6 +12,7 @@ import {
   utf8,
 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
+import { ChannelType, encodeChannelFrame, withTopic } from '@bcos-ts/protocol/channel'
 import { sendJson, serveHttp } from '@bcos-ts/secure-link/http'
 import { exportJWK, generateKeyPair, SignJWT, UnsecuredJWT } from 'jose'
 import { describe, expect, it, onTestFinished } from 'vitest'
@@ -41,7 +43,12 @@ function newFolder(): string {
 async function serve(rules: AccessRules | undefined, init: Partial<HttpServerInit> = {}) {
   const [folder, node] = [newFolder(), new TestService()]
   const clock = { ms: 1_000_000, nowMs: () => clock.ms }
-  const large = { params: [], run: () => 'x'.repeat(5_000_000) }
+  const built = { count: 0 }
+  const run = (): string => {
+    built.count += 1
+    return 'x'.repeat(5_000_000)
+  }
+  const large = { params: [], run }
   const rpc = new JsonRpc({ node, suite: standardSuite }, logger, {
     clock,
     methods: { large, eth_large: large },
@@ -88,7 +95,7 @@ async function serve(rules: AccessRules | undefined, init: Partial<HttpServerIni
   }
   const status = async (path: string, options: RequestInit = {}) =>
     (await fetch(url + path, options)).status
-  return { url, ask, dial, status, clock, folder, tokens: new TokenFolder(folder) }
+  return { url, ask, dial, status, clock, folder, node, built, tokens: new TokenFolder(folder) }
 }
 
 it('lets readers call only what is about the chain', () => {
@@ -164,12 +171,67 @@ it('does not show the pool to readers, or another group at a mistyped path', asy
 })
 
 it('limits the answers to a client with a rate, and counts them as requests', async () => {
-  const { ask, clock } = await serve({ anonymous: { methods: ['all'], rate: 10 } })
-  expect(await ask({}, [['large'], ['large'], ['large']])).toEqual([OK, OK, -32_005])
+  const { ask, clock, tokens } = await serve({ anonymous: { methods: ['all'], rate: 10 } })
+  const ample = bearer(tokens.create({ name: 'ample', methods: ['all'], rate: 100 }))
+  expect(await ask(ample, [['large'], ['large'], ['large']])).toEqual([OK, OK, -32_005])
+  expect(await ask({}, [['large'], ['large'], ['large']])).toEqual([OK, OK, OVER])
   expect(await ask({})).toEqual([OVER])
   clock.ms += 5000
   const repeatable = ['eth_large']
   expect(await ask({}, [repeatable, repeatable])).toEqual([OK, OVER])
+})
+
+it('builds no answer for a client whose earlier answers have used up its rate', async () => {
+  const { ask, built } = await serve({ anonymous: { methods: ['all'], rate: 10 } })
+  const codes = await Promise.all(Array.from({ length: 40 }, () => ask({}, [['large']])))
+  expect(codes.flat().filter((code) => code === OK)).toHaveLength(2)
+  expect(built.count).toBe(2)
+})
+
+it('lets pushes wait for the rate, and loses none', async () => {
+  const { ask, dial, clock, node } = await serve({ anonymous: { methods: ['all'], rate: 1 } })
+  const [heads, events] = [await dial('/'), await dial('/')]
+  const received: string[] = []
+  for (const { socket } of [heads, events])
+    socket.on('message', (data: Uint8Array) => received.push(fromUtf8(data)))
+  const count = (word: string) => received.filter((text) => text.includes(word)).length
+  const subscription = { jsonrpc: '2.0', id: 1, method: 'eth_subscribe', params: ['newHeads'] }
+  heads.socket.send(JSON.stringify(subscription))
+  await expect.poll(() => received.length).toBe(1)
+  expect(await ask({}, [['large']])).toEqual([OK])
+  const filter = {
+    filterID: 'f',
+    groupID: 1,
+    fromBlock: 29,
+    toBlock: 29,
+    addresses: [],
+    topics: [],
+  }
+  const data = withTopic('', utf8(JSON.stringify(filter)))
+  events.socket.send(
+    encodeChannelFrame({ type: ChannelType.registerEvent, seq: '0'.repeat(32), result: 0, data }),
+  )
+  await expect.poll(() => received.length).toBe(2)
+  const model = node.chain.block(29)!
+  const header = { ...model.header, number: node.chain.height() + 1 }
+  node.chain.append({ ...model, header }, new Uint8Array(32).fill(1))
+  for (let pings = 0; pings < 2; pings++) await once(events.socket, 'ping')
+  expect(received).toHaveLength(2)
+  clock.ms += 40_000
+  await expect.poll(() => [count('eth_subscription'), count('"filterID"')]).toEqual([1, 2])
+})
+
+it('gives filters and subscriptions one budget, which a closed connection gets back', async () => {
+  const { ask, dial } = await serve({ anonymous: { methods: ['read'] } })
+  const values = Array.from({ length: 1000 }, (_, i) => `0x${i.toString(16).padStart(64, '0')}`)
+  const filter = { topics: [values, values, values, values] }
+  const { socket } = await dial('/')
+  const subscription = { jsonrpc: '2.0', id: 1, method: 'eth_subscribe', params: ['logs', filter] }
+  socket.send(JSON.stringify(Array.from({ length: 27 }, () => subscription)))
+  expect(String(await once(socket, 'message')).match(/budget of 16 MiB/g)).toHaveLength(1)
+  expect(await ask({}, [['eth_newFilter', filter]])).toEqual([-32_005])
+  socket.terminate()
+  await expect.poll(() => ask({}, [['eth_newFilter', filter]])).toEqual([OK])
 })
 
 it('takes a token from three places, keeps its hash, and ends its sockets with it', async () => {

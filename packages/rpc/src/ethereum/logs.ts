@@ -47,8 +47,8 @@ function bitsOf(item: string): readonly number[] {
 export class LogCriteria {
   readonly #addresses: Choice
   readonly #topics: readonly Choice[]
-  /** For each restricted position, the three bits of each value. */
-  readonly #bits: readonly Uint16Array[]
+  /** For each restricted position, the three bits of each value. Only a search pays for their hashes. */
+  #bits: readonly Uint16Array[] | undefined
 
   constructor({ address, topics }: JsonObject) {
     if (Array.isArray(topics) && topics.length > TOPICS_MAX) {
@@ -57,9 +57,6 @@ export class LogCriteria {
     const readTopics = listOf((one, name) => readChoice(readHash, one, name))
     this.#addresses = readChoice(readAddress, address, 'address')
     this.#topics = optional(readTopics, topics, 'topics') ?? []
-    this.#bits = [this.#addresses, ...this.#topics]
-      .filter(({ size }) => size > 0)
-      .map((choice) => Uint16Array.from([...choice].flatMap(bitsOf)))
   }
 
   /** The memory of its values. */
@@ -68,6 +65,9 @@ export class LogCriteria {
   }
 
   mayMatch(bloom: Uint8Array): boolean {
+    this.#bits ??= [this.#addresses, ...this.#topics]
+      .filter(({ size }) => size > 0)
+      .map((choice) => Uint16Array.from([...choice].flatMap(bitsOf)))
     if (this.#bits.length === 0) return bloom.some((byte) => byte !== 0)
     const isSet = (bit: number) => ((bloom[BLOOM_BYTES - 1 - (bit >> 3)] ?? 0) >> (bit & 7)) & 1
     return this.#bits.every((bits) => {

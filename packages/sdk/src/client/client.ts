@@ -50,6 +50,7 @@ import { address0x } from './hex.ts'
 import { isNeverCommitted } from './never-committed.ts'
 import { newerCodeAdvice, unknownInstruction } from './newer-code.ts'
 import { NodeApi } from './node-api.ts'
+import { type Pace, pacedTransport, paceOf } from './paced-transport.ts'
 import { type SubmitOptions, Submitter } from './submitter.ts'
 
 /** Options of the caller. */
@@ -64,10 +65,16 @@ export interface ClientInit {
   /** Default: requested from the node once. */
   readonly suite?: CryptoSuite
   /**
-   * Time limit for a receipt. Outages within it cause no error.
+   * Time limit for a receipt. Outages within it cause no error. It starts when the rate has let the transaction pass.
    * @default 30_000
    */
   readonly receiptTimeoutMs?: number
+  /**
+   * Requests wait in a queue when a node refuses them for its rate. They fail when the node has accepted none for this
+   * time, or for two minutes if it does not say how long to wait. With 0 they fail at once.
+   * @default 1_200_000
+   */
+  readonly rateTimeoutMs?: number
   /**
    * Interval of requests for new blocks where nodes cannot push.
    * @default 1000
@@ -122,6 +129,7 @@ export class Client extends GroupQueries {
   readonly pollMs: number
   readonly #clock: Clock
   readonly #init: ClientInit
+  readonly #pace: Pace
   readonly #chain: ChainInfo
   readonly #heights: HeightTracker
   readonly #submitter: Submitter
@@ -129,11 +137,13 @@ export class Client extends GroupQueries {
   readonly #amop: AmopClient | undefined
   readonly #subscriptions = new Set<Subscription>()
 
-  constructor(init: ClientInit, shared?: ClientShared) {
+  constructor(given: ClientInit, shared?: ClientShared) {
+    const init = { ...given, transport: pacedTransport(given.transport, given) }
     super(transportOf(init), init.groupId ?? 1)
     const { clock = systemClock, timers = systemTimers, random = systemRandom } = init
     const { pollMs = POLL_MS_DEFAULT, receiptTimeoutMs = RECEIPT_TIMEOUT_MS_DEFAULT } = init
     this.#init = init
+    this.#pace = paceOf(init.transport)
     this.timers = timers
     this.random = random
     this.pollMs = pollMs
@@ -146,7 +156,14 @@ export class Client extends GroupQueries {
     this.#groups.set(this.groupId, this)
     this.#heights = new HeightTracker(this, clock)
     const suite = (): Promise<CryptoSuite> => this.suite()
-    this.#submitter = new Submitter({ queries: this, timers, clock, receiptTimeoutMs, suite })
+    this.#submitter = new Submitter({
+      queries: this,
+      timers,
+      clock,
+      receiptTimeoutMs,
+      suite,
+      pace: this.#pace,
+    })
   }
 
   /** A client for another group of the same chain. To verify its answers, it needs a trusted block of that group. */
@@ -227,7 +244,7 @@ export class Client extends GroupQueries {
    * Signs and submits a transaction, and waits for the receipt of a success. Throws `SDK_TRANSACTION_FAILED` when it
    * failed in its block, `SDK_TRANSACTION_REFUSED` when a node refused or dropped it, and `SDK_RECEIPT_TIMEOUT` when it
    * is not in a block yet. Test any error with `isOutcomeUnknown` before you send the payload again. It signs again by
-   * itself when a block has used the nonce for another account. `abi` contains the errors of the contract.
+   * itself when a block has used the nonce for another account, or when it has expired while it waited for the rate. `abi` contains the errors of the contract.
    */
   async send(
     account: SigningAccount,
@@ -245,11 +262,14 @@ export class Client extends GroupQueries {
     const content = contentOf(transaction)
     for (let count = 1; ; count++) {
       const signed = await this.sign(account, content)
+      const { queuedCount } = this.#pace
       const signedAt = Number(signed.blockLimit) - BLOCK_LIMIT_AHEAD
       try {
         return await this.#submitter.transact(signed, { signedAt })
       } catch (error) {
-        const isCancelled = isNeverCommitted(error) && error.details.never === 'nonceUsed'
+        const never = isNeverCommitted(error) ? error.details.never : undefined
+        const hasWaited = this.#pace.queuedCount > queuedCount
+        const isCancelled = never === 'nonceUsed' || (never === 'expired' && hasWaited)
         if (!isCancelled || count === SIGNATURES_MAX) throw error
       }
     }

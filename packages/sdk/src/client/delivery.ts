@@ -13,6 +13,8 @@ import type { SubmitMethod } from '../transport.ts'
 import type { GroupQueries } from './group-queries.ts'
 import { isNeverCommitted, neverCommitted } from './never-committed.ts'
 import type { NonceSearch } from './nonce-search.ts'
+import type { Pace } from './paced-transport.ts'
+import { POLL_FIRST_MS, POLL_MS, type ReceiptWatch, type Waiter } from './receipt-watch.ts'
 import {
   hasLeft,
   isLasting,
@@ -27,9 +29,6 @@ import {
 } from './refusal.ts'
 import { type KnownTransaction, withUnknownOutcome } from './unknown-outcome.ts'
 
-/** Intervals of requests for a receipt. The first is short, for chains that create blocks immediately. */
-const POLL_FIRST_MS = 10
-const POLL_MS = 100
 /** Pause after a failure. */
 const RETRY_MS = 500
 /** Without pushed receipts, only the answer to the same bytes shows that a pool has lost them. The interval doubles. */
@@ -41,6 +40,8 @@ export interface DeliveryParts {
   readonly timers: Timers
   readonly clock: Clock
   readonly receiptTimeoutMs: number
+  readonly pace: Pace
+  readonly watch: ReceiptWatch
   readonly isClosed: () => boolean
 }
 
@@ -66,7 +67,7 @@ export interface DeliveryInit<T> {
 export class Delivery<T> {
   readonly #parts: DeliveryParts
   readonly #init: DeliveryInit<T>
-  readonly #deadlineMs: number
+  #deadlineMs: number
   /** Becomes that of another transaction with the same nonce, when that one is the result. */
   #hash: string
   #search: NonceSearch | undefined
@@ -79,6 +80,7 @@ export class Delivery<T> {
   /** Also after an outage, in which the node may have lost its pool. */
   #mustSend = true
   #hasAskedTwice = false
+  #hasSubmitted = false
 
   constructor(parts: DeliveryParts, init: DeliveryInit<T>) {
     this.#parts = parts
@@ -90,13 +92,21 @@ export class Delivery<T> {
   }
 
   async result(): Promise<T> {
-    const { clock, timers } = this.#parts
+    // The watch must know the hash before any block can have it.
+    const waiter = this.#parts.watch.add(this.#hash)
+    try {
+      return await this.#deliver(waiter)
+    } finally {
+      waiter.end()
+    }
+  }
+
+  async #deliver(waiter: Waiter): Promise<T> {
+    const { clock, timers, pace } = this.#parts
     let failure: unknown
     for (let pauseMs = POLL_FIRST_MS; ; pauseMs = Math.min(2 * pauseMs, POLL_MS)) {
       try {
-        // After a failure the transaction may be in a block, and a request costs less than its bytes.
-        const found = failure === undefined ? undefined : await this.#request()
-        const result = found ?? (await this.#send()) ?? (await this.#request())
+        const result = await this.#round(failure !== undefined, this.#isWatched(waiter))
         if (result !== undefined) return result
         failure = undefined
       } catch (error) {
@@ -106,9 +116,31 @@ export class Delivery<T> {
       }
       const leftMs = this.#deadlineMs - clock.nowMs()
       if (leftMs <= 0) throw this.#unknown(this.#lateError(failure))
-      await sleep(timers, Math.min(this.#mustSend ? RETRY_MS : pauseMs, leftMs))
+      if (!this.#mustSend && this.#isWatched(waiter)) {
+        await waiter.sleep(Math.min(this.#probeAtMs - clock.nowMs(), leftMs))
+      } else {
+        await sleep(timers, Math.min(this.#mustSend || pace.isLimited ? RETRY_MS : pauseMs, leftMs))
+      }
       if (this.#parts.isClosed()) throw this.#unknown(closedError())
     }
+  }
+
+  /** The watch does not look for another transaction with the same nonce. */
+  #isWatched(waiter: Waiter): boolean {
+    return waiter.isShared() && this.#hash === this.#init.transaction.hash
+  }
+
+  /** Sends the transaction if that is due, and asks for its result unless the watch will report its block. */
+  async #round(hasFailed: boolean, isWatched: boolean): Promise<T | undefined> {
+    const { pace, queries } = this.#parts
+    const isNew = !this.#mayBeKnown && queries.transport.push === undefined
+    // After a failure or a wait the transaction may be in a block, and a request costs less than its bytes.
+    const asksFirst = hasFailed || (!this.#mustSend && (isWatched || pace.isLimited))
+    const result = (asksFirst ? await this.#request() : undefined) ?? (await this.#send())
+    if (result !== undefined) return result
+    const isInTime = this.#parts.clock.nowMs() < this.#deadlineMs
+    const mayWait = !hasFailed && isInTime && (asksFirst || (isNew && isWatched))
+    return mayWait ? undefined : this.#request()
   }
 
   /** Throws unless it is worth waiting after this error. */
@@ -159,10 +191,11 @@ export class Delivery<T> {
     const { clock } = this.#parts
     if (!this.#mustSend && clock.nowMs() < this.#probeAtMs) return undefined
     this.#mustSend = false
-    if (raw === undefined) return undefined
-    const { status, reason, json } = await this.#attempt(raw)
-    this.#probeAtMs = clock.nowMs() + this.#probeMs
+    const attempt = raw && (await this.#attempt(raw))
+    this.#probeAtMs = clock.nowMs() + (this.#parts.pace.isLimited ? PROBE_MAX_MS : this.#probeMs)
     this.#probeMs = Math.min(2 * this.#probeMs, PROBE_MAX_MS)
+    if (attempt === undefined) return undefined
+    const { status, reason, json } = attempt
     this.#mustSend = reason !== undefined && this.#isWorthRepeating(reason)
     if (this.#mustSend) return undefined
     if (status !== undefined && !isKnown(status)) return this.#afterRefusal(status, reason)
@@ -197,12 +230,14 @@ export class Delivery<T> {
     const { transport, groupId } = this.#parts.queries
     const { method } = this.#init
     const params = [groupId, to0x(raw)]
+    const { push } = transport
     try {
-      if (transport.push === undefined) {
-        await transport.request(method, params)
+      if (push === undefined) {
+        await this.#pastQueue(() => transport.request(method, params))
         return {}
       }
-      const json = await this.#inTime((await transport.push.submit(method, params)).receipt)
+      const submission = await this.#pastQueue(() => push.submit(method, params))
+      const json = await this.#inTime(submission.receipt)
       if (json === undefined) return {}
       const { receipt, isRefusal } = readPushedReceipt(method, json)
       return isRefusal
@@ -213,6 +248,19 @@ export class Delivery<T> {
       if (status !== undefined) return { status, reason: senderReason(messageOf(error)) }
       this.#mayBeKnown ||= mayBeAccepted(error)
       throw error
+    }
+  }
+
+  /** The time that the first submission waits for the rate does not count towards the deadline. */
+  async #pastQueue<TAnswer>(submit: () => Promise<TAnswer>): Promise<TAnswer> {
+    const { clock, pace } = this.#parts
+    const [startMs, { queuedCount }] = [clock.nowMs(), pace]
+    try {
+      return await submit()
+    } finally {
+      if (!this.#hasSubmitted && pace.queuedCount > queuedCount)
+        this.#deadlineMs += clock.nowMs() - startMs
+      this.#hasSubmitted = true
     }
   }
 

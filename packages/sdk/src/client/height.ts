@@ -14,6 +14,8 @@ export class HeightTracker {
   readonly #clock: Clock
   #height = -1
   #knownAtMs = Number.NEGATIVE_INFINITY
+  /** Transactions that are signed at the same time share this request. */
+  #request: Promise<number> | undefined
   #unsubscribe: (() => void) | undefined
 
   constructor(queries: GroupQueries, clock: Clock) {
@@ -28,7 +30,8 @@ export class HeightTracker {
     )
     const ageMs = this.#clock.nowMs() - this.#knownAtMs
     if (ageMs > (this.#push === undefined ? ASKED_MS : TOLD_MS)) {
-      this.#learn(await this.#queries.getBlockNumber())
+      this.#request ??= this.#queries.getBlockNumber().finally(() => (this.#request = undefined))
+      this.#learn(await this.#request)
     }
     return this.#height
   }

@@ -5,6 +5,7 @@ import { type FullyProvenReceipt, readFullyProvenReceipt } from '../json/proof.t
 import type { TransactionReceipt } from '../receipt.ts'
 import { Delivery, type DeliveryInit, type DeliveryParts } from './delivery.ts'
 import { BlockNonces, NonceSearch } from './nonce-search.ts'
+import { ReceiptWatch } from './receipt-watch.ts'
 import { hasLeft, readPushedReceipt, refusalStatus } from './refusal.ts'
 import { type KnownTransaction, withUnknownOutcome } from './unknown-outcome.ts'
 
@@ -28,7 +29,7 @@ export interface History {
   readonly signedAt?: number
 }
 
-type SubmitterParts = Omit<DeliveryParts, 'isClosed'> & {
+type SubmitterParts = Omit<DeliveryParts, 'isClosed' | 'watch'> & {
   readonly suite: () => Promise<CryptoSuite>
 }
 
@@ -42,7 +43,7 @@ export class Submitter {
 
   constructor(parts: SubmitterParts) {
     this.#blocks = new BlockNonces(parts.queries)
-    this.#parts = { ...parts, isClosed: () => this.#isClosed }
+    this.#parts = { ...parts, watch: new ReceiptWatch(parts), isClosed: () => this.#isClosed }
   }
 
   /** Ends all waiting. */

@@ -2,7 +2,7 @@
  * Moves the content of a document between a program and its own node, a piece at a time.
  * @module
  */
-import { concatBytes, fromHex, systemRandom, to0x, utf8 } from '@bcos-ts/common'
+import { concatBytes, fromHex, messageOf, sleep, systemRandom, to0x, utf8 } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import {
   decodeManifest,
@@ -16,6 +16,29 @@ import {
   PIECE_BYTES,
 } from '@bcos-ts/protocol/internal'
 import type { Client } from '../client/client.ts'
+
+/** Uploads of one client at a time. With the lowest rate, each still sends a piece before the node ends it as idle. */
+const UPLOADS_MAX = 8
+const BUSY_MS = 1000
+/** The node ends abandoned uploads after ten minutes, so this many attempts outlast them. */
+const ATTEMPTS_MAX = 900
+
+/** The free places of each client, and the uploads that wait for one. */
+const queues = new WeakMap<Client, { free: number; readonly waiting: (() => void)[] }>()
+
+async function inTurn(client: Client, upload: () => Promise<void>): Promise<void> {
+  const queue = queues.get(client) ?? { free: UPLOADS_MAX, waiting: [] }
+  queues.set(client, queue)
+  if (queue.free > 0) queue.free -= 1
+  else await new Promise<void>((resolve) => void queue.waiting.push(resolve))
+  try {
+    await upload()
+  } finally {
+    const next = queue.waiting.shift()
+    if (next === undefined) queue.free += 1
+    else next()
+  }
+}
 
 /** A `Blob`, a `File`, or the result of `fs.openAsBlob`. It is read twice, and never as a whole. */
 export interface DocumentSource {
@@ -78,12 +101,26 @@ export class Upload {
       hashes: concatBytes(...hashes),
       name,
     })
-    const id = await client.request('beginDocument', account, to0x(manifest))
-    for (let index = 1; index <= last; index++) {
-      await client.request('putDocumentPiece', id, index, to0x(await this.#piece(index)))
-      onProgress?.((last + index) / last / 2)
-    }
+    await inTurn(client, async () => {
+      const id = await this.#begin(account, manifest)
+      for (let index = 1; index <= last; index++) {
+        await client.request('putDocumentPiece', id, index, to0x(await this.#piece(index)))
+        onProgress?.((last + index) / last / 2)
+      }
+    })
     return suite.hash(manifest)
+  }
+
+  /** Waits while other programs use all places of the node. */
+  async #begin(account: string, manifest: Uint8Array): Promise<unknown> {
+    for (let count = 1; ; count++) {
+      try {
+        return await this.#client.request('beginDocument', account, to0x(manifest))
+      } catch (error) {
+        if (count === ATTEMPTS_MAX || !messageOf(error).includes('uploads are open')) throw error
+        await sleep(this.#client.timers, BUSY_MS)
+      }
+    }
   }
 
   async #piece(index: number): Promise<Uint8Array> {

@@ -110,7 +110,8 @@ export class BlockWatch implements Subscription {
         const { next, height } = await realign()
         this.#next = next
         this.#height = Math.max(this.#height, height)
-        continue
+        // One block is reported despite a new doubt, because requests that wait for a rate raise one each time.
+        if (this.#end.isOver || next > height) continue
       }
       if (this.#next > this.#height) break
       const number: number = this.#next

@@ -35,6 +35,11 @@ export interface EventWatchParts extends WatchParts {
 }
 
 const RETRY_MS = 500
+/** The form of a filter is checked before it is sent, so these codes stand for limits of the node. */
+const BEYOND_LIMITS: ReadonlySet<number> = new Set([
+  EventCode.invalidRange,
+  EventCode.invalidRequest,
+])
 /** With more logs that wait for the listener, the search of the node pauses. */
 const WAITING_MAX = 10_000
 /** Error code of a node for receipts that a block does not have. */
@@ -168,8 +173,8 @@ export class EventWatch implements Subscription {
   #onRefused(error: unknown, push: PushTransport): void {
     if (!isBcosError<EventRefusedError>(error, 'SDK_EVENT_REFUSED')) {
       this.#retry(error, () => this.#search(push))
-    } else if (error.details.eventCode === EventCode.invalidRange) {
-      // The node does not search that far back. Receipts can be read for any block.
+    } else if (BEYOND_LIMITS.has(error.details.eventCode)) {
+      // The node does not search that far back, or has no room for the filter. Receipts can be read for any block.
       this.#scan()
     } else {
       this.#end.fail(error)

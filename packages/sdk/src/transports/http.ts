@@ -1,4 +1,4 @@
-import { isBcosError, messageOf, systemTimers } from '@bcos-ts/common'
+import { isBcosError, messageOf, systemClock, systemTimers } from '@bcos-ts/common'
 import { trustingFetch } from '#trusting-fetch'
 import { InvalidAnswerError, NoConnectionError, RequestTooLongError } from '../errors.ts'
 import type { Transport } from '../transport.ts'
@@ -30,6 +30,7 @@ export interface HttpTransportInit extends NodeAddress {
 
 const TIMEOUT_MS_DEFAULT = 10_000
 const TOO_LONG = 413
+const TOO_MANY = 429
 /** Browsers show every redirect as 0. */
 const REDIRECTS: ReadonlySet<number> = new Set([0, 301, 302, 303, 307, 308])
 /** A gateway answers so when the node does not. The node may have received the request before. */
@@ -84,7 +85,8 @@ export function httpTransport(init: HttpTransportInit): Transport {
       const redirect = mayFollow && token === undefined ? 'follow' : 'manual'
       const options = { method: 'POST', headers, body, redirect, signal: request.signal } as const
       const response = await trustingFetch(target, options, init.ca)
-      return { url, status: response.status, text: await response.text() }
+      const retryAfter = response.headers.get('retry-after')
+      return { url, status: response.status, retryAfter, text: await response.text() }
     } catch (error) {
       throw failureOf(url, error)
     } finally {
@@ -98,7 +100,11 @@ export function httpTransport(init: HttpTransportInit): Transport {
       const body = requestText(method, params, id)
       const answer = await repeatingRead(method, () => post(body), hasClosed)
       if (answer.status === TOO_LONG) throw new RequestTooLongError(url, body.length)
-      return resultOf(method, answer)
+      try {
+        return resultOf(method, answer)
+      } catch (error) {
+        throw answer.status === TOO_MANY ? withRetryAfter(error, answer.retryAfter) : error
+      }
     },
     close() {
       isClosed = true
@@ -111,7 +117,15 @@ export function httpTransport(init: HttpTransportInit): Transport {
 interface HttpAnswer {
   readonly url: string
   readonly status: number
+  readonly retryAfter: string | null
   readonly text: string
+}
+
+/** Marks an error as one of a rate. The header has seconds or a date, and 0 stands for an unknown time. */
+function withRetryAfter(error: unknown, header: string | null): unknown {
+  if (!isBcosError(error)) return error
+  const ms = 1000 * Number(header) || Date.parse(header ?? '') - systemClock.nowMs()
+  return Object.assign(error, { details: { ...error.details, retryAfterMs: ms > 0 ? ms : 0 } })
 }
 
 function resultOf(method: string, { url, status, text }: HttpAnswer): unknown {

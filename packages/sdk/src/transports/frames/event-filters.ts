@@ -10,7 +10,7 @@ const FILTER_ID_BYTES = 16
 const EMPTY_TOPIC = ''
 
 const SENTENCES: Readonly<Record<number, string>> = {
-  [EventCode.invalidRequest]: 'the node does not understand the filter',
+  [EventCode.invalidRequest]: 'the node does not understand the filter, or has no room for it',
   [EventCode.groupNotFound]: 'the node does not have the group',
   [EventCode.invalidRange]:
     'the blocks are in no order, or reach back further than the node searches',
