@@ -194,6 +194,20 @@ describe('calls', () => {
     await store(5)
     await store(6)
     expect([await stored('0x1'), await stored('0x2'), await stored()]).toEqual([0, 5, 6])
+    const slots = { [contract]: ['0x0', word(1)], [OTHER]: ['0x0'] }
+    expect(await ask('eth_getStorageValues', slots, '0x2')).toEqual({
+      [contract.toLowerCase()]: [word(5), word(0)],
+      [OTHER.toLowerCase()]: [word(0)],
+    })
+    expect(await ask('eth_capabilities')).toMatchObject({
+      head: { number: '0x3' },
+      state: { disabled: false, oldestBlock: '0x0' },
+      stateproofs: { disabled: true },
+    })
+    expect(await ask('eth_config')).toMatchObject({
+      current: { activationTime: 0, chainId: await ask('eth_chainId') },
+      next: null,
+    })
     expect(await ask('eth_getCode', contract, '0x0')).toBe('0x')
     expect(await ask('eth_call', { data: INIT })).toBe(CODE)
     expect(await ask('eth_call', { to: OTHER, input: '0x01', data: '0x01' })).toBe('0x')

@@ -113,6 +113,8 @@ describe.each([
     const ethers = new JsonRpcProvider(url, undefined, { batchStallTime: 0 })
     cleanups.push(() => ethers.destroy())
     expect(await viem.getChainId()).toBe(2 ** 30 + (0xff_d6_fd_38 % 2 ** 30))
+    expect((await ask('eth_capabilities')).blocks).toEqual({ disabled: false, oldestBlock: '0x0' })
+    expect((await ask('eth_config')).message).toContain('no fork of Ethereum')
     for (const { number, block, receipts } of recordedBlocks(file)) {
       const gasUsed = receipts.reduce((sum, one) => sum + BigInt(one['gasUsed'] as string), 0n)
       expect(await viem.getBlock({ blockHash: block.hash as `0x${string}` })).toMatchObject({

@@ -7,6 +7,7 @@ import type { Call, PushTarget, RpcCaller, RpcServices, Target } from '../method
 import type { Turns } from '../turns.ts'
 import { blockMethods } from './blocks.ts'
 import type { EthereumOptions, Methods, OwnEthereumMethod, Params } from './context.ts'
+import { descriptionMethods } from './description.ts'
 import { refused } from './errors.ts'
 import { feeMethods } from './fees.ts'
 import { type FilterContext, filterMethods, Filters } from './filters.ts'
@@ -20,6 +21,7 @@ import { traceMethods } from './traces.ts'
 const METHODS: ReadonlyMap<string, Methods<FilterContext>[string]> = new Map(
   Object.entries({
     ...blockMethods,
+    ...descriptionMethods,
     ...feeMethods,
     ...filterMethods,
     ...nodeMethods,

@@ -15,15 +15,25 @@ import type {
 import type { RpcError } from '../errors.ts'
 import { quantity } from '../views/format.ts'
 import type { Context, Methods, Params } from './context.ts'
-import { EXTENSION_REMEDY, refused } from './errors.ts'
+import { EXTENSION_REMEDY, invalidParams, overLimit, refused } from './errors.ts'
 import { failureOf } from './failures.ts'
-import { isHeadTag, knownBlock, optional, readAddress, readQuantity } from './params.ts'
+import {
+  isHeadTag,
+  knownBlock,
+  listOf,
+  optional,
+  readAddress,
+  readObject,
+  readQuantity,
+} from './params.ts'
 import { gasLimitOf, hasExtension } from './settings.ts'
 import { simulateBlocks } from './simulated-blocks.ts'
 import { readBlockOverride, readCall, readOverrides } from './simulation.ts'
 import { accessListView, word } from './views.ts'
 
 const IDLE_MS = 2000n
+/** Slots in one request of `eth_getStorageValues`. */
+const SLOTS_MAX = 1024
 
 const OF_INSTRUCTIONS: ReadonlySet<number> = new Set([
   TransactionStatus.badInstruction,
@@ -124,6 +134,24 @@ async function estimateGas(context: Context, params: Params): Promise<JsonValue>
   throw refused(`out of gas: gas required exceeds allowance (${allowance})`)
 }
 
+async function storageValues(context: Context, [given, block]: Params): Promise<JsonValue> {
+  const number = knownBlock(context.group.chain, block)
+  const requests = Object.entries(readObject(given, 'requests')).map(
+    ([key, slots]) => [readAddress(key, 'address'), listOf(readQuantity)(slots, 'slots')] as const,
+  )
+  const count = requests.reduce((sum, [, slots]) => sum + Math.max(1, slots.length), 0)
+  if (count === 0) throw invalidParams('empty request: name an address with its slots')
+  if (count > SLOTS_MAX) throw overLimit(`a request has at most ${SLOTS_MAX} slots`)
+  const inspector = inspectorOf(context)
+  const values: Record<string, string[]> = {}
+  for (const [address, slots] of requests) {
+    const words = (values[`0x${address}`] ??= [])
+    for (const slot of slots)
+      words.push(word(await context.turns.run(() => inspector.storage(address, slot, number))))
+  }
+  return values
+}
+
 export const stateMethods: Methods = {
   eth_getBalance: async (context, params) => quantity((await totalsOf(context, params)).balance),
   eth_getTransactionCount: async (context, params) => {
@@ -141,6 +169,7 @@ export const stateMethods: Methods = {
     const number = knownBlock(context.group.chain, block)
     return word(await inspectorOf(context).storage(address, readQuantity(slot, 'slot'), number))
   },
+  eth_getStorageValues: storageValues,
   eth_call: call,
   eth_simulateV1: (context, params) =>
     simulateBlocks(context, params, inspectorOf(context), nextTimestampOf(context)),
