@@ -75,7 +75,10 @@ function configure(folder: string, index: number): void {
     'shares.block_time': 250,
     'shares.transaction_time': 200,
   })
-  setKeys(join(folder, 'config.ini'), { 'rpc.anonymous_methods': 'read', 'rpc.anonymous_rate': 20 })
+  setKeys(join(folder, 'config.ini'), {
+    'rpc.anonymous_methods': 'read,node',
+    'rpc.anonymous_rate': 20,
+  })
   for (let host = 1; host < ANONYMOUS_HOST; host++) {
     const token = new TokenFolder(folder).create({ name: `host-${host}`, methods: ['all'] })
     Sender.tokens.set(`${urlOf(index)} 127.0.0.${host}`, token)
