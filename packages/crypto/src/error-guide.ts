@@ -66,7 +66,7 @@ const GUIDE = {
   },
   CRYPTO_KEY_MODULE: {
     cause:
-      'The PKCS#11 module cannot be loaded, the npm package koffi is missing, or the module or its device failed.',
+      'The PKCS#11 module cannot be loaded, the npm package koffi is missing, or the module or its device failed or did not answer in time.',
     evidence: '`PKCS#11 module …` with the function and its return code; exit code 1.',
     remedy:
       'Check the path and run `npm install koffi`. `pkcs11-tool --module PATH --list-slots` of OpenSC shows whether the module works. After a removed or restarted device, open an account again; nodes and agents do that themselves.',
@@ -82,7 +82,7 @@ const GUIDE = {
     cause: 'The PIN is wrong, locked, or not set.',
     evidence: '`the token … refuses the PIN: …`; exit code 1.',
     remedy:
-      'Correct the PIN before you try again: most tokens lock it after a few attempts. The security officer of the token can set a new one.',
+      'Correct the PIN before you try again: most tokens lock it after a few attempts. The security officer of the token can set a new one. Nodes and agents do not repeat a wrong PIN, also after a restart, until the file that the message names is removed.',
   },
 }
 

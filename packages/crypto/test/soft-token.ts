@@ -50,6 +50,9 @@ export interface SoftToken {
   setPresent(isPresent: boolean): void
   /** Compiles `wide-module.c` in front of this module, and returns its path. */
   wideModule(): string
+  /** The same for `faulty-module.c`. */
+  faultyModule(): string
+  setFault(fault: 'silent' | 'crashing' | 'locked' | 'strict', isOn: boolean): void
   dispose(): void
 }
 
@@ -121,6 +124,15 @@ export function createSoftToken(): SoftToken {
       else renameSync(tokens, `${tokens}.away`)
     },
     wideModule: () => compile('wide-module.c', join(folder, 'wide.so'), `-DREAL="${module}"`),
+    faultyModule: () =>
+      compile(
+        'faulty-module.c',
+        join(folder, 'faulty.so'),
+        `-DREAL="${module}"`,
+        `-DFOLDER="${folder}"`,
+      ),
+    setFault: (fault, isOn) =>
+      isOn ? writeFileSync(join(folder, fault), '') : rmSync(join(folder, fault)),
     dispose: () => rmSync(folder, { recursive: true }),
   }
 }

@@ -22,6 +22,15 @@ export interface KeyPair {
     signDigest(digest: Uint8Array): Uint8Array
     /** X of the product of the secret key and this point (ECDH). */
     derive(publicKey: Uint8Array): Uint8Array
+    /** Encrypts blocks with AES-256 in ECB mode under the result of {@link derive}, which then stays in the token. */
+    deriveAndEncrypt?(publicKey: Uint8Array, blocks: Uint8Array): Uint8Array
+    /**
+     * For a thread that serves others: it waits only this long for a signature. After a failure, signatures fail at
+     * once, until the token has signed in time again in the background.
+     */
+    setDeadline?(deadlineMs: number): void
+    /** Whether all keys in tokens of this process signed at their last attempt, and how many signatures have failed. */
+    status?(): { readonly isUp: boolean; readonly failures: number }
     /** Ends the session with the token. The next use opens another. */
     close(): void
   }

@@ -48,6 +48,8 @@ const FUNCTIONS = {
   C_FindObjectsInit: [26, 'uiu'],
   C_FindObjects: [27, 'upup'],
   C_FindObjectsFinal: [28, 'u'],
+  C_EncryptInit: [29, 'uiu'],
+  C_Encrypt: [30, 'upupp'],
   C_SignInit: [42, 'uiu'],
   C_Sign: [43, 'upupp'],
   C_DeriveKey: [62, 'ueuiup'],

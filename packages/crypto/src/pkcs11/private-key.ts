@@ -12,7 +12,7 @@ import { privateKeyFromPem } from '../key-file/pem-key.ts'
 import { TokenKey } from './token-key.ts'
 import { isPkcs11Uri } from './uri.ts'
 
-/** A thread has one session for each key, however often it reads the file, because tokens allow few. */
+/** A thread asks the token for each key once, however often it reads the file. */
 const TOKEN_KEYS = new Map<string, TokenKey>()
 
 /**

@@ -30,6 +30,7 @@ const MEANINGS: Readonly<Record<number, string>> = {
   0x90: 'another signature is in progress (CKR_OPERATION_ACTIVE)',
   0xb1: 'too many sessions are open (CKR_SESSION_COUNT)',
   0xb3: 'the session has ended (CKR_SESSION_HANDLE_INVALID)',
+  0xd1: 'the token forbids a key with these attributes (CKR_TEMPLATE_INCONSISTENT)',
   0xe0: 'the token is not present (CKR_TOKEN_NOT_PRESENT)',
   0x101: 'the session is not logged in (CKR_USER_NOT_LOGGED_IN)',
   [ReturnCode.userPinNotInitialized]:
@@ -51,4 +52,11 @@ const PIN_CODES: ReadonlySet<number> = new Set([
 /** Whether a token refused a PIN. */
 export function isAboutPin(code: number): boolean {
   return PIN_CODES.has(code)
+}
+
+/** Whether the refusal concerns this PIN, and not the state of the token. Only such attempts lock a PIN. */
+export function isWrongPin(code: number): boolean {
+  return (
+    isAboutPin(code) && code !== ReturnCode.pinLocked && code !== ReturnCode.userPinNotInitialized
+  )
 }

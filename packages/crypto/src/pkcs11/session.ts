@@ -4,8 +4,8 @@ import { KeyNotFoundError, UnsupportedError, WrongPinError } from '../errors.ts'
 import { isSecp256k1PublicKey } from '../secp256k1.ts'
 import { sm2PointOf } from '../sm2.ts'
 import { Cryptoki, firstOf, type Item } from './cryptoki.ts'
-import { isAboutPin, meaningOf, ReturnCode } from './return-codes.ts'
-import { findToken } from './slots.ts'
+import { isAboutPin, isWrongPin, meaningOf, ReturnCode } from './return-codes.ts'
+import { findToken, type PinState, pinStateOf, type Token } from './slots.ts'
 import type { Pkcs11Key } from './uri.ts'
 
 /** More than the largest curve needs. */
@@ -25,6 +25,7 @@ const Attribute = {
   keyType: 0x100,
   id: 0x102,
   sensitive: 0x103,
+  encrypt: 0x104,
   valueLength: 0x161,
   extractable: 0x162,
   ecPoint: 0x181,
@@ -33,6 +34,8 @@ const Attribute = {
 const KeyClass = { public: 2, private: 3 } as const
 const SECRET_KEY_CLASS = 4
 const GENERIC_SECRET = 0x10
+const AES = 0x1f
+const AES_ECB: Item = { type: 0x1081, value: null, length: 0 }
 const ECDSA: Item = { type: 0x1041, value: null, length: 0 }
 
 /** A key that signs. */
@@ -42,29 +45,41 @@ export interface SecretKey {
   readonly pin: Uint8Array | undefined
 }
 
+interface Derivation {
+  readonly key: SecretKey
+  readonly point: Uint8Array
+  readonly attributes: readonly Item[]
+}
+
 type KeyName = Pick<Pkcs11Key, 'key' | 'id'>
 
 /** A session with one token. It runs one operation at a time. */
 export class TokenSession {
   readonly #module: Cryptoki
-  readonly #token: string
+  readonly token: Token
   readonly #handle: bigint
   /** A refused PIN is not tried again, because the token would lock it. */
   #refusal: WrongPinError | undefined
+  /** Whether the token has called the PIN of this session wrong. */
+  hasWrongPin = false
 
-  private constructor(module: Cryptoki, token: string, handle: bigint) {
+  private constructor(module: Cryptoki, token: Token, handle: bigint) {
     this.#module = module
-    this.#token = token
+    this.token = token
     this.#handle = handle
   }
 
   /** Throws `CRYPTO_KEY_MODULE` or `CRYPTO_KEY_NOT_FOUND`. */
   static open(place: Pkcs11Key): TokenSession {
     const module = Cryptoki.load(place.module)
-    const { slot, label } = findToken(module, place)
+    const token = findToken(module, place)
     const handle = module.ulongs(0)
-    module.runNow('C_OpenSession', slot, SERIAL_SESSION, null, null, handle)
-    return new TokenSession(module, label, firstOf(handle))
+    module.runNow('C_OpenSession', token.slot, SERIAL_SESSION, null, null, handle)
+    return new TokenSession(module, token, firstOf(handle))
+  }
+
+  pinState(): PinState {
+    return pinStateOf(this.#module, this.token.slot)
   }
 
   /** Throws `CRYPTO_WRONG_PIN`. */
@@ -75,7 +90,8 @@ export class TokenSession {
 
   #assertLogin(code: number): void {
     if (isAboutPin(code)) {
-      this.#refusal = new WrongPinError(this.#token, meaningOf(code))
+      this.hasWrongPin = isWrongPin(code)
+      this.#refusal = new WrongPinError(this.token.label, meaningOf(code))
       throw this.#refusal
     }
     // All sessions of a process with a token share the login.
@@ -123,7 +139,7 @@ export class TokenSession {
     const name = id === undefined ? key : `${key} with the id ${toHex(id)}`.trim()
     const mark = id === undefined ? 'label' : key === '' ? 'id' : 'label and id'
     throw new KeyNotFoundError(
-      `${kind} key ${name} in the token ${this.#token}`,
+      `${kind} key ${name} in the token ${this.token.label}`,
       `${only === undefined ? 'no key has' : 'several keys have'} this ${mark}`,
     )
   }
@@ -172,31 +188,62 @@ export class TokenSession {
   }
 
   /** X of the product of the secret key and a point in uncompressed form (ECDH). */
-  derive({ handle }: SecretKey, point: Uint8Array): Uint8Array {
-    const module = this.#module
+  derive(key: SecretKey, point: Uint8Array): Uint8Array {
     const readable = [
-      itemOf(Attribute.class, module.ulongs(SECRET_KEY_CLASS)),
-      itemOf(Attribute.keyType, module.ulongs(GENERIC_SECRET)),
-      itemOf(Attribute.valueLength, module.ulongs(SECRET_BYTES)),
-      itemOf(Attribute.token, Uint8Array.of(0)),
+      itemOf(Attribute.keyType, this.#module.ulongs(GENERIC_SECRET)),
       itemOf(Attribute.sensitive, Uint8Array.of(0)),
       itemOf(Attribute.extractable, Uint8Array.of(1)),
     ]
+    return this.#withDerived({ key, point, attributes: readable }, (derived) => {
+      const secret = new Uint8Array(SECRET_BYTES)
+      const value = itemOf(Attribute.value, secret)
+      this.#module.runNow('C_GetAttributeValue', this.#handle, derived, [value], 1)
+      return secret
+    })
+  }
+
+  /** Encrypts blocks with AES-256 in ECB mode. The key is the result of {@link derive}, and stays in the token. */
+  deriveAndEncrypt(key: SecretKey, point: Uint8Array, blocks: Uint8Array): Uint8Array {
+    const module = this.#module
+    const hidden = [
+      itemOf(Attribute.keyType, module.ulongs(AES)),
+      itemOf(Attribute.sensitive, Uint8Array.of(1)),
+      itemOf(Attribute.extractable, Uint8Array.of(0)),
+      itemOf(Attribute.encrypt, Uint8Array.of(1)),
+    ]
+    return this.#withDerived({ key, point, attributes: hidden }, (derived) => {
+      const { length } = blocks
+      const encrypted = new Uint8Array(length)
+      module.runNow('C_EncryptInit', this.#handle, [AES_ECB], derived)
+      module.runNow('C_Encrypt', this.#handle, blocks, length, encrypted, module.ulongs(length))
+      return encrypted
+    })
+  }
+
+  #withDerived(
+    { key, point, attributes }: Derivation,
+    use: (derived: bigint) => Uint8Array,
+  ): Uint8Array {
+    const module = this.#module
+    const template = [
+      itemOf(Attribute.class, module.ulongs(SECRET_KEY_CLASS)),
+      itemOf(Attribute.valueLength, module.ulongs(SECRET_BYTES)),
+      itemOf(Attribute.token, Uint8Array.of(0)),
+      ...attributes,
+    ]
     const made = module.ulongs(0)
+    const mechanism = module.ecdh(point)
     module.runNow(
       'C_DeriveKey',
       this.#handle,
-      module.ecdh(point),
-      handle,
-      readable,
-      readable.length,
+      mechanism,
+      key.handle,
+      template,
+      template.length,
       made,
     )
     try {
-      const secret = new Uint8Array(SECRET_BYTES)
-      const value = itemOf(Attribute.value, secret)
-      module.runNow('C_GetAttributeValue', this.#handle, firstOf(made), [value], 1)
-      return secret
+      return use(firstOf(made))
     } finally {
       module.callNow('C_DestroyObject', this.#handle, firstOf(made))
     }

@@ -13,6 +13,15 @@ const INFO_BYTES = 256
 /** In `CK_TOKEN_INFO`, after its four texts. */
 const FLAGS_AT = 96
 const TOKEN_INITIALIZED = 0x400n
+const USER_PIN_LOCKED = 0x4_00_00n
+/** `CKF_USER_PIN_COUNT_LOW` and `CKF_USER_PIN_FINAL_TRY`. */
+const USER_PIN_FAILURES = 0x3_00_00n
+
+export interface PinState {
+  readonly isLocked: boolean
+  /** Whether the token has got a wrong PIN since the last login. */
+  readonly hasFailures: boolean
+}
 
 type Attributes = Partial<Record<TokenAttribute, string>>
 
@@ -47,6 +56,17 @@ export function findToken(
     what,
     `${first === undefined ? 'it has' : 'several match:'} ${names.join(', ')}`,
   )
+}
+
+/** What a token says about the PIN of its user. Not every token sets these flags. */
+export function pinStateOf(module: Cryptoki, slot: bigint): PinState {
+  const info = new Uint8Array(INFO_BYTES)
+  module.runNow('C_GetTokenInfo', slot, info)
+  const flags = module.ulongAt(info, FLAGS_AT)
+  return {
+    isLocked: (flags & USER_PIN_LOCKED) !== 0n,
+    hasFailures: (flags & USER_PIN_FAILURES) !== 0n,
+  }
 }
 
 /** Initialised tokens, with at least these attributes. */

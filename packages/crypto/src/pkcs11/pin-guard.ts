@@ -1,0 +1,99 @@
+/**
+ * Keeps a program that runs unattended from locking its token. A wrong PIN is recorded in a file, so that a restart does
+ * not try it again.
+ * @module
+ */
+import { scryptSync } from 'node:crypto'
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { homedir, tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { WrongPinError } from '../errors.ts'
+import { meaningOf, ReturnCode } from './return-codes.ts'
+import type { TokenSession } from './session.ts'
+
+/** The record of a refusal that the flags of the token show. They are cleared by a new PIN, and by any login. */
+const FLAGGED = 'flagged\n'
+
+/** The records of this process by their names, in case no folder is writable. */
+const RECORDS = new Map<string, Refusal>()
+
+interface Refusal {
+  readonly text: string
+  readonly file?: string
+}
+
+export class PinGuard {
+  #last = { pin: '', token: '', name: '' }
+
+  /** Throws `CRYPTO_WRONG_PIN`. A locked PIN is not recorded, because it can be unlocked. */
+  logIn(session: TokenSession, pin: string): void {
+    const { label, has } = session.token
+    const { isLocked, hasFailures } = session.pinState()
+    if (isLocked) throw new WrongPinError(label, meaningOf(ReturnCode.pinLocked))
+    const name = this.#nameOf(pin, `${label} ${has['serial']}`)
+    const refusal = RECORDS.get(name) ?? readRefusal(name)
+    if (refusal !== undefined && (refusal.text !== FLAGGED || hasFailures)) {
+      const remedy = refusal.file === undefined ? 'restart' : `remove ${refusal.file}`
+      const reason = `${meaningOf(ReturnCode.pinIncorrect)}; to try the same one again, ${remedy}`
+      throw new WrongPinError(label, reason)
+    }
+    RECORDS.delete(name)
+    if (refusal?.file !== undefined) rmSync(refusal.file, { force: true })
+    try {
+      session.logIn(pin)
+    } finally {
+      this.noteRefusal(session)
+    }
+  }
+
+  /** Records the PIN of the last login, if the token has called it wrong in this session. */
+  noteRefusal(session: TokenSession): void {
+    if (!session.hasWrongPin) return
+    let text = ''
+    try {
+      if (session.pinState().hasFailures) text = FLAGGED
+    } finally {
+      const { name } = this.#last
+      if (!filesOf(name).some((file) => tryWrite(file, text))) RECORDS.set(name, { text })
+    }
+  }
+
+  /** The hash is slow, because a wrong PIN may be similar to the right one. */
+  #nameOf(pin: string, token: string): string {
+    if (pin !== this.#last.pin || token !== this.#last.token)
+      this.#last = { pin, token, name: `refused-pin-${scryptSync(pin, token, 16).toString('hex')}` }
+    return this.#last.name
+  }
+}
+
+/** The second place is for a home folder that is missing or read-only. */
+function filesOf(name: string): readonly string[] {
+  const temporary = join(tmpdir(), `bcos-ts-${process.getuid?.() ?? 'user'}`, name)
+  try {
+    const state = process.env['XDG_STATE_HOME'] || join(homedir(), '.local', 'state')
+    return [join(state, 'bcos-ts', name), temporary]
+  } catch {
+    return [temporary]
+  }
+}
+
+function readRefusal(name: string): Refusal | undefined {
+  for (const file of filesOf(name)) {
+    try {
+      return { file, text: readFileSync(file, 'utf8') }
+    } catch {
+      // The other place may have it.
+    }
+  }
+  return undefined
+}
+
+function tryWrite(file: string, text: string): boolean {
+  try {
+    mkdirSync(dirname(file), { recursive: true, mode: 0o700 })
+    writeFileSync(file, text, { flag: 'wx', mode: 0o600 })
+    return true
+  } catch {
+    return false
+  }
+}
