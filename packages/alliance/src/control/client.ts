@@ -26,7 +26,12 @@ export function agentClient({ url, token, noAnswer }: ControlTarget): Required<A
   const call = async (method: string, init: unknown = {}): Promise<unknown> => {
     const response = await fetch(`${url}/${method}`, {
       method: 'POST',
-      headers: { Authorization: `Bearer ${token}`, 'Content-Type': 'application/json' },
+      headers: {
+        Authorization: `Bearer ${token}`,
+        'Content-Type': 'application/json',
+        // A busy machine could send the next request just when the agent closes an idle connection.
+        Connection: 'close',
+      },
       body: JSON.stringify(init),
     }).catch((error: unknown) => {
       throw noAnswer(error)

@@ -46,6 +46,8 @@ import { type AllianceSettings, filesOf, readJson, readSettings } from './settin
 import { hasTwin } from './twin-files.ts'
 import { TwinHost } from './twin-host.ts'
 
+/** A signature in a token blocks the agent, which also answers commands and candidates. */
+const SIGNATURE_DEADLINE_MS = 5000
 const POLL_MS = 200
 const INTRODUCTION_CHECK_MS = 2000
 const ADDRESS_CHECK_MS = 5000
@@ -115,6 +117,7 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
   const all = furtherNodeOf === undefined ? [desk, agent, ...duties, server] : [agent, server]
   all.push(statusFile(folder, agent, logger))
   await startAll(all)
+  for (const { token } of [keys, nodeKeys]) token?.setDeadline?.(SIGNATURE_DEADLINE_MS)
   return {
     start: () => {},
     stop: () => stopAll([{ start: () => {}, stop: () => host.close() }, ...all]),

@@ -3,10 +3,12 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { systemClock, toHex } from '@bcos-ts/common'
+import { generateNodeKey } from '@bcos-ts/crypto/key-file'
 import { expect, it, onTestFinished } from 'vitest'
 import { createSoftToken, HAS_OPENSC, SOFTHSM } from '../../../crypto/test/soft-token.ts'
 import { writeChain } from '../build-chain/write-chain.ts'
 import { USUAL_PORTS as ports } from './choose-ports.ts'
+import { decryptNodeKey, encryptNodeKey } from './key-copy.ts'
 import { nameNextKey, prepareNodeKeys, usePreparedKeys } from './next-node.ts'
 import { planOrganisation } from './plan-organisation.ts'
 import { openTokenKeys } from './token-keys.ts'
@@ -59,3 +61,18 @@ it.skipIf(isMissing)(`a founder keeps its keys in a token, also the next one${hi
   usePreparedKeys(folder, settings)
   expect([read('node0/conf/node.key'), read('node0/conf/node.nodeid')]).toEqual([next, nodeId])
 })
+
+it.skipIf(isMissing)(
+  `a token that reveals no derived secret opens the copy of a node key${hint}`,
+  () => {
+    const token = createSoftToken()
+    onTestFinished(() => token.dispose())
+    const organisationKey = token.generateKey('root').replace(token.module, token.faultyModule())
+    token.setFault('strict', true)
+    const root = openTokenKeys({ organisationKey }, { isGuomi: false }).organisationKey!
+    const node = generateNodeKey('secp256k1')
+    expect(decryptNodeKey(encryptNodeKey(node, root.publicKey), root)?.secretKey).toEqual(
+      node.secretKey,
+    )
+  },
+)

@@ -3,9 +3,10 @@
  * @module
  */
 import { equalBytes, isBcosError, systemRandom } from '@bcos-ts/common'
-import { type EcKeyPair, privateKeyToPem } from '@bcos-ts/crypto/key-file'
-import { sharedSecretOf, tokenKeyOf } from '@bcos-ts/crypto/pkcs11'
+import { type EcKeyPair, generateNodeKey, privateKeyToPem } from '@bcos-ts/crypto/key-file'
+import { tokenKeyOf } from '@bcos-ts/crypto/pkcs11'
 import { UsageError } from '@bcos-ts/shell'
+import { decryptNodeKey, encryptNodeKey } from './key-copy.ts'
 import type { AllianceSettings } from './settings.ts'
 
 type Chain = Pick<AllianceSettings, 'isGuomi' | 'protection'>
@@ -58,13 +59,16 @@ function open(
 
 /** The root key must be able to open the copy of a node key that is a file. */
 function assertDerives(root: EcKeyPair): void {
+  let reason = 'the token derives another secret than plain ECDH'
   try {
-    sharedSecretOf(root, root.publicKey)
+    const copy = encryptNodeKey(generateNodeKey(root.curve, systemRandom), root.publicKey)
+    if (decryptNodeKey(copy, root) !== undefined) return
   } catch (error) {
     if (!isBcosError(error)) throw error
-    throw new UsageError(
-      '--organisation-key',
-      `it could not recover a lost node key (${error.message}); use a key with CKA_DERIVE, or add --node-key`,
-    )
+    reason = error.message
   }
+  throw new UsageError(
+    '--organisation-key',
+    `it could not recover a lost node key (${reason}). The key needs CKA_DERIVE, and the token CKM_ECDH1_DERIVE with CKD_NULL, and CKM_AES_ECB. Otherwise add --node-key`,
+  )
 }
