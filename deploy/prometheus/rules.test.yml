@@ -136,3 +136,94 @@ tests:
           - exp_labels: { severity: warning }
             exp_annotations:
               summary: The clock differs from those of the other members. Use a time server.
+  - interval: 30s
+    input_series:
+      - { series: 'up{job="bcos-ts"}', values: 1+0x20 stale }
+      - { series: 'up{job="bcos-ts",instance="b"}', values: 1+0x50 }
+    alert_rule_test:
+      - { alertname: BcosNodeVanished, eval_time: 10m30s }
+      - alertname: BcosNodeVanished
+        eval_time: 23m
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: A node is no longer a target. Check the pods, and the service discovery.
+  - interval: 30s
+    input_series:
+      - { series: 'up{job="bcos-ts"}', values: 1+0x20 stale }
+    alert_rule_test:
+      - { alertname: BcosNoNodes, eval_time: 10m30s }
+      - alertname: BcosNoNodes
+        eval_time: 23m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: bcos-ts }
+            exp_annotations:
+              summary: The job bcos-ts has no target. Check the pods, and the service discovery.
+  - interval: 30s
+    input_series:
+      - { series: 'bcos_sealer_silent_seconds', values: 1+0x20 30+30x30 }
+    alert_rule_test:
+      - { alertname: BcosSealerSilent, eval_time: 10m30s }
+      - alertname: BcosSealerSilent
+        eval_time: 23m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: A sealer does not vote, so the group can lose one fewer. Its operator should read its log.
+  - interval: 30s
+    input_series:
+      - { series: 'bcos_token_up', values: 1+0x20 0+0x30 }
+    alert_rule_test:
+      - { alertname: BcosTokenDown, eval_time: 10m30s }
+      - alertname: BcosTokenDown
+        eval_time: 23m
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: The token does not sign, so the node does not vote. The log says why.
+  - interval: 30s
+    input_series:
+      - { series: 'bcos_token_up', values: 1+0x50 }
+      - { series: 'bcos_token_failures_total', values: 0+0x20 1+1x30 }
+    alert_rule_test:
+      - { alertname: BcosTokenFailing, eval_time: 10m30s }
+      - alertname: BcosTokenFailing
+        eval_time: 23m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: The token keeps failing, or needs more than a second for a signature.
+  - interval: 30s
+    input_series:
+      - { series: 'bcos_leader_blocks_total', values: 0+10x50 }
+      - { series: 'bcos_leader_omissions_total', values: 0+1x20 30+10x30 }
+    alert_rule_test:
+      - { alertname: BcosLeaderOmits, eval_time: 10m30s }
+      - alertname: BcosLeaderOmits
+        eval_time: 23m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: A leader keeps omitting old transactions. Check its connections, and compare with other members.
+  - interval: 30s
+    input_series:
+      - { series: 'bcos_bucket_failures_total', values: 0+0x20 1+1x30 }
+    alert_rule_test:
+      - { alertname: BcosBucketFailing, eval_time: 10m30s }
+      - alertname: BcosBucketFailing
+        eval_time: 23m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: Requests to the bucket with archived blocks fail.
+  - interval: 30s
+    input_series:
+      - { series: 'bcos_collector_failures_total', values: 0+0x20 1+1x30 }
+    alert_rule_test:
+      - { alertname: BcosCollectorFailing, eval_time: 10m30s }
+      - alertname: BcosCollectorFailing
+        eval_time: 23m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: The collector does not accept traces. The log says why.

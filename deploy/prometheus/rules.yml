@@ -70,3 +70,52 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The clock differs from those of the other members. Use a time server.
+      # It counts targets, because a new pod has a new address.
+      - alert: BcosNodeVanished
+        expr: count(up{job="bcos-ts"}) < max_over_time(count(up{job="bcos-ts"})[1d:1m])
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: A node is no longer a target. Check the pods, and the service discovery.
+      - alert: BcosNoNodes
+        expr: absent(up{job="bcos-ts"})
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: The job bcos-ts has no target. Check the pods, and the service discovery.
+      - alert: BcosSealerSilent
+        expr: bcos_sealer_silent_seconds > 60
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: A sealer does not vote, so the group can lose one fewer. Its operator should read its log.
+      - alert: BcosTokenDown
+        expr: bcos_token_up == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The token does not sign, so the node does not vote. The log says why.
+      - alert: BcosTokenFailing
+        expr: increase(bcos_token_failures_total[5m]) > 0 and bcos_token_up == 1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: The token keeps failing, or needs more than a second for a signature.
+      - alert: BcosLeaderOmits
+        expr: increase(bcos_leader_omissions_total[10m]) > 5 + increase(bcos_leader_blocks_total[10m]) / 4
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: A leader keeps omitting old transactions. Check its connections, and compare with other members.
+      - alert: BcosBucketFailing
+        expr: increase(bcos_bucket_failures_total[5m]) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: Requests to the bucket with archived blocks fail.
+      - alert: BcosCollectorFailing
+        expr: increase(bcos_collector_failures_total[5m]) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: The collector does not accept traces. The log says why.

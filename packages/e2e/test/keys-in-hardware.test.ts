@@ -76,8 +76,17 @@ describe.skipIf(isMissing)(
       await until('it complains', WAIT_MS, () =>
         logOf({ folder }).includes('until its token signs again'),
       )
+      const nodeId = readFileSync(join(folder, 'conf/node.nodeid'), 'utf8').slice(0, 8)
+      const metric = (index: number, start: string) => async () => {
+        const lines = (await (await fetch(`${chain.nodes[index]!.url}/metrics`)).text()).split('\n')
+        return Number(lines.find((line) => line.startsWith(start))?.split(' ')[1])
+      }
+      const silence = `bcos_sealer_silent_seconds{group="1",sealer="${nodeId}"}`
+      await expect.poll(metric(0, 'bcos_token_up')).toBe(0)
+      for (const index of [0, 1]) await expect.poll(metric(index, silence)).toBeGreaterThan(3)
       token.setPresent(true)
       await write(chain, 't_second')
+      await expect.poll(metric(0, 'bcos_token_up')).toBe(1)
     })
 
     it('is backed up without its token, and says what it cannot do with it', async () => {

@@ -30,6 +30,7 @@ import { GroupManager } from './groups/group-manager.ts'
 import type { GroupRegistry } from './groups/group-registry.ts'
 import { openGroup } from './groups/open-group.ts'
 import { getsThread, openWorkerGroup } from './groups/open-worker-group.ts'
+import { SIGNATURE_DEADLINE_MS } from './open-keys.ts'
 import type { LoadedParts } from './parts/load-parts.ts'
 import type { ReplaceableParts } from './parts/replaceable-parts.ts'
 
@@ -150,7 +151,10 @@ export function createNode(
     groups,
     network,
     entrance: (groupId) => rpc.entrance(groupId),
-    start: () => startAll(order),
+    start: () => {
+      init.keys.token?.setDeadline?.(SIGNATURE_DEADLINE_MS)
+      return startAll(order)
+    },
     stop: () => stopAll(order),
   }
 }

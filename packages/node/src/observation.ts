@@ -42,6 +42,7 @@ function machineOf({ folder, config, node, channel }: NodeFiles): Machine {
       authority: [node, channel].flatMap(({ ca }) => expiriesOf(() => ca)),
       ...(tls && { rpc: expiriesOf(() => readPem(resolve(folder, tls.certificate))) }),
     },
+    token: node.tokenKey?.token,
     nowMs: systemClock.nowMs(),
   }
 }

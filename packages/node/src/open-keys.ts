@@ -5,6 +5,9 @@ import { FeatureNotOfferedError } from './errors.ts'
 import type { NodeFiles } from './node-files.ts'
 import { type UnlockedFiles, unlockFiles } from './unlock-files.ts'
 
+/** A signature in a token blocks a thread that also serves clients and peers. */
+export const SIGNATURE_DEADLINE_MS = 1000
+
 /**
  * The keys of a node that runs: decrypted, and opened if they are in a PKCS#11 token. Commands on its data need no token.
  * Throws `NODE_FEATURE_NOT_OFFERED`, and the errors of {@link unlockFiles} and of the token.

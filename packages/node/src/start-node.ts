@@ -133,7 +133,8 @@ async function start(
   const failures = new Emitter<Error>()
   const failure = new Promise<Error>((resolveFailure) => void failures.on(resolveFailure))
   const keys = openPrivateKey(files.node.key)
-  const traces = tracesOf(config, keys, logger)
+  const metrics = new PrometheusMetrics()
+  const traces = tracesOf(config, keys, { logger, metrics })
   const { host, port } = config.p2p.listen
   const transport = tlsTransport({ listen: formatEndpoint(host, port), ...files.node })
   const unlock = async (locked: NodeFiles): Promise<NodeFiles> =>
@@ -159,7 +160,7 @@ async function start(
     },
     ...SYSTEM,
     logger,
-    metrics: new PrometheusMetrics(),
+    metrics,
     onFailure: (error) => {
       logger.log('fatal', 'The node is stopping', { reason: error.message })
       failures.emit(error)
@@ -200,11 +201,11 @@ function logWarnings({ config, folder }: NodeFiles, logger: Logger): void {
 function tracesOf(
   { telemetry }: NodeFiles['config'],
   { publicKey }: KeyPair,
-  logger: Logger,
+  reports: Pick<ServerServices, 'logger' | 'metrics'>,
 ): TraceExporter | undefined {
   if (telemetry === undefined) return undefined
   const node = { id: toHex(publicKey), name: hostname() }
-  const parts = { timers: systemTimers, random: systemRandom, logger }
+  const parts = { timers: systemTimers, random: systemRandom, ...reports }
   return new TraceExporter({ ...telemetry, node }, parts)
 }
 

@@ -5,7 +5,7 @@
 import { Buffer } from 'node:buffer'
 import { env } from 'node:process'
 import { unescape } from 'node:querystring'
-import { type Clock, type Logger, messageOf } from '@bcos-ts/common'
+import { type Clock, type Logger, messageOf, type Timers } from '@bcos-ts/common'
 
 const PATH = '/v1/traces'
 const TIMEOUT_MS = 10_000
@@ -26,17 +26,23 @@ export class OtlpClient {
   readonly #url: string
   readonly #headers = new Headers()
   readonly #clock: Clock
+  readonly #timers: Timers
 
   constructor(
     endpoint: string,
     headers: Readonly<Record<string, string>> | undefined,
-    { clock, log }: { readonly clock: Clock; readonly log: Logger },
+    {
+      clock,
+      timers,
+      log,
+    }: { readonly clock: Clock; readonly timers: Timers; readonly log: Logger },
   ) {
     const { origin, pathname, search, username, password } = new URL(endpoint)
     const base = pathname.replace(/\/+$/, '')
     this.place = `${origin}${base}${base.endsWith(PATH) ? '' : PATH}`
     this.#url = `${this.place}${search}`
     this.#clock = clock
+    this.#timers = timers
     if (username !== '' || password !== '') {
       const pair = Buffer.from(unescape(`${username}:${password}`))
       this.#headers.set('authorization', `Basic ${pair.toString('base64')}`)
@@ -55,13 +61,21 @@ export class OtlpClient {
 
   /** Never rejects. */
   async post(message: object): Promise<Outcome> {
+    const deadline = new AbortController()
+    const cancel = this.#timers.after(TIMEOUT_MS, () =>
+      deadline.abort(new Error(`no answer within ${TIMEOUT_MS / 1000} s`)),
+    )
+    return this.#post(message, deadline.signal).finally(cancel)
+  }
+
+  async #post(message: object, signal: AbortSignal): Promise<Outcome> {
     let response: Response
     try {
       response = await fetch(this.#url, {
         method: 'POST',
         headers: this.#headers,
         body: JSON.stringify(message),
-        signal: AbortSignal.timeout(TIMEOUT_MS),
+        signal,
       })
     } catch (error) {
       const reason = messageOf(error instanceof Error ? (error.cause ?? error) : error)

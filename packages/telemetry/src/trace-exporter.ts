@@ -1,10 +1,15 @@
 import {
   type Clock,
   type Logger,
+  type Metrics,
+  noMetrics,
   randomBelow,
   type RandomSource,
+  type Recorder,
+  recorderOf,
   type Startable,
   systemClock,
+  systemTimers,
   type Timers,
 } from '@bcos-ts/common'
 import type { HashText } from '@bcos-ts/protocol'
@@ -40,6 +45,9 @@ export interface TraceExporterComponents {
   readonly random: RandomSource
   readonly logger: Logger
   readonly clock?: Clock
+  /** For the deadline of a request. @default systemTimers */
+  readonly deadlines?: Timers
+  readonly metrics?: Metrics | undefined
 }
 
 /** Sends traces of transactions to an OpenTelemetry collector (OTLP over HTTP, JSON). */
@@ -50,6 +58,7 @@ export class TraceExporter implements Startable {
   readonly #log: Logger
   readonly #resource: readonly Attribute[]
   readonly #client: OtlpClient
+  readonly #countFailure: Recorder
   #waiting: Span[] = []
   #sending: Promise<void> | undefined
   #last: Outcome = { type: 'accepted' }
@@ -60,13 +69,29 @@ export class TraceExporter implements Startable {
 
   constructor(
     init: TraceExporterInit,
-    { timers, random, logger, clock = systemClock }: TraceExporterComponents,
+    {
+      timers,
+      random,
+      logger,
+      clock = systemClock,
+      metrics = noMetrics,
+      deadlines = systemTimers,
+    }: TraceExporterComponents,
   ) {
     this.#init = init
     this.#random = random
     this.#timers = timers
     this.#log = logger.child('TRACES')
-    this.#client = new OtlpClient(init.endpoint, init.headers, { clock, log: this.#log })
+    this.#client = new OtlpClient(init.endpoint, init.headers, {
+      clock,
+      timers: deadlines,
+      log: this.#log,
+    })
+    this.#countFailure = recorderOf(metrics, {
+      name: 'bcos_collector_failures_total',
+      type: 'counter',
+    })
+    this.#countFailure(0)
     this.#resource = [
       text('service.name', 'bcos-ts'),
       text('service.instance.id', init.node.id),
@@ -127,6 +152,7 @@ export class TraceExporter implements Startable {
       const scopeSpans = [{ scope: { name: 'bcos-ts' }, spans }]
       const resourceSpans = [{ resource: { attributes: this.#resource }, scopeSpans }]
       const outcome = await this.#client.post({ resourceSpans })
+      if (outcome.type !== 'accepted') this.#countFailure(1)
       this.#note(outcome)
       if (outcome.type === 'later') return this.#pause(outcome.retryAfterMs)
       this.#backoffMs = PERIOD_MS

@@ -1,3 +1,4 @@
+import type { Metrics } from '@bcos-ts/common'
 import { BlockArchive } from '@bcos-ts/storage-crud/archive'
 import type { BackupCipher } from '@bcos-ts/storage-crud/backup'
 import { isBucketAddress } from './s3-address.ts'
@@ -7,11 +8,12 @@ import { S3Bucket } from './s3-bucket.ts'
 export function openArchive(
   place: string | undefined,
   group: { readonly groupId: number; readonly cipher: BackupCipher | undefined },
+  metrics?: Metrics,
 ): BlockArchive {
   const isBucket = place !== undefined && isBucketAddress(place)
   return new BlockArchive({
     ...group,
     folder: place,
-    ...(isBucket && { bucket: new S3Bucket(place) }),
+    ...(isBucket && { bucket: new S3Bucket(place, { metrics }) }),
   })
 }

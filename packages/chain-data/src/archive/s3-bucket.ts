@@ -5,7 +5,17 @@
 import { createReadStream, statSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { buffer } from 'node:stream/consumers'
-import { equalBytes, fromUtf8, isBcosError, systemTimers, type Timers, utf8 } from '@bcos-ts/common'
+import {
+  equalBytes,
+  fromUtf8,
+  isBcosError,
+  type Metrics,
+  noMetrics,
+  recorderOf,
+  systemTimers,
+  type Timers,
+  utf8,
+} from '@bcos-ts/common'
 import { ArchiveError } from '@bcos-ts/storage-crud'
 import type { ArchiveBucket } from '@bcos-ts/storage-crud/archive'
 import { readS3Address, type S3Address } from './s3-address.ts'
@@ -20,8 +30,10 @@ const BYTES_PER_MS_MIN = 20
 /** S3 can take minutes to join the parts. */
 const COMPLETE_MS = 3_600_000
 
-/** For tests. */
+/** All but the metrics are for tests. */
 export interface S3BucketOptions {
+  readonly metrics?: Metrics | undefined
+  readonly deadlines?: Timers
   readonly timers?: Timers
   /** Larger files are uploaded in parts. S3 needs at least 5 MiB. */
   readonly partBytes?: number
@@ -45,7 +57,13 @@ export class S3Bucket implements ArchiveBucket {
   constructor(address: string, options: S3BucketOptions = {}) {
     this.#address = readS3Address(address)
     this.place = this.#address.place
-    this.#client = new S3Client(this.#address, options.timers ?? systemTimers)
+    const { timers = systemTimers, deadlines = systemTimers, metrics = noMetrics } = options
+    const countFailure = recorderOf(metrics, {
+      name: 'bcos_bucket_failures_total',
+      type: 'counter',
+    })
+    countFailure(0)
+    this.#client = new S3Client(this.#address, { timers, deadlines, countFailure })
     this.#partBytes = options.partBytes ?? PART_BYTES
   }
 

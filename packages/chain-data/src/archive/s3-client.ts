@@ -8,6 +8,7 @@ import { env } from 'node:process'
 import {
   fromUtf8,
   randomBelow,
+  type Recorder,
   sleep,
   systemRandom,
   textOfFile,
@@ -21,6 +22,8 @@ import { textsOf } from './s3-xml.ts'
 
 const REGION_DEFAULT = 'us-east-1'
 const TIMEOUT_MS = 30_000
+/** A reader gives up after this many attempts without an answer, because its client waits. */
+const READER_TIMEOUTS_MAX = 2
 /** The pauses add up to 3 s at most for a reader, whose client waits, and to 85 s for a writer. */
 const ATTEMPTS = { reader: 6, writer: 12 } as const
 const PAUSE_FIRST_MS = 100
@@ -61,6 +64,7 @@ export interface S3Answer {
 interface Failure {
   readonly reason: string
   readonly isTemporary: boolean
+  readonly isTimeout?: boolean
   readonly code?: string
   readonly retryAfterMs?: number
   readonly cause?: unknown
@@ -72,32 +76,42 @@ interface Credentials {
   readonly sessionToken: string
 }
 
+interface S3ClientParts {
+  /** For the pauses between attempts. */
+  readonly timers: Timers
+  /** For the deadline of an attempt. */
+  readonly deadlines: Timers
+  readonly countFailure: Recorder
+}
+
 /** Credentials come from the variables of AWS, and are in no message. */
 export class S3Client {
   readonly #address: S3Address
-  readonly #timers: Timers
+  readonly #parts: S3ClientParts
 
-  constructor(address: S3Address, timers: Timers) {
+  constructor(address: S3Address, parts: S3ClientParts) {
     this.#address = address
-    this.#timers = timers
+    this.#parts = parts
   }
 
   /** Throws `STORAGE_ARCHIVE`. */
   async send(request: S3Request): Promise<S3Answer> {
-    for (let attempt = 1; ; attempt++) {
+    for (let attempt = 1, timeouts = 0; ; attempt++) {
       const outcome = await this.#attempt(request)
       if ('bytes' in outcome) return outcome
       const { reason, isTemporary, code, retryAfterMs = 0, cause } = outcome
       if (attempt > 1 && code !== undefined && code === request.doneCode) {
         return { headers: new Headers(), bytes: new Uint8Array() }
       }
-      if (!isTemporary || attempt === ATTEMPTS[request.role]) {
+      this.#parts.countFailure(1)
+      if (outcome.isTimeout === true && request.role === 'reader') timeouts++
+      if (!isTemporary || timeouts === READER_TIMEOUTS_MAX || attempt === ATTEMPTS[request.role]) {
         const count = attempt === 1 ? '' : `, after ${attempt} attempts`
         throw new ArchiveError(this.#address.place, `${reason}${count}`, cause)
       }
       const half = Math.min(PAUSE_FIRST_MS * 2 ** (attempt - 1), PAUSE_MAX_MS) / 2
       const pauseMs = half + randomBelow(systemRandom, half)
-      await sleep(this.#timers, Math.max(pauseMs, Math.min(retryAfterMs, PAUSE_MAX_MS)))
+      await sleep(this.#parts.timers, Math.max(pauseMs, Math.min(retryAfterMs, PAUSE_MAX_MS)))
     }
   }
 
@@ -106,13 +120,16 @@ export class S3Client {
     const { url, headers } = await this.#signed(request)
     let response: Response
     let bytes: Uint8Array
+    const deadline = new AbortController()
+    const limitMs = TIMEOUT_MS + Math.ceil(extraMs)
+    const cancel = this.#parts.deadlines.after(limitMs, () => deadline.abort())
     try {
       response = await fetch(url, {
         method,
         headers,
         ...(body !== undefined && { body }),
         redirect: 'manual',
-        signal: AbortSignal.timeout(TIMEOUT_MS + Math.ceil(extraMs)),
+        signal: deadline.signal,
       })
       // The whole file instead of a part could be gigabytes.
       if (response.ok && headers.has('range') && !response.headers.has('content-range')) {
@@ -121,9 +138,15 @@ export class S3Client {
       }
       bytes = new Uint8Array(await response.arrayBuffer())
     } catch (error) {
+      if (deadline.signal.aborted) {
+        const reason = `the server did not answer within ${Math.round(limitMs / 1000)} s`
+        return { reason, isTemporary: true, isTimeout: true }
+      }
       const cause = error instanceof Error && error.cause !== undefined ? error.cause : error
       const reason = `the server cannot be reached (${String(cause)})`
       return { reason, isTemporary: true, cause: error }
+    } finally {
+      cancel()
     }
     const isComplete = result === undefined || hasResult(fromUtf8(bytes), result)
     return response.ok && isComplete

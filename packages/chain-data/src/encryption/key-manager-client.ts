@@ -2,7 +2,6 @@
  * Client of a key manager (protocol/key-files §2).
  * @module
  */
-import { setTimeout } from 'node:timers/promises'
 import {
   type Clock,
   fromHex,
@@ -11,6 +10,9 @@ import {
   messageOf,
   monotonicClock,
   silentLogger,
+  sleep,
+  systemTimers,
+  type Timers,
 } from '@bcos-ts/common'
 import { KeyManagerError } from '../errors.ts'
 
@@ -28,11 +30,14 @@ interface KeyManagerOptions {
   readonly waitMs?: number
   /** Measures that time. @default monotonicClock */
   readonly clock?: Clock
+  readonly timers?: Timers
 }
 
 const WAIT_MS = 60_000
 const RETRY_MS = 1000
 const ANSWER_MS = 10_000
+/** A proxy answers with these while the key manager behind it is away. */
+const GATEWAY_STATUSES: ReadonlySet<number> = new Set([502, 503, 504])
 /** C++ nodes send this id. */
 const REQUEST_ID = 83
 
@@ -59,26 +64,36 @@ async function ask(
   keyManager: KeyManagerAddress,
   method: string,
   params: readonly string[],
-  { logger = silentLogger, waitMs = WAIT_MS, clock = monotonicClock }: KeyManagerOptions,
+  options: KeyManagerOptions,
 ): Promise<string> {
+  const { logger = silentLogger, waitMs = WAIT_MS } = options
+  const { clock = monotonicClock, timers = systemTimers } = options
   const { host, port } = keyManager
   const address = host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
   const untilMs = clock.nowMs() + waitMs
   for (let isFirst = true; ; isFirst = false) {
+    const attempt = new AbortController()
+    const cancel = timers.after(ANSWER_MS, () =>
+      attempt.abort(new Error(`no answer within ${ANSWER_MS / 1000} s`)),
+    )
     try {
       const response = await fetch(`http://${address}/`, {
         method: 'POST',
         headers: { 'content-type': 'application/json' },
         body: JSON.stringify({ id: REQUEST_ID, jsonrpc: '2.0', method, params }),
-        signal: AbortSignal.timeout(ANSWER_MS),
+        signal: attempt.signal,
       })
-      return resultOf(await response.text(), address)
+      const text = await response.text()
+      if (GATEWAY_STATUSES.has(response.status)) throw new Error(`HTTP status ${response.status}`)
+      return resultOf(text, address)
     } catch (error) {
       if (error instanceof KeyManagerError) throw error
       if (clock.nowMs() >= untilMs) throw new KeyManagerError(address, reasonOf(error), error)
       if (isFirst) logger.warn('Waiting for the key manager', { address, reason: reasonOf(error) })
-      await setTimeout(RETRY_MS)
+    } finally {
+      cancel()
     }
+    await sleep(timers, RETRY_MS)
   }
 }
 

@@ -3,6 +3,7 @@
  * @module
  */
 import { type Clock, isBcosError, type Logger, sleep, toHex, unreachable } from '@bcos-ts/common'
+import type { Attendance } from '../attendance.ts'
 import { HostFailedError } from '../errors.ts'
 import { prepareBinding, viewChangeBinding } from '../pbft/binding.ts'
 import { encodeBody, encodePrepare } from '../pbft/codec.ts'
@@ -44,6 +45,7 @@ export interface EffectsInit {
   readonly sealer: Sealer
   readonly logger: Logger
   readonly clock: Clock
+  readonly attendance: Attendance
   /** Sequence number of the newest record on disk. */
   readonly sequence: number
 }
@@ -110,7 +112,8 @@ export class Effects {
     data: Uint8Array,
     { to, state }: { readonly to: number | undefined; readonly state: PbftState },
   ): undefined {
-    const { outgoing } = this.#init
+    const { outgoing, attendance, host } = this.#init
+    attendance.note(host.self, packetId === PacketId.viewChange ? 'viewChange' : 'vote')
     if (to === undefined) {
       const packet = { packetId, data, isEmptyBlock: false }
       outgoing.broadcast(state.committee, PbftPacketType.packet, packet)

@@ -6,6 +6,7 @@
 import { isBcosError } from '@bcos-ts/common'
 import type { HashText, NodeId, Transaction, VersionRules } from '@bcos-ts/protocol'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
+import type { Activity } from '../attendance.ts'
 import { bindingOf, prepareBinding, viewChangeBinding } from '../pbft/binding.ts'
 import {
   isBehind,
@@ -58,6 +59,8 @@ interface Received {
 /** Why a packet was dropped, for the log. */
 interface Dropped {
   readonly reason: string
+  /** Set for a message that its author has sent itself. It may only have come too late. */
+  readonly own?: Activity | undefined
 }
 
 /** A valid lock proof with missing transactions. Its sender has them. */
@@ -183,7 +186,8 @@ function readVote(
   const body = decodeBody(envelope.data)
   const refusal =
     refusesVote(state, kind, body, deferUpTo) ?? refusesOrigin(context, body, { from })
-  if (refusal !== undefined) return dropped(refusal)
+  if (refusal !== undefined)
+    return { reason: refusal, own: body.index === from ? 'vote' : undefined }
   const vote = { ...body, bond: bindingOf(body.timestamp) }
   return { event: { type: 'vote', kind, vote, nowMs, deferUpTo }, envelope, body }
 }
@@ -195,7 +199,8 @@ function readViewChange(context: ReadingContext, envelope: Envelope, from: numbe
   const change = { height, view, hash }
   const stale = refusesViewChange(state, index, change)
   const wantsAnswer = index === from && isBehind(state, { from, change }, nowMs)
-  if (stale !== undefined && !wantsAnswer) return dropped(stale)
+  if (stale !== undefined && !wantsAnswer)
+    return { reason: stale, own: index === from ? 'viewChange' : undefined }
   if (!isBoundTo(body, viewChangeBinding(hash, suite))) return dropped('the binding does not match')
   const refusal = refusesOrigin(context, body, { from })
   if (refusal !== undefined) return dropped(refusal)

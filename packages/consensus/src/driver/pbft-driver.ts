@@ -7,6 +7,7 @@ import type {
   SyncedBlockEvidence,
   SyncedBlockVerdict,
 } from '@bcos-ts/protocol/ports'
+import { Attendance } from '../attendance.ts'
 import { isSealer } from '../committee.ts'
 import { decodeTransactionsRequest, encodeTransactionsAnswer } from '../pbft/codec.ts'
 import { assertStep } from '../pbft/invariants.ts'
@@ -30,7 +31,7 @@ import { ProposalCheck } from './proposal-check.ts'
 import { reportAccepted, reportCommit, reportDropped } from './report.ts'
 import { Sealer, type Sealing } from './sealing.ts'
 import { Signer } from './signatures.ts'
-import { statusOf } from './status.ts'
+import { noteActivity, statusOf } from './status.ts'
 import { SyncView } from './sync-view.ts'
 import { answerRequest } from './transactions.ts'
 import { newestRecord } from './vote-record.ts'
@@ -82,6 +83,7 @@ export class PbftDriver implements ConsensusEngine {
   readonly #sync: SyncView
   /** Clock for protocol timeouts. Message and block timestamps use the host's clock. */
   readonly #clock: Clock
+  readonly #attendance: Attendance
   #running: Running | undefined
   readonly #loop: WorkLoop
   /** Effects of the initial state. */
@@ -98,6 +100,7 @@ export class PbftDriver implements ConsensusEngine {
     this.#options = { ...PBFT_DEFAULTS, ...init.options }
     this.#step = init.step ?? pbftStep
     this.#clock = new SteadyClock(init.host.clock)
+    this.#attendance = new Attendance(this.#clock)
     const plain = new Outgoing(init.host, this.#options)
     this.#extension = init.extension
     this.#loop = new WorkLoop({
@@ -169,6 +172,7 @@ export class PbftDriver implements ConsensusEngine {
       sealer,
       logger: this.#logger,
       clock: this.#clock,
+      attendance: this.#attendance,
       sequence,
     })
     const subscriptions = [
@@ -214,7 +218,8 @@ export class PbftDriver implements ConsensusEngine {
   }
 
   status(): ConsensusStatus {
-    return statusOf(this.#running?.state ?? stateAtRest(this.#host), this.#host.self)
+    const state = this.#running?.state ?? stateAtRest(this.#host)
+    return statusOf(state, this.#host.self, this.#attendance)
   }
 
   progress(): ConsensusProgress {
@@ -244,6 +249,7 @@ export class PbftDriver implements ConsensusEngine {
   }
 
   onBlockCommitted(): void {
+    this.#attendance.noteBlock()
     this.#isHeadDue = true
     this.#loop.wake()
   }
@@ -346,8 +352,7 @@ export class PbftDriver implements ConsensusEngine {
   }
 
   async #onMessage(running: Running, { message, from }: Incoming): Promise<void> {
-    const { state } = running
-    const { committee } = state
+    const { committee } = running.state
     const index = committee.sealers.indexOf(from)
     if (!committee.working.includes(index) || index === committee.self) return
     this.#synced.noteMessage(message, from, index)
@@ -388,6 +393,7 @@ export class PbftDriver implements ConsensusEngine {
       message.payload,
       index,
     )
+    noteActivity(this.#attendance, reading, running.state.committee.sealers, from)
     if ('reason' in reading) {
       const isNewFault = !wasFaulty && running.faulty.has(index)
       reportDropped(this.#logger, { reason: reading.reason, from, isNewFault })

@@ -1,16 +1,23 @@
 import type { NodeId } from '@bcos-ts/protocol'
 import type { ConsensusStatus } from '@bcos-ts/protocol/ports'
-import { NOT_A_SEALER } from '../committee.ts'
+import type { Attendance } from '../attendance.ts'
+import { isSealer, NOT_A_SEALER } from '../committee.ts'
 import { consensusHeight, type PbftState } from '../pbft/state.ts'
+import type { Reading } from './incoming.ts'
 
 /** The answer of `getConsensusStatus` for a state (protocol/json-rpc §9). */
-export function statusOf(state: PbftState, nodeId: NodeId): ConsensusStatus {
+export function statusOf(
+  state: PbftState,
+  nodeId: NodeId,
+  attendance: Attendance,
+): ConsensusStatus {
   const { committee, view, toView, isLeaderFailed, peerViews } = state
   const { sealers, self, maxFaulty } = committee
   // A sealer that is not working at present is still a sealer.
   const index = sealers.indexOf(nodeId)
   const known = new Map(peerViews)
   if (self !== NOT_A_SEALER) known.set(self, view)
+  const expected = isSealer(committee) ? committee.working : []
   return {
     nodeCount: sealers.length,
     index: index < 0 ? NOT_A_SEALER : index,
@@ -21,8 +28,23 @@ export function statusOf(state: PbftState, nodeId: NodeId): ConsensusStatus {
     toView,
     isLeaderFailed,
     sealers,
+    silentSeconds: attendance.silenceOf(expected.map((place) => sealers[place]!)),
     views: [...known]
       .toSorted(([a], [b]) => a - b)
       .map(([place, seen]) => ({ nodeId: sealers[place] ?? '', view: seen })),
   }
+}
+
+/** Notes a vote or a change of the view for its author, also when it has come too late. */
+export function noteActivity(
+  attendance: Attendance,
+  reading: Reading,
+  sealers: readonly NodeId[],
+  from: NodeId,
+): void {
+  if ('reason' in reading && reading.own !== undefined) attendance.note(from, reading.own)
+  if (!('event' in reading)) return
+  const { event } = reading
+  if (event.type === 'vote') attendance.note(sealers[event.vote.index], 'vote')
+  if (event.type === 'viewChange') attendance.note(sealers[event.index], 'viewChange')
 }

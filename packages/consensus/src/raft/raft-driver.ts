@@ -16,7 +16,8 @@ import {
   type SyncedBlockEvidence,
   type SyncedBlockVerdict,
 } from '@bcos-ts/protocol/ports'
-import { isSealer, NOT_A_SEALER } from '../committee.ts'
+import { Attendance } from '../attendance.ts'
+import { isSealer } from '../committee.ts'
 import { viewChain } from '../driver/chain-view.ts'
 import { Inbox, type Incoming } from '../driver/inbox.ts'
 import { shortHash } from '../driver/report.ts'
@@ -41,6 +42,7 @@ import { isTurnToSealRaft } from './leading.ts'
 import type { Heartbeat, RaftMessage } from './messages.ts'
 import { encodeRaftRecord, newestRaftRecord } from './record.ts'
 import type { Chance, Entry, RaftEffect, RaftEvent, RaftState } from './state.ts'
+import { raftStatusOf } from './status.ts'
 import { raftStep, startRaft } from './step.ts'
 import { raftDeadlineMs } from './timing.ts'
 
@@ -72,6 +74,7 @@ export class RaftDriver implements ConsensusEngine {
   readonly #logger: Logger
   readonly #inbox = new Inbox()
   readonly #clock: Clock
+  readonly #attendance: Attendance
   readonly #loop: WorkLoop
   readonly #sync: SyncView
   readonly #synced: SyncedBlockCheck
@@ -93,6 +96,7 @@ export class RaftDriver implements ConsensusEngine {
     this.#options = { ...RAFT_DEFAULTS, ...init.options }
     this.#step = init.step ?? raftStep
     this.#clock = new SteadyClock(init.host.clock)
+    this.#attendance = new Attendance(this.#clock)
     this.#logger = init.host.logger.child('CONSENSUS', 'RAFTENGINE')
     this.#loop = new WorkLoop({
       clock: this.#clock,
@@ -132,22 +136,7 @@ export class RaftDriver implements ConsensusEngine {
   }
 
   status(): ConsensusStatus {
-    const { head, committee } = this.#state ?? viewChain(this.#host)
-    const { sealers, self } = committee
-    const leader = this.#state?.leader
-    return {
-      nodeCount: sealers.length,
-      index: self,
-      maxFaulty: Math.floor(Math.max(sealers.length - 1, 0) / 2),
-      consensusNumber: head.number + 1,
-      isSealer: self !== NOT_A_SEALER,
-      view: 0,
-      toView: 0,
-      isLeaderFailed: leader === undefined,
-      sealers,
-      leader: leader === undefined ? undefined : sealers[leader],
-      views: [],
-    }
+    return raftStatusOf(this.#state ?? viewChain(this.#host), this.#attendance)
   }
 
   checkSyncedBlock(
@@ -186,6 +175,8 @@ export class RaftDriver implements ConsensusEngine {
 
   #receive(incoming: Incoming): void {
     if (this.#state === undefined || !isSealer(this.#state.committee)) return
+    if (this.#state.committee.sealers.includes(incoming.from))
+      this.#attendance.note(incoming.from, 'vote')
     if (this.#inbox.push(incoming)) this.#loop.wake()
   }
 

@@ -1,5 +1,6 @@
 import { dirname, resolve } from 'node:path'
 import { isBucketAddress, openArchive } from '@bcos-ts/chain-data'
+import type { Metrics } from '@bcos-ts/common'
 import type { BlockArchive } from '@bcos-ts/storage-crud/archive'
 import type { BackupCipher } from '@bcos-ts/storage-crud/backup'
 import type { GroupSettings } from '../config/group-settings.ts'
@@ -8,8 +9,9 @@ import type { GroupSettings } from '../config/group-settings.ts'
 export function archiveOf(
   { genesis, ...rest }: Pick<GroupSettings, 'genesis' | 'config' | 'settingsFile'>,
   cipher?: BackupCipher,
+  metrics?: Metrics,
 ): BlockArchive {
-  return openArchive(archivePlaceOf(rest), { groupId: genesis.groupId, cipher })
+  return openArchive(archivePlaceOf(rest), { groupId: genesis.groupId, cipher }, metrics)
 }
 
 /** A folder, or the address of a bucket. */

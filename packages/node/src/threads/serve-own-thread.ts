@@ -18,6 +18,7 @@ import {
 import type { OwnThreadData } from '../config/thread-data.ts'
 import type { GroupComponents } from '../groups/group-components.ts'
 import { openGroup } from '../groups/open-group.ts'
+import { SIGNATURE_DEADLINE_MS } from '../open-keys.ts'
 
 interface OwnThreadInit
   extends GroupThreadData, OwnThreadData, Pick<GroupComponents, 'parts' | 'contracts'> {
@@ -34,14 +35,14 @@ export function serveOwnThread(init: OwnThreadInit, owner: WorkerChannel<GroupOw
 async function open(init: OwnThreadInit, host: GroupHost): Promise<OpenedGroup> {
   const { settings, node, suite, parts, contracts, dataKey, telemetry } = init
   const keys = typeof init.keys === 'string' ? openPrivateKey(init.keys) : init.keys
-  const session = { start: () => {}, stop: () => keys.token?.close() }
+  keys.token?.setDeadline?.(SIGNATURE_DEADLINE_MS)
   const { logger, metrics, network, signatures } = host
   const system = { clock: systemClock, timers: systemTimers, random: systemRandom }
   const traces =
     telemetry &&
     new TraceExporter(
       { ...telemetry, node: { id: node.nodeId, name: hostname() } },
-      { ...system, logger },
+      { ...system, logger, metrics },
     )
   const group = await openGroup(settings, {
     ...host,
@@ -66,7 +67,7 @@ async function open(init: OwnThreadInit, host: GroupHost): Promise<OpenedGroup> 
   const ethereum = { hasDebug: true, hasTxpool: true }
   return {
     group,
-    foundations: traces === undefined ? [session] : [session, traces],
+    foundations: traces === undefined ? [] : [traces],
     rpc: new JsonRpc(services, logger, { metrics, methods: parts?.rpcMethods, ethereum }),
   }
 }

@@ -20,6 +20,8 @@ export interface ConsensusStatus {
   readonly leader?: NodeId | undefined
   /** Known views of the sealers. */
   readonly views: readonly { readonly nodeId: NodeId; readonly view: number }[]
+  /** For each sealer whose votes this node expects: the seconds since its last one. */
+  readonly silentSeconds?: Readonly<Record<NodeId, number>> | undefined
 }
 
 /**

@@ -21,6 +21,20 @@ export const FAMILIES: Readonly<Record<string, Family>> = {
   bcos_view: { type: 'gauge', help: 'PBFT: changes of the leader since the last block.' },
   bcos_halted: { type: 'gauge', help: '1 when execution on this node differs from its group.' },
   bcos_group_stopped: { type: 'gauge', help: '1 while a group lacks sealers, or cannot write.' },
+  bcos_sealer_silent_seconds: { type: 'gauge', help: 'Time since the last vote of a sealer.' },
+  bcos_token_up: {
+    type: 'gauge',
+    help: '0 while the token with the key of the node does not sign.',
+  },
+  bcos_token_failures_total: { type: 'counter', help: 'Signatures that the token has not made.' },
+  bcos_bucket_failures_total: {
+    type: 'counter',
+    help: 'Failed requests to the bucket of an archive.',
+  },
+  bcos_collector_failures_total: {
+    type: 'counter',
+    help: 'Failed requests to the collector of traces.',
+  },
   bcos_disk_free_bytes: { type: 'gauge', help: 'Free space on the disk of a folder.' },
   bcos_disk_size_bytes: { type: 'gauge', help: 'Size of the disk of a folder.' },
   bcos_certificate_expiry_timestamp_seconds: {

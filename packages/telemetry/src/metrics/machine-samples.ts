@@ -1,5 +1,6 @@
 import { readFile, stat, statfs } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { KeyPair } from '@bcos-ts/protocol/ports'
 import type { Sample } from './samples.ts'
 
 /** An agent writes its status every few seconds. */
@@ -11,13 +12,15 @@ export interface Machine {
   readonly folders: Readonly<Record<'node' | 'data' | 'log', string>>
   /** When the certificates of each purpose expire. */
   readonly expiriesMs: Readonly<Record<string, readonly number[]>>
+  readonly token: KeyPair['token']
   readonly nowMs: number
 }
 
-/** Disks, certificates and the agent. What does not exist has no series. */
+/** Disks, certificates, the token and the agent. What does not exist has no series. */
 export async function samplesOfMachine({
   folders,
   expiriesMs,
+  token,
   nowMs,
 }: Machine): Promise<readonly Sample[]> {
   const found = await Promise.allSettled([
@@ -31,7 +34,17 @@ export async function samplesOfMachine({
       Math.min(...times) / 1000,
       { certificate },
     ])
-  return [...found.flatMap((one) => (one.status === 'fulfilled' ? one.value : [])), ...certificates]
+  const read = found.flatMap((one) => (one.status === 'fulfilled' ? one.value : []))
+  return [...read, ...certificates, ...samplesOfToken(token)]
+}
+
+function samplesOfToken(token: Machine['token']): readonly Sample[] {
+  const status = token?.status?.()
+  if (status === undefined) return []
+  return [
+    ['bcos_token_up', Number(status.isUp)],
+    ['bcos_token_failures_total', status.failures],
+  ]
 }
 
 async function samplesOfDisk(folder: string, path: string): Promise<readonly Sample[]> {

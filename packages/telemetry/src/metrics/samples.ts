@@ -41,6 +41,7 @@ function samplesOfGroup(group: GroupService): readonly Sample[] {
   const offsetMs = group.clockOffsetMs?.()
   const labels = { group: id }
   const height = chain.height()
+  const { view, silentSeconds = {} } = consensus.status()
   const { total, failed } = chain.transactionCount()
   return [
     ['bcos_block_number', height, labels],
@@ -48,7 +49,12 @@ function samplesOfGroup(group: GroupService): readonly Sample[] {
     ['bcos_transactions_total', total, labels],
     ['bcos_transactions_failed_total', failed, labels],
     ['bcos_pending_transactions', pool.size(), labels],
-    ['bcos_view', consensus.status().view, labels],
+    ['bcos_view', view, labels],
+    ...Object.entries(silentSeconds).map(([sealer, seconds]): Sample => [
+      'bcos_sealer_silent_seconds',
+      seconds,
+      { ...labels, sealer: sealer.slice(0, 8) },
+    ]),
     ['bcos_halted', sync.difference?.() === undefined ? 0 : 1, labels],
     ...(offsetMs === undefined
       ? []

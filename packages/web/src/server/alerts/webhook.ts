@@ -3,7 +3,7 @@
  * @module
  */
 import { createHmac } from 'node:crypto'
-import { recordOf } from '@bcos-ts/common'
+import { recordOf, systemTimers, type Timers } from '@bcos-ts/common'
 import { systemCodeOf } from '@bcos-ts/shell'
 import { membersOf } from '../input.ts'
 
@@ -37,12 +37,13 @@ export async function deliver(
   { url, format, secret }: Webhook,
   content: Message | string,
   stop: AbortSignal,
+  timers: Timers = systemTimers,
 ): Promise<string | undefined> {
   const body = JSON.stringify(typeof content === 'string' ? chatBody(format, content) : content)
   const signature = `sha256=${createHmac('sha256', secret).update(body).digest('hex')}`
   const attempt = new AbortController()
   const abort = (): void => attempt.abort()
-  const timer = setTimeout(abort, TIMEOUT_MS)
+  const cancel = timers.after(TIMEOUT_MS, abort)
   stop.addEventListener('abort', abort)
   try {
     const answer = await fetch(url, {
@@ -65,7 +66,7 @@ export async function deliver(
       ? 'ETIMEDOUT'
       : (systemCodeOf(recordOf(error)['cause']) ?? 'no connection')
   } finally {
-    clearTimeout(timer)
+    cancel()
     stop.removeEventListener('abort', abort)
     abort()
   }
