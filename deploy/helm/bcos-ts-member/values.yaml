@@ -5,7 +5,7 @@ imagePullSecrets: []
 
 # Only the first start reads "member" and "ports". Set either name or invitationSecret.
 member:
-  # Creates an alliance, with this organisation as its first member.
+  # The first member of a new alliance. The pod founds it after "kubectl exec POD -- touch found".
   name: ''
   # Joins an alliance. The key "invitation" of this Secret has the line that a member has sent.
   invitationSecret: ''
@@ -13,6 +13,18 @@ member:
   host: ''
   # Further options of "alliance create" or "alliance join", such as --guomi.
   options: []
+
+# Brings a member back whose volume is empty. It does nothing to a volume with data.
+recover:
+  # The key "key" of this Secret has the backup of the root key, cert/ca.key.
+  keySecret: ''
+  # Where another member accepts candidates, such as bank-b-peers:30400.
+  from: ''
+  # The address of the new node key in a PKCS#11 token. Default: a new file.
+  nodeKey: ''
+
+# The container runs, but starts nothing.
+maintenance: false
 
 ports:
   p2p: 30300
@@ -27,6 +39,12 @@ listenAddress: 0.0.0.0
 rpc:
   # What clients without a token may do, such as "metrics,read,send".
   anonymousMethods: metrics
+  # Switches TLS on, with "tls.crt" and "tls.key" of this Secret. A renewal needs no restart.
+  tlsSecret: ''
+  # Addresses or ranges of the proxies in front of the port.
+  trustedProxies: []
+  # The keys rpc.jwt_… of config.ini without their prefix, such as issuer, audience, keys and methods.
+  jwt: {}
 
 web:
   # Switches the web console on. The key "password" of this Secret is that of the user "admin".
@@ -48,6 +66,7 @@ storage:
   size: 100Gi
   className: ''
 
+# The node plans its threads for the requested cores.
 resources:
   requests: { cpu: '2', memory: 2Gi }
 

@@ -1,6 +1,7 @@
 #!/bin/sh
-# Fails unless node and agent run. The argument is the port of JSON-RPC.
+# Fails when node or agent has gone after a successful start. The argument is the port of JSON-RPC.
+# Before that, a new container would not help, and an operator needs this one.
 set -eu
-[ ! -e maintenance ] || exit 0
+[ -e started ] && [ ! -e maintenance ] || exit 0
 grep -qF settings.json "/proc/$(cat alliance/agent/agent.pid)/cmdline"
-exec node -e 'http.get(process.argv[1], (answer) => process.exit(answer.statusCode === 200 ? 0 : 1))' "http://127.0.0.1:$1/health"
+exec sh "$(dirname "$0")/health.sh" "$1"

@@ -1,12 +1,14 @@
 #!/bin/sh
-# Creates or joins an alliance at the first start, with the arguments as options. Then runs node and agent.
+# Fills an empty volume, with the arguments as options: --host, --ports and further ones. Then runs node and agent.
 # They share a container, because the agent and the commands for recovery stop and start the node with its scripts.
-set -eu
+# A failed start does not end the container, because "kubectl exec" needs it for the repair.
+set -u
 config=alliance/node0/config.ini
+retry_seconds=30
 job=
 
 stop() {
-    [ -z "$job" ] || kill "$job" 2>/dev/null || true
+    [ -z "$job" ] || kill "$job" 2>/dev/null
     [ ! -f alliance/stop_all.sh ] || sh alliance/stop_all.sh
 }
 trap stop EXIT
@@ -17,38 +19,96 @@ run() {
     "$@" &
     job=$!
     wait "$job"
+    set -- $?
+    job=
+    return "$1"
 }
 
-# Status 3 means that the start takes longer. The probes wait for it.
+# Status 3 means that the start takes longer.
 start() {
-    run sh "$1" || [ $? = 3 ]
+    run sh alliance/start_all.sh || [ $? = 3 ]
 }
 
-[ ! -e maintenance ] || echo 'Nothing starts until the file "maintenance" is removed.'
-while [ -e maintenance ]; do run sleep 1; done
+is_in_maintenance() {
+    [ "$MAINTENANCE" = true ] || [ -e maintenance ]
+}
 
-if [ -n "$MEMBER_NAME" ]; then
+# The values cannot tell a new member from one that has lost its volume, so an operator must.
+found() {
+    if [ ! -d alliance ] && [ ! -e found ]; then
+        echo "The volume is empty. To found a new alliance, run: kubectl exec $POD_NAME -- touch found"
+        echo 'If this member has existed before, restore its volume, or set recover.keySecret and recover.from.'
+        until [ -d alliance ] || [ -e found ]; do run sleep 1; done
+    fi
+    ! is_in_maintenance || return
     [ -d alliance ] || run bcos-ts alliance create "$@" -- "$MEMBER_NAME"
-elif [ ! -d alliance ] || [ -e joining ]; then
-    invitation=$(sed 's/.*alliance join //' "$INVITATION_FILE")
-    touch joining
-    [ ! -d alliance ] || start alliance/start_all.sh
-    run bcos-ts alliance join "$@" -- "$(printf %s "$invitation" | tr -d '[:space:]')"
-    rm joining
-fi
-stop >/dev/null
+}
 
-# Probes and Services come from outside the pod, so the port opens, together with its rules.
-awk '
-    /^[ \t]*(jsonrpc_listen_ip|anonymous_methods)[ \t]*=/ { next }
-    { print }
-    /^\[rpc\]/ {
-        print "    jsonrpc_listen_ip=" ENVIRON["LISTEN_ADDRESS"]
-        print "    anonymous_methods=" ENVIRON["ANONYMOUS_METHODS"]
-    }' $config >$config.new
-sync $config.new
-mv $config.new $config
+join() {
+    [ ! -d alliance ] || [ -e joining ] || return 0
+    invitation=$(sed 's/.*alliance join //' "$INVITATION_FILE") && touch joining || return
+    [ ! -d alliance ] || start || return
+    run bcos-ts alliance join "$@" -- "$(printf %s "$invitation" | tr -d '[:space:]')" && rm joining
+}
 
-start alliance/start_all.sh
-touch started
+recover() {
+    if [ -d alliance ]; then set --; else set -- "$1" "$2"; fi
+    [ -z "$RECOVER_NODE_KEY" ] || set -- "$@" "--node-key=$RECOVER_NODE_KEY"
+    touch recovering || return
+    run bcos-ts alliance recover "--key=$RECOVER_KEY_FILE" "--from=$RECOVER_FROM" "$@" && rm -f recovering joining
+}
+
+fill_volume() {
+    if [ -n "$RECOVER_FROM" ] && { [ ! -d alliance ] || [ -e recovering ]; }; then
+        recover "$@"
+    elif [ -n "$MEMBER_NAME" ]; then
+        found "$@"
+    else
+        join "$@"
+    fi
+    set -- $?
+    if [ -d alliance ]; then rm -f found; else rm -f joining recovering; fi
+    return "$1"
+}
+
+# Services come from outside the pod, so the port opens, together with its rules. Lines of an operator stay.
+configure() {
+    wanted=$(awk '
+        BEGIN {
+            text = ENVIRON["RPC_SETTINGS"]
+            tls = ENVIRON["TLS_FOLDER"]
+            if (tls != "") text = text "\ntls_cert=" tls "/tls.crt\ntls_key=" tls "/tls.key"
+            count = split(text, lines, "\n")
+            for (i = 1; i <= count; i++) keys = keys " " substr(lines[i], 1, index(lines[i], "=") - 1)
+        }
+        /^    ; The chart sets:/ { former = $0; next }
+        { key = $0; sub(/^[ \t]*/, "", key); sub(/[ \t]*=.*/, "", key) }
+        /^[ \t]*[a-z][a-z0-9_.]*[ \t]*=/ && index(keys " " former " ", " " key " ") { next }
+        { print }
+        /^\[rpc\]/ {
+            print "    ; The chart sets:" keys
+            for (i = 1; i <= count; i++) print "    " lines[i]
+        }' $config) || return
+    [ "$wanted" != "$(cat $config)" ] || return 0
+    stop >/dev/null
+    printf '%s\n' "$wanted" >$config.new && sync $config.new && mv $config.new $config
+}
+
+# A node that repairs or converts its data may take long.
+start_and_wait() {
+    start || return
+    until run sh "$(dirname "$0")/health.sh" "$RPC_PORT" >/dev/null; do
+        run sleep 5
+        ! is_in_maintenance && start >/dev/null || return
+    done
+}
+
+rm -f started
+while :; do
+    ! is_in_maintenance || echo 'Nothing starts while the value "maintenance" is true, or the file "maintenance" exists.'
+    while is_in_maintenance; do run sleep 1; done
+    fill_volume "$@" && configure && start_and_wait && touch started && break
+    echo "The start has failed, and is repeated in $retry_seconds s. Repair it with: kubectl exec $POD_NAME -- …"
+    run sleep $retry_seconds
+done
 run tail -n 5 -F alliance/node0/nohup.out alliance/agent/nohup.out

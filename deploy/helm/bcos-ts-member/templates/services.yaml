@@ -1,5 +1,5 @@
 {{- $ports := .Values.ports -}}
-# For applications: only while the node can take transactions.
+# For applications: only while the node answers.
 apiVersion: v1
 kind: Service
 metadata:
@@ -11,7 +11,7 @@ spec:
     - { name: rpc, port: {{ $ports.rpc }} }
     - { name: channel, port: {{ $ports.channel }} }
 ---
-# For other members. A node needs them in order to become ready.
+# For other members. A candidate needs them before it is ready.
 apiVersion: v1
 kind: Service
 metadata:

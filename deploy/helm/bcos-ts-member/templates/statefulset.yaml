@@ -4,6 +4,12 @@
 {{- if eq (empty $member.name) (empty $member.invitationSecret) -}}
 {{- fail "set either member.name, to create an alliance, or member.invitationSecret, to join one" -}}
 {{- end -}}
+{{- $recover := .Values.recover | default dict -}}
+{{- if ne (empty $recover.keySecret) (empty $recover.from) -}}
+{{- fail "set both recover.keySecret, the Secret with the root key, and recover.from, the address of another member" -}}
+{{- end -}}
+{{- $hasCores := false -}}
+{{- range .Values.env }}{{ if eq .name "BCOS_TS_CORES" }}{{ $hasCores = true }}{{ end }}{{ end -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -13,7 +19,7 @@ spec:
   # A second pod would be another organisation.
   replicas: 1
   serviceName: {{ .Release.Name }}-pod
-  # Otherwise an upgrade waits for the pod to be ready, which depends on other members.
+  # Otherwise an upgrade waits for the pod to be ready, also one that repairs it.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {{- include "member.labels" . | nindent 6 }}
@@ -53,34 +59,48 @@ spec:
           env:
             - { name: MEMBER_NAME, value: {{ quote $member.name }} }
             - { name: INVITATION_FILE, value: /secrets/invitation }
-            - { name: LISTEN_ADDRESS, value: {{ quote .Values.listenAddress }} }
-            - { name: ANONYMOUS_METHODS, value: {{ .Values.rpc.anonymousMethods | default "none" | quote }} }
+            - { name: POD_NAME, value: {{ printf "%s-0" .Release.Name | quote }} }
+            - { name: MAINTENANCE, value: {{ .Values.maintenance | default false | quote }} }
+            - { name: RECOVER_KEY_FILE, value: /secrets-recover/key }
+            - { name: RECOVER_FROM, value: {{ $recover.from | default "" | quote }} }
+            - { name: RECOVER_NODE_KEY, value: {{ $recover.nodeKey | default "" | quote }} }
+            - { name: RPC_PORT, value: {{ quote $ports.rpc }} }
+            - { name: RPC_SETTINGS, value: {{ include "member.rpcSettings" . | quote }} }
+            {{- if .Values.rpc.tlsSecret }}
+            - { name: TLS_FOLDER, value: /secrets-tls }
+            {{- end }}
+            # It keeps the record of a wrong PIN, so that a new pod does not lock the token.
+            - { name: XDG_STATE_HOME, value: /data/state }
+            {{- with and (not $hasCores) (include "member.cores" .Values.resources) }}
+            - { name: BCOS_TS_CORES, value: {{ quote . }} }
+            {{- end }}
             {{- with .Values.env }}{{ toYaml . | nindent 12 }}{{ end }}
           ports:
             {{- range list "p2p" "channel" "rpc" "reception" }}
             - { name: {{ . }}, containerPort: {{ get $ports . }} }
             {{- end }}
-          # An hour, for a node that repairs or converts its data.
-          startupProbe:
-            exec: { command: [sh, /scripts/alive.sh, {{ quote $ports.rpc }}] }
-            periodSeconds: 5
-            timeoutSeconds: 5
-            failureThreshold: 720
           # A minute, because the agent restarts the node when its key is replaced.
           livenessProbe:
             exec: { command: [sh, /scripts/alive.sh, {{ quote $ports.rpc }}] }
             periodSeconds: 10
             timeoutSeconds: 10
             failureThreshold: 6
+          # There is no second pod, so a stopped group must not take reads and other groups with it.
           readinessProbe:
-            httpGet: { path: /ready, port: {{ $ports.rpc }} }
-            periodSeconds: 5
-            timeoutSeconds: 5
+            exec: { command: [sh, /scripts/ready.sh, {{ quote $ports.rpc }}] }
+            periodSeconds: 10
+            timeoutSeconds: 10
           resources: {{ toJson .Values.resources }}
           volumeMounts:
             {{- include "member.mounts" . | nindent 12 }}
             {{- if $member.invitationSecret }}
             - { name: invitation, mountPath: /secrets, readOnly: true }
+            {{- end }}
+            {{- if $recover.keySecret }}
+            - { name: recover-key, mountPath: /secrets-recover, readOnly: true }
+            {{- end }}
+            {{- if .Values.rpc.tlsSecret }}
+            - { name: rpc-tls, mountPath: /secrets-tls, readOnly: true }
             {{- end }}
             {{- with .Values.volumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
         {{- if $web.passwordSecret }}
@@ -100,6 +120,9 @@ spec:
           env:
             - { name: PASSWORD_FILE, value: /secrets/password }
             - { name: HOME, value: /data }
+            {{- with include "member.cores" $web.resources }}
+            - { name: BCOS_TS_CORES, value: {{ quote . }} }
+            {{- end }}
           ports:
             - { name: web, containerPort: {{ $ports.web }} }
           resources: {{ toJson $web.resources }}
@@ -113,6 +136,13 @@ spec:
         {{- with $member.invitationSecret }}
         # It can be deleted after the admission.
         - { name: invitation, secret: { secretName: {{ quote . }}, optional: true } }
+        {{- end }}
+        {{- with $recover.keySecret }}
+        # It can be deleted after the recovery.
+        - { name: recover-key, secret: { secretName: {{ quote . }}, optional: true } }
+        {{- end }}
+        {{- with .Values.rpc.tlsSecret }}
+        - { name: rpc-tls, secret: { secretName: {{ quote . }} } }
         {{- end }}
         {{- with $web.passwordSecret }}
         - { name: password, secret: { secretName: {{ quote . }} } }

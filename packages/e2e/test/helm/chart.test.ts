@@ -3,7 +3,7 @@ import { systemClock } from '@bcos-ts/common'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { eventually } from '../../../common/test/until.ts'
-import { CHART, hasHelm, Pod, runTool } from './pod.ts'
+import { CHART, type Files, hasHelm, Pod, runTool } from './pod.ts'
 
 const NOTE = hasHelm
   ? ''
@@ -13,13 +13,19 @@ const HOST = '127.0.0.1'
 /** The script of a container prints it last. */
 const STARTED = '==> alliance/agent/nohup.out'
 
-async function install(member: object, secrets: Readonly<Record<string, string>>) {
+async function install(
+  member: object,
+  secrets: Files,
+  values = {},
+  volumes: Readonly<Record<string, Files>> = {},
+) {
   const p2p = await reservePorts(5)
   const ports = { p2p, channel: p2p + 1, rpc: p2p + 2, reception: p2p + 3, web: p2p + 4 }
   const web = { passwordSecret: 'password' in secrets ? 'web' : '' }
   const pod = new Pod(
-    { member: { ...member, host: HOST }, ports, web, listenAddress: HOST },
+    { member: { ...member, host: HOST }, ports, web, listenAddress: HOST, ...values },
     secrets,
+    volumes,
   )
   onTestFinished(() => pod.dispose())
   pod.start()
@@ -36,9 +42,31 @@ describe.skipIf(!hasHelm)(`the Helm chart${NOTE}`, () => {
     expect(() => runTool('helm', 'template', CHART)).toThrow('set either member.name')
   })
 
-  it('runs members that create an alliance, join, restart and leave', async () => {
+  it('plans for its own cores, and needs both values for a recovery', () => {
+    const render = (value: string) =>
+      runTool('helm', 'template', CHART, '--set', `member.name=a,${value}`)
+    for (const [cpu, cores] of Object.entries({ '100m': 1, '2500m': 3, '4': 4 }))
+      expect(render(`resources.requests.cpu=${cpu}`)).toContain(`BCOS_TS_CORES, value: "${cores}"`)
+    expect(render('resources=null')).not.toContain('BCOS_TS_CORES')
+    expect(() => render('recover.from=b:30400')).toThrow('set both recover.keySecret')
+  })
+
+  it('starts nothing in maintenance', async () => {
+    const pod = await install({ name: 'bank-a' }, {}, { maintenance: true })
+    await expect.poll(() => pod.output, SOON).toContain('Nothing starts')
+    expect([await pod.passes('livenessProbe'), await pod.passes('readinessProbe')]).toEqual([
+      true,
+      false,
+    ])
+  })
+
+  it('runs members that found an alliance, join, restart, recover and leave', async () => {
     const a = await install({ name: 'bank-a' }, { password: 'a long password\n' })
+    await expect.poll(() => a.output, SOON).toContain('touch found')
+    expect(await a.passes('readinessProbe')).toBe(false)
+    await a.exec('touch', 'found')
     await expect.poll(() => a.output, SOON).toContain(STARTED)
+    expect(await a.exec('ls')).not.toContain('found')
     await expect
       .poll(async () => (await fetch(`http://${HOST}:${a.ports.web}`)).ok, SOON)
       .toBe(true)
@@ -50,7 +78,7 @@ describe.skipIf(!hasHelm)(`the Helm chart${NOTE}`, () => {
     const b = await install({ invitationSecret: 'invitation' }, { invitation })
     const words = () => /Your words: (.*)\n/.exec(b.output)?.[1]?.split(' ') ?? []
     await expect.poll(words, SOON).toHaveLength(4)
-    expect(await b.isAlive()).toBe(true)
+    expect(await b.passes('livenessProbe')).toBe(true)
     await expect.poll(() => a.exec('bcos-ts', 'alliance', 'approve'), SOON).toContain('bank-b asks')
     await a.exec('bcos-ts', 'alliance', 'approve', 'bank-b', ...words())
     await expect.poll(() => b.output, SOON).toContain(STARTED)
@@ -59,9 +87,10 @@ describe.skipIf(!hasHelm)(`the Helm chart${NOTE}`, () => {
       .toHaveLength(2)
 
     await b.stop()
-    expect(await b.isAlive()).toBe(false)
+    expect(await b.passes('livenessProbe')).toBe(false)
     await expect.poll(statusOf(a), SOON).toBe(503)
-    expect(await a.isAlive()).toBe(true)
+    expect(await a.passes('livenessProbe')).toBe(true)
+    expect(await a.passes('readinessProbe')).toBe(true)
     const metrics = await metricsOf(a)()
     expect(metrics).toContain('bcos_group_stopped{group="1"} 1\n')
     expect(metrics).toContain('bcos_agent_up 1\n')
@@ -69,11 +98,35 @@ describe.skipIf(!hasHelm)(`the Helm chart${NOTE}`, () => {
     const expiry = Number(/_seconds\{certificate="node"\} (\d+)/.exec(metrics)?.[1])
     expect((expiry - systemClock.nowMs() / 1000) / 86_400).toBeCloseTo(365, -1)
 
+    // Without its key the node cannot start. The container stays for a repair.
+    const key = await b.exec('cat', 'alliance/cert/ca.key')
+    await b.exec('rm', 'alliance/node0/conf/node.key')
     b.start()
-    await expect.poll(() => b.exec('bcos-ts', 'alliance', 'members'), SOON).toContain('bank-a')
+    await expect.poll(() => b.output, SOON).toContain('The start has failed')
+    expect([await b.passes('livenessProbe'), await b.passes('readinessProbe')]).toEqual([
+      true,
+      false,
+    ])
+    await b.stop()
+
+    // The member returns on an empty volume, with TLS.
+    const newPair =
+      'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=b -keyout -'
+    const pair = runTool('openssl', ...newPair.split(' '))
+    const recover = { keySecret: 'root', from: `${HOST}:${a.ports.reception}` }
+    const c = await install(
+      { invitationSecret: 'invitation' },
+      {},
+      { recover, rpc: { tlsSecret: 'tls', trustedProxies: ['10.0.0.0/8'] } },
+      { 'secrets-recover': { key }, 'secrets-tls': { 'tls.crt': pair, 'tls.key': pair } },
+    )
+    await expect.poll(() => c.output, SOON).toContain(STARTED)
+    expect(await c.passes('readinessProbe')).toBe(true)
+    expect(await (await c.fetch('/metrics')).text()).toContain('{certificate="rpc"}')
+    await expect.poll(() => c.exec('bcos-ts', 'alliance', 'members'), SOON).toContain('bank-a')
     await expect.poll(statusOf(a), SOON).toBe(200)
-    await b.exec('bcos-ts', 'alliance', 'leave')
-    await expect.poll(async () => (await b.fetch()).text(), SOON).toContain('not a member')
-    expect(await ask(b, 'getBlockHashByNumber 1')).toBe(await ask(a, 'getBlockHashByNumber 1'))
+    await c.exec('bcos-ts', 'alliance', 'leave')
+    await expect.poll(async () => (await c.fetch()).text(), SOON).toContain('not a member')
+    expect(await ask(c, 'getBlockHashByNumber 1')).toBe(await ask(a, 'getBlockHashByNumber 1'))
   })
 })

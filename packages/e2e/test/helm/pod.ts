@@ -16,11 +16,14 @@ export const hasHelm: boolean = ['helm', 'kubernetes-validate'].every((name) =>
 export const runTool = (name: string, ...args: readonly string[]): string =>
   execFileSync(name, args, { env: { ...process.env, PATH }, encoding: 'utf8', stdio: 'pipe' })
 
+export type Files = Readonly<Record<string, string>>
+
 interface Container {
   readonly command: readonly string[]
   readonly env: readonly { readonly name: string; readonly value: string }[]
   readonly livenessProbe: { readonly exec: { readonly command: readonly string[] } }
-  readonly readinessProbe: { readonly httpGet: { readonly path: string; readonly port: number } }
+  readonly readinessProbe: Container['livenessProbe']
+  readonly ports: readonly { readonly name: string; readonly containerPort: number }[]
 }
 
 /** A further template, with which Helm converts two of the others. */
@@ -35,7 +38,7 @@ export class Pod {
   #running: readonly { readonly child: ChildProcess; readonly exit: Promise<unknown> }[] = []
 
   /** Throws unless the manifests fit the schemas of Kubernetes. */
-  constructor(values: object, secrets: Readonly<Record<string, string>>) {
+  constructor(values: object, secrets: Files, volumes: Readonly<Record<string, Files>> = {}) {
     const at = (name: string): string => join(this.#root, name)
     const render = (...args: readonly string[]): string =>
       runTool('helm', 'template', 'bank', '-f', at('values.json'), ...args)
@@ -50,7 +53,7 @@ export class Pod {
     )
     this.#containers = containers
     const bin = { 'bcos-ts': `#!/bin/sh\nexec '${process.execPath}' '${COMMAND}' "$@"\n` }
-    for (const [volume, files] of Object.entries({ data: {}, scripts, secrets, bin })) {
+    for (const [volume, files] of Object.entries({ data: {}, scripts, secrets, bin, ...volumes })) {
       mkdirSync(at(volume))
       for (const [name, text] of Object.entries<string>(files))
         writeFileSync(at(`${volume}/${name}`), text, { mode: 0o700 })
@@ -80,17 +83,17 @@ export class Pod {
     return (await promisify(execFile)(program, args, this.#optionsOf(this.#containers[0]))).stdout
   }
 
-  isAlive(): Promise<boolean> {
-    return this.exec(...this.#containers[0].livenessProbe.exec.command).then(
+  passes(probe: 'livenessProbe' | 'readinessProbe'): Promise<boolean> {
+    return this.exec(...this.#containers[0][probe].exec.command).then(
       () => true,
       () => false,
     )
   }
 
-  /** Asks the port of JSON-RPC from outside; by default, as the probe for readiness. */
-  fetch(path?: string, init?: RequestInit): Promise<Response> {
-    const { httpGet } = this.#containers[0].readinessProbe
-    return fetch(`http://127.0.0.1:${httpGet.port}${path ?? httpGet.path}`, {
+  /** Asks the port of JSON-RPC from outside. */
+  fetch(path = '/ready', init?: RequestInit): Promise<Response> {
+    const port = this.#containers[0].ports.find(({ name }) => name === 'rpc')?.containerPort
+    return fetch(`http://127.0.0.1:${port}${path}`, {
       ...init,
       headers: { connection: 'close', 'content-type': 'application/json' },
     })
