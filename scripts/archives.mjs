@@ -15,6 +15,9 @@ const catalog = new Map(
   ]),
 )
 
+/** Optional peers whose version matters, because an internal file of them is imported. */
+const KEPT_PEERS = new Set(['mongodb'])
+
 /** The file of a package with this manifest, named as npm names it. */
 export const archiveOf = ({ name, version }) =>
   `${name.replace('@', '').replace('/', '-')}-${version}.tgz`
@@ -30,7 +33,7 @@ function specifierOf(dependency, specifier, link) {
 /**
  * A package by the name of its folder. `link` returns the specifier for the manifest of a sibling.
  * Optional peers are left out, because pnpm would copy a package for each set of peers. Node.js finds them when the project
- * or another package has installed them.
+ * or another package has installed them. Those of `KEPT_PEERS` stay.
  */
 export function packageToPack(name, link) {
   const {
@@ -41,7 +44,8 @@ export function packageToPack(name, link) {
   } = manifestOf(name)
   const { peerDependencies: peers } = manifest
   for (const [peer, { optional }] of Object.entries(peerDependenciesMeta))
-    if (optional) delete peers[peer]
+    if (KEPT_PEERS.has(peer)) (manifest.peerDependenciesMeta ??= {})[peer] = { optional }
+    else if (optional) delete peers[peer]
   for (const list of [manifest.dependencies, manifest.optionalDependencies, peers]) {
     for (const [one, specifier] of Object.entries(list ?? {}))
       list[one] = specifierOf(one, specifier, link)
