@@ -44,6 +44,7 @@ function machineOf({ folder, config, node, channel, rpc }: FilesInUse): Machine 
       authority: [node, channel].flatMap(({ ca }) => expiriesOf(() => ca)),
       ...(rpc !== undefined && { rpc: expiriesOf(() => rpc) }),
     },
+    token: node.tokenKey?.token,
     nowMs: systemClock.nowMs(),
   }
 }
