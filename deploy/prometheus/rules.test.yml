@@ -207,6 +207,17 @@ tests:
               summary: A leader keeps omitting old transactions. Check its connections, and compare with other members.
   - interval: 30s
     input_series:
+      - { series: 'bcos_jwt_issuer_up', values: 1+0x20 0+0x30 }
+    alert_rule_test:
+      - { alertname: BcosIssuerDown, eval_time: 10m30s }
+      - alertname: BcosIssuerDown
+        eval_time: 23m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: The keys of the issuer of JWT cannot be read. The last ones of an address serve for a day.
+  - interval: 30s
+    input_series:
       - { series: 'bcos_bucket_failures_total', values: 0+0x20 1+1x30 }
     alert_rule_test:
       - { alertname: BcosBucketFailing, eval_time: 10m30s }

@@ -107,6 +107,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: A leader keeps omitting old transactions. Check its connections, and compare with other members.
+      - alert: BcosIssuerDown
+        expr: bcos_jwt_issuer_up == 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: The keys of the issuer of JWT cannot be read. The last ones of an address serve for a day.
       - alert: BcosBucketFailing
         expr: increase(bcos_bucket_failures_total[5m]) > 0
         for: 10m

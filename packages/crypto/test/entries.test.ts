@@ -44,6 +44,7 @@ describe('entries of the package', () => {
     expect(filesOf('./sm4')).toEqual([
       'arguments.ts',
       'cbc.ts',
+      'ecb.ts',
       'error-guide.ts',
       'errors.ts',
       'sm4.ts',

@@ -18,7 +18,7 @@ import type { TokenCall } from './token-call.ts'
 import { type Pkcs11Uri, readPkcs11Uri } from './uri.ts'
 
 /** A token that has not failed before gets this long. SoftHSM, for one, hides a token while another process logs in. */
-const PATIENCE_MS = 2000
+const RETRY_FOR_MS = 2000
 const RETRY_MS = 50
 
 interface OpenKey {
@@ -69,7 +69,7 @@ class TokenConnection {
 
   /** Tries the present session, a new one, and a fresh start of the module, without which some do not see their token again. */
   #retry(call: TokenCall): Uint8Array {
-    const endMs = this.#clock.nowMs() + (this.#hasFailed ? 0 : PATIENCE_MS)
+    const endMs = this.#clock.nowMs() + (this.#hasFailed ? 0 : RETRY_FOR_MS)
     for (let step = this.#open === undefined ? 1 : 0; ; step++) {
       try {
         this.#open ??= this.#connect(call)
