@@ -42,6 +42,7 @@ describe('a key file', () => {
     ['module-path=/module.so&pin-source=pin.txt', 'absolute paths'],
     ['module-path=/module.so&pin-source=/does/not/exist', 'pin-source cannot be read'],
     ['module-path=/module.so&x-sm2-mechanism=SM2', 'hexadecimal'],
+    ['module-path=/module.so&x-deadline=500', 'seconds from 1 to 25'],
   ])('with %s is refused', (query, reason) => {
     expect(() => openPrivateKey(`pkcs11:object=a?${query}`)).toThrow(reason)
   })

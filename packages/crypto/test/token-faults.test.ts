@@ -41,6 +41,15 @@ describe.skipIf(isMissing)(`a key in a faulty token${hint}`, () => {
     await expect.poll(sign).toHaveLength(65)
   })
 
+  it('has the longer deadline of its address', async () => {
+    const keys = openPrivateKey(`${address}&x-deadline=2`)
+    keys.token!.setDeadline!(1000)
+    token.setFault('silent', true)
+    expect(() => standardSuite.sign(DIGEST, keys)).toThrow('did not answer within 2 s')
+    token.setFault('silent', false)
+    await expect.poll(() => keys.token!.status!().isUp).toBe(true)
+  })
+
   it('gets a wrong PIN once, however often the program starts', () => {
     const program = `import('${ENTRY}').then((one) => one.openPrivateKey(process.argv[1]))`
     const env = { ...process.env, XDG_STATE_HOME: at('state') }

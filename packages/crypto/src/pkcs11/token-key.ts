@@ -21,19 +21,21 @@ export class TokenKey {
   readonly address: string
   readonly curve: Curve
   readonly #module: string
+  readonly #leastDeadlineMs: number
   #publicKey: Uint8Array | undefined
   #deadlineMs: number | undefined
 
   /** Throws `CRYPTO_INVALID_KEY_URI`. */
   constructor(address: string) {
     this.address = address
-    const { module, pinFile = module, sm2Mechanism } = readPkcs11Uri(address)
+    const { module, pinFile = module, sm2Mechanism, deadlineMs = 0 } = readPkcs11Uri(address)
     if (!isAbsolute(module) || !isAbsolute(pinFile)) {
       throw new InvalidKeyUriError(
         'in a key file, module-path and pin-source must be absolute paths',
       )
     }
     this.#module = module
+    this.#leastDeadlineMs = deadlineMs
     this.curve = sm2Mechanism === undefined ? 'secp256k1' : 'sm2'
   }
 
@@ -68,7 +70,7 @@ export class TokenKey {
   }
 
   setDeadline(deadlineMs: number): void {
-    this.#deadlineMs = deadlineMs
+    this.#deadlineMs = Math.max(deadlineMs, this.#leastDeadlineMs)
   }
 
   status(): ReturnType<typeof tokenStatus> {

@@ -40,6 +40,8 @@ export interface Pkcs11Uri extends Pkcs11Key {
   readonly pinFile?: string
   /** For a key on SM2: the vendor's number of the mechanism that signs a digest. PKCS#11 defines none. */
   readonly sm2Mechanism?: number
+  /** From `x-deadline`: the time that a slow token gets for a call, where a program would give it less. */
+  readonly deadlineMs?: number
 }
 
 const SCHEME = 'pkcs11:'
@@ -86,10 +88,23 @@ export function readPkcs11Uri(uri: string): Pkcs11Uri {
     ...(id && { id: bytesOf(id) }),
     ...(hasOthers && { tokenAttributes: Object.fromEntries(tokenAttributes) }),
     ...sm2MechanismOf(options.get('x-sm2-mechanism')),
+    ...deadlineOf(options.get('x-deadline')),
     ...(source !== undefined && {
       pinFile: decoded('pin-source', source).replace(/^file:(?:\/\/(?=\/))?/, ''),
     }),
   }
+}
+
+/** The process of a module is replaced after 30 s. */
+const DEADLINE_SECONDS_MAX = 25
+
+function deadlineOf(text: string | undefined): Pick<Pkcs11Uri, 'deadlineMs'> {
+  if (text === undefined) return {}
+  if (/^[1-9]\d?$/.test(text) && Number(text) <= DEADLINE_SECONDS_MAX)
+    return { deadlineMs: 1000 * Number(text) }
+  throw new InvalidKeyUriError(
+    `x-deadline is not a number of seconds from 1 to ${DEADLINE_SECONDS_MAX}`,
+  )
 }
 
 function sm2MechanismOf(text: string | undefined): Pick<Pkcs11Uri, 'sm2Mechanism'> {
