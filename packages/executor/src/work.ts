@@ -35,6 +35,8 @@ const ETHEREUM = {
   unexemptByte: 64,
   /** The exempt part of the work for a key. About as many keys then fit as without the extension. */
   exemptKey: 7500,
+  /** The exempt work for one gas of a precompiled contract. It covers the hashes and ecrecover. */
+  exemptPrecompiledGas: 5,
   /** The transactions of a block together could empty the caches, so each has less code for free. */
   freeCodeBytes: 131_072,
   /** Preparing code of the shortest basic blocks, in addition to `codeByte`. */
@@ -283,7 +285,14 @@ export class WorkMeter {
     this.count(Math.ceil(data.length * (isCode ? WORK.codeByte : WORK.copiedByte)))
     if (!this.#hasEthereum) return
     if (isCode) this.count(ETHEREUM.initCodeByte * data.length)
+    this.#exempt += ETHEREUM.message
     this.count(depth < ETHEREUM.shallowDepth ? ETHEREUM.message : ETHEREUM.deepMessage)
+  }
+
+  /** With `ethereum`, for a precompiled contract before it runs. */
+  countPrecompiled(work: number, gas: number): void {
+    this.#exempt += Math.min(work, ETHEREUM.exemptPrecompiledGas * gas)
+    this.count(work)
   }
 
   /** The table of a new contract. */

@@ -157,7 +157,7 @@ export class Frames {
     if (gas < price) return burnt(Status.outOfGas)
     const effort = ethereum.work?.(codeAddress, data) ?? price
     deadline?.check(effort)
-    work?.count(effort)
+    work?.countPrecompiled(effort, price)
     const output = ethereum.run(codeAddress, data)
     if (output === undefined) this.#world.tracer?.stopped?.('invalidInput')
     return output === undefined ? burnt(Status.precompiledError) : done(gas - price, output)

@@ -195,6 +195,7 @@ describe.for([interpreter, ethereumjs])('a proposal on $name', (machine) => {
 
 it.each([
   ['instructions', '5b 5f 56'],
+  ['calls of SHA-256', '5b 5f 5f 5f 5f 6002 5a fa 50 5f 56'],
   ['reads of new slots', '5f 5b 80 54 50 6001 01 6001 56'],
 ])('gives an endless loop of %s its receipt', async (_, code) => {
   const group = await Group.open()
