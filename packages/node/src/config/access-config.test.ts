@@ -67,5 +67,7 @@ it('refuses a rule in the file of a group, and only warns of other unknown keys'
   expect(() => parseGroupConfig('[rpc]\nanonymous_methods=none', 'group.1.ini')).toThrow(
     'group.1.ini:2: ',
   )
-  expect(parse('thread_size=4\n[shop]\njwt_secret=x\ntls_version=3').warnings).toHaveLength(3)
+  expect(
+    parse('thread_size=4\n[shop]\njwt_secret=x\ntls_version=3\nmanagement=ops').warnings,
+  ).toHaveLength(4)
 })

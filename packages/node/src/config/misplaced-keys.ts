@@ -27,6 +27,8 @@ export function refuseMisplacedKeys(ini: IniFile, kind: 'node' | 'group'): void 
 }
 
 function remedyFor({ section, key, value }: IniEntry): string | undefined {
+  // Other programs use this word too.
+  if (key === 'management' && !/^["']?(?:token|open)\b/i.test(value)) return undefined
   const [own, whole] = [lettersOf(key), lettersOf(section + key)]
   const [nearest] = KEYS.map((right) => {
     const letters = lettersOf(right)
