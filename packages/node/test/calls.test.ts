@@ -127,6 +127,21 @@ describe('a read-only call', () => {
     expect(await ended).toMatchObject([{ status: 'rejected' }, { status: 'rejected' }])
   })
 
+  it('for the latest state outlasts a commit without a history', async () => {
+    const { chain, calls, clock, hashing } = await open(LANE_THREAD, 3_600_000, {
+      hasInlineCalls: false,
+    })
+    const request = hashing(1n)
+    const block = chain.store.height()
+    const answer = calls.inspector!.simulate({ ...request, block, isAtHead: true })
+    let isOver = false
+    void Promise.allSettled([answer]).then(() => (isOver = true))
+    await chain.send(undefined, deployer(HASHER))
+    // A call that meets the commit waits a moment for it.
+    await expect.poll(() => (clock.advance(1), isOver)).toBe(true)
+    expect(await answer).toMatchObject(chain.executor.call(request))
+  })
+
   it('ends when it holds too much memory, and the next call runs', async () => {
     const limits = { memoryMiB: 16, hasInlineCalls: false }
     const { chain, calls, hashing } = await open(LANE_THREAD, 60_000, limits)

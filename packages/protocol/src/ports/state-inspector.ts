@@ -38,6 +38,8 @@ export interface BlockOverride {
 export interface Simulation {
   /** The block after which it runs. */
   readonly block: number
+  /** Whether the client has asked for the latest state. Without a history, it may then run after a later block. */
+  readonly isAtHead?: boolean | undefined
   /** Contracts see the following block with this time, ms. @default they see `block` */
   readonly nextTimestamp?: bigint | undefined
   readonly from: Address

@@ -86,6 +86,7 @@ export function simulationOf(
     ...request,
     gas: gas === 0n || gas > gasLimitOf(chain) ? undefined : gas,
     block: number,
+    isAtHead: isHeadTag(block),
     blockOverride: {
       ...override,
       timestamp: override.timestamp ?? (isLatest ? idleTimeOf(context) : undefined),

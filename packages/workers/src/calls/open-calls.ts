@@ -111,9 +111,21 @@ function inspectorOn(scheduler: CallScheduler, chain: InspectedChain): StateInsp
         isLarge: job.type === 'traceBlock',
         fields: { type: job.type, block: job.block },
         inline: (deadline) => inspectUntil(job, sourceOf(chain, deadline)),
-        ask: (one, { limitMs, memoryMiB }) => one.call('inspect', job, limitMs, memoryMiB),
+        ask: (one, { limitMs, memoryMiB }) =>
+          one.call('inspect', following(job, chain), limitMs, memoryMiB),
       }),
   })
+}
+
+/** Without a history, the state of a job is gone after a commit. One for the latest state then moves to the new block. */
+function following(job: Inspection, { store, storage }: InspectedChain): Inspection {
+  if (!('simulation' in job) || job.simulation.isAtHead !== true) return job
+  const block = store.height()
+  if ((storage.oldestBlock?.() ?? block) < block)
+    return { ...job, simulation: { ...job.simulation, isAtHead: false } }
+  const { number, timestamp, gasLimit, sealer, sealerList } = store.header(block)!
+  const header = { number, timestamp, gasLimit, sealer, sealerList }
+  return { ...job, block, header, simulation: { ...job.simulation, block } }
 }
 
 /** Contract and function selector. */

@@ -103,7 +103,8 @@ class LaneServer implements InspectingLane {
     return this.#timed({ limitMs, memoryMiB }, (deadline) => {
       const view = (this.#view = this.#init.reader.latest())
       const latest = view.committedBlock() ?? -1
-      if (latest < job.block) throw new Overtaken(job.block)
+      const isAtHead = 'simulation' in job && job.simulation.isAtHead === true
+      if (latest < job.block || (latest > job.block && isAtHead)) throw new Overtaken(job.block)
       if (latest > job.block && this.#history === undefined) throw new HistoryGapError(latest)
       const storage = { ...this.#rowsOf(view, deadline), history: this.#history }
       return inspectUntil(job, sourceOf({ ...this.#init, storage }, deadline))
