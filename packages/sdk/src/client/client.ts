@@ -38,6 +38,7 @@ import {
   type LogsListener,
 } from '../subscriptions/event-watch.ts'
 import { type WatchedLogs, withFullTopics } from '../subscriptions/log-filter.ts'
+import { SharedReads } from '../subscriptions/shared-reads.ts'
 import type { Subscription } from '../subscriptions/subscription.ts'
 import type { Transport } from '../transport.ts'
 import { verifiedTransport } from '../verify/verified-transport.ts'
@@ -76,7 +77,7 @@ export interface ClientInit {
    */
   readonly rateTimeoutMs?: number
   /**
-   * Interval of requests for new blocks where nodes cannot push.
+   * Interval of requests for new blocks where nodes cannot push. All subscriptions of a client share them.
    * @default 1000
    */
   readonly pollMs?: number
@@ -132,6 +133,7 @@ export class Client extends GroupQueries {
   readonly #pace: Pace
   readonly #chain: ChainInfo
   readonly #heights: HeightTracker
+  readonly #reads: SharedReads
   readonly #submitter: Submitter
   readonly #groups: Map<number, Client>
   readonly #amop: AmopClient | undefined
@@ -155,6 +157,7 @@ export class Client extends GroupQueries {
     this.#groups = groups
     this.#groups.set(this.groupId, this)
     this.#heights = new HeightTracker(this, clock)
+    this.#reads = new SharedReads({ queries: this, timers, clock, pace: this.#pace })
     const suite = (): Promise<CryptoSuite> => this.suite()
     this.#submitter = new Submitter({
       queries: this,
@@ -413,9 +416,13 @@ export class Client extends GroupQueries {
 
   /** Subscriptions end with the client. */
   #keep(start: (parts: WatchParts) => Subscription): Subscription {
-    const onOver = (): void => void this.#subscriptions.delete(subscription)
+    const reads = this.#reads
+    const onOver = (): void => {
+      this.#subscriptions.delete(subscription)
+      if (this.#subscriptions.size === 0) reads.forgetBlocks()
+    }
     const { timers, pollMs } = this
-    const subscription = start({ queries: this, timers, clock: this.#clock, pollMs, onOver })
+    const subscription = start({ queries: this, reads, timers, clock: this.#clock, pollMs, onOver })
     this.#subscriptions.add(subscription)
     return subscription
   }

@@ -1,5 +1,6 @@
 import type { Clock, Timers } from '@bcos-ts/common'
 import type { GroupQueries } from '../client/group-queries.ts'
+import { type SharedReads, SILENCE_MS } from './shared-reads.ts'
 import { type Subscription, SubscriptionEnd, type WatchOptions } from './subscription.ts'
 
 /** Where a subscription to blocks starts, and who receives its errors. */
@@ -10,6 +11,7 @@ export interface BlockWatchOptions extends WatchOptions {
 
 export interface WatchParts {
   readonly queries: GroupQueries
+  readonly reads: SharedReads
   readonly timers: Timers
   readonly clock: Clock
   /** Interval of requests where nodes cannot push, ms. */
@@ -23,8 +25,6 @@ export interface BlockWatchParts extends WatchParts {
   readonly realign?: () => Promise<{ readonly next: number; readonly height: number }>
 }
 
-/** A node can have been restored unnoticed during a longer silence. */
-const SILENCE_MS = 2000
 /** Interval of requests where nodes can push, because a notification may be lost. */
 const PUSH_POLL_MS = 10_000
 
@@ -75,10 +75,10 @@ export class BlockWatch implements Subscription {
   }
 
   async #poll(): Promise<void> {
-    const { queries, timers, pollMs } = this.#parts
+    const { reads, pollMs } = this.#parts
     let isAnswered = false
     try {
-      const height = await queries.getBlockNumber()
+      const height = await reads.height(this.#next === undefined)
       isAnswered = true
       this.#next ??= height + 1
       this.#learn(height)
@@ -88,7 +88,7 @@ export class BlockWatch implements Subscription {
     }
     if (this.#end.isOver) return
     const isSlow = isAnswered && this.#unsubscribe !== undefined
-    this.#cancelPoll = timers.after(isSlow ? PUSH_POLL_MS : pollMs, () => void this.#poll())
+    this.#cancelPoll = reads.schedule(isSlow ? PUSH_POLL_MS : pollMs, () => void this.#poll())
   }
 
   #learn(height: number): void {

@@ -2,22 +2,21 @@
  * A restore can abandon blocks, and later blocks then get their numbers. These checks keep a subscription on one chain.
  * @module
  */
-import type { GroupQueries } from '../client/group-queries.ts'
 import { AbandonedBlockError } from '../errors.ts'
 import { type Place, shortHash } from './position.ts'
+import type { SharedBlock, SharedReads } from './shared-reads.ts'
 
 /** A node that is further behind makes a subscription read again from its last event. */
 const TRAIL_BLOCKS = 1000
 
 /** False while the node is behind this place. Throws `SDK_ABANDONED_BLOCK` when it has another block there. */
 export async function hasReached(
-  queries: GroupQueries,
+  reads: SharedReads,
   { blockNumber, blockHash }: Place,
 ): Promise<boolean> {
   if (blockHash === undefined) return true
-  if ((await queries.getBlockNumber()) < blockNumber) return false
-  if (shortHash(await queries.getBlockHashByNumber(blockNumber)) === shortHash(blockHash))
-    return true
+  if ((await reads.height()) < blockNumber) return false
+  if (shortHash(await reads.hash(blockNumber)) === shortHash(blockHash)) return true
   throw new AbandonedBlockError(blockNumber)
 }
 
@@ -33,16 +32,16 @@ export class Trail {
   }
 
   /** Whether the node has the block of the trail before this one. A restore between two requests shows no other sign. */
-  async continuesWith(queries: GroupQueries, number: number): Promise<boolean> {
+  async continuesWith(block: SharedBlock, number: number): Promise<boolean> {
     const hash = this.#hashes.get(number - 1)
-    return hash === undefined || hash === (await queries.getBlockHashByNumber(number - 1))
+    return hash === undefined || hash === (await block.previousHash())
   }
 
   /** The block after those that a node of this height shares with the trail; `undefined` when that is not known. */
-  async next(queries: GroupQueries, height: number): Promise<number | undefined> {
+  async next(reads: SharedReads, height: number): Promise<number | undefined> {
     const number = Math.min(height, this.#last)
     const hash = this.#hashes.get(number)
-    const isShared = hash !== undefined && hash === (await queries.getBlockHashByNumber(number))
+    const isShared = hash !== undefined && hash === (await reads.hash(number))
     if (!isShared) this.#hashes.clear()
     return isShared ? number + 1 : undefined
   }

@@ -1,7 +1,6 @@
 import { isBcosError, sleep } from '@bcos-ts/common'
 import { EventCode } from '@bcos-ts/protocol/channel'
-import type { GroupQueries } from '../client/group-queries.ts'
-import { EventRefusedError, type RpcError } from '../errors.ts'
+import { EventRefusedError } from '../errors.ts'
 import { readList } from '../json/read.ts'
 import type { PushTransport } from '../transport.ts'
 import { BlockWatch, type WatchParts } from './block-watch.ts'
@@ -15,6 +14,7 @@ import {
   type WatchedLogs,
 } from './log-filter.ts'
 import { isBehind, type Place, placeOf } from './position.ts'
+import type { SharedReads } from './shared-reads.ts'
 import { type Subscription, SubscriptionEnd, type WatchOptions } from './subscription.ts'
 
 /** Who receives the errors of a subscription to logs. The filter is a separate argument. */
@@ -42,8 +42,6 @@ const BEYOND_LIMITS: ReadonlySet<number> = new Set([
 ])
 /** With more logs that wait for the listener, the search of the node pauses. */
 const WAITING_MAX = 10_000
-/** Error code of a node for receipts that a block does not have. */
-const NO_RECEIPTS = -40_099
 
 /**
  * Reports every log once, in order. Nodes that can push search for the logs. Otherwise the receipts of every block are
@@ -95,11 +93,11 @@ export class EventWatch implements Subscription {
 
   /** `latest` is resolved to a number now, which also applies after a lost connection. */
   async #start(): Promise<void> {
-    const { logs, queries } = this.#parts
+    const { logs, queries, reads } = this.#parts
     try {
       if (logs.after === undefined) {
         const { from } = logs
-        this.#place = typeof from === 'number' ? before(from) : await beforeLatest(queries)
+        this.#place = typeof from === 'number' ? before(from) : await beforeLatest(reads)
       }
     } catch (error) {
       this.#retry(error, () => this.#start())
@@ -122,7 +120,7 @@ export class EventWatch implements Subscription {
   async #confirmPlace(): Promise<void> {
     while (!this.#end.isOver) {
       try {
-        if (await hasReached(this.#parts.queries, this.#place)) return
+        if (await hasReached(this.#parts.reads, this.#place)) return
       } catch (error) {
         if (isBcosError(error, 'SDK_ABANDONED_BLOCK')) return this.#end.fail(error)
         this.#end.report(error)
@@ -216,11 +214,11 @@ export class EventWatch implements Subscription {
 
   /** Abandoned blocks that had no logs for the listener are no error: their successors are read. */
   async #realign(trail: Trail): Promise<{ next: number; height: number }> {
-    const { queries, timers } = this.#parts
+    const { reads, timers } = this.#parts
     for (await this.#confirmPlace(); !this.#end.isOver; await this.#confirmPlace()) {
       try {
-        const height = await queries.getBlockNumber()
-        return { next: (await trail.next(queries, height)) ?? this.#place.blockNumber, height }
+        const height = await reads.height()
+        return { next: (await trail.next(reads, height)) ?? this.#place.blockNumber, height }
       } catch (error) {
         this.#end.report(error)
         await sleep(timers, RETRY_MS)
@@ -232,32 +230,16 @@ export class EventWatch implements Subscription {
   /** Returns whether it has succeeded. */
   async #scanBlock(number: number, trail: Trail): Promise<boolean> {
     try {
-      const { hash, logs } = await this.#logsOfBlock(number)
-      if (!(await trail.continuesWith(this.#parts.queries, number))) return false
-      await this.#deliver(logs)
-      trail.add(number, hash)
+      const block = await this.#parts.reads.block(number)
+      if (!(await trail.continuesWith(block, number))) return false
+      await this.#deliver(logsOf(block, this.#pattern ?? patternOf({})))
+      trail.add(number, block.blockHash)
       if (number >= (this.#parts.logs.to ?? Infinity)) this.#end.finish()
       return true
     } catch (error) {
       this.#end.report(error)
       await sleep(this.#parts.timers, RETRY_MS)
       return false
-    }
-  }
-
-  async #logsOfBlock(number: number): Promise<{ hash: string; logs: EventLog[] }> {
-    const pattern = this.#pattern ?? patternOf({})
-    try {
-      const block = await this.#parts.queries.getBatchReceiptsByBlockNumberAndRange(number)
-      return { hash: block.blockHash, logs: logsOf(block, pattern) }
-    } catch (error) {
-      const isEmpty =
-        isBcosError<RpcError>(error, 'SDK_RPC_ERROR') && error.details.rpcCode === NO_RECEIPTS
-      if (!isEmpty) throw error
-      // The code is a general one, so the block must confirm that it has no receipts.
-      const { hash, transactions } = await this.#parts.queries.getBlockByNumber(number)
-      if (transactions.length > 0) throw error
-      return { hash, logs: [] }
     }
   }
 
@@ -282,9 +264,9 @@ function before(blockNumber: number): Place {
   return { blockNumber, transactionIndex: -1, logIndex: -1 }
 }
 
-async function beforeLatest(queries: GroupQueries): Promise<Place> {
-  const height = await queries.getBlockNumber()
-  return { ...before(height), blockHash: await queries.getBlockHashByNumber(height) }
+async function beforeLatest(reads: SharedReads): Promise<Place> {
+  const height = await reads.height(true)
+  return { ...before(height), blockHash: await reads.hash(height) }
 }
 
 function emptyRange(from: number, to: number): EventRefusedError {

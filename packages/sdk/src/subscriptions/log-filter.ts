@@ -77,20 +77,27 @@ function isWanted(log: ReceiptLog, { addresses, topics }: LogPattern): boolean {
   })
 }
 
-/** The matching logs of a block. */
-export function logsOf(block: BatchReceipts, pattern: LogPattern): EventLog[] {
+/** The matching logs of a block. They are copies, which a listener may change. */
+export function logsOf(
+  block: Pick<BatchReceipts, 'blockNumber' | 'blockHash' | 'receipts'>,
+  pattern: LogPattern,
+): EventLog[] {
   const { blockNumber, blockHash } = block
   return block.receipts.flatMap(({ transactionHash, transactionIndex, logs }) =>
-    logs
-      .map((log, logIndex) => ({
-        ...log,
-        blockNumber,
-        blockHash,
-        transactionHash,
-        transactionIndex,
-        logIndex,
-      }))
-      .filter((log) => isWanted(log, pattern)),
+    logs.flatMap((log, logIndex) =>
+      isWanted(log, pattern)
+        ? {
+            address: log.address,
+            topics: log.topics.map((topic) => new Uint8Array(topic)),
+            data: new Uint8Array(log.data),
+            blockNumber,
+            blockHash,
+            transactionHash,
+            transactionIndex,
+            logIndex,
+          }
+        : [],
+    ),
   )
 }
 
