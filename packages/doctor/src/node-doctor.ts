@@ -30,7 +30,7 @@ export async function examineNode(
   if (!('files' in found)) return withRecovery(folder, [found])
   const { files, groups } = found
   const own = [
-    ...withRecovery(folder, checkOwnFiles(found, clock)),
+    ...withRecovery(folder, await checkOwnFiles(found, clock)),
     ...(await checkIssuer(files, timers)),
     ...(await checkDisks(groups)),
   ]
@@ -114,7 +114,10 @@ function isMissing(file: string): boolean {
   }
 }
 
-function checkOwnFiles({ files, groups, encryption }: FoundFiles, clock: Clock): Finding[] {
+async function checkOwnFiles(
+  { files, groups, encryption }: FoundFiles,
+  clock: Clock,
+): Promise<Finding[]> {
   const { config, node, channel } = files
   const [first] = [...config.warnings, ...groups.flatMap((group) => group.config.warnings)]
   const parsed =
@@ -130,7 +133,7 @@ function checkOwnFiles({ files, groups, encryption }: FoundFiles, clock: Clock):
     parsed,
     checkManagement(files),
     ...checkAccess(files),
-    ...checkTls({ files, encryption }, clock),
+    ...(await checkTls({ files, encryption }, clock)),
     ...sets,
   ]
 }

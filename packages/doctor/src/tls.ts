@@ -17,12 +17,12 @@ type Folder = Pick<NodeFolder, 'files' | 'encryption'>
 const NOTICE_MS = 14 * 86_400_000
 
 /** The files of the port, if it has TLS. */
-export function checkTls({ files, encryption }: Folder, clock: Clock): Finding[] {
+export async function checkTls({ files, encryption }: Folder, clock: Clock): Promise<Finding[]> {
   const { tls } = portAccess(files, encryption)
   if (tls === undefined) return []
   const [check, renew] = [say('tlsCheck'), say('renewTlsRemedy')]
   try {
-    const { endMs, flaw, lacksIssuer, leaf } = checkTlsPair(tls(), clock.nowMs())
+    const { endMs, flaw, lacksIssuer, leaf } = await checkTlsPair(tls(), clock.nowMs())
     if (flaw !== undefined) return [wrong(check, say('tlsFlaw', { reason: flaw }), renew)]
     const day = new Date(endMs).toISOString().slice(0, 10)
     const detail = say('expires', { subject: 'rpc.tls_cert', day })
@@ -44,7 +44,7 @@ export async function checkTlsInUse(
   const { tls } = portAccess(files, encryption)
   if (tls === undefined) return []
   try {
-    const { leaf, flaw } = checkTlsPair(tls(), clock.nowMs())
+    const { leaf, flaw } = await checkTlsPair(tls(), clock.nowMs())
     const served = flaw === undefined ? await fingerprintAt(new URL(urlOfNode(files))) : undefined
     if (served === undefined || served === leaf.fingerprint256) return []
     return [warning(say('tlsCheck'), say('tlsKept'), say('tlsKeptRemedy'))]

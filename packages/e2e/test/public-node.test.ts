@@ -216,7 +216,9 @@ describe('a public node', { timeout: 120_000 }, () => {
     )
     const files = await openNodeFolder(config)
     for (const days of [80, 91])
-      found.push(...checkTls(files, { nowMs: () => systemClock.nowMs() + days * 86_400_000 }))
+      found.push(
+        ...(await checkTls(files, { nowMs: () => systemClock.nowMs() + days * 86_400_000 })),
+      )
     expect(found.map(({ state }) => state)).toEqual([
       'ok',
       'warning',

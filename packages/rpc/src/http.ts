@@ -204,7 +204,7 @@ export class HttpServer implements Startable {
     )
     this.#stopTicks = every(systemTimers, TICK_MS, () => {
       this.#answers.dropStalled()
-      this.#tls?.renew()
+      void this.#tls?.renew()
       this.gate.refresh()
     })
   }

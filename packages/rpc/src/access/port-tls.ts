@@ -20,6 +20,7 @@ export class PortTls {
   readonly #handshakes = new Map<string, (socket: Socket) => void>()
   #pair: TlsPair
   #problem: string | undefined
+  #isRenewing = false
 
   /** Throws `RPC_ACCESS_FILE`, and what `read` throws. A certificate that clients refuse is only logged. */
   constructor(read: () => TlsPair, log: Logger, clock: Clock) {
@@ -27,7 +28,7 @@ export class PortTls {
     this.#log = log
     this.#clock = clock
     this.#pair = read()
-    this.#warnOf(checkTlsPair(this.#pair, clock.nowMs()).flaw)
+    void checkTlsPair(this.#pair, clock.nowMs()).then(({ flaw }) => this.#warnOf(flaw))
     this.#server = createServer({ ...this.#pair, ALPNProtocols: ['http/1.1'] }, (socket) =>
       this.#handshakes.get(endsOf(socket))?.(socket),
     )
@@ -68,14 +69,17 @@ export class PortTls {
     })
   }
 
-  /** Uses a changed pair for new connections. A working one stays until clients can use the new one. */
-  renew(): void {
+  /** Uses a changed pair for new connections. A working one stays until clients can use the new one. It never rejects. */
+  async renew(): Promise<void> {
+    if (this.#isRenewing) return
+    this.#isRenewing = true
     try {
       const pair = this.#read()
       if (pair.key === this.#pair.key && pair.cert === this.#pair.cert) return
-      const next = checkTlsPair(pair, this.#clock.nowMs())
-      const used = checkTlsPair(this.#pair, this.#clock.nowMs())
-      const flaw = next.flaw ?? (used.flaw === undefined ? flawOfSuccessor(next, used) : undefined)
+      const next = await checkTlsPair(pair, this.#clock.nowMs())
+      const used = await checkTlsPair(this.#pair, this.#clock.nowMs())
+      const flaw =
+        next.flaw ?? (used.flaw === undefined ? await flawOfSuccessor(next, used) : undefined)
       if (flaw !== undefined && used.endMs > this.#clock.nowMs()) {
         throw new Error(`clients would refuse the new one: ${flaw}. A restart uses it anyway`)
       }
@@ -89,6 +93,8 @@ export class PortTls {
       const reason = messageOf(error)
       if (reason !== this.#problem) this.#log.warn('JSON-RPC keeps its certificate', { reason })
       this.#problem = reason
+    } finally {
+      this.#isRenewing = false
     }
   }
 

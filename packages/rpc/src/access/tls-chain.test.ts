@@ -24,7 +24,7 @@ const HOST = 'subjectAltName=DNS:node.example'
 function certify(name: string, by: string | undefined, extensions = HOST, days = 90): TlsPair {
   writeFileSync(join(cwd, 'extensions'), extensions)
   const key = `-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout ${name}.key`
-  openssl(`req -new ${key} -subj /CN=${name} -out request`)
+  openssl(`req -new ${key} -subj /CN=${name.replace('-twin', '')} -out request`)
   const signer = by ? `-CA ${by}.crt -CAkey ${by}.key -CAcreateserial` : `-signkey ${name}.key`
   openssl(`x509 -req -in request ${signer} -days ${days} -extfile extensions -out ${name}.crt`)
   const read = (ending: string) => readFileSync(join(cwd, name + ending), 'utf8')
@@ -36,18 +36,26 @@ const chainOf = (leaf: TlsPair, ...issuers: TlsPair[]): TlsPair => ({
   cert: [leaf, ...issuers].map(({ cert }) => cert).join(''),
 })
 
-certify('root', undefined, CA, 900)
+const root = certify('root', undefined, CA, 900)
 const [middle, other] = [certify('middle', 'root', CA, 900), certify('other', 'root', CA, 900)]
 const brief = certify('brief', 'root', CA, 1)
 const [first, second] = [certify('first', 'middle'), certify('second', 'middle')]
+const barred = certify('barred', 'root', `${CA}\nnameConstraints=critical,permitted;DNS:a.example`)
+const last = certify('last', 'root', `${CA},pathlen:0`)
+const below = certify('below', 'last', CA)
+const [stranger, twin] = [certify('stranger', undefined, CA), certify('root-twin', undefined, CA)]
+const [foreign, alike] = [certify('foreign', 'stranger', CA), certify('alike', 'root-twin', CA)]
+const [ofForeign, ofAlike] = [certify('j', 'foreign'), certify('k', 'alike')]
+const leafWith = (extension: string) =>
+  chainOf(certify('l', 'middle', `${HOST}\n${extension}`), middle)
 
 function portWith(pair: TlsPair) {
   const state = { pair, aheadMs: 2 * DAY_MS }
   const clock = { nowMs: () => systemClock.nowMs() + state.aheadMs }
   const port = new PortTls(() => state.pair, silentLogger, clock)
-  return (next: TlsPair, aheadMs = state.aheadMs): boolean => {
+  return async (next: TlsPair, aheadMs = state.aheadMs): Promise<boolean> => {
     Object.assign(state, { pair: next, aheadMs })
-    port.renew()
+    await port.renew()
     return port.certificates === next.cert
   }
 }
@@ -73,20 +81,51 @@ it.each([
     false,
   ],
   ['its own signature', certify('i', undefined), false],
-])('decides on a renewal with %s', (_, pair, isUsed) => {
-  expect(portWith(chainOf(first, middle))(pair)).toBe(isUsed)
+  ['its root in the file', chainOf(second, middle, root), true],
+  [
+    'the usual purposes',
+    leafWith('keyUsage=critical,digitalSignature\nextendedKeyUsage=serverAuth'),
+    true,
+  ],
+  ['a key that may not sign handshakes', leafWith('keyUsage=critical,nonRepudiation'), false],
+  ['an unknown critical extension', leafWith('1.2.3.4=critical,ASN1:NULL'), false],
+  ['a name that its issuer may not certify', chainOf(certify('m', 'barred'), barred), false],
+  ['too long a path', chainOf(certify('n', 'below'), below, last), false],
+  ['another root', chainOf(ofForeign, foreign), false],
+  ['another root in the file', chainOf(ofForeign, foreign, stranger), false],
+  ['another root and the old one as a spare', chainOf(ofForeign, foreign, root), false],
+  ['another root of the same name', chainOf(ofAlike, alike), false],
+  ['another root of the same name in the file', chainOf(ofAlike, alike, twin), false],
+])('decides on a renewal with %s', async (_, pair, isUsed) => {
+  expect(await portWith(chainOf(first, middle))(pair)).toBe(isUsed)
+  expect(await portWith(chainOf(first, middle, root))(pair)).toBe(isUsed)
 })
 
-it('uses a certificate when it becomes valid, and any after the old one has expired', () => {
+it('renews a self-signed certificate, and one that lacks its issuer or is refused', async () => {
+  expect(await portWith(certify('o', undefined))(certify('p', undefined))).toBe(true)
+  expect(await portWith(first)(second)).toBe(true)
+  expect(await portWith(first)(chainOf(second, middle))).toBe(true)
+  const refused = leafWith('keyUsage=nonRepudiation')
+  expect(await portWith(refused)(chainOf(ofForeign, foreign))).toBe(true)
+})
+
+it('applies the constraints of a root that only the working file contains', async () => {
+  const strict = certify('strict', undefined, `${CA},pathlen:0`)
+  const renew = portWith(chainOf(certify('q', 'strict'), strict))
+  const issuer = certify('issuer', 'strict', CA)
+  expect(await renew(chainOf(certify('r', 'issuer'), issuer))).toBe(false)
+})
+
+it('uses a certificate when it becomes valid, and any after the old one has expired', async () => {
   const renew = portWith(chainOf(first, middle))
   const next = chainOf(second, middle)
-  expect([renew(next, -DAY_MS), renew(next, DAY_MS)]).toEqual([false, true])
-  expect(renew(certify('late', undefined, HOST, 200), 100 * DAY_MS)).toBe(true)
+  expect([await renew(next, -DAY_MS), await renew(next, DAY_MS)]).toEqual([false, true])
+  expect(await renew(certify('late', undefined, HOST, 200), 100 * DAY_MS)).toBe(true)
 })
 
-it('reads one indented file with issuer, key and certificate', () => {
+it('reads one indented file with issuer, key and certificate', async () => {
   const pem = pemOfFile(utf8((middle.cert + first.key + first.cert).replaceAll(/^/gm, '  ')))
-  const chain = checkTlsPair({ key: pem, cert: pem }, systemClock.nowMs())
+  const chain = await checkTlsPair({ key: pem, cert: pem }, systemClock.nowMs())
   expect(chain).toMatchObject({ flaw: undefined, lacksIssuer: false })
 })
 

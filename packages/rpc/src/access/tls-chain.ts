@@ -6,6 +6,7 @@ import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto'
 import { createSecureContext, rootCertificates } from 'node:tls'
 import { messageOf } from '@bcos-ts/common'
 import { AccessFileError } from '../errors.ts'
+import { flawOfHandshake } from './tls-chain-handshake.ts'
 
 /** The key of a server, and its certificate followed by intermediate ones, in PEM. */
 export interface TlsPair {
@@ -16,10 +17,13 @@ export interface TlsPair {
 /** What a client learns from the certificates of a server. */
 export interface TlsChain {
   readonly leaf: X509Certificate
-  /** The last certificate on the way from the leaf to a root. */
+  readonly pair: TlsPair
+  /** The certificates of the file on the way from the leaf to a root. */
+  readonly path: readonly X509Certificate[]
+  /** The last certificate on that way. */
   readonly top: X509Certificate
-  /** Whether a public authority has issued `top`. */
-  readonly isPublic: boolean
+  /** The root of the public authority that has issued `top`, if one has. */
+  readonly publicRoot: X509Certificate | undefined
   /** Whether the leaf comes without its issuer, so that clients must trust that one directly. */
   readonly lacksIssuer: boolean
   /** When the first certificate on that way expires. */
@@ -30,14 +34,23 @@ export interface TlsChain {
 
 const CURVES: ReadonlySet<unknown> = new Set(['prime256v1', 'secp384r1', 'secp521r1'])
 const CERTIFICATE = /-----BEGIN ((?:X509 |TRUSTED )?CERTIFICATE)-----[^-]+-----END \1-----/g
+/** The extension 2.5.29.35 in hexadecimal DER, up to the length of its key identifier and what follows. */
+const AUTHORITY_KEY = /0603551d23(?:0101..)?04(?:81|82..)?..30(?:81|82..)?..80(..)(.*)/
 const SERVER_AUTHENTICATION = '1.3.6.1.5.5.7.3.1'
 const RSA_BITS_MIN = 2048
 const CONVERT = 'convert a .pfx or .p12 file with openssl pkcs12 -in FILE -nodes -out rpc.pem'
 
 let publicRoots: readonly X509Certificate[] | undefined
 
-/** Throws `RPC_ACCESS_FILE` for a pair with which no handshake is possible. */
-export function checkTlsPair(pair: TlsPair, nowMs: number): TlsChain {
+/** Throws `RPC_ACCESS_FILE` for a pair with which no handshake is possible, before it returns a promise. */
+export function checkTlsPair(pair: TlsPair, nowMs: number): Promise<TlsChain> {
+  const chain = chainOf(pair, nowMs)
+  if (chain.flaw !== undefined) return Promise.resolve(chain)
+  return flawOfHandshake(pair, chain.publicRoot ?? chain.top).then((flaw) => ({ ...chain, flaw }))
+}
+
+/** Finds the flaws that deserve a better message than that of OpenSSL. */
+function chainOf(pair: TlsPair, nowMs: number): TlsChain {
   const [leaf, ...others] = naming('rpc.tls_cert', () => certificatesOf(pair.cert))
   const key = naming('rpc.tls_key', () => keyOf(pair.key))
   naming('rpc.tls_cert and rpc.tls_key', () => {
@@ -47,38 +60,65 @@ export function checkTlsPair(pair: TlsPair, nowMs: number): TlsChain {
   const path = [leaf]
   let top = leaf
   // Clients stop at a root that they know, and ignore an expired cross-certificate above it.
-  while (!isSelfSigned(top) && !hasPublicIssuer(top, nowMs)) {
+  while (!isSelfSigned(top) && publicRootOf(top, nowMs) === undefined) {
     const issuers = others.filter((one) => !path.includes(one) && hasIssued(one, top))
     const issuer = issuers.find((one) => flawOfDates(one, nowMs) === undefined) ?? issuers[0]
     if (issuer === undefined) break
     path.push((top = issuer))
   }
-  const isPublic = hasPublicIssuer(top, nowMs)
-  const lacksIssuer = top === leaf && !isPublic && !isSelfSigned(leaf)
+  const publicRoot = publicRootOf(top, nowMs)
+  const lacksIssuer = top === leaf && publicRoot === undefined && !isSelfSigned(leaf)
   const flaws = [
     ...path.map((one) => flawOfDates(one, nowMs)),
-    ...path.map((one) => flawOfUse(one, one !== leaf)),
+    ...path.map(flawOfUse),
     lacksIssuer && others.length > 0
       ? `no other certificate in the file has issued ${nameOf(leaf.subject)}; put that of ${nameOf(leaf.issuer)} after it`
       : undefined,
   ]
   const endMs = Math.min(...path.map(({ validTo }) => Date.parse(validTo)))
-  return { leaf, top, isPublic, lacksIssuer, endMs, flaw: flaws.find((one) => one !== undefined) }
+  const flaw = flaws.find((one) => one !== undefined)
+  return { leaf, pair, path, top, publicRoot, lacksIssuer, endMs, flaw }
 }
 
 /** Why the clients of a working certificate would refuse its successor, although that is sound by itself. */
-export function flawOfSuccessor(next: TlsChain, working: TlsChain): string | undefined {
+export async function flawOfSuccessor(
+  next: TlsChain,
+  working: TlsChain,
+): Promise<string | undefined> {
   const { leaf } = next
   const hasNames = working.leaf.subjectAltName !== undefined
   if (hasNames && !hasNameOf(leaf, working.leaf) && !hasNameOf(working.leaf, leaf)) {
     return `it has none of the names ${working.leaf.subjectAltName}`
   }
-  if (next.isPublic || next.top.issuer === working.top.issuer) return undefined
+  if (next.publicRoot !== undefined) return undefined
+  if (isSelfSigned(leaf)) return isSelfSigned(working.leaf) ? undefined : 'it is self-signed'
+  if (hasAuthorityOf(next, working.top)) {
+    // The constraints of a root also hold when the new file leaves it out.
+    return isSelfSigned(working.top) ? flawOfHandshake(next.pair, working.top) : undefined
+  }
   if (next.lacksIssuer && !working.lacksIssuer) {
     return `the certificate of its issuer ${nameOf(leaf.issuer)} is not in the file`
   }
-  if (working.isPublic) return 'its chain does not lead to a public authority'
-  return isSelfSigned(leaf) && !isSelfSigned(working.leaf) ? 'it is self-signed' : undefined
+  if (working.publicRoot !== undefined) return 'its chain does not lead to a public authority'
+  const [now, before] = [nameOf(next.top.issuer), nameOf(working.top.issuer)]
+  return now === before
+    ? `its chain leads to an authority ${now} with another key than before`
+    : `its chain leads to the authority ${now}, and no longer to ${before}`
+}
+
+/** Whether a chain leads to the issuer of `known`. Only names and key identifiers tell that when neither file has it. */
+function hasAuthorityOf({ path, top }: TlsChain, known: X509Certificate): boolean {
+  if (isSelfSigned(known)) return path.some((one) => hasIssued(known, one))
+  if (path.some((one) => hasIssued(one, known))) return true
+  if (isSelfSigned(top) || top.issuer !== known.issuer) return false
+  const [now, before] = [authorityKeyOf(top), authorityKeyOf(known)]
+  return now === undefined || before === undefined || now === before
+}
+
+/** Node.js does not give the identifier of the issuer's key. */
+function authorityKeyOf({ raw }: X509Certificate): string | undefined {
+  const [, length = '', rest] = AUTHORITY_KEY.exec(raw.toString('hex')) ?? []
+  return rest?.slice(0, 2 * Number.parseInt(length, 16))
 }
 
 function naming<T>(setting: string, read: () => T): T {
@@ -129,10 +169,8 @@ function flawOfDates(one: X509Certificate, nowMs: number): string | undefined {
   return nowMs >= to.getTime() ? `${name} has expired on ${to.toISOString()}` : undefined
 }
 
-function flawOfUse(one: X509Certificate, isIssuer: boolean): string | undefined {
+function flawOfUse(one: X509Certificate): string | undefined {
   const name = nameOf(one.subject)
-  // Old roots have no extensions.
-  if (isIssuer && !one.ca && !isSelfSigned(one)) return `${name} may not issue certificates`
   // Node.js gives this name to the extended key usage, and leaves it out for a certificate without one.
   if (Array.isArray(one.keyUsage) && !one.keyUsage.includes(SERVER_AUTHENTICATION)) {
     return `${name} is not meant for servers`
@@ -141,9 +179,9 @@ function flawOfUse(one: X509Certificate, isIssuer: boolean): string | undefined 
   return bits < RSA_BITS_MIN ? `${name} has a key of only ${bits} bits` : undefined
 }
 
-function hasPublicIssuer(one: X509Certificate, nowMs: number): boolean {
+function publicRootOf(one: X509Certificate, nowMs: number): X509Certificate | undefined {
   publicRoots ??= rootCertificates.map((pem) => new X509Certificate(pem))
-  return publicRoots.some((root) => hasIssued(root, one) && flawOfDates(root, nowMs) === undefined)
+  return publicRoots.find((root) => hasIssued(root, one) && flawOfDates(root, nowMs) === undefined)
 }
 
 function hasNameOf(one: X509Certificate, other: X509Certificate): boolean {
