@@ -5,6 +5,8 @@ import { isLoopback } from '@bcos-ts/secure-link/internal'
 import { checkTlsPair, flawOfSuccessor, type TlsPair } from './tls-chain.ts'
 
 const HANDSHAKE_RECORD = 22
+/** A trial handshake is too costly to repeat at each look at the files. */
+const RETRY_MS = 10_000
 const ADVICE = 'This port needs TLS: use https:// or wss://'
 const ONLY_TLS = `HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Length: ${ADVICE.length}\r\n\r\n${ADVICE}`
 
@@ -20,6 +22,7 @@ export class PortTls {
   readonly #handshakes = new Map<string, (socket: Socket) => void>()
   #pair: TlsPair
   #problem: string | undefined
+  #refused: { readonly pair: TlsPair; readonly untilMs: number } | undefined
   #isRenewing = false
 
   /** Throws `RPC_ACCESS_FILE`, and what `read` throws. A certificate that clients refuse is only logged. */
@@ -75,12 +78,17 @@ export class PortTls {
     this.#isRenewing = true
     try {
       const pair = this.#read()
-      if (pair.key === this.#pair.key && pair.cert === this.#pair.cert) return
-      const next = await checkTlsPair(pair, this.#clock.nowMs())
-      const used = await checkTlsPair(this.#pair, this.#clock.nowMs())
+      const nowMs = this.#clock.nowMs()
+      if (isSame(pair, this.#pair)) return
+      if (this.#refused && nowMs < this.#refused.untilMs && isSame(pair, this.#refused.pair)) return
+      const next = await checkTlsPair(pair, nowMs)
+      const used = await checkTlsPair(this.#pair, nowMs)
       const flaw =
         next.flaw ?? (used.flaw === undefined ? await flawOfSuccessor(next, used) : undefined)
-      if (flaw !== undefined && used.endMs > this.#clock.nowMs()) {
+      if (flaw !== undefined && used.endMs > nowMs) {
+        const startsMs = next.path.map(({ validFrom }) => Date.parse(validFrom))
+        const changesMs = [used.endMs, ...startsMs].filter((ms) => ms > nowMs)
+        this.#refused = { pair, untilMs: Math.min(nowMs + RETRY_MS, ...changesMs) }
         throw new Error(`clients would refuse the new one: ${flaw}. A restart uses it anyway`)
       }
       const expires = new Date(next.endMs).toISOString()
@@ -103,6 +111,9 @@ export class PortTls {
     this.#log.warn('Clients will refuse the certificate of JSON-RPC', { reason })
   }
 }
+
+const isSame = (one: TlsPair, other: TlsPair): boolean =>
+  one.key === other.key && one.cert === other.cert
 
 function endsOf({ localAddress, remoteAddress, remotePort }: Socket): string {
   return `${localAddress} ${remoteAddress} ${remotePort}`
