@@ -5,6 +5,8 @@ import { isLoopback } from '@bcos-ts/secure-link/internal'
 import { checkTlsPair, flawOfSuccessor, type TlsPair } from './tls-chain.ts'
 
 const HANDSHAKE_RECORD = 22
+/** A trial handshake is too costly to repeat at each look at the files. */
+const RETRY_MS = 10_000
 const ADVICE = 'This port needs TLS: use https:// or wss://'
 const ONLY_TLS = `HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Length: ${ADVICE.length}\r\n\r\n${ADVICE}`
 
@@ -20,6 +22,8 @@ export class PortTls {
   readonly #handshakes = new Map<string, (socket: Socket) => void>()
   #pair: TlsPair
   #problem: string | undefined
+  #refused: { readonly pair: TlsPair; readonly untilMs: number } | undefined
+  #isRenewing = false
 
   /** Throws `RPC_ACCESS_FILE`, and what `read` throws. A certificate that clients refuse is only logged. */
   constructor(read: () => TlsPair, log: Logger, clock: Clock) {
@@ -27,7 +31,7 @@ export class PortTls {
     this.#log = log
     this.#clock = clock
     this.#pair = read()
-    this.#warnOf(checkTlsPair(this.#pair, clock.nowMs()).flaw)
+    void checkTlsPair(this.#pair, clock.nowMs()).then(({ flaw }) => this.#warnOf(flaw))
     this.#server = createServer({ ...this.#pair, ALPNProtocols: ['http/1.1'] }, (socket) =>
       this.#handshakes.get(endsOf(socket))?.(socket),
     )
@@ -68,15 +72,23 @@ export class PortTls {
     })
   }
 
-  /** Uses a changed pair for new connections. A working one stays until clients can use the new one. */
-  renew(): void {
+  /** Uses a changed pair for new connections. A working one stays until clients can use the new one. It never rejects. */
+  async renew(): Promise<void> {
+    if (this.#isRenewing) return
+    this.#isRenewing = true
     try {
       const pair = this.#read()
-      if (pair.key === this.#pair.key && pair.cert === this.#pair.cert) return
-      const next = checkTlsPair(pair, this.#clock.nowMs())
-      const used = checkTlsPair(this.#pair, this.#clock.nowMs())
-      const flaw = next.flaw ?? (used.flaw === undefined ? flawOfSuccessor(next, used) : undefined)
-      if (flaw !== undefined && used.endMs > this.#clock.nowMs()) {
+      const nowMs = this.#clock.nowMs()
+      if (isSame(pair, this.#pair)) return
+      if (this.#refused && nowMs < this.#refused.untilMs && isSame(pair, this.#refused.pair)) return
+      const next = await checkTlsPair(pair, nowMs)
+      const used = await checkTlsPair(this.#pair, nowMs)
+      const flaw =
+        next.flaw ?? (used.flaw === undefined ? await flawOfSuccessor(next, used) : undefined)
+      if (flaw !== undefined && used.endMs > nowMs) {
+        const startsMs = next.path.map(({ validFrom }) => Date.parse(validFrom))
+        const changesMs = [used.endMs, ...startsMs].filter((ms) => ms > nowMs)
+        this.#refused = { pair, untilMs: Math.min(nowMs + RETRY_MS, ...changesMs) }
         throw new Error(`clients would refuse the new one: ${flaw}. A restart uses it anyway`)
       }
       const expires = new Date(next.endMs).toISOString()
@@ -89,6 +101,8 @@ export class PortTls {
       const reason = messageOf(error)
       if (reason !== this.#problem) this.#log.warn('JSON-RPC keeps its certificate', { reason })
       this.#problem = reason
+    } finally {
+      this.#isRenewing = false
     }
   }
 
@@ -97,6 +111,9 @@ export class PortTls {
     this.#log.warn('Clients will refuse the certificate of JSON-RPC', { reason })
   }
 }
+
+const isSame = (one: TlsPair, other: TlsPair): boolean =>
+  one.key === other.key && one.cert === other.cert
 
 function endsOf({ localAddress, remoteAddress, remotePort }: Socket): string {
   return `${localAddress} ${remoteAddress} ${remotePort}`
