@@ -146,11 +146,21 @@ describe('a running group', { timeout: 180_000 }, () => {
     ).rejects.toThrow('TooMuch')
     unwatch()
     const spin = { ...counter, functionName: 'spin' }
-    // An endless loop uses its nonce, so the next transaction of its account follows it.
-    const endless = await client.writeContract({ ...spin, gas: 10n ** 8n })
+    // A loop that burns all its gas uses its nonce, so the next transaction of its account follows it.
+    const long = await client.writeContract({ ...spin, gas: 10n ** 8n })
     const next = await client.writeContract({ ...add, args: [1] })
     expect((await wait(next)).status).toBe('success')
-    expect((await client.getTransactionReceipt({ hash: endless })).status).toBe('reverted')
+    expect((await wait(long)).gasUsed).toBeGreaterThan(99_000_000n)
+    // So many rounds of BLAKE2 are within the gas limit, but not within that of work.
+    const blake = {
+      to: `0x${'9'.padStart(40, '0')}`,
+      data: `0x05000000${'00'.repeat(209)}`,
+      chain: null,
+    } as const
+    await expect(client.sendTransaction(blake)).rejects.toThrow('TransactionTooMuchWork')
+    const hash = await client.sendTransaction({ ...blake, gas: 10n ** 8n })
+    const reason = () => client.getTransactionReceipt({ hash }).catch(String)
+    await expect.poll(reason).toContain('TransactionTooMuchWork')
   })
 
   it('is read by the SDK with proofs, by the console and by export', async () => {
