@@ -1,5 +1,5 @@
 // @module-tag long
-import { systemClock } from '@bcos-ts/common'
+import { systemClock, toHex, utf8 } from '@bcos-ts/common'
 import { reservePorts } from '@bcos-ts/testing/servers'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { eventually } from '../../../common/test/until.ts'
@@ -35,6 +35,23 @@ async function install(
 const statusOf = (pod: Pod) => async () => (await pod.fetch()).status
 const metricsOf = (pod: Pod) => async () => (await pod.fetch('/metrics')).text()
 const ask = (pod: Pod, command: string) => pod.exec('bcos-ts', 'console', 'alliance', '-c', command)
+
+/** Whether a block has the statement with the copy of this pod's node key. Its port must allow reads. */
+async function hasKeyCopy(pod: Pod): Promise<boolean> {
+  const request = async (method: string, ...params: readonly unknown[]): Promise<string> => {
+    const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params: [1, ...params] })
+    return (await pod.fetch('/', { method: 'POST', body })).text()
+  }
+  const nodeId = (await pod.exec('cat', 'alliance/node0/conf/node.nodeid')).trim()
+  const mark = toHex(utf8(`"kind":"keyCopy","nodeId":"${nodeId}"`))
+  for (
+    let number = Number(JSON.parse(await request('getBlockNumber')).result);
+    number > 0;
+    number--
+  )
+    if ((await request('getBlockByNumber', `${number}`, true)).includes(mark)) return true
+  return false
+}
 
 describe.skipIf(!hasHelm)(`the Helm chart${NOTE}`, () => {
   it('needs a name or an invitation', () => {
@@ -75,7 +92,11 @@ describe.skipIf(!hasHelm)(`the Helm chart${NOTE}`, () => {
 
     // An agent refuses until it has read the log.
     const invitation = await eventually(() => a.exec('bcos-ts', 'alliance', 'invite', 'bank-b'))
-    const b = await install({ invitationSecret: 'invitation' }, { invitation })
+    const b = await install(
+      { invitationSecret: 'invitation' },
+      { invitation },
+      { rpc: { anonymousMethods: 'metrics,read' } },
+    )
     const words = () => /Your words: (.*)\n/.exec(b.output)?.[1]?.split(' ') ?? []
     await expect.poll(words, SOON).toHaveLength(4)
     expect(await b.passes('livenessProbe')).toBe(true)
@@ -85,6 +106,8 @@ describe.skipIf(!hasHelm)(`the Helm chart${NOTE}`, () => {
     await expect
       .poll(async () => (await ask(a, 'getSealerList')).match(/\w{128}/g), SOON)
       .toHaveLength(2)
+    // The recovery below needs this copy, which the agent posts a moment after its admission.
+    await expect.poll(() => hasKeyCopy(b), SOON).toBe(true)
 
     await b.stop()
     expect(await b.passes('livenessProbe')).toBe(false)
