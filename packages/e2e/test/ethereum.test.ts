@@ -151,7 +151,7 @@ describe('a running group', { timeout: 180_000 }, () => {
     const next = await client.writeContract({ ...add, args: [1] })
     expect((await wait(next)).status).toBe('success')
     expect((await wait(long)).gasUsed).toBeGreaterThan(99_000_000n)
-    // So many rounds of BLAKE2 are within the gas limit, but not within that of work.
+    // These 84 million rounds of BLAKE2 fit the gas limit, but exceed the limit of work.
     const blake = {
       to: `0x${'9'.padStart(40, '0')}`,
       data: `0x05000000${'00'.repeat(209)}`,

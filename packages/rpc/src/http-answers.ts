@@ -22,7 +22,7 @@ export function refuseMethod(request: IncomingMessage, response: ServerResponse)
   else respond(response, 405, 'Not allowed HTTP Method')
 }
 
-/** Closes a connection whose request cannot be parsed. The sender of a long JWT is told why. */
+/** Closes a connection whose request cannot be parsed. Headers that are too long get an answer with the reason. */
 export function refuseMalformed(error: Error, socket: Duplex): void {
   const close = (): void => void socket.destroy()
   if (!('code' in error) || error.code !== 'HPE_HEADER_OVERFLOW') close()

@@ -11,7 +11,7 @@ import type { TokenCall } from './token-call.ts'
 import { callToken, tokenStatus } from './token-client.ts'
 import { readPkcs11Uri } from './uri.ts'
 
-/** A command and a starting node wait this long, because they serve nobody meanwhile. */
+/** The deadline for a command and for a starting node. It is long, because they have no clients that wait. */
 const DEADLINE_MS = 60_000
 const CLOSE_MS = 1000
 const NOTHING = new Uint8Array()

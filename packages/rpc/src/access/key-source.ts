@@ -32,7 +32,7 @@ const NO_KEY_SET = 'rpc.jwt_keys needs a JSON Web Key Set, {"keys":[…]}, or pu
 
 export const isUrl = (keys: string): boolean => /^https?:\/\//i.test(keys)
 
-/** Whether nobody on the way can replace the keys that come from an address. */
+/** Whether an address uses TLS or the loopback interface, so that its keys cannot be replaced in transit. */
 export function isSafeKeyUrl(url: string): boolean {
   const safe = /^(?:https:\/\/|http:\/\/(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?\/)/i
   return safe.test(url) && URL.canParse(url)
