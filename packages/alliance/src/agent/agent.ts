@@ -33,6 +33,7 @@ import { NodeReconciler } from './node-reconciler.ts'
 import { type AgentMemory, type NodeHost, readAll, type StatementLog } from './ports.ts'
 
 const PERIOD_MS = 500
+const CATCH_UP_MS = 3000
 /** Others refuse a revoked certificate after this time, unless a group has no quorum without it. */
 const REPLACEMENT_MS = 60_000
 
@@ -140,6 +141,18 @@ export class AllianceAgent implements Startable, JoinEndpoint {
     const obstacle = obstacleTo(this.state, content)
     if (obstacle !== undefined) throw new RefusedError(obstacle)
     await this.#inTurn(async () => this.#publish(this.#sign(content)))
+  }
+
+  /**
+   * Reads the entries that its node has committed since the last turn, so that a command sees what another member has just
+   * done. A node that does not answer delays this only briefly; {@link problem} tells why.
+   */
+  async catchUp(): Promise<void> {
+    if (this.#phase !== 'member') return
+    await new Promise((resolve, reject) => {
+      const cancel = this.#init.timers.after(CATCH_UP_MS, () => resolve(undefined))
+      this.#readToEnd().catch(emptyOnError).finally(cancel).then(resolve, reject)
+    })
   }
 
   async publish(statement: Uint8Array): Promise<void> {

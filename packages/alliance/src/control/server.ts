@@ -141,6 +141,8 @@ export interface ControlServerInit {
   readonly random: RandomSource
   /** Called when the server listens. */
   readonly onListening: (address: ControlAddress) => void
+  /** Runs before each method, so that the method sees the latest entries of the log. */
+  readonly catchUp?: () => Promise<void>
 }
 
 /** HTTP on the loopback address. Every request needs the token, which is new after each start. */
@@ -179,6 +181,7 @@ export class ControlServer implements Startable {
     if (!isMethod(name) || !(name in control)) return refuse(404, 'no such method')
     try {
       const fields = new Fields(parseJsonText(text === '' ? '{}' : text))
+      await this.#init.catchUp?.()
       sendJson(exchange, 200, { result: (await METHODS[name](control, fields)) ?? null })
     } catch (error) {
       refuse(400, messageOf(error), isBcosError(error) ? error.code : undefined)

@@ -100,7 +100,7 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
     onReplaced,
   })
   const control = new AgentControl({ agent, name, suite, clock, random: systemRandom })
-  const server = controlServer(folder, control)
+  const server = controlServer(folder, control, agent)
   const reception = new JoinServer({
     ...common,
     host: listenHost(settings),
@@ -156,9 +156,10 @@ function dutiesOf(
   return [renewal, address, introduction]
 }
 
-function controlServer(folder: string, control: AllianceControl): ControlServer {
+function controlServer(folder: string, control: AllianceControl, agent: AllianceAgent): ControlServer {
   return new ControlServer({
     control,
+    catchUp: () => agent.catchUp(),
     random: systemRandom,
     onListening: (address) =>
       replaceFile(filesOf(folder).control, `${JSON.stringify(address)}\n`, SECRET_MODE),
