@@ -21,6 +21,8 @@ export interface ExecutableTransaction {
    * its sender are not checked, it pays no fee if it offers none, and the output of a creation is its code.
    */
   readonly ethereum?: EthereumTerms | undefined
+  /** With the extension `work_receipts`, sealers have found that it needs too much work. It fails without running. */
+  readonly isOverWorkLimit?: true
 }
 
 /** The fields that only Ethereum's transactions have. */

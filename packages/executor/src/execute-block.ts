@@ -37,6 +37,7 @@ import { planBlock } from './parallel/planner.ts'
 import type { BlockRun } from './parallel/run-in-lanes.ts'
 import { executeInOrder, traceInOrder } from './serial.ts'
 import { Standings } from './standing.ts'
+import { applyMark, isMarked, markedAfter } from './work-receipts.ts'
 import { WorkMeter } from './work.ts'
 
 /** Parts of a block executor. */
@@ -70,7 +71,15 @@ class TableBlockExecutor implements BlockExecutor {
 
   execute(block: Block, options?: ExecutionOptions): ExecutedBlock {
     const run = this.#prepare(block, options)
-    const receipts = this.#parallel?.execute(run) ?? executeInOrder(run)
+    let receipts: UnrootedReceipt[]
+    try {
+      // Lanes do not receive the mark of the header.
+      const parallel = isMarked(block.header, run.world) ? undefined : this.#parallel
+      receipts = parallel?.execute(run) ?? executeInOrder(run)
+    } catch (error) {
+      // The earlier transactions have passed the limits, so the second execution counts no work.
+      return this.execute(markedAfter(error, block, run.world))
+    }
     const executed = this.#conclude(block, run.place, receipts)
     return this.#asCommitted(block, executed) ?? executed
   }
@@ -144,7 +153,7 @@ class TableBlockExecutor implements BlockExecutor {
       ? new WorkMeter(place.tables, world.txGasLimit, hasEthereum, tolerated)
       : undefined
     if (watch !== undefined) work?.reportTo(watch)
-    return { place, world: worldOfBlock(world, work), calls }
+    return { place, world: worldOfBlock(world, work), calls: applyMark(calls, block.header, world) }
   }
 
   #conclude(

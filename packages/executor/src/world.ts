@@ -80,6 +80,8 @@ export interface Extension extends EthereumParameters {
   readonly hasOlderContracts: boolean
   /** Whether the group has the extension `direct_calls`. @default false */
   readonly hasDirectCalls?: boolean
+  /** Whether the group has the extension `work_receipts`. @default false */
+  readonly hasWorkReceipts?: boolean
   /** Native contracts without the objects of earlier transactions. */
   readonly openNative: () => NativeSession
 }

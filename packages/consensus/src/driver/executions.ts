@@ -1,14 +1,21 @@
-import { equalBytes, isBcosError, toHex } from '@bcos-ts/common'
+import { equalBytes, isBcosError, LruMap, toHex } from '@bcos-ts/common'
 import { type Block, type HashText, type VersionRules, ZERO_HASH } from '@bcos-ts/protocol'
 import type { CryptoSuite, ExecutedBlock, ProposalSource } from '@bcos-ts/protocol/ports'
 import { voteBinding } from '../pbft/binding.ts'
 import { type CompleteProposal, hasListRoot } from '../pbft/proposal.ts'
 import type { Execution } from '../pbft/state.ts'
-import { executeWithinLimit, type Refusal, type WorkLimitParts } from '../sealer/work-limit.ts'
+import {
+  executeSigned,
+  executeWithinLimit,
+  type Refusal,
+  type WorkLimitParts,
+} from '../sealer/work-limit.ts'
 import type { Signer } from './signatures.ts'
 
 /** Execution results kept for one height: the proposal of this view, a locked one, and one spare. */
 const KEPT_MAX = 3
+const OVER_LIMIT_ATTEMPTS_MAX = 8
+const OVER_LIMIT_REMEMBERED = 1024
 
 interface Kept {
   readonly executed: ExecutedBlock
@@ -26,6 +33,8 @@ export interface ExecutionsInit extends WorkLimitParts {
 export class Executions {
   readonly #init: ExecutionsInit
   readonly #kept = new Map<HashText, Kept>()
+  /** For each transaction that has failed for its work (`work_receipts`): in how many proposals. */
+  readonly #overLimitAttempts = new LruMap<HashText, number>(OVER_LIMIT_REMEMBERED)
 
   constructor(init: ExecutionsInit) {
     this.#init = init
@@ -61,8 +70,24 @@ export class Executions {
     if (!this.#hasRoot(proposal)) return { reason: 'its transactions root is wrong' }
     const result = executeWithinLimit(withoutResult(proposal.block), this.#init, source)
     if ('reason' in result) return result
-    this.#keep(proposal, result)
-    return undefined
+    const refusal = this.#refusalOfDisputed(result)
+    if (refusal === undefined) this.#keep(proposal, result)
+    return refusal
+  }
+
+  /**
+   * Sealers that count work differently sign different results for a transaction at the limit of work. No proposal with
+   * that transaction then gets a quorum, so it must leave the pool.
+   */
+  #refusalOfDisputed({ block: { header, transactions } }: ExecutedBlock): Refusal | undefined {
+    const hash = transactions.at(-1)?.hashText
+    if (hash === undefined || header.extraData.length === 0) return undefined
+    const attempts = (this.#overLimitAttempts.get(hash) ?? 0) + 1
+    this.#overLimitAttempts.set(hash, attempts)
+    if (attempts <= OVER_LIMIT_ATTEMPTS_MAX) return undefined
+    this.#init.pool.dropForWork?.(hash)
+    const reason = `transaction ${hash} needs too much work, and no block with it gets a quorum`
+    return { reason, fitting: transactions.length - 1, hasDropped: true }
   }
 
   /** Whether the proposal has been executed. */
@@ -84,7 +109,7 @@ export class Executions {
     if (kept !== undefined) return kept
     if (!this.#hasRoot(proposal)) return undefined
     try {
-      return this.#keep(proposal, this.#init.executor.execute(withoutResult(proposal.block)))
+      return this.#keep(proposal, executeSigned(withoutResult(proposal.block), this.#init))
     } catch (error) {
       if (isBcosError(error)) return undefined
       throw error

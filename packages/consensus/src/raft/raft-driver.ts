@@ -291,7 +291,9 @@ export class RaftDriver implements ConsensusEngine {
       }
       return { untilMs: this.#clock.nowMs() + 1 }
     }
-    const proposal = completeProposal(block, suite)
+    // Followers count no work, so the proposal tells them about a transaction that has failed for its work.
+    const header = { ...block.header, extraData: result.block.header.extraData }
+    const proposal = completeProposal({ ...block, header }, suite)
     this.#executed = { hash: proposal.hash, block: result }
     this.#logger.info('++++++++++++++++ Generating seal on', {
       blkNum: block.header.number,

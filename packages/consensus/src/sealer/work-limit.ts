@@ -51,6 +51,19 @@ export function executeWithinLimit(
   }
 }
 
+/**
+ * Executes a proposal that a quorum has signed, which no limit may refuse. The work is counted all the same, because with
+ * the extension `work_receipts` the count decides the result that the quorum has signed.
+ */
+export function executeSigned(block: Block, { executor, pool }: WorkLimitParts): ExecutedBlock {
+  try {
+    return executor.execute(block, { isWorkLimited: pool.dropForWork !== undefined })
+  } catch (error) {
+    if (!isBcosError(error) || !namesTransaction(error)) throw error
+    return executor.execute(block)
+  }
+}
+
 function namesTransaction(
   error: BcosError,
 ): error is BcosError<string, WorkExcess | UnsafeTransaction> {

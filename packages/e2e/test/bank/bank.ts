@@ -36,7 +36,7 @@ import { Seats } from './seats.ts'
 import { select } from './servers.ts'
 import { contractNames, contractOf, setUpContracts, setUpRights } from './set-up.ts'
 import { Settlement } from './settlement.ts'
-import { flood } from './shares.ts'
+import { flood, type FloodParts, sendHeavy } from './shares.ts'
 import { Subscriber } from './subscriber.ts'
 import { realTime, SimulatedTime } from './time.ts'
 
@@ -215,10 +215,10 @@ class Bank {
         return clients.retry()
       case 'flood':
         this.#note('flood', true)
-        return flood(
-          { ...this.#init, books: this.#books[step.group], clients, network: this.#network },
-          step.count,
-        )
+        return flood(this.#floodParts(step.group), step.count)
+      case 'heavy':
+        this.#note('heavy', true)
+        return sendHeavy(this.#floodParts(step.group))
       case 'replay':
         return clients.sendAgain(group, step.which)
       case 'delegate': {
@@ -242,6 +242,10 @@ class Bank {
       default:
         return undefined
     }
+  }
+
+  #floodParts(id: GroupId): FloodParts {
+    return { ...this.#init, books: this.#books[id], clients: this.#clients, network: this.#network }
   }
 
   async #send({

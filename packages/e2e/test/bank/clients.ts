@@ -127,8 +127,26 @@ export class Clients {
     message: Message,
     delegate?: string,
   ): Promise<void> {
-    const { chainId } = group
-    if (chainId === undefined) return
+    if (group.chainId === undefined) return
+    await this.#sign(group, by, message, delegate)
+    await this.sendAgain(group, 0)
+  }
+
+  /** Sends Ethereum transactions with consecutive nonces, and waits until the last one is committed or dropped. */
+  async sendInOrder(group: Group, by: AccountName, messages: readonly Message[]): Promise<void> {
+    let hash = ''
+    for (const message of messages)
+      hash = String(
+        await group.ethereum('eth_sendRawTransaction', await this.#sign(group, by, message)),
+      )
+    await group.client.waitForReceipt(hash).catch((error: unknown) => {
+      if (!isBcosError(error)) throw error
+    })
+  }
+
+  /** Signs with the next free nonce. */
+  async #sign(group: Group, by: AccountName, message: Message, delegate?: string): Promise<Hex> {
+    const { chainId = 0 } = group
     const wallet = privateKeyToAccount(hex(to0x(this.#network.keysOf(by).secretKey).slice(2)))
     const nonce = Number(await group.ethereum('eth_getTransactionCount', wallet.address, 'pending'))
     const fees = {
@@ -152,7 +170,7 @@ export class Clients {
       delegate === undefined ? fields : { ...fields, authorizationList },
     )
     this.signed.push({ method: 'eth_sendRawTransaction', raw })
-    await this.sendAgain(group, 0)
+    return raw
   }
 
   /** Sends the bytes of a transaction, counted from the latest, to a group that may not be theirs. */

@@ -66,6 +66,7 @@ function drawPlan(seed: number): Plan {
     if (group !== undefined)
       steps.splice(1 + random.below(STEPS), 0, { kind: 'seat', group, action })
   }
+  if (seed % 4 === 0) steps.push({ kind: 'heavy', group: flood.group })
   return withSettlement({ seed, features, steps })
 }
 

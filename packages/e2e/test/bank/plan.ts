@@ -139,6 +139,8 @@ export type Action =
   | ({ readonly kind: 'deal' } & Deal)
   | DocumentAction
   | { readonly kind: 'flood'; readonly count: number }
+  /** An honest user sends as much as the limits allow, and with a wallet also more. */
+  | { readonly kind: 'heavy' }
   | { readonly kind: 'replay'; readonly which: number }
   | {
       readonly kind: 'switchOn'

@@ -63,6 +63,7 @@ export function withExtension(
     vm,
     hasOlderContracts: Number(setting?.fields.get('enable_num')) > 0,
     hasDirectCalls: committedConfig(tables, DIRECT_CALLS_KEY) !== undefined,
+    hasWorkReceipts: committedConfig(tables, 'work_receipts') !== undefined,
     openNative,
   }
   return { ...world, ethereum, extension }

@@ -15,6 +15,7 @@ import {
 import { HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import type { VmMessage } from '@bcos-ts/protocol/ports'
 import type { ExecutableTransaction, UnrootedReceipt } from '../executable.ts'
+import { TOO_MUCH_WORK } from '../work-receipts.ts'
 import { errorOutput, type Extension, type FrameEnd, type World } from '../world.ts'
 import { authorize, isContract, NONCE_MAX } from './delegation.ts'
 import { type Fee, feeOf, least } from './fees.ts'
@@ -128,7 +129,10 @@ class TransactionRun {
     const flaw = this.#signedFlaw() ?? this.#gasFlaw(gas)
     if (flaw !== undefined) return skipped(flaw, this.#world)
     const refusal = this.#refusal()
-    return refusal === undefined ? this.#run(Number(gas)) : this.#refuse(refusal)
+    if (refusal !== undefined) return this.#refuse(refusal, this.#leastGas)
+    return this.#transaction.isOverWorkLimit === true
+      ? this.#refuse([Status.gasOverflow, TOO_MUCH_WORK], Number(gas))
+      : this.#run(Number(gas))
   }
 
   /** A 2.x transaction gets the limit of the group, or as much as its sender can afford. */
@@ -199,7 +203,7 @@ class TransactionRun {
   }
 
   /** It pays no tip, through which a frozen account could pass its balance to a sealer. */
-  #refuse([status, text]: Refusal): UnrootedReceipt {
+  #refuse([status, text]: Refusal, gasUsed: number): UnrootedReceipt {
     const { origin, ethereum } = this.#transaction
     const { state } = this.#host
     const { price, tip } = this.#fee
@@ -207,9 +211,9 @@ class TransactionRun {
     this.#world.tracer?.enter(this.#message(0))
     this.#world.tracer?.exit(end)
     if (ethereum !== undefined) state.raiseNonce(origin)
-    state.addBalance(origin, -BigInt(this.#leastGas) * (price - tip))
+    state.addBalance(origin, -BigInt(gasUsed) * (price - tip))
     state.commit()
-    return this.#noted(receiptOf(end, this.#leastGas, [], this.#world), 0n)
+    return this.#noted(receiptOf(end, gasUsed, [], this.#world), 0n)
   }
 
   #run(gas: number): UnrootedReceipt {

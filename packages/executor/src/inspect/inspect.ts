@@ -15,6 +15,7 @@ import type { ExecutableTransaction } from '../executable.ts'
 import { executableOf } from '../execute-block.ts'
 import { executeTransaction } from '../execute-transaction.ts'
 import { openConflicts } from '../serial.ts'
+import { isMarked } from '../work-receipts.ts'
 import type { SeenHeader } from '../world.ts'
 import { traceCalls } from './call-tracer.ts'
 import { tracePrestate } from './prestate-tracer.ts'
@@ -88,9 +89,12 @@ function traceBlock(
     return world
   }, tracer)
   const traces: JsonObject[] = []
-  for (const [index, one] of transactions.slice(0, (only ?? Infinity) + 1).entries()) {
+  const needed = transactions.slice(0, (only ?? Infinity) + 1)
+  for (const [index, one] of needed.entries()) {
     source.deadline?.check()
-    const transaction = executableOf(one, suite, header.number)
+    const call = executableOf(one, suite, header.number)
+    const isOverWorkLimit = index === transactions.length - 1 && isMarked(header, open())
+    const transaction = isOverWorkLimit ? { ...call, isOverWorkLimit } : call
     if (only === undefined || index === only) traces.push(tracing.trace(transaction))
     else tracing.skip(transaction)
   }

@@ -14,6 +14,7 @@ import type {
 import { WorkLimitError } from '../errors.ts'
 import type { ExecutableTransaction, UnrootedReceipt } from '../executable.ts'
 import { executeNext } from '../serial.ts'
+import { TOO_MUCH_WORK } from '../work-receipts.ts'
 import { WorkMeter } from '../work.ts'
 import { type CallTracer, errorOutput, type SeenHeader, type World } from '../world.ts'
 import { type InspectionSource, isSlot, type TrackedWorld, worldsAfter } from './source.ts'
@@ -24,7 +25,6 @@ const STIPEND = 2300n
 const LIST_ROUNDS_MAX = 16
 /** An estimate does not know the settings of the sealers. */
 const BY_SETTING = ['indirectAdministration', 'endsCppNodes'] as const
-const TOO_MUCH_WORK = 'TransactionTooMuchWork: it needs more work than sealers allow, split it'
 
 /** Runs one simulation any number of times. */
 export class Simulator {

@@ -156,7 +156,11 @@ function dutiesOf(
   return [renewal, address, introduction]
 }
 
-function controlServer(folder: string, control: AllianceControl, agent: AllianceAgent): ControlServer {
+function controlServer(
+  folder: string,
+  control: AllianceControl,
+  agent: AllianceAgent,
+): ControlServer {
   return new ControlServer({
     control,
     catchUp: () => agent.catchUp(),
