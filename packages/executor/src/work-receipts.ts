@@ -32,7 +32,7 @@ export function applyMark(
 ): readonly ExecutableTransaction[] {
   const last = calls.at(-1)
   if (last === undefined || !isMarked(header, world)) return calls
-  return calls.with(-1, { ...last, isOverWorkLimit: true })
+  return calls.with(calls.length - 1, { ...last, isOverWorkLimit: true })
 }
 
 /**
