@@ -552,6 +552,9 @@ importers:
       '@bcos-ts/doctor':
         specifier: workspace:^
         version: link:../doctor
+      '@bcos-ts/documents':
+        specifier: workspace:^
+        version: link:../documents
       '@bcos-ts/indexer':
         specifier: workspace:^
         version: link:../indexer
@@ -820,6 +823,25 @@ importers:
         specifier: 'catalog:'
         version: 20.19.25
 
+  packages/documents:
+    dependencies:
+      '@bcos-ts/common':
+        specifier: workspace:^
+        version: link:../common
+      '@bcos-ts/protocol':
+        specifier: workspace:^
+        version: link:../protocol
+    devDependencies:
+      '@bcos-ts/crypto':
+        specifier: workspace:^
+        version: link:../crypto
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.25
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(vite@8.3.8(@types/node@20.19.25)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
+
   packages/e2e:
     devDependencies:
       '@bcos-ts/alliance':
@@ -852,6 +874,9 @@ importers:
       '@bcos-ts/doctor':
         specifier: workspace:^
         version: link:../doctor
+      '@bcos-ts/documents':
+        specifier: workspace:^
+        version: link:../documents
       '@bcos-ts/evm-adapter':
         specifier: workspace:^
         version: link:../evm-adapter
@@ -1177,6 +1202,9 @@ importers:
       '@bcos-ts/crypto':
         specifier: workspace:^
         version: link:../crypto
+      '@bcos-ts/documents':
+        specifier: workspace:^
+        version: link:../documents
       '@bcos-ts/evm-adapter':
         specifier: workspace:^
         version: link:../evm-adapter

@@ -24,6 +24,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   // `test-core` is for the deprecated entry `./compliance`.
   network: ['common', 'crypto', 'protocol', 'secure-link', 'test-core'],
   ledger: ['common', 'protocol'],
+  documents: ['common', 'protocol'],
   rpc: ['common', 'crypto', 'protocol', 'secure-link'],
   telemetry: ['common', 'protocol'],
   'light-client': ['common', 'protocol'],
@@ -43,6 +44,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   ],
   indexer: ['common', 'protocol', 'secure-link', 'storage-crud'],
   node: [
+    'documents',
     'indexer',
     'chain-data',
     'workers',
@@ -118,6 +120,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'storage-crud',
   ],
   cli: [
+    'documents',
     'indexer',
     'alliance',
     'doctor',

@@ -5,13 +5,9 @@ import { join } from 'node:path'
 import { createDataEncryption } from '@bcos-ts/chain-data'
 import { fromUtf8, to0x } from '@bcos-ts/common'
 import { nodeSm4Gcm } from '@bcos-ts/crypto/node'
+import { backUpDocuments, openDocumentKey, restoreDocuments } from '@bcos-ts/documents'
 import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 import { DOCUMENTS_ADDRESS, encodeManifest } from '@bcos-ts/protocol/internal'
-import {
-  backUpDocuments,
-  openDocumentKey,
-  restoreDocuments,
-} from '@bcos-ts/storage-crud/internal/documents'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { until } from '../../common/test/until.ts'
 import { accountOf, Client, Documents, NativeContract } from '../../sdk/src/index.ts'

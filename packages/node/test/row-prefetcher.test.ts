@@ -5,7 +5,7 @@ import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { cachedStorage, createMemoryStorage } from '@bcos-ts/storage-crud'
 import { expect, it } from 'vitest'
 import { ManualClock } from '../../common/test/manual-clock.ts'
-import { RowPrefetcher } from '../../storage-crud/src/row-prefetcher.ts'
+import { RowPrefetcher } from '../../storage-crud/src/prefetch/row-prefetcher.ts'
 import { type BenchChain, benchChain, suite } from '../bench/chain.ts'
 import { call, DAG_TRANSFER } from '../bench/workloads.ts'
 

@@ -3,14 +3,19 @@
  * `@bcos-ts/storage-crud/level` and `@bcos-ts/storage-sql`.
  * @module
  */
-export { type BlockTablesInit, createBlockTables } from './block-tables.ts'
+export { type BlockTablesInit, createBlockTables } from './tables/block-tables.ts'
 export {
   type CacheCounts,
   cachedStorage,
   type CachedStorageInit,
   type CachedTableStorage,
-} from './cached.ts'
-export type { EditableTable, EditableTables, NewTable, WriteOptions } from './editable-tables.ts'
+} from './cache/cached.ts'
+export type {
+  EditableTable,
+  EditableTables,
+  NewTable,
+  WriteOptions,
+} from './tables/editable-tables.ts'
 export { createMemoryStorage } from './drivers/memory.ts'
 export {
   ArchiveError,
@@ -37,7 +42,7 @@ export {
   DatabaseUnavailableError,
   LeaseLostError,
   OtherOwnerError,
-} from './server-errors.ts'
-export { readOnlyStorage } from './read-only-storage.ts'
-export { RowPrefetcher } from './row-prefetcher.ts'
+} from './server/server-errors.ts'
+export { readOnlyStorage } from './drivers/read-only-storage.ts'
+export { RowPrefetcher } from './prefetch/row-prefetcher.ts'
 export { storageErrorGuide } from './error-guide.ts'

@@ -1,9 +1,9 @@
 import { join } from 'node:path'
 import { failedWrite } from '@bcos-ts/chain-data'
+import { backUpDocuments, restoreDocuments } from '@bcos-ts/documents'
 import type { StoredGroup } from '@bcos-ts/node'
 import { documentPlaceOf } from '@bcos-ts/node/internal'
 import type { Terminal } from '@bcos-ts/shell'
-import { backUpDocuments, restoreDocuments } from '@bcos-ts/storage-crud/internal/documents'
 
 /** Copies the documents of a group to or from a folder of backups, and says what is lacking. */
 export async function copyDocuments(

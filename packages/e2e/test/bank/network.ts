@@ -17,6 +17,7 @@ import {
 import { noMetrics, silentLogger, type Startable, systemRandom, toHex, utf8 } from '@bcos-ts/common'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
+import { backUpDocuments, restoreDocuments } from '@bcos-ts/documents'
 import { createMemoryHub, type MemoryHub, memoryTransport } from '@bcos-ts/network/memory'
 import {
   type BcosNode,
@@ -33,7 +34,6 @@ import { ChannelServer } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'
 import { type Account, accountOf, Client, NoConnectionError, type Transport } from '@bcos-ts/sdk'
-import { backUpDocuments, restoreDocuments } from '@bcos-ts/storage-crud/internal/documents'
 import { BUILT_IN_ENGINES } from '../../../node/src/parts/built-in-engines.ts'
 import { readAnswer, requestText } from '../../../sdk/src/transports/json-rpc.ts'
 import type { Report } from './findings.ts'

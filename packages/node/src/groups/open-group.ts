@@ -14,6 +14,8 @@ import {
 } from '@bcos-ts/chain-data'
 import { type Startable, startAll, stopAll } from '@bcos-ts/common'
 import { createSyncedBlocks, type VoteStore } from '@bcos-ts/consensus'
+import { GroupDocuments } from '@bcos-ts/documents'
+import { assertDocumentKey, DocumentFolder } from '@bcos-ts/documents'
 import { intrinsicGas, type LanePool, leastGas } from '@bcos-ts/executor'
 import {
   type BlockCommitter,
@@ -29,7 +31,6 @@ import {
   type SynchronizerComponents,
   type TxPoolComponents,
 } from '@bcos-ts/ledger'
-import { GroupDocuments } from '@bcos-ts/ledger/internal'
 import type {
   BlockExecutor,
   BlockStore,
@@ -38,7 +39,6 @@ import type {
   TableStorage,
   TxPool,
 } from '@bcos-ts/protocol/ports'
-import { assertDocumentKey, DocumentFolder } from '@bcos-ts/storage-crud/internal/documents'
 import { recordBlocks, TransactionTimes } from '@bcos-ts/telemetry'
 import { laneClocks, openCalls } from '@bcos-ts/workers'
 import { stateHashOf } from '../chain-crypto.ts'

@@ -4,7 +4,7 @@
  * @module
  */
 import { compareText } from '@bcos-ts/common'
-import { sortLikeReference } from '../../../storage-crud/src/reference-sort.ts'
+import { sortLikeReference } from '../../../storage-crud/src/tables/reference-sort.ts'
 import { ModelCondition } from './condition.ts'
 
 /** A row as an object: whoever holds it sees what is done to it. */

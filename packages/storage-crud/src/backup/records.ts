@@ -4,10 +4,10 @@
  */
 import { bytesToText, concatBytes } from '@bcos-ts/common'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
-import { ByteCursor } from '../byte-cursor.ts'
+import { ByteCursor } from '../bytes/byte-cursor.ts'
+import { splitPlace } from '../drivers/place.ts'
 import { placeBytes } from '../drivers/places.ts'
 import { decodeRows, type RowEncoder } from '../drivers/row-codec.ts'
-import { splitPlace } from '../place.ts'
 
 export const LENGTH_BYTES = 4
 

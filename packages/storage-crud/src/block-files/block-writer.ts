@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib'
 import { concatBytes } from '@bcos-ts/common'
 import type { ByteStore, ByteWrite } from '@bcos-ts/protocol/ports'
-import { reasonOf } from '../disk-refusal.ts'
+import { reasonOf } from '../drivers/disk-refusal.ts'
 import { StorageWriteError } from '../errors.ts'
 import type { BlockFolder, Extent } from './block-folder.ts'
 import {

@@ -1,5 +1,5 @@
 import type { ByteText } from '@bcos-ts/common'
-import type { Scratch } from '../scratch.ts'
+import type { Scratch } from './scratch.ts'
 
 const INTEGER_BYTES = 8
 /** For fewer bytes a loop is faster than a call into native code. */

@@ -1,7 +1,7 @@
 import type { ByteRange, ByteReader, ByteStore, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
-import { crc32 } from '../crc.ts'
 import { CorruptStorageError } from '../errors.ts'
-import { type Scratch, SpareScratch } from '../scratch.ts'
+import { crc32 } from './crc.ts'
+import { type Scratch, SpareScratch } from './scratch.ts'
 import { asKey, asWrite } from './store-arguments.ts'
 
 /**

@@ -4,7 +4,7 @@ import { type Logger, silentLogger } from '@bcos-ts/common'
 import { describeDenial } from '@bcos-ts/common/internal/files'
 import type { ByteRange, ByteStore, ByteView, ByteWrite } from '@bcos-ts/protocol/ports'
 import { ClassicLevel } from 'classic-level'
-import { reasonOf } from '../disk-refusal.ts'
+import { reasonOf } from '../drivers/disk-refusal.ts'
 import {
   type DamagedDatabaseError,
   StorageNotOpenError,

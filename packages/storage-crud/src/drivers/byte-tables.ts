@@ -13,17 +13,17 @@ import type {
   TableStorage,
   WriteBatch,
 } from '@bcos-ts/protocol/ports'
-import { assertWrites } from '../byte-text.ts'
 import { ByteWriter } from '../bytes/byte-writer.ts'
+import { SpareScratch } from '../bytes/scratch.ts'
 import { BlockGapError, StorageNotOpenError } from '../errors.ts'
-import { SpareScratch } from '../scratch.ts'
-import { WriteQueue } from '../write-queue.ts'
+import { assertWrites } from '../tables/byte-text.ts'
 import { BlockEntries } from './packed-entries.ts'
 import { COMMITTED_KEY, PlaceWriter, readCommitted, writeCommitted } from './places.ts'
 import { scanTable, scanView, selectFrom } from './read-tables.ts'
 import { writeBlockRow } from './row-codec.ts'
 import { RowWriter } from './rows-at.ts'
 import { emptyPlace, packedPlace } from './transaction-places.ts'
+import { WriteQueue } from './write-queue.ts'
 
 /** Keys in one write of a restored backup. */
 const LOADED_KEYS = 1000

@@ -50,7 +50,7 @@ export type { RawRow } from './row-codec.ts'
 export { isInUse } from '../level-files/lock.ts'
 export { type FolderReader, readLevelFolder } from '../level-files/read-folder.ts'
 export { assertKnownFiles } from '../level-files/unknown-files.ts'
-export { type DiskRefusal, diskRefusalOf } from '../disk-refusal.ts'
+export { type DiskRefusal, diskRefusalOf } from './disk-refusal.ts'
 export {
   createLevelReader,
   type LevelReader,

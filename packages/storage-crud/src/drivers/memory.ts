@@ -1,8 +1,8 @@
 import type { ByteText } from '@bcos-ts/common'
 import type { RowsOfKey, StoredRow, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
-import { assertStrings, assertWrites } from '../byte-text.ts'
 import { BlockGapError, StorageNotOpenError } from '../errors.ts'
-import { copyRow, ownBatch } from '../own-batch.ts'
+import { assertStrings, assertWrites } from '../tables/byte-text.ts'
+import { copyRow, ownBatch } from './own-batch.ts'
 
 /** Tables in memory, for tests, examples and simulators. Keeps its data after `stop`. */
 export function createMemoryStorage(): TableStorage {

@@ -4,9 +4,9 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
+import { Scratch } from '../bytes/scratch.ts'
 import { CorruptStorageError } from '../errors.ts'
-import { placeOf } from '../place.ts'
-import { Scratch } from '../scratch.ts'
+import { placeOf } from './place.ts'
 
 const INDEX_BYTES = 4
 

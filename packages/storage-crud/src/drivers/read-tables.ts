@@ -4,9 +4,9 @@
  */
 import { bytesToText, type ByteText, compareBytes } from '@bcos-ts/common'
 import type { ByteRange, ByteReader, RowsOfKey, StoredRow } from '@bcos-ts/protocol/ports'
-import { isStorablePlace } from '../byte-text.ts'
 import { CorruptStorageError } from '../errors.ts'
-import { placeOf, splitPlace } from '../place.ts'
+import { isStorablePlace } from '../tables/byte-text.ts'
+import { placeOf, splitPlace } from './place.ts'
 import { FIRST_TABLE, placeBytes, PlaceWriter, rangeOfTable } from './places.ts'
 import { readRows, rowsOfValue } from './rows-at.ts'
 import {

@@ -2,7 +2,7 @@ import { utf8 } from '@bcos-ts/common'
 import { copyOfArgument, textArgument } from '@bcos-ts/common/internal'
 import { checkedStore } from '../bytes/checked-store.ts'
 import { createLevelByteStore } from '../bytes/level-store.ts'
-import { WriteQueue } from '../write-queue.ts'
+import { WriteQueue } from './write-queue.ts'
 
 /** Durable bytes by name. It has the form of `OrdererStore` of `@bcos-ts/consensus`. */
 export interface RecordStore {

@@ -9,9 +9,9 @@ import { bytesToText, type ByteText } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import type { BlockWrite, CellCursor } from '@bcos-ts/protocol/internal'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
-import { ByteCursor } from '../byte-cursor.ts'
+import { ByteCursor } from '../bytes/byte-cursor.ts'
 import { ByteWriter } from '../bytes/byte-writer.ts'
-import { Scratch } from '../scratch.ts'
+import { Scratch } from '../bytes/scratch.ts'
 
 const VERSION = 1
 const INTEGER_BYTES_MAX = 8

@@ -7,8 +7,8 @@
  * @module
  */
 import type { ByteReader, ByteWrite, KeyWrite, RowsDelta, StoredRow } from '@bcos-ts/protocol/ports'
-import { isAscending, withDelta } from '../delta.ts'
-import type { Scratch } from '../scratch.ts'
+import type { Scratch } from '../bytes/scratch.ts'
+import { isAscending, withDelta } from './delta.ts'
 import { pagePlace } from './places.ts'
 import { decodeIntegers, type DecodeOptions, decodeRows, RowEncoder } from './row-codec.ts'
 import { packRows } from './transaction-places.ts'

@@ -7,8 +7,8 @@ import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
 import { join } from 'node:path'
 import { EMPTY_BYTES, isBcosError, LruMap } from '@bcos-ts/common'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
-import { uint32At } from '../byte-cursor.ts'
-import { crc32 } from '../crc.ts'
+import { uint32At } from '../bytes/byte-cursor.ts'
+import { crc32 } from '../bytes/crc.ts'
 import { UndoRecord } from './undo-record.ts'
 
 export const FILE_BLOCKS = 128

@@ -13,9 +13,9 @@ import { isBcosError, type Logger, LruMap, messageOf, silentLogger } from '@bcos
 import { SystemTableName } from '@bcos-ts/protocol'
 import { type PackedChanges, packedOf } from '@bcos-ts/protocol/internal'
 import type { ChangedRow, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
-import { assertWrites } from '../byte-text.ts'
-import { SpareScratch } from '../scratch.ts'
-import { WriteQueue } from '../write-queue.ts'
+import { SpareScratch } from '../bytes/scratch.ts'
+import { WriteQueue } from '../drivers/write-queue.ts'
+import { assertWrites } from '../tables/byte-text.ts'
 import {
   FILE_BLOCKS,
   fileOf,

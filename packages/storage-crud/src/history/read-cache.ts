@@ -5,8 +5,8 @@
  */
 import { isBcosError, LruMap } from '@bcos-ts/common'
 import type { StorageSnapshot, StoredRow, TableKey } from '@bcos-ts/protocol/ports'
-import { placeOf } from '../place.ts'
-import { capacityOf } from '../row.ts'
+import { placeOf } from '../drivers/place.ts'
+import { capacityOf } from '../tables/row.ts'
 import type { HistoryReader } from './history-reader.ts'
 import { isState } from './undo-record.ts'
 

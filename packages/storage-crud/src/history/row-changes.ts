@@ -7,7 +7,7 @@ import {
   writesOfCells,
 } from '@bcos-ts/protocol/internal'
 import type { ChangedRow, KeyWrite, StoredRow } from '@bcos-ts/protocol/ports'
-import { sortedNames } from '../row.ts'
+import { sortedNames } from '../tables/row.ts'
 
 /** The rows of a key of an application's table at two times. */
 export interface RowsOverTime {

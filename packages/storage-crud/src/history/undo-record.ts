@@ -10,9 +10,9 @@ import { bytesToText, type ByteText } from '@bcos-ts/common'
 import { SYSTEM_TABLES, SystemTableName } from '@bcos-ts/protocol'
 import { CellCursor, type PackedCells, packedOf } from '@bcos-ts/protocol/internal'
 import type { KeyWrite, StoredRow, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
-import { ByteCursor } from '../byte-cursor.ts'
+import { ByteCursor } from '../bytes/byte-cursor.ts'
 import { ByteWriter } from '../bytes/byte-writer.ts'
-import type { Scratch } from '../scratch.ts'
+import type { Scratch } from '../bytes/scratch.ts'
 
 /** The former rows of a key. For a key with many rows, only their difference to the later ones. */
 export type Undo =

@@ -4,8 +4,8 @@
  * @module
  */
 import { concatBytes } from '@bcos-ts/common'
-import { uint32At } from '../byte-cursor.ts'
-import { maskedCrc32c } from '../crc.ts'
+import { uint32At } from '../bytes/byte-cursor.ts'
+import { maskedCrc32c } from '../bytes/crc.ts'
 
 const BLOCK_BYTES = 32_768
 const HEADER_BYTES = 7

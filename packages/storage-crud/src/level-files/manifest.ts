@@ -3,7 +3,7 @@
  * @module
  */
 import { bytesToText, type ByteText } from '@bcos-ts/common'
-import { ByteCursor } from '../byte-cursor.ts'
+import { ByteCursor } from '../bytes/byte-cursor.ts'
 import { KEY_TAIL_BYTES } from './table-file.ts'
 
 /** Only RocksDB has those from 10 on. */

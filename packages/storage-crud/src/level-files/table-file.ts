@@ -5,8 +5,8 @@
  * @module
  */
 import { bytesToText, type ByteText, decodeSnappy, toHex } from '@bcos-ts/common'
-import { ByteCursor, uint32At } from '../byte-cursor.ts'
-import { maskedCrc32c } from '../crc.ts'
+import { ByteCursor, uint32At } from '../bytes/byte-cursor.ts'
+import { maskedCrc32c } from '../bytes/crc.ts'
 import { xxh3 } from './xxh3.ts'
 
 const LEVEL_FOOTER = { bytes: 48, magic: '57fb808b247547db' }

@@ -9,8 +9,8 @@ import { concatBytes } from '@bcos-ts/common'
 import { SYSTEM_TABLES, SystemTableName } from '@bcos-ts/protocol'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { decodeRecords, encodeRecord } from '../backup/records.ts'
+import { placeOf } from '../drivers/place.ts'
 import { RowEncoder } from '../drivers/row-codec.ts'
-import { placeOf } from '../place.ts'
 import { sizeOf } from '../snapshot/sorted-rows.ts'
 
 const KEYS_MAX = 2000

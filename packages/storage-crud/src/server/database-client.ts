@@ -1,9 +1,9 @@
 import { type Clock, errorOf, type Logger, monotonicClock } from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
-import { DatabaseUnavailableError } from '../server-errors.ts'
 import { databaseNameOf } from './address.ts'
 import { storageErrorOf } from './errors.ts'
 import type { DatabaseOwner, DatabaseThread, ThreadData } from './messages.ts'
+import { DatabaseUnavailableError } from './server-errors.ts'
 
 /** The thread answers a read after 4 s at the latest, unless the server does not answer at all. */
 const WAIT_MS = 8000

@@ -1,13 +1,13 @@
 import { errorOf, plainErrorOf } from '@bcos-ts/common'
 import { expect, it } from 'vitest'
 import { CorruptStorageError, StorageOpenError } from '../errors.ts'
+import { storageErrorOf } from './errors.ts'
 import {
   DatabaseInUseError,
   DatabaseUnavailableError,
   LeaseLostError,
   OtherOwnerError,
-} from '../server-errors.ts'
-import { storageErrorOf } from './errors.ts'
+} from './server-errors.ts'
 
 it.each(
   [

@@ -5,7 +5,7 @@ import {
   DatabaseUnavailableError,
   LeaseLostError,
   OtherOwnerError,
-} from '../server-errors.ts'
+} from './server-errors.ts'
 
 /** A replica that lacks commits of this process has replaced the server. It may still catch up. */
 export class DatabaseBehindError extends DatabaseUnavailableError {

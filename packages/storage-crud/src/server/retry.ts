@@ -1,6 +1,6 @@
 import { type Clock, messageOf, monotonicClock } from '@bcos-ts/common'
 import { StorageError } from '../errors.ts'
-import { DatabaseUnavailableError } from '../server-errors.ts'
+import { DatabaseUnavailableError } from './server-errors.ts'
 
 const FIRST_PAUSE_MS = 50
 const PAUSE_MS = 1000

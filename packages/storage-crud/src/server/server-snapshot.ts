@@ -1,6 +1,6 @@
 import type { ByteText } from '@bcos-ts/common'
 import type { RowsOfKey, StorageSnapshot, StoredRow } from '@bcos-ts/protocol/ports'
-import { placeOf } from '../place.ts'
+import { placeOf } from '../drivers/place.ts'
 import type { DatabaseClient } from './database-client.ts'
 import type { RowsPage } from './messages.ts'
 import { unpackRows } from './packets.ts'

@@ -22,12 +22,12 @@ import type {
   TableStorage,
   WriteBatch,
 } from '@bcos-ts/protocol/ports'
-import { assertWrites, isStorablePlace } from '../byte-text.ts'
-import { isAscending } from '../delta.ts'
+import { isAscending } from '../drivers/delta.ts'
 import { HeadFile } from '../drivers/head-file.ts'
+import { placeOf } from '../drivers/place.ts'
+import { WriteQueue } from '../drivers/write-queue.ts'
 import { BlockGapError, StorageNotOpenError } from '../errors.ts'
-import { placeOf } from '../place.ts'
-import { WriteQueue } from '../write-queue.ts'
+import { assertWrites, isStorablePlace } from '../tables/byte-text.ts'
 import { addressIn, type DatabaseAddress } from './address.ts'
 import { batchesOf, definitionsFirst } from './batches.ts'
 import { DatabaseClient } from './database-client.ts'

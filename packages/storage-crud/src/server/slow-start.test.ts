@@ -1,6 +1,6 @@
 import { silentLogger } from '@bcos-ts/common'
 import { expect, it } from 'vitest'
-import { DatabaseUnavailableError } from '../server-errors.ts'
+import { DatabaseUnavailableError } from './server-errors.ts'
 import { retrySlowStart } from './slow-start.ts'
 
 /** Each attempt takes 8 s, and fails with the next reason. */

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { toHex } from '@bcos-ts/common'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { describe, expect, it } from 'vitest'
-import { placeOf } from '../place.ts'
+import { placeOf } from '../drivers/place.ts'
 import { rowsOfPiece, snapshotPieces, sortedRows } from './index.ts'
 
 function rowsOf(table: string, key: string, fields: Readonly<Record<string, string>>): RowsOfKey {

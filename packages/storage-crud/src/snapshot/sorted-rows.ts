@@ -5,7 +5,7 @@ import { pipeline } from 'node:stream/promises'
 import { assert } from '@bcos-ts/common'
 import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { type BackupCipher, decodeBackup, encodeBackup } from '../backup/backup-file.ts'
-import { placeOf } from '../place.ts'
+import { placeOf } from '../drivers/place.ts'
 
 /** Room for sorting more rows than fit in memory. */
 export interface SortInit {

@@ -13,8 +13,8 @@ import {
   type CellCursor,
 } from '@bcos-ts/protocol/internal'
 import type { StorageSnapshot, StoredRow } from '@bcos-ts/protocol/ports'
+import type { Cell } from '../tables/cell.ts'
 import { CellRecord, loadCell, OUTDATED, rowsAt } from './cell-record.ts'
-import type { Cell } from './cell.ts'
 import { mapBytes, mapMemory, SharedMap } from './shared-map.ts'
 
 /** Lanes cannot start a generation, so they get one that is at most this full. */

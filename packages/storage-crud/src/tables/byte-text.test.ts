@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { bytesToText, fromUtf8, textToBytes, utf8 } from '@bcos-ts/common'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { createLevelStorage } from '../drivers/level.ts'
+import { createMemoryStorage } from '../drivers/memory.ts'
 import { createBlockTables } from './block-tables.ts'
-import { createLevelStorage } from './drivers/level.ts'
-import { createMemoryStorage } from './drivers/memory.ts'
 
 const WIDE = '五元'
 /** What is left of it in one byte for each character. */

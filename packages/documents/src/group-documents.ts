@@ -19,7 +19,7 @@ import {
 import { ChainView } from './chain-view.ts'
 import { Exchange } from './exchange.ts'
 import type { DocumentsInit } from './init.ts'
-import { Keeper } from './keeper.ts'
+import { Keeper } from './reconciler.ts'
 import { Uploads } from './uploads.ts'
 
 const TURN_MS = 500

@@ -24,8 +24,8 @@ import type {
   TableStorage,
   WriteBatch,
 } from '@bcos-ts/protocol/ports'
+import { DatabaseUnavailableError } from '../server/server-errors.ts'
 import { CallLoader, type CallSource } from './call-loader.ts'
-import { DatabaseUnavailableError } from './server-errors.ts'
 
 /** Each pass finds the rows that depend on those of the previous one. */
 const PASSES_MAX = 8

@@ -3,9 +3,9 @@ import { standardSuite as suite } from '@bcos-ts/crypto'
 import { type Address, decodeTransaction, encodeSigned, type Transaction } from '@bcos-ts/protocol'
 import type { TableKey } from '@bcos-ts/protocol/ports'
 import { expect, it } from 'vitest'
-import { createBlockTables } from './block-tables.ts'
-import { cachedStorage } from './cached.ts'
-import { createMemoryStorage } from './drivers/memory.ts'
+import { cachedStorage } from '../cache/cached.ts'
+import { createMemoryStorage } from '../drivers/memory.ts'
+import { createBlockTables } from '../tables/block-tables.ts'
 import { RowPrefetcher } from './row-prefetcher.ts'
 
 const NUMBERS = { nonce: 1n, gasPrice: 1n, gas: 1n, blockLimit: 1n, value: 0n, chainId: 1n }

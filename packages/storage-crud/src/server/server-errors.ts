@@ -1,4 +1,4 @@
-import { StorageError } from './errors.ts'
+import { StorageError } from '../errors.ts'
 
 /** The database does not answer or refuses writes. The operation can be repeated later. */
 export class DatabaseUnavailableError extends StorageError<

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { createMemoryStorage } from '../drivers/memory.ts'
 import { createBlockTables } from './block-tables.ts'
-import { createMemoryStorage } from './drivers/memory.ts'
 import type { EditableTables } from './editable-tables.ts'
 
 type Action = (tables: EditableTables) => unknown

@@ -8,7 +8,7 @@
 import type { ByteText } from '@bcos-ts/common'
 import { type CellCursor, textAt } from '@bcos-ts/protocol/internal'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
-import type { Cell } from './cell.ts'
+import type { Cell } from '../tables/cell.ts'
 import { Draft, type SharedMap, WORDS_MAX } from './shared-map.ts'
 
 /** In place of the number of fields. */

@@ -4,8 +4,8 @@
  */
 import { type PackedCells, Packer, Unpacker } from '@bcos-ts/protocol/internal'
 import type { RowChange, TableChange, TrackedTables } from '@bcos-ts/protocol/ports'
+import { randomSeed } from '../cache/cell-cache.ts'
 import type { BlockTable } from './block-table.ts'
-import { randomSeed } from './cell-cache.ts'
 import { type Cell, Use } from './cell.ts'
 import type { ChangeLog } from './change-log.ts'
 import { conflictsOf, Footprint } from './footprint.ts'

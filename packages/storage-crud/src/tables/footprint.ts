@@ -3,7 +3,7 @@
  * like a conflict, which costs only time.
  * @module
  */
-import { mix } from './cell-record.ts'
+import { mix } from '../cache/cell-record.ts'
 import { Use } from './cell.ts'
 
 /** For each cell: two halves of its hash, the bits of its use, and its user. */

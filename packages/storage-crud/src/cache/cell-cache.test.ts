@@ -2,9 +2,9 @@ import { deepStrictEqual } from 'node:assert'
 import { cellsOf } from '@bcos-ts/protocol/internal'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { createMemoryStorage } from '../drivers/memory.ts'
 import { cachedStorage } from './cached.ts'
 import { withLentCells } from './cell-cache.ts'
-import { createMemoryStorage } from './drivers/memory.ts'
 
 const rowsOf = (blockNumber: number) => [
   {

@@ -5,7 +5,7 @@
 import type { ByteText } from '@bcos-ts/common'
 import { InvalidArgumentError, typeNameOf } from '@bcos-ts/common/internal'
 import type { KeyWrite, StoredRow } from '@bcos-ts/protocol/ports'
-import { NotByteTextError } from './errors.ts'
+import { NotByteTextError } from '../errors.ts'
 
 /** The engine keeps byte text with one byte for each character, and then answers without reading it. */
 const WIDE = /[\u0100-\uFFFF]/

@@ -9,12 +9,12 @@ import {
   type StoredRow,
   type Writer,
 } from '@bcos-ts/protocol/ports'
+import { UndeclaredFieldError } from '../errors.ts'
 import { assertField, assertPlace } from './byte-text.ts'
 import { type Cell, type TableShape, Use } from './cell.ts'
 import type { ChangeLog } from './change-log.ts'
 import { KeyMatcher, type Matcher, type TableCondition } from './condition.ts'
 import type { EditableTable, WriteOptions } from './editable-tables.ts'
-import { UndeclaredFieldError } from './errors.ts'
 import { capacityOf, IMPLICIT_FIELDS, isOrdinaryField, Row } from './row.ts'
 import { asCondition, asRow, assertWriteOptions } from './table-arguments.ts'
 import { TableCells } from './table-cells.ts'

@@ -25,14 +25,14 @@ import {
   type WriteBatch,
   type Writer,
 } from '@bcos-ts/protocol/ports'
+import { withLentCells } from '../cache/cell-cache.ts'
+import { BlockGapError, StorageReadError } from '../errors.ts'
 import { BlockTable, type BlockTableInit } from './block-table.ts'
 import { type PutRows, type ReservedIds, batchOf } from './block-writes.ts'
 import { assertPlace } from './byte-text.ts'
-import { withLentCells } from './cell-cache.ts'
 import { ChangeLog } from './change-log.ts'
 import { TableCondition } from './condition.ts'
 import type { EditableTable, EditableTables, NewTable } from './editable-tables.ts'
-import { BlockGapError, StorageReadError } from './errors.ts'
 import { Row } from './row.ts'
 import { type Hash, hashedRowsOf, hashTables, rootOf } from './state-hash.ts'
 import { assertNoWriterIn } from './table-arguments.ts'

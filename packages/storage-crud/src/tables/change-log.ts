@@ -1,7 +1,7 @@
 import type { ByteText } from '@bcos-ts/common'
 import type { TableMeter } from '@bcos-ts/protocol/ports'
+import { FinishedTablesError, StaleSavepointError } from '../errors.ts'
 import { type Cell, Use } from './cell.ts'
-import { FinishedTablesError, StaleSavepointError } from './errors.ts'
 import type { Row } from './row.ts'
 import type { Touches } from './touches.ts'
 

@@ -1,6 +1,6 @@
 import { packedOf } from '@bcos-ts/protocol/internal'
 import type { KeyWrite, StoredRow, WriteBatch } from '@bcos-ts/protocol/ports'
-import { assertWrites } from './byte-text.ts'
+import { assertWrites } from '../tables/byte-text.ts'
 
 /** A batch whose rows a storage can keep in memory, even if its caller uses their lists and maps again. */
 export function ownBatch(batch: WriteBatch): WriteBatch {

@@ -18,13 +18,13 @@ import type {
   TableStorage,
   WriteBatch,
 } from '@bcos-ts/protocol/ports'
-import { assertStrings } from './byte-text.ts'
+import { withDelta } from '../drivers/delta.ts'
+import { copyRow, ownBatch } from '../drivers/own-batch.ts'
+import { WriteQueue } from '../drivers/write-queue.ts'
+import { assertStrings } from '../tables/byte-text.ts'
+import { Cell } from '../tables/cell.ts'
+import { capacityOf } from '../tables/row.ts'
 import { CellCache } from './cell-cache.ts'
-import { Cell } from './cell.ts'
-import { withDelta } from './delta.ts'
-import { copyRow, ownBatch } from './own-batch.ts'
-import { capacityOf } from './row.ts'
-import { WriteQueue } from './write-queue.ts'
 
 /** Memory overhead of an entry: maps, objects, the key. */
 const ENTRY_OVERHEAD_BYTES = 200

@@ -1,6 +1,6 @@
 import { keccak256 as hash } from '@bcos-ts/crypto'
 import { expect, it } from 'vitest'
-import { createBlockTables, createMemoryStorage } from './index.ts'
+import { createBlockTables, createMemoryStorage } from '../index.ts'
 
 it('writes block after block without a parent number or a writer', async () => {
   const storage = createMemoryStorage()

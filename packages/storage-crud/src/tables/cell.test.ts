@@ -3,9 +3,9 @@ import { createHash } from 'node:crypto'
 import type { RowsOfKey, TableStorage } from '@bcos-ts/protocol/ports'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { cachedStorage } from '../cache/cached.ts'
+import { createMemoryStorage } from '../drivers/memory.ts'
 import { createBlockTables } from './block-tables.ts'
-import { cachedStorage } from './cached.ts'
-import { createMemoryStorage } from './drivers/memory.ts'
 import type { EditableTables } from './editable-tables.ts'
 
 const hash = (bytes: Uint8Array) => createHash('sha256').update(bytes).digest()
