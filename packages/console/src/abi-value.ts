@@ -34,70 +34,70 @@ export function parseAbiValues(
   }
   return inputs.map((input, index) => {
     const word = words[index] ?? { text: '', isQuoted: false, start: 0 }
-    const place: Place = { name: input.name || `argument ${index + 1}`, type: input.type }
+    const parameter: Parameter = { name: input.name || `argument ${index + 1}`, type: input.type }
     const type = parseAbiType(input)
-    return valueOf(type, literalOf(type, word, place), place)
+    return valueOf(type, literalOf(type, word, parameter), parameter)
   })
 }
 
-interface Place {
+interface Parameter {
   readonly name: string
   readonly type: string
 }
 
-function literalOf(type: AbiType, word: Word, place: Place): Literal {
+function literalOf(type: AbiType, word: Word, parameter: Parameter): Literal {
   if (type.kind !== 'array' && type.kind !== 'tuple') return word
-  return parseLiteral(word.text, place.name, place.type)
+  return parseLiteral(word.text, parameter.name, parameter.type)
 }
 
-function valueOf(type: AbiType, literal: Literal, place: Place): AbiValue {
-  if ('items' in literal) return listOf(type, literal.items, place)
-  if ('fields' in literal) return structOf(type, literal.fields, place)
+function valueOf(type: AbiType, literal: Literal, parameter: Parameter): AbiValue {
+  if ('items' in literal) return listOf(type, literal.items, parameter)
+  if ('fields' in literal) return structOf(type, literal.fields, parameter)
   const { text } = literal
   switch (type.kind) {
     case 'uint':
     case 'int':
-      return integerOf(type, text, place)
+      return integerOf(type, text, parameter)
     case 'bool':
       if (/^(?:true|false)$/i.test(text)) return text.toLowerCase() === 'true'
-      throw wrong(place, text, 'true or false')
+      throw wrong(parameter, text, 'true or false')
     case 'address':
-      return addressOf(text, place)
+      return addressOf(text, parameter)
     case 'string':
       return text
     case 'bytes':
-      return bytesOf(literal, place)
+      return bytesOf(literal, parameter)
     case 'fixedBytes':
-      return fixedBytesOf(type.length, literal, place)
+      return fixedBytesOf(type.length, literal, parameter)
     case 'array':
     case 'tuple':
-      throw wrong(place, text, `a list such as ${exampleOf(type)}`)
+      throw wrong(parameter, text, `a list such as ${exampleOf(type)}`)
   }
 }
 
 function integerOf(
   { kind, bits }: AbiType & { kind: 'uint' | 'int' },
   text: string,
-  place: Place,
+  parameter: Parameter,
 ): bigint {
   const isSigned = kind === 'int'
   const low = isSigned ? -(2n ** BigInt(bits - 1)) : 0n
   const high = 2n ** BigInt(isSigned ? bits - 1 : bits) - 1n
   const range =
     bits > 64 ? `a whole number of ${bits} bits` : `a whole number from ${low} to ${high}`
-  if (!/^-?(?:\d{1,78}|0x[0-9a-f]{1,64})$/i.test(text)) throw wrong(place, text, range)
+  if (!/^-?(?:\d{1,78}|0x[0-9a-f]{1,64})$/i.test(text)) throw wrong(parameter, text, range)
   const isNegative = text.startsWith('-')
   const size = BigInt(isNegative ? text.slice(1) : text)
   const value = isNegative ? -size : size
-  if (value < low || value > high) throw wrong(place, text, range)
+  if (value < low || value > high) throw wrong(parameter, text, range)
   return value
 }
 
-function addressOf(text: string, place: Place): string {
+function addressOf(text: string, parameter: Parameter): string {
   const address = contractAddressOf(text)
   if (address !== undefined) return address
   throw wrong(
-    place,
+    parameter,
     text,
     'an address of 0x and 40 hexadecimal digits, or a short one such as 0x1001',
   )
@@ -105,43 +105,47 @@ function addressOf(text: string, place: Place): string {
 
 function bytesOf(
   { text, isQuoted }: { text: string; isQuoted: boolean },
-  place: Place,
+  parameter: Parameter,
 ): Uint8Array {
   const bytes = bytesOfText(text, isQuoted)
   if (bytes !== undefined) return bytes
   const expected = text.toLowerCase().startsWith('base64://')
     ? 'base64:// and base64 text'
     : '0x or hex:// and an even number of hexadecimal digits, or text'
-  throw wrong(place, text, expected)
+  throw wrong(parameter, text, expected)
 }
 
 function fixedBytesOf(
   length: number,
   literal: { text: string; isQuoted: boolean },
-  place: Place,
+  parameter: Parameter,
 ): Uint8Array {
-  const bytes = bytesOf(literal, place)
+  const bytes = bytesOf(literal, parameter)
   if (bytes.length > length) {
-    throw wrong(place, literal.text, `at most ${length} bytes, as 0x or as text`)
+    throw wrong(parameter, literal.text, `at most ${length} bytes, as 0x or as text`)
   }
   const padded = new Uint8Array(length)
   padded.set(bytes)
   return padded
 }
 
-function listOf(type: AbiType, items: readonly Literal[], place: Place): readonly AbiValue[] {
+function listOf(
+  type: AbiType,
+  items: readonly Literal[],
+  parameter: Parameter,
+): readonly AbiValue[] {
   if (type.kind !== 'array' && type.kind !== 'tuple') {
-    throw new AbiArgumentError(place.name, place.type, 'one value is expected, not a list')
+    throw new AbiArgumentError(parameter.name, parameter.type, 'one value is expected, not a list')
   }
   const length = type.kind === 'array' ? type.length : type.items.length
   if (length !== undefined && items.length !== length) {
     const reason = `${length} values are expected, ${items.length} were given: it looks like ${exampleOf(type)}`
-    throw new AbiArgumentError(place.name, place.type, reason)
+    throw new AbiArgumentError(parameter.name, parameter.type, reason)
   }
   return items.map((item, index) => {
     const inner = type.kind === 'array' ? type.item : type.items[index]
-    if (inner === undefined) throw wrong(place, String(index), exampleOf(type))
-    return valueOf(inner, item, { name: `${place.name}[${index}]`, type: place.type })
+    if (inner === undefined) throw wrong(parameter, String(index), exampleOf(type))
+    return valueOf(inner, item, { name: `${parameter.name}[${index}]`, type: parameter.type })
   })
 }
 
@@ -149,11 +153,11 @@ function listOf(type: AbiType, items: readonly Literal[], place: Place): readonl
 function structOf(
   type: AbiType,
   fields: ReadonlyMap<string, Literal>,
-  place: Place,
+  parameter: Parameter,
 ): readonly AbiValue[] {
   if (type.kind !== 'tuple') {
     const reason = 'one value is expected, not an object; text that looks like one stands in quotes'
-    throw new AbiArgumentError(place.name, place.type, reason)
+    throw new AbiArgumentError(parameter.name, parameter.type, reason)
   }
   const { names, items } = type
   const unknown = [...fields.keys()].find((name) => !names.includes(name))
@@ -161,15 +165,15 @@ function structOf(
   if (unknown !== undefined || missing !== undefined) {
     const reason = unknown === undefined ? `${missing} is missing` : `there is no field ${unknown}`
     throw new AbiArgumentError(
-      place.name,
-      place.type,
+      parameter.name,
+      parameter.type,
       `${reason}; the struct has ${names.join(', ')}`,
     )
   }
   return names.map((name, index) => {
     const [item, field] = [items[index], fields.get(name)]
-    if (item === undefined || field === undefined) throw wrong(place, name, exampleOf(type))
-    return valueOf(item, field, { name: `${place.name}.${name}`, type: place.type })
+    if (item === undefined || field === undefined) throw wrong(parameter, name, exampleOf(type))
+    return valueOf(item, field, { name: `${parameter.name}.${name}`, type: parameter.type })
   })
 }
 
@@ -192,7 +196,7 @@ function exampleOf(type: AbiType): string {
   }
 }
 
-function wrong({ name, type }: Place, text: string, expected: string): AbiArgumentError {
+function wrong({ name, type }: Parameter, text: string, expected: string): AbiArgumentError {
   const shown = text.length > 60 ? `${text.slice(0, 60)}…` : text
   return new AbiArgumentError(name, type, `${JSON.stringify(shown)} is not ${expected}`)
 }

@@ -1,4 +1,12 @@
-import { toHex } from '@bcos-ts/common'
+/**
+ * Fetches the content of one document from other nodes.
+ *
+ * Invariants:
+ * - The manifest is checked against the hash on the chain, and each piece against the manifest, before it is written.
+ * - A draft has the pieces up to `next` without a gap, so the next attempt continues there, also with another peer.
+ * @module
+ */
+import { assert, toHex } from '@bcos-ts/common'
 import type { Address, GroupMember, NodeId } from '@bcos-ts/protocol'
 import {
   decodeManifest,
@@ -13,12 +21,11 @@ import {
 import type { Exchange } from './exchange.ts'
 import type { DocumentsInit } from './init.ts'
 
-/** Pieces on their way. Votes wait behind them on the same connection. */
-const WINDOW = 2
+/** The number of pieces that are requested at once. It is small, because consensus messages share the connection. */
+const PIECES_IN_FLIGHT = 2
 
-/** Fetches one document. Each attempt, and each peer, continues where the last one ended. */
 export class Download {
-  /** The first party that has supplied other bytes. */
+  /** The first party that has supplied bytes which do not match the hash on the chain. */
   wrongFrom: Address | undefined
   readonly #init: DocumentsInit
   readonly #exchange: Exchange
@@ -31,10 +38,11 @@ export class Download {
     this.#record = record
   }
 
-  /** Resolves with whether the document is stored. Rejects when the own disk fails. */
+  /** Resolves with whether the document is stored. Rejects when the disk of this node fails. */
   async attempt(members: readonly GroupMember[]): Promise<boolean> {
     const { logger, self } = this.#init
     const parties = partiesOf(this.#record)
+    // The sender is asked first, then the other parties, then observers, and last the peers that did not answer before.
     const rankOf = ({ member, nodeId }: GroupMember): number =>
       this.#exchange.silent.has(nodeId)
         ? 3
@@ -86,7 +94,7 @@ export class Download {
     }
     const begun = this.#begun
     for (const last = lastPieceOf(begun.manifest.size); begun.next <= last;) {
-      const length = Math.min(WINDOW, last + 1 - begun.next)
+      const length = Math.min(PIECES_IN_FLIGHT, last + 1 - begun.next)
       const asked = Array.from({ length }, (_, at) => this.#exchange.ask(peer, id, begun.next + at))
       for (const piece of await Promise.all(asked)) {
         if (piece === undefined || store.erased.has(id)) return 'none'
@@ -94,6 +102,7 @@ export class Download {
         await begun.draft.write(begun.next++, piece)
       }
     }
+    assert(begun.next === lastPieceOf(begun.manifest.size) + 1, 'the draft has all pieces')
     await begun.draft.finish('held')
     this.#begun = undefined
     return 'stored'

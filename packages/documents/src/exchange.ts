@@ -1,5 +1,8 @@
 /**
- * Requests and answers between nodes (protocol/documents §4): `kind (1) | id (32) | index (4) | piece`.
+ * Carries pieces of documents between nodes (protocol/documents §4). A packet is `kind (1) | id (32) | index (4) | piece`.
+ * This module checks neither rights nor content: its `serve` function decides who gets a piece, and the download checks it.
+ *
+ * Invariant: every request ends, by an answer, a timeout, a change of the connection, or the stop of the node.
  * @module
  */
 import {
@@ -16,9 +19,10 @@ import type { DocumentsInit } from './init.ts'
 
 const Kind = { request: 0, piece: 1, none: 2, busy: 3 } as const
 const HEAD_BYTES = 37
-const ANSWER_MS = 20_000
-const BUSY_MS = 250
-/** Requests of one peer that are read from the disk at a time. */
+const ANSWER_TIMEOUT_MS = 20_000
+/** A request that a peer has answered with `busy` is repeated after this time. */
+const BUSY_RETRY_MS = 250
+/** The node serves at most this many requests of one peer at a time, and answers further ones with `busy`. */
 const SERVED_MAX = 8
 
 type Serve = (id: HashText, index: number, to: NodeId) => Promise<Uint8Array | undefined>
@@ -71,7 +75,7 @@ export class Exchange {
         this.silent.delete(peer)
         resolve(piece)
       }
-      const cancel = timers.after(ANSWER_MS, () => {
+      const cancel = timers.after(ANSWER_TIMEOUT_MS, () => {
         end()
         this.silent.add(peer)
       })
@@ -102,7 +106,7 @@ export class Exchange {
         kind === Kind.piece ? new Uint8Array(payload.subarray(HEAD_BYTES)) : undefined,
       )
     request.cancelRepeat?.()
-    request.cancelRepeat = this.#init.timers.after(BUSY_MS, () =>
+    request.cancelRepeat = this.#init.timers.after(BUSY_RETRY_MS, () =>
       this.#send(from, Kind.request, subject),
     )
   }

@@ -1,8 +1,15 @@
 /**
- * The documents of one group on one node (protocol/documents). Without the extension it only waits for a vote.
+ * The documents of one group on one node (protocol/documents). It answers clients and peers, and runs the background work
+ * in *passes*: one after each block, and one every half second. In a group without the extension `documents`, it only
+ * watches for the vote that switches the extension on.
+ *
+ * Invariants:
+ * - One pass runs at a time.
+ * - A peer gets a piece only if the latest block names it as the node of a party.
+ * - A failure of the folder is reported and tried again. It never stops the chain.
  * @module
  */
-import { messageOf, type Startable } from '@bcos-ts/common'
+import { assert, messageOf, type Startable } from '@bcos-ts/common'
 import {
   type Address,
   EXTENSION_KEYS,
@@ -19,13 +26,13 @@ import {
 import { ChainView } from './chain-view.ts'
 import { Exchange } from './exchange.ts'
 import type { DocumentsInit } from './init.ts'
-import { Keeper } from './reconciler.ts'
+import { DocumentReconciler } from './reconciler.ts'
 import { Uploads } from './uploads.ts'
 
-const TURN_MS = 500
-/** A check answers after this time, with what it has read. */
+const PASS_PERIOD_MS = 500
+/** A check of the stored files answers after this time. The next check continues with the remaining files. */
 const CHECK_MS = 1500
-/** The node checks by itself this often. */
+/** The node checks its stored files this often without being asked. */
 const CHECK_PERIOD_MS = 600_000
 
 const REFUSALS: Readonly<Record<Exclude<DocumentCopy, 'here'>, string>> = {
@@ -41,8 +48,9 @@ export class GroupDocuments implements DocumentService, Startable {
   readonly #init: DocumentsInit
   readonly #view: ChainView
   readonly #exchange: Exchange
-  readonly #keeper: Keeper
+  readonly #reconciler: DocumentReconciler
   readonly #uploads: Uploads
+  /** The documents of this member about which a recipient has complained. */
   readonly #undelivered = new Set<HashText>()
   #state: 'off' | 'opening' | 'open' | 'stopped' = 'off'
   #fault: string | undefined
@@ -50,8 +58,9 @@ export class GroupDocuments implements DocumentService, Startable {
   #unchecked: HashText[] = []
   #checkedMs: number
   #checking: { count: number; isOver: boolean; done?: Promise<void> } | undefined
-  #turn: Promise<void> | undefined
-  #isWanted = false
+  #pass: Promise<void> | undefined
+  /** Whether another pass should follow the running one at once. */
+  #isPassWanted = false
   #cancel: (() => void) | undefined
   #unwatch: (() => void) | undefined
 
@@ -59,7 +68,7 @@ export class GroupDocuments implements DocumentService, Startable {
     this.#init = init
     this.#view = new ChainView(init)
     this.#exchange = new Exchange(init, (id, index, to) => this.#serve(id, index, to))
-    this.#keeper = new Keeper(init, this.#view, this.#exchange, () => this.#wake())
+    this.#reconciler = new DocumentReconciler(init, this.#view, this.#exchange, () => this.#wake())
     this.#uploads = new Uploads(init, this.#view)
     this.#checkedMs = init.clock.nowMs()
   }
@@ -72,7 +81,7 @@ export class GroupDocuments implements DocumentService, Startable {
       )
         this.#wake()
     })
-    await (this.#turn = this.#takeTurn())
+    await (this.#pass = this.#runPass())
   }
 
   async stop(): Promise<void> {
@@ -80,7 +89,7 @@ export class GroupDocuments implements DocumentService, Startable {
     this.#unwatch?.()
     this.#cancel?.()
     this.#exchange.stop()
-    await Promise.all([this.#turn, this.#checking?.done, this.#keeper.whenIdle()])
+    await Promise.all([this.#pass, this.#checking?.done, this.#reconciler.whenIdle()])
   }
 
   member(): Address | undefined {
@@ -97,7 +106,7 @@ export class GroupDocuments implements DocumentService, Startable {
     if (!store.held.has(id) && !store.uploads.has(id))
       return this.#view.isParty(record) ? 'missing' : 'none'
     if (store.isRestored) return 'restored'
-    return this.#keeper.damaged.has(id) ? 'damaged' : 'here'
+    return this.#reconciler.damaged.has(id) ? 'damaged' : 'here'
   }
 
   async begin(account: Address, manifest: Uint8Array, client = ''): Promise<HashText> {
@@ -116,7 +125,7 @@ export class GroupDocuments implements DocumentService, Startable {
     const piece = await this.#init.store.read(id, index)
     if (piece?.length === 0) throw new DocumentError(`the document has no piece ${index}`)
     if (piece !== undefined) return piece
-    this.#keeper.noteDamage(id)
+    this.#reconciler.noteDamage(id)
     throw new DocumentError(REFUSALS[this.#init.store.erased.has(id) ? 'erased' : 'damaged'])
   }
 
@@ -124,9 +133,9 @@ export class GroupDocuments implements DocumentService, Startable {
     if (this.#state === 'off') this.#requireOpen()
     const { held } = this.#init.store
     const checked = await this.#checkSome()
-    const { missing, fault } = this.#keeper.problems()
+    const { missing, fault } = this.#reconciler.problems()
     const present = (ids: Iterable<HashText>) => [...ids].filter((id) => held.has(id))
-    const [damaged, undelivered] = [present(this.#keeper.damaged), present(this.#undelivered)]
+    const [damaged, undelivered] = [present(this.#reconciler.damaged), present(this.#undelivered)]
     return { held: held.size, checked, missing, damaged, undelivered, fault: this.#fault ?? fault }
   }
 
@@ -139,26 +148,26 @@ export class GroupDocuments implements DocumentService, Startable {
     )
   }
 
-  /** A node that is far behind would trust keys that have been replaced. */
+  /** Answers a peer. A node that is far behind serves nothing, because it may trust a node key that has been replaced. */
   async #serve(id: HashText, index: number, to: NodeId): Promise<Uint8Array | undefined> {
     const { store, sync } = this.#init
     if (!(store.held.has(id) || store.uploads.has(id)) || sync.isFarBehind()) return undefined
-    // A former member does not learn who else has left.
+    // The node of a former member gets no more blocks, so it cannot know who is still a member.
     if (this.member() === undefined) return undefined
     const record = this.#view.record(id)
     return record && this.#view.isParty(record, to) ? this.piece(id, index) : undefined
   }
 
   #wake(delayMs = 0): void {
-    this.#isWanted = true
-    if (this.#turn !== undefined || this.#state === 'stopped') return
+    this.#isPassWanted = true
+    if (this.#pass !== undefined || this.#state === 'stopped') return
     this.#cancel?.()
-    this.#cancel = this.#init.timers.after(delayMs, () => void (this.#turn = this.#takeTurn()))
+    this.#cancel = this.#init.timers.after(delayMs, () => void (this.#pass = this.#runPass()))
   }
 
-  /** A failure of the folder never stops the chain. */
-  async #takeTurn(): Promise<void> {
-    this.#isWanted = false
+  async #runPass(): Promise<void> {
+    assert(this.#pass === undefined, 'one pass over the documents runs at a time')
+    this.#isPassWanted = false
     try {
       await this.#open()
       if (this.#state === 'open') await this.#work()
@@ -169,9 +178,9 @@ export class GroupDocuments implements DocumentService, Startable {
         this.#init.logger.error('Documents are not kept up to date', { reason })
       this.#fault = reason
     }
-    this.#turn = undefined
-    if (this.#isWanted) this.#wake()
-    else if (this.#state !== 'off' || this.#fault !== undefined) this.#wake(TURN_MS)
+    this.#pass = undefined
+    if (this.#isPassWanted) this.#wake()
+    else if (this.#state !== 'off' || this.#fault !== undefined) this.#wake(PASS_PERIOD_MS)
   }
 
   async #open(): Promise<void> {
@@ -186,17 +195,17 @@ export class GroupDocuments implements DocumentService, Startable {
   async #work(): Promise<void> {
     const { store, chain, sync, clock } = this.#init
     const height = chain.height()
-    if (height === this.#followedHeight || (await this.#keeper.follow()))
+    if (height === this.#followedHeight || (await this.#reconciler.follow()))
       this.#followedHeight = height
-    else this.#isWanted = true
+    else this.#isPassWanted = true
     if (store.isRestored && this.#view.hasCaughtUp()) await store.endRestore()
     await this.#uploads.sweep()
     if (this.#state !== 'open' || sync.isFarBehind()) return
-    this.#keeper.startTasks()
+    this.#reconciler.startTasks()
     if (Math.abs(clock.nowMs() - this.#checkedMs) >= CHECK_PERIOD_MS) void this.#checkSome()
   }
 
-  /** Resolves with the number of files that have been read. A long one is finished afterwards. */
+  /** Resolves with the number of files that have been read in time. The file that is being read then is finished in the background. */
   async #checkSome(): Promise<number> {
     const { timers, clock, logger } = this.#init
     this.#checkedMs = clock.nowMs()
@@ -228,8 +237,8 @@ export class GroupDocuments implements DocumentService, Startable {
       )
       if (isLacking === true && record?.sender === this.member()) this.#undelivered.add(id)
       else this.#undelivered.delete(id)
-      if (await store.isIntact(id)) this.#keeper.damaged.delete(id)
-      else this.#keeper.noteDamage(id)
+      if (await store.isIntact(id)) this.#reconciler.damaged.delete(id)
+      else this.#reconciler.noteDamage(id)
       run.count += 1
     }
   }

@@ -14,7 +14,7 @@ export interface DocumentsInit {
   readonly pool: Pick<TxPool, 'submit'>
   readonly sync: Pick<Synchronizer, 'status' | 'isFarBehind'>
   readonly network: P2pNetwork
-  /** Takes permits for outgoing bytes. */
+  /** Whether the limit of bandwidth allows sending this many bytes now. If it does, they are counted. */
   readonly mayServe: (bytes: number) => boolean
   readonly clock: Clock
   readonly timers: Timers

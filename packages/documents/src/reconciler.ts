@@ -1,45 +1,56 @@
 /**
- * Makes the folder of a node agree with the chain: fetches, acknowledges and erases. It keeps no state on disk, so an
- * empty folder, a restored one and a new node key all take the same path.
+ * Makes the folder of a node agree with the chain. It fetches the documents to which the member of the node is a party,
+ * acknowledges them on the chain, and deletes the ones that the chain has erased.
+ *
+ * Invariants:
+ * - The reconciler keeps no state on disk. An empty folder, a restored folder and a new node key therefore need no special case.
+ * - The node acknowledges a document only after it has read its own copy back.
+ * - While the node belongs to a member, only an erasure on the chain deletes a document. The clock of the node does not.
+ * - At most one task runs for each sender, so the documents of one sender cannot delay those of another.
  * @module
  */
-import { messageOf } from '@bcos-ts/common'
+import { assert, messageOf } from '@bcos-ts/common'
 import type { Address, HashText } from '@bcos-ts/protocol'
 import { DocumentKey, type DocumentRecord } from '@bcos-ts/protocol/internal'
 import type { ChainView } from './chain-view.ts'
 import { Download } from './download.ts'
 import type { Exchange } from './exchange.ts'
 import type { DocumentsInit } from './init.ts'
-import { Statements } from './statements.ts'
+import { NodeTransactions } from './node-transactions.ts'
 
-/** Rows may be on a server, so one turn reads only so many records. */
-const RECORDS_PER_TURN = 16
+/** One call of `follow` reads at most this many records, because each may need a round trip to a database server. */
+const RECORDS_PER_CALL = 16
+/** The pause between two attempts at a task doubles from `first` up to `last`. */
 const PAUSE_MS = { first: 250, last: 16_000 }
 /** A recipient reports content as missing after it has asked for this long. */
-const PATIENCE_MS = 30_000
+const REPORT_MISSING_AFTER_MS = 30_000
 
 /** A document for which something remains to be done. */
 interface Task {
   readonly sender: Address
+  /** The time of the next attempt. It is `Infinity` while an attempt runs. */
   dueMs: number
   pauseMs: number
   download?: Download
+  /** The time of the first download that no peer could serve. */
   failingSinceMs?: number
+  /** Whether this task has read the stored file back, and found it intact. */
   isChecked?: boolean
+  /** The last failure of the disk of this node. */
   fault?: string | undefined
 }
 
-export class Keeper {
+export class DocumentReconciler {
   readonly damaged: Set<HashText> = new Set()
   readonly #init: DocumentsInit
   readonly #view: ChainView
   readonly #exchange: Exchange
-  readonly #statements: Statements
+  readonly #transactions: NodeTransactions
   readonly #wake: () => void
   readonly #tasks = new Map<HashText, Task>()
-  /** One task of each sender runs at a time, so none can delay the documents of another. */
+  /** The running task of each sender. */
   readonly #running = new Map<Address, Promise<void>>()
-  /** How much of the two lists of the chain has been read, and for whom. */
+  /** How far this node has read the lists of sent and of erased documents. It starts again when its member changes. */
   #read: { readonly member: Address | undefined; sent: number; erased: number } | undefined
 
   constructor(init: DocumentsInit, view: ChainView, exchange: Exchange, wake: () => void) {
@@ -47,10 +58,10 @@ export class Keeper {
     this.#view = view
     this.#exchange = exchange
     this.#wake = wake
-    this.#statements = new Statements(init)
+    this.#transactions = new NodeTransactions(init)
   }
 
-  /** Documents that could not be fetched, and the last failure of the own disk. */
+  /** Returns the documents that could not be fetched, and a current failure of the disk of this node. */
   problems(): { readonly missing: readonly HashText[]; readonly fault: string | undefined } {
     const { held, erased } = this.#init.store
     const failing = [...this.#tasks].filter(
@@ -70,14 +81,14 @@ export class Keeper {
     this.#wake()
   }
 
-  /** Reads some new records. Resolves with whether there were none left. */
+  /** Reads some new records of the chain, and plans their tasks. Resolves with `true` when it has read them all. */
   async follow(): Promise<boolean> {
     const view = this.#view
     const member = view.memberOf()
     if (this.#read === undefined || this.#read.member !== member)
       this.#read = { member, sent: 0, erased: 0 }
     const read = this.#read
-    let left = RECORDS_PER_TURN
+    let left = RECORDS_PER_CALL
     for (const list of ['erased', 'sent'] as const) {
       for (
         const length = Number(view.value(DocumentKey[list]));
@@ -91,6 +102,7 @@ export class Keeper {
     return true
   }
 
+  /** For each sender without a running task, starts the task that has been due for the longest time. */
   startTasks(): void {
     const nowMs = this.#init.clock.nowMs()
     const next = new Map<Address, readonly [HashText, Task]>()
@@ -128,7 +140,7 @@ export class Keeper {
     this.#tasks.set(record.id, Object.assign(task, { dueMs, pauseMs: PAUSE_MS.first }))
   }
 
-  /** Whoever is no recipient has nothing to acknowledge. */
+  /** The status of the member of this node. A member that is no recipient has nothing to acknowledge, and counts as `received`. */
   #statusOf({ recipients }: DocumentRecord): string {
     const own = this.#view.memberOf()
     return recipients.find(({ member }) => member === own)?.status ?? 'received'
@@ -136,6 +148,7 @@ export class Keeper {
 
   async #run(id: HashText, task: Task): Promise<void> {
     const { clock, logger } = this.#init
+    assert(!this.#running.has(task.sender), 'one task of a sender runs at a time')
     task.dueMs = Infinity
     let dueMs: number | undefined
     try {
@@ -146,10 +159,10 @@ export class Keeper {
         logger.warn('A document cannot be stored', { id, reason: messageOf(error) })
       task.fault = messageOf(error)
     }
-    // It may have been planned again meanwhile.
+    // A new block may have made the task due again while it ran.
     task.dueMs = Math.min(task.dueMs, dueMs ?? clock.nowMs() + task.pauseMs)
     task.pauseMs = Math.min(2 * task.pauseMs, PAUSE_MS.last)
-    if (dueMs !== undefined) this.#statements.forget(id)
+    if (dueMs !== undefined) this.#transactions.forget(id)
     if (task.dueMs === Infinity) this.#tasks.delete(id)
     this.#running.delete(task.sender)
     this.#wake()
@@ -165,9 +178,10 @@ export class Keeper {
     }
     const { expiresMs = Infinity } = record
     if (clock.nowMs() >= expiresMs) {
-      // One wrong clock must delete nothing, so the chain decides. A former member hears no more of it.
+      // A wrong clock must delete nothing, so the node asks the chain to erase the document. The node of a former member
+      // gets no more blocks, and has only its clock.
       if (this.#view.memberOf() === undefined) await store.erase(id)
-      else this.#statements.make('expire', id)
+      else this.#transactions.send('expire', id)
       return undefined
     }
     if (this.#view.isParty(record))
@@ -176,7 +190,7 @@ export class Keeper {
     return expiresMs
   }
 
-  /** Resolves with whether the content is here, and the chain knows it. */
+  /** Fetches the content, and reports the outcome to the chain. Resolves with `true` when nothing remains to be done. */
   async #receive(record: DocumentRecord, task: Task): Promise<boolean> {
     const { id } = record
     const isHere = await this.#obtain(record, task)
@@ -185,12 +199,14 @@ export class Keeper {
     const wrongFrom = task.download?.wrongFrom
     const waitedMs = this.#init.clock.nowMs() - (task.failingSinceMs ?? Infinity)
     if (wrongFrom !== undefined && status !== 'wrong')
-      this.#statements.make('complain', id, wrongFrom)
-    else if (isHere) this.#statements.make('acknowledge', id)
-    else if (status === 'waiting' && waitedMs >= PATIENCE_MS) this.#statements.make('complain', id)
+      this.#transactions.send('complain', id, wrongFrom)
+    else if (isHere) this.#transactions.send('acknowledge', id)
+    else if (status === 'waiting' && waitedMs >= REPORT_MISSING_AFTER_MS)
+      this.#transactions.send('complain', id)
     return false
   }
 
+  /** Resolves with whether this node has an intact copy, after a download if it needs one. */
   async #obtain(record: DocumentRecord, task: Task): Promise<boolean> {
     const { store, clock } = this.#init
     const { id } = record

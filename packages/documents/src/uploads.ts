@@ -1,4 +1,14 @@
-import { toHex } from '@bcos-ts/common'
+/**
+ * Takes the content of documents from the clients of this node, before their hashes are on the chain. An upload is *open*
+ * while pieces arrive, and *complete* when the store has it. It becomes a held document when the chain has its record.
+ *
+ * Invariants:
+ * - Pieces are written in order, and each matches the manifest.
+ * - Open and complete uploads together take at most the quota of one sender.
+ * - A complete upload is deleted only when the node has caught up with its group, and the chain has no record of it.
+ * @module
+ */
+import { assert, toHex } from '@bcos-ts/common'
 import type { Address, HashText } from '@bcos-ts/protocol'
 import {
   decodeDocumentLimits,
@@ -16,8 +26,9 @@ import type { ChainView } from './chain-view.ts'
 import type { DocumentsInit } from './init.ts'
 
 const OPEN_MAX = 64
-/** A client may have this many although others have filled the places, until there are twice as many. */
-const OPEN_SHARE = 4
+/** A client with fewer open uploads than this may exceed `OPEN_MAX`, up to twice that limit, so that one client cannot shut out the others. */
+const OPEN_PER_CLIENT = 4
+/** An open upload is dropped after this time without a piece. */
 const IDLE_MS = 600_000
 /** The transaction of an upload has this long to reach a block. */
 const UNSENT_MS = 86_400_000
@@ -26,11 +37,11 @@ interface Upload {
   readonly client: string
   readonly manifest: Manifest
   readonly draft: Promise<DocumentDraft>
+  /** The index of the piece that comes next. The manifest is piece 0. */
   next: number
   touchedMs: number
 }
 
-/** Takes documents from the clients of this node, before their hashes are on the chain. */
 export class Uploads {
   readonly #init: DocumentsInit
   readonly #view: ChainView
@@ -90,8 +101,8 @@ export class Uploads {
 
   #requireRoom(bytes: number, client: string): void {
     const own = [...this.#open.values()].filter((one) => one.client === client).length
-    // The SDK waits after these words.
-    if (this.#open.size >= (own < OPEN_SHARE ? 2 * OPEN_MAX : OPEN_MAX))
+    // The SDK recognises the text of this error, and waits instead of failing.
+    if (this.#open.size >= (own < OPEN_PER_CLIENT ? 2 * OPEN_MAX : OPEN_MAX))
       throw new DocumentError(`${this.#open.size} uploads are open; try again later`)
     const { quotaBytes } = decodeDocumentLimits(this.#view.value(DocumentKey.limits))
     const sizes = [
@@ -106,6 +117,7 @@ export class Uploads {
   }
 
   async #write(id: HashText, upload: Upload, index: number, piece?: Uint8Array): Promise<void> {
+    assert(index <= upload.next, 'the pieces of an upload are written without a gap')
     try {
       const draft = await upload.draft
       if (piece !== undefined) await draft.write(index, piece)

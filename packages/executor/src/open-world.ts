@@ -82,7 +82,7 @@ export function openWorld(components: WorldComponents, place: WorldPlace): World
   return withExtension(world, reopen, components.ethereumParameters)
 }
 
-/** The world for the transactions of a block or of a share. Both have the same members, which keeps hot code fast. */
+/** The world for the transactions of a block, or of a batch in a lane. Both have the same members, which keeps hot code fast. */
 export function worldOfBlock(world: World, work: World['work'], onTip?: World['onTip']): World {
   const { suite, rules, tables, accounts, native, ethereum, vm, header, blockHash } = world
   const { txGasLimit, isFreeStorage, isWithoutPlan, charging, extension } = world

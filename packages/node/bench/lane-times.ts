@@ -33,7 +33,7 @@ function threadUs(id = process.pid): number {
   return Number.parseInt(readFileSync(`/proc/self/task/${id}/schedstat`, 'utf8'), 10) / 1000
 }
 
-/** Gives each lane one share, as idle cores would. */
+/** Gives each lane one batch, as idle cores would. */
 class TimedLanes implements LanePool {
   readonly size = 3
   readonly threads: readonly Thread<InspectingLane>[]

@@ -22,16 +22,16 @@ export function inlineLanes(
     begin: ({ bytes, unitCount }: LaneJob) => {
       jobs += 1
       const units = Array.from({ length: unitCount }, (_, unit) => unit)
-      const shares = Array.from({ length: others + 1 }, (): number[] => [])
+      const batches = Array.from({ length: others + 1 }, (): number[] => [])
       for (const lane of turns()) {
         const unit = units.shift()
-        if (unit !== undefined) shares[lane % (others + 1)]?.push(unit)
+        if (unit !== undefined) batches[lane % (others + 1)]?.push(unit)
       }
-      const [own = [], ...rest] = shares
+      const [own = [], ...rest] = batches
       own.push(...units)
       return {
         take: () => own.shift(),
-        finish: () => rest.map((share) => runLaneJob(bytes, components, () => share.shift())),
+        finish: () => rest.map((batch) => runLaneJob(bytes, components, () => batch.shift())),
       }
     },
   }

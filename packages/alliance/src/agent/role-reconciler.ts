@@ -7,7 +7,7 @@ import { type Step, stepsOf } from '../log/steps.ts'
 import { type NodeHost, rulesOf } from './ports.ts'
 import { Seats } from './seats.ts'
 
-/** Where one member can act for all, each waits longer than the one before it, so that usually only one does. */
+/** For a step that one member can take for all, each member waits this much longer than the one before it, so that usually only one acts. */
 const STAGGER_MS = 4000
 /** The pause after an attempt doubles from the first to the last. */
 const PAUSE_MS = { first: 4000, last: 300_000 }
@@ -97,7 +97,7 @@ export class RoleReconciler {
     attempts.pauseMs = Math.min(2 * attempts.pauseMs, PAUSE_MS.last)
   }
 
-  /** Another member could complete a vote that the log has overtaken. A vote for the present role withdraws it. */
+  /** Withdraws the votes of this member that the log no longer wants, or another member could complete them. A vote for the present role does that. */
   #withdrawVotes(agreed: AgreedGroup, { closed }: ActualRoles): void {
     const { host, logger } = this.#init
     for (const member of this.#voted) {
@@ -120,7 +120,7 @@ function send(host: NodeHost, group: number, step: Step): Promise<void> {
   return rulesOf(host).setAccounts({ group, isClosed: true }, [GROUP_MEMBERS_ADDRESS], 'write')
 }
 
-/** How many others act first. Votes wait for nobody. */
+/** The number of waits of `STAGGER_MS` before this member takes a step. A vote needs every member, so it does not wait. */
 function turnOf(
   step: Step,
   { agreed, steps, self }: { agreed: AgreedGroup; steps: readonly Step[]; self: string },

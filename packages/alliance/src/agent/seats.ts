@@ -1,30 +1,50 @@
 /**
- * Chooses between the first node of a sealer and its standby. Each agent judges by what its own node hears, and the chain
- * counts their votes. The two nodes have different keys and one seat, so they never vote on the same block.
+ * Chooses which node of a member seals a closed group: its first node, or its standby.
+ *
+ * A *seat* is the right of one member to seal a group. The chain names one node as the *holder* of each seat. The other node
+ * of that member is an observer, which follows the blocks. A *hand-over* exchanges the two.
+ *
+ * Every agent chooses a holder for every seat, by what its own node hears. A choice changes nothing by itself. The role
+ * reconciler votes for it on the chain, and the chain hands the seat over when enough members have voted alike.
+ *
+ * Invariants:
+ * - A seat has one holder in each block. The two nodes have different keys, so they never both vote on one block.
+ * - A seat goes only to a node that this node sees following the chain.
+ * - The seat of the only sealer of a group never moves.
  * @module
  */
+import { assert } from '@bcos-ts/common'
 import { mayWrite } from '@bcos-ts/protocol/internal'
 import { type AgreedGroup, withSeats } from '../log/agreed-group.ts'
 import { type ActualRoles, canLoseOne, hasQuorum } from '../log/plan.ts'
 import type { FurtherNode } from '../log/state.ts'
 
-/** A sealer has failed when it stays unheard for this time, after all others were heard. */
-const SILENT_MS = 1500
-/** A working sealer gives way to a node that has followed for this time. A broken connection is closed before. */
-const STEADY_MS = 30_000
+/** A holder has failed when its votes stay missing for this long, counted from when a quorum was heard without it. */
+const FAILED_AFTER_MS = 1500
+/**
+ * A holder that works gives way to the preferred node only after that node has followed the chain for this long. A dead
+ * connection is closed within this time, so a node that has just failed cannot still look like a follower.
+ */
+const PLANNED_HAND_OVER_AFTER_MS = 30_000
 
-/** The seats of one group. */
+/** Chooses the holders of the seats of one group. It remembers since when nodes have been silent or following. */
 export class Seats {
+  /** The time since which each silent sealer has been silent, by node id. */
   #silentSince: ReadonlyMap<string, number> = new Map()
+  /** The time since which each observer has been at most a few blocks behind, by node id. */
   #followingSince: ReadonlyMap<string, number> = new Map()
 
-  /** The group with the nodes that should seal now. */
+  /**
+   * `agreed` is the group as the log of the alliance describes it, with the first nodes as sealers. `actual` is what the chain
+   * and the connections of this node show. Returns `agreed` with the chosen holders as its sealers.
+   */
   choose(agreed: AgreedGroup, actual: ActualRoles, nowMs: number): AgreedGroup {
     const { standbys = [] } = agreed
     const { sealers, observers, heard = new Set(sealers), near = actual.current } = actual
     const since = (before: ReadonlyMap<string, number>, ids: readonly string[]) =>
       new Map(ids.map((id) => [id, before.get(id) ?? nowMs]))
-    // A node that hears few sealers is itself cut off, or its group waits for a leader.
+    // Without a quorum of heard sealers, this node may be the one that is cut off, or the group may be waiting for a
+    // leader. It then starts no new count of silence, but continues the counts that have begun.
     const canJudge = hasQuorum({ ...actual, connected: heard })
     this.#silentSince = since(
       this.#silentSince,
@@ -34,7 +54,9 @@ export class Seats {
       this.#followingSince,
       observers.filter((id) => near.has(id)),
     )
-    // Evidence could not follow a hand-over in the same block as another change of the sealers.
+    // A verifier of evidence cannot follow a block that both hands a seat over and changes the sealers in another way. While
+    // the chain has a sealer that the log does not, the time of following starts again. That postpones planned hand-overs,
+    // but not those after a failure.
     const isSettled = actual.closed?.members.every(
       ({ member, role }) =>
         role === 'observer' ||
@@ -42,30 +64,42 @@ export class Seats {
     )
     if (isSettled === false)
       this.#followingSince = since(new Map(), [...this.#followingSince.keys()])
-    return withSeats(
+    const chosen = withSeats(
       agreed,
       standbys.flatMap((standby) => {
         const first = agreed.members.find(({ member }) => member === standby.member)?.nodeId
         return first === undefined ? [] : this.#holderOf({ ...standby, first }, actual, nowMs)
       }),
     )
+    assert(
+      chosen.members.every(({ role }, index) => role === agreed.members[index]?.role),
+      'a hand-over changes the node of a member, and never its role',
+    )
+    return chosen
   }
 
+  /** Returns the node id that should hold the seat of one member. */
   #holderOf(
     { member, first, nodeId: standby, isPreferred }: FurtherNode & { readonly first: string },
     { closed, sealers }: ActualRoles,
     nowMs: number,
   ): string {
     const seat = closed?.members.find((one) => one.member === member && mayWrite(one))
+    // A member that has no seat on the chain yet starts with its first node.
     if (seat === undefined) return first
+    // If the chain names neither node, the key of one was replaced. The first node then counts as the holder.
     const [holder, other] = seat.nodeId === standby ? [standby, first] : [first, standby]
     const followingSince = this.#followingSince.get(other)
-    // No light client could follow the exchange of an only sealer.
+    // A light client trusts a new list of sealers through the sealers that stay, and in a group of one nobody would stay.
     if (followingSince === undefined || sealers.length === 1) return holder
+    // A group that cannot lose one sealer makes no block without the holder, so it could not vote on a hand-over.
     const hasFailed =
       canLoseOne(sealers.length) &&
-      nowMs - (this.#silentSince.get(seat.nodeId) ?? nowMs) >= SILENT_MS
+      nowMs - (this.#silentSince.get(seat.nodeId) ?? nowMs) >= FAILED_AFTER_MS
+    // The other node should take over if the member prefers it, or if the chain still names a replaced key.
     const isWanted = other === (isPreferred === true ? standby : first) || seat.nodeId !== holder
-    return hasFailed || (isWanted && nowMs - followingSince >= STEADY_MS) ? other : holder
+    return hasFailed || (isWanted && nowMs - followingSince >= PLANNED_HAND_OVER_AFTER_MS)
+      ? other
+      : holder
   }
 }

@@ -94,17 +94,18 @@ export function nodesOf({ members, further = [] }: AgreedGroup): readonly GroupM
   return [...members, ...further]
 }
 
-/** The group in which the standbys among these nodes have changed places with their first nodes. */
+/** Returns the group in which each standby that is listed in `sealing` holds the seat, and its first node observes. */
 export function withSeats(agreed: AgreedGroup, sealing: readonly string[]): AgreedGroup {
   const { members, further = [], standbys = [] } = agreed
-  const twins = new Map<string, string>()
+  const exchanged = new Map<string, string>()
   for (const { member, nodeId } of standbys) {
     const first = members.find((one) => one.member === member)?.nodeId
-    if (first !== undefined && sealing.includes(nodeId)) twins.set(first, nodeId).set(nodeId, first)
+    if (first !== undefined && sealing.includes(nodeId))
+      exchanged.set(first, nodeId).set(nodeId, first)
   }
   const seated = (one: GroupMember): GroupMember => ({
     ...one,
-    nodeId: twins.get(one.nodeId) ?? one.nodeId,
+    nodeId: exchanged.get(one.nodeId) ?? one.nodeId,
   })
   return { ...agreed, members: members.map(seated), further: further.map(seated) }
 }

@@ -1,5 +1,5 @@
 /**
- * Copies encrypted documents between a node and its backup. Erasures travel the same way.
+ * Copies encrypted documents between a node and its backup. Erasures are copied too, so that a backup deletes what the chain has erased.
  * @module
  */
 import { existsSync } from 'node:fs'
@@ -14,13 +14,13 @@ import { openDocumentKey } from './document-key.ts'
 export interface CopiedDocuments {
   /** The intact documents of the source that the target has now. */
   readonly intact: number
-  /** Damaged in both places, or encrypted with another key. */
+  /** The documents that are damaged in both source and target, or encrypted with another key. */
   readonly unreadable: readonly HashText[]
 }
 
 type Progress = (done: number, all: number) => void
 
-/** The node may run. `undefined` for a group without documents. */
+/** Copies the documents of a node, which may be running. Resolves with `undefined` for a group without documents. */
 export async function backUpDocuments(
   place: DocumentPlace,
   to: string,
@@ -31,7 +31,7 @@ export async function backUpDocuments(
   return copyAll(place, place.folder, to, progress)
 }
 
-/** The node must be stopped. It shows no content until it has caught up with its group. */
+/** Copies a backup into a stopped node. The node then shows no content until it has caught up with its group. */
 export async function restoreDocuments(
   place: DocumentPlace,
   from: string,
@@ -70,7 +70,7 @@ async function copyAll(
   return { intact, unreadable }
 }
 
-/** Only a copy that has been read back replaces a file, and only a damaged one. */
+/** Resolves with whether the target is intact. It replaces only a missing or damaged target, and only by a copy that it has read back. */
 async function copy(
   files: DocumentFiles,
   id: HashText,
@@ -86,7 +86,7 @@ async function copy(
     await rename(draft, target)
     return true
   } catch (error) {
-    // The node may have erased it meanwhile.
+    // The running node may have erased the source during the copy.
     if (existsSync(source)) throw error
     return false
   } finally {

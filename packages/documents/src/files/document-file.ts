@@ -18,8 +18,8 @@ import { decodeManifest, lastPieceOf, PIECE_BYTES, pieceBytesOf } from '@bcos-ts
 const SALT_BYTES = 32
 const HEAD_BYTES = 36
 const TAG_BYTES = 16
-/** Other errors, such as too many open files, say nothing about the file. */
-const OF_LOST_FILES: ReadonlySet<unknown> = new Set(['ENOENT', 'EIO'])
+/** The error codes that mean that a file is lost. Other errors, such as too many open files, say nothing about the file. */
+const LOST_FILE_CODES: ReadonlySet<unknown> = new Set(['ENOENT', 'EIO'])
 
 interface Gcm {
   seal(nonce: Uint8Array, plain: Uint8Array, associated: Uint8Array): Uint8Array
@@ -85,7 +85,7 @@ export class DocumentFiles {
     }
   }
 
-  /** Resolves with a function that writes a piece. An index must never get two different ones. */
+  /** Resolves with a function that writes a piece. Never write two different pieces at one index, because the index is the nonce of the cipher. */
   async create(
     path: string,
     id: HashText,
@@ -108,7 +108,7 @@ export class DocumentFiles {
       })
   }
 
-  /** `undefined` when the file is missing or damaged. Empty after the last piece. */
+  /** Resolves with `undefined` when the file is missing or damaged, and with no bytes for an index after the last piece. */
   read(path: string, id: HashText, index: number): Promise<Uint8Array | undefined> {
     return this.#reading(path, id, async (read, last) => (index > last ? EMPTY_BYTES : read(index)))
   }
@@ -148,7 +148,7 @@ export class DocumentFiles {
         lastPieceOf(size),
       )
     }).catch((error: unknown) => {
-      if (!OF_LOST_FILES.has(recordOf(error)['code'])) throw error
+      if (!LOST_FILE_CODES.has(recordOf(error)['code'])) throw error
       return undefined
     })
   }

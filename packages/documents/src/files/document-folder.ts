@@ -17,7 +17,7 @@ import {
 import { type DocumentCrypto, DocumentFiles } from './document-file.ts'
 import { type KeyPlace, openDocumentKey, writeDocumentKey } from './document-key.ts'
 
-/** Marks a folder with files from a backup. */
+/** The name of an empty file in a folder that was restored from a backup. Such a folder may contain documents that were erased since. */
 export const RESTORED = 'restored'
 /** Documents leave this much of the disk to the chain, or a tenth of a small one. */
 const RESERVE_BYTES = 268_435_456
@@ -40,14 +40,14 @@ export async function prepareFolder(folder: string): Promise<void> {
     if (name.endsWith('.partial')) await rm(join(folder, name))
 }
 
-/** Deletes first, which also works on a full disk. */
+/** Deletes the content before it writes the marker, so that an erasure also works on a full disk. */
 export async function eraseIn(folder: string, id: HashText): Promise<void> {
   for (const ending of ['.upload', '']) await rm(join(folder, id + ending), { force: true })
   await mkdir(folder, { recursive: true, mode: 0o700 })
   await writeFile(join(folder, `${id}.erased`), '')
 }
 
-/** Touches the disk only from `open` on. */
+/** The constructor does not touch the disk, so a group without documents has no folder. Call `open` before any other method. */
 export class DocumentFolder implements DocumentStore {
   held: Set<HashText> = new Set()
   erased: Set<HashText> = new Set()

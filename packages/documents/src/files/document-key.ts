@@ -15,11 +15,11 @@ const KEY_BYTES = 32
 
 export interface KeyPlace {
   readonly keyFile: string
-  /** Of a node with disk encryption. It protects the key. */
+  /** On a node with disk encryption, this cipher encrypts the key file. */
   readonly cipher?: StoreCipher | undefined
 }
 
-/** `undefined` without a file. Encrypts a plain one if the node has a cipher. Throws `PROTOCOL_DOCUMENT`. */
+/** Reads the key, or resolves with `undefined` without a key file. It encrypts a plain key file if the node has a cipher. Throws `PROTOCOL_DOCUMENT`. */
 export async function openDocumentKey(place: KeyPlace): Promise<Uint8Array | undefined> {
   const { keyFile, cipher } = place
   if (!existsSync(keyFile)) return undefined
@@ -50,7 +50,7 @@ export function assertDocumentKey(place: KeyPlace): void {
   }
 }
 
-/** The key never moves to the data instead, because a copy of these must show nothing. */
+/** The node does not fall back to its data folder for the key, because a copy of that folder must reveal no document. */
 function unwritableKey({ keyFile, cipher }: KeyPlace): DocumentError {
   const seal =
     cipher === undefined ? '' : ', and run bcos-ts encrypt on the files before you mount them'

@@ -48,7 +48,7 @@ const receipt = fc
   })
   .map((one) => (one.logs.length === 0 ? Object.assign(one, { logBloom: EMPTY_BLOOM }) : one))
 const result = fc.record({
-  share: fc.nat(),
+  batch: fc.nat(),
   receipts: repeating(receipt),
   work: fc.float64Array({ noNaN: true }),
   tips: wide,
@@ -72,10 +72,10 @@ describe('what travels between threads', () => {
       limitMs: fc.nat(2000),
     })
     fc.assert(
-      fc.property(job, fc.array(repeating(transaction), { maxLength: 3 }), (block, shares) => {
-        const unpacked = unpackJob(packJob(block, shares))
+      fc.property(job, fc.array(repeating(transaction), { maxLength: 3 }), (block, batches) => {
+        const unpacked = unpackJob(packJob(block, batches))
         expect(unpacked.block).toEqual(block)
-        expect(shares.map((_, index) => unpacked.shareAt(index))).toEqual(shares)
+        expect(batches.map((_, index) => unpacked.batchAt(index))).toEqual(batches)
       }),
     )
   })

@@ -19,15 +19,16 @@ export interface LaneBlock {
 }
 
 /** Transactions that one lane executes, in the order of the block. */
-export type Share = readonly ExecutableTransaction[]
+export type LaneBatch = readonly ExecutableTransaction[]
 
 /** Usual sizes, without state and call data. */
 const BLOCK_BYTES = 1024
 const TRANSACTION_BYTES = 64
 
-export function packJob(block: LaneBlock, shares: readonly Share[]): Uint8Array<ArrayBuffer> {
+export function packJob(block: LaneBlock, batches: readonly LaneBatch[]): Uint8Array<ArrayBuffer> {
   let bytes = BLOCK_BYTES + block.state.length
-  for (const share of shares) for (const { data } of share) bytes += TRANSACTION_BYTES + data.length
+  for (const batch of batches)
+    for (const { data } of batch) bytes += TRANSACTION_BYTES + data.length
   const to = new Packer(bytes)
   to.integer(block.header.number)
   to.big(block.header.timestamp)
@@ -38,14 +39,14 @@ export function packJob(block: LaneBlock, shares: readonly Share[]): Uint8Array<
   to.bytes(block.state)
   to.flag(block.isWorkLimited)
   to.integer(block.limitMs)
-  to.list(shares, (share) => to.part(() => packShare(share, to)))
+  to.list(batches, (batch) => to.part(() => packBatch(batch, to)))
   return to.finish()
 }
 
 /** The bytes may be shared memory. Contracts get copies. */
 export function unpackJob(bytes: Uint8Array): {
   readonly block: LaneBlock
-  readonly shareAt: (index: number) => Share
+  readonly batchAt: (index: number) => LaneBatch
 } {
   const from = new Unpacker(bytes)
   const block = {
@@ -62,13 +63,13 @@ export function unpackJob(bytes: Uint8Array): {
     isWorkLimited: from.flag(),
     limitMs: from.integer(),
   }
-  const shares = from.list(() => from.bytes())
-  return { block, shareAt: (index) => unpackShare(new Unpacker(new Uint8Array(shares[index]!))) }
+  const batches = from.list(() => from.bytes())
+  return { block, batchAt: (index) => unpackBatch(new Unpacker(new Uint8Array(batches[index]!))) }
 }
 
-function packShare(share: Share, to: Packer): void {
+function packBatch(batch: LaneBatch, to: Packer): void {
   let last: ExecutableTransaction | undefined
-  to.list(share, (one) => {
+  to.list(batch, (one) => {
     const isLikeLast =
       last !== undefined &&
       one.to === last.to &&
@@ -90,7 +91,7 @@ function packShare(share: Share, to: Packer): void {
   })
 }
 
-function unpackShare(from: Unpacker): Share {
+function unpackBatch(from: Unpacker): LaneBatch {
   let to: string | undefined
   let [value, gas, gasPrice] = [0n, 0n, 0n]
   return from.list(() => {

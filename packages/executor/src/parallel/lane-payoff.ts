@@ -1,4 +1,4 @@
-/** A block in lanes must take at most this share of its serial time. Otherwise the other cores are busy. */
+/** A block in lanes must take at most this fraction of its serial time. Otherwise the other cores are busy. */
 const PAYS_BELOW = 0.85
 /** Executes every n-th parallelisable block serially, to keep the serial cost up to date. */
 const SAMPLED = 16

@@ -7,7 +7,7 @@
 export interface LaneJob {
   /** All data for a lane, packed. See `runLaneJob`. */
   readonly bytes: Uint8Array<ArrayBuffer>
-  /** Number of shares. A lane takes one as a unit of work. */
+  /** Number of batches. A lane takes one as a unit of work. */
   readonly unitCount: number
 }
 
@@ -19,7 +19,7 @@ export interface LaneWork {
   finish(): readonly Uint8Array[]
 }
 
-/** The other threads that execute shares of a block. The node supplies them. */
+/** The other threads that execute batches of a block. The node supplies them. */
 export interface LanePool {
   /** Number of other lanes that plans may count on. @default 1 */
   readonly size?: number

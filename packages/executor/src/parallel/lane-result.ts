@@ -1,5 +1,5 @@
 /**
- * The result of a share, and its encoding for other threads.
+ * The result of a batch, and its encoding for other threads.
  * @module
  */
 import { equalBytes, fromUtf8, utf8 } from '@bcos-ts/common'
@@ -7,8 +7,8 @@ import { type LogEntry, ZERO_HASH } from '@bcos-ts/protocol'
 import { Packer, Unpacker } from '@bcos-ts/protocol/internal'
 import type { UnrootedReceipt } from '../executable.ts'
 
-export interface ShareResult {
-  readonly share: number
+export interface BatchResult {
+  readonly batch: number
   /** They end before the first transaction that must be executed serially. The result is then useless. */
   readonly receipts: readonly UnrootedReceipt[]
   /** For each transaction: its work, new tables and stored bytes. Zeros when work is not counted. */
@@ -19,7 +19,7 @@ export interface ShareResult {
   readonly changes: Uint8Array
 }
 
-/** Numbers of a transaction in {@link ShareResult.work}. */
+/** Numbers of a transaction in {@link BatchResult.work}. */
 export const WORK_NUMBERS = 3
 
 /** Usual sizes. */
@@ -27,15 +27,15 @@ const RECEIPT_BYTES = 48
 const LOG_BYTES = 400
 const NO_LOGS: readonly LogEntry[] = []
 
-export function packResults(results: readonly ShareResult[]): Uint8Array<ArrayBuffer> {
+export function packResults(results: readonly BatchResult[]): Uint8Array<ArrayBuffer> {
   let bytes = LOG_BYTES
   for (const { receipts, changes } of results) {
     bytes += changes.length
     for (const { logs } of receipts) bytes += RECEIPT_BYTES + LOG_BYTES * logs.length
   }
   const to = new Packer(bytes)
-  to.list(results, ({ share, receipts, work, tips, changes }) => {
-    to.integer(share)
+  to.list(results, ({ batch, receipts, work, tips, changes }) => {
+    to.integer(batch)
     packReceipts(receipts, to)
     to.numbers(work)
     to.big(tips)
@@ -45,10 +45,10 @@ export function packResults(results: readonly ShareResult[]): Uint8Array<ArrayBu
 }
 
 /** Receipts without logs share `emptyBloom`, by which equal ones are recognised. */
-export function unpackResults(bytes: Uint8Array, emptyBloom: Uint8Array): ShareResult[] {
+export function unpackResults(bytes: Uint8Array, emptyBloom: Uint8Array): BatchResult[] {
   const from = new Unpacker(bytes)
   return from.list(() => ({
-    share: from.integer(),
+    batch: from.integer(),
     receipts: unpackReceipts(from, emptyBloom),
     work: new Float64Array(from.numbers()),
     tips: from.big(),

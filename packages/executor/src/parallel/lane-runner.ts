@@ -1,5 +1,5 @@
 /**
- * Executes shares of a block on copies of its tables, in the thread of the block and in others.
+ * Executes batches of a block on copies of its tables, in the thread of the block and in others.
  * @module
  */
 import { assert, type Clock, EMPTY_BYTES, monotonicClock } from '@bcos-ts/common'
@@ -9,8 +9,8 @@ import { openWorld, type WorldComponents, worldOfBlock } from '../open-world.ts'
 import { executeNext } from '../serial.ts'
 import { WorkMeter } from '../work.ts'
 import type { World } from '../world.ts'
-import { type LaneBlock, type Share, unpackJob } from './lane-job.ts'
-import { packResults, type ShareResult, WORK_NUMBERS } from './lane-result.ts'
+import { type LaneBlock, type LaneBatch, unpackJob } from './lane-job.ts'
+import { packResults, type BatchResult, WORK_NUMBERS } from './lane-result.ts'
 
 /** Parts of a lane. */
 export interface LaneComponents extends WorldComponents {
@@ -22,28 +22,28 @@ export interface LaneComponents extends WorldComponents {
   readonly workClock?: Clock
 }
 
-/** Executes shares until none is left. */
-export function runShares(
-  { block, shareAt }: ReturnType<typeof unpackJob>,
+/** Executes batches until none is left. */
+export function runBatches(
+  { block, batchAt }: ReturnType<typeof unpackJob>,
   components: LaneComponents,
   take: () => number | undefined,
-): ShareResult[] {
+): BatchResult[] {
   const watch = block.limitMs > 0 ? timeLimit(block.limitMs, components.workClock) : undefined
-  const results: ShareResult[] = []
-  // A lane with another state must fail before it takes a share.
+  const results: BatchResult[] = []
+  // A lane with another state must fail before it takes a batch.
   components.openTables(block.parentNumber)
-  for (let share = take(); share !== undefined; share = take()) {
-    results.push({ share, ...runShare(shareAt(share), block, components, watch) })
+  for (let batch = take(); batch !== undefined; batch = take()) {
+    results.push({ batch, ...runBatch(batchAt(batch), block, components, watch) })
   }
   return results
 }
 
-function runShare(
-  calls: Share,
+function runBatch(
+  calls: LaneBatch,
   block: LaneBlock,
   components: LaneComponents,
   watch: WorkWatch | undefined,
-): Omit<ShareResult, 'share'> {
+): Omit<BatchResult, 'batch'> {
   const { header, parentNumber, parentHash } = block
   const tables = components.openTables(parentNumber)
   const { copies } = tables
@@ -67,7 +67,7 @@ function runShare(
 }
 
 function executeWhilePossible(
-  calls: Share,
+  calls: LaneBatch,
   world: World,
   tables: TrackedTables,
   work: Float64Array,
@@ -97,11 +97,11 @@ function timeLimit(laneMs: number, clock: Clock = monotonicClock): WorkWatch {
   return { laneMs, startPass: () => {}, begin: () => {}, note }
 }
 
-/** Executes a job in a thread: takes shares until none is left, and returns the packed result. */
+/** Executes a job in a thread: takes batches until none is left, and returns the packed result. */
 export function runLaneJob(
   bytes: Uint8Array,
   components: LaneComponents,
   take: () => number | undefined,
 ): Uint8Array<ArrayBuffer> {
-  return packResults(runShares(unpackJob(bytes), components, take))
+  return packResults(runBatches(unpackJob(bytes), components, take))
 }

@@ -42,9 +42,9 @@ interface Progress extends BlockRun {
 
 /** Consecutive calls of one kind that are timed together. To read the clock costs half as much as a cheap call. */
 const TIMED_TOGETHER = 16
-/** A lane gets several shares when each takes this many microseconds, so that a fast lane can help a slow one. */
-const SHARE_US = 10_000
-const SHARES_OF_LANE_MAX = 4
+/** A lane gets several batches when each takes this many microseconds, so that a fast lane can help a slow one. */
+const BATCH_US = 10_000
+const BATCHES_OF_LANE_MAX = 4
 /** A segment that exceeds the time limit of the lanes is lost, so it is planned for this part of it. */
 const SEGMENT_OF_LIMIT = 1 / 4
 
@@ -139,12 +139,12 @@ export class ParallelExecution {
       // Lanes receive the changes of the block, and not everything is contained in them.
       if (run.place.tables.isExact === false || tookUs >= limitUs) break
       const startUs = now()
-      const ofLane = Math.min(SHARES_OF_LANE_MAX, Math.floor(segment.cost / lanes / SHARE_US))
-      const shares = segment.shares(lanes * Math.max(1, ofLane))
+      const ofLane = Math.min(BATCHES_OF_LANE_MAX, Math.floor(segment.cost / lanes / BATCH_US))
+      const batches = segment.batches(lanes * Math.max(1, ofLane))
       const limitMs = limitUs === Infinity ? 0 : Math.ceil((limitUs - tookUs) / 1000)
       const causes = runInLanes(
         run,
-        shares,
+        batches,
         { pool, components: this.#components, limitMs },
         run.receipts,
       )

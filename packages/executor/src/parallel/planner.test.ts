@@ -11,7 +11,7 @@ const unitsOf = (segment: Segment | undefined) =>
   segment?.type === 'parallel' ? segment.units : undefined
 
 describe('a plan', () => {
-  it('puts what shares a key, directly or through others, into one unit', () => {
+  it('puts what batches a key, directly or through others, into one unit', () => {
     const calls = [call(['a']), call(['b']), call(['a', 'c']), call(['d']), call(['c'])]
     const [segment] = planBlock(calls, FREE)
     expect(unitsOf(segment)?.toSorted((x, y) => x[0]! - y[0]!)).toEqual([[0, 2, 4], [1], [3]])

@@ -1,7 +1,7 @@
 /**
  * Plans parallel execution from the conflict keys of a block's transactions.
  *
- * Transactions that share a key, directly or through others, form a unit. Units are dealt into shares for the lanes. A
+ * Transactions that share a key, directly or through others, form a unit. Units are dealt into batches for the lanes. A
  * transaction that cannot run in parallel is a barrier: everything before it is finished first, as in C++ nodes
  * (protocol/parallel-execution §2). Segments between barriers are executed serially when a second lane is not worthwhile.
  * @module
@@ -23,11 +23,11 @@ export type Segment =
   | ParallelSegment
 
 /** The division of a segment among lanes. */
-export interface Shares {
-  /** Ascending indexes of transactions for each share. None is empty. */
+export interface BatchPlan {
+  /** Ascending indexes of transactions for each batch. None is empty. */
   readonly indexes: readonly (readonly number[])[]
-  /** The share of each transaction of the segment. */
-  readonly shareOf: Int32Array
+  /** The batch of each transaction of the segment. */
+  readonly batchOf: Int32Array
 }
 
 export interface PlanOptions {
@@ -70,7 +70,7 @@ function segmentOf(calls: readonly PlannedCall[], load: Load, options: PlanOptio
   return { type: 'serial', start: load.start, end: load.end }
 }
 
-/** Minimum saving as a share of the serial time. Smaller savings are within the measurement error. */
+/** Minimum saving as a fraction of the serial time. Smaller savings are within the measurement error. */
 const GAIN_MIN = 0.15
 /** Microseconds to copy the changes of an earlier transaction of the block to the lanes. */
 const EARLIER = 4
@@ -85,7 +85,7 @@ export function isWorthIt(
   return cost - Math.max(cost / lanes, longest) - extra > GAIN_MIN * cost
 }
 
-/** Units below this part of a share can be dealt in any order. */
+/** Units below this part of a batch can be dealt in any order. */
 const SMALL = 1 / 16
 
 class ParallelSegment implements Load {
@@ -113,36 +113,36 @@ class ParallelSegment implements Load {
   }
 
   /** Ascending indexes of transactions per unit, the most expensive unit first. */
-  get units(): Shares['indexes'] {
+  get units(): BatchPlan['indexes'] {
     let next = 0
     return this.#deal(0, () => next++).indexes
   }
 
-  /** At most `count` shares of similar cost. */
-  shares(count: number): Shares {
+  /** At most `count` batches of similar cost. */
+  batches(count: number): BatchPlan {
     const costs = new Float64Array(count)
     return this.#deal((SMALL * this.cost) / count, (unit) => {
       let least = 0
-      for (let share = 1; share < count; share++) if (costs[share]! < costs[least]!) least = share
+      for (let batch = 1; batch < count; batch++) if (costs[batch]! < costs[least]!) least = batch
       costs[least]! += this.#costs[unit]!
       return least
     })
   }
 
   /** Deals the units from the cost `large` on first, by descending cost. */
-  #deal(large: number, choose: (unit: number) => number): Shares {
+  #deal(large: number, choose: (unit: number) => number): BatchPlan {
     const [firsts, costs] = [this.#firsts, this.#costs]
     const early: number[] = []
     for (let i = 0; i < firsts.length; i++) if (firsts[i] === i && costs[i]! >= large) early.push(i)
-    const shareOf = new Int32Array(firsts.length).fill(-1)
-    for (const unit of early.toSorted((a, b) => costs[b]! - costs[a]!)) shareOf[unit] = choose(unit)
+    const batchOf = new Int32Array(firsts.length).fill(-1)
+    for (const unit of early.toSorted((a, b) => costs[b]! - costs[a]!)) batchOf[unit] = choose(unit)
     const indexes: number[][] = []
     for (let i = 0; i < firsts.length; i++) {
-      const known = shareOf[firsts[i]!]!
-      shareOf[i] = known < 0 ? choose(i) : known
-      ;(indexes[shareOf[i]!] ??= []).push(this.start + i)
+      const known = batchOf[firsts[i]!]!
+      batchOf[i] = known < 0 ? choose(i) : known
+      ;(indexes[batchOf[i]!] ??= []).push(this.start + i)
     }
-    return { indexes, shareOf }
+    return { indexes, batchOf }
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * Executes one segment of a block in lanes. Each share runs in the order of the block on its own copy of the tables. If no
- * share has written what another has used, every transaction has seen the same as in serial execution.
+ * Executes one segment of a block in lanes. Each batch runs in the order of the block on its own copy of the tables. If no
+ * batch has written what another has used, every transaction has seen the same as in serial execution.
  * @module
  */
 import { logBloom } from '@bcos-ts/protocol'
@@ -11,9 +11,9 @@ import type { WorldPlace } from '../open-world.ts'
 import type { World } from '../world.ts'
 import { type LaneBlock, packJob } from './lane-job.ts'
 import type { LanePool } from './lane-pool.ts'
-import { type ShareResult, unpackResults, WORK_NUMBERS } from './lane-result.ts'
-import { type LaneComponents, runShares } from './lane-runner.ts'
-import type { Shares } from './planner.ts'
+import { type BatchResult, unpackResults, WORK_NUMBERS } from './lane-result.ts'
+import { type LaneComponents, runBatches } from './lane-runner.ts'
+import type { BatchPlan } from './planner.ts'
 
 /** A block in execution. */
 export interface BlockRun {
@@ -35,28 +35,30 @@ interface Lanes {
  */
 export function runInLanes(
   run: BlockRun,
-  shares: Shares,
+  batches: BatchPlan,
   lanes: Lanes,
   receipts: UnrootedReceipt[],
 ): readonly (readonly number[])[] | undefined {
-  const { indexes } = shares
-  const results = resultsOf(run, shares, lanes).toSorted((a, b) => a.share - b.share)
-  const refused = results.flatMap((one) => indexes[one.share]![one.receipts.length] ?? [])
-  const isComplete = indexes.every((_, share) => results[share]?.share === share)
+  const { indexes } = batches
+  const results = resultsOf(run, batches, lanes).toSorted((a, b) => a.batch - b.batch)
+  const refused = results.flatMap((one) => indexes[one.batch]![one.receipts.length] ?? [])
+  const isComplete = indexes.every((_, batch) => results[batch]?.batch === batch)
   if (refused.length > 0 || !isComplete) return refused.map((index) => [index])
   const conflicts = run.place.tables.copies!.merge(results.map(({ changes }) => changes))
   if (conflicts.length > 0) {
-    return conflicts.map((users) => users.map(({ share, position }) => indexes[share]![position]!))
+    return conflicts.map((users) =>
+      users.map(({ share: batch, position }) => indexes[batch]![position]!),
+    )
   }
-  adopt(results, shares, run.world, receipts)
+  adopt(results, batches, run.world, receipts)
   return undefined
 }
 
 function resultsOf(
   { place, world, calls }: BlockRun,
-  { indexes }: Shares,
+  { indexes }: BatchPlan,
   lanes: Lanes,
-): ShareResult[] {
+): BatchResult[] {
   const { header, tables, parentHash, hashOf } = place
   const block: LaneBlock = {
     header,
@@ -66,13 +68,13 @@ function resultsOf(
     isWorkLimited: world.work !== undefined,
     limitMs: lanes.limitMs,
   }
-  const shares = indexes.map((share) => share.map((index) => calls[index]!))
-  const job = lanes.pool.begin({ bytes: packJob(block, shares), unitCount: shares.length })
-  let own: ShareResult[]
+  const batches = indexes.map((batch) => batch.map((index) => calls[index]!))
+  const job = lanes.pool.begin({ bytes: packJob(block, batches), unitCount: batches.length })
+  let own: BatchResult[]
   let reports: readonly Uint8Array[]
   try {
-    own = runShares(
-      { block, shareAt: (index) => shares[index]! },
+    own = runBatches(
+      { block, batchAt: (index) => batches[index]! },
       { ...lanes.components, hashOf },
       () => job.take(),
     )
@@ -84,18 +86,18 @@ function resultsOf(
 
 /** Counts the work in the order of the block, which may end it. */
 function adopt(
-  results: readonly ShareResult[],
-  { shareOf }: Shares,
+  results: readonly BatchResult[],
+  { batchOf }: BatchPlan,
   world: World,
   receipts: UnrootedReceipt[],
 ): void {
   const positions = new Int32Array(results.length)
-  for (let i = 0; i < shareOf.length; i++) {
-    const { work, receipts: ofShare } = results[shareOf[i]!]!
-    const position = positions[shareOf[i]!]!++
+  for (let i = 0; i < batchOf.length; i++) {
+    const { work, receipts: ofBatch } = results[batchOf[i]!]!
+    const position = positions[batchOf[i]!]!++
     const at = WORK_NUMBERS * position
     world.work?.adopt(work[at]!, work[at + 1]!, work[at + 2]!)
-    receipts.push(ofShare[position]!)
+    receipts.push(ofBatch[position]!)
   }
   const tips = results.reduce((sum, one) => sum + one.tips, 0n)
   if (tips === 0n) return

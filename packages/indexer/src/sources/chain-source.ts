@@ -20,7 +20,7 @@ import type { BlockSource, SourceBlock } from '../block-source.ts'
 import { IndexUnavailableError } from '../errors.ts'
 import { withPackedRows } from '../prepared-block.ts'
 import { type BlockEffects, Replay, type ReplayInit } from './replay.ts'
-import { type GroupTraits, lacksOf, visibleNotes } from './without-notes.ts'
+import { type GroupTraits, findGaps, visibleNotes } from './without-notes.ts'
 
 /** Committed blocks that wait for the index. Their senders are known, which saves most of the work. */
 const WAITING_MAX = 16
@@ -130,7 +130,7 @@ function sourceBlockOf(
     ...found,
     hasCoin,
     notes: visibleNotes(found, traits),
-    lacks: lacksOf(found, traits),
+    lacks: findGaps(found, traits),
   }
 }
 

@@ -3,7 +3,7 @@ import { type CryptoSuite, type Receipt, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
 import type { BlockSource, SourceBlock } from '../block-source.ts'
 import { IndexUnavailableError } from '../errors.ts'
-import { type GroupTraits, lacksOf, visibleNotes } from './without-notes.ts'
+import { type GroupTraits, findGaps, visibleNotes } from './without-notes.ts'
 
 /** Blocks that are requested before they are needed. */
 const PREFETCH = 4
@@ -122,7 +122,7 @@ async function readBlock(
   const { hasCoin } = traits
   // The node does not say since when it has the extension, under whose rules a call of any address can succeed.
   const older = { ...traits, hasCoin: false }
-  const lacks = [...new Set([...lacksOf(block, older), ...lacksOf(block, traits)])]
+  const lacks = [...new Set([...findGaps(block, older), ...findGaps(block, traits)])]
   return { ...block, hasCoin, lacks, notes: hasCoin ? [] : visibleNotes(block, traits) }
 }
 

@@ -31,7 +31,7 @@ type Block = Pick<SourceBlock, 'transactions' | 'values' | 'senders'> & {
 }
 
 /** Only a successful transaction that runs code can hide something, apart from its fee. */
-export function lacksOf(
+export function findGaps(
   { transactions, receipts }: Pick<SourceBlock, 'transactions' | 'receipts'>,
   { hasCoin, isDeploymentRestricted, hiddenAssets }: GroupTraits,
 ): NonNullable<SourceBlock['lacks']> {

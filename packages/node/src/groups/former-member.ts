@@ -4,7 +4,10 @@ import type { GroupService } from '@bcos-ts/protocol/ports'
 import type { GroupSettings } from '../config/group-settings.ts'
 
 /** A file beside the settings decides it, so that an agent or an operator needs no restart. */
-export function withPast<T extends GroupService>(group: T, { settingsFile }: GroupSettings): T {
+export function allowFormerMemberReads<T extends GroupService>(
+  group: T,
+  { settingsFile }: GroupSettings,
+): T {
   const servesPast = (): boolean =>
     ['former-member', `group.${group.id}.past`].some((name) =>
       existsSync(join(dirname(settingsFile), name)),

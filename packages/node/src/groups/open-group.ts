@@ -50,7 +50,7 @@ import { checkFeatures, whyNot } from '../parts/features.ts'
 import { type GroupParts, groupPartsOf } from '../parts/group-parts.ts'
 import { ofPart } from '../parts/load-parts.ts'
 import { documentPlaceOf } from './document-place.ts'
-import { withPast } from './former-member.ts'
+import { allowFormerMemberReads } from './former-member.ts'
 import type { GroupComponents } from './group-components.ts'
 import { backupsInThreads, callsOf, lanesOf, threadProgramOf } from './group-threads.ts'
 import { openIndex } from './open-index.ts'
@@ -134,7 +134,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
     times.watch(group)
     opened.prefetcher?.follow({ ...components, ...chain, pool: group.pool }, storage)
     if (metrics !== undefined) recordBlocks(group, { metrics, clock, times, reads: opened.counts })
-    return withPast(group, init)
+    return allowFormerMemberReads(group, init)
   } catch (error) {
     await stopAll(disk)
     throw error

@@ -8,7 +8,7 @@ import { OwnThreadNotOfferedError } from '../errors.ts'
 import { assertOffered, whyNot } from '../parts/features.ts'
 import { groupPartsOf } from '../parts/group-parts.ts'
 import { archiveOf } from './archive-of.ts'
-import { withPast } from './former-member.ts'
+import { allowFormerMemberReads } from './former-member.ts'
 import type { GroupComponents } from './group-components.ts'
 import type { ManagedGroup } from './group-manager.ts'
 import { backupsInThreads, threadProgramOf } from './group-threads.ts'
@@ -94,7 +94,7 @@ export async function openWorkerGroup(
     components,
   )
   await group.open()
-  return withPast(group, settings)
+  return allowFormerMemberReads(group, settings)
 }
 
 /** A thread can open a key in a token, but not call the signer of a program. */

@@ -226,10 +226,10 @@ interface TableCopies {
   loadState(state: Uint8Array): void
   /** In a copy: runs accesses that only add to a sum. They do not conflict with each other, and are not merged. */
   sum(add: () => void): void
-  /** In a copy: what its transactions have used and changed. */
+  /** In a copy: packs what its batch of transactions has used and changed. The names in this port call a batch a share. */
   packShare(): Uint8Array
   /**
-   * Takes the changes of all shares, unless one has written a cell that another has used. Then it changes nothing, and
+   * Takes the changes of all batches, unless one has written a cell that another has used. Then it changes nothing, and
    * returns pairs of conflicting transactions.
    */
   merge(shares: readonly Uint8Array[]): readonly (readonly { share: number; position: number }[])[]

@@ -1,12 +1,19 @@
 /**
- * The process of a twin. It waits for the databases, runs the node until it loses them, and then waits again.
+ * Runs one of two *twins*: two processes at different sites that have the same node key and the same databases. The process
+ * waits until the databases are free, runs the node until it loses them, and then waits again. A standby differs from a twin:
+ * it has a key and a database of its own (alliance/src/agent/seats.ts).
+ *
+ * Invariants:
+ * - At most one twin signs, because a node stores each vote before it sends it, and only the holder of the lease of a
+ *   database can store anything (storage-crud/src/sql/lease.ts).
+ * - A twin never starts on an empty database for a group that the other twin runs. It would not know the votes of that twin.
  * @module
  */
 import { once } from 'node:events'
 import { rmSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { every, isBcosError, messageOf, systemTimers } from '@bcos-ts/common'
+import { assert, every, isBcosError, messageOf, systemTimers } from '@bcos-ts/common'
 import type { RunningNode, StartedNode } from '@bcos-ts/node'
 import {
   inspectDatabase,
@@ -20,24 +27,25 @@ import { UsageError } from '@bcos-ts/shell'
 import { readTwinFile, waitingFileOf } from '../alliance/twin-files.ts'
 
 const TICK_MS = 1000
-/** As long as a lease. */
+/** A twin stops its node after this many ticks without an answer of the database. That is about the term of a lease. */
 const SILENT_TICKS_MAX = 9
 
 export interface TwinInit {
   readonly configFile: string
   readonly start: () => Promise<StartedNode>
-  /** Gets each new reason to wait. */
+  /** Is called with the reason each time that the twin waits for a new reason. */
   readonly report: (reason: string) => void
 }
 
-/** Returns at once. A start that cannot succeed is a `failure`. */
+/** Returns at once, and runs in the background. An error that waiting cannot solve resolves `failure` of the result. */
 export function runTwin(init: TwinInit): RunningNode {
   const end = new AbortController()
   const ended = once(end.signal, 'abort').then(() => undefined)
   let node: StartedNode | undefined
-  const turn = async (): Promise<void> => {
-    await Promise.race([wait(init, end.signal), ended])
+  const waitAndRun = async (): Promise<void> => {
+    await Promise.race([waitUntilFree(init, end.signal), ended])
     if (end.signal.aborted) return
+    assert(node === undefined, 'the previous node of this twin has stopped')
     node = await init.start()
     const watch = new AbortController()
     const reason = await Promise.race([
@@ -46,7 +54,8 @@ export function runTwin(init: TwinInit): RunningNode {
       untilCutOff(init.configFile, watch.signal),
     ])
     watch.abort()
-    // Other members refuse the twin while this node is connected, and groups stop slowly without their database.
+    // Peers refuse the other twin while this node is connected with the same key. Groups without their database take
+    // long to stop, so the connections are closed first.
     if (reason !== undefined) await node.disconnect?.()
     await node.stop().finally(() => (node = undefined))
     if (reason instanceof Error) throw reason
@@ -54,7 +63,7 @@ export function runTwin(init: TwinInit): RunningNode {
   }
   const run = async (): Promise<void> => {
     while (!end.signal.aborted) {
-      await turn().catch((error: unknown) => {
+      await waitAndRun().catch((error: unknown) => {
         if (!isTakenOver(error) && outageOf(error) !== 'STORAGE_UNAVAILABLE') throw error
         init.report(isTakenOver(error) ? 'another process has the databases' : messageOf(error))
       })
@@ -71,23 +80,24 @@ export function runTwin(init: TwinInit): RunningNode {
   }
 }
 
-async function wait({ configFile, report }: TwinInit, signal: AbortSignal): Promise<void> {
+/** Resolves when no other process holds the databases. Meanwhile it touches a file each second, which shows agent and doctor that it waits. */
+async function waitUntilFree({ configFile, report }: TwinInit, signal: AbortSignal): Promise<void> {
   const folder = dirname(configFile)
   const file = waitingFileOf(folder)
   const databases = sharedDatabases(configFile)
-  const show = (): void => {
+  const touchFile = (): void => {
     try {
       writeFileSync(file, '')
     } catch {
       // The disk is full. Agent and doctor then report this node as stopped.
     }
   }
-  show()
-  const stopShowing = every(systemTimers, TICK_MS, show)
+  touchFile()
+  const stopTouching = every(systemTimers, TICK_MS, touchFile)
   try {
     await waitForDatabases(databases, report, signal)
   } finally {
-    stopShowing()
+    stopTouching()
     rmSync(file, { force: true })
   }
   const { groups } = readTwinFile(folder)
@@ -101,7 +111,7 @@ async function wait({ configFile, report }: TwinInit, signal: AbortSignal): Prom
   }
 }
 
-/** Counts ticks instead of time, so that a busy or suspended process does not give up. */
+/** Resolves when the database has stopped answering. It counts ticks instead of time, so that a busy or suspended process does not give up. */
 async function untilCutOff(configFile: string, signal: AbortSignal): Promise<string> {
   const { database } = readNodeFolder(configFile).registry.read(1).config.storage
   let silent = 0

@@ -3,7 +3,7 @@
  * @module
  */
 import { AbandonedBlockError } from '../errors.ts'
-import { type Place, shortHash } from './position.ts'
+import { type EventPosition, shortHash } from './position.ts'
 import type { SharedBlock, SharedReads } from './shared-reads.ts'
 
 /** A node that is further behind makes a subscription read again from its last event. */
@@ -12,7 +12,7 @@ const TRAIL_BLOCKS = 1000
 /** False while the node is behind this place. Throws `SDK_ABANDONED_BLOCK` when it has another block there. */
 export async function hasReached(
   reads: SharedReads,
-  { blockNumber, blockHash }: Place,
+  { blockNumber, blockHash }: EventPosition,
 ): Promise<boolean> {
   if (blockHash === undefined) return true
   if ((await reads.height()) < blockNumber) return false

@@ -13,7 +13,7 @@ import {
   readEventLog,
   type WatchedLogs,
 } from './log-filter.ts'
-import { isBehind, type Place, placeOf } from './position.ts'
+import { isBehind, type EventPosition, eventPositionOf } from './position.ts'
 import type { SharedReads } from './shared-reads.ts'
 import { type Subscription, SubscriptionEnd, type WatchOptions } from './subscription.ts'
 
@@ -53,7 +53,7 @@ export class EventWatch implements Subscription {
   readonly #pattern: LogPattern | undefined
   readonly #isOneByOne: boolean
   /** The listener has accepted all logs up to here. */
-  #place: Place = before(0)
+  #place: EventPosition = before(0)
   #waiting = 0
   /** Reports are made one after the other. */
   #lastDelivery: Promise<void> = Promise.resolve()
@@ -81,7 +81,7 @@ export class EventWatch implements Subscription {
   #checked(): LogPattern | undefined {
     const { from, to, after } = this.#parts.logs
     try {
-      if (after !== undefined) this.#place = placeOf(after)
+      if (after !== undefined) this.#place = eventPositionOf(after)
       else if (typeof from === 'number' && to !== undefined && to < from) throw emptyRange(from, to)
       return patternOf(this.#parts.logs)
     } catch (error) {
@@ -117,7 +117,7 @@ export class EventWatch implements Subscription {
   }
 
   /** Waits for a node that is behind the last log. Ends the subscription if the block of that log is abandoned. */
-  async #confirmPlace(): Promise<void> {
+  async #confirmPosition(): Promise<void> {
     while (!this.#end.isOver) {
       try {
         if (await hasReached(this.#parts.reads, this.#place)) return
@@ -131,7 +131,7 @@ export class EventWatch implements Subscription {
 
   /** Lets a node search from the first unfinished block on. */
   async #search(push: PushTransport): Promise<void> {
-    await this.#confirmPlace()
+    await this.#confirmPosition()
     if (this.#end.isOver) return
     const { logs, queries } = this.#parts
     // Later logs of a search that has ended would follow a gap.
@@ -215,7 +215,7 @@ export class EventWatch implements Subscription {
   /** Abandoned blocks that had no logs for the listener are no error: their successors are read. */
   async #realign(trail: Trail): Promise<{ next: number; height: number }> {
     const { reads, timers } = this.#parts
-    for (await this.#confirmPlace(); !this.#end.isOver; await this.#confirmPlace()) {
+    for (await this.#confirmPosition(); !this.#end.isOver; await this.#confirmPosition()) {
       try {
         const height = await reads.height()
         return { next: (await trail.next(reads, height)) ?? this.#place.blockNumber, height }
@@ -260,11 +260,11 @@ export class EventWatch implements Subscription {
   }
 }
 
-function before(blockNumber: number): Place {
+function before(blockNumber: number): EventPosition {
   return { blockNumber, transactionIndex: -1, logIndex: -1 }
 }
 
-async function beforeLatest(reads: SharedReads): Promise<Place> {
+async function beforeLatest(reads: SharedReads): Promise<EventPosition> {
   const height = await reads.height(true)
   return { ...before(height), blockHash: await reads.hash(height) }
 }

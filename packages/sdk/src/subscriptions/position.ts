@@ -7,7 +7,10 @@ import { EventCode } from '@bcos-ts/protocol/channel'
 import { EventRefusedError } from '../errors.ts'
 import type { EventLog } from './log-filter.ts'
 
-export interface Place extends Pick<EventLog, 'blockNumber' | 'transactionIndex' | 'logIndex'> {
+export interface EventPosition extends Pick<
+  EventLog,
+  'blockNumber' | 'transactionIndex' | 'logIndex'
+> {
   /** The hash of the block, or its first digits. A restore can give the number to another block. */
   readonly blockHash?: string | undefined
 }
@@ -30,7 +33,7 @@ export const shortHash = (hash: string): string => bareHex(hash).slice(0, HASH_D
 const digits = (value: number, count: number): string => String(value).padStart(count, '0')
 
 /** Throws `SDK_EVENT_REFUSED`. */
-export function placeOf(position: string): Place {
+export function eventPositionOf(position: string): EventPosition {
   const found = POSITION.exec(position)
   if (found === null) {
     const reason = '`after` must be the position of an event, or undefined'
@@ -45,7 +48,7 @@ export function placeOf(position: string): Place {
   }
 }
 
-export function isBehind(one: Place, other: Place): boolean {
+export function isBehind(one: EventPosition, other: EventPosition): boolean {
   const difference =
     one.blockNumber - other.blockNumber ||
     one.transactionIndex - other.transactionIndex ||

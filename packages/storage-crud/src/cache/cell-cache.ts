@@ -1,6 +1,14 @@
 /**
- * The part of the row cache for keys with at most one short row. It consists of bytes, so the garbage collector has no
- * work with it, and lanes can use it. It contains only committed rows.
+ * The part of the row cache for keys with at most one short row. It consists of bytes, so the garbage collector has no work
+ * with it, and lanes on other threads can use it.
+ *
+ * It has two *generations*, each a {@link SharedMap}. New and recently read records go into the young one. When that is full it
+ * becomes the old one, and the former old one is discarded.
+ *
+ * Invariants:
+ * - The cache contains only committed rows. A commit replaces each record that it changes, or marks it as outdated.
+ * - A valid record of the young generation hides a record with the same key in the old one.
+ * - While the memory is lent to lanes, records are only added, and the generations stay as they are.
  * @module
  */
 import { type ByteText, systemRandom } from '@bcos-ts/common'
@@ -17,7 +25,7 @@ import type { Cell } from '../tables/cell.ts'
 import { CellRecord, loadCell, OUTDATED, rowsAt } from './cell-record.ts'
 import { mapBytes, mapMemory, SharedMap } from './shared-map.ts'
 
-/** Lanes cannot start a generation, so they get one that is at most this full. */
+/** Lanes cannot start a new generation, so the young one is at most this full when it is lent to them. */
 const LENT_FULL = 7 / 8
 /** Most groups need little memory. The first generation starts small, and grows by this factor. */
 const GROWTH = 4
@@ -26,16 +34,15 @@ export function randomSeed(): number {
   return systemRandom.bytes(4).reduce((seed, byte) => (seed << 8) | byte, 0)
 }
 
-/** Other system tables have few keys that are read often, or are no part of the state. */
+/** Of the system tables, only the two that describe tables are kept. The others have few hot keys, or are no part of the state. */
 function isKept(table: string): boolean {
   const isOfTables = table === SystemTableName.tables || table === SystemTableName.tableAccess
   return isOfTables || !SYSTEM_TABLES.has(table)
 }
 
 export class CellCache implements CellSource {
-  /** While other threads use the memory, records are only added. */
+  /** Whether other threads may be using the memory. */
   isShared = true
-  /** When the young generation is full, it becomes the old one. A valid young record hides the old one. */
   #young: SharedMap
   #old: SharedMap
   readonly #settings: Omit<CellMemory, 'young' | 'old'>
@@ -60,6 +67,7 @@ export class CellCache implements CellSource {
     return this.#young.usedBytes + this.#old.usedBytes
   }
 
+  /** Lends the memory to lanes. The caller resets `isShared` when they have finished. */
   share(): CellMemory {
     if (this.#young.usedBytes > LENT_FULL * this.#young.bytes.length) this.#makeRoom()
     this.isShared = true
@@ -154,7 +162,7 @@ function validAt(map: SharedMap, record: CellRecord): number {
   return at > 0 && map.words[at] !== OUTDATED ? at : 0
 }
 
-/** For a lane: reads through the lent cache if that has the state of the snapshot, and adds what it lacks. */
+/** Lets a lane read through the lent cache, and add the rows that it lacks. A cache of another block than the snapshot is ignored. */
 export function withLentCells(
   view: Pick<StorageSnapshot, 'select' | 'committedBlock'>,
   lent: LentCells | undefined,

@@ -11,12 +11,13 @@ import type { StoredRow } from '@bcos-ts/protocol/ports'
 import type { Cell } from '../tables/cell.ts'
 import { Draft, type SharedMap, WORDS_MAX } from './shared-map.ts'
 
-/** In place of the number of fields. */
+/** A value begins with this instead of its number of fields after a commit has changed the row. */
 export const OUTDATED = -1
+/** A value begins with this instead of its number of fields if the key has no row. */
 const ABSENT = -2
 const HEAD_WORDS = 4
 const TEXT_MAX = 254
-/** In place of the length of a value that equals the key. */
+/** A field whose value equals the key has this byte instead of a length and a text. */
 const THE_KEY = 255
 const ID_HIGH = 2 ** 30
 const NO_ROWS: readonly StoredRow[] = []
@@ -27,11 +28,11 @@ export function mix(hash: number, word: number): number {
   return Math.imul(product ^ (product >>> 15), 0x85eb_ca6b) ^ (hash >>> 13)
 }
 
-/** Writes one record after the other. Its methods return whether the record fits. */
+/** Encodes a record, and is reused for the next one. Its methods return `false` if the record is too large for the cache. */
 export class CellRecord extends Draft {
   readonly #seed: number
   readonly #bytesMax: number
-  /** The table that is written already. */
+  /** The table whose name is at the start of the draft. The next record of the same table reuses those words and their hash. */
   #table: string | undefined
   #tableLength = 0
   #tableHash = 0
@@ -131,7 +132,7 @@ export class CellRecord extends Draft {
     return true
   }
 
-  /** Leaves room for one more byte. */
+  /** Writes the length of a text and skips its bytes. One more byte must stay free, because `#keyField` writes it unchecked. */
   #reserve(length: number): boolean {
     if (length > TEXT_MAX || this.#at + length + 2 > this.#bytesMax) return false
     this.bytes[this.#at] = length
@@ -161,7 +162,7 @@ function idAt(words: Int32Array, at: number): number {
   return words[at + 1] === 0 ? words[at + 2]! : ID_HIGH * words[at + 1]! + words[at + 2]!
 }
 
-/** The names of the last row. The next one usually has the same. */
+/** The field names of the last row that was read. The next row usually has the same, which saves creating their strings. */
 const names: string[] = []
 
 /** The rows of a found value. */

@@ -1,3 +1,15 @@
+/**
+ * The *lease* is the right of one process to write to a database. It is one row with a fencing token, the name of its holder,
+ * and the time of the last heartbeat. Another process may take the lease when its *term* has passed without a heartbeat.
+ * It need not wait for that if it gets the session lock of the holder, which the server frees when that process ends.
+ *
+ * Invariants:
+ * - Each new holder raises the token.
+ * - Every transaction that writes first locks the row and compares the token. A replaced process therefore cannot write,
+ *   even if it was only suspended.
+ * - A free session lock proves the end of a holder only if that holder had the lock. The name of a holder says if it had not.
+ * @module
+ */
 import { hostname } from 'node:os'
 import { pid } from 'node:process'
 import { type Clock, monotonicClock } from '@bcos-ts/common'
@@ -7,33 +19,31 @@ import type { ResultRows, SqlConnection, SqlDialect } from './dialect.ts'
 import type { Link } from './link.ts'
 import { OWN } from './names.ts'
 
-/** A little longer than the term, so that a node can replace one whose machine has failed. */
+/** `take` waits a little longer than the term, so that a node can replace one whose machine has failed. */
 const WAIT_MS = TERM_MS + 3000
 const POLL_MS = 500
 
 const TABLE = `${OWN}state_`
-/** These end the name of a holder without a lock. A silent predecessor keeps the lock until its session ends. */
+/**
+ * The name of a holder without the session lock has one of these endings. A pooler offers no session locks. After a
+ * takeover, the silent former holder keeps the lock until the server ends its session.
+ */
 const POOLED = ' through a pooler'
 const SUCCESSOR = ' after a takeover'
 
-/**
- * The right to write to a database. Every holder gets a higher number, and every transaction that writes first locks
- * and compares this number. A process that was replaced can therefore not write, even if it was only paused.
- *
- * A lock of the session shows at once that a process has ended. After a failure of its machine, and behind a pooler, the
- * term does.
- */
+/** The lease of one database, as one process sees it. */
 export class Lease {
   readonly #dialect: SqlDialect
   readonly #database: string
   readonly #owner: string
+  /** The token that this process has written, or -1 before it has the lease. */
   #token = -1
   #lockedIn: SqlConnection | undefined
-  /** Follows `BEGIN` in a transaction that writes. The rows of its first query are the argument of {@link verify}. */
+  /** The SQL that follows `BEGIN` in a transaction that writes. The rows of its first query are the argument of {@link verify}. */
   readonly guard: string
-  /** Ends such a transaction. */
+  /** The SQL that ends a transaction that writes. */
   readonly commit: string
-  /** A process that is cut off inside a transaction would otherwise keep the row locked against its successor. */
+  /** The SQL that limits how long a transaction may be idle. A process that is cut off would otherwise keep the row locked against its successor. */
   readonly #idleLimit: string
 
   constructor(dialect: SqlDialect, database: string, owner: string) {
@@ -57,7 +67,7 @@ export class Lease {
     }
   }
 
-  /** Returns the present holder, if there is one. */
+  /** Takes the lease and resolves with `undefined`, or resolves with the name of the process that holds it. */
   async #tryTake(connection: SqlConnection): Promise<string | undefined> {
     const { nowMs } = this.#dialect
     const { tryLock } = connection
@@ -84,7 +94,7 @@ export class Lease {
     return undefined
   }
 
-  /** Returns the last block. Throws `STORAGE_LEASE_LOST` and {@link DatabaseBehindError}. */
+  /** Checks that this process still holds the lease, and returns the last stored block. Throws `STORAGE_LEASE_LOST` and {@link DatabaseBehindError}. */
   verify(rows: ResultRows | undefined): number {
     const [token, holder, block] = rows?.[0] ?? []
     if (Number(token) < this.#token) {
@@ -96,19 +106,22 @@ export class Lease {
     return Number(block)
   }
 
-  /** Extends the term. */
+  /** The SQL of a heartbeat, which starts the term again. */
   get beat(): string {
     return `UPDATE ${TABLE} SET beat = ${this.#dialect.nowMs}`
   }
 
-  /** After a new connection, and with each beat until an earlier session has let go. Without the lock the holder would look dead. */
+  /**
+   * Takes the session lock on this connection. Without it, the holder would look dead. Call it after each new connection,
+   * and with each heartbeat, because an earlier session may still have the lock.
+   */
   async lockSession(connection: SqlConnection): Promise<void> {
     if (this.#token < 0 || connection.tryLock === undefined || connection === this.#lockedIn) return
     const [rows] = await connection.run(connection.tryLock)
     if (isLocked(rows)) this.#lockedIn = connection
   }
 
-  /** Lets the next process start without waiting. */
+  /** The SQL that gives up the lease, so that the next process starts without waiting. */
   get release(): string {
     return `UPDATE ${TABLE} SET holder = '', beat = 0`
   }

@@ -26,11 +26,11 @@ export class Cell {
   user = 0
   /** The rows before the block. `undefined` while it is plain or unread. */
   committed: readonly StoredRow[] | undefined = undefined
-  /** Has taken over the value of a changed cell that is no longer plain. */
+  /** When a changed cell stops being plain, this row takes over its value. */
   row: Row | undefined = undefined
-  /** The other members describe a plain cell. */
+  /** The members below this one have a meaning only while it is `true`. */
   isPlain = false
-  /** Stays set after a rollback, like a changed row. */
+  /** Whether the block has written the cell. It stays `true` after a rollback, as it does for a row. */
   isChanged = false
   id = 0
   blockBefore = 0

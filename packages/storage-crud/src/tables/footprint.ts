@@ -1,25 +1,33 @@
 /**
- * Finds conflicts between the shares of a block. A cell is known by a hash of 64 bits. Two cells with the same hash look
- * like a conflict, which costs only time.
+ * Finds conflicts between the batches of transactions that lanes have executed on their own copies of the tables. The
+ * *footprint* of a batch lists every cell that it has used. A cell is one key of one table.
+ *
+ * Invariants:
+ * - A real conflict is never missed. A cell is known by a hash of 64 bits, so two cells can look like one. That reports a
+ *   conflict which does not exist, and costs only a serial execution.
+ * - All footprints of a block use the same random seed, so that a sender cannot choose keys whose hashes collide.
  * @module
  */
+import { assert } from '@bcos-ts/common'
 import { mix } from '../cache/cell-record.ts'
 import { Use } from './cell.ts'
 
-/** For each cell: two halves of its hash, the bits of its use, and its user. */
+/** A cell takes four numbers: the two halves of its hash, the bits of its use, and the position of a transaction that used it. */
 const WIDTH = 4
-/** Enough to find the functions that cause them. */
+/** The search ends after this many conflicts, which is enough to find the contract functions that cause them. */
 const CONFLICTS_MAX = 64
 
-/** The cells that one share has used. */
+/** The cells that one batch has used. */
 export class Footprint {
   readonly #numbers: Int32Array
   readonly #seed: number
   #at = 0
+  /** The hash of the name of the current table, which starts the hash of each of its cells. */
   #low = 0
   #high = 0
 
   constructor(cellsMax: number, seed: number) {
+    // One more entry than cells is needed, because `table` hashes its name in the next free entry.
     this.#numbers = new Int32Array(WIDTH * (cellsMax + 1))
     this.#seed = seed
   }
@@ -39,6 +47,7 @@ export class Footprint {
   }
 
   finish(): Int32Array {
+    assert(this.#at < this.#numbers.length, 'a footprint has room for all cells of its batch')
     return this.#numbers.subarray(0, this.#at)
   }
 
@@ -56,13 +65,20 @@ export class Footprint {
   }
 }
 
+/** A transaction that has used a cell. */
 interface User {
+  /** The index of its batch. The port `TrackedTables` calls a batch a share. */
   readonly share: number
   readonly position: number
 }
 
-/** Shares may have a cell in common when all only read it, or all only add to it. */
+/**
+ * Returns pairs of transactions whose uses of one cell conflict. Batches may have a cell in common if all only read it, or
+ * if all only add to it. A cell that is added to and also used in another way is a conflict even within one batch, because
+ * the additions are applied after all batches.
+ */
 export function conflictsOf(footprints: readonly Int32Array[]): User[][] {
+  // The first entry of `all` stays empty, so that 0 in the index can mean a free slot.
   const all = new Int32Array(footprints.reduce((sum, { length }) => sum + length, WIDTH))
   let end = WIDTH
   const ends = footprints.map((one) => (all.set(one, end), (end += one.length)))
@@ -82,7 +98,7 @@ export function conflictsOf(footprints: readonly Int32Array[]): User[][] {
   return conflicts
 }
 
-/** Enters a cell into the index, unless it is there. */
+/** Returns the position of the first entry with the same hash as the entry `at`. A new hash is added to the index. */
 function firstUse(all: Int32Array, index: Int32Array, at: number): number {
   const mask = index.length - 1
   for (let slot = all[at]! & mask; ; slot = (slot + 1) & mask) {

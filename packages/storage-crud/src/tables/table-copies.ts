@@ -75,8 +75,8 @@ export class TableCopies implements Port {
     return to.finish()
   }
 
-  merge(shares: readonly Uint8Array[]): ReturnType<Port['merge']> {
-    const readers = shares.map((share) => new Unpacker(share))
+  merge(batches: readonly Uint8Array[]): ReturnType<Port['merge']> {
+    const readers = batches.map((batch) => new Unpacker(batch))
     const changes = readers.flatMap((from) => from.list(() => unpackTable(from)))
     const conflicts = conflictsOf(readers.map((from) => new Int32Array(from.numbers())))
     if (conflicts.length === 0) this.#take(changes)

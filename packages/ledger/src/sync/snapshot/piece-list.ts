@@ -10,15 +10,15 @@ import type { SnapshotPoint } from '../packet.ts'
 
 const HASH_BYTES = 32
 
-type Place = Pick<SnapshotPoint, 'height' | 'hash'>
+type SnapshotBlock = Pick<SnapshotPoint, 'height' | 'hash'>
 
 /** The height in 8 bytes and the hash of a snapshot's block, then the hashes of its pieces. */
-export function encodePieceList(place: Place, pieces: readonly HashText[]): Uint8Array {
+export function encodePieceList(place: SnapshotBlock, pieces: readonly HashText[]): Uint8Array {
   return concatBytes(headOf(place), ...pieces.map(fromHex))
 }
 
 /** Throws `SYNC_FALSE_SNAPSHOT` for the list of another block. */
-export function decodePieceList(place: Place, bytes: Uint8Array): readonly HashText[] {
+export function decodePieceList(place: SnapshotBlock, bytes: Uint8Array): readonly HashText[] {
   const head = headOf(place)
   const isOfPlace = equalBytes(bytes.subarray(0, head.length), head)
   if (!isOfPlace || (bytes.length - head.length) % HASH_BYTES !== 0) {
@@ -31,7 +31,7 @@ export function decodePieceList(place: Place, bytes: Uint8Array): readonly HashT
   return pieces
 }
 
-function headOf({ height, hash }: Place): Uint8Array {
+function headOf({ height, hash }: SnapshotBlock): Uint8Array {
   const number = new Uint8Array(8)
   new DataView(number.buffer).setBigUint64(0, BigInt(height))
   return concatBytes(number, fromHex(hash))

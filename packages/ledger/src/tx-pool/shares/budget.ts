@@ -1,32 +1,39 @@
 /**
- * The time of blocks: what a leader allows, and what each share is charged (protocol/shares §4).
+ * Measures how long blocks take, and charges that time to the shares of their transactions (protocol/shares §4). It also
+ * tells a leader when to try a block, and which transactions are too slow.
+ *
+ * Invariants:
+ * - Time is measured on this machine, so it never decides a vote or a hash. Only the trial of a leader is ended for time.
+ * - A transaction is reported as too slow only if `transactionMs` is set.
+ * - A rest lasts at most `REST_MAX_MS`.
  * @module
  */
-import { type Clock, Emitter, equalBytes, type Logger, LruMap } from '@bcos-ts/common'
+import { assert, type Clock, Emitter, equalBytes, type Logger, LruMap } from '@bcos-ts/common'
 import type { Block, HashText, Transaction } from '@bcos-ts/protocol'
 import type { BlockBudget, ExecutedBlock, ProposalSource, WorkWatch } from '@bcos-ts/protocol/ports'
 import type { ShareOptions } from './options.ts'
-import { type Share, USUAL_MS } from './share.ts'
+import { type Share, DEFAULT_TRANSACTION_MS } from './share.ts'
 import { Stopwatch, type Usage } from './stopwatch.ts'
-import { BYTE_MS, OF_BLOCK, PLANNED } from './turns.ts'
+import { BYTE_MS, SHARE_BLOCK_FRACTION, PLANNED_BLOCK_FRACTION } from './turns.ts'
 
-/** A sender that is alone has this multiple of the limit of a transaction, but the trial must end within the view. */
+/** While no other sender is active, a transaction may take this multiple of `transactionMs`. */
 const ALONE_FACTOR = 5
+/** The time limit of a transaction is never higher than this, so that a trial ends before the view does. */
 const TRIAL_MAX_MS = 2000
-/** After a block of this many transactions, the leader executes the next large one beside the others. */
+/** A leader skips the trial when its block and the previous one both have at least this many transactions. */
 const LARGE_BLOCK = 100
-/** It does not for this time after a transaction or a block was too slow. */
-const WARY_MS = 600_000
-/** A share rests for this multiple of what it has used beyond its part of a block. */
+/** After a slow transaction or block, the leader tries every block for this long, whatever its size. */
+const FORCED_TRIAL_MS = 600_000
+/** A share rests for this multiple of the time that it has used beyond its fraction of a block. */
 const REST_FACTOR = 8
 const REST_MAX_MS = 10_000
-/** After a failed trial the leader passes on its turn before it tries that sender again. */
+/** After a transaction was too slow, its sender gets no turn for this long, so that another sealer leads in between. */
 const HELD_MS = 1500
-/** So much work explains a long time without a fault of the machine. */
+/** A slow transaction with this much work is slow by itself, and not because the machine has stalled. */
 const HEAVY_WORK = 20_000_000
-/** A sender is heavy from this time for each transaction on. */
+/** A share is *heavy* when its transactions take at least this long on average. */
 const HEAVY_MS = 20
-const MISSED_MAX = 4096
+const TOO_SLOW_REMEMBERED = 4096
 
 export interface BudgetParts {
   readonly options: ShareOptions
@@ -36,19 +43,21 @@ export interface BudgetParts {
   readonly shareOf: (transaction: Transaction) => Share
 }
 
-/** What a committed block has given to the shares. */
+/** What the shares have used in one committed block. */
 export interface Bill {
-  /** Senders and their members. */
+  /** The usage of each sender in the block, and of the member of each sender. */
   readonly served: ReadonlyMap<Share, Usage>
   readonly leader?: number | undefined
-  /** Absent if this node has not executed the block as a proposal. */
+  /** `undefined` if this node has not executed the block as a proposal, and so has not measured it. */
   readonly time: { readonly startedMs: number; readonly usedMs: number } | undefined
 }
 
 export class Budget implements BlockBudget {
   readonly #parts: BudgetParts
   readonly #tooSlow = new Emitter<HashText>()
-  readonly #missed = new LruMap<HashText, true>(MISSED_MAX)
+  /** The transactions that have exceeded their time limit in a trial before. */
+  readonly #wasTooSlow = new LruMap<HashText, true>(TOO_SLOW_REMEMBERED)
+  /** The last successful execution of a proposal. It is charged if that block is committed. */
   #last:
     | {
         readonly hash: Uint8Array
@@ -58,9 +67,10 @@ export class Budget implements BlockBudget {
       }
     | undefined
   readonly #heavy = new Set<Share>()
-  #missedMs = -Infinity
+  #lastTooSlowMs = -Infinity
+  /** The number of transactions in the last committed block. */
   #lastCount = 0
-  #waryUntilMs = -Infinity
+  #forcedTrialUntilMs = -Infinity
   /** A share that had more waiting after the last block than the next one can take. */
   #backlog: Share | undefined
 
@@ -71,7 +81,9 @@ export class Budget implements BlockBudget {
   needsTrial(count: number): boolean {
     const { options, clock } = this.#parts
     if (options.executesFirst !== 'auto') return options.executesFirst === 'always'
-    return Math.min(count, this.#lastCount) < LARGE_BLOCK || clock.nowMs() < this.#waryUntilMs
+    return (
+      Math.min(count, this.#lastCount) < LARGE_BLOCK || clock.nowMs() < this.#forcedTrialUntilMs
+    )
   }
 
   hasFullBlock(): boolean {
@@ -96,7 +108,8 @@ export class Budget implements BlockBudget {
     const { options, clock, shareOf } = this.#parts
     const { blockMs, tableMs, transactionMs } = options
     const startedMs = clock.nowMs()
-    // After a stall, those who still wait are active. The first turns belong to different senders.
+    // After a stall of several seconds no share counts as active, although transactions wait. If the block has two
+    // senders, they have its first two turns, so noting those restores their activity.
     for (const sender of transactions.slice(0, 2).map(shareOf))
       sender.tier.noteActive(sender, startedMs)
     const watch = new Stopwatch({
@@ -107,8 +120,8 @@ export class Budget implements BlockBudget {
       limitOf: isTrial
         ? (index) => this.#limitOf(shareOf(transactions[index]!), startedMs)
         : undefined,
-      // Once, or many slow senders would keep the leader from proposing anything.
-      startsAnew: startedMs > this.#missedMs + HELD_MS,
+      // The leader chooses a whole new block only once in a row. Otherwise many slow senders could keep it from proposing.
+      startsAnew: startedMs > this.#lastTooSlowMs + HELD_MS,
       finishesFirst: this.#parts.hasCppMembers(),
       laneMs: isTrial ? Math.min(blockMs, transactionMs || blockMs) : 0,
     })
@@ -116,7 +129,7 @@ export class Budget implements BlockBudget {
       const executed = execute(watch)
       const ms = watch.stop()
       this.#last = { hash: executed.hash, watch, ms, leader }
-      if (ms > blockMs + TRIAL_MAX_MS) this.#waryUntilMs = clock.nowMs() + WARY_MS
+      if (ms > blockMs + TRIAL_MAX_MS) this.#forcedTrialUntilMs = clock.nowMs() + FORCED_TRIAL_MS
       return executed
     } catch (error) {
       this.#afterFailure(transactions, watch)
@@ -124,7 +137,7 @@ export class Budget implements BlockBudget {
     }
   }
 
-  /** Call it while the transactions of the block still wait. */
+  /** Charges a committed block to its shares. Call it before the pool removes the transactions, which still know their shares. */
   charge({ transactions }: Block, hash: Uint8Array): Bill {
     const last = this.#last && equalBytes(this.#last.hash, hash) ? this.#last : undefined
     const served = new Map<Share, Usage & { bytes: number }>()
@@ -154,7 +167,7 @@ export class Budget implements BlockBudget {
       const ms = last.watch.timeOf(usage)
       // One quick transaction does not make a heavy sender light.
       const formerMs = share.averageMs / 2 ** usage.count
-      share.averageMs = Math.max(USUAL_MS, formerMs, ms / usage.count)
+      share.averageMs = Math.max(DEFAULT_TRANSACTION_MS, formerMs, ms / usage.count)
       if (share.averageMs >= HEAVY_MS) this.#heavy.add(share)
       this.#chargeShare(share, usage.count, ms + BYTE_MS * usage.bytes, nowMs)
     }
@@ -166,27 +179,29 @@ export class Budget implements BlockBudget {
   }
 
   #chargeShare(share: Share, count: number, ms: number, nowMs: number): void {
-    const hasOthers = share.tier.hasOthers(share, nowMs)
-    const maxMs = (hasOthers ? OF_BLOCK : PLANNED) * this.#parts.options.blockMs
+    const hasActiveRival = share.tier.hasActiveRival(share, nowMs)
+    const maxMs =
+      (hasActiveRival ? SHARE_BLOCK_FRACTION : PLANNED_BLOCK_FRACTION) * this.#parts.options.blockMs
     if ((ms / count) * (share.count - count) >= maxMs) this.#backlog = share
-    if (hasOthers) this.#restAfter(share, ms, nowMs)
+    if (hasActiveRival) this.#restAfter(share, ms, nowMs)
   }
 
   #restAfter(share: Share, ms: number, nowMs: number): void {
-    // Many short transactions are planned well, so their excess is mostly noise.
-    const part = share.averageMs < HEAVY_MS ? 2 * OF_BLOCK : OF_BLOCK
+    // The time of many short transactions is predicted well, so a small excess is noise. They get twice the fraction.
+    const part = share.averageMs < HEAVY_MS ? 2 * SHARE_BLOCK_FRACTION : SHARE_BLOCK_FRACTION
     const excessMs = ms - part * this.#parts.options.blockMs
     if (excessMs > 0) share.rest(nowMs + Math.min(REST_FACTOR * excessMs, REST_MAX_MS))
   }
 
+  /** The time that one transaction of this sender may take in a trial. */
   #limitOf(sender: Share, nowMs: number): number {
     const { transactionMs } = this.#parts.options
     if (transactionMs === 0) return Infinity
-    const factor = sender.tier.hasOthers(sender, nowMs) ? 1 : ALONE_FACTOR
+    const factor = sender.tier.hasActiveRival(sender, nowMs) ? 1 : ALONE_FACTOR
     return Math.min(factor * transactionMs, TRIAL_MAX_MS)
   }
 
-  /** The transaction at which an execution ends has used time too. */
+  /** Charges the sender of the transaction at which an execution has ended. No block will charge it for that time. */
   #afterFailure(transactions: readonly Transaction[], watch: Stopwatch): void {
     const { clock, shareOf, logger } = this.#parts
     const index = watch.slow ?? watch.index
@@ -200,22 +215,25 @@ export class Budget implements BlockBudget {
       return this.#restAfter(sender, watch.timeOf(usage), nowMs)
     }
     const limitMs = this.#limitOf(sender, watch.startedMs)
+    assert(limitMs < Infinity, 'no transaction is too slow unless shares.transaction_time is set')
     logger.warn('A transaction takes too long, and is not proposed (shares.transaction_time)', {
       hash,
       sender: sender.key,
       limitMs,
     })
-    this.#waryUntilMs = nowMs + WARY_MS
-    this.#missedMs = nowMs
+    this.#forcedTrialUntilMs = nowMs + FORCED_TRIAL_MS
+    this.#lastTooSlowMs = nowMs
     this.#heavy.add(sender)
     sender.heldUntilMs = nowMs + HELD_MS
     sender.rest(nowMs + Math.min(REST_FACTOR * limitMs, REST_MAX_MS))
     sender.restsUntilMs = Math.max(sender.restsUntilMs, nowMs + REST_MAX_MS)
-    // There is a second chance if the machine may have stalled, or the group may become quiet.
+    // The leader gives up at the second failure. It gives up at the first if another attempt cannot help: the work
+    // explains the time, and the sender already had the longer limit of a sender that is alone.
     const isHeavy = usage.work >= HEAVY_WORK || usage.storeMs > limitMs / 2
     const isFinal =
-      this.#missed.get(hash) ?? (isHeavy && !sender.tier.hasOthers(sender, watch.startedMs))
-    this.#missed.set(hash, true)
+      this.#wasTooSlow.get(hash) ??
+      (isHeavy && !sender.tier.hasActiveRival(sender, watch.startedMs))
+    this.#wasTooSlow.set(hash, true)
     if (isFinal) this.#tooSlow.emit(hash)
   }
 }

@@ -9,13 +9,13 @@ import { NO_SLOT, type Slot } from '../../slots/slot-list.ts'
 import type { Waiting } from '../waiting.ts'
 import type { Bill } from './budget.ts'
 import type { Share } from './share.ts'
-import { OF_BLOCK } from './turns.ts'
+import { SHARE_BLOCK_FRACTION } from './turns.ts'
 
 /** A transaction that has waited this long before a block was made has reached the leader. */
 const OLD_MS = 300
-/** The same on a node that has not measured the block, and so does not know who rests. */
+/** A node that has not measured a block does not know who rests. It counts only transactions that are older than any rest. */
 const UNMEASURED_OLD_MS = 15_000
-/** Those that have waited longest are first, so a few are enough. */
+/** Only this many senders are examined. That is enough, because those that have waited longest come first. */
 const SEEN_MAX = 64
 /** A warning needs so many omissions in so many blocks of one leader. */
 const WARNING = { omissions: 8, blocks: 32 }
@@ -24,7 +24,7 @@ export interface OmissionTerms extends Bill {
   readonly nowMs: number
   readonly blockMs: number
   /** Whether the block has fewer transactions than its limit. */
-  readonly hasPlaces: boolean
+  readonly hasRoom: boolean
   readonly waiting: Waiting
   readonly isSealable: (slot: Slot) => boolean
 }
@@ -32,9 +32,9 @@ export interface OmissionTerms extends Bill {
 /** An old transaction of a share that has got nothing, although the block had room or gave another share a second turn. */
 export function findOmitted(shares: Iterable<Share>, terms: OmissionTerms): Slot | undefined {
   const { served, time, nowMs, blockMs } = terms
-  const isLight = terms.hasPlaces && (time?.usedMs ?? 0) < OF_BLOCK * blockMs
+  const isLight = terms.hasRoom && (time?.usedMs ?? 0) < SHARE_BLOCK_FRACTION * blockMs
   if (!isLight && ![...served.values()].some(({ count }) => count > 1)) return undefined
-  // The leader has executed the block before.
+  // The leader chose the transactions before its own trial, which took about as long as the execution on this node.
   const dueMs = time ? time.startedMs - time.usedMs - OLD_MS : nowMs - UNMEASURED_OLD_MS
   // Leaders measure differently, so a heavy share may rest there and not here.
   const isDue = (share: Share): boolean =>

@@ -1,5 +1,6 @@
 /**
- * A dropped transaction pays nothing, so its sender pays with time (protocol/shares §5).
+ * Pauses the sender of a transaction that was dropped for work or time (protocol/shares §5). Such a transaction pays no
+ * fee, so without a pause its sender could make the sealers execute one after the other for free.
  * @module
  */
 import { LruMap } from '@bcos-ts/common'
@@ -9,6 +10,7 @@ import type { ImportResult } from '@bcos-ts/protocol/ports'
 const SENDERS_MAX = 16_384
 /** Each further drop doubles the pause, up to this multiple of the first. */
 const FACTOR_MAX = 16
+/** A drop that comes this long after the last pause starts again with the shortest pause. */
 const FORGIVEN_MS = 600_000
 
 interface Pause {
@@ -37,7 +39,7 @@ export class Pauses {
     return untilMs
   }
 
-  /** Has the status of a full pool, after which clients of 2.x try again. */
+  /** The refusal for a paused sender. It has the status of a full pool, because clients of 2.x try again after that status. */
   refusalOf(sender: Address, nowMs: number): ImportResult | undefined {
     const pause = nowMs < this.#lastEndMs ? this.#pauses.get(sender) : undefined
     if (pause === undefined || nowMs >= pause.untilMs) return undefined

@@ -4,12 +4,12 @@
  */
 import type { Share } from './share.ts'
 
-/** The last part of a pool, which is kept for those who have little in it. */
-const RESERVE = 1 / 10
-/** There, a share may hold this part of what is free. */
-const OF_FREE = 1 / 8
-/** What a voter may have in a full pool, and an account in the full share of its member. */
-const FEW = { count: 16, bytes: 262_144 }
+/** This last fraction of a pool is its *reserve*. It is kept for the shares that have little in the pool. */
+const RESERVE_FRACTION = 1 / 10
+/** Once only the reserve is free, a share may hold at most this fraction of the free room. */
+const FREE_ROOM_FRACTION = 1 / 8
+/** A voter may have this much waiting in a full pool. An account may have this much in the full share of its member. */
+const ALLOWANCE = { count: 16, bytes: 262_144 }
 
 export interface Amount {
   readonly count: number
@@ -22,8 +22,9 @@ export interface Room {
   readonly used: Amount
 }
 
-export function hasFew(share: Amount, bytes: number): boolean {
-  return share.count < FEW.count && share.bytes + bytes <= FEW.bytes
+/** Whether a share stays within the allowance with one more transaction of this size. */
+export function fitsAllowance(share: Amount, bytes: number): boolean {
+  return share.count < ALLOWANCE.count && share.bytes + bytes <= ALLOWANCE.bytes
 }
 
 /** Whether a sender may add a transaction of this size to a pool that is not full. */
@@ -35,9 +36,10 @@ export function fitsShare(
 ): boolean {
   const share = sender.member ?? sender
   if (share.count === 0) return true
-  const isBeside = share.count > sender.count && hasFew(sender, bytes)
-  if (share.bytes + bytes > (isBeside ? 1 + RESERVE : 1) * bytesMax) return false
-  const reserve = isBeside ? RESERVE / 2 : RESERVE
+  // An account with little waiting gets some extra room when other accounts have filled the share of its member.
+  const getsExtraRoom = share.count > sender.count && fitsAllowance(sender, bytes)
+  if (share.bytes + bytes > (getsExtraRoom ? 1 + RESERVE_FRACTION : 1) * bytesMax) return false
+  const reserve = getsExtraRoom ? RESERVE_FRACTION / 2 : RESERVE_FRACTION
   return (
     fits(share.count, max.count - used.count - 1, Math.floor(reserve * max.count)) &&
     fits(share.bytes, max.bytes - used.bytes - bytes, reserve * max.bytes)
@@ -45,5 +47,5 @@ export function fitsShare(
 }
 
 function fits(held: number, free: number, reserve: number): boolean {
-  return free >= reserve || held <= OF_FREE * free
+  return free >= reserve || held <= FREE_ROOM_FRACTION * free
 }

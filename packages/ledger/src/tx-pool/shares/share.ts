@@ -1,32 +1,39 @@
 /**
- * What a sender or a member has in the pool, and what it has used.
+ * The account of one sender, member or voter in the pool: what it has waiting, and how much time it has used.
+ *
+ * Invariants:
+ * - `count` and `bytes` of a member are the sums over its senders. Only the shares of senders and voters list transactions.
+ * - A share with waiting transactions, or one that rests, is never forgotten.
  * @module
  */
 import { SlotList } from '../../slots/slot-list.ts'
 
 /** A share counts as active for this time after its last transaction. */
 const ACTIVE_MS = 5000
-/** Expected time of a transaction until one is measured. */
-export const USUAL_MS = 0.02
+/** The time that a transaction of a share is expected to take, until one has been measured. */
+export const DEFAULT_TRANSACTION_MS = 0.02
 
 export class Share {
   readonly key: string
   readonly tier: Tier
-  /** Of a sender: its transactions in order of arrival. */
+  /** The waiting transactions in the order of their arrival. The list of a member is empty. */
   readonly slots: SlotList = new SlotList()
-  /** Of a member: its accounts that wait, the next one first. */
+  /** Only a member has this queue of turns: the shares of its accounts with waiting transactions. */
   senders: Set<Share> | undefined
+  /** In a closed group, the share of the member that has registered this sender. */
   member: Share | undefined
+  /** The number and the size of the waiting transactions. */
   count = 0
   bytes = 0
+  /** The least amount that the waiting transactions will cost. */
   fees = 0n
-  /** Time of one transaction in its last block. */
-  averageMs: number = USUAL_MS
-  /** When a block last had a transaction of it. */
+  /** The average time of a transaction of this share in the last block that had one. */
+  averageMs: number = DEFAULT_TRANSACTION_MS
+  /** The time of the last commit with a transaction of this share. */
   servedMs: number = -Infinity
-  /** Until then it leaves its turns to others, if there are any. */
+  /** The end of the rest. A rest has an effect only while another share is active. */
   restsUntilMs: number = -Infinity
-  /** Until then it has no turn in any case. */
+  /** After a transaction was too slow in a trial, the share has no turn before this time, even if it is alone. */
   heldUntilMs: number = -Infinity
 
   constructor(key: string, tier: Tier) {
@@ -34,26 +41,26 @@ export class Share {
     this.tier = tier
   }
 
-  /** Its member rests too, because a member can register any number of accounts. */
+  /** Makes this share and its member rest. Otherwise a member could avoid every rest with new accounts. */
   rest(untilMs: number): void {
     this.restsUntilMs = Math.max(this.restsUntilMs, untilMs)
     this.member?.rest(untilMs)
   }
 
-  /** Whether it now leaves its turns to others. */
+  /** Whether the share rests, and another share is active that could use its turns. */
   isResting(nowMs: number): boolean {
-    return nowMs < this.restsUntilMs && this.tier.hasOthers(this, nowMs)
+    return nowMs < this.restsUntilMs && this.tier.hasActiveRival(this, nowMs)
   }
 }
 
 /** Shares that compete with each other: all senders, all members, or all voters. */
 export class Tier {
   readonly #shares = new Map<string, Share>()
-  /** The last two that were active, which is enough to find one other. */
+  /** The two shares that were active last. For any share, at least one of the two is a different share. */
   #last: Share | undefined
   #lastMs = -Infinity
-  #former: Share | undefined
-  #formerMs = -Infinity
+  #previous: Share | undefined
+  #previousMs = -Infinity
 
   find(key: string): Share | undefined {
     return this.#shares.get(key)
@@ -65,30 +72,31 @@ export class Tier {
     return share
   }
 
+  /** A resting share does not count as active, so two resting shares cannot keep each other waiting. */
   noteActive(share: Share, nowMs: number): void {
     if (nowMs < share.restsUntilMs) return
     if (share.key !== this.#last?.key) {
-      this.#former = this.#last
-      this.#formerMs = this.#lastMs
+      this.#previous = this.#last
+      this.#previousMs = this.#lastMs
     }
     this.#last = share
     this.#lastMs = nowMs
   }
 
   /** Whether another share is active, and does not rest. */
-  hasOthers({ key }: Share, nowMs: number): boolean {
+  hasActiveRival({ key }: Share, nowMs: number): boolean {
     const isOther = (other: Share | undefined, atMs: number): boolean =>
       other !== undefined &&
       other.key !== key &&
       nowMs < atMs + ACTIVE_MS &&
       nowMs >= other.restsUntilMs
-    return isOther(this.#last, this.#lastMs) || isOther(this.#former, this.#formerMs)
+    return isOther(this.#last, this.#lastMs) || isOther(this.#previous, this.#previousMs)
   }
 
-  /** Forgets a share that has nothing in the pool, and nothing worth remembering. */
+  /** Forgets a share without waiting transactions, unless it rests or has just had slow transactions. */
   release(share: Share, nowMs: number): void {
     if (share.count > 0 || nowMs < share.restsUntilMs) return
-    // An idle sender can still point to a member that was forgotten and has come back.
+    // An idle sender can point to a forgotten share of its member. A newer share with the same key must then stay.
     if (this.#shares.get(share.key) !== share) return
     if (share.averageMs < 1 || nowMs > share.servedMs + ACTIVE_MS) this.#shares.delete(share.key)
   }

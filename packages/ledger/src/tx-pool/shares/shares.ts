@@ -1,9 +1,23 @@
 /**
- * Divides a pool and the blocks of its leader among senders (protocol/shares). The pool tells what comes and goes. No
- * check of a proposal passes through here.
+ * Divides the room of a pool, and the blocks that this node leads, fairly among senders (protocol/shares).
+ *
+ * Words of this folder:
+ * - A *share* is the account that the pool keeps of one sender: its waiting transactions and the time that it has used.
+ *   In a closed group each member has a share too, which adds up the shares of its accounts. Votes have shares of their own.
+ * - A *turn* is the chance of a share to add one transaction to a block.
+ * - A *trial* is the execution of a block by its leader before it proposes that block.
+ * - A share *rests* after it has used too much time. It then gets no turn while transactions of other shares wait.
+ * - A sender is *paused* after one of its transactions was dropped. Its clients can then submit nothing for some seconds.
+ *
+ * Invariants:
+ * - Shares are local policy. They decide what this node accepts and proposes, and never whether it votes for a proposal.
+ * - Each waiting transaction belongs to exactly one share of a sender or a voter, from `add` until `remove`.
+ * - A share is in a queue of turns exactly while it has a waiting transaction.
+ * - An accepted transaction is never pushed out of the pool by another share.
+ * - With the default `transactionMs` of 0, time only changes the order: a leader with sealable transactions always chooses some.
  * @module
  */
-import { type Clock, type Logger, type Metrics, noMetrics } from '@bcos-ts/common'
+import { assert, type Clock, type Logger, type Metrics, noMetrics } from '@bcos-ts/common'
 import {
   type Address,
   type Block,
@@ -21,7 +35,7 @@ import { Budget } from './budget.ts'
 import { findOmitted, LeaderTallies } from './omissions.ts'
 import { SHARE_DEFAULTS, type ShareOptions } from './options.ts'
 import { Pauses } from './pauses.ts'
-import { fitsShare, hasFew, type Room } from './room.ts'
+import { fitsShare, fitsAllowance, type Room } from './room.ts'
 import { type Share, Tier } from './share.ts'
 import { type BlockRequest, fillInTurns } from './turns.ts'
 
@@ -41,12 +55,13 @@ export interface SharesParts {
   readonly hasCppMembers: () => boolean
 }
 
-export interface Application {
+/** A transaction that asks for room in the pool. */
+export interface AdmissionRequest {
   readonly sender: Address
   readonly bytes: number
   readonly standing: Standing
   readonly isOfClient: boolean
-  /** The refusal of a pool that is full. */
+  /** The refusal to answer with if the pool is full; `undefined` while it has room. */
   readonly full: ImportResult | undefined
   readonly nowMs: number
 }
@@ -58,15 +73,17 @@ export class Shares {
   readonly #senders = new Tier()
   readonly #members = new Tier()
   readonly #voters = new Tier()
-  /** Shares that wait, the one that was served longest ago first. */
+  /** The queue of turns of voters. In each queue, the share that was served longest ago is first. */
   readonly #voting = new Set<Share>()
+  /** The queue of turns of members, and of senders without a member. */
   readonly #waiting = new Set<Share>()
-  /** The share that {@link admit} has given each waiting transaction, and their order in it. */
+  /** The share of each waiting transaction, by its slot in the pool. */
   readonly #bySlot: (Share | undefined)[] = []
+  /** Links the transactions of each share in the order of their arrival. */
   readonly #links = new SlotLinks()
   readonly #pauses: Pauses
   readonly #leaders: LeaderTallies
-  /** A header names its leader by the position in the list before its block. */
+  /** The sealers before the next block. A header names its leader by a position in this list. */
   #sealers: readonly NodeId[] | undefined
 
   constructor(options: Partial<ShareOptions>, parts: SharesParts) {
@@ -85,17 +102,27 @@ export class Shares {
     })
   }
 
-  /** The sum of the least fees of what a sender has waiting. */
+  /** The least amount that all waiting transactions of a sender will cost together. */
   feesOf(sender: Address): bigint {
     return this.#senders.find(sender)?.fees ?? 0n
   }
 
-  /** What a peer sends during a pause was accepted before it, so it waits instead. */
-  admit({ sender, bytes, standing, isOfClient, full, nowMs }: Application): Share | ImportResult {
+  /**
+   * Returns the share for a new transaction, or the refusal. A few votes get into a full pool. A pause refuses only the
+   * transactions of clients: one from a peer was accepted there before the pause began, so it is accepted and rests.
+   */
+  admit({
+    sender,
+    bytes,
+    standing,
+    isOfClient,
+    full,
+    nowMs,
+  }: AdmissionRequest): Share | ImportResult {
     const { member, isVote } = standing
     if (isVote === true) {
       const voter = this.#voters.open(member ?? sender)
-      if (hasFew(voter, bytes)) return voter
+      if (fitsAllowance(voter, bytes)) return voter
     }
     const refusal = full ?? (isOfClient ? this.#pauses.refusalOf(sender, nowMs) : undefined)
     if (refusal !== undefined) return refusal
@@ -107,6 +134,7 @@ export class Shares {
 
   add(slot: Slot, sender: Share, fee: bigint | undefined): void {
     const { waiting } = this.#parts
+    assert(this.#bySlot[slot] === undefined, 'a waiting transaction has only one share')
     this.#bySlot[slot] = sender
     this.#links.append(sender.slots, slot)
     if (fee !== undefined) sender.fees += fee
@@ -118,7 +146,8 @@ export class Shares {
   }
 
   remove(slot: Slot, fee: bigint | undefined): void {
-    const sender = this.#bySlot[slot]!
+    const sender = this.#bySlot[slot]
+    assert(sender !== undefined && sender.count > 0, 'a waiting transaction is counted in a share')
     this.#bySlot[slot] = undefined
     this.#links.remove(sender.slots, slot)
     if (fee !== undefined) sender.fees -= fee
@@ -132,15 +161,18 @@ export class Shares {
     return this.#bySlot[slot]?.member !== undefined
   }
 
+  /** Chooses the transactions of the next block that this node leads. They stay in the pool. */
   choose(request: BlockRequest): readonly Transaction[] {
     const { blockMs, transactionMs } = this.#options
     const nowMs = this.#parts.clock.nowMs()
     const fill = (hasTurn: (share: Share) => boolean): Transaction[] =>
       fillInTurns(this.#inOrder(), { ...request, blockMs, links: this.#links, nowMs, hasTurn })
-    // A group that drops for time expects floods, so it stays idle for the next transactions of the other senders.
+    // A group that drops transactions for time expects floods. Its leader proposes nothing of a resting share even if no
+    // other transaction waits, so that it is free when the next honest one arrives.
     if (transactionMs > 0)
       return fill((share) => nowMs >= share.heldUntilMs && !share.isResting(nowMs))
     const chosen = fill((share) => !share.isResting(nowMs) || this.#isOverdue(share, nowMs))
+    // Resting shares get their turns back when nobody else has anything to seal.
     return chosen.length > 0 ? chosen : fill(() => true)
   }
 
@@ -150,15 +182,19 @@ export class Shares {
     return first !== NO_SLOT && nowMs > this.#parts.waiting.arrivedMs(first) + OVERDUE_MS
   }
 
-  /** `remove` takes the block's transactions out of the pool. It returns one whose nonce another account has used. */
+  /**
+   * After a commit, charges the shares for the block, moves them to the end of their queues, and notes what the leader has
+   * omitted. `remove` takes the transactions of the block out of the pool. It returns the hash of a waiting transaction
+   * whose nonce the block has used for another account, which also counts as an omission.
+   */
   settle(block: Block, hash: Uint8Array, remove: () => HashText | undefined): void {
     const { clock, chain, waiting, isSealable } = this.#parts
     const bill = this.budget.charge(block, hash)
     const nowMs = clock.nowMs()
     const limit = Number(chain.systemConfig?.('tx_count_limit')?.value ?? TX_COUNT_LIMIT_DEFAULT)
-    const hasPlaces = block.transactions.length < limit
+    const hasRoom = block.transactions.length < limit
     const { blockMs } = this.#options
-    const terms = { ...bill, nowMs, blockMs, hasPlaces, waiting, isSealable }
+    const terms = { ...bill, nowMs, blockMs, hasRoom, waiting, isSealable }
     const slot = findOmitted(this.#inOrder(), terms)
     const omitted = slot === undefined ? undefined : waiting.transaction(slot).hashText
     const displaced = remove()
@@ -173,7 +209,7 @@ export class Shares {
     this.#sealers = chain.membership?.().sealers
   }
 
-  /** For a waiting transaction that is dropped for work or time. Returns the end of the pause. */
+  /** Pauses the sender of a waiting transaction that is dropped for work or time. Returns the end of the pause. */
   pause(transaction: Transaction, sender: Address): number {
     const share = this.#shareOf(transaction)
     const untilMs = this.#pauses.begin(sender, transaction.hashText, this.#parts.clock.nowMs())
@@ -190,11 +226,13 @@ export class Shares {
     yield* this.#waiting
   }
 
+  /** The accounts of a member take turns within that member, so their queue belongs to it. */
   #queueOf({ member, tier }: Share): Set<Share> {
     if (member !== undefined) return (member.senders ??= new Set())
     return tier === this.#voters ? this.#voting : this.#waiting
   }
 
+  /** A transaction that this pool never had, in a block of another leader, is charged to its sender. */
   #shareOf(transaction: Transaction): Share {
     const { waiting, suite } = this.#parts
     const slot = waiting.slotOf(transaction)

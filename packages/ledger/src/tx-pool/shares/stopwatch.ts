@@ -1,19 +1,28 @@
 /**
  * Measures one execution of a block, and ends the trial of a leader when its time is over (protocol/shares §4).
+ *
+ * A *pass* is one run through the block. With a database server the executor can need several, while it fetches missing rows.
+ * The time of a transaction is the measured time of its execution, plus an estimate for storing its results afterwards.
+ *
+ * Invariants:
+ * - Only a trial is ever ended. A sealer that checks the proposal of another leader only measures it.
+ * - Without a time limit for transactions, an ended trial keeps at least the first transaction.
  * @module
  */
 import type { Clock } from '@bcos-ts/common'
 import type { WorkWatch } from '@bcos-ts/protocol/ports'
 
-/** With less work, a long time is the fault of the machine: a pause, or code that is not compiled yet. */
+/** A transaction with less work is never blamed for a long time. The cause is a stalled machine, or code that is not compiled yet. */
 const NOTABLE_WORK = 2_000_000
-/** Work of a transaction that the executor does not count. */
+/** Every transaction is charged this work in addition, for the steps that the executor does not count. */
 const BASE_WORK = 2000
-/** Usual time of a unit of work, and the least that is expected of a step that cannot be interrupted. */
+/** The usual time of a unit of work. */
 const UNIT_MS = 0.000_01
+/** The least time of a unit of work. It predicts a step that cannot be interrupted, before that step runs. */
 const LEAST_UNIT_MS = UNIT_MS / 4
-/** Hashing, writing and indexing results takes this time after the execution. Ordinary transactions store less. */
+/** Hashing, writing and indexing one byte of results takes this time after the execution. */
 const STORED_BYTE_MS = 0.000_3
+/** The results of an ordinary transaction are smaller than this, and are not charged. */
 const FREE_BYTES = 4096
 
 export interface StopwatchInit {
@@ -21,7 +30,7 @@ export interface StopwatchInit {
   readonly count: number
   readonly blockMs: number
   readonly tableMs: number
-  /** Only for a trial: the time that a transaction may take; `Infinity` for any. */
+  /** Returns the time that a transaction may take, which can be `Infinity`. It is `undefined` unless this is a trial. */
   readonly limitOf: ((index: number) => number) | undefined
   readonly laneMs: number
   /** Whether a slow transaction ends the whole block, so that the leader chooses again without it. */
@@ -48,18 +57,19 @@ export class Stopwatch implements WorkWatch {
   readonly #init: StopwatchInit
   readonly #work: Float64Array
   readonly #storeMs: Float64Array
-  /** Over all passes. */
+  /** The measured time of each transaction, added up over all passes. */
   readonly #spentMs: Float64Array
   #passEndMs = Infinity
   #readMs = 0
   #earlierStoreMs = 0
   #isOfLane = false
   #hasBegunInTime = false
-  /** Of the earlier transactions of this pass that have begun too late. */
+  /** The work of the earlier transactions of this pass that began after the time of the block was over. */
   #lateWork = 0
   #earlierWork = 0
   /** Whether only small transactions came before the current one. */
   #isFirstLong = false
+  /** Once the trial has been ended: the number of transactions that stay in the block. */
   #fitting = Infinity
   #unitMs = UNIT_MS
 
@@ -72,7 +82,7 @@ export class Stopwatch implements WorkWatch {
     this.#spentMs = new Float64Array(init.count)
   }
 
-  /** Late passes get less time, but enough for a useful block. */
+  /** All passes share the time of one block, but each gets at least a quarter of it, so that it can fill a useful block. */
   startPass(): void {
     const { clock, blockMs } = this.#init
     const nowMs = clock.nowMs()
@@ -109,23 +119,24 @@ export class Stopwatch implements WorkWatch {
       this.slow = index
       return (this.#fitting = this.#init.startsAnew ? 0 : index)
     }
-    // The time of the lanes is spent already.
+    // A lane has executed this transaction already, so leaving it out would save only the time of storing it.
     const leftMs = this.#isOfLane ? blockMs : this.#passEndMs - nowMs
     return this.#earlierStoreMs + storeMs <= leftMs
       ? undefined
       : this.#afterBlockTime(limitOf(index))
   }
 
-  /** The number of transactions that stay, or `undefined` when the current one continues. */
+  /** Decides after the time of the block is over. Returns the number of transactions that stay, or `undefined` to go on. */
   #afterBlockTime(limitMs: number): number | undefined {
     const { index } = this
-    // A stalled machine must not make tiny blocks, each of which costs more than these transactions.
+    // A few small transactions may follow. Otherwise a stalled machine would make tiny blocks, which cost more time.
     if (this.#storeMs[index] === 0 && this.#lateWork + this.#work[index]! < NOTABLE_WORK)
       return undefined
-    // Left out, it would cost the next leaders the same time, because only a block charges its sender everywhere.
+    // The first long transaction may finish. If it were left out, each next leader would spend the same time on it,
+    // because other nodes charge a sender only for a committed block.
     if (this.#isFirstLong && limitMs <= this.#init.blockMs) return undefined
     if (index > 0) return (this.#fitting = index)
-    // A longer trial would cost the view. The others execute it beside the leader.
+    // The first transaction gets a block of its own without a complete trial, which would outlast the view.
     return limitMs === Infinity && !this.#init.finishesFirst ? 1 : undefined
   }
 

@@ -1,5 +1,11 @@
 /**
- * Fills a block in turns (protocol/shares §3).
+ * Chooses the transactions of a block in rounds, in which each share adds one transaction (protocol/shares §3). The time of
+ * a transaction is predicted from the last block of its sender. A member has one turn, which its accounts take in rounds of their own.
+ *
+ * Invariants:
+ * - The transactions of one share keep the order of their arrival.
+ * - No share gets a second turn before every share that may take part has had its first.
+ * - The first transaction is accepted whatever its size or time, so a large transaction is never starved.
  * @module
  */
 import type { Transaction } from '@bcos-ts/protocol'
@@ -9,17 +15,20 @@ import type { Share } from './share.ts'
 
 /** Time that one byte of a transaction counts, for hashing, sending and storing it. */
 export const BYTE_MS = 0.000_04
-/** The part of a block's time that a share may use while others are active. */
-export const OF_BLOCK: number = 1 / 4
-/** The part of a block's time that is planned. A block that overruns is executed twice. */
-export const PLANNED = 0.8
-/** A share misses a round while it has used this much more than another. */
+/** While other shares are active, a share gets no further turn after this fraction of the time of a block. */
+export const SHARE_BLOCK_FRACTION: number = 1 / 4
+/** A leader fills only this fraction of the time of a block, because a block that overruns is cut and executed again. */
+export const PLANNED_BLOCK_FRACTION = 0.8
+/** A share misses a round while it has used this much more time than the share that has used the least. */
 const LEAD_MS = 1
 
 export interface BlockRequest {
   readonly limit: number
   readonly bytesMax: number
-  /** The transaction that can be sealed in the place of this one, if any. */
+  /**
+   * Returns the transaction to seal for a slot, or `undefined` to skip the slot. For an Ethereum sender this is the one with
+   * its next nonce, which may have arrived later than the transaction in the slot.
+   */
   readonly take: (slot: Slot) => Transaction | undefined
 }
 
@@ -38,6 +47,7 @@ export function fillInTurns(shares: Iterator<Share>, terms: Filling): Transactio
   return draft.chosen
 }
 
+/** The block that is being filled, with its predicted time. */
 class Draft {
   readonly chosen: Transaction[] = []
   readonly terms: Filling
@@ -49,16 +59,19 @@ class Draft {
   }
 
   get isFull(): boolean {
-    return this.chosen.length >= this.terms.limit || this.ms >= PLANNED * this.terms.blockMs
+    return (
+      this.chosen.length >= this.terms.limit ||
+      this.ms >= PLANNED_BLOCK_FRACTION * this.terms.blockMs
+    )
   }
 
-  /** The first one may have any size. */
+  /** Returns `false` if the block has no room for the bytes of the transaction. An empty block takes any size. */
   add(transaction: Transaction, expectedMs: number): boolean {
     const { length } = transaction.raw
     if (this.#bytes + length > this.terms.bytesMax && this.chosen.length > 0) return false
     this.chosen.push(transaction)
     this.#bytes += length
-    // One long transaction leaves room for the short ones behind it.
+    // A transaction counts for at most half a block, so that one long transaction leaves room for short ones.
     this.ms += Math.min(expectedMs + BYTE_MS * length, this.terms.blockMs / 2)
     return true
   }
@@ -69,7 +82,7 @@ class Portion {
   usedMs = 0
   readonly #share: Share
   readonly #draft: Draft
-  /** Of a member. */
+  /** For the share of a member: the rounds of its accounts. */
   readonly #senders: Rounds | undefined
   #next: Slot
   readonly #maxMs: number
@@ -80,7 +93,9 @@ class Portion {
     this.#draft = draft
     this.#senders = share.senders && new Rounds(share.senders.values(), draft)
     this.#next = share.slots.first
-    this.#maxMs = share.tier.hasOthers(share, nowMs) ? OF_BLOCK * blockMs : Infinity
+    this.#maxMs = share.tier.hasActiveRival(share, nowMs)
+      ? SHARE_BLOCK_FRACTION * blockMs
+      : Infinity
   }
 
   addNext(): boolean {
@@ -105,13 +120,16 @@ class Portion {
 /** In each round, every share that is not ahead of the others adds one transaction. */
 class Rounds {
   readonly #draft: Draft
-  /** The first round reads only as many shares as the block needs. */
+  /** The shares that have not had a first turn. They are read one by one, because a full block needs no more of them. */
   #unread: Iterator<Share> | undefined
   readonly #portions: Portion[] = []
+  /** The position in `#portions` of the next turn of this round. */
   #at = 0
-  /** Those that stay for the next round move to the front. */
+  /** The first `#kept` entries of `#portions` take part in the next round. The others have nothing more to add. */
   #kept = 0
+  /** A portion that has used more time than this misses the current round. */
   #levelMs = Infinity
+  /** The least time of a portion in the current round, which sets the level of the next one. */
   #leastMs = Infinity
 
   constructor(shares: Iterator<Share>, draft: Draft) {
@@ -150,7 +168,7 @@ class Rounds {
   }
 }
 
-/** Without shares. */
+/** Chooses transactions in the order of their arrival, for a pool whose shares are switched off. */
 export function fillInOrder(waiting: Waiting, request: BlockRequest): Transaction[] {
   const draft = new Draft({
     ...request,

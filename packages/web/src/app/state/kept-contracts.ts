@@ -16,9 +16,9 @@ export interface KeptContract {
   readonly abi: AnyAbi
 }
 
-type Place = Pick<Chain, 'groupId' | 'version'>
+type ChainKey = Pick<Chain, 'groupId' | 'version'>
 
-function placeOf({ groupId, version }: Place): string {
+function placeOf({ groupId, version }: ChainKey): string {
   return `contracts:${version.chainId}:${groupId}`
 }
 
@@ -26,24 +26,24 @@ function placeOf({ groupId, version }: Place): string {
 const read = new Map<string, readonly KeptContract[]>()
 
 /** Newest first. */
-export function keptContracts(place: Place): readonly KeptContract[] {
+export function keptContracts(place: ChainKey): readonly KeptContract[] {
   const name = placeOf(place)
   const known = read.get(name) ?? readStored(name, isContractList) ?? []
   read.set(name, known)
   return known
 }
 
-function write(place: Place, contracts: readonly KeptContract[]): void {
+function write(place: ChainKey, contracts: readonly KeptContract[]): void {
   read.set(placeOf(place), contracts)
   store(placeOf(place), contracts)
 }
 
-export function keepContract(place: Place, contract: KeptContract): void {
+export function keepContract(place: ChainKey, contract: KeptContract): void {
   const others = keptContracts(place).filter(({ address }) => address !== contract.address)
   write(place, [contract, ...others].slice(0, KEPT_MAX))
 }
 
-export function forgetContract(place: Place, address: string): void {
+export function forgetContract(place: ChainKey, address: string): void {
   write(
     place,
     keptContracts(place).filter((one) => one.address !== address),

@@ -1,15 +1,21 @@
+/**
+ * Sends the transactions by which a node acknowledges a document, complains about it, or asks for its erasure. The node
+ * signs them with its own key. The reconciler asks again until the chain shows the effect, so this module spaces the repetitions.
+ * @module
+ */
 import { bytesToBigInt, concatBytes, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
 import { type Address, type HashText, signTransaction } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal'
 import type { DocumentsInit } from './init.ts'
 
+/** The pause before the same transaction is sent again doubles from `first` up to `last`. */
 const PAUSE_MS = { first: 5000, last: 600_000 }
 const BLOCKS_VALID = 100
 
-/** The transactions that a node signs with its own key. It repeats one, ever more slowly, while it is asked to. */
-export class Statements {
+export class NodeTransactions {
   readonly #init: DocumentsInit
+  /** Makes the nonces unpredictable, so that no other account can use one of them first. */
   readonly #secret: Uint8Array
   readonly #last = new Map<
     HashText,
@@ -21,7 +27,8 @@ export class Statements {
     this.#secret = init.random.bytes(32)
   }
 
-  make(name: 'acknowledge' | 'complain' | 'expire', id: HashText, wrongFrom?: Address): void {
+  /** Does nothing during the pause after the same request. */
+  send(name: 'acknowledge' | 'complain' | 'expire', id: HashText, wrongFrom?: Address): void {
     const { chain, pool, suite, keys, clock, chainId, groupId } = this.#init
     const [text, atMs, last] = [`${name} ${wrongFrom}`, clock.nowMs(), this.#last.get(id)]
     const pauseMs = last?.text === text ? last.pauseMs : 0
