@@ -6,9 +6,16 @@ import { type Outline, outlineText } from './outline.ts'
 const PARAMETERS = { i: 'integer', s: 'string', b: 'boolean', o: 'object' } as const
 
 function rpcMethods(): readonly Outline[] {
-  return [...methods].map(([name, { params }]) => ({
-    text: `${name}(${params.map((letter) => PARAMETERS[letter]).join(', ')})`,
-  }))
+  return [...methods].map(
+    ([
+      name,
+      {
+        method: { params },
+      },
+    ]) => ({
+      text: `${name}(${params.map((letter) => PARAMETERS[letter]).join(', ')})`,
+    }),
+  )
 }
 
 /** The outlines of what scripts and files can name. */

@@ -30,7 +30,7 @@ import type { GroupService } from '@bcos-ts/protocol/ports'
 import { answerMemory } from '@bcos-ts/rpc'
 import { ChannelServer, TlsListener } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
-import { backupDownloads, doubtsAbout } from '@bcos-ts/rpc/internal'
+import { backupDownloads, lintRights } from '@bcos-ts/rpc/internal'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'
 import { FileSink, Statistics, TraceExporter } from '@bcos-ts/telemetry'
 import { PrometheusMetrics } from '@bcos-ts/telemetry/prometheus'
@@ -190,7 +190,7 @@ function portsInUse({ network }: BcosNode, clients: ClientServers | undefined): 
 function logWarnings({ config, folder }: NodeFiles, logger: Logger): void {
   for (const warning of config.warnings) logger.warn(warning)
   for (const [name, rights] of Object.entries(config.rpc.access ?? {})) {
-    for (const doubt of doubtsAbout(rights)) logger.warn(`rpc.${name}_methods: ${doubt}`)
+    for (const warning of lintRights(rights)) logger.warn(`rpc.${name}_methods: ${warning}`)
   }
   const data = resolve(folder, config.group.dataPath)
   if (!existsSync(data) && existsSync(join(folder, 'data'))) {

@@ -8,7 +8,7 @@ export { isAddressRange } from '@bcos-ts/secure-link/internal'
 export type { AccessRules } from './access/gate.ts'
 export { isSafeKeyUrl, readIssuerKeys } from './access/key-source.ts'
 export {
-  doubtsAbout,
+  lintRights,
   GROUPS_FORM,
   METHODS_FORM,
   parseGroups,

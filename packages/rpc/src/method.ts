@@ -93,6 +93,17 @@ export interface Call extends RpcServices {
 /** Who answers a request. The intake and the node are on the thread of the connections. */
 export type Target = 'intake' | 'group' | 'node'
 
+/** The set of methods that a client's rights must include. Only the operator has `management`. */
+export type Access = 'read' | 'send' | 'node' | 'trace' | 'documents' | 'management'
+
+/** What every built-in method of both dialects declares. Rights and routing depend on nothing else. */
+export interface Declaration {
+  readonly access: Access
+  readonly target: Target
+  /** Whether a method that only reads the chain changes a filter or a subscription. Its answer is then never withheld. */
+  readonly keepsState?: true
+}
+
 /** A transaction of a client, as it has arrived. */
 export interface SubmissionRequest {
   readonly kind: SubmissionKind
@@ -138,7 +149,13 @@ export interface Method {
   readonly run: (call: Call, params: readonly JsonValue[]) => JsonValue | Promise<JsonValue>
 }
 
-export type MethodTable = ReadonlyMap<string, Method>
+/** A method of 2.x, and how requests reach it. */
+export interface RoutedMethod {
+  readonly method: Method
+  readonly target: Target
+  /** Whether the first parameter names a group although the node answers. The other targets always have that parameter. */
+  readonly namesGroup?: true
+}
 
 const INT32_MAX = 2 ** 31 - 1
 

@@ -5,7 +5,7 @@
 import type { CryptoSuite } from '@bcos-ts/protocol'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService, NodeService } from '@bcos-ts/protocol/ports'
-import { memberGroupOf, method, type Method } from './method.ts'
+import { memberGroupOf, method, type RoutedMethod } from './method.ts'
 import { methods } from './methods/index.ts'
 
 const LETTERS = { integer: 'i', string: 's', boolean: 'b', object: 'o' } as const
@@ -51,14 +51,22 @@ export function validateMethod(
   return isDeclared ? undefined : `needs "params", a list of: ${Object.keys(LETTERS).join(', ')}`
 }
 
-export function methodOf(own: NodeMethod | GroupMethod): Method {
+export function methodOf(own: NodeMethod | GroupMethod): RoutedMethod {
   const letters = own.params.map((type) => LETTERS[type])
   if (own.isOfGroup !== true) {
-    return method(letters, ({ node, suite }, params) => jsonOf(own.run({ node, suite }, params)))
+    return {
+      target: 'node',
+      method: method(letters, ({ node, suite }, params) =>
+        jsonOf(own.run({ node, suite }, params)),
+      ),
+    }
   }
-  return method(['i', ...letters], (call, [groupId, ...params]) =>
-    jsonOf(own.run({ group: memberGroupOf(call, groupId), suite: call.suite }, params)),
-  )
+  return {
+    target: 'group',
+    method: method(['i', ...letters], (call, [groupId, ...params]) =>
+      jsonOf(own.run({ group: memberGroupOf(call, groupId), suite: call.suite }, params)),
+    ),
+  }
 }
 
 /** Fails here for a result that is no JSON, and not when the whole answer is written. */

@@ -1,6 +1,6 @@
 import { INDEX_METHODS } from '@bcos-ts/protocol/ports'
 import { describe, expect, it } from 'vitest'
-import { groupMethods, methods } from '../src/methods/index.ts'
+import { isOfGroup, methods } from '../src/methods/index.ts'
 import { readVectors } from './vectors.ts'
 
 interface DeclaredMethod {
@@ -13,8 +13,8 @@ const declared = readVectors<DeclaredMethod>('methods.json')
 
 describe('the table of methods', () => {
   it.each(declared)('has $method as the reference declares it', (one) => {
-    expect(methods.get(one.method)?.params.join('')).toBe(one.params)
-    expect(groupMethods.has(one.method)).toBe(one.isOfGroup)
+    expect(methods.get(one.method)?.method.params.join('')).toBe(one.params)
+    expect(isOfGroup(methods.get(one.method)!)).toBe(one.isOfGroup)
   })
 
   it('has no others but the additions of this implementation', () => {

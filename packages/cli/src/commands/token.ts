@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { readNodeFolder } from '@bcos-ts/node/internal'
 import { nodeFolderOf } from '@bcos-ts/provision/organisation'
 import {
-  doubtsAbout,
+  lintRights,
   GROUPS_FORM,
   METHODS_FORM,
   parseGroups,
@@ -44,7 +44,7 @@ export function addToken({ program, terminal, clock }: CommandContext): void {
     .action((folder: string, name: string, options: CreateOptions) => {
       const entry = { name, ...rightsOf(options, clock.nowMs()) }
       terminal.print(tokensIn(folder, terminal).create(entry))
-      for (const doubt of doubtsAbout(entry)) terminal.say(`warning: ${doubt}`)
+      for (const warning of lintRights(entry)) terminal.say(`warning: ${warning}`)
     })
   token
     .command('list')

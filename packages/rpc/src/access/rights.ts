@@ -1,5 +1,6 @@
 import { GROUP_ID_MAX } from '@bcos-ts/protocol'
-import { documentMethods } from '../methods/documents.ts'
+import { ethereumDeclarations } from '../ethereum/methods.ts'
+import type { Access, Declaration } from '../method.ts'
 import { methods as builtIn } from '../methods/index.ts'
 
 /** What a client may do. */
@@ -19,27 +20,31 @@ export const METHODS_FORM: string = `sets (${SETS.join(', ')}) or methods (getCo
 /** The form of a list of groups, for messages. */
 export const GROUPS_FORM: string = `numbers from 1 to ${GROUP_ID_MAX}, separated by commas, or all`
 
-const MANAGEMENT = /^(?:(?:add|erase)Peers|(?:generate|start|stop|remove|recover)Group)$/
-const ETHEREUM = /^(?:eth|net|web3|debug|txpool)_/
-const OF_THE_NODE =
-  /^txpool_|^eth_newPending|Peers$|^get(?:Node|Consensus|Pending|PbftView|SyncStatus|BlockLanes|ExecutionDifference|TransactionTimes)|^queryGroup/
+/**
+ * Names in the namespaces of Ethereum that are not built in have no declaration. A program may have added such a method,
+ * and a client with the right to read is told that an unknown one does not exist.
+ */
+const ETHEREUM_NAMESPACES: readonly (readonly [RegExp, Access])[] = [
+  [/^eth_send/, 'send'],
+  [/^debug_/, 'trace'],
+  [/^txpool_|^eth_newPending|^(?:eth|net|web3)_.*Peers$/, 'node'],
+  [/^(?:eth|net|web3)_/, 'read'],
+]
+const REPEATABLE: ReadonlySet<Access | undefined> = new Set(['read', 'trace', 'node'] as const)
 
-/** The set of a method. Those that a program has added are in none, and no list can name `management`. */
-export function setOf(method: string): string | undefined {
-  if (!builtIn.has(method) && !ETHEREUM.test(method)) return undefined
-  if (/^(?:eth_)?send/.test(method)) return 'send'
-  if (Object.hasOwn(documentMethods, method)) return 'documents'
-  if (MANAGEMENT.test(method)) return 'management'
-  if (method.startsWith('debug_') || method === 'getTransactionTrace') return 'trace'
-  return OF_THE_NODE.test(method) ? 'node' : 'read'
+const declarationOf = (method: string): Declaration | undefined =>
+  builtIn.get(method) ?? ethereumDeclarations.get(method)
+
+/** The set of a method. Other methods that a program has added are in none, and no list can name `management`. */
+export function setOf(method: string): Access | undefined {
+  return (
+    declarationOf(method)?.access ?? ETHEREUM_NAMESPACES.find(([names]) => names.test(method))?.[1]
+  )
 }
 
 /** Whether a client loses nothing when it must ask again. */
 export function isRepeatable(method: string): boolean {
-  return (
-    !/^eth_(?:getFilterChanges|new|uninstall|(?:un)?subscribe)/.test(method) &&
-    ['read', 'trace', 'node'].includes(setOf(method) ?? '')
-  )
+  return REPEATABLE.has(setOf(method)) && declarationOf(method)?.keepsState !== true
 }
 
 /** Whether a list allows a method, `amop` or `metrics`. */
@@ -75,10 +80,10 @@ export function parseGroups(text: string): Pick<Rights, 'groups'> | undefined {
   return isList ? { groups } : undefined
 }
 
-/** What probably has not the effect that its author expects. */
-export function doubtsAbout({ methods, groups }: Rights): readonly string[] {
+/** Warnings about entries of a list that probably lack the effect that their author expects. */
+export function lintRights({ methods, groups }: Rights): readonly string[] {
   return methods.flatMap((one) => {
-    if (MANAGEMENT.test(one)) return [`${one} has no effect: only the operator may call it`]
+    if (setOf(one) === 'management') return [`${one} has no effect: only the operator may call it`]
     if (one === 'metrics' && groups !== undefined) {
       return ['metrics has no effect with a list of groups, because metrics show all groups']
     }

@@ -3,10 +3,8 @@ import type { ParsedRequest } from '@bcos-ts/protocol/ports'
 import { RpcError } from '../errors.ts'
 import { invalidParams } from '../ethereum/errors.ts'
 import { type EthereumMethods, isEthereumPath } from '../ethereum/methods.ts'
-import type { Method, MethodTable, RpcCaller, Target } from '../method.ts'
-import { documentMethods } from '../methods/documents.ts'
-import { SUBMISSIONS } from '../methods/execution.ts'
-import { groupMethods, methods, ownGroupMethods } from '../methods/index.ts'
+import type { Method, RoutedMethod, RpcCaller, Target } from '../method.ts'
+import { isOfGroup, methods } from '../methods/index.ts'
 import { methodOf, type OwnMethods } from '../own-methods.ts'
 import { DIALECTS } from './dialects.ts'
 
@@ -21,9 +19,7 @@ const EMPTY: JsonObject = {}
 
 /** Finds the dialect, the group and the target of each request. This is the only place that checks rights. */
 export class Router {
-  readonly #methods: MethodTable
-  /** Own methods about one group. */
-  readonly #ofGroup: ReadonlySet<string>
+  readonly #methods: ReadonlyMap<string, RoutedMethod>
   readonly #ethereum: EthereumMethods
 
   constructor(ownMethods: OwnMethods, ethereum: EthereumMethods) {
@@ -32,7 +28,6 @@ export class Router {
       ...own.map(([name, one]) => [name, methodOf(one)] as const),
       ...methods,
     ])
-    this.#ofGroup = new Set(own.flatMap(([name, one]) => (one.isOfGroup === true ? [name] : [])))
     this.#ethereum = ethereum
   }
 
@@ -71,7 +66,7 @@ export class Router {
   /** Throws when the caller lacks the right, or has used up its rate. */
   admit(caller: RpcCaller, method: string, groupId: number | undefined): void {
     caller.admit?.(method, groupId)
-    if (caller.mayUseDocuments === true || !Object.hasOwn(documentMethods, method)) return
+    if (caller.mayUseDocuments === true || methods.get(method)?.access !== 'documents') return
     throw new RpcError(
       'RPC_ACCESS_DENIED',
       'the content of documents needs a token with the set "documents", over HTTP or WebSocket; on the machine of the node, name its folder',
@@ -80,14 +75,12 @@ export class Router {
 
   /** A method of 2.x. Throws `RPC_METHOD_NOT_FOUND`. */
   methodOf(name: string): Method {
-    const method = this.#methods.get(name)
-    if (method === undefined) throw new RpcError('RPC_METHOD_NOT_FOUND')
-    return method
+    return this.#find(name).method
   }
 
   /** An entrance answers nothing about its node or another group, because a thread could not. */
   assertOfGroup({ dialect, method, params }: ParsedRequest, groupId: number): void {
-    const target = dialect === '2.x' ? this.#targetOf(method) : this.#ethereum.targetOf(method)
+    const target = dialect === '2.x' ? this.#find(method).target : this.#ethereum.targetOf(method)
     if (target !== 'group') throw new RpcError('RPC_METHOD_NOT_FOUND')
     if (dialect === '2.x' && params[0] !== groupId) throw new RpcError('RPC_GROUP_NOT_FOUND')
   }
@@ -96,19 +89,23 @@ export class Router {
     return typeof method === 'string' && !this.#methods.has(method) && this.#ethereum.has(method)
   }
 
-  #targetOf(method: string): Target {
-    if (SUBMISSIONS.has(this.methodOf(method))) return 'intake'
-    return ownGroupMethods.has(method) || this.#ofGroup.has(method) ? 'group' : 'node'
+  #find(name: string): RoutedMethod {
+    const found = this.#methods.get(name)
+    if (found === undefined) throw new RpcError('RPC_METHOD_NOT_FOUND')
+    return found
   }
 
   #route2x(request: JsonObject, caller: RpcCaller): Route {
     const method = DIALECTS['2.x'].methodOf(request)
     const { id, params: given } = request
     const params: readonly JsonValue[] = Array.isArray(given) ? given : []
-    const isOfGroup = groupMethods.has(method) || this.#ofGroup.has(method)
-    const groupId = isOfGroup && Number.isInteger(params[0]) ? Number(params[0]) : undefined
+    const known = this.#methods.get(method)
+    const groupId =
+      known !== undefined && isOfGroup(known) && Number.isInteger(params[0])
+        ? Number(params[0])
+        : undefined
     this.admit(caller, method, groupId)
-    const target = this.#targetOf(method)
+    const { target } = known ?? this.#find(method)
     if (id === undefined) throw new RpcError('RPC_NOTIFICATION')
     return { dialect: '2.x', id, method, params, target, groupId }
   }

@@ -6,7 +6,7 @@ import { to0x } from '@bcos-ts/common'
 import type { HashText } from '@bcos-ts/protocol'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import { quantity } from '../views/format.ts'
-import type { Context, Methods, Params } from './context.ts'
+import type { Context, EthereumMethod, Methods, Params } from './context.ts'
 import { refused } from './errors.ts'
 import {
   type ListedBlock,
@@ -25,7 +25,7 @@ type BlockReader = (
 ) => JsonValue | Promise<JsonValue>
 
 /** A method whose first parameter is a block. An unknown one gives `null`. */
-function byNumber(read: BlockReader): Methods[string] {
+function byNumber(read: BlockReader): EthereumMethod['run'] {
   return (context, [given, second]) => {
     const number = findBlock(context.group.chain, given)
     return number === undefined ? null : read(context, listedBlock(context, number), second)
@@ -41,7 +41,7 @@ function whenRecent(
   return group.wantBlock?.(`${method} ${client}`)?.then(read) ?? read()
 }
 
-function byHash(read: BlockReader): Methods[string] {
+function byHash(read: BlockReader): EthereumMethod['run'] {
   const method = byNumber(read)
   return (context, [hash, second]) => method(context, [`0x${readHash(hash, 'block hash')}`, second])
 }
@@ -88,43 +88,74 @@ function pendingOf({ group }: Context, hash: HashText) {
 const hashOf = ([hash]: Params): HashText => readHash(hash, 'transaction hash')
 
 export const blockMethods: Methods = {
-  eth_blockNumber: (context) =>
-    whenRecent(context, 'number', () => quantity(context.group.chain.height())),
-  eth_getBlockByNumber: (context, params) => {
-    const read = () => byNumber(block)(context, params)
-    return isHeadTag(params[0]) ? whenRecent(context, 'block', read) : read()
+  eth_blockNumber: {
+    access: 'read',
+    target: 'group',
+    run: (context) => whenRecent(context, 'number', () => quantity(context.group.chain.height())),
   },
-  eth_getBlockByHash: byHash(block),
-  eth_getBlockTransactionCountByNumber: byNumber(count),
-  eth_getBlockTransactionCountByHash: byHash(count),
-  eth_getTransactionByBlockNumberAndIndex: byNumber(transactionAt),
-  eth_getTransactionByBlockHashAndIndex: byHash(transactionAt),
-  eth_getUncleCountByBlockNumber: byNumber(() => '0x0'),
-  eth_getUncleCountByBlockHash: byHash(() => '0x0'),
-  eth_getUncleByBlockNumberAndIndex: () => null,
-  eth_getUncleByBlockHashAndIndex: () => null,
-  eth_getBlockReceipts: byNumber(async (context, found) => {
-    await withSenders(context, found)
-    return found.transactions.map((one) => receiptView(found, one, context.suite))
-  }),
-  eth_getTransactionByHash: (context, params) => {
-    const mined = findMined(context, hashOf(params))
-    if (mined !== undefined) return minedView(...mined, context.suite)
-    const pending = pendingOf(context, hashOf(params))
-    return pending === undefined ? null : pendingView(pending, context.suite)
+  eth_getBlockByNumber: {
+    access: 'read',
+    target: 'group',
+    run: (context, params) => {
+      const read = () => byNumber(block)(context, params)
+      return isHeadTag(params[0]) ? whenRecent(context, 'block', read) : read()
+    },
   },
-  eth_getRawTransactionByHash: (context, params) => {
-    const hash = hashOf(params)
-    const found = findMined(context, hash)?.[1].transaction ?? pendingOf(context, hash)
-    return found === undefined ? null : to0x(found.raw)
+  eth_getBlockByHash: { access: 'read', target: 'group', run: byHash(block) },
+  eth_getBlockTransactionCountByNumber: { access: 'read', target: 'group', run: byNumber(count) },
+  eth_getBlockTransactionCountByHash: { access: 'read', target: 'group', run: byHash(count) },
+  eth_getTransactionByBlockNumberAndIndex: {
+    access: 'read',
+    target: 'group',
+    run: byNumber(transactionAt),
   },
-  eth_getTransactionReceipt: (context, params) => {
-    const hash = hashOf(params)
-    const mined = findMined(context, hash)
-    if (mined !== undefined) return receiptView(...mined, context.suite)
-    // Its sender would wait for ever.
-    const refusal = context.group.pool.workRefusalOf?.(hash)
-    if (refusal !== undefined) throw refused(refusal.reason)
-    return null
+  eth_getTransactionByBlockHashAndIndex: {
+    access: 'read',
+    target: 'group',
+    run: byHash(transactionAt),
+  },
+  eth_getUncleCountByBlockNumber: { access: 'read', target: 'group', run: byNumber(() => '0x0') },
+  eth_getUncleCountByBlockHash: { access: 'read', target: 'group', run: byHash(() => '0x0') },
+  eth_getUncleByBlockNumberAndIndex: { access: 'read', target: 'group', run: () => null },
+  eth_getUncleByBlockHashAndIndex: { access: 'read', target: 'group', run: () => null },
+  eth_getBlockReceipts: {
+    access: 'read',
+    target: 'group',
+    run: byNumber(async (context, found) => {
+      await withSenders(context, found)
+      return found.transactions.map((one) => receiptView(found, one, context.suite))
+    }),
+  },
+  eth_getTransactionByHash: {
+    access: 'read',
+    target: 'group',
+    run: (context, params) => {
+      const mined = findMined(context, hashOf(params))
+      if (mined !== undefined) return minedView(...mined, context.suite)
+      const pending = pendingOf(context, hashOf(params))
+      return pending === undefined ? null : pendingView(pending, context.suite)
+    },
+  },
+  eth_getRawTransactionByHash: {
+    access: 'read',
+    target: 'group',
+    run: (context, params) => {
+      const hash = hashOf(params)
+      const found = findMined(context, hash)?.[1].transaction ?? pendingOf(context, hash)
+      return found === undefined ? null : to0x(found.raw)
+    },
+  },
+  eth_getTransactionReceipt: {
+    access: 'read',
+    target: 'group',
+    run: (context, params) => {
+      const hash = hashOf(params)
+      const mined = findMined(context, hash)
+      if (mined !== undefined) return receiptView(...mined, context.suite)
+      // Its sender would wait for ever.
+      const refusal = context.group.pool.workRefusalOf?.(hash)
+      if (refusal !== undefined) throw refused(refusal.reason)
+      return null
+    },
   },
 }

@@ -6,7 +6,7 @@ import type { Clock } from '@bcos-ts/common'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService } from '@bcos-ts/protocol/ports'
 import type { Registrations } from '../clients/registrations.ts'
-import type { RpcServices } from '../method.ts'
+import type { Declaration, RpcServices } from '../method.ts'
 import type { Turns } from '../turns.ts'
 
 /** Positional parameters. Trailing ones may be missing. */
@@ -42,6 +42,10 @@ export interface Context extends RpcServices {
   readonly client?: string | undefined
 }
 
-export type Methods<TContext = Context> = Readonly<
-  Record<string, (context: TContext, params: Params) => JsonValue | Promise<JsonValue>>
->
+/** A method of Ethereum that its group answers. */
+export interface EthereumMethod<TContext = Context> extends Declaration {
+  readonly target: 'group'
+  readonly run: (context: TContext, params: Params) => JsonValue | Promise<JsonValue>
+}
+
+export type Methods<TContext = Context> = Readonly<Record<string, EthereumMethod<TContext>>>

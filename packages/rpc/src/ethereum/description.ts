@@ -79,4 +79,7 @@ function capabilities({ group: { chain, inspector } }: Context): JsonValue {
   }
 }
 
-export const descriptionMethods: Methods = { eth_config: config, eth_capabilities: capabilities }
+export const descriptionMethods: Methods = {
+  eth_config: { access: 'read', target: 'group', run: config },
+  eth_capabilities: { access: 'read', target: 'group', run: capabilities },
+}

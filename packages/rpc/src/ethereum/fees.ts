@@ -48,32 +48,44 @@ function rewardsOf(block: ListedBlock, percentiles: readonly number[]): JsonValu
 }
 
 export const feeMethods: Methods = {
-  eth_gasPrice: ({ group }) => quantity(baseFeeOf(group.chain)),
-  eth_baseFee: ({ group }) => quantity(baseFeeOf(group.chain)),
-  eth_maxPriorityFeePerGas: () => '0x0',
-  eth_blobBaseFee: () => '0x1',
-  eth_feeHistory: async (context, [count, newest, given]) => {
-    const { chain } = context.group
-    // geth also takes decimal text.
-    const asked = typeof count === 'string' && /^\d{1,9}$/.test(count) ? Number(count) : count
-    const blocks = Math.min(Number(readQuantity(asked, 'block count')), HISTORY_BLOCKS_MAX)
-    const percentiles = readPercentiles(given)
-    const last = knownBlock(chain, newest)
-    const first = Math.max(0, last + 1 - blocks)
-    const baseFeePerGas: string[] = []
-    const gasUsedRatio: number[] = []
-    const reward: JsonValue[] = []
-    for (let number = first; number <= last; number++) {
-      const block = await context.turns.run(() => whenLoaded(() => listedBlock(context, number)))
-      baseFeePerGas.push(quantity(block.baseFee))
-      gasUsedRatio.push(Number(block.gasUsed) / Number(blockGasLimit(context, block)))
-      reward.push(rewardsOf(block, percentiles))
-    }
-    return {
-      oldestBlock: quantity(first),
-      baseFeePerGas: [...baseFeePerGas, quantity(baseFeeOf(chain, last + 1))],
-      gasUsedRatio,
-      reward: percentiles.length === 0 ? undefined : reward,
-    }
+  eth_gasPrice: {
+    access: 'read',
+    target: 'group',
+    run: ({ group }) => quantity(baseFeeOf(group.chain)),
+  },
+  eth_baseFee: {
+    access: 'read',
+    target: 'group',
+    run: ({ group }) => quantity(baseFeeOf(group.chain)),
+  },
+  eth_maxPriorityFeePerGas: { access: 'read', target: 'group', run: () => '0x0' },
+  eth_blobBaseFee: { access: 'read', target: 'group', run: () => '0x1' },
+  eth_feeHistory: {
+    access: 'read',
+    target: 'group',
+    run: async (context, [count, newest, given]) => {
+      const { chain } = context.group
+      // geth also takes decimal text.
+      const asked = typeof count === 'string' && /^\d{1,9}$/.test(count) ? Number(count) : count
+      const blocks = Math.min(Number(readQuantity(asked, 'block count')), HISTORY_BLOCKS_MAX)
+      const percentiles = readPercentiles(given)
+      const last = knownBlock(chain, newest)
+      const first = Math.max(0, last + 1 - blocks)
+      const baseFeePerGas: string[] = []
+      const gasUsedRatio: number[] = []
+      const reward: JsonValue[] = []
+      for (let number = first; number <= last; number++) {
+        const block = await context.turns.run(() => whenLoaded(() => listedBlock(context, number)))
+        baseFeePerGas.push(quantity(block.baseFee))
+        gasUsedRatio.push(Number(block.gasUsed) / Number(blockGasLimit(context, block)))
+        reward.push(rewardsOf(block, percentiles))
+      }
+      return {
+        oldestBlock: quantity(first),
+        baseFeePerGas: [...baseFeePerGas, quantity(baseFeeOf(chain, last + 1))],
+        gasUsedRatio,
+        reward: percentiles.length === 0 ? undefined : reward,
+      }
+    },
   },
 }

@@ -219,19 +219,51 @@ function logSubject({ group: { chain } }: Context, given: JsonObject): Subject {
 }
 
 export const filterMethods: Methods<FilterContext> = {
-  eth_getLogs: (context, [filter]) =>
-    allLogs(context, context.filters.index, readObject(filter, 'filter')),
-  eth_newFilter: (context, [filter]) =>
-    context.filters.add(context, logSubject(context, readObject(filter, 'filter'))),
-  eth_newBlockFilter: (context) => context.filters.add(context, { type: 'blocks' }),
-  eth_newPendingTransactionFilter: (context, [full]) =>
-    context.filters.add(context, { type: 'pending', isFull: readFlag(full, 'first parameter') }),
-  eth_getFilterChanges: (context, [id]) =>
-    context.filters.changes(context, context.filters.use(readId(id))),
-  eth_getFilterLogs: (context, [id]) => {
-    const { subject } = context.filters.use(readId(id))
-    if (subject.type !== 'logs') throw refused('filter not found')
-    return allLogs(context, context.filters.index, subject.range, subject.criteria)
+  eth_getLogs: {
+    access: 'read',
+    target: 'group',
+    run: (context, [filter]) =>
+      allLogs(context, context.filters.index, readObject(filter, 'filter')),
   },
-  eth_uninstallFilter: ({ filters }, [id]) => filters.remove(readId(id)),
+  eth_newFilter: {
+    access: 'read',
+    target: 'group',
+    keepsState: true,
+    run: (context, [filter]) =>
+      context.filters.add(context, logSubject(context, readObject(filter, 'filter'))),
+  },
+  eth_newBlockFilter: {
+    access: 'read',
+    target: 'group',
+    keepsState: true,
+    run: (context) => context.filters.add(context, { type: 'blocks' }),
+  },
+  eth_newPendingTransactionFilter: {
+    access: 'node',
+    target: 'group',
+    keepsState: true,
+    run: (context, [full]) =>
+      context.filters.add(context, { type: 'pending', isFull: readFlag(full, 'first parameter') }),
+  },
+  eth_getFilterChanges: {
+    access: 'read',
+    target: 'group',
+    keepsState: true,
+    run: (context, [id]) => context.filters.changes(context, context.filters.use(readId(id))),
+  },
+  eth_getFilterLogs: {
+    access: 'read',
+    target: 'group',
+    run: (context, [id]) => {
+      const { subject } = context.filters.use(readId(id))
+      if (subject.type !== 'logs') throw refused('filter not found')
+      return allLogs(context, context.filters.index, subject.range, subject.criteria)
+    },
+  },
+  eth_uninstallFilter: {
+    access: 'read',
+    target: 'group',
+    keepsState: true,
+    run: ({ filters }, [id]) => filters.remove(readId(id)),
+  },
 }

@@ -3,7 +3,7 @@ import type { JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService, ParsedRequest } from '@bcos-ts/protocol/ports'
 import type { Registrations } from '../clients/registrations.ts'
 import { RpcError } from '../errors.ts'
-import type { Call, PushTarget, RpcCaller, RpcServices, Target } from '../method.ts'
+import type { Call, Declaration, PushTarget, RpcCaller, RpcServices, Target } from '../method.ts'
 import type { Turns } from '../turns.ts'
 import { blockMethods } from './blocks.ts'
 import type { EthereumOptions, Methods, OwnEthereumMethod, Params } from './context.ts'
@@ -31,11 +31,17 @@ const METHODS: ReadonlyMap<string, Methods<FilterContext>[string]> = new Map(
   }),
 )
 
-/** They stay on the thread of the connection. */
-const OF_A_SOCKET: ReadonlySet<string> = new Set(['eth_subscribe', 'eth_unsubscribe'])
-
 const SEND = 'eth_sendRawTransaction'
 const SEND_AND_WAIT = 'eth_sendRawTransactionSync'
+
+/** All built-in methods of Ethereum. The last four are answered on the thread of the connection. */
+export const ethereumDeclarations: ReadonlyMap<string, Declaration> = new Map<string, Declaration>([
+  ...METHODS,
+  [SEND, { access: 'send', target: 'intake' }],
+  [SEND_AND_WAIT, { access: 'send', target: 'intake' }],
+  ['eth_subscribe', { access: 'read', target: 'node', keepsState: true }],
+  ['eth_unsubscribe', { access: 'read', target: 'node', keepsState: true }],
+])
 
 const GROUP_PATH = /^\/+eth(?:\/([^?]*?))?\/?(?:\?|$)/i
 /** A path such as `/2` selects the same group as `/eth/2`. */
@@ -69,12 +75,11 @@ export class EthereumMethods {
   }
 
   has(method: string): boolean {
-    return METHODS.has(method) || this.targetOf(method) !== 'group'
+    return ethereumDeclarations.has(method) || this.#own.has(method)
   }
 
   targetOf(method: string): Target {
-    if (OF_A_SOCKET.has(method) || this.#own.has(method)) return 'node'
-    return method === SEND || method === SEND_AND_WAIT ? 'intake' : 'group'
+    return this.#own.has(method) ? 'node' : (ethereumDeclarations.get(method)?.target ?? 'group')
   }
 
   assertServed(method: string): void {
@@ -142,7 +147,7 @@ export class EthereumMethods {
         this.#builtIn(call, group, 'eth_getTransactionReceipt', [hash]),
       )
     }
-    const run = METHODS.get(method)
+    const run = METHODS.get(method)?.run
     if (run === undefined) throw unavailable(method)
     if (group.entrance === undefined) return run(this.#contextOf(call, group), params)
     const values = params.map((one) => one ?? null)

@@ -54,14 +54,22 @@ function contentOf(context: Context, from?: string) {
 }
 
 export const poolMethods: Methods = {
-  txpool_status: (context) => {
-    const { pending, queued } = poolParts(context)
-    return { pending: quantity(pending.length), queued: quantity(queued.length) }
+  txpool_status: {
+    access: 'node',
+    target: 'group',
+    run: (context) => {
+      const { pending, queued } = poolParts(context)
+      return { pending: quantity(pending.length), queued: quantity(queued.length) }
+    },
   },
-  txpool_content: (context) => contentOf(context),
-  txpool_contentFrom: (context, [given]) => {
-    const from = readAddress(given, 'address')
-    const { pending, queued } = contentOf(context, from)
-    return { pending: pending[addressText(from)] ?? {}, queued: queued[addressText(from)] ?? {} }
+  txpool_content: { access: 'node', target: 'group', run: (context) => contentOf(context) },
+  txpool_contentFrom: {
+    access: 'node',
+    target: 'group',
+    run: (context, [given]) => {
+      const from = readAddress(given, 'address')
+      const { pending, queued } = contentOf(context, from)
+      return { pending: pending[addressText(from)] ?? {}, queued: queued[addressText(from)] ?? {} }
+    },
   },
 }

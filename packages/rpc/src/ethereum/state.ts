@@ -154,34 +154,61 @@ async function storageValues(context: Context, [given, block]: Params): Promise<
 }
 
 export const stateMethods: Methods = {
-  eth_getBalance: async (context, params) => quantity((await totalsOf(context, params)).balance),
-  eth_getTransactionCount: async (context, params) => {
-    const [address, block] = params
-    const { pool } = context.group
-    const next = block === 'pending' ? pool.nextNonce?.(readAddress(address, 'address')) : undefined
-    return quantity(next ?? (await totalsOf(context, params)).nonce)
+  eth_getBalance: {
+    access: 'read',
+    target: 'group',
+    run: async (context, params) => quantity((await totalsOf(context, params)).balance),
   },
-  eth_getCode: async (context, [address, block]) => {
-    const number = knownBlock(context.group.chain, block)
-    return to0x((await inspectorOf(context).account(readAddress(address, 'address'), number)).code)
+  eth_getTransactionCount: {
+    access: 'read',
+    target: 'group',
+    run: async (context, params) => {
+      const [address, block] = params
+      const { pool } = context.group
+      const next =
+        block === 'pending' ? pool.nextNonce?.(readAddress(address, 'address')) : undefined
+      return quantity(next ?? (await totalsOf(context, params)).nonce)
+    },
   },
-  eth_getStorageAt: async (context, [given, slot, block]) => {
-    const address = readAddress(given, 'address')
-    const number = knownBlock(context.group.chain, block)
-    return word(await inspectorOf(context).storage(address, readQuantity(slot, 'slot'), number))
+  eth_getCode: {
+    access: 'read',
+    target: 'group',
+    run: async (context, [address, block]) => {
+      const number = knownBlock(context.group.chain, block)
+      return to0x(
+        (await inspectorOf(context).account(readAddress(address, 'address'), number)).code,
+      )
+    },
   },
-  eth_getStorageValues: storageValues,
-  eth_call: call,
-  eth_simulateV1: (context, params) =>
-    simulateBlocks(context, params, inspectorOf(context), nextTimestampOf(context)),
-  eth_estimateGas: estimateGas,
-  eth_createAccessList: async (context, params) => {
-    const simulation = simulationOf(context, params, isHeadTag(params[1]))
-    const result = await inspectorOf(context).createAccessList(simulation)
-    return {
-      accessList: accessListView(result.accessList),
-      gasUsed: quantity(result.gas),
-      error: result.status === TransactionStatus.none ? undefined : failureOf(result).message,
-    }
+  eth_getStorageAt: {
+    access: 'read',
+    target: 'group',
+    run: async (context, [given, slot, block]) => {
+      const address = readAddress(given, 'address')
+      const number = knownBlock(context.group.chain, block)
+      return word(await inspectorOf(context).storage(address, readQuantity(slot, 'slot'), number))
+    },
+  },
+  eth_getStorageValues: { access: 'read', target: 'group', run: storageValues },
+  eth_call: { access: 'read', target: 'group', run: call },
+  eth_simulateV1: {
+    access: 'read',
+    target: 'group',
+    run: (context, params) =>
+      simulateBlocks(context, params, inspectorOf(context), nextTimestampOf(context)),
+  },
+  eth_estimateGas: { access: 'read', target: 'group', run: estimateGas },
+  eth_createAccessList: {
+    access: 'read',
+    target: 'group',
+    run: async (context, params) => {
+      const simulation = simulationOf(context, params, isHeadTag(params[1]))
+      const result = await inspectorOf(context).createAccessList(simulation)
+      return {
+        accessList: accessListView(result.accessList),
+        gasUsed: quantity(result.gas),
+        error: result.status === TransactionStatus.none ? undefined : failureOf(result).message,
+      }
+    },
   },
 }

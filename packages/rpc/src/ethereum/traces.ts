@@ -61,20 +61,32 @@ async function traceBlock(context: Context, [given, options]: Params): Promise<J
 }
 
 export const traceMethods: Methods = {
-  debug_traceBlockByNumber: traceBlock,
-  debug_traceBlockByHash: (context, [hash, options]) =>
-    traceBlock(context, [`0x${readHash(hash, 'block hash')}`, options]),
-  debug_traceTransaction: async (context, [hash, options]) => {
-    const tracer = readTracer(options)
-    const mined = findMined(context, readHash(hash, 'transaction hash'))
-    if (mined === undefined) throw refused('transaction not found')
-    const [{ header }, { position }] = mined
-    const traces = await inspectorOf(context).traceBlock(header.number, tracer, position)
-    return traces.at(-1) ?? null
+  debug_traceBlockByNumber: { access: 'trace', target: 'group', run: traceBlock },
+  debug_traceBlockByHash: {
+    access: 'trace',
+    target: 'group',
+    run: (context, [hash, options]) =>
+      traceBlock(context, [`0x${readHash(hash, 'block hash')}`, options]),
   },
-  debug_traceCall: (context, [call, block, options]) => {
-    const { stateOverrides, blockOverrides } = readOptions(options)
-    const simulation = simulationOf(context, [call, block, stateOverrides, blockOverrides])
-    return inspectorOf(context).traceCall(simulation, readTracer(options))
+  debug_traceTransaction: {
+    access: 'trace',
+    target: 'group',
+    run: async (context, [hash, options]) => {
+      const tracer = readTracer(options)
+      const mined = findMined(context, readHash(hash, 'transaction hash'))
+      if (mined === undefined) throw refused('transaction not found')
+      const [{ header }, { position }] = mined
+      const traces = await inspectorOf(context).traceBlock(header.number, tracer, position)
+      return traces.at(-1) ?? null
+    },
+  },
+  debug_traceCall: {
+    access: 'trace',
+    target: 'group',
+    run: (context, [call, block, options]) => {
+      const { stateOverrides, blockOverrides } = readOptions(options)
+      const simulation = simulationOf(context, [call, block, stateOverrides, blockOverrides])
+      return inspectorOf(context).traceCall(simulation, readTracer(options))
+    },
   },
 }

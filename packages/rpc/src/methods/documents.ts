@@ -50,27 +50,29 @@ export const getDocumentCopies: Method = method(['i', 's'], (call, [groupId, lis
   }),
 )
 
-/** The set `documents`, which a caller must have been given by name. */
-export const documentMethods: Readonly<Record<string, Method>> = {
-  beginDocument: method(['i', 's', 's'], (call, [groupId, account, manifest]) =>
-    using(
-      call,
-      groupId,
-      async (documents) =>
-        `0x${await documents.begin(parseAddress(account), pieceOf(manifest), call.caller.client)}`,
-    ),
+export const beginDocument: Method = method(['i', 's', 's'], (call, [groupId, account, manifest]) =>
+  using(
+    call,
+    groupId,
+    async (documents) =>
+      `0x${await documents.begin(parseAddress(account), pieceOf(manifest), call.caller.client)}`,
   ),
-  putDocumentPiece: method(['i', 's', 'i', 's'], (call, [groupId, id, index, piece]) =>
+)
+
+export const putDocumentPiece: Method = method(
+  ['i', 's', 'i', 's'],
+  (call, [groupId, id, index, piece]) =>
     using(call, groupId, async (documents) => {
       await documents.put(idOf(id), index, pieceOf(piece))
       return true
     }),
-  ),
-  getDocumentPiece: method(['i', 's', 'i'], (call, [groupId, id, index]) => {
-    requireValid(index >= 0)
-    return using(call, groupId, async (documents) => to0x(await documents.piece(idOf(id), index)))
-  }),
-  checkDocuments: method(['i'], (call, [groupId]) =>
-    using(call, groupId, (documents) => documents.check()),
-  ),
-}
+)
+
+export const getDocumentPiece: Method = method(['i', 's', 'i'], (call, [groupId, id, index]) => {
+  requireValid(index >= 0)
+  return using(call, groupId, async (documents) => to0x(await documents.piece(idOf(id), index)))
+})
+
+export const checkDocuments: Method = method(['i'], (call, [groupId]) =>
+  using(call, groupId, (documents) => documents.check()),
+)

@@ -79,10 +79,3 @@ export const sendRawTransactionAndHold: Method = method(
     return hash
   },
 )
-
-/** The methods that pass a transaction to the `Intake`. */
-export const SUBMISSIONS: ReadonlySet<Method> = new Set([
-  sendRawTransaction,
-  sendRawTransactionAndGetProof,
-  sendRawTransactionAndHold,
-])

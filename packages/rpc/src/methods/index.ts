@@ -1,10 +1,10 @@
 /**
- * All methods by name.
+ * All methods of the dialect 2.x by name, with the rights that each needs and the thread that answers it.
  * @module
  */
-import type { Method, MethodTable } from '../method.ts'
+import type { Declaration, RoutedMethod } from '../method.ts'
 import * as chain from './chain.ts'
-import { documentMethods, getDocumentCopies } from './documents.ts'
+import * as documents from './documents.ts'
 import * as execution from './execution.ts'
 import { getExtensions } from './extensions.ts'
 import * as groups from './groups.ts'
@@ -16,75 +16,149 @@ import * as tables from './tables.ts'
 import { getTransactionTrace } from './trace.ts'
 import * as transactions from './transactions.ts'
 
-/** Methods about one group. Their first parameter is its id, and the limits of the group apply (protocol/channel §18). */
-const OF_A_GROUP: Readonly<Record<string, Method>> = {
-  call: execution.call,
-  getBalance: chain.getBalance,
-  getBatchReceiptsByBlockHashAndRange: transactions.getBatchReceiptsByBlockHashAndRange,
-  getBatchReceiptsByBlockNumberAndRange: transactions.getBatchReceiptsByBlockNumberAndRange,
-  getBlockByHash: chain.getBlockByHash,
-  getBlockByNumber: chain.getBlockByNumber,
-  getBlockHashByNumber: chain.getBlockHashByNumber,
-  getBlockHeaderByHash: chain.getBlockHeaderByHash,
-  getBlockHeaderByNumber: chain.getBlockHeaderByNumber,
-  getBlockLanes: status.getBlockLanes,
-  getBlockNumber: chain.getBlockNumber,
-  getCode: chain.getCode,
-  getConsensusProgress: status.getConsensusProgress,
-  getConsensusStatus: status.getConsensusStatus,
-  getDocumentCopies,
-  getEpochSealersList: chain.getEpochSealersList,
-  getExecutionDifference: status.getExecutionDifference,
-  getExtensions,
-  getGroupPeers: chain.getGroupPeers,
-  getObserverList: chain.getObserverList,
-  getPbftView: status.getPbftView,
-  getPendingTransactions: transactions.getPendingTransactions,
-  getPendingTxSize: transactions.getPendingTxSize,
-  getSealerList: chain.getSealerList,
-  getSyncStatus: status.getSyncStatus,
-  getSystemConfigByKey: chain.getSystemConfigByKey,
-  getTableRows: tables.getTableRows,
-  getTables: tables.getTables,
-  getTotalTransactionCount: chain.getTotalTransactionCount,
-  getTransactionByBlockHashAndIndex: transactions.getTransactionByBlockHashAndIndex,
-  getTransactionByBlockNumberAndIndex: transactions.getTransactionByBlockNumberAndIndex,
-  getTransactionByHash: transactions.getTransactionByHash,
-  getTransactionByHashWithProof: transactions.getTransactionByHashWithProof,
-  getTransactionReceipt: transactions.getTransactionReceipt,
-  getTransactionReceiptByHashWithProof: transactions.getTransactionReceiptByHashWithProof,
-  getTransactionTimes: transactions.getTransactionTimes,
-  getTransactionTrace,
-  queryGroupStatus: groups.queryGroupStatus,
-  recoverGroup: groups.recoverGroup,
-  removeGroup: groups.removeGroup,
-  sendRawTransaction: execution.sendRawTransaction,
-  sendRawTransactionAndGetProof: execution.sendRawTransactionAndGetProof,
-  sendRawTransactionAndHold: execution.sendRawTransactionAndHold,
-  startGroup: groups.startGroup,
-  stopGroup: groups.stopGroup,
-  ...documentMethods,
-  ...indexMethods,
+type BuiltInMethod = Declaration & RoutedMethod
+
+const TABLE: Readonly<Record<string, BuiltInMethod>> = {
+  addPeers: { access: 'management', target: 'node', method: peers.addPeers },
+  beginDocument: { access: 'documents', target: 'group', method: documents.beginDocument },
+  call: { access: 'read', target: 'group', method: execution.call },
+  checkDocuments: { access: 'documents', target: 'group', method: documents.checkDocuments },
+  erasePeers: { access: 'management', target: 'node', method: peers.erasePeers },
+  generateGroup: { access: 'management', target: 'node', method: groups.generateGroup },
+  getBalance: { access: 'read', target: 'group', method: chain.getBalance },
+  getBatchReceiptsByBlockHashAndRange: {
+    access: 'read',
+    target: 'group',
+    method: transactions.getBatchReceiptsByBlockHashAndRange,
+  },
+  getBatchReceiptsByBlockNumberAndRange: {
+    access: 'read',
+    target: 'group',
+    method: transactions.getBatchReceiptsByBlockNumberAndRange,
+  },
+  getBlockByHash: { access: 'read', target: 'group', method: chain.getBlockByHash },
+  getBlockByNumber: { access: 'read', target: 'group', method: chain.getBlockByNumber },
+  getBlockHashByNumber: { access: 'read', target: 'group', method: chain.getBlockHashByNumber },
+  getBlockHeaderByHash: { access: 'read', target: 'group', method: chain.getBlockHeaderByHash },
+  getBlockHeaderByNumber: { access: 'read', target: 'group', method: chain.getBlockHeaderByNumber },
+  getBlockLanes: { access: 'node', target: 'group', method: status.getBlockLanes },
+  getBlockNumber: { access: 'read', target: 'group', method: chain.getBlockNumber },
+  getClientVersion: { access: 'read', target: 'node', method: node.getClientVersion },
+  getCode: { access: 'read', target: 'group', method: chain.getCode },
+  getConsensusProgress: { access: 'node', target: 'group', method: status.getConsensusProgress },
+  getConsensusStatus: { access: 'node', target: 'group', method: status.getConsensusStatus },
+  getDocumentCopies: { access: 'read', target: 'group', method: documents.getDocumentCopies },
+  getDocumentPiece: { access: 'documents', target: 'group', method: documents.getDocumentPiece },
+  getEpochSealersList: { access: 'read', target: 'group', method: chain.getEpochSealersList },
+  getExecutionDifference: {
+    access: 'node',
+    target: 'group',
+    method: status.getExecutionDifference,
+  },
+  getExtensions: { access: 'read', target: 'group', method: getExtensions },
+  getGroupList: { access: 'read', target: 'node', method: node.getGroupList },
+  getGroupPeers: { access: 'node', target: 'group', method: chain.getGroupPeers },
+  getNodeIDList: { access: 'node', target: 'node', method: node.getNodeIDList },
+  getNodeInfo: { access: 'node', target: 'node', method: node.getNodeInfo },
+  getObserverList: { access: 'read', target: 'group', method: chain.getObserverList },
+  getPbftView: { access: 'node', target: 'group', method: status.getPbftView },
+  getPeers: { access: 'node', target: 'node', method: node.getPeers },
+  getPendingTransactions: {
+    access: 'node',
+    target: 'group',
+    method: transactions.getPendingTransactions,
+  },
+  getPendingTxSize: { access: 'node', target: 'group', method: transactions.getPendingTxSize },
+  getSealerList: { access: 'read', target: 'group', method: chain.getSealerList },
+  getSyncStatus: { access: 'node', target: 'group', method: status.getSyncStatus },
+  getSystemConfigByKey: { access: 'read', target: 'group', method: chain.getSystemConfigByKey },
+  getTableRows: { access: 'read', target: 'group', method: tables.getTableRows },
+  getTables: { access: 'read', target: 'group', method: tables.getTables },
+  getTotalTransactionCount: {
+    access: 'read',
+    target: 'group',
+    method: chain.getTotalTransactionCount,
+  },
+  getTransactionByBlockHashAndIndex: {
+    access: 'read',
+    target: 'group',
+    method: transactions.getTransactionByBlockHashAndIndex,
+  },
+  getTransactionByBlockNumberAndIndex: {
+    access: 'read',
+    target: 'group',
+    method: transactions.getTransactionByBlockNumberAndIndex,
+  },
+  getTransactionByHash: {
+    access: 'read',
+    target: 'group',
+    method: transactions.getTransactionByHash,
+  },
+  getTransactionByHashWithProof: {
+    access: 'read',
+    target: 'group',
+    method: transactions.getTransactionByHashWithProof,
+  },
+  getTransactionReceipt: {
+    access: 'read',
+    target: 'group',
+    method: transactions.getTransactionReceipt,
+  },
+  getTransactionReceiptByHashWithProof: {
+    access: 'read',
+    target: 'group',
+    method: transactions.getTransactionReceiptByHashWithProof,
+  },
+  getTransactionTimes: {
+    access: 'node',
+    target: 'group',
+    method: transactions.getTransactionTimes,
+  },
+  getTransactionTrace: { access: 'trace', target: 'group', method: getTransactionTrace },
+  putDocumentPiece: { access: 'documents', target: 'group', method: documents.putDocumentPiece },
+  queryGroupStatus: {
+    access: 'node',
+    target: 'node',
+    namesGroup: true,
+    method: groups.queryGroupStatus,
+  },
+  queryPeers: { access: 'node', target: 'node', method: node.queryPeers },
+  recoverGroup: {
+    access: 'management',
+    target: 'node',
+    namesGroup: true,
+    method: groups.recoverGroup,
+  },
+  removeGroup: {
+    access: 'management',
+    target: 'node',
+    namesGroup: true,
+    method: groups.removeGroup,
+  },
+  rpc_modules: { access: 'read', target: 'node', method: node.rpcModules },
+  sendRawTransaction: { access: 'send', target: 'intake', method: execution.sendRawTransaction },
+  sendRawTransactionAndGetProof: {
+    access: 'send',
+    target: 'intake',
+    method: execution.sendRawTransactionAndGetProof,
+  },
+  sendRawTransactionAndHold: {
+    access: 'send',
+    target: 'intake',
+    method: execution.sendRawTransactionAndHold,
+  },
+  startGroup: { access: 'management', target: 'node', namesGroup: true, method: groups.startGroup },
+  stopGroup: { access: 'management', target: 'node', namesGroup: true, method: groups.stopGroup },
 }
 
-const OF_THE_NODE: Readonly<Record<string, Method>> = {
-  addPeers: peers.addPeers,
-  erasePeers: peers.erasePeers,
-  generateGroup: groups.generateGroup,
-  getClientVersion: node.getClientVersion,
-  getGroupList: node.getGroupList,
-  getNodeIDList: node.getNodeIDList,
-  getNodeInfo: node.getNodeInfo,
-  getPeers: node.getPeers,
-  queryPeers: node.queryPeers,
-  rpc_modules: node.rpcModules,
+export const methods: ReadonlyMap<string, BuiltInMethod> = new Map<string, BuiltInMethod>([
+  ...Object.entries(TABLE),
+  ...Object.entries(indexMethods).map(
+    ([name, method]) => [name, { access: 'read', target: 'group', method }] as const,
+  ),
+])
+
+/** Whether the first parameter is the id of a group, whose limits then apply (protocol/channel §18). */
+export function isOfGroup({ target, namesGroup }: RoutedMethod): boolean {
+  return target !== 'node' || namesGroup === true
 }
-
-export const groupMethods: ReadonlySet<string> = new Set(Object.keys(OF_A_GROUP))
-
-/** Those that a group answers itself. The node starts, stops and removes it. */
-export const ownGroupMethods: ReadonlySet<string> = new Set(
-  Object.keys(OF_A_GROUP).filter((name) => !(name in groups)),
-)
-
-export const methods: MethodTable = new Map(Object.entries({ ...OF_A_GROUP, ...OF_THE_NODE }))
