@@ -55,7 +55,9 @@ describe('a group', () => {
     expect(check('other', 8)).toThrow('group 1 has the chain id 8')
     log.post(b, { kind: 'revision', revision: 2 })
     log.post(c, { kind: 'revision', revision: 1 })
-    expect(() => assertUpdated(log.state, [b.id, c.id])).toThrow('the agent of bank-c has')
+    expect(() => assertUpdated(log.state, [b.id, c.id], ['ethereum'])).toThrow(
+      'the agent of bank-c has',
+    )
   })
 
   it('does not start when one declines, and its name becomes free', () => {

@@ -29,8 +29,10 @@ import {
   DEFAULT_RULES,
   GENESIS_DEFAULTS,
   type GenesisParameters,
+  InvalidGenesisError,
   withHiddenTransfers,
 } from '@bcos-ts/protocol'
+import { extensionListsOf, extensionsOf, extensionsOfNewGroup } from '@bcos-ts/protocol/internal'
 import { JsonRpc, type OwnEthereumMethod } from '@bcos-ts/rpc'
 import { ChannelServer } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
@@ -49,11 +51,13 @@ export const DEV_CHAIN_ID = 31_337
 const HOST = '127.0.0.1'
 const ACCOUNTS = 10
 const BALANCE = 10_000n * 10n ** 18n
+const NO_CLOSED_GROUP =
+  "the chain for Ethereum's tools lets every account write, so it has no closed group and no documents; leave out --ethereum, or use build-chain"
 
 /** Options of a development chain for Ethereum's tools. */
 export interface DevChainInit extends Pick<
   DevNodeInit,
-  'host' | 'port' | 'accountCount' | 'hasHiddenTransfers' | 'hasHiddenSettlement'
+  'host' | 'port' | 'accountCount' | 'hasHiddenTransfers' | 'hasHiddenSettlement' | 'extensions'
 > {
   /** @default 31337 */
   readonly chainId?: number
@@ -127,13 +131,14 @@ async function open(init: DevChainInit, suites: NodeSuites, parts: LoadedParts |
   const keys = wellKnownKeys(suite, integerArgument(init.accountCount ?? ACCOUNTS, 'accountCount'))
   const sealer = suite.keyPair(suite.hash(utf8('bcos-ts dev sealer')))
   const nodeId = toHex(sealer.publicKey)
-  const rules =
-    init.hasHiddenTransfers === true || init.hasHiddenSettlement === true
-      ? { ...withHiddenTransfers(), hasHiddenAssetsV2: true }
-      : DEFAULT_RULES
+  const extensions = extensionsOfNewGroup(['ethereum', ...extensionsOf(init)])
+  if (extensions.has('closed_group')) throw new InvalidGenesisError('closed group', NO_CLOSED_GROUP)
+  const rules = extensions.has('hidden_transfers')
+    ? { ...withHiddenTransfers(), hasHiddenAssetsV2: true }
+    : DEFAULT_RULES
   const genesis: GenesisParameters = {
     ...GENESIS_DEFAULTS,
-    ...(init.hasHiddenSettlement === true && { privateExtensions: ['hidden_settlement'] }),
+    ...extensionListsOf(extensions),
     groupId: 1,
     sealers: [nodeId],
     epochSealerCount: 1,
@@ -143,7 +148,7 @@ async function open(init: DevChainInit, suites: NodeSuites, parts: LoadedParts |
       chainId: init.chainId ?? DEV_CHAIN_ID,
       hasCreate2Deployer: true,
       balances: Array.from(keys.keys(), (one) => [one, BALANCE]),
-      hasDirectCalls: true,
+      hasDirectCalls: extensions.has('direct_calls'),
     },
   }
   const storage = new VersionedStorage()

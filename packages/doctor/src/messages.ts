@@ -2,6 +2,7 @@
  * The texts of the findings about a node. Words in braces are replaced by values.
  * @module
  */
+import type { ExtensionName } from '@bcos-ts/protocol'
 
 const TEXTS = {
   error: '{message} ({code})',
@@ -135,6 +136,9 @@ const TEXTS = {
     'it has ethereum without direct_calls: a contract that an account calls or pays has the permissions of this account, and only the policy of the sealers keeps it from administering the group',
   noDirectCallsRemedy:
     'Update all nodes of the group. Then vote: bcos-ts extension propose direct_calls -g {group}',
+  noExtension: 'it lacks the extension {name}, which a new group would have',
+  noExtensionRemedy:
+    'Update all nodes of the group. Then vote: bcos-ts extension propose {name} -g {group}',
   acceptsUnproven:
     'after {seconds} seconds it accepts a block without proof of its commit, so one dishonest sealer can lead it to a fork',
   acceptsUnprovenRemedy:
@@ -263,6 +267,17 @@ export const MESSAGES: Readonly<Record<Code, string>> = TEXTS
 export interface Message {
   readonly code: Code
   readonly values: Readonly<Record<string, string>>
+}
+
+/** The extensions that have their own texts for a group that lacks them. */
+const MISSING: Partial<Record<ExtensionName, readonly [detail: Code, remedy: Code]>> = {
+  direct_calls: ['noDirectCalls', 'noDirectCallsRemedy'],
+}
+
+/** What it means that a group lacks an extension which a new group would have, and the remedy. */
+export function sayMissing(name: ExtensionName, group: number): readonly [Message, Message] {
+  const [detail, remedy] = MISSING[name] ?? ['noExtension', 'noExtensionRemedy']
+  return [say(detail, { name }), say(remedy, { name, group })]
 }
 
 export function say(

@@ -6,6 +6,7 @@ import { concatBytes, recordOf, to0x } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type GenesisParameters, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { extensionsOf } from '@bcos-ts/protocol/internal'
 import { type Finding, ok, skipped, warning } from './finding.ts'
 import { say } from './messages.ts'
 import { numberOf, type RunningNodeView, textOf } from './node-rpc.ts'
@@ -28,7 +29,7 @@ export async function checkHiddenAssets(
   const request = { from: `0x${ZERO_ADDRESS}`, to: HIDDEN_ASSET, value: '0x0', data: to0x(data) }
   const findings: Finding[] = []
   for (const { genesis } of groups) {
-    if (genesis.rules?.hasHiddenTransfers !== true) continue
+    if (!extensionsOf(genesis).has('hidden_transfers')) continue
     const check = say('groupAssets', { group: genesis.groupId })
     const answer = recordOf((await ask('call', [genesis.groupId, request])).result)
     const output = numberOf(answer['status']) === 0 ? textOf(answer['output']) : undefined

@@ -1,4 +1,5 @@
 import type { NodeFiles, StoredGroup } from '@bcos-ts/node'
+import { extensionsIncludedIn } from '@bcos-ts/protocol/internal'
 import {
   type ChainIdUse,
   type GroupExtensions,
@@ -13,7 +14,7 @@ import { Client, httpTransport } from '@bcos-ts/sdk'
  */
 import { localTokenOf } from '@bcos-ts/shell/internal'
 import { failed, type Finding, skipped, warning } from './finding.ts'
-import { say } from './messages.ts'
+import { say, sayMissing } from './messages.ts'
 
 const TIMEOUT_MS = 5000
 
@@ -68,8 +69,8 @@ function checkGroup(
       say('removeKeyRemedy', { group }),
     ),
   )
-  if (names.has('ethereum') && !names.has('direct_calls')) {
-    findings.push(warning(check, say('noDirectCalls'), say('noDirectCallsRemedy', { group })))
+  for (const name of [...names].flatMap(extensionsIncludedIn)) {
+    if (!names.has(name)) findings.push(warning(check, ...sayMissing(name, group)))
   }
   const { undecidedWaitMs, isWaitExplicit = false, hasCppMembers = false } = config.sync
   const isWanted = names.size === 0 ? hasCppMembers : !isWaitExplicit

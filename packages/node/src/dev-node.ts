@@ -26,7 +26,9 @@ import {
 } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
+import type { ExtensionName, OptionalExtension } from '@bcos-ts/protocol'
 import { withKeys } from '@bcos-ts/protocol/ini'
+import { extensionsOf, extensionsOfNewGroup, genesisKeysOf } from '@bcos-ts/protocol/internal'
 import { ChannelServer } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'
@@ -38,7 +40,6 @@ import type { StartOptions } from './start-node.ts'
 
 const HOST = '127.0.0.1'
 const ACCOUNTS = 10
-const HIDDEN_TRANSFERS = { hidden_transfers: 'true', hidden_assets_version: '2' }
 
 /** Options of a development chain. */
 export interface DevNodeInit extends Omit<StartOptions, 'ports' | 'cores'> {
@@ -63,6 +64,11 @@ export interface DevNodeInit extends Omit<StartOptions, 'ports' | 'cores'> {
   readonly hasHiddenTransfers?: boolean
   /** Hidden transfers with deposits of tokens, offers and replaceable viewing keys. @default false */
   readonly hasHiddenSettlement?: boolean
+  /**
+   * Extensions of the group. Those that they need are added. In a closed group, the first account is the only member, and
+   * registers the others that may write.
+   */
+  readonly extensions?: readonly (OptionalExtension | 'closed_group')[]
   /** `false` commits what `tx_execute.refuse_undone_writes` refuses, as C++ sealers do. @default true */
   readonly refusesUndoneWrites?: boolean
 }
@@ -92,13 +98,12 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
     port = 0,
     accountCount = ACCOUNTS,
     isGuomi = false,
-    hasHiddenTransfers,
-    hasHiddenSettlement = false,
     refusesUndoneWrites = true,
     contracts,
     parts: module,
     ...functions
   } = init
+  const extensions = extensionsOfNewGroup(extensionsOf(init))
   const parts = module === undefined ? undefined : await loadParts(module)
   await checkAtStart(parts, init)
   const suites = await createNodeSuites()
@@ -116,13 +121,7 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
     suites,
     suite,
     groups: { 1: [0] },
-    alterGenesis: (text) =>
-      hasHiddenTransfers === true || hasHiddenSettlement
-        ? withKeys(text, 'extensions', {
-            ...HIDDEN_TRANSFERS,
-            hidden_settlement: String(hasHiddenSettlement),
-          })
-        : text,
+    alterGenesis: (text) => withExtensions(text, extensions, suite),
     alterSettings: (text) =>
       withKeys(withKeys(text, 'consensus', { min_block_generation_time: '0' }), 'tx_execute', {
         refuse_undone_writes: String(refusesUndoneWrites),
@@ -153,6 +152,21 @@ export async function startDevNode(init: DevNodeInit = {}): Promise<DevNode> {
     failure,
     stop,
   }
+}
+
+function withExtensions(
+  genesis: string,
+  extensions: ReadonlySet<ExtensionName>,
+  suite: CryptoSuite,
+): string {
+  if (extensions.size === 0) return genesis
+  return withKeys(genesis, 'extensions', {
+    ...(extensions.has('closed_group') && {
+      closed_group: 'true',
+      'member.0': accountOf(suite, 0).address,
+    }),
+    ...genesisKeysOf(extensions),
+  })
 }
 
 const inUrl = (host = HOST): string => (host.includes(':') ? `[${host}]` : host)

@@ -4,6 +4,7 @@ import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import type { ParallelInit } from '@bcos-ts/executor'
 import { type Chain, chainContracts, openChain } from '@bcos-ts/node'
+import type { NativeContract } from '@bcos-ts/precompiled'
 import {
   type Address,
   type ClosedGroup,
@@ -75,6 +76,7 @@ export interface ClosedChainInit {
   readonly storage?: TableStorage
   readonly parallel?: ParallelInit
   readonly ethereum?: EthereumGenesis
+  readonly customContracts?: readonly NativeContract[]
 }
 
 export class ClosedChain {
@@ -106,7 +108,8 @@ export class ClosedChain {
       ...(init.hasDocuments && { privateExtensions: ['documents' as const] }),
     }
     if (init.storage === undefined) await storage.start()
-    const chain = await openChain({ suite, storage, genesis, parallel, ...chainContracts(suites) })
+    const contracts = chainContracts(suites, init.customContracts)
+    const chain = await openChain({ suite, storage, genesis, parallel, ...contracts })
     return new ClosedChain(chain, storage, suite)
   }
 

@@ -13,6 +13,7 @@ import {
   ZERO_ADDRESS,
 } from '@bcos-ts/protocol'
 import { describe, expect, it } from 'vitest'
+import { counter } from '../../precompiled/test/counter.ts'
 import { type Call, ClosedChain, type Party, partyOf, suites } from './closed-chain.ts'
 
 const native = (digits: string): string => digits.padStart(40, '0')
@@ -125,6 +126,16 @@ describe('the vote on an extension', () => {
     await vote(older, direct)
     await vote(newer, { ...ETHEREUM, hasDirectCalls: true })
     expect([older, newer].map((group) => settingOf(group, direct))).toEqual(['1', '1'])
+  })
+
+  it('brings the native contract that names the extension', async () => {
+    const customContracts = [{ ...counter, extension: 'hidden_transfers' } as const]
+    const group = await ClosedChain.open({ sealers, isOpen: true, customContracts })
+    const address = native(counter.address.toString(16))
+    const call: Call = [address, 'add(string,uint256)', 'visits', 5]
+    expect(await group.send(one, call)).toBe(`Error address:${address}`)
+    await group.send(one, enabling(group, HIDDEN, nodeKeysOf(sealers)))
+    expect(await group.send(one, call)).toBe(5)
   })
 
   it('refuses ethereum where it cannot work', async () => {

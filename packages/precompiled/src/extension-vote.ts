@@ -23,6 +23,7 @@ import {
 } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { enableEthereum } from '@bcos-ts/protocol/ethereum'
+import { extensionsOf, plainExtensionsOf } from '@bcos-ts/protocol/internal'
 import type { NativeContext, StateTables } from '@bcos-ts/protocol/ports'
 import { readValue, writeGroup, writeValue } from './closed-group/stored.ts'
 import { committedCommittee } from './contracts/committee-votes.ts'
@@ -77,7 +78,7 @@ function isSigned(
 }
 
 function enable(tables: StateTables, proposal: ExtensionProposal): boolean {
-  const { name, value, hasDirectCalls = false } = proposal
+  const { name, value } = proposal
   const group = name === 'closed_group' ? decodeClosedGroup(value) : undefined
   if (group !== undefined && !hasTheSealers(tables, group)) return false
   // An earlier transaction of this block may have done it.
@@ -85,9 +86,12 @@ function enable(tables: StateTables, proposal: ExtensionProposal): boolean {
   if (group !== undefined) writeGroup(tables, group)
   else if (name !== 'ethereum') writeValue(tables, EXTENSION_KEYS[name], value)
   else {
+    const hasDirectCalls = extensionsOf(proposal).has('direct_calls')
     const start = { chainId: Number(value), balances: [], hasDirectCalls }
     enableEthereum(tables, start, tables.parentNumber + 1)
   }
+  for (const included of plainExtensionsOf(proposal))
+    writeValue(tables, EXTENSION_KEYS[included], '1')
   return true
 }
 

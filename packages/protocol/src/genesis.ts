@@ -6,7 +6,14 @@ import { hashHeader } from './codec/block.ts'
 import { InvalidGenesisError } from './errors.ts'
 import { ETHEREUM_CHAIN_ID_MAX, type EthereumGenesis } from './ethereum/extension.ts'
 import { accountsProblem, accountsText } from './ethereum/genesis-accounts.ts'
-import { BASE_EXTENSION, type PrivateExtension, privateExtensionsIn } from './extensions.ts'
+import { extensionsOf } from './extensions/fields.ts'
+import { isPlainExtension, plainExtensionsOf } from './extensions/genesis.ts'
+import {
+  type ExtensionName,
+  EXTENSIONS,
+  isExtensionName,
+  type PrivateExtension,
+} from './extensions/table.ts'
 import { GROUP_ID_MAX, TX_COUNT_LIMIT_DEFAULT, TX_GAS_LIMIT_DEFAULT } from './limits.ts'
 import { type Address, type NodeId, sortNodeIds, ZERO_ADDRESS, ZERO_HASH } from './primitives.ts'
 import { DEFAULT_RULES, type VersionRules } from './version.ts'
@@ -47,6 +54,8 @@ export interface GenesisParameters {
   readonly ethereum?: EthereumGenesis
   /** Further extensions that are on from block 0 (protocol/extensions). */
   readonly privateExtensions?: readonly PrivateExtension[]
+  /** The extensions from block 0 on that have no field of their own. */
+  readonly extensions?: readonly ExtensionName[]
 }
 
 /** Defaults for optional values of a genesis file. */
@@ -100,7 +109,7 @@ export function genesisMark(genesis: GenesisParameters, suite?: CryptoSuite): st
     ...(rules.hasHiddenTransfers === true ? ['hidden_transfers'] : []),
     ...(rules.hasHiddenAssetsV2 === true ? ['hidden_assets_v2'] : []),
     ...(genesis.closed === undefined ? [] : ['closed_group', genesisMembers(genesis)]),
-    ...privateExtensionsIn(genesis.privateExtensions),
+    ...plainExtensionsOf(genesis),
     ...(genesis.engine === undefined ? [] : ['engine', genesis.engine]),
     ...(genesis.ethereum === undefined
       ? []
@@ -185,16 +194,24 @@ function checkGenesis(genesis: GenesisParameters): void {
   }
   const problem = closingProblem(genesis)
   if (problem !== undefined) throw new InvalidGenesisError('closed group', problem)
-  const has = {
-    hidden_transfers: genesis.rules?.hasHiddenTransfers === true,
-    closed_group: genesis.closed !== undefined,
-  }
-  for (const name of privateExtensionsIn(genesis.privateExtensions)) {
-    const base = BASE_EXTENSION[name]
-    if (!has[base]) throw new InvalidGenesisError(name, `it needs ${base}=true`)
-  }
+  checkExtensions(genesis)
   const flaw = genesis.ethereum && ethereumProblem(genesis, genesis.ethereum)
   if (flaw !== undefined) throw new InvalidGenesisError('ethereum', flaw)
+}
+
+function checkExtensions(genesis: GenesisParameters): void {
+  const { extensions: listed = [], ...ownFields } = genesis
+  const hasOwnField = extensionsOf(ownFields)
+  const extensions = extensionsOf(genesis)
+  for (const name of listed) {
+    if (hasOwnField.has(name) || (isExtensionName(name) && isPlainExtension(name))) continue
+    throw new InvalidGenesisError('extensions', `"${name}" is unknown, or needs a field of its own`)
+  }
+  for (const name of extensions) {
+    const { needs } = EXTENSIONS[name]
+    if (needs !== undefined && !extensions.has(needs))
+      throw new InvalidGenesisError(name, `it needs ${needs}=true`)
+  }
 }
 
 function ethereumProblem(

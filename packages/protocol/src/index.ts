@@ -79,14 +79,17 @@ export {
   encodeExtensionProposal,
   EXTENSION_KEYS,
   extensionDigest,
-  type ExtensionName,
   type ExtensionProposal,
-  type ExtensionTerms,
   hasExtension,
-  isExtensionName,
-  type PrivateExtension,
   obstacleToExtension,
-} from './extensions.ts'
+} from './extensions/vote.ts'
+export {
+  type ExtensionName,
+  type ExtensionTerms,
+  isExtensionName,
+  type OptionalExtension,
+  type PrivateExtension,
+} from './extensions/table.ts'
 export { hashTextsOf } from './hash-each.ts'
 export { GroupCode } from './group-codes.ts'
 export {

@@ -51,7 +51,24 @@ export {
 export { Packer, Unpacker } from './packing.ts'
 export { textAt } from './text-at.ts'
 export { hasVersion2, mayWrite } from './closed-group.ts'
-export { PRIVATE_EXTENSIONS, privateExtensionsIn } from './extensions.ts'
+export {
+  type ExtensionFields,
+  extensionListsOf,
+  extensionsOf,
+  isListedExtension,
+  privateExtensionsIn,
+  requestFieldsOf,
+} from './extensions/fields.ts'
+export { genesisKeysOf, plainExtensionsOf } from './extensions/genesis.ts'
+export {
+  extensionNames,
+  EXTENSIONS,
+  extensionsIncludedIn,
+  extensionsOfNewGroup,
+  flagOfExtension,
+  optionalExtensions,
+} from './extensions/table.ts'
+export { proposalFieldsOf } from './extensions/vote.ts'
 export {
   decodeManifest,
   DOCUMENT_NAME_BYTES_MAX,

@@ -17,8 +17,8 @@ import { listsOf } from '../../alliance/src/control/view.ts'
 import type { TestLog, TestOrganisation } from '../../alliance/test/organisations.ts'
 import { HttpServer } from '../../rpc/src/http.ts'
 import { plainHttp } from '../../sdk/test/plain-http.ts'
-import { closedSection } from '../src/alliance/closed-genesis.ts'
 import { FileNodeHost } from '../src/alliance/file-node-host.ts'
+import { extensionsSection } from '../src/build-chain/extensions.ts'
 
 const suites = await createNodeSuites()
 export const suite: CryptoSuite = suites.standard
@@ -54,9 +54,10 @@ export class Members {
     const keys = all.map(({ nodeKeys }) => nodeKeys)
     const servers: HttpServer[] = []
     const isClosed = log.state.protection === 'closed'
-    const section = closedSection(
-      isClosed ? { approvals: 'majority', members: [all[0]!.id] } : undefined,
-    )
+    const section = extensionsSection(new Set(), {
+      closed: isClosed ? { approvals: 'majority', members: [all[0]!.id] } : undefined,
+      ethereum: undefined,
+    })
     const nodes = memoryNodes({
       folder: this.#folder,
       size: all.length,

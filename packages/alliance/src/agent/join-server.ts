@@ -21,6 +21,7 @@ import { Fields } from '../log/fields.ts'
 import { notesOf } from '../log/notes.ts'
 import { ALLIANCE_GROUP, type AllianceState, type Member } from '../log/state.ts'
 import { idOf, type LogEntry, readStatement } from '../log/statement.ts'
+import { assertKnowsExtensions } from './candidate-release.ts'
 import { MessageLink } from './message-link.ts'
 
 const LIMITS = { connectionsMax: 64, connectionsPerAddressMax: 16 }
@@ -179,13 +180,13 @@ class CandidateSession {
     if (kind === 'read') return page(desk.entries, fields.number('from', { min: 0, max: 1e9 }))
     if (kind === 'isOnline') return this.#isOnline()
     if (kind !== 'ask') return undefined
-    await desk.publish(this.#ownRequest(fields))
+    await desk.publish(await this.#ownRequest(fields))
     return {}
   }
 
   /** Candidates may write nothing else to the log. */
-  #ownRequest(fields: Fields): Uint8Array {
-    const { suite } = this.#init
+  async #ownRequest(fields: Fields): Promise<Uint8Array> {
+    const { desk, suite } = this.#init
     const bytes = fromHex(fields.text('statement', /^(?:[0-9a-f]{2})+$/))
     const { content, by } = readStatement(bytes, suite)
     if (by === this.#recovering?.id && ['revoke', 'move'].includes(content.kind)) return bytes
@@ -194,6 +195,7 @@ class CandidateSession {
       content.invitation === this.#invitation &&
       content.organisation.place.nodeId === this.#nodeId
     if (!isOwn) throw new RefusedError('a candidate can only ask for itself')
+    assertKnowsExtensions(desk.state, content, (await desk.genesis()) ?? '')
     return bytes
   }
 }

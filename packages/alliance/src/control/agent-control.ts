@@ -1,6 +1,14 @@
 import { type Clock, isBcosError, isHex, type RandomSource } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import {
+  extensionListsOf,
+  EXTENSIONS,
+  extensionsOf,
+  extensionsOfNewGroup,
+  isListedExtension,
+  optionalExtensions,
+} from '@bcos-ts/protocol/internal'
+import {
   register,
   registeredAccounts,
   type Registrar,
@@ -23,6 +31,7 @@ import {
   openInvitations,
   REVISION,
 } from '../log/notes.ts'
+import { NEEDS_CLOSED_ALLIANCE } from '../log/revision.ts'
 import { isProtected } from '../log/state.ts'
 import { idOf } from '../log/statement.ts'
 import { endpointOf, NAME_RULE, isHost, isName, sameName } from '../names.ts'
@@ -318,21 +327,26 @@ export class AgentControl implements AllianceControl {
     const sealers = [...new Set([this.#agent.self, ...others])]
     const writers = (init.writers ?? []).map((name) => this.#idOf(name))
     const observers = [...init.observers.map((name) => this.#idOf(name)), ...writers]
-    const { name, ethereumChainId, privateExtensions = [] } = init
-    const hasHiddenTransfers =
-      init.hasHiddenTransfers === true || privateExtensions.includes('hidden_settlement')
-    if (ethereumChainId !== undefined) {
-      await this.#assertChainId(name, ethereumChainId)
-      assertUpdated(this.#agent.state, [...sealers.slice(1), ...observers])
-    }
+    const { name, ethereumChainId } = init
+    const { state } = this.#agent
+    const extensions = extensionsOfNewGroup(extensionsOf(init))
+    if (ethereumChainId !== undefined) await this.#assertChainId(name, ethereumChainId)
+    if (optionalExtensions().some((one) => extensions.has(one)) && state.protection !== 'closed')
+      throw new RefusedError(NEEDS_CLOSED_ALLIANCE)
+    // The log leaves out an included extension that a member does not know. A chosen one must not get lost like that.
+    const chosen = [...extensions].filter(
+      (one) =>
+        one === 'ethereum' || (isListedExtension(one) && EXTENSIONS[one].isIncluded !== true),
+    )
+    assertUpdated(state, [...sealers.slice(1), ...observers], chosen)
     await this.#declare({
       kind: 'group',
       name,
       sealers,
       observers,
       ...(ethereumChainId !== undefined && { ethereumChainId }),
-      ...(hasHiddenTransfers && { hasHiddenTransfers }),
-      ...(privateExtensions.length > 0 && { privateExtensions }),
+      ...(extensions.has('hidden_transfers') && { hasHiddenTransfers: true }),
+      ...extensionListsOf(extensions),
       ...(writers.length > 0 && { writers }),
     })
   }
@@ -354,8 +368,8 @@ export class AgentControl implements AllianceControl {
   async changeRole(init: Parameters<AllianceControl['changeRole']>[0]): Promise<void> {
     const { groups, role, isWriter } = init
     const [{ state, self }, member] = [this.#agent, this.#idOf(init.member)]
-    const hasEthereum = groups.some((name) => findGroup(state, name)?.ethereumChainId !== undefined)
-    if (hasEthereum && role !== 'none' && member !== self) assertUpdated(state, [member])
+    for (const name of role !== 'none' && member !== self ? groups : [])
+      assertUpdated(state, [member], extensionsOf(findGroup(state, name) ?? {}))
     await this.#declare({ kind: 'role', groups, member, role, ...(isWriter && { isWriter }) })
   }
 

@@ -1,4 +1,4 @@
-import type { AccountRight, PrivateExtension } from '@bcos-ts/protocol'
+import type { AccountRight, OptionalExtension } from '@bcos-ts/protocol'
 import type { Protection, Role } from '../log/content.ts'
 import type { HistoryEvent } from '../log/history.ts'
 import type { AllianceView } from './view.ts'
@@ -126,7 +126,8 @@ export interface AllianceControl {
     /** With it, the group starts with the extension `ethereum`. */
     readonly ethereumChainId?: number | undefined
     readonly hasHiddenTransfers?: boolean | undefined
-    readonly privateExtensions?: readonly PrivateExtension[] | undefined
+    /** Further extensions. Those that they need are added. */
+    readonly privateExtensions?: readonly OptionalExtension[] | undefined
     /** Members that write without sealing. */
     readonly writers?: readonly string[] | undefined
   }): Promise<void>

@@ -1,24 +1,29 @@
 /**
- * What an agent checks before it agrees to a group with the extension `ethereum`. The log cannot refuse these statements,
+ * What an agent checks before it agrees to a group with extensions. The log cannot refuse these statements,
  * because earlier releases accept them.
  * @module
  */
 import type { SuiteName } from '@bcos-ts/crypto'
+import type { ExtensionName } from '@bcos-ts/protocol'
 import { RefusedError } from '../errors.ts'
-import { nameOf, SINCE } from '../log/notes.ts'
-import { revisionOf } from '../log/revision.ts'
+import { nameOf } from '../log/notes.ts'
+import { membersUnawareOf } from '../log/revision.ts'
 import type { AllianceState } from '../log/state.ts'
 
 /** An earlier agent would write another genesis. Throws `ALLIANCE_REFUSED`. */
-export function assertUpdated(state: AllianceState, members: readonly string[]): void {
-  const behind = members.filter(
-    (id) => revisionOf(state, state.members.get(id) ?? { id }) < SINCE.ethereumGroups,
-  )
-  if (behind.length === 0) return
-  const names = behind.map((id) => nameOf(state, id)).join(', ')
-  throw new RefusedError(
-    `a group with the extension ethereum needs this release, which the agent of ${names} has not reported yet`,
-  )
+export function assertUpdated(
+  state: AllianceState,
+  members: readonly string[],
+  extensions: Iterable<ExtensionName>,
+): void {
+  for (const extension of extensions) {
+    const behind = membersUnawareOf(state, extension, members)
+    if (behind.length === 0) continue
+    const names = behind.map((id) => nameOf(state, id)).join(', ')
+    throw new RefusedError(
+      `a group with the extension ${extension} needs this release, which the agent of ${names} has not reported yet`,
+    )
+  }
 }
 
 /** `running` has the chain ids on the own node. Throws `ALLIANCE_REFUSED`. */

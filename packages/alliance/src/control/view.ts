@@ -2,7 +2,7 @@
  * What people see of their alliance, for commands and the web console.
  * @module
  */
-import type { PrivateExtension } from '@bcos-ts/protocol'
+import type { ExtensionName, PrivateExtension } from '@bcos-ts/protocol'
 import { type AgreedGroup, agreedGroups } from '../log/agreed-group.ts'
 import type { Protection, Role } from '../log/content.ts'
 import {
@@ -110,6 +110,8 @@ export interface GroupView {
   readonly ethereumChainId?: number | undefined
   readonly hasHiddenTransfers?: boolean | undefined
   readonly privateExtensions?: readonly PrivateExtension[] | undefined
+  /** The extensions of its genesis that have no field of their own. */
+  readonly extensions?: readonly ExtensionName[] | undefined
   /** Whether it stops while any one of its agreed sealers is down. */
   readonly needsAllSealers?: boolean
   /** The agreed roles. */
@@ -281,6 +283,7 @@ function groupView(
     ethereumChainId: group.ethereumChainId,
     hasHiddenTransfers: group.hasHiddenTransfers,
     privateExtensions: group.privateExtensions,
+    extensions: group.extensions,
     needsAllSealers: status !== 'ended' && !canLoseOne(sealers.length),
     members: participants(roles),
     waiting: participants(waiting),

@@ -1,5 +1,6 @@
 import { sameName } from '../names.ts'
 import type { GroupProposed, GroupsAnswered, Role, RoleVoted } from './content.ts'
+import { extensionFieldsOf } from './group-extensions.ts'
 import {
   type AllianceGroup,
   type AllianceState,
@@ -28,17 +29,10 @@ interface Signed {
 
 export function applyGroupProposed(
   state: AllianceState,
-  {
-    name,
-    sealers,
-    observers,
-    ethereumChainId,
-    hasHiddenTransfers,
-    privateExtensions,
-    writers,
-  }: GroupProposed,
+  content: GroupProposed,
   { by, timeMs }: Signed,
 ): Change {
+  const { name, sealers, observers, writers } = content
   if (findGroup(state, name) !== undefined) return `there is a group ${name} already`
   const all = [...sealers, ...observers]
   if (new Set(all).size !== all.length) return 'a member has one role in a group'
@@ -56,9 +50,7 @@ export function applyGroupProposed(
       all.filter((id) => id !== by).map((id) => [id, sealers.includes(id) ? 'sealer' : 'observer']),
     ),
     votes: new Map(),
-    ...(ethereumChainId !== undefined && { ethereumChainId }),
-    ...(hasHiddenTransfers && { hasHiddenTransfers }),
-    ...(privateExtensions && { privateExtensions }),
+    ...extensionFieldsOf(content),
     ...(writers && { writers: new Set(writers.filter((id) => observers.includes(id))) }),
     ...(state.protection && { protection: state.protection }),
   }
@@ -213,7 +205,6 @@ function withRole(group: AllianceGroup, member: string, role: FullRole): Allianc
 function startIfReady(state: AllianceState, group: AllianceGroup, timeMs: number): AllianceGroup {
   if (group.status !== 'proposed' || group.waiting.size > 0) return group
   const numbers = [...state.groups.values()].map(({ number = 1 }) => number)
-  const { ethereumChainId, hasHiddenTransfers, privateExtensions } = group
   const members = sealersOf(group)
   const sealers = members.flatMap((id) => state.members.get(id)?.place.nodeId ?? [])
   const closed = group.protection === 'closed' && {
@@ -227,9 +218,7 @@ function startIfReady(state: AllianceState, group: AllianceGroup, timeMs: number
       sealers,
       timeMs,
       ...closed,
-      ...(hasHiddenTransfers && { hasHiddenTransfers }),
-      ...(privateExtensions && { privateExtensions }),
-      ...(ethereumChainId !== undefined && { ethereumChainId }),
+      ...extensionFieldsOf(group),
     },
   }
 }

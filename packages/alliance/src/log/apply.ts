@@ -41,7 +41,7 @@ export function applyEntry(state: AllianceState, entry: LogEntry, suite: CryptoS
     if (!isBcosError(error)) throw error
     return { state, refusal: error.message }
   }
-  const [before, content] = readingOf(state, stated.content)
+  const [before, content] = readingOf(state, stated.content, stated.by)
   stated = { ...stated, content }
   const next = isNote(content)
     ? applyNote(before, content, stated, suite)

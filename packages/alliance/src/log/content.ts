@@ -2,7 +2,7 @@
  * What organisations state in the log of their alliance.
  * @module
  */
-import type { PrivateExtension } from '@bcos-ts/protocol'
+import type { ExtensionName, PrivateExtension } from '@bcos-ts/protocol'
 
 /** How many members must agree: more than half, all, or a number. */
 export type Approvals = 'majority' | 'all' | number
@@ -105,16 +105,22 @@ export interface Left {
   readonly kind: 'leave'
 }
 
-/** Proposes a group. */
-export interface GroupProposed {
-  readonly kind: 'group'
-  readonly name: string
-  readonly sealers: readonly string[]
-  readonly observers: readonly string[]
+/** The extensions with which a group starts, as statements name them. `extensionsOf` turns them into one set. */
+export interface GroupExtensionFields {
   /** With it, the group starts with the extension `ethereum`. Earlier releases ignore it. */
   readonly ethereumChainId?: number
   readonly hasHiddenTransfers?: boolean
   readonly privateExtensions?: readonly PrivateExtension[]
+  /** The extensions that have no field of their own. Each counts only if all members of the group know it. */
+  readonly extensions?: readonly ExtensionName[]
+}
+
+/** Proposes a group. */
+export interface GroupProposed extends GroupExtensionFields {
+  readonly kind: 'group'
+  readonly name: string
+  readonly sealers: readonly string[]
+  readonly observers: readonly string[]
   /** The observers whose accounts write. */
   readonly writers?: readonly string[]
 }

@@ -2,19 +2,24 @@
  * Reads the notes of a state.
  * @module
  */
+import { extensionNames, EXTENSIONS } from '@bcos-ts/protocol/internal'
 import { isConfusable } from '../display-names.ts'
 import { sameName } from '../names.ts'
 import type { AllianceState, FurtherNode, Member, Notes, OpenInvitation } from './state.ts'
 
-/** The revision from which agents know a feature. */
+/** The revision from which agents know a feature. The table of extensions has the revision of each extension. */
 export const SINCE = {
   furtherNodes: 1,
-  ethereumGroups: 2,
   recovery: 3,
   privateExtensions: 4,
 } as const
 /** That of this release. */
-export const REVISION: number = SINCE.privateExtensions
+export const REVISION: number = /* @__PURE__ */ latestRevision()
+
+function latestRevision(): number {
+  const ofExtensions = extensionNames().map((name) => EXTENSIONS[name].allianceRevision)
+  return Math.max(...Object.values(SINCE), ...ofExtensions)
+}
 
 const NO_NOTES: Notes = {
   lastAt: new Map(),

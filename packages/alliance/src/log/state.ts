@@ -2,8 +2,15 @@
  * What the log of an alliance means: members, invitations, requests and groups. All members compute the same state.
  * @module
  */
-import type { PrivateExtension } from '@bcos-ts/protocol'
-import type { Approvals, KeyCopied, Organisation, Place, Protection, Role } from './content.ts'
+import type {
+  Approvals,
+  GroupExtensionFields,
+  KeyCopied,
+  Organisation,
+  Place,
+  Protection,
+  Role,
+} from './content.ts'
 
 /** The ledger with the log of the alliance. */
 export const ALLIANCE_GROUP = 1
@@ -38,12 +45,9 @@ export interface JoinRequest {
 }
 
 /** The first block of a group, equal on all of its nodes. */
-export interface GroupGenesis {
+export interface GroupGenesis extends GroupExtensionFields {
   readonly sealers: readonly string[]
   readonly timeMs: number
-  readonly ethereumChainId?: number
-  readonly hasHiddenTransfers?: boolean
-  readonly privateExtensions?: readonly PrivateExtension[]
   /** For a closed group: its rule, and the member of each sealer. */
   readonly closed?: { readonly approvals: Approvals; readonly members: readonly string[] }
 }
@@ -55,17 +59,13 @@ export interface ClosingVote {
   readonly signature: string
 }
 
-export interface AllianceGroup {
+export interface AllianceGroup extends GroupExtensionFields {
   readonly name: string
   /** Number on the chain; `undefined` until it starts. */
   readonly number: number | undefined
   readonly genesis: GroupGenesis | undefined
   readonly status: 'proposed' | 'running' | 'ended'
   readonly proposedBy: string
-  /** If it starts with the extension `ethereum`. */
-  readonly ethereumChainId?: number
-  readonly hasHiddenTransfers?: boolean
-  readonly privateExtensions?: readonly PrivateExtension[]
   /** Members that take part. */
   readonly roles: ReadonlyMap<string, Role>
   /** Members that were asked to take part and have not answered. */

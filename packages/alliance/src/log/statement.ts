@@ -5,13 +5,12 @@
 import { concatBytes, fromUtf8, isBcosError, parseJsonText, toHex, utf8 } from '@bcos-ts/common'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/crypto'
 import { GROUP_ID_MAX } from '@bcos-ts/protocol'
-import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/ethereum'
-import { privateExtensionsIn } from '@bcos-ts/protocol/internal'
 import { isDisplayName } from '../display-names.ts'
 import { InvalidStatementError } from '../errors.ts'
 import { isHost, isName, isTitle } from '../names.ts'
 import type { Approvals, Content, Organisation, Place } from './content.ts'
 import { Fields } from './fields.ts'
+import { readGroupExtensions } from './group-extensions.ts'
 
 /** An entry of the log. */
 export interface LogEntry {
@@ -150,20 +149,13 @@ const READERS: { readonly [K in Content['kind']]: (fields: Fields) => Content } 
   revoke: (fields) => ({ kind: 'revoke', nodeId: fields.text('nodeId', NODE_ID) }),
   leave: () => ({ kind: 'leave' }),
   group: (fields) => {
-    const ethereumChainId = fields.countIfValid('ethereumChainId', ETHEREUM_CHAIN_ID_MAX)
     const writers = fields.textsIfValid('writers', isId)
-    const hasHiddenTransfers = fields.is('hasHiddenTransfers', true)
-    const privateExtensions = privateExtensionsIn(
-      fields.textsIfValid('privateExtensions', () => true),
-    ).filter((name) => hasHiddenTransfers || name !== 'hidden_settlement')
     return {
       kind: 'group',
       name: fields.text('name', isName),
       sealers: fields.texts('sealers', isId),
       observers: fields.texts('observers', isId),
-      ...(ethereumChainId !== undefined && { ethereumChainId }),
-      ...(hasHiddenTransfers && { hasHiddenTransfers }),
-      ...(privateExtensions.length > 0 && { privateExtensions }),
+      ...readGroupExtensions(fields),
       ...(writers.length > 0 && { writers }),
     }
   },

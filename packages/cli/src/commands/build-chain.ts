@@ -24,6 +24,7 @@ import {
 } from '@bcos-ts/shell'
 import { MAIN_FILE } from '../main-file.ts'
 import type { CommandContext } from './context.ts'
+import { chosenExtensions, withExtensionFlags } from './extension-flags.ts'
 import { append, daysOf } from './options.ts'
 
 /** Flags from the command line. Letters are those of `build_chain.sh`. */
@@ -31,6 +32,7 @@ interface BuildChainFlags {
   readonly ethereum?: string
   readonly balance?: readonly string[]
   readonly alloc?: string
+  readonly closedGroup?: string
   readonly hosts?: string
   readonly hostsFile?: string
   readonly supportedVersion?: string
@@ -67,7 +69,7 @@ interface BuildChainFlags {
 const NODE_ID_SHOWN = 8
 
 export function addBuildChain({ program, terminal, clock }: CommandContext): void {
-  program
+  const command = program
     .command('build-chain')
     .description('create the files of a chain: keys, certificates, configuration, scripts')
     .option('-l, --hosts <ip:n,…>', 'hosts, with the number of nodes on each')
@@ -109,6 +111,11 @@ export function addBuildChain({ program, terminal, clock }: CommandContext): voi
       '--alloc <file>',
       'with --ethereum: balances, code and storage from a genesis.json of geth or Besu',
     )
+    .option(
+      '--closed-group <account,…>',
+      'only members write and vote: the account of the owner of each node',
+    )
+  withExtensionFlags(command)
     .option('-N, --without-agencies', 'the chain CA signs the node certificates')
     .option('-Z, --copy-sdk', 'also copy the SDK files to each node folder')
     .option('-d, --docker', 'the nodes run in containers, with a Compose file for each host')
@@ -125,13 +132,21 @@ export function addBuildChain({ program, terminal, clock }: CommandContext): voi
       await writeChain(plan, flags.output)
       terminal.clearStatus()
       printSummary(terminal, plan, flags.output)
-      if (flags.ethereum !== undefined) terminal.print(COMMITTEE_HINT)
-      if (flags.balance?.some((one) => LIKE_WEI.test(one)) === true) terminal.say(WEI_WARNING)
-      if (flags.docker === true) terminal.print(DOCKER_HINT)
-      if (options.storage !== undefined && options.storage !== 'rocksdb') {
-        terminal.print(options.storage === 'mongodb' ? MONGODB_HINT : DATABASE_HINT)
-      }
+      printHints(terminal, flags, options.storage)
     })
+}
+
+function printHints(
+  terminal: Terminal,
+  flags: BuildChainFlags,
+  storage: StorageType = 'rocksdb',
+): void {
+  // In a closed group the committee has no power.
+  if (flags.ethereum !== undefined && flags.closedGroup === undefined)
+    terminal.print(COMMITTEE_HINT)
+  if (flags.balance?.some((one) => LIKE_WEI.test(one)) === true) terminal.say(WEI_WARNING)
+  if (flags.docker === true) terminal.print(DOCKER_HINT)
+  if (storage !== 'rocksdb') terminal.print(storage === 'mongodb' ? MONGODB_HINT : DATABASE_HINT)
 }
 
 /** Converts flags of `build_chain.sh` to options. Throws `CLI_USAGE`, `CLI_UNSUPPORTED_FLAG` and file errors. */
@@ -160,6 +175,8 @@ async function chainOptions(
     ...(chainCa !== undefined && { chainCa }),
     ...(guomiChainCa !== undefined && { guomiChainCa }),
     ...parseEthereum(flags, await allocOf(flags)),
+    extensions: chosenExtensions(flags),
+    ...(flags.closedGroup !== undefined && { closedGroupMembers: flags.closedGroup.split(',') }),
     ...switches(flags),
   }
 }

@@ -3,6 +3,7 @@ import { toHex } from '@bcos-ts/common'
 import { DEV_CHAIN_ID, startDevChain } from '@bcos-ts/dev-chain'
 import { startDevNode } from '@bcos-ts/node'
 import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/ethereum'
+import { extensionsOfNewGroup } from '@bcos-ts/protocol/internal'
 import {
   EXIT_FAILURE,
   EXIT_OK,
@@ -14,6 +15,7 @@ import {
 } from '@bcos-ts/shell'
 import { stopSignal } from '../stop-signal.ts'
 import type { CommandContext } from './context.ts'
+import { chosenExtensions, withExtensionFlags } from './extension-flags.ts'
 
 interface DevOptions {
   readonly host: string
@@ -23,17 +25,18 @@ interface DevOptions {
   readonly guomi?: boolean
   readonly ethereum?: boolean
   readonly parts?: string
-  readonly hiddenTransfers?: boolean
-  readonly hiddenSettlement?: boolean
+  readonly closedGroup?: boolean
 }
 
 const PORT_MAX = 65_535
 const ACCOUNTS_MAX = 1000
+const CLOSED_HINT =
+  '\nThe group is closed. The first account is its only member. Other accounts, also that of the console, write once it has registered them with setAccounts at 0x4010. With documents, it must first vote on the regulators.'
 const WITH_TOOLS = 'Or give this address to Hardhat, Foundry, viem, ethers or a wallet.'
 const WITHOUT_TOOLS = "For today's Solidity and Ethereum's tools, use: bcos-ts dev --ethereum"
 
 export function addDev({ program, terminal, action }: CommandContext): void {
-  program
+  const command = program
     .command('dev')
     .description('run a chain of one node in memory, with accounts, for development and tests')
     .option('-p, --port <number>', 'port of JSON-RPC and WebSocket; 0: any free port', '8545')
@@ -42,8 +45,8 @@ export function addDev({ program, terminal, action }: CommandContext): void {
     .option('-g, --guomi', 'SM2 and SM3')
     .option('-e, --ethereum', "for today's Solidity, Hardhat, Foundry and wallets")
     .option('--chain-id <number>', `with --ethereum (default: ${DEV_CHAIN_ID})`)
-    .option('--hidden-transfers', 'native contracts for assets with hidden balances and payments')
-    .option('--hidden-settlement', 'also hidden deposits of tokens, and delivery against payment')
+    .option('--closed-group', 'only the first account writes, and those that it registers')
+  withExtensionFlags(command)
     .option('--parts <module>', 'module with own parts')
     .action(action((options: DevOptions) => run(terminal, options)))
 }
@@ -71,6 +74,10 @@ async function run(terminal: Terminal, options: DevOptions): Promise<number> {
         .map((line) => visible(line))
         .join('\n'),
     )
+  const extensions = [
+    ...chosenExtensions(options),
+    ...(options.closedGroup === true ? (['closed_group'] as const) : []),
+  ]
   const chain = await (ethereum ? startDevChain : startDevNode)({
     port: parseCount(port, '--port', { min: 0, max: PORT_MAX }),
     accountCount: parseCount(accounts, '--accounts', { min: 0, max: ACCOUNTS_MAX }),
@@ -78,8 +85,7 @@ async function run(terminal: Terminal, options: DevOptions): Promise<number> {
     host,
     ...(ethereum && { chainId, onLog }),
     isGuomi: guomi,
-    hasHiddenTransfers: options.hiddenTransfers === true,
-    hasHiddenSettlement: options.hiddenSettlement === true,
+    extensions,
   })
   const id = ethereum ? `, chain id ${chainId}` : ''
   terminal.print(`JSON-RPC and WebSocket: ${chain.url}, group 1${id}\n`)
@@ -91,6 +97,7 @@ async function run(terminal: Terminal, options: DevOptions): Promise<number> {
   for (const { address, secretKey } of chain.accounts) {
     terminal.print(`0x${address}  0x${toHex(secretKey)}`)
   }
+  if (extensionsOfNewGroup(extensions).has('closed_group')) terminal.print(CLOSED_HINT)
   terminal.print(`\nNext, in another terminal: bcos-ts console --url ${chain.url}`)
   terminal.print(ethereum ? WITH_TOOLS : WITHOUT_TOOLS)
   terminal.print('\nThe chain writes nothing to the disk. Press Ctrl-C to end it.')

@@ -1,5 +1,6 @@
 import { previewEthereum } from '@bcos-ts/chain-data'
 import { executionOf } from '@bcos-ts/node'
+import { extensionNames } from '@bcos-ts/protocol/internal'
 import {
   applyProposal,
   assertFitsEthereum,
@@ -25,9 +26,7 @@ const PASSWORD = ['--password-file <file>', 'password of the account'] as const
 export function addExtension(context: CommandContext): void {
   const { program, terminal, action } = context
   const extension = program.command('extension')
-  extension.description(
-    'switch ethereum, direct_calls, hidden_transfers, hidden_settlement, closed_group or documents on',
-  )
+  extension.description(`switch one of these on: ${extensionNames().join(', ')}`)
   extension
     .command('propose <extension>')
     .description('write the file that all nodes and the committee sign')

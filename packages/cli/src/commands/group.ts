@@ -1,12 +1,18 @@
 import { type AllianceControl, type Role, stopText, unreachableIn } from '@bcos-ts/alliance'
-import { privateExtensionsIn } from '@bcos-ts/protocol/internal'
+import { requestFieldsOf } from '@bcos-ts/protocol/internal'
 import { connectAgent, groupNumber, namesIn } from '@bcos-ts/provision/organisation'
 import { askYesNo, isTty, type Terminal, UsageError } from '@bcos-ts/shell'
 import { chainIdOf, ETHEREUM_OPTION, type EthereumFlags } from './alliance/ethereum-option.ts'
 import { FOLDER_OPTION, type FolderFlag } from './alliance/member-commands.ts'
-import { printGroups, roleText } from './alliance/print-view.ts'
-import { assertNewAgent, warnOfAssets, warnOfFewSealers } from './alliance/warnings.ts'
+import { extensionTitles, printGroups, roleText } from './alliance/print-view.ts'
+import {
+  assertNewAgent,
+  warnOfAssets,
+  warnOfFewSealers,
+  warnOfOmittedExtensions,
+} from './alliance/warnings.ts'
 import type { CommandContext } from './context.ts'
+import { chosenExtensions, withExtensionFlags } from './extension-flags.ts'
 
 type Parts = Pick<CommandContext, 'terminal'> & {
   readonly group: CommandContext['program']
@@ -49,13 +55,10 @@ interface CreateFlags extends FolderFlag, EthereumFlags {
   readonly with: string
   readonly observers: string
   readonly writers: string
-  readonly hiddenTransfers?: boolean
-  readonly hiddenSettlement?: boolean
-  readonly documents?: boolean
 }
 
 function addCreate({ group, terminal }: Parts): void {
-  group
+  const command = group
     .command('create')
     .description('propose a group; it starts when all members have accepted')
     .argument('<name>', 'name of the group')
@@ -67,28 +70,23 @@ function addCreate({ group, terminal }: Parts): void {
       '',
     )
     .option(...ETHEREUM_OPTION)
-    .option('--hidden-transfers', 'assets with encrypted amounts')
-    .option('--hidden-settlement', 'also hidden deposits of tokens, and delivery against payment')
-    .option('--documents', 'files that only named members can read')
+  withExtensionFlags(command)
     .option(...FOLDER_OPTION)
     .action(async (name: string, flags: CreateFlags) => {
       const ethereumChainId = chainIdOf(flags)
       const control = connectAgent(flags.folder)
       const observers = namesIn(flags.observers)
-      const privateExtensions = privateExtensionsIn([
-        flags.hiddenSettlement && 'hidden_settlement',
-        flags.documents && 'documents',
-      ])
-      const hasPrivateExtensions = privateExtensions.length > 0
-      if (flags.writers !== '' || flags.hiddenTransfers === true || hasPrivateExtensions)
+      const chosen = chosenExtensions(flags)
+      const extensions = requestFieldsOf(chosen)
+      const hasPrivateExtensions = extensions.privateExtensions !== undefined
+      if (flags.writers !== '' || chosen.length > 0)
         await assertNewAgent(control, { hasPrivateExtensions })
       await control.proposeGroup({
         name,
         sealers: namesIn(flags.with),
         observers,
         writers: namesIn(flags.writers),
-        hasHiddenTransfers: flags.hiddenTransfers,
-        privateExtensions,
+        ...extensions,
         ethereumChainId,
       })
       await printGroup(terminal, control, name)
@@ -255,16 +253,9 @@ async function printGroup(
   }
   const id =
     group.ethereumChainId === undefined ? [] : [`Ethereum chain id ${group.ethereumChainId}`]
-  terminal.print(
-    [
-      text[status],
-      ...id,
-      ...(group.hasHiddenTransfers === true ? ['hidden transfers'] : []),
-      ...(group.privateExtensions ?? []).map((one) => one.replace('_', ' ')),
-      ...open,
-    ].join('; '),
-  )
+  terminal.print([text[status], ...id, ...extensionTitles(group), ...open].join('; '))
   warnOfFewSealers(terminal, [group])
+  warnOfOmittedExtensions(terminal, group)
   const stop = chain && stopText(chain)
   if (stop !== undefined) terminal.print(`${group.name} has stopped: ${stop}.`)
   const cutOff = unreachableIn(view, group).join(', ')

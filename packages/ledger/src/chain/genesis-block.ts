@@ -14,7 +14,7 @@ import {
   type VersionRules,
 } from '@bcos-ts/protocol'
 import { enableEthereum } from '@bcos-ts/protocol/ethereum'
-import { privateExtensionsIn } from '@bcos-ts/protocol/internal'
+import { EXTENSIONS, plainExtensionsOf } from '@bcos-ts/protocol/internal'
 import type { StateTables, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { writeAccounts } from './genesis-accounts.ts'
 import { workingSealersOfGenesis } from './genesis-sealers.ts'
@@ -86,6 +86,6 @@ function configOf(
       ? [['consensus_timeout', genesis.consensusTimeout] as const]
       : []),
     ...(members === undefined ? [] : [[CLOSED_GROUP_KEY, members] as const]),
-    ...privateExtensionsIn(genesis.privateExtensions).map((name) => [name, 1] as const),
+    ...plainExtensionsOf(genesis).map((name) => [EXTENSIONS[name].key, 1] as const),
   ]
 }

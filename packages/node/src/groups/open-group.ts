@@ -31,6 +31,7 @@ import {
   type SynchronizerComponents,
   type TxPoolComponents,
 } from '@bcos-ts/ledger'
+import { extensionsOf } from '@bcos-ts/protocol/internal'
 import type {
   BlockExecutor,
   BlockStore,
@@ -273,7 +274,7 @@ function createDocuments(
   others: Pick<Group, 'pool' | 'sync'>,
 ): GroupDocuments {
   const place = documentPlaceOf(init, components)
-  if (init.genesis.privateExtensions?.includes('documents') === true) assertDocumentKey(place)
+  if (extensionsOf(init.genesis).has('documents')) assertDocumentKey(place)
   return new GroupDocuments({
     ...components,
     ...others,

@@ -29,7 +29,8 @@ import { watchingPromises } from './stray-promises.ts'
 import { TableGuard } from './table-guard.ts'
 
 export function checkedContract(contract: NativeContract): NativeContract {
-  return { ...checkedFunctions(contract), address: contract.address }
+  const { address, extension } = contract
+  return { ...checkedFunctions(contract), address, ...(extension !== undefined && { extension }) }
 }
 
 function checkedFunctions<TSelf>(table: FunctionTable<TSelf>): FunctionTable<TSelf> {

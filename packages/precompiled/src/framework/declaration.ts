@@ -3,7 +3,12 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import { type Address, DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
+import {
+  type Address,
+  DEFAULT_RULES,
+  type ExtensionName,
+  type VersionRules,
+} from '@bcos-ts/protocol'
 import type { NativeCall, NativeContext, StateTables } from '@bcos-ts/protocol/ports'
 import type { GasMeter, Operation } from './gas-meter.ts'
 import {
@@ -146,6 +151,8 @@ export interface FunctionTable<TSelf> {
 export interface NativeContract extends FunctionTable<undefined> {
   /** Such as `0x1000`. Custom contracts use 0x5001 to 0xffff. */
   readonly address: number
+  /** The contract exists only in groups with this extension, from the block after a vote for it. @default in all groups */
+  readonly extension?: ExtensionName
 }
 
 /** A type of object that contracts return, such as an open table. Addresses start at 0x10001. */

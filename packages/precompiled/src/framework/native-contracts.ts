@@ -1,4 +1,4 @@
-import { type Address, type VersionRules } from '@bcos-ts/protocol'
+import { type Address, isExtensionName, type VersionRules } from '@bcos-ts/protocol'
 import type { NativeContext, NativeContracts, NativeSession } from '@bcos-ts/protocol/ports'
 import { Gate } from '../closed-group/gate.ts'
 import { checkedContract } from '../custom/checked-contract.ts'
@@ -80,6 +80,12 @@ function withoutLater(
 
 function add(byAddress: Map<Address, NativeContract>, contract: NativeContract): void {
   const address = nativeAddress(contract.address)
+  if (contract.extension !== undefined && !isExtensionName(contract.extension)) {
+    throw new InvalidDeclarationError(
+      contract.name,
+      `there is no extension ${String(contract.extension)}`,
+    )
+  }
   const other = byAddress.get(address)
   if (other !== undefined) {
     throw new InvalidDeclarationError(contract.name, `its address belongs to ${other.name}`)

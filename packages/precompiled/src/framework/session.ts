@@ -1,6 +1,12 @@
 import { assert, EMPTY_BYTES } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
-import { type Address, GROUP_MEMBERS_ADDRESS, type VersionRules } from '@bcos-ts/protocol'
+import {
+  type Address,
+  type ExtensionName,
+  GROUP_MEMBERS_ADDRESS,
+  hasExtension,
+  type VersionRules,
+} from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import type {
   NativeCall,
@@ -15,6 +21,7 @@ import type { Gate } from '../closed-group/gate.ts'
 import { groupMembers } from '../closed-group/group-members.ts'
 import { ethereumBalances } from '../contracts/balances.ts'
 import { ParallelFunctions } from '../contracts/parallel-functions.ts'
+import { committedConfig } from '../contracts/system-config.ts'
 import type { TableGuard } from '../custom/table-guard.ts'
 import type {
   FunctionTable,
@@ -122,8 +129,20 @@ export class Session implements NativeSession {
   #contractAt(address: Address): NativeContract | undefined {
     if (address === BALANCES_ADDRESS && this.#context.hasEthereum === true) return ethereumBalances
     if (this.gate.isDocuments(address)) return documents
-    if (address !== GROUP_MEMBERS_ADDRESS) return this.#contracts.get(address)
+    if (address !== GROUP_MEMBERS_ADDRESS) return this.#registeredAt(address)
     return this.gate.isClosed ? groupMembers : undefined
+  }
+
+  /** Only the address of a contract that names an extension costs a read. */
+  #registeredAt(address: Address): NativeContract | undefined {
+    const contract = this.#contracts.get(address)
+    if (contract?.extension === undefined) return contract
+    return this.#hasExtension(contract.extension) ? contract : undefined
+  }
+
+  #hasExtension(name: ExtensionName): boolean {
+    const config = (key: string) => committedConfig(this.#context.tables, key)?.value
+    return hasExtension(name, { rules: this.#rules, config })
   }
 
   #callObject(call: NativeCall): NativeOutcome {

@@ -1,6 +1,8 @@
 import { fromHex } from '@bcos-ts/common'
 import { ETHEREUM_CHAIN_ID_MAX, type GenesisAccount } from '../ethereum/extension.ts'
-import { PRIVATE_EXTENSIONS } from '../extensions.ts'
+import { extensionListsOf } from '../extensions/fields.ts'
+import { isPlainExtension } from '../extensions/genesis.ts'
+import { extensionNames } from '../extensions/table.ts'
 import {
   GENESIS_DEFAULTS,
   type GenesisParameters,
@@ -34,8 +36,8 @@ export function parseGenesisFile(text: string, file: string, rules?: VersionRule
   if (ini.isEmpty) throw new EmptyGenesisError(file)
   const sealers = sealersOf(ini)
   ini.oneOf('state.type', 'storage', ['storage'])
-  const privateExtensions = PRIVATE_EXTENSIONS.filter((name) =>
-    ini.boolean(`extensions.${name}`, false),
+  const plain = extensionNames().filter(
+    (name) => isPlainExtension(name) && ini.boolean(`extensions.${name}`, false),
   )
   const genesis: GenesisParameters = {
     groupId: ini.integer('group.id', 1, { min: 1, max: GROUP_ID_MAX }),
@@ -56,7 +58,7 @@ export function parseGenesisFile(text: string, file: string, rules?: VersionRule
     ...closedOf(ini),
     ...engineOf(ini),
     ...ethereumOf(ini),
-    ...(privateExtensions.length > 0 && { privateExtensions }),
+    ...extensionListsOf(new Set(plain)),
   }
   return {
     genesis,

@@ -12,11 +12,12 @@ import type {
 import { replaceFile } from '@bcos-ts/chain-data'
 import { isBcosError, systemClock, textOfFile } from '@bcos-ts/common'
 import { genesisText, settingsText } from '@bcos-ts/node'
+import { extensionsOf } from '@bcos-ts/protocol/internal'
 import { type Client, Consensus, NativeAddress } from '@bcos-ts/sdk'
+import { extensionsSection, settingsOfAllianceGroup } from '../build-chain/extensions.ts'
 import { type ChainIdUse, runningChainIds } from '../extension/chain-ids.ts'
 import { ChainLog, createChainLog } from './chain-log.ts'
 import { ChainRules, type ChainRulesInit } from './chain-rules.ts'
-import { sectionOfGroup } from './closed-genesis.ts'
 import { forwardedSealers, heardSealers } from './forwarded-sealers.ts'
 import { pastFileOf } from './group-past.ts'
 import { writeNetworkFiles } from './network-files.ts'
@@ -83,7 +84,9 @@ export class FileNodeHost implements NodeHost {
         consensus: 'pbft',
         isFreeStorage: false,
       })
-      await this.#startGroup(number, text + sectionOfGroup(genesis))
+      // The group gets exactly what the log names. Members of all releases must get the same block 0.
+      const section = extensionsSection(extensionsOf(genesis), settingsOfAllianceGroup(genesis))
+      await this.#startGroup(number, text + section)
     }
     for (const number of ended) if (this.hasGroup(number)) await this.#end(number)
   }

@@ -11,7 +11,9 @@ import {
   issueLeaf,
 } from '@bcos-ts/crypto/certificate'
 import { type Curve, type EcKeyPair, generateNodeKey } from '@bcos-ts/crypto/key-file'
+import { extensionsOf, extensionsOfNewGroup } from '@bcos-ts/protocol/internal'
 import { buildChain, type ChainPlan } from '../build-chain/build-chain.ts'
+import { extensionsSection, settingsOfAllianceGroup } from '../build-chain/extensions.ts'
 import {
   dataFile,
   type PlannedFile,
@@ -20,7 +22,6 @@ import {
   within,
 } from '../build-chain/planned-file.ts'
 import { startAgentScript, stopAgentScript } from './agent-scripts.ts'
-import { extensionsSection } from './closed-genesis.ts'
 import { withTunnels } from './network-files.ts'
 import { type AllianceSettings, withHistory } from './settings.ts'
 import { keyTextOf, type TokenKeys } from './token-keys.ts'
@@ -66,12 +67,7 @@ export async function planOrganisation(
   const self =
     key.kind === 'ec' ? toHex((isGuomi ? guomiSuite : standardSuite).address(key.publicKey)) : ''
   const section =
-    origin.kind === 'founder'
-      ? extensionsSection(
-          protection === 'closed' ? { approvals: origin.approvals, members: [self] } : undefined,
-          origin.ethereumChainId,
-        )
-      : ''
+    origin.kind === 'founder' ? sectionOfFounder(origin, protection === 'closed', self) : ''
   const own = files.map(({ path, content, mode }) => {
     const whole = path.endsWith('.genesis')
       ? textOf(content) + section
@@ -89,6 +85,22 @@ export async function planOrganisation(
       programFile('stop.sh', stopAgentScript()),
     ]),
   ]
+}
+
+/** The section `[extensions]` of group 1, whose only sealer is the founder. */
+function sectionOfFounder(
+  {
+    approvals,
+    ethereumChainId,
+  }: Extract<OrganisationPlan['settings']['origin'], { kind: 'founder' }>,
+  isClosed: boolean,
+  self: string,
+): string {
+  const group = { closed: isClosed ? { approvals, members: [self] } : undefined, ethereumChainId }
+  return extensionsSection(
+    extensionsOfNewGroup(extensionsOf(group)),
+    settingsOfAllianceGroup(group),
+  )
 }
 
 function withSettings(path: string, content: PlannedFile['content']): PlannedFile['content'] {

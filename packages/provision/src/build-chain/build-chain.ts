@@ -7,7 +7,7 @@ import { versionRules } from '@bcos-ts/protocol'
 import { type Authorities, makeAuthorities, makeCredentials } from './authorities.ts'
 import { authorityFiles, channelAuthorityFiles, opensslFiles } from './authority-files.ts'
 import { COMPOSE_FILE, composeText } from './containers.ts'
-import { ethereumSection } from './ethereum.ts'
+import { sectionOfChain } from './extensions.ts'
 import { type Credentials, nodeFiles, nodeIdOf, sdkFiles } from './node-files.ts'
 import { nodeIni } from './node-ini.ts'
 import { type ChainOptions, type ChainSettings, chainSettings } from './options.ts'
@@ -121,9 +121,9 @@ function memberFiles(
   settings: ChainSettings,
 ): readonly PlannedFile[] {
   const genesis = place.groups.map((groupId): [number, string] => {
-    const sealers = members
-      .filter((member) => member.place.groups.includes(groupId))
-      .map((member) => nodeIdOf(member.credentials))
+    const isSealer = (member: Member): boolean => member.place.groups.includes(groupId)
+    const sealers = members.filter(isSealer).map((member) => nodeIdOf(member.credentials))
+    const owners = settings.closedGroupMembers?.filter((_, index) => isSealer(members[index]!))
     const text = genesisText({
       groupId,
       sealers,
@@ -131,7 +131,7 @@ function memberFiles(
       timestamp: BigInt(settings.nowMs),
       isFreeStorage: settings.isFreeStorage,
     })
-    return [groupId, text + ethereumSection(settings.ethereum, groupId)]
+    return [groupId, text + sectionOfChain(settings, groupId, owners)]
   })
   const all = members.map((member) => member.place)
   const contents = {

@@ -83,9 +83,8 @@ export function assertFitsEthereum(chain: {
   if (obstacle !== undefined) throw new UsageError('ethereum', obstacle)
 }
 
-/** The end of `group.N.genesis`. Each group has its own chain id, so that no signature is valid in two. */
-export function ethereumSection(ethereum: EthereumGenesis | undefined, groupId: number): string {
-  if (ethereum === undefined) return ''
+/** Each group has its own chain id, so that no signature is valid in two. Throws `CLI_USAGE`. */
+export function ethereumOfGroup(ethereum: EthereumGenesis, groupId: number): EthereumGenesis {
   const chainId = ethereum.chainId + groupId - 1
   if (chainId > ETHEREUM_CHAIN_ID_MAX) {
     throw new UsageError(
@@ -93,7 +92,7 @@ export function ethereumSection(ethereum: EthereumGenesis | undefined, groupId: 
       `the id of group ${groupId} would exceed ${ETHEREUM_CHAIN_ID_MAX}`,
     )
   }
-  return `\n[extensions]\n${ethereumKeys({ ...ethereum, chainId })}`
+  return { ...ethereum, chainId }
 }
 
 const numbered = (key: string, values: readonly string[]): readonly string[] =>

@@ -3,10 +3,17 @@ import { type RandomSource, systemRandom } from '@bcos-ts/common'
 import type { Authority, Certificate } from '@bcos-ts/crypto/certificate'
 import { generateRsaKey, type RsaKey } from '@bcos-ts/crypto/node'
 import type { StorageType } from '@bcos-ts/node'
-import { type ConsensusType, SUPPORTED_VERSION_DEFAULT, versionRules } from '@bcos-ts/protocol'
+import {
+  type Address,
+  type ConsensusType,
+  type OptionalExtension,
+  SUPPORTED_VERSION_DEFAULT,
+  versionRules,
+} from '@bcos-ts/protocol'
 import type { EthereumGenesis } from '@bcos-ts/protocol/ethereum'
 import { UsageError } from '@bcos-ts/shell'
 import { assertFitsEthereum } from './ethereum.ts'
+import { assertFitsExtensions } from './extensions.ts'
 import type { HostShare, Ports } from './host-list.ts'
 
 /** An existing chain CA. `root` is its issuer when it is an intermediate CA. */
@@ -72,6 +79,10 @@ export interface ChainOptions {
   readonly hasCppMembers?: boolean
   /** Switches the extension `ethereum` on. The chain id is that of group 1, and counts up with the group id. */
   readonly ethereum?: EthereumGenesis
+  /** Further extensions of every group. Those that they need are added, except for `closed_group`. */
+  readonly extensions?: readonly OptionalExtension[]
+  /** Closes every group. These are the accounts of the owners of the nodes, one for each node, in the order of `hosts`. */
+  readonly closedGroupMembers?: readonly Address[]
   /** @default 'rocksdb' */
   readonly storage?: StorageType
   /** Copies the SDK's files into each node folder. */
@@ -87,7 +98,13 @@ export interface ChainOptions {
 /** {@link ChainOptions} with all defaults. */
 export type ChainSettings = Required<Omit<ChainOptions, Optional>> & Pick<ChainOptions, Optional>
 
-type Optional = 'chainCa' | 'guomiChainCa' | 'listenAddress' | 'ethereum'
+type Optional =
+  | 'chainCa'
+  | 'guomiChainCa'
+  | 'listenAddress'
+  | 'ethereum'
+  | 'extensions'
+  | 'closedGroupMembers'
 
 const DEFAULTS = {
   ports: { p2p: 30_300, channel: 20_200, rpc: 8545 },
@@ -129,6 +146,7 @@ export function chainSettings(options: ChainOptions): ChainSettings {
     throw new UsageError('-K', 'an SM authority needs an SM chain: give -g too')
   }
   if (settings.ethereum !== undefined) assertFitsEthereum(settings)
+  assertFitsExtensions(settings)
   const v6 = settings.hosts.find(({ host }) => host.includes(':'))
   if (v6 !== undefined && !settings.isIpv6) {
     throw new UsageError(v6.host, 'nodes listen on IPv6 addresses only with -6')

@@ -1,13 +1,8 @@
 import { assertNoFormerNode, hasDatabase, readData } from '@bcos-ts/chain-data'
 import { isBcosError, recordOf } from '@bcos-ts/common'
 import type { StoredGroup } from '@bcos-ts/node'
-import {
-  EXTENSION_KEYS,
-  isExtensionName,
-  type ExtensionName,
-  type PrivateExtension,
-  SystemTableName,
-} from '@bcos-ts/protocol'
+import { EXTENSION_KEYS, type ExtensionName, SystemTableName } from '@bcos-ts/protocol'
+import { extensionNames, extensionsOf } from '@bcos-ts/protocol/internal'
 import type { Client } from '@bcos-ts/sdk'
 
 /** What the genesis and the votes of a group have switched on, and its size. */
@@ -18,7 +13,7 @@ export interface GroupExtensions {
   readonly sealerCount: number
 }
 
-const NAMES = Object.keys(EXTENSION_KEYS).filter(isExtensionName)
+const NAMES = extensionNames()
 
 /**
  * Asks the node if the group runs there, and otherwise reads its data. `client` is one of the node, if that runs. Throws
@@ -28,21 +23,14 @@ export async function readExtensions(
   group: StoredGroup,
   client?: Client,
 ): Promise<GroupExtensions> {
-  const { groupId, ethereum, closed, rules, sealers } = group.genesis
+  const { groupId, ethereum, sealers } = group.genesis
   const isRunning = (await client?.node.getGroupList())?.includes(groupId) === true
   const found = await (client && isRunning ? running(client.group(groupId)) : stored(group))
-  const isNamed = (name: PrivateExtension): boolean =>
-    group.genesis.privateExtensions?.includes(name) === true
-  const isInGenesis = {
-    ethereum: ethereum !== undefined,
-    direct_calls: found === undefined && ethereum?.hasDirectCalls === true,
-    closed_group: closed !== undefined,
-    hidden_transfers: rules?.hasHiddenTransfers === true,
-    hidden_settlement: isNamed('hidden_settlement'),
-    documents: isNamed('documents'),
-  }
+  const inFile = new Set(extensionsOf(group.genesis))
+  // The file of an older group may have been written again from today's template, so only the state can tell.
+  if (found !== undefined) inFile.delete('direct_calls')
   return {
-    names: new Set(NAMES.filter((name) => isInGenesis[name] || found?.names.has(name) === true)),
+    names: new Set(NAMES.filter((name) => inFile.has(name) || found?.names.has(name) === true)),
     chainId: found?.chainId ?? ethereum?.chainId,
     height: found?.height ?? 0,
     sealerCount: found?.sealerCount ?? sealers.length,

@@ -7,7 +7,6 @@ import {
   decodeExtensionProposal,
   encodeClosedGroup,
   encodeExtensionProposal,
-  EXTENSION_KEYS,
   type ExtensionName,
   type ExtensionProposal,
   GROUP_ID_MAX,
@@ -16,6 +15,13 @@ import {
   ZERO_ADDRESS,
 } from '@bcos-ts/protocol'
 import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/ethereum'
+import {
+  extensionNames,
+  EXTENSIONS,
+  extensionsIncludedIn,
+  extensionsOf,
+  proposalFieldsOf,
+} from '@bcos-ts/protocol/internal'
 import { Client, httpTransport, type HttpTransportInit } from '@bcos-ts/sdk'
 import { ProbeFailedError, UsageError, wholeNumber, writeNew } from '@bcos-ts/shell'
 import { type AccessFiles, readAccess } from '@bcos-ts/shell/internal'
@@ -45,12 +51,12 @@ export async function proposeExtension(
 ): Promise<SignedProposal> {
   const name = typedName.toLowerCase().replaceAll('-', '_')
   if (!isExtensionName(name)) {
-    throw new UsageError(typedName, `the extensions are ${Object.keys(EXTENSION_KEYS).join(', ')}`)
+    throw new UsageError(typedName, `the extensions are ${extensionNames().join(', ')}`)
   }
   const group = wholeNumber('--group', options.group, { min: 1, max: GROUP_ID_MAX })
   return withClient({ url: options.rpc, ...(await readAccess(options)) }, group, async (client) => {
-    const more = name === 'ethereum' && { hasDirectCalls: true }
-    await assertPossible(client, { name, ...more })
+    const included = proposalFieldsOf(extensionsIncludedIn(name))
+    await assertPossible(client, { name, ...included })
     const next = (await client.getBlockNumber()) + 1
     const firstBlock = wholeNumber('--first-block', options.firstBlock ?? `${next}`, BLOCKS)
     const from = Math.max(next, firstBlock)
@@ -61,7 +67,7 @@ export async function proposeExtension(
       value: await valueOf(name, options, client),
       firstBlock,
       lastBlock,
-      ...more,
+      ...included,
     }
     if (name === 'ethereum') assertOwnChainId({ group, proposal }, await runningChainIds(client))
     if (decodeExtensionProposal(encodeExtensionProposal(proposal)) === undefined) {
@@ -79,12 +85,12 @@ async function valueOf(
   { chainId, member = [] }: ProposeOptions,
   client: Client,
 ): Promise<string> {
-  if (name === 'hidden_transfers') return '2'
+  const { value } = EXTENSIONS[name]
+  if (typeof value === 'string') return value
   if (name === 'ethereum') {
     if (chainId === undefined) throw new UsageError('--chain-id', 'add one that no other chain has')
     return String(wholeNumber('--chain-id', chainId, { min: 1, max: ETHEREUM_CHAIN_ID_MAX }))
   }
-  if (name !== 'closed_group') return '1'
   const [sealers, nodes] = await Promise.all([client.getSealerList(), client.getGroupPeers()])
   const members = member.map((text): GroupMember => {
     const [, account, nodeId] = /^(?:0x)?(\w{40}):(\w{128})$/.exec(text.toLowerCase()) ?? []
@@ -115,14 +121,14 @@ export async function withClient<T>(
 /** Throws `CLI_PROBE_FAILED` unless the node of the client knows the extension, and its group can have it. */
 export async function assertPossible(
   client: Client,
-  { name, hasDirectCalls }: Pick<ExtensionProposal, 'name' | 'hasDirectCalls'>,
+  { name, ...included }: Pick<ExtensionProposal, 'name' | 'hasDirectCalls' | 'extensions'>,
 ): Promise<void> {
   const known = await client.request('getExtensions').catch((error: unknown) => {
     if (isBcosError(error, 'SDK_RPC_ERROR') && error.details['rpcCode'] === UNKNOWN_METHOD)
       return {}
     throw error
   })
-  const needed = hasDirectCalls === true ? [name, 'direct_calls'] : [name]
+  const needed = [name, ...extensionsOf(included)]
   const unknown = needed.find((one) => recordOf(known)[one] === undefined)
   if (unknown !== undefined) {
     throw new ProbeFailedError(

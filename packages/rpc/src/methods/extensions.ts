@@ -1,12 +1,6 @@
 import { fromUtf8 } from '@bcos-ts/common'
-import {
-  DEFAULT_RULES,
-  EXTENSION_KEYS,
-  hasExtension,
-  isExtensionName,
-  obstacleToExtension,
-  settingsInMark,
-} from '@bcos-ts/protocol'
+import { DEFAULT_RULES, hasExtension, obstacleToExtension, settingsInMark } from '@bcos-ts/protocol'
+import { extensionNames } from '@bcos-ts/protocol/internal'
 import { memberGroupOf, method, type Method } from '../method.ts'
 
 /** The extensions that this node knows: whether the group has each, and why no vote can switch it on. */
@@ -20,9 +14,8 @@ export const getExtensions: Method = method(['i'], (call, [groupId]) => {
     isFreeStorage,
     config: (key: string) => chain.systemConfig(key)?.value,
   }
-  const names = Object.keys(EXTENSION_KEYS).filter(isExtensionName)
   return Object.fromEntries(
-    names.map((name) => [
+    extensionNames().map((name) => [
       name,
       { isOn: hasExtension(name, terms), obstacle: obstacleToExtension(name, terms) },
     ]),

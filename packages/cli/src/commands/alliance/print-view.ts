@@ -9,6 +9,7 @@ import {
   type RunningView,
   stopText,
 } from '@bcos-ts/alliance'
+import { extensionsOf, optionalExtensions } from '@bcos-ts/protocol/internal'
 import { tableOf, type Terminal } from '@bcos-ts/shell'
 import { warnOfFewSealers } from './warnings.ts'
 
@@ -116,17 +117,18 @@ export function printGroups(terminal: Terminal, view: AllianceView): void {
   }
 }
 
-function titleOf({
-  name,
-  ethereumChainId,
-  hasHiddenTransfers,
-  privateExtensions = [],
-}: GroupView): string {
-  const extensions = [
-    ethereumChainId && `ethereum ${ethereumChainId}`,
-    hasHiddenTransfers && 'hidden transfers',
-    ...privateExtensions.map((one) => one.replace('_', ' ')),
-  ].filter(Boolean)
+/** The optional extensions with which a group starts, in words. */
+export function extensionTitles(group: GroupView): readonly string[] {
+  const extensions = extensionsOf(group)
+  return optionalExtensions()
+    .filter((name) => extensions.has(name))
+    .map((name) => name.replaceAll('_', ' '))
+}
+
+function titleOf(group: GroupView): string {
+  const { name, ethereumChainId } = group
+  const ethereum = ethereumChainId === undefined ? [] : [`ethereum ${ethereumChainId}`]
+  const extensions = [...ethereum, ...extensionTitles(group)]
   return extensions.length === 0 ? name : `${name} (${extensions.join(', ')})`
 }
 

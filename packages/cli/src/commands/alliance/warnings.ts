@@ -4,11 +4,13 @@
  */
 import {
   type AllianceControl,
+  type GroupView,
   type Holding,
   RefusedError,
   type RunningView,
 } from '@bcos-ts/alliance'
 import { isBcosError } from '@bcos-ts/common'
+import { extensionsOf, extensionsOfNewGroup, isListedExtension } from '@bcos-ts/protocol/internal'
 import { tableOf, type Terminal } from '@bcos-ts/shell'
 
 export function warnOfFewSealers(
@@ -45,6 +47,17 @@ export async function warnOfAssets(
     unknown.length === 0 ? '' : `, and ${unknown.join(', ')}, where no index has answered`
   terminal.say(`Not checked: hidden assets, claims in contracts${others}.`)
   return items.length > 0
+}
+
+/** A proposed group leaves out an extension that the agent of one of its members does not know. */
+export function warnOfOmittedExtensions(terminal: Terminal, group: GroupView): void {
+  const extensions = extensionsOf(group)
+  for (const name of extensionsOfNewGroup(extensions)) {
+    if (extensions.has(name) || !isListedExtension(name) || group.status === 'ended') continue
+    terminal.say(
+      `Warning: the genesis of ${group.name} lacks the extension ${name}, because a member ran an earlier release when it was proposed. Unless the group has voted for it since, update all members and run: bcos-ts extension propose ${name} --folder FOLDER --group ${group.name}`,
+    )
+  }
 }
 
 /** An agent of an earlier release would ignore options for writers, standbys and extensions. Throws `ALLIANCE_REFUSED`. */

@@ -1,5 +1,5 @@
 import { type GroupView, type ParticipantView, type Role, unreachableIn } from '@bcos-ts/alliance'
-import { PRIVATE_EXTENSIONS } from '@bcos-ts/protocol/internal'
+import { extensionsOf, optionalExtensions, requestFieldsOf } from '@bcos-ts/protocol/internal'
 import { useEffect, useRef } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
 import { OutcomeText } from '../state/action.tsx'
@@ -105,10 +105,11 @@ function GroupHeading({ group }: Pick<GroupProps, 'group'>) {
         <bdi>{name}</bdi>
       </strong>
       {group.ethereumChainId !== undefined && <code>ethereum {group.ethereumChainId}</code>}
-      {group.hasHiddenTransfers === true && <Badge>{t('hiddenTransfers')}</Badge>}
-      {group.privateExtensions?.map((one) => (
-        <Badge key={one}>{t(one)}</Badge>
-      ))}
+      {optionalExtensions()
+        .filter((one) => extensionsOf(group).has(one))
+        .map((one) => (
+          <Badge key={one}>{t(one)}</Badge>
+        ))}
       {number === undefined && <Badge tone="warning">{t('proposed')}</Badge>}
       {number !== undefined &&
         (groups.includes(number) ? (
@@ -247,15 +248,14 @@ function ProposalForm({ view, decisions }: Omit<GroupProps, 'group'>) {
       others.filter(({ id }) => text(id) === role).map(({ name }) => name)
     void decide(async () => {
       const [sealers, observers] = [having('sealer'), having('observer')]
-      const privateExtensions = PRIVATE_EXTENSIONS.filter((one) => text(one) !== '')
+      const chosen = optionalExtensions().filter((one) => text(one) !== '')
       await alliance.proposeGroup({
         name: text('name'),
         sealers,
         observers,
         ...(having('writer').length > 0 && { writers: having('writer') }),
         ...(text('chainId') !== '' && { ethereumChainId: Number(text('chainId')) }),
-        ...(text('hidden') !== '' && { hasHiddenTransfers: true }),
-        ...(privateExtensions.length > 0 && { privateExtensions }),
+        ...requestFieldsOf(chosen),
       })
       clear()
     })
@@ -296,10 +296,7 @@ function ExtensionFields() {
         </Field>
       )}
       <div class="choices">
-        <label>
-          <input name="hidden" type="checkbox" /> {t('hiddenTransfers')}
-        </label>
-        {PRIVATE_EXTENSIONS.map((one) => (
+        {optionalExtensions().map((one) => (
           <label key={one}>
             <input name={one} type="checkbox" /> {t(one)}
           </label>

@@ -1,11 +1,14 @@
 import { toHex, utf8 } from '@bcos-ts/common'
 import { standardSuite } from '@bcos-ts/crypto'
-import { genesisMark } from '@bcos-ts/protocol'
+import { genesisMark, type GenesisParameters } from '@bcos-ts/protocol'
 import { parseGenesisFile } from '@bcos-ts/protocol/ini'
 import { expect, it } from 'vitest'
-import { extensionsSection } from './closed-genesis.ts'
+import { extensionsSection, settingsOfAllianceGroup } from './extensions.ts'
 
 const ACCOUNT = 'ab'.repeat(20)
+
+const sectionOf = (closed?: GenesisParameters['closed']): string =>
+  extensionsSection(new Set(['ethereum']), settingsOfAllianceGroup({ closed, ethereumChainId: 7 }))
 
 function markOf(section: string): string | undefined {
   const { genesis } = parseGenesisFile(
@@ -17,12 +20,8 @@ function markOf(section: string): string | undefined {
 
 it('keeps the marks of groups with the extension ethereum, which are in their hashes', () => {
   expect(markOf('[extensions]\nethereum=true\nethereum_chain_id=7')).toBe('7-')
-  expect(markOf(extensionsSection({ approvals: 'all', members: [ACCOUNT] }, 7))).toBe(
-    '7--create2_deployer',
-  )
+  expect(markOf(sectionOf({ approvals: 'all', members: [ACCOUNT] }))).toBe('7--create2_deployer')
   const accounts = `account.0=${ACCOUNT}:1:0xFE\nslot.0=${ACCOUNT}:0x10:0x2`
   const hash = toHex(standardSuite.hash(utf8(`${ACCOUNT}:1:fe:16=2,;`)))
-  expect(markOf(extensionsSection(undefined, 7) + accounts)).toBe(
-    `7--create2_deployer-accounts-${hash}`,
-  )
+  expect(markOf(sectionOf() + accounts)).toBe(`7--create2_deployer-accounts-${hash}`)
 })

@@ -1,0 +1,37 @@
+/**
+ * The fields in which a statement names the extensions of a group.
+ * @module
+ */
+import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/ethereum'
+import { extensionListsOf } from '@bcos-ts/protocol/internal'
+import type { GroupExtensionFields } from './content.ts'
+import type { Fields } from './fields.ts'
+
+/** Leaves out invalid values and unknown names, because earlier releases accept a statement that has them. */
+export function readGroupExtensions(fields: Fields): GroupExtensionFields {
+  const ethereumChainId = fields.countIfValid('ethereumChainId', ETHEREUM_CHAIN_ID_MAX)
+  const hasHiddenTransfers = fields.is('hasHiddenTransfers', true)
+  const hasBase = (name: string): boolean => hasHiddenTransfers || name !== 'hidden_settlement'
+  // A name counts only in its own list, which is where earlier releases look for it.
+  const { privateExtensions } = extensionListsOf(
+    new Set(fields.textsIfValid('privateExtensions', hasBase)),
+  )
+  const { extensions } = extensionListsOf(new Set(fields.textsIfValid('extensions', () => true)))
+  return {
+    ...(ethereumChainId !== undefined && { ethereumChainId }),
+    ...(hasHiddenTransfers && { hasHiddenTransfers }),
+    ...(privateExtensions && { privateExtensions }),
+    ...(extensions && { extensions }),
+  }
+}
+
+/** Copies the fields that name extensions: from a statement to its group, and from the group to its genesis. */
+export function extensionFieldsOf(source: GroupExtensionFields): GroupExtensionFields {
+  const { ethereumChainId, hasHiddenTransfers, privateExtensions, extensions } = source
+  return {
+    ...(ethereumChainId !== undefined && { ethereumChainId }),
+    ...(hasHiddenTransfers && { hasHiddenTransfers }),
+    ...(privateExtensions && { privateExtensions }),
+    ...(extensions && { extensions }),
+  }
+}
