@@ -1,6 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest'
+import { assertKnowsExtensions } from '../src/agent/candidate-release.ts'
 import { assertPossible, assertUpdated } from '../src/control/ethereum-groups.ts'
 import { listsOf } from '../src/control/view.ts'
+import type { GroupExtensionFields } from '../src/log/content.ts'
 import { groupPlans, roleSteps } from '../src/log/plan.ts'
 import { TestLog, TestOrganisation } from './organisations.ts'
 
@@ -58,6 +60,30 @@ describe('a group', () => {
     expect(() => assertUpdated(log.state, [b.id, c.id], ['ethereum'])).toThrow(
       'the agent of bank-c has',
     )
+  })
+
+  it('has work_receipts only if its statement names it, and all its members know it', () => {
+    log.post(b, { kind: 'revision', revision: 5 })
+    log.post(c, { kind: 'revision', revision: 4 })
+    const start = (name: string, other: TestOrganisation, fields: GroupExtensionFields) => {
+      log.post(a, { kind: 'group', name, sealers: [a.id, other.id], observers: [], ...fields })
+      answer(other, true, name)
+      return groupPlans(log.state, a.id).at(-1)?.genesis.extensions
+    }
+    const extensions = ['work_receipts'] as const
+    expect(start('new', b, { ethereumChainId: 7, extensions })).toEqual(extensions)
+    expect(start('mixed', c, { ethereumChainId: 8, extensions })).toBeUndefined()
+    expect(start('earlier', b, { ethereumChainId: 9 })).toBeUndefined()
+    expect(start('plain', b, { extensions })).toBeUndefined()
+    expect(() => assertUpdated(log.state, [c.id], extensions)).toThrow(/work_receipts.*bank-c/)
+    const invitation = c.id
+    log.post(a, { kind: 'invite', invitation, name: 'bank-z', untilMs: log.nowMs + 1000 })
+    const genesis = '[extensions]\n    work_receipts=true\n'
+    const ask = (revision: number, text: string) => () =>
+      assertKnowsExtensions(log.state, { invitation, revision }, text)
+    expect(ask(4, genesis)).toThrow('needs a newer release')
+    expect(ask(5, genesis)).not.toThrow()
+    expect(ask(4, '')).not.toThrow()
   })
 
   it('does not start when one declines, and its name becomes free', () => {

@@ -123,15 +123,18 @@ it('the doctor names a messenger of version 2 only where accounts can run code',
   expect(new Set(named)).toEqual(new Set(['g1', 'public']))
 })
 
-it('the doctor names the rules of older groups, and a vote brings direct calls', async () => {
+it('the doctor names the rules of older groups, and votes bring the extensions that they lack', async () => {
   const before = await examine()
   expect(before).toMatch(/group 1: rules.*without direct_calls/)
   expect(before).toMatch(/group 5: rules.*without proof/)
   expect(before).toMatch(/propose direct_calls -g 1[^]*undecided_wait=0/)
-  const file = join(parent, 'direct.json')
-  await extension('propose', 'direct_calls', '-o', file)
-  await extension('sign', file, '--node', folder)
-  expect((await extension('apply', file)).out).toContain('has direct_calls from')
+  expect(before).toMatch(/without work_receipts[^]*propose work_receipts -g 1/)
+  for (const name of ['direct_calls', 'work_receipts']) {
+    const file = join(parent, `${name}.json`)
+    await extension('propose', name, '-o', file)
+    await extension('sign', file, '--node', folder)
+    expect((await extension('apply', file)).out).toContain(`has ${name} from`)
+  }
   expect(await examine()).not.toMatch(/group [12]: rules/)
 })
 
@@ -141,7 +144,10 @@ it('a chain id belongs to one group, also while it is only signed, or its group 
   expect((await sign(2, 9002)).err).toBe('')
   expect((await sign(3, 9002)).err).toContain('group 2 of this node has a signed proposal')
   await extension('apply', fileOf(2, 9002))
-  expect(await clientOf(2).request('getExtensions')).toMatchObject({ direct_calls: { isOn: true } })
+  expect(await clientOf(2).request('getExtensions')).toMatchObject({
+    direct_calls: { isOn: true },
+    work_receipts: { isOn: true },
+  })
   rmSync(confOf('group.2.signed'))
   await management().stopGroup(2)
   expect((await sign(3, 9002)).err).toContain('group 2 of this node has the chain id 9002')

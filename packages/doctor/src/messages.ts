@@ -136,6 +136,8 @@ const TEXTS = {
     'it has ethereum without direct_calls: a contract that an account calls or pays has the permissions of this account, and only the policy of the sealers keeps it from administering the group',
   noDirectCallsRemedy:
     'Update all nodes of the group. Then vote: bcos-ts extension propose direct_calls -g {group}',
+  noWorkReceipts:
+    'it has ethereum without work_receipts: an Ethereum transaction above the limit of work gets no receipt and keeps its nonce unused, so the later transactions of its account cannot follow',
   noExtension: 'it lacks the extension {name}, which a new group would have',
   noExtensionRemedy:
     'Update all nodes of the group. Then vote: bcos-ts extension propose {name} -g {group}',
@@ -272,6 +274,7 @@ export interface Message {
 /** The extensions that have their own texts for a group that lacks them. */
 const MISSING: Partial<Record<ExtensionName, readonly [detail: Code, remedy: Code]>> = {
   direct_calls: ['noDirectCalls', 'noDirectCallsRemedy'],
+  work_receipts: ['noWorkReceipts', 'noExtensionRemedy'],
 }
 
 /** What it means that a group lacks an extension which a new group would have, and the remedy. */

@@ -128,6 +128,17 @@ describe('the vote on an extension', () => {
     expect([older, newer].map((group) => settingOf(group, direct))).toEqual(['1', '1'])
   })
 
+  it('gives work_receipts only to a proposal that names it', async () => {
+    const receipts: ExtensionProposal = { ...ETHEREUM, name: 'work_receipts', value: '1' }
+    const [older, newer] = [await governed(), await governed(2)]
+    const vote = (group: ClosedChain, proposal: ExtensionProposal) =>
+      group.send(one, enabling(group, proposal, [...nodes, chair.keys]))
+    expect(await vote(older, receipts)).toBe(REFUSED)
+    await vote(older, { ...ETHEREUM, hasDirectCalls: true })
+    await vote(newer, { ...ETHEREUM, hasDirectCalls: true, extensions: ['work_receipts'] })
+    expect([older, newer].map((group) => settingOf(group, receipts))).toEqual([undefined, '1'])
+  })
+
   it('brings the native contract that names the extension', async () => {
     const customContracts = [{ ...counter, extension: 'hidden_transfers' } as const]
     const group = await ClosedChain.open({ sealers, isOpen: true, customContracts })

@@ -73,6 +73,7 @@ export function genesisOf(
     (name, index) => `member.${index}=${addressOf(name)}`,
   )
   const accounts = [
+    'work_receipts=true',
     'create2_deployer=true',
     `account.0=0x${addressOf(ACCOUNTS[0])}:0`,
     `account.1=0x${'c0'.repeat(20)}:1:0x00`,

@@ -34,7 +34,7 @@ describe('the table of extensions', () => {
   it('has the released rows first, and each row after the one that it needs', () => {
     const names = extensionNames()
     expect(names.join()).toMatch(
-      /^ethereum,hidden_transfers,closed_group,direct_calls,hidden_settlement,documents\b/,
+      /^ethereum,hidden_transfers,closed_group,direct_calls,hidden_settlement,documents,work_receipts\b/,
     )
     for (const [index, name] of names.entries()) {
       const { needs } = EXTENSIONS[name]
@@ -102,13 +102,17 @@ describe('a genesis', () => {
 describe('a proposal', () => {
   const ethereum = 'ethereum=7 in a block from 0 to 9'
 
-  it.each(['', ', with direct_calls'])('keeps the signed text that ends with "%s"', (end) => {
-    expect(encodeExtensionProposal(decodeExtensionProposal(ethereum + end)!)).toBe(ethereum + end)
-  })
+  it.each(['', ', with direct_calls', ', with direct_calls, with work_receipts'])(
+    'keeps the signed text that ends with "%s"',
+    (end) => {
+      expect(encodeExtensionProposal(decodeExtensionProposal(ethereum + end)!)).toBe(ethereum + end)
+    },
+  )
 
   it.each([
     `${ethereum}, with documents`,
     `${ethereum}, with direct_calls, with direct_calls`,
+    `${ethereum}, with work_receipts, with direct_calls`,
     `${ethereum}, with unknown`,
     'documents=1 in a block from 0 to 9, with direct_calls',
     'documents=2 in a block from 0 to 9',

@@ -24,7 +24,12 @@ export type PrivateExtension = 'hidden_settlement' | 'documents'
 export type OptionalExtension = 'hidden_transfers' | PrivateExtension
 
 /** What a group can have beyond 2.x. */
-export type ExtensionName = 'ethereum' | 'closed_group' | 'direct_calls' | OptionalExtension
+export type ExtensionName =
+  | 'ethereum'
+  | 'closed_group'
+  | 'direct_calls'
+  | 'work_receipts'
+  | OptionalExtension
 
 /** The facts about a group that decide which extensions it can get. */
 export interface ExtensionTerms {
@@ -105,6 +110,13 @@ export const EXTENSIONS: Readonly<Table> = {
     needs: 'closed_group',
     flagHelp: 'files that only named members can read',
     allianceRevision: 4,
+  },
+  work_receipts: {
+    key: 'work_receipts',
+    value: '1',
+    needs: 'ethereum',
+    isIncluded: true,
+    allianceRevision: 5,
   },
 }
 

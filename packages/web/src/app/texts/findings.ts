@@ -126,6 +126,8 @@ export const FINDINGS_ZH: Readonly<Record<string, string>> = {
     '已启用 ethereum，但未启用 direct_calls：账户调用或付款给的合约拥有该账户的权限，只有共识节点的策略阻止它管理群组',
   noDirectCallsRemedy:
     '请升级群组的所有节点，然后投票：bcos-ts extension propose direct_calls -g {group}',
+  noWorkReceipts:
+    '已启用 ethereum，但未启用 work_receipts：超出工作量上限的以太坊交易没有回执，也不消耗 nonce，该账户的后续交易因此无法执行',
   noExtension: '缺少新群组会具有的扩展 {name}',
   noExtensionRemedy: '请升级群组的所有节点，然后投票：bcos-ts extension propose {name} -g {group}',
   acceptsUnproven: '{seconds} 秒后会接受没有提交证明的区块，一个不诚实的共识节点就能使它分叉',
