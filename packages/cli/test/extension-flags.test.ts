@@ -14,7 +14,7 @@ import {
   extensionsOfNewGroup,
   flagOfExtension,
   optionalExtensions,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/groups'
 import { Client, httpTransport } from '@bcos-ts/sdk'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { bcosTs } from './support.ts'

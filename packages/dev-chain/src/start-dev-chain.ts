@@ -32,7 +32,11 @@ import {
   InvalidGenesisError,
   withHiddenTransfers,
 } from '@bcos-ts/protocol'
-import { extensionListsOf, extensionsOf, extensionsOfNewGroup } from '@bcos-ts/protocol/internal'
+import {
+  extensionListsOf,
+  extensionsOf,
+  extensionsOfNewGroup,
+} from '@bcos-ts/protocol/internal/groups'
 import { JsonRpc, type OwnEthereumMethod } from '@bcos-ts/rpc'
 import { ChannelServer } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'

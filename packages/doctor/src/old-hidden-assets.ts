@@ -6,12 +6,13 @@ import { concatBytes, recordOf, to0x } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { type GenesisParameters, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
-import { extensionsOf } from '@bcos-ts/protocol/internal'
+import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
+import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
 import { type Finding, ok, skipped, warning } from './finding.ts'
 import { say } from './messages.ts'
 import { numberOf, type RunningNodeView, textOf } from './node-rpc.ts'
 
-const HIDDEN_ASSET = `0x${'4002'.padStart(40, '0')}`
+const HIDDEN_ASSET = `0x${addressOfNative('hiddenAsset')}`
 /** `0x` and one word. */
 const FIRST_WORD = 66
 

@@ -1,5 +1,5 @@
 import type { NodeFiles, StoredGroup } from '@bcos-ts/node'
-import { extensionsIncludedIn } from '@bcos-ts/protocol/internal'
+import { extensionsIncludedIn } from '@bcos-ts/protocol/internal/groups'
 import {
   type ChainIdUse,
   type GroupExtensions,

@@ -11,7 +11,7 @@ import {
   DocumentKey,
   type DocumentRecord,
   partiesOf,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/documents'
 import type { DocumentsInit } from './init.ts'
 
 /** What the latest block of this node says about documents and members. */

@@ -17,7 +17,7 @@ import {
   lastPieceOf,
   type Manifest,
   partiesOf,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/documents'
 import type { Exchange } from './exchange.ts'
 import type { DocumentsInit } from './init.ts'
 

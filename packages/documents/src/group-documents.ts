@@ -22,7 +22,7 @@ import {
   type DocumentCopy,
   DocumentError,
   type DocumentService,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/documents'
 import { ChainView } from './chain-view.ts'
 import { Exchange } from './exchange.ts'
 import type { DocumentsInit } from './init.ts'

@@ -1,6 +1,6 @@
 import type { Clock, Logger, RandomSource, Timers } from '@bcos-ts/common'
 import type { CryptoSuite, KeyPair, NodeId } from '@bcos-ts/protocol'
-import type { DocumentStore } from '@bcos-ts/protocol/internal'
+import type { DocumentStore } from '@bcos-ts/protocol/internal/documents'
 import type { BlockStore, P2pNetwork, Synchronizer, TxPool } from '@bcos-ts/protocol/ports'
 
 export interface DocumentsInit {

@@ -6,7 +6,7 @@
 import { bytesToBigInt, concatBytes, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
 import { type Address, type HashText, signTransaction } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
-import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal'
+import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
 import type { DocumentsInit } from './init.ts'
 
 /** The pause before the same transaction is sent again doubles from `first` up to `last`. */

@@ -11,7 +11,7 @@
  */
 import { assert, messageOf } from '@bcos-ts/common'
 import type { Address, HashText } from '@bcos-ts/protocol'
-import { DocumentKey, type DocumentRecord } from '@bcos-ts/protocol/internal'
+import { DocumentKey, type DocumentRecord } from '@bcos-ts/protocol/internal/documents'
 import type { ChainView } from './chain-view.ts'
 import { Download } from './download.ts'
 import type { Exchange } from './exchange.ts'

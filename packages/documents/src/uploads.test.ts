@@ -1,5 +1,5 @@
 import { standardSuite as suite } from '@bcos-ts/crypto'
-import { encodeManifest } from '@bcos-ts/protocol/internal'
+import { encodeManifest } from '@bcos-ts/protocol/internal/documents'
 import { expect, it } from 'vitest'
 import type { ChainView } from './chain-view.ts'
 import type { DocumentsInit } from './init.ts'

@@ -21,7 +21,7 @@ import {
   isPieceOf,
   lastPieceOf,
   type Manifest,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/documents'
 import type { ChainView } from './chain-view.ts'
 import type { DocumentsInit } from './init.ts'
 

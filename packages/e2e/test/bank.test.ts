@@ -33,6 +33,7 @@ describe('the bank', () => {
 
   it.each([
     [1, ['node restore', 'seat exchange', 'seat newKey', 'seat newAccount']],
+    [8, ['heavy']],
     [11, ['switch ethereum']],
     [49, ['node restart']],
     [1021, ['hidden withdrawal', 'hidden swap', 'hidden release', 'hidden recovery']],

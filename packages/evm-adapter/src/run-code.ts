@@ -1,7 +1,7 @@
 import { bareHex, EMPTY_BYTES, fromHex } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import { type Address, type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { InvalidOptionError } from '@bcos-ts/protocol/internal'
+import { InvalidOptionError } from '@bcos-ts/protocol/internal/parts'
 import type { VmHost, VmMessage, VmResult, VmTransactionContext } from '@bcos-ts/protocol/ports'
 import { createInterpreter, type InterpreterInit } from './interpreter/interpreter.ts'
 

@@ -14,7 +14,7 @@ import {
   SystemTableName,
   TransactionStatus as Status,
 } from '@bcos-ts/protocol'
-import { settlementNoteOf } from '@bcos-ts/protocol/internal'
+import { settlementNoteOf } from '@bcos-ts/protocol/internal/contracts'
 import type {
   Deadline,
   NestedResult,

@@ -4,7 +4,7 @@
  */
 import type { Address, Receipt } from '@bcos-ts/protocol'
 import type { EthereumFields } from '@bcos-ts/protocol/ethereum'
-import type { ExecutionNote } from '@bcos-ts/protocol/internal'
+import type { ExecutionNote } from '@bcos-ts/protocol/internal/contracts'
 
 /** Transaction fields that affect the result. A read-only call has the same fields. */
 export interface ExecutableTransaction {

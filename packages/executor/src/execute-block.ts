@@ -10,7 +10,8 @@ import {
   type Transaction,
   ZERO_HASH,
 } from '@bcos-ts/protocol'
-import { type BlockNotes, recoverSendersNow } from '@bcos-ts/protocol/internal'
+import { recoverSendersNow } from '@bcos-ts/protocol/internal/codecs'
+import type { BlockNotes } from '@bcos-ts/protocol/internal/contracts'
 import {
   type BlockExecutor,
   type BlockSegment,

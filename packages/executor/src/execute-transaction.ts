@@ -12,6 +12,7 @@ import {
   ZERO_ADDRESS,
   ZERO_HASH,
 } from '@bcos-ts/protocol'
+import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import type { VmMessage } from '@bcos-ts/protocol/ports'
 import { CallFrames, type Outcome } from './call-frame.ts'
 import { runTransaction } from './ethereum/transaction.ts'
@@ -204,4 +205,4 @@ class TransactionRun {
   }
 }
 
-const GOVERNANCE: Address = '1008'.padStart(40, '0')
+const GOVERNANCE: Address = addressOfNative('chainGovernance')

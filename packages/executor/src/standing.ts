@@ -12,8 +12,10 @@ import {
   type Transaction,
   TransactionStatus as Status,
 } from '@bcos-ts/protocol'
-import { BALANCES_ADDRESS, HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import { DOCUMENTS_ADDRESS, mayWrite } from '@bcos-ts/protocol/internal'
+import { HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
+import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
+import { mayWrite } from '@bcos-ts/protocol/internal/groups'
 import type { ImportResult, Standing } from '@bcos-ts/protocol/ports'
 import { committedConfig } from './committed-config.ts'
 import { feeOf } from './ethereum/fees.ts'
@@ -25,9 +27,7 @@ import type { World } from './world.ts'
 const ORDINARY: Standing = {}
 const VOTE: Standing = { isVote: true }
 const OF_NODES: Standing = { isVote: true, member: 'nodes' }
-const GOVERNANCE: Address = '1008'.padStart(40, '0')
-/** Settings, nodes, permissions, frozen states, governance and account gas. */
-const ADMINISTRATION = /^0{36}100[035789]$/
+const GOVERNANCE: Address = addressOfNative('chainGovernance')
 /** Tables keep what they have read, and strangers choose the keys. */
 const LOOKUPS_MAX = 10_000
 
@@ -64,7 +64,7 @@ export class Standings {
     // An Ethereum transaction names its own fee, and cannot overtake earlier nonces as a vote.
     if (!is2x || 'status' in standing) return standing
     if (to === GROUP_MEMBERS_ADDRESS && this.#isOfAllNodes(transaction)) return OF_NODES
-    if (this.#isVote(sender, to)) return { ...standing, isVote: true }
+    if (this.#isVote(sender, transaction)) return { ...standing, isVote: true }
     if (!this.#isPriced) return standing
     const fee = this.#feeOf(transaction, sender, reserved)
     return typeof fee === 'bigint' ? { ...standing, fee } : fee
@@ -109,14 +109,14 @@ export class Standings {
   }
 
   /** No vote pays a fee. */
-  #isVote(sender: Address, to: Address | undefined): boolean {
-    const { native, extension } = this.#world
+  #isVote(sender: Address, { to, data }: Transaction): boolean {
+    const { native } = this.#world
     if (this.#closed !== undefined) {
       if (native.gate?.isAdministrative(to) !== true) return false
       return this.#membersOf(this.#closed, sender, 'vote').length > 0
     }
     if (to === undefined || !this.#committee.has(sender)) return false
-    return ADMINISTRATION.test(to) || (to === BALANCES_ADDRESS && extension !== undefined)
+    return native.administers?.(to, data, () => false) === true
   }
 
   #feeOf(transaction: Transaction, origin: Address, reserved: bigint): bigint | ImportResult {

@@ -1,5 +1,5 @@
 import type { Address, LogEntry } from '@bcos-ts/protocol'
-import type { ExecutionNote } from '@bcos-ts/protocol/internal'
+import type { ExecutionNote } from '@bcos-ts/protocol/internal/contracts'
 
 export interface Mark {
   /** Of the tables. */

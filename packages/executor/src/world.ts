@@ -9,7 +9,8 @@ import type {
 } from '@bcos-ts/protocol'
 import { encodeErrorText } from '@bcos-ts/protocol/abi'
 import type { AccessListEntry } from '@bcos-ts/protocol/ethereum'
-import { type ExecutionNote, HIDDEN_ASSET_ADDRESS, hiddenNoteOf } from '@bcos-ts/protocol/internal'
+import { type ExecutionNote, hiddenNoteOf } from '@bcos-ts/protocol/internal/contracts'
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
 import type {
   AccountState,
   EthereumContracts,

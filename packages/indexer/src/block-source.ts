@@ -1,5 +1,5 @@
 import type { Address, HashText, Receipt, Transaction } from '@bcos-ts/protocol'
-import type { BlockNotes } from '@bcos-ts/protocol/internal'
+import type { BlockNotes } from '@bcos-ts/protocol/internal/contracts'
 import type { ChangedRow } from '@bcos-ts/protocol/ports'
 
 /** What the index needs of a block. The lists have one item for each transaction. */

@@ -5,7 +5,7 @@
 import { rangeToHex } from '@bcos-ts/common'
 import { type CryptoSuite, type HashText, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import type { ExecutionNote } from '@bcos-ts/protocol/internal'
+import type { ExecutionNote } from '@bcos-ts/protocol/internal/contracts'
 import type { ByteStore, IndexedAddress } from '@bcos-ts/protocol/ports'
 import type { SourceGenesis } from './block-source.ts'
 import { addressOf, Filter } from './filter.ts'

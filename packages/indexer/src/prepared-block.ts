@@ -3,7 +3,7 @@
  * @module
  */
 import type { LogEntry } from '@bcos-ts/protocol'
-import type { PackedChanges } from '@bcos-ts/protocol/internal'
+import type { PackedChanges } from '@bcos-ts/protocol/internal/cells'
 import type { ChangedRow } from '@bcos-ts/protocol/ports'
 import type { SourceBlock } from './block-source.ts'
 import { type Registering, registeringOf } from './lists/registrations.ts'

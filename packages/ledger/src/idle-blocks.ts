@@ -19,6 +19,7 @@ import {
   signTransaction,
 } from '@bcos-ts/protocol'
 import { ETHEREUM_CHAIN_ID_KEY, HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import {
   type BlockStore,
   P2pModule,
@@ -40,7 +41,7 @@ const REQUESTS_MAX = { all: 256, ofAsker: 16 }
 /** Sealers write to these: heartbeats, and the rotation of rPBFT, which heartbeats make due. */
 const OF_SEALERS: ReadonlySet<string | undefined> = new Set([
   HEARTBEAT_ADDRESS,
-  '1011'.padStart(40, '0'),
+  addressOfNative('workingSealerManager'),
 ])
 
 /** A node of a group, and how often it asks for a block. */

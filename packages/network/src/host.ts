@@ -11,7 +11,7 @@ import {
   type Timers,
 } from '@bcos-ts/common'
 import { FRAME_BYTES_MAX, type NodeId } from '@bcos-ts/protocol'
-import { InvalidOptionError } from '@bcos-ts/protocol/internal'
+import { InvalidOptionError } from '@bcos-ts/protocol/internal/parts'
 import {
   type Amop,
   P2pModule,

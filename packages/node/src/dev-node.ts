@@ -28,7 +28,11 @@ import type { CryptoSuite } from '@bcos-ts/crypto'
 import { createNodeSuites } from '@bcos-ts/crypto/node'
 import type { ExtensionName, OptionalExtension } from '@bcos-ts/protocol'
 import { withKeys } from '@bcos-ts/protocol/ini'
-import { extensionsOf, extensionsOfNewGroup, genesisKeysOf } from '@bcos-ts/protocol/internal'
+import {
+  extensionsOf,
+  extensionsOfNewGroup,
+  genesisKeysOf,
+} from '@bcos-ts/protocol/internal/groups'
 import { ChannelServer } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
 import { WebSocketListener } from '@bcos-ts/rpc/websocket'

@@ -35,7 +35,7 @@ export {
   genesisText,
   settingsText,
   type StorageType,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/templates'
 export { openGroup } from './groups/open-group.ts'
 export {
   type MemoryChain,

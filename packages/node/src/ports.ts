@@ -1,4 +1,4 @@
-import { InvalidOptionError } from '@bcos-ts/protocol/internal'
+import { InvalidOptionError } from '@bcos-ts/protocol/internal/parts'
 import type { NodeFiles } from './node-files.ts'
 
 const PORT_MAX = 65_535

@@ -25,7 +25,7 @@ import {
 import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { formatEndpoint, parseEndpoint } from '@bcos-ts/network'
 import { tlsTransport } from '@bcos-ts/network/tls'
-import { InvalidOptionError } from '@bcos-ts/protocol/internal'
+import { InvalidOptionError } from '@bcos-ts/protocol/internal/parts'
 import type { GroupService } from '@bcos-ts/protocol/ports'
 import { answerMemory } from '@bcos-ts/rpc'
 import { ChannelServer, TlsListener } from '@bcos-ts/rpc/channel'

@@ -8,6 +8,7 @@ import type { NativeContract } from '@bcos-ts/precompiled'
 import {
   type Address,
   type ClosedGroup,
+  type ExtensionName,
   GENESIS_DEFAULTS,
   GROUP_MEMBERS_ADDRESS,
   type Receipt,
@@ -70,6 +71,7 @@ export interface ClosedChainInit {
   readonly isOpen?: boolean
   readonly hasDocuments?: boolean
   readonly hasHiddenSettlement?: boolean
+  readonly extensions?: readonly ExtensionName[]
   readonly groupId?: number
   readonly suite?: CryptoSuite
   readonly rules?: VersionRules
@@ -103,6 +105,7 @@ export class ClosedChain {
       epochSealerCount: 1,
       rules,
       ...(init.ethereum !== undefined && { ethereum: init.ethereum }),
+      ...(init.extensions && { extensions: init.extensions }),
       ...(init.isOpen !== true && { closed }),
       ...(init.hasHiddenSettlement && { privateExtensions: ['hidden_settlement' as const] }),
       ...(init.hasDocuments && { privateExtensions: ['documents' as const] }),

@@ -133,7 +133,8 @@ describe('a pool with shares', () => {
       'Success',
       'TransactionPoolIsFull',
     ])
-    const vote = (by: Party) => pool.submit(group.older(by, { to: at(0x1000) })).status
+    const data = callData('setValueByKey(string,string)', 'tx_count_limit', '5')
+    const vote = (by: Party) => pool.submit(group.older(by, { to: at(0x1000), data })).status
     expect([vote(SEALER), vote(MEMBER)]).toEqual([28, 0])
     expect(sendersOf(next(5))).toEqual(addresses(MEMBER, ALICE, BOB, POOR, ALICE))
   })

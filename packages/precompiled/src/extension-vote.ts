@@ -23,7 +23,7 @@ import {
 } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
 import { enableEthereum } from '@bcos-ts/protocol/ethereum'
-import { extensionsOf, plainExtensionsOf } from '@bcos-ts/protocol/internal'
+import { extensionsOf, plainExtensionsOf } from '@bcos-ts/protocol/internal/groups'
 import type { NativeContext, StateTables } from '@bcos-ts/protocol/ports'
 import { readValue, writeGroup, writeValue } from './closed-group/stored.ts'
 import { committedCommittee } from './contracts/committee-votes.ts'

@@ -4,10 +4,11 @@
  */
 import { utf8 } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
+import { addressOfNative } from './addresses.ts'
 import { type Address, type NodeId, ZERO_ADDRESS } from './primitives.ts'
 
 /** The native contract `GroupMembers`. Only closed groups have it. */
-export const GROUP_MEMBERS_ADDRESS: Address = '4010'.padStart(40, '0')
+export const GROUP_MEMBERS_ADDRESS: Address = /* @__PURE__ */ addressOfNative('groupMembers')
 
 /** Key in `_sys_config_` of {@link encodeClosedGroup}. A group is closed when it has this row. */
 export const CLOSED_GROUP_KEY = 'closed_group'

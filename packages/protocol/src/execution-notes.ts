@@ -5,6 +5,8 @@
 import { bytesToBigInt, equalBytes, rangeToHex, toHex, utf8 } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
 import { selectorOf } from './abi/contract.ts'
+import { HIDDEN_ASSET_ADDRESS, HiddenSignature } from './hidden/signatures.ts'
+import { creditFor } from './hidden/statement.ts'
 import { type Address, ZERO_ADDRESS } from './primitives.ts'
 import type { LogEntry } from './receipt.ts'
 
@@ -27,28 +29,19 @@ export type ExecutionNote =
 /** The notes of the transactions that have any, by ascending position in the block. */
 export type BlockNotes = readonly (readonly [index: number, notes: readonly ExecutionNote[]])[]
 
-/** The native contract `HiddenAsset`. */
-export const HIDDEN_ASSET_ADDRESS: Address = '4002'.padStart(40, '0')
-
-const ISSUE = 'issue(string,address,uint256)'
-const TRANSFER = 'transfer(string,address,address,bytes32,bytes,bytes,bytes)'
-const WITHDRAW = 'withdraw(string,address,uint256,bytes,bytes,bytes)'
-const SETTLEMENT = 'HiddenSettlement(bytes32,address,address,string,bytes)'
 const WORD = 32
-const POINT_BYTES = 33
-/** Both halves of an amount, each with the handle of the auditor. */
-const AUDITOR_POINTS = [0, 6, 1, 7]
 
 /** What a successful call of `HiddenAsset` with this input has moved, if anything. */
 export function hiddenNoteOf(input: Uint8Array, suite: CryptoSuite): ExecutionNote | undefined {
-  const called = [TRANSFER, ISSUE, WITHDRAW].find((signature) =>
+  const { issue, transfer, withdraw } = HiddenSignature
+  const called = [transfer, issue, withdraw].find((signature) =>
     equalBytes(input.subarray(0, 4), selectorOf(signature, suite)),
   )
   const values = input.subarray(4)
   if (called === undefined || values.length < 3 * WORD) return undefined
   const addressAt = (word: number) => rangeToHex(values, WORD * word + 12, WORD * (word + 1))
   const asset = toHex(bytesAt(values, 0))
-  if (called === TRANSFER) {
+  if (called === transfer) {
     return [
       'hidden',
       addressAt(1),
@@ -59,7 +52,7 @@ export function hiddenNoteOf(input: Uint8Array, suite: CryptoSuite): ExecutionNo
     ]
   }
   const amount = String(bytesToBigInt(values, 2 * WORD, 3 * WORD))
-  return called === ISSUE
+  return called === issue
     ? ['hidden', ZERO_ADDRESS, addressAt(1), amount, asset, '']
     : ['hidden', addressAt(1), ZERO_ADDRESS, amount, asset, '']
 }
@@ -70,15 +63,13 @@ export function settlementNoteOf(
   suite: CryptoSuite,
 ): ExecutionNote | undefined {
   if (address !== HIDDEN_ASSET_ADDRESS || topics.length !== 4) return undefined
-  if (!equalBytes(topics[0]!, suite.hash(utf8(SETTLEMENT)))) return undefined
+  if (!equalBytes(topics[0]!, suite.hash(utf8(HiddenSignature.settlementEvent)))) return undefined
   const [from = '', to = ''] = topics.slice(2).map((word) => rangeToHex(word, 12, WORD))
   return ['hidden', from, to, '0', toHex(bytesAt(data, 0)), auditorCredit(bytesAt(data, WORD))]
 }
 
-function auditorCredit(points: Uint8Array): string {
-  return AUDITOR_POINTS.map((at) =>
-    toHex(points.subarray(POINT_BYTES * at, POINT_BYTES * (at + 1))),
-  ).join('')
+function auditorCredit(amounts: Uint8Array): string {
+  return toHex(creditFor(amounts, 'auditor'))
 }
 
 /** Native contracts read only the last 64 bits of offsets and lengths (protocol/native-contracts §3). */

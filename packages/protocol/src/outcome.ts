@@ -1,4 +1,5 @@
 import { bytesArgument } from '@bcos-ts/common/internal'
+import { addressOfNative } from './addresses.ts'
 import { ResultCode } from './native-codes.ts'
 import type { Address } from './primitives.ts'
 
@@ -7,7 +8,7 @@ export type Outcome = 'success' | 'failed' | 'refused'
 
 /** Native contracts of 2.x are at 0x1000 to 0xffff. */
 const NATIVE = /^0{36}[^0]/
-const GAS_CHARGE_MANAGE = /^0{36}1009$/
+const GAS_CHARGE_MANAGE = /* @__PURE__ */ addressOfNative('gasChargeManage')
 const WORD_BYTES = 32
 const CODE_AT = 28
 const LOW_64_BITS_AT = 24
@@ -28,7 +29,7 @@ export function errorCodeOf(to: Address | undefined, output: Uint8Array): number
   if (to === undefined || output.length < WORD_BYTES || output[CODE_AT] !== 0xff) return undefined
   if (!NATIVE.test(to)) return undefined
   // A hash can start like a negative number, but a code has only four bytes of its own. Chains of 2.11 cut some to 64 bits.
-  const from = GAS_CHARGE_MANAGE.test(to) ? LOW_64_BITS_AT : 0
+  const from = to === GAS_CHARGE_MANAGE ? LOW_64_BITS_AT : 0
   if (!output.subarray(from, CODE_AT).every((byte) => byte === 0xff)) return undefined
   return new DataView(output.buffer, output.byteOffset).getInt32(CODE_AT)
 }

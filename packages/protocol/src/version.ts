@@ -1,3 +1,4 @@
+import { NativeNumber } from './addresses.ts'
 import { UnsupportedVersionError } from './errors.ts'
 import { CODE_BYTES_MAX } from './limits.ts'
 
@@ -15,15 +16,18 @@ const LAST_PATCHES: Readonly<Record<number, number>> = { 9: 1, 10: 3, 11: 1 }
 
 /** Native contracts by the minor release that introduced them. */
 const CONTRACTS_SINCE: readonly (readonly [minor: number, ...addresses: readonly number[]])[] = [
-  [3, 0x1007, 0x1010],
-  [5, 0x1008],
-  [6, 0x1011],
-  [8, 0x5006],
-  [9, 0x1009],
+  [3, NativeNumber.contractLifeCycle, NativeNumber.kvTableFactory],
+  [5, NativeNumber.chainGovernance],
+  [6, NativeNumber.workingSealerManager],
+  [8, NativeNumber.crypto],
+  [9, NativeNumber.gasChargeManage],
 ]
 
 /** Native contracts for hidden transfers, which no release of 2.x has (protocol/hidden-transfers). */
-const HIDDEN_TRANSFER_CONTRACTS: readonly number[] = [0x4001, 0x4002]
+const HIDDEN_TRANSFER_CONTRACTS: readonly number[] = [
+  NativeNumber.hiddenTransfers,
+  NativeNumber.hiddenAsset,
+]
 
 /**
  * Rules for one value of `compatibility.supported_version`. All differences between format versions are defined here.

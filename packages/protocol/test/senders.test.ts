@@ -12,7 +12,7 @@ import {
   type Transaction,
   type TransactionFields,
 } from '@bcos-ts/protocol'
-import { recoverSendersNow } from '@bcos-ts/protocol/internal'
+import { recoverSendersNow } from '@bcos-ts/protocol/internal/codecs'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { guomiSuite, standardSuite as suite } from '../../crypto/test/fast-suites.ts'

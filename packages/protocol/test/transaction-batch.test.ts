@@ -11,7 +11,7 @@ import {
   signTransaction,
   Transaction,
 } from '@bcos-ts/protocol'
-import { hashesOf, packTransactions, unpackTransactions } from '@bcos-ts/protocol/internal'
+import { hashesOf, packTransactions, unpackTransactions } from '@bcos-ts/protocol/internal/codecs'
 import { describe, expect, it } from 'vitest'
 import { guomiSuite, standardSuite } from '../../crypto/test/fast-suites.ts'
 

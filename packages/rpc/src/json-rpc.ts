@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Clock, type Logger, type Metrics, systemClock } from '@bcos-ts/common'
-import { localEntrance } from '@bcos-ts/protocol/internal'
+import { localEntrance } from '@bcos-ts/protocol/internal/parts'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import type {
   AnswerTerms,

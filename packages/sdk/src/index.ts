@@ -254,4 +254,4 @@ export type {
   DocumentLimits,
   DocumentRecipient,
   DocumentRecord,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/documents'

@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http'
 import { BlockList, isIP } from 'node:net'
-import { InvalidOptionError } from '@bcos-ts/protocol/internal'
+import { InvalidOptionError } from '@bcos-ts/protocol/internal/parts'
 
 interface Request {
   readonly headers: IncomingHttpHeaders

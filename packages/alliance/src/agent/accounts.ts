@@ -4,7 +4,7 @@
  */
 import { bareHex } from '@bcos-ts/common'
 import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
-import { mayWrite } from '@bcos-ts/protocol/internal'
+import { mayWrite } from '@bcos-ts/protocol/internal/groups'
 import type { AccountView, Registration } from '../control/control.ts'
 import { RefusedError } from '../errors.ts'
 import { type AgreedGroup, agreedGroups } from '../log/agreed-group.ts'

@@ -4,7 +4,7 @@
  * @module
  */
 import type { ExtensionName } from '@bcos-ts/protocol'
-import { extensionNames, EXTENSIONS, isListedExtension } from '@bcos-ts/protocol/internal'
+import { extensionNames, EXTENSIONS, isListedExtension } from '@bcos-ts/protocol/internal/groups'
 import { RefusedError } from '../errors.ts'
 import type { Asked } from '../log/content.ts'
 import type { AllianceState } from '../log/state.ts'

@@ -14,7 +14,7 @@
  * @module
  */
 import { assert } from '@bcos-ts/common'
-import { mayWrite } from '@bcos-ts/protocol/internal'
+import { mayWrite } from '@bcos-ts/protocol/internal/groups'
 import { type AgreedGroup, withSeats } from '../log/agreed-group.ts'
 import { type ActualRoles, canLoseOne, hasQuorum } from '../log/plan.ts'
 import type { FurtherNode } from '../log/state.ts'

@@ -7,7 +7,7 @@ import {
   extensionsOfNewGroup,
   isListedExtension,
   optionalExtensions,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/groups'
 import {
   register,
   registeredAccounts,

@@ -14,7 +14,7 @@ import { GROUP_ID_MAX } from '@bcos-ts/protocol'
  * @module
  */
 import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/ethereum'
-import { privateExtensionsIn } from '@bcos-ts/protocol/internal'
+import { privateExtensionsIn } from '@bcos-ts/protocol/internal/groups'
 import {
   type Exchange,
   type HttpListener,

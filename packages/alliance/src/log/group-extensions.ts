@@ -3,7 +3,7 @@
  * @module
  */
 import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/ethereum'
-import { extensionListsOf } from '@bcos-ts/protocol/internal'
+import { extensionListsOf } from '@bcos-ts/protocol/internal/groups'
 import type { GroupExtensionFields } from './content.ts'
 import type { Fields } from './fields.ts'
 

@@ -2,7 +2,7 @@
  * Reads the notes of a state.
  * @module
  */
-import { extensionNames, EXTENSIONS } from '@bcos-ts/protocol/internal'
+import { extensionNames, EXTENSIONS } from '@bcos-ts/protocol/internal/groups'
 import { isConfusable } from '../display-names.ts'
 import { sameName } from '../names.ts'
 import type { AllianceState, FurtherNode, Member, Notes, OpenInvitation } from './state.ts'

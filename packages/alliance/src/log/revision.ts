@@ -4,7 +4,7 @@
  * @module
  */
 import type { ExtensionName } from '@bcos-ts/protocol'
-import { extensionListsOf, EXTENSIONS, extensionsOf } from '@bcos-ts/protocol/internal'
+import { extensionListsOf, EXTENSIONS, extensionsOf } from '@bcos-ts/protocol/internal/groups'
 import type { Content, GroupProposed } from './content.ts'
 import { notesOf, SINCE } from './notes.ts'
 import type { AllianceState, Member } from './state.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import type { ClosedGroup } from '@bcos-ts/protocol'
-import { hasVersion2 } from '@bcos-ts/protocol/internal'
+import { hasVersion2 } from '@bcos-ts/protocol/internal/groups'
 import { type AgreedGroup, nodesOf } from './agreed-group.ts'
 import type { Role } from './content.ts'
 import { type MemberStep, memberSteps } from './member-steps.ts'

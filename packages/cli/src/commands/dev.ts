@@ -3,7 +3,7 @@ import { toHex } from '@bcos-ts/common'
 import { DEV_CHAIN_ID, startDevChain } from '@bcos-ts/dev-chain'
 import { startDevNode } from '@bcos-ts/node'
 import { ETHEREUM_CHAIN_ID_MAX } from '@bcos-ts/protocol/ethereum'
-import { extensionsOfNewGroup } from '@bcos-ts/protocol/internal'
+import { extensionsOfNewGroup } from '@bcos-ts/protocol/internal/groups'
 import {
   EXIT_FAILURE,
   EXIT_OK,

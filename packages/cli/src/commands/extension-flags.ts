@@ -4,7 +4,7 @@
  */
 import { recordOf } from '@bcos-ts/common'
 import type { OptionalExtension } from '@bcos-ts/protocol'
-import { EXTENSIONS, flagOfExtension, optionalExtensions } from '@bcos-ts/protocol/internal'
+import { EXTENSIONS, flagOfExtension, optionalExtensions } from '@bcos-ts/protocol/internal/groups'
 import type { CommandContext } from './context.ts'
 
 type Command = CommandContext['program']

@@ -1,6 +1,6 @@
 import { previewEthereum } from '@bcos-ts/chain-data'
 import { executionOf } from '@bcos-ts/node'
-import { extensionNames } from '@bcos-ts/protocol/internal'
+import { extensionNames } from '@bcos-ts/protocol/internal/groups'
 import {
   applyProposal,
   assertFitsEthereum,

@@ -1,5 +1,5 @@
 import { type AllianceControl, type Role, stopText, unreachableIn } from '@bcos-ts/alliance'
-import { requestFieldsOf } from '@bcos-ts/protocol/internal'
+import { requestFieldsOf } from '@bcos-ts/protocol/internal/groups'
 import { connectAgent, groupNumber, namesIn } from '@bcos-ts/provision/organisation'
 import { askYesNo, isTty, type Terminal, UsageError } from '@bcos-ts/shell'
 import { chainIdOf, ETHEREUM_OPTION, type EthereumFlags } from './alliance/ethereum-option.ts'

@@ -3,7 +3,7 @@
  * @module
  */
 import type { Block, Transaction } from '@bcos-ts/protocol'
-import { recoverSendersNow } from '@bcos-ts/protocol/internal'
+import { recoverSendersNow } from '@bcos-ts/protocol/internal/codecs'
 import type { BlockStore, CryptoSuite, Synchronizer, TxPool } from '@bcos-ts/protocol/ports'
 import type {
   MissingTransaction,

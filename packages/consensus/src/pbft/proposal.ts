@@ -18,7 +18,7 @@ import {
   transactionsRoot,
   type VersionRules,
 } from '@bcos-ts/protocol'
-import { hashesOf, merkleRootOfDigests } from '@bcos-ts/protocol/internal'
+import { hashesOf, merkleRootOfDigests } from '@bcos-ts/protocol/internal/codecs'
 import type { CryptoSuite } from '@bcos-ts/protocol/ports'
 import { InvalidPacketError } from '../errors.ts'
 import { listOf } from '../wrapped.ts'

@@ -5,11 +5,12 @@
 import { bytesToBigInt, concatBytes, EMPTY_BYTES, type RandomSource } from '@bcos-ts/common'
 import { signTransaction, type Transaction } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import type { CryptoSuite, KeyPair } from '@bcos-ts/protocol/ports'
 import type { VrfProver } from './host.ts'
 
 /** The contract of the working sealers, which executes the rotation. */
-const WORKING_SEALERS = '1011'.padStart(40, '0')
+const WORKING_SEALERS = addressOfNative('workingSealerManager')
 /** C++ nodes hash the hexadecimal text of the code. */
 const ROTATE = 'rotateWorkingSealer(std::string, std::string, std::string)'
 /** Number of blocks for which the transaction is valid. */

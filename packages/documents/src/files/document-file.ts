@@ -13,7 +13,12 @@ import {
   recordOf,
 } from '@bcos-ts/common'
 import type { CryptoSuite, HashText } from '@bcos-ts/protocol'
-import { decodeManifest, lastPieceOf, PIECE_BYTES, pieceBytesOf } from '@bcos-ts/protocol/internal'
+import {
+  decodeManifest,
+  lastPieceOf,
+  PIECE_BYTES,
+  pieceBytesOf,
+} from '@bcos-ts/protocol/internal/documents'
 
 const SALT_BYTES = 32
 const HEAD_BYTES = 36

@@ -13,7 +13,7 @@ import {
   type DocumentDraft,
   DocumentError,
   type DocumentStore,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/documents'
 import { type DocumentCrypto, DocumentFiles } from './document-file.ts'
 import { type KeyPlace, openDocumentKey, writeDocumentKey } from './document-key.ts'
 

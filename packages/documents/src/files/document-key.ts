@@ -8,7 +8,7 @@ import { readFile, rename, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { fromHex, isBcosError, textOfFile, toHex, utf8 } from '@bcos-ts/common'
 import { isDenied, syncFileAsync, syncFolderAsync } from '@bcos-ts/common/internal/files'
-import { DocumentError } from '@bcos-ts/protocol/internal'
+import { DocumentError } from '@bcos-ts/protocol/internal/documents'
 import type { StoreCipher } from '@bcos-ts/protocol/ports'
 
 const KEY_BYTES = 32

@@ -128,7 +128,8 @@ export class Clients {
     delegate?: string,
   ): Promise<void> {
     if (group.chainId === undefined) return
-    await this.#sign(group, by, message, delegate)
+    const raw = await this.#sign(group, by, message, delegate)
+    this.signed.push({ method: 'eth_sendRawTransaction', raw })
     await this.sendAgain(group, 0)
   }
 
@@ -166,11 +167,9 @@ export class Clients {
       delegate === undefined
         ? []
         : [await wallet.signAuthorization({ address: hex(delegate), chainId, nonce: nonce + 1 })]
-    const raw = await wallet.signTransaction(
+    return wallet.signTransaction(
       delegate === undefined ? fields : { ...fields, authorizationList },
     )
-    this.signed.push({ method: 'eth_sendRawTransaction', raw })
-    return raw
   }
 
   /** Sends the bytes of a transaction, counted from the latest, to a group that may not be theirs. */

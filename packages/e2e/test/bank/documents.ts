@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { equalBytes, fromHex, isBcosError, toHex, utf8 } from '@bcos-ts/common'
-import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal'
+import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
 import { P2pModule, protocolIdOf } from '@bcos-ts/protocol/ports'
 import { Documents, NativeContract } from '@bcos-ts/sdk'
 import { documentActions, type DocumentAction } from './document-plan.ts'

@@ -5,13 +5,14 @@
 import { fromHex, isHex, toHex } from '@bcos-ts/common'
 import { type Address, type CryptoSuite, SystemTableName } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import type { ExecutableTransaction } from '../executable.ts'
 import { committee } from '../gas-charging.ts'
 import type { World } from '../world.ts'
 
 const NODE_ID_BYTES = 64
-const FIRST_SYSTEM_CONTRACT: Address = '1000'.padStart(40, '0')
-const ROTATION: Address = '1011'.padStart(40, '0')
+const FIRST_SYSTEM_CONTRACT: Address = addressOfNative('systemConfig')
+const ROTATION: Address = addressOfNative('workingSealerManager')
 const SEALER_TYPES: ReadonlySet<string | undefined> = new Set(['sealer', 'wSealer'])
 
 /** Prices in wei for one gas. */

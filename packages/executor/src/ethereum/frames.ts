@@ -6,7 +6,7 @@
 import { assert, EMPTY_BYTES } from '@bcos-ts/common'
 import { type Address, SystemTableName, TransactionStatus as Status } from '@bcos-ts/protocol'
 import { delegateIn } from '@bcos-ts/protocol/ethereum'
-import { settlementNoteOf } from '@bcos-ts/protocol/internal'
+import { settlementNoteOf } from '@bcos-ts/protocol/internal/contracts'
 import type { NestedResult, VmCode, VmFrame, VmMessage, VmResult } from '@bcos-ts/protocol/ports'
 import { CODE_BYTE, NATIVE_WORK_MAX_MS, newAddress, VM_STATUS } from '../call-frame.ts'
 import { errorOutput, type FrameEnd, noteOfNativeCall, type World } from '../world.ts'
@@ -186,6 +186,7 @@ export class Frames {
     const { work } = this.#world
     const refused = (text: string) => this.#refused(message.gas, [Status.precompiledError, text])
     const mark = this.#state.mark()
+    let isAdministration = false
     const outcome = this.#host.native.call({
       address: message.codeAddress,
       input: message.data,
@@ -199,6 +200,7 @@ export class Frames {
         this.#state.note(settlementNoteOf(entry, this.#world.suite))
       },
       noteWork: work?.countMs,
+      noteAdministration: () => (isAdministration = true),
       mayWork: (ms) => {
         this.#nativeWorkMs += ms
         const isAllowed = this.#nativeWorkMs <= NATIVE_WORK_MAX_MS
@@ -211,6 +213,8 @@ export class Frames {
     work?.countNativeCall(message.data.length + answer.length)
     if (outcome.type === 'failed') return this.#settled(refused(outcome.text), mark)
     if (outcome.gas > message.gas) return this.#settled(burnt(Status.outOfGas), mark)
+    if (isAdministration && message.depth > 0)
+      this.#hasAdministeredIndirectly ||= this.#state.hasChangedSince(mark)
     this.#state.note(noteOfNativeCall(message, outcome.output, this.#world))
     if (message.isStatic && this.#state.hasChangedSince(mark) && !this.#isCallerOlder()) {
       this.#state.undo(mark)

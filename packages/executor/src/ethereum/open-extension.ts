@@ -2,7 +2,7 @@
  * The settings and parts of the extension `ethereum` for one block.
  * @module
  */
-import { SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { EXTENSION_KEYS, SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { DIRECT_CALLS_KEY, ETHEREUM_CHAIN_ID_KEY, GAS_PRICE_KEY } from '@bcos-ts/protocol/ethereum'
 import type {
   BlockStore,
@@ -63,7 +63,7 @@ export function withExtension(
     vm,
     hasOlderContracts: Number(setting?.fields.get('enable_num')) > 0,
     hasDirectCalls: committedConfig(tables, DIRECT_CALLS_KEY) !== undefined,
-    hasWorkReceipts: committedConfig(tables, 'work_receipts') !== undefined,
+    hasWorkReceipts: committedConfig(tables, EXTENSION_KEYS.work_receipts) !== undefined,
     openNative,
   }
   return { ...world, ethereum, extension }

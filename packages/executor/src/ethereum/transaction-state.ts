@@ -6,7 +6,7 @@
 import { assert, bytesToText, EMPTY_BYTES } from '@bcos-ts/common'
 import { type Address, type LogEntry, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import type { AccessListEntry } from '@bcos-ts/protocol/ethereum'
-import type { ExecutionNote } from '@bcos-ts/protocol/internal'
+import type { ExecutionNote } from '@bcos-ts/protocol/internal/contracts'
 import type { EthereumAccountState, NativeBalances, VmCode } from '@bcos-ts/protocol/ports'
 import type { World } from '../world.ts'
 

@@ -2,7 +2,7 @@
  * A segment of a block as bytes for other threads.
  * @module
  */
-import { Packer, Unpacker } from '@bcos-ts/protocol/internal'
+import { Packer, Unpacker } from '@bcos-ts/protocol/internal/cells'
 import type { EthereumTerms, ExecutableTransaction } from '../executable.ts'
 import { sealerOf, type SeenHeader } from '../world.ts'
 

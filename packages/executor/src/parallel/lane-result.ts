@@ -4,7 +4,7 @@
  */
 import { equalBytes, fromUtf8, utf8 } from '@bcos-ts/common'
 import { type LogEntry, ZERO_HASH } from '@bcos-ts/protocol'
-import { Packer, Unpacker } from '@bcos-ts/protocol/internal'
+import { Packer, Unpacker } from '@bcos-ts/protocol/internal/cells'
 import type { UnrootedReceipt } from '../executable.ts'
 
 export interface BatchResult {

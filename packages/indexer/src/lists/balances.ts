@@ -6,7 +6,7 @@
 import { bytesToText, fromHex, rangeToHex, textToBytes, toHex, writeHex } from '@bcos-ts/common'
 import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
 import type { IndexedToken, TokenBalance, TokenStandard } from '@bcos-ts/protocol/ports'
 import { accepts, anyAddress, Filter } from '../filter.ts'
 import type { Entries } from '../store/entries.ts'

@@ -13,6 +13,7 @@ import {
   selectorOf,
   signatureOf,
 } from '@bcos-ts/protocol/abi'
+import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import type { ChainPosition, ContractRegistration } from '@bcos-ts/protocol/ports'
 import type { SourceBlock } from '../block-source.ts'
 import { Filter, PERIOD } from '../filter.ts'
@@ -21,7 +22,7 @@ import { type BlockTime, RecordList } from '../store/record-list.ts'
 import type { Search } from '../store/search.ts'
 import { positionOf } from './position.ts'
 
-const CNS = '1004'.padStart(40, '0')
+const CNS = addressOfNative('cns')
 /** Addresses up to 2^32 are those of native contracts. */
 const REGISTRABLE = /^(?:0x)?(?!0{32})[0-9a-f]{40}$/i
 

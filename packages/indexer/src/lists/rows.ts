@@ -3,7 +3,7 @@
  * @module
  */
 import { Buffer } from 'node:buffer'
-import type { PackedChanges } from '@bcos-ts/protocol/internal'
+import type { PackedChanges } from '@bcos-ts/protocol/internal/cells'
 import type { IndexedRowChange, ChangedRow } from '@bcos-ts/protocol/ports'
 import { Filter, PERIOD } from '../filter.ts'
 import { type Entries, jsonOf } from '../store/entries.ts'

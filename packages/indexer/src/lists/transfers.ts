@@ -7,7 +7,7 @@ import { bytesToBigInt, equalBytes, isBcosError, rangeToHex, utf8 } from '@bcos-
 import type { Address, CryptoSuite, LogEntry } from '@bcos-ts/protocol'
 import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
 import type { IndexedTransfer, TokenStandard } from '@bcos-ts/protocol/ports'
 import { InvalidFilterError } from '../errors.ts'
 import {

@@ -8,13 +8,12 @@ import { decodeAbi } from '@bcos-ts/protocol/abi'
 import { HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
 import {
   type ExecutionNote,
-  HIDDEN_ASSET_ADDRESS,
   hiddenNoteOf,
   settlementNoteOf,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/contracts'
+import { HIDDEN_ASSET_ADDRESS, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { SourceBlock } from '../block-source.ts'
 
-const HIDDEN_EVENT = 'HiddenTransfer(address,address,string,bytes32,uint256)'
 /** Addresses up to 2^32 are those of native contracts. */
 const NATIVE = /^0{32}/
 
@@ -81,7 +80,7 @@ function notesOfEvents(logs: readonly LogEntry[], suite: CryptoSuite) {
 function noteOfEvent(log: LogEntry, suite: CryptoSuite): ExecutionNote | undefined {
   const [name, ...parties] = log.topics
   if (log.address !== HIDDEN_ASSET_ADDRESS || name === undefined) return undefined
-  if (!equalBytes(name, suite.hash(utf8(HIDDEN_EVENT)))) return undefined
+  if (!equalBytes(name, suite.hash(utf8(HiddenSignature.transferEvent)))) return undefined
   const [from = ZERO_ADDRESS, to = ZERO_ADDRESS] = parties.map((word) => rangeToHex(word, 12, 32))
   const [asset, , amount] = decodeAbi(['bytes', 'bytes32', 'uint256'], log.data).map(String)
   return ['hidden', from, to, amount!, asset!.slice(2), '']

@@ -3,7 +3,7 @@
  * @module
  */
 import type { Address, LogEntry } from '@bcos-ts/protocol'
-import type { PackedCells } from '@bcos-ts/protocol/internal'
+import type { PackedCells } from '@bcos-ts/protocol/internal/cells'
 import type { PreparedBlock } from '../prepared-block.ts'
 
 /** A block on its way to the thread of the index. Its form can change in any release. */

@@ -11,7 +11,8 @@ import {
   type VersionRules,
 } from '@bcos-ts/protocol'
 import { isSkipped, settledTransactions } from '@bcos-ts/protocol/ethereum'
-import { type BlockWrite, hashesOf, ReceiptList, writeBlock } from '@bcos-ts/protocol/internal'
+import type { BlockWrite } from '@bcos-ts/protocol/internal/cells'
+import { hashesOf, ReceiptList, writeBlock } from '@bcos-ts/protocol/internal/codecs'
 import type { StateTables } from '@bcos-ts/protocol/ports'
 import { RowWriter } from './row-writer.ts'
 

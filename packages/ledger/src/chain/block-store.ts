@@ -29,7 +29,7 @@ import {
   type VersionRules,
 } from '@bcos-ts/protocol'
 import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/ethereum'
-import { packedBatch, packedOf } from '@bcos-ts/protocol/internal'
+import { packedBatch, packedOf } from '@bcos-ts/protocol/internal/cells'
 import type {
   AccountTotals,
   BlockCommitted,

@@ -14,7 +14,7 @@ import {
   type VersionRules,
 } from '@bcos-ts/protocol'
 import { enableEthereum } from '@bcos-ts/protocol/ethereum'
-import { EXTENSIONS, plainExtensionsOf } from '@bcos-ts/protocol/internal'
+import { EXTENSIONS, plainExtensionsOf } from '@bcos-ts/protocol/internal/groups'
 import type { StateTables, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { writeAccounts } from './genesis-accounts.ts'
 import { workingSealersOfGenesis } from './genesis-sealers.ts'

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { versionRules } from '@bcos-ts/protocol'
-import { settingsText } from '@bcos-ts/protocol/internal'
+import { settingsText } from '@bcos-ts/protocol/internal/templates'
 import { describe, expect, it } from 'vitest'
 import { parseGenesisFile } from '../../../protocol/src/ini/genesis-file.ts'
 import { parseIni } from '../../../protocol/src/ini/ini.ts'

@@ -14,8 +14,7 @@ import {
 } from '@bcos-ts/chain-data'
 import { type Startable, startAll, stopAll } from '@bcos-ts/common'
 import { createSyncedBlocks, type VoteStore } from '@bcos-ts/consensus'
-import { GroupDocuments } from '@bcos-ts/documents'
-import { assertDocumentKey, DocumentFolder } from '@bcos-ts/documents'
+import { assertDocumentKey, DocumentFolder, GroupDocuments } from '@bcos-ts/documents'
 import { intrinsicGas, type LanePool, leastGas } from '@bcos-ts/executor'
 import {
   type BlockCommitter,
@@ -31,7 +30,7 @@ import {
   type SynchronizerComponents,
   type TxPoolComponents,
 } from '@bcos-ts/ledger'
-import { extensionsOf } from '@bcos-ts/protocol/internal'
+import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
 import type {
   BlockExecutor,
   BlockStore,

@@ -18,7 +18,7 @@ import {
 import type { Startable } from '@bcos-ts/common'
 import type { VoteStore } from '@bcos-ts/consensus'
 import { BLOCK_LIMIT_WINDOW, SystemTableName } from '@bcos-ts/protocol'
-import { cellsOf, withCells } from '@bcos-ts/protocol/internal'
+import { cellsOf, withCells } from '@bcos-ts/protocol/internal/cells'
 import type { GroupService, StorageEngine, TableStorage } from '@bcos-ts/protocol/ports'
 import { type CacheCounts, cachedStorage, RowPrefetcher } from '@bcos-ts/storage-crud'
 import { archivedStorage } from '@bcos-ts/storage-crud/archive'

@@ -143,6 +143,17 @@ describe('with direct_calls', () => {
   })
 })
 
+it('sealers refuse a vote on documents by the code of a delegated account', async () => {
+  const ethereum = { chainId: CHAIN_ID, balances: [], hasDirectCalls: true }
+  const group = await Group.open({ isOpen: false, hasDocuments: true, ethereum })
+  const wallet = await group.deploy(forwarder('call', at(0x4011)), SEALER)
+  const authorizations = [authorization(SEALER, wallet, group.nonceOf(SEALER.address) + 1n)]
+  await group.one(group.eth(SEALER, { to: ALICE.address, authorizations }))
+  const data = callData('setRegulators(string)', 'none')
+  await expect(group.send(SEALER, SEALER.address, data)).rejects.toMatchObject(UNSAFE)
+  expect(await group.send(SEALER, at(0x4011), data)).toBe(1)
+})
+
 it('a committed block of a group without direct_calls keeps its indirect administration', async () => {
   const group = await open(false)
   const grant = callData('grantOperator(address)', STRANGER)

@@ -3,11 +3,9 @@
  * @module
  */
 import { type Address, type ClosedGroup, rightsKey } from '@bcos-ts/protocol'
-import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import type { NativeContext } from '@bcos-ts/protocol/ports'
-import { nativeAddress } from '../framework/address.ts'
 import {
   CodeWord,
+  type NativeContract,
   type NativeFrame,
   type NativeFunction,
   type NativeResult,
@@ -18,33 +16,10 @@ import { lowerCase } from '../text.ts'
 import { readGroup, readValue, rightsIn, sealersOf } from './stored.ts'
 import { requireDirectCall, vote } from './votes.ts'
 
-const SYSTEM_CONFIG = nativeAddress(0x1000)
-
-/** Contracts that change the nodes. */
-const OF_NODES: ReadonlySet<Address> = new Set([0x1003, 0x1011].map(nativeAddress))
-
-/** With the contracts that change settings, permissions, frozen states and account gas. */
-const ADMINISTRATIVE: ReadonlySet<Address> = new Set([
-  ...OF_NODES,
-  ...[0x1000, 0x1005, 0x1007, 0x1008, 0x1009].map(nativeAddress),
-])
-
-export function isAdministrative(address: Address, { hasEthereum }: NativeContext): boolean {
-  return ADMINISTRATIVE.has(address) || (address === BALANCES_ADDRESS && hasEthereum === true)
+/** Whether a closed group intercepts some function of this contract. Transactions to such a contract then pay no fee. */
+export function isAdministrative({ functions }: NativeContract): boolean {
+  return functions.some(({ administration }) => (administration?.inClosedGroup ?? 'run') !== 'run')
 }
-
-const OF_COMMITTEE: ReadonlySet<string> = new Set([
-  'grantCommitteeMember',
-  'revokeCommitteeMember',
-  'updateCommitteeMemberWeight',
-  'updateThreshold',
-])
-
-/** Chargers, whom a vote has appointed, call these alone. */
-const OF_CHARGERS: ReadonlySet<string> = new Set(['charge', 'deduct'])
-
-/** These act for their caller, which may be a contract. */
-export const OF_OWNERS: ReadonlySet<string> = new Set(['mint', 'burn'])
 
 export interface AdministrativeCall<TSelf> {
   readonly address: Address
@@ -52,20 +27,20 @@ export interface AdministrativeCall<TSelf> {
   readonly args: readonly ArgumentValue[]
 }
 
-/** Runs a function that changes something when enough members have sent the same call. */
+/** Runs a function as its declaration demands in a closed group: usually when enough members have sent the same call. */
 export function runByVote<TSelf>(
   call: NativeFrame<TSelf>,
   { address, called, args }: AdministrativeCall<TSelf>,
 ): NativeResult {
-  if (called.mutability === 'view' || called.mutability === 'pure') return called.run(call, args)
-  if (OF_OWNERS.has(called.name)) return called.run(call, args)
-  if (OF_NODES.has(address) || OF_COMMITTEE.has(called.name)) {
+  const { inClosedGroup = 'run', subjectArguments } = called.administration ?? {}
+  if (inClosedGroup === 'run') return called.run(call, args)
+  if (inClosedGroup === 'refuse') {
     refuse(
       'This group is closed: its sealers are the committee, and roles change only by their vote. See: bcos-ts group --help',
     )
   }
   requireDirectCall(call)
-  if (OF_CHARGERS.has(called.name)) return called.run(call, args)
+  if (inClosedGroup === 'direct') return called.run(call, args)
   const group = readGroup(call.tables)
   const voters = votersOf(call, group)
   if (voters.length === 0) {
@@ -74,9 +49,7 @@ export function runByVote<TSelf>(
     )
   }
   const texts = args.map(String)
-  // Opposite calls, such as `freeze` and `unfreeze`, and all values of a setting have one subject.
-  const named = called.name === 'setGasPrice' ? [] : texts
-  const about = (address === SYSTEM_CONFIG ? texts.slice(0, 1) : named).map(lowerCase)
+  const about = texts.slice(0, subjectArguments).map(lowerCase)
   const subject = listText([address, ...about])
   const code = vote(call, group, { subject, proposal: listText([called.name, ...texts]), voters })
   return code === undefined ? called.run({ ...call, isDecided: true }, args) : new CodeWord(code)

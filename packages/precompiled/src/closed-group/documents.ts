@@ -5,6 +5,7 @@
 import { type ByteText, fromHex, toHex, utf8 } from '@bcos-ts/common'
 import { type Address, ResultCode, rightsKey, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import {
   decodeDocumentLimits,
   decodeDocumentRecord,
@@ -17,10 +18,11 @@ import {
   DOCUMENTS_ADDRESS,
   documentSpace,
   encodeDocumentRecord,
-  mayWrite,
   memberOfNodeAccount,
-} from '@bcos-ts/protocol/internal'
-import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
+} from '@bcos-ts/protocol/internal/documents'
+import { mayWrite } from '@bcos-ts/protocol/internal/groups'
+import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
+import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { votersOf } from './administration.ts'
 import { readGroup, readValue, rightsIn, writeValue } from './stored.ts'
@@ -220,21 +222,22 @@ function page({ tables, gas }: NativeFrame, from: bigint, count: bigint): ByteTe
 
 const OF_SENDER = 'an account of the sending member'
 const OF_RECIPIENT = 'the node key of a recipient'
-const BY_VOTE = 'the sealers, by vote'
+const OF_SEALERS = 'the sealers, by vote'
 
 export const documents: NativeContract = {
   name: 'Documents',
-  address: 0x4011,
+  address: NativeNumber.documents,
   summary: 'The hashes, parties and receipts of documents, whose content is not on the chain.',
   memory: 'calldata',
   unknown: (): number => refuse('There is no such function.'),
   events: EVENTS.map((name) => `${name}(bytes32 indexed id, address indexed member)`),
   functions: [
-    native(
+    builtIn(
       'send(address sender, bytes32 hash, uint256 space, string recipients, uint256 period) returns (int256)',
-      { permission: OF_SENDER, run: send },
+      { administers: false, permission: OF_SENDER, run: send },
     ),
-    native('erase(bytes32 id) returns (int256)', {
+    builtIn('erase(bytes32 id) returns (int256)', {
+      administers: false,
       permission: OF_SENDER,
       run(call, id) {
         const record = recordOf(call, id)
@@ -242,16 +245,19 @@ export const documents: NativeContract = {
         return erase(call, record, record.sender)
       },
     }),
-    native('acknowledge(bytes32 id) returns (int256)', {
+    builtIn('acknowledge(bytes32 id) returns (int256)', {
+      administers: false,
       permission: OF_RECIPIENT,
       run: (call, id) => report(call, id, 'received'),
     }),
-    native('complain(bytes32 id, address wrongFrom) returns (int256)', {
+    builtIn('complain(bytes32 id, address wrongFrom) returns (int256)', {
+      administers: false,
       permission: OF_RECIPIENT,
       run: (call, id, from) =>
         from === ZERO_ADDRESS ? report(call, id, 'missing') : report(call, id, 'wrong', from),
     }),
-    native('expire(bytes32 id) returns (int256)', {
+    builtIn('expire(bytes32 id) returns (int256)', {
+      administers: false,
       permission: 'the node key of a member',
       run(call, id) {
         const record = recordOf(call, id)
@@ -259,36 +265,38 @@ export const documents: NativeContract = {
         return erase(call, record, memberOfNode(call))
       },
     }),
-    native('setRegulators(string members) returns (int256)', {
-      permission: BY_VOTE,
+    builtIn('setRegulators(string members) returns (int256)', {
+      administers: { ...BY_OWN_RULES, isGuardedBySealers: true },
+      permission: OF_SEALERS,
       run: (call, list) =>
         voteOn(call, Key.regulators, list === 'none' ? list : membersIn(list).toSorted().join()),
     }),
-    native('setLimits(uint256 quotaBytes, uint256 keepSeconds) returns (int256)', {
-      permission: BY_VOTE,
+    builtIn('setLimits(uint256 quotaBytes, uint256 keepSeconds) returns (int256)', {
+      administers: { ...BY_OWN_RULES, isGuardedBySealers: true },
+      permission: OF_SEALERS,
       run(call, quota, keep) {
         if (quota > QUOTA_MAX || keep > SECONDS_MAX)
           refuse('The limits are at most 2^50 bytes and 100 years.')
         return voteOn(call, Key.limits, `${quota};${keep}`)
       },
     }),
-    native('regulators() view returns (string)', {
+    builtIn('regulators() view returns (string)', {
       run: ({ tables }) => readValue(tables, Key.regulators),
     }),
-    native('limits() view returns (string)', {
+    builtIn('limits() view returns (string)', {
       run: ({ tables }) => readValue(tables, Key.limits),
     }),
-    native('usedBy(address member) view returns (uint256)', {
+    builtIn('usedBy(address member) view returns (uint256)', {
       run: ({ tables }, member) => Number(readValue(tables, Key.used(member))),
     }),
-    native('count() view returns (uint256)', {
+    builtIn('count() view returns (uint256)', {
       run: ({ tables }) => Number(readValue(tables, Key.sent)),
     }),
-    native('list(uint256 from, uint256 count) view returns (string)', { run: page }),
-    native('get(bytes32 id) view returns (string)', {
+    builtIn('list(uint256 from, uint256 count) view returns (string)', { run: page }),
+    builtIn('get(bytes32 id) view returns (string)', {
       run: (call, id) => encodeDocumentRecord(recordOf(call, id)),
     }),
-    native('hasReceived(bytes32 id, address member) view returns (bool)', {
+    builtIn('hasReceived(bytes32 id, address member) view returns (bool)', {
       run: (call, id, member) =>
         findRecord(call, id)?.recipients.find((one) => one.member === member)?.status ===
         'received',

@@ -15,13 +15,13 @@ import {
   refusalOfSender,
 } from '@bcos-ts/protocol'
 import { selectorOf } from '@bcos-ts/protocol/abi'
-import { DOCUMENTS_ADDRESS, memberOfNodeAccount } from '@bcos-ts/protocol/internal'
+import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { DOCUMENTS_ADDRESS, memberOfNodeAccount } from '@bcos-ts/protocol/internal/documents'
 import type { GroupGate, NativeContext } from '@bcos-ts/protocol/ports'
 import { committedConfig, ConfigKey } from '../contracts/system-config.ts'
 import { enableExtension, genesisOf, hasTheSealers } from '../extension-vote.ts'
 import { readArgument } from '../framework/decode-arguments.ts'
 import { argumentBytes, SELECTOR_BYTES } from '../framework/dispatch.ts'
-import { isAdministrative } from './administration.ts'
 import { readValue, writeGroup } from './stored.ts'
 
 const WORD = 32
@@ -32,10 +32,13 @@ const WORD = 32
  */
 export class Gate implements GroupGate {
   readonly #context: NativeContext
+  readonly #administrative: ReadonlySet<Address | undefined>
   #isRead = false
   #group: ClosedGroup | undefined
 
-  constructor(context: NativeContext) {
+  /** `administrative` are the addresses of the contracts whose calls are votes in a closed group. */
+  constructor(context: NativeContext, administrative: ReadonlySet<Address | undefined>) {
+    this.#administrative = administrative
     this.#context = context
   }
 
@@ -63,9 +66,8 @@ export class Gate implements GroupGate {
 
   isAdministrative(to: Address | undefined): boolean {
     if (this.isDocuments(to)) return true
-    return (
-      (to === GROUP_MEMBERS_ADDRESS || isAdministrative(to ?? '', this.#context)) && this.isClosed
-    )
+    if (to === BALANCES_ADDRESS && this.#context.hasEthereum !== true) return false
+    return (to === GROUP_MEMBERS_ADDRESS || this.#administrative.has(to)) && this.isClosed
   }
 
   close(input: Uint8Array): boolean {

@@ -13,8 +13,10 @@ import {
   ResultCode,
   rightsKey,
 } from '@bcos-ts/protocol'
-import { hasVersion2, mayWrite } from '@bcos-ts/protocol/internal'
-import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
+import { hasVersion2, mayWrite } from '@bcos-ts/protocol/internal/groups'
+import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
+import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import {
   joinList,
@@ -154,30 +156,33 @@ const byVote = 'the own accounts of the sealers, by vote'
 
 export const groupMembers: NativeContract = {
   name: 'GroupMembers',
-  address: Number.parseInt(GROUP_MEMBERS_ADDRESS, 16),
+  address: NativeNumber.groupMembers,
   summary: 'The members of a closed group, and the accounts that may write.',
   memory: 'calldata',
   unknown: ResultCode.unknownFunction,
   functions: [
-    native('describe() view returns (string)', {
+    builtIn('describe() view returns (string)', {
       run: ({ tables }) => encodeClosedGroup(readGroup(tables)),
     }),
-    native('setMember(address member, string role, string nodeId) returns (int256)', {
+    builtIn('setMember(address member, string role, string nodeId) returns (int256)', {
+      administers: BY_OWN_RULES,
       permission: byVote,
       run: (call, member, role, nodeId) => setMember(call, { member, role, nodeId }),
     }),
-    native('setObserverContract(address contractAddress) returns (int256)', {
+    builtIn('setObserverContract(address contractAddress) returns (int256)', {
+      administers: BY_OWN_RULES,
       permission: byVote,
       run: setObserverContract,
     }),
-    native('setAccounts(string accounts, string right) returns (int256)', {
+    builtIn('setAccounts(string accounts, string right) returns (int256)', {
+      administers: BY_OWN_RULES,
       permission: 'the own account of a sealer or a writer',
       run: setAccounts,
     }),
-    native('rightsOf(address account) view returns (string)', {
+    builtIn('rightsOf(address account) view returns (string)', {
       run: ({ tables }, account) => readValue(tables, rightsKey(account)),
     }),
-    native('listAccounts(address member, uint256 from) view returns (string)', {
+    builtIn('listAccounts(address member, uint256 from) view returns (string)', {
       run: listAccounts,
     }),
   ],

@@ -12,8 +12,10 @@ import {
   GAS_PRICE_KEY,
   TOTAL_SUPPLY_KEY,
 } from '@bcos-ts/protocol/ethereum'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { NativeBalances, TableDefinition } from '@bcos-ts/protocol/ports'
-import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
+import { builtIn, BY_VOTE } from '../framework/built-in-function.ts'
+import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { accessTable, isOfCommittee, prefixed } from './access-rows.ts'
 import { type Proposal, vote } from './committee-votes.ts'
@@ -143,7 +145,7 @@ const byVote = {
 /** The native contract at 0x4003. Groups with the extension `ethereum` have it without further configuration. */
 export const ethereumBalances: NativeContract = {
   name: 'Balances',
-  address: 0x4003,
+  address: NativeNumber.balances,
   summary:
     'Mints and burns the money of a group with the extension ethereum, and sets the price of gas.',
   memory: 'calldata',
@@ -156,24 +158,31 @@ export const ethereumBalances: NativeContract = {
     'GasPriceChanged(uint256 price)',
   ],
   functions: [
-    native('mint(address to, uint256 amount)', {
+    builtIn('mint(address to, uint256 amount)', {
+      administers: false,
       permission: 'minters',
       charges: ['Insert', 'Update'],
       run: mint,
     }),
-    native('burn(uint256 amount)', { charges: ['Update'], run: burn }),
-    native('totalSupply() view returns (uint256)', { charges: ['Select'], run: totalSupply }),
-    native('grantMinter(address account) returns (int256)', {
+    builtIn('burn(uint256 amount)', { administers: false, charges: ['Update'], run: burn }),
+    builtIn('totalSupply() view returns (uint256)', { charges: ['Select'], run: totalSupply }),
+    builtIn('grantMinter(address account) returns (int256)', {
+      administers: BY_VOTE,
       ...byVote,
       run: (call, account) => setMinter(call, account, true),
     }),
-    native('revokeMinter(address account) returns (int256)', {
+    builtIn('revokeMinter(address account) returns (int256)', {
+      administers: BY_VOTE,
       ...byVote,
       run: (call, account) => setMinter(call, account, false),
     }),
-    native('listMinters() view returns (address[])', { charges: ['Select'], run: minters }),
-    native('setGasPrice(uint256 price) returns (int256)', { ...byVote, run: setGasPrice }),
-    native('gasPrice() view returns (uint256)', {
+    builtIn('listMinters() view returns (address[])', { charges: ['Select'], run: minters }),
+    builtIn('setGasPrice(uint256 price) returns (int256)', {
+      administers: { ...BY_VOTE, subjectArguments: 0 },
+      ...byVote,
+      run: setGasPrice,
+    }),
+    builtIn('gasPrice() view returns (uint256)', {
       charges: ['Select'],
       run: ({ tables }) => BigInt(committedConfig(tables, GAS_PRICE_KEY)?.value ?? 0n),
     }),

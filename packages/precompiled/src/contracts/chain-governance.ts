@@ -4,9 +4,11 @@
  */
 import type { ByteText } from '@bcos-ts/common'
 import { type Address, ResultCode, SystemTableName } from '@bcos-ts/protocol'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import { compactJson, type JsonValue } from '@bcos-ts/protocol/json'
 import type { Entry, StateTables } from '@bcos-ts/protocol/ports'
-import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
+import { builtIn, BY_VOTE, IN_OPEN_GROUPS } from '../framework/built-in-function.ts'
+import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { parseSigned } from '../numbers.ts'
 import {
@@ -180,59 +182,65 @@ const byMember = 'a committee member'
 
 export const chainGovernance: NativeContract = {
   name: 'ChainGovernance',
-  address: 0x1008,
+  address: NativeNumber.chainGovernance,
   summary: 'A committee that votes on its members, and names operators.',
   memory: 'output',
   unknown: 'empty',
   functions: [
-    native('grantCommitteeMember(address user) returns (int256)', {
+    builtIn('grantCommitteeMember(address user) returns (int256)', {
+      administers: IN_OPEN_GROUPS,
       permission: `${byVote}; anybody as long as there is no committee`,
       run: grantMember,
     }),
-    native('revokeCommitteeMember(address user) returns (int256)', {
+    builtIn('revokeCommitteeMember(address user) returns (int256)', {
+      administers: IN_OPEN_GROUPS,
       permission: byVote,
       run: revokeMember,
     }),
-    native('updateCommitteeMemberWeight(address user, int256 weight) returns (int256)', {
+    builtIn('updateCommitteeMemberWeight(address user, int256 weight) returns (int256)', {
+      administers: IN_OPEN_GROUPS,
       permission: byVote,
       run: updateWeight,
     }),
-    native('updateThreshold(int256 percent) returns (int256)', {
+    builtIn('updateThreshold(int256 percent) returns (int256)', {
+      administers: IN_OPEN_GROUPS,
       permission: byVote,
       run: updateThreshold,
     }),
-    native('queryThreshold() view returns (int256 percent)', {
+    builtIn('queryThreshold() view returns (int256 percent)', {
       // Due to binary fractions, 29, 57 and 58 per cent are read as one less.
       run({ tables }) {
         const row = thresholdRow(tables)
         return Math.trunc(Number(fieldOf(firstRow(row ? [row] : []), 'value')) * 100)
       },
     }),
-    native('queryCommitteeMemberWeight(address user) view returns (bool, int256)', {
+    builtIn('queryCommitteeMemberWeight(address user) view returns (bool, int256)', {
       run({ tables }, user) {
         const row = weightRow(tables, prefixed(user))
         if (row === undefined) return [false, ResultCode.memberMissing] as const
         return [true, parseSigned(fieldOf(row, 'value'), 32) ?? refuse()] as const
       },
     }),
-    native('queryVotesOfMember(address user) view returns (string json)', {
+    builtIn('queryVotesOfMember(address user) view returns (string json)', {
       run: ({ tables }, user) => votesOfMember(tables, user),
     }),
-    native('queryVotesOfThreshold() view returns (string json)', {
+    builtIn('queryVotesOfThreshold() view returns (string json)', {
       run: ({ tables }) => describeVotes(groupByValue(votesFor(tables, voteKey.threshold))),
     }),
-    native('listCommitteeMembers() view returns (string json)', {
+    builtIn('listCommitteeMembers() view returns (string json)', {
       run: ({ tables }) => describeGrants(accessTable(tables).select(tableAccess)),
     }),
-    native('grantOperator(address user) returns (int256)', {
+    builtIn('grantOperator(address user) returns (int256)', {
+      administers: BY_VOTE,
       permission: byMember,
       run: grantOperator,
     }),
-    native('revokeOperator(address user) returns (int256)', {
+    builtIn('revokeOperator(address user) returns (int256)', {
+      administers: BY_VOTE,
       permission: byMember,
       run: revokeOperator,
     }),
-    native('listOperators() view returns (string json)', {
+    builtIn('listOperators() view returns (string json)', {
       run({ tables }) {
         const candidates = accessTable(tables).select(catalogue)
         return describeGrants(
@@ -240,14 +248,16 @@ export const chainGovernance: NativeContract = {
         )
       },
     }),
-    native('freezeAccount(address account) returns (int256)', {
+    builtIn('freezeAccount(address account) returns (int256)', {
+      administers: BY_VOTE,
       permission: byMember,
       run: freezeAccount,
     }),
-    native('unfreezeAccount(address account) returns (int256)', {
+    builtIn('unfreezeAccount(address account) returns (int256)', {
+      administers: BY_VOTE,
       permission: byMember,
       run: unfreezeAccount,
     }),
-    native('getAccountStatus(address account) view returns (string)', { run: statusText }),
+    builtIn('getAccountStatus(address account) view returns (string)', { run: statusText }),
   ],
 }

@@ -4,9 +4,11 @@
  */
 import type { ByteText } from '@bcos-ts/common'
 import { accountTable, ResultCode, SystemTableName } from '@bcos-ts/protocol'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import { compactJson } from '@bcos-ts/protocol/json'
-import type { Entry } from '@bcos-ts/protocol/ports'
-import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
+import type { Entry, NativeContext } from '@bcos-ts/protocol/ports'
+import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
+import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { parseAddress } from '../text.ts'
 import {
@@ -72,21 +74,22 @@ function ofVersion({ tables }: NativeFrame, name: ByteText, version: ByteText): 
 
 export const cns: NativeContract = {
   name: 'CNS',
-  address: 0x1004,
+  address: NativeNumber.cns,
   summary: 'Contracts by name and version.',
   memory: 'calldata',
   unknown: 'empty',
   functions: [
-    native(
+    builtIn(
       'insert(string name, string version, string contractAddress, string abi) returns (int256)',
       {
+        administers: { ...BY_OWN_RULES, appliesIf: hasRestrictedNames },
         permission: 'access list of _sys_cns_',
         charges: ['OpenTable'],
         run: (call, ...[name, version, address, abi]) =>
           register(call, { name, version, address, abi }),
       },
     ),
-    native('selectByName(string name) view returns (string json)', {
+    builtIn('selectByName(string name) view returns (string json)', {
       charges: ['OpenTable'],
       run({ tables, gas }, name) {
         const rows = systemTable(tables, SystemTableName.cns).select(name)
@@ -95,7 +98,7 @@ export const cns: NativeContract = {
         return describe(name, rows)
       },
     }),
-    native('selectByNameAndVersion(string name, string version) view returns (string json)', {
+    builtIn('selectByNameAndVersion(string name, string version) view returns (string json)', {
       charges: ['OpenTable', 'EQ'],
       run(call, name, version) {
         const rows = ofVersion(call, name, version)
@@ -103,7 +106,7 @@ export const cns: NativeContract = {
         return describe(name, rows.slice(0, 1))
       },
     }),
-    native('getContractAddress(string name, string version) view returns (address)', {
+    builtIn('getContractAddress(string name, string version) view returns (address)', {
       charges: ['OpenTable'],
       run(call, name, version) {
         const rows = ofVersion(call, name, version)
@@ -112,4 +115,10 @@ export const cns: NativeContract = {
       },
     }),
   ],
+}
+
+/** Where every account may register a name, a contract needs no rights for it. */
+function hasRestrictedNames({ tables }: NativeContext): boolean {
+  const grants = tables.committedRows(SystemTableName.tableAccess, SystemTableName.cns)
+  return grants.some(({ isRemoved }) => !isRemoved)
 }

@@ -4,8 +4,10 @@
  */
 import type { ByteText } from '@bcos-ts/common'
 import { ResultCode, SystemTableName } from '@bcos-ts/protocol'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { Entry, StateTables, Table } from '@bcos-ts/protocol/ports'
-import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
+import { builtIn, IN_OPEN_GROUPS } from '../framework/built-in-function.ts'
+import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { lowerCase } from '../text.ts'
 import { fieldOf, newRow, systemTable, where } from './rows.ts'
 
@@ -72,7 +74,7 @@ const permission = 'access list of _sys_consensus_'
 
 export const consensus: NativeContract = {
   name: 'Consensus',
-  address: 0x1003,
+  address: NativeNumber.consensus,
   summary: 'Which nodes seal and which only observe.',
   memory: 'output',
   unknown({ tables }) {
@@ -80,14 +82,16 @@ export const consensus: NativeContract = {
     return ResultCode.done
   },
   functions: [
-    native('addSealer(string nodeId) returns (int256)', {
+    builtIn('addSealer(string nodeId) returns (int256)', {
+      administers: IN_OPEN_GROUPS,
       permission,
       run(call, text) {
         const request = requestOf(call, text)
         return request ? setType(call, request, NodeType.sealer) : ResultCode.invalidNodeId
       },
     }),
-    native('addObserver(string nodeId) returns (int256)', {
+    builtIn('addObserver(string nodeId) returns (int256)', {
+      administers: IN_OPEN_GROUPS,
       permission,
       run(call, text) {
         const request = requestOf(call, text)
@@ -98,7 +102,8 @@ export const consensus: NativeContract = {
         return setType(call, request, NodeType.observer)
       },
     }),
-    native('remove(string nodeId) returns (int256)', {
+    builtIn('remove(string nodeId) returns (int256)', {
+      administers: IN_OPEN_GROUPS,
       permission,
       run(call, text) {
         const request = requestOf(call, text)

@@ -3,8 +3,10 @@
  * @module
  */
 import { type Address, ResultCode } from '@bcos-ts/protocol'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { Table } from '@bcos-ts/protocol/ports'
-import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
+import { builtIn, MANAGES_CONTRACT } from '../framework/built-in-function.ts'
+import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { isOfCommittee } from './access-rows.ts'
 import {
   addManager,
@@ -51,12 +53,13 @@ const permission = 'a manager of the contract, or a member of the committee'
 
 export const contractLifeCycle: NativeContract = {
   name: 'ContractLifeCycle',
-  address: 0x1007,
+  address: NativeNumber.contractLifeCycle,
   summary: 'Contracts frozen and unfrozen, and those who may do it.',
   memory: 'output',
   unknown: 'empty',
   functions: [
-    native('freeze(address contractAddress) returns (int256)', {
+    builtIn('freeze(address contractAddress) returns (int256)', {
+      administers: MANAGES_CONTRACT,
       permission,
       run(call, contract) {
         const found = findOwnContract(call, contract)
@@ -64,7 +67,8 @@ export const contractLifeCycle: NativeContract = {
         return found.isFrozen ? ResultCode.contractFrozen : setFrozen(call, found.table, true)
       },
     }),
-    native('unfreeze(address contractAddress) returns (int256)', {
+    builtIn('unfreeze(address contractAddress) returns (int256)', {
+      administers: MANAGES_CONTRACT,
       permission,
       run(call, contract) {
         const found = findOwnContract(call, contract)
@@ -72,7 +76,8 @@ export const contractLifeCycle: NativeContract = {
         return found.isFrozen ? setFrozen(call, found.table, false) : ResultCode.contractAvailable
       },
     }),
-    native('grantManager(address contractAddress, address user) returns (int256)', {
+    builtIn('grantManager(address contractAddress, address user) returns (int256)', {
+      administers: MANAGES_CONTRACT,
       permission,
       run(call, contract, user) {
         const found = findOwnContract(call, contract)
@@ -81,7 +86,8 @@ export const contractLifeCycle: NativeContract = {
         return addManager(call, found.table, user)
       },
     }),
-    native('revokeManager(address contractAddress, address user) returns (int256)', {
+    builtIn('revokeManager(address contractAddress, address user) returns (int256)', {
+      administers: MANAGES_CONTRACT,
       permission,
       existsIn: (rules) => rules.revokesManagers,
       run(call, contract, user) {
@@ -93,10 +99,10 @@ export const contractLifeCycle: NativeContract = {
         return removeManager(call, found.table, user)
       },
     }),
-    native('getStatus(address contractAddress) view returns (int256, string)', {
+    builtIn('getStatus(address contractAddress) view returns (int256, string)', {
       run: (call, contract) => [ResultCode.done, statusText(call, contract)] as const,
     }),
-    native('listManager(address contractAddress) view returns (int256, address[])', {
+    builtIn('listManager(address contractAddress) view returns (int256, address[])', {
       run(call, contract) {
         const found = findContract(call, contract)
         if (typeof found === 'number') return [found, []] as const

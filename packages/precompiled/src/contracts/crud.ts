@@ -4,13 +4,10 @@
  */
 import type { ByteText } from '@bcos-ts/common'
 import { ResultCode, SystemTableName, userTable } from '@bcos-ts/protocol'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { Condition, Entry, Table } from '@bcos-ts/protocol/ports'
-import {
-  CodeWord,
-  native,
-  type NativeContract,
-  type NativeFrame,
-} from '../framework/declaration.ts'
+import { builtIn } from '../framework/built-in-function.ts'
+import { CodeWord, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { styledRows } from '../json/write.ts'
 import { readCondition, readEntry } from './crud-json.ts'
 import { checkKey, checkValues } from './limits.ts'
@@ -85,12 +82,13 @@ function readableTable({ rules }: NativeFrame, name: ByteText): string {
 
 export const crud: NativeContract = {
   name: 'CRUD',
-  address: 0x1002,
+  address: NativeNumber.crud,
   summary: 'Rows of user tables, with entries and conditions as JSON text.',
   memory: 'calldata',
   unknown: ResultCode.unknownFunction,
   functions: [
-    native('insert(string table, string key, string entry, string ignored) returns (int256)', {
+    builtIn('insert(string table, string key, string entry, string ignored) returns (int256)', {
+      administers: false,
       permission,
       run(call, name, key, entry) {
         checkKey(key)
@@ -99,9 +97,10 @@ export const crud: NativeContract = {
         )
       },
     }),
-    native(
+    builtIn(
       'update(string table, string key, string entry, string condition, string ignored) returns (int256)',
       {
+        administers: false,
         permission,
         run: (call, ...[name, key, entryText, conditionText]) =>
           withTable(call, userTable(name, call.rules), (table) =>
@@ -109,7 +108,8 @@ export const crud: NativeContract = {
           ),
       },
     ),
-    native('remove(string table, string key, string condition, string ignored) returns (int256)', {
+    builtIn('remove(string table, string key, string condition, string ignored) returns (int256)', {
+      administers: false,
       permission,
       run: (call, name, key, text) =>
         withTable(call, userTable(name, call.rules), (table) =>
@@ -120,7 +120,7 @@ export const crud: NativeContract = {
           }),
         ),
     }),
-    native(
+    builtIn(
       'select(string table, string key, string condition, string ignored) view returns (string rows)',
       {
         run: (call, name, key, text) =>
@@ -133,7 +133,7 @@ export const crud: NativeContract = {
           ),
       },
     ),
-    native('desc(string table) view returns (string keyField, string valueFields)', {
+    builtIn('desc(string table) view returns (string keyField, string valueFields)', {
       charges: ['OpenTable'],
       run({ tables, rules, gas }, name) {
         const catalogue = systemTable(tables, SystemTableName.tables)

@@ -4,7 +4,9 @@
  */
 import { bytesToBigInt, concatBytes, toHex } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { native, type NativeContract } from '../framework/declaration.ts'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
+import { builtIn } from '../framework/built-in-function.ts'
+import { type NativeContract } from '../framework/declaration.ts'
 import { claimOf, type NativeCrypto, WORK_MS } from '../native-crypto.ts'
 
 /** The error code for an unknown function, as an unsigned 32-bit number. C++ nodes return this form. */
@@ -14,18 +16,18 @@ const PUBLIC_KEY_BYTES = 64
 export function cryptoContract(crypto: NativeCrypto): NativeContract {
   return {
     name: 'Crypto',
-    address: 0x5006,
+    address: NativeNumber.crypto,
     summary: 'Hashes and checks of either suite, on every chain.',
     memory: 'calldata',
     unknown: UNKNOWN_FUNCTION,
     functions: [
-      native('sm3(bytes data) view returns (bytes32)', {
+      builtIn('sm3(bytes data) view returns (bytes32)', {
         run: (_call, data) => crypto.sm3(data),
       }),
-      native('keccak256Hash(bytes data) view returns (bytes32)', {
+      builtIn('keccak256Hash(bytes data) view returns (bytes32)', {
         run: (_call, data) => crypto.keccak256(data),
       }),
-      native(
+      builtIn(
         'sm2Verify(bytes32 message, bytes publicKey, bytes32 r, bytes32 s) view returns (bool, address)',
         {
           run(call, ...[message, publicKey, r, s]) {
@@ -40,7 +42,7 @@ export function cryptoContract(crypto: NativeCrypto): NativeContract {
           },
         },
       ),
-      native(
+      builtIn(
         'curve25519VRFVerify(string input, string publicKey, string proof) view returns (bool, uint256)',
         {
           run(call, input, publicKey, proof) {

@@ -4,8 +4,10 @@
  */
 import type { ByteText } from '@bcos-ts/common'
 import { ResultCode, userTable } from '@bcos-ts/protocol'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import { NOT_AUTHORIZED, type Table, type TableDefinition } from '@bcos-ts/protocol/ports'
-import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
+import { builtIn } from '../framework/built-in-function.ts'
+import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { parseAssigned } from '../numbers.ts'
 import { fieldOf, newRow, ownTable } from './rows.ts'
@@ -103,32 +105,36 @@ const ofUser = (user: ByteText): readonly ByteText[] => (user === '' ? [] : [use
 
 export const dagTransfer: NativeContract = {
   name: 'DagTransfer',
-  address: 0x5002,
+  address: NativeNumber.dagTransfer,
   summary: 'Balances by name, whose transfers run side by side.',
   memory: 'output',
   unknown: 'empty',
   functions: [
-    native('userAdd(string user, uint256 balance) returns (uint256)', {
+    builtIn('userAdd(string user, uint256 balance) returns (uint256)', {
+      administers: false,
       permission,
       criticalFields: ofUser,
       run: userAdd,
     }),
-    native('userSave(string user, uint256 amount) returns (uint256)', {
+    builtIn('userSave(string user, uint256 amount) returns (uint256)', {
+      administers: false,
       permission,
       criticalFields: ofUser,
       run: userSave,
     }),
-    native('userDraw(string user, uint256 amount) returns (uint256)', {
+    builtIn('userDraw(string user, uint256 amount) returns (uint256)', {
+      administers: false,
       permission,
       criticalFields: ofUser,
       run: userDraw,
     }),
-    native('userTransfer(string from, string to, uint256 amount) returns (uint256)', {
+    builtIn('userTransfer(string from, string to, uint256 amount) returns (uint256)', {
+      administers: false,
       permission,
       criticalFields: (from, to) => (from === '' || to === '' ? [] : [from, to]),
       run: userTransfer,
     }),
-    native('userBalance(string user) view returns (uint256 code, uint256 balance)', {
+    builtIn('userBalance(string user) view returns (uint256 code, uint256 balance)', {
       // C++ nodes execute a query at any time in parallel, so its result is not deterministic. Here it runs in order.
       criticalFields: ofUser,
       run(call, user) {

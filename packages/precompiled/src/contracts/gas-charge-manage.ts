@@ -3,8 +3,10 @@
  * @module
  */
 import { type Address, ResultCode } from '@bcos-ts/protocol'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { StateTables } from '@bcos-ts/protocol/ports'
-import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
+import { builtIn, BY_APPOINTEE, BY_VOTE } from '../framework/built-in-function.ts'
+import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { isOfCommittee } from './access-rows.ts'
 import { accountCode } from './account-freezing.ts'
 import { remainGas, setRemainGas, viewAccount } from './account-rows.ts'
@@ -59,26 +61,28 @@ const byMember = 'committee members'
 
 export const gasChargeManage: NativeContract = {
   name: 'GasChargeManage',
-  address: 0x1009,
+  address: NativeNumber.gasChargeManage,
   summary: 'Gas given to accounts, by chargers whom the committee names.',
   memory: 'output',
   unknown: (call: NativeFrame) => codeIn(call, ResultCode.undefinedGasFunction),
   functions: [
-    native('charge(address account, uint256 amount) returns (int256, uint256)', {
+    builtIn('charge(address account, uint256 amount) returns (int256, uint256)', {
+      administers: BY_APPOINTEE,
       permission: byCharger,
       run: (call, address, amount) =>
         changeGas(call, { address, amount }, (gas) =>
           gas + amount > GAS_MAX ? ResultCode.gasOverflow : gas + amount,
         ),
     }),
-    native('deduct(address account, uint256 amount) returns (int256, uint256)', {
+    builtIn('deduct(address account, uint256 amount) returns (int256, uint256)', {
+      administers: BY_APPOINTEE,
       permission: byCharger,
       run: (call, address, amount) =>
         changeGas(call, { address, amount }, (gas) =>
           gas < amount ? ResultCode.notEnoughGas : gas - amount,
         ),
     }),
-    native('queryRemainGas(address account) view returns (int256, uint256)', {
+    builtIn('queryRemainGas(address account) view returns (int256, uint256)', {
       run(call, address): Balance {
         const account = viewAccount(call, address)
         const code = accountCode(account)
@@ -86,7 +90,8 @@ export const gasChargeManage: NativeContract = {
         return [code, isGood ? remainGas(call, address, account.table) : 0n]
       },
     }),
-    native('grantCharger(address account) returns (int256)', {
+    builtIn('grantCharger(address account) returns (int256)', {
+      administers: BY_VOTE,
       permission: byMember,
       run(call, address) {
         const code = obstacle(call, address)
@@ -98,7 +103,8 @@ export const gasChargeManage: NativeContract = {
         return ResultCode.done
       },
     }),
-    native('revokeCharger(address account) returns (int256)', {
+    builtIn('revokeCharger(address account) returns (int256)', {
+      administers: BY_VOTE,
       permission: byMember,
       run(call, address) {
         if (!isOfCommittee(call)) return codeIn(call, ResultCode.revokeChargerDenied)
@@ -111,7 +117,7 @@ export const gasChargeManage: NativeContract = {
         return ResultCode.done
       },
     }),
-    native('listChargers() view returns (address[])', {
+    builtIn('listChargers() view returns (address[])', {
       run: ({ tables }) => [...chargers(tables)].toSorted(),
     }),
   ],

@@ -14,7 +14,12 @@ import {
   toHex,
 } from '@bcos-ts/common'
 import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
+import {
+  AMOUNTS_BYTES,
+  HIDDEN_ASSET_ADDRESS,
+  POINT_BYTES,
+  recordedAmountsOf,
+} from '@bcos-ts/protocol/internal/hidden'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import type { NativeHiddenTransfers } from '../native-hidden-transfers.ts'
@@ -51,11 +56,6 @@ import { chargeTransfer, chargeWork } from './hidden-transfers.ts'
 
 const NOTE_BYTES_MAX = 64
 const SUPPLY_MAX = 2n ** 64n - 1n
-const POINT_BYTES = 33
-/** Points that the sender chooses: amounts, their handles, and the rest. */
-const AMOUNTS_BYTES = 10 * POINT_BYTES
-/** The same without the rest. */
-const RECORDED_BYTES = 8 * POINT_BYTES
 const NO_BALANCE = new Uint8Array(2 * POINT_BYTES)
 export const NO_CREDIT: Uint8Array = new Uint8Array(4 * POINT_BYTES)
 const NO_MEMO = new Uint8Array(32)
@@ -160,7 +160,7 @@ export class AssetBook {
     offer = '',
   ): void {
     const receiver = this.pay(call, [asset, to], this.#proofs.creditOf(statement))
-    const amounts = statement.subarray(-AMOUNTS_BYTES).subarray(0, RECORDED_BYTES)
+    const amounts = recordedAmountsOf(statement)
     const movement = { from, to, memo, amount: 0n, amounts }
     const isInvoice = !equalBytes(memo, NO_MEMO) && equalBytes(this.commitmentOf(statement), memo)
     if (isInvoice) markPaid(call, asset, movement)

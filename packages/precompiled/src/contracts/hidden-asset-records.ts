@@ -6,7 +6,7 @@
 import { type ByteText, fromHex, textToBytes, toHex, utf8 } from '@bcos-ts/common'
 import { type Address, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
-import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
+import { HIDDEN_ASSET_ADDRESS, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { Entry, TableDefinition } from '@bcos-ts/protocol/ports'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
@@ -17,8 +17,6 @@ import {
   type Tables,
 } from './hidden-asset-rows.ts'
 import { fieldOf, newRow, ownTable, putRow } from './rows.ts'
-
-const EVENT = 'HiddenTransfer(address,address,string,bytes32,uint256)'
 
 /** The number of holders of an asset, and of records of an account. */
 const COUNTS: TableDefinition = { name: 'h_counts', keyField: 'list', valueFields: 'count' }
@@ -101,7 +99,7 @@ export function addRecords(
   call.emitLog?.({
     address: HIDDEN_ASSET_ADDRESS,
     topics: [
-      call.suite.hash(utf8(EVENT)),
+      call.suite.hash(utf8(HiddenSignature.transferEvent)),
       ...[from, to].map((one) => encodeAbi(['address'], [one])),
     ],
     data: encodeAbi(['string', 'bytes32', 'uint256'], [textToBytes(asset), memo, amount]),

@@ -3,8 +3,9 @@
  * it on in their genesis have it.
  * @module
  */
-import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
-import { native, type NativeContract, type NativeFunction } from '../framework/declaration.ts'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
+import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
+import { type NativeContract, type NativeFunction } from '../framework/declaration.ts'
 import type { NativeHiddenTransfers } from '../native-hidden-transfers.ts'
 import { AssetBook } from './hidden-asset-book.ts'
 import { finalRecord, holderAt, holderCount, payerOf, recordCount } from './hidden-asset-records.ts'
@@ -19,7 +20,7 @@ export function hiddenAsset(proofs: NativeHiddenTransfers): NativeContract {
   const book = new AssetBook(proofs)
   return {
     name: 'HiddenAsset',
-    address: Number.parseInt(HIDDEN_ASSET_ADDRESS, 16),
+    address: NativeNumber.hiddenAsset,
     summary: 'Assets with encrypted balances and payments, and an auditor as an option.',
     memory: 'calldata',
     unknown: 'empty',
@@ -39,51 +40,57 @@ export function hiddenAsset(proofs: NativeHiddenTransfers): NativeContract {
 /** The functions of both versions. */
 function commonFunctions(book: AssetBook): readonly NativeFunction[] {
   return [
-    native('createAsset(string asset, bytes auditor)', {
+    builtIn('createAsset(string asset, bytes auditor)', {
+      administers: false,
       run: (call, asset, auditor) => book.create(call, asset, auditor),
     }),
-    native('openAccount(string asset, address owner, bytes viewingKey)', {
+    builtIn('openAccount(string asset, address owner, bytes viewingKey)', {
+      administers: false,
       permission: OWNER,
       criticalFields: (asset, owner) => [asset, accountKey(asset, owner)],
       run: (call, ...args) => book.open(call, ...args),
     }),
-    native('issue(string asset, address to, uint256 amount)', {
+    builtIn('issue(string asset, address to, uint256 amount)', {
+      administers: false,
       permission: ISSUER,
       criticalFields: (asset, to) => [asset, accountKey(asset, to)],
       run: (call, ...args) => book.issue(call, ...args),
     }),
-    native(
+    builtIn(
       'transfer(string asset, address from, address to, bytes32 memo, bytes amounts, bytes proof, bytes note)',
       {
+        administers: false,
         permission: OWNER,
         criticalFields: (asset, from, to) => [accountKey(asset, from), accountKey(asset, to)],
         run: (call, ...[asset, from, to, memo, amounts, proof, note]) =>
           book.transfer(call, { asset, from, to, memo, amounts, proof, note }),
       },
     ),
-    native('collect(string asset, address owner, uint256 payments, bytes note)', {
+    builtIn('collect(string asset, address owner, uint256 payments, bytes note)', {
+      administers: false,
       permission: OWNER,
       criticalFields: (asset, owner) => [accountKey(asset, owner)],
       run: (call, ...[asset, owner, payments, note]) =>
         book.collect(call, { asset, owner, payments, note }),
     }),
-    native(
+    builtIn(
       'withdraw(string asset, address from, uint256 amount, bytes amounts, bytes proof, bytes note)',
       {
+        administers: false,
         permission: OWNER,
         criticalFields: (asset, from) => [asset, accountKey(asset, from)],
         run: (call, ...[asset, from, amount, amounts, proof, note]) =>
           book.withdraw(call, amount, { asset, from, to: from, amounts, proof, note }),
       },
     ),
-    native('assetOf(string asset) view returns (address issuer, bytes auditor, uint256 supply)', {
+    builtIn('assetOf(string asset) view returns (address issuer, bytes auditor, uint256 supply)', {
       criticalFields: (asset) => [asset],
       run(call, asset) {
         const { issuer, auditor } = assetNamed(call, asset)
         return [issuer, auditor, supplyOf(call, asset)] as const
       },
     }),
-    native(
+    builtIn(
       'accountOf(string asset, address owner) view returns (bytes viewingKey, bytes balance, bytes pending, uint256 payments, uint256 counter, bytes note)',
       {
         criticalFields: (asset, owner) => [accountKey(asset, owner)],
@@ -99,21 +106,31 @@ function commonFunctions(book: AssetBook): readonly NativeFunction[] {
 
 function version2Functions(book: AssetBook): readonly NativeFunction[] {
   return [
-    native('createAssetV2(string asset, bytes auditor)', {
+    builtIn('createAssetV2(string asset, bytes auditor)', {
+      administers: false,
       run: (call, asset, auditor) => book.createV2(call, asset, auditor),
     }),
-    native(
+    builtIn(
       'collectPayments(string asset, address owner, uint256 counter, uint256 payments, bytes note)',
       {
+        administers: false,
         permission: OWNER,
         criticalFields: (asset, owner) => [accountKey(asset, owner)],
         run: (call, ...[asset, owner, counter, payments, note]) =>
           book.collectPayments(call, counter, { asset, owner, payments, note }),
       },
     ),
-    native('upgradeAsset(string asset)', { permission: ISSUER, run: upgradeAsset }),
-    native('upgradeGroup()', { permission: 'access list of _sys_config_', run: upgradeGroup }),
-    native('versionOf(string asset) view returns (uint256 version, uint256 since)', {
+    builtIn('upgradeAsset(string asset)', {
+      administers: false,
+      permission: ISSUER,
+      run: upgradeAsset,
+    }),
+    builtIn('upgradeGroup()', {
+      administers: BY_OWN_RULES,
+      permission: 'access list of _sys_config_',
+      run: upgradeGroup,
+    }),
+    builtIn('versionOf(string asset) view returns (uint256 version, uint256 since)', {
       criticalFields: () => [],
       run(call, asset) {
         const since = upgradeOf(call, asset)
@@ -125,15 +142,15 @@ function version2Functions(book: AssetBook): readonly NativeFunction[] {
 
 function recordFunctions(): readonly NativeFunction[] {
   return [
-    native('holderCount(string asset) view returns (uint256 count, uint256 lastBlock)', {
+    builtIn('holderCount(string asset) view returns (uint256 count, uint256 lastBlock)', {
       criticalFields: (asset) => [asset],
       run: (call, asset) => [holderCount(call, asset), call.blockNumber - 1] as const,
     }),
-    native('holderAt(string asset, uint256 index) view returns (address)', {
+    builtIn('holderAt(string asset, uint256 index) view returns (address)', {
       criticalFields: (asset) => [asset],
       run: holderAt,
     }),
-    native(
+    builtIn(
       'recordCount(string asset, address owner) view returns (uint256 count, uint256 payments)',
       {
         criticalFields: (asset, owner) => [accountKey(asset, owner)],
@@ -141,7 +158,7 @@ function recordFunctions(): readonly NativeFunction[] {
           [recordCount(call, [asset, owner]), accountOf(call, asset, owner).payments] as const,
       },
     ),
-    native(
+    builtIn(
       'recordAt(string asset, address owner, uint256 index) view returns (uint256 blockNumber, address from, address to, bytes32 memo, uint256 amount, bytes amounts)',
       {
         criticalFields: () => [],
@@ -152,7 +169,7 @@ function recordFunctions(): readonly NativeFunction[] {
         },
       },
     ),
-    native('payerOf(string asset, address to, bytes32 invoice) view returns (address)', {
+    builtIn('payerOf(string asset, address to, bytes32 invoice) view returns (address)', {
       criticalFields: () => [],
       run: (call, ...[asset, to, invoice]) => payerOf(call, [asset, to], invoice),
     }),

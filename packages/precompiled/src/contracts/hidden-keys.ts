@@ -1,8 +1,20 @@
 /**
- * Replaces the viewing keys of owners and auditors (protocol/hidden-settlement §4, §5).
+ * Replaces the viewing keys of owners and auditors (protocol/hidden-settlement §4, §5). An owner first *announces* its new key,
+ * which pauses the account, and then proves that its balance under the new key is the same amount.
+ *
+ * An owner who still has the old key proves that itself, and stores a *link*: the old key, encrypted for the new one. An owner
+ * who has lost it needs the auditor. The auditor makes the proof from the *tally*, the sum of its own handles over all records
+ * of the account.
+ *
+ * Invariants:
+ * - A key change neither creates nor destroys money, because the proof binds the new balance to the old balance and all pending payments.
+ * - Nothing enters or leaves an account between the announcement and the replacement.
+ * - A proof is valid for one change only, because it is bound to the number of earlier changes.
+ * - No single party can replace the key of an auditor.
  * @module
  */
 import {
+  assert,
   bigIntToBytes,
   type ByteText,
   concatBytes,
@@ -12,9 +24,10 @@ import {
   toHex,
 } from '@bcos-ts/common'
 import { CLOSED_GROUP_KEY, SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
+import { HIDDEN_ASSET_ADDRESS, POINT_BYTES } from '@bcos-ts/protocol/internal/hidden'
 import { runByVote } from '../closed-group/administration.ts'
-import { CodeWord, native, type NativeFrame } from '../framework/declaration.ts'
+import { builtIn, BY_VOTE } from '../framework/built-in-function.ts'
+import { CodeWord, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import type { NativeHiddenSettlement, NativeHiddenTransfers } from '../native-hidden-transfers.ts'
 import { assertNote, assertOwner, beginV2Change, NO_CREDIT } from './hidden-asset-book.ts'
@@ -32,21 +45,20 @@ import {
   DETAILS,
   firstAuditor,
   KEY_CHANGES,
-  putStanding,
-  standingOf,
+  putSettlementAccount,
+  settlementAccountOf,
   vaultManager,
 } from './hidden-settlement-rows.ts'
 import { chargeTransfer, chargeWork } from './hidden-transfers.ts'
 import { systemTable } from './rows.ts'
 import { committedConfig } from './system-config.ts'
 
-const POINT_BYTES = 33
 const PAIR_BYTES = 2 * POINT_BYTES
 const LINK_BYTES = 32
 const VOTE = 'vote'
 const TALLY_RECORDS = 100n
 const GAS = { call: 20_000, record: 3000 } as const
-/** Milliseconds on a slow processor. */
+/** The time for one record of a tally and for one key of a proof, in milliseconds on a slow processor. */
 const WORK = { record: 2, key: 25 } as const
 
 interface KeyChange {
@@ -68,50 +80,54 @@ export class KeyBook {
   announce(call: NativeFrame, id: AccountId, key: Uint8Array): void {
     const { viewingKey } = ownAccount(call, id)
     if (key.length > 0) this.#assertNew(key, viewingKey)
-    // Their money would come back under the old key.
-    if (key.length > 0 && standingOf(call, id)('open_offers') !== '')
+    // A released offer is refunded under the key that the sender had when it made the offer.
+    if (key.length > 0 && settlementAccountOf(call, id)('open_offers') !== '')
       refuse('the account has open offers: they must be taken or released first')
-    putStanding(call, id, { next_key: toHex(key) })
+    putSettlementAccount(call, id, { next_key: toHex(key) })
   }
 
   /** Adds the auditor's handles of further records to the tally, with which the auditor proves the balance. */
   tally(call: NativeFrame, id: AccountId): void {
     const [asset, owner] = id
     ownAccount(call, id)
-    const standing = standingOf(call, id)
-    const [start, count] = [BigInt(standing('tallied')), recordCount(call, id)]
+    const settlement = settlementAccountOf(call, id)
+    const [start, count] = [BigInt(settlement('tallied')), recordCount(call, id)]
     const end = count < start + TALLY_RECORDS ? count : start + TALLY_RECORDS
     chargeWork(call, WORK.record * Number(end - start))
     call.gas.add(GAS.record * Number(end - start))
-    let tally = fromHex(standing('tally'))
+    let tally = fromHex(settlement('tally'))
     for (let index = start; index < end; index++) {
       const { from, to, amounts } = storedRecord(call, id, index)
       if (from === to || amounts.length === 0) continue
       const auditor = auditorOfRecord(call, [asset, owner], index)
       tally = this.#settlement.addToTally(tally, { auditor, amounts, isSent: from === owner })
     }
-    putStanding(call, id, { tallied: String(end), tally: toHex(tally) })
+    putSettlementAccount(call, id, { tallied: String(end), tally: toHex(tally) })
   }
 
-  /** `balance` is the sum of balance and pending payments, with handles for the new key and for the auditor. */
+  /**
+   * Gives the account its announced key. `balance` has three points: a new commitment to the sum of the balance and the
+   * pending payments, its handle for the new key, and its handle for the auditor.
+   */
   replace(
     call: NativeFrame,
     id: AccountId,
     { balance, proof, link, note }: KeyChange & Pick<HiddenAccount, 'balance' | 'note'>,
   ): void {
     const account = ownAccount(call, id)
-    const standing = standingOf(call, id)
-    const viewingKey = fromHex(standing('next_key'))
+    const settlement = settlementAccountOf(call, id)
+    const viewingKey = fromHex(settlement('next_key'))
     const { auditor } = assetNamed(call, id[0])
     const records = addHolder(call, id)
     const isRecovery = isLost(link)
     assertNote(note)
     if (viewingKey.length === 0) refuse('the account has announced no new key')
-    if (isRecovery && BigInt(standing('tallied')) !== records) refuse('the tally lacks records')
+    if (isRecovery && BigInt(settlement('tallied')) !== records) refuse('the tally lacks records')
     const total = this.#proofs.addCredit(account.balance, account.pending) ?? refuse()
-    // The first pair makes the present auditor necessary, also when no record has a handle for that key.
+    // `readers` lists pairs of a key and a handle, and the prover must know the secret of each key. In a recovery, the first
+    // pair has an empty handle. It makes the present auditor necessary even if no record has a handle for its key.
     const readers = isRecovery
-      ? concatBytes(auditor, new Uint8Array(POINT_BYTES), fromHex(standing('tally')))
+      ? concatBytes(auditor, new Uint8Array(POINT_BYTES), fromHex(settlement('tally')))
       : concatBytes(account.viewingKey, total.subarray(POINT_BYTES))
     chargeTransfer(call)
     chargeWork(call, (WORK.key * readers.length) / PAIR_BYTES)
@@ -135,7 +151,7 @@ export class KeyBook {
     })
     addChange(call, id, [account.viewingKey, viewingKey], link)
     const tally = toHex(concatBytes(auditor, balance.subarray(PAIR_BYTES)))
-    putStanding(call, id, { tallied: String(records), tally })
+    putSettlementAccount(call, id, { tallied: String(records), tally })
   }
 
   /** The group agrees to a new key of the auditor. An empty key takes that back. */
@@ -144,19 +160,22 @@ export class KeyBook {
     const old = this.#auditorOf(call, asset)
     if (key.length > 0) this.#assertNew(key, old)
     if (isClosed(call)) {
-      const called = native('allowAuditor(string asset, string key)', { run: () => undefined })
+      const called = builtIn('allowAuditor(string asset, string key)', {
+        administers: BY_VOTE,
+        run: () => undefined,
+      })
       const args = [keyOf(asset), toHex(key)]
       const vote = runByVote(call, { address: HIDDEN_ASSET_ADDRESS, called, args })
       if (vote instanceof CodeWord) return vote.code
     } else if (sender !== origin || !speaksForGroup(call, origin)) {
       refuse('only an account that may change the system configuration can do this')
     }
-    putStanding(call, [asset, ZERO_ADDRESS], { next_key: toHex(key) })
+    putSettlementAccount(call, [asset, ZERO_ADDRESS], { next_key: toHex(key) })
     CONSENTS.put(call, keyOf(asset), { giver: isClosed(call) ? VOTE : origin })
     return 1
   }
 
-  /** Needs two of three: the creator, the old key, and the group. So none of them can lock the auditor out alone. */
+  /** Replaces the key of the auditor if two of these three agree: the creator of the asset, the holder of the old key, and the group. */
   replaceAuditor(
     call: NativeFrame,
     asset: ByteText,
@@ -169,7 +188,7 @@ export class KeyBook {
     const isCreator = call.sender === (vaultManager(call, asset) ?? issuer)
     const giver = CONSENTS.find(call, keyOf(asset))?.('giver')
     const isAllowed =
-      standingOf(call, id)('next_key') === toHex(key) &&
+      settlementAccountOf(call, id)('next_key') === toHex(key) &&
       giver !== undefined &&
       speaksForGroup(call, giver)
     this.#assertNew(key, old)
@@ -204,7 +223,7 @@ function isClosed({ tables }: NativeFrame): boolean {
   return committedConfig(tables, CLOSED_GROUP_KEY) !== undefined
 }
 
-/** A consent ends with the right of its giver, such as when the group gets a committee or is closed. */
+/** Whether an account, or a vote, can give the consent of the group now. A stored consent ends when its giver loses that right. */
 function speaksForGroup(call: NativeFrame, giver: string): boolean {
   return isClosed(call)
     ? giver === VOTE
@@ -221,7 +240,7 @@ export function auditorOfRecord(call: NativeFrame, id: AccountId, index: bigint)
 /** The key that the account had when it got this record: the old one of the first change after it. */
 export function keyOfRecord(call: NativeFrame, id: AccountId, index: bigint): Uint8Array {
   let key = accountOf(call, ...id).viewingKey
-  let [low, high] = [0n, BigInt(standingOf(call, id)('key_changes'))]
+  let [low, high] = [0n, BigInt(settlementAccountOf(call, id)('key_changes'))]
   while (low < high) {
     const middle = (low + high) / 2n
     const change = KEY_CHANGES.find(call, keyOf(...id, middle)) ?? refuse()
@@ -243,9 +262,9 @@ function isLost(link: Uint8Array): boolean {
   return link.length === 0
 }
 
-/** The number of earlier changes makes a proof valid once. */
+/** The bytes to which the proof of a key change is bound. They include the number of earlier changes, so a proof is valid only once. */
 function contextOf(call: NativeFrame, id: AccountId, link: Uint8Array): Uint8Array {
-  const changes = bigIntToBytes(BigInt(standingOf(call, id)('key_changes')), 8)
+  const changes = bigIntToBytes(BigInt(settlementAccountOf(call, id)('key_changes')), 8)
   return concatBytes(fromHex(id[1]), changes, Uint8Array.of(link.length), link, textToBytes(id[0]))
 }
 
@@ -255,7 +274,8 @@ function addChange(
   [old, key]: readonly [Uint8Array, Uint8Array],
   link: Uint8Array,
 ): void {
-  const count = BigInt(standingOf(call, id)('key_changes'))
+  const count = BigInt(settlementAccountOf(call, id)('key_changes'))
+  assert(!equalBytes(old, key), 'a key change gives the account another key')
   KEY_CHANGES.put(call, keyOf(...id, count), {
     block: String(call.blockNumber),
     records: String(recordCount(call, id)),
@@ -263,5 +283,5 @@ function addChange(
     new_key: toHex(key),
     link: toHex(link),
   })
-  putStanding(call, id, { key_changes: String(count + 1n), next_key: '' })
+  putSettlementAccount(call, id, { key_changes: String(count + 1n), next_key: '' })
 }

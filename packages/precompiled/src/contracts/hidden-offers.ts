@@ -1,8 +1,22 @@
 /**
- * Offers: hidden payments that wait for one call of a contract (protocol/hidden-settlement §3).
+ * Delivery against hidden payment (protocol/hidden-settlement §3). An *offer* is a hidden payment that has left the balance of
+ * its *sender*, the buyer, and has not yet reached its *receiver*, the seller. Its *terms* name an expiry and one exact call
+ * of one contract, the *delivery*. While that contract runs that call, it calls `settle` here, so goods and money move in one
+ * transaction or not at all. In a *swap* the delivery is a second hidden payment, from the receiver to the sender.
+ *
+ * The stored state of an offer goes from `open` to `settled` or `released`, once. Two more states are computed and never
+ * stored: an open offer is `expired` after its expiry, and `void` once the viewing key of its receiver or of the auditor
+ * has been replaced. Such an offer can only be released, and locks its money until then.
+ *
+ * Invariants:
+ * - The money of an offer is credited exactly once: to the receiver when it is settled, or to the sender when it is released.
+ * - Only the contract in the terms can settle an offer, and only with exactly the agreed call.
+ * - The sender cannot take an open offer back. The receiver can release it at any time, and anybody can once it is expired or void.
+ * - The sender cannot replace its viewing key while it has open offers (hidden-keys.ts), so it can read a refund.
  * @module
  */
 import {
+  assert,
   type ByteText,
   bytesToBigInt,
   bytesToText,
@@ -15,7 +29,14 @@ import {
 } from '@bcos-ts/common'
 import type { Address } from '@bcos-ts/protocol'
 import { encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
-import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
+import {
+  AT,
+  creditFor,
+  HIDDEN_ASSET_ADDRESS,
+  HiddenSignature,
+  pointsOf,
+  recordedAmountsOf,
+} from '@bcos-ts/protocol/internal/hidden'
 import type { NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { type AssetBook, beginV2Change, type Order } from './hidden-asset-book.ts'
@@ -26,25 +47,23 @@ import {
   OFFER_LISTS,
   type OfferField,
   OFFERS,
-  putStanding,
+  putSettlementAccount,
   type Row,
-  standingOf,
+  settlementAccountOf,
 } from './hidden-settlement-rows.ts'
 
-const EVENT = 'HiddenSettlement(bytes32,address,address,string,bytes)'
-const SWAP = 'swap(bytes32,string,bytes32)'
 const SIGNATURE = /^[\w$]{1,64}\(bytes32[\w,()[\]]{0,128}\)$/
 const ARGUMENT_BYTES_MAX = 1024
 const OPEN_MAX = 64
 const LIFE_MS_MAX = 30n * 86_400_000n
-const POINT_BYTES = 33
 const WORD = 32
-/** Expiry, contract, and the lengths of signature and arguments. */
+/** The terms begin with the expiry (8 bytes), the contract (20), and the lengths of the signature (1) and of the arguments (2). */
 const HEAD_BYTES = 8 + 20 + 1 + 2
 const GAS = 20_000
 
-/** For what, and until when, an offer pays. */
+/** For which call, and until when, an offer pays. */
 interface Terms {
+  /** The id of the offer, which is the first argument of the delivery. */
   readonly id: Uint8Array
   readonly expires: bigint
   readonly target: Address
@@ -62,60 +81,67 @@ export class OfferBook {
     this.#book = book
   }
 
-  offer(call: NativeFrame, order: Order & Payment, prefix: Uint8Array): void {
+  /** Takes the amount from the balance of the sender. The proof is bound to the encoded terms, so nobody can change them. */
+  offer(call: NativeFrame, order: Order & Payment, encodedTerms: Uint8Array): void {
     const { asset, from, to } = order
-    const terms = termsOf(prefix)
+    const terms = termsOf(encodedTerms)
     const id = toHex(terms.id)
     beginV2Change(call, asset)
     assertTerms(call, terms)
-    // Nobody else can then take the id first.
+    // An id begins with the address of its sender, so that no other account can use that id first.
     if (!id.startsWith(from)) refuse('the id of an offer begins with its sender')
     if (OFFERS.find(call, id) !== undefined) refuse('the offer exists')
     if (from === to) refuse('an offer is for another account')
     assertNotPaused(call, [asset, to])
-    const open = openOffers(call, asset, from)
+    const open = openOfferIdsOf(call, asset, from)
     if (open.length >= OPEN_MAX) refuse('an account has at most 64 open offers: release some')
-    const statement = this.#book.take(call, order, { prefix })
+    const statement = this.#book.take(call, order, { prefix: encodedTerms })
     OFFERS.put(call, id, {
       asset: toHex(textToBytes(asset)),
       sender: from,
       receiver: to,
       memo: toHex(order.memo),
       points: toHex(statement),
-      terms: toHex(prefix),
+      terms: toHex(encodedTerms),
       state: 'open',
       block: String(call.blockNumber),
       end_block: '0',
     })
-    putStanding(call, [asset, from], { open_offers: [...open, id].join('') })
+    putSettlementAccount(call, [asset, from], { open_offers: [...open, id].join('') })
     for (const owner of [from, to]) {
       addHolder(call, [asset, owner])
-      const count = BigInt(standingOf(call, [asset, owner])('offers'))
+      const count = BigInt(settlementAccountOf(call, [asset, owner])('offers'))
       OFFER_LISTS.put(call, keyOf(asset, owner, count), { offer: id })
-      putStanding(call, [asset, owner], { offers: String(count + 1n) })
+      putSettlementAccount(call, [asset, owner], { offers: String(count + 1n) })
     }
   }
 
-  /** For the contract that the offer names. `input` is the call that it is running. */
+  /**
+   * Pays the receiver. The caller must be the contract in the terms, and `input` the call that it is running. That contract
+   * decides who may deliver. The result tells it who has paid whom, and lets it compare the hidden amount with an invoice.
+   */
   settle(
     call: NativeFrame,
     id: Uint8Array,
     input: Uint8Array,
   ): readonly [asset: ByteText, from: Address, to: Address, invoice: Uint8Array] {
-    const offer = this.#take(call, id, call.sender, input)
+    const offer = this.#settleIfAgreed(call, id, call.sender, input)
     const { asset, from, to } = paymentOf(offer)
     return [asset, from, to, this.#book.commitmentOf(fromHex(offer('points')))]
   }
 
-  /** The receiver of an offer takes it, and pays the invoice that it names in another asset. */
+  /**
+   * The receiver of an offer takes it, and makes the payment `order` in return. The terms name the asset of that payment and
+   * its invoice, which is a commitment to the amount. The memo of `order` must be that invoice.
+   */
   swap(call: NativeFrame, id: Uint8Array, order: Order & Payment): void {
     const { asset, memo } = order
     const args = encodeAbi(['bytes32', 'string', 'bytes32'], [id, textToBytes(asset), memo])
-    const offer = this.#take(
+    const offer = this.#settleIfAgreed(
       call,
       id,
       HIDDEN_ASSET_ADDRESS,
-      concatBytes(selectorOf(SWAP, call.suite), args),
+      concatBytes(selectorOf(HiddenSignature.swapDelivery, call.suite), args),
     )
     if (order.from !== offer('receiver') || order.to !== offer('sender'))
       refuse('the offer is for another account')
@@ -126,21 +152,20 @@ export class OfferBook {
     this.#pay(call, id, order, statement)
   }
 
-  /** Gives the money back, as a pending payment without a record. */
+  /** Gives the money back to the sender as a pending payment, which its wallet collects. No record is added, because nobody was paid. */
   release(call: NativeFrame, id: Uint8Array): void {
-    const offer = openOffer(call, id)
+    const offer = readOpenOffer(call, id)
     const { asset, from, to } = paymentOf(offer)
     if (call.sender !== to && stateOf(call, offer) === 'open')
       refuse('until the offer expires, only its receiver can release it')
-    const statement = fromHex(offer('points'))
-    // Both halves, each with the handle of the sender.
-    const credit = [5, 7, 6, 8].map((at) => pointsOf(statement, at, at + 1))
-    this.#book.pay(call, [asset, from], concatBytes(...credit))
+    const amounts = recordedAmountsOf(fromHex(offer('points')))
+    this.#book.pay(call, [asset, from], creditFor(amounts, 'sender'))
     end(call, id, offer, 'released')
   }
 
-  #take(call: NativeFrame, id: Uint8Array, target: Address, input: Uint8Array): Offer {
-    const offer = openOffer(call, id)
+  /** Checks that `target` delivers with exactly the agreed call, pays the receiver, and ends the offer. */
+  #settleIfAgreed(call: NativeFrame, id: Uint8Array, target: Address, input: Uint8Array): Offer {
+    const offer = readOpenOffer(call, id)
     const terms = termsOf(fromHex(offer('terms')))
     const agreed = concatBytes(selectorOf(terms.signature, call.suite), terms.args)
     if (target !== terms.target || !equalBytes(input, agreed))
@@ -153,17 +178,18 @@ export class OfferBook {
     return offer
   }
 
+  /** Credits the receiver of a payment whose amount has left its sender already, and emits the event that audits read. */
   #pay(call: NativeFrame, id: Uint8Array, payment: Payment, statement: Uint8Array): void {
     const { asset, from, to } = payment
     this.#book.deliver(call, payment, statement, toHex(id))
     call.emitLog?.({
       address: HIDDEN_ASSET_ADDRESS,
       topics: [
-        call.suite.hash(utf8(EVENT)),
+        call.suite.hash(utf8(HiddenSignature.settlementEvent)),
         new Uint8Array(id),
         ...[from, to].map((one) => encodeAbi(['address'], [one])),
       ],
-      data: encodeAbi(['string', 'bytes'], [textToBytes(asset), pointsOf(statement, 5, 13)]),
+      data: encodeAbi(['string', 'bytes'], [textToBytes(asset), recordedAmountsOf(statement)]),
     })
   }
 }
@@ -173,13 +199,14 @@ export function paymentOf(offer: Offer): Payment {
   return { asset, from: offer('sender'), to: offer('receiver'), memo: fromHex(offer('memo')) }
 }
 
-/** An offer that is `expired` or `void` still locks its money. */
+/** The stored state, or `expired` or `void` for an open offer that can no longer be settled. */
 export function stateOf(call: NativeFrame, offer: Offer): string {
   if (offer('state') !== 'open') return offer('state')
   if (timeOf(call) >= termsOf(fromHex(offer('terms'))).expires) return 'expired'
   const { asset, to } = paymentOf(offer)
+  // The amount is encrypted for the keys of the time of the offer. The holder of a newer key could not read it.
   const keys = concatBytes(accountOf(call, asset, to).viewingKey, assetNamed(call, asset).auditor)
-  return equalBytes(pointsOf(fromHex(offer('points')), 1, 3), keys) ? 'open' : 'void'
+  return equalBytes(pointsOf(fromHex(offer('points')), AT.receiver, 2), keys) ? 'open' : 'void'
 }
 
 function termsOf(bytes: Uint8Array): Terms {
@@ -204,7 +231,8 @@ function assertTerms(call: NativeFrame, { id, expires, signature, args }: Terms)
     refuse('a delivery is a function whose first argument is the id of the offer')
 }
 
-function openOffer(call: NativeFrame, id: Uint8Array): Offer {
+/** Reads an offer whose stored state is `open`, and fails the call for any other. */
+function readOpenOffer(call: NativeFrame, id: Uint8Array): Offer {
   call.gas.add(GAS)
   const offer = OFFERS.find(call, toHex(id)) ?? refuse('unknown offer')
   beginV2Change(call, paymentOf(offer).asset)
@@ -212,21 +240,19 @@ function openOffer(call: NativeFrame, id: Uint8Array): Offer {
   return offer
 }
 
-function end(call: NativeFrame, id: Uint8Array, offer: Offer, state: string): void {
+function end(call: NativeFrame, id: Uint8Array, offer: Offer, state: 'settled' | 'released'): void {
+  assert(offer('state') !== 'settled' && offer('state') !== 'released', 'an offer ends only once')
   const { asset, from } = paymentOf(offer)
-  const others = openOffers(call, asset, from).filter((one) => one !== toHex(id))
-  putStanding(call, [asset, from], { open_offers: others.join('') })
+  const others = openOfferIdsOf(call, asset, from).filter((one) => one !== toHex(id))
+  putSettlementAccount(call, [asset, from], { open_offers: others.join('') })
   OFFERS.put(call, toHex(id), { state, end_block: String(call.blockNumber) })
 }
 
-function openOffers(call: NativeFrame, asset: ByteText, owner: Address): readonly string[] {
-  return standingOf(call, [asset, owner])('open_offers').match(/.{64}/g) ?? []
+/** The ids of the offers that an account has made and that still lock its money. */
+function openOfferIdsOf(call: NativeFrame, asset: ByteText, owner: Address): readonly string[] {
+  return settlementAccountOf(call, [asset, owner])('open_offers').match(/.{64}/g) ?? []
 }
 
 function timeOf({ timestamp }: NativeFrame): bigint {
   return timestamp ?? refuse('the executor does not tell native contracts the time')
-}
-
-function pointsOf(statement: Uint8Array, from: number, to: number): Uint8Array {
-  return statement.subarray(POINT_BYTES * from, POINT_BYTES * to)
 }

@@ -62,27 +62,27 @@ const OFFER_FIELDS = [
 ] as const
 export type OfferField = (typeof OFFER_FIELDS)[number]
 
-/** By id. */
+/** The offers, by id. The field `points` is the statement of the payment. */
 export const OFFERS: Rows<OfferField> = new Rows('h_offers', OFFER_FIELDS)
-/** By asset. */
+/** The vault of each backed asset, by asset. */
 export const VAULTS: Rows<'token' | 'unit' | 'manager'> = new Rows('h_vaults', [
   'token',
   'unit',
   'manager',
 ])
-/** By account and number. The zero address stands for the auditor. `records` is the length of the account's list then. */
+/** The key changes, by account and number. The zero address stands for the auditor. `records` is the number of records that the account had at the change. */
 export const KEY_CHANGES: Rows<'block' | 'records' | 'old_key' | 'new_key' | 'link'> = new Rows(
   'h_key_changes',
   ['block', 'records', 'old_key', 'new_key', 'link'],
 )
-/** By record, if it settles an offer or its auditor's key is not the first one. */
+/** Further fields of a record. Only a record that settles an offer, or that follows a change of the auditor's key, has this row. */
 export const DETAILS: Rows<'offer' | 'auditor'> = new Rows('h_record_details', ['offer', 'auditor'])
-/** By account and number: the offers that it has made or got. */
+/** The offers that an account has made or received, by account and number. */
 export const OFFER_LISTS: Rows<'offer'> = new Rows('h_offer_lists', ['offer'])
-/** By asset: the account that has agreed to the auditor's next key for the group, or `vote`. */
+/** Who has agreed to the auditor's next key for the group, by asset: an account, or the word `vote`. */
 export const CONSENTS: Rows<'giver'> = new Rows('h_consents', ['giver'])
 
-const STANDING = {
+const NEW_ACCOUNT = {
   offers: '0',
   open_offers: '',
   key_changes: '0',
@@ -90,36 +90,40 @@ const STANDING = {
   tallied: '0',
   tally: '',
 }
-type StandingField = 'offers' | 'open_offers' | 'key_changes' | 'next_key' | 'tallied' | 'tally'
-const STANDINGS = new Rows('h_standings', Object.keys(STANDING))
+type AccountField = 'offers' | 'open_offers' | 'key_changes' | 'next_key' | 'tallied' | 'tally'
+const SETTLEMENT_ACCOUNTS = new Rows('h_standings', Object.keys(NEW_ACCOUNT))
 
-/** What the extension knows of an account, or of the auditor. */
-export function standingOf(call: Tables, account: AccountId): Row<StandingField> {
-  return STANDINGS.find(call, keyOf(...account)) ?? ((field) => STANDING[field])
+/** The offers and key changes of an account. The zero address stands for the auditor. An account without a row has the values of a new one. */
+export function settlementAccountOf(call: Tables, account: AccountId): Row<AccountField> {
+  return SETTLEMENT_ACCOUNTS.find(call, keyOf(...account)) ?? ((field) => NEW_ACCOUNT[field])
 }
 
-export function putStanding(
+export function putSettlementAccount(
   call: NativeFrame,
   account: AccountId,
-  fields: { readonly [F in StandingField]?: ByteText },
+  fields: { readonly [F in AccountField]?: ByteText },
 ): void {
   const key = keyOf(...account)
-  STANDINGS.put(call, key, STANDINGS.find(call, key) ? fields : { ...STANDING, ...fields })
+  SETTLEMENT_ACCOUNTS.put(
+    call,
+    key,
+    SETTLEMENT_ACCOUNTS.find(call, key) ? fields : { ...NEW_ACCOUNT, ...fields },
+  )
 }
 
-/** The proof of a new key is for a fixed sum, so nothing may enter or leave meanwhile. */
+/** Fails the call for an account that has announced a new key. The proof of that change is for a fixed sum, so no money may enter or leave. */
 export function assertNotPaused(call: Tables, account: AccountId): void {
-  if (standingOf(call, account)('next_key') !== '')
+  if (settlementAccountOf(call, account)('next_key') !== '')
     refuse(`the account 0x${account[1]} is replacing its viewing key`)
 }
 
-/** Empty while the asset has never had another one. */
+/** The first key of the auditor of an asset. It is empty if that key has never been replaced. */
 export function firstAuditor(call: Tables, asset: ByteText): Uint8Array {
   const first = KEY_CHANGES.find(call, keyOf(asset, ZERO_ADDRESS, 0n))
   return first === undefined ? EMPTY_BYTES : fromHex(first('old_key'))
 }
 
-/** Who has created the vault of a backed asset. */
+/** The account that has created the vault of a backed asset, or `undefined` for another asset. */
 export function vaultManager(call: Tables, asset: ByteText): Address | undefined {
   return VAULTS.find(call, keyOf(asset))?.('manager')
 }

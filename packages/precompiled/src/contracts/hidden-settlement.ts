@@ -5,7 +5,8 @@
 import { concatBytes, EMPTY_BYTES, fromHex, toHex } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import { native, type NativeFunction } from '../framework/declaration.ts'
+import { builtIn, BY_OWN_RULES } from '../framework/built-in-function.ts'
+import { type NativeFunction } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import type { NativeHiddenSettlement, NativeHiddenTransfers } from '../native-hidden-transfers.ts'
 import { removeAllManagers } from './account-rows.ts'
@@ -20,7 +21,7 @@ import {
   KEY_CHANGES,
   OFFER_LISTS,
   OFFERS,
-  standingOf,
+  settlementAccountOf,
   VAULTS,
 } from './hidden-settlement-rows.ts'
 
@@ -53,9 +54,10 @@ function vaultFunctions(
   settlement: NativeHiddenSettlement,
 ): readonly NativeFunction[] {
   return [
-    native(
+    builtIn(
       'createBackedAsset(string asset, bytes auditor, address token, uint256 unit, address maker, address manager)',
       {
+        administers: false,
         permission: 'HiddenVault',
         run(call, ...[asset, auditor, token, unit, maker, manager]) {
           const { suite } = call
@@ -77,7 +79,7 @@ function vaultFunctions(
         },
       },
     ),
-    native('backingOf(string asset) view returns (address vault, address token, uint256 unit)', {
+    builtIn('backingOf(string asset) view returns (address vault, address token, uint256 unit)', {
       criticalFields: () => [],
       run(call, asset) {
         const vault = VAULTS.find(call, keyOf(asset))
@@ -91,37 +93,41 @@ function vaultFunctions(
 function offerFunctions(offers: OfferBook): readonly NativeFunction[] {
   return [
     // One argument for the terms, because Solidity cannot call a function with many more.
-    native(
+    builtIn(
       'offer(string asset, address from, address to, bytes32 memo, bytes amounts, bytes proof, bytes note, bytes terms)',
       {
+        administers: false,
         permission: OWNER,
         criticalFields: (asset, from, to) => [accountKey(asset, from), accountKey(asset, to)],
         run: (call, ...[asset, from, to, memo, amounts, proof, note, terms]) =>
           offers.offer(call, { asset, from, to, memo, amounts, proof, note }, terms),
       },
     ),
-    native(
+    builtIn(
       'settle(bytes32 id, bytes input) returns (string asset, address from, address to, bytes32 invoice)',
       {
+        administers: false,
         permission: 'contract that the offer names',
         run: (call, id, input) => offers.settle(call, id, input),
       },
     ),
-    native(
+    builtIn(
       'swap(string asset, address from, address to, bytes32 invoice, bytes amounts, bytes proof, bytes note, bytes32 id)',
       {
+        administers: false,
         permission: 'receiver of the offer',
         criticalFields: (asset, from, to) => [accountKey(asset, from), accountKey(asset, to)],
         run: (call, ...[asset, from, to, memo, amounts, proof, note, id]) =>
           offers.swap(call, id, { asset, from, to, memo, amounts, proof, note }),
       },
     ),
-    native('release(bytes32 id)', {
+    builtIn('release(bytes32 id)', {
+      administers: false,
       permission: 'receiver of the offer; anyone when it has expired or is void',
       criticalFields: (id) => [toHex(id.subarray(0, 20))],
       run: (call, id) => offers.release(call, id),
     }),
-    native(
+    builtIn(
       'offerOf(bytes32 id) view returns (string state, string asset, address to, bytes32 memo, bytes statement, bytes terms, uint256 blockNumber, uint256 endBlock)',
       {
         criticalFields: () => [],
@@ -141,30 +147,35 @@ function offerFunctions(offers: OfferBook): readonly NativeFunction[] {
 
 function keyFunctions(keys: KeyBook): readonly NativeFunction[] {
   return [
-    native('announceKey(string asset, address owner, bytes viewingKey)', {
+    builtIn('announceKey(string asset, address owner, bytes viewingKey)', {
+      administers: false,
       permission: OWNER,
       criticalFields: (asset, owner) => [accountKey(asset, owner)],
       run: (call, asset, owner, key) => keys.announce(call, [asset, owner], key),
     }),
-    native('tallyRecords(string asset, address owner)', {
+    builtIn('tallyRecords(string asset, address owner)', {
+      administers: false,
       permission: OWNER,
       criticalFields: (asset, owner) => [accountKey(asset, owner)],
       run: (call, asset, owner) => keys.tally(call, [asset, owner]),
     }),
-    native(
+    builtIn(
       'replaceKey(string asset, address owner, bytes balance, bytes link, bytes proof, bytes note)',
       {
+        administers: false,
         permission: OWNER,
         criticalFields: (asset, owner) => [accountKey(asset, owner)],
         run: (call, ...[asset, owner, balance, link, proof, note]) =>
           keys.replace(call, [asset, owner], { balance, link, proof, note }),
       },
     ),
-    native('allowAuditor(string asset, bytes auditor) returns (int256 code)', {
+    builtIn('allowAuditor(string asset, bytes auditor) returns (int256 code)', {
+      administers: BY_OWN_RULES,
       permission: 'access list of _sys_config_; in a closed group, a vote',
       run: (call, asset, key) => keys.allowAuditor(call, asset, key),
     }),
-    native('replaceAuditor(string asset, bytes auditor, bytes link, bytes proof)', {
+    builtIn('replaceAuditor(string asset, bytes auditor, bytes link, bytes proof)', {
+      administers: false,
       permission: 'two of: creator of the asset, old key, group',
       run: (call, ...[asset, key, link, proof]) =>
         keys.replaceAuditor(call, asset, key, { link, proof }),
@@ -174,24 +185,24 @@ function keyFunctions(keys: KeyBook): readonly NativeFunction[] {
 
 function listFunctions(): readonly NativeFunction[] {
   return [
-    native(
+    builtIn(
       'standingOf(string asset, address owner) view returns (uint256 offers, bytes openOffers, uint256 keyChanges, bytes nextKey, uint256 tallied, bytes tally)',
       {
         criticalFields: (asset, owner) => [accountKey(asset, owner)],
         run(call, asset, owner) {
-          const of = standingOf(call, [asset, owner])
+          const of = settlementAccountOf(call, [asset, owner])
           const offers = [BigInt(of('offers')), fromHex(of('open_offers'))] as const
           const keys = [BigInt(of('key_changes')), fromHex(of('next_key'))] as const
           return [...offers, ...keys, BigInt(of('tallied')), fromHex(of('tally'))] as const
         },
       },
     ),
-    native('offerAt(string asset, address owner, uint256 index) view returns (bytes32 id)', {
+    builtIn('offerAt(string asset, address owner, uint256 index) view returns (bytes32 id)', {
       criticalFields: () => [],
       run: (call, ...place) =>
         fromHex(OFFER_LISTS.find(call, keyOf(...place))?.('offer') ?? refuse('unknown offer')),
     }),
-    native(
+    builtIn(
       'keyChangeAt(string asset, address owner, uint256 index) view returns (uint256 blockNumber, bytes oldKey, bytes newKey, bytes link)',
       {
         criticalFields: () => [],
@@ -206,7 +217,7 @@ function listFunctions(): readonly NativeFunction[] {
         },
       },
     ),
-    native(
+    builtIn(
       'paymentAt(string asset, address owner, uint256 index) view returns (uint256 blockNumber, address from, address to, bytes32 memo, uint256 amount, bytes amounts, bytes keys, bytes32 offerId)',
       {
         criticalFields: () => [],

@@ -3,7 +3,9 @@
  * switch it on in their genesis have it.
  * @module
  */
-import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
+import { builtIn } from '../framework/built-in-function.ts'
+import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import type { NativeHiddenTransfers } from '../native-hidden-transfers.ts'
 import { groupUpgrade } from './hidden-asset-versions.ts'
@@ -43,12 +45,12 @@ function chargeHashing(call: NativeFrame, bytes: number): void {
 export function hiddenTransfers(proofs: NativeHiddenTransfers): NativeContract {
   return {
     name: 'HiddenTransfers',
-    address: 0x4001,
+    address: NativeNumber.hiddenTransfers,
     summary: 'Verifies transfers with hidden amounts, and signatures of hidden members of a ring.',
     memory: 'calldata',
     unknown: 'empty',
     functions: [
-      native(
+      builtIn(
         'verifyTransfer(bytes context, bytes statement, bytes proof) view returns (bool isValid, bytes balance, bytes credit)',
         {
           criticalFields: () => [],
@@ -61,7 +63,7 @@ export function hiddenTransfers(proofs: NativeHiddenTransfers): NativeContract {
           },
         },
       ),
-      native('addEncrypted(bytes first, bytes second) view returns (bytes)', {
+      builtIn('addEncrypted(bytes first, bytes second) view returns (bytes)', {
         criticalFields: () => [],
         run(call, first, second) {
           chargeSum(call)
@@ -72,14 +74,14 @@ export function hiddenTransfers(proofs: NativeHiddenTransfers): NativeContract {
           return sum ?? refuse('not two balances or two credits')
         },
       }),
-      native('addCredit(bytes balance, bytes credit) view returns (bytes)', {
+      builtIn('addCredit(bytes balance, bytes credit) view returns (bytes)', {
         criticalFields: () => [],
         run(call, balance, credit) {
           chargeSum(call)
           return proofs.addCredit(balance, credit) ?? refuse('not a balance and a credit')
         },
       }),
-      native('publicCredit(uint256 amount) view returns (bytes)', {
+      builtIn('publicCredit(uint256 amount) view returns (bytes)', {
         criticalFields: () => [],
         run(call, amount) {
           chargeSum(call)
@@ -87,7 +89,7 @@ export function hiddenTransfers(proofs: NativeHiddenTransfers): NativeContract {
           return proofs.publicCredit(amount)
         },
       }),
-      native(
+      builtIn(
         'verifyRingSignature(bytes scope, bytes ring, bytes message, bytes tag, bytes signature) view returns (bool)',
         {
           criticalFields: () => [],

@@ -3,8 +3,10 @@
  * @module
  */
 import { ResultCode, userTable } from '@bcos-ts/protocol'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import { NOT_AUTHORIZED } from '@bcos-ts/protocol/ports'
-import { native, type NativeContract } from '../framework/declaration.ts'
+import { builtIn } from '../framework/built-in-function.ts'
+import { type NativeContract } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { kvTableObject } from './kv-table.ts'
 import { acceptDefinition, type DefinitionTexts } from './table-definition.ts'
@@ -21,12 +23,12 @@ const TEXTS: DefinitionTexts = {
 
 export const kvTableFactory: NativeContract = {
   name: 'KVTableFactory',
-  address: 0x1010,
+  address: NativeNumber.kvTableFactory,
   summary: 'Opens and creates tables that keep one row for each key.',
   memory: 'calldata',
   unknown: 'empty',
   functions: [
-    native('openTable(string name) view returns (address)', {
+    builtIn('openTable(string name) view returns (address)', {
       charges: ['OpenTable'],
       run({ tables, rules, objects }, name) {
         const fullName = userTable(name, rules)
@@ -34,7 +36,8 @@ export const kvTableFactory: NativeContract = {
         return objects.add(kvTableObject, table ?? refuse(`${fullName} does not exist`))
       },
     }),
-    native('createTable(string name, string keyField, string valueFields) returns (int256)', {
+    builtIn('createTable(string name, string keyField, string valueFields) returns (int256)', {
+      administers: false,
       permission: 'access list of the calling contract, then of _sys_tables_',
       run(call, name, keyField, valueFields) {
         checkCallerMayWrite(call)

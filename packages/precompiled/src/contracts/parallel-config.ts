@@ -4,8 +4,10 @@
  */
 import { type ByteText, textToBytes } from '@bcos-ts/common'
 import { type Address, parallelTable, ResultCode, type VersionRules } from '@bcos-ts/protocol'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { TableDefinition } from '@bcos-ts/protocol/ports'
-import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
+import { builtIn } from '../framework/built-in-function.ts'
+import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { selectorNumber } from '../framework/dispatch.ts'
 import { newRow, ownTable, where } from './rows.ts'
 
@@ -29,14 +31,15 @@ const permission = 'anybody, for any contract'
 
 export const parallelConfig: NativeContract = {
   name: 'ParallelConfig',
-  address: 0x1006,
+  address: NativeNumber.parallelConfig,
   summary: 'By which of its parameters calls of a contract function conflict.',
   memory: 'output',
   unknown: 'empty',
   functions: [
-    native(
+    builtIn(
       'registerParallelFunctionInternal(address contractAddress, string signature, uint256 criticalSize) returns (uint256)',
       {
+        administers: false,
         permission,
         run(call, contract, functionName, criticalSize) {
           const { tables } = call
@@ -55,9 +58,10 @@ export const parallelConfig: NativeContract = {
         },
       },
     ),
-    native(
+    builtIn(
       'unregisterParallelFunctionInternal(address contractAddress, string signature) returns (uint256)',
       {
+        administers: false,
         permission,
         run(call, contract, functionName) {
           const table = ownTable(call.tables, definitionOf(contract, call.rules))

@@ -11,9 +11,11 @@ import {
   userTable,
   type VersionRules,
 } from '@bcos-ts/protocol'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import { compactJson } from '@bcos-ts/protocol/json'
 import type { StateTables, Table, Writer } from '@bcos-ts/protocol/ports'
-import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
+import { builtIn, BY_VOTE, MANAGES_CONTRACT } from '../framework/built-in-function.ts'
+import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { lowerCase, parseAddress } from '../text.ts'
 import {
   accessTable,
@@ -132,33 +134,37 @@ const hasManagers = (rules: VersionRules): boolean => rules.hasManagers
 
 export const permission: NativeContract = {
   name: 'Permission',
-  address: 0x1005,
+  address: NativeNumber.permission,
   summary: 'Who may write which table.',
   memory: 'output',
   unknown: 'empty',
   functions: [
-    native('insert(string tableName, string account) returns (int256)', {
+    builtIn('insert(string tableName, string account) returns (int256)', {
+      administers: BY_VOTE,
       permission: byAccessList,
       run: grant,
     }),
-    native('remove(string tableName, string account) returns (int256)', {
+    builtIn('remove(string tableName, string account) returns (int256)', {
+      administers: BY_VOTE,
       permission: byAccessList,
       run: revoke,
     }),
-    native('queryByName(string tableName) view returns (string json)', {
+    builtIn('queryByName(string tableName) view returns (string json)', {
       run: ({ tables, rules }, name) => describe(tables, tableOf(name, rules)),
     }),
-    native('grantWrite(address contractAddress, address user) returns (int256)', {
+    builtIn('grantWrite(address contractAddress, address user) returns (int256)', {
+      administers: MANAGES_CONTRACT,
       existsIn: hasManagers,
       permission: byManager,
       run: grantWrite,
     }),
-    native('revokeWrite(address contractAddress, address user) returns (int256)', {
+    builtIn('revokeWrite(address contractAddress, address user) returns (int256)', {
+      administers: MANAGES_CONTRACT,
       existsIn: hasManagers,
       permission: byManager,
       run: revokeWrite,
     }),
-    native('queryPermission(address contractAddress) view returns (string json)', {
+    builtIn('queryPermission(address contractAddress) view returns (string json)', {
       existsIn: hasManagers,
       run: ({ tables }, contract) => describe(tables, accountTable(contract)),
     }),

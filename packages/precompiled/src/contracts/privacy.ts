@@ -3,7 +3,9 @@
  * @module
  */
 import { ResultCode } from '@bcos-ts/protocol'
-import { CodeWord, native, type NativeContract } from '../framework/declaration.ts'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
+import { builtIn } from '../framework/built-in-function.ts'
+import { CodeWord, type NativeContract } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import type { NativePrivacy } from '../native-privacy.ts'
 
@@ -24,10 +26,10 @@ function paillier(privacy: NativePrivacy): NativeContract {
   return {
     ...COMMON,
     name: 'Paillier',
-    address: 0x5003,
+    address: NativeNumber.paillier,
     summary: 'Adds encrypted numbers.',
     functions: [
-      native('paillierAdd(string cipher1, string cipher2) view returns (string)', {
+      builtIn('paillierAdd(string cipher1, string cipher2) view returns (string)', {
         run({ gas }, first, second) {
           const sum = privacy.addPaillier(first, second)
           if (sum === undefined) return new CodeWord(ResultCode.invalidCiphers)
@@ -43,11 +45,11 @@ function groupSignature(privacy: NativePrivacy): NativeContract {
   return {
     ...COMMON,
     name: 'GroupSig',
-    address: 0x5004,
+    address: NativeNumber.groupSignature,
     summary:
       'Verifies group signatures: 1 is valid, 0 is invalid, a negative number is an error code.',
     functions: [
-      native(
+      builtIn(
         'groupSigVerify(string signature, string message, string gpkInfo, string paramInfo) view returns (int256)',
         {
           run({ gas, mayWork }, ...[signature, message, groupKey, parameters]) {
@@ -68,11 +70,11 @@ function ringSignature(privacy: NativePrivacy): NativeContract {
   return {
     ...COMMON,
     name: 'RingSig',
-    address: 0x5005,
+    address: NativeNumber.ringSignature,
     summary:
       'Verifies ring signatures: 1 is valid, 0 is invalid, a negative number is an error code.',
     functions: [
-      native(
+      builtIn(
         'ringSigVerify(string signature, string message, string paramInfo) view returns (int256)',
         {
           run({ gas, mayWork }, ...[signature, message, parameters]) {

@@ -5,8 +5,10 @@
 import type { ByteText } from '@bcos-ts/common'
 import { ResultCode, SystemTableName, type VersionRules } from '@bcos-ts/protocol'
 import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/ethereum'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { StateTables, Writer } from '@bcos-ts/protocol/ports'
-import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
+import { builtIn, BY_VOTE } from '../framework/built-in-function.ts'
+import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { parseSigned } from '../numbers.ts'
 import { lowerCase } from '../text.ts'
 import { writerOf } from './access-rows.ts'
@@ -99,12 +101,13 @@ function settingOf(
 
 export const systemConfig: NativeContract = {
   name: 'SystemConfig',
-  address: 0x1000,
+  address: NativeNumber.systemConfig,
   summary: 'Parameters that all nodes of a chain share.',
   memory: 'output',
   unknown: 0,
   functions: [
-    native('setValueByKey(string key, string value) returns (int256)', {
+    builtIn('setValueByKey(string key, string value) returns (int256)', {
+      administers: { ...BY_VOTE, subjectArguments: 1 },
       permission: 'access list of _sys_config_',
       run(call, key, value) {
         const setting = { key: lowerCase(key), value }

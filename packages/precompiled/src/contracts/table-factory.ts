@@ -3,8 +3,10 @@
  * @module
  */
 import { ResultCode, userTable, ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import { TABLE_EXISTS } from '@bcos-ts/protocol/ports'
-import { native, type NativeContract } from '../framework/declaration.ts'
+import { builtIn } from '../framework/built-in-function.ts'
+import { type NativeContract } from '../framework/declaration.ts'
 import { refuseAsStorage } from '../framework/refusal.ts'
 import { acceptDefinition, type DefinitionTexts } from './table-definition.ts'
 import { tableObject } from './table.ts'
@@ -23,19 +25,20 @@ const TEXTS: DefinitionTexts = {
 
 export const tableFactory: NativeContract = {
   name: 'TableFactory',
-  address: 0x1001,
+  address: NativeNumber.tableFactory,
   summary: 'Opens and creates tables of applications.',
   memory: 'calldata',
   unknown: 'empty',
   functions: [
-    native('openTable(string name) view returns (address)', {
+    builtIn('openTable(string name) view returns (address)', {
       charges: ['OpenTable'],
       run({ tables, rules, objects }, name) {
         const table = tables.open(userTable(name, rules))
         return table === undefined ? ZERO_ADDRESS : objects.add(tableObject, table)
       },
     }),
-    native('createTable(string name, string keyField, string valueFields) returns (int256)', {
+    builtIn('createTable(string name, string keyField, string valueFields) returns (int256)', {
+      administers: false,
       permission: 'access list of the calling contract, then of _sys_tables_',
       run(call, name, keyField, valueFields) {
         checkCallerMayWrite(call)

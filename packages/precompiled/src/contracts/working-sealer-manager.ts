@@ -4,8 +4,10 @@
  */
 import { type ByteText, bytesToBigInt, fromHex, isHex, toHex, utf8 } from '@bcos-ts/common'
 import { type NodeId, sortNodeIds, SystemTableName } from '@bcos-ts/protocol'
+import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
 import type { Table } from '@bcos-ts/protocol/ports'
-import { native, type NativeContract, type NativeFrame } from '../framework/declaration.ts'
+import { builtIn, IN_OPEN_GROUPS } from '../framework/built-in-function.ts'
+import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
 import { claimOf, type NativeCrypto, WORK_MS } from '../native-crypto.ts'
 import { parseSigned } from '../numbers.ts'
@@ -170,12 +172,13 @@ function rotate(call: NativeFrame, crypto: NativeCrypto, rotation: Rotation): vo
 export function workingSealerManager(crypto: NativeCrypto): NativeContract {
   return {
     name: 'WorkingSealerManager',
-    address: 0x1011,
+    address: NativeNumber.workingSealerManager,
     summary: 'How an rPBFT chain changes its working sealers, by lot.',
     memory: 'output',
     unknown: 'empty',
     functions: [
-      native('rotateWorkingSealer(string publicKey, string input, string proof)', {
+      builtIn('rotateWorkingSealer(string publicKey, string input, string proof)', {
+        administers: IN_OPEN_GROUPS,
         permission: 'an account of a working sealer; sent by the leader as first of a block',
         // C++ nodes hash the hexadecimal text of the code.
         selectorText: 'rotateWorkingSealer(std::string, std::string, std::string)',

@@ -105,6 +105,26 @@ export interface FunctionDetails<TSelf, S extends string> {
   run(call: NativeFrame<TSelf>, ...args: ArgumentsOf<S>): ResultOf<S> | CodeWord
 }
 
+/** How a built-in function uses the rights of its signer to change settings, roles or permissions. */
+export interface Administration {
+  /** What a closed group does with a call (protocol/closed-groups §4). */
+  readonly inClosedGroup: 'vote' | 'refuse' | 'direct' | 'run'
+  /**
+   * How many of the first arguments say what a vote is about. A member has one vote on each subject, so that its vote for
+   * `unfreeze` replaces that for `freeze`. @default all
+   */
+  readonly subjectArguments?: number
+  /** Whether the first argument is a contract, which the transaction that has created it may manage in an open group. */
+  readonly managesContract?: true
+  /** Whether the function administers in this state. @default always */
+  readonly appliesIf?: (context: NativeContext) => boolean
+  /**
+   * Chains with `direct_calls` have committed calls of this function by contracts, and their receipts must stay. So the
+   * execution does not fail such a call, and sealers refuse its transaction instead (protocol/execution §20).
+   */
+  readonly isGuardedBySealers?: true
+}
+
 /** A function with its parsed signature. */
 export interface NativeFunction<TSelf = undefined> {
   readonly name: string
@@ -117,6 +137,8 @@ export interface NativeFunction<TSelf = undefined> {
   readonly permission: string | undefined
   readonly charges: readonly Operation[]
   readonly existsIn?: ((rules: VersionRules, tables?: StateTables) => boolean) | undefined
+  /** Only built-in functions have it. */
+  readonly administration?: Administration
   readonly criticalFields: ((args: readonly ArgumentValue[]) => readonly ByteText[]) | undefined
   run(call: NativeFrameInit<TSelf>, args: readonly ArgumentValue[]): NativeResult
 }

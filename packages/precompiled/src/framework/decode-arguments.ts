@@ -5,7 +5,7 @@
  */
 import { bytesToBigInt, EMPTY_BYTES, rangeToHex } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { textAt } from '@bcos-ts/protocol/internal'
+import { textAt } from '@bcos-ts/protocol/internal/cells'
 import type { ArgumentValue, ElementaryType, InputParameter } from './signature.ts'
 
 const WORD = 32

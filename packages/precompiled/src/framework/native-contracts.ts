@@ -1,6 +1,8 @@
 import { type Address, isExtensionName, type VersionRules } from '@bcos-ts/protocol'
 import type { NativeContext, NativeContracts, NativeSession } from '@bcos-ts/protocol/ports'
+import { isAdministrative } from '../closed-group/administration.ts'
 import { Gate } from '../closed-group/gate.ts'
+import { ethereumBalances } from '../contracts/balances.ts'
 import { checkedContract } from '../custom/checked-contract.ts'
 import { TableGuard } from '../custom/table-guard.ts'
 import { InvalidDeclarationError } from '../errors.ts'
@@ -39,6 +41,11 @@ function assemble(init: NativeContractsInit, isGuarded: boolean): NativeContract
     assertExtension(contract)
     add(byAddress, contract)
   }
+  const administrative = new Set(
+    [...init.builtIn, ethereumBalances]
+      .filter(isAdministrative)
+      .map(({ address }) => nativeAddress(address)),
+  )
   const dispatchers = new Map<NativeContext['suite'], Dispatcher>()
   const byRules = new Map<VersionRules, ReadonlyMap<Address, NativeContract>>()
   // Groups with the extension `ethereum` open a session for each transaction on the same tables.
@@ -52,7 +59,7 @@ function assemble(init: NativeContractsInit, isGuarded: boolean): NativeContract
       }
       let known = ofTables.get(context.tables)
       if (known === undefined) {
-        known = { gate: new Gate(context), rules: rulesInForce(context) }
+        known = { gate: new Gate(context, administrative), rules: rulesInForce(context) }
         ofTables.set(context.tables, known)
       }
       const { gate, rules } = known

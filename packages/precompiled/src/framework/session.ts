@@ -14,8 +14,7 @@ import type {
   NativeOutcome,
   NativeSession,
 } from '@bcos-ts/protocol/ports'
-import { administers, managedContract } from '../administration.ts'
-import { isAdministrative, runByVote } from '../closed-group/administration.ts'
+import { runByVote } from '../closed-group/administration.ts'
 import { documents } from '../closed-group/documents.ts'
 import type { Gate } from '../closed-group/gate.ts'
 import { groupMembers } from '../closed-group/group-members.ts'
@@ -30,8 +29,8 @@ import type {
   NativeFunction,
   UnknownFunction,
 } from './declaration.ts'
-import { decodeArguments } from './decode-arguments.ts'
-import { type Dispatcher, SELECTOR_BYTES } from './dispatch.ts'
+import { decodeArguments, readArgument } from './decode-arguments.ts'
+import { argumentBytes, type Dispatcher, SELECTOR_BYTES } from './dispatch.ts'
 import { encodeResult, encodeWord } from './encode-result.ts'
 import { FREE_STORAGE_PRICES, GasMeter, STANDARD_PRICES } from './gas-meter.ts'
 import { ObjectRegistry } from './object-registry.ts'
@@ -80,10 +79,13 @@ export class Session implements NativeSession {
     const input = bytesArgument(data, 'input')
     const contract = this.#contractAt(address)
     const found = contract && this.#find(contract, input)
-    if (found === undefined || !administers(address, found, this.#context)) return false
-    // In a closed group such a call is a vote.
-    const managed = this.gate.isClosed ? undefined : managedContract(address, found, input)
-    return managed === undefined || !isNew(managed)
+    const declared = found?.administration
+    if (declared === undefined || declared.isGuardedBySealers === true) return false
+    if (declared.appliesIf?.(this.#context) === false) return false
+    // In a closed group, managing a new contract is a vote too.
+    if (declared.managesContract !== true || this.gate.isClosed) return true
+    const managed = readArgument('address', argumentBytes(input), 0)
+    return typeof managed !== 'string' || !isNew(managed)
   }
 
   call(given: NativeCall): NativeOutcome {
@@ -183,6 +185,7 @@ export class Session implements NativeSession {
     if (input.length < SELECTOR_BYTES) call.noteCppCrash?.()
     objects.onWrongKind = call.noteCppCrash
     const found = this.#find(table, input)
+    if (found?.administration?.isGuardedBySealers === true) call.noteAdministration?.()
     const output =
       found === undefined ? answerUnknown(table.unknown, frame) : this.#answer(found, frame, call)
     gas.growMemory(output.length)
@@ -197,7 +200,7 @@ export class Session implements NativeSession {
     { address, input }: NativeCall,
   ): Uint8Array {
     const args = decodeArguments(called.inputs, input, SELECTOR_BYTES)
-    const isByVote = this.gate.isClosed && isAdministrative(address, this.#context)
+    const isByVote = called.administration !== undefined && this.gate.isClosed
     const result = isByVote ? runByVote(frame, { address, called, args }) : called.run(frame, args)
     for (const operation of called.charges) frame.gas.charge(operation)
     return encodeResult(called, result)

@@ -5,6 +5,7 @@
  */
 import { concatBytes } from '@bcos-ts/common'
 import { bytesArgument, integerArgument } from '@bcos-ts/common/internal'
+import { AT, creditFor, pointsOf, recordedAmountsOf } from '@bcos-ts/protocol/internal/hidden'
 import {
   type CurvePoint,
   INFINITY,
@@ -18,7 +19,6 @@ import {
 import { findAmount } from './find-amount.ts'
 import { VALUE } from './generators.ts'
 import { secretOf } from './keys.ts'
-import { AT, pointsOf } from './statement.ts'
 
 export const LIMB: bigint = 2n ** 32n
 
@@ -75,22 +75,14 @@ export function balanceAfter(statement: Uint8Array): Uint8Array {
   statement = bytesArgument(statement, 'statement')
   const before = readPoints(pointsOf(statement, AT.balance, 2))
   if (before?.length !== 2) return NO_BALANCE
-  const taken = wholeOf(halvesOf(statement, AT.senderHandle))
+  const taken = wholeOf(creditFor(recordedAmountsOf(statement), 'sender'))
   return concatBytes(...before.map((point, i) => pointBytes(point.subtract(taken?.[i] ?? ZERO))))
 }
 
 /** What a transfer gives to the receiver. */
 export function creditOf(statement: Uint8Array): Uint8Array {
   statement = bytesArgument(statement, 'statement')
-  return halvesOf(statement, AT.receiverHandle)
-}
-
-function halvesOf(statement: Uint8Array, handles: number): Uint8Array {
-  const halves = [0, 1].flatMap((i) => [
-    pointsOf(statement, AT.amount + i),
-    pointsOf(statement, handles + i),
-  ])
-  return concatBytes(...halves)
+  return creditFor(recordedAmountsOf(statement), 'receiver')
 }
 
 /** Whether the balance contains this amount for the owner of the key. */

@@ -2,7 +2,7 @@ import { bytesToBigInt, concatBytes, equalBytes, fromHex, fromUtf8, to0x } from 
 import { bytesArgument, InvalidArgumentError } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { selectorOf } from '@bcos-ts/protocol/abi'
-import { POINT_BYTES } from '../curve/points.ts'
+import { AMOUNTS_BYTES, creditFor, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { isLikelyFor, readCredit } from './amounts.ts'
 
 /** Whose viewing key reads a payment. */
@@ -19,11 +19,8 @@ export interface HiddenPayment {
   readonly amount: bigint | undefined
 }
 
-const TRANSFER = 'transfer(string,address,address,bytes32,bytes,bytes,bytes)'
 const WORD = 32
-/** Positions of the handles among the amounts of a transfer. */
-const HANDLES: Readonly<Record<PaymentReader, number>> = { sender: 2, receiver: 4, auditor: 6 }
-const AMOUNTS_BYTES = 10 * POINT_BYTES
+const READERS: ReadonlySet<unknown> = new Set(['sender', 'receiver', 'auditor'])
 
 /**
  * Reads a payment from the data of a transaction to `HiddenAsset`. `undefined` for any other data. A transaction proves a
@@ -35,9 +32,9 @@ export function readHiddenPayment(
   { viewingKey, as, suite, asset: wanted }: PaymentAccess,
 ): HiddenPayment | undefined {
   data = bytesArgument(data, 'data')
-  if (!Object.hasOwn(HANDLES, as))
-    throw new InvalidArgumentError('as', 'must be auditor, receiver or sender')
-  if (!equalBytes(data.subarray(0, 4), selectorOf(TRANSFER, suite))) return undefined
+  if (!READERS.has(as)) throw new InvalidArgumentError('as', 'must be auditor, receiver or sender')
+  if (!equalBytes(data.subarray(0, 4), selectorOf(HiddenSignature.transfer, suite)))
+    return undefined
   const values = data.subarray(4)
   const word = (index: number): Uint8Array => values.subarray(WORD * index, WORD * (index + 1))
   const [name, amounts] = [bytesAt(values, 0), bytesAt(values, 4 * WORD)]
@@ -99,14 +96,6 @@ export function readAmount(
   reader: PaymentReader,
 ): bigint | undefined {
   return readCredit(creditFor(points, reader), viewingKey)
-}
-
-/** Both halves of the amount in these points, each with the handle of the reader. */
-export function creditFor(points: Uint8Array, reader: PaymentReader): Uint8Array {
-  const at = (index: number): Uint8Array =>
-    points.subarray(POINT_BYTES * index, POINT_BYTES * (index + 1))
-  const handle = HANDLES[reader]
-  return concatBytes(at(0), at(handle), at(1), at(handle + 1))
 }
 
 /** Native contracts read only the last 64 bits of offsets and lengths (protocol/native-contracts §3). */

@@ -5,7 +5,7 @@
 import { fromHex, isBcosError } from '@bcos-ts/common'
 import { copyOfArgument } from '@bcos-ts/common/internal'
 import type { AbiItem, AbiValue, DecodedAbiValue } from '@bcos-ts/protocol/abi'
-import { HIDDEN_ASSET_ADDRESS as ADDRESS } from '@bcos-ts/protocol/internal'
+import { HIDDEN_ASSET_ADDRESS as ADDRESS, HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { InvalidPrivacyInputError, OldHiddenRulesError } from '../errors.ts'
 
 /** Address of the contract, 40 digits. Only groups that switch it on in their genesis have it. */
@@ -86,7 +86,7 @@ export async function issueHiddenAsset<TResult>(
   { to, amount }: { readonly to: string; readonly amount: bigint },
 ): Promise<TResult> {
   const values = [asset, to, amount]
-  return contract.write({ signature: 'issue(string,address,uint256)', values })
+  return contract.write({ signature: HiddenSignature.issue, values })
 }
 
 /** Moves an asset to version 2, with its accounts and balances. Only for the issuer, and after all nodes were updated. */

@@ -14,9 +14,10 @@ import {
 import { copyOfArgument } from '@bcos-ts/common/internal'
 import { keccak256 } from '@bcos-ts/crypto/keccak256'
 import type { AbiValue } from '@bcos-ts/protocol/abi'
+import { AT, pointsOf, STATEMENT_POINTS } from '@bcos-ts/protocol/internal/hidden'
 import { InvalidPrivacyInputError, UnknownBalanceError } from '../errors.ts'
 import { readOffer } from '../settlement/read-offers.ts'
-import { findStanding } from '../settlement/standing.ts'
+import { findSettlementAccount } from '../settlement/settlement-account.ts'
 import { balanceAfter, opens, readBalance, readCredit } from './amounts.ts'
 import { readAmount } from './audit.ts'
 import {
@@ -37,7 +38,6 @@ import {
   readOwnRecords,
   sumOfRecords,
 } from './records.ts'
-import { AT, pointsOf, STATEMENT_POINTS } from './statement.ts'
 import { TransferProofs } from './transfer-proofs.ts'
 
 /** One account's access to one hidden asset. */
@@ -86,14 +86,14 @@ export class OwnAccount<TResult = unknown> {
   }
 
   /** What its open offers keep, and whether it is replacing its key. */
-  async standing(): Promise<{ readonly locked: bigint; readonly isPaused: boolean }> {
-    const standing = await findStanding(this.contract, this.asset, this.owner)
+  async settlement(): Promise<{ readonly locked: bigint; readonly isPaused: boolean }> {
+    const settlement = await findSettlementAccount(this.contract, this.asset, this.owner)
     let sum = 0n
-    for (const id of standing?.openOffers ?? []) {
+    for (const id of settlement?.openOffers ?? []) {
       const { amounts } = await readOffer(this.contract, id)
       sum += readAmount(amounts, this.viewingKey, 'sender') ?? 0n
     }
-    return { locked: sum, isPaused: (standing?.nextKey.length ?? 0) > 0 }
+    return { locked: sum, isPaused: (settlement?.nextKey.length ?? 0) > 0 }
   }
 
   /** The amounts, the proof and the note for the contract. */
@@ -149,7 +149,7 @@ export class OwnAccount<TResult = unknown> {
     // Without the payments that have arrived since the account was read.
     const records = await this.records(count - (payments - account.payments))
     const sum =
-      sumOfRecords(records, this.owner) - this.pendingIn(account) - (await this.standing()).locked
+      sumOfRecords(records, this.owner) - this.pendingIn(account) - (await this.settlement()).locked
     return readBalance(account.balance, this.viewingKey, sum)
   }
 

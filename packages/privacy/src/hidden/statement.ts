@@ -1,26 +1,12 @@
 /**
- * What a transfer publishes, and the layout of its proof (protocol/hidden-transfers).
+ * The layout of the proof of a payment, and how its statement enters the transcript (protocol/hidden-transfers).
  * @module
  */
 import { concatBytes } from '@bcos-ts/common'
+import { AT, pointsOf, STATEMENT_POINTS } from '@bcos-ts/protocol/internal/hidden'
 import { POINT_BYTES, SCALAR_BYTES } from '../curve/points.ts'
 import type { Transcript } from '../curve/transcript.ts'
 
-/** Positions of the points of a statement. Pairs are for the low and the high 32 bits of an amount. */
-export const AT = {
-  sender: 0,
-  receiver: 1,
-  auditor: 2,
-  balance: 3,
-  balanceHandle: 4,
-  amount: 5,
-  senderHandle: 7,
-  receiverHandle: 9,
-  auditorHandle: 11,
-  rest: 13,
-} as const
-
-export const STATEMENT_POINTS = 15
 export const STATEMENT_BYTES: number = STATEMENT_POINTS * POINT_BYTES
 const RELATIONS = 11
 const RESPONSES = 7
@@ -38,11 +24,6 @@ const LAYOUT = {
 } as const
 
 export const PROOF_BYTES: number = LAYOUT.end + 2 * SCALAR_BYTES
-
-/** The points from `index` on. */
-export function pointsOf(statement: Uint8Array, index: number, count = 1): Uint8Array {
-  return statement.subarray(POINT_BYTES * index, POINT_BYTES * (index + count))
-}
 
 /** The parts of a proof, in the order of the transcript. Each is a list of points or scalars. */
 export interface ProofParts {

@@ -5,19 +5,17 @@
 import { concatBytes } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
 import type { PointSums } from '@bcos-ts/crypto/point-sums'
+import { AT, pointsOf, STATEMENT_POINTS } from '@bcos-ts/protocol/internal/hidden'
 import { invertAll, modulo, ORDER, scalarAt, scalarBytes } from '../curve/points.ts'
 import { Transcript } from '../curve/transcript.ts'
 import { RANGE_BITS, SLOT } from './generators.ts'
 import { bitWeights, deltaOf, powersOf } from './range-challenges.ts'
 import {
   addStatement,
-  AT,
   partsOf,
-  pointsOf,
   PROOF_BYTES,
   type ProofParts,
   STATEMENT_BYTES,
-  STATEMENT_POINTS,
   TRANSFER_TRANSCRIPT,
 } from './statement.ts'
 

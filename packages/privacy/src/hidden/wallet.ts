@@ -3,6 +3,7 @@
  * @module
  */
 import { copyOfArgument, unsignedArgument } from '@bcos-ts/common/internal'
+import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import { UnknownBalanceError } from '../errors.ts'
 import { disclose, type HiddenDisclosure } from '../settlement/disclosure.ts'
 import { announceKey, recover, replaceKey, requestRecovery } from '../settlement/key-change.ts'
@@ -58,7 +59,7 @@ export class HiddenWallet<TResult = unknown> {
   async balance(): Promise<HiddenBalance> {
     const account = await this.#own.read()
     const available = await this.#own.availableIn(account)
-    const { locked, isPaused } = await this.#own.standing()
+    const { locked, isPaused } = await this.#own.settlement()
     return {
       available,
       pending: this.#own.pendingIn(account),
@@ -133,7 +134,7 @@ export class HiddenWallet<TResult = unknown> {
       return contractAt(this.#own.contract, backing.vault).write(call)
     }
     return this.#own.contract.write({
-      signature: 'withdraw(string,address,uint256,bytes,bytes,bytes)',
+      signature: HiddenSignature.withdraw,
       values: [this.#own.asset, this.#own.owner, amount, ...taken],
     })
   }
@@ -221,7 +222,7 @@ export class HiddenWallet<TResult = unknown> {
 
   async #transfer(order: Omit<Debit, 'receiver'>): Promise<TResult> {
     return this.#own.contract.write({
-      signature: 'transfer(string,address,address,bytes32,bytes,bytes,bytes)',
+      signature: HiddenSignature.transfer,
       values: await this.#own.payment(order),
     })
   }

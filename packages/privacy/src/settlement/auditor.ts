@@ -15,7 +15,7 @@ import {
 import { publicViewingKey, secretOf } from '../hidden/keys.ts'
 import { changeContext, linked } from './key-ring.ts'
 import { KEYS, prove } from './proofs.ts'
-import { assertSettlement, readStanding, refuse } from './standing.ts'
+import { assertSettlement, readSettlementAccount, refuse } from './settlement-account.ts'
 
 /**
  * As the auditor, agrees to the new key `viewingKey`. It sends nothing, and the result is no secret. With `oldKey`, the
@@ -35,7 +35,7 @@ export async function createAuditorChange(
 ): Promise<Uint8Array> {
   viewingKey = copyOfArgument(viewingKey, 'viewingKey')
   if (oldKey !== undefined) oldKey = copyOfArgument(oldKey, 'oldKey')
-  const { keyChanges } = await readStanding(contract, asset, ZERO_ADDRESS)
+  const { keyChanges } = await readSettlementAccount(contract, asset, ZERO_ADDRESS)
   const auditor = await readAuditor(contract, asset)
   if (oldKey !== undefined && !equalBytes(publicViewingKey(oldKey), auditor))
     refuse('the old key is not the present key of the auditor')

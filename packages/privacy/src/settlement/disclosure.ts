@@ -1,14 +1,15 @@
+import { concatBytes, equalBytes, fromHex, fromUtf8, to0x, utf8 } from '@bcos-ts/common'
+import type { CryptoSuite } from '@bcos-ts/crypto'
+import { decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
 /**
  * Proves the amount of one payment to a third party (protocol/hidden-settlement §6).
  * @module
  */
-import { concatBytes, equalBytes, fromHex, fromUtf8, to0x, utf8 } from '@bcos-ts/common'
-import type { CryptoSuite } from '@bcos-ts/crypto'
-import { decodeAbi, encodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
+import { creditFor } from '@bcos-ts/protocol/internal/hidden'
 import { INFINITY, pointBytes, times, ZERO } from '../curve/points.ts'
 import { InvalidPrivacyInputError } from '../errors.ts'
 import { wholeOf } from '../hidden/amounts.ts'
-import { creditFor, readAmount } from '../hidden/audit.ts'
+import { readAmount } from '../hidden/audit.ts'
 import { bareAddress, bytesOf, HIDDEN_ASSET_ADDRESS } from '../hidden/contract.ts'
 import { VALUE } from '../hidden/generators.ts'
 import { assertAmount } from '../hidden/invoice.ts'
@@ -23,7 +24,7 @@ import {
 } from '../hidden/records.ts'
 import { readKeyRing } from './key-ring.ts'
 import { DECRYPTION, prove, verify } from './proofs.ts'
-import { assertSettlement, refuse } from './standing.ts'
+import { assertSettlement, refuse } from './settlement-account.ts'
 
 const ARGUMENTS = ['bytes', 'address', 'uint256']
 

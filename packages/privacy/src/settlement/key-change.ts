@@ -11,6 +11,7 @@ import {
   systemRandom,
 } from '@bcos-ts/common'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
+import { pointsOf } from '@bcos-ts/protocol/internal/hidden'
 import {
   BASE,
   INFINITY,
@@ -29,10 +30,9 @@ import { NO_AUDITOR, VALUE } from '../hidden/generators.ts'
 import { publicViewingKey, secretOf } from '../hidden/keys.ts'
 import { OwnAccount } from '../hidden/own-account.ts'
 import { countRecords, readOwnRecords, sumOfRecords } from '../hidden/records.ts'
-import { pointsOf } from '../hidden/statement.ts'
 import { changeContext, linked, masked, readKeyRing, sharedSecret } from './key-ring.ts'
 import { prove, REENCRYPTION } from './proofs.ts'
-import { assertSettlement, readStanding, refuse } from './standing.ts'
+import { assertSettlement, readSettlementAccount, refuse } from './settlement-account.ts'
 
 const TALLY_RECORDS = 100
 /** An answer has the new balance, its masked amount, and the proof. */
@@ -103,7 +103,7 @@ export async function replaceKey<TResult>(
   const amount = (await own.availableIn(account)) + own.pendingIn(account)
   const total = addCredit(account.balance, account.pending) ?? NO_BALANCE
   const link = linked(own.viewingKey, viewingKey, account.viewingKey)
-  const { keyChanges } = await readStanding(contract, asset, owner)
+  const { keyChanges } = await readSettlementAccount(contract, asset, owner)
   const proven = reencrypt({
     context: changeContext(own, keyChanges, link),
     total: pointsOf(total, 0),
@@ -121,7 +121,7 @@ export async function requestRecovery<TResult>(own: OwnAccount<TResult>): Promis
     refuse('the asset has no auditor, so nobody can recover a balance')
   let result = await announceKey(own, publicViewingKey(own.viewingKey))
   const { count } = await countRecords(contract, asset, owner)
-  const { tallied } = await readStanding(contract, asset, owner)
+  const { tallied } = await readSettlementAccount(contract, asset, owner)
   for (let done = tallied; done < count; done += TALLY_RECORDS)
     result = await contract.write({
       signature: 'tallyRecords(string,address)',
@@ -139,7 +139,11 @@ export async function answerHiddenRecovery(
   request: RecoveryRequest,
 ): Promise<Uint8Array> {
   const { asset, owner, newKey, viewingKey } = request
-  const { nextKey, tallied, tally, keyChanges } = await readStanding(contract, asset, owner)
+  const { nextKey, tallied, tally, keyChanges } = await readSettlementAccount(
+    contract,
+    asset,
+    owner,
+  )
   const { count } = await countRecords(contract, asset, owner)
   if (nextKey.length === 0 || tallied < count)
     refuse('the account has not completed a request for recovery')

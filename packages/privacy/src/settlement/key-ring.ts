@@ -17,7 +17,7 @@ import { ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { BASE, modulo, pointBytes, readPoint, scalarBytes, times, ZERO } from '../curve/points.ts'
 import { bytesOf, type HiddenAssetReader, readAuditor } from '../hidden/contract.ts'
 import { publicViewingKey, secretOf } from '../hidden/keys.ts'
-import { findStanding } from './standing.ts'
+import { findSettlementAccount } from './settlement-account.ts'
 
 /** An account, or with the zero address the auditor. */
 interface KeyPlace {
@@ -48,10 +48,10 @@ export async function readKeyChanges(
   contract: HiddenAssetReader,
   { asset, owner }: KeyPlace,
 ): Promise<readonly KeyChange[] | undefined> {
-  const standing = await findStanding(contract, asset, owner)
-  if (standing === undefined) return undefined
+  const settlement = await findSettlementAccount(contract, asset, owner)
+  if (settlement === undefined) return undefined
   const changes: KeyChange[] = []
-  for (let index = standing.keyChanges - 1; index >= 0; index--) {
+  for (let index = settlement.keyChanges - 1; index >= 0; index--) {
     const [block, oldKey, newKey, link] = await contract.read({
       signature: 'keyChangeAt(string,address,uint256)',
       values: [asset, owner, index],

@@ -1,8 +1,14 @@
 /**
- * Makes, takes and releases offers (protocol/hidden-settlement §3).
+ * Makes, takes and releases offers in a wallet (protocol/hidden-settlement §3). The rules are those of the native contract, in
+ * precompiled/src/contracts/hidden-offers.ts. The chain cannot see amounts, so this module adds the checks that only a wallet can make.
+ *
+ * Invariants:
+ * - A wallet takes an offer only after it has opened the amount with its own key, and compared amount, asset and delivery with the agreed ones.
+ * - A wallet makes no offer that it can see nobody could take, because the money would be locked until the expiry.
  * @module
  */
 import { equalBytes, fromHex, systemRandom, toHex, utf8 } from '@bcos-ts/common'
+import { AT, HiddenSignature, pointsOf } from '@bcos-ts/protocol/internal/hidden'
 import { randomScalar, scalarBytes } from '../curve/points.ts'
 import { InvalidPrivacyInputError } from '../errors.ts'
 import { addCredit, creditOf, NO_BALANCE, opens } from '../hidden/amounts.ts'
@@ -16,10 +22,9 @@ import {
 } from '../hidden/contract.ts'
 import { assertAmount, assertInvoice, type HiddenInvoice, idOf } from '../hidden/invoice.ts'
 import type { OwnAccount } from '../hidden/own-account.ts'
-import { AT, pointsOf } from '../hidden/statement.ts'
 import { sharedSecret } from './key-ring.ts'
 import { readOffer, type StoredOffer } from './read-offers.ts'
-import { assertSettlement, refuse } from './standing.ts'
+import { assertSettlement, refuse } from './settlement-account.ts'
 import { encodeTerms, type HiddenDelivery } from './terms.ts'
 
 export type { HiddenDelivery }
@@ -169,7 +174,7 @@ function asksFor({ offer, terms }: StoredOffer, delivery: HiddenDelivery): boole
 function swapFor(asset: string, invoice: Uint8Array): HiddenDelivery {
   return {
     contract: HIDDEN_ASSET_ADDRESS,
-    signature: 'swap(bytes32,string,bytes32)',
+    signature: HiddenSignature.swapDelivery,
     values: [asset, invoice],
   }
 }

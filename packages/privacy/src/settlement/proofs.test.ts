@@ -1,9 +1,9 @@
 import { concatBytes, utf8 } from '@bcos-ts/common'
+import { pointsOf } from '@bcos-ts/protocol/internal/hidden'
 import { expect, it } from 'vitest'
 import { BASE, pointBytes, readPoint, times } from '../curve/points.ts'
 import { VALUE } from '../hidden/generators.ts'
 import { createViewingKey, publicViewingKey, secretOf } from '../hidden/keys.ts'
-import { pointsOf } from '../hidden/statement.ts'
 import { reencrypt } from './key-change.ts'
 import { prove, REENCRYPTION, verify } from './proofs.ts'
 

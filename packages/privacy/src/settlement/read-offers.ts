@@ -1,11 +1,11 @@
 import { isHex } from '@bcos-ts/common'
+import { AT, pointsOf, recordedAmountsOf } from '@bcos-ts/protocol/internal/hidden'
 import { InvalidPrivacyInputError } from '../errors.ts'
 import { type PaymentReader, readAmount } from '../hidden/audit.ts'
 import { bareAddress, bytesOf, type HiddenAssetReader } from '../hidden/contract.ts'
 import { type BlockRange, roleOf } from '../hidden/records.ts'
-import { AT, pointsOf } from '../hidden/statement.ts'
 import { type KeyHolder, type KeyRing, readKeyRing } from './key-ring.ts'
-import { readStanding, refuse } from './standing.ts'
+import { readSettlementAccount, refuse } from './settlement-account.ts'
 import { describeTerms } from './terms.ts'
 
 const STATES = ['open', 'expired', 'void', 'settled', 'released'] as const
@@ -65,7 +65,7 @@ export async function readOffer(contract: HiddenAssetReader, given: string): Pro
     asset: bytesOf(asset),
     terms,
     statement,
-    amounts: pointsOf(statement, AT.amount, 8),
+    amounts: recordedAmountsOf(statement),
   }
 }
 
@@ -75,7 +75,7 @@ export async function* offerIds(
   asset: string,
   owner: string,
 ): AsyncGenerator<string> {
-  const { offers } = await readStanding(contract, asset, owner)
+  const { offers } = await readSettlementAccount(contract, asset, owner)
   for (let index = offers - 1; index >= 0; index--) {
     const call = { signature: 'offerAt(string,address,uint256)', values: [asset, owner, index] }
     yield String((await contract.read({ ...call, outputs: ['bytes32'] }))[0])

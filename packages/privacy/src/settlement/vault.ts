@@ -5,6 +5,7 @@
 import { concatBytes, EMPTY_BYTES, isBcosError, textToBytes } from '@bcos-ts/common'
 import { copyOfArgument } from '@bcos-ts/common/internal'
 import { encodeAbi } from '@bcos-ts/protocol/abi'
+import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import { InvalidPrivacyInputError } from '../errors.ts'
 import {
   bareAddress,
@@ -17,10 +18,10 @@ import {
 import { assertAmount } from '../hidden/invoice.ts'
 import type { OwnAccount } from '../hidden/own-account.ts'
 import { readBase64 } from '../texts.ts'
-import { assertSettlement, refuse } from './standing.ts'
+import { assertSettlement, refuse } from './settlement-account.ts'
 import { VAULT_CODE } from './vault-data.ts'
 
-const COIN = '4003'.padStart(40, '0')
+const COIN = addressOfNative('balances')
 
 /** What a new asset hides. */
 export interface BackedAssetInit {

@@ -1,3 +1,4 @@
+import { addressOfNative } from '../addresses.ts'
 /**
  * Addresses and functions of the native contracts, to decode their calls.
  * @module
@@ -25,24 +26,20 @@ export type NativeContractName =
 
 /** Addresses of the contracts that every node has (protocol/native-contracts §1). */
 export const NativeAddress: Readonly<Record<NativeContractName, Address>> = {
-  systemConfig: addressOf(0x1000),
-  tableFactory: addressOf(0x1001),
-  crud: addressOf(0x1002),
-  consensus: addressOf(0x1003),
-  cns: addressOf(0x1004),
-  permission: addressOf(0x1005),
-  parallelConfig: addressOf(0x1006),
-  contractLifeCycle: addressOf(0x1007),
-  chainGovernance: addressOf(0x1008),
-  gasChargeManage: addressOf(0x1009),
-  kvTableFactory: addressOf(0x1010),
-  helloWorld: addressOf(0x5001),
-  dagTransfer: addressOf(0x5002),
-  crypto: addressOf(0x5006),
-}
-
-function addressOf(number: number): Address {
-  return number.toString(16).padStart(40, '0')
+  systemConfig: addressOfNative('systemConfig'),
+  tableFactory: addressOfNative('tableFactory'),
+  crud: addressOfNative('crud'),
+  consensus: addressOfNative('consensus'),
+  cns: addressOfNative('cns'),
+  permission: addressOfNative('permission'),
+  parallelConfig: addressOfNative('parallelConfig'),
+  contractLifeCycle: addressOfNative('contractLifeCycle'),
+  chainGovernance: addressOfNative('chainGovernance'),
+  gasChargeManage: addressOfNative('gasChargeManage'),
+  kvTableFactory: addressOfNative('kvTableFactory'),
+  helloWorld: addressOfNative('helloWorld'),
+  dagTransfer: addressOfNative('dagTransfer'),
+  crypto: addressOfNative('crypto'),
 }
 
 /** Functions with the names of their arguments. They return a number, which is an error code when it is negative. */
@@ -87,8 +84,8 @@ const BY_ADDRESS: ReadonlyMap<Address, string> = new Map([
   ...Object.entries(NativeAddress).map(
     ([name, address]) => [address, new Map(Object.entries(FUNCTIONS)).get(name) ?? ''] as const,
   ),
-  [addressOf(0x4010), OF_CLOSED_GROUPS],
-  [addressOf(0x4011), OF_DOCUMENTS],
+  [addressOfNative('groupMembers'), OF_CLOSED_GROUPS],
+  [addressOfNative('documents'), OF_DOCUMENTS],
 ])
 
 /** The addresses for which {@link nativeAbi} has an ABI. */

@@ -4,11 +4,12 @@
  */
 import { fromHex, toHex } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/common/crypto'
+import { addressOfNative } from '../addresses.ts'
 import type { ClosedGroup } from '../closed-group.ts'
 import type { Address, HashText } from '../primitives.ts'
 
 /** The native contract. Only groups with the extension `documents` have it. */
-export const DOCUMENTS_ADDRESS: Address = '0000000000000000000000000000000000004011'
+export const DOCUMENTS_ADDRESS: Address = /* @__PURE__ */ addressOfNative('documents')
 /** 1 GiB. */
 export const DOCUMENT_BYTES_MAX = 1_073_741_824
 /** Records in one answer. */

@@ -5,6 +5,7 @@
  */
 import { assert, fromHex, toHex } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
+import { addressOfNative } from '../addresses.ts'
 import type { Block } from '../block.ts'
 import type { StateTables, TableDefinition } from '../ports/state-tables.ts'
 import type { Address, HashText } from '../primitives.ts'
@@ -40,7 +41,7 @@ export const ETHEREUM_ACCOUNTS: TableDefinition = {
 export const TOTAL_SUPPLY_KEY = 'total_supply'
 
 /** Receiver of the 2.x transactions with which sealers make blocks while a group is idle. They cost and change nothing. */
-export const HEARTBEAT_ADDRESS: Address = '4004'.padStart(40, '0')
+export const HEARTBEAT_ADDRESS: Address = /* @__PURE__ */ addressOfNative('heartbeat')
 
 /** An account that exists from block 0 on. */
 export interface GenesisAccount {
@@ -118,7 +119,7 @@ export function isHeartbeat(transaction: Transaction): boolean {
 }
 
 /** The native contract that mints and burns, and with which the committee sets the gas price. */
-export const BALANCES_ADDRESS: Address = '4003'.padStart(40, '0')
+export const BALANCES_ADDRESS: Address = /* @__PURE__ */ addressOfNative('balances')
 
 /** The code that native contracts show: one invalid instruction. */
 export const NATIVE_CODE: Uint8Array = Uint8Array.of(0xfe)

@@ -17,7 +17,7 @@ import {
   resultCodeMessage,
 } from '@bcos-ts/protocol'
 import { type AbiValue, decodeAbi, selectorOf } from '@bcos-ts/protocol/abi'
-import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal'
+import { DOCUMENTS_ADDRESS } from '@bcos-ts/protocol/internal/documents'
 import {
   type Client,
   Governance,

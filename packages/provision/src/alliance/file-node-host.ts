@@ -12,7 +12,7 @@ import type {
 import { replaceFile } from '@bcos-ts/chain-data'
 import { isBcosError, systemClock, textOfFile } from '@bcos-ts/common'
 import { genesisText, settingsText } from '@bcos-ts/node'
-import { extensionsOf } from '@bcos-ts/protocol/internal'
+import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
 import { type Client, Consensus, NativeAddress } from '@bcos-ts/sdk'
 import { extensionsSection, settingsOfAllianceGroup } from '../build-chain/extensions.ts'
 import { type ChainIdUse, runningChainIds } from '../extension/chain-ids.ts'

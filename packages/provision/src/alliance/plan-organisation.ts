@@ -11,7 +11,7 @@ import {
   issueLeaf,
 } from '@bcos-ts/crypto/certificate'
 import { type Curve, type EcKeyPair, generateNodeKey } from '@bcos-ts/crypto/key-file'
-import { extensionsOf, extensionsOfNewGroup } from '@bcos-ts/protocol/internal'
+import { extensionsOf, extensionsOfNewGroup } from '@bcos-ts/protocol/internal/groups'
 import { buildChain, type ChainPlan } from '../build-chain/build-chain.ts'
 import { extensionsSection, settingsOfAllianceGroup } from '../build-chain/extensions.ts'
 import {

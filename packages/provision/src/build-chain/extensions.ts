@@ -17,7 +17,7 @@ import {
   extensionsOfNewGroup,
   flagOfExtension,
   genesisKeysOf,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/groups'
 import { UsageError } from '@bcos-ts/shell'
 import { ethereumKeys, ethereumOfGroup } from './ethereum.ts'
 

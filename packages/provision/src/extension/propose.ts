@@ -21,7 +21,7 @@ import {
   extensionsIncludedIn,
   extensionsOf,
   proposalFieldsOf,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/groups'
 import { Client, httpTransport, type HttpTransportInit } from '@bcos-ts/sdk'
 import { ProbeFailedError, UsageError, wholeNumber, writeNew } from '@bcos-ts/shell'
 import { type AccessFiles, readAccess } from '@bcos-ts/shell/internal'

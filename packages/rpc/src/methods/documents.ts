@@ -3,7 +3,11 @@
  * @module
  */
 import { bareHex, InvariantViolation, messageOf, to0x } from '@bcos-ts/common'
-import { DOCUMENT_PAGE, type DocumentService, PIECE_BYTES } from '@bcos-ts/protocol/internal'
+import {
+  DOCUMENT_PAGE,
+  type DocumentService,
+  PIECE_BYTES,
+} from '@bcos-ts/protocol/internal/documents'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import { RpcError } from '../errors.ts'
 import { type Call, memberGroupOf, method, type Method } from '../method.ts'

@@ -1,6 +1,6 @@
 import { fromUtf8 } from '@bcos-ts/common'
 import { DEFAULT_RULES, hasExtension, obstacleToExtension, settingsInMark } from '@bcos-ts/protocol'
-import { extensionNames } from '@bcos-ts/protocol/internal'
+import { extensionNames } from '@bcos-ts/protocol/internal/groups'
 import { memberGroupOf, method, type Method } from '../method.ts'
 
 /** The extensions that this node knows: whether the group has each, and why no vote can switch it on. */

@@ -1,7 +1,7 @@
 import { isBcosError } from '@bcos-ts/common'
 import { argumentsOf } from '@bcos-ts/protocol/abi'
 import { BALANCES_ADDRESS } from '@bcos-ts/protocol/ethereum'
-import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal'
+import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
 import type {
   ChainPosition,
   ContractRegistration,

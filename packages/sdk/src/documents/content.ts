@@ -14,7 +14,7 @@ import {
   isPieceOf,
   lastPieceOf,
   PIECE_BYTES,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/documents'
 import type { Client } from '../client/client.ts'
 
 /** Uploads of one client at a time. With the lowest rate, each still sends a piece before the node ends it as idle. */

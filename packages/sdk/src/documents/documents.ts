@@ -12,8 +12,8 @@ import {
   type DocumentRecord,
   DOCUMENTS_ADDRESS,
   documentSpace,
-  InvalidOptionError,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/documents'
+import { InvalidOptionError } from '@bcos-ts/protocol/internal/parts'
 import type { SigningAccount } from '../account.ts'
 import type { Client } from '../client/client.ts'
 import type { TransactionReceipt } from '../receipt.ts'

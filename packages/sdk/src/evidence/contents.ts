@@ -18,6 +18,7 @@ import {
   type Transaction,
 } from '@bcos-ts/protocol'
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
+import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import { InvalidEvidenceError } from '../errors.ts'
 import {
   canonicalJson,
@@ -32,7 +33,7 @@ import {
 const TIME_MAX = 8_640_000_000_000_000n
 export const NATIVE: RegExp = /^0x0{36}[^0]/
 /** The contract that rotates the sealers of rPBFT. */
-export const WORKING_SEALERS: string = '1011'.padStart(40, '0')
+export const WORKING_SEALERS: string = /* @__PURE__ */ addressOfNative('workingSealerManager')
 
 /** Linked headers. `signers` are a quorum of the sealers that the last one lists, or none. */
 export interface SignedBlocks {

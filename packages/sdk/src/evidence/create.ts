@@ -15,6 +15,7 @@ import {
   versionRules,
 } from '@bcos-ts/protocol'
 import { TOKEN_ABIS } from '@bcos-ts/protocol/abi'
+import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import type { SigningAccount } from '../account.ts'
 import type { Client } from '../client/client.ts'
 import { NoEvidenceError } from '../errors.ts'
@@ -52,7 +53,7 @@ const LINEAGE_MAX = 2000
 const SHORT_LINEAGE_MAX = 20
 const POLL_MS = 200
 /** A native contract that changes nothing when it is called without data. */
-const SYSTEM_CONFIG = '1000'.padStart(40, '0')
+const SYSTEM_CONFIG = /* @__PURE__ */ addressOfNative('systemConfig')
 
 /** Notes for the evidence, and the block from which its verifier starts. Registered names and ABIs are added. */
 export interface EvidenceOptions extends EvidenceNotes {
@@ -302,8 +303,12 @@ class Source {
     const all = (await this.#client.getFullBlock(number)).transactions.filter(
       ({ raw }) => raw === undefined,
     )
-    const callOf = (contract: RegExp) => all.find(({ to }) => contract.test(to))
-    return (callOf(/^0x0{36}10(?:03|11)$/) ?? callOf(NATIVE) ?? all[0])?.hash
+    const ofSealers = new Set([
+      `0x${addressOfNative('consensus')}`,
+      `0x${addressOfNative('workingSealerManager')}`,
+    ])
+    const call = all.find(({ to }) => ofSealers.has(to)) ?? all.find(({ to }) => NATIVE.test(to))
+    return (call ?? all[0])?.hash
   }
 
   async #header(number: number): Promise<BlockHeader> {

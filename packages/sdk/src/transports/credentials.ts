@@ -1,5 +1,5 @@
 import { utf8 } from '@bcos-ts/common'
-import { InvalidOptionError } from '@bcos-ts/protocol/internal'
+import { InvalidOptionError } from '@bcos-ts/protocol/internal/parts'
 
 declare function btoa(bytes: string): string
 

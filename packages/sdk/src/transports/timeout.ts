@@ -1,4 +1,4 @@
-import { InvalidOptionError } from '@bcos-ts/protocol/internal'
+import { InvalidOptionError } from '@bcos-ts/protocol/internal/parts'
 
 /** A timer with a longer delay fires at once. */
 const TIMEOUT_MS_MAX = 2 ** 31 - 1

@@ -27,7 +27,7 @@ import {
 } from '@bcos-ts/protocol'
 import { decodeAbi, parseAbi, parseAbiType } from '@bcos-ts/protocol/abi'
 import { ChannelFrameDecoder, splitTopic } from '@bcos-ts/protocol/channel'
-import { decodeManifest } from '@bcos-ts/protocol/internal'
+import { decodeManifest } from '@bcos-ts/protocol/internal/documents'
 import type { NodeService } from '@bcos-ts/protocol/ports'
 import { JsonRpc } from '@bcos-ts/rpc'
 import { channelReader } from './channel-client.ts'

@@ -9,7 +9,7 @@ import {
   packedBatch,
   packedOf,
   textAt,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/cells'
 import type {
   KeyWrite,
   RowsOfKey,

@@ -1,5 +1,5 @@
 import { deepStrictEqual } from 'node:assert'
-import { cellsOf } from '@bcos-ts/protocol/internal'
+import { cellsOf } from '@bcos-ts/protocol/internal/cells'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { createMemoryStorage } from '../drivers/memory.ts'

@@ -19,7 +19,7 @@ import {
   type LentCells,
   withCells,
   type CellCursor,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/cells'
 import type { StorageSnapshot, StoredRow } from '@bcos-ts/protocol/ports'
 import type { Cell } from '../tables/cell.ts'
 import { CellRecord, loadCell, OUTDATED, rowsAt } from './cell-record.ts'

@@ -6,7 +6,7 @@
  * @module
  */
 import type { ByteText } from '@bcos-ts/common'
-import { type CellCursor, textAt } from '@bcos-ts/protocol/internal'
+import { type CellCursor, textAt } from '@bcos-ts/protocol/internal/cells'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import type { Cell } from '../tables/cell.ts'
 import { Draft, type SharedMap, WORDS_MAX } from './shared-map.ts'

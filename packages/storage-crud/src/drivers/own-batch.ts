@@ -1,4 +1,4 @@
-import { packedOf } from '@bcos-ts/protocol/internal'
+import { packedOf } from '@bcos-ts/protocol/internal/cells'
 import type { KeyWrite, StoredRow, WriteBatch } from '@bcos-ts/protocol/ports'
 import { assertWrites } from '../tables/byte-text.ts'
 

@@ -3,7 +3,7 @@
  * @module
  */
 import { EMPTY_BYTES } from '@bcos-ts/common'
-import { CellCursor, type PackedCells, type PackedPlaces } from '@bcos-ts/protocol/internal'
+import { CellCursor, type PackedCells, type PackedPlaces } from '@bcos-ts/protocol/internal/cells'
 import type { ByteWrite } from '@bcos-ts/protocol/ports'
 import { ByteWriter } from '../bytes/byte-writer.ts'
 import { SpareScratch } from '../bytes/scratch.ts'

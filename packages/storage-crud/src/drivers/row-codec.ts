@@ -7,7 +7,7 @@
  */
 import { bytesToText, type ByteText } from '@bcos-ts/common'
 import { bytesArgument } from '@bcos-ts/common/internal'
-import type { BlockWrite, CellCursor } from '@bcos-ts/protocol/internal'
+import type { BlockWrite, CellCursor } from '@bcos-ts/protocol/internal/cells'
 import type { StoredRow } from '@bcos-ts/protocol/ports'
 import { ByteCursor } from '../bytes/byte-cursor.ts'
 import { ByteWriter } from '../bytes/byte-writer.ts'

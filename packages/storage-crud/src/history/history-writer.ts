@@ -11,7 +11,7 @@ import {
 import { promisify } from 'node:util'
 import { isBcosError, type Logger, LruMap, messageOf, silentLogger } from '@bcos-ts/common'
 import { SystemTableName } from '@bcos-ts/protocol'
-import { type PackedChanges, packedOf } from '@bcos-ts/protocol/internal'
+import { type PackedChanges, packedOf } from '@bcos-ts/protocol/internal/cells'
 import type { ChangedRow, TableStorage, WriteBatch } from '@bcos-ts/protocol/ports'
 import { SpareScratch } from '../bytes/scratch.ts'
 import { WriteQueue } from '../drivers/write-queue.ts'

@@ -5,7 +5,7 @@ import {
   type PackedChanges,
   type PackedWrites,
   writesOfCells,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/cells'
 import type { ChangedRow, KeyWrite, StoredRow } from '@bcos-ts/protocol/ports'
 import { sortedNames } from '../tables/row.ts'
 

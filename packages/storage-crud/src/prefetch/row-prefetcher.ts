@@ -12,7 +12,7 @@ import {
   type VersionRules,
 } from '@bcos-ts/protocol'
 import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/ethereum'
-import { cellsOf, withCells } from '@bcos-ts/protocol/internal'
+import { cellsOf, withCells } from '@bcos-ts/protocol/internal/cells'
 import type {
   BlockExecutor,
   BlockStore,

@@ -3,7 +3,7 @@
  * @module
  */
 import type { ByteText, LogLevel, PlainError } from '@bcos-ts/common'
-import type { PackedCells } from '@bcos-ts/protocol/internal'
+import type { PackedCells } from '@bcos-ts/protocol/internal/cells'
 import type { TableKey } from '@bcos-ts/protocol/ports'
 import type { DatabaseAddress } from './address.ts'
 import type { RowsPacket } from './packets.ts'

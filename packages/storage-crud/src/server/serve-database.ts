@@ -4,7 +4,7 @@
  */
 import { isBcosError, plainErrorOf, type WorkerChannel } from '@bcos-ts/common'
 import { type Served, serveThread } from '@bcos-ts/common/threads'
-import { writesOfCells } from '@bcos-ts/protocol/internal'
+import { writesOfCells } from '@bcos-ts/protocol/internal/cells'
 import type { KeyWrite } from '@bcos-ts/protocol/ports'
 import { DatabaseBehindError } from './errors.ts'
 import { withIndexId } from './index-ids.ts'

@@ -10,7 +10,7 @@ import {
   utf8,
 } from '@bcos-ts/common'
 import { DEFAULT_RULES, type VersionRules } from '@bcos-ts/protocol'
-import { packedBatch, packedOf } from '@bcos-ts/protocol/internal'
+import { packedBatch, packedOf } from '@bcos-ts/protocol/internal/cells'
 import type {
   CarriedVotes,
   EngineStorage,

@@ -1,6 +1,6 @@
 import type { ByteText } from '@bcos-ts/common'
 import { type Address, isUserTable } from '@bcos-ts/protocol'
-import type { CellSource } from '@bcos-ts/protocol/internal'
+import type { CellSource } from '@bcos-ts/protocol/internal/cells'
 import {
   type Condition,
   type Entry,

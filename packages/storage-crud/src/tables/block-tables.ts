@@ -8,7 +8,7 @@ import {
   SystemTableName,
   type VersionRules,
 } from '@bcos-ts/protocol'
-import { cellsOf, type CellSource, type LentCells } from '@bcos-ts/protocol/internal'
+import { cellsOf, type CellSource, type LentCells } from '@bcos-ts/protocol/internal/cells'
 import {
   type Condition,
   type Effects,

@@ -4,7 +4,7 @@
  */
 import { type ByteText, compareText } from '@bcos-ts/common'
 import { SYSTEM_TABLES, SystemTableName, type VersionRules } from '@bcos-ts/protocol'
-import { packedBatch } from '@bcos-ts/protocol/internal'
+import { packedBatch } from '@bcos-ts/protocol/internal/cells'
 import type {
   KeyWrite,
   RowsOfKey,

@@ -4,7 +4,7 @@
  */
 import { allocBytes, type ByteText, compareText, textToBytes } from '@bcos-ts/common'
 import { type VersionRules, ZERO_HASH } from '@bcos-ts/protocol'
-import { CellCursor, type PackedCells } from '@bcos-ts/protocol/internal'
+import { CellCursor, type PackedCells } from '@bcos-ts/protocol/internal/cells'
 import type { HashedRow, HashedRows, HashedTable } from '@bcos-ts/protocol/ports'
 import type { BlockTable } from './block-table.ts'
 import { Layout } from './layout.ts'

@@ -1,5 +1,5 @@
 import type { ByteText } from '@bcos-ts/common'
-import { CellCursor, CellPacker, type PackedCells, textAt } from '@bcos-ts/protocol/internal'
+import { CellCursor, CellPacker, type PackedCells, textAt } from '@bcos-ts/protocol/internal/cells'
 import { assertStrings } from './byte-text.ts'
 import { Cell, type TableShape } from './cell.ts'
 import type { ChangeLog } from './change-log.ts'

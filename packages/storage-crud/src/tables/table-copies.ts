@@ -2,7 +2,7 @@
  * Copies the tables of a block for lanes, and merges what the lanes have changed.
  * @module
  */
-import { type PackedCells, Packer, Unpacker } from '@bcos-ts/protocol/internal'
+import { type PackedCells, Packer, Unpacker } from '@bcos-ts/protocol/internal/cells'
 import type { RowChange, TableChange, TrackedTables } from '@bcos-ts/protocol/ports'
 import { randomSeed } from '../cache/cell-cache.ts'
 import type { BlockTable } from './block-table.ts'

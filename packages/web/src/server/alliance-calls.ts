@@ -1,5 +1,5 @@
 import type { AllianceControl } from '@bcos-ts/alliance'
-import { privateExtensionsIn } from '@bcos-ts/protocol/internal'
+import { privateExtensionsIn } from '@bcos-ts/protocol/internal/groups'
 import type { Caller } from './caller.ts'
 import { type Exchange, sendJson } from './exchange.ts'
 import { answerInput, type Input } from './input.ts'

@@ -1,5 +1,5 @@
 import type { CryptoSuite, HashText } from '@bcos-ts/protocol'
-import { packTransactions, TransactionBatch } from '@bcos-ts/protocol/internal'
+import { packTransactions, TransactionBatch } from '@bcos-ts/protocol/internal/codecs'
 import type { PackedSubmissions } from './submissions.ts'
 
 /** The argument of `submitAll`. */

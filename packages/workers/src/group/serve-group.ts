@@ -18,7 +18,7 @@ import type { SignatureBatches } from '@bcos-ts/common/crypto'
 import type { Group } from '@bcos-ts/ledger'
 import { type CryptoSuite, type NodeId } from '@bcos-ts/protocol'
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
-import { answerByText, localEntrance } from '@bcos-ts/protocol/internal'
+import { answerByText, localEntrance } from '@bcos-ts/protocol/internal/parts'
 import type {
   ExecutionDifference,
   GroupEntrance,

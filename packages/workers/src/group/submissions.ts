@@ -29,7 +29,7 @@ import {
   packTransactions,
   ReceiptList,
   unpackTransactions,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/codecs'
 import type {
   GroupSubmission,
   ImportResult,

@@ -4,7 +4,7 @@
  */
 import type { Inspection, InspectionResult } from '@bcos-ts/executor'
 import type { BlockHeader, VersionRules } from '@bcos-ts/protocol'
-import type { LentCells } from '@bcos-ts/protocol/internal'
+import type { LentCells } from '@bcos-ts/protocol/internal/cells'
 import type { CallRequest, CallResult, SuiteName, TableKey } from '@bcos-ts/protocol/ports'
 
 /** Initial data of a thread. */

@@ -14,7 +14,7 @@ import {
   runLaneJob,
 } from '@bcos-ts/executor'
 import { SystemTableName } from '@bcos-ts/protocol'
-import type { LentCells } from '@bcos-ts/protocol/internal'
+import type { LentCells } from '@bcos-ts/protocol/internal/cells'
 import {
   type Deadline,
   type StorageReader,

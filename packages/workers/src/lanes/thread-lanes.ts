@@ -14,7 +14,7 @@ import {
 } from '@bcos-ts/common'
 import { type BlockingCall, Thread } from '@bcos-ts/common/threads'
 import type { LaneJob, LanePool, LaneWork } from '@bcos-ts/executor'
-import { cellsOf } from '@bcos-ts/protocol/internal'
+import { cellsOf } from '@bcos-ts/protocol/internal/cells'
 import type { TableStorage } from '@bcos-ts/protocol/ports'
 import { type Lane, type LaneThreadData, sharedUnits, takeUnit } from './lane.ts'
 

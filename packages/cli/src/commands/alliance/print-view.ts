@@ -9,7 +9,7 @@ import {
   type RunningView,
   stopText,
 } from '@bcos-ts/alliance'
-import { extensionsOf, optionalExtensions } from '@bcos-ts/protocol/internal'
+import { extensionsOf, optionalExtensions } from '@bcos-ts/protocol/internal/groups'
 import { tableOf, type Terminal } from '@bcos-ts/shell'
 import { warnOfFewSealers } from './warnings.ts'
 

@@ -10,7 +10,11 @@ import {
   type RunningView,
 } from '@bcos-ts/alliance'
 import { isBcosError } from '@bcos-ts/common'
-import { extensionsOf, extensionsOfNewGroup, isListedExtension } from '@bcos-ts/protocol/internal'
+import {
+  extensionsOf,
+  extensionsOfNewGroup,
+  isListedExtension,
+} from '@bcos-ts/protocol/internal/groups'
 import { tableOf, type Terminal } from '@bcos-ts/shell'
 
 export function warnOfFewSealers(

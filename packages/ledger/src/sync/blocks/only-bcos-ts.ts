@@ -1,5 +1,5 @@
 import { hasExtension, type VersionRules } from '@bcos-ts/protocol'
-import { extensionNames, EXTENSIONS } from '@bcos-ts/protocol/internal'
+import { extensionNames, EXTENSIONS } from '@bcos-ts/protocol/internal/groups'
 import type { BlockStore } from '@bcos-ts/protocol/ports'
 
 /** Every other extension builds on one of these. */

@@ -1,6 +1,6 @@
 import { silentLogger } from '@bcos-ts/common'
 import { guomiSuite, inlineSignatureBatches, standardSuite } from '@bcos-ts/crypto'
-import { hasSignerAt } from '@bcos-ts/protocol/internal'
+import { hasSignerAt } from '@bcos-ts/protocol/internal/codecs'
 import { describe, expect, it } from 'vitest'
 import { claimantOf, SignerClaims } from './claims.ts'
 

@@ -1,7 +1,7 @@
 import { type Clock, type Logger, LruMap } from '@bcos-ts/common'
 import type { SignedBatch } from '@bcos-ts/common/crypto'
 import type { CryptoSuite, NodeId, SignatureBatches, Transaction } from '@bcos-ts/protocol'
-import { adoptSigners, hasSignerAt, signatureBatchOf } from '@bcos-ts/protocol/internal'
+import { adoptSigners, hasSignerAt, signatureBatchOf } from '@bcos-ts/protocol/internal/codecs'
 import type { Parcel, Piece } from './inbox.ts'
 
 const PUBLIC_KEY_BYTES = 64

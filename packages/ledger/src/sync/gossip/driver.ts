@@ -25,7 +25,7 @@ import {
   openTransactionList,
   recoverSendersNow,
   type TransactionBatch,
-} from '@bcos-ts/protocol/internal'
+} from '@bcos-ts/protocol/internal/codecs'
 import type { BlockStore, TxPool } from '@bcos-ts/protocol/ports'
 import type { EventWithout } from '../event.ts'
 import { type GroupView, isMember, type Moment } from '../group-view.ts'

@@ -1,4 +1,4 @@
-import { TransactionBatch } from '@bcos-ts/protocol/internal'
+import { TransactionBatch } from '@bcos-ts/protocol/internal/codecs'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { suite } from '../../../test/chain-kit.ts'

@@ -1,6 +1,6 @@
 import type { Timers } from '@bcos-ts/common'
 import type { HashText, NodeId } from '@bcos-ts/protocol'
-import type { TransactionBatch } from '@bcos-ts/protocol/internal'
+import type { TransactionBatch } from '@bcos-ts/protocol/internal/codecs'
 import { hashWordOf, SlotIndex } from '../../slots/slot-index.ts'
 import { NO_SLOT, type Slot, SlotSupply } from '../../slots/slot-list.ts'
 

@@ -1,5 +1,5 @@
 import type { HashText, Transaction } from '@bcos-ts/protocol'
-import type { TransactionBatch } from '@bcos-ts/protocol/internal'
+import type { TransactionBatch } from '@bcos-ts/protocol/internal/codecs'
 import { hashWordOf } from '../../slots/slot-index.ts'
 
 const BUCKETS = 16_384

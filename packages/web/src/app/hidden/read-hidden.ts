@@ -2,6 +2,7 @@ import { bareHex, isBcosError, messageOf } from '@bcos-ts/common'
 import type { SuiteName } from '@bcos-ts/crypto'
 import type { HiddenBacking, HiddenEvent, ListedPayment } from '@bcos-ts/privacy'
 import type { DecodedAbiValue } from '@bcos-ts/protocol/abi'
+import { addressOfNative } from '@bcos-ts/protocol/internal/contracts'
 import {
   isOutcomeUnknown,
   type NativeCall,
@@ -12,7 +13,7 @@ import {
 import type { ActOrder, ActResult } from './acts.ts'
 
 /** Of the native contract `HiddenAsset`. The package `privacy` is loaded only by the worker. */
-export const HIDDEN_ADDRESS = `0x${'4002'.padStart(40, '0')}`
+export const HIDDEN_ADDRESS = `0x${addressOfNative('hiddenAsset')}`
 
 /** The payments of an asset, those of a transaction, or those of a list. `input` is that of a direct call of the contract. */
 export type HiddenQuestion =

@@ -1,5 +1,9 @@
 import { type GroupView, type ParticipantView, type Role, unreachableIn } from '@bcos-ts/alliance'
-import { extensionsOf, optionalExtensions, requestFieldsOf } from '@bcos-ts/protocol/internal'
+import {
+  extensionsOf,
+  optionalExtensions,
+  requestFieldsOf,
+} from '@bcos-ts/protocol/internal/groups'
 import { useEffect, useRef } from 'preact/hooks'
 import { alliance } from '../net/alliance.ts'
 import { OutcomeText } from '../state/action.tsx'

@@ -1,6 +1,7 @@
 import { equalBytes, isBcosError, utf8 } from '@bcos-ts/common'
 import type { HiddenBacking, HiddenEvent } from '@bcos-ts/privacy'
 import { selectorOf } from '@bcos-ts/protocol/abi'
+import { HiddenSignature } from '@bcos-ts/protocol/internal/hidden'
 import type { Client, TransactionReceipt } from '@bcos-ts/sdk'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useState } from 'preact/hooks'
@@ -22,7 +23,6 @@ import { AddressLink, BlockLink } from './references.tsx'
 import { Pager, Table } from './table.tsx'
 
 const PAGE = 100
-const TRANSFER = 'transfer(string,address,address,bytes32,bytes,bytes,bytes)'
 
 type Listed = Omit<HiddenEvent, 'isMovement'> & { readonly isMovement?: boolean }
 
@@ -45,7 +45,8 @@ export function HiddenPaymentsOf({ receipt }: { readonly receipt: TransactionRec
   const logs = receipt.logs.filter(({ address }) => address === HIDDEN_ADDRESS)
   // Payments of version 1 have no log.
   const input =
-    to === HIDDEN_ADDRESS && equalBytes(receipt.input.subarray(0, 4), selectorOf(TRANSFER, suite))
+    to === HIDDEN_ADDRESS &&
+    equalBytes(receipt.input.subarray(0, 4), selectorOf(HiddenSignature.transfer, suite))
       ? receipt.input
       : undefined
   if (status !== 0 || (logs.length === 0 && input === undefined)) return null

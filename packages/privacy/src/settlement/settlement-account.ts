@@ -3,22 +3,25 @@ import { HiddenRefusalError } from '../errors.ts'
 import { bytesOf, type HiddenAssetReader, readIfKnown } from '../hidden/contract.ts'
 
 /** What the extension `hidden_settlement` knows of an account. The zero address stands for the auditor. */
-export interface Standing {
+export interface SettlementAccount {
+  /** The number of offers that the account has made or received. */
   readonly offers: number
   readonly openOffers: readonly string[]
   readonly keyChanges: number
-  /** Empty unless the account is paused. */
+  /** The viewing key that the account has announced. The account is paused while this is not empty. */
   readonly nextKey: Uint8Array
+  /** The number of records that `tally` covers. */
   readonly tallied: number
+  /** The sum of the auditor's handles for each key of the auditor, with which the auditor proves the balance after a lost key. */
   readonly tally: Uint8Array
 }
 
-/** `undefined` in a group without the extension. */
-export async function findStanding(
+/** Resolves with `undefined` in a group without the extension. */
+export async function findSettlementAccount(
   contract: HiddenAssetReader,
   asset: string,
   owner: string,
-): Promise<Standing | undefined> {
+): Promise<SettlementAccount | undefined> {
   const found = await readIfKnown(contract, {
     signature: 'standingOf(string,address)',
     values: [asset, owner],
@@ -36,18 +39,18 @@ export async function findStanding(
   }
 }
 
-export async function readStanding(
+export async function readSettlementAccount(
   contract: HiddenAssetReader,
   asset: string,
   owner: string,
-): Promise<Standing> {
-  const standing = await findStanding(contract, asset, owner)
-  return standing ?? refuse('the group does not have the extension hidden_settlement')
+): Promise<SettlementAccount> {
+  const settlement = await findSettlementAccount(contract, asset, owner)
+  return settlement ?? refuse('the group does not have the extension hidden_settlement')
 }
 
-/** Without the extension, its functions report success and do nothing. */
+/** Throws in a group without the extension. There, a call of one of its functions would report success and do nothing. */
 export async function assertSettlement(contract: HiddenAssetReader): Promise<void> {
-  await readStanding(contract, '', ZERO_ADDRESS)
+  await readSettlementAccount(contract, '', ZERO_ADDRESS)
 }
 
 export function refuse(reason: string): never {

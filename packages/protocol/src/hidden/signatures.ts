@@ -1,0 +1,21 @@
+/**
+ * The address of the native contract `HiddenAsset`, and the signatures of its functions and events that move money.
+ * Wallets, the index and audits recognise payments by them.
+ * @module
+ */
+import { addressOfNative } from '../addresses.ts'
+import type { Address } from '../primitives.ts'
+
+/** The native contract `HiddenAsset`. */
+export const HIDDEN_ASSET_ADDRESS: Address = /* @__PURE__ */ addressOfNative('hiddenAsset')
+
+/** The canonical signatures, whose hashes are selectors and topics. */
+export const HiddenSignature = {
+  issue: 'issue(string,address,uint256)',
+  transfer: 'transfer(string,address,address,bytes32,bytes,bytes,bytes)',
+  withdraw: 'withdraw(string,address,uint256,bytes,bytes,bytes)',
+  /** The call that an offer names when it asks for a payment in another asset. No function has this signature. */
+  swapDelivery: 'swap(bytes32,string,bytes32)',
+  transferEvent: 'HiddenTransfer(address,address,string,bytes32,uint256)',
+  settlementEvent: 'HiddenSettlement(bytes32,address,address,string,bytes)',
+} as const

@@ -1,0 +1,23 @@
+/**
+ * The extensions of a group, and the rules of closed groups. For the other packages of bcos-ts; it can change in any release.
+ * @module
+ */
+export { hasVersion2, mayWrite } from '../closed-group.ts'
+export {
+  type ExtensionFields,
+  extensionListsOf,
+  extensionsOf,
+  isListedExtension,
+  privateExtensionsIn,
+  requestFieldsOf,
+} from '../extensions/fields.ts'
+export { genesisKeysOf, plainExtensionsOf } from '../extensions/genesis.ts'
+export {
+  extensionNames,
+  EXTENSIONS,
+  extensionsIncludedIn,
+  extensionsOfNewGroup,
+  flagOfExtension,
+  optionalExtensions,
+} from '../extensions/table.ts'
+export { proposalFieldsOf } from '../extensions/vote.ts'
