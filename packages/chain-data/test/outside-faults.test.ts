@@ -54,12 +54,15 @@ it('a node waits a minute for a key manager that is silent, slow, or away behind
     (response) => response.writeHead(503).end(),
     (response) => response.end('{"result":{"dataKey":"ab"}}'),
   ])
+  let failures = 0
+  const metrics = { ...createMetrics(), series: () => (by: number) => void (failures += by) }
   const ask = () =>
     requestDataKey(
       { keyManager: { host: '127.0.0.1', port }, cipherDataKey: '00' },
-      { clock, timers },
+      { clock, timers, metrics },
     )
   await expect(ask()).rejects.toThrow('no answer within 10 s')
   expect(clock.nowMs()).toBe(60_000)
   expect([...(await ask())]).toEqual([0xab])
+  expect(failures).toBe(9)
 })

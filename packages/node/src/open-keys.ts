@@ -1,4 +1,4 @@
-import type { Logger } from '@bcos-ts/common'
+import type { Logger, Metrics } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { isPkcs11Uri, tokenKeyOf } from '@bcos-ts/crypto/pkcs11'
 import { FeatureNotOfferedError } from './errors.ts'
@@ -15,9 +15,9 @@ export const SIGNATURE_DEADLINE_MS = 1000
 export async function openKeys(
   stored: NodeFiles,
   suite: CryptoSuite,
-  { logger }: { readonly logger: Logger },
+  { logger, metrics }: { readonly logger: Logger; readonly metrics: Metrics },
 ): Promise<UnlockedFiles> {
-  const { files, encryption } = await unlockFiles(stored, suite, { logger })
+  const { files, encryption } = await unlockFiles(stored, suite, { logger, metrics })
   assertUsable(files)
   const node = { ...files.node, tokenKey: tokenKeyOf(files.node.key) }
   if (node.tokenKey?.curve === 'secp256k1') {

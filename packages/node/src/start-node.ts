@@ -126,19 +126,19 @@ async function start(
   await checkAtStart(parts, { contracts })
   const suites = await createNodeSuites()
   const suite = config.chain.isGuomi ? suites.guomi : suites.standard
-  const { files, encryption } = await openKeys(storedFiles, suite, { logger })
+  const metrics = new PrometheusMetrics()
+  const { files, encryption } = await openKeys(storedFiles, suite, { logger, metrics })
   const engines = enginesInUse(suites)
   const batches = createSignatureBatches(suite, { cores: functions.cores })
   logger.info('Engines in use', { ...engines, ...(parts && { parts: parts.module }) })
   const failures = new Emitter<Error>()
   const failure = new Promise<Error>((resolveFailure) => void failures.on(resolveFailure))
   const keys = openPrivateKey(files.node.key)
-  const metrics = new PrometheusMetrics()
   const traces = tracesOf(config, keys, { logger, metrics })
   const { host, port } = config.p2p.listen
   const transport = tlsTransport({ listen: formatEndpoint(host, port), ...files.node })
   const unlock = async (locked: NodeFiles): Promise<NodeFiles> =>
-    (await openKeys(locked, suite, { logger })).files
+    (await openKeys(locked, suite, { logger, metrics })).files
   let clients: ClientServers | undefined
   const node = createNode({
     encryption,

@@ -4,7 +4,7 @@
  */
 import { join, resolve } from 'node:path'
 import { createDataEncryption, type DataEncryption, requestDataKey } from '@bcos-ts/chain-data'
-import { isBcosError, isHex, type Logger, messageOf } from '@bcos-ts/common'
+import { isBcosError, isHex, type Logger, messageOf, type Metrics } from '@bcos-ts/common'
 import type { CryptoSuite } from '@bcos-ts/crypto'
 import { decryptKeyFile, type DiskCipher } from '@bcos-ts/crypto/disk-encryption'
 import { EncryptedKeyError } from './errors.ts'
@@ -25,7 +25,7 @@ export interface UnlockedFiles {
 export async function unlockFiles(
   files: NodeFiles,
   suite: CryptoSuite,
-  options: { readonly logger?: Logger; readonly waitMs?: number } = {},
+  options: { readonly logger?: Logger; readonly metrics?: Metrics; readonly waitMs?: number } = {},
 ): Promise<UnlockedFiles> {
   const { config } = files
   const encryption =

@@ -97,6 +97,11 @@ it('signs a test message, follows no redirect, and keeps the address secret', as
   status = 200
   await add('feishu', { kinds: ['offlineMember'], format: 'feishu' })
   expect(await ask({ change: 'test', name: 'feishu' })).toEqual({ problem: 'code 19001' })
+  const metrics = (await send(web.port, '/metrics', {})).body.split('\n')
+  expect(metrics.filter((line) => line.startsWith('bcos_'))).toEqual([
+    'bcos_webhook_failures_total 2',
+    'bcos_webhook_waiting_messages 0',
+  ])
   for (const settings of [
     { url: 'file:///hush' },
     { url: 'http://a:hush@127.0.0.1/' },

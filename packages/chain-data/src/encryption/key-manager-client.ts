@@ -8,7 +8,10 @@ import {
   isHex,
   type Logger,
   messageOf,
+  type Metrics,
   monotonicClock,
+  noMetrics,
+  recorderOf,
   silentLogger,
   sleep,
   systemTimers,
@@ -23,6 +26,8 @@ interface KeyManagerAddress {
 
 interface KeyManagerOptions {
   readonly logger?: Logger
+  /** Counts failed attempts. */
+  readonly metrics?: Metrics
   /**
    * Time to wait for a key manager that is not reachable, ms. After a power failure it may start later than the node.
    * @default 60_000
@@ -68,6 +73,11 @@ async function ask(
 ): Promise<string> {
   const { logger = silentLogger, waitMs = WAIT_MS } = options
   const { clock = monotonicClock, timers = systemTimers } = options
+  const countFailure = recorderOf(options.metrics ?? noMetrics, {
+    name: 'bcos_key_manager_failures_total',
+    type: 'counter',
+  })
+  countFailure(0)
   const { host, port } = keyManager
   const address = host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
   const untilMs = clock.nowMs() + waitMs
@@ -87,6 +97,7 @@ async function ask(
       if (GATEWAY_STATUSES.has(response.status)) throw new Error(`HTTP status ${response.status}`)
       return resultOf(text, address)
     } catch (error) {
+      countFailure(1)
       if (error instanceof KeyManagerError) throw error
       if (clock.nowMs() >= untilMs) throw new KeyManagerError(address, reasonOf(error), error)
       if (isFirst) logger.warn('Waiting for the key manager', { address, reason: reasonOf(error) })

@@ -20,6 +20,7 @@ export const PUBLIC_ROUTES: ReadonlySet<string> = new Set([
   'POST /api/login',
   'POST /api/logout',
   'GET /api/session',
+  'GET /metrics',
 ])
 
 /**

@@ -79,6 +79,7 @@ export class Alerts {
   readonly #stopped = new AbortController()
   #saved: Promise<unknown> = Promise.resolve()
   #isLooking = false
+  #failures = 0
 
   private constructor(init: AlertsInit, alerts: readonly Alert[]) {
     this.#init = init
@@ -122,6 +123,12 @@ export class Alerts {
       }),
     )
     return { alerts, kinds: this.#watcher.kinds, isStored: this.#init.file !== undefined }
+  }
+
+  /** Of all webhooks: the failed requests since the start, and the messages that wait. */
+  totals(): { readonly failures: number; readonly waiting: number } {
+    const waiting = [...this.#alerts.keys()].reduce((sum, one) => sum + one.waiting.length, 0)
+    return { failures: this.#failures, waiting }
   }
 
   /** Events count from the next block on. Throws `CLI_USAGE`, and the errors of the index. */
@@ -170,7 +177,13 @@ export class Alerts {
     })
     const request = this.#nextRequest(alert, [message])
     if (request === undefined) return Promise.resolve(busyRobotText(alert.language))
-    return deliver(alert, request.content, this.#stopped.signal)
+    return this.#deliver(alert, request.content)
+  }
+
+  async #deliver(alert: Alert, content: Message | string): Promise<string | undefined> {
+    const problem = await deliver(alert, content, this.#stopped.signal)
+    if (problem !== undefined) this.#failures += 1
+    return problem
   }
 
   /** `undefined` when nothing waits, or a robot has had its requests for this minute. */
@@ -265,7 +278,7 @@ export class Alerts {
     while (this.#runs(alert)) {
       const request = this.#nextRequest(alert, alert.waiting)
       if (request === undefined) return
-      progress.deliveryProblem = await deliver(alert, request.content, this.#stopped.signal)
+      progress.deliveryProblem = await this.#deliver(alert, request.content)
       if (progress.deliveryProblem !== undefined) {
         progress.pausedTurns = Math.min(2 ** progress.failures++ - 1, PAUSED_TURNS_MAX)
         return

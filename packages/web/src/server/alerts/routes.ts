@@ -1,6 +1,6 @@
 import { UsageError } from '@bcos-ts/shell'
 import type { Route } from '../caller.ts'
-import { sendJson } from '../exchange.ts'
+import { type Exchange, sendJson } from '../exchange.ts'
 import { answerInput, type Input } from '../input.ts'
 import type { Alerts, AlertSettings } from './alerts.ts'
 import { STATE_KINDS } from './watcher.ts'
@@ -30,7 +30,21 @@ export function alertRoutes(alerts: Alerts): readonly (readonly [string, Route])
   return [
     ['GET /api/alerts', (exchange) => sendJson(exchange, 200, alerts.view())],
     ['POST /api/alerts', change],
+    ['GET /metrics', (exchange) => sendMetrics(exchange, alerts)],
   ]
+}
+
+/** Prometheus cannot log in, so the metrics name no alert and no address. */
+function sendMetrics({ response }: Exchange, alerts: Alerts): void {
+  const { failures, waiting } = alerts.totals()
+  response.writeHead(200, { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8' })
+  response.end(`# HELP bcos_webhook_failures_total Failed requests to webhooks.
+# TYPE bcos_webhook_failures_total counter
+bcos_webhook_failures_total ${failures}
+# HELP bcos_webhook_waiting_messages Messages that no webhook has taken yet.
+# TYPE bcos_webhook_waiting_messages gauge
+bcos_webhook_waiting_messages ${waiting}
+`)
 }
 
 function settingsOf(input: Input): AlertSettings {
