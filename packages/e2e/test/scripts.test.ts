@@ -84,6 +84,16 @@ describe('the scripts of a chain', () => {
     expect(await sh(node('stop.sh'))).toEqual({ code: 0, out: ' node0 does not run\n' })
   })
 
+  it.skipIf(process.geteuid?.() !== 0)(
+    'leave no file of root in the folder of another user (skipped: run as root)',
+    async () => {
+      await runProgram('chown', ['-R', '65534:65534', host])
+      expect((await sh(node('start.sh'))).code).toBe(0)
+      await sh(node('scripts/monitor.sh'))
+      expect((await runProgram('find', [host, '!', '-user', '65534'])).out).toBe('')
+    },
+  )
+
   it(
     'keep the memory of a node small, unless its operator wants it otherwise',
     { tags: 'long' },

@@ -9,6 +9,13 @@ export const HALF_A_SECOND = 'sleep 0.5 2>/dev/null || sleep 1'
 /** Of a start script whose process runs, but is not ready yet. */
 export const EXIT_STILL_STARTING = 3
 
+/** The shell function that gives files of root to the owner of the current folder, who could not write them otherwise. */
+export const KEEP_OWNER = `keep_owner() {
+    [ "$(id -u)" = 0 ] || return 0
+    owner=$(ls -nd . | awk '$3 != 0 { print $3 ":" $4 }')
+    [ -z "$owner" ] || find "$@" -prune -user 0 -links 1 -exec chown -h "$owner" {} +
+}`
+
 export interface BackgroundProcess {
   /** Its name in messages, as the shell reads it. */
   readonly name: string
@@ -67,6 +74,7 @@ export function startProcessScript(started: BackgroundProcess, steps: StartSteps
 # ${remark}
 ${processPrelude(started)}
 ${STILL_STARTING}
+${KEEP_OWNER}
 if is_running; then
     is_starting && still_starting
     echo " $name runs already pid=$pid"
@@ -81,6 +89,7 @@ ${prepare}
 nohup ${command} >>nohup.out 2>&1 </dev/null &
 pid=$!
 echo $pid >${started.pidFile}
+keep_owner nohup.out ${started.pidFile}
 ${waitForStart({ isAlive: 'kill -0 $pid 2>/dev/null', isReady, seconds })}echo " $name did not start; the end of nohup.out:"
 output | tail -n 20
 exit 1

@@ -7,6 +7,7 @@ import { ALLOCATOR, YOUNG_ROOM } from '../process-options.ts'
 import {
   EXIT_STILL_STARTING,
   HALF_A_SECOND,
+  KEEP_OWNER,
   processPrelude,
   startProcessScript,
   stopProcessScript,
@@ -200,6 +201,7 @@ function monitorScript(prelude: string): string {
 # For cron, once a minute: starts the node when it has gone, and says so when a group stands still. A group that
 # works moves its block number or, when it has nothing to do, its view. Needs curl to ask for them.
 ${prelude}
+${KEEP_OWNER}
 alarm() {
     echo "[$(date '+%Y-%m-%d %H:%M:%S')] $name: $1"
 }
@@ -249,6 +251,7 @@ for genesis in conf/group.*.genesis; do
         alarm "group $group has no new block since block and view $now"
     fi
     echo "$now" >"$last"
+    keep_owner "$last"
 done
 `
 }
