@@ -454,9 +454,32 @@ describe('a simulation', () => {
     [-38_021, { blockOverrides: { time: '0x1' } }],
     [-38_026, { blockOverrides: { number: '0xffffff' } }],
     [-32_602, { blockOverrides: { withdrawals: [{}] } }],
+    [-32_602, { calls: [{ blobVersionedHashes: [word(1)] }] }],
+    [
+      -32_603,
+      { stateOverrides: { [OTHER]: { nonce: '0xffffffffffffffff' } }, calls: [{ from: OTHER }] },
+    ],
   ])('is refused with %i', async (code, block) => {
     expect(await simulate([block], { validation: true })).toMatchObject({ code })
   })
+})
+
+it('leaves code or storage out of a prestate', async () => {
+  const account = { code: '0x60015f55', stateDiff: { [word(0)]: word(7) } }
+  const trace = (tracerConfig: object) =>
+    ask('debug_traceCall', { to: OTHER, blobVersionedHashes: [] }, 'latest', {
+      tracer: 'prestateTracer',
+      tracerConfig,
+      stateOverrides: { [OTHER]: account },
+    })
+  const [balance, storage] = [expect.any(String), account.stateDiff]
+  expect((await trace({ disableCode: true }))[OTHER]).toEqual({ balance, storage })
+  expect((await trace({ disableStorage: true }))[OTHER]).toEqual({ balance, code: account.code })
+  expect((await trace({ diffMode: true, disableCode: true })).pre[OTHER]).toEqual({
+    balance,
+    storage,
+  })
+  expect((await trace({ diffMode: true, disableStorage: true })).post[OTHER]).toBeUndefined()
 })
 
 it('prints console.log once for a transaction and once for a call', async () => {

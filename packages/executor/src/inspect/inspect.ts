@@ -121,7 +121,7 @@ class Tracing {
     const [choice, world, before] = [this.#choice, this.#world, this.#before]
     this.#advance(transaction)
     if (choice.name === 'prestateTracer') {
-      return tracePrestate(transaction, { world, before }, choice.diffMode === true, this.#budget)
+      return tracePrestate(transaction, { world, before }, choice, this.#budget)
     }
     if (choice.name === 'stepTracer') return traceSteps(transaction, world, choice, this.#budget)
     const changedRows = 'withRows' in choice && watchRows(world.tables, this.#budget)

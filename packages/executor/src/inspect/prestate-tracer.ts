@@ -2,10 +2,11 @@
  * The accounts and slots that a transaction uses, in the form of geth's `prestateTracer`.
  * @module
  */
-import { equalBytes } from '@bcos-ts/common'
+import { EMPTY_BYTES, equalBytes } from '@bcos-ts/common'
 import { type Address, SystemTableName } from '@bcos-ts/protocol'
 import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/ethereum'
 import type { JsonObject } from '@bcos-ts/protocol/json'
+import type { TracerChoice } from '@bcos-ts/protocol/ports'
 import type { ExecutableTransaction } from '../executable.ts'
 import { executeTransaction } from '../execute-transaction.ts'
 import type { CallTracer, World } from '../world.ts'
@@ -28,40 +29,52 @@ interface Worlds {
   readonly before: World
 }
 
+type Options = Extract<TracerChoice, { name: 'prestateTracer' }>
+
 /** Executes a transaction and returns its trace. */
 export function tracePrestate(
   transaction: ExecutableTransaction,
   { world, before }: Worlds,
-  isDiff: boolean,
+  options: Options,
   budget: TraceBudget,
 ): JsonObject {
+  const [isDiff, hasCode] = [options.diffMode === true, options.disableCode !== true]
   const { used, created } = accountsUsed(transaction, world)
   const pre: Record<string, JsonObject> = {}
   const post: Record<string, JsonObject> = {}
   for (const address of [...used.keys()].toSorted()) {
-    const slots = [...used.get(address)!].toSorted((a, b) => (a < b ? -1 : 1))
+    const slots =
+      options.disableStorage === true
+        ? []
+        : [...used.get(address)!].toSorted((a, b) => (a < b ? -1 : 1))
     const old = accountOf(address, slots, before)
-    budget.spend(old.code.length + 100 * slots.length)
+    const code = hasCode ? old.code : EMPTY_BYTES
+    budget.spend(code.length + 100 * slots.length)
     const isListed = !created.has(address) || !isEmpty(old)
     if (!isDiff) {
-      if (isListed) pre[`0x${address}`] = jsonOf(old)
+      if (isListed) pre[`0x${address}`] = jsonOf({ ...old, code })
       continue
     }
     const now = accountOf(address, slots, world)
-    const isChanged = (_: unknown, at: number) => old.storage[at]?.[1] !== now.storage[at]?.[1]
-    const changed: Partial<Account> = {
-      ...(now.balance !== old.balance && { balance: now.balance }),
-      ...(now.nonce !== old.nonce && { nonce: now.nonce }),
-      ...(!equalBytes(now.code, old.code) && { code: now.code }),
-      ...(now.storage.some(isChanged) && { storage: now.storage.filter(isChanged).filter(isSet) }),
-    }
+    const { changed, storage } = differenceOf({ ...old, code }, hasCode ? now : { ...now, code })
     if (Object.keys(changed).length === 0) continue
-    const storage = old.storage.filter(isChanged).filter(isSet)
-    if (isListed) pre[`0x${address}`] = jsonOf({ ...old, storage })
+    if (isListed) pre[`0x${address}`] = jsonOf({ ...old, code, storage })
     const isDestroyed = old.code.length > 0 && isEmpty(now)
     if (!isDestroyed) post[`0x${address}`] = jsonOf(changed)
   }
   return isDiff ? { post, pre } : pre
+}
+
+/** The new values, and the former ones of the changed slots. */
+function differenceOf(old: Account, now: Account) {
+  const isChanged = (_: unknown, at: number) => old.storage[at]?.[1] !== now.storage[at]?.[1]
+  const changed: Partial<Account> = {
+    ...(now.balance !== old.balance && { balance: now.balance }),
+    ...(now.nonce !== old.nonce && { nonce: now.nonce }),
+    ...(!equalBytes(now.code, old.code) && { code: now.code }),
+    ...(now.storage.some(isChanged) && { storage: now.storage.filter(isChanged).filter(isSet) }),
+  }
+  return { changed, storage: old.storage.filter(isChanged).filter(isSet) }
 }
 
 /** From the rows that the transaction touches, so that those of native contracts count too. */

@@ -105,7 +105,12 @@ export type TracerChoice =
       readonly withLog?: boolean
       readonly withRows: true
     }
-  | { readonly name: 'prestateTracer'; readonly diffMode?: boolean }
+  | {
+      readonly name: 'prestateTracer'
+      readonly diffMode?: boolean
+      readonly disableCode?: boolean
+      readonly disableStorage?: boolean
+    }
   | {
       /** The one that geth uses when none is named. */
       readonly name: 'stepTracer'

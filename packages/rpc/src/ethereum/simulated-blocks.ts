@@ -17,6 +17,8 @@ import { planBlocks, type PlannedBlock, type PlannedCall } from './planned-block
 import { chainIdOf, hasExtension } from './settings.ts'
 import { EMPTY_TRIE, headerView, typedMembers, word } from './views.ts'
 
+/** An account with this nonce can send no more (EIP-2681). */
+const NONCE_MAX = 2n ** 64n - 1n
 /** Numbers of execution-apis for transactions that cannot start. */
 const REFUSALS: Readonly<Record<number, number>> = {
   [Status.outOfGasIntrinsic]: -38_013,
@@ -72,6 +74,7 @@ function assertValid(
         ? refusal(-38_010, 'nonce too low')
         : refusal(-38_011, 'nonce too high')
     }
+    if (isStrict && nonce >= NONCE_MAX) throw refusal(-32_603, 'nonce has max value')
     if ((isStrict || maxFeePerGas > 0n) && maxFeePerGas < header.baseFee) {
       throw refusal(-38_012, 'max fee per gas less than block base fee')
     }

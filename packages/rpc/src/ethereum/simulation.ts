@@ -55,6 +55,8 @@ export function readCall(value: Given): Omit<Simulation, 'block'> {
   const number = (key: string) => optional(readQuantity, request[key], key)
   const { to, accessList, authorizationList } = request
   const price = number('gasPrice')
+  const blobs = ['blobVersionedHashes', 'blobs'].find((key) => !isEmpty(request[key] ?? null))
+  if (blobs !== undefined) throw invalidParams(`there are no blobs here: leave out "${blobs}"`)
   return {
     from: optional(readAddress, request['from'], 'from') ?? ZERO_ADDRESS,
     to: to === '' || to === '0x' ? undefined : optional(readAddress, to, 'to'),

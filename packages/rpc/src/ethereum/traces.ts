@@ -41,7 +41,14 @@ function readTracer(value: JsonValue | undefined): TracerChoice {
   if ((name ?? '') === '') return readStepTracer(readOptions(value))
   const config = optional(readObject, tracerConfig, 'tracerConfig') ?? {}
   const flag = (key: string): boolean => readFlag(config[key], key)
-  if (name === 'prestateTracer') return { name, diffMode: flag('diffMode') }
+  if (name === 'prestateTracer') {
+    return {
+      name,
+      diffMode: flag('diffMode'),
+      disableCode: flag('disableCode'),
+      disableStorage: flag('disableStorage'),
+    }
+  }
   if (name === 'callTracer') {
     return { name, onlyTopCall: flag('onlyTopCall'), withLog: flag('withLog') }
   }
