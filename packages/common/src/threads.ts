@@ -28,6 +28,7 @@ import {
   workerData,
 } from 'node:worker_threads'
 import { type Clock, monotonicClock } from './clock.ts'
+import { quotaCores } from './cpu-quota.ts'
 import type { ErrorGuide } from './error-guide.ts'
 import { BcosError, messageOf } from './errors.ts'
 import { errorOf, type PlainError, plainErrorOf } from './plain-error.ts'
@@ -95,12 +96,12 @@ export class InvalidCoresError extends BcosError<
 }
 
 /**
- * The number of cores for which a process plans its threads: `BCOS_TS_CORES`, or all that it may use. Throws
- * `THREAD_INVALID_CORES`.
+ * The number of cores for which a process plans its threads: `BCOS_TS_CORES`, or all that it may use within its
+ * CPU quota. Throws `THREAD_INVALID_CORES`.
  */
 export function plannedCores(value: string = process.env['BCOS_TS_CORES'] ?? ''): number {
   const text = value.trim().toLowerCase()
-  if (text === '' || text === 'all') return availableParallelism()
+  if (text === '' || text === 'all') return Math.min(availableParallelism(), quotaCores())
   const cores = /^\d+$/.test(text) ? Number(text) : 0
   if (cores < 1 || cores > CORES_MAX) throw new InvalidCoresError(value)
   return cores

@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os'
 import { dirname, resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import {
@@ -42,8 +41,9 @@ export function addStart({ program, terminal, clock, action }: CommandContext): 
         setFlagsFromString(LESS_INLINING)
         // Ignores the end of the terminal when it runs in the background, because Node.js resets the effect of nohup.
         if (!process.stdout.isTTY) process.on('SIGHUP', () => {})
-        const { cores, nodes, groupThreadsMax } = threadPlanOf(dirname(resolve(config)))
-        if (nodes > 1 && cores < availableParallelism()) {
+        const folder = dirname(resolve(config))
+        const { cores, nodes, groupThreadsMax } = threadPlanOf(folder)
+        if (nodes > 1 && cores < threadPlanOf(folder, 'all').cores) {
           say(
             `Planning for ${cores} cores, because ${nodes} nodes share this machine; BCOS_TS_CORES changes it`,
           )

@@ -3,7 +3,6 @@
  * @module
  */
 import { existsSync, readdirSync } from 'node:fs'
-import { availableParallelism } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { plannedCores } from '@bcos-ts/common/threads'
 
@@ -32,7 +31,7 @@ export interface ThreadPlan {
 export function threadPlanOf(
   folder: string,
   setting: string = process.env['BCOS_TS_CORES'] ?? '',
-  machineCores: number = availableParallelism(),
+  machineCores: number = plannedCores('all'),
 ): ThreadPlan {
   const isSet = setting.trim() !== ''
   const nodes = isSet ? 1 : nodesBeside(folder)
