@@ -5,6 +5,7 @@ import {
   encodeChannelFrame,
 } from '@bcos-ts/protocol/channel'
 import type { World } from '@bcos-ts/testing/simulator'
+import type { Visitor } from '../src/access/gate.ts'
 import type { ClientListener } from '../src/channel/server.ts'
 import type { ClientConnection, ClientHandler } from '../src/channel/session.ts'
 
@@ -20,6 +21,7 @@ export interface TextFrame {
 export class TestClient implements ClientConnection {
   readonly remote = 'client:1'
   readonly sdkKey: string | undefined
+  visitor: Visitor | undefined
   readonly received: TextFrame[] = []
   /** How many frames each write of the server held. */
   readonly writes: number[] = []
@@ -103,8 +105,9 @@ export class TestListener implements ClientListener {
     return Promise.resolve()
   }
 
-  connect(sdkKey?: string): TestClient {
+  connect(sdkKey?: string, visitor?: Visitor): TestClient {
     const client = new TestClient(this.#time, sdkKey)
+    client.visitor = visitor
     this.#onClient?.(client)
     return client
   }

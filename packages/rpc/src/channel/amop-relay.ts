@@ -18,6 +18,7 @@ import {
 import { compactJson, isJsonObject } from '@bcos-ts/protocol/json'
 import type { Amop, AmopLocal, TopicCertificateRequest } from '@bcos-ts/protocol/ports'
 import { parseJson } from '../parse-json.ts'
+import type { AmopPacer } from './amop-pacer.ts'
 import type { ChannelSession } from './session.ts'
 
 /** Time limit for a client to answer a forwarded message. */
@@ -40,6 +41,7 @@ export interface AmopRelayParts {
   readonly log: Logger
   readonly sessions: () => Iterable<ChannelSession>
   readonly bandwidth: RateLimiter
+  readonly pacer: AmopPacer
 }
 
 /** AMOP between the clients of this node and the network (protocol/amop). */
@@ -51,8 +53,16 @@ export class AmopRelay implements AmopLocal {
     this.#parts = parts
   }
 
+  /** Sends a client's request or broadcast when its rate allows that. */
+  send(frame: ChannelFrame, session: ChannelSession): void {
+    this.#parts.pacer.add(session, 'sent', frame, () => {
+      if (frame.type === ChannelType.amopRequest) void this.#unicast(frame, session)
+      else this.#multicast(frame, session)
+    })
+  }
+
   /** Sends a client's request to one subscriber of a topic. */
-  async unicast(frame: ChannelFrame, session: ChannelSession): Promise<void> {
+  async #unicast(frame: ChannelFrame, session: ChannelSession): Promise<void> {
     const topic = splitTopic(frame.data)?.topic
     if (topic === undefined) return
     const bytes = encodeChannelFrame(frame)
@@ -61,19 +71,22 @@ export class AmopRelay implements AmopLocal {
     }
     const reply = await this.#parts.amop.unicast(topic, bytes)
     const decoded = reply === undefined ? undefined : decodeChannelFrame(reply)
-    answer(session, frame, decoded ?? { result: AmopResult.noSubscriber, data: NOTHING })
+    if (decoded === undefined)
+      return answer(session, frame, { result: AmopResult.noSubscriber, data: NOTHING })
+    this.#parts.pacer.add(session, 'pushed', decoded, () => answer(session, frame, decoded))
   }
 
   /** Sends a client's message to all subscribers of a topic. The confirmation does not depend on their number. */
-  multicast(frame: ChannelFrame, session: ChannelSession): void {
+  #multicast(frame: ChannelFrame, session: ChannelSession): void {
     const topic = splitTopic(frame.data)?.topic
     if (topic === undefined) return
-    const { amop, bandwidth } = this.#parts
+    const { amop, bandwidth, pacer } = this.#parts
     const bytes = encodeChannelFrame(frame)
     const permits = (bytes.length * amop.countSubscribers(topic)) / BANDWIDTH_RATIO
     if (!bandwidth.tryAcquire(permits)) {
       return answer(session, frame, { result: AmopResult.overBandwidth, data: NOTHING })
     }
+    pacer.charge(session, frame)
     answer(session, frame, { result: AmopResult.success, data: frame.data })
     amop.multicast(topic, bytes)
   }
@@ -104,7 +117,9 @@ export class AmopRelay implements AmopLocal {
   deliverAll(bytes: Uint8Array): void {
     const received = addressed(bytes, ChannelType.amopMulticast)
     if (received === undefined) return
-    for (const session of this.#subscribers(received.topic)) session.send(received.frame)
+    const { frame, topic } = received
+    for (const session of this.#subscribers(topic))
+      this.#parts.pacer.add(session, 'pushed', frame, () => session.send(frame))
   }
 
   requestCertificate({ nodeId, topic, topicForCertificate }: TopicCertificateRequest): void {
@@ -119,13 +134,21 @@ export class AmopRelay implements AmopLocal {
     void this.#askOne(PrivateTopic.push + topic, frame)
   }
 
-  /** Tries subscribers in random order until one answers. */
+  /** Tries subscribers in random order until one answers. Those that wait for their rate come last. */
   async #askOne(topic: string, frame: ChannelFrame): Promise<ChannelFrame | undefined> {
-    const left = this.#subscribers(topic)
+    const { pacer, random } = this.#parts
+    let left = this.#subscribers(topic)
     while (left.length > 0) {
-      const [session] = left.splice(randomBelow(this.#parts.random, left.length), 1)
-      const reply = await session?.request(frame, ANSWER_MS)
-      if (reply !== undefined) return reply
+      const ready = left.filter((one) => !pacer.isWaiting(one))
+      const choice = ready.length > 0 ? ready : left
+      const session = choice[randomBelow(random, choice.length)]!
+      left = left.filter((one) => one !== session)
+      const reply = await new Promise<ChannelFrame | undefined>((resolve) =>
+        pacer.add(session, 'pushed', frame, () => resolve(session.request(frame, ANSWER_MS))),
+      )
+      if (reply === undefined) continue
+      pacer.charge(session, reply)
+      return reply
     }
     this.#parts.log.debug('No client took an AMOP message', { topic })
     return undefined

@@ -25,13 +25,14 @@ import {
 } from '@bcos-ts/protocol/channel'
 import { compactJson, type JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService, NodeService } from '@bcos-ts/protocol/ports'
-import { answerMemory, type ClientMemory, requestMemory } from '../clients/client-memory.ts'
+import { answerMemory, ClientMemory, requestMemory } from '../clients/client-memory.ts'
 import { type ClientMetrics, clientMetrics } from '../clients/client-metrics.ts'
 import { type Registrations, type Release, VALUE_BYTES } from '../clients/registrations.ts'
 import { RpcError } from '../errors.ts'
 import { type EventLimits, EventPush, type EventSubscriber } from '../events/event-push.ts'
 import { type JsonRpc, registrationsOf } from '../json-rpc.ts'
 import { parseJson } from '../parse-json.ts'
+import { AmopPacer } from './amop-pacer.ts'
 import { AmopRelay } from './amop-relay.ts'
 import { shakeHands } from './handshake.ts'
 import { RpcFrames } from './rpc-frames.ts'
@@ -39,7 +40,7 @@ import { ChannelSession, type ChannelSessionLimits, type ClientConnection } from
 import { TextClient } from './text-client.ts'
 
 const IDLE_MS = 60_000
-/** Interval to close idle sessions and to resume event filters. */
+/** Interval to close idle sessions and to resume event filters and AMOP. */
 const TICK_MS = 1000
 /** The time is read at every interval. A larger step means that the clock was changed or the process was suspended. */
 const LEAP_MAX_MS = 10_000
@@ -47,6 +48,8 @@ const SEND_QUEUE_BYTES_MAX = 134_217_728
 const RECEIVE_BYTES_MAX = 536_870_912
 /** Maximum size of a client's unread events. Its filters pause above this. */
 const EVENTS_BYTES_MAX = 4_194_304
+/** Maximum size of the AMOP messages that wait for the rate of one client, and of all clients. */
+const AMOP_BYTES_MAX = { client: 67_108_864, all: 134_217_728 } as const
 /** Maximum number of topics per client. Further ones are ignored. */
 const TOPICS_MAX = 4096
 /** Names in a handshake of the SDKs that cut the stream into frames themselves. */
@@ -120,6 +123,7 @@ export class ChannelServer implements Startable {
   readonly #answers: ClientMemory
   readonly #clients = new Map<ChannelSession, Client>()
   readonly #strangers = new WeakSet<ChannelSession>()
+  readonly #pacer: AmopPacer
   readonly #relay: AmopRelay
   readonly #events: EventPush
   readonly #registrations: Registrations
@@ -141,7 +145,10 @@ export class ChannelServer implements Startable {
     }
     this.#requests = requestMemory(parts, init.receiveBytesMax ?? RECEIVE_BYTES_MAX)
     this.#answers = init.answers ?? answerMemory(parts)
+    const waiting = { bytesMax: AMOP_BYTES_MAX.all, complaint: 'Too many AMOP messages wait' }
+    this.#pacer = new AmopPacer(new ClientMemory(waiting, parts), AMOP_BYTES_MAX.client)
     this.#relay = new AmopRelay({
+      pacer: this.#pacer,
       amop: parts.node.amop,
       random: parts.random,
       log: this.#log,
@@ -244,6 +251,7 @@ export class ChannelServer implements Startable {
     client.requests.end()
     client.releaseTopics?.()
     this.#events.forget(client)
+    this.#pacer.forget(client.session)
     if (client.session.mayUseAmop && client.session.topics.size > 0) this.#publishTopics()
   }
 
@@ -281,8 +289,7 @@ export class ChannelServer implements Startable {
     else if (frame.type === ChannelType.topicStatus) this.#relay.verified(frame)
     else {
       this.#metrics.amopBytes(0, frame.data.length)
-      if (frame.type === ChannelType.amopRequest) void this.#relay.unicast(frame, session)
-      else this.#relay.multicast(frame, session)
+      this.#relay.send(frame, session)
     }
   }
 
@@ -413,6 +420,7 @@ export class ChannelServer implements Startable {
   #tick(): void {
     for (const session of this.#clients.keys()) session.checkIdle()
     this.#answers.dropStalled()
+    this.#pacer.resume()
     this.#events.resume()
   }
 }
