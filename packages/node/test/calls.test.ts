@@ -108,8 +108,11 @@ describe('a read-only call', () => {
     const { calls, clock, hashing } = await open(LANE_THREAD, 20)
     const endless = async () => calls.call(hashing(FOR_EVER))
     await expect(endless()).rejects.toMatchObject({ code: 'EXECUTOR_CALL_TOO_LONG' })
-    const late = endless()
+    const delayed = endless()
     clock.advance(9000)
+    await expect(delayed).rejects.toMatchObject({ code: 'EXECUTOR_CALL_TOO_LONG' })
+    const late = endless()
+    clock.advance(100_000)
     await expect(late).rejects.toMatchObject({ code: 'EXECUTOR_CALLS_WAIT' })
   })
 

@@ -20,7 +20,7 @@ import { FairQueue } from './fair-queue.ts'
 
 /** A start costs more than most calls, and takes long on a busy machine. */
 const IDLE_MS = 3_600_000
-/** The client of a call that has waited longer has given up, or has gone. */
+/** Under a flood, the client of a call that has waited longer has given up, or has gone. */
 const WAIT_MS = 8000
 /**
  * Additional time for operations that cannot be interrupted, such as native contracts, before the thread is terminated.

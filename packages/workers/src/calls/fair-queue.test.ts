@@ -28,6 +28,11 @@ it('makes room at the cost of the client with the most jobs', async () => {
   expect(await serve('AAAAAbc', { waitingMax: 4 })).toEqual({ ran: 'AbcA', refused: 'AAA' })
 })
 
-it('refuses what has waited too long', async () => {
-  expect(await serve('AAAA', { waitMs: 1500 })).toEqual({ ran: 'AA', refused: 'AA' })
+it('delays the jobs of a heavy user', async () => {
+  expect(await serve('A'.repeat(32), { waitMs: 8000 })).toMatchObject({ refused: '' })
+})
+
+it('cuts a flood short, and refuses the rest only much later', async () => {
+  expect((await serve('A'.repeat(100), { waitMs: 7500 })).ran).toHaveLength(8 + 32)
+  expect(await serve('AAAA', { waitMs: 125 })).toEqual({ ran: 'AA', refused: 'AA' })
 })

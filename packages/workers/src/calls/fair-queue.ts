@@ -4,13 +4,15 @@ import { CallsWaitError } from '@bcos-ts/executor'
 const CLIENTS_MAX = 10_000
 /** The time that a client has used counts half after this period. */
 const HALF_LIFE_MS = 30_000
+/** A queue of this length is no flood, but a slow machine or a heavy user. Its work may wait this many times longer. */
+const PATIENT = { size: 32, factor: 12 } as const
 
 /** Work that waits for its turn. */
 export interface Turn<T> {
   readonly client: string
   /** It joins only a queue that is shorter, or displaces work of the client with the most. */
   readonly waitingMax: number
-  /** Its client has given up after this time. */
+  /** In a long queue, it is refused after this time, so that a flood ends soon after its client has gone. */
   readonly waitMs: number
   /** A longer time is not the fault of its client, such as the start of a thread. */
   readonly chargeMaxMs: number
@@ -18,7 +20,8 @@ export interface Turn<T> {
 }
 
 interface Waiting {
-  readonly endMs: number
+  readonly sinceMs: number
+  readonly waitMs: number
   readonly chargeMaxMs: number
   readonly run: () => Promise<void>
   readonly reject: (error: Error) => void
@@ -46,7 +49,8 @@ export class FairQueue {
       if (this.#size >= waitingMax) this.#displaceFor(client)
       const own = this.#waiting.get(client) ?? []
       own.push({
-        endMs: this.#clock.nowMs() + waitMs,
+        sinceMs: this.#clock.nowMs(),
+        waitMs,
         chargeMaxMs,
         run: () => run().then(resolve, reject),
         reject,
@@ -69,8 +73,9 @@ export class FairQueue {
     while (this.#size > 0) {
       const startMs = this.#clock.nowMs()
       const client = this.#clientWithLeast((one) => this.#urgencyOf(one, startMs))
+      const isExpired = this.#isExpired(client, startMs)
       const next = this.#take(client, 0)
-      if (startMs > next.endMs) next.reject(new CallsWaitError(this.#size + 1))
+      if (isExpired) next.reject(new CallsWaitError(this.#size + 1))
       else await next.run()
       const atMs = this.#clock.nowMs()
       this.#used.set(client, {
@@ -83,7 +88,12 @@ export class FairQueue {
 
   /** Lower is sooner. Expired work gets its refusal first. */
   #urgencyOf(client: string, nowMs: number): number {
-    return nowMs > this.#waiting.get(client)![0]!.endMs ? -1 : this.#usedBy(client, nowMs)
+    return this.#isExpired(client, nowMs) ? -1 : this.#usedBy(client, nowMs)
+  }
+
+  #isExpired(client: string, nowMs: number): boolean {
+    const { sinceMs, waitMs } = this.#waiting.get(client)![0]!
+    return nowMs - sinceMs > waitMs * (this.#size > PATIENT.size ? 1 : PATIENT.factor)
   }
 
   #usedBy(client: string, nowMs: number): number {
