@@ -84,6 +84,14 @@ describe('the scripts of a chain', () => {
     expect(await sh(node('stop.sh'))).toEqual({ code: 0, out: ' node0 does not run\n' })
   })
 
+  it.skipIf(!existsSync('/usr/bin/flock'))(
+    'start one process when they run at once (skipped: install flock)',
+    async () => {
+      await Promise.all(Array.from({ length: 4 }, () => sh(node('start.sh'))))
+      expect(readFileSync(node('nohup.out'), 'utf8').match(/called with/g)).toHaveLength(1)
+    },
+  )
+
   it.skipIf(process.geteuid?.() !== 0)(
     'leave no file of root in the folder of another user (skipped: run as root)',
     async () => {

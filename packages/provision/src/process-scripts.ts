@@ -75,6 +75,11 @@ export function startProcessScript(started: BackgroundProcess, steps: StartSteps
 ${processPrelude(started)}
 ${STILL_STARTING}
 ${KEEP_OWNER}
+# Two scripts at once would start two processes, and could keep the id of the one that fails.
+if [ -r . ] && command -v flock >/dev/null 2>&1; then
+    exec 9<.
+    flock -w 10 9 2>/dev/null
+fi
 if is_running; then
     is_starting && still_starting
     echo " $name runs already pid=$pid"
@@ -86,10 +91,13 @@ output() {
     tail -c "+$((before + 1))" nohup.out
 }
 ${prepare}
-nohup ${command} >>nohup.out 2>&1 </dev/null &
+nohup ${command} >>nohup.out 2>&1 </dev/null 9<&- &
 pid=$!
 echo $pid >${started.pidFile}
 keep_owner nohup.out ${started.pidFile}
+is_own || ${HALF_A_SECOND}
+pid=$!
+exec 9<&-
 ${waitForStart({ isAlive: 'kill -0 $pid 2>/dev/null', isReady, seconds })}echo " $name did not start; the end of nohup.out:"
 output | tail -n 20
 exit 1
@@ -154,7 +162,8 @@ while is_running && [ "$pid" = "$stopped" ]; do
     ${HALF_A_SECOND}
     tries=$((tries + 1))
 done
-rm -f ${[stopped.pidFile, ...leftovers].join(' ')}
+# Another script may have started it again.
+is_own || rm -f ${[stopped.pidFile, ...leftovers].join(' ')}
 echo " $name stopped$other"
 `
 }
