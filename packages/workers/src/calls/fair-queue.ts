@@ -5,7 +5,7 @@ const CLIENTS_MAX = 10_000
 /** The time that a client has used counts half after this period. */
 const HALF_LIFE_MS = 30_000
 /** A queue of this length is no flood, but a slow machine or a heavy user. Its work may wait this many times longer. */
-const PATIENT = { size: 32, factor: 12 } as const
+const SHORT_QUEUE = { size: 32, factor: 12 } as const
 
 /** Work that waits for its turn. */
 export interface Turn<T> {
@@ -93,7 +93,7 @@ export class FairQueue {
 
   #isExpired(client: string, nowMs: number): boolean {
     const { sinceMs, waitMs } = this.#waiting.get(client)![0]!
-    return nowMs - sinceMs > waitMs * (this.#size > PATIENT.size ? 1 : PATIENT.factor)
+    return nowMs - sinceMs > waitMs * (this.#size > SHORT_QUEUE.size ? 1 : SHORT_QUEUE.factor)
   }
 
   #usedBy(client: string, nowMs: number): number {
