@@ -1,4 +1,5 @@
 import type { NodeId } from '@bcos-ts/protocol'
+import { completeExecutor } from '@bcos-ts/protocol/internal/parts'
 import type { GroupService } from '@bcos-ts/protocol/ports'
 import type { Ledger } from './ledger.ts'
 import type { VersionedStorage } from './versioned-storage.ts'
@@ -18,7 +19,7 @@ export function groupOf(ledger: Ledger, storage: VersionedStorage, self: NodeId)
     rowsOf: (table, from) => storage.rowsOf(table, from),
     segments: (number) => {
       const block = chain.block(number)
-      return block && executor.segments?.(block)
+      return block && completeExecutor(executor).segments(block)
     },
     sync: {
       start: nothing,

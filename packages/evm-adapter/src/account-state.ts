@@ -16,6 +16,7 @@ import {
   ZERO_HASH,
 } from '@bcos-ts/protocol'
 import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/ethereum'
+import { type CompleteTable, completeTable } from '@bcos-ts/protocol/internal/parts'
 import type {
   AccountState,
   CreateAccountState,
@@ -85,7 +86,7 @@ class TableAccountState implements AccountState {
   readonly #tables: StateTables
   readonly #shared: Shared
   /** Open tables. They stay open for the lifetime of this object. */
-  readonly #open = new Map<Address, Table>()
+  readonly #open = new Map<Address, CompleteTable>()
   /** Every transaction looks for the table of its sender, which rarely exists. A reused name is hashed once. */
   readonly #names = new Map<Address, string>()
 
@@ -227,20 +228,21 @@ class TableAccountState implements AccountState {
     return true
   }
 
-  #table(address: Address): Table | undefined {
+  #table(address: Address): CompleteTable | undefined {
     const open = this.#open.get(address)
     if (open !== undefined) return open
     let name = this.#names.get(address)
     if (name === undefined)
       this.#names.set(address, (name = accountTable(address, this.#shared.rules)))
-    const table = this.#tables.open(name)
+    const opened = this.#tables.open(name)
+    const table = opened && completeTable(opened, this.#tables)
     if (table !== undefined && this.keepsTables) this.#open.set(address, table)
     return table
   }
 
   protected read(address: Address, key: ByteText): ByteText | undefined {
     const table = this.#table(address)
-    return (table?.first === undefined ? table?.select(key)[0] : table.first(key))?.get(VALUE)
+    return table?.first(key)?.get(VALUE)
   }
 
   #create(
@@ -265,11 +267,7 @@ class TableAccountState implements AccountState {
 
   /** Changes a row in place. Without such a row only the table's flag is set, which affects the state root. */
   #update(address: Address, key: ByteText, value: ByteText): number {
-    const table = this.#table(address)
-    if (table?.updateField !== undefined) return table.updateField(key, VALUE, value, undefined)
-    const row = this.#tables.newEntry()
-    row.set(VALUE, value)
-    return table?.update(key, row, NOBODY) ?? 0
+    return this.#table(address)?.updateField(key, VALUE, value, undefined) ?? 0
   }
 
   protected put(address: Address, key: ByteText, value: ByteText): void {

@@ -186,7 +186,7 @@ export class CallFrames implements VmHost {
       return { status: Status.outOfGasBase, gasLeft: gas, output: EMPTY_BYTES }
     }
     this.deadline?.check(Number(cost))
-    this.#world.work?.count(ethereum.work?.(codeAddress, data) ?? Number(cost))
+    this.#world.work?.count(ethereum.work(codeAddress, data))
     const output = ethereum.run(codeAddress, data)
     if (output === undefined) this.tracer?.stopped?.('invalidInput')
     return output === undefined
@@ -274,7 +274,7 @@ export class CallFrames implements VmHost {
       return { status: Status.addressAlreadyUsed, gasLeft: 0, output: EMPTY_BYTES }
     }
     const { sender, value } = message
-    const canPay = accounts.canPay?.(sender, value) ?? accounts.balance(sender) >= value
+    const canPay = accounts.canPay(sender, value)
     if (!canPay) {
       // Reported as a success that created nothing (protocol/contract-creation §3).
       return {

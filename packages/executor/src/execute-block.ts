@@ -94,7 +94,7 @@ class TableBlockExecutor implements BlockExecutor {
     if (native === undefined || equalBytes(block.header.receiptsRoot, ZERO_HASH)) return undefined
     if (hasSameRoots(block, checked.block)) return undefined
     const run = this.#prepare(block, {}, { ...this.#components, native })
-    run.place.tables.skipArgumentChecks?.()
+    run.world.tables.skipArgumentChecks()
     const executed = this.#conclude(block, run.place, executeInOrder(run))
     return hasSameRoots(block, executed.block) ? executed : undefined
   }
@@ -151,7 +151,7 @@ class TableBlockExecutor implements BlockExecutor {
       throw new InvalidBlockError(expected, reason)
     }
     const work = isWorkLimited
-      ? new WorkMeter(place.tables, world.txGasLimit, hasEthereum, tolerated)
+      ? new WorkMeter(world.tables, world.txGasLimit, hasEthereum, tolerated)
       : undefined
     if (watch !== undefined) work?.reportTo(watch)
     return { place, world: worldOfBlock(world, work), calls: applyMark(calls, block.header, world) }

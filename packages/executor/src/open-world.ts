@@ -7,11 +7,17 @@ import {
   type VersionRules,
 } from '@bcos-ts/protocol'
 import { ETHEREUM_CHAIN_ID_KEY } from '@bcos-ts/protocol/ethereum'
+import {
+  completeAccounts,
+  completePrecompiled,
+  type CompleteSession,
+  completeSession,
+  completeTables,
+} from '@bcos-ts/protocol/internal/parts'
 import type {
   CreateAccountState,
   EthereumContracts,
   NativeContracts,
-  NativeSession,
   StateTables,
   VirtualMachine,
 } from '@bcos-ts/protocol/ports'
@@ -66,9 +72,9 @@ export function openWorld(components: WorldComponents, place: WorldPlace): World
   const world: World = {
     suite,
     rules,
-    tables,
+    tables: completeTables(tables),
     ...session,
-    ethereum,
+    ethereum: completePrecompiled(ethereum),
     vm,
     header,
     blockHash: (number) => (number < header.number - HASHES_SEEN ? undefined : hashOf(number)),
@@ -78,6 +84,7 @@ export function openWorld(components: WorldComponents, place: WorldPlace): World
     charging: hasEthereum ? NO_CHARGING : gasCharging(tables),
   }
   if (!hasEthereum) return world
+  if (tables.undo === undefined) throw new OlderPartError('the tables', 'undo')
   const reopen = () => openNative(components, place, true)
   return withExtension(world, reopen, components.ethereumParameters)
 }
@@ -115,13 +122,17 @@ function openSession(
   const older = components.accounts(place.tables)
   const accounts = hasEthereum ? older.ofEthereum?.() : older
   if (accounts === undefined) throw new OlderPartError('the accounts', 'ofEthereum')
-  return { accounts, native: openNative(components, place, hasEthereum) }
+  return {
+    accounts: completeAccounts(accounts),
+    native: openNative(components, place, hasEthereum),
+  }
 }
 
 function openNative(
   { native, suite, rules, isFreeStorage }: WorldComponents,
   { tables, parentHash, header: { timestamp } }: WorldPlace,
   hasEthereum: boolean,
-): NativeSession {
-  return native.open({ tables, suite, rules, parentHash, timestamp, isFreeStorage, hasEthereum })
+): CompleteSession {
+  const context = { tables, suite, rules, parentHash, timestamp, isFreeStorage, hasEthereum }
+  return completeSession(native.open(context))
 }

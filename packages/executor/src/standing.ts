@@ -116,7 +116,7 @@ export class Standings {
       return this.#membersOf(this.#closed, sender, 'vote').length > 0
     }
     if (to === undefined || !this.#committee.has(sender)) return false
-    return native.administers?.(to, data, () => false) === true
+    return native.administers(to, data, () => false)
   }
 
   #feeOf(transaction: Transaction, origin: Address, reserved: bigint): bigint | ImportResult {

@@ -4,14 +4,8 @@
  * @module
  */
 import { type Receipt, TX_GAS_LIMIT_DEFAULT } from '@bcos-ts/protocol'
-import type {
-  Hazard,
-  StateTables,
-  TableMeter,
-  VmCode,
-  VmMessage,
-  WorkWatch,
-} from '@bcos-ts/protocol/ports'
+import { type CompleteTables } from '@bcos-ts/protocol/internal/parts'
+import type { Hazard, TableMeter, VmCode, VmMessage, WorkWatch } from '@bcos-ts/protocol/ports'
 import { UnsafeTransactionError, WorkLimitError } from './errors.ts'
 
 /** Limits, as multiples of the gas limit of a transaction. */
@@ -175,13 +169,13 @@ export class WorkMeter {
   readonly #tolerated: readonly Hazard[]
 
   constructor(
-    tables: Pick<StateTables, 'reportTo'>,
+    tables: Pick<CompleteTables, 'reportTo'>,
     txGasLimit: bigint,
     hasEthereum = false,
     tolerated: readonly Hazard[] = [],
   ) {
     const gas = Math.max(TX_GAS_LIMIT_DEFAULT, Number(txGasLimit))
-    tables.reportTo?.(this.#tables)
+    tables.reportTo(this.#tables)
     const scaled = (limit: number): number => Math.floor(limit * (gas / TX_GAS_LIMIT_DEFAULT))
     this.#hasEthereum = hasEthereum
     this.#tolerated = tolerated

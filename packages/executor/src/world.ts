@@ -11,14 +11,16 @@ import { encodeErrorText } from '@bcos-ts/protocol/abi'
 import type { AccessListEntry } from '@bcos-ts/protocol/ethereum'
 import { type ExecutionNote, hiddenNoteOf } from '@bcos-ts/protocol/internal/contracts'
 import { HIDDEN_ASSET_ADDRESS } from '@bcos-ts/protocol/internal/hidden'
+import {
+  type CompleteAccounts,
+  type CompletePrecompiled,
+  type CompleteSession,
+  type CompleteTables,
+} from '@bcos-ts/protocol/internal/parts'
 import type {
-  AccountState,
-  EthereumContracts,
-  NativeSession,
   Deadline,
   EthereumBlock,
   EthereumMachine,
-  StateTables,
   VirtualMachine,
   VmMessage,
   VmStatus,
@@ -38,10 +40,10 @@ export function sealerOf({ sealer, sealerList }: Partial<BlockHeader>): NodeId |
 export interface World {
   readonly suite: CryptoSuite
   readonly rules: VersionRules
-  readonly tables: StateTables
-  readonly accounts: AccountState
-  readonly native: NativeSession
-  readonly ethereum: EthereumContracts
+  readonly tables: CompleteTables
+  readonly accounts: CompleteAccounts
+  readonly native: CompleteSession
+  readonly ethereum: CompletePrecompiled
   readonly vm: VirtualMachine
   /** Header with the number, time and gas limit that contracts see. */
   readonly header: SeenHeader
@@ -84,7 +86,7 @@ export interface Extension extends EthereumParameters {
   /** Whether the group has the extension `work_receipts`. @default false */
   readonly hasWorkReceipts?: boolean
   /** Native contracts without the objects of earlier transactions. */
-  readonly openNative: () => NativeSession
+  readonly openNative: () => CompleteSession
 }
 
 /** `invalidInput`: a precompiled contract of Ethereum has failed. */

@@ -1,3 +1,4 @@
+import { completeBlockCheck } from '@bcos-ts/protocol/internal/parts'
 import type { ConsensusEngine } from '@bcos-ts/protocol/ports'
 
 /** An engine that passes everything on to another one, except for the given members. */
@@ -5,6 +6,7 @@ export function engineOf(
   inner: Omit<ConsensusEngine, 'type'>,
   own: Partial<ConsensusEngine> & Pick<ConsensusEngine, 'type'>,
 ): ConsensusEngine {
+  const check = completeBlockCheck(inner)
   return {
     name: inner.name,
     start: () => inner.start(),
@@ -12,8 +14,8 @@ export function engineOf(
     status: () => inner.status(),
     ...(inner.progress !== undefined && { progress: inner.progress.bind(inner) }),
     checkSyncedBlock: (block, hash, evidence) => inner.checkSyncedBlock(block, hash, evidence),
-    ...(inner.commitProof !== undefined && { commitProof: inner.commitProof.bind(inner) }),
-    isBcosTsPeer: (id) => inner.isBcosTsPeer?.(id) ?? inner.isKin?.(id) ?? false,
+    commitProof: (hash) => check.commitProof(hash),
+    isBcosTsPeer: (id) => check.isBcosTsPeer(id),
     onBlockCommitted: () => inner.onBlockCommitted(),
     ...own,
   }

@@ -5,6 +5,11 @@
  */
 import { assert, type Startable, startAll } from '@bcos-ts/common'
 import type { Block, HashText, NodeId, Transaction } from '@bcos-ts/protocol'
+import {
+  type CompleteBlockCheck,
+  completeBlockCheck,
+  completeExecutor,
+} from '@bcos-ts/protocol/internal/parts'
 import type {
   BlockExecutor,
   BlockStore,
@@ -95,7 +100,8 @@ export interface Group extends GroupService, Startable {
  * order, so that every commit has ended before the storage closes.
  */
 export function createGroup(init: GroupInit): Group {
-  const { id, self, chain, executor, storage } = init
+  const { id, self, chain, storage } = init
+  const executor = completeExecutor(init.executor)
   const engine = new LateEngine()
   const { intrinsicGas, callAsync = init.callApart } = init
   const admission = (transaction?: Transaction): ImportResult | undefined =>
@@ -112,7 +118,7 @@ export function createGroup(init: GroupInit): Group {
   })
   const sync = init.sync({ pool, committer, consensus: init.syncedBlocks ?? engine, written })
   const consensus = init.consensus({ pool, committer, sync })
-  engine.made = consensus
+  engine.made = completeBlockCheck(consensus)
   const clients = init.clients?.({ pool }) ?? []
   const documents = init.documents?.({ pool, sync })
 
@@ -144,7 +150,7 @@ export function createGroup(init: GroupInit): Group {
     ...(init.index !== undefined && { index: init.index }),
     segments: (blockNumber) => {
       const block = chain.block(blockNumber)
-      return block && executor.segments?.(block)
+      return block && executor.segments(block)
     },
     start: () => startAll(order.map(([, part]) => part)),
     stop: async () => {
@@ -158,15 +164,15 @@ export function createGroup(init: GroupInit): Group {
 }
 
 /** Gives access to the engine to parts that are created before it and used only later. */
-class LateEngine implements SyncedBlockCheck {
-  #made: ConsensusEngine | undefined
+class LateEngine implements CompleteBlockCheck {
+  #made: (ConsensusEngine & CompleteBlockCheck) | undefined
 
-  get made(): ConsensusEngine {
+  get made(): ConsensusEngine & CompleteBlockCheck {
     assert(this.#made !== undefined, 'parts of a group work only when all of them are made')
     return this.#made
   }
 
-  set made(engine: ConsensusEngine) {
+  set made(engine: ConsensusEngine & CompleteBlockCheck) {
     this.#made = engine
   }
 
@@ -179,11 +185,11 @@ class LateEngine implements SyncedBlockCheck {
   }
 
   commitProof(hash: HashText): Uint8Array | undefined {
-    return this.made.commitProof?.(hash)
+    return this.made.commitProof(hash)
   }
 
   isBcosTsPeer(nodeId: NodeId): boolean {
-    return this.made.isBcosTsPeer?.(nodeId) ?? this.made.isKin?.(nodeId) ?? false
+    return this.made.isBcosTsPeer(nodeId)
   }
 }
 

@@ -26,7 +26,7 @@ import { openPrivateKey } from '@bcos-ts/crypto/pkcs11'
 import { formatEndpoint, parseEndpoint } from '@bcos-ts/network'
 import { tlsTransport } from '@bcos-ts/network/tls'
 import { InvalidOptionError } from '@bcos-ts/protocol/internal/parts'
-import type { GroupService } from '@bcos-ts/protocol/ports'
+import type { GroupEntrance, GroupService } from '@bcos-ts/protocol/ports'
 import { answerMemory } from '@bcos-ts/rpc'
 import { ChannelServer, TlsListener } from '@bcos-ts/rpc/channel'
 import { HttpServer } from '@bcos-ts/rpc/http'
@@ -71,6 +71,11 @@ export interface StartedNode extends RunningNode {
   readonly ports: NodePorts
   /** The groups that run now. */
   groups(): readonly GroupService[]
+  /**
+   * How a program submits transactions to a running group and asks it, on whichever thread the group runs. Use it instead of
+   * the `pool` of {@link groups}, which cannot report a refusal for a group with its own thread.
+   */
+  entrance?(groupId: number): GroupEntrance | undefined
   /** Ends all connections to other nodes at once. Only `stop` may follow. */
   disconnect?(): Promise<void>
 }
@@ -170,6 +175,7 @@ async function start(
   return {
     ports: portsInUse(node, clients),
     groups: () => node.service.groups(),
+    entrance: (groupId) => node.entrance?.(groupId),
     disconnect: () => node.network.stop(),
     failure,
     reloadLogLevel: () => reloadLogLevel(config.file, log),

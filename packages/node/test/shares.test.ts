@@ -3,6 +3,7 @@ import { createLogger } from '@bcos-ts/common'
 import { createTxPool, type TxPoolInit } from '@bcos-ts/ledger'
 import type { Transaction } from '@bcos-ts/protocol'
 import { BALANCES_ADDRESS, HEARTBEAT_ADDRESS } from '@bcos-ts/protocol/ethereum'
+import { completePool } from '@bcos-ts/protocol/internal/parts'
 import type { SubmissionOutcome, TxPool } from '@bcos-ts/protocol/ports'
 import { describe, expect, it } from 'vitest'
 import { executeWithinLimit } from '../../consensus/src/sealer/work-limit.ts'
@@ -72,7 +73,7 @@ async function seal(
   if (transactions.length === 0) return []
   const result = executeWithinLimit(
     group.proposal(transactions),
-    { ...group.base.chain, pool },
+    { ...group.base.chain, pool: completePool(pool) },
     { isTrial },
   )
   if ('reason' in result) return seal(transactions.slice(0, result.fitting ?? 0), false)

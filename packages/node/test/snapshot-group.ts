@@ -53,8 +53,9 @@ export async function snapshotOf(
   const rows = async function* () {
     for await (const one of storage.scan()) if (!BLOCK_TABLES.includes(one.table)) yield one
   }
+  const view = { select: storage.select.bind(storage), prefetch: () => {} }
   const place = { height: store.height(), hash: toHex(store.headHash()) }
-  return writeSnapshot(files, place, { view: storage, state: sortedRows(rows(), sorting) })
+  return writeSnapshot(files, place, { view, state: sortedRows(rows(), sorting) })
 }
 
 export type ChangePiece = (piece: Uint8Array, index: number) => Uint8Array

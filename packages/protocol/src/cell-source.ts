@@ -29,16 +29,20 @@ export interface CellSource {
   reclaim?(hasEveryThreadEnded: boolean): void
 }
 
-/** Not a member, so that a wrapper with another `select` does not inherit it. */
-const sources = new WeakMap<object, CellSource>()
+/** A storage that may have a cache of cells. */
+interface StorageWithCells extends Pick<StorageSnapshot, 'select'> {
+  /** It names its storage, because a wrapper with another `select` may inherit or forward this member, and must not use it. */
+  readonly cellCache?: { readonly storage: object; readonly source: CellSource }
+}
 
 /** The cache of cells behind a storage. */
-export function cellsOf(storage: Pick<StorageSnapshot, 'select'>): CellSource | undefined {
-  return sources.get(storage)
+export function cellsOf(storage: StorageWithCells): CellSource | undefined {
+  return storage.cellCache?.storage === storage ? storage.cellCache.source : undefined
 }
 
 /** Declares that a storage has the same rows as this cache. */
 export function withCells<T extends object>(storage: T, cells: CellSource | undefined): T {
-  if (cells !== undefined) sources.set(storage, cells)
-  return storage
+  if (cells === undefined) return storage
+  const value = { storage, source: cells }
+  return Object.defineProperty(storage, 'cellCache', { value, configurable: true })
 }

@@ -45,8 +45,11 @@ export interface PackedChanges {
   readonly keys: readonly (TableKey & { readonly changes: readonly ChangedRow[] })[]
 }
 
-/** Not a member, so that a copy of a batch with other writes does not have it. */
-const packedForms = new WeakMap<WriteBatch, PackedWrites>()
+/** A batch that may also have its writes in packed form. */
+interface PackedBatch extends WriteBatch {
+  /** It is not enumerable and names its batch, so that a copy or a wrapper with other writes does not use it. */
+  readonly packed?: { readonly batch: WriteBatch; readonly writes: PackedWrites }
+}
 
 /** A batch whose `writes` are made when they are first read. */
 export function packedBatch(
@@ -65,13 +68,12 @@ export function packedBatch(
     ...(changes !== undefined && { changes }),
     ...(notes !== undefined && { notes }),
   }
-  packedForms.set(batch, packed)
-  return batch
+  return Object.defineProperty(batch, 'packed', { value: { batch, writes: packed } })
 }
 
 /** The writes of any batch, in their cheapest form. */
-export function packedOf(batch: WriteBatch): PackedWrites {
-  return packedForms.get(batch) ?? { rows: batch.writes }
+export function packedOf(batch: PackedBatch): PackedWrites {
+  return batch.packed?.batch === batch ? batch.packed.writes : { rows: batch.writes }
 }
 
 function writesOfBlock(block: BlockWrite, blockNumber: number): KeyWrite[] {

@@ -1,3 +1,4 @@
+import { completeNode } from '@bcos-ts/protocol/internal/parts'
 import type { NodeService } from '@bcos-ts/protocol/ports'
 import type { Download } from './http.ts'
 
@@ -7,7 +8,9 @@ export function backupDownloads(node: NodeService): Readonly<Record<string, Down
     '/backup': (query) => {
       const [group, since] = [query.get('group') ?? '', query.get('since') ?? '-1'].map(Number)
       if (!Number.isInteger(group) || !Number.isInteger(since)) return undefined
-      return node.group(group ?? 0)?.backup?.(since)
+      return completeNode(node)
+        .group(group ?? 0)
+        ?.backup(since)
     },
   }
 }

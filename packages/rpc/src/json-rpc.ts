@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Clock, type Logger, type Metrics, systemClock } from '@bcos-ts/common'
-import { localEntrance } from '@bcos-ts/protocol/internal/parts'
+import {
+  type CompleteGroup,
+  completeNode,
+  forwarding,
+  localEntrance,
+} from '@bcos-ts/protocol/internal/parts'
 import type { JsonValue } from '@bcos-ts/protocol/json'
-import type {
-  AnswerTerms,
-  GroupEntrance,
-  GroupService,
-  ParsedRequest,
-} from '@bcos-ts/protocol/ports'
+import type { AnswerTerms, GroupEntrance, ParsedRequest } from '@bcos-ts/protocol/ports'
 import { isRepeatable } from './access/rights.ts'
 import { type ClientMetrics, clientMetrics } from './clients/client-metrics.ts'
 import { Registrations } from './clients/registrations.ts'
@@ -18,7 +18,7 @@ import { type Run, Runner } from './dispatch/runner.ts'
 import { RpcError } from './errors.ts'
 import type { EthereumOptions } from './ethereum/context.ts'
 import { EthereumMethods } from './ethereum/methods.ts'
-import type { Call, RpcCaller, RpcServices } from './method.ts'
+import type { Call, CompleteServices, RpcCaller, RpcServices } from './method.ts'
 import { backpressureMs } from './methods/backpressure.ts'
 import { Intake } from './methods/intake.ts'
 import type { OwnMethods } from './own-methods.ts'
@@ -44,34 +44,30 @@ export interface JsonRpcOptions {
   readonly ethereum?: EthereumOptions | undefined
 }
 
-const dispatchParts = new WeakMap<JsonRpc, DispatchParts>()
-
-const registrations = new WeakMap<JsonRpc, Registrations>()
-
-/** Event filters and topics share their budget with the filters and subscriptions of Ethereum. */
-export function registrationsOf(rpc: JsonRpc): Registrations {
-  const found = registrations.get(rpc) ?? new Registrations()
-  registrations.set(rpc, found)
-  return found
-}
-
 /** For transactions that need no JSON parser. `undefined` when a program has replaced `handle` to see every request. */
 export function dispatchPartsOf(rpc: JsonRpc): DispatchParts | undefined {
-  return rpc.handle === JsonRpc.prototype.handle ? dispatchParts.get(rpc) : undefined
+  return rpc.handle === JsonRpc.prototype.handle ? rpc.dispatchParts : undefined
 }
 
 /** Answers JSON-RPC requests of both dialects. All transports of a node share one instance. */
 export class JsonRpc {
-  readonly #services: RpcServices
+  /** For the transports of this package; it can change in any release. Event filters and topics share this budget with the filters of Ethereum. */
+  readonly registrations?: Registrations
+  /** For the transports of this package; it can change in any release. */
+  readonly dispatchParts?: DispatchParts
+  readonly #services: CompleteServices
   readonly #batchMax: number
   readonly #metrics: ClientMetrics
   readonly #ethereum: EthereumMethods
   readonly #router: Router
   readonly #runner: Runner
   readonly #intake: Intake
-  readonly #entrances = new WeakMap<GroupService, GroupEntrance>()
+  readonly #entrances = new WeakMap<CompleteGroup, GroupEntrance>()
 
-  constructor(services: RpcServices, logger: Logger, options: JsonRpcOptions = {}) {
+  constructor(given: RpcServices, logger: Logger, options: JsonRpcOptions = {}) {
+    const node = completeNode(given.node)
+    const services = forwarding(given, { node })
+    const registrations = (this.registrations = new Registrations())
     const { clock = systemClock, ethereum = {}, methods = {} } = options
     const turns = new Turns(clock)
     this.#services = services
@@ -82,12 +78,12 @@ export class JsonRpc {
       options: ethereum,
       clock,
       turns,
-      registrations: registrationsOf(this),
+      registrations,
     })
     this.#router = new Router(methods, this.#ethereum)
     this.#runner = new Runner(turns, new AnswerBudget(clock), logger.child('RPC'))
     this.#intake = new Intake(services)
-    dispatchParts.set(this, {
+    this.dispatchParts = {
       intake: this.#intake,
       router: this.#router,
       runner: this.#runner,
@@ -95,7 +91,7 @@ export class JsonRpc {
       callOf: this.#callOf.bind(this),
       backpressure: this.#backpressure.bind(this),
       measure: this.#measure.bind(this),
-    })
+    }
   }
 
   /** Tells the filters and the index of logs that the blocks after `height` no longer exist. For development chains. */
@@ -218,7 +214,7 @@ export class JsonRpc {
       .catch((error: unknown) => routes.map((one) => this.#runner.fail(one, error)))
   }
 
-  #groupOf(groupId: number | undefined): GroupService | undefined {
+  #groupOf(groupId: number | undefined): CompleteGroup | undefined {
     try {
       return groupId === undefined ? undefined : this.#services.node.group(groupId)
     } catch {
@@ -227,7 +223,7 @@ export class JsonRpc {
     }
   }
 
-  readonly #entranceOf = (group: GroupService): GroupEntrance => {
+  readonly #entranceOf = (group: CompleteGroup): GroupEntrance => {
     const known = group.entrance ?? this.#entrances.get(group)
     if (known !== undefined) return known
     const entrance = localEntrance(group, (requests, terms = {}) => {

@@ -1,4 +1,5 @@
-import type { GroupService, NodeService } from '@bcos-ts/protocol/ports'
+import { type CompleteGroup, completeNode } from '@bcos-ts/protocol/internal/parts'
+import type { NodeService } from '@bcos-ts/protocol/ports'
 
 /** Whether clients can use a node. */
 export interface Health {
@@ -19,10 +20,11 @@ const TIMEOUTS_MAX = 2
 const WAITS = 'the group has failed or cannot write, and waits; the log says why'
 
 /** Checks all running groups of a node, or one. A node without the group is not ready. */
-export function healthOf(node: NodeService, groupId?: number): Health {
+export function healthOf(given: NodeService, groupId?: number): Health {
+  const node = completeNode(given)
   const all = node.groups()
   const chosen = groupId === undefined ? all : all.filter(({ id }) => id === groupId)
-  const waiting = (node.waitingGroups?.() ?? []).filter((id) => id === (groupId ?? id))
+  const waiting = node.waitingGroups().filter((id) => id === (groupId ?? id))
   const groups = chosen.map((group): GroupHealth => ({
     group: group.id,
     block: group.chain.height(),
@@ -34,9 +36,9 @@ export function healthOf(node: NodeService, groupId?: number): Health {
   return { isReady: isThere && groups.every(({ problem }) => problem === undefined), groups }
 }
 
-function problemOf(node: NodeService, group: GroupService): string | undefined {
+function problemOf(node: NodeService, group: CompleteGroup): string | undefined {
   const { chain, sync } = group
-  if (sync.difference?.() !== undefined) return 'execution on this node differs from its group'
+  if (sync.difference() !== undefined) return 'execution on this node differs from its group'
   if (group.role() === 'free') return 'this node is not a member of the group'
   if (sync.isFarBehind()) {
     const missing = sync.status().knownHighestNumber - chain.height()
@@ -48,7 +50,7 @@ function problemOf(node: NodeService, group: GroupService): string | undefined {
 /** Why a group makes no blocks, as far as one of its members can see. */
 export function whyStopped(
   { network }: NodeService,
-  { consensus }: GroupService,
+  { consensus }: CompleteGroup,
 ): string | undefined {
   const { sealers, isSealer, maxFaulty, view, toView } = consensus.status()
   const reached = sealers.filter((id) => network.isConnected(id)).length + (isSealer ? 1 : 0)

@@ -1,5 +1,6 @@
 import { Emitter } from '@bcos-ts/common'
 import type { HashText } from '@bcos-ts/protocol'
+import { forwarding } from '@bcos-ts/protocol/internal/parts'
 import type {
   BlockCommitted,
   BlockExecutor,
@@ -45,7 +46,7 @@ export class TransactionTimes {
 
   /** Measures the executions of an executor. */
   timed(executor: BlockExecutor): BlockExecutor {
-    return {
+    return forwarding(executor, {
       execute: (block, options) => {
         const executionStartMs = this.#now()
         const executed = executor.execute(block, options)
@@ -54,10 +55,7 @@ export class TransactionTimes {
         this.#execution = { blockNumber, executionStartMs, executionEndMs }
         return executed
       },
-      ...(executor.trace !== undefined && { trace: executor.trace.bind(executor) }),
-      ...(executor.segments !== undefined && { segments: executor.segments.bind(executor) }),
-      call: (request, patience) => executor.call(request, patience),
-    }
+    } satisfies Partial<BlockExecutor>)
   }
 
   /** Follows the pool and the chain of a group. */

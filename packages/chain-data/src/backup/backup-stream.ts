@@ -1,5 +1,6 @@
 import { assert, toHex } from '@bcos-ts/common'
 import { SystemTableName } from '@bcos-ts/protocol'
+import { completeSnapshot } from '@bcos-ts/protocol/internal/parts'
 import type { BlockStore, RowsOfKey, StorageSnapshot, TableStorage } from '@bcos-ts/protocol/ports'
 import { type BackupCipher, encodeBackup } from '@bcos-ts/storage-crud/backup'
 import type { DataEncryption } from '../encryption/data-encryption.ts'
@@ -74,7 +75,7 @@ export function backupOf(
 }
 
 async function* withoutBlocks(snapshot: StorageSnapshot): AsyncIterable<RowsOfKey> {
-  for await (const one of snapshot.scanWithoutArchive?.() ?? snapshot.scan()) {
+  for await (const one of completeSnapshot(snapshot).scanWithoutArchive()) {
     if (one.table !== SystemTableName.hashToBlock) yield one
   }
 }

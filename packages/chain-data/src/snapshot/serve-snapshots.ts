@@ -3,12 +3,8 @@ import { mkdir, readdir, stat, statfs } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Served } from '@bcos-ts/common/threads'
 import type { SnapshotPoint } from '@bcos-ts/ledger'
-import type {
-  RowsOfKey,
-  StoragePlace,
-  StorageReader,
-  StorageSnapshot,
-} from '@bcos-ts/protocol/ports'
+import { type CompleteSnapshot, completeSnapshot } from '@bcos-ts/protocol/internal/parts'
+import type { StoragePlace, StorageReader } from '@bcos-ts/protocol/ports'
 import { BLOCK_TABLES, sortedRows } from '@bcos-ts/storage-crud/snapshot'
 import { PieceFiles } from './piece-files.ts'
 import { writeSnapshot } from './write-snapshot.ts'
@@ -37,7 +33,7 @@ export function serveSnapshots(
   const files = new PieceFiles(folder, cipher)
   let work: Promise<unknown> = Promise.resolve()
   const write = async (
-    view: StorageSnapshot,
+    view: CompleteSnapshot,
     block: Omit<SnapshotPoint, 'digest'>,
   ): Promise<SnapshotPoint> => {
     try {
@@ -47,8 +43,8 @@ export function serveSnapshots(
       // For a database on a server, the former snapshots show the size.
       await assertRoom(existsSync(path) ? path : folder)
       const state =
-        view.scanInOrder?.(BLOCK_TABLES) ??
-        sortedRows(view.scanWithout?.(BLOCK_TABLES) ?? stateOf(view), {
+        view.scanInOrder(BLOCK_TABLES) ??
+        sortedRows(view.scanWithout(BLOCK_TABLES), {
           folder: `${folder}.sorting`,
           cipher,
         })
@@ -62,17 +58,13 @@ export function serveSnapshots(
   return {
     write: (block) => {
       // The next block may be committed at any time.
-      const view = reader.latest()
+      const view = completeSnapshot(reader.latest())
       const point = work.then(() => write(view, block))
       work = point.catch(() => {})
       return point
     },
     close: () => work.then(() => reader.stop()),
   }
-}
-
-async function* stateOf(view: StorageSnapshot): AsyncIterable<RowsOfKey> {
-  for await (const one of view.scan()) if (!BLOCK_TABLES.includes(one.table)) yield one
 }
 
 /** The group needs the disk more than new members need a snapshot. */

@@ -1,13 +1,14 @@
 import { assert, textToBytes } from '@bcos-ts/common'
 import { encodeHeaderPiece, PIECE_HEADERS, type SnapshotPoint } from '@bcos-ts/ledger'
 import { SystemTableName as Name } from '@bcos-ts/protocol'
-import type { RowsOfKey, TableStorage } from '@bcos-ts/protocol/ports'
+import { type CompleteSnapshot } from '@bcos-ts/protocol/internal/parts'
+import type { RowsOfKey } from '@bcos-ts/protocol/ports'
 import { recentRows, snapshotPieces } from '@bcos-ts/storage-crud/snapshot'
 import type { PieceFiles } from './piece-files.ts'
 
 export interface SnapshotContent {
   /** The state after the snapshot's block. */
-  readonly view: Pick<TableStorage, 'select' | 'prefetch'>
+  readonly view: Pick<CompleteSnapshot, 'select' | 'prefetch'>
   /** The rows outside of `BLOCK_TABLES`, in the order of a database without encryption. */
   readonly state: AsyncIterable<RowsOfKey>
 }
@@ -36,7 +37,7 @@ export async function writeSnapshot(
 
 function headersOf(view: SnapshotContent['view'], first: number, last: number): Uint8Array[] {
   const firstRowsOf = (table: string, keys: readonly string[]) => {
-    view.prefetch?.(keys.map((key) => ({ table, key })))
+    view.prefetch(keys.map((key) => ({ table, key })))
     return keys.map((key) => view.select(table, key)[0])
   }
   const numbers = Array.from({ length: last - first + 1 }, (_, i) => String(first + i))

@@ -19,7 +19,7 @@ import { isEmpty, type PbftEffect, type PbftEvent, type PbftState } from '../pbf
 import { headEvent } from './chain-view.ts'
 import type { Executions } from './executions.ts'
 import type { CommitteeRotation, Spreading } from './extension.ts'
-import type { PbftHost, PbftOptions } from './host.ts'
+import type { CompleteHost, PbftOptions } from './host.ts'
 import { lockProofPacket } from './lock-proofs.ts'
 import type { MissingTransactions } from './missing-transactions.ts'
 import type { ProposalCheck } from './proposal-check.ts'
@@ -34,7 +34,7 @@ type Effect<T extends PbftEffect['type']> = Extract<PbftEffect, { readonly type:
 const KEY_REPORT_MS = 10_000
 
 export interface EffectsInit {
-  readonly host: PbftHost
+  readonly host: CompleteHost
   readonly options: PbftOptions
   readonly signer: Signer
   readonly outgoing: Spreading
@@ -144,7 +144,7 @@ export class Effects {
         : encodeWholeProposal(proposal.block, host.suite)
     const data = encodePrepare({ ...body, block })
     // Transactions that gossip still collects must leave first, or all sealers would request them.
-    if (isByHashes) host.sync.prioritize?.(proposal.transactionHashes)
+    if (isByHashes) host.sync.prioritize(proposal.transactionHashes)
     if (effect.to === undefined) {
       const packet = { packetId: PacketId.prepare, data, isEmptyBlock }
       outgoing.broadcast(state.committee, packetType, packet)

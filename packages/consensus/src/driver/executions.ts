@@ -85,7 +85,7 @@ export class Executions {
     const attempts = (this.#overLimitAttempts.get(hash) ?? 0) + 1
     this.#overLimitAttempts.set(hash, attempts)
     if (attempts <= OVER_LIMIT_ATTEMPTS_MAX) return undefined
-    this.#init.pool.dropForWork?.(hash)
+    this.#init.pool.dropForWork(hash)
     const reason = `transaction ${hash} needs too much work, and no block with it gets a quorum`
     return { reason, fitting: transactions.length - 1, hasDropped: true }
   }

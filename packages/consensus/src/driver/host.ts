@@ -1,5 +1,12 @@
 import type { Clock, Logger, Timers } from '@bcos-ts/common'
 import type { NodeId, VersionRules } from '@bcos-ts/protocol'
+import {
+  type CompletePool,
+  completePool,
+  type CompleteSync,
+  completeSync,
+  forwarding,
+} from '@bcos-ts/protocol/internal/parts'
 import type {
   BlockExecutor,
   BlockStore,
@@ -77,6 +84,19 @@ export interface PbftHost {
    * Stop the node too: a node that continues could contradict its votes.
    */
   onFailure(error: Error): void
+}
+
+/** A host whose pool and synchroniser have all their methods. The drivers work with this one. */
+export interface CompleteHost extends PbftHost {
+  readonly pool: Pick<CompletePool, keyof PbftHost['pool']>
+  readonly sync: Pick<CompleteSync, keyof PbftHost['sync']>
+}
+
+/** Completes the older parts of a host where it enters an engine. */
+export function completeHost<THost extends Pick<PbftHost, 'pool' | 'sync'>>(
+  host: THost,
+): THost & Pick<CompleteHost, 'pool' | 'sync'> {
+  return forwarding(host, { pool: completePool(host.pool), sync: completeSync(host.sync) })
 }
 
 /** Keys of section `[consensus]` in `group.N.ini`. */

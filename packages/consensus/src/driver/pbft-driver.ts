@@ -1,5 +1,11 @@
 import { type Clock, isBcosError, type Logger, SteadyClock } from '@bcos-ts/common'
 import type { Block, HashText, NodeId } from '@bcos-ts/protocol'
+import {
+  checksProposals,
+  type CompleteBlockCheck,
+  completeBlockCheck,
+  dropsForWork,
+} from '@bcos-ts/protocol/internal/parts'
 import type {
   ConsensusEngine,
   ConsensusProgress,
@@ -18,19 +24,21 @@ import { startPbft, step as pbftStep } from '../pbft/step.ts'
 import { deadlineMs, viewDeadlineMs } from '../pbft/timing.ts'
 import { createSyncedBlocks, type SyncedBlocks } from '../synced-blocks/synced-blocks.ts'
 import { headEvent, stateAtRest, viewChain } from './chain-view.ts'
-import { Effects } from './effects.ts'
-import { Executions } from './executions.ts'
 import type { PbftExtension, Spreading } from './extension.ts'
-import { PBFT_DEFAULTS, type PbftHost, type PbftOptions } from './host.ts'
+import {
+  type CompleteHost,
+  completeHost,
+  PBFT_DEFAULTS,
+  type PbftHost,
+  type PbftOptions,
+} from './host.ts'
 import { Inbox, type Incoming } from './inbox.ts'
 import { readPacket } from './incoming.ts'
-import { MissingTransactions } from './missing-transactions.ts'
 import { Outgoing } from './outgoing.ts'
 import { progressOf } from './progress.ts'
-import { ProposalCheck } from './proposal-check.ts'
 import { reportAccepted, reportCommit, reportDropped } from './report.ts'
-import { Sealer, type Sealing } from './sealing.ts'
-import { Signer } from './signatures.ts'
+import { assembleParts, type Running } from './running.ts'
+import type { Sealing } from './sealing.ts'
 import { noteActivity, statusOf } from './status.ts'
 import { SyncView } from './sync-view.ts'
 import { answerRequest } from './transactions.ts'
@@ -50,36 +58,20 @@ export interface PbftDriverInit {
   readonly extension?: PbftExtension
 }
 
-/** State that exists between start and stop. */
-interface Running {
-  state: PbftState
-  txCountLimit: number
-  readonly effects: Effects
-  readonly executions: Executions
-  readonly check: ProposalCheck
-  readonly sealer: Sealer
-  readonly transactions: MissingTransactions
-  /** When to check again whether a block can be closed. */
-  sealAtMs: number
-  /** Sealers that sent a message at this height that only a malicious node sends. */
-  readonly faulty: Set<number>
-  readonly subscriptions: readonly (() => void)[]
-}
-
 /**
  * Passes events to {@link pbftStep} and executes the effects that it returns, one event at a time. Waits for a commit
  * before it processes anything of the next height.
  */
 export class PbftDriver implements ConsensusEngine {
   readonly type: 'pbft' | 'rpbft'
-  readonly #host: PbftHost
+  readonly #host: CompleteHost
   readonly #options: PbftOptions
   readonly #step: typeof pbftStep
   readonly #outgoing: Spreading
   readonly #extension: PbftExtension | undefined
   readonly #logger: Logger
   readonly #inbox = new Inbox()
-  readonly #synced: SyncedBlocks
+  readonly #synced: SyncedBlocks & CompleteBlockCheck
   readonly #sync: SyncView
   /** Clock for protocol timeouts. Message and block timestamps use the host's clock. */
   readonly #clock: Clock
@@ -94,9 +86,11 @@ export class PbftDriver implements ConsensusEngine {
   #haveArrived = false
 
   constructor(init: PbftDriverInit) {
-    this.#host = init.host
-    this.#sync = new SyncView(init.host.sync)
-    this.#synced = init.host.syncedBlocks ?? createSyncedBlocks('pbft', init.host)
+    this.#host = completeHost(init.host)
+    this.#sync = new SyncView(this.#host.sync)
+    this.#synced = completeBlockCheck(
+      init.host.syncedBlocks ?? createSyncedBlocks('pbft', init.host),
+    )
     this.#options = { ...PBFT_DEFAULTS, ...init.options }
     this.#step = init.step ?? pbftStep
     this.#clock = new SteadyClock(init.host.clock)
@@ -124,9 +118,8 @@ export class PbftDriver implements ConsensusEngine {
     if (this.#loop.isStopping && !(await this.#loop.mayRestart())) return
     if (this.#running !== undefined) return
     const host = this.#host
-    if (host.pool.checkProposal === undefined || host.pool.dropForWork === undefined) {
+    if (!checksProposals(host.pool) || !dropsForWork(host.pool))
       this.#logger.warn('The pool cannot check proposals, so their leaders are trusted')
-    }
     const kept = newestRecord(host.votes.restore(), host.suite)
     const { head, committee, consensusTimeoutMs, txCountLimit } = viewChain(host)
     const first = startPbft({
@@ -149,32 +142,19 @@ export class PbftDriver implements ConsensusEngine {
     { txCountLimit, sequence }: { readonly txCountLimit: number; readonly sequence: number },
   ): Running {
     const host = this.#host
-    const options = this.#options
-    const { suite, rules, keys, clock, chain, pool, blockClock } = host
-    const signer = new Signer({ suite, keys, clock, isVoteBound: options.isVoteBound })
-    const executions = new Executions({ executor: host.executor, pool, suite, signer, rules })
-    const logger = host.logger.child('CONSENSUS', 'SEALER')
-    const rotation = this.#extension?.rotation
-    const sealing = { chain, pool, blockClock, clock: this.#clock, suite, rules, logger, rotation }
-    const sealer = new Sealer({ ...sealing, executions }, options, txCountLimit)
-    const check = new ProposalCheck({ host, executions, rotation })
-    const outgoing = this.#outgoing
-    const transactions = new MissingTransactions({ pool, suite, outgoing })
-    const effects = new Effects({
+    const { pool } = host
+    const parts = assembleParts({
       host,
-      options,
-      transactions,
-      signer,
-      outgoing,
-      rotation,
-      executions,
-      check,
-      sealer,
+      options: this.#options,
+      outgoing: this.#outgoing,
+      rotation: this.#extension?.rotation,
       logger: this.#logger,
       clock: this.#clock,
       attendance: this.#attendance,
       sequence,
+      txCountLimit,
     })
+    const { transactions, sealer } = parts
     const subscriptions = [
       host.network.register(this.#outgoing.protocolId, (message, from) =>
         this.#receive({ message, from }),
@@ -191,18 +171,7 @@ export class PbftDriver implements ConsensusEngine {
         if (this.#running !== undefined && sealer.isWorthTrying(this.#running.state)) this.#tick()
       }),
     ]
-    return {
-      state,
-      txCountLimit,
-      effects,
-      executions,
-      check,
-      sealer,
-      transactions,
-      sealAtMs: Infinity,
-      faulty: new Set(),
-      subscriptions,
-    }
+    return { ...parts, state, txCountLimit, sealAtMs: Infinity, faulty: new Set(), subscriptions }
   }
 
   /** Resolves when the current event has been processed. Later events are dropped. */
@@ -236,11 +205,11 @@ export class PbftDriver implements ConsensusEngine {
   }
 
   commitProof(hash: HashText): Uint8Array | undefined {
-    return this.#synced.commitProof?.(hash)
+    return this.#synced.commitProof(hash)
   }
 
   isBcosTsPeer(nodeId: NodeId): boolean {
-    return this.#synced.isBcosTsPeer?.(nodeId) ?? this.#synced.isKin?.(nodeId) ?? false
+    return this.#synced.isBcosTsPeer(nodeId)
   }
 
   /** @deprecated Use {@link isBcosTsPeer}. */

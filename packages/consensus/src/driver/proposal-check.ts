@@ -9,7 +9,7 @@ import type { PbftState } from '../pbft/state.ts'
 import type { Refusal } from '../sealer/work-limit.ts'
 import type { Executions } from './executions.ts'
 import type { CommitteeRotation } from './extension.ts'
-import type { PbftHost } from './host.ts'
+import type { CompleteHost } from './host.ts'
 
 /** How far the time of a block may be ahead of the group's time. */
 const AHEAD_MAX_MS = 15_000
@@ -17,7 +17,7 @@ const AHEAD_MAX_MS = 15_000
 const NO_TIME = 2n ** 63n - 1n
 
 export interface ProposalCheckInit {
-  readonly host: Pick<PbftHost, 'chain' | 'pool' | 'blockClock'>
+  readonly host: Pick<CompleteHost, 'chain' | 'pool' | 'blockClock'>
   readonly executions: Executions
   readonly rotation: CommitteeRotation | undefined
 }
@@ -40,7 +40,7 @@ export class ProposalCheck {
     const own = first !== undefined && rotation?.isOfSealer?.(first) === true ? first : undefined
     const reason =
       refusesHeader(header, host.chain.head(), host.blockClock.nowMs()) ??
-      host.pool.checkProposal?.(transactions, own)
+      host.pool.checkProposal(transactions, own)
     return reason === undefined
       ? executions.attempt(proposal, { leader: state.round?.index })
       : { reason }

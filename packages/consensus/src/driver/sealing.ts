@@ -22,10 +22,10 @@ import { decideSealing, EMPTY_BLOCK_INTERVAL_MS } from '../sealer/policy.ts'
 import { proposalBlock } from '../sealer/proposal-block.ts'
 import type { Executions } from './executions.ts'
 import type { CommitteeRotation } from './extension.ts'
-import type { PbftHost, PbftOptions } from './host.ts'
+import type { CompleteHost, PbftOptions } from './host.ts'
 import { shortHash } from './report.ts'
 
-type SealingNeeds = Pick<PbftHost, 'chain' | 'pool' | 'blockClock' | 'clock' | 'rules'> & {
+type SealingNeeds = Pick<CompleteHost, 'chain' | 'pool' | 'blockClock' | 'clock' | 'rules'> & {
   readonly suite: CryptoSuite
   readonly logger: Logger
   readonly rotation: CommitteeRotation | undefined
@@ -124,7 +124,7 @@ export class Sealer {
     const proposal = this.#seal(state, transactions)
     const isTried =
       clock.nowMs() < this.#triesUntilMs ||
-      pool.hasCppMembers?.() === true ||
+      pool.hasCppMembers() ||
       pool.budget?.needsTrial(transactions.length) === true
     if (transactions.length === 0 || !isTried) return proposal
     const { fitting, hasDropped } = executions.attempt(proposal, { isTrial: true }) ?? {}

@@ -1,10 +1,10 @@
-import type { Synchronizer } from '@bcos-ts/protocol/ports'
+import { type CompleteSync } from '@bcos-ts/protocol/internal/parts'
 
 /** Limits that synchronisation sets to consensus. */
 export class SyncView {
-  readonly #sync: Pick<Synchronizer, 'isSyncing' | 'isFarBehind' | 'status' | 'difference'>
+  readonly #sync: Pick<CompleteSync, 'isSyncing' | 'isFarBehind' | 'status' | 'difference'>
 
-  constructor(sync: Pick<Synchronizer, 'isSyncing' | 'isFarBehind' | 'status' | 'difference'>) {
+  constructor(sync: Pick<CompleteSync, 'isSyncing' | 'isFarBehind' | 'status' | 'difference'>) {
     this.#sync = sync
   }
 
@@ -24,6 +24,6 @@ export class SyncView {
    * block of that height is added, because its votes would refer to another state.
    */
   isHalted(): boolean {
-    return this.#sync.difference?.() !== undefined
+    return this.#sync.difference() !== undefined
   }
 }

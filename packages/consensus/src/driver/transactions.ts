@@ -4,7 +4,8 @@
  */
 import type { Block, Transaction } from '@bcos-ts/protocol'
 import { recoverSendersNow } from '@bcos-ts/protocol/internal/codecs'
-import type { BlockStore, CryptoSuite, Synchronizer, TxPool } from '@bcos-ts/protocol/ports'
+import { type CompleteSync } from '@bcos-ts/protocol/internal/parts'
+import type { BlockStore, CryptoSuite, TxPool } from '@bcos-ts/protocol/ports'
 import type {
   MissingTransaction,
   Proposal,
@@ -32,14 +33,13 @@ export function lookUp(
     sync,
   }: {
     readonly pool: Pick<TxPool, 'get'>
-    readonly sync: Pick<Synchronizer, 'prioritize' | 'hasten'>
+    readonly sync: Pick<CompleteSync, 'prioritize'>
   },
 ): CompleteProposal | undefined {
   const found = lookInPool(proposal, pool)
   if (found.whole !== undefined) return found.whole
   const missing = found.missing.map(({ hash }) => hash)
-  if (sync.prioritize === undefined) sync.hasten(missing)
-  else sync.prioritize(missing)
+  sync.prioritize(missing)
   return lookInPool(proposal, pool).whole
 }
 

@@ -19,6 +19,7 @@ import {
 import { Attendance } from '../attendance.ts'
 import { isSealer } from '../committee.ts'
 import { viewChain } from '../driver/chain-view.ts'
+import { type CompleteHost, completeHost } from '../driver/host.ts'
 import { Inbox, type Incoming } from '../driver/inbox.ts'
 import { shortHash } from '../driver/report.ts'
 import { SyncView } from '../driver/sync-view.ts'
@@ -67,7 +68,7 @@ export interface RaftDriverInit {
 /** Passes events to {@link raftStep} and executes the effects that it returns, one event at a time. */
 export class RaftDriver implements ConsensusEngine {
   readonly type = 'raft'
-  readonly #host: RaftHost
+  readonly #host: RaftHost & Pick<CompleteHost, 'pool' | 'sync'>
   readonly #options: RaftOptions
   readonly #pace = new Pace()
   readonly #step: typeof raftStep
@@ -90,8 +91,8 @@ export class RaftDriver implements ConsensusEngine {
   #executed: { readonly hash: string; readonly block: ExecutedBlock } | undefined
 
   constructor(init: RaftDriverInit) {
-    this.#host = init.host
-    this.#sync = new SyncView(init.host.sync)
+    this.#host = completeHost(init.host)
+    this.#sync = new SyncView(this.#host.sync)
     this.#synced = init.host.syncedBlocks ?? createSyncedBlocks('raft', init.host)
     this.#options = { ...RAFT_DEFAULTS, ...init.options }
     this.#step = init.step ?? raftStep

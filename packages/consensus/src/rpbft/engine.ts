@@ -1,3 +1,4 @@
+import { forwarding } from '@bcos-ts/protocol/internal/parts'
 import type { ConsensusEngine, ImportResult, TxPool } from '@bcos-ts/protocol/ports'
 import type { PbftExtension } from '../driver/extension.ts'
 import { PbftDriver, type PbftDriverInit } from '../driver/pbft-driver.ts'
@@ -41,17 +42,9 @@ const NOT_TAKEN: ImportResult = { status: 0, reason: 'a rotation is valid only i
  * The rotation transaction of a proposal is valid only there. In the pool it would stay until a leader sealed it as an
  * ordinary transaction of another block.
  */
-function withoutRotations(pool: RpbftHost['pool']): Pick<TxPool, keyof RpbftHost['pool']> {
-  return {
-    budget: pool.budget,
-    get: (hash) => pool.get(hash),
+function withoutRotations(pool: RpbftHost['pool']): RpbftHost['pool'] {
+  return forwarding(pool, {
     import: (transaction, from) =>
       isRotation(transaction) ? NOT_TAKEN : pool.import(transaction, from),
-    fetch: (limit, except, bytesMax) => pool.fetch(limit, except, bytesMax),
-    size: () => pool.size(),
-    hasCppMembers: () => pool.hasCppMembers?.() === true,
-    onAdded: (listener) => pool.onAdded(listener),
-    ...(pool.checkProposal !== undefined && { checkProposal: pool.checkProposal.bind(pool) }),
-    ...(pool.dropForWork !== undefined && { dropForWork: pool.dropForWork.bind(pool) }),
-  }
+  } satisfies Partial<TxPool>)
 }

@@ -1,10 +1,10 @@
 import { type BcosError, isBcosError } from '@bcos-ts/common'
 import type { Block } from '@bcos-ts/protocol'
+import { type CompletePool, dropsForWork } from '@bcos-ts/protocol/internal/parts'
 import type {
   BlockExecutor,
   ExecutedBlock,
   ProposalSource,
-  TxPool,
   UnsafeTransaction,
   WorkExcess,
 } from '@bcos-ts/protocol/ports'
@@ -20,7 +20,7 @@ export interface Refusal {
 
 export interface WorkLimitParts {
   readonly executor: Pick<BlockExecutor, 'execute'>
-  readonly pool: Pick<TxPool, 'dropForWork' | 'budget' | 'hasCppMembers'>
+  readonly pool: Pick<CompletePool, 'dropForWork' | 'budget' | 'hasCppMembers'>
 }
 
 /** Executes a block that no quorum has signed. A transaction that needs too much work, or is unsafe, leaves the pool. */
@@ -30,9 +30,10 @@ export function executeWithinLimit(
   source: ProposalSource,
 ): ExecutedBlock | Refusal {
   try {
-    // In a pool that cannot drop it, such a transaction would spoil every proposal.
-    const isWorkLimited = pool.dropForWork !== undefined
-    const options = { isWorkLimited, hasCppMembers: pool.hasCppMembers?.() === true }
+    const options = {
+      isWorkLimited: dropsForWork(pool),
+      hasCppMembers: pool.hasCppMembers(),
+    }
     if (pool.budget === undefined) return executor.execute(block, options)
     return pool.budget.measure(block, source, (watch) =>
       executor.execute(block, { ...options, watch }),
@@ -44,8 +45,8 @@ export function executeWithinLimit(
     const { details } = error
     const hash = block.transactions[details.index]?.hashText
     if (hash === undefined) return { reason, fitting: details.index }
-    if ('hazard' in details) pool.dropForWork?.(hash, details.hazard)
-    else if (details.scope === 'transaction') pool.dropForWork?.(hash)
+    if ('hazard' in details) pool.dropForWork(hash, details.hazard)
+    else if (details.scope === 'transaction') pool.dropForWork(hash)
     else return { reason, fitting: details.index }
     return { reason, fitting: details.index, hasDropped: true }
   }
@@ -57,7 +58,7 @@ export function executeWithinLimit(
  */
 export function executeSigned(block: Block, { executor, pool }: WorkLimitParts): ExecutedBlock {
   try {
-    return executor.execute(block, { isWorkLimited: pool.dropForWork !== undefined })
+    return executor.execute(block, { isWorkLimited: dropsForWork(pool) })
   } catch (error) {
     if (!isBcosError(error) || !namesTransaction(error)) throw error
     return executor.execute(block)

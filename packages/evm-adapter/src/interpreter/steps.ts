@@ -1,10 +1,11 @@
+import { enterBlock } from './interpret.ts'
+import type { Frame, Opcode, Segment } from './machine.ts'
+import { JUMPDEST, pushSize } from './program.ts'
 /**
  * The interpreter for traces, which reports each instruction.
  * @module
  */
-import { enterBlock } from './interpret.ts'
-import type { Frame, Opcode, Segment } from './machine.ts'
-import { JUMPDEST, pushSize } from './program.ts'
+import { tracerOf } from './tracer.ts'
 import { fromWord } from './words.ts'
 
 /** Where geth's name is not ours in capitals. */
@@ -18,17 +19,15 @@ const NAMES: Readonly<Record<number, string>> = {
 /** The same as `interpret`. A JUMPDEST must be the start of its block. A block that cannot start fails at its first step. */
 export function interpretSteps(frame: Frame, segment: Segment): void {
   const { instructions, block } = segment
-  const {
-    program,
-    host: { tracer },
-  } = frame
+  const { program } = frame
+  const tracer = tracerOf(frame.host)
   let pc = segment.start
   if (block !== undefined) {
     const { gas } = frame
     const isEntered = enterBlock(frame, block)
     if (!isEntered || program.code[pc] === JUMPDEST) {
       report(frame, pc++, instructions[0]?.opcode, gas)
-      tracer?.charged?.(isEntered ? 1 : block.gas)
+      tracer?.charged(isEntered ? 1 : block.gas)
     }
     if (!isEntered) return
   }
@@ -39,7 +38,7 @@ export function interpretSteps(frame: Frame, segment: Segment): void {
     const gas = frame.gasHere() + opcode.gas
     report(frame, pc, opcode, gas)
     opcode.run(frame, instruction)
-    tracer?.charged?.(gas - frame.gasHere())
+    tracer?.charged(gas - frame.gasHere())
     if (frame.status !== undefined) return
     pc += 1 + pushSize(program.code[pc] ?? 0)
   }

@@ -155,7 +155,7 @@ export class Frames {
     const { ethereum, deadline, work } = this.#world
     const price = Number(ethereum.gas(codeAddress, data))
     if (gas < price) return burnt(Status.outOfGas)
-    const effort = ethereum.work?.(codeAddress, data) ?? price
+    const effort = ethereum.work(codeAddress, data)
     deadline?.check(effort)
     work?.countPrecompiled(effort, price)
     const output = ethereum.run(codeAddress, data)
@@ -171,7 +171,7 @@ export class Frames {
       return this.#refused(gas, [Status.precompiledError, 'A native contract takes no value'])
     }
     this.#state.publish()
-    if (depth === 0 || native.administers?.(codeAddress, data, this.#isNew) !== true)
+    if (depth === 0 || !native.administers(codeAddress, data, this.#isNew))
       return this.#runNative(message)
     if (block.hasDirectCalls === true)
       return this.#refused(gas, [Status.precompiledError, NOT_DIRECT])

@@ -4,12 +4,8 @@
  */
 import { EXTENSION_KEYS, SystemTableName, ZERO_ADDRESS } from '@bcos-ts/protocol'
 import { DIRECT_CALLS_KEY, ETHEREUM_CHAIN_ID_KEY, GAS_PRICE_KEY } from '@bcos-ts/protocol/ethereum'
-import type {
-  BlockStore,
-  EthereumMachine,
-  NativeSession,
-  VirtualMachine,
-} from '@bcos-ts/protocol/ports'
+import { completePrecompiled, type CompleteSession } from '@bcos-ts/protocol/internal/parts'
+import type { BlockStore, EthereumMachine, VirtualMachine } from '@bcos-ts/protocol/ports'
 import { committedConfig } from '../committed-config.ts'
 import { EngineNeedsExtensionError, OlderPartError } from '../errors.ts'
 import { type EthereumParameters, sealerOf, type World } from '../world.ts'
@@ -40,14 +36,13 @@ function machineOf(vm: VirtualMachine): EthereumMachine {
 /** A world of 2.x, with the rules of the extension instead. Throws {@link OlderPartError}. */
 export function withExtension(
   world: World,
-  openNative: () => NativeSession,
+  openNative: () => CompleteSession,
   parameters: Partial<EthereumParameters> | undefined,
 ): World {
   const { tables, header, suite, rules } = world
   const vm = machineOf(world.vm)
   const ethereum = world.ethereum.ofEthereum?.()
   if (ethereum === undefined) throw new OlderPartError('the precompiled contracts', 'ofEthereum')
-  if (tables.undo === undefined) throw new OlderPartError('the tables', 'undo')
   const [setting] = tables.committedRows(SystemTableName.config, ETHEREUM_CHAIN_ID_KEY)
   const extension = {
     chainId: BigInt(committedConfig(tables, ETHEREUM_CHAIN_ID_KEY) ?? 0n),
@@ -66,5 +61,5 @@ export function withExtension(
     hasWorkReceipts: committedConfig(tables, EXTENSION_KEYS.work_receipts) !== undefined,
     openNative,
   }
-  return { ...world, ethereum, extension }
+  return { ...world, ethereum: completePrecompiled(ethereum), extension }
 }

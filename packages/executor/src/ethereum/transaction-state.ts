@@ -107,7 +107,7 @@ export class TransactionState implements NativeBalances {
     this.notes.length = notes
     this.refund = refund
     this.idleGas = idleGas
-    this.#world.tables.undo?.(savepoint)
+    this.#world.tables.undo(savepoint)
   }
 
   nonce(address: Address): bigint {
@@ -353,5 +353,6 @@ export function payTip({ accounts }: World, sealer: Address, tip: bigint): void 
   accounts.setBalance(sealer, accounts.balance(sealer) + tip)
 }
 
-const isOfEthereum = (accounts: World['accounts']): accounts is EthereumAccountState =>
-  'isOlder' in accounts
+const isOfEthereum = (
+  accounts: World['accounts'],
+): accounts is World['accounts'] & EthereumAccountState => 'isOlder' in accounts

@@ -2,11 +2,13 @@
  * Unsigned transactions whose effects are discarded: calls, estimates of gas, and access lists.
  * @module
  */
-import { assert, EMPTY_BYTES } from '@bcos-ts/common'
+import { EMPTY_BYTES } from '@bcos-ts/common'
 import { accountTable, type Address, TransactionStatus as Status } from '@bcos-ts/protocol'
 import type { AccessListEntry } from '@bcos-ts/protocol/ethereum'
+import { completeAccounts } from '@bcos-ts/protocol/internal/parts'
 import type {
   AccountOverride,
+  AccountState,
   BlockOverride,
   Simulation,
   SimulationResult,
@@ -184,12 +186,9 @@ export function inBlock(world: TrackedWorld, override: BlockOverride | undefined
 /** Changes an account in the tables of a world. It does not remove other slots. */
 export function applyOverride(
   { address, nonce, balance, code, storage }: AccountOverride,
-  { accounts }: Pick<World, 'accounts'>,
+  world: { readonly accounts: AccountState },
 ): void {
-  assert(
-    accounts.setNonce !== undefined && accounts.setBalance !== undefined,
-    'overrides need accounts that can be set, such as those of tableAccountState',
-  )
+  const accounts = completeAccounts(world.accounts)
   if (nonce !== undefined) accounts.setNonce(address, nonce)
   if (balance !== undefined) accounts.setBalance(address, balance)
   if (code !== undefined) accounts.setCode(address, code)

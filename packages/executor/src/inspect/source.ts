@@ -1,5 +1,6 @@
 import { assert, type ByteText, fromHex } from '@bcos-ts/common'
 import { SystemTableName } from '@bcos-ts/protocol'
+import { completeTables } from '@bcos-ts/protocol/internal/parts'
 import type { Deadline, StoredRow, TableStorage, TrackedTables } from '@bcos-ts/protocol/ports'
 import { openWorld, type WorldComponents } from '../open-world.ts'
 import type { SeenHeader, World } from '../world.ts'
@@ -44,7 +45,7 @@ export function worldsAfter(
   return () => {
     const tables = source.tablesOn({ select }, block)
     const world = openWorld(source.world, { header, tables, parentHash, hashOf })
-    return { ...world, tables, deadline: source.deadline }
+    return { ...world, tables: completeTables(tables), deadline: source.deadline }
   }
 }
 

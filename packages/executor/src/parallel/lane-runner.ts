@@ -52,7 +52,7 @@ function runBatch(
   const opened = openWorld(components, { header, tables, parentHash, hashOf: components.hashOf })
   // A lane tolerates no hazard. The block executes such a transaction again, and decides.
   const meter = block.isWorkLimited
-    ? new WorkMeter(tables, opened.txGasLimit, opened.extension !== undefined)
+    ? new WorkMeter(opened.tables, opened.txGasLimit, opened.extension !== undefined)
     : undefined
   if (watch !== undefined) meter?.reportTo(watch)
   let tips = 0n

@@ -1,3 +1,4 @@
+import { type CompleteReports, completeReports } from '@bcos-ts/protocol/internal/parts'
 /**
  * Keeps in the tables what they lack, and finds out when they must be written again.
  * @module
@@ -11,7 +12,7 @@ const FORMAT = 2
 const KINDS: ReadonlySet<string> = new Set(['rows', 'calls', 'undone'])
 
 export class ReportGaps {
-  readonly #database: ReportDatabase
+  readonly #database: CompleteReports
   /** The latest range of each kind. */
   readonly #latest = new Map<string, IndexGap>()
   #first = 0
@@ -19,7 +20,7 @@ export class ReportGaps {
   #isChecked = false
 
   constructor(database: ReportDatabase) {
-    this.#database = database
+    this.#database = completeReports(database)
   }
 
   /** Returns the block up to which the tables are written. */
@@ -83,7 +84,7 @@ export class ReportGaps {
   /** The state goes back first, so that no crash leaves it above a gap that has no row. */
   async #rewind(block: number, written: number): Promise<number> {
     if (block < written) await this.#database.write(STATE, [[1, block]])
-    for (const kind of KINDS) await this.#database.remove?.(GAPS, { kind, transaction_hash: '' })
+    for (const kind of KINDS) await this.#database.remove(GAPS, { kind, transaction_hash: '' })
     this.#latest.clear()
     this.#first = this.#last = 0
     await this.#writeCoverage()

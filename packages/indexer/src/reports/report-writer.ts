@@ -3,6 +3,7 @@
  * @module
  */
 import { type Logger, messageOf, type Startable, systemTimers, type Timers } from '@bcos-ts/common'
+import { completeReports } from '@bcos-ts/protocol/internal/parts'
 import type {
   ChainIndex,
   IndexGap,
@@ -125,7 +126,10 @@ export class ReportWriter implements Startable {
     // An earlier copy, which did not know the transaction's undone writes, has its events as payments.
     for (const { fromBlock, transactionHash: hash } of ofTransactions) {
       if (hash === undefined) continue
-      await database.remove?.(TRANSFERS, { block_number: fromBlock, transaction_hash: hash })
+      await completeReports(database).remove(TRANSFERS, {
+        block_number: fromBlock,
+        transaction_hash: hash,
+      })
     }
     await database.write(STATE, [[1, blocks.toBlock]])
     this.#block = blocks.toBlock
@@ -134,12 +138,14 @@ export class ReportWriter implements Startable {
 
   async #shard(): Promise<void> {
     const { database, logger } = this.#init
-    await database.shard?.(LARGE_TABLES).catch((error: unknown) => {
-      if (this.#isStopping) throw error
-      logger?.warn('The tables for reports are not sharded; the next start tries again', {
-        reason: messageOf(error),
+    await completeReports(database)
+      .shard(LARGE_TABLES)
+      .catch((error: unknown) => {
+        if (this.#isStopping) throw error
+        logger?.warn('The tables for reports are not sharded; the next start tries again', {
+          reason: messageOf(error),
+        })
       })
-    })
   }
 
   /** An ABI that is registered late also decodes the earlier rows, and those of proxies. */

@@ -13,6 +13,7 @@ import {
 import { isSkipped, settledTransactions } from '@bcos-ts/protocol/ethereum'
 import type { BlockWrite } from '@bcos-ts/protocol/internal/cells'
 import { hashesOf, ReceiptList, writeBlock } from '@bcos-ts/protocol/internal/codecs'
+import { completeTables } from '@bcos-ts/protocol/internal/parts'
 import type { StateTables } from '@bcos-ts/protocol/ports'
 import { RowWriter } from './row-writer.ts'
 
@@ -34,7 +35,7 @@ export function addBlockRows(
   const order = settledByHash(block, hashes)
   const firstIds =
     order &&
-    tables.reserveIds?.(
+    completeTables(tables).reserveIds(
       new Map([
         [Name.hashToBlock, 1],
         [Name.txHashToBlock, order.length],
@@ -92,7 +93,8 @@ function putPlaces(tables: StateTables, block: Block): void {
     places.set(hash, new Map<string, ByteText>().set('value', value).set('index', `${index}`))
   }
   // A transaction that is in a block twice has two rows, which use two ids.
-  if (places.size === settled.length && tables.putAll?.(Name.txHashToBlock, places) === true) return
+  if (places.size === settled.length && completeTables(tables).putAll(Name.txHashToBlock, places))
+    return
   const rows = new RowWriter(tables)
   for (const [hash, index] of settled)
     rows.put(Name.txHashToBlock, hash, { value, index: `${index}` })

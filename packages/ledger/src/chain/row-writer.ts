@@ -1,14 +1,15 @@
 import { assert, type ByteText } from '@bcos-ts/common'
+import { type CompleteTables, completeTables } from '@bcos-ts/protocol/internal/parts'
 import type { StateTables, Table } from '@bcos-ts/protocol/ports'
 
 type Values = Readonly<Record<string, ByteText>>
 
 /** Writes the ledger's own rows without a permission check. */
 export class RowWriter {
-  readonly #tables: StateTables
+  readonly #tables: CompleteTables
 
   constructor(tables: StateTables) {
-    this.#tables = tables
+    this.#tables = completeTables(tables)
   }
 
   /** Sets the only row of a key. */
@@ -22,7 +23,7 @@ export class RowWriter {
    */
   putOnly(table: string, key: ByteText, values: Values): void {
     const rows = new Map([[key, new Map(Object.entries(values))]])
-    if (this.#tables.putAll?.(table, rows) !== true) this.put(table, key, values)
+    if (!this.#tables.putAll(table, rows)) this.put(table, key, values)
   }
 
   /** Adds a row to a key. */

@@ -1,5 +1,15 @@
 import type { Clock, Logger, Metrics, RandomSource, Timers } from '@bcos-ts/common'
 import type { CryptoSuite, SignatureBatches, VersionRules } from '@bcos-ts/protocol'
+import {
+  type CompleteBlockCheck,
+  completeBlockCheck,
+  type CompleteChain,
+  completeChain,
+  type CompleteExecutor,
+  completeExecutor,
+  type CompletePool,
+  completePool,
+} from '@bcos-ts/protocol/internal/parts'
 import type {
   BlockExecutor,
   BlockStore,
@@ -81,4 +91,27 @@ export interface JoinInit {
   readonly draft: SnapshotDraft
   /** A group with fewer blocks is synchronised by execution. */
   readonly blocksMin: number
+}
+
+/** The same parts with all their methods. The synchroniser works with these. */
+export interface CompleteComponents extends SynchronizerComponents {
+  readonly chain: CompleteChain
+  readonly executor: Pick<CompleteExecutor, 'execute' | 'trace'>
+  readonly pool: SynchronizerComponents['pool'] &
+    Pick<
+      CompletePool,
+      'dropForWork' | 'onDroppedForWork' | 'workRefusalOf' | 'nextNonce' | 'prefetch'
+    >
+  readonly consensus: CompleteBlockCheck
+}
+
+/** Completes older parts where they enter the synchroniser. */
+export function completeComponents(given: SynchronizerComponents): CompleteComponents {
+  return {
+    ...given,
+    chain: completeChain(given.chain),
+    executor: completeExecutor(given.executor),
+    pool: completePool(given.pool),
+    consensus: completeBlockCheck(given.consensus),
+  }
 }

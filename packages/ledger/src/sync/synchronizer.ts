@@ -17,6 +17,7 @@ import {
   TransactionStatus,
   type VersionRules,
 } from '@bcos-ts/protocol'
+import { type CompleteSync } from '@bcos-ts/protocol/internal/parts'
 import {
   type ExecutionDifference,
   P2pModule,
@@ -40,7 +41,13 @@ import { GossipDriver } from './gossip/driver.ts'
 import { GOSSIP_DEFAULTS } from './gossip/step.ts'
 import { WorkReports } from './gossip/work-reports.ts'
 import type { GroupView } from './group-view.ts'
-import type { JoinInit, SynchronizerComponents, SynchronizerInit } from './init.ts'
+import {
+  type CompleteComponents,
+  completeComponents,
+  type JoinInit,
+  type SynchronizerComponents,
+  type SynchronizerInit,
+} from './init.ts'
 import { decodeSyncPacket, encodeSyncPacket, type NodeStatus, type SyncPacket } from './packet.ts'
 import { JoinDriver } from './snapshot/driver.ts'
 import { OlderBlocks } from './snapshot/older-driver.ts'
@@ -64,7 +71,7 @@ export function createSynchronizer(
   init: SynchronizerInit,
   components: SynchronizerComponents,
 ): Synchronizer {
-  return new GroupSynchronizer(init, components)
+  return new GroupSynchronizer(init, completeComponents(components))
 }
 
 interface Steady {
@@ -80,8 +87,8 @@ type MembersPacket = Exclude<
   }
 >
 
-class GroupSynchronizer implements Synchronizer {
-  readonly #components: SynchronizerComponents
+class GroupSynchronizer implements CompleteSync {
+  readonly #components: CompleteComponents
   readonly #logger: Logger
   readonly #count: SyncCounters
   readonly #protocolId: number
@@ -105,7 +112,7 @@ class GroupSynchronizer implements Synchronizer {
   #stopReporting: (() => void) | undefined
   #stopWatching: (() => void) | undefined
 
-  constructor(init: SynchronizerInit, components: SynchronizerComponents) {
+  constructor(init: SynchronizerInit, components: CompleteComponents) {
     const { network, chain, timers, random = systemRandom } = components
     const logger = (components.logger ?? silentLogger).child('SYNC')
     this.#components = components
@@ -194,7 +201,7 @@ class GroupSynchronizer implements Synchronizer {
     this.#unregister = this.#components.network.register(this.#protocolId, (message, from) =>
       this.#receive(message, from),
     )
-    this.#stopReporting = this.#components.pool.onDroppedForWork?.((hash) =>
+    this.#stopReporting = this.#components.pool.onDroppedForWork((hash) =>
       this.#reportWork(hash, this.#connected),
     )
     this.#stopWatching = this.#components.pool.budget?.onTooSlow((hash) => this.#reportSlow(hash))
@@ -275,7 +282,7 @@ class GroupSynchronizer implements Synchronizer {
 
   #isBcosTsPeer(id: NodeId): boolean {
     const { consensus } = this.#components
-    return consensus.isBcosTsPeer?.(id) ?? consensus.isKin?.(id) ?? false
+    return consensus.isBcosTsPeer(id)
   }
 
   /** Connected members that are known to run bcos-ts. */
@@ -300,7 +307,7 @@ class GroupSynchronizer implements Synchronizer {
     const { self, consensusNodes } = this.#views.view
     if (!consensusNodes.includes(self)) return
     const isReader = (id: NodeId): boolean => this.#members.has(id) && this.#readsExtensions(id)
-    const hazard = this.#components.pool.workRefusalOf?.(hash)?.hazard
+    const hazard = this.#components.pool.workRefusalOf(hash)?.hazard
     const report = encodeSyncPacket({ type: 'tooMuchWork', hash, ...(hazard && { hazard }) })
     this.#send([...to].filter(isReader), report)
   }
@@ -395,7 +402,7 @@ class GroupSynchronizer implements Synchronizer {
   /** The nodes that may receive blocks. */
   #prove(to: NodeId, hash: HashText, fetched?: HeadProof): void {
     if (this.#blocks.servedUpTo(to) === undefined) return
-    const proof = this.#components.consensus.commitProof?.(hash) ?? fetched?.find(hash)
+    const proof = this.#components.consensus.commitProof(hash) ?? fetched?.find(hash)
     if (proof !== undefined) this.#send([to], encodeSyncPacket({ type: 'proof', hash, proof }))
   }
 
@@ -403,7 +410,7 @@ class GroupSynchronizer implements Synchronizer {
   #repeatWorkReports(announced: readonly HashText[], to: NodeId): void {
     for (const hash of announced) {
       // One that was only behind a dropped nonce may come again, and so may one whose refusal has ended.
-      const { status, hasEnded = false } = this.#components.pool.workRefusalOf?.(hash) ?? {}
+      const { status, hasEnded = false } = this.#components.pool.workRefusalOf(hash) ?? {}
       if (status !== undefined && status !== TransactionStatus.invalidNonce && !hasEnded)
         this.#reportWork(hash, [to])
     }

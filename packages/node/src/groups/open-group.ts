@@ -31,6 +31,7 @@ import {
   type TxPoolComponents,
 } from '@bcos-ts/ledger'
 import { extensionsOf } from '@bcos-ts/protocol/internal/groups'
+import { completeExecutor, completeSync } from '@bcos-ts/protocol/internal/parts'
 import type {
   BlockExecutor,
   BlockStore,
@@ -90,7 +91,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
     warnOfOpenPermissions(storage, init.genesis, logger)
     // oxlint-disable-next-line no-restricted-properties -- a measurement that is only reported
     const times = new TransactionTimes(() => performance.timeOrigin + performance.now())
-    const executor = times.timed(chain.executor)
+    const executor = completeExecutor(times.timed(chain.executor))
     const terms = { ...components, type, folder: votesFolder(init.dataFolder, type) }
     const votesFrom = heightBeforeVoting({ ...terms, votes, chain: store, knownBlock })
     await votes.start()
@@ -102,8 +103,8 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
     disk.push(calls, backups)
     components.traces?.watch(groupId, times)
     const { heartbeatMs } = init.config.consensus
-    const { standingOf } = chain
-    const hasCppMembers = (): boolean => group.sync.hasCppMembers?.() === true
+    const standingOf = executor.standingOf.bind(executor)
+    const hasCppMembers = (): boolean => completeSync(group.sync).hasCppMembers()
     const group = createGroup({
       id: groupId,
       self,
@@ -146,7 +147,7 @@ async function openExecution(
   { genesis, config, dataFolder }: GroupSettings,
   { suite, contracts, virtualMachine }: GroupComponents,
   { storage, prefetcher, lanes }: OpenStorage & { readonly lanes: LanePool | undefined },
-): Promise<Chain & Pick<TxPoolComponents, 'standingOf'>> {
+): Promise<Chain> {
   if (storage.committedBlock() === undefined) assertNoFormerNode(dataFolder)
   const { executor, ...chain } = await openChain({
     suite,
@@ -163,7 +164,6 @@ async function openExecution(
   const { rules } = genesis
   return {
     ...chain,
-    standingOf: executor.standingOf?.bind(executor),
     executor: prefetcher?.executor(executor, { suite, rules }) ?? executor,
   }
 }

@@ -1,6 +1,7 @@
 /** With the extension `work_receipts`, a transaction above the limit of work fails, and its account goes on. */
 import { fromHex } from '@bcos-ts/common'
 import { type Transaction, TransactionStatus } from '@bcos-ts/protocol'
+import { completePool } from '@bcos-ts/protocol/internal/parts'
 import { describe, expect, it } from 'vitest'
 import { Executions, type ExecutionsInit } from '../../../consensus/src/driver/executions.ts'
 import { completeProposal } from '../../../consensus/src/pbft/proposal.ts'
@@ -22,7 +23,7 @@ const open = (): Promise<Group> => Group.open({ extensions: ['work_receipts'] })
 
 /** The executions of a PBFT sealer that signs nothing. */
 function sealerOf({ base }: Group, dropped: string[]): Executions {
-  const pool = { dropForWork: (hash: string) => void dropped.push(hash) }
+  const pool = completePool({ dropForWork: (hash: string) => void dropped.push(hash) })
   const init: Omit<ExecutionsInit, 'signer'> = { suite, executor: base.chain.executor, pool }
   return new Executions(init as ExecutionsInit)
 }

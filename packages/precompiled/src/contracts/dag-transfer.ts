@@ -5,7 +5,8 @@
 import type { ByteText } from '@bcos-ts/common'
 import { ResultCode, userTable } from '@bcos-ts/protocol'
 import { NativeNumber } from '@bcos-ts/protocol/internal/contracts'
-import { NOT_AUTHORIZED, type Table, type TableDefinition } from '@bcos-ts/protocol/ports'
+import { type CompleteTable, completeTable } from '@bcos-ts/protocol/internal/parts'
+import { NOT_AUTHORIZED, type TableDefinition } from '@bcos-ts/protocol/ports'
 import { builtIn } from '../framework/built-in-function.ts'
 import { type NativeContract, type NativeFrame } from '../framework/declaration.ts'
 import { refuse } from '../framework/refusal.ts'
@@ -25,26 +26,30 @@ const DEFINITION: TableDefinition = {
 const OLDER_DEFINITION: TableDefinition = { ...DEFINITION, name: '_dag_transfer_' }
 
 /** The table of balances. Created at first use. */
-function balances({ tables, rules }: Pick<NativeFrame, 'tables' | 'rules'>): Table {
-  return ownTable(tables, rules.hasShortTableNames ? DEFINITION : OLDER_DEFINITION)
+function balances({ tables, rules }: Pick<NativeFrame, 'tables' | 'rules'>): CompleteTable {
+  return completeTable(
+    ownTable(tables, rules.hasShortTableNames ? DEFINITION : OLDER_DEFINITION),
+    tables,
+  )
 }
 
 /** Uses the first row of a user. Any application can write this table, so the text may be invalid. */
-function balanceOf(table: Table, user: ByteText): bigint | undefined {
-  const row = table.first === undefined ? table.select(user)[0] : table.first(user)
+function balanceOf(table: CompleteTable, user: ByteText): bigint | undefined {
+  const row = table.first(user)
   return row === undefined ? undefined : (parseAssigned(fieldOf(row, BALANCE)) ?? refuse())
 }
 
-function add({ tables, origin }: NativeFrame, table: Table, user: ByteText, balance: bigint) {
+function add(
+  { tables, origin }: NativeFrame,
+  table: CompleteTable,
+  user: ByteText,
+  balance: bigint,
+) {
   return table.insert(user, newRow(tables, { user_balance: String(balance) }), origin)
 }
 
-function set({ tables, origin }: NativeFrame, table: Table, user: ByteText, balance: bigint) {
-  const text = String(balance)
-  return (
-    table.updateField?.(user, BALANCE, text, origin) ??
-    table.update(user, newRow(tables, { user_balance: text }), { writer: origin })
-  )
+function set({ origin }: NativeFrame, table: CompleteTable, user: ByteText, balance: bigint) {
+  return table.updateField(user, BALANCE, String(balance), origin)
 }
 
 /** Returns the code for a missing permission, otherwise 0 instead of a number of rows. */

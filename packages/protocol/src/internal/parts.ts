@@ -3,4 +3,49 @@
  * @module
  */
 export { InvalidOptionError } from '../errors.ts'
-export { answerByText, localEntrance } from '../local-entrance.ts'
+export { answerByText, localEntrance } from '../complete/local-entrance.ts'
+export {
+  type CompleteTables,
+  completeTables,
+  type CompleteTable,
+  completeTable,
+  type CompleteMeter,
+  completeMeter,
+  type CompleteAccounts,
+  completeAccounts,
+  type CompleteSession,
+  completeSession,
+  type CompletePrecompiled,
+  completePrecompiled,
+  type CompleteTracer,
+  completeTracer,
+} from '../complete/execution-parts.ts'
+export {
+  type CompletePool,
+  completePool,
+  checksProposals,
+  dropsForWork,
+  type CompleteSync,
+  completeSync,
+  type CompleteChain,
+  completeChain,
+  type CompleteBlockCheck,
+  completeBlockCheck,
+  type CompleteExecutor,
+  completeExecutor,
+} from '../complete/group-parts.ts'
+export {
+  type CompleteInspector,
+  completeInspector,
+  type CompleteGroup,
+  completeGroup,
+  type CompleteNode,
+  completeNode,
+} from '../complete/services.ts'
+export {
+  type CompleteSnapshot,
+  completeSnapshot,
+  type CompleteReports,
+  completeReports,
+} from '../complete/storage-parts.ts'
+export { forwarding } from '../complete/with-defaults.ts'

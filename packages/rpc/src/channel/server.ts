@@ -27,10 +27,10 @@ import { compactJson, type JsonValue } from '@bcos-ts/protocol/json'
 import type { GroupService, NodeService } from '@bcos-ts/protocol/ports'
 import { answerMemory, ClientMemory, requestMemory } from '../clients/client-memory.ts'
 import { type ClientMetrics, clientMetrics } from '../clients/client-metrics.ts'
-import { type Registrations, type Release, VALUE_BYTES } from '../clients/registrations.ts'
+import { Registrations, type Release, VALUE_BYTES } from '../clients/registrations.ts'
 import { RpcError } from '../errors.ts'
 import { type EventLimits, EventPush, type EventSubscriber } from '../events/event-push.ts'
-import { type JsonRpc, registrationsOf } from '../json-rpc.ts'
+import type { JsonRpc } from '../json-rpc.ts'
 import { parseJson } from '../parse-json.ts'
 import { AmopPacer } from './amop-pacer.ts'
 import { AmopRelay } from './amop-relay.ts'
@@ -155,7 +155,7 @@ export class ChannelServer implements Startable {
       sessions: () => this.#clients.keys(),
       bandwidth: init.bandwidth ?? unlimited,
     })
-    this.#registrations = registrationsOf(parts.rpc)
+    this.#registrations = parts.rpc.registrations ?? new Registrations()
     this.#events = new EventPush({
       ...parts,
       log: this.#log,

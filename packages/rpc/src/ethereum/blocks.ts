@@ -153,7 +153,7 @@ export const blockMethods: Methods = {
       const mined = findMined(context, hash)
       if (mined !== undefined) return receiptView(...mined, context.suite)
       // Its sender would wait for ever.
-      const refusal = context.group.pool.workRefusalOf?.(hash)
+      const refusal = context.group.pool.workRefusalOf(hash)
       if (refusal !== undefined) throw refused(refusal.reason)
       return null
     },

@@ -3,10 +3,10 @@
  * @module
  */
 import type { Clock } from '@bcos-ts/common'
+import { type CompleteGroup } from '@bcos-ts/protocol/internal/parts'
 import type { JsonValue } from '@bcos-ts/protocol/json'
-import type { GroupService } from '@bcos-ts/protocol/ports'
 import type { Registrations } from '../clients/registrations.ts'
-import type { Declaration, RpcServices } from '../method.ts'
+import type { Declaration, CompleteServices } from '../method.ts'
 import type { Turns } from '../turns.ts'
 
 /** Positional parameters. Trailing ones may be missing. */
@@ -32,8 +32,8 @@ export interface EthereumOptions {
   readonly methods?: Readonly<Record<string, OwnEthereumMethod>> | undefined
 }
 
-export interface Context extends RpcServices {
-  readonly group: GroupService
+export interface Context extends CompleteServices {
+  readonly group: CompleteGroup
   readonly options: EthereumOptions
   readonly clock: Clock
   readonly turns: Turns

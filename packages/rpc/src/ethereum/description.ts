@@ -66,7 +66,7 @@ function from(oldest: number | undefined): JsonValue {
 }
 
 function capabilities({ group: { chain, inspector } }: Context): JsonValue {
-  const first = chain.firstBlock?.() ?? 1
+  const first = chain.firstBlock()
   const blocks = from(first > 1 ? first : 0)
   return {
     head: { number: quantity(chain.height()), hash: to0x(chain.headHash()) },

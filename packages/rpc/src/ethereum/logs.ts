@@ -201,7 +201,7 @@ export async function allLogs(
   if (to - from >= RANGE_MAX) {
     throw overLimit(`exceed maximum block range: ${RANGE_MAX}; ${advice(from + RANGE_MAX - 1)}`)
   }
-  const first = context.group.chain.firstBlock?.() ?? 1
+  const first = context.group.chain.firstBlock()
   if (Math.max(from, 1) < first && to > 0) {
     throw refused(`this node has the blocks from ${first} on and still downloads the older ones`)
   }

@@ -1,9 +1,17 @@
 import type { Clock } from '@bcos-ts/common'
+import { type CompleteGroup } from '@bcos-ts/protocol/internal/parts'
 import type { JsonValue } from '@bcos-ts/protocol/json'
-import type { GroupService, ParsedRequest } from '@bcos-ts/protocol/ports'
+import type { ParsedRequest } from '@bcos-ts/protocol/ports'
 import type { Registrations } from '../clients/registrations.ts'
 import { RpcError } from '../errors.ts'
-import type { Call, Declaration, PushTarget, RpcCaller, RpcServices, Target } from '../method.ts'
+import type {
+  Call,
+  Declaration,
+  PushTarget,
+  RpcCaller,
+  CompleteServices,
+  Target,
+} from '../method.ts'
 import type { Turns } from '../turns.ts'
 import { blockMethods } from './blocks.ts'
 import type { EthereumOptions, Methods, OwnEthereumMethod, Params } from './context.ts'
@@ -48,7 +56,7 @@ const GROUP_PATH = /^\/+eth(?:\/([^?]*?))?\/?(?:\?|$)/i
 const NUMBER_PATH = /^\/+(\d{1,5})\/?(?:\?|$)/
 
 interface Parts {
-  readonly services: RpcServices
+  readonly services: CompleteServices
   readonly options: EthereumOptions
   readonly clock: Clock
   readonly turns: Turns
@@ -92,7 +100,7 @@ export class EthereumMethods {
   }
 
   /** A group that has failed and will continue keeps `/`: its clients must not see another chain. */
-  groupAt(path: string, { groups }: Pick<RpcCaller, 'groups'>): GroupService {
+  groupAt(path: string, { groups }: Pick<RpcCaller, 'groups'>): CompleteGroup {
     const { node } = this.#parts.services
     const named = (GROUP_PATH.exec(path) ?? NUMBER_PATH.exec(path))?.[1] ?? ''
     const isVisible = (id: number): boolean => groups?.has(id) ?? true
@@ -101,7 +109,7 @@ export class EthereumMethods {
         .groups()
         .map(({ id }) => id)
         .filter(isVisible)
-    const waiting = (): number[] => node.waitingGroups?.().filter(isVisible) ?? []
+    const waiting = (): number[] => node.waitingGroups().filter(isVisible)
     const id = named === '' ? Math.min(...ids(), ...waiting()) : named
     const group = /^\d{1,5}$/.test(String(id)) ? node.group(Number(id)) : undefined
     if (group !== undefined && isVisible(group.id)) return group
@@ -137,7 +145,7 @@ export class EthereumMethods {
 
   #builtIn(
     call: Call,
-    group: GroupService,
+    group: CompleteGroup,
     method: string,
     params: Params,
   ): JsonValue | Promise<JsonValue> {
@@ -158,7 +166,7 @@ export class EthereumMethods {
       .then(([answer]) => resultOf(answer!))
   }
 
-  #contextOf(call: Call, group: GroupService): FilterContext {
+  #contextOf(call: Call, group: CompleteGroup): FilterContext {
     const known = this.#contexts.get(call)
     if (known?.group === group) return known
     const { services, options, clock, turns, registrations } = this.#parts
@@ -168,7 +176,7 @@ export class EthereumMethods {
     return context
   }
 
-  #filtersOf({ id }: GroupService): Filters {
+  #filtersOf({ id }: CompleteGroup): Filters {
     const known = this.#filters.get(id)
     if (known !== undefined) return known
     const filters = new Filters(this.#parts.clock)

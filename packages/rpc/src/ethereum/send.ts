@@ -5,8 +5,9 @@
 import { isBcosError, systemTimers } from '@bcos-ts/common'
 import { type Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import { EthereumTransaction } from '@bcos-ts/protocol/ethereum'
+import { type CompleteGroup } from '@bcos-ts/protocol/internal/parts'
 import type { JsonValue } from '@bcos-ts/protocol/json'
-import type { GroupService, SubmissionOutcome } from '@bcos-ts/protocol/ports'
+import type { SubmissionOutcome } from '@bcos-ts/protocol/ports'
 import {
   type Call,
   groupOf,
@@ -26,9 +27,9 @@ const SYNC_MAX_MS = 60_000
 const STILL_PENDING = 4
 
 /** The extension is never switched off, and a read for each transaction would cost as much as decoding it. */
-const withExtension = new WeakSet<GroupService>()
+const withExtension = new WeakSet<CompleteGroup>()
 
-function groupWithExtension({ call, groupId }: SubmissionRequest): GroupService {
+function groupWithExtension({ call, groupId }: SubmissionRequest): CompleteGroup {
   const group = groupOf(call, groupId)
   if (withExtension.has(group)) return group
   if (!hasExtension(group.chain)) {

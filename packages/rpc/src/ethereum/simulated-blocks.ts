@@ -5,11 +5,12 @@
 import { to0x, utf8 } from '@bcos-ts/common'
 import { keccak256, standardSuite } from '@bcos-ts/crypto'
 import { logBloom, TransactionStatus as Status, ZERO_HASH } from '@bcos-ts/protocol'
+import { completeInspector } from '@bcos-ts/protocol/internal/parts'
 import type { JsonObject, JsonValue } from '@bcos-ts/protocol/json'
 import type { SimulatedCall, StateInspector } from '@bcos-ts/protocol/ports'
 import { addressText, quantity } from '../views/format.ts'
 import type { Context, Params } from './context.ts'
-import { refused, refusedAs } from './errors.ts'
+import { refusedAs } from './errors.ts'
 import { failureOf } from './failures.ts'
 import { listedBlock } from './listed-block.ts'
 import { isHeadTag, knownBlock, readFlag, readObject } from './params.ts'
@@ -33,19 +34,18 @@ export async function simulateBlocks(
   inspector: StateInspector,
   nextMs: bigint,
 ): Promise<JsonValue> {
-  const { chain, id } = context.group
+  const { chain } = context.group
   const request = readObject(given, 'simulation')
   const flag = (key: string): boolean => readFlag(request[key], key)
   const block = knownBlock(chain, tag)
   const parent = headerView(context, listedBlock(context, block))
   const blocks = planBlocks(request, chain, block, isHeadTag(tag) ? nextMs : 0n)
-  const results = await inspector.simulateBlocks?.({
+  const results = await completeInspector(inspector).simulateBlocks({
     block,
     blocks,
     logsPayments: flag('traceTransfers'),
     checksSenders: flag('validation'),
   })
-  if (results === undefined) throw refused(`the parts of group ${id} cannot simulate blocks`)
   const chainId = flag('returnFullTransactions') ? chainIdOf(chain) : undefined
   return blocks.map((one, at) => {
     if (hasExtension(chain, block + 1)) assertValid(one, results[at]!, flag('validation'))

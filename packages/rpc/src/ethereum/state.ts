@@ -5,6 +5,7 @@
 import { to0x } from '@bcos-ts/common'
 import { TransactionStatus } from '@bcos-ts/protocol'
 import { newerInstructionIn } from '@bcos-ts/protocol/ethereum'
+import { completeInspector } from '@bcos-ts/protocol/internal/parts'
 import type { JsonValue } from '@bcos-ts/protocol/json'
 import type {
   AccountTotals,
@@ -41,7 +42,7 @@ const OF_INSTRUCTIONS: ReadonlySet<number> = new Set([
 ])
 
 export function inspectorOf({ group, client = '' }: Context): StateInspector {
-  if (group.inspector !== undefined) return group.inspector.forClient?.(client) ?? group.inspector
+  if (group.inspector !== undefined) return completeInspector(group.inspector).forClient(client)
   throw refused(
     `the parts of group ${group.id} cannot inspect its state: use the method call of 2.x`,
   )
@@ -165,8 +166,7 @@ export const stateMethods: Methods = {
     run: async (context, params) => {
       const [address, block] = params
       const { pool } = context.group
-      const next =
-        block === 'pending' ? pool.nextNonce?.(readAddress(address, 'address')) : undefined
+      const next = block === 'pending' ? pool.nextNonce(readAddress(address, 'address')) : undefined
       return quantity(next ?? (await totalsOf(context, params)).nonce)
     },
   },

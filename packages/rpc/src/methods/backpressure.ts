@@ -1,5 +1,5 @@
 import { isBcosError } from '@bcos-ts/common'
-import type { GroupService } from '@bcos-ts/protocol/ports'
+import { type GroupService } from '@bcos-ts/protocol/ports'
 
 /** Full blocks that wait in the pool without slowing clients down. */
 const BACKLOG_BLOCKS = 2

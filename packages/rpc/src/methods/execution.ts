@@ -37,8 +37,7 @@ function callRequest(request: JsonObject): CallRequest {
 export const call: Method = method(['i', 'o'], (context, [groupId, request]) => {
   const group = memberGroupOf(context, groupId)
   const asked = callRequest(request)
-  const result =
-    group.callAsync?.(asked, context.caller.client) ?? group.callApart?.(asked) ?? group.call(asked)
+  const result = group.callAsync(asked, context.caller.client)
   const view = ({ status, output, blockNumber }: CallResult): JsonObject => ({
     currentBlockNumber: quantity(blockNumber ?? group.chain.height()),
     output: to0x(output),

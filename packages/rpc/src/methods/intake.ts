@@ -6,8 +6,9 @@
 import { setImmediate } from 'node:timers/promises'
 import { isBcosError } from '@bcos-ts/common'
 import { type HashText, hashTextsOf, recoverSenders, type Transaction } from '@bcos-ts/protocol'
-import type { GroupService, GroupSubmission, ImportResult } from '@bcos-ts/protocol/ports'
-import { rawOf, type RpcServices, type SubmissionRequest } from '../method.ts'
+import { type CompleteGroup } from '@bcos-ts/protocol/internal/parts'
+import type { GroupSubmission, ImportResult } from '@bcos-ts/protocol/ports'
+import { rawOf, type CompleteServices, type SubmissionRequest } from '../method.ts'
 
 /** Signatures that this thread recovers without a pause: a few milliseconds. */
 const INLINE_MAX = 128
@@ -33,14 +34,14 @@ interface Checked extends GroupSubmission {
 
 /** Prepares one slice of transactions in each turn of the event loop. They enter the pools in the order of arrival. */
 export class Intake {
-  readonly #services: RpcServices
+  readonly #services: CompleteServices
   /** The last slice, until its turn has come. */
   #open: Waiting[] | undefined
   #openDigits = 0
   #lastTurn: Promise<unknown> = Promise.resolve()
   #passed: Promise<void> = Promise.resolve()
 
-  constructor(services: RpcServices) {
+  constructor(services: CompleteServices) {
     this.#services = services
   }
 
@@ -121,7 +122,7 @@ function decoded(
 
 /** Each group gets its transactions together. */
 function pass(slice: readonly Waiting[], transactions: readonly (Transaction | undefined)[]): void {
-  const byGroup = new Map<GroupService, Checked[]>()
+  const byGroup = new Map<CompleteGroup, Checked[]>()
   for (let i = 0; i < slice.length; i++) {
     const waiting = slice[i]!
     const { request } = waiting

@@ -1,5 +1,6 @@
 import { bytesToText, type ByteText, toHex, whenLoaded } from '@bcos-ts/common'
 import { decodeList, SystemTableName } from '@bcos-ts/protocol'
+import { completeSnapshot } from '@bcos-ts/protocol/internal/parts'
 import type { RowsOfKey, StorageSnapshot, StoredRow, TableStorage } from '@bcos-ts/protocol/ports'
 import { ArchiveError } from '../errors.ts'
 import type { BlockArchive } from './block-archive.ts'
@@ -42,7 +43,7 @@ export function archivedSnapshot(
     ...archivedReader(inner, archive, after),
     committedBlock: () => inner.committedBlock(),
     ...(inner.rowsOf && { rowsOf: inner.rowsOf.bind(inner) }),
-    scanWithoutArchive: () => inner.scanWithoutArchive?.() ?? inner.scan(),
+    scanWithoutArchive: () => completeSnapshot(inner).scanWithoutArchive(),
     close: () => inner.close(),
   }
 }

@@ -13,6 +13,7 @@ import {
 } from '@bcos-ts/protocol'
 import { ETHEREUM_ACCOUNTS } from '@bcos-ts/protocol/ethereum'
 import { cellsOf, withCells } from '@bcos-ts/protocol/internal/cells'
+import { forwarding } from '@bcos-ts/protocol/internal/parts'
 import type {
   BlockExecutor,
   BlockStore,
@@ -154,10 +155,7 @@ export class RowPrefetcher implements TableStorage {
       rules = DEFAULT_RULES,
     }: { readonly suite: CryptoSuite; readonly rules?: VersionRules | undefined },
   ): BlockExecutor {
-    return {
-      call: (request, deadline) => inner.call(request, deadline),
-      ...(inner.openCalls !== undefined && { openCalls: inner.openCalls.bind(inner) }),
-      ...(inner.trace !== undefined && { trace: inner.trace.bind(inner) }),
+    return forwarding(inner, {
       execute: (block, options) => {
         for (let count = 0; count < PASSES_MAX; count++) {
           const { executed, missing } = this.#tryInMemory(() => inner.execute(block, options))
@@ -167,7 +165,7 @@ export class RowPrefetcher implements TableStorage {
         }
         return inner.execute(block, options)
       },
-    }
+    } satisfies Partial<BlockExecutor>)
   }
 
   /** A function that reads in a few round trips what a pool will read for these transactions. It never fails. */

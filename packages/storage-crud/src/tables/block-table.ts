@@ -189,7 +189,7 @@ export class BlockTable implements EditableTable {
 
   /** Whether this call made the row a changed one. */
   #makeDirty(key: ByteText, row: Row): boolean {
-    if (this.#moved?.has(row) === true) this.#log.meter?.noteCppCrash?.()
+    if (this.#moved?.has(row) === true) this.#log.meter?.noteCppCrash()
     if (row.id === 0 || this.dirtyRows.has(row.id)) return false
     row.cell = key
     this.dirtyRows.set(row.id, row)
@@ -223,7 +223,7 @@ export class BlockTable implements EditableTable {
   }
 
   #noteMoved(row: Row): void {
-    if (this.dirtyRows.get(row.id) === row) this.#log.meter?.noteCppCrash?.()
+    if (this.dirtyRows.get(row.id) === row) this.#log.meter?.noteCppCrash()
     this.#moved = (this.#moved ?? new Set<Row>()).add(row)
   }
 

@@ -9,6 +9,7 @@ import {
   type VersionRules,
 } from '@bcos-ts/protocol'
 import { cellsOf, type CellSource, type LentCells } from '@bcos-ts/protocol/internal/cells'
+import { completeMeter } from '@bcos-ts/protocol/internal/parts'
 import {
   type Condition,
   type Effects,
@@ -127,7 +128,7 @@ class BlockTables implements EditableTables {
     if (catalogue.insert(definition.name, row, writer) === NOT_AUTHORIZED) return NOT_AUTHORIZED
     // Opened immediately: it stays open for the rest of the block even when its creation is reverted.
     this.#open(definition.name, writer !== undefined)
-    this.#log.meter?.create?.()
+    this.#log.meter?.create()
     this.#created.push({ name: definition.name, savepoint })
     return 0
   }
@@ -158,7 +159,7 @@ class BlockTables implements EditableTables {
   }
 
   reportTo(meter: TableMeter): void {
-    this.#log.meter = meter
+    this.#log.meter = completeMeter(meter)
   }
 
   savepoint(): number {

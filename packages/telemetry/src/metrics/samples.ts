@@ -1,6 +1,7 @@
 import { performance } from 'node:perf_hooks'
 import type { Series } from '@bcos-ts/common'
-import { type GroupService, type NodeService, P2pModule } from '@bcos-ts/protocol/ports'
+import { type CompleteGroup, completeNode } from '@bcos-ts/protocol/internal/parts'
+import { type NodeService, P2pModule } from '@bcos-ts/protocol/ports'
 import { whyStopped } from '../health.ts'
 
 /** The present value of a counter or gauge. */
@@ -11,7 +12,8 @@ type Snapshot = Readonly<Record<string, number>>
 const SDK_KINDS = ['rpc', 'register', 'unregister', 'receipt', 'event']
 
 /** What is read from a node and its process when it is asked for. */
-export function samplesOfNode(node: NodeService, snapshot: Snapshot): readonly Sample[] {
+export function samplesOfNode(given: NodeService, snapshot: Snapshot): readonly Sample[] {
+  const node = completeNode(given)
   const { user, system } = process.cpuUsage()
   return [
     ...node.groups().flatMap(samplesOfGroup),
@@ -24,8 +26,9 @@ export function samplesOfNode(node: NodeService, snapshot: Snapshot): readonly S
 }
 
 /** Also for groups that are closed after a failure, which have no other series. */
-export function samplesOfHealth(node: NodeService): readonly Sample[] {
-  const waiting = node.waitingGroups?.() ?? []
+export function samplesOfHealth(given: NodeService): readonly Sample[] {
+  const node = completeNode(given)
+  const waiting = node.waitingGroups()
   const running = node.groups().filter(({ id }) => !waiting.includes(id))
   return [
     ...waiting.map((group): Sample => ['bcos_group_stopped', 1, { group }]),
@@ -36,9 +39,9 @@ export function samplesOfHealth(node: NodeService): readonly Sample[] {
   ]
 }
 
-function samplesOfGroup(group: GroupService): readonly Sample[] {
+function samplesOfGroup(group: CompleteGroup): readonly Sample[] {
   const { id, chain, pool, consensus, sync } = group
-  const offsetMs = group.clockOffsetMs?.()
+  const offsetMs = group.clockOffsetMs()
   const labels = { group: id }
   const height = chain.height()
   const { view, silentSeconds = {} } = consensus.status()
@@ -55,7 +58,7 @@ function samplesOfGroup(group: GroupService): readonly Sample[] {
       seconds,
       { ...labels, sealer: sealer.slice(0, 8) },
     ]),
-    ['bcos_halted', sync.difference?.() === undefined ? 0 : 1, labels],
+    ['bcos_halted', sync.difference() === undefined ? 0 : 1, labels],
     ...(offsetMs === undefined
       ? []
       : [['bcos_clock_offset_seconds', offsetMs / 1000, labels] as const]),

@@ -3,6 +3,7 @@
  * @module
  */
 import { TransactionStatus } from '@bcos-ts/protocol'
+import { completeGroup } from '@bcos-ts/protocol/internal/parts'
 import type {
   ConsensusEngine,
   ConsensusStatus,
@@ -41,7 +42,7 @@ export function stateOf(group: GroupService): GroupState {
       })),
     },
     isFarBehind: sync.isFarBehind(),
-    clockOffsetMs: group.clockOffsetMs?.(),
+    clockOffsetMs: completeGroup(group).clockOffsetMs(),
   }
 }
 

@@ -18,7 +18,12 @@ import type { SignatureBatches } from '@bcos-ts/common/crypto'
 import type { Group } from '@bcos-ts/ledger'
 import { type CryptoSuite, type NodeId } from '@bcos-ts/protocol'
 import { decodeAnyTransaction } from '@bcos-ts/protocol/ethereum'
-import { answerByText, localEntrance } from '@bcos-ts/protocol/internal/parts'
+import {
+  answerByText,
+  completePool,
+  completeSync,
+  localEntrance,
+} from '@bcos-ts/protocol/internal/parts'
 import type {
   ExecutionDifference,
   GroupEntrance,
@@ -138,7 +143,7 @@ class GroupServer implements GroupThread {
     const { group, rpc } = opened
     const entrance =
       rpc.entrance?.(group.id) ?? localEntrance(group, answerByText(rpc.handle.bind(rpc), group.id))
-    const receiver = new SubmissionReceiver(group.pool, suite, (outcomes) =>
+    const receiver = new SubmissionReceiver(completePool(group.pool), suite, (outcomes) =>
       owner.send('outcomes', outcomes),
     )
     this.#opened = { ...opened, entrance, receiver, answers: new Answers(rpc, owner) }
@@ -241,7 +246,7 @@ class GroupServer implements GroupThread {
     this.#owner.send('state', stateOf(group))
     const metrics = this.#metrics.take()
     if (metrics !== undefined) this.#owner.send('metrics', metrics)
-    const difference = group.sync.difference?.()
+    const difference = completeSync(group.sync).difference()
     if (difference === this.#difference) return
     this.#difference = difference
     this.#owner.send('difference', difference)

@@ -12,6 +12,7 @@ import {
   type HashText,
   type VersionRules,
 } from '@bcos-ts/protocol'
+import { completeChain } from '@bcos-ts/protocol/internal/parts'
 import type {
   BlockCommitted,
   BlockStore,
@@ -43,7 +44,7 @@ export function chainStateOf(chain: BlockStore): ChainState {
     hash: new Uint8Array(chain.headHash()),
     membership: chain.membership(),
     count: chain.transactionCount(),
-    firstBlock: chain.firstBlock?.() ?? 1,
+    firstBlock: completeChain(chain).firstBlock(),
   }
 }
 

@@ -30,12 +30,8 @@ import {
   ReceiptList,
   unpackTransactions,
 } from '@bcos-ts/protocol/internal/codecs'
-import type {
-  GroupSubmission,
-  ImportResult,
-  SubmissionOutcome,
-  TxPool,
-} from '@bcos-ts/protocol/ports'
+import { type CompletePool } from '@bcos-ts/protocol/internal/parts'
+import type { GroupSubmission, ImportResult, SubmissionOutcome } from '@bcos-ts/protocol/ports'
 import { PASSED_ON } from './group-state.ts'
 
 /** Transactions with their senders. */
@@ -162,7 +158,7 @@ type Mined = Extract<SubmissionOutcome, { type: 'mined' }>
 
 /** The side of the group. */
 export class SubmissionReceiver {
-  readonly #pool: TxPool
+  readonly #pool: CompletePool
   readonly #suite: CryptoSuite
   readonly #send: (outcomes: PackedOutcomes) => void
   readonly #writer = new RlpWriter()
@@ -170,7 +166,7 @@ export class SubmissionReceiver {
   #mined: Mined[] = []
   #ids: number[] = []
 
-  constructor(pool: TxPool, suite: CryptoSuite, send: (outcomes: PackedOutcomes) => void) {
+  constructor(pool: CompletePool, suite: CryptoSuite, send: (outcomes: PackedOutcomes) => void) {
     this.#pool = pool
     this.#suite = suite
     this.#send = send
@@ -179,7 +175,7 @@ export class SubmissionReceiver {
   submit(packed: PackedSubmissions): Refusals {
     const { firstId, wantsOutcome } = packed
     const transactions = unpackTransactions(packed, this.#suite)
-    this.#pool.prefetch?.(transactions)
+    this.#pool.prefetch(transactions)
     const refusals: Refusals[number][] = []
     for (let i = 0; i < transactions.length; i++) {
       const onOutcome = wantsOutcome[i] === 1 ? this.#listenerOf(firstId + i) : undefined

@@ -1,6 +1,6 @@
 import { isBcosError, type Logger, readyOf, type Timers } from '@bcos-ts/common'
 import type { NodeId } from '@bcos-ts/protocol'
-import type { BlockStore } from '@bcos-ts/protocol/ports'
+import { type CompleteChain } from '@bcos-ts/protocol/internal/parts'
 import { type BlockRange, type BlockRanges, takeRange, withRange } from './block-ranges.ts'
 
 /** Maximum size of one packet. A larger block is sent alone. */
@@ -16,7 +16,7 @@ const NO_PERMIT_PAUSE_MS = 200
 const COMPRESSION = 4
 
 export interface BlockServerComponents {
-  readonly chain: Pick<BlockStore, 'height' | 'encodedBlock' | 'firstBlock'>
+  readonly chain: Pick<CompleteChain, 'height' | 'encodedBlock' | 'firstBlock'>
   readonly timers: Timers
   readonly logger: Logger
   readonly send: (to: NodeId, blocks: readonly Uint8Array[]) => void
@@ -39,7 +39,7 @@ export class BlockServer {
   request(peer: NodeId, { from, count }: BlockRange, most: number): void {
     const { chain } = this.#components
     // A node that joined from a snapshot does not have them yet. The peer asks others when no answer comes.
-    if (from < (chain.firstBlock?.() ?? 1)) return
+    if (from < chain.firstBlock()) return
     const last = Math.min(from + count - 1, chain.height(), most)
     if (last < from) return
     const ranges = this.#waiting.get(peer) ?? []

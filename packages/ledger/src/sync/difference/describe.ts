@@ -13,8 +13,8 @@ import {
   receiptsRoot,
   type VersionRules,
 } from '@bcos-ts/protocol'
+import { type CompleteExecutor } from '@bcos-ts/protocol/internal/parts'
 import type {
-  BlockExecutor,
   BlockTrace,
   DifferingField,
   DifferingReceipt,
@@ -41,7 +41,7 @@ export function describeDifference(
   { bytes, block, hash, own }: DifferingBlock,
   components: {
     readonly suite: CryptoSuite
-    readonly executor: Pick<BlockExecutor, 'trace'>
+    readonly executor: Pick<CompleteExecutor, 'trace'>
     readonly rules?: VersionRules | undefined
     readonly from: string
     readonly atMs: number
@@ -81,11 +81,11 @@ export function describeDifference(
 }
 
 function traced(
-  executor: Pick<BlockExecutor, 'trace'>,
+  executor: Pick<CompleteExecutor, 'trace'>,
   block: DifferingBlock['block'],
 ): BlockTrace | undefined {
   try {
-    return executor.trace?.(block)
+    return executor.trace(block)
   } catch (error) {
     // The second execution may fail. The report is then created without it.
     if (!isBcosError(error)) throw error

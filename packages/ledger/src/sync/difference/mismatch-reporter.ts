@@ -1,6 +1,7 @@
 import { type Clock, equalBytes, type Logger, type Timers } from '@bcos-ts/common'
 import type { CryptoSuite, NodeId, VersionRules } from '@bcos-ts/protocol'
-import type { BlockExecutor, ExecutionDifference } from '@bcos-ts/protocol/ports'
+import { type CompleteExecutor } from '@bcos-ts/protocol/internal/parts'
+import type { ExecutionDifference } from '@bcos-ts/protocol/ports'
 import type { DifferingBlock } from '../blocks/import-block.ts'
 import type { SyncPacket } from '../packet.ts'
 import { compareRows } from './compare-rows.ts'
@@ -12,7 +13,7 @@ export type KeepDifference = (difference: ExecutionDifference) => ExecutionDiffe
 
 export interface MismatchReporterComponents {
   readonly suite: CryptoSuite
-  readonly executor: Pick<BlockExecutor, 'trace'>
+  readonly executor: Pick<CompleteExecutor, 'trace'>
   readonly rules?: VersionRules | undefined
   readonly stateHash?: ((message: Uint8Array) => Uint8Array) | undefined
   readonly clock: Clock

@@ -26,7 +26,8 @@ import {
   recoverSendersNow,
   type TransactionBatch,
 } from '@bcos-ts/protocol/internal/codecs'
-import type { BlockStore, TxPool } from '@bcos-ts/protocol/ports'
+import { type CompletePool } from '@bcos-ts/protocol/internal/parts'
+import type { BlockStore } from '@bcos-ts/protocol/ports'
 import type { EventWithout } from '../event.ts'
 import { type GroupView, isMember, type Moment } from '../group-view.ts'
 import { encodeSyncPacket } from '../packet.ts'
@@ -93,8 +94,11 @@ export interface GossipHost extends OutboxHost {
   readonly suite: CryptoSuite
   /** Verifies signatures on other cores. Without it, this thread does. */
   readonly signatures?: SignatureBatches | undefined
-  readonly pool: Pick<TxPool, 'has' | 'get' | 'import' | 'pending' | 'onAdded'> &
-    Partial<Pick<TxPool, 'size' | 'nextNonce' | 'prefetch'>>
+  readonly pool: Pick<
+    CompletePool,
+    'has' | 'get' | 'import' | 'pending' | 'onAdded' | 'nextNonce' | 'prefetch'
+  > &
+    Partial<Pick<CompletePool, 'size'>>
   readonly chain: Pick<BlockStore, 'height' | 'onCommit'>
   readonly clock: Clock
   readonly timers: Timers
@@ -331,7 +335,7 @@ export class GossipDriver {
 
   /** Synchronous, so that a transaction costs little more than its signature check. */
   #import({ parcel: { from, holders, isByTree }, transactions }: DecodedPiece): void {
-    this.#host.pool.prefetch?.(transactions)
+    this.#host.pool.prefetch(transactions)
     const isBacklog = this.#hasBacklog()
     const hashes: HashText[] = []
     for (const transaction of transactions) {
@@ -349,7 +353,7 @@ export class GossipDriver {
     const { pool, suite } = this.#host
     // Nodes would renew for each other a transaction that waits for a missing nonce, and it would never expire.
     const isSealable = (one: Transaction): boolean =>
-      !one.ethereum || one.nonce < (pool.nextNonce?.(one.sender(suite) ?? '') ?? 0n)
+      !one.ethereum || one.nonce < pool.nextNonce(one.sender(suite) ?? '')
     const first = pool
       .pending(ROUND_MAX)
       .filter(isSealable)

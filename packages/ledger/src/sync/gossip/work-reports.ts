@@ -1,6 +1,7 @@
 import { LruMap } from '@bcos-ts/common'
 import type { HashText, NodeId } from '@bcos-ts/protocol'
-import type { Hazard, TxPool } from '@bcos-ts/protocol/ports'
+import { type CompletePool } from '@bcos-ts/protocol/internal/parts'
+import type { Hazard } from '@bcos-ts/protocol/ports'
 
 /** Number of transactions whose reports are kept. */
 const REPORTED_MAX = 4096
@@ -10,11 +11,11 @@ const REPORTED_MAX = 4096
  * other pools, and the node of its sender can give the reason.
  */
 export class WorkReports {
-  readonly #pool: Pick<TxPool, 'dropForWork'>
+  readonly #pool: Pick<CompletePool, 'dropForWork'>
   readonly #toleratesLiars: boolean
   readonly #reporters = new LruMap<string, Set<NodeId>>(REPORTED_MAX)
 
-  constructor(pool: Pick<TxPool, 'dropForWork'>, toleratesLiars: boolean) {
+  constructor(pool: Pick<CompletePool, 'dropForWork'>, toleratesLiars: boolean) {
     this.#pool = pool
     this.#toleratesLiars = toleratesLiars
   }
@@ -33,6 +34,6 @@ export class WorkReports {
     if (reporters.size <= liarsMax) return
     // The transaction may come again, and then needs new reports.
     this.#reporters.delete(report)
-    this.#pool.dropForWork?.(hash, hazard, true)
+    this.#pool.dropForWork(hash, hazard, true)
   }
 }

@@ -8,7 +8,8 @@ import {
   type Timers,
 } from '@bcos-ts/common'
 import type { CryptoSuite, NodeId, VersionRules } from '@bcos-ts/protocol'
-import type { BlockStore, OlderBlock } from '@bcos-ts/protocol/ports'
+import { type CompleteChain } from '@bcos-ts/protocol/internal/parts'
+import type { OlderBlock } from '@bcos-ts/protocol/ports'
 import { CorruptChainError } from '../../chain/errors.ts'
 import { readOlderBlock } from '../../chain/older-blocks.ts'
 import type { BlockCommitter } from '../../committer.ts'
@@ -25,7 +26,7 @@ const PORTION_MS = 8
 const REST_FACTOR = 2
 
 export interface OlderBlocksComponents {
-  readonly chain: Pick<BlockStore, 'addOlder' | 'firstBlock' | 'header' | 'headHash' | 'height'>
+  readonly chain: Pick<CompleteChain, 'addOlder' | 'firstBlock' | 'header' | 'headHash' | 'height'>
   readonly committer: Pick<BlockCommitter, 'exclusively'>
   readonly suite: CryptoSuite
   readonly rules: VersionRules
@@ -64,7 +65,7 @@ export class OlderBlocks {
 
   #first(): number {
     const { chain } = this.#parts
-    return chain.addOlder === undefined ? 1 : (chain.firstBlock?.() ?? 1)
+    return chain.firstBlock()
   }
 
   start(): void {
@@ -174,7 +175,7 @@ export class OlderBlocks {
       expected = block.parentHash
       portion.push(block)
     } while (clock.nowMs() - startMs < PORTION_MS)
-    await this.#parts.committer.exclusively(async () => chain.addOlder?.(portion))
+    await this.#parts.committer.exclusively(async () => chain.addOlder(portion))
     this.#expected = expected
     const restMs = REST_FACTOR * (clock.nowMs() - startMs)
     await new Promise<void>((resolve) => {

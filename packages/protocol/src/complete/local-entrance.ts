@@ -5,20 +5,23 @@ import type {
   GroupSubmission,
   ImportResult,
   RequestSender,
-} from './ports/index.ts'
+} from '../ports/index.ts'
+import { completeGroup } from './services.ts'
 
 /** The entrance of a group on this thread. `answer` runs its methods. */
-export function localEntrance(group: GroupService, answer: GroupEntrance['answer']): GroupEntrance {
+export function localEntrance(given: GroupService, answer: GroupEntrance['answer']): GroupEntrance {
+  const group = completeGroup(given)
+  const { pool } = group
   const handle = group.handleInWorker?.bind(group) ?? group.answerApart?.bind(group)
   const submit = ({ transaction, onOutcome }: GroupSubmission): ImportResult | Error => {
     try {
-      return group.pool.submit(transaction, onOutcome)
+      return pool.submit(transaction, onOutcome)
     } catch (error) {
       return error instanceof Error ? error : new Error(messageOf(error))
     }
   }
   const submitAll = (all: readonly GroupSubmission[]): (ImportResult | Error)[] => {
-    group.pool.prefetch?.(all.map(({ transaction }) => transaction))
+    pool.prefetch(all.map(({ transaction }) => transaction))
     return all.map(submit)
   }
   return {
@@ -28,10 +31,10 @@ export function localEntrance(group: GroupService, answer: GroupEntrance['answer
     answer: handle === undefined ? answer : answerByText(handle, group.id),
     status: async () => ({
       height: group.chain.height(),
-      pendingCount: group.pool.size(),
+      pendingCount: pool.size(),
       role: group.role(),
     }),
-    whenHeld: async (hash, timeoutMs) => (await group.sync.whenHeld?.(hash, timeoutMs)) === true,
+    whenHeld: async (hash, timeoutMs) => group.sync.whenHeld(hash, timeoutMs),
     onCommit: (listener) => group.chain.onCommit(listener),
   }
 }

@@ -1,0 +1,49 @@
+/**
+ * The state and the parts of a PBFT driver that exist between its start and its stop.
+ * @module
+ */
+import type { PbftState } from '../pbft/state.ts'
+import { Effects } from './effects.ts'
+import { Executions } from './executions.ts'
+import { MissingTransactions } from './missing-transactions.ts'
+import { ProposalCheck } from './proposal-check.ts'
+import { Sealer } from './sealing.ts'
+import { Signer } from './signatures.ts'
+
+export interface Running {
+  state: PbftState
+  txCountLimit: number
+  readonly effects: Effects
+  readonly executions: Executions
+  readonly check: ProposalCheck
+  readonly sealer: Sealer
+  readonly transactions: MissingTransactions
+  /** When to check again whether a block can be closed. */
+  sealAtMs: number
+  /** Sealers that sent a message at this height that only a malicious node sends. */
+  readonly faulty: Set<number>
+  readonly subscriptions: readonly (() => void)[]
+}
+
+type Parts = Pick<Running, 'effects' | 'executions' | 'check' | 'sealer' | 'transactions'>
+
+type PartsInit = Omit<ConstructorParameters<typeof Effects>[0], keyof Parts | 'signer'> & {
+  readonly txCountLimit: number
+}
+
+/** Creates the parts that a driver needs while it runs. */
+export function assembleParts({ txCountLimit, ...init }: PartsInit): Parts {
+  const { host, options, outgoing, rotation, clock } = init
+  const { suite, rules, keys, chain, pool, blockClock } = host
+  const signer = new Signer({ suite, keys, clock: host.clock, isVoteBound: options.isVoteBound })
+  const executions = new Executions({ executor: host.executor, pool, suite, signer, rules })
+  const logger = host.logger.child('CONSENSUS', 'SEALER')
+  const sealing = { chain, pool, blockClock, clock, suite, rules, logger, rotation, executions }
+  const parts = {
+    executions,
+    sealer: new Sealer(sealing, options, txCountLimit),
+    check: new ProposalCheck({ host, executions, rotation }),
+    transactions: new MissingTransactions({ pool, suite, outgoing }),
+  }
+  return { ...parts, effects: new Effects({ ...init, ...parts, signer }) }
+}
