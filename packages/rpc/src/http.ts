@@ -34,7 +34,7 @@ import { PortTls } from './access/port-tls.ts'
 import { Refusal, tooMuch } from './access/refusal.ts'
 import type { TlsPair } from './access/tls-chain.ts'
 import { answerMemory, type ClientMemory, requestMemory } from './clients/client-memory.ts'
-import { ConnectionShare, type Place } from './clients/connection-share.ts'
+import { ConnectionShare, type ConnectionSlot } from './clients/connection-share.ts'
 import { writePieces } from './clients/write-pieces.ts'
 import { answerRawBody } from './dispatch/raw-submissions.ts'
 import { RpcListenFailedError } from './errors.ts'
@@ -131,7 +131,7 @@ export class HttpServer implements Startable {
   readonly #bodies: ClientMemory
   readonly #share: ConnectionShare
   /** All connections, also those in a handshake and those that switched to another protocol. */
-  readonly #places = new Map<Duplex, Place>()
+  readonly #places = new Map<Duplex, ConnectionSlot>()
   readonly #pages: HttpPages
   /** Reads HTTP from a stream. */
   readonly #parse: (stream: Duplex) => void
@@ -371,7 +371,7 @@ export class HttpServer implements Startable {
   async #answer(
     body: Uint8Array,
     response: ServerResponse,
-    { place, caller }: { readonly place: Place | undefined; readonly caller: RpcCaller },
+    { place, caller }: { readonly place: ConnectionSlot | undefined; readonly caller: RpcCaller },
   ): Promise<void> {
     if (place !== undefined) place.isBusy = true
     const parts = dispatchPartsOf(this.#rpc)
@@ -383,7 +383,11 @@ export class HttpServer implements Startable {
     else this.#respondInPieces(response, answer, place)
   }
 
-  #respondInPieces(response: ServerResponse, answer: string, place: Place | undefined): void {
+  #respondInPieces(
+    response: ServerResponse,
+    answer: string,
+    place: ConnectionSlot | undefined,
+  ): void {
     const { socket } = response
     const body = Buffer.from(answer)
     const held = this.#answers.open(remoteOf(socket), () => response.destroy())

@@ -22,6 +22,7 @@ export async function endInterruptedWrites(
   if (typeof Connection !== 'function') {
     process.emitWarning(
       'With this version of the npm package mongodb, a write can hang when its connection closes: install mongodb@7',
+      { code: 'BCOS_TS_MONGODB_DRIVER' },
     )
     return {}
   }

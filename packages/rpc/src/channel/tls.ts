@@ -7,7 +7,7 @@ import {
 } from '@bcos-ts/common'
 import type { SecureLink, SecureLinks } from '@bcos-ts/protocol/ports'
 import { type LinkFailedError, secureLinks } from '@bcos-ts/secure-link'
-import { ConnectionShare, type Place } from '../clients/connection-share.ts'
+import { ConnectionShare, type ConnectionSlot } from '../clients/connection-share.ts'
 import { writePieces } from '../clients/write-pieces.ts'
 import { InvalidChannelCertificateError, RpcListenFailedError } from '../errors.ts'
 import { isOfAgency, sdkKeyOf } from './certificate.ts'
@@ -119,11 +119,11 @@ class TlsClientConnection implements ClientConnection {
   readonly remote: string
   readonly sdkKey: string
   readonly #link: SecureLink
-  readonly #place: Place
+  readonly #place: ConnectionSlot
   #isClosing = false
   #isWriting = false
 
-  constructor(link: SecureLink, sdkKey: string, place: Place) {
+  constructor(link: SecureLink, sdkKey: string, place: ConnectionSlot) {
     this.remote = link.remote
     this.sdkKey = sdkKey
     this.#link = link

@@ -13,7 +13,7 @@ export interface ConnectionShareInit {
 const WARNING_MS = 60_000
 
 /** The place of one connection. */
-export interface Place {
+export interface ConnectionSlot {
   /** The client has sent data. */
   readonly touch: () => void
   /** Whether the client waits for an answer. Such connections are closed last. */
@@ -40,7 +40,7 @@ export class ConnectionShare {
     this.#log = logger
   }
 
-  enter(remoteAddress: string | undefined, close: () => void): Place {
+  enter(remoteAddress: string | undefined, close: () => void): ConnectionSlot {
     const address = shareOf(remoteAddress ?? '')
     const { connectionsMax, connectionsPerAddressMax = connectionsMax } = this.#init
     const own = this.#byAddress.get(address)
