@@ -2,14 +2,15 @@
  * Chooses which node of a member seals a closed group: its first node, or its standby.
  *
  * A *seat* is the right of one member to seal a group. The chain names one node as the *holder* of each seat. The other node
- * of that member is an observer, which follows the blocks. A *hand-over* exchanges the two.
+ * of that member is an observer, which follows the blocks. A *hand-over* exchanges the two. A standby has its own key and
+ * database. That sets it apart from a twin, which shares both and needs no vote (provision/src/twin).
  *
  * Every agent chooses a holder for every seat, by what its own node hears. A choice changes nothing by itself. The role
  * reconciler votes for it on the chain, and the chain hands the seat over when enough members have voted alike.
  *
  * Invariants:
  * - A seat has one holder in each block. The two nodes have different keys, so they never both vote on one block.
- * - A seat goes only to a node that this node sees following the chain.
+ * - A hand-over goes only to a node that this node sees following the chain. A new seat, or one whose key was replaced, starts with the first node.
  * - The seat of the only sealer of a group never moves.
  * @module
  */
@@ -19,7 +20,10 @@ import { type AgreedGroup, withSeats } from '../log/agreed-group.ts'
 import { type ActualRoles, canLoseOne, hasQuorum } from '../log/plan.ts'
 import type { FurtherNode } from '../log/state.ts'
 
-/** A holder has failed when its votes stay missing for this long, counted from when a quorum was heard without it. */
+/**
+ * A holder has failed when it stays out of `heard` for this long, counted from when a quorum was heard without it. A sealer
+ * leaves `heard` only a few seconds after its last vote, so those seconds come before this time.
+ */
 const FAILED_AFTER_MS = 1500
 /**
  * A holder that works gives way to the preferred node only after that node has followed the chain for this long. A dead
@@ -54,7 +58,7 @@ export class Seats {
       this.#followingSince,
       observers.filter((id) => near.has(id)),
     )
-    // A verifier of evidence cannot follow a block that both hands a seat over and changes the sealers in another way. While
+    // A light client, which follows the lists of sealers from block to block, cannot follow a block that both hands a seat over and changes the sealers in another way. While
     // the chain has a sealer that the log does not, the time of following starts again. That postpones planned hand-overs,
     // but not those after a failure.
     const isSettled = actual.closed?.members.every(

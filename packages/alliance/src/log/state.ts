@@ -122,7 +122,7 @@ export interface FurtherNode extends Omit<Place, 'reception'> {
   readonly isRemoved: boolean
   /** Whether it seals when the first node fails. */
   readonly isStandby?: boolean
-  /** Whether the standby seals also while the first node runs. */
+  /** Whether the standby holds the seat even when the first node is healthy. */
   readonly isPreferred?: boolean
 }
 

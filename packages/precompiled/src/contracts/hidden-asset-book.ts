@@ -140,7 +140,7 @@ export class AssetBook {
     const supply = supplyOf(call, asset) + amount
     if (supply > SUPPLY_MAX) refuse('the supply is below 2^64')
     setSupply(call, asset, supply)
-    const receiver = this.pay(call, [asset, to], this.#proofs.publicCredit(amount))
+    const receiver = this.addPending(call, [asset, to], this.#proofs.publicCredit(amount))
     const movement = { from: ZERO_ADDRESS, to, memo: NO_MEMO, amount, amounts: EMPTY_BYTES }
     if (isV2) addRecords(call, asset, movement, receiver)
   }
@@ -148,18 +148,18 @@ export class AssetBook {
   transfer(call: NativeFrame, order: Order): void {
     const isV2 = beginChange(call, order.asset)
     const statement = this.take(call, order)
-    if (isV2) this.deliver(call, order, statement)
-    else this.pay(call, [order.asset, order.to], this.#proofs.creditOf(statement))
+    if (isV2) this.creditAndRecord(call, order, statement)
+    else this.addPending(call, [order.asset, order.to], this.#proofs.creditOf(statement))
   }
 
   /** Gives the receiver what `take` has taken, and records the payment. */
-  deliver(
+  creditAndRecord(
     call: NativeFrame,
     { asset, from, to, memo = NO_MEMO }: Pick<Order, 'asset' | 'from' | 'to' | 'memo'>,
     statement: Uint8Array,
     offer = '',
   ): void {
-    const receiver = this.pay(call, [asset, to], this.#proofs.creditOf(statement))
+    const receiver = this.addPending(call, [asset, to], this.#proofs.creditOf(statement))
     const amounts = recordedAmountsOf(statement)
     const movement = { from, to, memo, amount: 0n, amounts }
     const isInvoice = !equalBytes(memo, NO_MEMO) && equalBytes(this.commitmentOf(statement), memo)
@@ -270,8 +270,8 @@ export class AssetBook {
     return statement
   }
 
-  /** Returns the account as it was before. */
-  pay(call: NativeFrame, [asset, to]: AccountId, credit: Uint8Array): HiddenAccount {
+  /** Adds a credit to the pending payments of an account. Returns the account as it was before. */
+  addPending(call: NativeFrame, [asset, to]: AccountId, credit: Uint8Array): HiddenAccount {
     const receiver = accountOf(call, asset, to)
     assertNotPaused(call, [asset, to])
     const pending = this.#proofs.addEncrypted(receiver.pending, credit)

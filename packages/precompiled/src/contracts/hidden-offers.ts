@@ -4,15 +4,15 @@
  * of one contract, the *delivery*. While that contract runs that call, it calls `settle` here, so goods and money move in one
  * transaction or not at all. In a *swap* the delivery is a second hidden payment, from the receiver to the sender.
  *
- * The stored state of an offer goes from `open` to `settled` or `released`, once. Two more states are computed and never
- * stored: an open offer is `expired` after its expiry, and `void` once the viewing key of its receiver or of the auditor
+ * An offer *ends* once, when it is settled or released. Until then its row says `open`, and `stateOf` tells three cases
+ * apart. It is `open` while it can be settled. It is `expired` after its expiry, and `void` once the viewing key of its receiver or of the auditor
  * has been replaced. Such an offer can only be released, and locks its money until then.
  *
  * Invariants:
  * - The money of an offer is credited exactly once: to the receiver when it is settled, or to the sender when it is released.
  * - Only the contract in the terms can settle an offer, and only with exactly the agreed call.
  * - The sender cannot take an open offer back. The receiver can release it at any time, and anybody can once it is expired or void.
- * - The sender cannot replace its viewing key while it has open offers (hidden-keys.ts), so it can read a refund.
+ * - The sender cannot replace its viewing key while one of its offers has not ended (hidden-keys.ts), so it can read a refund.
  * @module
  */
 import {
@@ -93,7 +93,7 @@ export class OfferBook {
     if (OFFERS.find(call, id) !== undefined) refuse('the offer exists')
     if (from === to) refuse('an offer is for another account')
     assertNotPaused(call, [asset, to])
-    const open = openOfferIdsOf(call, asset, from)
+    const open = unendedOfferIdsOf(call, asset, from)
     if (open.length >= OPEN_MAX) refuse('an account has at most 64 open offers: release some')
     const statement = this.#book.take(call, order, { prefix: encodedTerms })
     OFFERS.put(call, id, {
@@ -125,7 +125,7 @@ export class OfferBook {
     id: Uint8Array,
     input: Uint8Array,
   ): readonly [asset: ByteText, from: Address, to: Address, invoice: Uint8Array] {
-    const offer = this.#settleIfAgreed(call, id, call.sender, input)
+    const offer = this.#settleOrRefuse(call, id, call.sender, input)
     const { asset, from, to } = paymentOf(offer)
     return [asset, from, to, this.#book.commitmentOf(fromHex(offer('points')))]
   }
@@ -137,7 +137,7 @@ export class OfferBook {
   swap(call: NativeFrame, id: Uint8Array, order: Order & Payment): void {
     const { asset, memo } = order
     const args = encodeAbi(['bytes32', 'string', 'bytes32'], [id, textToBytes(asset), memo])
-    const offer = this.#settleIfAgreed(
+    const offer = this.#settleOrRefuse(
       call,
       id,
       HIDDEN_ASSET_ADDRESS,
@@ -149,23 +149,23 @@ export class OfferBook {
     const statement = this.#book.take(call, order)
     if (!equalBytes(this.#book.commitmentOf(statement), memo))
       refuse('the offer asks for another amount')
-    this.#pay(call, id, order, statement)
+    this.#payReceiver(call, id, order, statement)
   }
 
   /** Gives the money back to the sender as a pending payment, which its wallet collects. No record is added, because nobody was paid. */
   release(call: NativeFrame, id: Uint8Array): void {
-    const offer = readOpenOffer(call, id)
+    const offer = readUnendedOffer(call, id)
     const { asset, from, to } = paymentOf(offer)
     if (call.sender !== to && stateOf(call, offer) === 'open')
       refuse('until the offer expires, only its receiver can release it')
     const amounts = recordedAmountsOf(fromHex(offer('points')))
-    this.#book.pay(call, [asset, from], creditFor(amounts, 'sender'))
+    this.#book.addPending(call, [asset, from], creditFor(amounts, 'sender'))
     end(call, id, offer, 'released')
   }
 
   /** Checks that `target` delivers with exactly the agreed call, pays the receiver, and ends the offer. */
-  #settleIfAgreed(call: NativeFrame, id: Uint8Array, target: Address, input: Uint8Array): Offer {
-    const offer = readOpenOffer(call, id)
+  #settleOrRefuse(call: NativeFrame, id: Uint8Array, target: Address, input: Uint8Array): Offer {
+    const offer = readUnendedOffer(call, id)
     const terms = termsOf(fromHex(offer('terms')))
     const agreed = concatBytes(selectorOf(terms.signature, call.suite), terms.args)
     if (target !== terms.target || !equalBytes(input, agreed))
@@ -173,15 +173,15 @@ export class OfferBook {
     const state = stateOf(call, offer)
     if (state === 'expired') refuse('the offer has expired')
     if (state === 'void') refuse('the offer is void, because a viewing key was replaced')
-    this.#pay(call, id, paymentOf(offer), fromHex(offer('points')))
+    this.#payReceiver(call, id, paymentOf(offer), fromHex(offer('points')))
     end(call, id, offer, 'settled')
     return offer
   }
 
   /** Credits the receiver of a payment whose amount has left its sender already, and emits the event that audits read. */
-  #pay(call: NativeFrame, id: Uint8Array, payment: Payment, statement: Uint8Array): void {
+  #payReceiver(call: NativeFrame, id: Uint8Array, payment: Payment, statement: Uint8Array): void {
     const { asset, from, to } = payment
-    this.#book.deliver(call, payment, statement, toHex(id))
+    this.#book.creditAndRecord(call, payment, statement, toHex(id))
     call.emitLog?.({
       address: HIDDEN_ASSET_ADDRESS,
       topics: [
@@ -204,7 +204,8 @@ export function stateOf(call: NativeFrame, offer: Offer): string {
   if (offer('state') !== 'open') return offer('state')
   if (timeOf(call) >= termsOf(fromHex(offer('terms'))).expires) return 'expired'
   const { asset, to } = paymentOf(offer)
-  // The amount is encrypted for the keys of the time of the offer. The holder of a newer key could not read it.
+  // The statement has the keys of receiver and auditor, one after the other, as they were at the time of the offer.
+  // The amount is encrypted for those. The holder of a newer key could not read it.
   const keys = concatBytes(accountOf(call, asset, to).viewingKey, assetNamed(call, asset).auditor)
   return equalBytes(pointsOf(fromHex(offer('points')), AT.receiver, 2), keys) ? 'open' : 'void'
 }
@@ -231,8 +232,8 @@ function assertTerms(call: NativeFrame, { id, expires, signature, args }: Terms)
     refuse('a delivery is a function whose first argument is the id of the offer')
 }
 
-/** Reads an offer whose stored state is `open`, and fails the call for any other. */
-function readOpenOffer(call: NativeFrame, id: Uint8Array): Offer {
+/** Reads an offer that has not ended, and fails the call for any other. */
+function readUnendedOffer(call: NativeFrame, id: Uint8Array): Offer {
   call.gas.add(GAS)
   const offer = OFFERS.find(call, toHex(id)) ?? refuse('unknown offer')
   beginV2Change(call, paymentOf(offer).asset)
@@ -243,13 +244,13 @@ function readOpenOffer(call: NativeFrame, id: Uint8Array): Offer {
 function end(call: NativeFrame, id: Uint8Array, offer: Offer, state: 'settled' | 'released'): void {
   assert(offer('state') !== 'settled' && offer('state') !== 'released', 'an offer ends only once')
   const { asset, from } = paymentOf(offer)
-  const others = openOfferIdsOf(call, asset, from).filter((one) => one !== toHex(id))
+  const others = unendedOfferIdsOf(call, asset, from).filter((one) => one !== toHex(id))
   putSettlementAccount(call, [asset, from], { open_offers: others.join('') })
   OFFERS.put(call, toHex(id), { state, end_block: String(call.blockNumber) })
 }
 
 /** The ids of the offers that an account has made and that still lock its money. */
-function openOfferIdsOf(call: NativeFrame, asset: ByteText, owner: Address): readonly string[] {
+function unendedOfferIdsOf(call: NativeFrame, asset: ByteText, owner: Address): readonly string[] {
   return settlementAccountOf(call, [asset, owner])('open_offers').match(/.{64}/g) ?? []
 }
 

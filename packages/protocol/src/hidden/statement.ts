@@ -5,8 +5,8 @@
  * - An amount is split into a low and a high *half* of 32 bits. Each half is hidden in a commitment, which is a curve point.
  * - A *handle* is a further point, with which the holder of one viewing key can open one commitment.
  * - The *statement* is what the proof of a payment is about: three keys and the sender's balance, which the contract takes
- *   from its state, followed by the amounts.
- * - The *amounts* are the points that the sender supplies: both halves, their handles for three readers, and the rest of the balance.
+ *   from its state, followed by the points of `amounts`.
+ * - The argument `amounts` of the contract is not a number, but the ten points that the sender supplies: both halves, their handles for three readers, and the rest of the balance.
  * - A *credit* is a payment as one reader needs it: the low half, its handle, the high half, its handle.
  * @module
  */

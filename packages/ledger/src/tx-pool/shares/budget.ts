@@ -5,7 +5,7 @@
  * Invariants:
  * - Time is measured on this machine, so it never decides a vote or a hash. Only the trial of a leader is ended for time.
  * - A transaction is reported as too slow only if `transactionMs` is set.
- * - A rest lasts at most `REST_MAX_MS`.
+ * - A rest for used time lasts at most `REST_MAX_MS`. Only the pause after a drop can make a share rest for longer.
  * @module
  */
 import { assert, type Clock, Emitter, equalBytes, type Logger, LruMap } from '@bcos-ts/common'
@@ -18,7 +18,7 @@ import { BYTE_MS, SHARE_BLOCK_FRACTION, PLANNED_BLOCK_FRACTION } from './turns.t
 
 /** While no other sender is active, a transaction may take this multiple of `transactionMs`. */
 const ALONE_FACTOR = 5
-/** The time limit of a transaction is never higher than this, so that a trial ends before the view does. */
+/** When `transactionMs` is set, this caps the time limit of a transaction, so that a trial ends before the view does. */
 const TRIAL_MAX_MS = 2000
 /** A leader skips the trial when its block and the previous one both have at least this many transactions. */
 const LARGE_BLOCK = 100
@@ -30,7 +30,7 @@ const REST_MAX_MS = 10_000
 /** After a transaction was too slow, its sender gets no turn for this long, so that another sealer leads in between. */
 const HELD_MS = 1500
 /** A slow transaction with this much work is slow by itself, and not because the machine has stalled. */
-const HEAVY_WORK = 20_000_000
+const SLOW_BY_ITSELF_WORK = 20_000_000
 /** A share is *heavy* when its transactions take at least this long on average. */
 const HEAVY_MS = 20
 const TOO_SLOW_REMEMBERED = 4096
@@ -120,8 +120,8 @@ export class Budget implements BlockBudget {
       limitOf: isTrial
         ? (index) => this.#limitOf(shareOf(transactions[index]!), startedMs)
         : undefined,
-      // The leader chooses a whole new block only once in a row. Otherwise many slow senders could keep it from proposing.
-      startsAnew: startedMs > this.#lastTooSlowMs + HELD_MS,
+      // The leader chooses a whole new block at most once in `HELD_MS`. Otherwise many slow senders could keep it from proposing.
+      discardsBlockIfSlow: startedMs > this.#lastTooSlowMs + HELD_MS,
       finishesFirst: this.#parts.hasCppMembers(),
       laneMs: isTrial ? Math.min(blockMs, transactionMs || blockMs) : 0,
     })
@@ -225,14 +225,15 @@ export class Budget implements BlockBudget {
     this.#lastTooSlowMs = nowMs
     this.#heavy.add(sender)
     sender.heldUntilMs = nowMs + HELD_MS
+    // The member of the sender rests in proportion to the limit, and the sender itself for the longest time.
     sender.rest(nowMs + Math.min(REST_FACTOR * limitMs, REST_MAX_MS))
     sender.restsUntilMs = Math.max(sender.restsUntilMs, nowMs + REST_MAX_MS)
     // The leader gives up at the second failure. It gives up at the first if another attempt cannot help: the work
     // explains the time, and the sender already had the longer limit of a sender that is alone.
-    const isHeavy = usage.work >= HEAVY_WORK || usage.storeMs > limitMs / 2
+    const isSlowByItself = usage.work >= SLOW_BY_ITSELF_WORK || usage.storeMs > limitMs / 2
     const isFinal =
       this.#wasTooSlow.get(hash) ??
-      (isHeavy && !sender.tier.hasActiveRival(sender, watch.startedMs))
+      (isSlowByItself && !sender.tier.hasActiveRival(sender, watch.startedMs))
     this.#wasTooSlow.set(hash, true)
     if (isFinal) this.#tooSlow.emit(hash)
   }

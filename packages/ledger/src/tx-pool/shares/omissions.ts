@@ -13,7 +13,7 @@ import { SHARE_BLOCK_FRACTION } from './turns.ts'
 
 /** A transaction that has waited this long before a block was made has reached the leader. */
 const OLD_MS = 300
-/** A node that has not measured a block does not know who rests. It counts only transactions that are older than any rest. */
+/** A node that has not measured a block does not know who rests. It counts only transactions that are older than a rest for used time. */
 const UNMEASURED_OLD_MS = 15_000
 /** Only this many senders are examined. That is enough, because those that have waited longest come first. */
 const SEEN_MAX = 64
@@ -32,15 +32,15 @@ export interface OmissionTerms extends Bill {
 /** An old transaction of a share that has got nothing, although the block had room or gave another share a second turn. */
 export function findOmitted(shares: Iterable<Share>, terms: OmissionTerms): Slot | undefined {
   const { served, time, nowMs, blockMs } = terms
-  const isLight = terms.hasRoom && (time?.usedMs ?? 0) < SHARE_BLOCK_FRACTION * blockMs
-  if (!isLight && ![...served.values()].some(({ count }) => count > 1)) return undefined
+  const blockHadRoom = terms.hasRoom && (time?.usedMs ?? 0) < SHARE_BLOCK_FRACTION * blockMs
+  if (!blockHadRoom && ![...served.values()].some(({ count }) => count > 1)) return undefined
   // The leader chose the transactions before its own trial, which took about as long as the execution on this node.
   const dueMs = time ? time.startedMs - time.usedMs - OLD_MS : nowMs - UNMEASURED_OLD_MS
   // Leaders measure differently, so a heavy share may rest there and not here.
   const isDue = (share: Share): boolean =>
     share.restsUntilMs < dueMs && (time ? share.averageMs < 1 : share.servedMs < dueMs)
   const omittedOf = (sender: Share, share: Share): Slot | undefined => {
-    if (served.has(isLight ? sender : share) || share.restsUntilMs >= dueMs || !isDue(sender))
+    if (served.has(blockHadRoom ? sender : share) || share.restsUntilMs >= dueMs || !isDue(sender))
       return undefined
     const { first } = sender.slots
     return first !== NO_SLOT && terms.waiting.arrivedMs(first) <= dueMs && terms.isSealable(first)

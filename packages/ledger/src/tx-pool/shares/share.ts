@@ -1,5 +1,5 @@
 /**
- * The account of one sender, member or voter in the pool: what it has waiting, and how much time it has used.
+ * The pool's record of one sender, member or voter: what it has waiting, and how much time it has used.
  *
  * Invariants:
  * - `count` and `bytes` of a member are the sums over its senders. Only the shares of senders and voters list transactions.
@@ -94,7 +94,7 @@ export class Tier {
   }
 
   /** Forgets a share without waiting transactions, unless it rests or has just had slow transactions. */
-  release(share: Share, nowMs: number): void {
+  forgetIfIdle(share: Share, nowMs: number): void {
     if (share.count > 0 || nowMs < share.restsUntilMs) return
     // An idle sender can point to a forgotten share of its member. A newer share with the same key must then stay.
     if (this.#shares.get(share.key) !== share) return
@@ -102,6 +102,6 @@ export class Tier {
   }
 
   sweep(nowMs: number): void {
-    for (const share of this.#shares.values()) this.release(share, nowMs)
+    for (const share of this.#shares.values()) this.forgetIfIdle(share, nowMs)
   }
 }

@@ -2,11 +2,16 @@
  * Divides the room of a pool, and the blocks that this node leads, fairly among senders (protocol/shares).
  *
  * Words of this folder:
- * - A *share* is the account that the pool keeps of one sender: its waiting transactions and the time that it has used.
- *   In a closed group each member has a share too, which adds up the shares of its accounts. Votes have shares of their own.
+ * - A *share* is the pool's record of one sender: its waiting transactions and the time that it has used.
+ *   In a closed group each member has a share too, which adds up the shares of its accounts.
+ * - A *voter* sends transactions that administer the group. These go into a separate share, which has the first turns.
+ * - A share is *active* for five seconds after one of its transactions has arrived or was committed.
+ * - *Work* is the executor's count of the effort of a transaction. Unlike time, it is the same on every machine.
  * - A *turn* is the chance of a share to add one transaction to a block.
  * - A *trial* is the execution of a block by its leader before it proposes that block.
- * - A share *rests* after it has used too much time. It then gets no turn while transactions of other shares wait.
+ * - A share *rests* after it has used too much time. It then gets no turn while another share is active. By default it
+ *   gets its turns back whenever nobody else has anything to seal.
+ * - A share is *held* for a moment after a transaction has exceeded `transactionMs`. It then gets no turn, even if it is alone.
  * - A sender is *paused* after one of its transactions was dropped. Its clients can then submit nothing for some seconds.
  *
  * Invariants:
@@ -39,7 +44,7 @@ import { fitsShare, fitsAllowance, type Room } from './room.ts'
 import { type Share, Tier } from './share.ts'
 import { type BlockRequest, fillInTurns } from './turns.ts'
 
-/** A share whose first transaction has waited this long does not rest, so that rests let no transaction expire. */
+/** Unless `transactionMs` is set, a share whose first transaction has waited this long does not rest, so that rests let no transaction expire. */
 const OVERDUE_MS = 15_000
 
 export interface SharesParts {
@@ -74,9 +79,9 @@ export class Shares {
   readonly #members = new Tier()
   readonly #voters = new Tier()
   /** The queue of turns of voters. In each queue, the share that was served longest ago is first. */
-  readonly #voting = new Set<Share>()
+  readonly #turnsOfVoters = new Set<Share>()
   /** The queue of turns of members, and of senders without a member. */
-  readonly #waiting = new Set<Share>()
+  readonly #turns = new Set<Share>()
   /** The share of each waiting transaction, by its slot in the pool. */
   readonly #bySlot: (Share | undefined)[] = []
   /** Links the transactions of each share in the order of their arrival. */
@@ -132,13 +137,13 @@ export class Shares {
     return fitsShare(share, bytes, this.#parts.room, this.#options.bytesMax) ? share : SHARE_FULL
   }
 
-  add(slot: Slot, sender: Share, fee: bigint | undefined): void {
+  add(slot: Slot, own: Share, fee: bigint | undefined): void {
     const { waiting } = this.#parts
     assert(this.#bySlot[slot] === undefined, 'a waiting transaction has only one share')
-    this.#bySlot[slot] = sender
-    this.#links.append(sender.slots, slot)
-    if (fee !== undefined) sender.fees += fee
-    for (let share: Share | undefined = sender; share !== undefined; share = share.member) {
+    this.#bySlot[slot] = own
+    this.#links.append(own.slots, slot)
+    if (fee !== undefined) own.fees += fee
+    for (let share: Share | undefined = own; share !== undefined; share = share.member) {
       if (share.count++ === 0) this.#queueOf(share).add(share)
       share.bytes += waiting.size(slot)
       share.tier.noteActive(share, waiting.arrivedMs(slot))
@@ -146,12 +151,12 @@ export class Shares {
   }
 
   remove(slot: Slot, fee: bigint | undefined): void {
-    const sender = this.#bySlot[slot]
-    assert(sender !== undefined && sender.count > 0, 'a waiting transaction is counted in a share')
+    const own = this.#bySlot[slot]
+    assert(own !== undefined && own.count > 0, 'a waiting transaction is counted in a share')
     this.#bySlot[slot] = undefined
-    this.#links.remove(sender.slots, slot)
-    if (fee !== undefined) sender.fees -= fee
-    for (let share: Share | undefined = sender; share !== undefined; share = share.member) {
+    this.#links.remove(own.slots, slot)
+    if (fee !== undefined) own.fees -= fee
+    for (let share: Share | undefined = own; share !== undefined; share = share.member) {
       if (--share.count === 0) this.#queueOf(share).delete(share)
       share.bytes -= this.#parts.waiting.size(slot)
     }
@@ -202,7 +207,7 @@ export class Shares {
       share.servedMs = nowMs
       const queue = this.#queueOf(share)
       if (queue.delete(share)) queue.add(share)
-      else share.tier.release(share, nowMs)
+      else share.tier.forgetIfIdle(share, nowMs)
     }
     const leader = this.#sealers?.[bill.leader ?? Number(block.header.sealer)]
     if (leader !== undefined) this.#leaders.note(leader, displaced ?? omitted)
@@ -222,14 +227,14 @@ export class Shares {
   }
 
   *#inOrder(): Generator<Share> {
-    yield* this.#voting
-    yield* this.#waiting
+    yield* this.#turnsOfVoters
+    yield* this.#turns
   }
 
   /** The accounts of a member take turns within that member, so their queue belongs to it. */
   #queueOf({ member, tier }: Share): Set<Share> {
     if (member !== undefined) return (member.senders ??= new Set())
-    return tier === this.#voters ? this.#voting : this.#waiting
+    return tier === this.#voters ? this.#turnsOfVoters : this.#turns
   }
 
   /** A transaction that this pool never had, in a block of another leader, is charged to its sender. */

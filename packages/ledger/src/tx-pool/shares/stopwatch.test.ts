@@ -11,7 +11,13 @@ type Kind = keyof typeof KINDS
 /** How many transactions stay in the block of a trial. */
 function fitting(kinds: readonly Kind[]): number {
   let nowMs = 0
-  const limits = { blockMs: 500, tableMs: 1, laneMs: 0, limitOf: () => 400, startsAnew: true }
+  const limits = {
+    blockMs: 500,
+    tableMs: 1,
+    laneMs: 0,
+    limitOf: () => 400,
+    discardsBlockIfSlow: true,
+  }
   const watch = new Stopwatch({
     ...limits,
     finishesFirst: false,

@@ -32,9 +32,10 @@ export interface StopwatchInit {
   readonly tableMs: number
   /** Returns the time that a transaction may take, which can be `Infinity`. It is `undefined` unless this is a trial. */
   readonly limitOf: ((index: number) => number) | undefined
+  /** The time after which lanes, the threads that execute transactions in parallel, give up. 0 means no limit. */
   readonly laneMs: number
   /** Whether a slow transaction ends the whole block, so that the leader chooses again without it. */
-  readonly startsAnew: boolean
+  readonly discardsBlockIfSlow: boolean
   /** Whether the first transaction runs to its end, because only that shows whether it would end a C++ node. */
   readonly finishesFirst: boolean
 }
@@ -117,7 +118,7 @@ export class Stopwatch implements WorkWatch {
     const ownMs = storeMs + (work < NOTABLE_WORK ? 0 : spentMs + LEAST_UNIT_MS * ahead)
     if (ownMs > 0 && ownMs > limitOf(index)) {
       this.slow = index
-      return (this.#fitting = this.#init.startsAnew ? 0 : index)
+      return (this.#fitting = this.#init.discardsBlockIfSlow ? 0 : index)
     }
     // A lane has executed this transaction already, so leaving it out would save only the time of storing it.
     const leftMs = this.#isOfLane ? blockMs : this.#passEndMs - nowMs
@@ -132,7 +133,7 @@ export class Stopwatch implements WorkWatch {
     // A few small transactions may follow. Otherwise a stalled machine would make tiny blocks, which cost more time.
     if (this.#storeMs[index] === 0 && this.#lateWork + this.#work[index]! < NOTABLE_WORK)
       return undefined
-    // The first long transaction may finish. If it were left out, each next leader would spend the same time on it,
+    // The first long transaction may finish if its own limit is within the time of a block. If it were left out, each next leader would spend the same time on it,
     // because other nodes charge a sender only for a committed block.
     if (this.#isFirstLong && limitMs <= this.#init.blockMs) return undefined
     if (index > 0) return (this.#fitting = index)

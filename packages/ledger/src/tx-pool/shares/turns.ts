@@ -3,7 +3,7 @@
  * a transaction is predicted from the last block of its sender. A member has one turn, which its accounts take in rounds of their own.
  *
  * Invariants:
- * - The transactions of one share keep the order of their arrival.
+ * - The transactions of one share keep the order of their arrival. Ethereum transactions keep the order of their nonces.
  * - No share gets a second turn before every share that may take part has had its first.
  * - The first transaction is accepted whatever its size or time, so a large transaction is never starved.
  * @module
