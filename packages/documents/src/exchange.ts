@@ -33,8 +33,6 @@ interface Request {
 }
 
 export class Exchange {
-  /** Peers that have let their last request time out. */
-  readonly silent: Set<NodeId> = new Set()
   readonly #init: DocumentsInit
   readonly #serve: Serve
   readonly #protocolId: number
@@ -72,13 +70,9 @@ export class Exchange {
         cancel()
         this.#open.get(key)?.cancelRepeat?.()
         this.#open.delete(key)
-        this.silent.delete(peer)
         resolve(piece)
       }
-      const cancel = timers.after(ANSWER_TIMEOUT_MS, () => {
-        end()
-        this.silent.add(peer)
-      })
+      const cancel = timers.after(ANSWER_TIMEOUT_MS, () => end())
       this.#open.set(key, { end })
       this.#send(peer, Kind.request, subject)
     })

@@ -6,15 +6,16 @@
  * - The reconciler keeps no state on disk. An empty folder, a restored folder and a new node key therefore need no special case.
  * - The node acknowledges a document only after it has read its own copy back.
  * - While the node belongs to a member, only an erasure on the chain deletes a document. The clock of the node does not.
- * - At most one task runs for each sender, so the documents of one sender cannot delay those of another.
+ * - At most one task runs for each sender, so the documents of one sender cannot delay those of another. No task waits for
+ *   a peer: the fetcher does that.
  * @module
  */
 import { assert, messageOf } from '@bcos-ts/common'
 import type { Address, HashText } from '@bcos-ts/protocol'
 import { DocumentKey, type DocumentRecord } from '@bcos-ts/protocol/internal/documents'
 import type { ChainView } from './chain-view.ts'
-import { Download } from './download.ts'
 import type { Exchange } from './exchange.ts'
+import { Fetcher, type Wanted } from './fetcher.ts'
 import type { DocumentsInit } from './init.ts'
 import { NodeTransactions } from './node-transactions.ts'
 
@@ -31,9 +32,8 @@ interface Task {
   /** The time of the next attempt. It is `Infinity` while an attempt runs. */
   dueMs: number
   pauseMs: number
-  download?: Download
-  /** The time of the first download that no peer could serve. */
-  failingSinceMs?: number
+  /** The first party that has supplied other bytes. */
+  wrongFrom?: Address | undefined
   /** Whether this task has read the stored file back, and found it intact. */
   isChecked?: boolean
   /** The last failure of the disk of this node. */
@@ -44,7 +44,7 @@ export class DocumentReconciler {
   readonly damaged: Set<HashText> = new Set()
   readonly #init: DocumentsInit
   readonly #view: ChainView
-  readonly #exchange: Exchange
+  readonly #fetcher: Fetcher
   readonly #transactions: NodeTransactions
   readonly #wake: () => void
   readonly #tasks = new Map<HashText, Task>()
@@ -56,7 +56,10 @@ export class DocumentReconciler {
   constructor(init: DocumentsInit, view: ChainView, exchange: Exchange, wake: () => void) {
     this.#init = init
     this.#view = view
-    this.#exchange = exchange
+    this.#fetcher = new Fetcher(init, view, exchange, (stored) => {
+      if (stored !== undefined) this.#noteStored(stored)
+      wake()
+    })
     this.#wake = wake
     this.#transactions = new NodeTransactions(init)
   }
@@ -64,12 +67,14 @@ export class DocumentReconciler {
   /** Returns the documents that could not be fetched, and a current failure of the disk of this node. */
   problems(): { readonly missing: readonly HashText[]; readonly fault: string | undefined } {
     const { held, erased } = this.#init.store
-    const failing = [...this.#tasks].filter(
-      ([, one]) => (one.failingSinceMs ?? one.fault) !== undefined,
+    const failing = [...this.#fetcher.wanted.values()].filter(
+      (one) => (one.failingSinceMs ?? one.fault) !== undefined,
     )
     return {
-      missing: failing.map(([id]) => id).filter((id) => !held.has(id) && !erased.has(id)),
-      fault: failing.find(([, { fault }]) => fault !== undefined)?.[1].fault,
+      missing: failing
+        .map(({ record }) => record.id)
+        .filter((id) => !held.has(id) && !erased.has(id)),
+      fault: [...failing, ...this.#tasks.values()].find(({ fault }) => fault !== undefined)?.fault,
     }
   }
 
@@ -112,10 +117,11 @@ export class DocumentReconciler {
         next.set(sender, entry)
     }
     for (const [sender, [id, task]] of next) this.#running.set(sender, this.#run(id, task))
+    this.#fetcher.startAttempts()
   }
 
   async whenIdle(): Promise<void> {
-    await Promise.all(this.#running.values())
+    await Promise.all([...this.#running.values(), this.#fetcher.whenIdle()])
   }
 
   async #notice(id: HashText): Promise<void> {
@@ -173,11 +179,12 @@ export class DocumentReconciler {
     const { store, clock } = this.#init
     const record = this.#view.record(id)
     if (record === undefined || record.erasedBlock !== undefined || store.erased.has(id)) {
-      await task.download?.discard()
+      await this.#fetcher.forget(id)
       return Infinity
     }
     const { expiresMs = Infinity } = record
     if (clock.nowMs() >= expiresMs) {
+      await this.#fetcher.forget(id)
       // A wrong clock must delete nothing, so the node asks the chain to erase the document. The node of a former member
       // gets no more blocks, and has only its clock.
       if (this.#view.memberOf() === undefined) await store.erase(id)
@@ -186,41 +193,47 @@ export class DocumentReconciler {
     }
     if (this.#view.isParty(record))
       return (await this.#receive(record, task)) ? expiresMs : undefined
-    await task.download?.discard()
+    await this.#fetcher.forget(id)
     return expiresMs
   }
 
-  /** Fetches the content, and reports the outcome to the chain. Resolves with `true` when nothing remains to be done. */
+  /** Has the content fetched, and reports the outcome to the chain. Resolves with `true` when nothing remains to be done. */
   async #receive(record: DocumentRecord, task: Task): Promise<boolean> {
     const { id } = record
-    const isHere = await this.#obtain(record, task)
+    const wrongFrom = (task.wrongFrom ??= this.#fetcher.wanted.get(id)?.download.wrongFrom)
+    const wanted = (await this.#hasIntactCopy(id, task)) ? undefined : this.#fetcher.want(record)
+    if (wanted === undefined) await this.#fetcher.forget(id)
     const status = this.#statusOf(record)
-    if (status === 'received') return isHere
-    const wrongFrom = task.download?.wrongFrom
-    const waitedMs = this.#init.clock.nowMs() - (task.failingSinceMs ?? Infinity)
+    if (status === 'received') return wanted === undefined
     if (wrongFrom !== undefined && status !== 'wrong')
       this.#transactions.send('complain', id, wrongFrom)
-    else if (isHere) this.#transactions.send('acknowledge', id)
-    else if (status === 'waiting' && waitedMs >= REPORT_MISSING_AFTER_MS)
+    else if (wanted === undefined) this.#transactions.send('acknowledge', id)
+    else if (status === 'waiting' && this.#isOverdue(wanted))
       this.#transactions.send('complain', id)
     return false
   }
 
-  /** Resolves with whether this node has an intact copy, after a download if it needs one. */
-  async #obtain(record: DocumentRecord, task: Task): Promise<boolean> {
-    const { store, clock } = this.#init
-    const { id } = record
-    if (store.held.has(id) && !this.damaged.has(id)) {
-      task.isChecked ||= await store.isIntact(id)
-      if (task.isChecked) return true
-      this.noteDamage(id)
-    }
-    task.download ??= new Download(this.#init, this.#exchange, record)
-    task.isChecked = await task.download.attempt(this.#view.members())
-    if (task.isChecked) {
-      this.damaged.delete(id)
-      task.pauseMs = PAUSE_MS.first
-    } else task.failingSinceMs ??= clock.nowMs()
+  #isOverdue({ failingSinceMs = Infinity, fault }: Wanted): boolean {
+    return (
+      fault === undefined && this.#init.clock.nowMs() - failingSinceMs >= REPORT_MISSING_AFTER_MS
+    )
+  }
+
+  async #hasIntactCopy(id: HashText, task: Task): Promise<boolean> {
+    const { store } = this.#init
+    if (!store.held.has(id) || this.damaged.has(id)) return false
+    task.isChecked ||= await store.isIntact(id)
+    if (!task.isChecked) this.noteDamage(id)
     return task.isChecked
+  }
+
+  /** The store has read the file back before it has kept it. */
+  #noteStored({ record, download }: Wanted): void {
+    this.damaged.delete(record.id)
+    this.#plan(record)
+    const task = this.#tasks.get(record.id)
+    if (task === undefined) return
+    task.isChecked = true
+    task.wrongFrom ??= download.wrongFrom
   }
 }

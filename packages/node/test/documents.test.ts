@@ -8,7 +8,8 @@ import { nodeSm4Gcm } from '@bcos-ts/crypto/node'
 import { backUpDocuments, openDocumentKey, restoreDocuments } from '@bcos-ts/documents'
 import { GROUP_MEMBERS_ADDRESS } from '@bcos-ts/protocol'
 import { DOCUMENTS_ADDRESS, encodeManifest } from '@bcos-ts/protocol/internal/documents'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { P2pModule, protocolIdOf } from '@bcos-ts/protocol/ports'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { until } from '../../common/test/until.ts'
 import { accountOf, Client, Documents, NativeContract } from '../../sdk/src/index.ts'
 import { readAnswer, requestText } from '../../sdk/src/transports/json-rpc.ts'
@@ -98,6 +99,43 @@ describe.each([suites.standard, suites.guomi])('documents with the suite $name',
     await expect(read(RIVAL, id)).rejects.toThrow('no party')
     expect(readdirSync(placeOf(RIVAL).folder)).toEqual([])
   })
+
+  it(
+    'reach the regulator from the buyer, behind many hashes of a sender that is silent',
+    { tags: 'system' },
+    async () => {
+      await cluster.nodes[REGULATOR]!.stop()
+      const contract = new NativeContract(userOf(SELLER), DOCUMENTS_ADDRESS)
+      const signature = 'send(address,bytes32,uint256,string,uint256)'
+      const sendHash = (byte: number) =>
+        contract.write({
+          signature,
+          values: [
+            address(SELLER),
+            new Uint8Array(32).fill(byte),
+            65_536,
+            parties[REGULATOR]!.address,
+            0,
+          ],
+        })
+      await Promise.all(Array.from({ length: 40 }, (_, byte) => sendHash(byte)))
+      const id = await send('invoice')
+      await expect.poll(() => statuses(id), SOON).toEqual(['received', 'waiting'])
+      const { network } = cluster.nodes[SELLER]!.running.service
+      const multicast = network.multicast.bind(network)
+      const silence = vi.spyOn(network, 'multicast').mockImplementation((peers, message) => {
+        const isDocument = message.protocolId === protocolIdOf(1, P2pModule.documents)
+        if (!isDocument || peers[0] !== cluster.nodes[REGULATOR]!.nodeId) multicast(peers, message)
+      })
+      onTestFinished(() => silence.mockRestore())
+      await cluster.nodes[REGULATOR]!.start()
+      await delivered(id)
+      const missing = async () =>
+        (await of(SELLER).list()).filter(({ recipients }) => recipients[0]?.status === 'missing')
+      await expect.poll(missing, SOON).toHaveLength(40)
+      await Promise.all((await missing()).map((one) => of(SELLER).erase(one.id)))
+    },
+  )
 
   it('come back to a sender with another folder and another key', async () => {
     const id = await delivered(await send(''))

@@ -1,5 +1,5 @@
 /** Vaults, offers and changes of keys under the rules of 2.x. The tests continue one story. The bank test mixes them. */
-import { concatBytes, fromHex, to0x } from '@bcos-ts/common'
+import { BcosError, concatBytes, fromHex, to0x } from '@bcos-ts/common'
 import type { KeyPair } from '@bcos-ts/crypto'
 import {
   allowHiddenAuditor,
@@ -211,6 +211,22 @@ describe('a vault', () => {
     expect(report.backing).toMatchObject({ reserve: 9000n, owed: 10_000n, isCovered: false })
     await expect(wallet(ALICE).deposit(odd, 500n)).rejects.toThrow('the reserve is short')
     await send(BANK, odd, 'set(address,uint256)', vault, 10_000)
+  })
+})
+
+describe('an operation of several transactions', () => {
+  const lost = new BcosError('SDK_RECEIPT_TIMEOUT', 'no receipt', {
+    details: { isOutcomeUnknown: true },
+  })
+  it.each([
+    ['replaceKey', (own: HiddenWallet) => own.replaceKey(createViewingKey())],
+    ['requestRecovery', (own: HiddenWallet) => own.requestRecovery()],
+  ])('%s does not pass on the unknown outcome of its first one', async (_, operate) => {
+    const contract = { ...world.client(ALICE), write: () => Promise.reject(lost) }
+    const own = new HiddenWallet({ contract, asset, viewingKey: keys.get(ALICE)! })
+    const error: unknown = await operate(own).catch((thrown: unknown) => thrown)
+    expect(error).toMatchObject({ code: 'PRIVACY_UNFINISHED', cause: lost })
+    expect(error).not.toHaveProperty('details.isOutcomeUnknown')
   })
 })
 

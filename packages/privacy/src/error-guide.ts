@@ -22,6 +22,13 @@ const GUIDE = {
     remedy:
       'Compare your terms with `getHiddenAsset` and `listHiddenOffers` in the console. A group switches the extension on with `bcos-ts extension`.',
   },
+  PRIVACY_UNFINISHED: {
+    cause:
+      'A deposit, a change of a viewing key or a request for recovery needs several transactions, and the outcome of one before the last is unknown.',
+    evidence:
+      'Thrown to the program: `the … has not happened`. No money has moved, but a change of a key may have paused the account.',
+    remedy: 'Repeat the whole operation with the same arguments when the node answers again.',
+  },
   PRIVACY_UNKNOWN_BALANCE: {
     cause:
       'The note of a hidden account does not fit its balance. The balance is too large to be searched for, and the records do not go back far enough.',

@@ -71,3 +71,15 @@ export class HiddenRefusalError extends PrivacyError<
     super('PRIVACY_REFUSED', `refused: ${reason}`, { details: { reason } })
   }
 }
+
+/** An operation of several transactions has stopped before its last one. It can be repeated. */
+export class UnfinishedOperationError extends PrivacyError<
+  'PRIVACY_UNFINISHED',
+  { readonly operation: string }
+> {
+  override readonly name = 'UnfinishedOperationError'
+  constructor(operation: string, cause: unknown) {
+    const message = `the ${operation} has not happened, because a transaction that prepares it got no answer; repeat it`
+    super('PRIVACY_UNFINISHED', message, { details: { operation }, cause })
+  }
+}

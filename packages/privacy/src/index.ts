@@ -112,6 +112,7 @@ export {
   OldHiddenRulesError,
   PrivacyError,
   type PrivacyErrorCode,
+  UnfinishedOperationError,
   UnknownBalanceError,
   UnsignableMessageError,
 } from './errors.ts'

@@ -5,7 +5,12 @@
 import { bareHex, fromHex, isHex } from '@bcos-ts/common'
 import { type BlockRange, HIDDEN_ASSET_ADDRESS, HiddenWallet } from '@bcos-ts/privacy'
 import { ZERO_ADDRESS } from '@bcos-ts/protocol'
-import { accountOf, NativeContract, type NativeResult, type SigningAccount } from '@bcos-ts/sdk'
+import {
+  generateAccount,
+  NativeContract,
+  type NativeResult,
+  type SigningAccount,
+} from '@bcos-ts/sdk'
 import { keyOfFile, openAccountFile } from '@bcos-ts/shell'
 import type { Arguments } from '../arguments.ts'
 import { ConsoleStateError } from '../errors.ts'
@@ -26,8 +31,6 @@ export const BLOCKS: readonly Parameter[] = [
 export const THEME = 'hidden assets'
 
 const ANY_FUNCTION = new Uint8Array(4)
-/** An auditor only reads, and needs no account of their own. */
-const ANY_KEY = new Uint8Array(32).fill(1)
 
 /** Throws `CONSOLE_STATE` for a group without hidden assets. */
 export async function contract(session: Session, reader?: SigningAccount): Promise<NativeContract> {
@@ -69,8 +72,9 @@ export async function blocksOf(
   return { fromBlock: args.optionalNumber('fromBlock', 0), toBlock }
 }
 
+/** An auditor needs no account of their own. The account is new each time, so that nobody can have frozen it. */
 export async function readOnly(session: Session): Promise<NativeContract> {
-  return contract(session, accountOf(ANY_KEY, await session.suite()))
+  return contract(session, generateAccount(await session.suite()))
 }
 
 /** The message does not repeat the text, which may be a private key. */

@@ -31,6 +31,7 @@ import { publicViewingKey, secretOf } from '../hidden/keys.ts'
 import { OwnAccount } from '../hidden/own-account.ts'
 import { countRecords, readOwnRecords, sumOfRecords } from '../hidden/records.ts'
 import { changeContext, linked, masked, readKeyRing, sharedSecret } from './key-ring.ts'
+import { preparing } from './preparing.ts'
 import { prove, REENCRYPTION } from './proofs.ts'
 import { assertSettlement, readSettlementAccount, refuse } from './settlement-account.ts'
 
@@ -98,7 +99,7 @@ export async function replaceKey<TResult>(
   const newKey = publicViewingKey(viewingKey)
   // A wrong key must not pause the account.
   await own.availableIn(await own.read())
-  await announceKey(own, newKey)
+  await preparing('change of the key', announceKey(own, newKey))
   const account = await own.read()
   const amount = (await own.availableIn(account)) + own.pendingIn(account)
   const total = addCredit(account.balance, account.pending) ?? NO_BALANCE
@@ -119,14 +120,14 @@ export async function requestRecovery<TResult>(own: OwnAccount<TResult>): Promis
   const { contract, asset, owner } = own
   if (equalBytes(await readAuditor(contract, asset), NO_AUDITOR))
     refuse('the asset has no auditor, so nobody can recover a balance')
-  let result = await announceKey(own, publicViewingKey(own.viewingKey))
+  const step = (sent: Promise<TResult>) => preparing('request for recovery', sent)
+  let result = await step(announceKey(own, publicViewingKey(own.viewingKey)))
   const { count } = await countRecords(contract, asset, owner)
   const { tallied } = await readSettlementAccount(contract, asset, owner)
   for (let done = tallied; done < count; done += TALLY_RECORDS)
-    result = await contract.write({
-      signature: 'tallyRecords(string,address)',
-      values: [asset, owner],
-    })
+    result = await step(
+      contract.write({ signature: 'tallyRecords(string,address)', values: [asset, owner] }),
+    )
   return result
 }
 

@@ -18,6 +18,7 @@ import {
 import { assertAmount } from '../hidden/invoice.ts'
 import type { OwnAccount } from '../hidden/own-account.ts'
 import { readBase64 } from '../texts.ts'
+import { preparing } from './preparing.ts'
 import { assertSettlement, refuse } from './settlement-account.ts'
 import { VAULT_CODE } from './vault-data.ts'
 
@@ -85,9 +86,17 @@ export async function hiddenAssetBacking(
     )
     return { ...found, reserve, owed, isCovered: reserve >= owed }
   } catch (error) {
-    if (!isBcosError(error, 'SDK_CALL_FAILED')) throw error
+    if (!isBcosError(error, 'SDK_CALL_FAILED') && !isCancelled(error)) throw error
     return { ...found, reserve: undefined, owed: undefined, isCovered: false }
   }
+}
+
+/** The code of a token can exceed the time or memory that a node gives to a call. That must not stop an audit. */
+function isCancelled(error: unknown): boolean {
+  return (
+    isBcosError(error, 'SDK_RPC_ERROR') &&
+    /the call (?:was cancelled|needs more)/.test(error.message)
+  )
 }
 
 export async function findVault(
@@ -121,7 +130,10 @@ export async function deposit<TResult>(
   if (backing.token === 'coin') return contractAt(contract, vault).write({ ...call, value })
   const erc20 = contractAt(contract, token)
   const approve = (most: bigint) =>
-    erc20.write({ signature: 'approve(address,uint256)', values: [vault, most] })
+    preparing(
+      'deposit',
+      erc20.write({ signature: 'approve(address,uint256)', values: [vault, most] }),
+    )
   const [allowed] = await erc20.read({
     signature: 'allowance(address,address)',
     values: [owner, vault],

@@ -9,10 +9,11 @@ import {
   systemTimers,
   type Timers,
   to0x,
+  toHex,
 } from '@bcos-ts/common'
 import { copyOfArgument } from '@bcos-ts/common/internal'
 import type { CryptoSuite } from '@bcos-ts/crypto'
-import { type Address, Transaction } from '@bcos-ts/protocol'
+import { type Address, Transaction, TransactionStatus } from '@bcos-ts/protocol'
 import type { SigningAccount } from '../account.ts'
 import { AmopClient } from '../amop/amop-client.ts'
 import type { AnyAbi } from '../contract/abi-types.ts'
@@ -114,7 +115,6 @@ const POLL_MS_DEFAULT = 1000
 /** The maximum is 1000 blocks. Half of it allows for nodes that are behind. */
 const BLOCK_LIMIT_AHEAD = 500
 const GAS = 300_000_000n
-const ANY_CALLER = 'f'.repeat(40)
 const NONCE_BYTES = 31
 /** How often `transact` signs, when leaders use its nonces for other transactions. */
 const SIGNATURES_MAX = 10
@@ -365,11 +365,12 @@ export class Client extends GroupQueries {
   async call(from: Address, to: Address, data: Uint8Array): Promise<CallAnswer> {
     data = copyOfArgument(data, 'data')
     const answer = await this.#call(from, to, data)
+    // C++ nodes do not execute a call from the zero address, and report no error. A committee can also freeze that address.
     const isEmpty = answer.status === 0 && answer.output.length === 0
-    if (!isEmpty || !/^(?:0x)?0{40}$/.test(from)) return answer
-    // C++ nodes do not execute a call from the zero address, and report no error.
-    const again = await this.#call(ANY_CALLER, to, data)
-    return again.status === 0 ? again : answer
+    const isFrozen = answer.status === TransactionStatus.accountFrozen
+    if (!(isEmpty || isFrozen) || !/^(?:0x)?0{40}$/.test(from)) return answer
+    const again = await this.#call(toHex(this.random.bytes(20)), to, data)
+    return again.status === 0 || isFrozen ? again : answer
   }
 
   async #call(from: Address, to: Address, data: Uint8Array): Promise<CallAnswer> {

@@ -7,7 +7,7 @@ import {
   isOrganisation,
   urlOfNode,
 } from '@bcos-ts/provision/organisation'
-import { accountOf, Client, httpTransport, NativeContract } from '@bcos-ts/sdk'
+import { generateAccount, Client, httpTransport, NativeContract } from '@bcos-ts/sdk'
 import {
   assertComplete,
   Audit,
@@ -277,7 +277,8 @@ async function withKey(client: Client, terminal: Terminal, options: QueryOptions
 /** "index serve" answers no calls. Amounts for earlier keys then stay hidden, and a gap says so. */
 async function earlierKeys(client: Client, assets: readonly string[], viewingKey: Uint8Array) {
   try {
-    const account = accountOf(new Uint8Array(32).fill(1), await client.suite())
+    // Nobody can have frozen a new account.
+    const account = generateAccount(await client.suite())
     const contract = new NativeContract({ client, account }, HIDDEN_ASSET_ADDRESS)
     return await earlierAuditorKeys(contract, assets, viewingKey)
   } catch (error) {
