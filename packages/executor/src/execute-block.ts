@@ -133,10 +133,11 @@ class TableBlockExecutor implements BlockExecutor {
 
   #prepare(
     block: Block,
-    { isWorkLimited = false, hasCppMembers = false, watch }: ExecutionOptions = {},
+    { isWorkLimited = false, hasCppMembers = false, refused = [], watch }: ExecutionOptions = {},
     components = this.#components,
   ): BlockRun {
-    const { chain, suite, tolerated: bySetting = [] } = components
+    const { chain, suite } = components
+    const bySetting = components.tolerated?.filter((one) => !refused.includes(one)) ?? []
     const tolerated = hasCppMembers ? bySetting : [...bySetting, 'endsCppNodes' as const]
     const parent = chain.head()
     const expected = parent.number + 1

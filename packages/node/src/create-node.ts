@@ -50,7 +50,10 @@ export interface NodeInit extends ReplaceableParts {
   readonly signatures?: SignatureBatches | undefined
   /** The cores for which the node plans its threads. @default `BCOS_TS_CORES`, or all */
   readonly cores?: number | undefined
-  /** How many groups get their own thread without `tx_execute.own_thread`. @default 0 */
+  /**
+   * How many groups get their own thread without `tx_execute.own_thread`. With any number, groups that wait for a token or a
+   * database server get one too. @default none
+   */
   readonly groupThreadsMax?: number | undefined
   readonly contracts: ChainContracts
   /** Identity and connections: TLS, or memory within one process. */

@@ -33,13 +33,19 @@ export interface NodeFolder extends UnlockedFiles {
   group(groupId: number, feature?: Feature): StoredGroup
 }
 
-/** Throws the errors of the files, of the module of parts, and of the key manager. */
-export async function openNodeFolder(configFile: string): Promise<NodeFolder> {
+/**
+ * Throws the errors of the files, of the module of parts, and of the key manager. The key manager gets one attempt, unless
+ * `keyManager` is given: a program that runs unattended then waits for it as a node does.
+ */
+export async function openNodeFolder(
+  configFile: string,
+  keyManager: Parameters<typeof unlockFiles>[2] = { waitMs: 0 },
+): Promise<NodeFolder> {
   const stored = readNodeFiles(configFile)
   const parts = await partsOfNode(stored)
   const suites = await createNodeSuites()
   const suite = stored.config.chain.isGuomi ? suites.guomi : suites.standard
-  const { files, encryption } = await unlockFiles(stored, suite, { waitMs: 0 })
+  const { files, encryption } = await unlockFiles(stored, suite, keyManager)
   const registry = groupRegistryOf(stored)
   const group = (groupId: number, feature?: Feature): StoredGroup => {
     const settings = registry.read(groupId)

@@ -85,7 +85,10 @@ export interface StartOptions extends ReplaceableParts {
   readonly ports?: Partial<NodePorts>
   /** The cores for which the node plans its threads. @default `BCOS_TS_CORES`, or all */
   readonly cores?: number | undefined
-  /** How many groups get their own thread without `tx_execute.own_thread`. @default 0 */
+  /**
+   * How many groups get their own thread without `tx_execute.own_thread`. With any number, groups that wait for a token or a
+   * database server get one too. @default none
+   */
   readonly groupThreadsMax?: number | undefined
   /** @default `chainContracts(suites)`: those of a 2.9 chain */
   readonly contracts?: (suites: NodeSuites) => ChainContracts

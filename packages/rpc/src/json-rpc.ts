@@ -212,7 +212,10 @@ export class JsonRpc {
   #ask(routes: readonly Route[], run: Run<Route>, terms: AnswerTerms): Promise<readonly string[]> {
     const [first] = routes
     const group = first?.target === 'group' ? this.#groupOf(first.groupId) : undefined
-    if (group === undefined) return this.#runner.answerAll(routes, run, terms)
+    // This thread knows the height too, and answers while that of the group waits for a token or a database server.
+    const isHeight =
+      group?.entrance !== undefined && routes.every(({ method }) => method === 'getBlockNumber')
+    if (group === undefined || isHeight) return this.#runner.answerAll(routes, run, terms)
     return this.#entranceOf(group)
       .answer(routes, terms)
       .catch((error: unknown) => routes.map((one) => this.#runner.fail(one, error)))

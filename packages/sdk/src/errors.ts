@@ -36,7 +36,7 @@ export interface NoConnectionCause {
    * Advice for the user.
    * @default 'is the node running?'
    */
-  readonly advice?: string
+  readonly advice?: string | undefined
 }
 
 /** The node refused a request. Code and text are those of the node. */
@@ -164,8 +164,8 @@ export class TransactionRefusedError extends SdkError<
   { readonly hash: string; readonly status: number; readonly reason: string }
 > {
   constructor(hash: string, status: number, reason: string = statusMessage(status)) {
-    // The name of this status in 2.x does not tell its cause.
-    const hint = reason.startsWith('Sender') ? '' : (HINTS[status] ?? '')
+    // The name of a status in 2.x does not tell its cause. The node's own words do.
+    const hint = /^(?:Sender|Transaction\w+:)/.test(reason) ? '' : (HINTS[status] ?? '')
     super(
       'SDK_TRANSACTION_REFUSED',
       `transaction ${hash} was refused: ${reason} (status ${status})${hint}`,

@@ -42,6 +42,7 @@ function problemOf(node: NodeService, group: GroupService): string | undefined {
     const missing = sync.status().knownHighestNumber - chain.height()
     return `${missing} blocks behind`
   }
+  if (sync.status().isStalled === true) return 'this node adds no blocks although its group does'
   return whyStopped(node, group)
 }
 

@@ -69,6 +69,9 @@ export class AgentControl implements AllianceControl {
   readonly #init: AgentControlInit
   readonly #agent: AllianceAgent
   readonly #directory: Directory
+  /** The display name that the first report tries. */
+  #displayName = ''
+  #reporting: Promise<void> | undefined
 
   constructor(init: AgentControlInit) {
     this.#init = init
@@ -207,11 +210,25 @@ export class AgentControl implements AllianceControl {
 
   /** Tells the other members once that this agent knows notes. Before that, it tries the display name. */
   async introduce(displayName = ''): Promise<void> {
+    this.#displayName = displayName
+    if (this.#isReportDue() && (await this.#isLogRunning())) await this.#report()
+  }
+
+  #isReportDue(): boolean {
     const { state, self, phase } = this.#agent
+    const reported = notesOf(state).revisions.get(self) ?? 0
+    return phase === 'member' && state.members.has(self) && reported < REVISION
+  }
+
+  #report(): Promise<void> {
+    this.#reporting ??= this.#reportNow().finally(() => (this.#reporting = undefined))
+    return this.#reporting
+  }
+
+  async #reportNow(): Promise<void> {
+    if (!this.#isReportDue()) return
+    const [{ state, self }, displayName] = [this.#agent, this.#displayName]
     const { revisions, displayNames } = notesOf(state)
-    if (phase !== 'member' || !state.members.has(self) || (revisions.get(self) ?? 0) >= REVISION)
-      return
-    if (!(await this.#isLogRunning())) return
     let refusal: unknown
     if (displayName !== '' && !displayNames.has(self) && !revisions.has(self)) {
       await this.rename({ displayName }).catch((error: unknown) => {
@@ -406,6 +423,12 @@ export class AgentControl implements AllianceControl {
   }
 
   async #declare(content: Content): Promise<void> {
+    // The statement may need the revision of every member, which a founder reports only some seconds after its start.
+    if (obstacleTo(this.#agent.state, content) !== undefined) {
+      await this.#report().catch((error: unknown) => {
+        if (!isBcosError(error, 'ALLIANCE_REFUSED')) throw error
+      })
+    }
     try {
       await this.#agent.declare(content)
     } catch (error) {

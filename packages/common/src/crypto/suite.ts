@@ -30,7 +30,12 @@ export interface KeyPair {
      */
     setDeadline?(deadlineMs: number): void
     /** Whether all keys in tokens of this process signed at their last attempt, and how many signatures have failed. */
-    status?(): { readonly isUp: boolean; readonly failures: number }
+    status?(): {
+      readonly isUp: boolean
+      readonly failures: number
+      /** The signatures that the token has made, and the time that their callers have waited. */
+      readonly signatures?: { readonly count: number; readonly ms: number }
+    }
     /** Ends the session with the token. The next use opens another. */
     close(): void
   }

@@ -172,16 +172,18 @@ export class Effects {
     const invalid = check.refusal(proposal, state)
     if (invalid?.fitting !== undefined) sealer.onTooMuchWork()
     const refusal = invalid?.reason ?? this.#refusesRotation(proposal, state)
-    const execution =
-      refusal === undefined
-        ? this.#signing(() =>
-            executions.run(proposal, { height, view, index: state.committee.self }),
-          )
-        : undefined
+    // It is `undefined` only if the token has failed, which says nothing about the block.
+    const result = this.#signing(() => ({
+      execution:
+        refusal === undefined
+          ? executions.run(proposal, { height, view, index: state.committee.self })
+          : undefined,
+    }))
+    const execution = result?.execution
     if (isFirst && invalid === undefined) {
       sealer.onExecuted(proposal.block.transactions.length, clock.nowMs() - startedMs)
     }
-    if (execution === undefined) {
+    if (result !== undefined && execution === undefined) {
       const reason = refusal ?? 'it cannot be executed'
       const leader = state.round?.index ?? state.committee.self
       logger.warn('The proposed block is refused', { num: height, v: view, leader, reason })

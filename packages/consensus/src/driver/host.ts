@@ -57,6 +57,7 @@ export interface PbftHost {
     | 'dropForWork'
     | 'budget'
     | 'hasCppMembers'
+    | 'disputedHazards'
   >
   readonly network: Pick<
     P2pNetwork,

@@ -50,6 +50,7 @@ function withoutRotations(pool: RpbftHost['pool']): Pick<TxPool, keyof RpbftHost
     fetch: (limit, except, bytesMax) => pool.fetch(limit, except, bytesMax),
     size: () => pool.size(),
     hasCppMembers: () => pool.hasCppMembers?.() === true,
+    disputedHazards: (transactions) => pool.disputedHazards?.(transactions) ?? [],
     onAdded: (listener) => pool.onAdded(listener),
     ...(pool.checkProposal !== undefined && { checkProposal: pool.checkProposal.bind(pool) }),
     ...(pool.dropForWork !== undefined && { dropForWork: pool.dropForWork.bind(pool) }),

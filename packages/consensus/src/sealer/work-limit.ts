@@ -20,7 +20,7 @@ export interface Refusal {
 
 export interface WorkLimitParts {
   readonly executor: Pick<BlockExecutor, 'execute'>
-  readonly pool: Pick<TxPool, 'dropForWork' | 'budget' | 'hasCppMembers'>
+  readonly pool: Pick<TxPool, 'dropForWork' | 'budget' | 'hasCppMembers' | 'disputedHazards'>
 }
 
 /** Executes a block that no quorum has signed. A transaction that needs too much work, or is unsafe, leaves the pool. */
@@ -32,7 +32,8 @@ export function executeWithinLimit(
   try {
     // In a pool that cannot drop it, such a transaction would spoil every proposal.
     const isWorkLimited = pool.dropForWork !== undefined
-    const options = { isWorkLimited, hasCppMembers: pool.hasCppMembers?.() === true }
+    const refused = pool.disputedHazards?.(block.transactions)
+    const options = { isWorkLimited, hasCppMembers: pool.hasCppMembers?.() === true, refused }
     if (pool.budget === undefined) return executor.execute(block, options)
     return pool.budget.measure(block, source, (watch) =>
       executor.execute(block, { ...options, watch }),

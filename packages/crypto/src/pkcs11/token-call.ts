@@ -38,6 +38,8 @@ interface RelayState {
   readonly id: Int32Array
   readonly failingKeys: Int32Array
   readonly failures: Int32Array
+  readonly signatures: Int32Array
+  readonly signingMs: Int32Array
   /** The ids of the modules' processes, or 0. */
   readonly pids: readonly Int32Array[]
 }
@@ -51,6 +53,8 @@ export function relayState(): RelayState {
     id: shared('id'),
     failingKeys: shared('failing keys'),
     failures: shared('failures'),
+    signatures: shared('signatures'),
+    signingMs: shared('signing ms'),
     pids: Array.from({ length: MODULES_MAX }, (_, index) => shared(`pid ${index}`)),
   }
   return state

@@ -5,7 +5,7 @@
 import { randomInt } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { deserialize } from 'node:v8'
-import { errorOf } from '@bcos-ts/common'
+import { type Clock, errorOf, monotonicClock } from '@bcos-ts/common'
 import { Thread } from '@bcos-ts/common/threads'
 import { KeyModuleError } from '../errors.ts'
 import { withModuleLock } from './module-lock.ts'
@@ -21,10 +21,14 @@ const START_MS = 120_000
 let hasWarned = false
 
 /** Throws the error of the token, or `CRYPTO_KEY_MODULE` after the deadline. */
-export function callToken(request: Omit<RelayRequest, 'mailbox' | 'env'>): Uint8Array {
+export function callToken(
+  request: Omit<RelayRequest, 'mailbox' | 'env'>,
+  clock: Clock = monotonicClock,
+): Uint8Array {
   const { call, module, deadlineMs } = request
   const relay = Atomics.load(relayState().id, 0) || startRelay(module)
   if (relay === undefined) return withModuleLock(() => runTokenCall(call))
+  const startMs = clock.nowMs()
   const mailbox = new SharedArrayBuffer(MAILBOX_BYTES)
   const env = call.operation === 'open' ? { ...process.env } : undefined
   // A channel that stayed open would collect the requests of other threads.
@@ -38,12 +42,25 @@ export function callToken(request: Omit<RelayRequest, 'mailbox' | 'env'>): Uint8
   const bytes = new Uint8Array(mailbox, length.byteLength, Atomics.load(length, 0))
   const answer: TokenAnswer = deserialize(bytes.slice())
   if ('error' in answer) throw errorOf(answer.error)
+  if (call.operation === 'sign') {
+    Atomics.add(relayState().signatures, 0, 1)
+    Atomics.add(relayState().signingMs, 0, Math.round(clock.nowMs() - startMs))
+  }
   return Uint8Array.from(answer.result)
 }
 
-export function tokenStatus(): { readonly isUp: boolean; readonly failures: number } {
-  const { failingKeys, failures } = relayState()
-  return { isUp: Atomics.load(failingKeys, 0) === 0, failures: Atomics.load(failures, 0) }
+export function tokenStatus(): {
+  readonly isUp: boolean
+  readonly failures: number
+  readonly signatures: { readonly count: number; readonly ms: number }
+} {
+  const { failingKeys, failures, signatures, signingMs } = relayState()
+  return {
+    isUp: Atomics.load(failingKeys, 0) === 0,
+    failures: Atomics.load(failures, 0),
+    // A counter that overflows starts again at 0, which monitoring takes for a restart.
+    signatures: { count: Atomics.load(signatures, 0) >>> 0, ms: Atomics.load(signingMs, 0) >>> 0 },
+  }
 }
 
 /** Returns the id of its channel. */

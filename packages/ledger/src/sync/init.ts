@@ -43,6 +43,7 @@ export interface SynchronizerComponents {
     | 'pending'
     | 'onAdded'
     | 'dropForWork'
+    | 'noteHazard'
     | 'onDroppedForWork'
     | 'workRefusalOf'
     | 'budget'

@@ -1,5 +1,6 @@
 import {
   type Clock,
+  every,
   isBcosError,
   type Logger,
   messageOf,
@@ -19,6 +20,7 @@ import {
 } from '@bcos-ts/protocol'
 import {
   type ExecutionDifference,
+  type Hazard,
   P2pModule,
   type P2pMessage,
   protocolIdOf,
@@ -53,6 +55,9 @@ const ORDINARY = 0
 const LEAP_MAX_MS = 5000
 /** First byte of a packet of blocks. */
 const BLOCKS_TYPE = 3
+/** A sealer that has C++ members says so at this interval, in a report about no transaction. */
+const CPP_REPORT_MS = 2000
+const NO_TRANSACTION: HashText = '0'.repeat(64)
 
 export type { JoinInit, SynchronizerComponents, SynchronizerInit }
 
@@ -103,6 +108,7 @@ class GroupSynchronizer implements Synchronizer {
   #connected: ReadonlySet<NodeId> = new Set()
   #unregister: (() => void) | undefined
   #stopReporting: (() => void) | undefined
+  #stopCppReports: (() => void) | undefined
   #stopWatching: (() => void) | undefined
 
   constructor(init: SynchronizerInit, components: SynchronizerComponents) {
@@ -198,6 +204,7 @@ class GroupSynchronizer implements Synchronizer {
       this.#reportWork(hash, this.#connected),
     )
     this.#stopWatching = this.#components.pool.budget?.onTooSlow((hash) => this.#reportSlow(hash))
+    this.#stopCppReports = every(this.#components.timers, CPP_REPORT_MS, () => this.#reportCpp())
     this.#blocks.start()
     if (this.#join !== undefined) {
       this.#blocks.submit({ type: 'held', isHeld: true })
@@ -213,6 +220,7 @@ class GroupSynchronizer implements Synchronizer {
     this.#unregister?.()
     this.#stopReporting?.()
     this.#stopWatching?.()
+    this.#stopCppReports?.()
     this.#views.stop()
     this.#gossip.stop()
     this.#server.stop()
@@ -296,11 +304,29 @@ class GroupSynchronizer implements Synchronizer {
     this.#workReports.note({ hash }, self, consensusNodes)
   }
 
-  #reportWork(hash: HashText, to: Iterable<NodeId>): void {
+  /** Other sealers may know an absent member better, and would propose blocks that this one refuses. */
+  #reportCpp(): void {
+    if (this.hasCppMembers()) this.#reportWork(NO_TRANSACTION, this.#connected, 'endsCppNodes')
+  }
+
+  #onWorkReport(report: { readonly hash: HashText; readonly hazard?: Hazard }, from: NodeId): void {
+    const { hash, hazard } = report
+    const { chain, pool } = this.#components
+    const { consensusNodes } = this.#views.view
+    const isPossible = hazard !== 'endsCppNodes' || !hasOnlyBcosTs(chain, this.#rules)
+    if (hazard !== undefined && isPossible && consensusNodes.includes(from))
+      pool.noteHazard?.(hash, hazard)
+    if (hash !== NO_TRANSACTION) this.#workReports.note(report, from, consensusNodes)
+  }
+
+  #reportWork(
+    hash: HashText,
+    to: Iterable<NodeId>,
+    hazard = this.#components.pool.workRefusalOf?.(hash)?.hazard,
+  ): void {
     const { self, consensusNodes } = this.#views.view
     if (!consensusNodes.includes(self)) return
     const isReader = (id: NodeId): boolean => this.#members.has(id) && this.#readsExtensions(id)
-    const hazard = this.#components.pool.workRefusalOf?.(hash)?.hazard
     const report = encodeSyncPacket({ type: 'tooMuchWork', hash, ...(hazard && { hazard }) })
     this.#send([...to].filter(isReader), report)
   }
@@ -420,7 +446,7 @@ class GroupSynchronizer implements Synchronizer {
       case 'transactionsRequest':
         return this.#gossip.onRequested(from, packet.hashes)
       case 'tooMuchWork':
-        return this.#workReports.note(packet, from, this.#views.view.consensusNodes)
+        return this.#onWorkReport(packet, from)
       case 'rowsRequest':
         return this.#rows.request(from, packet)
       case 'snapshots':

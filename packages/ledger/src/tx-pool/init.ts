@@ -35,6 +35,8 @@ export interface TxPoolComponents extends SenderRules {
    * (`PoolResult.notInGroup`) or far behind (`PoolResult.syncing`).
    */
   readonly admission?: (transaction: Transaction) => ImportResult | undefined
+  /** Whether this node lacks blocks or peers. It then counts no omissions of leaders. */
+  readonly isBehind?: (() => boolean) | undefined
   /** Loads the rows that the checks of these transactions read. */
   readonly prefetch?: TxPool['prefetch'] | undefined
   /** With it, Ethereum transactions with too little gas are refused at once. */

@@ -19,6 +19,7 @@ import {
 import { type EthereumFields, isHeartbeat, isSkipped } from '@bcos-ts/protocol/ethereum'
 import type { BlockBudget, Hazard, ImportResult, TxPool } from '@bcos-ts/protocol/ports'
 import { NO_SLOT, type Slot } from '../slots/slot-list.ts'
+import { Disputes } from './disputes.ts'
 import { Dropped } from './dropped.ts'
 import { EthereumRules, FULL, KNOWN } from './ethereum-rules.ts'
 import { type ExpiryTerms, GONE, KEPT, whyStale, whyUnable } from './expiry.ts'
@@ -73,6 +74,7 @@ class MemoryTxPool implements RunningTxPool {
   readonly #queues: SenderQueues
   readonly #gaps = new Gaps()
   readonly #time: Clock
+  readonly #disputes: Disputes
   readonly #dropped: Dropped
   readonly #droppedForWork = new Emitter<HashText>()
   #added: readonly { readonly listener: Parameters<TxPool['onAdded']>[0] }[] = []
@@ -85,6 +87,7 @@ class MemoryTxPool implements RunningTxPool {
     this.#countMax = init.countMax ?? 102_400
     this.#bytesMax = init.bytesMax ?? 536_870_912
     this.#time = new SteadyClock(components.clock, { leapMaxMs: LEAP_MAX_MS })
+    this.#disputes = new Disputes(this.#time)
     this.#dropped = new Dropped(Math.max(1, this.#countMax), this.#time)
     this.#used = new NonceWindow(components.chain)
     this.#ethereum = new EthereumRules(components)
@@ -281,7 +284,15 @@ class MemoryTxPool implements RunningTxPool {
   }
 
   hasCppMembers(): boolean {
-    return this.#components.hasCppMembers?.() === true
+    return this.#components.hasCppMembers?.() === true || this.#disputes.hasCppMembers
+  }
+
+  noteHazard(hash: HashText, hazard: Hazard): void {
+    this.#disputes.note(hash, hazard)
+  }
+
+  disputedHazards(transactions: readonly Transaction[]): readonly Hazard[] {
+    return this.#disputes.refusedIn(transactions)
   }
 
   onAdded(listener: (transaction: Transaction, from: NodeId | undefined) => void): () => void {

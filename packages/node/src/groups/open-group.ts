@@ -104,6 +104,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
     const { heartbeatMs } = init.config.consensus
     const { standingOf } = chain
     const hasCppMembers = (): boolean => group.sync.hasCppMembers?.() === true
+    const rules = { standingOf, hasCppMembers, isBehind: (): boolean => isBehind(group) }
     const group = createGroup({
       id: groupId,
       self,
@@ -119,7 +120,7 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
       index: openIndex(init, { ...executing, chain: store, store, rows: storage }),
       storage: { stop: () => stopAll(disk) },
       stopLimit: stopLimitOf(init, components),
-      pool: ({ admission }) => createPool(base, { admission, standingOf, hasCppMembers }, opened),
+      pool: ({ admission }) => createPool(base, { admission, ...rules }, opened),
       sync: (others) => createSync(base, others),
       documents: (others) => createDocuments(base, others),
       clients: ({ pool }) => [
@@ -139,6 +140,11 @@ async function openWith(init: GroupSettings, components: GroupComponents): Promi
     await stopAll(disk)
     throw error
   }
+}
+
+function isBehind({ sync, chain }: Group): boolean {
+  const { peers, knownHighestNumber } = sync.status()
+  return peers.length === 0 || knownHighestNumber > chain.height()
 }
 
 /** The chain of a started storage, and the executor of its blocks. */
@@ -199,7 +205,10 @@ interface Base {
 
 function createPool(
   base: Base,
-  { standingOf, ...rules }: Pick<TxPoolComponents, 'admission' | 'standingOf' | 'hasCppMembers'>,
+  {
+    standingOf,
+    ...rules
+  }: Pick<TxPoolComponents, 'admission' | 'standingOf' | 'hasCppMembers' | 'isBehind'>,
   { prefetcher }: ReturnType<typeof openStorage>,
 ): RunningTxPool {
   const { init, components, store } = base

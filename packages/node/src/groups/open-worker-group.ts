@@ -7,6 +7,7 @@ import type { OwnThreadData } from '../config/thread-data.ts'
 import { OwnThreadNotOfferedError } from '../errors.ts'
 import { assertOffered, whyNot } from '../parts/features.ts'
 import { groupPartsOf } from '../parts/group-parts.ts'
+import { GROUP_THREADS_MAX } from '../threads/thread-plan.ts'
 import { archiveOf } from './archive-of.ts'
 import { allowFormerMemberReads } from './former-member.ts'
 import type { GroupComponents } from './group-components.ts'
@@ -17,17 +18,24 @@ const KEY_OUTSIDE = 'the key of the node is outside of its process'
 
 /**
  * Whether a group runs on its own thread. Without `tx_execute.own_thread` it does if the node gives threads (`max`), one
- * is free, and its parts allow it. The log says why not.
+ * is free, and its parts allow it. A group that waits for a token or a database server needs no free core for that. The log
+ * says why not.
  */
 export function getsThread(
   settings: GroupSettings,
   components: GroupComponents,
-  { max = 0, used }: { readonly max: number | undefined; readonly used: number },
+  { max, used }: { readonly max: number | undefined; readonly used: number },
 ): boolean {
   const { execution, requested = [] } = settings.config
   if (execution.hasOwnThread === true) return true
-  if (max === 0 || requested.includes('tx_execute.own_thread')) return false
-  const taken = used < max ? undefined : `${used} groups have threads, and there are no more cores`
+  if (max === undefined || requested.includes('tx_execute.own_thread')) return false
+  const waitsOutside =
+    components.keys.token !== undefined || settings.config.storage.database !== undefined
+  if (max === 0 && !waitsOutside) return false
+  const taken =
+    used < (waitsOutside ? Math.max(max, GROUP_THREADS_MAX) : max)
+      ? undefined
+      : `${used} groups have threads, and there are no more cores`
   const reason = whyNoThread(settings, components) ?? taken
   const where = reason === undefined ? 'its own thread' : 'the thread of the node'
   const fields = { groupID: settings.genesis.groupId, ...(reason !== undefined && { reason }) }

@@ -59,6 +59,8 @@ export interface ExecutionOptions {
   readonly isWorkLimited?: boolean
   /** With `isWorkLimited`, also refuses a transaction that would end a C++ node. */
   readonly hasCppMembers?: boolean
+  /** With `isWorkLimited`, refuses these hazards although the settings of the executor tolerate them. */
+  readonly refused?: readonly Hazard[] | undefined
   /** Follows the work of a block whose work is limited. */
   readonly watch?: WorkWatch
 }

@@ -5,6 +5,8 @@ import type { ExecutionDifference } from './execution-difference.ts'
 /** The answer of `getSyncStatus` (protocol/json-rpc §10). */
 export interface SyncStatus {
   readonly isSyncing: boolean
+  /** The group has further blocks, and this node has failed to add the next one, or has added none for seconds. */
+  readonly isStalled?: boolean
   readonly knownHighestNumber: number
   readonly knownLatestHash: Uint8Array
   readonly peers: readonly {

@@ -96,6 +96,10 @@ export interface TxPool {
   dropForWork?(hash: HashText, hazard?: Hazard, isReported?: boolean): void
   /** While it is true, a leader tries every block, and no sealer signs one that would end a C++ node. */
   hasCppMembers?(): boolean
+  /** Another sealer refuses this hazard. That alone drops nothing. */
+  noteHazard?(hash: HashText, hazard: Hazard): void
+  /** The hazards that this proposal must not have, whatever the own settings, because other sealers keep refusing them. */
+  disputedHazards?(transactions: readonly Transaction[]): readonly Hazard[]
   onDroppedForWork?(listener: (hash: HashText) => void): () => void
   /** The reason why a transaction was removed, if `dropForWork` did it. */
   workRefusalOf?(hash: HashText): ImportResult | undefined

@@ -27,6 +27,7 @@ export function nodeCredentials(
 export async function openCredentials(
   folder: string,
   settings: Pick<AllianceSettings, 'isGuomi'>,
+  keyManager?: Parameters<typeof openNodeFolder>[1],
 ): Promise<Credentials> {
   const { conf, config } = filesOf(folder)
   const keyFile = join(conf, settings.isGuomi ? 'gmnode.key' : 'node.key')
@@ -37,6 +38,6 @@ export async function openCredentials(
     )
   const stored = nodeCredentials((name) => readFileSync(join(conf, name), 'utf8'), settings)
   if (stored.tokenKey !== undefined || stored.key.includes('-----BEGIN')) return stored
-  const { node } = (await openNodeFolder(config)).files
+  const { node } = (await openNodeFolder(config, keyManager)).files
   return { ...node, tokenKey: tokenKeyOf(node.key) }
 }

@@ -69,7 +69,7 @@ export async function runAgent(folder: string, parts: RunAgentParts): Promise<St
   const suites = await createNodeSuites()
   const suite = settings.isGuomi ? suites.guomi : suites.standard
   const { name, isGuomi, protection, furtherNodeOf } = settings
-  const credentials = await openCredentials(folder, settings)
+  const credentials = await openCredentials(folder, settings, { logger })
   const nodeKeys = openPrivateKey(credentials.key)
   const keys =
     furtherNodeOf === undefined

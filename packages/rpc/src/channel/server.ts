@@ -52,6 +52,8 @@ const EVENTS_BYTES_MAX = 4_194_304
 const AMOP_BYTES_MAX = { client: 67_108_864, all: 134_217_728 } as const
 /** Maximum number of topics per client. Further ones are ignored. */
 const TOPICS_MAX = 4096
+/** So many topics of blocks belong to a connection, and need no room in the budget of its client. */
+const FREE_BLOCK_TOPICS = 16
 /** Names in a handshake of the SDKs that cut the stream into frames themselves. */
 const READING_JOINED: ReadonlySet<string> = new Set(['java-sdk', 'bcos-ts'])
 const EMPTY_TOPIC = ''
@@ -368,10 +370,15 @@ export class ChannelServer implements Startable {
     // A slice of a text would keep the whole frame in memory.
     const kept = structuredClone(topics.filter(isTopic).slice(0, TOPICS_MAX))
     client.releaseTopics?.()
-    const release = this.#registrations.add(session.client, {
-      bytes: kept.reduce((sum, { length }) => sum + VALUE_BYTES + length, 0),
-      evict: (reason) => session.refuse(reason),
-    })
+    // A client whose filters are refused reads the blocks instead, so it must still hear of them.
+    const isFree =
+      kept.length <= FREE_BLOCK_TOPICS && kept.every((topic) => BLOCK_TOPIC.test(topic))
+    const release = isFree
+      ? () => {}
+      : this.#registrations.add(session.client, {
+          bytes: kept.reduce((sum, { length }) => sum + VALUE_BYTES + length, 0),
+          evict: (reason) => session.refuse(reason),
+        })
     if (typeof release === 'string') return session.refuse(release)
     if (!session.isOpen) return release()
     client.releaseTopics = release

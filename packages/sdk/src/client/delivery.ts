@@ -24,6 +24,7 @@ import {
   mayBeBehind,
   mayBeSettled,
   readPushedReceipt,
+  refusalOf,
   refusalStatus,
   senderReason,
 } from './refusal.ts'
@@ -154,10 +155,10 @@ export class Delivery<T> {
     try {
       return await this.#init.request(this.#hash)
     } catch (error) {
-      const status = refusalStatus(error)
-      if (status === undefined) throw error
+      const refusal = refusalOf(this.#hash, error)
+      if (refusal === undefined) throw error
       if (await this.#isCommitted()) return undefined
-      throw new TransactionRefusedError(this.#hash, status)
+      throw refusal
     }
   }
 

@@ -2,9 +2,14 @@
  * Reasons why a pool refuses a transaction (protocol/transactions §5), and what other errors say about one.
  * @module
  */
-import { isBcosError } from '@bcos-ts/common'
+import { isBcosError, messageOf } from '@bcos-ts/common'
 import { TRANSACTION_BYTES_MAX, TransactionStatus } from '@bcos-ts/protocol'
-import type { NoConnectionError, RequestTooLongError, RpcError } from '../errors.ts'
+import {
+  type NoConnectionError,
+  type RequestTooLongError,
+  type RpcError,
+  TransactionRefusedError,
+} from '../errors.ts'
 import { readReceipt } from '../json/receipt.ts'
 import type { TransactionReceipt } from '../receipt.ts'
 
@@ -45,7 +50,7 @@ const WORDS: readonly (readonly [string, number])[] = [
 
 /** Reasons that say more than their status. */
 const OF_SENDER =
-  /\b(?:Sender\w+|NotEnough\w+|TransactionDataTooShort|TransactionPoolIsFull): .*?(?=, txHash=|$)/
+  /\b(?:Sender\w+|NotEnough\w+|Transaction(?:DataTooShort|PoolIsFull|EndsCppNodes)): .*?(?=, txHash=|$)/
 
 /** The node's own words in an error or in the `statusMsg` of a pushed refusal, if they are about the sender. */
 export function senderReason(text: unknown): string | undefined {
@@ -115,6 +120,13 @@ export function refusalStatus(error: unknown): number | undefined {
   if (!isBcosError<RpcError>(error, 'SDK_RPC_ERROR')) return undefined
   if (error.details.rpcCode !== INTERNAL_ERROR) return undefined
   return WORDS.find(([word]) => error.message.includes(word))?.[1]
+}
+
+/** The error for an answer that is a refusal; `undefined` for any other error. */
+export function refusalOf(hash: string, error: unknown): TransactionRefusedError | undefined {
+  const status = refusalStatus(error)
+  if (status === undefined) return undefined
+  return new TransactionRefusedError(hash, status, senderReason(messageOf(error)))
 }
 
 /** A pushed receipt. For a refused transaction only the status is set. */

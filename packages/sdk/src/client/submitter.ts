@@ -1,12 +1,11 @@
 import { to0x } from '@bcos-ts/common'
 import type { CryptoSuite, Transaction } from '@bcos-ts/protocol'
-import { TransactionRefusedError } from '../errors.ts'
 import { type FullyProvenReceipt, readFullyProvenReceipt } from '../json/proof.ts'
 import type { TransactionReceipt } from '../receipt.ts'
 import { Delivery, type DeliveryInit, type DeliveryParts } from './delivery.ts'
 import { BlockNonces, NonceSearch } from './nonce-search.ts'
 import { ReceiptWatch } from './receipt-watch.ts'
-import { hasLeft, readPushedReceipt, refusalStatus } from './refusal.ts'
+import { hasLeft, readPushedReceipt, refusalOf } from './refusal.ts'
 import { type KnownTransaction, withUnknownOutcome } from './unknown-outcome.ts'
 
 /** How safely a transaction must be stored before its submission counts as done. */
@@ -70,8 +69,7 @@ export class Submitter {
       receipt.catch(() => {})
     } catch (error) {
       const known = factsOf(transaction)
-      const status = refusalStatus(error)
-      const failure = status === undefined ? error : new TransactionRefusedError(known.hash, status)
+      const failure = refusalOf(known.hash, error) ?? error
       throw hasLeft(error) ? withUnknownOutcome(failure, known) : failure
     }
   }

@@ -6,6 +6,7 @@
 import { isBcosError, LruMap } from '@bcos-ts/common'
 import type { StorageSnapshot, StoredRow, TableKey } from '@bcos-ts/protocol/ports'
 import { placeOf } from '../drivers/place.ts'
+import { isValue } from '../prefetch/row-prefetcher.ts'
 import { capacityOf } from '../tables/row.ts'
 import type { HistoryReader } from './history-reader.ts'
 import { isState } from './undo-record.ts'
@@ -21,6 +22,8 @@ const MISSED_MAX = 8192
 const MISSED_PLACE_BYTES_MAX = 512
 /** Keys in one request to the server. */
 const BATCH_KEYS = 512
+/** A call reads so many rows one by one before it guesses. For fewer, a second execution would not pay. */
+const SINGLE_READS = 256
 
 type View = Pick<StorageSnapshot, 'select' | 'committedBlock' | 'prefetch'>
 
@@ -39,6 +42,7 @@ export class ReadCache {
   readonly #cached = new LruMap<string, Cached>(BYTES_MAX, ({ bytes }) => bytes)
   /** Every cached row is that of the state after this block. */
   #block = -1
+  #guesses: { singleReads: number; view?: View; readonly keys: Map<string, TableKey> } | undefined
 
   /** Without a history, rows are kept until the next block. */
   constructor(history: HistoryReader | undefined) {
@@ -59,6 +63,7 @@ export class ReadCache {
         const place = placeOf(table, key)
         const known = this.#cached.get(place)
         if (known !== undefined) return known.rows
+        if (this.#isGuessed(view, table, key)) return []
         const rows = view.select(table, key)
         if (this.missed.length < MISSED_MAX && place.length <= MISSED_PLACE_BYTES_MAX)
           this.missed.push({ table, key })
@@ -68,6 +73,33 @@ export class ReadCache {
         return rows
       },
     }
+  }
+
+  /** From now on, missing values read as absent after the first ones. */
+  beginGuesses(): void {
+    this.#guesses = { singleReads: 0, keys: new Map() }
+  }
+
+  get guessCount(): number {
+    return this.#guesses?.keys.size ?? 0
+  }
+
+  /** Loads the guessed values, and returns whether all of them are absent indeed. */
+  endGuesses(beforeRead: () => void): boolean {
+    const { view, keys } = this.#guesses ?? {}
+    this.#guesses = undefined
+    if (view === undefined || keys === undefined) return true
+    this.load(view, [...keys.values()], beforeRead)
+    return [...keys.keys()].every((place) => this.#cached.get(place)?.rows.length === 0)
+  }
+
+  #isGuessed(view: View, table: string, key: string): boolean {
+    const guesses = this.#guesses
+    if (guesses === undefined || view.prefetch === undefined || !isValue(table, key)) return false
+    if (++guesses.singleReads <= SINGLE_READS) return false
+    guesses.view = view
+    guesses.keys.set(placeOf(table, key), { table, key })
+    return true
   }
 
   /** Brings keys into the cache with few requests. `beforeRead` is called before each request, and may throw. */

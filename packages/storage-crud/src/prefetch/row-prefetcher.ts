@@ -275,7 +275,8 @@ const distinct = (keys: readonly TableKey[]): TableKey[] => [
 const NO_ROWS: readonly StoredRow[] = []
 const CODE: ReadonlySet<ByteText> = new Set(['code', 'codeHash'])
 
-function isValue(table: string, key: ByteText): boolean {
+/** Whether a missing row may be taken for absent in an execution whose result is discarded. */
+export function isValue(table: string, key: ByteText): boolean {
   return !table.startsWith('_sys_') && !CODE.has(key)
 }
 

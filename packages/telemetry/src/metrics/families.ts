@@ -27,6 +27,8 @@ export const FAMILIES: Readonly<Record<string, Family>> = {
     help: '0 while the token with the key of the node does not sign.',
   },
   bcos_token_failures_total: { type: 'counter', help: 'Signatures that the token has not made.' },
+  bcos_token_signatures_total: { type: 'counter', help: 'Signatures that the token has made.' },
+  bcos_token_signing_seconds_total: { type: 'counter', help: 'Time that those signatures took.' },
   bcos_bucket_failures_total: {
     type: 'counter',
     help: 'Failed requests to the bucket of an archive.',

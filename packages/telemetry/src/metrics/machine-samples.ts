@@ -41,9 +41,12 @@ export async function samplesOfMachine({
 function samplesOfToken(token: Machine['token']): readonly Sample[] {
   const status = token?.status?.()
   if (status === undefined) return []
+  const { count = 0, ms = 0 } = status.signatures ?? {}
   return [
     ['bcos_token_up', Number(status.isUp)],
     ['bcos_token_failures_total', status.failures],
+    ['bcos_token_signatures_total', count],
+    ['bcos_token_signing_seconds_total', ms / 1000],
   ]
 }
 

@@ -14,7 +14,7 @@ const MEMORY_LIMIT_KEY = 'tx_execute.call_memory_limit'
 const MEMORY_MIB = 128
 const MIB = 1_048_576
 /** Gas and reads between two checks. A read costs little gas, but may wait for a database server. */
-const CHECK_GAS = 20_000
+export const CHECK_GAS = 20_000
 const CHECK_READS = 16
 const MEASURE_MS = 2
 /** The clock is ignored before this check. So little work is slow only when it is new, or the machine is busy. */

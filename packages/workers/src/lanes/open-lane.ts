@@ -26,6 +26,7 @@ import { createBlockTables, HistoryGapError } from '@bcos-ts/storage-crud'
 import { HistoryReader, type HistoryPlace } from '@bcos-ts/storage-crud/history'
 import { ReadCache } from '@bcos-ts/storage-crud/internal/read-cache'
 import { type CallLimits, runWithin, selectWithin } from '../calls/call-limits.ts'
+import { withGuessedReads } from '../calls/guessed-reads.ts'
 import { inspectUntil, sourceOf } from './inspected-state.ts'
 import { type CallAnswer, type CallJob, type InspectingLane, type Lane, takeUnit } from './lane.ts'
 
@@ -83,7 +84,7 @@ class LaneServer implements InspectingLane {
   }
 
   call({ request, state: { header, hash }, ...limits }: CallJob): CallAnswer {
-    return this.#timed(limits, (deadline) => ({
+    return this.#guessing(limits, (deadline) => ({
       ...callAt(request, this.#init.world, {
         header,
         tables: this.#openTables(header.number, (view) => this.#rowsOf(view, deadline)),
@@ -100,8 +101,8 @@ class LaneServer implements InspectingLane {
   }
 
   inspect(job: Inspection, limitMs: number, memoryMiB?: number): CallAnswer<InspectionResult> {
-    return this.#timed({ limitMs, memoryMiB }, (deadline) => {
-      const view = (this.#view = this.#init.reader.latest())
+    return this.#guessing({ limitMs, memoryMiB }, (deadline) => {
+      const view = (this.#view ??= this.#init.reader.latest())
       const latest = view.committedBlock() ?? -1
       const isAtHead = 'simulation' in job && job.simulation.isAtHead === true
       if (latest < job.block || (latest > job.block && isAtHead)) throw new Overtaken(job.block)
@@ -122,6 +123,12 @@ class LaneServer implements InspectingLane {
     const [owner, , id] =
       process.platform === 'linux' ? readlinkSync('/proc/thread-self').split('/') : []
     return Number(owner) === process.pid ? Number(id) : undefined
+  }
+
+  #guessing<T>(limits: CallLimits, work: (deadline: Deadline) => T): CallAnswer<T> {
+    const [cache, { limitMs }] = [this.#cache, limits]
+    if (cache === undefined) return this.#timed(limits, work)
+    return this.#timed(limits, (deadline) => withGuessedReads(work, { cache, deadline, limitMs }))
   }
 
   #timed<T>(limits: CallLimits, work: (deadline: Deadline) => T): CallAnswer<T> {

@@ -38,6 +38,8 @@ import { pointOfBlock } from './synced-block.ts'
 import { credibleBlock, highest, sources } from './trust.ts'
 
 const TICK_MS = 200
+/** A node is stalled when it has added no block for this long, and lacks more than the one that may wait for its proof. */
+const STALLED_MS = 5000
 
 export interface BlockSyncHost {
   readonly suite: Pick<CryptoSuite, 'hash'>
@@ -82,6 +84,8 @@ export class BlockSyncDriver {
     nowMs: 0,
     blocks: 0,
   }
+  /** The last time at which this node added a block, or lacked at most one. */
+  #inStepMs = 0
   #isDraining = false
   #isRunning = false
   #importing: Promise<void> = Promise.resolve()
@@ -103,7 +107,7 @@ export class BlockSyncDriver {
     this.#isRunning = true
     this.#noteHead()
     this.#ends = [
-      every(timers, TICK_MS, () => this.submit({ type: 'tick' })),
+      every(timers, TICK_MS, () => this.#tick()),
       chain.onCommit(() => this.#noteHead()),
     ]
   }
@@ -159,6 +163,7 @@ export class BlockSyncDriver {
     const known = credibleBlock(this.#state, this.#host.clock.nowMs())
     return {
       isSyncing: this.isSyncing(),
+      ...(this.#isStalled() && { isStalled: true }),
       knownHighestNumber: known.number,
       knownLatestHash: fromHex(known.hash),
       peers: [...peers].map(([nodeId, { latest }]) => ({
@@ -188,8 +193,19 @@ export class BlockSyncDriver {
     return this.#lag.blocks
   }
 
+  #isStalled(): boolean {
+    const isLong = this.#host.clock.nowMs() - this.#inStepMs > STALLED_MS
+    return this.#state.obstacle !== undefined || (isLong && this.#behind() > 1)
+  }
+
+  #tick(): void {
+    this.submit({ type: 'tick' })
+    if (this.#behind() <= 1) this.#inStepMs = this.#host.clock.nowMs()
+  }
+
   #noteHead(): void {
-    const { chain } = this.#host
+    const { chain, clock } = this.#host
+    this.#inStepMs = clock.nowMs()
     this.submit({
       type: 'committed',
       head: { number: chain.height(), hash: toHex(chain.headHash()) },

@@ -157,8 +157,15 @@ async function addToChain(
     return { type: 'committed' }
   } catch (error) {
     if (error instanceof InvariantViolation) throw error
-    return failed(messageOf(error))
+    return { type: 'failed', reason: messageOf(error), isOutage: isOutage(error) }
   }
+}
+
+/** Whether a database server does not answer. A full disk pauses the whole group, which then starts anew. */
+function isOutage(error: unknown): boolean {
+  return (
+    isBcosError(error, 'STORAGE_UNAVAILABLE') || (error instanceof Error && isOutage(error.cause))
+  )
 }
 
 function differenceOf(executed: ExecutedBlock, { block, hash }: DecodedBlock): string {

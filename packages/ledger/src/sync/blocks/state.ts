@@ -185,8 +185,8 @@ export type ImportOutcome =
   | { readonly type: 'undecided' }
   /** The block is invalid. */
   | { readonly type: 'refused'; readonly reason: string }
-  /** Its signatures are valid, but it could not be executed or stored. */
-  | { readonly type: 'failed'; readonly reason: string }
+  /** Its signatures are valid, but it could not be executed or stored. An outage of the storage ends by itself. */
+  | { readonly type: 'failed'; readonly reason: string; readonly isOutage?: boolean }
   /** Its signatures are valid, but execution has another result. */
   | { readonly type: 'differs'; readonly hash: HashText; readonly reason: string }
 

@@ -40,6 +40,9 @@ const CONSENSUS_GRACE_MS = 1500
 /** Pause after a block that failed on this node. Doubles every time. */
 const OBSTACLE_BASE_MS = 10_000
 const OBSTACLE_MAX_MS = 600_000
+/** During an outage an attempt fails at once, and the node must notice the end of the outage soon. */
+const OUTAGE_RETRY_MS = 2000
+const OUTAGE_REPORT_EVERY = 30
 
 /** Deterministic: the same state and event give the same result. */
 export function stepBlockSync(state: BlockSyncState, event: BlockSyncEvent): BlockSyncTransition {
@@ -195,22 +198,30 @@ function onApplied(
     case 'differs':
       return onDiffers(idle, { number, from, hash: outcome.hash, reason: outcome.reason, moment })
     case 'failed':
-      return onFailed(idle, { number, reason: outcome.reason, moment })
+      return onFailed(idle, { ...outcome, number, moment })
   }
 }
 
 /** The failure was not caused by the peer. An immediate retry would fail again. */
 function onFailed(
   state: BlockSyncState,
-  failure: { readonly number: number; readonly reason: string; readonly moment: Moment },
+  failure: {
+    readonly number: number
+    readonly reason: string
+    readonly isOutage?: boolean
+    readonly moment: Moment
+  },
 ): BlockSyncTransition {
-  const { number, reason, moment } = failure
+  const { number, reason, isOutage = false, moment } = failure
   const times = state.obstacle?.number === number ? state.obstacle.times + 1 : 1
-  const forMs = Math.min(OBSTACLE_BASE_MS * 2 ** (times - 1), OBSTACLE_MAX_MS)
+  const forMs = isOutage
+    ? OUTAGE_RETRY_MS
+    : Math.min(OBSTACLE_BASE_MS * 2 ** (times - 1), OBSTACLE_MAX_MS)
   const obstacle = { number, times, untilMs: moment.nowMs + forMs }
+  const isReported = !isOutage || times % OUTAGE_REPORT_EVERY === 1
   return {
     state: { ...state, obstacle },
-    effects: [reported({ type: 'obstacle', number, reason, forMs })],
+    effects: isReported ? [reported({ type: 'obstacle', number, reason, forMs })] : [],
   }
 }
 

@@ -41,6 +41,8 @@ import { type BlockRequest, fillInTurns } from './turns.ts'
 
 /** A share whose first transaction has waited this long does not rest, so that rests let no transaction expire. */
 const OVERDUE_MS = 15_000
+/** After a node was behind or cut off, its transactions get this long to reach the leaders before an omission counts. */
+const REJOIN_MS = 30_000
 
 export interface SharesParts {
   readonly groupId: number
@@ -53,6 +55,7 @@ export interface SharesParts {
   readonly waiting: Waiting
   readonly isSealable: (slot: Slot) => boolean
   readonly hasCppMembers: () => boolean
+  readonly isBehind?: (() => boolean) | undefined
 }
 
 /** A transaction that asks for room in the pool. */
@@ -85,6 +88,7 @@ export class Shares {
   readonly #leaders: LeaderTallies
   /** The sealers before the next block. A header names its leader by a position in this list. */
   #sealers: readonly NodeId[] | undefined
+  #countsFromMs = -Infinity
 
   constructor(options: Partial<ShareOptions>, parts: SharesParts) {
     const { groupId, metrics = noMetrics, logger, clock } = parts
@@ -205,7 +209,9 @@ export class Shares {
       else share.tier.release(share, nowMs)
     }
     const leader = this.#sealers?.[bill.leader ?? Number(block.header.sealer)]
-    if (leader !== undefined) this.#leaders.note(leader, displaced ?? omitted)
+    this.#noteBehind(nowMs)
+    const counted = nowMs < this.#countsFromMs ? undefined : (displaced ?? omitted)
+    if (leader !== undefined) this.#leaders.note(leader, counted)
     this.#sealers = chain.membership?.().sealers
   }
 
@@ -219,6 +225,11 @@ export class Shares {
 
   sweep(nowMs: number): void {
     for (const tier of [this.#senders, this.#members, this.#voters]) tier.sweep(nowMs)
+    this.#noteBehind(nowMs)
+  }
+
+  #noteBehind(nowMs: number): void {
+    if (this.#parts.isBehind?.() === true) this.#countsFromMs = nowMs + REJOIN_MS
   }
 
   *#inOrder(): Generator<Share> {

@@ -66,6 +66,7 @@ export class Connection {
   #wire: Wire | undefined
   #lastHeardMs: number
   #stopHeartbeat: () => void = () => {}
+  #advice: string | undefined
   #end: NoConnectionError | undefined
 
   private constructor(parts: ConnectionParts) {
@@ -160,7 +161,7 @@ export class Connection {
       })
       const wire = dial({
         onData: (piece) => this.#onData(piece),
-        onClose: (reason) => this.#finish(reason),
+        onClose: (reason, advice) => this.#finish(reason, advice),
       })
       void wire.finally(cancel).then(
         (opened) => (isLate ? opened.close() : resolve(opened)),
@@ -201,7 +202,11 @@ export class Connection {
 
   #unsent(): NoConnectionError {
     const reason = this.#end?.message ?? 'not connected'
-    return new NoConnectionError(this.#parts.url, reason, { wasSent: false, cause: this.#end })
+    return new NoConnectionError(this.#parts.url, reason, {
+      wasSent: false,
+      cause: this.#end,
+      advice: this.#advice,
+    })
   }
 
   #beat(): void {
@@ -243,9 +248,10 @@ export class Connection {
     }
   }
 
-  #finish(reason: string): void {
+  #finish(reason: string, advice?: string): void {
     if (this.#end !== undefined) return
-    const error = new NoConnectionError(this.#parts.url, reason, { wasSent: true })
+    const error = new NoConnectionError(this.#parts.url, reason, { wasSent: true, advice })
+    this.#advice = advice
     this.#end = error
     this.#stopHeartbeat()
     for (const { reject, cancelTimeout } of this.#requests.values()) {

@@ -13,7 +13,7 @@ export interface Wire {
 export interface WireHandler {
   onData(piece: Uint8Array): void
   /** Called once when an open connection ends. No other call follows. */
-  onClose(reason: string): void
+  onClose(reason: string, advice?: string): void
 }
 
 /** Why a connection failed, with advice. */
@@ -33,3 +33,11 @@ export class DialError extends Error {
  * called.
  */
 export type Dial = (handler: WireHandler) => Promise<Wire>
+
+/** The codes of WebSocket for a violated policy and for too much data. */
+const REFUSAL_CODES: ReadonlySet<number> = new Set([1008, 1009])
+
+/** The advice for a connection that the node has closed on purpose. */
+export function closeAdvice(code: number): string | undefined {
+  return REFUSAL_CODES.has(code) ? 'the node runs, and has refused this client' : undefined
+}

@@ -1,5 +1,5 @@
 import { type NodeAddress, tokenOf } from '../credentials.ts'
-import { WEB_SOCKET_DATA_MAX, type Wire, type WireHandler } from '../frames/wire.ts'
+import { closeAdvice, WEB_SOCKET_DATA_MAX, type Wire, type WireHandler } from '../frames/wire.ts'
 
 interface CloseEvent {
   readonly code: number
@@ -44,7 +44,7 @@ export async function openWebSocket(address: NodeAddress, handler: WireHandler):
     socket.addEventListener('error', () => {})
     socket.addEventListener('close', ({ code, reason }) => {
       const text = reason === '' ? `closed with code ${code}` : reason
-      if (isOpen) handler.onClose(text)
+      if (isOpen) handler.onClose(text, closeAdvice(code))
       else reject(new Error(text))
     })
   })

@@ -2,7 +2,13 @@ import { recordOf } from '@bcos-ts/common'
 import { FRAME_BYTES_MAX } from '@bcos-ts/protocol'
 import { WebSocket } from 'ws'
 import { credentialHeaders, type NodeAddress, tokenOf, withoutLogin } from '../credentials.ts'
-import { DialError, WEB_SOCKET_DATA_MAX, type Wire, type WireHandler } from '../frames/wire.ts'
+import {
+  closeAdvice,
+  DialError,
+  WEB_SOCKET_DATA_MAX,
+  type Wire,
+  type WireHandler,
+} from '../frames/wire.ts'
 import { statusAdvice, statusText, tlsAdvice } from '../http-failure.ts'
 
 const OPEN_MS = 10_000
@@ -50,8 +56,8 @@ export async function openWebSocket(address: NodeAddress, handler: WireHandler):
     socket.on('message', (data) => {
       if (data instanceof ArrayBuffer) handler.onData(new Uint8Array(data))
     })
-    socket.on('close', (_code, said) => {
-      if (isOpen) handler.onClose(said.toString() || reason)
+    socket.on('close', (code, said) => {
+      if (isOpen) handler.onClose(said.toString() || reason, closeAdvice(code))
       else reject(new Error(reason))
     })
   })

@@ -1,0 +1,55 @@
+/**
+ * Hazards that another sealer refuses and this one would tolerate (protocol/shares §7). While such a sealer is needed for
+ * the quorum, no block with the hazard is committed, so this node must refuse it too. A report drops nothing: only the
+ * own execution does, when it finds the hazard.
+ * @module
+ */
+import { type Clock, LruMap } from '@bcos-ts/common'
+import type { HashText, Transaction } from '@bcos-ts/protocol'
+import type { Hazard } from '@bcos-ts/protocol/ports'
+
+/** A sealer that has C++ members repeats its report several times within this time. */
+const CPP_REPORT_MS = 15_000
+/** A setting that tolerates a hazard holds for so many proposals, so one sealer alone cannot overrule the others. */
+const TOLERATED_PROPOSALS = 2
+const REPORTED_MAX = 4096
+const NONE: readonly Hazard[] = []
+
+export class Disputes {
+  readonly #clock: Clock
+  readonly #reported = new LruMap<HashText, { hazards: Set<Hazard>; proposals: number }>(
+    REPORTED_MAX,
+  )
+  #cppUntilMs = -Infinity
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
+
+  /** Whether another sealer has lately said that the group has C++ members. */
+  get hasCppMembers(): boolean {
+    return this.#clock.nowMs() < this.#cppUntilMs
+  }
+
+  note(hash: HashText, hazard: Hazard): void {
+    if (hazard === 'endsCppNodes') {
+      this.#cppUntilMs = this.#clock.nowMs() + CPP_REPORT_MS
+      return
+    }
+    const report = this.#reported.get(hash) ?? { hazards: new Set(), proposals: 0 }
+    report.hazards.add(hazard)
+    this.#reported.set(hash, report)
+  }
+
+  /** Counts a proposal, and returns the hazards of its reported transactions that earlier ones have failed to commit. */
+  refusedIn(transactions: readonly Transaction[]): readonly Hazard[] {
+    if (this.#reported.isEmpty) return NONE
+    const refused: Hazard[] = []
+    for (const { hashText } of transactions) {
+      const report = this.#reported.get(hashText)
+      if (report !== undefined && ++report.proposals > TOLERATED_PROPOSALS)
+        refused.push(...report.hazards)
+    }
+    return refused
+  }
+}
